@@ -149,6 +149,11 @@ ExitCode run(const std::vector<std::string>& arguments, std::ostream& out, std::
     return context.report(Error{Reason::BAD_REQUEST, "arguments", usage_fault(app, problem)}, ExitCode::kUsage);
   }
   if (auto library = check_signature_library(); !library) return context.report(library.error());
+  const auto fast = check_fast_verification();
+  frequent_signers().set_libsodium_only(!fast);
+  if (!fast)
+    err << "warning: using libsodium only, because the fast signature check is faulty: " << fast.error().message
+        << '\n';
   take_passphrases_from(context.options.passphrase_file);
   try {
     return context.action ? context.action() : ExitCode::kUsage;

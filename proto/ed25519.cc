@@ -125,13 +125,15 @@ Signature SecretKey::sign_tagged(std::string_view tag, std::string_view payload)
   return sign(tagged_message(tag, payload));
 }
 
-bool verify_signature(const PublicKey& key, std::string_view message, const Signature& signature) {
+bool libsodium_accepts(const PublicKey& key, std::string_view message, const Signature& signature) {
   start_sodium();
-  // Never taken down: some threads check signatures until the program has ended.
-  static FrequentSigners& signers = *std::make_unique<FrequentSigners>().release();
+  return crypto_sign_verify_detached(signature.bytes.data(), octets(message), message.size(), key.bytes.data()) == 0;
+}
+
+bool verify_signature(const PublicKey& key, std::string_view message, const Signature& signature) {
+  FrequentSigners& signers = frequent_signers();
   if (const auto signer = signers.find(key); signer && signer->accepts(message, signature)) return true;
-  const bool good =
-      crypto_sign_verify_detached(signature.bytes.data(), octets(message), message.size(), key.bytes.data()) == 0;
+  const bool good = libsodium_accepts(key, message, signature);
   if (good) signers.count_good(key);
   return good;
 }

@@ -97,32 +97,40 @@ struct FrequentSigner::Tables {
   Multiples<kKeyWidth> key;
 };
 
-FrequentSigner::FrequentSigner(const PublicKey& key) : key_(key) {
+// tests/unit/signature_guards/ removes each guard of this function and of accepts() in turn.
+std::unique_ptr<const FrequentSigner> FrequentSigner::for_key(const PublicKey& key) {
   const auto point = curve::point_of(key.bytes);
-  KIMBERLITE_ASSERT(point && to_bytes(*point) == key.bytes, "libsodium takes no other keys");
-  tables_ = std::make_unique<const Tables>(Multiples<kKeyWidth>(*point));
+  if (!point) return nullptr;
+  if (to_bytes(*point) != key.bytes) return nullptr;
+  if (is_small(*point)) return nullptr;
+  auto tables = std::make_unique<const Tables>(Multiples<kKeyWidth>(*point));
+  return std::unique_ptr<const FrequentSigner>(new FrequentSigner(key, std::move(tables)));
 }
+
+FrequentSigner::FrequentSigner(const PublicKey& key, std::unique_ptr<const Tables> tables)
+    : key_(key), tables_(std::move(tables)) {}
 
 FrequentSigner::~FrequentSigner() = default;
 
-// A signature is R and S. It is good if S times the base point, less h times the key, is R, where h is a digest of R,
-// key and message. Of R and S only one spelling counts, and an R of small order never does.
+// A signature (R, S) by the key A is valid if S < L, [S]B - [k]A encodes to exactly the bytes of R, and R is not of
+// small order. k is the hash of R, A and the message.
 bool FrequentSigner::accepts(std::string_view message, const Signature& signature) const {
+  Bytes32 encoded_r;
   Bytes32 s;
-  std::copy(signature.bytes.begin() + 32, signature.bytes.end(), s.begin());
+  std::copy_n(signature.bytes.begin(), encoded_r.size(), encoded_r.begin());
+  std::copy_n(signature.bytes.begin() + encoded_r.size(), s.size(), s.begin());
   std::array<std::uint8_t, 64> wide{};
   std::ranges::copy(s, wide.begin());
   if (reduced(wide) != s) return false;
   crypto_hash_sha512_state state;
   crypto_hash_sha512_init(&state);
-  crypto_hash_sha512_update(&state, signature.bytes.data(), 32);
+  crypto_hash_sha512_update(&state, encoded_r.data(), encoded_r.size());
   crypto_hash_sha512_update(&state, key_.bytes.data(), key_.bytes.size());
   crypto_hash_sha512_update(&state, reinterpret_cast<const unsigned char*>(message.data()), message.size());
   crypto_hash_sha512_final(&state, wide.data());
   const Point r = tables_->key.add_to(base_multiples().add_to(curve::neutral(), s, false), reduced(wide), true);
-  return std::ranges::equal(to_bytes(r), std::string_view(reinterpret_cast<const char*>(signature.bytes.data()), 32),
-                            [](std::uint8_t one, char other) { return one == static_cast<std::uint8_t>(other); }) &&
-         !is_small(r);
+  if (to_bytes(r) != encoded_r) return false;
+  return !is_small(r);
 }
 
 std::shared_ptr<const FrequentSigner> FrequentSigners::find(const PublicKey& key) {
@@ -136,15 +144,30 @@ std::shared_ptr<const FrequentSigner> FrequentSigners::find(const PublicKey& key
 void FrequentSigners::count_good(const PublicKey& key) {
   {
     const std::lock_guard lock(mutex_);
+    if (libsodium_only_) return;
     if (good_.size() >= kCountedSignersMax && !good_.contains(key)) good_.clear();
     if (++good_[key] != kGoodBeforeTables) return;
   }
-  auto signer = std::make_shared<const FrequentSigner>(key);
+  std::shared_ptr<const FrequentSigner> signer = FrequentSigner::for_key(key);
+  KIMBERLITE_ASSERT(signer != nullptr, "libsodium accepts signatures of valid keys only");
   const std::lock_guard lock(mutex_);
   good_.erase(key);
+  if (libsodium_only_) return;  // it was set while the tables were being built
   if (known_.size() >= kFrequentSignersMax)
     known_.erase(std::ranges::min_element(known_, {}, [](const auto& one) { return one.second.last_asked; }));
   known_[key] = {std::move(signer), ++asked_};
+}
+
+void FrequentSigners::set_libsodium_only(bool only) {
+  const std::lock_guard lock(mutex_);
+  libsodium_only_ = only;
+  if (only) known_.clear();
+}
+
+FrequentSigners& frequent_signers() {
+  // It is never destroyed, because some threads verify signatures until the process has ended.
+  static FrequentSigners& signers = *std::make_unique<FrequentSigners>().release();
+  return signers;
 }
 
 }  // namespace kimberlite

@@ -1,6 +1,6 @@
-// Checks signatures of keys that sign often in less than half the time that libsodium takes: the multiples that a check
-// needs stand in tables. Such a check only ever says yes, and only where libsodium does. Otherwise libsodium is asked
-// (ed25519.cc).
+// The fast path of signature verification. A key that signs often gets precomputed tables, with which a check takes
+// less than half of libsodium's time. The fast path accepts exactly the signatures that libsodium accepts. If it
+// rejects one, verify_signature still asks libsodium.
 #pragma once
 
 #include <cstddef>
@@ -14,38 +14,42 @@
 
 namespace kimberlite {
 
-/// Good signatures after which a key has tables. They take as long as a dozen checks.
+/// A key gets tables after this many valid signatures. Building them takes as long as a dozen checks.
 inline constexpr std::size_t kGoodBeforeTables = 64;
-/// Keys with tables, of 100 kB each. Who signed longest ago makes room.
+/// At most this many keys have tables, of 100 kB each. The least recently used key is evicted.
 inline constexpr std::size_t kFrequentSignersMax = 128;
-/// Keys whose signatures are counted. Beyond them the counts begin anew.
+/// Signatures are counted for at most this many keys. One more key resets all counts.
 inline constexpr std::size_t kCountedSignersMax = 4'096;
 
-/// Thread-safe: immutable once made.
+/// The tables of one key. Thread-safe: immutable.
 class FrequentSigner {
  public:
-  /// REQUIRES: libsodium has found a signature of this key to be good, so that the key is a sound one.
-  explicit FrequentSigner(const PublicKey& key);
+  /// Builds the tables. Returns null unless the key is the canonical encoding of a point that is not of small order.
+  static std::unique_ptr<const FrequentSigner> for_key(const PublicKey& key);
   ~FrequentSigner();
   FrequentSigner(const FrequentSigner&) = delete;
   FrequentSigner& operator=(const FrequentSigner&) = delete;
 
-  /// True if the signature is good. False: it is not, or libsodium has to tell.
+  /// Returns true if the signature is valid under the rules of proto/README.md.
   [[nodiscard]] bool accepts(std::string_view message, const Signature& signature) const;
 
  private:
   struct Tables;
+  FrequentSigner(const PublicKey& key, std::unique_ptr<const Tables> tables);
+
   PublicKey key_;
   std::unique_ptr<const Tables> tables_;
 };
 
-/// Those that this process met. Thread-safe.
+/// A cache of the tables of the keys that sign most often. Thread-safe.
 class FrequentSigners {
  public:
-  /// Null: the key has no tables yet.
+  /// Returns null if the key has no tables.
   std::shared_ptr<const FrequentSigner> find(const PublicKey& key);
-  /// Counts a signature that libsodium found to be good.
+  /// Counts a signature of this key. REQUIRES: libsodium accepted it.
   void count_good(const PublicKey& key);
+  /// While set, the cache holds no tables and builds none, so that libsodium verifies every signature.
+  void set_libsodium_only(bool only);
 
  private:
   struct Known {
@@ -57,6 +61,13 @@ class FrequentSigners {
   std::map<PublicKey, Known> known_;
   std::map<PublicKey, std::size_t> good_;
   std::uint64_t asked_{};
+  bool libsodium_only_{};
 };
+
+/// Returns the cache that verify_signature uses in this process.
+FrequentSigners& frequent_signers();
+
+/// The reference for the fast path: verifies with libsodium, whether or not the key has tables. Thread-safe.
+bool libsodium_accepts(const PublicKey& key, std::string_view message, const Signature& signature);
 
 }  // namespace kimberlite

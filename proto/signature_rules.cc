@@ -3,6 +3,8 @@
 #include <sodium.h>
 
 #include <array>
+#include <map>
+#include <memory>
 #include <string>
 
 #include "proto/base/encoding.h"
@@ -12,6 +14,7 @@ namespace {
 
 constexpr std::string_view kKey = "0f7608783489684c04726001595638e5258c2ed0bdb3d18d9e3453ea8bb458ad";
 constexpr std::string_view kMixedKey = "c668425144eca1e8f9a8e178986f150a310e6f426cbc38a42c17a9e0c0e71982";
+constexpr bool kInvalidKey = false;
 
 // "Part of order 8": a point of that order was added to what an honest signer has. Where only the cofactor takes it
 // away, an implementation that multiplies the equation by 8 takes the signature for valid.
@@ -40,14 +43,17 @@ constexpr std::array kExamples = {
     SignatureExample{"key of order 1", false, "0100000000000000000000000000000000000000000000000000000000000000",
                      "rough diamonds",
                      "b31b20f50426242514d81b383548bd90de72fd0b8cf2382a88f9f52ce5076b23"
-                     "e878dca548664051e5e695d8c157b538a506f9a3dd9f0e9cfed7f4de62238207"},
+                     "e878dca548664051e5e695d8c157b538a506f9a3dd9f0e9cfed7f4de62238207",
+                     kInvalidKey},
     SignatureExample{"key of order 8", false, "c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac037a", "9",
                      "b31b20f50426242514d81b383548bd90de72fd0b8cf2382a88f9f52ce5076b23"
-                     "e878dca548664051e5e695d8c157b538a506f9a3dd9f0e9cfed7f4de62238207"},
+                     "e878dca548664051e5e695d8c157b538a506f9a3dd9f0e9cfed7f4de62238207",
+                     kInvalidKey},
     SignatureExample{"key of order 1, y not below p", false,
                      "eeffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f", "rough diamonds",
                      "b31b20f50426242514d81b383548bd90de72fd0b8cf2382a88f9f52ce5076b23"
-                     "e878dca548664051e5e695d8c157b538a506f9a3dd9f0e9cfed7f4de62238207"},
+                     "e878dca548664051e5e695d8c157b538a506f9a3dd9f0e9cfed7f4de62238207",
+                     kInvalidKey},
     SignatureExample{"R of order 1", false, kKey, "rough diamonds",
                      "0100000000000000000000000000000000000000000000000000000000000000"
                      "715d823b7cf463d563b32a722cb2554ee2929ceb0b04420561d3721a3ee43c0e"},
@@ -60,8 +66,35 @@ constexpr std::array kExamples = {
     SignatureExample{"key that is no point", false, "0200000000000000000000000000000000000000000000000000000000000000",
                      "rough diamonds",
                      "b31b20f50426242514d81b383548bd90de72fd0b8cf2382a88f9f52ce5076b23"
-                     "e878dca548664051e5e695d8c157b538a506f9a3dd9f0e9cfed7f4de62238207"},
+                     "e878dca548664051e5e695d8c157b538a506f9a3dd9f0e9cfed7f4de62238207",
+                     kInvalidKey},
+    SignatureExample{"key of large order, y not below p", false,
+                     "f0ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f", "rough diamonds",
+                     "b31b20f50426242514d81b383548bd90de72fd0b8cf2382a88f9f52ce5076b23"
+                     "e878dca548664051e5e695d8c157b538a506f9a3dd9f0e9cfed7f4de62238207",
+                     kInvalidKey},
+    SignatureExample{"R with the wrong sign of x", false,
+                     "88aa55e6afeed8960a3191de78600347db8acd0a3795412f275f049b86260488", "rough diamonds",
+                     "3e54c441927f9f0ee5e13e34f0b0404c5043651a8f4b7ef087a1c42262a85d8a"
+                     "11ee0dab432a243cd316ceb01e5258c9f0c7e6dabfcf58b77af64b7605b3300f"},
+    SignatureExample{"S with its highest bit set", false, kKey, "rough diamonds",
+                     "b31b20f50426242514d81b383548bd90de72fd0b8cf2382a88f9f52ce5076b23"
+                     "2b562bee3165777b1371bad0fb32456bed7b83e3b24d5e87469b9fcc5d63618f"},
 };
+
+PublicKey key_in(const SignatureExample& example) {
+  return PublicKey::from_bytes(from_hex(example.key).value()).value();
+}
+
+Signature signature_in(const SignatureExample& example) {
+  return Signature::from_bytes(from_hex(example.signature).value()).value();
+}
+
+/// Describes the wrong verdict on an example.
+std::string wrong_verdict_on(const SignatureExample& example) {
+  return std::string(example.valid ? "it rejects a valid signature (" : "it accepts an invalid signature (") +
+         std::string(example.name) + ")";
+}
 
 }  // namespace
 
@@ -71,14 +104,27 @@ std::span<const SignatureExample> signature_examples() {
 
 Result<void> check_signature_library(VerifySignature verify) {
   for (const SignatureExample& example : kExamples) {
-    const auto key = PublicKey::from_bytes(from_hex(example.key).value_or(""));
-    const auto signature = Signature::from_bytes(from_hex(example.signature).value_or(""));
-    if (key && signature && verify(*key, example.message, *signature) == example.valid) continue;
+    if (verify(key_in(example), example.message, signature_in(example)) == example.valid) continue;
     return fail(Reason::BAD_CONFIGURATION, std::string("libsodium ") + sodium_version_string(),
-                "it " + std::string(example.valid ? "refuses" : "accepts") + " what this network " +
-                    (example.valid ? "accepts" : "refuses") + " (" + std::string(example.name) +
-                    "): this program would hold another log than the others. Install the libsodium that this release "
-                    "was tested with, 1.0.18");
+                wrong_verdict_on(example) +
+                    ", so this program would compute another log than the other nodes. Install the libsodium that this "
+                    "release was tested with, 1.0.18");
+  }
+  return {};
+}
+
+Result<void> check_fast_verification() {
+  constexpr const char* kField = "fast signature check";
+  // Many examples share a key, and every command runs this check, so each key's tables are built once.
+  std::map<PublicKey, std::unique_ptr<const FrequentSigner>> signers;
+  for (const SignatureExample& example : kExamples) {
+    const PublicKey key = key_in(example);
+    auto& signer = signers[key];
+    if (!signer) signer = FrequentSigner::for_key(key);
+    if (signer && !example.valid_key)
+      return fail(Reason::BAD_CONFIGURATION, kField, "it accepts an invalid key (" + std::string(example.name) + ")");
+    if ((signer && signer->accepts(example.message, signature_in(example))) != example.valid)
+      return fail(Reason::BAD_CONFIGURATION, kField, wrong_verdict_on(example));
   }
   return {};
 }

@@ -8,6 +8,7 @@
 
 #include "proto/base/error.h"
 #include "proto/ed25519.h"
+#include "proto/frequent_signer.h"
 
 namespace kimberlite {
 
@@ -18,12 +19,16 @@ struct SignatureExample {
   std::string_view key;
   std::string_view message;
   std::string_view signature;
+  bool valid_key = true;  ///< false: no signature of this key is valid, and it must not get tables
 };
 /// One for each rule of proto/README.md. They are among the vectors of tests/data.
 std::span<const SignatureExample> signature_examples();
 
 using VerifySignature = bool (*)(const PublicKey&, std::string_view message, const Signature&);
-/// BAD_CONFIGURATION if the libsodium of this machine judges an example otherwise.
-Result<void> check_signature_library(VerifySignature verify = verify_signature);
+/// Verifies every example with libsodium. Returns BAD_CONFIGURATION, naming the example, if a verdict is wrong.
+Result<void> check_signature_library(VerifySignature verify = libsodium_accepts);
+/// Verifies every example with the fast path. Returns BAD_CONFIGURATION, naming the example, if a verdict is wrong or
+/// an invalid key gets tables.
+Result<void> check_fast_verification();
 
 }  // namespace kimberlite

@@ -22,6 +22,7 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/printable.h"
+#include "proto/frequent_signer.h"
 
 namespace kimberlite::cli {
 
@@ -36,6 +37,7 @@ struct AuditOptions {
   std::string genesis;
   std::string fingerprint;
   std::string out;
+  bool libsodium_only{};
 };
 
 /// The HTTP side of the default node, or of the first other that answers.
@@ -177,6 +179,7 @@ void print_text(const Context& context, const GenesisDocument& genesis, const Au
 }
 
 ExitCode audit(const Context& context, const AuditOptions& options) {
+  if (options.libsodium_only) frequent_signers().set_libsodium_only(true);
   const auto genesis = open_genesis(context, options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
   const auto source = open_source(context, options);
@@ -319,6 +322,8 @@ void add_audit_commands(CLI::App& app, Context& context) {
                                   "go on from where the last audit with this file ended, and leave it so that "
                                   "the next one can do the same")
                      ->type_name("FILE"));
+  audit_command->add_flag("--libsodium-only", audit_options->libsodium_only,
+                          "verify every signature with libsodium, without the fast path (slower)");
   audit_command->footer(
       "Checks the checkpoint's signatures, every leaf, every hash tile, every envelope's signature, every rule by "
       "replay, and every block record with its state root. What does not hold is named with both values and the likely "

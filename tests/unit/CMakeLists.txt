@@ -41,3 +41,4 @@ add_test(NAME house.include_graph
   COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/house/house_test.py")
 set_tests_properties(house.include_graph PROPERTIES LABELS unit TIMEOUT 60)
 kimberlite_share_headers()
+add_subdirectory(signature_guards)

@@ -21,6 +21,9 @@ const std::vector<Setting>& settings() {
       {"node.data_dir", "`data`", "folder of the store and the vote journal; never copy it to a second machine"},
       {"node.genesis_file", "`genesis.json`", "the network's genesis document; its digest names the network"},
       {"node.production", "`false`", "`true`: refuse to join a replay or development network"},
+      {"node.libsodium_only", "`false`",
+       "`true`: verify every signature with libsodium. The verdicts are the same, and the peak throughput is about 30 "
+       "% lower"},
       {"listen.peer", "required", "host:port for the other nodes (mutual TLS)"},
       {"listen.grpc", "required", "host:port for clients"},
       {"listen.http", "required", "host:port for tiles, checkpoint, metrics and health"},
@@ -274,6 +277,7 @@ Result<Configuration> parse_configuration(std::string_view text, const std::file
   out.data_dir = reader.path("node.data_dir");
   out.genesis_file = reader.path("node.genesis_file");
   out.production = reader.flag("node.production");
+  out.libsodium_only = reader.flag("node.libsodium_only");
   out.listen_peer = reader.endpoint("listen.peer");
   out.listen_grpc = reader.endpoint("listen.grpc");
   out.listen_http = reader.endpoint("listen.http");

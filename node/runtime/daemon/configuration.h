@@ -32,6 +32,7 @@ struct Configuration {
   std::string log_level;
   std::string log_format;
   bool production{};
+  bool libsodium_only{};  ///< never use the fast signature path
   std::size_t pool_envelopes_max{};
   std::size_t submissions_max{};
   std::size_t verify_threads{};

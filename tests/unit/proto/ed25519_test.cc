@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "proto/frequent_signer.h"
+#include "crafted_signature.h"
 #include "proto/signature_rules.h"
 #include "samples.h"
 #include "vector_file.h"
@@ -24,6 +24,14 @@ Signature signature_of_hex(std::string_view hex) {
   return *Signature::from_bytes(test::unhex(hex));
 }
 
+/// Returns the verdict of verify_signature, and fails the test unless both of its paths agree with it.
+bool verified_on_both_paths(const PublicKey& key, std::string_view message, const Signature& signature) {
+  const bool valid = verify_signature(key, message, signature);
+  EXPECT_EQ(libsodium_accepts(key, message, signature), valid);
+  EXPECT_EQ(test::fast_path_accepts(key, message, signature), valid);
+  return valid;
+}
+
 TEST(Ed25519, Rfc8032Section71) {
   const auto lines = test::read_vector_lines("rfc8032.txt");
   ASSERT_EQ(lines.size(), 5U);
@@ -34,19 +42,19 @@ TEST(Ed25519, Rfc8032Section71) {
     const std::string message = test::unhex(line[3]);
     EXPECT_EQ(key->public_key().hex(), line[2]);
     EXPECT_EQ(key->sign(message), signature_of_hex(line[4]));
-    EXPECT_TRUE(verify_signature(key->public_key(), message, signature_of_hex(line[4])));
-    EXPECT_FALSE(verify_signature(key->public_key(), message + "x", signature_of_hex(line[4])));
+    EXPECT_TRUE(verified_on_both_paths(key->public_key(), message, signature_of_hex(line[4])));
+    EXPECT_FALSE(verified_on_both_paths(key->public_key(), message + "x", signature_of_hex(line[4])));
   }
 }
 
 TEST(Ed25519, EveryFlippedBitOfASignatureIsRefused) {
   const SecretKey key = test::sample_key(7);
   const Signature good = key.sign("message");
-  ASSERT_TRUE(verify_signature(key.public_key(), "message", good));
+  ASSERT_TRUE(verified_on_both_paths(key.public_key(), "message", good));
   for (std::size_t bit = 0; bit < 8 * Signature::kSize; ++bit) {
     Signature bad = good;
     bad.bytes[bit / 8] ^= static_cast<std::uint8_t>(1U << (bit % 8));
-    EXPECT_FALSE(verify_signature(key.public_key(), "message", bad)) << bit;
+    EXPECT_FALSE(verified_on_both_paths(key.public_key(), "message", bad)) << bit;
   }
 }
 
@@ -61,7 +69,7 @@ TEST(Ed25519, SignatureWithSPlusTheGroupOrderIsRefused) {
     carry >>= 8;
   }
   ASSERT_EQ(carry, 0U);
-  EXPECT_FALSE(verify_signature(key.public_key(), "message", signature));
+  EXPECT_FALSE(verified_on_both_paths(key.public_key(), "message", signature));
 }
 
 // With A = R = the identity and S = 0 the equation S B = R + k A holds for every message.
@@ -77,7 +85,7 @@ TEST(Ed25519, SmallOrderPublicKeyIsRefused) {
         std::string_view("0000000000000000000000000000000000000000000000000000000000000000"),
         std::string_view("26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05")}) {
     for (int message = 0; message < 16; ++message)
-      EXPECT_FALSE(verify_signature(key_of_hex(key), std::to_string(message), signature)) << key;
+      EXPECT_FALSE(verified_on_both_paths(key_of_hex(key), std::to_string(message), signature)) << key;
   }
 }
 
@@ -108,8 +116,7 @@ TEST(Ed25519, SmallOrderRIsRefused) {
   ASSERT_EQ(crypto_scalarmult_ed25519_base_noclamp(left, signature.bytes.data() + 32), 0);
   ASSERT_EQ(crypto_scalarmult_ed25519_noclamp(right, k, key.public_key().bytes.data()), 0);
   ASSERT_TRUE(std::equal(left, left + 32, right)) << "a lax verifier would accept this signature";
-  EXPECT_FALSE(FrequentSigner(key.public_key()).accepts(message, signature));
-  EXPECT_FALSE(verify_signature(key.public_key(), message, signature));
+  EXPECT_FALSE(verified_on_both_paths(key.public_key(), message, signature));
 }
 
 TEST(Ed25519, EveryExampleIsJudgedAsTheNetworkDoes) {

@@ -1,22 +1,22 @@
-// Tables of keys that sign often never say anything else than libsodium.
+// The fast signature path gives the same verdicts as libsodium. tests/unit/signature_guards/ shows that the examples
+// detect each missing guard, and tests/fuzz/signature_fuzz.cc searches for other differences.
 #include "proto/frequent_signer.h"
 
 #include <gtest/gtest.h>
-#include <sodium.h>
 
-#include <array>
 #include <cstddef>
 #include <random>
 #include <string>
 
+#include "crafted_signature.h"
 #include "proto/edwards25519.h"
+#include "proto/signature_rules.h"
 #include "vector_file.h"
 
 namespace kimberlite {
 namespace {
 
 using Random = std::mt19937_64;
-using Scalar = std::array<unsigned char, 32>;
 
 std::string bytes_of(Random& random, std::size_t count) {
   std::string bytes(count, '\0');
@@ -24,22 +24,22 @@ std::string bytes_of(Random& random, std::size_t count) {
   return bytes;
 }
 
-const unsigned char* octets(std::string_view bytes) {
-  return reinterpret_cast<const unsigned char*>(bytes.data());
-}
-
-bool sodium_accepts(const PublicKey& key, std::string_view message, const Signature& signature) {
-  return crypto_sign_verify_detached(signature.bytes.data(), octets(message), message.size(), key.bytes.data()) == 0;
-}
-
-/// The digest of R, key and message that a signature is made with.
-Scalar challenge(const Signature& signature, const PublicKey& key, std::string_view message) {
-  const std::string all = std::string(signature.view().substr(0, 32)).append(key.view()).append(message);
-  std::array<unsigned char, 64> wide{};
-  crypto_hash_sha512(wide.data(), octets(all), all.size());
-  Scalar scalar;
-  crypto_core_ed25519_scalar_reduce(scalar.data(), wide.data());
+test::CurveBytes random_scalar(Random& random) {
+  test::CurveBytes scalar;
+  for (auto& byte : scalar) byte = static_cast<std::uint8_t>(random());
   return scalar;
+}
+
+TEST(FrequentSigner, EveryExampleGetsItsVerdictOnBothPaths) {
+  for (const SignatureExample& example : signature_examples()) {
+    SCOPED_TRACE(example.name);
+    const PublicKey key = *PublicKey::from_bytes(test::unhex(example.key));
+    const Signature signature = *Signature::from_bytes(test::unhex(example.signature));
+    EXPECT_EQ(libsodium_accepts(key, example.message, signature), example.valid);
+    EXPECT_EQ(test::fast_path_accepts(key, example.message, signature), example.valid);
+    EXPECT_EQ(FrequentSigner::for_key(key) != nullptr, example.valid_key);
+  }
+  EXPECT_TRUE(check_fast_verification());
 }
 
 TEST(FrequentSigner, JudgesSoundAndSpoiltSignaturesAsLibsodium) {
@@ -48,46 +48,64 @@ TEST(FrequentSigner, JudgesSoundAndSpoiltSignaturesAsLibsodium) {
   constexpr int kSignatures = 400;
   for (int which = 0; which < kKeys; ++which) {
     const SecretKey key = *SecretKey::from_seed(bytes_of(random, SecretKey::kSeedSize));
-    const FrequentSigner signer(key.public_key());
+    const auto signer = FrequentSigner::for_key(key.public_key());
     for (int i = 0; i < kSignatures; ++i) {
       const std::string message = bytes_of(random, random() % 300);
       Signature signature = key.sign(message);
-      ASSERT_TRUE(signer.accepts(message, signature));
+      ASSERT_TRUE(signer->accepts(message, signature));
       signature.bytes.at(random() % Signature::kSize) ^= static_cast<std::uint8_t>(1U << (random() % 8));
-      ASSERT_EQ(signer.accepts(message, signature), sodium_accepts(key.public_key(), message, signature));
+      ASSERT_EQ(signer->accepts(message, signature), libsodium_accepts(key.public_key(), message, signature));
     }
   }
 }
 
-// Such a key is a sound one with a point of order 8 added. Libsodium takes one of eight of its signatures.
-TEST(FrequentSigner, JudgesKeysOfMixedOrderAsLibsodium) {
-  Random random(8);
-  const PublicKey eighth =
-      *PublicKey::from_bytes(test::unhex("26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05"));
-  Scalar secret;
-  crypto_core_ed25519_scalar_random(secret.data());
-  PublicKey sound;
-  PublicKey mixed;
-  ASSERT_EQ(crypto_scalarmult_ed25519_base_noclamp(sound.bytes.data(), secret.data()), 0);
-  ASSERT_EQ(crypto_core_ed25519_add(mixed.bytes.data(), sound.bytes.data(), eighth.bytes.data()), 0);
-  const FrequentSigner signer(mixed);
-  int accepted = 0;
-  constexpr int kSignatures = 400;
-  for (int i = 0; i < kSignatures; ++i) {
-    const std::string message = bytes_of(random, 40);
-    Scalar once;
-    crypto_core_ed25519_scalar_random(once.data());
-    Signature signature;
-    ASSERT_EQ(crypto_scalarmult_ed25519_base_noclamp(signature.bytes.data(), once.data()), 0);
-    Scalar product;
-    crypto_core_ed25519_scalar_mul(product.data(), challenge(signature, mixed, message).data(), secret.data());
-    crypto_core_ed25519_scalar_add(signature.bytes.data() + 32, once.data(), product.data());
-    const bool good = sodium_accepts(mixed, message, signature);
-    accepted += good ? 1 : 0;
-    ASSERT_EQ(signer.accepts(message, signature), good);
+/// Compares both paths on every point of small order added to R, each with S, S + L and S + 15 L. Returns the number of
+/// signatures that they accept.
+unsigned accepted_with_every_torsion_of_r(test::SignatureRecipe recipe, const std::string& message) {
+  const auto signer = FrequentSigner::for_key(test::craft_signature(recipe, message).key);
+  unsigned accepted = 0;
+  for (recipe.r_torsion = 0; recipe.r_torsion < test::kCofactor; ++recipe.r_torsion) {
+    for (const unsigned orders : {0U, 1U, 15U}) {
+      recipe.orders_added = orders;
+      const auto [key, signature] = test::craft_signature(recipe, message);
+      const bool valid = libsodium_accepts(key, message, signature);
+      EXPECT_EQ(signer && signer->accepts(message, signature), valid) << key.hex() << " " << to_hex(signature.view());
+      accepted += valid ? 1 : 0;
+    }
   }
-  EXPECT_GT(accepted, 0);
-  EXPECT_LT(accepted, kSignatures / 2);
+  return accepted;
+}
+
+// About one of the eight values of R satisfies the equation, whatever the orders of the key and of R are.
+TEST(FrequentSigner, AgreesWithLibsodiumOnPointsOfSmallAndMixedOrder) {
+  Random random(8);
+  constexpr int kMessages = 6;
+  for (unsigned torsion = 0; torsion < test::kCofactor; ++torsion) {
+    unsigned accepted = 0;
+    for (int i = 0; i < kMessages; ++i) {
+      const std::string message = bytes_of(random, 40);
+      const test::CurveBytes secret = random_scalar(random);
+      const test::CurveBytes nonce = random_scalar(random);
+      accepted += accepted_with_every_torsion_of_r({.secret = secret, .nonce = nonce, .key_torsion = torsion}, message);
+      EXPECT_EQ(accepted_with_every_torsion_of_r({.nonce = nonce, .key_torsion = torsion}, message), 0U) << "small key";
+      EXPECT_EQ(accepted_with_every_torsion_of_r({.secret = secret, .key_torsion = torsion}, message), 0U) << "small R";
+    }
+    EXPECT_GT(accepted, 0U) << torsion;
+  }
+}
+
+TEST(FrequentSigner, LibsodiumOnlyDropsTheTablesAndBuildsNone) {
+  FrequentSigners signers;
+  const PublicKey key = SecretKey::from_seed(std::string(SecretKey::kSeedSize, 'k'))->public_key();
+  const auto has_tables_after_many_signatures = [&] {
+    for (std::size_t good = 0; good < kGoodBeforeTables; ++good) signers.count_good(key);
+    return signers.find(key) != nullptr;
+  };
+  ASSERT_TRUE(has_tables_after_many_signatures());
+  signers.set_libsodium_only(true);
+  EXPECT_FALSE(has_tables_after_many_signatures());
+  signers.set_libsodium_only(false);
+  EXPECT_TRUE(has_tables_after_many_signatures());
 }
 
 TEST(FrequentSigner, HasTablesAfterManyGoodSignaturesAndMakesRoom) {

@@ -52,6 +52,7 @@ TEST(Configuration, ReadsEverySetting) {
   EXPECT_EQ(read->pool_envelopes_max, 5U);
   EXPECT_EQ(read->submissions_max, 10'000U);
   EXPECT_FALSE(read->production);
+  EXPECT_FALSE(read->libsodium_only);
   ASSERT_EQ(read->readers.size(), 1U);
   EXPECT_TRUE(read->readers[0].contains(boost::asio::ip::make_address("192.0.2.9")));
 }

@@ -1,0 +1,11 @@
+// Runs the start-up check of the fast signature path and prints its result. CMakeLists.txt links this with one guard
+// removed at a time.
+#include <cstdio>
+
+#include "proto/signature_rules.h"
+
+int main() {
+  const auto checked = kimberlite::check_fast_verification();
+  std::puts(checked ? "every verdict is right" : checked.error().message.c_str());
+  return checked ? 0 : 1;
+}
