@@ -34,7 +34,6 @@ class ReadyNetwork : public DaemonNetwork {
  public:
   explicit ReadyNetwork(const NetworkOptions& options = {}) : DaemonNetwork(options) {
     start_ready(*this);
-    if (!options.daemon.empty()) return;  // the first release has none
     for (const std::string& code : codes()) {
       cli::HttpGet http(address(code).http, kHttpMs);
       if (!wait_until(kPatienceMs, [&] { return http.get("/v1/participants?limit=1").has_value(); }))

@@ -103,15 +103,6 @@ cli::NewNetwork make(const NetworkOptions& options, const std::filesystem::path&
   wanted.genesis->mutable_parameters()->set_node_change_rest_hours(0);  // tests change them as often as they like
   auto made = cli::write_network(wanted, folder, first_port);
   if (!made) give_up(made.error().to_string());
-  // Release 0.1.0 refuses settings that it does not know.
-  if (!options.daemon.empty())
-    for (const auto& node : made->client.nodes) {
-      const auto file = folder / "nodes" / node.name / "kimberlited.toml";
-      std::string text = read_text(file);
-      const std::size_t setting = text.find("public_address");
-      text.erase(setting, text.find('\n', setting) + 1 - setting);
-      write_text(file, text);
-    }
   return *std::move(made);
 }
 
@@ -191,9 +182,10 @@ DaemonNetwork::DaemonNetwork(const NetworkOptions& options)
   if (!options.archive.empty()) leave_old_host();
 }
 
-// The ports of an archive are fixed, and may be taken at the usual address.
+// The ports of an archive are fixed, and several tests may unpack it at the same time. Each network therefore listens
+// on a loopback address of its own, derived from its reserved port range.
 void DaemonNetwork::leave_old_host() {
-  const std::string host = "127.1.1.1";
+  const std::string host = "127.1." + std::to_string(ports_.first() / 256) + "." + std::to_string(ports_.first() % 256);
   for (const auto& code : codes_) {
     move_to(code, host);
     std::map<std::string, std::string> peers;

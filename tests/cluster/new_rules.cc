@@ -5,6 +5,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
+#include "kimberlite/v1/meetings.pb.h"
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/rules.pb.h"
 #include "proto/event.h"
@@ -14,6 +15,7 @@ namespace kimberlite::cluster {
 namespace {
 
 constexpr std::int64_t kOpenMs = 11LL * 24 * 3600 * 1000;  // a day more than the least
+constexpr std::int64_t kMeetingMs = 24LL * 3600 * 1000;
 
 std::string signed_by_root(DaemonNetwork& network, const std::string& code, const google::protobuf::Message& content) {
   const auto signer = network.wallet().root(code);
@@ -22,6 +24,18 @@ std::string signed_by_root(DaemonNetwork& network, const std::string& code, cons
 }
 
 }  // namespace
+
+std::string meeting_convened(DaemonNetwork& network, const std::string& code, const std::string& id) {
+  const auto status = network.client(code).status();
+  if (!status) throw std::runtime_error(status.error().to_string());
+  v1::MeetingConvene content;
+  content.set_id(id);
+  content.set_kind("plenary");
+  content.set_place("Gaborone");
+  content.set_begins_ms(status->ledger_time_ms());
+  content.set_ends_ms(status->ledger_time_ms() + kMeetingMs);
+  return signed_by_root(network, network.genesis().genesis->chair().chair(), content);
+}
 
 std::string motion(DaemonNetwork& network, const std::string& code, const std::string& id) {
   const auto status = network.client(code).status();
@@ -41,9 +55,17 @@ std::string rules_begin(DaemonNetwork& network, std::uint32_t number) {
 }
 
 std::string verdict(DaemonNetwork& network, const std::string& code, const std::string& envelope) {
-  const auto answer = network.client(code).submit(envelope, kPatienceMs);
-  if (!answer) return answer.error().to_string();
-  return answer->outcome() == v1::OUTCOME_FINAL ? "final" : answer->refusal().reason();
+  std::string said;
+  wait_until(kPatienceMs, [&] {
+    const auto answer = network.client(code).submit(envelope, kPatienceMs);
+    if (!answer) {
+      said = answer.error().to_string();
+      return answer.error().reason != Reason::UNAVAILABLE;
+    }
+    said = answer->outcome() == v1::OUTCOME_FINAL ? "final" : answer->refusal().reason();
+    return true;
+  });
+  return said;
 }
 
 bool wait_rules_known(DaemonNetwork& network, const std::string& code, std::uint32_t number, std::int64_t timeout_ms) {

@@ -17,6 +17,16 @@ namespace {
 
 constexpr int kExitTooOld = 3;
 
+TEST(TooOldNode, KeepsNewRulesFromBeginningWhileItIsConnected) {
+  DaemonNetwork network({.daemon = KIMBERLITED_NEXT_PATH});
+  const std::string& late = network.codes().front();
+  const std::string& through = network.codes().back();
+  network.upgrade(late);  // this build, which knows one rules version less than the others
+  start_ready(network);
+  ASSERT_TRUE(wait_rules_known(network, through, 3, kPatienceMs));
+  EXPECT_EQ(verdict(network, through, rules_begin(network, 4)), "NODES_NOT_READY");
+}
+
 TEST(TooOldNode, EndsWithAReasonAndGoesOnAfterItsUpgrade) {
   ReadyNetwork network({.daemon = KIMBERLITED_NEXT_PATH});
   const std::string& late = network.codes().front();

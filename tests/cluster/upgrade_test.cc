@@ -1,5 +1,6 @@
-// A network of the last release goes over to this build, one node after another, under load; then its rules change. A
-// program of its own, for it needs that release's daemon:
+// A network of the last release is upgraded to this build, one node after another, under load. Halfway, the next rules
+// version begins, so that both builds must agree under both versions. This is a program of its own, because it needs
+// that release's daemon:
 //   KIMBERLITE_PREVIOUS=$(tests/cluster/previous-daemon) build/release/tests/cluster/upgrade_tests
 #include <gtest/gtest.h>
 #include <signal.h>
@@ -27,38 +28,38 @@ std::string peer_faults(DaemonNetwork& network, const std::string& code) {
   return name == std::string::npos ? "" : metrics->substr(name + 1, metrics->find('\n', name + 1) - name - 1);
 }
 
-TEST(Upgrade, OneNodeAfterAnotherAndThenTheRules) {
+TEST(Upgrade, BothBuildsAgreeUnderBothRulesVersions) {
   const char* previous = std::getenv("KIMBERLITE_PREVIOUS");
   ASSERT_NE(previous, nullptr) << "set KIMBERLITE_PREVIOUS to what tests/cluster/previous-daemon prints";
   constexpr std::size_t kFirstNumber = 1;
   constexpr std::size_t kEnvelopes = 20'000;  // more than the test waits for
   constexpr std::size_t kBetweenSteps = 50;
-  ReadyNetwork network({.rules = 1, .daemon = previous});
+  ReadyNetwork network({.rules = kRulesBeforeUpgrade, .daemon = previous});
   Load load(network, kFirstNumber, kEnvelopes);
   ASSERT_TRUE(load.wait_more(kBetweenSteps)) << network.describe();
 
+  const std::string& halfway = network.codes()[1];
+  const std::string& last = network.codes().back();
+  std::string expected = "NOT_YET_IN_FORCE";
   for (const auto& code : network.codes()) {
     ASSERT_EQ(network.signal(code, SIGTERM), 0) << code;
     network.upgrade(code);
     network.start(code);
     ASSERT_TRUE(network.wait_ready(code, kPatienceMs)) << code << network.describe();
-    EXPECT_EQ(verdict(network, code, motion(network, code, "MO-" + code)), "NOT_YET_IN_FORCE");
-    if (code != network.codes().back()) {
-      EXPECT_EQ(verdict(network, code, rules_begin(network, 2)), "NODES_NOT_READY");
-      const auto status = network.run_cli({"status"});
-      EXPECT_NE(status.output.find(network.codes().back()), std::string::npos) << status.output;
-    }
     ASSERT_TRUE(load.wait_more(kBetweenSteps)) << code << network.describe();
+    EXPECT_EQ(verdict(network, code, meeting_convened(network, code, "AT-" + code)), expected) << code;
+    done(network, {"status"});
+    if (code == halfway) {
+      ASSERT_TRUE(wait_rules_known(network, code, kRulesAfterUpgrade, kPatienceMs)) << network.describe();
+      ASSERT_EQ(verdict(network, code, rules_begin(network, kRulesAfterUpgrade)), "final");
+      ASSERT_TRUE(load.wait_more(kBetweenSteps)) << code << network.describe();
+      expected = "final";
+      EXPECT_EQ(verdict(network, last, meeting_convened(network, last, "AT-OLD-NODE")), expected);
+    }
     // Also of those that are still of the last release: they cut off who sends them what they do not know.
     for (const auto& each : network.codes()) EXPECT_EQ(peer_faults(network, each), "kimberlite_peer_faults 0") << each;
   }
 
-  const std::string& through = network.codes().front();
-  ASSERT_TRUE(wait_rules_known(network, through, 2, kPatienceMs)) << network.describe();
-  done(network, {"rules", "begin", "2"});
-  for (const auto& code : network.codes())
-    EXPECT_EQ(verdict(network, code, motion(network, code, "MO-" + code)), "final");
-  ASSERT_TRUE(load.wait_more(kBetweenSteps)) << network.describe();
   load.stop();
   EXPECT_EQ(load.refusals(), std::vector<std::string>{});
   ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();

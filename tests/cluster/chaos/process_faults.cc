@@ -10,7 +10,6 @@ namespace {
 
 constexpr std::int64_t kReadyMs = 60'000;
 constexpr int kExitRefused = 3;
-constexpr std::uint32_t kNewRules = 2;  // those of this build
 
 Result<ActiveFault> kill_nodes(Stage& stage, Chance& chance) {
   const auto victims = draw_victims(stage, chance);
@@ -72,21 +71,23 @@ Result<ActiveFault> rolling_restart(Stage& stage, Chance& chance) {
                      .heal = []() -> Result<void> { return {}; }};
 }
 
-/// A new event must be refused at the door: peers of the earlier build would cut off whoever passed it on.
+/// An event of the next rules version must be refused until that version begins.
 Result<void> expect_too_early(Stage& stage, std::size_t node) {
   const std::string& code = stage.code(node);
-  const auto verdict = cluster::verdict(stage.network(), code, cluster::motion(stage.network(), code, "MO-EARLY"));
+  const auto verdict =
+      cluster::verdict(stage.network(), code, cluster::meeting_convened(stage.network(), code, "EARLY"));
   if (verdict == reason_name(Reason::NOT_YET_IN_FORCE)) return {};
-  return fail(Reason::NOT_YET_IN_FORCE, code, "a motion before its rules got this answer: " + verdict);
+  return fail(Reason::NOT_YET_IN_FORCE, code, "an event before its rules got this answer: " + verdict);
 }
 
 /// Every node is upgraded: the new rules begin, and a new event counts.
 Result<void> begin_new_rules(Stage& stage, std::size_t node) {
   auto& network = stage.network();
   const std::string& code = stage.code(node);
-  if (!cluster::wait_rules_known(network, code, kNewRules, kReadyMs))
+  if (!cluster::wait_rules_known(network, code, cluster::kRulesAfterUpgrade, kReadyMs))
     return fail(Reason::NODES_NOT_READY, code, "was not told by all nodes that they know the new rules");
-  for (const auto& envelope : {cluster::rules_begin(network, kNewRules), cluster::motion(network, code, "MO-FIRST")}) {
+  for (const auto& envelope : {cluster::rules_begin(network, cluster::kRulesAfterUpgrade),
+                               cluster::meeting_convened(network, code, "FIRST")}) {
     const auto call = submit(stage, node, network.client(code), envelope, kReadyMs);
     if (call.answer != Answer::kFinal) return fail(Reason::UNAVAILABLE, code, "new rules: " + call.reason);
   }

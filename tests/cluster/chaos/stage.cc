@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "tests/cluster/chaos/links/tcp_relay.h"
+#include "tests/cluster/new_rules.h"
 
 namespace kimberlite::chaos {
 
@@ -23,7 +24,7 @@ Stage::Stage(const StageOptions& options) : lives_(options.nodes) {
   cluster::NetworkOptions wanted;
   wanted.nodes = options.nodes;
   wanted.daemon = options.previous;
-  wanted.rules = options.previous.empty() ? 0 : 1;
+  wanted.rules = options.previous.empty() ? 0 : cluster::kRulesBeforeUpgrade;
   network_ = std::make_unique<cluster::DaemonNetwork>(wanted);
   make_links(options, std::move(packets));
   make_disks(mounts);
