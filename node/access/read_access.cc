@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/roll/signing_key.h"
@@ -15,16 +16,33 @@ std::unexpected<Error> refuse(const std::string& why) {
   return fail(Reason::PASS_REFUSED, "pass", why);
 }
 
-Result<Reader> reader_of(const ledger::Transaction& state, const v1::KeyRecord& key) {
+bool is_member_at(const ledger::Transaction& state, std::string_view party, TimeMs time) {
+  const auto participant = state.find<v1::ParticipantRecord>(party);
+  return participant && participant->admitted_ms() <= time.value && participant->withdrawn_ms() == 0;
+}
+
+/// Returns whether a former participant applied again with this key after it left.
+bool has_reapplied(const ledger::Transaction& state, const v1::KeyRecord& key) {
+  const auto participant = state.find<v1::ParticipantRecord>(key.party());
+  const auto application = state.find<v1::ApplicationRecord>(key.party());
+  return participant && application && application->received_ms() >= participant->withdrawn_ms() &&
+         application->root_key() == key.public_key();
+}
+
+// A registered key does not prove membership: applicants have one, and so do participants that the genesis document
+// admits on a later date.
+Result<Reader> reader_of(const ledger::Transaction& state, const v1::KeyRecord& key, TimeMs time) {
   const auto participant = state.find<v1::ParticipantRecord>(key.party());
   const auto observer = state.find<v1::ObserverRecord>(key.party());
   const bool left = (participant && participant->withdrawn_ms() != 0) || (observer && observer->left_ms() != 0);
-  if (left) return refuse(key.party() + " left the scheme: read with the key of somebody who is in it");
+  if (left && !has_reapplied(state, key))
+    return refuse(key.party() + " left the scheme: read with the key of somebody who is in it");
   switch (key.kind()) {
     case v1::KEY_KIND_ROOT:
     case v1::KEY_KIND_BODY:
     case v1::KEY_KIND_NODE:
-      return Reader{Sight::kEverything};
+      return is_member_at(state, key.party(), time) ? Reader{Sight::kEverything}
+                                                    : Reader{Sight::kOwnApplication, key.party()};
     case v1::KEY_KIND_TRADER:
       return Reader{Sight::kOwnParcels, key.party(), key.holder()};
     case v1::KEY_KIND_OBSERVER:
@@ -41,9 +59,14 @@ Result<Reader> holder_of_key(const PublicKey& key, std::string_view party, const
   const ledger::Transaction records(state);
   const TimeMs time = ledger::current_time(records, ledger::load_network(records), block_time);
   const auto record = ledger::key_in_force(records, key, party, time);
-  auto reader = record ? reader_of(records, *record) : refuse(record.error().message);
+  auto reader = record ? reader_of(records, *record, time) : refuse(record.error().message);
   if (reader) reader->key = key;
   return reader;
+}
+
+bool is_member(std::string_view party, const StateReader& state, TimeMs block_time) {
+  const ledger::Transaction records(state);
+  return is_member_at(records, party, ledger::current_time(records, ledger::load_network(records), block_time));
 }
 
 // Streams and pages show the same pass again and again.
@@ -74,7 +97,8 @@ Result<Reader> ReadAccess::holder_of(const std::string& text, const Moment& mome
   auto reader = holder_of_key(pass->key, pass->party, moment.state, moment.block_time);
   if (!reader) return reader;
   reader->until = pass->until;
-  reader->is_at_home = reader->sight == Sight::kEverything && pass->party == rules_.node;
+  const bool is_government = reader->sight == Sight::kEverything || reader->sight == Sight::kOwnApplication;
+  reader->is_at_home = is_government && pass->party == rules_.node;
   return reader;
 }
 

@@ -70,5 +70,7 @@ class ReadAccess {
 /// Who holds this key, and so reads. PASS_REFUSED, with the cause: the key is not in force for the party, or none that
 /// reads.
 Result<Reader> holder_of_key(const PublicKey& key, std::string_view party, const StateReader& state, TimeMs block_time);
+/// Returns whether the party is a participant that has been admitted and has not left.
+bool is_member(std::string_view party, const StateReader& state, TimeMs block_time);
 
 }  // namespace kimberlite::access

@@ -46,6 +46,12 @@ bool names(const v1::CertificateRecord& certificate, const Reader& reader) {
          (certificate.importer() == reader.participant && certificate.importer_trader() == reader.trader);
 }
 
+bool is_review_of_reader(const RecordKind* kind, const std::optional<std::string>& value, const Reader& reader) {
+  v1::ReviewRecord review;
+  return kind != nullptr && kind->type == v1::ReviewRecord::descriptor() && value && review.ParseFromString(*value) &&
+         review.participant() == reader.participant;
+}
+
 /// A report that its team still signs and the participant concerned comments on. The observers of the team have to read
 /// it.
 bool is_discussed_without(const v1::ReviewRecord& review, const Reader& reader) {
@@ -95,6 +101,9 @@ Result<void> may_observe(const Reader& reader, std::string_view key, const Recor
 std::unexpected<Error> not_for(const Reader& reader, std::string_view what, std::string_view whose) {
   std::string message = "the log is for its members: read it with the key of " + std::string(whose) +
                         " (--read-as CODE), or from an address that the node's operator names (access.readers)";
+  if (reader.sight == Sight::kOwnApplication)
+    message +=
+        ". " + reader.participant + " is not admitted yet, so its key reads only its application and its reviews";
   if (!reader.unknown_name.empty())
     message += ". This node does not know the name " + quoted_excerpt(reader.unknown_name) +
                " for itself: ask it by its address, or have its operator set listen.public_address";
@@ -110,6 +119,7 @@ Result<void> may_read_record(const Reader& reader, std::string_view key, const s
     const bool whole = kind == nullptr || !value || !tells_dollars(*kind->type);
     return whole ? may_observe(reader, key, kind, value) : not_for(reader, key, "a participant");
   }
+  if (reader.sight == Sight::kOwnApplication && is_review_of_reader(kind, value, reader)) return {};
   if (reader.sight == Sight::kOwnParcels && is_held(kind, value, reader)) return {};
   if (reader.sight != Sight::kOwnParcels || !is_certificate(kind)) return not_for(reader, key, "a participant");
   v1::CertificateRecord certificate;

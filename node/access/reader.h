@@ -15,15 +15,16 @@ namespace kimberlite::access {
 
 /// What somebody may see.
 enum class Sight {
-  kEverything,     ///< members, and everybody where the log is public
-  kWithoutValues,  ///< observers: everything but what a certificate says in dollars, and reports still being discussed
-  kOwnParcels,     ///< traders: the certificates that name them, their licences and notes, and what is open
-  kOpenRecords,    ///< anybody: the roll, measures and decisions; of a certificate, what its paper is worth
+  kEverything,      ///< members, and everybody where the log is public
+  kWithoutValues,   ///< observers: everything but what a certificate says in dollars, and reports still being discussed
+  kOwnParcels,      ///< traders: the certificates that name them, their licences and notes, and what is open
+  kOwnApplication,  ///< parties that are not admitted yet: their own reviews, and the open records
+  kOpenRecords,     ///< anybody: the roll, measures and decisions; of a certificate, what its paper is worth
 };
 
 struct Reader {
   Sight sight = Sight::kOpenRecords;
-  std::string participant = {};       ///< of a trader: who registered it; of an observer: its own code
+  std::string participant = {};       ///< of a trader: who registered it; of an observer or applicant: its own code
   std::string trader = {};            ///< its pseudonym
   std::optional<PublicKey> key = {};  ///< that he showed; nullopt: none
   TimeMs until = {};                  ///< when he needs a new pass; 0: never

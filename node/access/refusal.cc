@@ -15,14 +15,17 @@
 namespace kimberlite::access {
 namespace {
 
-/// Whether a trader may read what this event of his is about.
-bool is_his(const Reader& trader, const StateReader& state, const v1::Event& event) {
+/// Returns whether the signer may read the record that its event concerns.
+bool may_read_subject(const Reader& signer, const StateReader& state, const v1::Event& event) {
   const std::string number = event_certificate_number(event);
   const std::string key = ledger::key_of<v1::CertificateRecord>(number);
   if (const auto certificate = number.empty() ? std::nullopt : state.get(key))
-    return may_read_record(trader, key, certificate).has_value();
+    return may_read_record(signer, key, certificate).has_value();
   const auto content = open_event(event);
-  return content && content->kind->option->signed_by() == v1::EventOption::TRADER;
+  if (!content) return false;
+  if (signer.sight == Sight::kOwnParcels) return content->kind->option->signed_by() == v1::EventOption::TRADER;
+  const std::string subject = needed_record(*content);
+  return subject.empty() || may_read_record(signer, subject, state.get(subject)).has_value();
 }
 
 }  // namespace
@@ -33,10 +36,12 @@ ledger::Refusal told_refusal(const StateReader& state, TimeMs block_time, const 
   const auto network = ledger::Transaction(state).find<v1::NetworkRecord>();
   if (!network || network->log_readers() == v1::LOG_READERS_PUBLIC) return refusal;
   const auto signer = holder_of_key(envelope.key(), content.participant(), state, block_time);
-  // Whose key is none is told so, and nothing of the state.
-  if (!signer || signer->sight != Sight::kOwnParcels) return refusal;
+  // A member's delegate or recovery key has no access scope of its own, but it acts for that member.
+  if (!signer && is_member(content.participant(), state, block_time)) return refusal;
+  const Reader reader = signer.value_or(Reader{});
+  if (reader.sight == Sight::kEverything || reader.sight == Sight::kWithoutValues) return refusal;
   const bool about_event = refusal.field.starts_with("events[");
-  if (about_event && !is_his(*signer, state, content.events(static_cast<int>(refusal.event_index))))
+  if (about_event && !may_read_subject(reader, state, content.events(static_cast<int>(refusal.event_index))))
     refusal.message = "why is told to those who may read what this is about";
   return refusal;
 }

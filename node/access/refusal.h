@@ -10,7 +10,8 @@
 namespace kimberlite::access {
 
 /// The refusal, with its message only if the signer may read what it is about: everybody where the log is public,
-/// participants and observers elsewhere, traders of what names them. Reason and field always stay.
+/// participants and observers elsewhere, traders of what names them. Applicants and former participants get the message
+/// only for records that they may read. Reason and field always stay.
 ledger::Refusal told_refusal(const StateReader& state, TimeMs block_time, const OpenedEnvelope& envelope,
                              ledger::Refusal refusal);
 

@@ -199,7 +199,8 @@ Result<void> explain_nothing(Database& database, const std::string& table, const
   if ((!asks_roll && !asks_type) || condition.value == kAll) return {};
   auto found =
       database.prepare(asks_roll ? "SELECT 1 FROM participants WHERE key = ?1 UNION ALL "
-                                   "SELECT 1 FROM observers WHERE key = ?1"
+                                   "SELECT 1 FROM observers WHERE key = ?1 UNION ALL "
+                                   "SELECT 1 FROM applications WHERE key = ?1"
                                  : "SELECT 1 WHERE 'text' = coalesce((SELECT typeof(\"" + column.name + "\") FROM \"" +
                                        table + "\" WHERE \"" + column.name + "\" IS NOT NULL LIMIT 1), 'text')");
   if (!found) return std::unexpected(found.error());

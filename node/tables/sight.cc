@@ -9,6 +9,7 @@
 
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/reviews.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/tables/schema_tables.h"
 
@@ -23,6 +24,9 @@ constexpr std::string_view kOpenViews[] = {kCheck,         "published",      "de
                                            "issuing_keys", "parameters_now", "duties",    "review_terms"};
 /// The dollars that observers see (views/dollars.sql), beside those of the views above.
 constexpr std::string_view kDollars = "dollars";
+
+/// The only view beside the open ones that an applicant may query.
+constexpr std::string_view kToday = "today";
 
 /// What looks odd, what is usual, and who was reviewed. Only who sees all that a participant does can judge it: of his
 /// own parcels a trader would be told that its reports are missing.
@@ -45,6 +49,7 @@ struct RecordNames {
   std::set<std::string, std::less<>> held;  ///< a trader has rows of his own in them
   std::set<std::string, std::less<>> certificates;
   std::set<std::string, std::less<>> members;
+  std::set<std::string, std::less<>> reviews;  ///< a subset of `members`, in which an applicant has rows of its own
 };
 
 const RecordNames& record_names() {
@@ -57,7 +62,10 @@ const RecordNames& record_names() {
                      : certificate       ? names.certificates
                      : held              ? names.held
                                          : names.members;
-      for (const MessageTable& table : record_tables(kind)) theirs.insert(table.name);
+      for (const MessageTable& table : record_tables(kind)) {
+        theirs.insert(table.name);
+        if (kind.type == v1::ReviewRecord::descriptor()) names.reviews.insert(table.name);
+      }
     }
     return names;
   }();
@@ -157,6 +165,18 @@ Result<void> narrow_to_carats(Database& database, std::string& statements) {
   return {};
 }
 
+/// Restricts the tables that may_ask() allows an applicant to the rows of its own reviews.
+Result<void> restrict_to_own_reviews(Database& database) {
+  std::string statements =
+      "CREATE TEMP VIEW today AS SELECT * FROM main.today "
+      "WHERE record = 'review' AND participant = (SELECT participant FROM reader);";
+  for (const std::string& name : record_names().reviews) {
+    statements.append("CREATE TEMP VIEW ").append(name).append(" AS SELECT * FROM main.").append(name);
+    statements.append(" WHERE key IN (SELECT key FROM main.reviews JOIN reader USING (participant));");
+  }
+  return database.run(statements);
+}
+
 }  // namespace
 
 Result<void> may_ask(const Reader& reader, const Question& question) {
@@ -164,6 +184,7 @@ Result<void> may_ask(const Reader& reader, const Question& question) {
   const std::string& table = question.table;
   const bool open = table.empty() || names.open.contains(table) || is_one_of(kOpenViews, table);
   if (open || reader.sight == Sight::kEverything || reader.sight == Sight::kWithoutValues) return {};
+  if (reader.sight == Sight::kOwnApplication && (names.reviews.contains(table) || table == kToday)) return {};
   const bool of_trader =
       reader.sight == Sight::kOwnParcels && !names.members.contains(table) && !judges_participants(table);
   if (of_trader) return {};
@@ -175,6 +196,7 @@ Result<void> may_ask(const Reader& reader, const Question& question) {
 Result<void> narrow(Database& database, const Reader& reader) {
   if (reader.sight == Sight::kEverything || reader.sight == Sight::kOpenRecords) return {};
   TRY(name_reader(database, reader));
+  if (reader.sight == Sight::kOwnApplication) return restrict_to_own_reviews(database);
   const bool own = reader.sight == Sight::kOwnParcels;
   std::string statements = "BEGIN;";
   Result<void> tables = own ? narrow_to_parcels(database, statements) : narrow_to_carats(database, statements);

@@ -200,7 +200,9 @@ HttpAnswer table_answer(const HttpParts& parts, const HttpQuestion& question) {
   const auto may = [&](const access::Reader& reader) { return tables::may_ask(reader, *asked); };
   const auto reader = parts.reader(question.caller, may);
   if (!reader) return refusal_answer(reader.error());
-  if (reader->sight == access::Sight::kOpenRecords && asked->table == tables::kCheck &&
+  const bool is_outsider =
+      reader->sight == access::Sight::kOpenRecords || reader->sight == access::Sight::kOwnApplication;
+  if (is_outsider && asked->table == tables::kCheck &&
       !guesses.take(asker_of(question.caller.address, question.forwarded_for)))
     return refusal_answer(
         {Reason::OVERLOADED, "number",

@@ -58,9 +58,10 @@ UNION ALL
 SELECT member, 'report to sign', id, date(reported, comment_days || ' days'), leader, 'review', NULL
 FROM reviews r JOIN review_terms USING (kind) JOIN members m ON m.key = r.key
 WHERE state = 'reported' AND member NOT IN (SELECT party FROM reviews_signatures s WHERE s.key = r.key)
-UNION ALL  -- who applies for admission has no key yet
+UNION ALL  -- an applicant can comment only if it applied with a key
 SELECT participant, 'report to comment on', id, date(reported, comment_days || ' days'), leader, 'review', NULL
-FROM reviews JOIN review_terms USING (kind) WHERE state = 'reported' AND NOT commented AND participant IN roll
+FROM reviews JOIN review_terms USING (kind) WHERE state = 'reported' AND NOT commented
+  AND (participant IN roll OR participant IN (SELECT key FROM applications WHERE admitted IS NULL AND root_key IS NOT NULL))
 UNION ALL
 SELECT leader, 'report to publish', id, date(reported, comment_days || ' days'), participant, 'review', NULL
 FROM reviews JOIN review_terms USING (kind) WHERE state = 'reported'

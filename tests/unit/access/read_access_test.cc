@@ -65,6 +65,48 @@ TEST_F(ReadAccessTest, TheKeySaysWhatItsHolderSees) {
   EXPECT_EQ(own->trader, usual_trader("EC"));
 }
 
+v1::Event application_of(const test::Signer& applicant) {
+  return with(R"({"action":"roll.apply","name":"An applicant","authorities":"Ministry of Mining"})",
+              {{"code", applicant.party}, {"root_key", applicant.public_key().hex()}});
+}
+
+TEST_F(ReadAccessTest, AnApplicantReadsOnlyOpenRecordsAndItsOwnReviews) {
+  accept(world_, root("EC"), application_of(root("KE")));
+  accept(world_, body("BW"), production(world_, kNumber, "EC"));
+  const Reader applicant = reader(pass(root("KE"))).value();
+  EXPECT_EQ(applicant.sight, Sight::kOwnApplication);
+  const auto reads = [&](const std::string& key) { return shown_record(applicant, key, world_.state().get(key)); };
+  EXPECT_TRUE(reads("application/KE"));
+  EXPECT_THAT(test::error_of(reads("certificate/BW-0000001")).message, HasSubstr("KE is not admitted yet"));
+  EXPECT_FALSE(may_read_log(applicant));
+  EXPECT_FALSE(may_list_records(applicant, "certificate/"));
+  EXPECT_FALSE(may_try(applicant, root("BW").public_key().hex()));
+  v1::ReviewRecord review;
+  for (const std::string reviewed : {"KE", "BW"}) {
+    review.set_participant(reviewed);
+    EXPECT_EQ(may_read_record(applicant, "review/RM-1", review.SerializeAsString()).has_value(), reviewed == "KE");
+  }
+}
+
+TEST_F(ReadAccessTest, AParticipantReadsEverythingOnlyFromTheDayOfItsAdmission) {
+  auto participant = world_.state().record<v1::ParticipantRecord>("participant/IN");
+  participant.set_admitted_ms(world_.now().value + kDayMs);
+  world_.state().put("participant/IN", participant);
+  for (const test::Signer& key : {root("IN"), body("IN"), node("IN")})
+    EXPECT_EQ(reader(pass(key))->sight, Sight::kOwnApplication);
+  EXPECT_EQ(reader(pass(root("IN")), true)->sight, Sight::kEverything) << "a public log is open to everybody";
+  world_.advance_days(1);
+  EXPECT_EQ(reader(pass(root("IN")))->sight, Sight::kEverything);
+}
+
+TEST_F(ReadAccessTest, AFormerParticipantThatAppliesAgainIsAnApplicant) {
+  accept(world_, root("AE"), withdraw());
+  expect_refused(pass(root("AE")), "left the scheme");
+  accept(world_, root("EC"), application_of(root("AE")));
+  EXPECT_EQ(reader(pass(root("AE"))).value().sight, Sight::kOwnApplication);
+  EXPECT_FALSE(reader(pass(body("AE"))));
+}
+
 TEST_F(ReadAccessTest, WithoutAPassTheAddressCounts) {
   EXPECT_EQ(reader("")->sight, Sight::kOpenRecords);
   EXPECT_EQ(reader("", false, "10.1.2.3")->sight, Sight::kEverything);

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "kimberlite/v1/envelope.pb.h"
+#include "kimberlite/v1/reviews.pb.h"
 #include "tests/world/events.h"
 #include "tests/world/keys.h"
 #include "tests/world/ledger.h"
@@ -44,6 +45,26 @@ TEST_F(RefusalTest, ATraderIsNotToldWhomAnothersCertificateNames) {
   EXPECT_THAT(refusal.field, HasSubstr("number"));
   EXPECT_THAT(refusal.message, Not(HasSubstr("EC")));
   EXPECT_THAT(told(trader("AE"), void_certificate(kNumber)).message, Not(HasSubstr("BW")));
+}
+
+TEST_F(RefusalTest, AFormerParticipantLearnsNothingAboutACertificate) {
+  EXPECT_THAT(told(body("AE"), confirm(kNumber, "BW")).message, HasSubstr("EC"));
+  accept(world_, root("AE"), withdraw());
+  EXPECT_THAT(told(body("AE"), confirm(kNumber, "BW")).message, Not(HasSubstr("EC")));
+}
+
+TEST_F(RefusalTest, AnApplicantLearnsOnlyAboutItsOwnReviews) {
+  accept(world_, root("EC"),
+         with(R"({"action":"roll.apply","code":"KE","name":"Kenya","authorities":"Ministry of Mining"})",
+              {{"root_key", root("KE").public_key().hex()}}));
+  v1::ReviewRecord review;
+  review.set_state(v1::REVIEW_STATE_INVITED);
+  for (const std::string reviewed : {"KE", "BW"}) {
+    review.set_participant(reviewed);
+    world_.state().put("review/RM-1", review);
+    const v1::Event comment = Said(R"({"action":"review.comment","id":"RM-1","text":"We disagree."})").event;
+    EXPECT_EQ(told(root("KE"), comment).message.contains("those who may read"), reviewed != "KE");
+  }
 }
 
 TEST_F(RefusalTest, WhoeverMayReadItIsToldAll) {
