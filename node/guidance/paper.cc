@@ -67,16 +67,13 @@ const v1::VerdictOption& words_of(v1::PaperVerdict verdict) {
 }
 
 // Of a certificate that was corrected, papers with the figures of before are still about.
-PaperJudgement judge_weight(const v1::CertificateRecord& certificate, std::int64_t stated_centicarats) {
+PaperJudgement judge_weight(const v1::CertificateRecord& certificate, std::int64_t stated_centicarats,
+                            const std::vector<std::int64_t>& earlier_centicarats) {
   if (stated_centicarats == certificate.weight_centicarats()) return judgement(v1::PAPER_VERDICT_VALID);
-  const auto is_correction = [](const v1::HistoryLine& line) { return line.event() == "cert.correct"; };
-  const auto corrections = std::ranges::count_if(certificate.history(), is_correction);
-  // The record keeps the first weight, from number 2 of the rules on, and none between that and the last.
-  const bool was_stated = corrections > 1 || certificate.first_weight_centicarats() == 0 ||
-                          certificate.first_weight_centicarats() == stated_centicarats;
-  if (corrections == 0 || !was_stated) return judgement(v1::PAPER_VERDICT_ALTERED);
-  const auto lines = std::views::reverse(certificate.history());
-  return judgement(v1::PAPER_VERDICT_CORRECTED, &*std::ranges::find_if(lines, is_correction));
+  if (std::ranges::find(earlier_centicarats, stated_centicarats) != earlier_centicarats.end())
+    for (const v1::HistoryLine& line : std::views::reverse(certificate.history()))
+      if (line.event() == "cert.correct") return judgement(v1::PAPER_VERDICT_CORRECTED, &line);
+  return judgement(v1::PAPER_VERDICT_ALTERED);
 }
 
 PaperJudgement judgement_on(v1::PaperVerdict verdict) {
@@ -110,7 +107,8 @@ PaperJudgement judge_paper(const StateReader& state, TimeMs block_time, const Pa
     add(worst, judgement(v1::PAPER_VERDICT_NOT_CLEARED));
   if (certificate.second_papers() > 0 && has_open_incident(state, question.number))
     add(worst, judgement(v1::PAPER_VERDICT_SECOND_PAPER));
-  if (question.stated_centicarats) add(worst, judge_weight(certificate, *question.stated_centicarats));
+  if (question.stated_centicarats)
+    add(worst, judge_weight(certificate, *question.stated_centicarats, question.earlier_centicarats));
   return worst;
 }
 

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/types.h"
@@ -33,13 +34,15 @@ struct PaperQuestion {
   std::string_view number;
   std::optional<std::int64_t> stated_centicarats;  ///< the weight that the paper states; nullopt: nobody looked
   bool hears_all = true;  ///< whether the state is today's: a node that hears of nobody denies no number
+  std::vector<std::int64_t> earlier_centicarats = {};  ///< the certificate's weights so far (weight_history.h)
 };
 
 /// From the state, which also has measures and reports on papers. `block_time`: of the state's block.
 PaperJudgement judge_paper(const StateReader& state, TimeMs block_time, const PaperQuestion& question);
 
-/// VALID, CORRECTED (the paper says what the certificate said before) or ALTERED.
-PaperJudgement judge_weight(const v1::CertificateRecord& certificate, std::int64_t stated_centicarats);
+/// Returns VALID for the current weight, CORRECTED for one of `earlier_centicarats`, and ALTERED for any other.
+PaperJudgement judge_weight(const v1::CertificateRecord& certificate, std::int64_t stated_centicarats,
+                            const std::vector<std::int64_t>& earlier_centicarats);
 
 /// In English, with everything filled in: "The goods came to EC-BE-ANTWERP on 2007-01-05."
 std::string filled_in(std::string_view text, const PaperJudgement& judgement);

@@ -50,12 +50,14 @@ Result<Statement> trace(Database& database, const std::string& number) {
   return prepared;
 }
 
-Result<Statement> check(Database& database, const std::string& number) {
+Result<Statement> check(Database& database, const std::string& typed) {
+  const std::string number = typed_number(typed).number;
+  if (number.empty()) return fail(Reason::MALFORMED_NUMBER, "number", number_fault(typed));
   // Of the whole ledger, whoever asks.
   auto prepared = database.prepare(
       "SELECT asked.number, iif(c.key IS NULL, 'no', 'yes') AS genuine, c.state, c.issued, "
       "  (SELECT max(at) FROM main.certificates_history h WHERE h.key = c.key) AS changed, clock AS as_of "
-      "FROM (SELECT upper(?) AS number) asked, main.tables LEFT JOIN main.certificates c ON c.key = asked.number");
+      "FROM (SELECT ? AS number) asked, main.tables LEFT JOIN main.certificates c ON c.key = asked.number");
   if (!prepared) return std::unexpected(prepared.error());
   prepared->bind(0, std::string_view(number));
   return prepared;

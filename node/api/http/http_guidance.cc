@@ -6,17 +6,22 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/http/waited.h"
 #include "node/guidance/actions.h"
 #include "node/guidance/next_block.h"
 #include "node/guidance/paper.h"
+#include "node/guidance/weight_history.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
+#include "proto/base/formats.h"
+#include "proto/block.h"
+#include "proto/envelope.h"
 #include "proto/schema.h"
 
 namespace kimberlite::api {
@@ -34,7 +39,9 @@ Result<PaperAsked> paper_asked(const tables::Question& question) {
   PaperAsked asked;
   for (const tables::Condition& condition : question.conditions) {
     if (condition.column == "number") {
-      asked.number = absl::AsciiStrToUpper(condition.value);
+      asked.number = typed_number(condition.value).number;
+      if (asked.number.empty() && !condition.value.empty())
+        return fail(Reason::MALFORMED_NUMBER, "number", number_fault(condition.value));
     } else if (condition.column == "carats") {
       const auto weight = parse_hundredths(condition.value);
       if (!weight) return fail(Reason::BAD_AMOUNT, "carats", "the weight on the paper in carats, such as 490.00");
@@ -46,6 +53,23 @@ Result<PaperAsked> paper_asked(const tables::Question& question) {
   if (asked.number.empty())
     return fail(Reason::BAD_REQUEST, "number", "the number on the paper, such as number=BW-0000001");
   return asked;
+}
+
+/// Fails with UNAVAILABLE if this node cannot read the envelope from its log.
+Result<v1::Envelope> logged_envelope(const storage::Snapshot& snapshot, const Digest& id) {
+  const auto unreadable =
+      fail(Reason::UNAVAILABLE, "carats",
+           "this node cannot read the certificate's earlier weights from its log: ask another node");
+  const auto location = snapshot.find_envelope(id);
+  if (!location) return unreadable;
+  const auto leaves = snapshot.leaves(location->index, 1, kEnvelopeBytesMax);
+  if (!leaves || leaves->empty()) return unreadable;
+  const auto accepted = decode_accepted_leaf(leaves->front());
+  v1::SignedEnvelope signed_envelope;
+  v1::Envelope envelope;
+  if (!accepted || !signed_envelope.ParseFromString(*accepted) || !envelope.ParseFromString(signed_envelope.payload()))
+    return unreadable;
+  return envelope;
 }
 
 /// A row that grows by columns. What is empty is NULL.
@@ -76,14 +100,20 @@ Result<Answer> checked_paper(const HttpParts& parts, const tables::Question& que
   const auto snapshot = parts.snapshot();
   const TimeMs block_time = snapshot->tip().block_time_ms;
   const bool hears_all = parts.readiness().ready;
-  const guidance::PaperJudgement judgement = guidance::judge_paper(
-      *snapshot, block_time,
-      {.number = asked->number, .stated_centicarats = asked->stated_centicarats, .hears_all = hears_all});
-  const v1::VerdictOption& words = guidance::words_of(judgement.verdict);
-
   v1::CertificateRecord certificate;
   const auto value = snapshot->get(ledger::key_of<v1::CertificateRecord>(asked->number));
   const bool found = value && certificate.ParseFromString(*value);
+  Result<std::vector<std::int64_t>> earlier;
+  if (asked->stated_centicarats && *asked->stated_centicarats != certificate.weight_centicarats())
+    earlier = guidance::weight_history(certificate, [&](const Digest& id) { return logged_envelope(*snapshot, id); });
+  if (!earlier) return std::unexpected(earlier.error());
+  const guidance::PaperJudgement judgement = guidance::judge_paper(*snapshot, block_time,
+                                                                   {.number = asked->number,
+                                                                    .stated_centicarats = asked->stated_centicarats,
+                                                                    .hears_all = hears_all,
+                                                                    .earlier_centicarats = *earlier});
+  const v1::VerdictOption& words = guidance::words_of(judgement.verdict);
+
   TimeMs changed;
   TimeMs corrected;
   for (const v1::HistoryLine& line : certificate.history()) {
@@ -107,7 +137,7 @@ Result<Answer> checked_paper(const HttpParts& parts, const tables::Question& que
   row.add("day", judgement.at.value == 0 ? "" : format_date(day_of(judgement.at)));
   row.add("corrected", corrected);
   if (found && asked->stated_centicarats)
-    row.add("weight", name_of(guidance::judge_weight(certificate, *asked->stated_centicarats).verdict));
+    row.add("weight", name_of(guidance::judge_weight(certificate, *asked->stated_centicarats, *earlier).verdict));
   // The sentences before their places are filled in, for whoever says them in another language.
   row.add("text_words", judgement.text);
   row.add("order_words", words.order());

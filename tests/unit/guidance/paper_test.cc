@@ -3,9 +3,11 @@
 
 #include <gtest/gtest.h>
 
+#include <map>
 #include <set>
 #include <string>
 
+#include "node/guidance/weight_history.h"
 #include "node/ledger/rules_number/rules_number.h"
 #include "tests/world/ledger.h"
 
@@ -73,15 +75,68 @@ TEST(Paper, ExpiresByTheDayAlone) {
   EXPECT_EQ(judged(other, shipped).verdict, v1::PAPER_VERDICT_VALID) << "what left in time may arrive later";
 }
 
-TEST(Paper, WithAnotherWeightIsAlteredOrFromBeforeACorrection) {
-  World world(small_genesis(rules_known()));
-  const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_HELD);
-  EXPECT_EQ(judged(world, number, kWeight).verdict, v1::PAPER_VERDICT_HELD);
-  EXPECT_EQ(judged(world, number, kWeight + 5).verdict, v1::PAPER_VERDICT_ALTERED);
-  ASSERT_EQ(world.submit(body("BW"), correct(number, kWeight + 5)).verdict(), "accepted");
-  EXPECT_EQ(judged(world, number, kWeight + 5).verdict, v1::PAPER_VERDICT_HELD);
-  EXPECT_EQ(judged(world, number, kWeight).verdict, v1::PAPER_VERDICT_CORRECTED);
-  EXPECT_EQ(judged(world, number, kWeight + 6).verdict, v1::PAPER_VERDICT_ALTERED);
+/// A ledger that keeps its accepted envelopes, as a node's log does.
+class LoggedWorld {
+ public:
+  explicit LoggedWorld(std::uint32_t rules) : world(small_genesis(rules)) {
+    world.applied = [this](const EnvelopePtr& envelope, const StateChanges&) {
+      log_.emplace(envelope->id(), envelope->envelope());
+    };
+  }
+
+  [[nodiscard]] v1::PaperVerdict verdict(const std::string& number, std::int64_t stated) const {
+    const auto lookup = [this](const Digest& id) -> Result<v1::Envelope> { return log_.at(id); };
+    const auto earlier = weight_history(world.state().certificate(number), lookup).value();
+    const PaperQuestion question{.number = number, .stated_centicarats = stated, .earlier_centicarats = earlier};
+    return judge_paper(world.state(), world.now(), question).verdict;
+  }
+
+  World world;
+
+ private:
+  std::map<Digest, v1::Envelope> log_;
+};
+
+TEST(Paper, WithAnotherWeightIsCorrectedOnlyIfTheLedgerHeldThatWeight) {
+  for (std::uint32_t rules = 1; rules <= rules_known(); ++rules) {
+    SCOPED_TRACE(rules);
+    LoggedWorld ledger(rules);
+    const std::string number = certificate_in(ledger.world, v1::CERTIFICATE_STATE_HELD);
+    for (std::int64_t corrections = 0; corrections <= 3; ++corrections) {
+      const std::int64_t current = kWeight + 10 * corrections;
+      if (corrections > 0) accept(ledger.world, body("BW"), correct(number, current));
+      EXPECT_EQ(ledger.verdict(number, current), v1::PAPER_VERDICT_HELD);
+      for (std::int64_t earlier = kWeight; earlier < current; earlier += 10)
+        EXPECT_EQ(ledger.verdict(number, earlier), v1::PAPER_VERDICT_CORRECTED) << earlier;
+      for (const std::int64_t forged : {std::int64_t{0}, kWeight + 5, current + 10, 100 * kWeight})
+        EXPECT_EQ(ledger.verdict(number, forged), v1::PAPER_VERDICT_ALTERED) << forged << " after " << corrections;
+    }
+  }
+}
+
+TEST(Paper, AReplacementKeepsTheWeightWithWhichItWasIssued) {
+  LoggedWorld ledger(rules_known());
+  World& world = ledger.world;
+  const std::string lost_number = certificate_in(world, v1::CERTIFICATE_STATE_LOST);
+  const std::string number = "BW-0000777";
+  accept(world, body("BW"), replace(world, number, lost_number, "EC"));
+  accept(world, body("EC"), arrive(number), hold(number));
+  accept(world, body("BW"), correct(number, kWeight + 10), correct(number, kWeight + 20));
+  EXPECT_EQ(ledger.verdict(number, kWeight), v1::PAPER_VERDICT_CORRECTED);
+  EXPECT_EQ(ledger.verdict(number, kWeight + 5), v1::PAPER_VERDICT_ALTERED);
+}
+
+TEST(Paper, AWeightOfAnotherCertificateInTheSameEnvelopeIsAltered) {
+  LoggedWorld ledger(rules_known());
+  World& world = ledger.world;
+  const std::vector<v1::Event> both{event_of(production(world, kNumber, "EC")),
+                                    event_of(production(world, "BW-0000002", "EC", 2 * kWeight))};
+  ASSERT_EQ(world.submit(body("BW"), both).verdict(), "accepted");
+  accept(world, body("BW"), ship(kNumber));
+  accept(world, body("EC"), arrive(kNumber), hold(kNumber));
+  accept(world, body("BW"), correct(kNumber, kWeight + 10), correct(kNumber, kWeight + 20));
+  EXPECT_EQ(ledger.verdict(kNumber, kWeight), v1::PAPER_VERDICT_CORRECTED);
+  EXPECT_EQ(ledger.verdict(kNumber, 2 * kWeight), v1::PAPER_VERDICT_ALTERED);
 }
 
 TEST(Paper, OfAnExporterThatMayNotTradeIsNotCleared) {

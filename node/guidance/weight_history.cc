@@ -1,0 +1,42 @@
+#include "node/guidance/weight_history.h"
+
+#include <optional>
+#include <ranges>
+#include <set>
+#include <string>
+
+#include "kimberlite/v1/event.pb.h"
+#include "proto/event.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+std::optional<std::int64_t> weight_set_by(const v1::Event& event) {
+  if (event.has_certificate_issue()) return event.certificate_issue().weight_centicarats();
+  if (event.has_certificate_replace()) return event.certificate_replace().weight_centicarats();
+  if (event.has_certificate_correct()) return event.certificate_correct().weight_centicarats();
+  return std::nullopt;
+}
+
+}  // namespace
+
+Result<std::vector<std::int64_t>> weight_history(const v1::CertificateRecord& certificate,
+                                                 const EnvelopeLookup& lookup) {
+  std::set<std::string> envelope_ids;
+  for (const v1::HistoryLine& line : std::views::reverse(certificate.history()))
+    if (line.event() == "cert.correct" && envelope_ids.size() < kCorrectionsReadMax)
+      envelope_ids.insert(line.envelope_id());
+  std::vector<std::int64_t> weights;
+  if (envelope_ids.empty()) return weights;
+  envelope_ids.insert(certificate.history(0).envelope_id());
+  for (const std::string& id : envelope_ids) {
+    const auto envelope = lookup(Digest::from_bytes(id).value_or(Digest{}));
+    if (!envelope) return std::unexpected(envelope.error());
+    for (const v1::Event& event : envelope->events())
+      if (const auto weight = weight_set_by(event); weight && event_certificate_number(event) == certificate.number())
+        weights.push_back(*weight);
+  }
+  return weights;
+}
+
+}  // namespace kimberlite::guidance
