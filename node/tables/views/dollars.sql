@@ -1,8 +1,10 @@
--- What participants exported and imported in dollars, a quarter after the quarter ended: all that observers see of dollars.
--- Three certificates or more stand behind each line, so that none tells the price of one. For the same reason there are no
--- sums over these lines, and no later correction moves them: a reader who asks twice would see what it changed.
+-- What participants exported and imported in dollars: all that observers see of dollars, and all that `published` may repeat.
+-- A row covers a span of quarters in one year, from `first_quarter` to `quarter`, and appears a quarter after the span ended.
+-- On a members-only log a span grows until it has three certificates besides those of its largest partner, who could otherwise
+-- subtract its own. The next span starts after it, so spans are disjoint. On a public log a span is one quarter with three
+-- certificates. Later corrections never change a row, because a reader who queries twice would see the difference.
 CREATE VIEW dollars AS
-WITH corrections AS (
+WITH RECURSIVE corrections AS (
   SELECT c.exporter AS participant, c.shipped,
          substr(c.shipped, 1, 4) || 'Q' || ((CAST(substr(c.shipped, 6, 2) AS INTEGER) + 2) / 3) AS quarter, e.at,
          n.value_cents - (
@@ -19,9 +21,29 @@ WITH corrections AS (
   SELECT participant, quarter, CAST(total(cents) AS INTEGER) AS cents FROM corrections
   WHERE at >= date(substr(quarter, 1, 4) || '-01-01', '+' || (3 * substr(quarter, 6) + 3) || ' months')
   GROUP BY participant, quarter
+), bounds(first, last) AS (
+  VALUES (1, 1), (1, 2), (1, 3), (1, 4), (2, 2), (2, 3), (2, 4), (3, 3), (3, 4), (4, 4)
+), by_partner AS (
+  SELECT participant, flow, year, first, last, sum(certificates) AS certificates, sum(cents) AS cents
+  FROM flows JOIN bounds ON CAST(substr(quarter, 6) AS INTEGER) BETWEEN first AND last
+  WHERE (SELECT clock FROM tables) >= date(year || '-01-01', '+' || (3 * last + 3) || ' months')
+  GROUP BY participant, flow, year, first, last, partner
+), privacy(is_public) AS (
+  SELECT EXISTS (SELECT 1 FROM network WHERE log_readers = 'public')
+), shortest AS (  -- for each first quarter, the shortest span with enough certificates
+  SELECT participant, flow, year, first, min(last) AS last, certificates, cents
+  FROM (SELECT participant, flow, year, first, last, sum(certificates) AS certificates, sum(cents) AS cents
+        FROM by_partner, privacy WHERE first = last OR NOT is_public
+        GROUP BY participant, flow, year, first, last
+        HAVING sum(certificates) - iif(is_public, 0, max(certificates)) >= 3)
+  GROUP BY participant, flow, year, first
+), spans AS (
+  SELECT shortest.* FROM shortest, privacy WHERE first = 1 OR is_public
+  UNION
+  SELECT n.* FROM spans s JOIN shortest n USING (participant, flow, year) WHERE n.first = s.last + 1
 )
-SELECT f.participant, f.flow, f.quarter, sum(f.certificates) AS certificates,
-       sum(f.cents) - iif(f.flow = 'export', coalesce(l.cents, 0), 0) AS cents
-FROM flows f LEFT JOIN later l USING (participant, quarter)
-WHERE (SELECT clock FROM tables) >= date(substr(f.quarter, 1, 4) || '-01-01', '+' || (3 * substr(f.quarter, 6) + 3) || ' months')
-GROUP BY f.participant, f.flow, f.quarter HAVING sum(f.certificates) >= 3;
+SELECT s.participant, flow, year || 'Q' || last AS quarter, certificates,
+       s.cents - coalesce(sum(l.cents), 0) AS cents, year || 'Q' || first AS first_quarter
+FROM spans s LEFT JOIN later l ON flow = 'export' AND l.participant = s.participant
+                                  AND l.quarter BETWEEN year || 'Q' || first AND year || 'Q' || last
+GROUP BY s.participant, flow, year, last;

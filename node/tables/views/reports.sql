@@ -19,16 +19,43 @@ WINDOW versions AS (PARTITION BY participant, period ORDER BY log_index, positio
 
 -- The year of each participant as everybody may know it: what it reported, six months after that (Gaborone, 2006). A figure adds
 -- ten trillion at most, so that no sum overflows. Whole years were published before the ledger began.
+-- On a members-only log, a reported value of trade appears only if it equals the sum of the year's first spans in `dollars`.
+-- Any other value, subtracted from those spans or from an earlier version of the report, could be the price of one parcel.
+-- The value of production is withheld if it merely repeats the value of a half-year's exports that is not released.
 CREATE VIEW published AS
-SELECT substr(period, 1, 4) AS year, participant, sum(min(produced_centicarats, most)) AS mined_centicarats,
-       sum(min(produced_cents, most)) AS mined_cents, sum(min(exported_certificates, most)) AS exports,
-       sum(min(exported_centicarats, most)) AS exported_centicarats, sum(min(exported_cents, most)) AS exported_cents,
-       sum(min(imported_certificates, most)) AS imports, sum(min(imported_centicarats, most)) AS imported_centicarats,
-       sum(min(imported_cents, most)) AS imported_cents, group_concat(period, ' ') AS periods
-FROM vintages, tables, (SELECT 1000000000000000 AS most)
-WHERE date(since, iif(length(period) = 4, '0 months', '+6 months')) <= clock
-  AND date(until, iif(length(period) = 4, '0 months', '+6 months')) > clock
-GROUP BY substr(period, 1, 4), participant;
+WITH due AS (
+  SELECT vintages.*, produced_cents = (
+           SELECT sum(cents) FROM sums s WHERE what = 'export' AND s.participant = vintages.participant
+             AND substr(s.period, 1, 4) || 'H' || ((substr(s.period, 6) + 1) / 2) = vintages.period) AS repeats_exports
+  FROM vintages, tables
+  WHERE date(since, iif(length(period) = 4, '0 months', '+6 months')) <= clock
+    AND date(until, iif(length(period) = 4, '0 months', '+6 months')) > clock
+), years AS (
+  SELECT substr(period, 1, 4) AS year, participant, sum(min(produced_centicarats, most)) AS mined_centicarats,
+         sum(min(produced_cents, most)) AS mined_cents, sum(min(exported_certificates, most)) AS exports,
+         sum(min(exported_centicarats, most)) AS exported_centicarats, sum(min(exported_cents, most)) AS exported_cents,
+         sum(min(imported_certificates, most)) AS imports, sum(min(imported_centicarats, most)) AS imported_centicarats,
+         sum(min(imported_cents, most)) AS imported_cents, group_concat(period, ' ') AS periods,
+         total(repeats_exports) > 0 AS repeats_exports
+  FROM due, (SELECT 1000000000000000 AS most) GROUP BY substr(period, 1, 4), participant
+), released AS (
+  SELECT participant, substr(quarter, 1, 4) AS year, flow,
+         sum(cents) OVER (PARTITION BY participant, flow, substr(quarter, 1, 4) ORDER BY quarter) AS cents
+  FROM dollars
+), privacy(is_public) AS (
+  SELECT EXISTS (SELECT 1 FROM network WHERE log_readers = 'public')
+)
+SELECT year, participant, mined_centicarats,
+       iif(is_public OR NOT repeats_exports OR (participant, year, 'export', mined_cents) IN released, mined_cents, NULL)
+         AS mined_cents,
+       exports, exported_centicarats,
+       iif(is_public OR exported_cents = 0 OR (participant, year, 'export', exported_cents) IN released, exported_cents, NULL)
+         AS exported_cents,
+       imports, imported_centicarats,
+       iif(is_public OR imported_cents = 0 OR (participant, year, 'import', imported_cents) IN released, imported_cents, NULL)
+         AS imported_cents,
+       periods
+FROM years, privacy ORDER BY year, participant;
 
 -- What the participants decided.
 CREATE VIEW decisions AS
@@ -81,8 +108,9 @@ SELECT participant, p.name, year, section, item, certificates, centicarats, cent
 FROM lines LEFT JOIN participants p ON p.key = participant
 ORDER BY participant, year, part, place;
 
--- What looks odd, for observers, who see no dollars of single certificates.
+-- What looks odd, for observers, who see no dollars of single certificates. A03 compares a quarter's reported dollars with the
+-- ledger's, which `dollars` may be withholding.
 CREATE VIEW anomalies_without_values AS
-SELECT indicator, subject, period, quantity, iif(indicator = 'A07', NULL, value) AS value,
-       iif(indicator IN ('A02', 'A07', 'A28'), NULL, detail) AS detail, level
-FROM anomalies;
+SELECT indicator, subject, period, quantity, iif(indicator = 'A07' OR compares_dollars, NULL, value) AS value,
+       iif(indicator IN ('A02', 'A07', 'A28') OR compares_dollars, NULL, detail) AS detail, level
+FROM (SELECT *, indicator = 'A03' AND quantity LIKE '%usd%' AS compares_dollars FROM anomalies);

@@ -159,7 +159,8 @@ TEST(Sight, DollarsStandStillAndTellNoPriceOfOneCertificate) {
   Database database = Database::open(file, Database::Mode::kWrite).value();
   const Answer lines = answer_of(database, "dollars?limit=1000&order=quarter");
   ASSERT_GT(lines.rows.size(), 10U);
-  EXPECT_EQ(lines.columns, (std::vector<std::string>{"participant", "flow", "quarter", "certificates", "cents"}));
+  EXPECT_EQ(lines.columns,
+            (std::vector<std::string>{"participant", "flow", "quarter", "certificates", "cents", "first_quarter"}));
   for (const auto& row : lines.rows) {
     EXPECT_GE(std::stoi(row[3].text), 3) << row[0].text << ' ' << row[2].text;
     EXPECT_LE(row[2].text, "2007Q3") << "on 31 March 2008 the last quarter may still change";
@@ -238,6 +239,29 @@ TEST(Sight, AnObserverReadsAReportOnceItIsPublishedOrOfHisOwnTeam) {
   EXPECT_EQ(rows({Sight::kWithoutValues, "CSC"}, "reviews"), 3U) << "that there is a review is no secret";
 }
 
+TEST(Sight, AnApplicantSeesOnlyOpenTablesAndItsOwnReviews) {
+  const test::TemporaryFolder folder;
+  const std::filesystem::path file = folder.path() / "tables.sqlite";
+  std::filesystem::copy_file(test::year_tables(), file);
+  write_reviews(file);
+  Database database = Database::open(file, Database::Mode::kWrite).value();
+  ASSERT_TRUE(database.run(
+      "INSERT INTO applications (key, code, root_key) VALUES ('KE', 'KE', 'ab');"
+      "UPDATE reviews SET kind = 'experts', commented = 0, participant = iif(key = 'RV-OBSERVER', 'KE', 'BW')"));
+  const Reader applicant{Sight::kOwnApplication, "KE"};
+  ASSERT_TRUE(narrow(database, applicant));
+  std::size_t own_rows = 0;
+  for (const auto& [name, answer] : everything(database, applicant)) {
+    if (may_ask({}, {.table = name})) continue;
+    for (const auto& row : answer.rows) {
+      EXPECT_EQ(row.at(name == "today" ? 2 : 0).text, "RV-OBSERVER") << name;
+      ++own_rows;
+    }
+  }
+  EXPECT_EQ(own_rows, 6U) << "the review, its finding, comment, signature and observer, and the duty to comment";
+  for (const std::string_view list : {kTrace, kSearch}) EXPECT_FALSE(may_ask(applicant, {.table = std::string(list)}));
+}
+
 TEST(Sight, AnybodySeesWhatIsOpen) {
   const Reader anybody;
   Database database = opened();
@@ -255,6 +279,8 @@ TEST(Sight, AnybodySeesWhatIsOpen) {
   }
   const Answer known = answer_of(database, "check?number=BW-0002601");
   EXPECT_EQ(known.rows.at(0).at(1).text, "yes");
+  EXPECT_EQ(answer_of(database, "check?number=bw0002601").rows.at(0).at(1).text, "yes");
+  EXPECT_FALSE(ask(database, parse_question("check?number=BW-2601").value()));
   EXPECT_EQ(answer_of(database, "check?number=BW-9999999").rows.at(0).at(1).text, "no");
   EXPECT_FALSE(ask(database, {.table = "check"})) << "one at a time";
 }
