@@ -14,10 +14,21 @@ constexpr const char* kTable =
 }  // namespace
 
 Result<Notes> Notes::open(const std::filesystem::path& file) {
-  auto database = Database::open(file, Database::Mode::kWrite);
+  // The sqlite3 shell leaves an empty file when it backs up a database that does not exist.
+  auto database = Database::open(file, Database::Mode::kWriteAllowEmpty);
   if (!database) return std::unexpected(database.error());
   TRY(database->run(kTable));
   return Notes(*std::move(database));
+}
+
+std::string notes_file_warning(const std::filesystem::path& file) {
+  const std::string subject = "the offices' notes in " + file.string();
+  if (is_barred(file)) return subject + " cannot be opened: make it a file that the node's user can read and write";
+  const auto notes = Notes::open(file);
+  if (notes) return {};
+  const bool is_corrupt = notes.error().reason == Reason::STORE_CORRUPT;
+  return subject + " cannot be opened (" + notes.error().message + "): " +
+         (is_corrupt ? "restore the file from a backup, or move it away to start without notes" : "check the disk");
 }
 
 Result<std::int64_t> Notes::add(const Note& note) {

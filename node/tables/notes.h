@@ -28,7 +28,7 @@ struct Note {
 
 class Notes {
  public:
-  /// Makes the file if there is none. STORE_CORRUPT, STORE_IO.
+  /// Creates the database if the file is missing or empty. STORE_CORRUPT, STORE_IO.
   static Result<Notes> open(const std::filesystem::path& file);
   /// Its id is given here. OVERLOADED beyond kNotesOfOneMax.
   Result<std::int64_t> add(const Note& note);
@@ -41,5 +41,9 @@ class Notes {
   explicit Notes(Database database) : database_(std::move(database)) {}
   Database database_;
 };
+
+/// Opens the notes, which creates their file if necessary. Returns a warning for the operator if that fails, and an
+/// empty string otherwise. Thread-safe.
+std::string notes_file_warning(const std::filesystem::path& file);
 
 }  // namespace kimberlite::tables

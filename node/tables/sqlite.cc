@@ -143,7 +143,7 @@ Result<Database> Database::open(const std::filesystem::path& file, Mode mode) {
   if (mode == Mode::kWrite && std::filesystem::file_size(file, none) == 0 && !none)
     return fail(Reason::STORE_CORRUPT, file.string(), "the file is empty");
   sqlite3* opened = nullptr;
-  const int flags = mode == Mode::kWrite ? SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE : SQLITE_OPEN_READONLY;
+  const int flags = mode == Mode::kRead ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE;
   const int code = sqlite3_open_v2(file.c_str(), &opened, flags | SQLITE_OPEN_NOMUTEX, nullptr);
   Database database(opened);
   if (code != SQLITE_OK) return std::unexpected(error_of(opened, file.string()));

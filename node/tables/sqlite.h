@@ -49,9 +49,10 @@ class Statement {
 
 class Database {
  public:
-  enum class Mode { kRead, kWrite };
+  enum class Mode { kRead, kWrite, kWriteAllowEmpty };
   /// STORE_IO if it cannot be opened, or has no tables to read yet, STORE_CORRUPT if it is no database. `kWrite` makes
-  /// the file if there is none, and refuses an empty one as STORE_CORRUPT.
+  /// the file if there is none, and refuses an empty one as STORE_CORRUPT. `kWriteAllowEmpty` treats an empty file
+  /// as a new database.
   static Result<Database> open(const std::filesystem::path& file, Mode mode);
 
   /// Puts another database beside this one, under a name of this program's own. STORE_IO.

@@ -91,6 +91,13 @@ Result<json::object> answer_of(tables::Notes& notes, const HttpQuestion& questio
   return id ? Result<json::object>(json::object{{"id", *id}}) : std::unexpected(id.error());
 }
 
+/// refusal_answer() reports storage errors as tables that are being rebuilt. Notes cannot be rebuilt.
+Error error_for_client(const Error& error) {
+  if (error.reason != Reason::STORE_IO && error.reason != Reason::STORE_CORRUPT) return error;
+  return {Reason::UNAVAILABLE, "notes",
+          "this node cannot read or write its notes file: ask its operator to run `kimberlited doctor`"};
+}
+
 }  // namespace
 
 HttpAnswer notes_answer(const HttpParts& parts, const HttpQuestion& question) {
@@ -101,7 +108,7 @@ HttpAnswer notes_answer(const HttpParts& parts, const HttpQuestion& question) {
   if (!reader) return refusal_answer(reader.error());
   auto notes = tables::Notes::open(parts.notes());
   const auto answer = notes ? answer_of(*notes, question, *reader->key) : std::unexpected(notes.error());
-  if (!answer) return refusal_answer(answer.error());
+  if (!answer) return refusal_answer(error_for_client(answer.error()));
   return {200, "application/json", kNeverKept, false, json::serialize(*answer) + "\n"};
 }
 

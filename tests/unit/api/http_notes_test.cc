@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <filesystem>
+#include <fstream>
 #include <string>
 
 #include "node/tables/notes.h"
@@ -80,6 +82,24 @@ TEST_F(HttpNotesTest, OneCertificateHasNoEndlessRowOfThem) {
   const std::string note = R"({"about":"BW-0002601","text":"x"})";
   for (std::size_t count = 0; count < tables::kNotesOfOneMax; ++count) ASSERT_EQ(post(note).status, 200U);
   EXPECT_THAT(post(note).body, HasSubstr("take one away first"));
+}
+
+TEST_F(HttpNotesTest, AnEmptyFileIsANewDatabase) {
+  std::ofstream(parts_.notes()).close();
+  EXPECT_EQ(post(R"({"about":"BW-0002601","text":"seen at the counter"})").status, 200U);
+  EXPECT_THAT(get("BW-0002601").body, HasSubstr("seen at the counter"));
+}
+
+TEST_F(HttpNotesTest, ADamagedFileIsReportedAsSuchAndKept) {
+  EXPECT_EQ(tables::notes_file_warning(parts_.notes()), "");
+  EXPECT_GT(std::filesystem::file_size(parts_.notes()), 0U);
+  const std::string damaged(4'096, 'x');
+  std::ofstream(parts_.notes()) << damaged;
+  const HttpAnswer answer = get("BW-0002601");
+  EXPECT_EQ(answer.status, 503U);
+  EXPECT_THAT(answer.body, HasSubstr("notes file"));
+  EXPECT_THAT(tables::notes_file_warning(parts_.notes()), HasSubstr("restore the file from a backup"));
+  EXPECT_EQ(std::filesystem::file_size(parts_.notes()), damaged.size());
 }
 
 }  // namespace
