@@ -78,6 +78,12 @@ std::string chunk_of(const std::string& piece, bool chunked) {
   return std::string(size, end) + "\r\n" + piece + "\r\n";
 }
 
+/// While this is on, the kernel resets the connection when the socket is closed, also if the process is killed.
+void reset_on_close(boost::asio::ip::tcp::socket& socket, bool on) {
+  error_code ignored;
+  socket.set_option(boost::asio::socket_base::linger(on, 0), ignored);
+}
+
 bool is_read_only(http::verb method) {
   return method == http::verb::get || method == http::verb::head;
 }
@@ -133,8 +139,7 @@ bool HttpSession::take_body(std::size_t bytes, bool is_file) {
 
 // Without what is still to be sent, for which the system would hold memory.
 void HttpSession::abandon() {
-  error_code ignored;
-  stream_.tcp().socket().set_option(boost::asio::socket_base::linger(true, 0), ignored);
+  reset_on_close(stream_.tcp().socket(), true);
   stream_.tcp().close();
 }
 
@@ -266,11 +271,15 @@ void HttpSession::write_piece() {
   });
 }
 
-// In chunks, since nobody knows its length. To HTTP/1.0 its end is that of the connection.
+// In chunks, since nobody knows its length. To HTTP/1.0 its end is that of the connection, so only a reset can tell
+// such a client, for example nginx with its default settings, that the file is truncated.
 void HttpSession::start_file(HttpAnswer answer, bool has_body) {
   const bool chunked = response_.version() >= kHttp11;
   response_.chunked(chunked);
-  if (!chunked) response_.keep_alive(false);
+  if (!chunked) {
+    response_.keep_alive(false);
+    reset_on_close(stream_.tcp().socket(), true);
+  }
   std::ostringstream head;
   head << response_.base();
   if (!has_body) return write_file_piece(head.str());
@@ -299,6 +308,7 @@ void HttpSession::finish_answer() {
   serializer_.reset();
   release_body();
   if (keep_alive) return read_request();
+  reset_on_close(stream_.tcp().socket(), false);
   stream_.tcp().expires_after(kLingerTimeout);
   if (stream_.is_encrypted())
     return stream_.async_shutdown([self = shared_from_this()](const error_code&) { self->stream_.tcp().close(); });
