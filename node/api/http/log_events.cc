@@ -13,6 +13,9 @@ namespace {
 constexpr std::size_t kPageLeaves = 256;
 constexpr std::size_t kPageBytes = 64 * 1024;
 
+/// The event id of the position before the first leaf.
+constexpr std::string_view kBeforeFirstLeaf = "-1";
+
 Result<std::uint64_t> index_in(std::string_view text) {
   std::uint64_t index = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), index);
@@ -23,6 +26,7 @@ Result<std::uint64_t> index_in(std::string_view text) {
 }  // namespace
 
 Result<LogEvents> LogEvents::asked_by(const HttpQuestion& question, LogSize now) {
+  if (question.last_event == kBeforeFirstLeaf) return LogEvents(0);
   if (!question.last_event.empty()) {
     const auto last = index_in(question.last_event);
     return last ? Result<LogEvents>(LogEvents(*last + 1)) : std::unexpected(last.error());
@@ -39,7 +43,14 @@ std::string LogEvents::first(const Digest& chain_id, LogSize now) const {
   boost::json::object log{{"chain_id", chain_id.hex()}, {"log_size", now.value}, {"from", next_}};
   if (next_ > now.value)
     log["message"] = "this log ends before " + std::to_string(next_) + ": it is another one, or this node is behind";
-  return "event: log\ndata: " + boost::json::serialize(log) + "\n\n";
+  std::string text = "event: log\ndata: " + boost::json::serialize(log) + "\n";
+  // A client sends Last-Event-ID only after it has received an id. A stream that starts at leaf 0 of a log with leaves
+  // needs none, because the same request starts there again.
+  if (next_ > 0)
+    text += "id: " + std::to_string(next_ - 1) + "\n";
+  else if (now.value == 0)
+    text.append("id: ").append(kBeforeFirstLeaf).append("\n");
+  return text + "\n";
 }
 
 Result<std::string> LogEvents::next(const storage::Snapshot& snapshot) {

@@ -21,7 +21,8 @@ class LogEvents {
   static Result<LogEvents> asked_by(const HttpQuestion& question, LogSize now);
 
   [[nodiscard]] bool has_more(const storage::Snapshot& snapshot) const { return next_ < snapshot.tip().log_size.value; }
-  /// The event "log", which comes first: whose log this is, how long it is, and where the stream begins.
+  /// The event "log", which comes first: whose log this is, how long it is, and where the stream begins. Its id is
+  /// the index before that, so a client that reconnects before it has received a leaf misses none.
   [[nodiscard]] std::string first(const Digest& chain_id, LogSize now) const;
   /// What came since, as text; empty if nothing did. STORE_*.
   Result<std::string> next(const storage::Snapshot& snapshot);

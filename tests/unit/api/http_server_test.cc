@@ -114,6 +114,25 @@ TEST_F(HttpServerTest, TheLogSaysWhoseItIs) {
   EXPECT_THAT(begin, HasSubstr("\"log_size\":300,\"from\":999999"));
 }
 
+TEST_F(HttpServerTest, AClientThatReconnectsBeforeItsFirstLeafMissesNone) {
+  for (const std::size_t leaves : {0U, 100U}) {
+    const LogFixture shorter(leaves);
+    const auto before = start(shorter.parts());
+    HttpClient first(before->port());
+    first.send("GET /v1/log HTTP/1.1\r\nHost: n\r\n\r\n");
+    const std::string opening = first.read_until("\n\n");
+    const std::size_t id = opening.find("\nid: ");
+    ASSERT_NE(id, std::string::npos) << opening;
+    const std::string last_id = opening.substr(id + 5, opening.find('\n', id + 1) - id - 5);
+    // Meanwhile the log has grown to 300 leaves.
+    HttpClient second(server_->port());
+    second.send("GET /v1/log HTTP/1.1\r\nHost: n\r\nLast-Event-ID: " + last_id + "\r\n\r\n");
+    const std::string resumed = second.read_until("id: 299\n");
+    EXPECT_THAT(resumed, HasSubstr("\"from\":" + std::to_string(leaves) + "}"));
+    EXPECT_THAT(resumed, HasSubstr("id: " + std::to_string(leaves) + "\ndata: {\"index\""));
+  }
+}
+
 TEST_F(HttpServerTest, OtherMethodsAreRefusedAndToldWhich) {
   for (const char* method : {"POST", "PUT", "DELETE", "OPTIONS", "PATCH", "TRACE"}) {
     HttpClient client(server_->port());
