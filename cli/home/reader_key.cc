@@ -1,5 +1,6 @@
 #include "cli/home/reader_key.h"
 
+#include <algorithm>
 #include <chrono>
 #include <set>
 #include <sstream>
@@ -8,6 +9,7 @@
 
 #include "cli/home/wallet.h"
 #include "kimberlite/v1/genesis.pb.h"
+#include "proto/base/civil_time.h"
 #include "proto/read_pass.h"
 
 namespace kimberlite::cli {
@@ -15,6 +17,8 @@ namespace {
 
 /// Shorter than nodes allow, for clocks that differ.
 constexpr std::int64_t kHoldsMs = kReadPassMs * 2 / 3;
+/// A node that reports a false time obtains no token that is valid further in the future than this.
+constexpr std::int64_t kClockCorrectionMaxMs = kDayMs;
 
 struct KeyPlace {
   std::string party;
@@ -53,23 +57,38 @@ std::optional<int> rank(const std::filesystem::path& file) {
   return own ? 0 : body ? 1 : 2;
 }
 
-std::optional<KeyPlace> first_of_home(const std::filesystem::path& keys) {
-  std::set<std::tuple<int, std::string, std::filesystem::path>> places;
+bool is_founder(const v1::Genesis& genesis, const std::string& party) {
+  return std::ranges::any_of(genesis.participants(), [&](const auto& participant) {
+    return participant.code() == party && participant.admitted_ms() <= genesis.genesis_time_ms();
+  });
+}
+
+/// Among keys of equal rank a founder's comes first, because another party may not be admitted yet.
+std::optional<KeyPlace> first_of_home(const std::filesystem::path& keys, const v1::Genesis& genesis) {
+  std::set<std::tuple<int, bool, std::string, std::filesystem::path>> places;
   std::error_code status;
-  for (const auto& party : std::filesystem::directory_iterator(keys, status))
-    for (const auto& file : std::filesystem::directory_iterator(party.path(), status))
-      if (const auto ranked = rank(file.path())) places.emplace(*ranked, party.path().filename().string(), file.path());
+  for (const auto& folder : std::filesystem::directory_iterator(keys, status)) {
+    const std::string party = folder.path().filename().string();
+    for (const auto& file : std::filesystem::directory_iterator(folder.path(), status))
+      if (const auto ranked = rank(file.path()))
+        places.emplace(*ranked, !is_founder(genesis, party), party, file.path());
+  }
   if (places.empty()) return std::nullopt;
-  const auto& [ignored, party, file] = *places.begin();
+  const auto& [key_rank, joined_later, party, file] = *places.begin();
   return KeyPlace{party, file};
 }
 
 }  // namespace
 
-Result<std::string> ReaderKey::authorization(std::string_view node) const {
+std::int64_t node_clock_ahead_ms(TimeMs node_time) {
+  const std::int64_t now_ms = wall_time().value;
+  return std::clamp(node_time.value, now_ms - kClockCorrectionMaxMs, now_ms + kClockCorrectionMaxMs) - now_ms;
+}
+
+Result<std::string> ReaderKey::authorization(std::string_view node, std::int64_t clock_ahead_ms) const {
   std::call_once(opened_, [this] { key_.emplace(load_key(file_)); });
   if (!*key_) return std::unexpected(key_->error());
-  const TimeMs until{wall_time().value + kHoldsMs};
+  const TimeMs until{wall_time().value + clock_ahead_ms + kHoldsMs};
   return std::string(kBearer) + sign_read_pass(**key_, chain_id_, party_, node, until);
 }
 
@@ -78,7 +97,7 @@ Result<std::shared_ptr<const ReaderKey>> load_reader(const GlobalOptions& option
   if (options.read_as.empty() && !members) return nullptr;
   const std::filesystem::path keys = std::filesystem::path(options.home) / "keys";
   if (options.read_as.empty()) {
-    const auto first = first_of_home(keys);
+    const auto first = first_of_home(keys, *genesis.genesis);
     return first ? std::make_shared<const ReaderKey>(first->party, first->file, genesis.chain_id) : nullptr;
   }
   const auto named = place_named(keys, options.read_as);

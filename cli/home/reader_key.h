@@ -1,6 +1,7 @@
 // Whose key this machine shows to nodes whose log is for members. Thread-safe.
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
 #include <memory>
 #include <mutex>
@@ -10,11 +11,17 @@
 
 #include "cli/terminal/context.h"
 #include "proto/base/error.h"
+#include "proto/base/types.h"
 #include "proto/digest.h"
 #include "proto/ed25519.h"
 #include "proto/genesis.h"
 
 namespace kimberlite::cli {
+
+/// Returns how far a node's clock is ahead of this machine's, limited to one day in either direction. `node_time` is
+/// the ledger time of a status that has just arrived. REQUIRES: a wall-clock network; a replay network's time is
+/// simulated.
+std::int64_t node_clock_ahead_ms(TimeMs node_time);
 
 class ReaderKey {
  public:
@@ -22,9 +29,10 @@ class ReaderKey {
   ReaderKey(std::string party, std::filesystem::path file, Digest chain_id)
       : party_(std::move(party)), file_(std::move(file)), chain_id_(chain_id) {}
 
-  /// The field "authorization" of a question to the node of this participant: a new pass, signed by the key. Errors:
-  /// those of load_key.
-  [[nodiscard]] Result<std::string> authorization(std::string_view node) const;
+  /// Returns the "authorization" header for a request to the node of this participant: a new access token, signed by
+  /// the key. The token is dated by a clock that is `clock_ahead_ms` ahead of this machine's. Errors: those of
+  /// load_key.
+  [[nodiscard]] Result<std::string> authorization(std::string_view node, std::int64_t clock_ahead_ms = 0) const;
 
  private:
   const std::string party_;

@@ -10,6 +10,7 @@
 #include "cli/home/reader_key.h"
 #include "cli/nodes/node_connection.h"
 #include "node/tables/answer.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/gzip.h"
 #include "proto/base/printable.h"
 #include "proto/base/reason.h"
@@ -52,7 +53,11 @@ void HttpGet::ask_whose_node() {
   node_.emplace();  // this question is asked without the pass that waits for its answer
   boost::system::error_code no_json;
   const auto status = boost::json::parse(get("/v1/status").value_or("{}"), no_json);
-  if (!no_json && status.is_object()) node_ = text_at(status.get_object(), "participant");
+  if (no_json || !status.is_object()) return;
+  const boost::json::object& fields = status.get_object();
+  node_ = text_at(fields, "participant");
+  if (const auto time = parse_time(text_at(fields, "ledger_time")); time && text_at(fields, "clock") == "wall")
+    node_clock_ahead_ms_ = node_clock_ahead_ms(*time);
 }
 
 Result<std::string> HttpGet::get(const std::string& target) {
@@ -91,7 +96,7 @@ Result<std::string> HttpGet::get_once(const std::string& target, const Take& tak
   request.set(http::field::user_agent, "kimberlite/" + std::string(release_version()));
   request.set(http::field::accept_encoding, take ? "identity" : "gzip, identity");
   if (node_ && !node_->empty()) {
-    const auto pass = reader_->authorization(*node_);
+    const auto pass = reader_->authorization(*node_, node_clock_ahead_ms_);
     if (!pass) return std::unexpected(pass.error());
     request.set(http::field::authorization, *pass);
   }

@@ -51,6 +51,7 @@ class HttpGet {
   std::shared_ptr<const ReaderKey> reader_;
   std::string tls_;
   std::optional<std::string> node_;  ///< whose node it is, by its own word; empty if it did not say
+  std::int64_t node_clock_ahead_ms_{};
   std::unique_ptr<NodeConnection> connection_;
   std::string doubt_;
 };
