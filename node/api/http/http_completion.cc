@@ -23,6 +23,7 @@
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
+#include "proto/base/stale_node.h"
 #include "proto/envelope.h"
 #include "proto/text/event_json.h"
 
@@ -205,6 +206,8 @@ HttpAnswer completion_answer(const HttpParts& parts, const HttpQuestion& questio
         const auto taken = tried.apply(completed.event, signer.party(), *asked->tried_by);
         if (!taken && guidance::is_on_ledger(ShownState(*snapshot, *reader), *event))
           answer["on_ledger"] = true;
+        else if (!taken && !status.progressing())
+          return refusal_answer(stale_node_error(status.why()));
         else if (!taken)
           answer["refusal"] = refusal_to_json(taken.error());
       }

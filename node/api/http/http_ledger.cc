@@ -23,6 +23,7 @@
 #include "proto/base/encoding.h"
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
+#include "proto/base/stale_node.h"
 #include "proto/envelope.h"
 #include "proto/strict.h"
 #include "proto/text/message_json.h"
@@ -157,6 +158,7 @@ HttpAnswer trial_answer(const HttpParts& parts, const HttpQuestion& question) {
         guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()}, Epoch{status.epoch()});
     const auto applied = ledger::apply_envelope(*snapshot, place, **envelope);
     if (!applied) {
+      if (!status.progressing()) return refusal_answer(stale_node_error(status.why()));
       const ledger::Refusal refusal =
           access::told_refusal(*snapshot, snapshot->tip().block_time_ms, **envelope, applied.error());
       json::object answer{{"reason", reason_name(refusal.reason)},

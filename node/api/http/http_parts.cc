@@ -40,7 +40,8 @@ Result<v1::SubmitResponse> submit(runtime::Node& node, const std::string& signed
   return submit_response(id, *result);
 }
 
-std::vector<v1::SubmitResponse> submit_many(runtime::Node& node, const std::vector<std::string>& signed_envelopes) {
+Result<std::vector<v1::SubmitResponse>> submit_many(runtime::Node& node,
+                                                    const std::vector<std::string>& signed_envelopes) {
   const auto deadline = runtime::NodeClock::now() + kWait * 9 / 10;
   std::vector<std::future<runtime::SubmitResult>> results;
   for (const std::string& signed_envelope : signed_envelopes) {
@@ -59,8 +60,10 @@ std::vector<v1::SubmitResponse> submit_many(runtime::Node& node, const std::vect
   for (std::size_t at = 0; at < results.size(); ++at) {
     runtime::SubmitResult result;  // pending
     if (results[at].wait_until(latest) == std::future_status::ready) result = results[at].get();
+    const auto error = service_error(result);
+    if (error && error->reason == Reason::UNAVAILABLE) return std::unexpected(*error);
     // What a busy node did not take, it takes the next time.
-    if (service_error(result)) result = {};
+    if (error) result = {};
     answers.push_back(submit_response(envelope_id(signed_envelopes[at]), result));
   }
   return answers;

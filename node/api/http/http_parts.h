@@ -67,8 +67,9 @@ struct HttpParts {
   std::function<Result<v1::GetStatusResponse>()> status;
   /// Submits a serialised SignedEnvelope.
   std::function<Result<v1::SubmitResponse>(const std::string& signed_envelope)> submit;
-  /// The same for many at once, in their order. Those that the node had no time for are pending.
-  std::function<std::vector<v1::SubmitResponse>(const std::vector<std::string>& signed_envelopes)> submit_many;
+  /// The same for many at once, in their order. Those that the node had no time for are pending. Returns UNAVAILABLE
+  /// if the node is stopping or too stale to reject one of them; the client then sends them all to another node.
+  std::function<Result<std::vector<v1::SubmitResponse>>(const std::vector<std::string>& signed_envelopes)> submit_many;
   /// What became of an envelope.
   std::function<Result<v1::GetEnvelopeResponse>(const Digest& id)> find;
   /// The proof of a key's value as of now.

@@ -10,8 +10,12 @@ void Submissions::wait(const Digest& id, SteadyTime deadline, SubmitCallback cal
 }
 
 void Submissions::resolve(const Digest& id, const SubmitResult& result, Height judged_at) {
+  if (result.outcome == Outcome::kRefused && by_id_.contains(id)) remember(id, result.refusal, judged_at);
+  notify(id, result);
+}
+
+void Submissions::notify(const Digest& id, const SubmitResult& result) {
   const auto [first, last] = by_id_.equal_range(id);
-  if (result.outcome == Outcome::kRefused && first != last) remember(id, result.refusal, judged_at);
   std::vector<SubmitCallback> callbacks;
   for (auto it = first; it != last; ++it) {
     callbacks.push_back(std::move(it->second->second.callback));

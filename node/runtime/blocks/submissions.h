@@ -38,6 +38,8 @@ class Submissions {
   void wait(const Digest& id, SteadyTime deadline, SubmitCallback callback);
   /// Answers everybody who waits for the id. Remembers a refusal if somebody did. `judged_at`: final height.
   void resolve(const Digest& id, const SubmitResult& result, Height judged_at);
+  /// Calls back the clients that wait for this envelope, without remembering the result.
+  void notify(const Digest& id, const SubmitResult& result);
   /// Remembers the refusal of an envelope that was submitted here. Do not remember that of an envelope that only peers
   /// sent: what it needs may still be under way, and nobody was told of the refusal.
   void remember(const Digest& id, const ledger::Refusal& refusal, Height judged_at);

@@ -7,6 +7,7 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "node/access/refusal.h"
 #include "proto/base/reason.h"
+#include "proto/base/stale_node.h"
 
 namespace kimberlite::runtime {
 
@@ -18,15 +19,16 @@ void ClientIntake::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallb
   }
   const auto refused = [&callback](ledger::Refusal refusal) { callback({Outcome::kRefused, {}, std::move(refusal)}); };
   const Height now = parts_.execution.final_state().tip().height;
-  if (auto refusal = submissions_.standing_refusal(id, now)) return refused(*std::move(refusal));
+  if (auto refusal = submissions_.standing_refusal(id, now)) return refused(unavailable_if_stale().value_or(*refusal));
   if (draining_) return refused({Reason::UNAVAILABLE, 0, "node", "this node is stopping"});
   if (submissions_.waiting() >= parts_.submissions_max)
     return refused({Reason::OVERLOADED, 0, "submissions", "as many clients wait as the node allows"});
-  if (auto refusal = parts_.too_early(*envelope)) return refused(*std::move(refusal));
+  if (auto refusal = parts_.too_early(*envelope)) return refused(unavailable_if_stale().value_or(*refusal));
   // What peers sent was perhaps not tried, or is kept though it was refused, in case that a block has what it lacks.
   Pool& pool = parts_.pool;
   if (!pool.find(id) || (pool.is_doubtful(id) && !parts_.execution.undecided_has(id))) {
     if (auto refusal = parts_.execution.trial(*envelope, wall_now_ms()).refusal) {
+      if (auto unavailable = unavailable_if_stale()) return refused(*std::move(unavailable));
       parts_.metrics.envelope_refused(reason_name(refusal->reason));
       refusal = told(*envelope, *std::move(refusal));
       submissions_.remember(id, *refusal, now);
@@ -48,7 +50,7 @@ void ClientIntake::find(const Digest& id, const SubmitCallback& callback) const 
   if (const auto location = parts_.execution.final_location(id))
     callback({Outcome::kFinal, *location, {}});
   else if (auto refusal = submissions_.remembered_refusal(id))
-    callback({Outcome::kRefused, {}, *std::move(refusal)});
+    callback({Outcome::kRefused, {}, unavailable_if_stale().value_or(*refusal)});
   else
     callback({parts_.pool.find(id) ? Outcome::kPending : Outcome::kUnknown, {}, {}});
 }
@@ -134,9 +136,20 @@ ledger::Refusal ClientIntake::told(const OpenedEnvelope& envelope, ledger::Refus
   return access::told_refusal(state, state.tip().block_time_ms, envelope, std::move(refusal));
 }
 
+std::optional<ledger::Refusal> ClientIntake::unavailable_if_stale() const {
+  const std::string why = parts_.why_not_ready();
+  if (why.empty()) return std::nullopt;
+  const Error error = stale_node_error(why);
+  return ledger::Refusal{error.reason, 0, error.field, error.message};
+}
+
 void ClientIntake::refuse(const EnvelopePtr& envelope, ledger::Refusal refusal) {
-  refusal = told(*envelope, std::move(refusal));
   parts_.pool.remove(envelope->id());
+  if (auto unavailable = unavailable_if_stale()) {
+    submitted_.erase(envelope->id());
+    return submissions_.notify(envelope->id(), {Outcome::kRefused, {}, *std::move(unavailable)});
+  }
+  refusal = told(*envelope, std::move(refusal));
   parts_.metrics.envelope_refused(reason_name(refusal.reason));
   const Height now = parts_.execution.final_state().tip().height;
   if (submitted_.erase(envelope->id()) > 0) submissions_.remember(envelope->id(), refusal, now);

@@ -9,6 +9,7 @@
 #include <deque>
 #include <functional>
 #include <optional>
+#include <string>
 #include <unordered_map>
 #include <vector>
 
@@ -37,6 +38,8 @@ class ClientIntake {
     std::size_t submissions_max{};
     /// Why an envelope is not taken yet, whatever the rules say.
     std::function<std::optional<ledger::Refusal>(const OpenedEnvelope&)> too_early;
+    /// Returns why the final state may be stale, or an empty string. A stale node reports UNAVAILABLE, not a rejection.
+    std::function<std::string()> why_not_ready;
     /// What waits in the pool has changed.
     std::function<void()> pool_changed;
     /// There is more to order, also for a leader that had found nothing to build.
@@ -65,6 +68,8 @@ class ClientIntake {
   void judge_some();
   /// As its signer may read it.
   [[nodiscard]] ledger::Refusal told(const OpenedEnvelope& envelope, ledger::Refusal refusal) const;
+  /// Returns UNAVAILABLE if the final state may be stale.
+  [[nodiscard]] std::optional<ledger::Refusal> unavailable_if_stale() const;
   void refuse(const EnvelopePtr& envelope, ledger::Refusal refusal);
   void arm_submission_timer();
 

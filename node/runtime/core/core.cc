@@ -32,6 +32,7 @@ Core::Core(Parts parts)
                .context = parts_.context,
                .submissions_max = parts_.submissions_max,
                .too_early = [this](const OpenedEnvelope& envelope) { return refuse_early_rules(envelope); },
+               .why_not_ready = [this] { return status().why; },
                .pool_changed = [this] { update_work(); },
                .more_work =
                    [this] {
