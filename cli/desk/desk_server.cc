@@ -180,7 +180,7 @@ class Desk {
                             {Reason::UNAVAILABLE, "path", "as many tabs as can follow the log do so already"}));
       return;
     }
-    if (const auto relayed = relay(options_.nodes, request, browser); !relayed)
+    if (const auto relayed = relay(selector_, request, browser); !relayed)
       browser.write(refusal(request, http::status::bad_gateway, relayed.error()));
     if (follows) streams_.leave(socket);
   }
@@ -288,6 +288,7 @@ class Desk {
   std::string host_;
   std::atomic<std::size_t> connections_{0};
   StreamPlaces streams_;
+  NodeSelector selector_{options_.nodes};
 
   // The thread that serves.
   boost::asio::io_context io_;

@@ -6,6 +6,7 @@
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/read.hpp>
 #include <boost/beast/http/write.hpp>
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -69,9 +70,10 @@ Result<void> read_head(NodeConnection& node, boost::beast::flat_buffer& buffer, 
 }
 
 void pass_on_body(NodeConnection& node, boost::beast::flat_buffer& buffer, AnswerParser& parser,
-                  BrowserConnection& browser) {
+                  BrowserConnection& browser, const std::function<bool()>& superseded) {
+  const bool is_stream = parser.get()[http::field::content_type].starts_with("text/event-stream");
   std::string piece(kPieceBytes, '\0');
-  while (!parser.is_done()) {
+  while (!parser.is_done() && !(is_stream && superseded())) {
     parser.get().body() = {.data = piece.data(), .size = piece.size(), .more = true};
     node.expires_after(kSilenceMaxMs);
     error_code error;
@@ -85,8 +87,10 @@ void pass_on_body(NodeConnection& node, boost::beast::flat_buffer& buffer, Answe
   browser.end();
 }
 
-Result<void> ask(NodeConnection& node, const HttpAuthority& name, const DeskRequest& request,
-                 BrowserConnection& browser) {
+/// Returns false, and sends the browser nothing, if the node responds with 503 and `may_retry` returns true.
+Result<bool> ask(NodeConnection& node, const HttpAuthority& name, const DeskRequest& request,
+                 BrowserConnection& browser, const std::function<bool()>& may_retry,
+                 const std::function<bool()>& superseded) {
   const DeskRequest question = question_to(name, request);
   error_code error;
   node.expires_after(kSilenceMaxMs);
@@ -95,26 +99,46 @@ Result<void> ask(NodeConnection& node, const HttpAuthority& name, const DeskRequ
   boost::beast::flat_buffer buffer;
   std::optional<AnswerParser> parser;
   TRY(read_head(node, buffer, parser, request.method() != http::verb::head));
+  if (parser->get().result() == http::status::service_unavailable && may_retry()) return false;
   const auto head = head_for_browser(parser->get());
   if (!head) return std::unexpected(head.error());
-  if (browser.begin(*head)) pass_on_body(node, buffer, *parser, browser);
-  return {};
+  if (browser.begin(*head)) pass_on_body(node, buffer, *parser, browser, superseded);
+  return true;
 }
 
-}  // namespace
-
-Result<void> relay(const DeskNodes& nodes, const DeskRequest& request, BrowserConnection& browser) {
+/// As ask(), at the first node from `first` on that can be reached.
+Result<bool> ask_from(const DeskNodes& nodes, std::size_t first, const DeskRequest& request, BrowserConnection& browser,
+                      const std::function<bool()>& may_retry, const std::function<bool()>& superseded) {
   Error why{Reason::UNAVAILABLE, "node", "no node is known"};
-  for (const NodeAddress& address : nodes.addresses) {
+  for (std::size_t step = 0; step < nodes.addresses.size(); ++step) {
+    const NodeAddress& address = nodes.addresses[(first + step) % nodes.addresses.size()];
     const auto server = parse_http_authority(address.http);
     if (!server) continue;
     NodeConnection node;
     if (const auto opened = node.open(*server, address.tls, nodes.timeout_ms); opened)
-      return ask(node, *server, request, browser);
+      return ask(node, *server, request, browser, may_retry, superseded);
     else
       why = opened.error();
   }
   return std::unexpected(why);
+}
+
+}  // namespace
+
+Result<void> relay(NodeSelector& selector, const DeskRequest& request, BrowserConnection& browser) {
+  // An office's private notes are stored at its own node, whether that node is ready or not.
+  const bool is_private = request.target().starts_with("/v1/office-notes");
+  std::size_t chosen = is_private ? 0 : selector.selected();
+  const auto superseded = [&] { return selector.selected() != chosen; };
+  const auto chooses_another = [&] {
+    const std::size_t before = chosen;
+    if (!is_private) chosen = selector.select_again();
+    return chosen != before;
+  };
+  const auto relayed = ask_from(selector.nodes(), chosen, request, browser, chooses_another, superseded);
+  if (!relayed) return std::unexpected(relayed.error());
+  if (!*relayed) TRY(ask_from(selector.nodes(), chosen, request, browser, [] { return false; }, superseded));
+  return {};
 }
 
 }  // namespace kimberlite::cli

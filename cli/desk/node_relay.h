@@ -2,21 +2,15 @@
 // Thread-safe.
 #pragma once
 
-#include <cstdint>
-#include <vector>
-
 #include "cli/desk/browser_connection.h"
-#include "cli/home/home.h"
+#include "cli/desk/node_selector.h"
 
 namespace kimberlite::cli {
 
-struct DeskNodes {
-  std::vector<NodeAddress> addresses;  ///< asked in this order
-  std::int64_t timeout_ms{};           ///< until one is connected
-};
-
-/// Answers with what the first node that can be reached says. UNAVAILABLE if there is none, or if its answer is nothing
-/// that a desk passes on; then the browser got nothing yet.
-Result<void> relay(const DeskNodes& nodes, const DeskRequest& request, BrowserConnection& browser);
+/// Relays the request to the selected node, or to the next one that can be reached. If the node responds with 503 and
+/// is no longer ready, repeats the request at a ready node. Ends an event stream when another node is selected, so that
+/// the browser reconnects. Returns UNAVAILABLE if no node can be reached, or if the response is of a kind that is not
+/// relayed; the browser has then received nothing.
+Result<void> relay(NodeSelector& selector, const DeskRequest& request, BrowserConnection& browser);
 
 }  // namespace kimberlite::cli

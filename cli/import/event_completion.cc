@@ -18,7 +18,8 @@ constexpr std::string_view kCertificates = "certificate/";
 }  // namespace
 
 EventCompletion::EventCompletion(EventJudge& judge, UsualOf usual_of)
-    : state_([this, &judge](const std::string& key) { return judge.record(key, party_); },
+    : judge_(judge),
+      state_([this, &judge](const std::string& key) { return judge.record(key, party_); },
              [this, &judge](const std::string& prefix) { return judge.records(prefix, party_); }),
       usual_of_(std::move(usual_of)) {}
 
@@ -52,6 +53,7 @@ Result<v1::CertificateRecord> EventCompletion::certificate(const std::string& pa
   const auto value =
       read(party, [&](const StateReader& state) { return state.get(std::string(kCertificates) + number); });
   if (!value) return std::unexpected(value.error());
+  if (!*value) TRY(judge_.check_records_current());
   v1::CertificateRecord certificate;
   if (!*value || !certificate.ParseFromString(**value))
     return fail(Reason::UNKNOWN_CERTIFICATE, number, unknown_number(number));

@@ -38,7 +38,8 @@ class EventCompletion {
   std::vector<guidance::Doubt> doubts(const Signer& signer, const v1::Event& event);
   /// Who confirms what the party receives. Errors: those of the nodes.
   Result<v1::ReceiptPolicy> receipt_policy(const std::string& party, TimeMs ledger_time);
-  /// A certificate as it is now. UNKNOWN_CERTIFICATE if there is none of this number; errors of the nodes.
+  /// A certificate as it is now. UNKNOWN_CERTIFICATE if there is none of this number, or UNAVAILABLE if only a node
+  /// that is not ready reports that; errors of the nodes.
   Result<v1::CertificateRecord> certificate(const std::string& party, const std::string& number);
   /// Whether somebody entered the event before, as guidance::is_on_ledger has it. Errors: those of the nodes.
   Result<bool> is_on_ledger(const std::string& party, const v1::Event& event);
@@ -54,6 +55,7 @@ class EventCompletion {
     party_ = party;
     return state_.read(read);
   }
+  const EventJudge& judge_;
   std::string party_;                                     ///< whose node is asked
   std::chrono::steady_clock::time_point forgotten_ = {};  ///< when no certificate was known
   RemoteState state_;

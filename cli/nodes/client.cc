@@ -225,16 +225,19 @@ void NodeClient::status(std::function<void(Result<v1::GetStatusResponse>)> answe
 }
 
 Result<void> NodeClient::serves(const std::optional<Digest>& chain_id) {
-  if (!chain_id) return {};
-  const auto answer = status();
-  if (!answer) return std::unexpected(answer.error());
-  if (answer->chain_id() != chain_id->view()) {
+  if (chain_id) TRY(checked_status(chain_id));
+  return {};
+}
+
+Result<v1::GetStatusResponse> NodeClient::checked_status(const std::optional<Digest>& chain_id) {
+  auto answer = status();
+  if (answer && chain_id && answer->chain_id() != chain_id->view()) {
     return fail(Reason::WRONG_NETWORK, address_.grpc,
                 "this node serves the network with chain id " + to_hex(answer->chain_id()) +
                     ", the genesis document of the home makes " + chain_id->hex() +
                     "; if it was saved anew, get it again, for every byte of it counts");
   }
-  return {};
+  return answer;
 }
 
 Result<std::vector<v1::EvidencePair>> NodeClient::evidence() {
@@ -262,8 +265,10 @@ Result<std::string> NodeClient::genesis() {
   return std::move(*response->mutable_document());
 }
 
-Result<void> NodeClient::watch(std::uint64_t from_index, const std::function<bool(const v1::WatchResponse&)>& each) {
+Result<void> NodeClient::watch(std::uint64_t from_index, const std::function<bool(const v1::WatchResponse&)>& each,
+                               const std::stop_token& cancel) {
   grpc::ClientContext context;
+  const std::stop_callback on_cancel(cancel, [&context] { context.TryCancel(); });
   TRY(stubs_->show_reader(context, address_, timeout_ms_));
   v1::WatchRequest request;
   request.set_from_index(from_index);

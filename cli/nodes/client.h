@@ -7,6 +7,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <stop_token>
 #include <string>
 #include <string_view>
 
@@ -49,14 +50,18 @@ class NodeClient {
   /// Checks that the node serves the network with this chain id. Without a `chain_id` it asks nothing. Errors:
   /// WRONG_NETWORK, and those of status().
   Result<void> serves(const std::optional<Digest>& chain_id);
+  /// Returns the status after the same check. Unlike serves(), it calls the node even without a `chain_id`.
+  Result<v1::GetStatusResponse> checked_status(const std::optional<Digest>& chain_id);
   /// All evidence of equivocation that the node keeps.
   Result<std::vector<v1::EvidencePair>> evidence();
   /// How the epochs ended, as the node says. walk_epochs verifies it.
   Result<v1::EpochChain> epochs();
   /// The genesis document's bytes.
   Result<std::string> genesis();
-  /// Calls `each` for every leaf from `from_index` on until it answers false or the stream ends.
-  Result<void> watch(std::uint64_t from_index, const std::function<bool(const v1::WatchResponse&)>& each);
+  /// Calls `each` for every leaf from `from_index` on until it answers false or the stream ends. Another thread can
+  /// cancel the stream through `cancel`; the call then returns an error.
+  Result<void> watch(std::uint64_t from_index, const std::function<bool(const v1::WatchResponse&)>& each,
+                     const std::stop_token& cancel = {});
 
  private:
   struct Stubs;

@@ -1,12 +1,49 @@
 #include "cli/nodes/follow.h"
 
 #include <algorithm>
+#include <condition_variable>
+#include <mutex>
+#include <stop_token>
 #include <thread>
 #include <vector>
 
 #include "cli/nodes/any_node.h"
 
 namespace kimberlite::cli {
+namespace {
+
+/// Returns the first ready node from `from` on, wrapping around.
+std::optional<std::size_t> first_ready_node(const ClientConfig& config, std::int64_t timeout_ms, std::size_t from,
+                                            const std::stop_token& stop) {
+  const auto nodes = config.default_first();
+  for (std::size_t step = 0; step < nodes.size() && !stop.stop_requested(); ++step) {
+    const std::size_t at = (from + step) % nodes.size();
+    const auto status = NodeClient(nodes[at], timeout_ms).checked_status(config.chain_id);
+    if (status && status->progressing()) return at;
+  }
+  return std::nullopt;
+}
+
+/// Starts a thread that checks node `at`. When that node is not ready and another one is, the thread sets `better` and
+/// cancels the stream. Read `better` only after the thread has ended.
+std::jthread monitor_node(const ClientConfig& config, std::int64_t timeout_ms, std::size_t at,
+                          std::optional<std::size_t>& better, std::stop_source stream) {
+  if (config.nodes.size() == 1) return {};
+  return std::jthread([&config, timeout_ms, at, &better, stream](const std::stop_token& stop) mutable {
+    std::mutex mutex;
+    std::condition_variable_any stopped;
+    std::unique_lock lock(mutex);
+    while (!stopped.wait_for(lock, stop, kFollowCheckEvery, [&] { return stop.stop_requested(); })) {
+      const auto ready = first_ready_node(config, timeout_ms, at, stop);
+      if (!ready || *ready == at) continue;
+      better = ready;
+      stream.request_stop();
+      return;
+    }
+  });
+}
+
+}  // namespace
 
 Result<void> follow_log(const ClientConfig& config, std::int64_t timeout_ms, std::optional<std::uint64_t> from,
                         const Follower& follower) {
@@ -25,8 +62,19 @@ Result<void> follow_log(const ClientConfig& config, std::int64_t timeout_ms, std
     NodeClient node(nodes[at], timeout_ms);
     const auto ours = node.serves(config.chain_id);
     const auto begun = std::chrono::steady_clock::now();
-    const auto watched = ours ? node.watch(next, each) : ours;
+    std::optional<std::size_t> better;
+    const auto watch = [&] {
+      std::stop_source stream;
+      const std::jthread monitor = monitor_node(config, timeout_ms, at, better, stream);
+      return node.watch(next, each, stream.get_token());
+    };
+    const auto watched = ours ? watch() : ours;
     if (watched) return {};
+    if (better) {
+      at = *better;
+      in_vain.clear();
+      continue;
+    }
     const Reason why = watched.error().reason;
     if (!another_may_answer(why)) return watched;
     // A node ends the stream when the reader's pass does, and gives a new one to a new pass.

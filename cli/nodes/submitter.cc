@@ -6,6 +6,8 @@
 #include <boost/asio/steady_timer.hpp>
 #include <utility>
 
+#include "proto/base/stale_node.h"
+
 namespace kimberlite::cli {
 
 namespace {
@@ -14,6 +16,7 @@ constexpr std::chrono::milliseconds kAvoidAfterFailure{3000};
 constexpr std::chrono::milliseconds kBackOffMin{20};
 constexpr std::chrono::milliseconds kBackOffMax{1000};
 constexpr std::chrono::milliseconds kHeightPoll{2};
+constexpr std::chrono::milliseconds kStatusLifetime{1000};
 
 std::int64_t milliseconds_until(std::chrono::steady_clock::time_point deadline) {
   return std::chrono::duration_cast<std::chrono::milliseconds>(deadline - std::chrono::steady_clock::now()).count();
@@ -59,9 +62,10 @@ void Submitter::after(std::chrono::milliseconds delay, std::function<void()> the
   timer->async_wait([timer, then = std::move(then)](const boost::system::error_code&) { then(); });
 }
 
-void Submitter::when_level(Node& node, Clock::time_point deadline, Then then) {
-  if (node.height >= height_) return then({});
-  node.waiting.push_back({height_, deadline, std::move(then)});
+void Submitter::when_level(Node& node, Clock::time_point deadline, bool must_be_ready, Then then) {
+  if (must_be_ready && Clock::now() < node.status_expires && !node.ready) return then(node.ready);
+  if (node.height >= height_ && (!must_be_ready || Clock::now() < node.status_expires)) return then({});
+  node.waiting.push_back({height_, deadline, must_be_ready, std::move(then)});
   if (node.waiting.size() == 1) ask_height(node);
 }
 
@@ -72,15 +76,24 @@ void Submitter::ask_height(Node& node) {
 }
 
 void Submitter::height_known(Node& node, const Result<v1::GetStatusResponse>& status) {
-  if (status) node.height = std::max<std::uint64_t>(node.height, status->final_height());
   const auto now = Clock::now();
-  const auto behind = [&](const Waiting& each) { return status && each.height > node.height && now < each.deadline; };
+  if (status) {
+    node.height = std::max<std::uint64_t>(node.height, status->final_height());
+    node.ready = status->progressing() ? Result<void>() : std::unexpected(stale_node_error(status->why()));
+    node.status_expires = now + kStatusLifetime;
+  }
+  const auto unusable = [&](const Waiting& each) { return each.must_be_ready && !node.ready; };
+  const auto behind = [&](const Waiting& each) {
+    return status && !unusable(each) && each.height > node.height && now < each.deadline;
+  };
   std::vector<Waiting> told;
   for (Waiting& each : std::exchange(node.waiting, {})) (behind(each) ? node.waiting : told).push_back(std::move(each));
   if (!node.waiting.empty()) after(kHeightPoll, [this, &node] { ask_height(node); });
   for (const Waiting& each : told) {
     if (!status) {
       each.then(std::unexpected(status.error()));
+    } else if (unusable(each)) {
+      each.then(node.ready);
     } else if (each.height > node.height) {
       each.then(
           fail(Reason::UNAVAILABLE, node.client->address().grpc,
@@ -93,7 +106,8 @@ void Submitter::height_known(Node& node, const Result<v1::GetStatusResponse>& st
 
 void Submitter::send(SignedBytes envelope, std::string_view party) {
   try_next(std::make_shared<Sent>(std::move(envelope), std::string(party),
-                                  Clock::now() + std::chrono::milliseconds(patience_ms_), kBackOffMin));
+                                  Clock::now() + std::chrono::milliseconds(patience_ms_), kBackOffMin,
+                                  nodes_.size() > 1));
 }
 
 void Submitter::try_next(const SentPtr& sent) {
@@ -105,6 +119,7 @@ void Submitter::try_next(const SentPtr& sent) {
   for (Node* node : order_for(sent->party))
     if (sent->asked.insert(node).second) return ask(*node, sent);
   sent->asked.clear();
+  sent->must_be_ready = false;  // a node of a stalled network keeps the envelope until the network resumes
   const auto left = std::chrono::ceil<std::chrono::milliseconds>(sent->deadline - now);
   after(std::min(sent->back_off, left), [this, sent] { try_next(sent); });
   sent->back_off = std::min(sent->back_off * 2, kBackOffMax);
@@ -112,7 +127,7 @@ void Submitter::try_next(const SentPtr& sent) {
 
 void Submitter::ask(Node& node, const SentPtr& sent) {
   const auto level_by = std::min(sent->deadline, Clock::now() + std::chrono::milliseconds(timeout_ms_));
-  when_level(node, level_by, [this, &node, sent](const Result<void>& level) {
+  when_level(node, level_by, sent->must_be_ready, [this, &node, sent](const Result<void>& level) {
     if (!level) return failed(node, sent, level.error());
     const std::int64_t budget_ms = std::clamp<std::int64_t>(milliseconds_until(sent->deadline), 1, timeout_ms_);
     node.client->submit(
@@ -160,13 +175,20 @@ template <typename Read>
 auto Submitter::read(std::string_view party, const Read& read) -> std::invoke_result_t<Read, NodeClient&> {
   const auto deadline = Clock::now() + std::chrono::milliseconds(timeout_ms_);
   Error last;
-  for (Node* node : order_for(party)) {
-    std::optional<Result<void>> level;
-    when_level(*node, deadline, [&level](const Result<void>& told) { level = told; });
-    while (!level) events_->run_one();
-    auto answer = *level ? read(*node->client) : std::unexpected(level->error());
-    if (answer) return answer;
-    last = answer.error();
+  std::vector<Node*> nodes = order_for(party);
+  for (const bool must_be_ready : {true, false}) {
+    for (Node* node : std::exchange(nodes, {})) {
+      std::optional<Result<void>> level;
+      when_level(*node, deadline, must_be_ready, [&level](const Result<void>& told) { level = told; });
+      while (!level) events_->run_one();
+      auto answer = *level ? read(*node->client) : std::unexpected(level->error());
+      if (answer) {
+        records_current_ = node->ready;
+        return answer;
+      }
+      last = answer.error();
+      if (!node->ready) nodes.push_back(node);
+    }
   }
   return std::unexpected(last);
 }

@@ -1,7 +1,7 @@
 // Submits envelopes through the right node, and through another when that one does not answer. Submitting is idempotent
 // by the envelope's id, so trying again elsewhere is safe. Before it asks a node, it waits until that node has reached
 // the height of the last final result. Otherwise a node could judge an event without knowing the ones before it.
-// Not thread-safe.
+// It uses a node that is not ready only after it has tried all others. Not thread-safe.
 #pragma once
 
 #include <boost/asio/executor_work_guard.hpp>
@@ -73,6 +73,9 @@ class EventJudge {
   virtual std::optional<StateChanges> records(const std::string& /*prefix*/, std::string_view /*party*/) {
     return std::nullopt;
   }
+  /// Returns UNAVAILABLE if the latest records came from a node that is not ready. A missing record then proves
+  /// nothing.
+  [[nodiscard]] virtual Result<void> check_records_current() const { return {}; }
   /// How often another node than the party's own had to be asked.
   [[nodiscard]] virtual std::uint64_t detours() const { return 0; }
 };
@@ -87,6 +90,7 @@ class Submitter : public EventJudge {
   std::vector<Judged> next() override;
   Result<std::optional<std::string>> record(const std::string& key, std::string_view party) override;
   std::optional<StateChanges> records(const std::string& prefix, std::string_view party) override;
+  [[nodiscard]] Result<void> check_records_current() const override { return records_current_; }
   [[nodiscard]] std::uint64_t detours() const override { return detours_; }
 
  private:
@@ -97,12 +101,15 @@ class Submitter : public EventJudge {
   struct Waiting {
     std::uint64_t height{};
     Clock::time_point deadline;
+    bool must_be_ready{};
     Then then;
   };
   struct Node {
     std::unique_ptr<NodeClient> client;
     std::uint64_t height = 0;  ///< highest final height seen on it
     Clock::time_point avoid_until;
+    Result<void> ready;                ///< according to its latest status
+    Clock::time_point status_expires;  ///< when `ready` must be requested again
     std::vector<Waiting> waiting;
   };
   /// An envelope under way.
@@ -111,6 +118,7 @@ class Submitter : public EventJudge {
     std::string party;
     Clock::time_point deadline;
     std::chrono::milliseconds back_off;  ///< before the next round over all nodes
+    bool must_be_ready{};                ///< true in the first round, if there are several nodes
     std::set<const Node*> asked = {};    ///< in this round
     Error last = {};                     ///< why the last one gave no verdict
   };
@@ -119,8 +127,8 @@ class Submitter : public EventJudge {
   /// Nodes in the order to try for a party: its own, then the others. Nodes that failed lately come last.
   std::vector<Node*> order_for(std::string_view party);
   /// Calls `then` once the node has the height of the last final result, or with the error if it does not tell or is
-  /// behind until the deadline.
-  void when_level(Node& node, Clock::time_point deadline, Then then);
+  /// behind until the deadline. With `must_be_ready`, a node that is not ready fails at once.
+  void when_level(Node& node, Clock::time_point deadline, bool must_be_ready, Then then);
   void ask_height(Node& node);
   void height_known(Node& node, const Result<v1::GetStatusResponse>& status);
   /// Asks the next node, or ends the envelope's patience.
@@ -139,6 +147,7 @@ class Submitter : public EventJudge {
   std::map<std::string, Node> nodes_;
   std::uint64_t height_ = 0;
   std::uint64_t detours_ = 0;
+  Result<void> records_current_;
   std::vector<Judged> judged_;
   /// Runs everything above in the thread of whoever waits. Calls that are still open at the end share it.
   std::shared_ptr<boost::asio::io_context> events_ = std::make_shared<boost::asio::io_context>();

@@ -1,7 +1,9 @@
 #include "cli/nodes/table_questions.h"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
+#include <optional>
 #include <ostream>
 #include <utility>
 
@@ -32,19 +34,27 @@ Result<void> write_csv_of_file(std::ostream& out, const tables::Question& questi
   return piece ? Result<void>() : std::unexpected(piece.error());
 }
 
-/// What `ask` gets from the default node, or from the first other that answers.
+/// What `ask` gets from the default node, or from the first other that answers. A response for which `is_stale`
+/// holds is returned only if no node has a better one.
 template <typename Answer, typename Ask>
-Result<Answer> ask_nodes(const Context& context, const Ask& ask) {
+Result<Answer> ask_nodes(const Context& context, const Ask& ask,
+                         const std::function<bool(const Answer&)>& is_stale = {}) {
   const auto config = load_client_config(context.options);
   if (!config) return std::unexpected(config.error());
   Error problem{Reason::BAD_REQUEST, "--http", "name the node's HTTP address, or a file of tables with --tables"};
+  std::optional<Answer> stale;
   for (const NodeAddress& node : config->default_first()) {
     if (node.http.empty()) continue;
     HttpGet http(node.http, context.timeout_ms(), node.reader, node.tls);
     Result<Answer> answer = ask(http);
-    if (answer || !another_may_answer(answer.error().reason)) return answer;
+    if (answer && is_stale && is_stale(*answer)) {
+      if (!stale) stale = *std::move(answer);
+      continue;
+    }
+    if (answer || (!stale && !another_may_answer(answer.error().reason))) return answer;
     if (problem.reason == Reason::BAD_REQUEST) problem = answer.error();
   }
+  if (stale) return *std::move(stale);
   return std::unexpected(problem);
 }
 
@@ -52,12 +62,17 @@ Result<Answer> ask_nodes(const Context& context, const Ask& ask) {
 
 Result<tables::Answer> ask_tables(const Context& context, const tables::Question& question, const std::string& file) {
   if (!file.empty()) return ask_file(file, question);
-  return ask_nodes<tables::Answer>(context, [&](HttpGet& http) {
+  // Each node lists only the events that it rejected itself, so another node's list is no substitute.
+  const auto is_stale = [&](const tables::Answer& answer) {
+    return !answer.doubt.empty() && !question.table.starts_with("refusals");
+  };
+  const auto ask = [&](HttpGet& http) {
     const auto body = http.get("/v1/" + tables::to_target(question));
     auto answer = body ? tables::answer_of_json(*body) : std::unexpected(body.error());
     if (answer) answer->doubt = http.doubt();
     return answer;
-  });
+  };
+  return ask_nodes<tables::Answer>(context, ask, is_stale);
 }
 
 Result<void> write_csv(const Context& context, tables::Question question, const std::string& file) {
