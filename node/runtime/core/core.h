@@ -158,6 +158,8 @@ class Core {
   /// The peer sent what no honest node sends: counts it by its reason, names the peer and ends its connection.
   void punish(std::size_t peer, const Error& why);
   [[nodiscard]] CoreStatus status() const;
+  /// Probes validators that have been silent, and marks those that do not respond as offline. Call it once a second.
+  void check_peer_liveness();
   /// Addresses of validators that are not reached, if they are too many for this node to learn what is final; else
   /// none.
   [[nodiscard]] std::vector<std::string> out_of_reach() const;

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "node/net/peer_network.h"
+#include "node/runtime/core/peer_liveness.h"
 #include "node/runtime/machine/timer.h"
 #include "proto/base/types.h"
 
@@ -20,6 +21,7 @@ struct PeerNote {
   LogSize signed_size;                     ///< the longest log that it signed since this node started
   std::optional<std::int64_t> clock_ms{};  ///< its wall clock minus our steady one, which nobody sets
   SteadyTime connected_at;
+  PeerLiveness liveness{};
   bool votes{true};                        ///< its key does, as far as it says
   bool at_fault{};                         ///< its connection is to be closed, and what still comes is no news
   std::optional<std::string> key_trouble;  ///< it is away because one side refuses the other's key: why

@@ -349,6 +349,7 @@ class RunningNode final : public Node {
   }
 
   void look_at_readiness() {
+    core().check_peer_liveness();
     log_warnings(status_now().warnings);
     todays_keys_.look(core().out_of_reach());
     if (looks_++ % kLooksAtMachine == 0) boost::asio::post(workers_, [this] { look_at_machine(); });

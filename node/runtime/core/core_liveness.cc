@@ -1,0 +1,38 @@
+// Probes silent validators, so that status can tell a hung validator from an idle one. Consensus does not use the
+// result.
+#include <limits>
+
+#include "kimberlite/v1/peer.pb.h"
+#include "node/runtime/core/core.h"
+#include "node/runtime/machine/log.h"
+
+namespace kimberlite::runtime {
+namespace {
+
+// Released nodes close the connection on an unknown message, so the probe is a request that all of them know. It passes
+// through the peer's core thread and store. The response is a few bytes, because no epoch has this number.
+v1::PeerMessage liveness_probe() {
+  v1::PeerMessage message;
+  message.mutable_epoch_links_request()->set_first_epoch(std::numeric_limits<std::uint64_t>::max());
+  return message;
+}
+
+}  // namespace
+
+void Core::check_peer_liveness() {
+  // A node without a block ignores the probe. Until the first block, a validator owes only its votes on pending work.
+  const bool must_respond = execution_.final_state().tip().height.value > 0 || told_work_;
+  const auto states = lines_.network().states();
+  for (const std::size_t peer : lines_.peers()) {
+    if (!membership_.validator_of(peer)) continue;
+    PeerLiveness& liveness = notes_.at(peer).liveness;
+    const bool was_hung = liveness.is_hung();
+    if (liveness.check(states.at(peer).frames_received, must_respond))
+      lines_.send(peer, net::Priority::kVote, liveness_probe());
+    if (liveness.is_hung() == was_hung) continue;
+    log_event(was_hung ? Level::kInfo : Level::kWarn, was_hung ? "peer_responsive" : "peer_unresponsive",
+              {{"participant", membership_.name_of(peer)}});
+  }
+}
+
+}  // namespace kimberlite::runtime
