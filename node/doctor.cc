@@ -1,6 +1,7 @@
 #include "node/doctor.h"
 
 #include <sys/timex.h>
+#include <unistd.h>
 
 #include <boost/asio/connect.hpp>
 #include <boost/asio/io_context.hpp>
@@ -12,8 +13,11 @@
 #include <boost/beast/http/read.hpp>
 #include <boost/beast/http/string_body.hpp>
 #include <boost/beast/http/write.hpp>
+#include <cerrno>
 #include <chrono>
 #include <cstdio>
+#include <filesystem>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -21,6 +25,7 @@
 #include "node/runtime/daemon/disk_room.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/machine/clock.h"
+#include "node/service_user.h"
 #include "proto/base/host_port.h"
 #include "proto/base/printable.h"
 
@@ -100,8 +105,7 @@ std::string clock_trouble() {
              : "the kernel knows of nothing that keeps this machine's clock right: install chrony or systemd-timesyncd";
 }
 
-void examine_node(const runtime::Configuration& configuration, Report& report) {
-  std::string said = readiness(configuration);
+void examine_node(const runtime::Configuration& configuration, std::string said, Report& report) {
   if (said.empty())
     return report.bad("node", "no answer at " + configuration.listen_http +
                                   ": is it running? `systemctl status kimberlited` says why not");
@@ -115,28 +119,83 @@ void examine_node(const runtime::Configuration& configuration, Report& report) {
   }
 }
 
+/// Returns the data folder, or its nearest existing parent if the node has not created it yet.
+std::filesystem::path existing_folder(const std::filesystem::path& data_dir) {
+  std::error_code error;
+  std::filesystem::path folder = std::filesystem::absolute(data_dir, error);
+  while (!std::filesystem::exists(folder, error) && !error && folder.has_relative_path()) folder = folder.parent_path();
+  return folder;
+}
+
+/// Returns the first file or folder of the node's data that this process may not read and write.
+std::optional<std::filesystem::path> inaccessible_data(const std::filesystem::path& data_dir) {
+  // A running node deletes files, and a service manager creates the data folder, so a missing file is no problem.
+  const auto denied = [](const std::filesystem::path& path) {
+    return ::access(path.c_str(), R_OK | W_OK) != 0 && errno != ENOENT;
+  };
+  if (denied(data_dir)) return data_dir;
+  std::error_code error;
+  for (std::filesystem::recursive_directory_iterator entry(data_dir, error), end; !error && entry != end;
+       entry.increment(error)) {
+    if (entry->path().filename() == "lost+found")
+      entry.disable_recursion_pending();
+    else if (denied(entry->path()))
+      return entry->path();
+  }
+  return std::nullopt;
+}
+
+void examine_permissions(const std::filesystem::path& file, const runtime::Configuration& configuration,
+                         Report& report) {
+  const std::string user = "user " + current_user_name();
+  for (const std::filesystem::path& path : {file, configuration.genesis_file, configuration.key_file,
+                                            configuration.tls_certificate_file, configuration.tls_key_file}) {
+    if (!path.empty() && ::access(path.c_str(), R_OK) != 0 && errno == EACCES)
+      return report.bad("permissions",
+                        user + " cannot read " + path.string() + ": fix the owner or mode of the file and its folders");
+  }
+  if (const auto path = inaccessible_data(configuration.data_dir))
+    return report.bad("permissions", user + " cannot read and write " + path->string() +
+                                         ": fix its owner or mode, and check that the disk is not mounted read-only");
+  report.good("permissions", user + " can use the node's files");
+}
+
+/// A running node has passed the checks against its store, and changes the store while it would be read.
+void examine_identity_and_store(const runtime::Configuration& configuration, bool running, Report& report) {
+  const auto identity = runtime::read_identity(configuration);
+  if (!identity) return report.bad("identity", identity.error().to_string());
+  const std::string description = configuration.participant + ", key " + identity->key.public_key().hex() +
+                                  ", network " + identity->genesis.chain_id.hex();
+  if (running) return report.good("identity", description);
+  const auto [height, key_owner] = runtime::check_stopped_node(configuration, *identity, runtime::wall_now_ms());
+  report.tell("identity", key_owner ? "" : key_owner.error().to_string(), description);
+  if (!height) return report.bad("store", height.error().to_string());
+  report.good("store", *height ? "belongs to this network, height " + std::to_string((*height)->value)
+                               : std::string("the node creates it when it starts"));
+}
+
+void examine_disk(const runtime::Configuration& configuration, Report& report) {
+  const auto free = runtime::free_bytes(existing_folder(configuration.data_dir));
+  if (!free) return report.bad("disk", "cannot read the free space of " + configuration.data_dir.string());
+  report.tell("disk", runtime::disk_warning(free, 0, {}, {}), std::to_string(*free >> 20) + " MiB free");
+}
+
 }  // namespace
 
-bool examine(const runtime::Configuration& configuration) {
+bool examine(const std::filesystem::path& file, const runtime::Configuration& configuration) {
   Report report;
-  const auto identity = runtime::read_identity(configuration);
-  if (identity)
-    report.good("identity", configuration.participant + ", key " + identity->key.public_key().hex() + ", network " +
-                                identity->genesis.chain_id.hex());
-  else
-    report.bad("identity", identity.error().to_string());
+  const std::string node_response = readiness(configuration);
+  examine_permissions(file, configuration, report);
+  examine_identity_and_store(configuration, !node_response.empty(), report);
   report.tell("clock", clock_trouble(), "is kept right");
-  const std::uint64_t free = runtime::free_bytes(configuration.data_dir);
-  report.tell("disk", runtime::disk_warning(free, 0, {}, {}),
-              free == 0 ? "not known: " + configuration.data_dir.string() + " is not there yet"
-                        : std::to_string(free >> 20) + " MiB free");
+  examine_disk(configuration, report);
   if (!configuration.tls_certificate_file.empty()) {
     const auto end = runtime::certificate_end(configuration.tls_certificate_file);
     report.tell("certificate",
                 end ? runtime::certificate_warning(*end, runtime::wall_now_ms()) : end.error().to_string(),
                 "holds for more than " + std::to_string(runtime::kCertificateWarningDays) + " days");
   }
-  examine_node(configuration, report);
+  examine_node(configuration, node_response, report);
   return report.healthy();
 }
 

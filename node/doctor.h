@@ -1,11 +1,14 @@
-// kimberlited doctor: looks at all that a node needs, beside the running node, and says what to mend.
+// kimberlited doctor: checks what a node needs, whether the node runs or not. It changes no file.
 #pragma once
+
+#include <filesystem>
 
 #include "node/runtime/daemon/configuration.h"
 
 namespace kimberlite {
 
-/// Prints a line for each thing that it looked at. True if nothing is to be mended.
-bool examine(const runtime::Configuration& configuration);
+/// Prints one line for each check, made with the permissions of this process. `configuration` was read from `file`.
+/// Returns true if nothing needs a fix.
+bool examine(const std::filesystem::path& file, const runtime::Configuration& configuration);
 
 }  // namespace kimberlite

@@ -35,6 +35,7 @@ const std::vector<Topic>& topics() {
         {std::to_string(runtime::kExitDisk), "a disk failed while it ran"}}},
       {"signals",
        {{"SIGTERM, SIGINT", "clients are answered, then consensus stops, then all is written to the disk"},
+        {"SIGHUP", "the node logs it and keeps running"},
         {"SIGKILL", "nothing that was reported final is lost"}}},
       {"files",
        {{"/etc/kimberlite/kimberlited.toml", "the configuration"},

@@ -26,6 +26,8 @@
 #include "node/runtime/machine/clock.h"
 #include "node/runtime/machine/log.h"
 #include "node/runtime/machine/service_manager.h"
+#include "node/service_user.h"
+#include "proto/base/fatal_message.h"
 #include "proto/base/printable.h"
 #include "proto/base/release.h"
 #include "proto/key_file.h"
@@ -42,19 +44,30 @@ std::string software() {
 }
 
 int refuse(const Error& error, int code) {
-  std::fprintf(stderr, "kimberlited: %s\n", printable_lines(error.to_string()).c_str());
+  print_fatal_message("kimberlited: " + printable_lines(error.to_string()));
   return code;
 }
 
-// Signals are taken by sigwait in the main thread; every other thread inherits the block.
+// Signals are taken by sigtimedwait in the main thread; every other thread inherits the block.
 sigset_t block_signals() {
   sigset_t set;
   sigemptyset(&set);
   sigaddset(&set, SIGTERM);
   sigaddset(&set, SIGINT);
+  sigaddset(&set, SIGHUP);
   pthread_sigmask(SIG_BLOCK, &set, nullptr);
   signal(SIGPIPE, SIG_IGN);
   return set;
+}
+
+/// Waits up to ten seconds for SIGTERM or SIGINT. Returns the signal, or 0 if neither arrived.
+int wait_briefly_for_stop(const sigset_t& signals) {
+  constexpr timespec kTimeout{.tv_sec = 10, .tv_nsec = 0};
+  const int received = sigtimedwait(&signals, nullptr, &kTimeout);
+  if (received != SIGHUP) return std::max(received, 0);
+  runtime::log_event(runtime::Level::kInfo, "sighup_ignored",
+                     {{"why", "the node reloads its TLS certificate by itself; other settings need a restart"}});
+  return 0;
 }
 
 /// What a service manager gets to read of a node.
@@ -69,14 +82,11 @@ void report(runtime::Node& node) {
 
 int wait_for_signal(const sigset_t& signals, runtime::Node& node) {
   int received = 0;
-  if (!runtime::is_supervised()) {
-    sigwait(&signals, &received);
-    return received;
-  }
   runtime::tell_service_manager("READY=1");
-  constexpr timespec kReportEvery{.tv_sec = 10, .tv_nsec = 0};
-  do report(node);
-  while ((received = sigtimedwait(&signals, nullptr, &kReportEvery)) <= 0);
+  while (received == 0) {
+    if (runtime::is_supervised()) report(node);
+    received = wait_briefly_for_stop(signals);
+  }
   return received;
 }
 
@@ -124,18 +134,20 @@ bool passes_by_itself(const Error& why) {
 /// Tries until the node serves or cannot. Whoever starts it by hand is told at once. Nullopt: a signal came meanwhile.
 std::optional<Result<Serving>> start_patiently(const runtime::Configuration& configuration, const sigset_t& signals,
                                                const std::function<void(const Error&)>& ended) {
-  constexpr timespec kTryEvery{.tv_sec = 10, .tv_nsec = 0};
   while (true) {
     auto serving = start(configuration, ended);
     if (serving || !runtime::is_supervised() || !passes_by_itself(serving.error())) return serving;
     const std::string why = serving.error().to_string();
     runtime::log_event(runtime::Level::kWarn, "start_waits", {{"why", why}});
     runtime::tell_service_manager("STATUS=waits: " + printable(why));
-    if (sigtimedwait(&signals, nullptr, &kTryEvery) > 0) return std::nullopt;
+    if (wait_briefly_for_stop(signals) != 0) return std::nullopt;
   }
 }
 
 int run(const std::string& file) {
+  signal(SIGHUP, SIG_IGN);  // for the time before block_signals(), which includes joining by a snapshot
+  runtime::start_daemon_log();
+  api::redirect_grpc_log();
   auto configuration = runtime::read_configuration(file);
   if (!configuration) return refuse(configuration.error(), kExitUsage);
   runtime::configure_log(configuration->log_level, configuration->log_format);
@@ -189,7 +201,11 @@ int main_with(int argc, char** argv) {
   auto* run_command = app.add_subcommand("run", "join the network and serve until SIGTERM");
   auto* check_command = app.add_subcommand("check", "validate the configuration without opening anything");
   auto* doctor_command = app.add_subcommand(
-      "doctor", "look at all that the node needs, while it runs; status 1 if something is to be mended");
+      "doctor", "check what the node needs, whether it runs or not; exit status 1 if something needs a fix");
+  std::string service_user;
+  doctor_command->add_option("--user", service_user,
+                             "account that runs the node; as root, doctor checks with its permissions (default: the "
+                             "owner of node.data_dir, or kimberlite before that folder exists)");
   auto* settings_command = app.add_subcommand("settings", "list every setting with its default and meaning");
   add_help_command(app);
   for (auto* command : {run_command, check_command, doctor_command})
@@ -213,7 +229,9 @@ int main_with(int argc, char** argv) {
   if (doctor_command->parsed()) {
     const auto configuration = runtime::read_configuration(file);
     if (!configuration) return refuse(configuration.error(), kExitUsage);
-    return examine(*configuration) ? 0 : kExitToMend;
+    if (const auto switched = switch_to_service_user(service_user, configuration->data_dir); !switched)
+      return refuse(switched.error(), kExitUsage);
+    return examine(file, *configuration) ? 0 : kExitToMend;
   }
   return check_command->parsed() ? check(file) : run(file);
 }

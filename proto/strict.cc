@@ -7,13 +7,13 @@
 #include <google/protobuf/unknown_field_set.h>
 
 #include <climits>
-#include <cstdio>
 #include <optional>
 #include <unordered_map>
 #include <utility>
 #include <vector>
 
 #include "proto/base/assert.h"
+#include "proto/base/fatal_message.h"
 #include "proto/base/utf8.h"
 
 namespace kimberlite {
@@ -28,7 +28,8 @@ using google::protobuf::Reflection;
 
 // Protobuf logs each text that is not UTF-8 to standard error.
 void log_fatal_only(LogLevel level, const char* file, int line, const std::string& message) {
-  if (level == google::protobuf::LOGLEVEL_FATAL) std::fprintf(stderr, "%s:%d: %s\n", file, line, message.c_str());
+  if (level == google::protobuf::LOGLEVEL_FATAL)
+    print_fatal_message(std::string(file) + ":" + std::to_string(line) + ": " + message);
 }
 
 void quiet_protobuf() {

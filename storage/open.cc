@@ -10,6 +10,7 @@
 #include "storage/internal/database_store.h"
 #include "storage/internal/genesis_batch.h"
 #include "storage/internal/private_folder.h"
+#include "storage/read_only_store.h"
 
 namespace kimberlite::storage {
 namespace {
@@ -218,14 +219,16 @@ Result<void> check_holds_nothing(const Database& database) {
   return {};
 }
 
-Result<TipRecord> read_tip(const Database& database, const Digest& chain_id) {
+Result<TipRecord> read_tip(const Database& database, const std::filesystem::path& directory, const Digest& chain_id) {
   const Result<std::optional<std::string>> chain = database.get({}, Family::kMeta, kChainIdKey);
   if (!chain) return std::unexpected(chain.error());
   const std::optional<Digest> stored = Digest::from_bytes(chain->value_or(""));
   if (!stored) return fail(Reason::STORE_CORRUPT, "default", "the chain id is missing or damaged");
   if (*stored != chain_id) {
-    return fail(Reason::STORE_OTHER_NETWORK, "default",
-                "the store belongs to the network " + stored->hex() + ", expected " + chain_id.hex());
+    return fail(Reason::STORE_OTHER_NETWORK, directory.string(),
+                "the store belongs to the network " + stored->hex() + ", expected " + chain_id.hex() +
+                    ". If the genesis document and the data folder are the intended ones, move this store folder away, "
+                    "keep the vote journal, and start the node: it fetches the log from its peers");
   }
   const Result<std::optional<std::string>> tip = database.get({}, Family::kMeta, kTipKey);
   if (!tip) return std::unexpected(tip.error());
@@ -234,22 +237,31 @@ Result<TipRecord> read_tip(const Database& database, const Digest& chain_id) {
   return std::move(*record);
 }
 
+Result<void> check_current_file(const Database::Contents& contents, const std::filesystem::path& directory) {
+  if (!contents.files_without_current) return {};
+  return fail(Reason::STORE_CORRUPT, directory.string(), "there are tables or logs, but no CURRENT file");
+}
+
+Result<void> check_families(const Database::Contents& contents, const std::filesystem::path& directory) {
+  if (contents.unknown_family)
+    return fail(Reason::STORE_CORRUPT, directory.string(), "there is a column family that no format has");
+  if (contents.family_missing)
+    return fail(Reason::STORE_CORRUPT, directory.string(), "a column family of this format is missing");
+  return {};
+}
+
 Result<std::shared_ptr<Database>> open_or_create(const StoreOptions& options, rocksdb::Env& env) {
   TRY(Database::mend(options.directory, env, LogWrites::kSynced));
   const Result<Database::Contents> contents = Database::inspect(options.directory, env);
   if (!contents) return std::unexpected(contents.error());
-  if (contents->files_without_current)
-    return fail(Reason::STORE_CORRUPT, options.directory.string(), "there are tables or logs, but no CURRENT file");
+  TRY(check_current_file(*contents, options.directory));
   if (contents->exists) {
     Result<std::shared_ptr<Database>> database = Database::open(options.directory, env, false);
     if (!database) return database;
     const Result<std::optional<std::uint32_t>> format = read_format(**database);
     if (!format) return std::unexpected(format.error());
     if (*format) {
-      if (contents->unknown_family)
-        return fail(Reason::STORE_CORRUPT, options.directory.string(), "there is a column family that no format has");
-      if (contents->family_missing)
-        return fail(Reason::STORE_CORRUPT, options.directory.string(), "a column family of this format is missing");
+      TRY(check_families(*contents, options.directory));
       return database;
     }
     TRY(check_holds_nothing(**database));
@@ -267,7 +279,7 @@ Result<std::unique_ptr<Store>> open_store(const StoreOptions& options, rocksdb::
   TRY(check_room(options.directory, env));
   const Result<std::shared_ptr<Database>> database = open_or_create(options, env);
   if (!database) return std::unexpected(database.error());
-  Result<TipRecord> record = read_tip(**database, options.chain_id);
+  Result<TipRecord> record = read_tip(**database, options.directory, options.chain_id);
   if (!record) return std::unexpected(record.error());
   const DatabaseSnapshot snapshot(*database, std::make_shared<PageCache>(record->tip.height), *record);
   TRY(check_content({options, **database, *record, snapshot}));
@@ -276,6 +288,26 @@ Result<std::unique_ptr<Store>> open_store(const StoreOptions& options, rocksdb::
   TRY(mark->note(record->tip.height));
   return std::make_unique<DatabaseStore>(options.directory, options.chain_id, *database, *std::move(record),
                                          *std::move(mark));
+}
+
+Result<std::shared_ptr<const Snapshot>> open_read_only(const std::filesystem::path& directory, const Digest& chain_id) {
+  rocksdb::Env& env = *rocksdb::Env::Default();
+  const Result<Database::Contents> contents = Database::inspect(directory, env);
+  if (!contents) return std::unexpected(contents.error());
+  TRY(check_current_file(*contents, directory));
+  if (!contents->exists) return nullptr;
+  const Result<std::shared_ptr<Database>> database = Database::open_read_only(directory, env);
+  if (!database) return std::unexpected(database.error());
+  const Result<std::optional<std::uint32_t>> format = read_format(**database);
+  if (!format) return std::unexpected(format.error());
+  if (!*format) {
+    TRY(check_holds_nothing(**database));
+    return nullptr;
+  }
+  TRY(check_families(*contents, directory));
+  const Result<TipRecord> record = read_tip(**database, directory, chain_id);
+  if (!record) return std::unexpected(record.error());
+  return std::make_shared<const DatabaseSnapshot>(*database, std::make_shared<PageCache>(record->tip.height), *record);
 }
 
 Result<std::unique_ptr<Store>> Store::open(const StoreOptions& options) {

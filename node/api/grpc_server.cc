@@ -1,5 +1,6 @@
 #include "node/api/grpc_server.h"
 
+#include <grpc/support/log.h>
 #include <grpcpp/ext/proto_server_reflection_plugin.h>
 #include <grpcpp/grpcpp.h>
 #include <grpcpp/health_check_service_interface.h>
@@ -8,8 +9,10 @@
 
 #include <chrono>
 
+#include "node/api/grpc_listener.h"
 #include "node/api/ledger_service.h"
 #include "node/api/node_service.h"
+#include "node/runtime/machine/log.h"
 #include "proto/request_limit.h"
 
 namespace kimberlite::api {
@@ -33,6 +36,7 @@ class RunningServer final : public GrpcServer {
   explicit RunningServer(runtime::Node& node) : served_(node), ledger_(node, answers_), node_(node, answers_) {}
 
   ~RunningServer() override {
+    listener_.reset();
     if (!server_) return;
     served_.watch_readiness({});
     server_->GetHealthCheckService()->SetServingStatus(false);
@@ -41,31 +45,35 @@ class RunningServer final : public GrpcServer {
   }
 
   Result<void> run(const std::string& listen, const CertificateFiles& files) {
+    TRY(listener_->listen(listen));
     grpc::EnableDefaultHealthCheckService(true);
     grpc::reflection::InitProtoReflectionServerBuilderPlugin();
     grpc::ServerBuilder builder;
-    // One node, one port: a second process must not share it silently.
-    builder.AddChannelArgument(GRPC_ARG_ALLOW_REUSEPORT, 0);
-    builder.AddListeningPort(listen, credentials_of(files), &port_);
+    acceptor_ = builder.experimental().AddExternalConnectionAcceptor(
+        grpc::ServerBuilder::experimental_type::ExternalConnectionType::FROM_FD, credentials_of(files));
     builder.SetMaxReceiveMessageSize(kRequestBytesMax);
     builder.SetResourceQuota(grpc::ResourceQuota("kimberlite").Resize(kGrpcBytesMax));
     builder.AddChannelArgument(GRPC_ARG_SERVER_HANDSHAKE_TIMEOUT_MS, kGrpcHandshakeTimeoutMs);
     builder.AddChannelArgument(GRPC_ARG_MAX_CONNECTION_IDLE_MS, kGrpcIdleTimeoutMs);
     builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIME_MS, kGrpcPingEveryMs);
-    builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kGrpcPongWithinMs);  // of TCP as well
-    builder.AddChannelArgument(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);          // as many as it takes
+    builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kGrpcPongWithinMs);
+    builder.AddChannelArgument(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);  // as many as it takes
     builder.AddChannelArgument(GRPC_ARG_HTTP2_MIN_RECV_PING_INTERVAL_WITHOUT_DATA_MS, kGrpcPingedEveryMs);
     builder.AddChannelArgument(GRPC_ARG_MAX_CONCURRENT_STREAMS, kGrpcCallsEachMax);
     builder.RegisterService(&ledger_);
     builder.RegisterService(&node_);
     server_ = builder.BuildAndStart();
-    if (!server_ || port_ == 0)
-      return fail(Reason::BAD_CONFIGURATION, "listen.grpc", listen + " cannot be bound: is it in use?");
+    if (!server_) return fail(Reason::BAD_CONFIGURATION, "listen.grpc", "gRPC cannot start; the log has its reason");
     report_health();
+    listener_->start(std::chrono::milliseconds(kGrpcPongWithinMs), [this](int descriptor) {
+      grpc::experimental::ExternalConnectionAcceptor::NewConnectionParameters connection;
+      connection.fd = descriptor;
+      acceptor_->HandleNewConnection(&connection);
+    });
     return {};
   }
 
-  [[nodiscard]] int port() const override { return port_; }
+  [[nodiscard]] int port() const override { return listener_->port(); }
 
  private:
   // The whole server and the ledger as /readyz says; the node's own service as long as it answers.
@@ -83,11 +91,19 @@ class RunningServer final : public GrpcServer {
   Seats answers_{kGrpcAnswerBytesMax};
   LedgerService ledger_;
   NodeService node_;
-  int port_{};
+  std::unique_ptr<grpc::experimental::ExternalConnectionAcceptor> acceptor_;
   std::unique_ptr<grpc::Server> server_;
+  std::unique_ptr<GrpcListener> listener_ = std::make_unique<GrpcListener>();
 };
 
 }  // namespace
+
+void redirect_grpc_log() {
+  gpr_set_log_function([](gpr_log_func_args* line) {
+    const auto level = line->severity == GPR_LOG_SEVERITY_ERROR ? runtime::Level::kError : runtime::Level::kInfo;
+    runtime::log_event(level, "grpc", {{"message", line->message}});
+  });
+}
 
 Result<std::unique_ptr<GrpcServer>> GrpcServer::start(const std::string& listen, runtime::Node& node,
                                                       const CertificateFiles& files) {

@@ -32,6 +32,10 @@ inline constexpr std::int64_t kSubmitWaitMaxMs = 60'000;
 /// The answer "pending" leaves this long before the client's deadline, so that it still arrives.
 inline constexpr std::int64_t kSubmitMarginMs = 100;
 
+/// Sends the gRPC library's own messages to the node's log. By default gRPC writes them to standard error, which can
+/// block.
+void redirect_grpc_log();
+
 class GrpcServer {
  public:
   /// Binds `listen` (host:port) and serves `node`, which outlives the server, under TLS if there are files.

@@ -1,14 +1,15 @@
 #include "proto/base/assert.h"
 
-#include <cstdio>
 #include <cstdlib>
+#include <string>
+
+#include "proto/base/fatal_message.h"
 
 namespace kimberlite {
 
 void assertion_failed(const char* condition, const char* file, int line, std::string_view expected) noexcept {
-  std::fprintf(stderr, "%s:%d: assertion failed: %s\nexpected: %.*s\n", file, line, condition,
-               static_cast<int>(expected.size()), expected.data());
-  std::fflush(stderr);
+  print_fatal_message(std::string(file) + ":" + std::to_string(line) + ": assertion failed: " + condition +
+                      "\nexpected: " + std::string(expected));
   std::abort();
 }
 

@@ -149,7 +149,18 @@ Result<void> check_room(const std::filesystem::path& directory, rocksdb::Env& en
 
 Result<std::shared_ptr<Database>> Database::open(const std::filesystem::path& directory, rocksdb::Env& env,
                                                  bool create) {
-  const rocksdb::DBOptions options = database_options(env, create);
+  return open_with(directory, database_options(env, create), false);
+}
+
+Result<std::shared_ptr<Database>> Database::open_read_only(const std::filesystem::path& directory, rocksdb::Env& env) {
+  rocksdb::DBOptions options = database_options(env, false);
+  options.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;  // mend() has not cut off a torn end
+  return open_with(directory, options, true);
+}
+
+Result<std::shared_ptr<Database>> Database::open_with(const std::filesystem::path& directory,
+                                                      const rocksdb::DBOptions& options, bool read_only) {
+  const bool create = options.create_if_missing;
   std::vector<std::string> names;
   const rocksdb::Status listed = rocksdb::DB::ListColumnFamilies(options, directory.string(), &names);
   if (!listed.ok() && !create) return database_error(listed, directory.string());
@@ -164,7 +175,9 @@ Result<std::shared_ptr<Database>> Database::open(const std::filesystem::path& di
     descriptors.emplace_back(name, family_options(family_named(name).value_or(Family::kMeta), cache));
   rocksdb::DB* rocks = nullptr;
   std::vector<rocksdb::ColumnFamilyHandle*> handles;
-  const rocksdb::Status opened = rocksdb::DB::Open(options, directory.string(), descriptors, &handles, &rocks);
+  const rocksdb::Status opened =
+      read_only ? rocksdb::DB::OpenForReadOnly(options, directory.string(), descriptors, &handles, &rocks)
+                : rocksdb::DB::Open(options, directory.string(), descriptors, &handles, &rocks);
   if (!opened.ok()) return opening_error(opened, directory);
 
   std::shared_ptr<Database> database(new Database());

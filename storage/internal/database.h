@@ -72,6 +72,8 @@ class Database {
   /// Opens with the families that exist; creates those that are missing if `create`.
   /// Errors: STORE_LOCKED, STORE_CORRUPT, STORE_IO.
   static Result<std::shared_ptr<Database>> open(const std::filesystem::path& directory, rocksdb::Env& env, bool create);
+  /// Opens for reading, without a lock and without changing any file. Errors: STORE_CORRUPT, STORE_IO.
+  static Result<std::shared_ptr<Database>> open_read_only(const std::filesystem::path& directory, rocksdb::Env& env);
 
   ~Database();
   Database(const Database&) = delete;
@@ -103,6 +105,8 @@ class Database {
 
  private:
   Database() = default;
+  static Result<std::shared_ptr<Database>> open_with(const std::filesystem::path& directory,
+                                                     const rocksdb::DBOptions& options, bool read_only);
   /// As database_error; damage is remembered.
   [[nodiscard]] std::unexpected<Error> read_error(const rocksdb::Status& status, Family family) const;
   /// Whether a table of the family has range deletions, or cannot tell.

@@ -6,24 +6,24 @@
 
 namespace kimberlite::runtime {
 
-std::uint64_t free_bytes(const std::filesystem::path& folder) {
+std::optional<std::uint64_t> free_bytes(const std::filesystem::path& folder) {
   std::error_code unknown;
   const auto space = std::filesystem::space(folder, unknown);
-  return unknown ? 0 : space.available;
+  return unknown ? std::nullopt : std::optional<std::uint64_t>(space.available);
 }
 
-std::string disk_warning(std::uint64_t free_bytes, std::uint64_t used_bytes, TimeMs began, TimeMs now) {
+std::string disk_warning(std::optional<std::uint64_t> free_bytes, std::uint64_t used_bytes, TimeMs began, TimeMs now) {
   constexpr std::int64_t kPaceDaysMin = 7;
   constexpr std::uint64_t kMebibyte = 1024UL * 1024;
-  if (free_bytes == 0) return {};
-  const std::string room = "the disk has " + std::to_string(free_bytes / kMebibyte) + " MiB free";
+  if (!free_bytes) return {};
+  const std::string room = "the disk has " + std::to_string(*free_bytes / kMebibyte) + " MiB free";
   const std::int64_t age_days = (now.value - began.value) / kDayMs;
   if (age_days >= kPaceDaysMin && used_bytes > 0) {
-    const auto days = static_cast<std::int64_t>(free_bytes / (used_bytes / static_cast<std::uint64_t>(age_days) + 1));
+    const auto days = static_cast<std::int64_t>(*free_bytes / (used_bytes / static_cast<std::uint64_t>(age_days) + 1));
     if (days < kDiskWarningDays)
       return room + ", and at the pace so far is full in " + std::to_string(days) + " days: give node.data_dir more";
   }
-  return free_bytes < kDiskLowBytes ? room + ": give node.data_dir more" : std::string();
+  return *free_bytes < kDiskLowBytes ? room + ": give node.data_dir more" : std::string();
 }
 
 }  // namespace kimberlite::runtime

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <string>
 
 #include "proto/base/types.h"
@@ -15,11 +16,11 @@ inline constexpr std::uint64_t kDiskLowBytes = 1024UL * 1024 * 1024;
 /// So long before the disk is full the operator is told.
 inline constexpr std::int64_t kDiskWarningDays = 90;
 
-/// What this process may still write where the folder lies; nothing is known: 0.
-std::uint64_t free_bytes(const std::filesystem::path& folder);
+/// Returns the bytes that this process may still write to the folder's file system, or nullopt if that is unknown.
+std::optional<std::uint64_t> free_bytes(const std::filesystem::path& folder);
 
 /// What the operator should know of `free_bytes`, if the log took `used_bytes` since `began`; empty: nothing yet. A log
 /// younger than a week tells no pace.
-std::string disk_warning(std::uint64_t free_bytes, std::uint64_t used_bytes, TimeMs began, TimeMs now);
+std::string disk_warning(std::optional<std::uint64_t> free_bytes, std::uint64_t used_bytes, TimeMs began, TimeMs now);
 
 }  // namespace kimberlite::runtime

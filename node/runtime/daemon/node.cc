@@ -247,7 +247,7 @@ class RunningNode final : public Node {
                         .peer_faults = now.peer_totals.faults,
                         .synced_writes = now.synced_writes,
                         .store_bytes = startup_.store->statistics().bytes_on_disk,
-                        .disk_free_bytes = free_bytes(configuration_.data_dir),
+                        .disk_free_bytes = free_bytes(configuration_.data_dir).value_or(0),
                         .checkpoint_size = now.checkpoint.size.value,
                         .checkpoint_signatures = now.checkpoint.signatures,
                         .evidence = now.core.evidence,

@@ -17,6 +17,7 @@
 #include "proto/key_file.h"
 #include "proto/protected_key.h"
 #include "proto/signature_rules.h"
+#include "storage/read_only_store.h"
 #include "storage/store_import.h"
 
 namespace kimberlite::runtime {
@@ -43,6 +44,13 @@ Result<void> check_owner(const ValidatorSet& validators, const PublicKey& key, c
   if (!index || validators[*index].participant == participant) return {};
   return fail(Reason::UNKNOWN_KEY, "node.participant",
               "the key belongs to " + validators[*index].participant + ", not to " + participant);
+}
+
+Result<void> check_clock_and_rules(const storage::Snapshot& state, TimeMs now) {
+  TRY(check_clock(now, state.tip().block_time_ms));
+  if (const auto rules = ledger::newest_rules(state); rules.number() > ledger::rules_known())
+    return std::unexpected(ledger::too_old(rules));
+  return {};
 }
 
 // The journal of a key is created once, with the store or when the node is given another key. Where it is missing
@@ -146,6 +154,18 @@ Result<Identity> read_identity(const Configuration& configuration) {
   return Identity{*std::move(genesis), *std::move(key)};
 }
 
+StoreChecks check_stopped_node(const Configuration& configuration, const Identity& identity, TimeMs now) {
+  const auto check_key = [&](const ValidatorSet& validators) {
+    return check_owner(validators, identity.key.public_key(), configuration.participant);
+  };
+  const auto state = storage::open_read_only(configuration.data_dir / "store", identity.genesis.chain_id);
+  if (!state) return {std::unexpected(state.error()), check_key(identity.genesis.validators)};
+  if (!*state) return {std::optional<Height>(), check_key(identity.genesis.validators)};
+  StoreChecks checks{std::optional((*state)->tip().height), check_key(ledger::voting_set(**state).validators)};
+  if (const auto usable = check_clock_and_rules(**state, now); !usable) checks.height = std::unexpected(usable.error());
+  return checks;
+}
+
 Result<Startup> prepare(const Configuration& configuration, TimeMs now) {
   auto identity = read_identity(configuration);
   if (!identity) return std::unexpected(identity.error());
@@ -167,9 +187,7 @@ Result<Startup> prepare(const Configuration& configuration, TimeMs now) {
                     directory.string()}});
   }
   if (storage::drop_import(directory)) log_event(Level::kInfo, "unfinished_import_dropped");
-  TRY(check_clock(now, (*store)->snapshot()->tip().block_time_ms));
-  if (const auto rules = ledger::newest_rules(*(*store)->snapshot()); rules.number() > ledger::rules_known())
-    return std::unexpected(ledger::too_old(rules));
+  TRY(check_clock_and_rules(*(*store)->snapshot(), now));
   const auto validators = ledger::voting_set(*(*store)->snapshot()).validators;
   TRY(check_owner(validators, key.public_key(), configuration.participant));
   Startup out{std::move(genesis), std::move(key), *std::move(store), nullptr, {}};

@@ -39,6 +39,15 @@ std::filesystem::path journal_path(const std::filesystem::path& data_dir, const 
 /// WRONG_CLOCK if `now` is before the network's newest block (by more than a minute) or before this software was
 /// written.
 Result<void> check_clock(TimeMs now, TimeMs newest_block);
+
+/// The results of the checks that prepare() makes against the store.
+struct StoreChecks {
+  Result<std::optional<Height>> height;  ///< of the newest block; nullopt if no store has been created yet
+  Result<void> key_owner;                ///< UNKNOWN_KEY if the key belongs to another participant
+};
+/// Makes those checks without changing any file. Without a readable store, the genesis document names the key's owner.
+StoreChecks check_stopped_node(const Configuration& configuration, const Identity& identity, TimeMs now);
+
 /// Errors: see Node::start.
 Result<Startup> prepare(const Configuration& configuration, TimeMs now);
 

@@ -1,14 +1,15 @@
 #include "node/runtime/machine/disk_writer.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <cstdlib>
 #include <iterator>
+
+#include "proto/base/fatal_message.h"
 
 namespace kimberlite::runtime {
 
 void stop_after_disk_failure(const Error& error) {
-  std::fprintf(stderr, "kimberlited: stopped, the disk failed: %s\n", error.to_string().c_str());
+  print_fatal_message("kimberlited: stopped, the disk failed: " + error.to_string());
   std::_Exit(kExitDisk);
 }
 

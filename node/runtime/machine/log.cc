@@ -1,23 +1,54 @@
 #include "node/runtime/machine/log.h"
 
+#include <signal.h>
 #include <spdlog/pattern_formatter.h>
-#include <spdlog/sinks/stdout_sinks.h>
+#include <spdlog/sinks/base_sink.h>
 #include <spdlog/spdlog.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <atomic>
 #include <boost/json.hpp>
+#include <chrono>
+#include <cstdio>
 #include <cstdlib>
+#include <exception>
 #include <memory>
+#include <mutex>
 #include <utility>
 
+#include "node/runtime/machine/log_queue.h"
+#include "proto/base/fatal_message.h"
 #include "proto/base/printable.h"
 
 namespace kimberlite::runtime {
 namespace {
 
-std::shared_ptr<spdlog::logger>& logger() {
-  static auto instance = spdlog::stderr_logger_mt("kimberlited");
+/// Lines that wait for a slow reader of standard error.
+constexpr std::size_t kLogQueueBytesMax = 1024UL * 1024;
+/// A process that exits or aborts waits this long for its last lines to be read.
+constexpr std::chrono::seconds kLogFlushTimeout{2};
+constexpr std::string_view kJournalErrorPrefix = "<3>";
+
+// The queue and the logger are never destroyed, because threads of libraries may log while the process exits.
+std::atomic<LogQueue*> log_queue{nullptr};
+
+void write_to_log(std::string text) {
+  if (LogQueue* queue = log_queue) return queue->push(std::move(text));
+  std::fwrite(text.data(), 1, text.size(), stderr);
+}
+
+class LogSink final : public spdlog::sinks::base_sink<std::mutex> {
+  void sink_it_(const spdlog::details::log_msg& message) override {
+    spdlog::memory_buf_t line;
+    formatter_->format(message, line);
+    write_to_log({line.data(), line.size()});
+  }
+  void flush_() override {}
+};
+
+spdlog::logger* logger() {
+  static auto* const instance = new spdlog::logger("kimberlited", std::make_shared<LogSink>());
   return instance;
 }
 
@@ -52,7 +83,7 @@ bool is_journal() {
 class Priority final : public spdlog::custom_flag_formatter {
  public:
   void format(const spdlog::details::log_msg& message, const std::tm&, spdlog::memory_buf_t& out) override {
-    const std::string_view priority = message.level >= spdlog::level::err    ? "<3>"
+    const std::string_view priority = message.level >= spdlog::level::err    ? kJournalErrorPrefix
                                       : message.level == spdlog::level::warn ? "<4>"
                                       : message.level == spdlog::level::info ? "<6>"
                                                                              : "<7>";
@@ -66,7 +97,63 @@ std::string json_quoted(std::string_view text) {
   return boost::json::serialize(boost::json::string(text));
 }
 
+void flush_log() {
+  if (const LogQueue* queue = log_queue) queue->flush(kLogFlushTimeout);
+}
+
+// The handler was reset on entry, so the signal ends the process when the handler returns.
+void flush_log_and_abort(int signal_number) {
+  flush_log();
+  raise(signal_number);
+}
+
+void log_fatal_message(std::string_view text) {
+  const std::string prefix(is_journal() ? kJournalErrorPrefix : "");
+  std::string lines = prefix;
+  for (const char character : text) {
+    lines += character;
+    if (character == '\n') lines += prefix;
+  }
+  write_to_log(lines + '\n');
+  flush_log();
+}
+
+// The default handler writes to standard error directly.
+[[noreturn]] void log_termination() {
+  std::string what = "std::terminate was called";
+  try {
+    if (const auto thrown = std::current_exception()) std::rethrow_exception(thrown);
+  } catch (const std::exception& thrown) {
+    what = thrown.what();
+  } catch (...) {
+    what = "an exception of unknown type was not caught";
+  }
+  log_fatal_message("kimberlited: aborted: " + printable(what));
+  std::abort();
+}
+
 }  // namespace
+
+void start_daemon_log() {
+  fatal_message_writer = log_fatal_message;
+  std::set_terminate(log_termination);
+  // A regular file has no reader that could stall, and a direct write loses no line when the process is killed.
+  struct stat file{};
+  if (fstat(STDERR_FILENO, &file) != 0 || S_ISREG(file.st_mode)) return;
+  log_queue = new LogQueue(STDERR_FILENO, kLogQueueBytesMax, [](std::uint64_t lines) {
+    log_event(Level::kWarn, "log_lines_dropped", {{"lines", lines}, {"why", "standard error was not being read"}});
+  });
+  std::atexit(flush_log);
+  struct sigaction on_abort{};
+  on_abort.sa_handler = flush_log_and_abort;
+  on_abort.sa_flags = static_cast<int>(SA_RESETHAND);
+  sigaction(SIGABRT, &on_abort, nullptr);
+}
+
+std::uint64_t log_lines_dropped() {
+  const LogQueue* queue = log_queue;
+  return queue == nullptr ? 0 : queue->dropped();
+}
 
 void configure_log(const std::string& level, const std::string& format) {
   json() = format == "json";
@@ -76,7 +163,6 @@ void configure_log(const std::string& level, const std::string& format) {
       std::string(is_journal() ? "%*" : "") +
       (json() ? R"({"time":"%Y-%m-%dT%H:%M:%S.%eZ","level":"%l",%v})" : "%Y-%m-%dT%H:%M:%S.%eZ %-5l %v"));
   logger()->set_formatter(std::move(formatter));
-  logger()->flush_on(spdlog::level::info);
 }
 
 void log_event(Level level, std::string_view event, LogFields fields) {

@@ -33,6 +33,12 @@ using LogFields = std::initializer_list<std::pair<std::string_view, LogValue>>;
 /// Chooses level ("debug", "info", "warn", "error") and format ("text", "json") for the process. Logs go to standard
 /// error.
 void configure_log(const std::string& level, const std::string& format);
+/// Makes logging non-blocking: if standard error is a pipe, socket or terminal, lines pass through a bounded queue,
+/// which is flushed when the process exits or aborts. Fatal messages (proto/base/fatal_message.h) take the same path,
+/// and have error priority in the systemd journal. Call it once, before other threads start.
+void start_daemon_log();
+/// Returns the number of lines that the queue has dropped.
+std::uint64_t log_lines_dropped();
 /// Writes one event, e.g. log_event(Level::kInfo, "catch_up_done", {{"height", 12}}).
 void log_event(Level level, std::string_view event, LogFields fields = {});
 

@@ -11,6 +11,8 @@
 #include <map>
 #include <mutex>
 
+#include "node/runtime/machine/log.h"
+
 namespace kimberlite::runtime {
 namespace {
 
@@ -80,6 +82,7 @@ struct Metrics::Impl {
   prometheus::Family<prometheus::Counter>* refused{};
   prometheus::Family<prometheus::Counter>* peer_refused{};
   prometheus::Counter* reads_refused{};
+  prometheus::Counter* log_dropped{};
   prometheus::Counter* events{};
   prometheus::Counter* made{};
   prometheus::Counter* verified{};
@@ -108,7 +111,7 @@ Metrics::Metrics() : impl_(std::make_unique<Impl>()) {
                       .Add({});
   impl_->away_family = &prometheus::BuildGauge()
                             .Name("kimberlite_validator_away")
-                            .Help("1 while this participant's node cannot vote: it is not reached, or has no vote")
+                            .Help("1 while this participant's node cannot vote: it is offline, hangs, or has no vote")
                             .Register(registry);
   impl_->heights = &prometheus::BuildGauge()
                         .Name("kimberlite_validator_final_height")
@@ -131,6 +134,11 @@ Metrics::Metrics() : impl_(std::make_unique<Impl>()) {
                               .Help("Calls refused because the log is for members")
                               .Register(registry)
                               .Add({});
+  impl_->log_dropped = &prometheus::BuildCounter()
+                            .Name("kimberlite_log_lines_dropped_total")
+                            .Help("Log lines dropped because standard error was not being read")
+                            .Register(registry)
+                            .Add({});
   impl_->events = &prometheus::BuildCounter()
                        .Name("kimberlite_events_final_total")
                        .Help("Events that became final")
@@ -193,6 +201,7 @@ std::string Metrics::text(const MetricsSnapshot& now) {
     impl_->counters[i]->Increment(std::max(value - impl_->counters[i]->Value(), 0.0));
     impl_->bare_counters[i]->Set(value);
   }
+  impl_->log_dropped->Increment(static_cast<double>(log_lines_dropped()) - impl_->log_dropped->Value());
   impl_->progressing->Set(now.progressing ? 1 : 0);
   impl_->votes->Set(now.votes ? 1 : 0);
   for (const auto& participant : now.away)

@@ -15,7 +15,7 @@ using ::testing::IsEmpty;
 constexpr std::uint64_t kGibibyte = 1024UL * 1024 * 1024;
 constexpr TimeMs kBegan{1'767'225'600'000};
 
-std::string after_days(std::int64_t days, std::uint64_t free, std::uint64_t used) {
+std::string after_days(std::int64_t days, std::optional<std::uint64_t> free, std::uint64_t used) {
   return disk_warning(free, used, kBegan, TimeMs{kBegan.value + days * kDayMs});
 }
 
@@ -32,7 +32,11 @@ TEST(DiskRoom, AFirstDayTellsNoPace) {
 TEST(DiskRoom, OfAQuietLogTheRoomAloneCounts) {
   EXPECT_THAT(after_days(4'000, kGibibyte / 2, 4'000), HasSubstr("512 MiB free"));
   EXPECT_THAT(after_days(4'000, 2 * kGibibyte, 4'000), IsEmpty());
-  EXPECT_THAT(after_days(4'000, 0, 4'000), IsEmpty()) << "not known";
+}
+
+TEST(DiskRoom, DistinguishesAFullDiskFromAnUnknownOne) {
+  EXPECT_THAT(after_days(1, 0, 0), HasSubstr("0 MiB free"));
+  EXPECT_THAT(after_days(1, free_bytes("/no/such/folder"), 0), IsEmpty());
 }
 
 }  // namespace

@@ -119,7 +119,7 @@ std::vector<Row> rows() {
        [=](Editor& e) { e.put(Family::kMeta, meta(kFormatKey), "1"); }},
       {"DataWithoutFormat", Reason::STORE_CORRUPT, "default",
        [=](Editor& e) { e.remove(Family::kMeta, meta(kFormatKey)); }},
-      {"OtherNetwork", Reason::STORE_OTHER_NETWORK, "default",
+      {"OtherNetwork", Reason::STORE_OTHER_NETWORK, "",
        [=](Editor& e) { e.put(Family::kMeta, meta(kChainIdKey), std::string(sha256("another network").view())); }},
       {"NoChainId", Reason::STORE_CORRUPT, "default", [=](Editor& e) { e.remove(Family::kMeta, meta(kChainIdKey)); }},
       {"NoTip", Reason::STORE_CORRUPT, "default", [=](Editor& e) { e.remove(Family::kMeta, meta(kTipKey)); }},

@@ -1,0 +1,54 @@
+#include "node/service_user.h"
+
+#include <grp.h>
+#include <pwd.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+
+namespace kimberlite {
+namespace {
+
+constexpr const char* kPackageAccount = "kimberlite";
+
+// `name` is null for a user that has only a number, as in containers.
+Result<void> switch_user(uid_t user, gid_t group, const char* name) {
+  if (user == geteuid()) return {};
+  const int groups_set = name == nullptr ? setgroups(0, nullptr) : initgroups(name, group);
+  if (groups_set == 0 && setgid(group) == 0 && setuid(user) == 0) return {};
+  const std::string why = std::strerror(errno);
+  return fail(Reason::BAD_REQUEST, "--user",
+              "cannot change to user " + std::to_string(user) + " (" + why + "); run doctor as root or as that user");
+}
+
+Result<void> switch_user(const passwd& account) {
+  const std::string name = account.pw_name;  // initgroups may overwrite `account`
+  return switch_user(account.pw_uid, account.pw_gid, name.c_str());
+}
+
+}  // namespace
+
+Result<void> switch_to_service_user(const std::string& name, const std::filesystem::path& data_dir) {
+  if (!name.empty()) {
+    const passwd* account = getpwnam(name.c_str());
+    if (account != nullptr) return switch_user(*account);
+    return fail(Reason::BAD_REQUEST, "--user", "there is no account " + name + "; name the account that runs the node");
+  }
+  if (geteuid() != 0) return {};
+  struct stat folder{};
+  if (stat(data_dir.c_str(), &folder) != 0) {
+    const passwd* account = getpwnam(kPackageAccount);
+    return account == nullptr ? Result<void>() : switch_user(*account);
+  }
+  const passwd* owner = getpwuid(folder.st_uid);
+  return owner == nullptr ? switch_user(folder.st_uid, folder.st_gid, nullptr) : switch_user(*owner);
+}
+
+std::string current_user_name() {
+  const passwd* account = getpwuid(geteuid());
+  return account == nullptr ? std::to_string(geteuid()) : account->pw_name;
+}
+
+}  // namespace kimberlite

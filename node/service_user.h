@@ -1,0 +1,20 @@
+// The account that runs the node. Root can read every file, so `doctor` must make its checks as that account.
+// Not thread-safe: call these functions before other threads start.
+#pragma once
+
+#include <filesystem>
+#include <string>
+
+#include "proto/base/error.h"
+
+namespace kimberlite {
+
+/// Permanently changes this process to the account `name`. If `name` is empty, root changes to the owner of `data_dir`,
+/// or to the package's account while that folder does not exist, and other users stay who they are.
+/// Returns BAD_REQUEST if the account does not exist or the process may not change to it.
+Result<void> switch_to_service_user(const std::string& name, const std::filesystem::path& data_dir);
+
+/// Returns the name of this process's account, or its number if it has no name.
+std::string current_user_name();
+
+}  // namespace kimberlite
