@@ -76,7 +76,7 @@ void idle_part(cluster::DaemonNetwork& network, Load& load, const MachineLimits&
   const auto quiet_before = costs_of(network);
   std::this_thread::sleep_for(std::chrono::seconds(5));
   const auto quiet = costs_of(network) - quiet_before;
-  text.line("  quiet for 5 s               %.0f synced writes, %.0f bytes between nodes; target 0 and 0",
+  text.line("  quiet for 5 s               %.0f synced writes, %.0f bytes between nodes; target 0, and probes only",
             quiet.synced_writes, quiet.peer_bytes);
 }
 
