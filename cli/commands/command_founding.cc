@@ -1,4 +1,6 @@
 // offer, network gather, network check: how participants found a network without giving anybody a secret key.
+#include <absl/strings/str_join.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json.hpp>
@@ -14,9 +16,8 @@
 #include "cli/home/home.h"
 #include "cli/home/wallet.h"
 #include "cli/network/founding.h"
+#include "cli/network/genesis_review.h"
 #include "cli/terminal/context.h"
-#include "cli/terminal/table.h"
-#include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/digest.h"
 #include "proto/text/typed_value.h"
@@ -155,58 +156,30 @@ struct GatherArguments {
   std::string out;
 };
 
-Result<GenesisDocument> gathered(const GatherArguments& arguments) {
-  const auto text = read_file(arguments.template_file);
+Result<NetworkTemplate> load_founding_template(const std::string& file) {
+  const auto text = read_file(file);
   if (!text) return std::unexpected(text.error());
-  const auto wanted = parse_founding_template(*text, arguments.template_file);
-  if (!wanted) return std::unexpected(wanted.error());
+  return parse_founding_template(*text, file);
+}
+
+Result<std::vector<v1::Genesis>> load_offers(const std::vector<std::string>& files) {
   std::vector<v1::Genesis> offers;
-  for (const std::string& file : arguments.offers) {
-    const auto letter = read_file(file, kNoteBytesMax);
-    if (!letter) return std::unexpected(letter.error());
-    auto offer = read_offer(*letter, file);
+  for (const std::string& file : files) {
+    const auto text = read_file(file, kNoteBytesMax);
+    if (!text) return std::unexpected(text.error());
+    auto offer = read_offer(*text, file);
     if (!offer) return std::unexpected(offer.error());
     offers.push_back(*std::move(offer));
   }
-  return gather(*wanted, offers);
+  return offers;
 }
 
-/// In fours, as people read it out.
-std::string read_out(const Digest& chain_id) {
-  constexpr std::size_t kDigitsAtOnce = 4;
-  const std::string digits = chain_id.hex();
-  std::string text;
-  for (std::size_t at = 0; at < digits.size(); at += kDigitsAtOnce)
-    text += (text.empty() ? "" : " ") + digits.substr(at, kDigitsAtOnce);
-  return text;
-}
-
-void print_document(const Context& context, const GenesisDocument& document) {
-  const v1::Genesis& genesis = *document.genesis;
-  FieldList fields;
-  fields.add("network", genesis.network_name());
-  fields.add("begins", format_time(TimeMs{genesis.genesis_time_ms()}));
-  fields.add("rules", std::to_string(std::max(genesis.rules(), 1U)));
-  fields.add("log", genesis.log_readers() == v1::LOG_READERS_PUBLIC ? "everybody reads it" : "for members");
-  fields.add("chair", genesis.chair().chair() +
-                          (genesis.chair().vice_chair().empty() ? "" : ", then " + genesis.chair().vice_chair()));
-  fields.print(context.out);
-  context.out << '\n';
-  Table table({"code", "name", "role", ">states", "node", "offices", ">traders", ">stock ct", "root key"});
-  for (const auto& participant : genesis.participants()) {
-    std::string offices;
-    for (const auto& body : participant.bodies()) offices += (offices.empty() ? "" : " ") + body.holder();
-    std::int64_t stock = 0;
-    for (const auto& lot : genesis.lots())
-      if (lot.holder() == participant.code()) stock += lot.weight_centicarats();
-    const auto root = PublicKey::from_bytes(participant.root_key());
-    table.add({participant.code(), participant.name(), participant.role(), std::to_string(participant.member_states()),
-               participant.node_address(), offices, std::to_string(participant.traders_size()),
-               format_hundredths(stock), root ? root->hex() : ""});
-  }
-  table.print(context.out);
-  context.out << "\nfingerprint  " << read_out(document.chain_id)
-              << "\nRead it out to the others: only the same document has the same fingerprint.\n";
+Result<GenesisDocument> gathered(const GatherArguments& arguments) {
+  const auto wanted = load_founding_template(arguments.template_file);
+  if (!wanted) return std::unexpected(wanted.error());
+  const auto offers = load_offers(arguments.offers);
+  if (!offers) return std::unexpected(offers.error());
+  return gather(*wanted, *offers);
 }
 
 ExitCode gather_offers(const Context& context, const GatherArguments& arguments) {
@@ -218,39 +191,131 @@ ExitCode gather_offers(const Context& context, const GatherArguments& arguments)
     context.out << json::object{{"file", arguments.out}, {"chain_id", document->chain_id.hex()}} << '\n';
     return ExitCode::kOk;
   }
-  print_document(context, *document);
-  context.out << "Next: send " << arguments.out << " to all of them; each checks it with its own offer (kimberlite "
-              << "network check).\n";
+  print_genesis(*document, context.out);
+  context.out << "Next: send " << arguments.out << " to all participants. Each checks it against its own offer and "
+              << "the agreed template (kimberlite network check).\n";
   return ExitCode::kOk;
 }
 
-/// What the document says otherwise than the offer of this file.
-Result<std::vector<std::string>> faults_of(const GenesisDocument& document, const std::string& file) {
-  const auto letter = read_file(file, kNoteBytesMax);
-  if (!letter) return std::unexpected(letter.error());
-  const auto offer = read_offer(*letter, file);
-  if (!offer) return std::unexpected(offer.error());
-  return differences(*document.genesis, *offer);
+struct GenesisCheckArguments {
+  std::string file;
+  std::vector<std::string> offers;
+  std::string template_file;
+  bool joining = false;
+};
+
+/// How a genesis document compares with the offers and the template.
+struct GenesisComparison {
+  std::vector<std::string> fields;    ///< that differ, for --json
+  std::vector<std::string> problems;  ///< one sentence each
+  std::vector<FieldDifference> from_template;
+  bool contradicts = false;  ///< false if the only problem is an absent participant, who may be joining later
+};
+
+void compare_with_offer(const GenesisCheckArguments& arguments, const v1::Genesis& document,
+                        const v1::Genesis& network_template, const std::string& file, const v1::Genesis& offer,
+                        GenesisComparison& comparison) {
+  const std::string& code = offer.participants(0).code();
+  const auto& founders = document.participants();
+  const bool is_founder = std::ranges::find(founders, code, &v1::GenesisParticipant::code) != founders.end();
+  if (!is_founder && arguments.joining) return;
+  const std::vector<std::string> fields = differences(document, offer, network_template);
+  if (fields.empty()) return;
+  comparison.fields.insert(comparison.fields.end(), fields.begin(), fields.end());
+  if (!is_founder) {
+    comparison.problems.push_back(code + " is not among its founders. If " + code +
+                                  " joins a running network, that is expected: add --joining. If it should be a "
+                                  "founder, ask for a document that includes its offer");
+    return;
+  }
+  comparison.contradicts = true;
+  comparison.problems.push_back("it differs from " + file + " in " + absl::StrJoin(fields, ", "));
+  if (arguments.template_file.empty() && (fields.back() == "prefixes" || fields.back() == "lots"))
+    comparison.problems.emplace_back("If the agreed template assigns prefixes or lots, add --template");
 }
 
-ExitCode check_document(const Context& context, const std::string& file, const std::string& offer) {
-  const auto document = load_genesis(file);
+Result<GenesisComparison> compare_genesis(const GenesisCheckArguments& arguments, const v1::Genesis& document) {
+  const auto offers = load_offers(arguments.offers);
+  if (!offers) return std::unexpected(offers.error());
+  GenesisComparison comparison;
+  v1::Genesis network_template;
+  if (!arguments.template_file.empty()) {
+    const auto wanted = load_founding_template(arguments.template_file);
+    if (!wanted) return std::unexpected(wanted.error());
+    network_template = *wanted->genesis;
+    auto found = differences_from_template(document, network_template, *offers);
+    if (!found)
+      return fail(found.error().reason, arguments.template_file,
+                  "this template and the document's participants make no valid document: " + found.error().message);
+    comparison.from_template = *std::move(found);
+  }
+  for (const FieldDifference& difference : comparison.from_template) comparison.fields.push_back(difference.path);
+  if (!comparison.fields.empty()) {
+    comparison.contradicts = true;
+    comparison.problems.push_back("it differs from " + arguments.template_file + " in " +
+                                  absl::StrJoin(comparison.fields, ", "));
+    if (std::ranges::any_of(comparison.fields, [](const std::string& path) { return path.starts_with("prefixes"); }))
+      comparison.problems.emplace_back("If another participant offered its own prefix, add its offer with --offer");
+  }
+  for (std::size_t index = 0; index < offers->size(); ++index)
+    compare_with_offer(arguments, document, network_template, arguments.offers[index], (*offers)[index], comparison);
+  return comparison;
+}
+
+void print_comparison(const GenesisCheckArguments& arguments, const GenesisComparison& comparison, std::ostream& out) {
+  if (!comparison.from_template.empty()) {
+    out << "\nThese fields differ from the template:\n\n";
+    print_differences(comparison.from_template, "template", out);
+  } else if (!arguments.template_file.empty()) {
+    out << "The document matches the template.\n";
+  }
+  if (arguments.offers.empty() || !comparison.problems.empty()) return;
+  out << (arguments.joining ? "A participant that joins later is admitted by a motion, and is not in this document. "
+                              "Compare the fingerprint with a member's.\n"
+                            : "Your offer stands in it as you signed it.\n");
+}
+
+ExitCode check_document(const Context& context, const GenesisCheckArguments& arguments) {
+  const auto document = load_genesis(arguments.file);
   if (!document) return context.report(document.error(), ExitCode::kUsage);
-  const auto faults = offer.empty() ? Result<std::vector<std::string>>() : faults_of(*document, offer);
-  if (!faults) return context.report(faults.error(), ExitCode::kUsage);
+  const auto comparison = compare_genesis(arguments, *document->genesis);
+  if (!comparison) return context.report(comparison.error(), ExitCode::kUsage);
   if (context.options.json) {
+    json::array non_default;
+    for (const FieldDifference& one : differences_from_defaults(*document->genesis))
+      non_default.push_back(json::object{{"field", one.path}, {"value", one.actual}, {"default", one.expected}});
     context.out << json::object{{"chain_id", document->chain_id.hex()},
-                                {"differs", json::array(faults->begin(), faults->end())}}
+                                {"differs", json::array(comparison->fields.begin(), comparison->fields.end())},
+                                {"non_default", std::move(non_default)},
+                                {"document", all_fields(*document->genesis)}}
                 << '\n';
   } else {
-    print_document(context, *document);
-    if (!offer.empty() && faults->empty()) context.out << "Your offer stands in it as you signed it.\n";
+    print_genesis(*document, context.out);
+    print_comparison(arguments, *comparison, context.out);
   }
-  if (faults->empty()) return ExitCode::kOk;
-  std::string named;
-  for (const std::string& field : *faults) named += (named.empty() ? "" : ", ") + field;
-  return context.report(Error{Reason::PROOF_INVALID, file,
-                              "it says otherwise than " + offer + ": " + named + ". Do not start a node with it"});
+  if (comparison->problems.empty()) return ExitCode::kOk;
+  const std::string problems = absl::StrJoin(comparison->problems, ". ");
+  if (!comparison->contradicts)
+    return context.report(Error{Reason::NOT_FOUND, arguments.file, problems}, ExitCode::kVerificationFailed);
+  return context.report(Error{Reason::PROOF_INVALID, arguments.file, problems + ". Do not start a node with it"});
+}
+
+void add_genesis_check(CLI::App& network, Context& context) {
+  auto* check = network.add_subcommand(
+      "check", "Print every field of a genesis document, and compare it with your offer and the agreed template");
+  const auto arguments = std::make_shared<GenesisCheckArguments>();
+  check->add_option("FILE", arguments->file, "the genesis document")->required();
+  check->add_option("--offer", arguments->offers, "your offer, which the document must contain; repeat for others")
+      ->expected(1)
+      ->allow_extra_args(false)
+      ->take_all()
+      ->type_name("FILE");
+  check->add_option("--template", arguments->template_file, "your own copy of the template that the founders agreed on")
+      ->type_name("FILE");
+  check->add_flag("--joining", arguments->joining, "you join a running network, so the document lacks your offer");
+  check->callback([&context, arguments] {
+    context.action = [&context, arguments] { return check_document(context, *arguments); };
+  });
 }
 
 void add_offer(CLI::App& app, Context& context) {
@@ -302,15 +367,7 @@ void add_founding_commands(CLI::App& app, Context& context) {
   gather->add_option("--out", arguments->out, "the file to write")->required()->type_name("FILE");
   gather->callback(
       [&context, arguments] { context.action = [&context, arguments] { return gather_offers(context, *arguments); }; });
-
-  auto* check = network->add_subcommand("check", "Say what a genesis document holds, and whether it holds your offer");
-  const auto file = std::make_shared<std::string>();
-  const auto offer = std::make_shared<std::string>();
-  check->add_option("FILE", *file, "the genesis document")->required();
-  check->add_option("--offer", *offer, "your offer, which must stand in it")->type_name("FILE");
-  check->callback([&context, file, offer] {
-    context.action = [&context, file, offer] { return check_document(context, *file, *offer); };
-  });
+  add_genesis_check(*network, context);
 }
 
 }  // namespace kimberlite::cli

@@ -8,12 +8,12 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "proto/base/civil_time.h"
 #include "proto/event.h"
+#include "proto/parameter_defaults.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::cli {
 namespace {
 
-constexpr std::int32_t kObjectionDaysDefault = 10;
 /// The envelope becomes final a little later than it is signed.
 constexpr std::int64_t kOnItsWayMs = 3'600'000;
 /// In a meeting ten minutes are enough.

@@ -75,28 +75,29 @@ Result<v1::Genesis> read_offer(std::string_view text, const std::string& file) {
   return part;
 }
 
+void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer) {
+  genesis.mutable_participants()->MergeFrom(offer.participants());
+  genesis.mutable_prefixes()->MergeFrom(offer.prefixes());
+  genesis.mutable_lots()->MergeFrom(offer.lots());
+  const std::string& code = offer.participants(0).code();
+  if (std::ranges::any_of(genesis.prefixes(), [&](const auto& entry) { return entry.participant() == code; })) return;
+  v1::GenesisPrefix& prefix = *genesis.add_prefixes();
+  prefix.set_prefix(code);
+  prefix.set_participant(code);
+}
+
 Result<GenesisDocument> gather(const NetworkTemplate& wanted, const std::vector<v1::Genesis>& offers) {
   std::map<std::string, const v1::Genesis*> by_code;
   for (const v1::Genesis& offer : offers)
     if (const std::string& code = offer.participants(0).code(); !by_code.emplace(code, &offer).second)
       return fail(Reason::BAD_REQUEST, code, "there are two offers of this participant: ask it which one counts");
   v1::Genesis genesis = *wanted.genesis;
-  const auto has_prefix = [&genesis](const std::string& code) {
-    return std::ranges::any_of(genesis.prefixes(), [&](const auto& entry) { return entry.participant() == code; });
-  };
-  for (const auto& [code, offer] : by_code) {
-    genesis.mutable_participants()->MergeFrom(offer->participants());
-    genesis.mutable_prefixes()->MergeFrom(offer->prefixes());
-    genesis.mutable_lots()->MergeFrom(offer->lots());
-    if (has_prefix(code)) continue;
-    v1::GenesisPrefix& prefix = *genesis.add_prefixes();
-    prefix.set_prefix(code);
-    prefix.set_participant(code);
-  }
+  for (const auto& [code, offer] : by_code) add_offer_to(genesis, *offer);
   return parse_genesis(format_genesis(genesis));
 }
 
-std::vector<std::string> differences(const v1::Genesis& document, const v1::Genesis& offer) {
+std::vector<std::string> differences(const v1::Genesis& document, const v1::Genesis& offer,
+                                     const v1::Genesis& network_template) {
   const v1::GenesisParticipant& own = offer.participants(0);
   const auto found = std::ranges::find(document.participants(), own.code(), &v1::GenesisParticipant::code);
   if (found == document.participants().end()) return {"participants: " + own.code() + " is missing"};
@@ -108,11 +109,12 @@ std::vector<std::string> differences(const v1::Genesis& document, const v1::Gene
       if (other != index) differencer.IgnoreField(type.field(other));
     if (!differencer.Compare(own, *found)) fields.push_back(type.field(index)->name());
   }
+  v1::Genesis expected = network_template;
+  add_offer_to(expected, offer);
   const auto holds = [&](const v1::GenesisLot& lot) { return lot.holder() == own.code(); };
-  if (!are_equal(of_party(document.lots(), holds), of_party(offer.lots(), holds))) fields.emplace_back("lots");
+  if (!are_equal(of_party(document.lots(), holds), of_party(expected.lots(), holds))) fields.emplace_back("lots");
   const auto numbers = [&](const v1::GenesisPrefix& prefix) { return prefix.participant() == own.code(); };
-  if (offer.prefixes_size() > 0 &&
-      !are_equal(of_party(document.prefixes(), numbers), of_party(offer.prefixes(), numbers)))
+  if (!are_equal(of_party(document.prefixes(), numbers), of_party(expected.prefixes(), numbers)))
     fields.emplace_back("prefixes");
   return fields;
 }

@@ -23,11 +23,16 @@ std::string format_offer(const v1::Genesis& part, const SecretKey& root);
 /// what is not a participant's own; PROOF_INVALID if it is not as its root key signed it.
 Result<v1::Genesis> read_offer(std::string_view text, const std::string& file);
 
+/// Appends an offer's participant, prefixes and lots to `genesis`. A participant that then has no prefix gets its code.
+void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer);
+
 /// The genesis document of a template and the offers, in whatever order they come. BAD_REQUEST if a participant has two
 /// of them, BAD_CONFIGURATION for what the document lacks.
 Result<GenesisDocument> gather(const NetworkTemplate& wanted, const std::vector<v1::Genesis>& offers);
 
-/// What the document says of the offer's participant otherwise than the offer, by field; empty if it is the same.
-std::vector<std::string> differences(const v1::Genesis& document, const v1::Genesis& offer);
+/// Returns the names of the fields in which the document differs from the offer, for the offer's participant. Its lots
+/// and prefixes must be those that add_offer_to() yields with `network_template`, which may be empty.
+std::vector<std::string> differences(const v1::Genesis& document, const v1::Genesis& offer,
+                                     const v1::Genesis& network_template);
 
 }  // namespace kimberlite::cli

@@ -294,6 +294,13 @@ Result<NetworkTemplate> parse_founding_template(std::string_view toml_text, cons
   return result;
 }
 
+v1::Genesis founding_defaults() {
+  const auto minimal = parse_founding_template("genesis_time = 2003-01-01", "");
+  KIMBERLITE_ASSERT(minimal.has_value(), "a founding template needs only the genesis time");
+  minimal->genesis->clear_genesis_time_ms();
+  return *minimal->genesis;
+}
+
 NetworkTemplate simple_network(std::size_t nodes, const std::string& clock, std::optional<TimeMs> begin) {
   KIMBERLITE_ASSERT(nodes >= 1 && nodes <= kSimpleNodesMax, "the caller checked the number of nodes");
   constexpr std::size_t kByzantineMin = 4;

@@ -38,6 +38,9 @@ Result<NetworkTemplate> parse_network_template(std::string_view toml, const std:
 /// same offers give the same document. The same errors, and MISSING_FIELD.
 Result<NetworkTemplate> parse_founding_template(std::string_view toml, const std::string& file);
 
+/// Returns the fields that parse_founding_template() sets when a template does not mention them.
+v1::Genesis founding_defaults();
+
 /// A network for development and tests: `nodes` participants (BW, EC, IN, AE first), each with a voting node, a body
 /// <CODE>-AUTHORITY, three traders and an opening lot; one observer, WDC. `clock` is "wall" or "replay".
 /// Fewer than four nodes make a development network. `begin`: time of genesis, at which a replay network's clock starts

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "cli/terminal/message_fields.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/decimal.h"
 #include "proto/text/message_json.h"
@@ -83,15 +84,10 @@ std::vector<std::vector<std::string>> rows_of(const RecordList& list, std::strin
   return rows;
 }
 
-FieldList record_fields(const json::object& record) {
-  FieldList fields;
-  for (const auto& [key, value] : record) {
-    if (key == "history") continue;
-    std::string name(key);
-    std::ranges::replace(name, '_', ' ');
-    fields.add(name, json_text(value));
-  }
-  return fields;
+FieldList record_fields(json::object record) {
+  if (const auto history = record.find("history"); history != record.end() && history->value().is_array())
+    record.stable_erase(history);
+  return labelled_fields(record);
 }
 
 }  // namespace kimberlite::cli

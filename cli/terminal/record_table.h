@@ -37,8 +37,8 @@ std::span<const RecordList> record_lists();
 std::vector<std::vector<std::string>> rows_of(const RecordList& list, std::string_view key,
                                               const boost::json::object& record);
 
-/// The fields of one record, named for people: "issuing body" for "issuing_body". Leaves out the history, which has a
-/// table of its own.
-FieldList record_fields(const boost::json::object& record);
+/// Returns the labelled fields of one record (message_fields.h), without a list named "history", which has a table of
+/// its own.
+FieldList record_fields(boost::json::object record);
 
 }  // namespace kimberlite::cli

@@ -90,15 +90,20 @@ boost::json::value value_to_json(const Message& message, const FieldDescriptor& 
       return boost::json::value(value_name(*value));
     }
     case FieldDescriptor::CPPTYPE_BOOL:
-      return boost::json::value(reflection.GetBool(message, at));
+      return boost::json::value(index ? reflection.GetRepeatedBool(message, at, *index)
+                                      : reflection.GetBool(message, at));
     case FieldDescriptor::CPPTYPE_INT32:
-      return number_to_json(reflection.GetInt32(message, at), shape);
+      return number_to_json(index ? reflection.GetRepeatedInt32(message, at, *index) : reflection.GetInt32(message, at),
+                            shape);
     case FieldDescriptor::CPPTYPE_INT64:
-      return number_to_json(reflection.GetInt64(message, at), shape);
+      return number_to_json(index ? reflection.GetRepeatedInt64(message, at, *index) : reflection.GetInt64(message, at),
+                            shape);
     case FieldDescriptor::CPPTYPE_UINT32:
-      return boost::json::value(reflection.GetUInt32(message, at));
+      return boost::json::value(index ? reflection.GetRepeatedUInt32(message, at, *index)
+                                      : reflection.GetUInt32(message, at));
     case FieldDescriptor::CPPTYPE_UINT64:
-      return boost::json::value(reflection.GetUInt64(message, at));
+      return boost::json::value(index ? reflection.GetRepeatedUInt64(message, at, *index)
+                                      : reflection.GetUInt64(message, at));
     default:
       return nullptr;
   }

@@ -7,6 +7,7 @@
 #include "node/ledger/roll/participants.h"
 #include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
+#include "proto/parameter_defaults.h"
 
 namespace kimberlite::ledger {
 
@@ -15,11 +16,10 @@ std::int32_t today(const Context& context) {
 }
 
 std::int32_t late_entry_days(const Context& context, std::int32_t issue_day) {
-  constexpr std::int32_t kDefault = 30;
   const bool is_history = context.rules >= 3 && issue_day < day_of(first_day(context, context.signer.party()));
   if (is_history) return std::max(today(context) - issue_day, 0);
   const v1::Parameters& parameters = context.network.parameters();
-  return parameters.has_late_entry_days() ? parameters.late_entry_days() : kDefault;
+  return parameters.has_late_entry_days() ? parameters.late_entry_days() : kLateEntryDaysDefault;
 }
 
 Result<void> require_dates(const Context& context, std::int32_t issue_day, std::int32_t expiry_day,

@@ -15,6 +15,7 @@
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
+#include "proto/parameter_defaults.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -40,10 +41,9 @@ Result<void> check_withdrawal(const Context& context, const v1::CertificateRecor
     return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
                 concat({certificate.receiving_body(), " confirmed the receipt and takes it back, not ",
                         context.signer.holder()}));
-  constexpr std::int32_t kDefaultHours = 24;
   const v1::Parameters& parameters = context.network.parameters();
-  const std::int32_t hours =
-      parameters.has_receipt_withdrawal_hours() ? parameters.receipt_withdrawal_hours() : kDefaultHours;
+  const std::int32_t hours = parameters.has_receipt_withdrawal_hours() ? parameters.receipt_withdrawal_hours()
+                                                                       : kReceiptWithdrawalHoursDefault;
   const TimeMs end{certificate.received_ms() + hours * kHourMs};
   if (context.now.value <= end.value) return {};
   return fail(Reason::TOO_LATE, "number", concat({"the receipt could be taken back until ", format_time(end)}));

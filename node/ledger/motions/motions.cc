@@ -15,12 +15,12 @@
 #include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 #include "proto/event.h"
+#include "proto/parameter_defaults.h"
 #include "proto/schema.h"
 
 namespace kimberlite::ledger {
 namespace {
 
-constexpr std::int32_t kObjectionDaysDefault = 10;
 /// Motions on a measure that stands.
 constexpr std::array<std::string_view, 3> kOnMeasures{"lift:", "amend:", "renew:"};
 

@@ -13,14 +13,10 @@
 #include "node/ledger/text.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
+#include "proto/parameter_defaults.h"
 #include "proto/parameters.h"
 
 namespace kimberlite::ledger {
-namespace {
-
-constexpr std::int32_t kNoticeDaysDefault = 90;
-
-}  // namespace
 
 void bring_in_changes(v1::NetworkRecord& network, TimeMs now) {
   for (const v1::ParameterChange& change : network.parameter_changes()) {
@@ -38,7 +34,7 @@ Result<void> apply(Context& context, const v1::RuleChange& event) {
   v1::Parameters trial = context.network.parameters();
   TRY(set_parameter(trial, event.parameter(), event.value()));
   const v1::Parameters& parameters = context.network.parameters();
-  const std::int32_t days = parameters.has_rule_notice_days() ? parameters.rule_notice_days() : kNoticeDaysDefault;
+  const std::int32_t days = parameters.has_rule_notice_days() ? parameters.rule_notice_days() : kRuleNoticeDaysDefault;
   const TimeMs announced = context.decision == nullptr ? context.now : context.decision->opened;
   const TimeMs earliest{announced.value + days * kDayMs};
   if (event.from_ms() < earliest.value)

@@ -13,11 +13,10 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/digest.h"
+#include "proto/parameter_defaults.h"
 
 namespace kimberlite::ledger {
 namespace {
-
-constexpr std::int32_t kDelayDaysDefault = 14;
 
 bool has_successor(const v1::KeyRecord& key) {
   return key.kind() == v1::KEY_KIND_ROOT || key.kind() == v1::KEY_KIND_OBSERVER || key.kind() == v1::KEY_KIND_CLOCK ||
@@ -30,7 +29,7 @@ void store_key(Context& context, const v1::KeyRecord& record) {
 
 std::int64_t delay_ms(const Context& context) {
   const v1::Parameters& parameters = context.network.parameters();
-  return (parameters.has_key_delay_days() ? parameters.key_delay_days() : kDelayDaysDefault) * kDayMs;
+  return (parameters.has_key_delay_days() ? parameters.key_delay_days() : kKeyDelayDaysDefault) * kDayMs;
 }
 
 /// Digest of the sealed key that can take this one's place now.

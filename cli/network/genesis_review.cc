@@ -1,0 +1,169 @@
+#include "cli/network/genesis_review.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "cli/network/founding.h"
+#include "cli/network/network_template.h"
+#include "cli/terminal/table.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/ledger/roll/balance.h"
+#include "proto/base/assert.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/decimal.h"
+#include "proto/parameter_defaults.h"
+
+namespace kimberlite::cli {
+namespace {
+
+/// Returns all fields, with the values that the rules use where the document sets none. Only written_quorum stays
+/// unset, because its default follows the number of participants.
+boost::json::object effective_fields(v1::Genesis genesis) {
+  constexpr std::int64_t kKilobyte = 1000;
+  v1::NetworkRecord network;
+  network.set_clock(genesis.clock());
+  network.set_development(genesis.development());
+  v1::Parameters parameters;
+  parameters.set_objection_days(kObjectionDaysDefault);
+  parameters.set_self_objection(true);
+  parameters.set_key_delay_days(kKeyDelayDaysDefault);
+  parameters.set_receipt_withdrawal_hours(kReceiptWithdrawalHoursDefault);
+  parameters.set_late_entry_days(kLateEntryDaysDefault);
+  parameters.set_rule_notice_days(kRuleNoticeDaysDefault);
+  parameters.set_daily_kilobytes(static_cast<std::int32_t>(ledger::daily_bytes(network) / kKilobyte));
+  parameters.MergeFrom(genesis.parameters());
+  *genesis.mutable_parameters() = std::move(parameters);
+  genesis.set_rules(std::max(genesis.rules(), 1U));
+  return all_fields(genesis);
+}
+
+/// Returns the document that has the defaults wherever `document` could have left a field out.
+v1::Genesis genesis_with_defaults(const v1::Genesis& document) {
+  // parse_genesis fills in the timers and some of the parameters.
+  v1::Genesis bare = document;
+  bare.clear_heartbeat_ms();
+  bare.clear_view_timeout_ms();
+  bare.clear_parameters();
+  const auto filled = parse_genesis(format_genesis(bare));
+  KIMBERLITE_ASSERT(filled.has_value(), "a valid document stays valid with default timers and parameters");
+  v1::Genesis defaults;
+  defaults.set_heartbeat_ms(filled->genesis->heartbeat_ms());
+  defaults.set_view_timeout_ms(filled->genesis->view_timeout_ms());
+  *defaults.mutable_parameters() = filled->genesis->parameters();
+  defaults.MergeFrom(founding_defaults());
+
+  defaults.set_network_name(document.network_name());
+  defaults.set_genesis_time_ms(document.genesis_time_ms());
+  defaults.set_log_readers(document.log_readers());
+  *defaults.mutable_chair() = document.chair();
+  *defaults.mutable_lots() = document.lots();
+  for (const v1::GenesisParticipant& participant : document.participants()) {
+    v1::Genesis offer;
+    *offer.add_participants() = participant;
+    add_offer_to(defaults, offer);
+  }
+  return defaults;
+}
+
+/// Returns the offer that `participant` is presumed to have made: itself, and its lots that are not the template's.
+v1::Genesis presumed_offer(const v1::GenesisParticipant& participant, const v1::Genesis& document,
+                           const v1::Genesis& network_template) {
+  v1::Genesis offer;
+  *offer.add_participants() = participant;
+  for (const v1::GenesisLot& lot : document.lots()) {
+    const bool in_template = std::ranges::any_of(network_template.lots(),
+                                                 [&](const v1::GenesisLot& other) { return other.lot() == lot.lot(); });
+    if (lot.holder() == participant.code() && !in_template) *offer.add_lots() = lot;
+  }
+  return offer;
+}
+
+void print_marked_fields(const v1::Genesis& genesis, const std::vector<FieldDifference>& differences,
+                         std::ostream& out) {
+  FieldList fields;
+  for (const FlatField& field : flatten_fields(effective_fields(genesis))) {
+    const bool differs = std::ranges::any_of(differences, [&](const FieldDifference& difference) {
+      return field.path == difference.path || field.path.starts_with(difference.path + ".");
+    });
+    fields.add((differs ? "* " : "  ") + field.path, field.value);
+  }
+  out << "Every field of the document (* marks what differs from the default):\n\n";
+  fields.print(out);
+}
+
+/// Returns the chain id in groups of four digits, for reading aloud.
+std::string read_out(const Digest& chain_id) {
+  constexpr std::size_t kDigitsAtOnce = 4;
+  const std::string digits = chain_id.hex();
+  std::string text;
+  for (std::size_t at = 0; at < digits.size(); at += kDigitsAtOnce)
+    text += (text.empty() ? "" : " ") + digits.substr(at, kDigitsAtOnce);
+  return text;
+}
+
+void print_genesis_summary(const v1::Genesis& genesis, std::ostream& out) {
+  FieldList fields;
+  fields.add("network", genesis.network_name());
+  fields.add("begins", format_time(TimeMs{genesis.genesis_time_ms()}));
+  fields.add("rules", std::to_string(std::max(genesis.rules(), 1U)));
+  fields.add("log", genesis.log_readers() == v1::LOG_READERS_PUBLIC ? "everybody reads it" : "for members");
+  fields.add("chair", genesis.chair().chair() +
+                          (genesis.chair().vice_chair().empty() ? "" : ", then " + genesis.chair().vice_chair()));
+  fields.print(out);
+  out << '\n';
+  Table table({"code", "name", "role", ">states", "node", "offices", ">traders", ">stock ct", "root key"});
+  for (const auto& participant : genesis.participants()) {
+    std::string offices;
+    for (const auto& body : participant.bodies()) offices += (offices.empty() ? "" : " ") + body.holder();
+    std::int64_t stock = 0;
+    for (const auto& lot : genesis.lots())
+      if (lot.holder() == participant.code()) stock += lot.weight_centicarats();
+    const auto root = PublicKey::from_bytes(participant.root_key());
+    table.add({participant.code(), participant.name(), participant.role(), std::to_string(participant.member_states()),
+               participant.node_address(), offices, std::to_string(participant.traders_size()),
+               format_hundredths(stock), root ? root->hex() : ""});
+  }
+  table.print(out);
+}
+
+}  // namespace
+
+std::vector<FieldDifference> differences_from_defaults(const v1::Genesis& document) {
+  return field_differences(effective_fields(document), effective_fields(genesis_with_defaults(document)));
+}
+
+Result<std::vector<FieldDifference>> differences_from_template(const v1::Genesis& document,
+                                                               const v1::Genesis& network_template,
+                                                               const std::vector<v1::Genesis>& offers) {
+  v1::Genesis expected = network_template;
+  for (const v1::GenesisParticipant& participant : document.participants()) {
+    const auto offer = std::ranges::find_if(
+        offers, [&](const v1::Genesis& one) { return one.participants(0).code() == participant.code(); });
+    add_offer_to(expected, offer != offers.end() ? *offer : presumed_offer(participant, document, network_template));
+  }
+  const auto parsed = parse_genesis(format_genesis(expected));
+  if (!parsed) return std::unexpected(parsed.error());
+  return field_differences(effective_fields(document), effective_fields(*parsed->genesis));
+}
+
+void print_differences(const std::vector<FieldDifference>& differences, std::string_view reference, std::ostream& out) {
+  FieldList lines;
+  for (const FieldDifference& one : differences)
+    lines.add("* " + one.path, one.actual + "  [" + std::string(reference) + ": " + one.expected + "]");
+  lines.print(out);
+}
+
+void print_genesis(const GenesisDocument& document, std::ostream& out) {
+  const std::vector<FieldDifference> differences = differences_from_defaults(*document.genesis);
+  print_marked_fields(*document.genesis, differences, out);
+  out << "\nSummary:\n\n";
+  print_genesis_summary(*document.genesis, out);
+  out << (differences.empty() ? "\nNo field differs from its default.\n"
+                              : "\nThese fields differ from the defaults:\n\n");
+  print_differences(differences, "default", out);
+  out << "\nfingerprint  " << read_out(document.chain_id)
+      << "\nRead it out to the others: only the same document has the same fingerprint.\n";
+}
+
+}  // namespace kimberlite::cli

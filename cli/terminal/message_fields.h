@@ -1,0 +1,46 @@
+// Prints and compares protobuf messages field by field. It works by reflection, so a field that is added to a schema
+// appears without further code. Thread-safe: pure.
+#pragma once
+
+#include <boost/json.hpp>
+#include <string>
+#include <vector>
+
+#include "cli/terminal/table.h"
+
+namespace google::protobuf {
+class Message;
+}
+
+namespace kimberlite::cli {
+
+/// Returns every field of the message, named and formatted as message_to_json does. A field that is not set is null,
+/// but a number or flag whose zero is a value is 0 or false. An event is its "action" followed by its fields. Data that
+/// this release cannot decode is reported under "unreadable".
+boost::json::object all_fields(const google::protobuf::Message& message);
+
+/// One value of a message, at any depth.
+struct FlatField {
+  std::string path;   ///< as templates and error messages name it: "stock[0].lot"
+  std::string label;  ///< for people: "stock 1: lot"
+  std::string value;  ///< never empty, and not yet escaped for a terminal
+};
+
+/// Returns the values of a message's JSON form in order. A list of plain values is one field.
+std::vector<FlatField> flatten_fields(const boost::json::object& fields);
+
+/// Returns the same values under their labels, ready to print.
+FieldList labelled_fields(const boost::json::object& fields);
+
+/// A field or list entry in which two messages differ.
+struct FieldDifference {
+  std::string path;  ///< as in FlatField; for a missing entry, the path of its list
+  std::string actual;
+  std::string expected;
+};
+
+/// Compares the all_fields() of two messages of one type. The order of a list's entries is ignored, and an entry that
+/// only one of the lists has is reported as a whole.
+std::vector<FieldDifference> field_differences(const boost::json::object& actual, const boost::json::object& expected);
+
+}  // namespace kimberlite::cli
