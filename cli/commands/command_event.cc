@@ -10,6 +10,7 @@
 #include "cli/commands/commands.h"
 #include "cli/event/event_submission.h"
 #include "cli/event/event_verbs.h"
+#include "cli/home/token_key.h"
 #include "cli/terminal/colour.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/options.pb.h"
@@ -34,6 +35,8 @@ ExitCode tell(const Context& context, EventSubmission& submission, const Verdict
                         {"node", verdict.node},
                         {"event", event_to_json(submission.event())},
                         {"doubts", guidance::doubts_to_json(submission.doubts())}};
+    if (const auto& warnings = submission.warnings(); !warnings.empty())
+      object["warnings"] = json::array(warnings.begin(), warnings.end());
     if (verdict.refusal) {
       object["reason"] = verdict.refusal->reason;
       object["field"] = verdict.refusal->field;
@@ -151,7 +154,8 @@ bool takes_several(const EventVerb& verb) {
   return is_about_certificate(verb) && std::ranges::none_of(verb.options, is_ones_own);
 }
 
-/// The event for each certificate in turn. Ends with the first failure's code, after all were tried.
+/// The event for each certificate in turn. Ends with the first failure's code, after all were tried. A rejected
+/// PIN ends it at once.
 ExitCode submit_all(const Context& context, const EventVerb& verb, EventArguments arguments,
                     const std::vector<std::string>& others) {
   const Submit submit = [&verb](EventSubmission& submission, const EventArguments& typed) {
@@ -159,6 +163,7 @@ ExitCode submit_all(const Context& context, const EventVerb& verb, EventArgument
   };
   ExitCode code = submit_one(context, submit, arguments);
   for (const std::string& number : others) {
+    if (!check_no_pin_rejected()) break;
     arguments.first = number;
     const ExitCode next = submit_one(context, submit, arguments);
     if (code == ExitCode::kOk) code = next;

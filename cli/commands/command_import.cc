@@ -9,6 +9,7 @@
 #include "cli/commands/commands.h"
 #include "cli/event/agreement.h"
 #include "cli/home/files.h"
+#include "cli/home/token_key.h"
 #include "cli/import/earlier_versions.h"
 #include "cli/import/event_identity.h"
 #include "cli/import/home_registers.h"
@@ -25,6 +26,7 @@
 #include "cli/terminal/table.h"
 #include "node/ledger/rules_number/rules_number.h"
 #include "node/registers/failed_rows.h"
+#include "proto/base/printable.h"
 #include "proto/schema.h"
 
 namespace kimberlite::cli {
@@ -153,13 +155,35 @@ ExitCode check_without_ledger(const Context& context, const ImportArguments& arg
   Wallet wallet(keys_folder(context));
   std::optional<SignerChoice> choice;
   if (genesis) choice.emplace(wallet, *genesis);
-  return tell(context, arguments, prepared, check_forms(prepared.file, arguments.options, choice ? &*choice : nullptr));
+  const ImportCheck checked = check_forms(prepared.file, arguments.options, choice ? &*choice : nullptr);
+  if (const auto pin = check_no_pin_rejected(); !pin) return context.report(pin.error());
+  return tell(context, arguments, prepared, checked);
 }
 
 struct Outcome {
   ImportReport report;
   std::optional<Error> stopped_by;
 };
+
+/// Adds callbacks that print on standard error what a line approves beyond its text, and whether it stops the network.
+ImportOptions with_notices(ImportOptions options, const Context& context, const ClientConfig& config) {
+  options.on_filled_digest = [&context](std::uint64_t line, const v1::Event& event, const RemoteState::Ask& read) {
+    const auto referenced = records_referenced_by(event, read);
+    if (!referenced)
+      context.err << "warning: line " << line << ": " << printable(referenced.error().to_string()) << '\n';
+    if (!referenced || context.options.json) return;
+    for (const ReferencedRecord& record : *referenced) {
+      context.err << "Line " << line << " signs a digest of ";
+      print_referenced_record(record, context.err);
+    }
+  };
+  options.on_validator_change = [&context, &config](std::uint64_t line, const ValidatorChange& change) {
+    const auto status = ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
+    if (const auto warning = status ? quorum_warning(change, *status) : std::nullopt)
+      context.err << "warning: line " << line << ": " << *warning << '\n';
+  };
+  return options;
+}
 
 /// Goes through the file with the ledger, or with a rehearsal of it.
 Outcome run_import(const Context& context, const ImportArguments& arguments, ImportFile& file,
@@ -170,7 +194,8 @@ Outcome run_import(const Context& context, const ImportArguments& arguments, Imp
   if (!newcomers) return {{}, newcomers.error()};
   if (*newcomers > 0 && !arguments.check)
     context.err << "Participants that the file admits, and whose keys are in the home now: " << *newcomers << '\n';
-  Importer importer(genesis, wallet, judge, usual_by_tables(config), journal, ledger_time, arguments.options);
+  Importer importer(genesis, wallet, judge, usual_by_tables(config), journal, ledger_time,
+                    with_notices(arguments.options, context, config));
   Progress progress(context.err, "lines", selected_lines(file, arguments.options), Progress::terminal());
   ImportReport report = importer.run(file, [&](std::uint64_t done) { progress.update(done); });
   progress.finish();
@@ -247,13 +272,6 @@ registers::ReadingOptions reading_options(const Context& context, const ImportAr
   return options;
 }
 
-bool says_yes(const Context& context) {
-  context.err << "What is signed stays on the ledger for ever. Send it? [y/N] " << std::flush;
-  std::string answer;
-  std::getline(std::cin, answer);
-  return answer == "y" || answer == "Y" || answer == "yes";
-}
-
 /// Shows what was read, before anything is signed. BAD_REQUEST if it must not be sent yet: something has to be
 /// answered, or nobody has looked at these columns before.
 Result<void> show_register(const Context& context, const ImportArguments& arguments, const ImportFile& file,
@@ -269,7 +287,7 @@ Result<void> show_register(const Context& context, const ImportArguments& argume
                 "nothing was sent: answer the questions above, and run the same command again");
   if (arguments.check || known.are_known()) return {};
   if (on_terminal() && !context.options.json && arguments.file != kStandardInput)
-    return says_yes(context) ? Result<void>() : fail(Reason::BAD_REQUEST, place, "nothing was sent");
+    return confirm_sending(context) ? Result<void>() : fail(Reason::BAD_REQUEST, place, "nothing was sent");
   return fail(
       Reason::BAD_REQUEST, place,
       "nothing was sent yet: see above how the columns are read, correct it in this file if need be, and run the "

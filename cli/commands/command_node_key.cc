@@ -1,4 +1,4 @@
-// node replace: the whole change of a node's key, on the node's machine. Cut at any point and run again, it goes on.
+// node replace: the whole change of a node's key, on the node's machine. If it is interrupted, run it again.
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -12,11 +12,16 @@
 #include <thread>
 
 #include "cli/commands/commands.h"
+#include "cli/event/agreement.h"
 #include "cli/event/event_submission.h"
 #include "cli/home/wallet.h"
+#include "cli/import/validator_change.h"
 #include "cli/nodes/any_node.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/state_key.h"
+#include "node/ledger/voting_set.h"
+#include "proto/schema.h"
 
 namespace kimberlite::cli {
 
@@ -25,17 +30,69 @@ namespace {
 constexpr auto kLookEvery = std::chrono::milliseconds(500);
 constexpr int kLooksMax = 120;
 
-/// Whether the key in the file has its participant's seat, by an earlier run.
-Result<bool> has_seat(const Context& context, const ClientConfig& config, const std::string& file) {
-  const auto key = shown_key(file, context.err);
-  if (!key) return std::unexpected(key.error());
+/// Hexadecimal digits of the old public key in the name of its backup.
+constexpr std::size_t kBackupNameDigits = 16;
+
+struct NodeReplaceArguments {
+  std::string party;
+  std::string file;
+  bool yes = false;
+};
+
+/// Returns a view of the ledger that reads each record once, from any node.
+RemoteState ledger_view(const Context& context, const ClientConfig& config) {
+  return RemoteState([&context, &config](const std::string& key) {
+    return ask_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
+  });
+}
+
+bool is_validator(const ledger::VotingSet& set, const Validator& node) {
+  return std::ranges::find(set.validators.all(), node) != set.validators.all().end();
+}
+
+/// Returns the public half of a key that a node could run with. A key behind a passphrase or on a token is none.
+Result<PublicKey> plain_key_in(const Context& context, const std::filesystem::path& file) {
+  const auto stored = read_stored_key(file, context.err);
+  if (!stored) return std::unexpected(stored.error());
+  if (!stored->is_closed()) return std::get<SecretKey>(stored->key).public_key();
+  return fail(Reason::BAD_REQUEST, file.string(),
+              "this key has a passphrase or is on a token, so it is not a node key. Name the file that key_file names "
+              "in the node's configuration");
+}
+
+/// Fails unless `old` is the participant's current node key. `resumed`: an interrupted run has already replaced that
+/// key on the ledger, so the file holds a former node key of the participant.
+Result<void> check_is_node_key(RemoteState& state, const ledger::VotingSet& set, const Validator& old, bool resumed,
+                               const std::string& file) {
+  if (is_validator(set, old) ||
+      std::ranges::find(set.candidates, old, &ledger::Candidate::node) != set.candidates.end())
+    return {};
   const auto value =
-      ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.state("validators"); });
+      state.read([&](const StateReader& records) { return records.get(ledger::signing_key_key(old.key.view())); });
   if (!value) return std::unexpected(value.error());
-  v1::ValidatorsRecord voting;
-  voting.ParseFromString(value->value());
-  return std::ranges::find(voting.validators(), std::string(key->view()), &v1::ValidatorEntry::node_key) !=
-         voting.validators().end();
+  v1::KeyRecord record;
+  const bool registered = *value && record.ParseFromString(**value);
+  if (resumed && record.kind() == v1::KEY_KIND_NODE && record.party() == old.participant) return {};
+  const auto* kind = v1::KeyKind_descriptor()->FindValueByNumber(record.kind());
+  std::string held = "a key that is not on the ledger";
+  if (registered && kind != nullptr)
+    held = (record.revoked_ms() != 0 ? "a revoked " : "the ") + value_name(*kind) + " key of " + record.party();
+  return fail(Reason::BAD_REQUEST, file,
+              "this file holds " + held + ", not the current node key of " + old.participant +
+                  ". Nothing was changed. Name the file that key_file names in the node's configuration. If the node "
+                  "key is lost, use `kimberlite node register` and `kimberlite node ready`");
+}
+
+/// Warns if the network stops until the node is restarted, and then asks a user at a terminal whether to continue.
+Result<void> confirm_if_network_stops(const Context& context, const ClientConfig& config, const ValidatorChange& change,
+                                      bool yes) {
+  const auto status = ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
+  if (!status) return std::unexpected(status.error());
+  const auto warning = quorum_warning(change, *status);
+  if (!warning) return {};
+  context.err << "warning: " << *warning << '\n';
+  if (yes || context.options.json || !on_terminal() || confirm_sending(context)) return {};
+  return fail(Reason::BAD_REQUEST, "node replace", "nothing was sent. Run it again when more validators are online");
 }
 
 /// An event about the key in the file. `known`: the refusal that says that an earlier run has sent it.
@@ -51,6 +108,7 @@ Result<void> send_about(const Context& context, std::string_view action, const s
   arguments.first = file;
   arguments.party = party;
   arguments.yes = true;
+  arguments.quorum_checked = true;
   for (const EventOption& option : verb->options) arguments.texts[option.flag];  // as typed: nothing
   EventSubmission submission(context, *std::move(config), *std::move(genesis));
   const auto verdict = submission.submit(*verb, arguments);
@@ -83,35 +141,75 @@ Result<void> wait_final_everywhere(const Context& context, const ClientConfig& c
                   ". The node goes on with its old key; run the same command again");
 }
 
-/// The new key takes the file's place, its owner and its rights.
-Result<void> put_in_place(const std::filesystem::path& next, const std::filesystem::path& file) {
+/// Gives `file` the owner and the mode of `model`.
+bool copy_owner_and_mode(const std::filesystem::path& model, const std::filesystem::path& file) {
   struct stat status{};
-  const bool kept = ::stat(file.c_str(), &status) != 0 || (::chown(next.c_str(), status.st_uid, status.st_gid) == 0 &&
-                                                           ::chmod(next.c_str(), status.st_mode & 0777) == 0);
+  return ::stat(model.c_str(), &status) == 0 && ::chown(file.c_str(), status.st_uid, status.st_gid) == 0 &&
+         ::chmod(file.c_str(), status.st_mode & 0777) == 0;
+}
+
+/// Copies the key in `file` to a backup beside it, then moves `next` over `file`. Returns the path of the backup.
+Result<std::string> put_in_place(const Context& context, const std::filesystem::path& next,
+                                 const std::filesystem::path& file, const PublicKey& old_key) {
+  const auto key = load_key(file, context.err);
+  if (!key) return std::unexpected(key.error());
+  if (key->public_key() != old_key)
+    return fail(Reason::BAD_REQUEST, file.string(),
+                "the file changed while the command ran, and was not overwritten. The new key is in " + next.string());
+  const std::string backup = file.string() + ".replaced-" + old_key.hex().substr(0, kBackupNameDigits);
+  // An interrupted run may have written the backup already.
+  if (const auto kept = plain_key_in(context, backup); !kept || *kept != old_key) TRY(save_new_key(backup, *key));
   std::error_code error;
-  if (kept) std::filesystem::rename(next, file, error);
-  if (kept && !error) return {};
+  const bool owned = copy_owner_and_mode(file, backup) && copy_owner_and_mode(file, next);
+  if (owned) std::filesystem::rename(next, file, error);
+  if (owned && !error) return backup;
   return fail(Reason::STORE_IO, file.string(),
               "the new key in " + next.string() +
                   " cannot take its place: run the command as the owner of the file, or as root");
 }
 
-Result<void> replace(const Context& context, const std::string& party, const std::string& typed) {
+/// Makes the key in `next` the participant's validator key.
+Result<void> register_new_key(const Context& context, const ClientConfig& config, const std::string& next,
+                              const Validator& fresh) {
+  TRY(send_about(context, "node.register", next, fresh.participant, Reason::KEY_EXISTS));
+  // Under rules version 1, registering changes the validator set at once.
+  const auto set = ledger_view(context, config).read(ledger::voting_set);
+  if (!set) return std::unexpected(set.error());
+  return is_validator(*set, fresh) ? Result<void>() : send_about(context, "node.ready", next, fresh.participant);
+}
+
+/// Returns the path of the old key's backup.
+Result<std::string> replace_node_key(const Context& context, const NodeReplaceArguments& arguments) {
   std::error_code status;
-  const std::filesystem::path file = std::filesystem::canonical(typed, status);
-  if (status) return fail(Reason::NOT_FOUND, typed, "there is no such key file: name the one that the node reads");
+  const std::filesystem::path file = std::filesystem::canonical(arguments.file, status);
+  if (status)
+    return fail(Reason::NOT_FOUND, arguments.file, "there is no such key file: name the one that the node reads");
+  const auto old_key = plain_key_in(context, file);
+  if (!old_key) return std::unexpected(old_key.error());
   const std::string next = file.string() + ".next";
-  if (!std::filesystem::exists(next, status)) TRY(save_new_key(next, SecretKey::generate()));
+  const bool has_next = std::filesystem::exists(next, status);
+  const SecretKey generated = SecretKey::generate();
+  const auto new_key = has_next ? plain_key_in(context, next) : Result<PublicKey>(generated.public_key());
+  if (!new_key) return std::unexpected(new_key.error());
+  const Validator fresh{arguments.party, *new_key};
+
   const auto config = load_client_config(context.options);
   if (!config) return std::unexpected(config.error());
-  const auto seated = has_seat(context, *config, next);
-  if (!seated) return std::unexpected(seated.error());
-  if (!*seated) {
-    TRY(send_about(context, "node.register", next, party, Reason::KEY_EXISTS));
-    TRY(send_about(context, "node.ready", next, party));
+  RemoteState state = ledger_view(context, *config);
+  const auto set = state.read(ledger::voting_set);
+  if (!set) return std::unexpected(set.error());
+  const bool resumed = is_validator(*set, fresh);
+  TRY(check_is_node_key(state, *set, {arguments.party, *old_key}, resumed, arguments.file));
+  if (*new_key == *old_key || (!resumed && set->validators.index_of(*new_key)))
+    return fail(Reason::BAD_REQUEST, next, "this file holds a key that is already in use, not a new one. Move it away");
+  if (!resumed) {
+    const ValidatorChange change{set->validators, with_replaced_key(set->validators, fresh)};
+    TRY(confirm_if_network_stops(context, *config, change, arguments.yes));
+    if (!has_next) TRY(save_new_key(next, generated));
+    TRY(register_new_key(context, *config, next, fresh));
   }
   TRY(wait_final_everywhere(context, *config));
-  return put_in_place(next, file);
+  return put_in_place(context, next, file, *old_key);
 }
 
 }  // namespace
@@ -119,17 +217,23 @@ Result<void> replace(const Context& context, const std::string& party, const std
 void add_node_key_command(CLI::App& app, Context& context) {
   auto* command = app.get_subcommand("node")->add_subcommand(
       "replace", "Give a node another key: make it, register it, and put it in the place of the old one");
-  const auto party = std::make_shared<std::string>();
-  const auto file = std::make_shared<std::string>();
-  command->add_option("FILE", *file, "the key file that the node reads, such as /etc/kimberlite/node.key")->required();
-  command->add_option("--as", *party, "the participant, whose root key is in the home")->type_name("CODE")->required();
-  command->footer("Then restart the node. Cut at any point and run again, the command goes on where it was.");
-  command->callback([&context, party, file] {
-    context.action = [&context, party, file] {
-      if (const auto replaced = replace(context, *party, *file); !replaced) return context.report(replaced.error());
-      context.out << "the new key is in " << *file
-                  << "\nNext: restart the node (systemctl restart kimberlited). It votes "
-                  << "with the new key, and the old one is worth nothing.\n";
+  const auto arguments = std::make_shared<NodeReplaceArguments>();
+  command->add_option("FILE", arguments->file, "the key file that the node reads, such as /etc/kimberlite/node.key")
+      ->required();
+  command->add_option("--as", arguments->party, "the participant, whose root key is in the home")
+      ->type_name("CODE")
+      ->required();
+  command->add_flag("--yes,-y", arguments->yes, "do not ask for confirmation if the change stops the network");
+  command->footer(
+      "FILE must hold the participant's current node key, and a copy of that key is kept beside it. Restart the node "
+      "afterwards. If the command is interrupted, run it again.");
+  command->callback([&context, arguments] {
+    context.action = [&context, arguments] {
+      const auto backup = replace_node_key(context, *arguments);
+      if (!backup) return context.report(backup.error());
+      context.out << "the new key is in " << arguments->file << ", and a copy of the old one in " << *backup
+                  << "\nNext: restart the node (systemctl restart kimberlited). Once it votes with the new key, delete "
+                  << "the copy (shred -u).\n";
       return ExitCode::kOk;
     };
   });

@@ -15,6 +15,7 @@
 #include "cli/commands/commands.h"
 #include "cli/commands/paper_verdict.h"
 #include "cli/event/parameters_now.h"
+#include "cli/event/referenced_records.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/doubt.h"
 #include "cli/nodes/record_pages.h"
@@ -130,10 +131,16 @@ ExitCode show(const Context& context, const std::string& typed) {
   }
   const auto message = parse_state_value(*key, value->value());
   if (!message) return context.report(message.error());
-  json::object record = record_to_json(**message);
+  const auto behind = records_behind(*key, [&](const std::string& other) {
+    return ask_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.value(other); });
+  });
+  if (!behind) return context.report(behind.error());
   const std::vector<std::string> notes = notes_on(context, *config, *key, value->value());
   if (context.options.json) {
-    json::object answer{{"key", *key}, {"height", value->height()}, {"record", std::move(record)}};
+    json::object answer{{"key", *key}, {"height", value->height()}, {"record", record_to_json(**message)}};
+    json::object referenced;
+    for (const ReferencedRecord& other : *behind) referenced[other.key] = record_to_json(*other.record);
+    if (!referenced.empty()) answer["referenced"] = std::move(referenced);
     if (paper) answer["paper"] = to_json(*paper);
     if (!notes.empty()) answer["notes"] = json::array(notes.begin(), notes.end());
     context.out << answer << '\n';
@@ -141,7 +148,9 @@ ExitCode show(const Context& context, const std::string& typed) {
     if (paper) say_verdict(context.out, *paper);
     for (const std::string& note : notes) context.out << "NOTE: " << note << '\n';
     if (paper || !notes.empty()) context.out << '\n';
-    print_record(context, record);
+    print_record(context, displayed_fields(**message));
+    if (!behind->empty()) context.out << '\n';
+    for (const ReferencedRecord& other : *behind) print_referenced_record(other, context.out);
   }
   return ExitCode::kOk;
 }

@@ -4,8 +4,8 @@
 
 #include <iostream>
 
-#include "cli/terminal/record_table.h"
-#include "proto/text/event_json.h"
+#include "cli/terminal/message_fields.h"
+#include "kimberlite/v1/event.pb.h"
 
 namespace kimberlite::cli {
 
@@ -13,12 +13,16 @@ bool on_terminal() {
   return isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1 && isatty(STDERR_FILENO) == 1;
 }
 
-bool agrees(const Context& context, const std::string& party, const v1::Event& event,
-            const std::vector<guidance::Doubt>& doubts) {
+void print_for_signer(const Context& context, const std::string& party, const v1::Event& event,
+                      const std::vector<ReferencedRecord>& referenced) {
+  for (const ReferencedRecord& record : referenced) print_referenced_record(record, context.err);
   context.err << "This is what you sign for " << party << ":\n\n";
-  record_fields(event_to_json(event)).print(context.err);
-  for (const guidance::Doubt& doubt : doubts) context.err << '\n' << doubt.text << '\n';
-  context.err << "\nWhat is signed stays on the ledger for ever. Send it? [y/N] " << std::flush;
+  labelled_fields(all_fields(event)).print(context.err);
+  context.err << '\n';
+}
+
+bool confirm_sending(const Context& context) {
+  context.err << "What is signed stays on the ledger for ever. Send it? [y/N] " << std::flush;
   std::string answer;
   std::getline(std::cin, answer);
   return answer == "y" || answer == "Y" || answer == "yes";

@@ -1,11 +1,11 @@
-// What a person sees on a terminal before something is sent in his name. Programs and scripts are asked nothing.
+// What the signer sees before an event is sent, and the confirmation prompt. Programs and scripts are never prompted.
 #pragma once
 
 #include <string>
 #include <vector>
 
+#include "cli/event/referenced_records.h"
 #include "cli/terminal/context.h"
-#include "node/guidance/doubts.h"
 
 namespace kimberlite {
 namespace v1 {
@@ -14,12 +14,15 @@ class Event;
 
 namespace cli {
 
-/// Whether a person sits at both ends: his questions can be asked.
+/// Whether standard input, output and error are all a terminal, so that the user can be prompted.
 bool on_terminal();
 
-/// Shows the event, with what looks odd about it, and asks.
-bool agrees(const Context& context, const std::string& party, const v1::Event& event,
-            const std::vector<guidance::Doubt>& doubts);
+/// Prints the records that the event refers to, and then every field of the event, on standard error.
+void print_for_signer(const Context& context, const std::string& party, const v1::Event& event,
+                      const std::vector<ReferencedRecord>& referenced);
+
+/// Asks on the terminal whether to send. Returns true only for an explicit yes.
+bool confirm_sending(const Context& context);
 
 }  // namespace cli
 }  // namespace kimberlite

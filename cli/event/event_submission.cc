@@ -14,12 +14,14 @@
 #include "cli/home/signing.h"
 #include "cli/import/line_completion.h"
 #include "cli/import/rehearsal.h"
+#include "cli/import/validator_change.h"
 #include "cli/nodes/any_node.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
+#include "proto/base/printable.h"
 #include "proto/event.h"
 #include "proto/key_claim.h"
 #include "proto/text/event_countries.h"
@@ -131,6 +133,7 @@ Result<void> EventSubmission::learn_ledger_time() {
   // What others send may be signed where no node can be asked. Then this machine's clock has to do.
   const bool alone = !status && !save_.empty() && genesis_.genesis->clock() != v1::CLOCK_REPLAY;
   if (!status && !alone) return std::unexpected(status.error());
+  if (status) status_ = *status;
   ledger_time_ = alone ? wall_clock_now() : TimeMs{status->ledger_time_ms()};
   rules_ = alone ? std::max(genesis_.genesis->rules(), 1U) : status->rules();
   return {};
@@ -160,8 +163,6 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   if (!completed) return std::unexpected(completed.error());
   event = *std::move(completed);
   doubts_ = completion_.doubts(*signer, event);
-  if (!asks_ && !context_.options.json)
-    for (const guidance::Doubt& doubt : doubts_) context_.err << "warning: " << doubt.text << '\n';
   TRY(claim_key(party, event));
   event_ = event;
   action_ = event_name(event);
@@ -169,15 +170,50 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   return sign_event(genesis_.chain_id, *signer, event, TimeMs{ledger_time_.value + kNotAfterMs}, random_nonce());
 }
 
+void EventSubmission::warn(std::string text) {
+  context_.err << "warning: " << printable(text) << '\n';
+  warnings_.push_back(std::move(text));
+}
+
+void EventSubmission::show_to_signer(const std::string& party, const v1::Event& event) {
+  if (context_.options.json || (!asks_ && is_routine_event(event))) return;
+  const auto referenced =
+      records_referenced_by(event, [&](const std::string& key) -> Result<std::optional<std::string>> {
+        if (!status_) return fail(Reason::UNAVAILABLE, key, "no node responds");
+        return submitter_.record(key, party);
+      });
+  if (!referenced) {
+    print_for_signer(context_, party, event, {});
+    warn("the record that this event refers to cannot be shown: " + referenced.error().to_string());
+  } else if (asks_ || untyped_ || !referenced->empty()) {
+    print_for_signer(context_, party, event, *referenced);
+  }
+}
+
+void EventSubmission::warn_about_quorum(const std::string& party, const SignedBytes& envelope) {
+  if (quorum_checked_ || !status_) return;
+  const auto change = predict_validator_change(envelope, genesis_.chain_id, ledger_time_,
+                                               [&](const std::string& key) { return submitter_.record(key, party); });
+  // Observers and applicants may not read all that a dry run needs, and their events change no validator.
+  if (!change && change.error().reason != Reason::NOT_A_PARTICIPANT)
+    warn("could not check whether this event stops the network: " + change.error().to_string());
+  if (!change || !*change) return;
+  if (auto warning = quorum_warning(**change, *status_)) warn(*std::move(warning));
+}
+
 Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v1::Event& event,
                                                const SignedBytes& envelope) {
+  show_to_signer(party, event);
+  if (!context_.options.json)
+    for (const guidance::Doubt& doubt : doubts_) context_.err << "warning: " << doubt.text << '\n';
+  if (!is_routine_event(event)) warn_about_quorum(party, envelope);
   if (dry_run_) return rehearse(envelope);
   if (!save_.empty()) {
     TRY(replace_file(save_, envelope.bytes));
     saved_ = true;
     return fail(Reason::BAD_REQUEST, "", "nothing was sent");
   }
-  declined_ = asks_ && !agrees(context_, party, event, doubts_);
+  declined_ = asks_ && !confirm_sending(context_);
   if (declined_) return fail(Reason::BAD_REQUEST, "", "nothing was sent");
   const std::string trouble = trader_trouble(party, event);
   auto verdict = submit_once(envelope, party);
@@ -262,12 +298,14 @@ Result<void> EventSubmission::claim_key(const std::string& party, v1::Event& eve
 void EventSubmission::take_manners(const EventArguments& arguments) {
   dry_run_ = arguments.dry_run;
   save_ = arguments.save;
+  quorum_checked_ = arguments.quorum_checked;
   asks_ = !arguments.yes && !dry_run_ && save_.empty() && !context_.options.json && on_terminal();
 }
 
 Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments arguments) {
   take_manners(arguments);
   arguments.first = plain_code(field_option(*verb.first), arguments.first);
+  untyped_ = !arguments.offer.empty();
   if (!arguments.offer.empty()) TRY(take_offer(arguments.offer, arguments));
   const bool is_number = field_option(*verb.first).form() == v1::FieldOption::CERTIFICATE_NUMBER;
   if (is_number && !is_certificate_number(arguments.first))
@@ -306,6 +344,7 @@ Result<Verdict> EventSubmission::carry_out(EventArguments arguments) {
   const auto event = event_of_motion(arguments.first, context_, config_);
   if (!event) return std::unexpected(event.error());
   arguments.raw = json::serialize(*event);
+  untyped_ = true;
   return submit_raw(arguments);
 }
 

@@ -5,6 +5,7 @@
 #include <boost/json/object.hpp>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -33,9 +34,10 @@ struct EventArguments {
   std::string raw;                                        ///< `send`: the whole event as JSON
   bool yes = false;                                       ///< --yes
   bool dry_run = false;                                   ///< --dry-run
-  ProposalArguments proposal;                             ///< --propose, --closes
-  std::string offer;                                      ///< --offer: file from which an admission is filled in
-  std::string save;                                       ///< --save: file for the signed envelope, which is not sent
+  bool quorum_checked = false;  ///< the caller has already warned if the change stops the network
+  ProposalArguments proposal;   ///< --propose, --closes
+  std::string offer;            ///< --offer: file from which an admission is filled in
+  std::string save;             ///< --save: file for the signed envelope, which is not sent
 };
 
 class EventSubmission {
@@ -57,6 +59,8 @@ class EventSubmission {
   [[nodiscard]] const v1::Event& event() const { return event_; }
   /// What looked odd about it.
   [[nodiscard]] const std::vector<guidance::Doubt>& doubts() const { return doubts_; }
+  /// The warnings that were printed before sending, such as that the event stops the network.
+  [[nodiscard]] const std::vector<std::string>& warnings() const { return warnings_; }
   /// Whether the person was asked and said no.
   [[nodiscard]] bool declined() const { return declined_; }
   /// Whether the envelope was written to a file in place of being sent.
@@ -74,6 +78,12 @@ class EventSubmission {
   /// Completes the event first. `typed`: the object from which it was read.
   Result<SignedBytes> sign(const std::string& party, v1::Event& event, const boost::json::object& typed,
                            std::string holder);
+  /// Prints the event and the records that it refers to, if the signer is prompted or did not type all that it
+  /// approves.
+  void show_to_signer(const std::string& party, const v1::Event& event);
+  /// Prints a warning if the envelope would leave fewer than a quorum of validators online.
+  void warn_about_quorum(const std::string& party, const SignedBytes& envelope);
+  void warn(std::string text);
   Result<Verdict> submit_signed(const std::string& party, const v1::Event& event, const SignedBytes& envelope);
   Result<Verdict> submit_patiently(const SignedBytes& envelope, const std::string& party);
   /// Sends what says the same and was not answered, if there is any, and the envelope otherwise.
@@ -92,11 +102,15 @@ class EventSubmission {
   std::string number_;
   v1::Event event_;
   std::vector<guidance::Doubt> doubts_;
+  std::vector<std::string> warnings_;
+  std::optional<v1::GetStatusResponse> status_;  ///< nullopt: the event is signed offline, for --save
   TimeMs ledger_time_;
   std::uint32_t rules_{1};  ///< newest number of the network's
   bool asks_{};             ///< a person is shown the event before it is sent
   bool dry_run_{};          ///< nothing is sent
   bool declined_{};
+  bool quorum_checked_{};
+  bool untyped_{};    ///< the event comes from a motion or an offer, not from the command line
   std::string save_;  ///< file to write in place of sending
   bool saved_{};
   std::string key_file_;  ///< by which the event names the key that it is about

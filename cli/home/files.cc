@@ -1,5 +1,6 @@
 // Whole files: see files.h.
 #include "cli/home/files.h"
+#include "cli/home/stored_key.h"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -88,6 +89,9 @@ Result<void> replace_file(const std::filesystem::path& path, std::string_view by
     if (!std::filesystem::exists(there)) return fail(Reason::BAD_REQUEST, path.string(), "this link leads nowhere");
     return replace_file(std::filesystem::canonical(path), bytes);
   }
+  if (std::ostringstream warnings; read_stored_key(path, warnings))
+    return fail(Reason::BAD_REQUEST, path.string(),
+                "this file holds a key and is never overwritten; name another file");
   const std::filesystem::path beside = path.string() + ".new";
   std::filesystem::remove(beside, ignored);
   TRY(write_new_file(beside, bytes));

@@ -26,7 +26,7 @@ Result<std::string> read_standard_input(std::size_t bytes_max = kFileBytesMax);
 Result<void> write_new_file(const std::filesystem::path& path, std::string_view bytes, mode_t mode = kPublicMode);
 /// Writes a new file beside the old one, then renames it over the old one. Readers therefore see either the old or the
 /// new file. If the path is a link, replaces the link's target. BAD_REQUEST if the path is no regular file, such as a
-/// device, or a link that leads nowhere. STORE_IO otherwise.
+/// device, or a link that leads nowhere, or if the file holds a key. STORE_IO otherwise.
 Result<void> replace_file(const std::filesystem::path& path, std::string_view bytes);
 /// Creates the folder and its parents. STORE_IO.
 Result<void> make_folder(const std::filesystem::path& path);

@@ -64,9 +64,14 @@ class Passphrases {
     return copy_of(opened_.emplace(key, *std::move(opened)).first->second);
   }
 
-  Result<SecretText> pin(const std::string& file) {
+  Result<SecretText> pin(const std::string& file, bool last_try) {
     const std::lock_guard lock(mutex_);
-    if (source_.empty()) return ask("PIN of the token that " + printable(file) + " names: ", file);
+    const std::string warning = last_try ? "One more wrong PIN locks this token. " : "";
+    if (source_.empty()) return ask(warning + "PIN of the token that " + printable(file) + " names: ", file);
+    if (last_try)
+      return fail(Reason::BAD_REQUEST, file,
+                  "one more wrong PIN locks the token, so the PIN in " + source_ +
+                      " was not tried. Run the command on a terminal without --passphrase-file, and type the PIN");
     const auto text = lines();
     if (!text) return std::unexpected(text.error());
     return copy_of(text->substr(0, text->find('\n')));
@@ -174,8 +179,8 @@ Result<SecretKey> open_by_passphrase(const ProtectedKey& key, const std::string&
   return of_this_process().open(key, file);
 }
 
-Result<SecretText> pin_of(const std::string& file) {
-  return of_this_process().pin(file);
+Result<SecretText> pin_of(const std::string& file, bool last_try) {
+  return of_this_process().pin(file, last_try);
 }
 
 Result<SecretText> new_passphrase(const std::string& file) {

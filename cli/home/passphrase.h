@@ -23,8 +23,9 @@ inline constexpr int kPassphraseTriesMax = 3;
 void take_passphrases_from(const std::string& file);
 /// The key in `file`. BAD_REQUEST: the passphrase is wrong, or there is neither a terminal nor a file that has it.
 Result<SecretKey> open_by_passphrase(const ProtectedKey& key, const std::string& file);
-/// The PIN of the token that `file` names, as above. It is asked for once.
-Result<SecretText> pin_of(const std::string& file);
+/// Returns the PIN of the token that `file` names, from the terminal or the passphrase file. `last_try`: one more wrong
+/// PIN locks the token. The prompt then warns of that, and the passphrase file is not used (BAD_REQUEST).
+Result<SecretText> pin_of(const std::string& file, bool last_try);
 /// The passphrase that the key in `file` is to have, which a person types twice. BAD_REQUEST: it is too short, or as
 /// above.
 Result<SecretText> new_passphrase(const std::string& file);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "cli/home/token_key.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/options.pb.h"
@@ -55,6 +56,15 @@ std::string exporter_of(const GenesisDocument& genesis, std::string_view number)
   return found == prefixes.end() ? std::string() : found->participant();
 }
 
+bool is_routine_event(const v1::Event& event) {
+  using Option = v1::EventOption;
+  const EventKind* kind = event_kind_named(event_name(event));
+  KIMBERLITE_ASSERT(kind != nullptr, "the event was parsed by this program");
+  const Option::Signer signer = kind->option->signed_by();
+  return signer == Option::EXPORTING_BODY || signer == Option::IMPORTING_BODY || signer == Option::ANY_BODY ||
+         signer == Option::TRADER || signer == Option::CLOCK;
+}
+
 Result<Signer> SignerChoice::body_with_role(const std::string& party, BodyRole role, const std::string& number) {
   if (const auto issued = issuing_body_.find(number); role != BodyRole::kImporting && issued != issuing_body_.end()) {
     if (auto signer = wallet_.body(party, issued->second)) return signer;
@@ -67,6 +77,13 @@ Result<Signer> SignerChoice::body_with_role(const std::string& party, BodyRole r
 }
 
 Result<Signer> SignerChoice::choose(const std::string& party, const v1::Event& event, const std::string& body) {
+  TRY(check_no_pin_rejected());
+  auto signer = find_key(party, event, body);
+  TRY(check_no_pin_rejected());  // find_key may have fallen back to another key
+  return signer;
+}
+
+Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event& event, const std::string& body) {
   const std::string number = event_certificate_number(event);
   const EventKind* kind = event_kind_named(event_name(event));
   KIMBERLITE_ASSERT(kind != nullptr, "an event that was read here");

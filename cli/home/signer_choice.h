@@ -22,6 +22,10 @@ enum class BodyRole { kExporting, kImporting, kAny };
 /// The participant to which the register gives the prefix of a certificate's number; empty if it gives it to none.
 std::string exporter_of(const GenesisDocument& genesis, std::string_view number);
 
+/// Whether the event is the daily work of an office, a trader or the replay clock. Such events approve no other party's
+/// text and never change the validator set.
+bool is_routine_event(const v1::Event& event);
+
 class SignerChoice {
  public:
   /// Both must outlive this object.
@@ -30,10 +34,12 @@ class SignerChoice {
   /// The key with which `party` signs the event. `body` names the signing body, the trader of an acknowledgement, or
   /// the file of a node's key. If it is empty, the body is the first of these that exists: the one that the event
   /// names; the one that issued the certificate, unless an importing body must sign; the party's first with the role
-  /// that the event asks for. BAD_REQUEST if the home lacks the key or the party has no such body.
+  /// that the event asks for. BAD_REQUEST if the home lacks the key or the party has no such body, and after a token
+  /// has rejected a PIN, whichever key would sign.
   Result<Signer> choose(const std::string& party, const v1::Event& event, const std::string& body = {});
 
  private:
+  Result<Signer> find_key(const std::string& party, const v1::Event& event, const std::string& body);
   Result<Signer> body_with_role(const std::string& party, BodyRole role, const std::string& number);
 
   Wallet& wallet_;

@@ -39,6 +39,7 @@ CK_ATTRIBUTE attribute(CK_ATTRIBUTE_TYPE type, T& value) {
 /// A key on a token: its module with a session, and by what its two halves are found.
 struct TokenKey {
   CK_FUNCTION_LIST* module{};
+  CK_SLOT_ID slot{};
   CK_SESSION_HANDLE session{};
   PublicKey public_key;
   std::string id;  ///< CKA_ID, which both halves have
@@ -86,6 +87,7 @@ void find_on(CK_FUNCTION_LIST* module, CK_SLOT_ID slot, P11KitUri* uri, std::vec
   auto token = std::make_shared<TokenKey>();
   if (module->C_OpenSession(slot, CKF_SERIAL_SESSION, nullptr, nullptr, &token->session) != CKR_OK) return;
   token->module = module;
+  token->slot = slot;
   module->C_FindObjectsInit(token->session, wanted.data(), wanted.size());
   module->C_FindObjects(token->session, objects.data(), kKeysMax, &count);
   module->C_FindObjectsFinal(token->session);
@@ -118,15 +120,54 @@ Result<std::shared_ptr<TokenKey>> find(const std::string& uri) {
   return found[0];
 }
 
-Result<void> log_in(const TokenKey& token, const std::string& uri, const std::string& file) {
-  const auto pin = pin_of(file);
-  if (!pin) return std::unexpected(pin.error());
+/// The logins of this process. `mutex` guards the other members.
+struct TokenLogins {
+  std::mutex mutex;
+  std::map<std::string, std::pair<std::shared_ptr<TokenKey>, CK_OBJECT_HANDLE>> opened;  ///< by URI
+  std::map<std::pair<CK_FUNCTION_LIST*, CK_SLOT_ID>, Error> without_pin;  ///< tokens whose prompt gave no PIN
+  std::optional<Error> rejection;
+};
+
+TokenLogins& token_logins() {
+  // Never destroyed, because the modules are unloaded first when the program ends.
+  static TokenLogins& logins = *std::make_unique<TokenLogins>().release();
+  return logins;
+}
+
+/// A login covers all sessions of this process with the token, so a second key on it needs no PIN.
+bool is_logged_in(const TokenKey& token) {
+  CK_SESSION_INFO session{};
+  return token.module->C_GetSessionInfo(token.session, &session) == CKR_OK && session.state == CKS_RO_USER_FUNCTIONS;
+}
+
+Result<void> log_in(const TokenKey& token, const std::string& uri, const std::string& file, TokenLogins& logins) {
+  if (is_logged_in(token)) return {};
+  const auto reject = [&](std::string why) {
+    logins.rejection = refused(uri, std::move(why)).error();
+    return std::unexpected(*logins.rejection);
+  };
+  CK_TOKEN_INFO info{};
+  if (const CK_RV answer = token.module->C_GetTokenInfo(token.slot, &info); answer != CKR_OK)
+    return refused(uri, std::string("the token does not report its state: ") + p11_kit_strerror(answer));
+  if ((info.flags & CKF_USER_PIN_LOCKED) != 0)
+    return reject("the token's PIN is locked. Unlock it with the tool that came with the token");
+  const std::pair place(token.module, token.slot);
+  if (const auto earlier = logins.without_pin.find(place); earlier != logins.without_pin.end())
+    return std::unexpected(earlier->second);
+  const bool last_try = (info.flags & CKF_USER_PIN_FINAL_TRY) != 0;
+  const auto pin = pin_of(file, last_try);
+  if (!pin) {
+    if (last_try) logins.rejection = pin.error();
+    return std::unexpected(logins.without_pin.emplace(place, pin.error()).first->second);
+  }
   std::string typed(pin->view());
   const CK_RV answer = token.module->C_Login(token.session, CKU_USER, reinterpret_cast<unsigned char*>(typed.data()),
                                              static_cast<CK_ULONG>(typed.size()));
   const SecretText wiped(std::move(typed));
   if (answer == CKR_OK || answer == CKR_USER_ALREADY_LOGGED_IN) return {};
-  return refused(uri, std::string("the token refuses the PIN: ") + p11_kit_strerror(answer));
+  return reject(
+      std::string("the token refuses the PIN: ") + p11_kit_strerror(answer) +
+      ". It was tried once. Check it before you run the command again, because a few wrong PINs lock a token");
 }
 
 Result<CK_OBJECT_HANDLE> secret_half(TokenKey& token, const std::string& uri) {
@@ -165,15 +206,15 @@ Result<PublicKey> token_public_key(const std::string& uri) {
 }
 
 Result<SecretKey> open_token_key(const std::string& uri, const std::string& file) {
-  static std::mutex mutex;
-  using Opened = std::map<std::string, std::pair<std::shared_ptr<TokenKey>, CK_OBJECT_HANDLE>>;
-  static Opened& opened = *std::make_unique<Opened>().release();  // at the program's end the modules go first
-  const std::lock_guard lock(mutex);
+  TokenLogins& logins = token_logins();
+  const std::lock_guard lock(logins.mutex);
+  if (logins.rejection) return std::unexpected(*logins.rejection);
+  auto& opened = logins.opened;
   auto known = opened.find(uri);
   if (known == opened.end()) {
     const auto token = find(uri);
     if (!token) return std::unexpected(token.error());
-    TRY(log_in(**token, uri, file));
+    TRY(log_in(**token, uri, file, logins));
     const auto secret = secret_half(**token, uri);
     if (!secret) return std::unexpected(secret.error());
     known = opened.emplace(uri, std::pair(*token, *secret)).first;
@@ -184,6 +225,13 @@ Result<SecretKey> open_token_key(const std::string& uri, const std::string& file
     const std::lock_guard one(signing);
     return sign(*token, secret, message);
   });
+}
+
+Result<void> check_no_pin_rejected() {
+  TokenLogins& logins = token_logins();
+  const std::lock_guard lock(logins.mutex);
+  if (logins.rejection) return std::unexpected(*logins.rejection);
+  return {};
 }
 
 }  // namespace kimberlite::cli

@@ -16,9 +16,13 @@ inline constexpr std::string_view kTokenLinePrefix = "kimberlite-key-token-v1 ";
 /// there.
 Result<PublicKey> token_public_key(const std::string& uri);
 
-/// The key, which signs on the token. Logs in with the PIN that a person types, or that --passphrase-file has (`file`
-/// is named in the question). It is asked for once a run, and never tried twice: tokens lock themselves. BAD_REQUEST:
-/// as above, or the token refuses the PIN. If the token refuses to sign later, the key throws std::runtime_error.
+/// Returns the key, which signs on the token. Logs in with the PIN that the user types or that --passphrase-file holds;
+/// the prompt names `file`. Tokens lock after a few wrong PINs, so a process asks for a token's PIN once and logs in to
+/// no token after one has rejected a PIN. Fails with BAD_REQUEST as above, if there is no PIN, or if the token rejects
+/// it or is locked. If the token refuses to sign later, the key throws std::runtime_error.
 Result<SecretKey> open_token_key(const std::string& uri, const std::string& file);
+
+/// Fails with the first rejection of a PIN in this process. A command that signs many events calls this to end early.
+Result<void> check_no_pin_rejected();
 
 }  // namespace kimberlite::cli

@@ -6,6 +6,7 @@
 #include <thread>
 #include <utility>
 
+#include "cli/home/token_key.h"
 #include "cli/import/event_identity.h"
 #include "cli/import/genesis_line.h"
 #include "kimberlite/v1/event.pb.h"
@@ -178,6 +179,7 @@ Result<void> Importer::begin(LineOrder::Line index, registers::ImportLine& line)
   LineResult& result = begun.result;
   const auto* known = journal_.find(line.number, ImportStep::kEvent);
   const auto signer = signer_of(*line.event, result.party);
+  TRY(check_no_pin_rejected());
   result.resumed = known != nullptr && known->verdict && !(signer && may_be_accepted_now(line, *known->verdict));
   if (result.resumed) {
     end(begun, *known->verdict);
@@ -205,6 +207,11 @@ Result<void> Importer::begin(LineOrder::Line index, registers::ImportLine& line)
   result.doubts = completion_.doubts(*signer, *event);
   auto before = acknowledgement_before(line, result.party, *event);
   if (!before) return std::unexpected(before.error());
+  TRY(check_no_pin_rejected());
+  if (options_.on_filled_digest && !is_routine_event(*event) &&
+      event->SerializeAsString() != line.event->SerializeAsString())
+    options_.on_filled_digest(line.number, *event,
+                              [&](const std::string& key) { return judge_.record(key, result.party); });
   begun.now = {ImportStep::kEvent, *signer, *std::move(event)};
   if (*before) begun.then = std::exchange(begun.now, **std::move(before));
   if (options_.pace > 0)
@@ -233,7 +240,17 @@ Result<void> Importer::sign_anew(Begun begun, const std::string& refused) {
   return {};
 }
 
+void Importer::announce_validator_change(const SignedBytes& envelope, const Begun& begun) {
+  if (!options_.on_validator_change || is_routine_event(begun.now.event)) return;
+  const auto change = predict_validator_change(envelope, genesis_.chain_id, ledger_now(), [&](const std::string& key) {
+    return judge_.record(key, begun.now.signer.party);
+  });
+  // A failed prediction must not fail the line: the signer may lack read access, and sending reports a dead node.
+  if (change && *change) options_.on_validator_change(begun.line->number, **change);
+}
+
 void Importer::put_under_way(SignedBytes envelope, Begun begun) {
+  announce_validator_change(envelope, begun);
   const Digest id = envelope.id;
   signed_.push_back({std::move(envelope), begun.now.signer.party});
   under_way_.emplace(id, std::move(begun));

@@ -20,6 +20,7 @@
 #include "cli/import/import_report.h"
 #include "cli/import/journal.h"
 #include "cli/import/line_order.h"
+#include "cli/import/validator_change.h"
 #include "cli/nodes/submitter.h"
 #include "kimberlite/v1/event.pb.h"
 #include "proto/genesis.h"
@@ -34,6 +35,11 @@ struct ImportOptions {
   std::uint64_t first_line = 1;  ///< lines outside [first, last] are left out
   std::uint64_t last_line = UINT64_MAX;
   std::uint64_t pace = 0;  ///< lines a second at most, one after another; 0: as fast as they become final
+  /// Called before a line is signed into which the import has filled the digest of a record, such as a review's
+  /// findings. The last argument reads the ledger. Optional.
+  std::function<void(std::uint64_t line, const v1::Event&, const RemoteState::Ask&)> on_filled_digest = {};
+  /// Called before a line is sent that changes the validator set. Optional.
+  std::function<void(std::uint64_t line, const ValidatorChange&)> on_validator_change = {};
 };
 
 class Importer {
@@ -84,6 +90,8 @@ class Importer {
   /// `now` has its verdict: signs what follows, or ends the line.
   Result<void> go_on(Begun begun, const Verdict& verdict);
 
+  /// Calls on_validator_change if the envelope changes the validator set.
+  void announce_validator_change(const SignedBytes& envelope, const Begun& begun);
   void put_under_way(SignedBytes envelope, Begun begun);
   void end(Begun& begun, const Verdict& verdict);
   void end(Begun& begun);

@@ -31,9 +31,10 @@ add_test(NAME peers COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/peers_test" "${CMAKE_BI
 add_test(NAME connect COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/connect_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME founding COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/founding_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME token COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/token_test" "${CMAKE_BINARY_DIR}")
+add_test(NAME safeguards COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/safeguards_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(localnet peers founding alerts token PROPERTIES LABELS cluster TIMEOUT 120)
-set_tests_properties(connect PROPERTIES LABELS cluster TIMEOUT 300)
+set_tests_properties(connect safeguards PROPERTIES LABELS cluster TIMEOUT 300)
 
 # Proofs with the verdicts of this side, for the pages' own verifier.
 set(samples "${CMAKE_SOURCE_DIR}/tests/unit/proto")
@@ -49,5 +50,11 @@ add_executable(upgrade_tests upgrade_test.cc)
 target_link_libraries(upgrade_tests PRIVATE kimberlite_warnings cluster_network GTest::gtest_main)
 
 kimberlite_share_headers()
+
+# The token test preloads it into the command line.
+add_library(token_spy MODULE keys/token_spy.cc)
+target_link_libraries(token_spy PRIVATE kimberlite_warnings PkgConfig::p11kit ${CMAKE_DL_LIBS})
+add_dependencies(cluster_tests token_spy)
+
 add_subdirectory(chaos)
 add_subdirectory(bounds)

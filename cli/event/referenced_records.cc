@@ -1,0 +1,93 @@
+#include "cli/event/referenced_records.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "cli/terminal/message_fields.h"
+#include "cli/terminal/record_table.h"
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/motions.pb.h"
+#include "kimberlite/v1/options.pb.h"
+#include "proto/base/printable.h"
+#include "proto/event.h"
+#include "proto/text/message_json.h"
+#include "proto/text/record_json.h"
+
+namespace kimberlite::cli {
+namespace {
+
+/// Appends the record under `key`, if there is one.
+Result<void> append_record(const std::string& key, const RemoteState::Ask& read,
+                           std::vector<ReferencedRecord>& records) {
+  if (key.empty()) return {};
+  const auto value = read(key);
+  if (!value) return std::unexpected(value.error());
+  if (!*value) return {};
+  auto record = parse_state_value(key, **value);
+  if (!record) return std::unexpected(record.error());
+  records.push_back({key, *std::move(record)});
+  return {};
+}
+
+/// Returns the key of the record that a proposed event acts on, or an empty string.
+std::string record_of_proposed_event(const std::string& event_bytes) {
+  v1::Event event;
+  if (!event.ParseFromString(event_bytes)) return {};
+  const auto content = open_event(event);
+  return content ? needed_record(*content) : std::string();
+}
+
+/// Fails if the event signs a digest that is taken from the record, and the record now has another. Showing that record
+/// would let its author swap the content between the signing and the display.
+Result<void> check_signed_digests(const EventContent& event, const ReferencedRecord& referenced) {
+  const boost::json::object signed_fields = message_to_json(*event.message);
+  const boost::json::object record = message_to_json(*referenced.record);
+  for (int index = 0; index < event.kind->type->field_count(); ++index) {
+    const auto& field = *event.kind->type->field(index);
+    const v1::FieldOption& option = field_option(field);
+    if (option.form() != v1::FieldOption::DIGEST || option.default_() != v1::FieldOption::AS_DECLARED) continue;
+    if (const std::string name = json_name(field); text_at(signed_fields, name) != text_at(record, name))
+      return fail(Reason::WRONG_STATE, name, referenced.key + " does not have the digest that this event signs");
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<std::vector<ReferencedRecord>> records_behind(const std::string& key, const RemoteState::Ask& read) {
+  constexpr std::string_view kMotionPrefix = "motion/";
+  std::vector<ReferencedRecord> records;
+  if (!key.starts_with(kMotionPrefix)) return records;
+  TRY(append_record("proposal/" + key.substr(kMotionPrefix.size()), read, records));
+  if (records.empty()) return records;
+  const auto& proposal = static_cast<const v1::ProposalRecord&>(*records.front().record);
+  TRY(append_record(record_of_proposed_event(proposal.event()), read, records));
+  return records;
+}
+
+Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& event, const RemoteState::Ask& read) {
+  const auto content = open_event(event);
+  if (!content) return std::unexpected(content.error());
+  const auto* motion = dynamic_cast<const v1::MotionOpen*>(content->message);
+  const std::string key = motion != nullptr ? record_of_proposed_event(motion->event()) : needed_record(*content);
+  std::vector<ReferencedRecord> records;
+  TRY(append_record(key, read, records));
+  if (!records.empty()) TRY(check_signed_digests(*content, records.front()));
+  auto behind = records_behind(key, read);
+  if (!behind) return behind;
+  std::ranges::move(*behind, std::back_inserter(records));
+  return records;
+}
+
+boost::json::object displayed_fields(const google::protobuf::Message& record) {
+  return record.GetDescriptor() == v1::ProposalRecord::descriptor() ? all_fields(record) : record_to_json(record);
+}
+
+void print_referenced_record(const ReferencedRecord& referenced, std::ostream& out) {
+  out << printable(referenced.key) << " on the ledger:\n\n";
+  record_fields(displayed_fields(*referenced.record)).print(out);
+  out << '\n';
+}
+
+}  // namespace kimberlite::cli
