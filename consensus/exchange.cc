@@ -99,7 +99,7 @@ void Replica::Impl::send_position(ValidatorIndex to) {
 void Replica::Impl::pull_certificates() {
   if (!pull_at_ || now_ < *pull_at_) return;
   pull_at_.reset();
-  const std::size_t enough = max_faulty(validators_) + 1;
+  const std::size_t enough = weak_quorum(validators_);
   const bool surely_behind = peers_.ahead_of(view_) >= enough;
   std::vector<ValidatorIndex> ahead;
   for (ValidatorIndex validator = 0; validator < peers_.size(); ++validator) {
@@ -138,7 +138,7 @@ void Replica::Impl::ask_once() {
     const QuorumCertificateRequest request{config_.epoch, *round_.wanted_above, false};
     if (!leads) send(leader_of(view_), request);
     if (leads && entered_by_)
-      for (std::size_t i = 0; i <= max_faulty(validators_) + 1 && i < entered_by_->validators.size(); ++i)
+      for (std::size_t i = 0; i <= weak_quorum(validators_) && i < entered_by_->validators.size(); ++i)
         if (entered_by_->validators[i] != config_.self) send(entered_by_->validators[i], request);
   }
   if (round_.wants_finalization && !round_.asked_finalization) {

@@ -92,7 +92,7 @@ NoteVerifier cosigner_key(const Validator& validator, std::string_view origin) {
 }
 
 std::string log_policy(const ValidatorSet& validators, std::string_view origin) {
-  const std::string needed = std::to_string(validators.faulty() + 1);
+  const std::string needed = std::to_string(validators.weak_quorum_size());
   std::string policy = "# A checkpoint of " + std::string(origin) + " counts once " + needed + " of its " +
                        std::to_string(validators.size()) + " validators cosigned it: one of them is honest.\n";
   for (const NoteVerifier& key : log_keys(validators, origin)) policy += "log " + key.to_string() + "\n";

@@ -115,7 +115,7 @@ Result<void> check_witnesses(const EndingEpoch& ending, const v1::RescueProposal
     plan.witnesses.push_back(participant);
     if (testimony.new_key()) plan.new_keys.push_back(participant);
   }
-  const std::size_t needed = ending.voters.faulty() + 1;
+  const std::size_t needed = recovery_threshold(ending.voters.size());
   if (plan.witnesses.size() >= needed) return {};
   return fail(Reason::NOT_ENOUGH_SIGNATURES, "testimonies",
               std::to_string(plan.witnesses.size()) + " nodes testify, at least " + std::to_string(needed) +

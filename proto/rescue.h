@@ -74,7 +74,7 @@ struct RescuePlan {
 };
 
 /// Checks all of a proposal, but for what only executing its block can tell. Errors: WRONG_NETWORK, PROOF_INVALID,
-/// MALFORMED, NOT_ENOUGH_SIGNATURES (fewer than f + 1 testimonies), BAD_SIGNATURE, and as walk_epochs.
+/// MALFORMED, NOT_ENOUGH_SIGNATURES (fewer statements than recovery_threshold), BAD_SIGNATURE, and as walk_epochs.
 Result<RescuePlan> check_proposal(const GenesisDocument& genesis, const v1::RescueProposal& proposal);
 
 /// The certificate that the signatures of a proposal make, though they may be too few. REQUIRES: check_proposal holds.

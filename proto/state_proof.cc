@@ -100,7 +100,7 @@ Result<EpochSets> check_epochs(const v1::StateProof& proof, const GenesisDocumen
 Result<VerifiedCheckpoint> check_checkpoint(const v1::StateProof& proof, const GenesisDocument& genesis,
                                             const ValidatorSet& validators) {
   Result<VerifiedCheckpoint> verified =
-      verify_checkpoint(proof.checkpoint(), genesis.genesis->network_name(), validators, validators.faulty() + 1);
+      verify_checkpoint(proof.checkpoint(), genesis.genesis->network_name(), validators, validators.weak_quorum_size());
   if (!verified) {
     return broken("checkpoint", std::move(verified.error()),
                   "the checkpoint was altered, or is of another network or epoch than the record");

@@ -1,4 +1,5 @@
-// The set that votes in an epoch, and the arithmetic of quorums. Thread-safe: a plain value.
+// The validator set of an epoch, and every threshold that depends on its size. Code elsewhere uses these names and
+// never derives a threshold itself. Thread-safe: a plain value.
 #pragma once
 
 #include <cstddef>
@@ -12,17 +13,31 @@
 
 namespace kimberlite {
 
-/// Most Byzantine validators among n: floor((n - 1) / 3).
+/// f: the most Byzantine validators that a set of `n` tolerates.
 constexpr std::size_t max_faulty(std::size_t n) {
   return n == 0 ? 0 : (n - 1) / 3;
 }
-/// Votes that make a certificate: floor((n + f) / 2) + 1.
+/// The number of votes in a certificate. Any two quorums share an honest validator.
 constexpr std::size_t quorum(std::size_t n) {
   return (n + max_faulty(n)) / 2 + 1;
+}
+/// The fewest validators that certainly include an honest one. A reader accepts a checkpoint with this many signatures.
+constexpr std::size_t weak_quorum(std::size_t n) {
+  return max_faulty(n) + 1;
+}
+/// The number of signatures with which a node publishes a checkpoint. The honest signers alone are a weak quorum.
+constexpr std::size_t checkpoint_quorum(std::size_t n) {
+  return max_faulty(n) + weak_quorum(n);
+}
+/// The fewest validators that include a member of every quorum. Disaster recovery needs statements from this many. It
+/// exceeds the weak quorum when `n` is a multiple of three. REQUIRES: n > 0.
+constexpr std::size_t recovery_threshold(std::size_t n) {
+  return n - quorum(n) + 1;
 }
 
 static_assert(max_faulty(4) == 1 && quorum(4) == 3 && max_faulty(46) == 15 && quorum(46) == 31);
 static_assert(max_faulty(60) == 19 && quorum(60) == 40 && max_faulty(85) == 28 && quorum(85) == 57);
+static_assert(recovery_threshold(4) == 2 && recovery_threshold(6) == 3 && recovery_threshold(60) == 21);
 
 /// One voting node: its participant and its node key.
 struct Validator {
@@ -44,6 +59,7 @@ class ValidatorSet {
   [[nodiscard]] std::optional<std::size_t> index_of(const PublicKey& key) const;
   [[nodiscard]] std::size_t faulty() const { return max_faulty(size()); }
   [[nodiscard]] std::size_t quorum_size() const { return quorum(size()); }
+  [[nodiscard]] std::size_t weak_quorum_size() const { return weak_quorum(size()); }
   /// Tagged digest ("kimberlite/v1/validators") of the list. For each validator: the code's length (4 bytes, big
   /// endian), the code, the key.
   [[nodiscard]] Digest digest() const;

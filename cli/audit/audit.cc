@@ -301,7 +301,7 @@ Result<AuditReport> Auditor::run() {
   }
   report_.size = verified->checkpoint.size;
   const ValidatorSet& signing = epochs->signing(report_.size);
-  report_.signers_needed = signing.faulty() + 1;
+  report_.signers_needed = signing.weak_quorum_size();
   report_.log_root = verified->checkpoint.root;
   for (const std::size_t signer : verified->signers) report_.signers.push_back(signing[signer].participant);
   TRY(check_genesis_copy());

@@ -23,7 +23,7 @@ std::expected<VerifiedCheckpoint, Finding> check_checkpoint(std::string_view not
                                                             const EpochSets& epochs) {
   const std::string& origin = genesis.genesis->network_name();
   const ValidatorSet& validators = epochs.signing(claimed_size(note));
-  const std::size_t needed = validators.faulty() + 1;
+  const std::size_t needed = validators.weak_quorum_size();
   auto verified = verify_checkpoint(note, origin, validators, needed);
   if (!verified) {
     const Error& error = verified.error();

@@ -76,7 +76,7 @@ json::object proven_to_json(const ProvenState& proven, const GenesisDocument& ge
 
 void print_proven(const Context& context, const ProvenState& proven, const GenesisDocument& genesis) {
   const json::object all = proven_to_json(proven, genesis);
-  const std::string needed = std::to_string(proven.validators.faulty() + 1);
+  const std::string needed = std::to_string(proven.validators.weak_quorum_size());
   Table links({"link", "holds", "what it says"});
   links.add({"map", "yes",
              proven.key + (proven.value ? " has the value below" : " is absent") + " in the state of block " +

@@ -81,7 +81,7 @@ std::vector<std::string> Core::out_of_reach() const {
     else if (!peer.address.empty() && std::ranges::find(addresses, peer.address) == addresses.end())
       addresses.push_back(peer.address);
   }
-  return reached > membership_.validators().faulty() ? std::vector<std::string>() : addresses;
+  return reached >= membership_.validators().weak_quorum_size() ? std::vector<std::string>() : addresses;
 }
 
 void Core::know_validators(const EpochSets& epochs) {

@@ -95,8 +95,8 @@ bool Core::is_behind() const {
   for (consensus::ValidatorIndex validator = 0; validator < membership_.validators().size(); ++validator)
     if (const PeerNote* note = note_of(validator)) told.push_back(note->told_height);
   std::ranges::sort(told, std::greater());
-  const std::size_t liars = membership_.validators().faulty();
-  return told.size() > liars && told[liars] > execution_.final_state().tip().height;
+  const std::size_t enough = membership_.validators().weak_quorum_size();
+  return told.size() >= enough && told[enough - 1] > execution_.final_state().tip().height;
 }
 
 // Of two validators the one with the smaller key calls the other.

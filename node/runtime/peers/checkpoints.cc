@@ -15,7 +15,7 @@ Checkpoints::Checkpoints(std::string origin, CheckpointSigners signers, std::str
       contradicted_(std::move(contradicted)),
       signers_(std::move(signers)) {
   for (const ValidatorSet* set : {&signers_.now, &signers_.before}) {
-    const auto verified = verify_checkpoint(stored, origin_, *set, set->faulty() + 1);
+    const auto verified = verify_checkpoint(stored, origin_, *set, set->weak_quorum_size());
     if (!verified || &signers_.of(verified->checkpoint.size) != set) continue;
     SignedNote plain = *parse_note(stored);
     const std::size_t cosignatures =
@@ -175,7 +175,7 @@ std::vector<std::function<void()>> Checkpoints::publish_if_ready(LogSize size) {
   const auto signers = static_cast<std::size_t>(std::ranges::count_if(
       voters.all(), [&](const Validator& validator) { return of_root->second.contains(validator.key); }));
   const bool complete = signers == voters.size();
-  if (signers < 2 * voters.faulty() + 1 || (size < note_.size && !complete)) return {};
+  if (signers < checkpoint_quorum(voters.size()) || (size < note_.size && !complete)) return {};
 
   Note note = write_note(size, own->second, of_root->second);
   const auto rank = [](const Note& one) { return std::tuple(one.size, one.signatures, one.cosignatures); };

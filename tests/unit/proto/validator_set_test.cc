@@ -2,6 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <vector>
+
 #include "samples.h"
 
 namespace kimberlite {
@@ -13,17 +16,59 @@ ValidatorSet three() {
                        {"BW", test::sample_key(2).public_key()}});
 }
 
-TEST(ValidatorSet, QuorumsAgreeWithTheirDefinition) {
-  for (std::size_t n = 1; n <= 85; ++n) {
-    const std::size_t f = max_faulty(n);
-    const std::size_t q = quorum(n);
-    EXPECT_LT(3 * f, n);
-    EXPECT_GE(3 * (f + 1), n) << "f is the most";
-    EXPECT_GT(2 * q, n + f) << "two quorums share an honest validator";
-    EXPECT_LE(2 * (q - 1), n + f) << "q is the least";
-    EXPECT_LE(q, n - f) << "the honest alone make a quorum";
+constexpr std::size_t kSizesTested = 100;
+
+/// Counts the common members of two groups that overlap as little as possible: one takes validators from the front of
+/// the set, the other from the back.
+std::size_t least_overlap(std::size_t n, std::size_t first, std::size_t second) {
+  std::vector<int> groups(n);
+  for (std::size_t i = 0; i < first; ++i) ++groups.at(i);
+  for (std::size_t i = 0; i < second; ++i) ++groups.at(n - 1 - i);
+  return static_cast<std::size_t>(std::ranges::count(groups, 2));
+}
+
+TEST(Thresholds, FewerThanAThirdMayBeByzantine) {
+  for (std::size_t n = 1; n <= kSizesTested; ++n) {
+    EXPECT_LT(3 * max_faulty(n), n);
+    EXPECT_GE(3 * (max_faulty(n) + 1), n) << "one more would be a third";
   }
   EXPECT_EQ(max_faulty(0), 0U);
+}
+
+TEST(Thresholds, TwoQuorumsShareAnHonestValidator) {
+  for (std::size_t n = 1; n <= kSizesTested; ++n) {
+    EXPECT_GT(least_overlap(n, quorum(n), quorum(n)), max_faulty(n)) << n;
+    EXPECT_LE(least_overlap(n, quorum(n) - 1, quorum(n) - 1), max_faulty(n)) << n << ": a smaller quorum would do";
+    EXPECT_LE(quorum(n), n - max_faulty(n)) << n << ": the honest validators are a quorum";
+  }
+}
+
+TEST(Thresholds, AWeakQuorumIncludesAnHonestValidator) {
+  for (std::size_t n = 1; n <= kSizesTested; ++n) {
+    const std::size_t honest = n - max_faulty(n);
+    EXPECT_EQ(least_overlap(n, weak_quorum(n), honest), 1U) << n;
+    EXPECT_EQ(least_overlap(n, weak_quorum(n) - 1, honest), 0U) << n;
+  }
+}
+
+TEST(Thresholds, TheHonestSignersOfAPublishedCheckpointConvinceAReader) {
+  for (std::size_t n = 1; n <= kSizesTested; ++n) {
+    const std::size_t honest = n - max_faulty(n);
+    EXPECT_EQ(least_overlap(n, checkpoint_quorum(n), honest), weak_quorum(n)) << n;
+    EXPECT_LE(checkpoint_quorum(n), honest) << n << ": the honest validators can publish by themselves";
+  }
+}
+
+TEST(Thresholds, RecoveryStatementsIncludeAMemberOfEveryQuorum) {
+  for (std::size_t n = 1; n <= kSizesTested; ++n) {
+    EXPECT_EQ(least_overlap(n, recovery_threshold(n), quorum(n)), 1U) << n;
+    EXPECT_EQ(least_overlap(n, recovery_threshold(n) - 1, quorum(n)), 0U) << n;
+  }
+}
+
+TEST(Thresholds, AWeakQuorumCanMissAQuorumWhenTheSizeIsAMultipleOfThree) {
+  for (std::size_t n = 1; n <= kSizesTested; ++n)
+    EXPECT_EQ(least_overlap(n, weak_quorum(n), quorum(n)) == 0, n % 3 == 0) << n;
 }
 
 TEST(ValidatorSet, IsInOrderOfParticipant) {
