@@ -53,6 +53,7 @@ std::optional<std::string> Core::why_away(consensus::ValidatorIndex validator, s
     if (!peer || !lines_.reaches(*peer)) return "";
   }
   if (is_ours ? !self() || right_.is_silent() : !note->votes) return kNoVote;
+  if (!is_ours && note->liveness.is_hung()) return "connected, but does not respond";
   return costs_the_vote(ahead_ms) ? std::optional("its clock is " + clock_in_words(ahead_ms)) : std::nullopt;
 }
 
