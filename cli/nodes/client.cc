@@ -65,19 +65,22 @@ struct NodeClient::Stubs {
   std::unique_ptr<v1::Ledger::Stub> ledger;
   std::unique_ptr<v1::Node::Stub> node;
   std::once_flag asked_for_name;
-  std::string name;  ///< whose node it is, by its own word; empty if it did not say
+  std::string name;               ///< whose node it is, by its own word; empty if it did not say
+  std::int64_t clock_ahead_ms{};  ///< how far the node's clock is ahead of this machine's
 
-  /// Shows the node who reads. Errors: those of his key.
+  /// Attaches an access token to the call. Fails if the key cannot sign.
   Result<void> show_reader(grpc::ClientContext& context, const NodeAddress& address, std::int64_t timeout_ms) {
     if (!address.reader) return {};
     std::call_once(asked_for_name, [&] {
       grpc::ClientContext first;
       set_deadline(first, timeout_ms);
       v1::GetStatusResponse status;
-      if (node->GetStatus(&first, {}, &status).ok()) name = status.participant();
+      if (!node->GetStatus(&first, {}, &status).ok()) return;
+      name = status.participant();
+      if (status.clock() == v1::CLOCK_WALL) clock_ahead_ms = node_clock_ahead_ms(TimeMs{status.ledger_time_ms()});
     });
     if (name.empty()) return {};
-    const auto pass = address.reader->authorization(name);
+    const auto pass = address.reader->authorization(name, clock_ahead_ms);
     if (!pass) return std::unexpected(pass.error());
     context.AddMetadata("authorization", *pass);
     return {};
