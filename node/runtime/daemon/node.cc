@@ -31,6 +31,7 @@
 #include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/lanes.h"
 #include "node/runtime/sync/todays_keys.h"
+#include "node/tables/notes.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/host_port.h"
 #include "proto/block.h"
@@ -345,7 +346,11 @@ class RunningNode final : public Node {
     const TimeMs began = header ? header->time_ms : wall_now_ms();
     auto warning = disk_warning(free_bytes(configuration_.data_dir), startup_.store->statistics().bytes_on_disk, began,
                                 wall_now_ms());
-    boost::asio::post(context_, [this, warning = std::move(warning)]() mutable { disk_warning_ = std::move(warning); });
+    // This also creates the notes file at start-up, before a backup that runs as root can.
+    boost::asio::post(context_, [this, disk = std::move(warning), notes_file = tables::notes_file_warning(notes())] {
+      disk_warning_ = disk;
+      notes_warning_ = notes_file;
+    });
   }
 
   void look_at_readiness() {
@@ -403,6 +408,7 @@ class RunningNode final : public Node {
     out.warnings = out.core.warnings;
     out.tables_old = why_tables_are_old(*now);
     if (!disk_warning_.empty()) out.warnings.push_back(disk_warning_);
+    if (!notes_warning_.empty()) out.warnings.push_back(notes_warning_);
     if (!store.damage.empty())
       out.warnings.push_back("the disk damaged the ledger in " + (configuration_.data_dir / "store").string() + " (" +
                              store.damage + "): stop the node, move that folder away, and start it again");
@@ -433,6 +439,7 @@ class RunningNode final : public Node {
   std::uint64_t looks_{};            // at readiness, on the core thread
   std::vector<std::string> warned_;  // at the last of them
   std::string disk_warning_;         // on the core thread
+  std::string notes_warning_;        // on the core thread
   std::atomic<std::int64_t> certificate_end_ms_{};
   std::map<std::uint64_t, std::function<void()>> listeners_;
   std::uint64_t listener_{};
