@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import {afterEach, beforeEach, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
+import {Desk} from './desk.mjs';
 import {keyFile, nodes} from './office.mjs';
 
 const office = keyFile('EC', 'body-EC-AUTHORITY');
@@ -30,6 +31,18 @@ for (const aheadMinutes of [20, -20]) {
     assert.ok(!(await browser.text()).includes('That did not work'));
   });
 }
+
+test('the local console works with a clock that is an hour ahead', async (context) => {
+  const desk = await Desk.start(browser);
+  context.after(() => desk.end());
+  await setClock(60);
+  await desk.enter(browser);
+  const key = await browser.run(
+      'return [...document.querySelectorAll("#desk-key option")].find((one) => one.textContent === "EC · EC-AUTHORITY").value');
+  await browser.choose('desk-key', key);
+  await browser.see('To do: European Community');
+  assert.ok(!(await browser.text()).includes('That did not work'));
+});
 
 test('no node leads anybody further than a day from his own clock', async () => {
   await setClock(3 * 24 * 60);

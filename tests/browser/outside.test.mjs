@@ -1,8 +1,8 @@
 // A log for its members, read from elsewhere: this network's nodes take nobody's address for a member's, so the pages
 // have what their key opens. Whoever walks through them finds that each link works, or says why not.
 import assert from 'node:assert/strict';
-import {readdirSync, readFileSync} from 'node:fs';
-import {join} from 'node:path';
+import {mkdirSync, readdirSync, readFileSync} from 'node:fs';
+import {dirname, join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
@@ -148,4 +148,28 @@ test('the browser keeps nothing of what was answered to a key', async () => {
                     .flatMap((text) => text.match(/http:\/\/[\d.]+:\d+\/v1\/[\w/-]+/g) ?? []);
   assert.ok(kept.some(({path}) => path.includes('Cache_Data')));
   assert.deepEqual([...new Set(found)], []);
+});
+
+test('an applicant opens its duties and its review', async () => {
+  const key = office.keyFile('KE', 'root');
+  mkdirSync(dirname(key));
+  office.kimberlite('keys', 'new', key);
+  const [{public_key: publicKey}] = JSON.parse(office.kimberlite('--json', 'keys', 'show', key));
+  office.kimberlite('roll', 'apply', 'KE', '--name', 'Kenya', '--authorities', 'Mines', '--root-key', publicKey, '-y');
+  const day = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 10);
+  const {height} = JSON.parse(office.kimberlite(
+      '--json', 'review', 'call', 'RM-KE', '--kind', 'experts', '--participant', 'KE', '--from-date', day, '--to-date',
+      day, '-y'));
+  assert.ok((await fetch(`http://${nodes.BW}/v1/applications?wait_for=${height}`)).ok);
+  const own = await Browser.open();
+  try {
+    await own.openKey(nodes.BW, key);
+    await own.see('To do: ');
+    assert.doesNotMatch(await own.text(), forPrograms);
+    await own.go(`http://${nodes.BW}/record/review/RM-KE`);
+    await own.see('experts');
+    assert.doesNotMatch(await own.text(), forPrograms);
+  } finally {
+    await own.close();
+  }
 });

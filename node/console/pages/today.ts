@@ -4,7 +4,7 @@ import {certificateLink} from '../parts/certificate_link';
 import {names} from '../parts/check';
 import {h, link, replace} from '../parts/dom';
 import {Draft, dropDraft, sharedDrafts} from '../parts/drafts';
-import {Ledger, Query, Row, tablePage} from '../parts/ledger';
+import {Ledger, Query, Refusal, Row, tablePage} from '../parts/ledger';
 import {registerPlace} from '../parts/register';
 import {csvButton} from '../parts/table_parts';
 import {amount, count, day, moment, say, sayAction, sayDuty, Text} from '../words/words';
@@ -100,14 +100,20 @@ async function drafts(ledger: Ledger, again: () => void): Promise<HTMLElement|nu
   return h('section', {}, h('h2', {}, say('drafts_title')), h('ul', {class: 'duties'}, all.map(line)), place);
 }
 
+/// An applicant may read its duties, but not the other sections of this page.
+function omitIfForbidden(error: unknown): null {
+  if (error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT') return null;
+  throw error;
+}
+
 export async function showToday(ledger: Ledger, page: HTMLElement): Promise<void> {
   const party = ledger.key?.party;
   const query = {...party ? {participant: party} : {}, order: 'due'};
   const [rows, sums, known, before, uses, prepared] = await Promise.all([
     ledger.ask('today', {...query, limit: listedMax}),
     ledger.ask('today', {...party ? {participant: party} : {}, sums: 'duty'}), names(ledger),
-    party ? done(ledger, party) : undefined, party ? rootKeyUses(ledger, party) : null,
-    drafts(ledger, () => void showToday(ledger, page))
+    party ? done(ledger, party).catch(omitIfForbidden) : null,
+    party ? rootKeyUses(ledger, party).catch(omitIfForbidden) : null, drafts(ledger, () => void showToday(ledger, page))
   ]);
   replace(
       page, h('h1', {}, say('today_title', {who: known.get(party ?? '') ?? ledger.status.network_name})), prepared,
