@@ -17,6 +17,7 @@ Rehearsal::Rehearsal(NodeClient& node, const Digest& chain_id, const v1::GetStat
              }),
       chain_id_(chain_id),
       node_name_(node.address().name),
+      records_current_(check_ready(status)),
       place_(guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()},
                                   Epoch{status.epoch()})) {}
 
@@ -44,6 +45,7 @@ Result<Verdict> Rehearsal::judge(const SignedBytes& envelope) {
   if (*applied) {
     state_.apply((*applied)->changes);
   } else {
+    TRY(records_current_);
     const ledger::Refusal& refusal = applied->error();
     verdict.refusal = RefusalText{std::string(reason_name(refusal.reason)), refusal.field, refusal.message};
   }

@@ -25,9 +25,10 @@ class Rehearsal : public EventJudge {
 
   void send(SignedBytes envelope, std::string_view party) override;
   /// The verdict that the ledger would give now. UNAVAILABLE and other errors of the node if it does not answer;
-  /// MALFORMED if it answers with a record that is none.
+  /// MALFORMED if it answers with a record that is none. UNAVAILABLE instead of a rejection if the node is not ready.
   std::vector<Judged> next() override;
   Result<std::optional<std::string>> record(const std::string& key, std::string_view party) override;
+  [[nodiscard]] Result<void> check_records_current() const override { return records_current_; }
 
  private:
   Result<Verdict> judge(const SignedBytes& envelope);
@@ -35,6 +36,7 @@ class Rehearsal : public EventJudge {
   RemoteState state_;
   Digest chain_id_;
   std::string node_name_;
+  Result<void> records_current_;
   ledger::BlockPlace place_;
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
   std::vector<Judged> judged_;

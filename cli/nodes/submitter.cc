@@ -35,6 +35,11 @@ Error no_verdict(const Digest& id, const Error& last) {
 
 }  // namespace
 
+Result<void> check_ready(const v1::GetStatusResponse& status) {
+  if (status.progressing()) return {};
+  return std::unexpected(stale_node_error(status.why()));
+}
+
 Submitter::Submitter(ClientConfig config, std::int64_t timeout_ms, std::int64_t patience_ms)
     : config_(std::move(config)), timeout_ms_(timeout_ms), patience_ms_(patience_ms) {
   for (const auto& address : config_.nodes)
@@ -79,7 +84,7 @@ void Submitter::height_known(Node& node, const Result<v1::GetStatusResponse>& st
   const auto now = Clock::now();
   if (status) {
     node.height = std::max<std::uint64_t>(node.height, status->final_height());
-    node.ready = status->progressing() ? Result<void>() : std::unexpected(stale_node_error(status->why()));
+    node.ready = check_ready(*status);
     node.status_expires = now + kStatusLifetime;
   }
   const auto unusable = [&](const Waiting& each) { return each.must_be_ready && !node.ready; };

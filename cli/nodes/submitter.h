@@ -31,6 +31,9 @@ inline constexpr std::int64_t kPatienceFactor = 6;
 /// Most envelopes that may be under way at once. A node takes twice as many calls on one connection.
 inline constexpr std::size_t kUnderWayMax = 512;
 
+/// Returns UNAVAILABLE if the status is that of a node that is not ready, whose state may be stale.
+Result<void> check_ready(const v1::GetStatusResponse& status);
+
 /// Why the ledger said no.
 struct RefusalText {
   std::string reason;
@@ -75,7 +78,7 @@ class EventJudge {
   }
   /// Returns UNAVAILABLE if the latest records came from a node that is not ready. A missing record then proves
   /// nothing.
-  [[nodiscard]] virtual Result<void> check_records_current() const { return {}; }
+  [[nodiscard]] virtual Result<void> check_records_current() const = 0;
   /// How often another node than the party's own had to be asked.
   [[nodiscard]] virtual std::uint64_t detours() const { return 0; }
 };

@@ -1,0 +1,142 @@
+// A node that is cut off does not reject events, and clients that know other nodes use those.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <signal.h>
+#include <sys/wait.h>
+
+#include <absl/cleanup/cleanup.h>
+#include <map>
+#include <string>
+
+#include "cli/home/home.h"
+#include "cli/nodes/http_get.h"
+#include "kimberlite/v1/envelope.pb.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/encoding.h"
+#include "tests/cluster/cluster_test.h"
+#include "tests/unit/api/http_client.h"
+
+namespace kimberlite::cluster {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+/// IN is the home's default node. It is cut off after BW-0000009, and has not seen BW-0000001.
+class CutOffNode : public testing::Test {
+ protected:
+  void SetUp() override {
+    commit(network_, "BW", 9);
+    ASSERT_TRUE(network_.wait_equal(1, kPatienceMs));
+    network_.signal("IN", SIGTERM);
+    // The node moves to another port and looks for its peers at its old one.
+    const std::string vacated = network_.peer_address("IN");
+    std::string settings = read(network_.configuration("IN"));
+    write(network_.configuration("IN"), settings.replace(settings.find(vacated), vacated.size(), "127.0.0.1:0"));
+    network_.set_peers("IN", {{"AE", vacated}, {"BW", vacated}, {"EC", vacated}});
+    network_.start("IN");
+    ASSERT_TRUE(network_.wait_ready("IN", kPatienceMs, false));
+    commit(network_, "BW", 1);
+
+    const auto file = network_.folder() / "client.toml";
+    auto config = *test::must(cli::parse_client_config(read(file), file.string()));
+    config.default_node = "IN";
+    write(file, cli::format_client_config(config));
+  }
+
+  /// Returns a signed shipment of BW-0000001, which only the other nodes can accept.
+  std::string shipment() {
+    const auto file = network_.folder() / "shipment";
+    done(network_, {"send", R"({"action":"cert.ship","number":"BW-0000001","seals":["S1"]})", "--as", "BW", "--save",
+                    file.string()});
+    return read(file);
+  }
+
+  api::HttpReply post(const std::string& node, const std::string& path, const std::string& body) {
+    const std::string& address = network_.address(node).http;
+    api::HttpClient http(static_cast<std::uint16_t>(std::stoi(address.substr(address.rfind(':') + 1))));
+    http.send("POST " + path + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + std::to_string(body.size()) +
+              "\r\n\r\n" + body);
+    return http.read().value_or(api::HttpReply{});
+  }
+
+  /// Waits until a command that runs in the background has printed the text.
+  bool prints(const std::string& text) {
+    return wait_until(kPatienceMs, [&] { return read(network_.log_file("kimberlite")).contains(text); });
+  }
+
+  [[nodiscard]] auto in_background(const std::vector<std::string>& command) {
+    return absl::MakeCleanup([process = network_.start_cli(command)] {
+      kill(process, SIGKILL);
+      waitpid(process, nullptr, 0);
+    });
+  }
+
+  ReadyNetwork network_;
+};
+
+TEST_F(CutOffNode, RespondsUnavailableInsteadOfRejecting) {
+  const std::string bytes = shipment();
+  const Error error = test::error_of(network_.client("IN").submit(bytes, kPatienceMs));
+  EXPECT_EQ(error.reason, Reason::UNAVAILABLE);
+  EXPECT_THAT(error.message, HasSubstr("waits for AE BW EC"));
+
+  v1::SignedEnvelope envelope;
+  ASSERT_TRUE(envelope.ParseFromString(bytes));
+  const std::string key = to_hex(envelope.public_key());
+  const std::map<std::string, std::string> requests{
+      {"/v1/envelope", bytes},
+      {"/v1/envelopes", R"({"envelopes":[")" + to_base64(bytes) + R"("]})"},
+      {"/v1/trial?key=" + key, envelope.payload()},
+      {"/v1/complete", R"({"key":")" + key + R"(","try":true,"day":")" +
+                           format_date(day_of(TimeMs{test::must(network_.client("IN").status())->ledger_time_ms()})) +
+                           R"(","events":[{"action":"cert.ship","number":"BW-0000001","seals":["S1"]}]})"}};
+  for (const auto& [path, body] : requests) {
+    const api::HttpReply reply = post("IN", path, body);
+    EXPECT_EQ(reply.status, 503U) << path << " " << reply.body;
+    EXPECT_THAT(reply.body, HasSubstr("cannot validate the event")) << path;
+  }
+  EXPECT_THAT(post("BW", "/v1/envelope", bytes).body, HasSubstr("\"final\""));
+
+  for (const std::vector<std::string>& command :
+       {std::vector<std::string>{"confirm", "BW-0000001"}, {"ship", "BW-0000001", "--seal", "S1", "--dry-run"}}) {
+    std::vector<std::string> only_there{"--node", network_.address("IN").grpc};
+    only_there.insert(only_there.end(), command.begin(), command.end());
+    constexpr int kExitUnreachable = 3;
+    EXPECT_THAT(done(network_, only_there, kExitUnreachable).output, Not(HasSubstr("forged")));
+  }
+}
+
+TEST_F(CutOffNode, CommandsUseAnotherNode) {
+  done(network_, {"ship", "BW-0000001", "--seal", "S1", "--dry-run"});
+  done(network_, {"ship", "BW-0000001", "--seal", "S1"});
+  done(network_, {"confirm", "BW-0000001", "--cause", "the importer has no key"});
+  EXPECT_THAT(done(network_, {"show", "BW-0000001"}).output, HasSubstr("S1"));
+  EXPECT_TRUE(
+      wait_until(kPatienceMs, [&] { return network_.run_cli({"ask", "certificates"}).output.contains("BW-0000001"); }));
+
+  commit(network_, "BW", 2);
+  done(network_, {"ship", "BW-0000002", "--seal", "S2"});
+  const auto file = network_.folder() / "events.jsonl";
+  write(file, R"({"actor":"IN","action":"receipt.confirm","number":"BW-0000002","cause":"the importer has no key"})"
+              "\n");
+  done(network_, {"import", "--check", file.string()});
+  done(network_, {"import", file.string()});
+}
+
+TEST_F(CutOffNode, WatchMovesToAnotherNode) {
+  const auto watching = in_background({"watch", "--from", "0"});
+  EXPECT_TRUE(prints("BW-0000001"));
+}
+
+TEST_F(CutOffNode, TheLocalConsoleRelaysToAnotherNode) {
+  const auto serving = in_background({"desk", "--port", "0"});
+  ASSERT_TRUE(prints("/today"));
+  const std::string output = read(network_.log_file("kimberlite"));
+  const std::size_t host = output.find("127.0.0.1:");
+  cli::HttpGet console(output.substr(host, output.find('/', host) - host), kHttpMs);
+  EXPECT_TRUE(wait_until(kPatienceMs, [&] { return console.get("/v1/record/certificate/BW-0000001").has_value(); }));
+}
+
+}  // namespace
+}  // namespace kimberlite::cluster
