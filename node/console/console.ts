@@ -99,6 +99,17 @@ async function start(): Promise<void> {
   }
 }
 
+/// Shows a failed request that no form or page reported, such as one behind a button that opens a preview.
+function showUnhandled(event: PromiseRejectionEvent): void {
+  if (!(event.reason instanceof Refusal)) return;
+  event.preventDefault();
+  const problem = h('p', {id: 'request-failed', class: 'fault', role: 'alert'}, event.reason.message);
+  document.getElementById(problem.id)?.remove();
+  document.querySelector('main')?.prepend(problem);
+  problem.scrollIntoView({block: 'nearest'});
+}
+
+addEventListener('unhandledrejection', showUnhandled);
 useEnglish(english);
 followLinks(({pathname}) => pageOf(pathname).here in pages);
 beginVisits(start);

@@ -5,6 +5,9 @@ import {createServer, request} from 'node:http';
 export class Line {
   /// What an answer says instead, by its path and content; undefined leaves it.
   change = () => undefined;
+  /// Called with the path, the request's body, the node's response and the response to the browser. Returning true
+  /// means that it has dealt with the latter itself, as a faulty proxy does.
+  intercept = () => false;
   /// Each time that news were asked for: the request's fields, and the answer, to add to it or to end it.
   news = [];
   /// The status with which it answers by itself, as a proxy does that finds no node behind it; 0: there is one.
@@ -19,12 +22,15 @@ export class Line {
       const headers = {...asked.headers, 'accept-encoding': 'identity'};
       const isNews = asked.url.startsWith('/v1/log');
       if (isNews) line.news.push({fields: asked.headers, answer});
+      const sent = [];
+      asked.on('data', (part) => sent.push(part));
       const forwarded = request(`http://${node}${asked.url}`, {method: asked.method, headers}, (given) => {
         if (isNews) return void line.passOn(given, answer).catch(() => answer.destroy());
         const parts = [];
         given.on('data', (part) => parts.push(part));
         given.on('end', () => {
           const content = Buffer.concat(parts);
+          if (line.intercept(asked.url, Buffer.concat(sent), content, answer)) return;
           const {'content-length': size, 'transfer-encoding': coding, ...rest} = given.headers;
           answer.writeHead(given.statusCode, rest).end(line.change(asked.url, content) ?? content);
         });

@@ -1,11 +1,21 @@
 // A network beside the one that all tests share, for pages on a ledger that differs from it. From then on HOME_FOLDER
 // and NODES are its own, so that office.mjs, imported after it, signs there.
 import {execFileSync} from 'node:child_process';
-import {appendFileSync, mkdtempSync, readFileSync, realpathSync, writeFileSync} from 'node:fs';
+import {appendFileSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {fileURLToPath} from 'node:url';
 
 const codes = ['AE', 'BW', 'EC', 'IN'];
+
+/// The shared network leaves nine blocks of ten ports free above BASE_PORT. Creating a folder claims one of them, also
+/// against test files that run at the same time.
+function claimBasePort() {
+  for (let offset = 10; offset < 100; offset += 10) {
+    const made = mkdirSync(join(process.env.HOME_FOLDER, `ports-${offset}`), {recursive: true});
+    if (made) return Number(process.env.BASE_PORT) + offset;
+  }
+  throw new Error('no ports are left for another network');
+}
 
 /// `change`: makes its template of that of the others; `settings`: what stands in each node's configuration as well.
 /// `bash` runs a script with the functions that start and stop networks; $1 is the network's folder.
@@ -19,10 +29,13 @@ export function startNetwork(change, settings = '') {
         encoding: 'utf8'
       });
   writeFileSync(`${home}.toml`, change(readFileSync(new URL('network.toml', import.meta.url), 'utf8')));
-  execFileSync(process.env.KIMBERLITE, ['network', 'new', '--template', `${home}.toml`, '--out', home]);
+  execFileSync(
+      process.env.KIMBERLITE,
+      ['network', 'new', '--template', `${home}.toml`, '--out', home, '--base-port', String(claimBasePort())]);
   for (const code of codes) appendFileSync(join(home, 'nodes', code, 'kimberlited.toml'), settings);
   bash('start_network "$1"');
   const nodes = Object.fromEntries(codes.map((code) => [code, bash(`node_http "$1" ${code}`).trim()]));
+  const grpc = Object.fromEntries(codes.map((code) => [code, bash(`node_grpc "$1" ${code}`).trim()]));
   Object.assign(process.env, {HOME_FOLDER: home, NODES: JSON.stringify(nodes)});
-  return {home, nodes, bash};
+  return {home, nodes, grpc, bash};
 }

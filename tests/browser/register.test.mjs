@@ -137,7 +137,7 @@ test('a line that is lost costs nothing, and nothing is signed twice', async () 
       throw new TypeError('the line is lost');
     };`);
   await browser.press('Sign the certificates (2)');
-  await browser.see('Nothing was lost; try again');
+  await browser.see('the ledger may or may not have this');
   await browser.press('Sign the certificates (2)');
   await browser.see('Certificates: 2.');
 });

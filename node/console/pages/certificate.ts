@@ -134,7 +134,7 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
         custody(parcels), notesPlace(ledger, number));
     const again = async () => {
       const [next] = await ledger.ask('certificates', {number});
-      if (JSON.stringify(next) !== JSON.stringify(certificate) && !page.querySelector('form')) void draw();
+      if (JSON.stringify(next) !== JSON.stringify(certificate) && !page.querySelector('form,.preview')) void draw();
       return next;
     };
     void showTrust(ledger, trust, number, certificate, again);

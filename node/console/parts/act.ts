@@ -10,6 +10,7 @@ import {shareDraft} from './drafts';
 import {eventTable} from './event_table';
 import {eventForm, Presets} from './form';
 import {Ledger} from './ledger';
+import {Submission} from './submission';
 import {Typed} from './typed';
 
 /// A form, then its preview, then the signature. `done`: after the event is on the ledger.
@@ -132,12 +133,22 @@ function showPreview(
       void shareDraft(ledger, event)
           .then((shared) => shared && replace(place, h('p', {class: 'verdict good'}, say('draft_shared'))))
           .catch((error: unknown) => replace(problem, String(error instanceof Error ? error.message : error)));
+  const submission = new Submission(ledger, event);
+  const signedBefore = h('div');
+  void submission.isUnanswered().then(
+      (found) => found && replace(signedBefore, h('p', {class: 'doubt'}, say('preview_unanswered'))));
+  // If the page then fails to redraw, it must still be clear that the event is on the ledger.
+  const accepted = () => {
+    replace(place, h('p', {class: 'verdict good'}, say('sent')));
+    done(event);
+  };
   const sign: HTMLButtonElement =
       h('button', {
         type: 'button',
         click: () => {
           sign.disabled = true;
-          void ledger.submit([event]).then(() => done(event)).catch((error: unknown) => {
+          replace(problem);
+          submission.send().then(accepted, (error: unknown) => {
             replace(problem, say('failed', {why: error instanceof Error ? error.message : String(error)}));
             sign.disabled = false;
           });
@@ -150,7 +161,7 @@ function showPreview(
       place,
       h('section', {class: 'preview', 'aria-live': 'polite', 'data-mark': say('draft_mark')}, read,
         h('p', {}, after ? say('becomes', {step, state: sayName(String(after))}) : step), table,
-        doubts.map((doubt) => h('p', {class: 'doubt'}, doubt)),
+        doubts.map((doubt) => h('p', {class: 'doubt'}, doubt)), signedBefore,
         h('p', {class: 'help'}, say('preview_accepted'), ' ', say('preview_text')), problem,
         finalQuestion(kind.name, sign),
         h('p', {class: 'buttons noprint'}, sign,

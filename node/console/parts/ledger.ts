@@ -32,7 +32,7 @@ export interface Refused {
 export function faultIn(refused: Refused|undefined): string {
   return refused ? sayRefusal(refused.reason, refused.message) : '';
 }
-function refusalFrom(refused: Refused): Refusal {
+export function refusalFrom(refused: Refused): Refusal {
   return new Refusal(refused.reason, refused.field, faultIn(refused));
 }
 
@@ -66,8 +66,10 @@ const dayMs = 86_400_000;
 const answerRowsMax = 1_000;
 /// That a page asks for. Browsers hold them all at once.
 const rowsMax = 100_000;
-/// Longest that a page waits for an answer, unless the question says otherwise.
+/// A request fails after this long without a byte of its response, unless it names another timeout.
 const patienceMsUsual = 20_000;
+/// Envelopes that stay pending are sent this often. A node waits some seconds for finality each time.
+const sendsMax = 12;
 
 /// What became of an envelope.
 export interface Outcome {
@@ -103,7 +105,11 @@ export class Ledger {
       this.pass = readPass(this.key, this.status.chain_id, this.status.participant, nowMs());
       this.passUntil = Date.now() + 5 * 60_000;
     }
-    return {Authorization: `Bearer ${await this.pass}`};
+    const pass = await this.pass.catch((error: unknown) => {
+      this.dropPass();
+      throw error;
+    });
+    return {Authorization: `Bearer ${pass}`};
   }
 
   /// Answers what the node says at this path, or to what is posted there. Throws Refusal.
@@ -119,10 +125,10 @@ export class Ledger {
   async open(path: string, more: Record<string, string> = {}, signal?: AbortSignal): Promise<Response> {
     const headers = {...more, ...await this.headers()};
     const response = await fetch(path, {headers, cache: cacheOf(path), ...signal ? {signal} : {}}).catch(() => {
-      throw new Refusal('UNAVAILABLE', '', say('no_answer'));
+      throw noResponse();
     });
     if (response.ok) return response;
-    throw await refusalOf(response, headers);
+    throw refusalOf(response.status, await response.json().catch(() => undefined), headers);
   }
 
   /// A table, or a page of it: conditions as in the part of an address after "?".
@@ -152,7 +158,10 @@ export class Ledger {
 
   /// What a path of this node holds, as it is.
   async bytes(path: string): Promise<Uint8Array> {
-    return new Uint8Array(await (await this.open(path)).arrayBuffer());
+    const headers = await this.headers();
+    const {ok, status, body} = await fetchWhole(path, {headers}, patienceMsUsual);
+    if (!ok) throw refusalOf(status, jsonIn(body), headers);
+    return body;
   }
 
   /// "final" for an envelope that the ledger took.
@@ -175,7 +184,10 @@ export class Ledger {
   }
 
   schema(): Promise<Schema> {
-    this.events ??= this.request('/v1/schema') as unknown as Promise<Schema>;
+    this.events ??= this.request('/v1/schema').catch((error: unknown) => {
+      this.events = undefined;
+      throw error;
+    }) as unknown as Promise<Schema>;
     return this.events;
   }
 
@@ -224,34 +236,43 @@ export class Ledger {
     }
   }
 
+  /// The same after an event became final. A failed request is ignored, because it must not look like a failed event.
+  async showingIfReachable(logIndex: number): Promise<void> {
+    await this.showing(logIndex).catch(() => undefined);
+  }
+
   /// Signs an envelope for each list of events.
   async sign(all: Fields[][]): Promise<Uint8Array[]> {
     const {key} = this;
-    if (!key) throw new Error('Open your key first.');
+    if (!key) throw new Error(say('key_wanted'));
     return Promise.all((await this.payloads(all)).map((payload) => signEnvelope(key, payload)));
   }
 
-  /// Sends signed envelopes, also such as were sent before. Answers what became of each, in their order.
+  /// Sends signed envelopes until each is final or refused, and returns the outcomes in the same order. If this throws,
+  /// the ledger may hold any of them: send the same bytes again, and never sign the events a second time.
   async sendAll(envelopes: Uint8Array[]): Promise<Outcome[]> {
     const body = JSON.stringify({envelopes: envelopes.map((signed) => btoa(String.fromCharCode(...signed)))});
-    for (;;) {
-      const answer = await this.request('/v1/envelopes', body) as unknown as {envelopes: Outcome[]};
-      if (answer.envelopes.every(({outcome}) => outcome === 'final' || outcome === 'refused')) return answer.envelopes;
-    }
+    return this.untilDecided(
+        async () => (await this.request('/v1/envelopes', body) as unknown as {envelopes: Outcome[]}).envelopes);
   }
 
-  /// Signs and sends. Answers once it is final, and pages show it.
-  async submit(events: Fields[]): Promise<{height: number, log_index: number, envelope_id: string}> {
-    const [signed] = await this.sign([events]);
-    for (;;) {
-      const answer = await this.request('/v1/envelope', signed) as Fields;
-      if (answer['outcome'] === 'final') {
-        await this.showing(Number(answer['log_index']));
-        return answer as unknown as {height: number, log_index: number, envelope_id: string};
+  /// The same for one envelope.
+  async send(envelope: Uint8Array): Promise<Outcome> {
+    const [outcome] =
+        await this.untilDecided(async () => [await this.request('/v1/envelope', envelope) as unknown as Outcome]);
+    return outcome as Outcome;
+  }
+
+  private async untilDecided(send: () => Promise<Outcome[]>): Promise<Outcome[]> {
+    try {
+      for (let sends = 0; sends < sendsMax; ++sends) {
+        const outcomes = await send();
+        if (outcomes.every(({outcome}) => outcome === 'final' || outcome === 'refused')) return outcomes;
       }
-      const refusal = answer['refusal'] as Refused | undefined;
-      if (refusal) throw refusalFrom(refusal);
+    } catch (error) {
+      if (!(error instanceof Refusal) || error.reason !== 'UNAVAILABLE') throw error;
     }
+    throw new Refusal('UNAVAILABLE', '', say('outcome_unknown'));
   }
 }
 
@@ -273,12 +294,52 @@ function cacheOf(path: string): RequestCache {
   return path.startsWith('/v1/') ? 'no-store' : 'default';
 }
 
-async function refusalOf(response: Response, headers: HeadersInit = {}): Promise<Refusal> {
-  const said = await response.json().catch(() => ({})) as Fields;
+function noResponse(): Refusal {
+  return new Refusal('UNAVAILABLE', '', say('no_answer'));
+}
+
+/// Returns undefined unless the bytes are a whole JSON text.
+function jsonIn(body: Uint8Array): Json|undefined {
+  try {
+    return JSON.parse(new TextDecoder().decode(body)) as Json;
+  } catch {
+    return undefined;
+  }
+}
+
+/// Fetches a response with all of its body. Throws UNAVAILABLE if the connection fails, or is silent for
+/// `silenceMsMax`. A slow connection that still delivers does not time out.
+async function fetchWhole(path: string, request: RequestInit, silenceMsMax: number):
+    Promise<{ok: boolean, status: number, body: Uint8Array}> {
+  const timeout = new AbortController();
+  let timer: ReturnType<typeof setTimeout>|undefined;
+  const restartTimer = () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => timeout.abort(), silenceMsMax);
+  };
+  try {
+    restartTimer();
+    const {ok, status, body} = await fetch(path, {...request, cache: cacheOf(path), signal: timeout.signal});
+    const reader = body?.getReader();
+    const parts: Uint8Array[] = [];
+    for (let part = await reader?.read(); part && !part.done; part = await reader?.read()) {
+      restartTimer();
+      parts.push(part.value);
+    }
+    return {ok, status, body: new Uint8Array(await new Blob(parts).arrayBuffer())};
+  } catch {
+    throw noResponse();
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+function refusalOf(status: number, content: Json|undefined, headers: HeadersInit = {}): Refusal {
+  const said = (content ?? {}) as Fields;
   // A proxy says 502, 503 or 504 while no node stands behind it.
-  const reason = String(said['reason'] ?? (response.status > 501 ? 'UNAVAILABLE' : response.status));
+  const reason = String(said['reason'] ?? (status > 501 ? 'UNAVAILABLE' : status));
   // The node's own words are for the command line.
-  const notHis = response.status === 403 && reason === 'NOT_A_PARTICIPANT';
+  const notHis = status === 403 && reason === 'NOT_A_PARTICIPANT';
   const message = notHis ? say('Authorization' in headers ? 'members_other' : 'members_only') :
       said['message']    ? sayRefusal(reason, String(said['message'])) :
                            say('no_answer');
@@ -290,20 +351,16 @@ const givenUpMs = 5_000;
 async function answerOf(
     path: string, request: RequestInit = {}, patienceMs = patienceMsUsual, tries = 1): Promise<Json> {
   const begun = Date.now();
-  const patience = new AbortController();
-  const timer = setTimeout(() => patience.abort(), patienceMs);
-  const response = await fetch(path, {...request, cache: cacheOf(path), signal: patience.signal})
-                       .catch(() => {
-                         throw new Refusal('UNAVAILABLE', '', say('no_answer'));
-                       })
-                       .finally(() => clearTimeout(timer));
+  const {ok, status, body} = await fetchWhole(path, request, patienceMs);
   const givenUp = request.method !== 'POST' && Date.now() - begun > givenUpMs;
-  if (response.status === 503 && !givenUp && tries < triesMax) {
+  if (status === 503 && !givenUp && tries < triesMax) {
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
     return answerOf(path, request, patienceMs, tries + 1);
   }
-  if (response.ok) return await response.json().catch(() => ({})) as Fields;
-  throw await refusalOf(response, request.headers);
+  const content = jsonIn(body);
+  if (!ok) throw refusalOf(status, content, request.headers);
+  if (content === undefined) throw noResponse();  // it was cut off, or a proxy sent a page of its own
+  return content;
 }
 
 async function statusOf(): Promise<Status> {

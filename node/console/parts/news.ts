@@ -7,8 +7,9 @@ const pauseMsMin = 1_000;
 const pauseMsMax = 30_000;
 /// The node says something every 15 seconds.
 const silenceMsMax = 45_000;
-/// What comes together is drawn once.
+/// Changes that follow each other within this time are drawn once, at most `redrawDelayMsMax` after the first of them.
 const togetherMs = 300;
+const redrawDelayMsMax = 2_000;
 /// A browser has six connections for a node. So many windows hold one for news; the others look in, and leave it again.
 const heldMax = 3;
 const glanceMs = 1_000;
@@ -127,13 +128,23 @@ export async function follow(
     ledger: Ledger, about: string, left: AbortSignal, changed: () => Promise<void>, ended: () => void): Promise<void> {
   let pauseMs = pauseMsMin;
   let timer: ReturnType<typeof setTimeout>|undefined;
+  let drawByMs: number|undefined;
   const draw = async () => {
-    await ledger.catchUp();
-    if (!left.aborted) await changed();
+    drawByMs = undefined;
+    try {
+      await ledger.catchUp();
+      if (!left.aborted) await changed();
+    } catch (error) {
+      // No further change may come, so a page whose node did not respond tries again by itself.
+      if (!(error instanceof Refusal) || error.reason !== 'UNAVAILABLE') return;
+      await pause(redrawDelayMsMax, left);
+      if (!left.aborted) soon();
+    }
   };
   const soon = () => {
     clearTimeout(timer);
-    timer = setTimeout(() => void draw().catch(() => undefined), togetherMs);
+    drawByMs ??= performance.now() + redrawDelayMsMax;
+    timer = setTimeout(() => void draw(), Math.min(togetherMs, drawByMs - performance.now()));
   };
   const stream = new Stream(ledger, (data) => data.includes(about) && soon());
   if (ledger.wasBehind) soon();

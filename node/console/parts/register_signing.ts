@@ -30,5 +30,5 @@ export async function signRows(ledger: Ledger, rows: Row[], told: (done: number)
     });
     told(done += some.length);
   });
-  await ledger.showing(last);
+  await ledger.showingIfReachable(last);
 }

@@ -33,7 +33,10 @@ let known: Promise<Genesis>|undefined;
 
 /// The document with which the network began.
 export function genesisOf(ledger: Ledger): Promise<Genesis> {
-  known ??= ledger.bytes('/genesis').then(readGenesis);
+  known ??= ledger.bytes('/genesis').then(readGenesis).catch((error: unknown) => {
+    known = undefined;
+    throw error;
+  });
   return known;
 }
 

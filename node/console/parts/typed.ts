@@ -77,6 +77,10 @@ export class Typed {
   forget(): void {
     this.after(async () => localStorage.removeItem(this.place));
   }
+  /// Resolves when the earlier calls of `keep` and `forget` have taken effect, or failed.
+  flushed(): Promise<void> {
+    return this.written;
+  }
 
   private after(work: () => Promise<void>): void {
     this.written = this.written.then(work).catch(() => undefined);  // a full store, say

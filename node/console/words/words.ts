@@ -42,13 +42,19 @@ export function useEnglish(all: Words): void {
   english = all;
 }
 
+/// Throws unless the node sends the file: the body of an error is JSON too, and must not be taken for texts.
+async function fetchWords(name: string): Promise<unknown> {
+  const response = await fetch(`/words/${name}.json`);
+  if (!response.ok) throw new Error(`/words/${name}.json: status ${response.status}`);
+  return response.json();
+}
+
 let loaded = 'en';
 /// English is part of the pages; another language comes as two files of its own.
 export async function loadWords(): Promise<void> {
   const wanted = language;
   if (wanted === loaded) return;
-  const load = async(name: string): Promise<unknown> =>
-      wanted === 'en' ? {} : await (await fetch(`/words/${name}.json`)).json();
+  const load = async(name: string): Promise<unknown> => wanted === 'en' ? {} : fetchWords(name);
   const [ofPages, ofSchema] = await Promise.all([load(wanted), load(`schema/${wanted}`)]);
   words = ofPages as typeof words;
   schemaWords = ofSchema as typeof schemaWords;
@@ -59,7 +65,7 @@ export async function loadWords(): Promise<void> {
 let remedies: Record<string, string> = {};
 /// A file of its own, for those who sign.
 export async function loadRemedies(): Promise<void> {
-  remedies = await (await fetch(`/words/reasons/${language}.json`)).json() as typeof remedies;
+  remedies = await fetchWords(`reasons/${language}`) as typeof remedies;
 }
 
 /// A refusal of a node: what to do, and on a line of its own what the node says, in English.

@@ -26,7 +26,6 @@ export const english = {
   key_yours: 'You sign as: {who}',
   key_unknown: 'The ledger does not know this key. Ask your participant to register it.',
   key_revoked: 'This key was revoked. Ask your participant for a new one.',
-  key_wanted: 'Open your key to work here.',
   key_whose: 'Your key',
   key_unlock: 'Open with the passphrase',
   key_forget: 'Forget this key here',
@@ -197,6 +196,8 @@ export const english = {
   optional: 'may be left out',
   help_default: '{help} (default: {value})',
   yes_or_no: 'Choose yes or no.',
+  preview_unanswered:
+      'You signed this before, and no final response came. What you signed then is sent again, and counts only once.',
   sent: 'Signed and on the ledger.',
   amount_unclear: 'Write {text} with a point before the cents and nothing else, such as 1234.50.',
   amount_either: '{text} may mean {one} or {other}. Hundredths are the smallest: write it with two decimals.',

@@ -63,6 +63,9 @@ export const publicEnglish = {
   receipt: 'A receipt for your bank',
 
   sign: 'Sign',
+  key_wanted: 'Open your key to work here.',
+  outcome_unknown:
+      'No final response came, so the ledger may or may not have this. Press the button again: what you signed is sent again, and counts only once.',
   go_on: 'Go on',
   yes: 'yes',
   no: 'no',

@@ -1,0 +1,67 @@
+// Signs one event once, and sends the same signed bytes until the ledger has decided. A second signature would have
+// another nonce, so the ledger could accept the event twice. An envelope without an outcome is stored, encrypted like a
+// draft, so that it outlasts a reload.
+import {Fields, fromHex, toHex} from '../proof/wire';
+
+import {Ledger, refusalFrom} from './ledger';
+import {Typed} from './typed';
+
+/// At most this many envelopes without an outcome are stored for a key. The oldest is dropped.
+const unansweredMax = 20;
+
+export class Submission {
+  /// The event as a text that does not depend on the order of its fields.
+  private readonly name: string;
+  private signed: Uint8Array|undefined;
+
+  constructor(private readonly ledger: Ledger, private readonly event: Fields) {
+    this.name = JSON.stringify(Object.keys(event).sort().map((field) => [field, event[field]]));
+  }
+
+  /// Whether this key signed the same event before, and no outcome is known. `send` then sends that envelope.
+  async isUnanswered(): Promise<boolean> {
+    return await this.earlier() !== undefined;
+  }
+
+  /// Resolves when the event is final. Throws the ledger's refusal, or the failure of a request. Can be called again.
+  async send(): Promise<void> {
+    const earlier = await this.earlier();
+    let outcome = earlier && await this.sendAndRemember(earlier);
+    // The ledger reports its own envelopes as final at any age, so an expired envelope was never accepted.
+    if (!outcome || outcome.refusal?.reason === 'ENVELOPE_EXPIRED')
+      outcome = await this.sendAndRemember((await this.ledger.sign([[this.event]]))[0] as Uint8Array);
+    if (outcome.refusal) throw refusalFrom(outcome.refusal);
+    await this.ledger.showingIfReachable(outcome.log_index ?? 0);
+  }
+
+  private async sendAndRemember(envelope: Uint8Array) {
+    await this.remember(envelope);
+    const outcome = await this.ledger.send(envelope);
+    await this.remember(undefined);
+    return outcome;
+  }
+
+  private async earlier(): Promise<Uint8Array|undefined> {
+    if (this.signed) return this.signed;
+    const stored = (await this.stored()).all[this.name];
+    return typeof stored === 'string' ? fromHex(stored) : undefined;
+  }
+
+  private async remember(envelope: Uint8Array|undefined): Promise<void> {
+    this.signed = envelope;  // enough for the next press of the button, if the browser stores nothing
+    const {store, all} = await this.stored();
+    const kept = Object.entries(all).filter(([name]) => name !== this.name);
+    if (envelope) kept.push([this.name, toHex(envelope)]);
+    if (kept.length > 0)
+      store.keep(Object.fromEntries(kept.slice(-unansweredMax)));
+    else
+      store.forget();
+    await store.flushed();
+  }
+
+  /// The key's envelopes without an outcome, in hex, by the names of their events.
+  private async stored(): Promise<{store: Typed, all: Fields}> {
+    const store = await Typed.open(this.ledger, 'unanswered', '');
+    return {store, all: (await store.found().catch(() => undefined))?.fields ?? {}};
+  }
+}

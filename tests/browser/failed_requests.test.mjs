@@ -1,0 +1,211 @@
+// Requests that fail between a page and its node. An event is signed once whatever happens to the response, and a
+// failure is neither cached nor mistaken for a result. The network has rules version 2, under which the ledger would
+// accept a second signature of the same supplement as more goods.
+import assert from 'node:assert/strict';
+import {after, afterEach, before, test} from 'node:test';
+
+import {Browser} from './browser.mjs';
+import {Desk} from './desk.mjs';
+import {Line} from './line.mjs';
+import {startNetwork} from './own_network.mjs';
+
+let browser, line, network, office;
+let certificates = 0;
+
+before(async () => {
+  network = startNetwork((template) => template.replace('rules = 3', 'rules = 2'));
+  office = await import('./office.mjs');
+  browser = await Browser.open();
+  line = await Line.open(network.nodes.IN);
+  await browser.openKey(line.address.slice('http://'.length), office.keyFile('IN', 'body-IN-AUTHORITY'));
+});
+afterEach(() => {
+  line.intercept = () => false;
+});
+after(async () => {
+  await browser?.close();
+  await line?.cut().catch(() => undefined);
+  network?.bash('stop_network "$1"');
+});
+
+const unknown = 'the ledger may or may not have this';
+const noResponse = 'The node does not answer';
+const gatewayTimeout = (answer) => answer.writeHead(504, {'Content-Type': 'text/html'}).end('<h1>Timeout</h1>');
+const cutShort = (answer, content) => answer.writeHead(200).end(content.subarray(0, content.length / 2));
+const receivedCarats = (number) =>
+    JSON.parse(office.kimberlite('--node', network.grpc.IN, '--json', 'show', number)).record.received_carats;
+
+/// Lets `fault` replace the responses to paths that start with `prefix`.
+function fail(prefix, fault) {
+  line.intercept = (path, _, content, answer) => path.startsWith(prefix) && (fault(answer, content), true);
+}
+
+/// Lets `fault` replace the response to the first envelope, which the node has accepted. Returns the envelopes sent.
+function loseFirstResponse(fault) {
+  const envelopes = [];
+  line.intercept = (path, body, content, answer) =>
+      path === '/v1/envelope' && envelopes.push(body.toString('hex')) === 1 && (fault(answer, content), true);
+  return envelopes;
+}
+
+/// Runs `work` with a line at another address, where the browser has no key open.
+async function withSecondLine(work) {
+  const second = await Line.open(network.nodes.IN);
+  await work(second).finally(() => second.cut());
+}
+
+/// Returns the number of a new certificate, of whose 1,500 carats 60 have arrived.
+function partlyReceived() {
+  const number = `BW-${String(++certificates).padStart(7, '0')}`;
+  office.issue(number, 'IN');
+  office.send('BW', {action: 'cert.ship', number, seals: [`S-${certificates}`]});
+  office.send('IN', {action: 'receipt.confirm', number, carats: '60.00', usd: '3000.00', parcels: 1});
+  return number;
+}
+
+/// Opens the preview of a supplement of 10 carats.
+async function previewSupplement(address, number, {hasDraft = false} = {}) {
+  await browser.go(`${address}/certificate/${number}`);
+  await browser.see('Checked in this browser');
+  await browser.press('Record that the rest arrived');
+  if (hasDraft) await browser.press('Go on with it');
+  for (const [name, value] of Object.entries({weight_centicarats: '10.00', value_cents: '500', parcels: '1'}))
+    await browser.type(`[name="${name}"]`, value);
+  await browser.press('Go on');
+  await browser.see('This is what you sign');
+}
+
+async function signAndWait() {
+  await browser.press('Sign');
+  await browser.until('the preview is gone', () => browser.run('return !document.querySelector(".preview")'));
+}
+
+function assertSentTwiceAndCountedOnce(envelopes, number) {
+  assert.deepEqual(envelopes, [envelopes[0], envelopes[0]]);
+  assert.equal(receivedCarats(number), '70.00');
+}
+
+for (const [name, fault] of Object.entries({'a gateway timeout': gatewayTimeout, 'a truncated response': cutShort})) {
+  test(`after ${name}, Sign sends the same bytes again`, async () => {
+    const number = partlyReceived();
+    await previewSupplement(line.address, number);
+    const envelopes = loseFirstResponse(fault);
+    await browser.press('Sign');
+    await browser.see(unknown);
+    await signAndWait();
+    assertSentTwiceAndCountedOnce(envelopes, number);
+  });
+}
+
+test('an envelope without an outcome is stored encrypted, sent again after a reload, and then forgotten', async () => {
+  const number = partlyReceived();
+  await previewSupplement(line.address, number);
+  const envelopes = loseFirstResponse(gatewayTimeout);
+  await browser.press('Sign');
+  await browser.see(unknown);
+  const stored = await browser.run('return JSON.stringify(Object.entries(localStorage))');
+  assert.ok(stored.includes('unanswered') && !stored.includes(envelopes[0]) && !stored.includes('500.00'), stored);
+
+  await previewSupplement(line.address, number, {hasDraft: true});
+  await browser.see('You signed this before');
+  await signAndWait();
+  assertSentTwiceAndCountedOnce(envelopes, number);
+
+  await previewSupplement(line.address, number);
+  await signAndWait();
+  assert.equal(receivedCarats(number), '80.00', 'after an outcome, the same form is a new event');
+});
+
+test('a failed request after finality does not offer Sign again', async () => {
+  const number = partlyReceived();
+  await previewSupplement(line.address, number);
+  line.intercept = (path) => {
+    if (path === '/v1/envelope') fail('/v1/', gatewayTimeout);
+    return false;
+  };
+  await browser.press('Sign');
+  await browser.see(noResponse);
+  await browser.see('Signed and on the ledger');
+  assert.equal(await browser.run('return document.querySelector(".preview")'), null);
+  assert.equal(receivedCarats(number), '70.00');
+});
+
+test('the local console sends the same bytes again', async () => {
+  const number = partlyReceived();
+  const desk = await Desk.start(browser, {global: ['--http', line.address.slice('http://'.length)]});
+  try {
+    await desk.enter(browser);
+    await browser.choose(
+        'desk-key',
+        await browser.run(
+            'return [...document.querySelectorAll("#desk-key option")].find((one) => one.textContent === "IN · IN-AUTHORITY").value'));
+    await previewSupplement(desk.origin, number);
+    const envelopes = loseFirstResponse(gatewayTimeout);
+    await browser.press('Sign');
+    await browser.see(unknown);
+    await signAndWait();
+    assertSentTwiceAndCountedOnce(envelopes, number);
+  } finally {
+    await desk.end();
+  }
+});
+
+test('a truncated record is reported as a failure, not as an unknown key', async () => {
+  await withSecondLine(async (second) => {
+    second.intercept = (path, _, content, answer) =>
+        path.startsWith('/v1/record/') && (cutShort(answer, content), true);
+    await browser.go(`${second.address}/today`);
+    await browser.type('#key-file', office.keyFile('IN', 'body-IN-AUTHORITY'));
+    await browser.see(noResponse);
+  });
+});
+
+test('a response that stalls after its headers times out', async () => {
+  await browser.go(`${line.address}/today`);
+  await browser.see('You sign as');
+  // Only the timer of a request is shortened, and only once the headers have come.
+  await browser.run(`const [setTimer, fetchReally] = [setTimeout, fetch];
+      let expire;
+      window.setTimeout = (work, ms) => (ms === 20000 && (expire = work), setTimer(work, ms));
+      window.fetch = async (path, options) => {
+        const expireThis = expire;
+        const response = await fetchReally(path, options);
+        if (path === '/v1/status' && response.headers.has('X-Stalled')) setTimer(expireThis, 0);
+        return response;
+      };`);
+  fail('/v1/status', (answer) => answer.writeHead(200, {'X-Stalled': 'yes'}).write('{"network_name":'));
+  await browser.press('Figures');
+  await browser.see(noResponse);
+});
+
+for (const path of ['/v1/schema', '/genesis']) {
+  test(`a failed request for ${path} is repeated when the page needs it again`, async () => {
+    const number = partlyReceived();
+    // Without a key, only the check of the proof needs the file.
+    await withSecondLine(async (second) => {
+      second.intercept = (asked, _, content, answer) => asked === path && (gatewayTimeout(answer), true);
+      await browser.go(`${second.address}/certificate/${number}`);
+      await browser.see(noResponse);
+      second.intercept = () => false;
+      office.send('IN', {action: 'receipt.supplement', number, carats: '1.00', usd: '5.00', parcels: 1});
+      await browser.see('Checked in this browser');
+    });
+  });
+}
+
+test('a page is redrawn while changes keep coming', async () => {
+  const streams = line.news.length;
+  await browser.go(`${line.address}/today`);
+  await browser.until(
+      'the page follows the log', () => line.news.length > streams && line.news.at(-1).answer.headersSent);
+  // The wait for a gap between changes is made endless, so that a pause of this machine cannot pass for such a gap.
+  await browser.run(`const setTimer = setTimeout;
+      window.setTimeout = (work, ms) => setTimer(work, ms === 300 ? 3600000 : ms);`);
+  const changes = setInterval(() => line.news.at(-1).answer.write('data: {}\n\n'), 50);
+  try {
+    office.issue('IN-0000077', 'EC');
+    await browser.see('IN-0000077');
+  } finally {
+    clearInterval(changes);
+  }
+});
