@@ -2,26 +2,34 @@
 //
 //     java Client.java NODE PARTY KEYFILE NUMBER   e.g. http://127.0.0.1:7300 BW keys/BW/body-BW-AUTHORITY.key BW-0000001
 //
-// It takes a JDK of 17 or later alone. The numbers of fields are those of the schema.
+// NODE may name several nodes, separated by commas. It takes a JDK of 17 or later alone.
+// The numbers of fields are those of the schema.
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.*;
 import java.nio.file.*;
 import java.security.*;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Duration;
 import java.util.*;
+import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 
 class Client {
-  static String node, pass = "";
+  static final int TRIES_MAX = 10;
+  static List<String> nodes;
+  static String party, pass = "";
   static PrivateKey key;
   static byte[] publicKey;
 
   static <T> T ask(String path, byte[] body, HttpResponse.BodyHandler<T> as) throws Exception {
-    var question = HttpRequest.newBuilder(URI.create(node + path)).version(HttpClient.Version.HTTP_1_1);
+    var question = HttpRequest.newBuilder(URI.create(nodes.get(0) + path)).version(HttpClient.Version.HTTP_1_1);
+    question.timeout(Duration.ofSeconds(60));
     if (body != null) question.POST(HttpRequest.BodyPublishers.ofByteArray(body));
     if (!pass.isEmpty()) question.header("Authorization", "Bearer " + pass);
     var answer = HttpClient.newHttpClient().send(question.build(), as);
+    if (List.of(429, 502, 503, 504).contains(answer.statusCode())) throw new IOException("status " + answer.statusCode());
     if (answer.statusCode() != 200) throw new IllegalStateException(answer.statusCode() + " " + answer.body());
     return answer.body();
   }
@@ -63,21 +71,50 @@ class Client {
     return message(1, payload, 2, publicKey, 3, signature.sign());
   }
 
+  /// Returns the node's status, and makes an access token for that node, valid for ten minutes (access.proto).
+  static String connect() throws Exception {
+    pass = "";
+    String status = ask("/v1/status", null, HttpResponse.BodyHandlers.ofString());
+    byte[] token = message(1, HexFormat.of().parseHex(after("\"chain_id\":\"", status)), 2, party,
+        3, after("\"participant\":\"", status), 4, System.currentTimeMillis() + 600_000);
+    pass = Base64.getEncoder().encodeToString(sign("kimberlite/v1/read-pass", token));
+    return status;
+  }
+
+  /// Returns the result of the request. Goes on to the next node while there is no response, or the result is null.
+  static String retried(Callable<String> request) throws Exception {
+    for (int tries = 0; tries < TRIES_MAX; tries++) {
+      try {
+        String result = request.call();
+        if (result != null) return result;
+      } catch (IOException error) {
+        System.err.println(nodes.get(0) + " " + error);
+      }
+      Collections.rotate(nodes, -1);
+      Thread.sleep(1000);
+    }
+    throw new IOException("No node gave a final response. Run this again today: it sends the same bytes.");
+  }
+
+  static String submit(byte[] signed) throws Exception {
+    connect();
+    String answer = ask("/v1/envelope", signed, HttpResponse.BodyHandlers.ofString());
+    return List.of("final", "refused").contains(after("\"outcome\":\"", answer)) ? answer : null;
+  }
+
   public static void main(String[] arguments) throws Exception {
-    node = arguments[0];
-    String party = arguments[1], keyFile = Files.readString(Path.of(arguments[2])), number = arguments[3];
+    nodes = Arrays.asList(arguments[0].split(","));
+    party = arguments[1];
+    String keyFile = Files.readString(Path.of(arguments[2])), number = arguments[3];
     String seed = HexFormat.of().formatHex(Base64.getDecoder().decode(after("kimberlite-key-v1 ", keyFile)));
     key = KeyFactory.getInstance("Ed25519").generatePrivate(
         new PKCS8EncodedKeySpec(HexFormat.of().parseHex("302e020100300506032b657004220420" + seed)));
     publicKey = HexFormat.of().parseHex(after("# public key ", keyFile));
     var text = HttpResponse.BodyHandlers.ofString();
 
-    // Whom the node answers: a pass for this node alone, here for ten minutes (access.proto).
-    String status = ask("/v1/status", null, text), chain = after("\"chain_id\":\"", status);
+    String chain = after("\"chain_id\":\"", retried(Client::connect));
     byte[] chainId = HexFormat.of().parseHex(chain);
-    long now = System.currentTimeMillis(), today = now / 86_400_000;
-    byte[] readPass = message(1, chainId, 2, party, 3, after("\"participant\":\"", status), 4, now + 600_000);
-    pass = Base64.getEncoder().encodeToString(sign("kimberlite/v1/read-pass", readPass));
+    long today = System.currentTimeMillis() / 86_400_000;
 
     // CertificateIssue (event.proto): 8.00 carats for 1,200.00 US$ from PARTY's mines to India. Days count from 1970.
     byte[] goods = message(1, "710231", 2, 800, 3, 120_000);
@@ -86,7 +123,9 @@ class Client {
     // The nonce follows from the number. Who runs this again on the same day sends the same bytes, and they count once.
     byte[] nonce = Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(number.getBytes()), 16);
     byte[] envelope = message(1, chainId, 2, party, 3, (today + 2) * 86_400_000, 4, nonce, 5, message(20, certificate));
-    String answer = ask("/v1/envelope", sign("kimberlite/v1/envelope-signature", envelope), text);
+    // Sign once. After a lost response the ledger may hold the envelope, so only the same bytes are safe to send.
+    byte[] signed = sign("kimberlite/v1/envelope-signature", envelope);
+    String answer = retried(() -> submit(signed));
     System.out.print(answer);
     if (!answer.contains("\"outcome\":\"final\"")) System.exit(1);
     System.out.print(ask("/v1/record/certificate/" + number, null, text));

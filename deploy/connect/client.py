@@ -3,20 +3,21 @@
 
     client.py NODE PARTY KEYFILE NUMBER      e.g. http://127.0.0.1:7300 BW keys/BW/body-BW-AUTHORITY.key BW-0000001
 
-It takes python3-cryptography. The numbers of fields are those of the schema.
+NODE may name several nodes, separated by commas. It takes python3-cryptography. The numbers of fields are those of the schema.
 """
-import base64, hashlib, json, os, sys, time, urllib.request
+import base64, hashlib, http.client, json, os, sys, time, urllib.request
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
-node, party, key_file, number = sys.argv[1:]
+TRIES_MAX = 10
+nodes, party, key_file, number = sys.argv[1].split(","), *sys.argv[2:]
 seed = next(line.split()[1] for line in open(key_file) if line.startswith("kimberlite-key-v1 "))
 key = Ed25519PrivateKey.from_private_bytes(base64.b64decode(seed))
 public_key = key.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw)
 headers = {}
 
 def ask(path, body=None):
-    return urllib.request.urlopen(urllib.request.Request(node + path, body, headers), timeout=60)
+    return urllib.request.urlopen(urllib.request.Request(nodes[0] + path, body, headers), timeout=60)
 
 def varint(value):
     return bytes([value]) if value < 128 else bytes([value % 128 + 128]) + varint(value // 128)
@@ -35,11 +36,35 @@ def message(fields):
 def sign(tag, payload):
     return message({1: payload, 2: public_key, 3: key.sign(tag.encode() + b"\n" + payload)})
 
-# Whom the node answers: a pass for this node alone, here for ten minutes (access.proto).
-status = json.load(ask("/v1/status"))
+def connect():
+    """Returns the node's status, and makes an access token for that node, valid for ten minutes (access.proto)."""
+    headers.clear()
+    status = json.load(ask("/v1/status"))
+    token = message({1: bytes.fromhex(status["chain_id"]), 2: party, 3: status["participant"], 4: int(time.time() + 600) * 1000})
+    headers["Authorization"] = "Bearer " + base64.b64encode(sign("kimberlite/v1/read-pass", token)).decode()
+    return status
+
+def retried(request):
+    """Returns the result of request(). Goes on to the next node while there is no response, or the result is None."""
+    for _ in range(TRIES_MAX):
+        try:
+            if (result := request()) is not None:
+                return result
+        except (OSError, http.client.HTTPException, json.JSONDecodeError) as error:
+            if getattr(error, "code", 503) not in (429, 502, 503, 504):
+                raise
+            print(nodes[0], error, file=sys.stderr)
+        nodes.append(nodes.pop(0))
+        time.sleep(1)
+    sys.exit("No node gave a final response. Run this again today: it sends the same bytes.")
+
+def submit(signed):
+    connect()
+    answer = json.load(ask("/v1/envelope", signed))
+    return answer if answer["outcome"] in ("final", "refused") else None
+
+status = retried(connect)
 chain_id = bytes.fromhex(status["chain_id"])
-read_pass = message({1: chain_id, 2: party, 3: status["participant"], 4: int(time.time() + 600) * 1000})
-headers["Authorization"] = "Bearer " + base64.b64encode(sign("kimberlite/v1/read-pass", read_pass)).decode()
 
 # CertificateIssue (event.proto): 8.00 carats for 1,200.00 US$ from PARTY's mines to India. Days count from 1970-01-01.
 today = int(time.time()) // 86_400
@@ -50,7 +75,9 @@ certificate = message({
 # The nonce follows from the number. Who runs this again on the same day sends the same bytes, and they count once.
 nonce = hashlib.sha256(number.encode()).digest()[:16]
 envelope = message({1: chain_id, 2: party, 3: (today + 2) * 86_400_000, 4: nonce, 5: message({20: certificate})})
-answer = json.load(ask("/v1/envelope", sign("kimberlite/v1/envelope-signature", envelope)))
+# Sign once. After a lost response the ledger may hold the envelope, so only the same bytes are safe to send.
+signed = sign("kimberlite/v1/envelope-signature", envelope)
+answer = retried(lambda: submit(signed))
 print(json.dumps(answer))
 if answer["outcome"] != "final":
     sys.exit(1)
