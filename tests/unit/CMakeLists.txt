@@ -39,6 +39,7 @@ kimberlite_unit_test(cli 1 kimberlite_cli kimberlite_storage test_world)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME house.include_graph
   COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/house/house_test.py")
-set_tests_properties(house.include_graph PROPERTIES LABELS unit TIMEOUT 60)
+add_test(NAME test_report COMMAND "${Python3_EXECUTABLE}" "${CMAKE_SOURCE_DIR}/tests/report_test.py")
+set_tests_properties(house.include_graph test_report PROPERTIES LABELS unit TIMEOUT 60)
 kimberlite_share_headers()
 add_subdirectory(signature_guards)

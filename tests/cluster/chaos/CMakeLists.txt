@@ -34,6 +34,9 @@ execute_process(COMMAND unshare --net test -w /dev/net/tun
   RESULT_VARIABLE namespaces_refused OUTPUT_QUIET ERROR_QUIET)
 if(namespaces_refused EQUAL 0)
   kimberlite_cases(packet_switch_tests cluster 1)
+else()
+  add_test(NAME packet_switch_tests COMMAND "${CMAKE_COMMAND}" -E echo "this machine permits no network namespaces")
+  set_tests_properties(packet_switch_tests PROPERTIES LABELS cluster SKIP_REGULAR_EXPRESSION "no network namespaces")
 endif()
 
 # The short runs of CI, about 70 s and 15 s; the long ones are in tests/README.md. The longest of all tests begins first.
