@@ -1,26 +1,29 @@
 // A real Chromium, driven over WebDriver (W3C) by what Node.js has: no library. Elements are named by CSS selectors.
 import {spawn} from 'node:child_process';
 import {writeFileSync} from 'node:fs';
-import {createServer} from 'node:net';
 
 const elementKey = 'element-6066-11e4-a52e-4f735466cecf';
-const patienceMs = 20_000;
+/// Only a failing test waits this long, so it leaves room for a loaded machine.
+const patienceMs = 60_000;
 
-function freePort() {
-  return new Promise((resolve) => {
-    const server = createServer().listen(0, '127.0.0.1', () => {
-      const {port} = server.address();
-      server.close(() => resolve(port));
+/// Resolves to the port that the system gave the driver.
+function portOf(driver) {
+  return new Promise((resolve, reject) => {
+    let printed = '';
+    driver.stdout.on('data', (text) => {
+      const port = /started successfully on port (\d+)\./.exec(printed += text)?.[1];
+      if (port) resolve(port);
     });
+    driver.on('error', reject).on('exit', () => reject(new Error(`chromedriver ended: ${printed}`)));
   });
 }
 
 export class Browser {
   /// `folder`: where the browser keeps what it remembers; without one it forgets. `settings`: Chromium's own, by name.
   static async open({folder, settings: prefs = {}} = {}) {
-    const port = await freePort();
-    const driver = spawn('chromedriver', [`--port=${port}`, '--log-level=SEVERE'], {stdio: 'ignore'});
-    const browser = new Browser(driver, `http://127.0.0.1:${port}`);
+    const driver = spawn('chromedriver', ['--port=0', '--log-level=SEVERE'], {stdio: ['ignore', 'pipe', 'ignore']});
+    const browser = new Browser(driver, `http://127.0.0.1:${await portOf(driver)}`);
+    driver.stdout.unref();  // the browser inherits the pipe, and must not keep this process alive
     await browser.until('the driver answers', async () => (await browser.call('GET', '/status')).ready);
     const args = [
       '--headless=new', '--force-prefers-reduced-motion', '--disable-gpu', '--disable-background-networking',

@@ -8,6 +8,7 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
 import {issue, keyFile, nodes, send} from './office.mjs';
+import {readQrCode} from './qr_code.mjs';
 
 const folder = mkdtempSync(join(process.env.HOME_FOLDER, 'forms-'));
 const number = 'IN-0000801';
@@ -207,7 +208,7 @@ test('a phone reads the longest code at the smallest size that the page allows',
   await printed();
   const picture = join(folder, 'sheet');
   execFileSync('pdftoppm', ['-r', '300', '-png', '-singlefile', join(folder, 'sheet.pdf'), picture]);
-  const code = execFileSync('zbarimg', ['--quiet', '--nodbus', '--raw', `${picture}.png`], {encoding: 'utf8'});
+  const code = readQrCode(`${picture}.png`);
   assert.match(code, new RegExp(`/#${long}\\.[\\w-]{800,}$`, 'm'));
 });
 

@@ -8,6 +8,7 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
 import {issue, nodes, send} from './office.mjs';
+import {readQrCode} from './qr_code.mjs';
 
 /// Of a scan, or of a phone held over the whole page.
 const dotsPerInch = 150;
@@ -23,10 +24,6 @@ before(async () => {
   browser = await Browser.open();
 });
 after(async () => browser?.close());
-
-function decode(picture) {
-  return execFileSync('zbarimg', ['--quiet', '--nodbus', '--raw', picture], {encoding: 'utf8'}).trim();
-}
 
 async function openPaper(number) {
   await browser.go(`http://${nodes.IN}/paper/${number}`);
@@ -50,9 +47,9 @@ for (const [number, mark, state] of [
     assert.equal(await browser.run('return document.querySelector(".sheet").dataset.mark'), mark);
     const screen = join(folder, `${number}-screen.png`);
     await browser.picture(screen);
-    const address = decode(screen);
+    const address = readQrCode(screen);
     assert.match(address, new RegExp(`^http://in\\.localhost:${nodes.IN.split(':')[1]}/#${number}\\.[\\w-]{300,}$`));
-    assert.equal(decode(await print(number)), address);
+    assert.equal(readQrCode(await print(number)), address);
 
     await browser.go(address);
     await browser.see(state);
@@ -70,7 +67,7 @@ test('the longest code is still read from paper', async () => {
       Array.from({length: 20}, (_, i) => ({number: `OPEN-IN-${String(i + 1).padStart(2, '0')}`, carats: '75.00'}));
   issue(number, 'EC', {basis: 'reexport', origin: '', sources});
   await openPaper(number);
-  const code = decode(await print(number));
+  const code = readQrCode(await print(number));
   assert.ok(code.length > 890 && code.length < 1000, `${code.length} characters`);
   await browser.go(code);
   await browser.see('What the paper must say');
