@@ -82,6 +82,8 @@ export class Ledger {
   key: Key|undefined;
   private pass: Promise<string>|undefined;
   private passUntil = 0;
+  /// The participant whose node accepts the access token.
+  private passNode = '';
   private events: Promise<Schema>|undefined;
   /// The oldest state that tables answered of since the status was read.
   private heightMin = Infinity;
@@ -101,7 +103,8 @@ export class Ledger {
 
   private async headers(): Promise<Record<string, string>> {
     if (!this.key) return {};
-    if (!this.pass || Date.now() > this.passUntil) {
+    if (!this.pass || Date.now() > this.passUntil || this.passNode !== this.status.participant) {
+      this.passNode = this.status.participant;
       this.pass = readPass(this.key, this.status.chain_id, this.status.participant, nowMs());
       this.passUntil = Date.now() + 5 * 60_000;
     }
@@ -112,23 +115,41 @@ export class Ledger {
     return {Authorization: `Bearer ${pass}`};
   }
 
+  /// Calls `send` with the access token's header. A token is valid at one node only, and the local console may move to
+  /// another node at any time. If that is why the token was rejected, calls `send` once more with a new token.
+  private async authorized<T>(send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
+    const node = this.status.participant;
+    try {
+      return await send(await this.headers());
+    } catch (error) {
+      if (!(error instanceof Refusal) || error.reason !== 'PASS_REFUSED') throw error;
+      await this.refresh();
+      if (this.status.participant === node) throw error;
+      return send(await this.headers());
+    }
+  }
+
   /// Answers what the node says at this path, or to what is posted there. Throws Refusal.
   async request(path: string, body?: BodyInit, {headers = {}, patienceMs = patienceMsUsual}: {
     headers?: Record<string, string>,
     patienceMs?: number
   } = {}): Promise<Json> {
-    const all = {...headers, ...await this.headers()};
-    return answerOf(path, body ? {method: 'POST', body, headers: all} : {headers: all}, patienceMs);
+    return this.authorized((token) => {
+      const all = {...headers, ...token};
+      return answerOf(path, body ? {method: 'POST', body, headers: all} : {headers: all}, patienceMs);
+    });
   }
 
   /// What the node sends at this path, as it comes. Throws Refusal.
   async open(path: string, more: Record<string, string> = {}, signal?: AbortSignal): Promise<Response> {
-    const headers = {...more, ...await this.headers()};
-    const response = await fetch(path, {headers, cache: cacheOf(path), ...signal ? {signal} : {}}).catch(() => {
-      throw noResponse();
+    return this.authorized(async (token) => {
+      const headers = {...more, ...token};
+      const response = await fetch(path, {headers, cache: cacheOf(path), ...signal ? {signal} : {}}).catch(() => {
+        throw noResponse();
+      });
+      if (response.ok) return response;
+      throw refusalOf(response.status, await response.json().catch(() => undefined), headers);
     });
-    if (response.ok) return response;
-    throw refusalOf(response.status, await response.json().catch(() => undefined), headers);
   }
 
   /// A table, or a page of it: conditions as in the part of an address after "?".
@@ -158,10 +179,11 @@ export class Ledger {
 
   /// What a path of this node holds, as it is.
   async bytes(path: string): Promise<Uint8Array> {
-    const headers = await this.headers();
-    const {ok, status, body} = await fetchWhole(path, {headers}, patienceMsUsual);
-    if (!ok) throw refusalOf(status, jsonIn(body), headers);
-    return body;
+    return this.authorized(async (headers) => {
+      const {ok, status, body} = await fetchWhole(path, {headers}, patienceMsUsual);
+      if (!ok) throw refusalOf(status, jsonIn(body), headers);
+      return body;
+    });
   }
 
   /// "final" for an envelope that the ledger took.
