@@ -78,15 +78,17 @@ std::string entry_path(const std::string& path, std::size_t index) {
 void flatten_into(const json::value& value, const std::string& path, const std::string& label,
                   std::vector<FlatField>& fields) {
   if (const auto* object = value.if_object()) {
+    const std::string prefix = label.empty() ? "" : label + ": ";
     for (const auto& [key, child] : *object) {
       std::string name(key);
       std::ranges::replace(name, '_', ' ');
-      flatten_into(child, child_path(path, key), (label.empty() ? "" : label + ": ") + name, fields);
+      flatten_into(child, child_path(path, key), prefix + name, fields);
     }
   } else if (is_list_of_messages(value)) {
     const json::array& entries = value.get_array();
+    const std::string prefix = label + " ";
     for (std::size_t index = 0; index < entries.size(); ++index)
-      flatten_into(entries[index], entry_path(path, index), label + " " + std::to_string(index + 1), fields);
+      flatten_into(entries[index], entry_path(path, index), prefix + std::to_string(index + 1), fields);
   } else {
     fields.push_back({path, label, plain_value_text(value)});
   }
