@@ -19,7 +19,9 @@
 #include "cli/network/genesis_review.h"
 #include "cli/terminal/context.h"
 #include "proto/base/decimal.h"
+#include "proto/base/encoding.h"
 #include "proto/digest.h"
+#include "proto/signed_note.h"
 #include "proto/text/typed_value.h"
 
 namespace kimberlite::cli {

@@ -156,7 +156,7 @@ Result<std::string> put_in_place(const Context& context, const std::filesystem::
   if (key->public_key() != old_key)
     return fail(Reason::BAD_REQUEST, file.string(),
                 "the file changed while the command ran, and was not overwritten. The new key is in " + next.string());
-  const std::string backup = file.string() + ".replaced-" + old_key.hex().substr(0, kBackupNameDigits);
+  std::string backup = file.string() + ".replaced-" + old_key.hex().substr(0, kBackupNameDigits);
   // An interrupted run may have written the backup already.
   if (const auto kept = plain_key_in(context, backup); !kept || *kept != old_key) TRY(save_new_key(backup, *key));
   std::error_code error;
