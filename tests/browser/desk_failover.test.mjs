@@ -39,6 +39,10 @@ test('an officer finishes a certificate although the node stops meanwhile', asyn
     importer_trader: 'IN-TRADER-01',
   };
   for (const [name, value] of Object.entries(fields)) await browser.type(`[name="${name}"]`, value);
+  await browser.choose('basis', 'production');
+  await browser.choose('hs_lines[0].code', '710231');
+  await browser.type('[name="hs_lines[0].weight_centicarats"]', '10');
+  await browser.type('[name="hs_lines[0].value_cents"]', '700');
 
   const {participant: first} = await read('/v1/status');
   network.bash(`signal_node "$1" ${first} KILL`);
