@@ -22,6 +22,7 @@ ExitCode exit_code_of(Reason reason) {
     case Reason::LOG_INCONSISTENT:
     case Reason::LEAF_ALTERED:
     case Reason::STATE_ROOT_DIFFERS:
+    case Reason::RECOVERY_LOSES_BLOCKS:
       return ExitCode::kVerificationFailed;
     default:
       return ExitCode::kRefused;

@@ -9,7 +9,8 @@
 namespace kimberlite {
 
 /// name: what programs see. remedy: what a person should do, one sentence.
-/// Groups: protocol (envelopes, keys), rules of the scheme, service, storage, verification (offline proofs and audits).
+/// Groups: protocol (envelopes, keys), rules of the scheme, service, storage, verification (offline proofs and audits),
+/// disaster recovery.
 #define KIMBERLITE_REASONS(X)                                                                                          \
   /* protocol */                                                                                                       \
   X(MALFORMED, "Send bytes that parse as the message; see the field named.")                                           \
@@ -131,10 +132,13 @@ namespace kimberlite {
   X(PROOF_TRUNCATED, "Fetch the proof again: it is not whole.")                                                        \
   X(PROOF_INVALID, "Do not trust what you were shown: the link named does not hold.")                                  \
   X(NOTE_MALFORMED, "Fetch the checkpoint again: it is not a signed note.")                                            \
-  X(NOT_ENOUGH_SIGNATURES, "Ask for a checkpoint signed by more participants.")                                        \
+  X(NOT_ENOUGH_SIGNATURES, "Obtain the signatures of more participants.")                                              \
   X(LOG_INCONSISTENT, "Keep both checkpoints: they prove that their signers showed two different logs.")               \
   X(LEAF_ALTERED, "Do not trust this copy of the log: the leaf named was changed.")                                    \
-  X(STATE_ROOT_DIFFERS, "Do not trust this copy of the log: replaying it gives another state.")
+  X(STATE_ROOT_DIFFERS, "Do not trust this copy of the log: replaying it gives another state.")                        \
+  /* disaster recovery */                                                                                              \
+  X(RECOVERY_LOSES_BLOCKS, "Propose again with a statement from a node that holds the newer blocks.")                  \
+  X(RECOVERY_ALREADY_SIGNED, "Two signed proposals for one epoch can fork the log: agree on one before you sign.")
 
 /// Stable reason codes.
 enum class Reason {
