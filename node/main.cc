@@ -16,6 +16,7 @@
 #include "node/api/grpc_server.h"
 #include "node/api/http/http_server.h"
 #include "node/doctor.h"
+#include "node/folder_owner.h"
 #include "node/help.h"
 #include "node/registers/process/reader_process.h"
 #include "node/rescue_commands.h"
@@ -153,6 +154,9 @@ int run(const std::string& file) {
   runtime::configure_log(configuration->log_level, configuration->log_format);
   // Debian builds the library below gRPC so that each lock taken is looked up in a graph of all.
   absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
+  if (owner_other_than_root(configuration->data_dir))
+    runtime::log_event(runtime::Level::kWarn, "runs_as_root",
+                       {{"why", "new files in node.data_dir will belong to root. Run the node as the folder's owner"}});
   raise_open_files();
   leave_no_core_dump();
   if (configuration->sync_by_snapshot) {

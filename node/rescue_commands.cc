@@ -1,41 +1,67 @@
 #include "node/rescue_commands.h"
 
+#include <unistd.h>
+
 #include <CLI/CLI.hpp>
-#include <cstdio>
 #include <filesystem>
 #include <fstream>
+#include <iostream>
 #include <iterator>
 #include <memory>
+#include <optional>
 #include <string>
+#include <system_error>
 #include <utility>
 #include <vector>
 
+#include "node/folder_owner.h"
 #include "node/runtime/daemon/rescue.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/machine/clock.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/printable.h"
+#include "proto/lower_bound.h"
 
 namespace kimberlite {
 namespace {
 
-/// What a command was given.
+/// The command-line arguments of all recovery commands.
 struct Arguments {
   std::vector<std::string> files;
   std::string out;
+  LowerBoundPaths bounds;
   bool new_key{};
+  bool dry_run{};
+  bool yes{};
 };
+
+Result<std::string> read_whole(const std::filesystem::path& file) {
+  std::error_code ignored;
+  if (!std::filesystem::exists(file, ignored)) return fail(Reason::NOT_FOUND, file.string(), "there is no such file");
+  std::ifstream stream(file, std::ios::binary);
+  if (!stream || std::filesystem::is_directory(file, ignored))
+    return fail(Reason::BAD_REQUEST, file.string(), "this file cannot be read");
+  return std::string(std::istreambuf_iterator<char>(stream), std::istreambuf_iterator<char>());
+}
 
 Result<std::vector<std::string>> read_all(const std::vector<std::string>& files) {
   std::vector<std::string> contents;
   for (const std::string& file : files) {
-    std::ifstream stream(file, std::ios::binary);
-    if (!stream) return fail(Reason::BAD_REQUEST, file, "this file cannot be read");
-    contents.emplace_back(std::istreambuf_iterator<char>(stream), std::istreambuf_iterator<char>());
+    auto bytes = read_whole(file);
+    if (!bytes) return std::unexpected(bytes.error());
+    contents.push_back(*std::move(bytes));
   }
   return contents;
 }
 
-Result<void> check_free(const std::string& file) {
-  if (std::filesystem::exists(file)) return fail(Reason::BAD_REQUEST, file, "this file exists; name another one");
+/// Checks the output file before anything irreversible happens.
+Result<void> check_writable(const std::string& file) {
+  std::error_code ignored;
+  if (std::filesystem::exists(file, ignored))
+    return fail(Reason::BAD_REQUEST, file, "this file exists; name another one");
+  const auto folder = std::filesystem::absolute(file, ignored).parent_path();
+  if (::access(folder.c_str(), W_OK) != 0)
+    return fail(Reason::BAD_REQUEST, file, "its folder is missing or cannot be written; name another one");
   return {};
 }
 
@@ -47,72 +73,131 @@ Result<void> write(const std::string& file, const std::string& bytes) {
   return {};
 }
 
-/// The node of a configuration, with its store locked.
-class Stopped {
- public:
-  static Result<Stopped> open(const runtime::Configuration& configuration) {
-    auto startup = runtime::prepare(configuration, runtime::wall_now_ms());
-    if (!startup) return std::unexpected(startup.error());
-    return Stopped(configuration.participant, *std::move(startup));
-  }
-  [[nodiscard]] runtime::StoppedNode node() const {
-    return {startup_.genesis, participant_,           startup_.key,
-            *startup_.store,  startup_.journal.get(), startup_.follower_reason};
-  }
+/// Opens and locks the node's store, and calls `work` with it. The key is read as the caller, because it may be
+/// readable by root only. The store is opened as the owner of its folder, so that the service can read new files.
+Result<void> with_stopped_node(const runtime::Configuration& configuration,
+                               const std::function<Result<void>(const runtime::StoppedNode&)>& work) {
+  auto identity = runtime::read_identity(configuration);
+  if (!identity) return std::unexpected(identity.error());
+  return as_folder_owner(configuration.data_dir, [&]() -> Result<void> {
+    const auto node = runtime::prepare(*std::move(identity), configuration, runtime::wall_now_ms());
+    if (!node) return std::unexpected(node.error());
+    return work({node->genesis, configuration.participant, node->key, *node->store, node->journal.get(),
+                 node->follower_reason});
+  });
+}
 
- private:
-  Stopped(std::string participant, runtime::Startup startup)
-      : participant_(std::move(participant)), startup_(std::move(startup)) {}
-  std::string participant_;
-  runtime::Startup startup_;
-};
+std::string describe(const runtime::Statement& statement) {
+  const RecoveryStatement& summary = statement.summary;
+  const std::string time = summary.final_time_ms == TimeMs{} ? "" : ", of " + format_time(summary.final_time_ms);
+  return "The node of " + summary.participant + " is in epoch " + std::to_string(statement.epoch.value) +
+         ". Its newest final block is " + std::to_string(summary.final_height.value) + time +
+         ".\nA recovery needs statements of " + std::to_string(recovery_threshold(statement.validators)) + " of the " +
+         std::to_string(statement.validators) + " validators, and signatures of " +
+         std::to_string(quorum(statement.validators)) + " root keys.\n";
+}
+
+bool operator_confirms(const runtime::Statement& statement) {
+  std::cerr
+      << describe(statement)
+      << "\nWARNING: a statement cannot be undone. This node stops voting until the epoch ends. Continue only if\n"
+         "the network has lost its quorum for good, and this node's disk was not restored from a backup.\n"
+         "Make the statement? [y/N] "
+      << std::flush;
+  std::string response;
+  std::getline(std::cin, response);
+  return response == "y" || response == "Y" || response == "yes";
+}
 
 Result<void> testify(const runtime::Configuration& configuration, const Arguments& arguments) {
-  TRY(check_free(arguments.out));
-  const auto stopped = Stopped::open(configuration);
-  if (!stopped) return std::unexpected(stopped.error());
-  const auto testimony = runtime::testify(stopped->node(), arguments.new_key);
-  if (!testimony) return std::unexpected(testimony.error());
-  TRY(write(arguments.out, *testimony));
-  std::printf(
-      "wrote %s. This node votes no more until the rescue is carried out; start it again, so that others can read.\n"
-      "Next: send the file to whoever proposes the rescue.\n",
-      arguments.out.c_str());
+  TRY(check_writable(arguments.out));
+  const bool confirms = !arguments.dry_run && !arguments.yes && isatty(STDIN_FILENO) == 1 && isatty(STDERR_FILENO) == 1;
+  Result<runtime::Statement> statement;
+  TRY(with_stopped_node(configuration, [&](const runtime::StoppedNode& node) -> Result<void> {
+    const auto make = [&](bool drill) {
+      return statement = runtime::testify(node, {runtime::wall_now_ms(), arguments.new_key, drill});
+    };
+    if (confirms) {
+      TRY(make(true));
+      if (!operator_confirms(*statement))
+        return fail(Reason::BAD_REQUEST, "", "the statement was not confirmed, and nothing has changed");
+    }
+    TRY(make(arguments.dry_run));
+    return {};
+  }));
+  if (!confirms) std::cout << describe(*statement);
+  TRY(write(arguments.out, statement->bytes));
+  std::cout << "wrote " << printable(arguments.out) << ". "
+            << (arguments.dry_run
+                    ? "This is a drill: the node keeps its vote, and no recovery can use this statement.\n"
+                    : "This node does not vote until the epoch ends. Start it again, so that others can "
+                      "read from it.\nNext: send the file to the operator who proposes the recovery.\n");
+  return {};
+}
+
+/// Checks the plan against the proofs, checkpoints and mirrors that the operator named.
+Result<void> check_bounds(const runtime::StoppedNode& node, const RescuePlan& plan,
+                          const std::vector<LowerBound>& bounds) {
+  const auto state = node.store.snapshot();
+  const NodeReader log = [&state](unsigned level, std::uint64_t index) { return state->log_node(level, index); };
+  for (const LowerBound& bound : bounds) TRY(check_lower_bound(plan, bound, {&log, 1}));
   return {};
 }
 
 Result<void> propose(const runtime::Configuration& configuration, const Arguments& arguments) {
-  TRY(check_free(arguments.out));
+  TRY(check_writable(arguments.out));
   const auto files = read_all(arguments.files);
   if (!files) return std::unexpected(files.error());
-  const auto stopped = Stopped::open(configuration);
-  if (!stopped) return std::unexpected(stopped.error());
-  const auto proposal = runtime::propose_rescue(stopped->node(), runtime::wall_now_ms(), *files);
-  if (!proposal) return std::unexpected(proposal.error());
-  TRY(write(arguments.out, *proposal));
-  std::printf(
-      "wrote %s. Next: each participant reads and signs it (kimberlite network rescue %s --as CODE) and sends it "
-      "back.\n",
-      arguments.out.c_str(), arguments.out.c_str());
+  Result<runtime::RecoveryProposal> proposal;
+  std::optional<GenesisDocument> genesis;
+  TRY(with_stopped_node(configuration, [&](const runtime::StoppedNode& node) -> Result<void> {
+    genesis = node.genesis;
+    proposal = runtime::propose_rescue(node, runtime::wall_now_ms(), *files);
+    return proposal ? Result<void>() : std::unexpected(proposal.error());
+  }));
+  const RescuePlan& plan = proposal->plan;
+  // The operator's files are read outside with_stopped_node, where they may be readable by root only.
+  const auto bounds = read_lower_bounds(arguments.bounds, read_whole, *genesis, plan.epochs);
+  if (!bounds) return std::unexpected(bounds.error());
+  if (!bounds->empty())
+    TRY(with_stopped_node(configuration, [&](const auto& node) { return check_bounds(node, plan, *bounds); }));
+  TRY(write(arguments.out, proposal->bytes));
+  const std::string out = printable(arguments.out);
+  std::cout << "The recovery keeps the log up to block " << plan.newest_kept().height.value << ", of "
+            << format_time(plan.newest_kept().time_ms) << ".\n";
+  for (const LowerBound& bound : *bounds) std::cout << "It includes the log in " << printable(bound.source) << ".\n";
+  std::cout << "wrote " << out << ". Next: each participant "
+            << (plan.is_drill()
+                    ? "checks this drill (kimberlite network rescue " + out + " --as CODE --dry-run).\n"
+                    : "reads and signs it (kimberlite network rescue " + out + " --as CODE) and sends it back.\n");
   return {};
 }
 
 Result<void> carry_out(const runtime::Configuration& configuration, const Arguments& arguments) {
   const auto files = read_all(arguments.files);
   if (!files) return std::unexpected(files.error());
-  const auto stopped = Stopped::open(configuration);
-  if (!stopped) return std::unexpected(stopped.error());
-  const auto plan = runtime::carry_out_rescue(stopped->node(), *files);
-  if (!plan) return std::unexpected(plan.error());
-  std::printf(
-      "epoch %llu ended with block %llu. Next: start this node and all others; they learn of it from this one.\n",
-      static_cast<unsigned long long>(plan->last.epoch.value),
-      static_cast<unsigned long long>(plan->last.height.value));
+  Result<RescuePlan> plan;
+  TRY(with_stopped_node(configuration, [&](const runtime::StoppedNode& node) -> Result<void> {
+    plan = runtime::carry_out_rescue(node, *files, arguments.dry_run);
+    return plan ? Result<void>() : std::unexpected(plan.error());
+  }));
+  std::cout << "epoch " << plan->last.epoch.value << (arguments.dry_run ? " would end" : " ended") << " with block "
+            << plan->last.height.value << ". "
+            << (arguments.dry_run ? "Nothing was stored.\n"
+                                  : "Next: start this node and all others; they learn of it from this one.\n");
   if (!plan->last.rescue)
-    std::printf(
-        "That block names no new nodes yet, for the nodes had made it before they were lost. Once the nodes that are "
-        "left run again, begin anew with `kimberlited rescue testify`.\n");
+    std::cout << "The validators made that block before they were lost, so it names no new nodes. Recovery needs a "
+                 "second round:\nonce the surviving nodes run again, repeat it from `kimberlited rescue testify`.\n";
   return {};
+}
+
+void add_bound_options(CLI::App& command, LowerBoundPaths& bounds) {
+  const auto add = [&command](const char* name, std::vector<std::string>& paths, const char* type, const char* help) {
+    command.add_option(name, paths, help)->type_name(type)->allow_extra_args(false);
+  };
+  add("--proof", bounds.proofs, "FILE", "a proof whose log the recovery must keep; can be repeated");
+  add("--checkpoint", bounds.checkpoints, "FILE", "a signed checkpoint whose log the recovery must keep");
+  add("--mirror", bounds.mirrors, "DIR", "a mirror whose log the recovery must keep");
 }
 
 using Command = Result<void> (*)(const runtime::Configuration&, const Arguments&);
@@ -120,7 +205,7 @@ using Command = Result<void> (*)(const runtime::Configuration&, const Arguments&
 }  // namespace
 
 void add_rescue_commands(CLI::App& app, std::string& configuration, std::function<Result<void>()>& chosen) {
-  auto* rescue = app.add_subcommand("rescue", "go on after more than a third of the network's nodes are gone for good");
+  auto* rescue = app.add_subcommand("rescue", "recover a network that has lost its quorum for good");
   rescue->require_subcommand(1);
   const auto arguments = std::make_shared<Arguments>();
   const auto add = [&](const char* name, const char* help, Command run) {
@@ -134,16 +219,22 @@ void add_rescue_commands(CLI::App& app, std::string& configuration, std::functio
     });
     return command;
   };
-  auto* witness = add("testify", "give up this stopped node's vote in the epoch, and say what it knows", testify);
-  witness->add_flag("--new-key", arguments->new_key, "its key is new, and never voted from any disk");
-  auto* proposer =
-      add("propose", "make the block that ends the epoch, of testimonies and of letters that name new nodes", propose);
-  for (auto* command : {witness, proposer})
-    command->add_option("--out", arguments->out, "the file to write")->required();
-  auto* last = add("carry-out", "store the block that the participants' root keys signed", carry_out);
-  for (auto* command : {proposer, last})
-    command->add_option("FILES", arguments->files, "testimonies and letters, or copies of the signed proposal")
-        ->required();
+  auto* statement =
+      add("testify", "write this stopped node's recovery statement, and end its vote in the epoch", testify);
+  statement->add_option("--out", arguments->out, "the file to write")->required();
+  statement->add_flag("--new-key", arguments->new_key, "declare that the node's key never voted from any disk");
+  statement->add_flag("--dry-run", arguments->dry_run, "make a statement for a drill; the node keeps its vote");
+  statement->add_flag("-y,--yes", arguments->yes, "do not ask for confirmation on a terminal");
+
+  auto* proposal =
+      add("propose", "build the recovery block from the statements and the new node registrations", propose);
+  proposal->add_option("--out", arguments->out, "the file to write")->required();
+  proposal->add_option("FILES", arguments->files, "statements and signed node registrations")->required();
+  add_bound_options(*proposal, arguments->bounds);
+
+  auto* store = add("carry-out", "store the recovery block that the participants' root keys signed", carry_out);
+  store->add_option("FILES", arguments->files, "the signed copies of the proposal")->required();
+  store->add_flag("--dry-run", arguments->dry_run, "check the signatures and execute the block, but store nothing");
 }
 
 }  // namespace kimberlite

@@ -104,6 +104,12 @@ std::string log_policy(const ValidatorSet& validators, std::string_view origin) 
   return policy + group + "\nquorum validators\n";
 }
 
+LogSize claimed_log_size(std::string_view note) {
+  const auto parsed = parse_note(note);
+  const auto checkpoint = parsed ? Checkpoint::from_text(parsed->text) : std::unexpected(parsed.error());
+  return checkpoint ? checkpoint->size : LogSize{};
+}
+
 Result<VerifiedCheckpoint> verify_checkpoint(std::string_view note, std::string_view origin,
                                              const ValidatorSet& validators, std::size_t needed) {
   const Result<SignedNote> parsed = parse_note(note);

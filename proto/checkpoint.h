@@ -57,6 +57,10 @@ struct VerifiedCheckpoint {
   std::vector<std::size_t> signers;  ///< indices into the validator set
 };
 
+/// Returns the log size that a signed note claims, unverified, or 0 if the note is malformed. The size decides which
+/// validator set must have signed it.
+LogSize claimed_log_size(std::string_view note);
+
 /// Parses and verifies: the origin is the expected one, and at least `needed` distinct validators signed. Errors:
 /// NOTE_MALFORMED, PROOF_INVALID, NOT_ENOUGH_SIGNATURES (says how many of how many, and whose are missing).
 Result<VerifiedCheckpoint> verify_checkpoint(std::string_view note, std::string_view origin,

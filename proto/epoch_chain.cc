@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "kimberlite/v1/proof.pb.h"
+#include "proto/base/assert.h"
 #include "proto/block.h"
 #include "proto/quorum_votes.h"
 #include "proto/rescue.h"
@@ -39,6 +40,7 @@ class LinkChecker {
     known.closed.push_back(header->log_size());
     known.last_closing = block_digest(link_.record_leaf());
     known.sets.push_back(*std::move(next));
+    if (auto recovery = recovery_of(link_)) known.recoveries.push_back(*std::move(recovery));
     return {};
   }
 
@@ -109,6 +111,19 @@ class LinkChecker {
 };
 
 }  // namespace
+
+std::optional<Recovery> recovery_of(const v1::EpochLink& link) {
+  if (link.finalization().rescue().empty()) return std::nullopt;
+  const auto last = decode_block_leaf(link.record_leaf());
+  KIMBERLITE_ASSERT(last, "a verified link holds a block record");
+  return Recovery{.epoch = last->epoch,
+                  .height = last->height,
+                  .record_index = last->record_index(),
+                  .time_ms = last->time_ms,
+                  .block = block_digest(link.record_leaf()),
+                  .signers = rescue_signers(link.finalization()),
+                  .certificate = serialize_canonical(link.finalization())};
+}
 
 const ValidatorSet* EpochSets::of(Epoch epoch) const {
   return epoch.value >= 1 && epoch.value <= sets.size() ? &sets[epoch.value - 1] : nullptr;

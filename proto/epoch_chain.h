@@ -4,7 +4,9 @@
 // block (rescue.h). Thread-safe.
 #pragma once
 
+#include <optional>
 #include <span>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -22,11 +24,27 @@ class EpochLink;
 /// Most links that a reader takes: a change of the set every day for two and a half centuries.
 inline constexpr std::size_t kEpochLinksMax = 100'000;
 
+/// A disaster recovery: root keys, and not the validators, made the last block of an epoch final.
+struct Recovery {
+  Epoch epoch;
+  Height height;          ///< of the epoch's last block
+  LogIndex record_index;  ///< of that block's record
+  TimeMs time_ms;         ///< of that block
+  Digest block;
+  std::vector<Validator> signers;  ///< the participants that signed, each with its root key
+  std::string certificate;         ///< their serialised QuorumCertificate
+};
+
+/// Returns the recovery that a link records, or nullopt if the validators ended the epoch. Thread-safe. REQUIRES: the
+/// link was verified.
+std::optional<Recovery> recovery_of(const v1::EpochLink& link);
+
 /// The sets that a walk proved.
 struct EpochSets {
-  std::vector<ValidatorSet> sets;  ///< of epochs 1, 2, ...: one more than there are links
-  std::vector<LogSize> closed;     ///< size of the log that each epoch's last block closed, link by link
-  Digest last_closing;             ///< the block that closed the newest epoch that is over; zero: none is
+  std::vector<ValidatorSet> sets;         ///< of epochs 1, 2, ...: one more than there are links
+  std::vector<LogSize> closed;            ///< size of the log that each epoch's last block closed, link by link
+  Digest last_closing;                    ///< the block that closed the newest epoch that is over; zero: none is
+  std::vector<Recovery> recoveries = {};  ///< oldest first
 
   /// The set of an epoch; null if the links do not lead to it.
   [[nodiscard]] const ValidatorSet* of(Epoch epoch) const;

@@ -1,6 +1,7 @@
 #include "proto/rescue.h"
 
 #include <algorithm>
+#include <bit>
 #include <functional>
 #include <span>
 #include <utility>
@@ -8,6 +9,7 @@
 #include "kimberlite/v1/consensus.pb.h"
 #include "kimberlite/v1/rescue.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "proto/base/assert.h"
 #include "proto/base/encoding.h"
 #include "proto/quorum_votes.h"
 #include "proto/schema.h"
@@ -22,19 +24,13 @@ namespace {
 /// The deepest proof in the map has as many siblings as a path has bits.
 constexpr StrictLimits kRescueLimits{.repeated_max = 256};
 
-/// The block on which the epoch's last one stands.
-struct Ground {
-  BlockHeader header;
-  RescuedEnd end;
-};
-
 std::string key_of_record(const PublicKey& key) {
   const auto kind = std::ranges::find(record_kinds(), v1::KeyRecord::descriptor(), &RecordKind::type);
   return std::string(kind->prefix) + key.hex();
 }
 
 /// `last`: digest of the epoch's last block, as a certificate has it.
-Result<Ground> check_ground(const EndingEpoch& ending, const v1::Rescue& rescue, std::string_view last) {
+Result<RescuedEnd> check_ground(const EndingEpoch& ending, const v1::Rescue& rescue, std::string_view last) {
   auto header = decode_block_leaf(rescue.record_leaf());
   if (!header) return fail(header.error().reason, ".rescue.record_leaf", header.error().message);
   const v1::QuorumCertificate& votes = rescue.certificate();
@@ -44,7 +40,7 @@ Result<Ground> check_ground(const EndingEpoch& ending, const v1::Rescue& rescue,
   if (!first && (header->chain_id != ending.chain_id || header->epoch != ending.epoch ||
                  header->validators != ending.voters.digest() || !header->next_validators.is_zero()))
     return fail(Reason::PROOF_INVALID, ".rescue.record_leaf", "not a block of the epoch that ends");
-  Ground ground{*std::move(header), {digest, made_by_nodes}};
+  RescuedEnd ground{digest, made_by_nodes, *std::move(header)};
   if (first && !made_by_nodes) return ground;
   const bool notarized = votes.kind() == v1::VOTE_KIND_NOTARIZE;
   if ((!notarized && votes.kind() != v1::VOTE_KIND_FINALIZE) || votes.epoch() != ending.epoch.value ||
@@ -111,15 +107,46 @@ Result<void> check_witnesses(const EndingEpoch& ending, const v1::RescueProposal
   if (!ascends(proposal.testimonies())) return fail(Reason::MALFORMED, "testimonies", "one of each node, in order");
   for (const v1::Testimony& testimony : proposal.testimonies()) {
     TRY(check_testimony(ending, testimony, proposal.rescue().certificate().view()));
-    const std::string& participant = ending.voters[testimony.validator()].participant;
-    plan.witnesses.push_back(participant);
-    if (testimony.new_key()) plan.new_keys.push_back(participant);
+    plan.statements.push_back(summarize(testimony, ending.voters[testimony.validator()].participant));
   }
   const std::size_t needed = recovery_threshold(ending.voters.size());
-  if (plan.witnesses.size() >= needed) return {};
+  if (plan.statements.size() >= needed) return {};
   return fail(Reason::NOT_ENOUGH_SIGNATURES, "testimonies",
-              std::to_string(plan.witnesses.size()) + " nodes testify, at least " + std::to_string(needed) +
-                  " must: with fewer, a block that was final may be missing");
+              "statements of " + std::to_string(needed) + " of the " + std::to_string(ending.voters.size()) +
+                  " validators are needed, and there are " + std::to_string(plan.statements.size()) +
+                  ". With fewer, the recovery could discard a final block");
+}
+
+/// Checks that the proposal's hashes are the end of the log that the last block's record commits to, and that the
+/// block's envelopes are the last of those leaves.
+Result<void> check_recent_hashes(const v1::RescueProposal& proposal, RescuePlan& plan) {
+  if (!proposal.has_recent()) return {};
+  const v1::RecentHashes& recent = proposal.recent();
+  const std::string_view leaves = recent.leaves();
+  std::vector<Digest> peaks;
+  for (const std::string& bytes : recent.peaks())
+    if (const auto peak = Digest::from_bytes(bytes)) peaks.push_back(*peak);
+  const std::uint64_t count = leaves.size() / Digest::kSize;
+  const std::uint64_t end = plan.last.record_index().value;
+  if (leaves.size() % Digest::kSize != 0 || count > std::min(kRecentLeavesMax, end) || count < plan.last.count ||
+      recent.first_index() != end - count || recent.peaks_size() != std::popcount(recent.first_index()) ||
+      std::cmp_not_equal(peaks.size(), recent.peaks_size()))
+    return fail(Reason::MALFORMED, "recent", "these are not the hashes of the leaves before the last block's record");
+  plan.before_recent = CompactRange(LogSize{recent.first_index()}, std::move(peaks));
+  CompactRange range = plan.before_recent;
+  for (std::uint64_t i = 0; i < count; ++i) {
+    plan.recent_leaves.push_back(
+        Digest::from_bytes(leaves.substr(i * Digest::kSize, Digest::kSize)).value_or(Digest{}));
+    range.append(plan.recent_leaves.back());
+  }
+  if (range.root() != plan.last.events_root)
+    return fail(Reason::PROOF_INVALID, "recent", "the hashes do not give the log root in the last block's record");
+  const auto hash_of = [](const std::string& envelope) { return leaf_hash(encode_accepted_leaf(envelope)); };
+  if (!std::ranges::equal(proposal.blocks().rbegin()->envelopes(), std::span(plan.recent_leaves).last(plan.last.count),
+                          {}, hash_of))
+    return fail(Reason::PROOF_INVALID, "blocks", "the last block's envelopes are not those that its record commits to");
+  plan.recent_leaves.push_back(plan.block);
+  return {};
 }
 
 Result<void> check_signatures(const EndingEpoch& ending, const v1::RescueProposal& proposal, const BlockHeader& ground,
@@ -148,7 +175,7 @@ Result<RescuedEnd> check_rescue(const EndingEpoch& ending, const v1::QuorumCerti
   v1::Rescue rescue;
   if (const Result<void> parsed = parse_strict(certificate.rescue(), rescue, kRescueLimits); !parsed)
     return fail(parsed.error().reason, ".rescue." + parsed.error().field, parsed.error().message);
-  const auto ground = check_ground(ending, rescue, certificate.block());
+  auto ground = check_ground(ending, rescue, certificate.block());
   if (!ground) return std::unexpected(ground.error());
   if (certificate.kind() != v1::VOTE_KIND_FINALIZE || certificate.epoch() != ending.epoch.value ||
       rescue.roots_size() != certificate.validators_size())
@@ -157,12 +184,25 @@ Result<RescuedEnd> check_rescue(const EndingEpoch& ending, const v1::QuorumCerti
   for (int i = 0; i < rescue.roots_size(); ++i) {
     const std::uint32_t signer = certificate.validators(i);
     if (signer >= ending.voters.size()) return fail(Reason::FIELD_OUT_OF_RANGE, ".validators", "not a validator");
-    const auto key = check_root(rescue.roots(i), ending.voters[signer].participant, ground->header);
+    const auto key = check_root(rescue.roots(i), ending.voters[signer].participant, ground->base);
     if (!key) return std::unexpected(key.error());
     keys[signer] = *key;
   }
   TRY(check_quorum(ending.chain_id, certificate, kRescueTag, ending.voters, keys));
-  return ground->end;
+  return ground;
+}
+
+std::vector<Validator> rescue_signers(const v1::QuorumCertificate& certificate) {
+  v1::Rescue rescue;
+  KIMBERLITE_ASSERT(rescue.ParseFromString(certificate.rescue()), "a verified recovery parses");
+  std::vector<Validator> signers;
+  for (const v1::ProvenRootKey& root : rescue.roots()) {
+    v1::KeyRecord record;
+    const auto key = PublicKey::from_bytes(root.public_key());
+    KIMBERLITE_ASSERT(key && record.ParseFromString(root.record()), "a verified root key has a record");
+    signers.push_back({record.party(), *key});
+  }
+  return signers;
 }
 
 bool is_root_key(const v1::KeyRecord& record, std::string_view participant, TimeMs now) {
@@ -174,6 +214,19 @@ std::string testimony_payload(const v1::Testimony& testimony) {
   v1::Testimony said = testimony;
   said.clear_signature();
   return serialize_canonical(said);
+}
+
+RecoveryStatement summarize(const v1::Testimony& testimony, std::string participant) {
+  return {.participant = std::move(participant),
+          .final_height = Height{testimony.final_height()},
+          .final_time_ms = TimeMs{testimony.final_time_ms()},
+          .made_ms = TimeMs{testimony.made_ms()},
+          .new_key = testimony.new_key(),
+          .drill = testimony.drill()};
+}
+
+bool RescuePlan::is_drill() const {
+  return std::ranges::any_of(statements, &RecoveryStatement::drill);
 }
 
 Result<RescuePlan> check_proposal(const GenesisDocument& genesis, const v1::RescueProposal& proposal) {
@@ -197,12 +250,14 @@ Result<RescuePlan> check_proposal(const GenesisDocument& genesis, const v1::Resc
   for (const v1::EpochValidator& each : proposal.validators())
     next.push_back({each.participant(), PublicKey::from_bytes(each.node_key()).value_or(PublicKey{})});
   plan.next = ValidatorSet(std::move(next));
-  if (plan.last.chain_id != genesis.chain_id || plan.last.epoch != epoch || !ground->end.fits(plan.last) ||
+  if (plan.last.chain_id != genesis.chain_id || plan.last.epoch != epoch || !ground->fits(plan.last) ||
       plan.last.validators != ending.voters.digest() || plan.last.next_validators != plan.next.digest())
     return fail(Reason::PROOF_INVALID, "blocks", "the last block does not end the epoch as the proposal says");
 
+  plan.base = ground->base;
+  TRY(check_recent_hashes(proposal, plan));
   TRY(check_witnesses(ending, proposal, plan));
-  TRY(check_signatures(ending, proposal, ground->header, plan));
+  TRY(check_signatures(ending, proposal, ground->base, plan));
   return plan;
 }
 

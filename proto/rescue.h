@@ -12,6 +12,7 @@
 #include "proto/digest.h"
 #include "proto/epoch_chain.h"
 #include "proto/genesis.h"
+#include "proto/merkle_log.h"
 #include "proto/strict.h"
 #include "proto/validator_set.h"
 
@@ -29,6 +30,8 @@ class Testimony;
 inline constexpr std::string_view kRescueTag = "kimberlite/v1/rescue";
 /// For reading files of a rescue: one holds the links of all epochs.
 inline constexpr StrictLimits kRescueFileLimits{.repeated_max = kEpochLinksMax};
+/// A proposal carries the hashes of this many of the log's newest leaves: 2 MiB.
+inline constexpr std::uint64_t kRecentLeavesMax = 65'536;
 /// Under which a node signs its testimony.
 inline constexpr std::string_view kTestimonyTag = "kimberlite/v1/testimony";
 
@@ -47,6 +50,7 @@ struct EndingEpoch {
 struct RescuedEnd {
   Digest parent;
   bool made_by_nodes;  ///< they certified it, and were lost before they could finalize it
+  BlockHeader base;    ///< the record of `parent`
 
   [[nodiscard]] bool fits(const BlockHeader& last) const {
     return last.parent == parent && last.rescue != made_by_nodes;
@@ -57,20 +61,44 @@ struct RescuedEnd {
 /// the field below the certificate: MALFORMED, PROOF_INVALID, and as check_quorum.
 Result<RescuedEnd> check_rescue(const EndingEpoch& ending, const v1::QuorumCertificate& certificate);
 
+/// Returns the participants that signed a recovery certificate, each with its root key. REQUIRES: check_rescue holds.
+std::vector<Validator> rescue_signers(const v1::QuorumCertificate& certificate);
+
 /// A testimony's bytes without its signature, as the node signs them.
 std::string testimony_payload(const v1::Testimony& testimony);
 
-/// What a proposal says, checked.
+/// A recovery statement as signers see it.
+struct RecoveryStatement {
+  std::string participant;
+  Height final_height;
+  TimeMs final_time_ms;  ///< of the block at that height; 0 if the statement does not have it
+  TimeMs made_ms;        ///< by the node's own clock; 0 as above
+  bool new_key{};        ///< the participant declares that the node's key never voted
+  bool drill{};          ///< the node has not stopped voting
+};
+
+/// Returns what signers see of a statement. It verifies nothing.
+RecoveryStatement summarize(const v1::Testimony& testimony, std::string participant);
+
+/// The verified content of a recovery proposal.
 struct RescuePlan {
   EpochSets epochs;
-  BlockHeader last;                    ///< the block that ends the epoch; `rescue` is false if the nodes made it
-  Digest block;                        ///< its digest: what root keys sign
-  std::vector<std::string> witnesses;  ///< participants whose nodes testified
-  std::vector<std::string> new_keys;   ///< of these, whose keys never voted, as their participants say
+  BlockHeader base;  ///< the parent of `last`
+  BlockHeader last;  ///< the block that ends the epoch; `rescue` is false if the nodes made it
+  Digest block;      ///< its digest: what root keys sign
+  std::vector<RecoveryStatement> statements;
   ValidatorSet next;
   std::vector<std::string> signed_by;  ///< participants whose root keys signed so far
+  CompactRange before_recent;          ///< the log before `recent_leaves`
+  /// The newest leaf hashes, ending with `block`. Empty in a proposal of release 0.3.0, whose last block's envelopes
+  /// are then not verified either.
+  std::vector<Digest> recent_leaves;
 
   [[nodiscard]] const ValidatorSet& voters() const { return epochs.sets.back(); }
+  /// The newest block made by the validators that the recovery keeps.
+  [[nodiscard]] const BlockHeader& newest_kept() const { return last.rescue ? base : last; }
+  /// Whether a statement is from a drill. Such a proposal must not be signed or carried out.
+  [[nodiscard]] bool is_drill() const;
 };
 
 /// Checks all of a proposal, but for what only executing its block can tell. Errors: WRONG_NETWORK, PROOF_INVALID,

@@ -220,6 +220,7 @@ Result<ProvenState> verify_state_proof(std::string_view file, const GenesisDocum
   proven.checkpoint = std::move(*checkpoint);
   proven.epoch = Epoch{known->sets.size()};
   proven.validators = std::move(known->sets.back());
+  proven.recoveries = std::move(known->recoveries);
   return proven;
 }
 

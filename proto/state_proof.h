@@ -5,9 +5,11 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "proto/base/error.h"
 #include "proto/checkpoint.h"
+#include "proto/epoch_chain.h"
 #include "proto/genesis.h"
 
 namespace kimberlite {
@@ -19,8 +21,9 @@ struct ProvenState {
   Height height;
   TimeMs block_time_ms;
   VerifiedCheckpoint checkpoint;
-  Epoch epoch;              ///< in which the checkpoint was signed
-  ValidatorSet validators;  ///< of that epoch: the checkpoint's signers are indices into it
+  Epoch epoch;                       ///< in which the checkpoint was signed
+  ValidatorSet validators;           ///< of that epoch: the checkpoint's signers are indices into it
+  std::vector<Recovery> recoveries;  ///< the disaster recoveries on the way from genesis to that epoch
 };
 
 /// Reads the file (strict protobuf) and checks all links. The epochs lead from the genesis document's validators to

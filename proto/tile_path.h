@@ -19,6 +19,9 @@ inline constexpr unsigned kTileHeight = 8;
 /// The highest level that the specification allows in a path.
 inline constexpr unsigned kTileLevelMax = 63;
 
+/// The file of a mirror, or path at a node, that holds the epoch links as a serialised EpochChain.
+inline constexpr std::string_view kEpochsFile = "epochs";
+
 /// A hash tile, or with `entries` a bundle of leaves. `width` 1 to 256; below 256 it is partial.
 struct TileId {
   bool entries = false;     ///< a bundle; `level` is then 0

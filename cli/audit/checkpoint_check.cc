@@ -4,25 +4,14 @@
 #include <utility>
 
 #include "kimberlite/v1/genesis.pb.h"
-#include "proto/signed_note.h"
+#include "proto/tile_path.h"
 
 namespace kimberlite::cli {
-
-namespace {
-
-/// What the note says of its size, to know whose signatures to ask for; they prove it.
-LogSize claimed_size(std::string_view note) {
-  const auto parsed = parse_note(note);
-  const auto checkpoint = parsed ? Checkpoint::from_text(parsed->text) : std::unexpected(parsed.error());
-  return checkpoint ? checkpoint->size : LogSize{};
-}
-
-}  // namespace
 
 std::expected<VerifiedCheckpoint, Finding> check_checkpoint(std::string_view note, const GenesisDocument& genesis,
                                                             const EpochSets& epochs) {
   const std::string& origin = genesis.genesis->network_name();
-  const ValidatorSet& validators = epochs.signing(claimed_size(note));
+  const ValidatorSet& validators = epochs.signing(claimed_log_size(note));
   const std::size_t needed = validators.weak_quorum_size();
   auto verified = verify_checkpoint(note, origin, validators, needed);
   if (!verified) {

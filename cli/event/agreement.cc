@@ -22,7 +22,11 @@ void print_for_signer(const Context& context, const std::string& party, const v1
 }
 
 bool confirm_sending(const Context& context) {
-  context.err << "What is signed stays on the ledger for ever. Send it? [y/N] " << std::flush;
+  return confirmed(context, "What is signed stays on the ledger for ever. Send it?");
+}
+
+bool confirmed(const Context& context, const std::string& prompt) {
+  context.err << prompt << " [y/N] " << std::flush;
   std::string answer;
   std::getline(std::cin, answer);
   return answer == "y" || answer == "Y" || answer == "yes";

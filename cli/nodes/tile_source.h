@@ -11,9 +11,6 @@
 
 namespace kimberlite::cli {
 
-/// Name of the file, or path at a node, that holds how the epochs ended (a serialised EpochChain).
-inline constexpr std::string_view kEpochsFile = "epochs";
-
 class ReaderKey;
 
 class TileSource {

@@ -21,6 +21,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     proposal.add_blocks()->set_record_leaf(link.record_leaf());
     *proposal.mutable_validators() = link.validators();
     KIMBERLITE_ASSERT(proposal.mutable_rescue()->ParseFromString(link.finalization().rescue()), "a sound sample");
+    const std::uint64_t leaves = decode_block_leaf(link.record_leaf())->record_index().value;
+    proposal.mutable_recent()->set_leaves(std::string(leaves * Digest::kSize, 'h'));
     return serialize_canonical(proposal);
   }();
   for (const std::string& candidate : {fuzz::edited(proposal_bytes, data, size), fuzz::text_of(data, size)}) {

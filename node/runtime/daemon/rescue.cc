@@ -160,14 +160,16 @@ class Proposer {
         voting_(ledger::voting_set(*state_)),
         execution_(genesis_.chain_id, genesis_.validators.digest(), state_) {}
 
-  Result<std::string> propose(TimeMs now, const std::vector<std::string>& files) {
+  Result<RecoveryProposal> propose(TimeMs now, const std::vector<std::string>& files) {
     TRY(read(files));
     TRY(find_newest());
     auto last = end(now);
     if (!last) return std::unexpected(last.error());
     fill(**last);
-    if (const auto holds = check_proposal(genesis_, proposal_); !holds) return std::unexpected(holds.error());
-    return serialize_canonical(proposal_);
+    TRY(add_recent_hashes((*last)->header));
+    auto plan = check_proposal(genesis_, proposal_);
+    if (!plan) return std::unexpected(plan.error());
+    return RecoveryProposal{serialize_canonical(proposal_), *std::move(plan)};
   }
 
  private:
@@ -203,6 +205,8 @@ class Proposer {
     }
     if (ground_ == genesis_.chain_id) return nothing_final();
     if (execution_.has(ground_)) return {};
+    if (state_->height_of(ground_))
+      return refuse("", "this node's log is longer than any statement shows: add a new statement of this node");
     for (const v1::Testimony& testimony : proposal_.testimonies())
       if (testimony.final_height() > state_->tip().height.value && testimony.validator() < voting_.validators.size())
         return refuse("", "the log of " + voting_.validators[testimony.validator()].participant +
@@ -268,6 +272,36 @@ class Proposer {
     }
   }
 
+  /// The hashes come from the store as far as its log reaches, and from the proposal's blocks after that.
+  Result<void> add_recent_hashes(const BlockHeader& last) {
+    const std::uint64_t stored = state_->tip().log_size.value;
+    const std::uint64_t end = last.record_index().value;
+    const std::uint64_t first = end - std::min(end, kRecentLeavesMax);
+    const NodeReader read = [this](unsigned level, std::uint64_t index) { return state_->log_node(level, index); };
+    auto peaks = log_peaks(LogSize{std::min(first, stored)}, read);
+    if (!peaks) return std::unexpected(peaks.error());
+    CompactRange before(LogSize{std::min(first, stored)}, *std::move(peaks));
+    v1::RecentHashes& recent = *proposal_.mutable_recent();
+    const auto add = [&](const Digest& leaf) {
+      if (before.size().value < first)
+        before.append(leaf);
+      else
+        recent.mutable_leaves()->append(leaf.view());
+    };
+    for (std::uint64_t index = before.size().value; index < stored; ++index) {
+      const auto leaf = read(0, index);
+      if (!leaf) return std::unexpected(leaf.error());
+      add(*leaf);
+    }
+    for (const v1::BlockBody& body : proposal_.blocks()) {
+      for (const std::string& envelope : body.envelopes()) add(leaf_hash(encode_accepted_leaf(envelope)));
+      if (&body != &*proposal_.blocks().rbegin()) add(block_digest(body.record_leaf()));
+    }
+    recent.set_first_index(first);
+    for (const Digest& peak : before.peaks()) recent.add_peaks(std::string(peak.view()));
+    return {};
+  }
+
   const GenesisDocument& genesis_;
   const std::string& participant_;
   std::shared_ptr<const storage::Snapshot> state_;
@@ -314,16 +348,27 @@ Result<void> check_signers(const RescuePlan& plan) {
                   std::to_string(plan.voters().quorum_size()) + " must. Not yet:" + missing);
 }
 
+/// Explains why the proposal's last block cannot be executed on this node's log.
+std::unexpected<Error> cannot_continue(const storage::Snapshot& state, const RescuePlan& plan) {
+  const Height height = state.tip().height;
+  if (height < plan.base.height)
+    return refuse("", "this node's log does not lead to the proposal's blocks. Run this on the node that proposed");
+  return fail(Reason::RECOVERY_LOSES_BLOCKS, "node.data_dir",
+              "this node's final log reaches block " + std::to_string(height.value) +
+                  ", and the recovery does not continue it: it stands on block " +
+                  std::to_string(plan.base.height.value));
+}
+
 }  // namespace
 
-Result<std::string> testify(const StoppedNode& node, bool new_key) {
+Result<Statement> testify(const StoppedNode& node, const StatementOptions& options) {
   const auto state = node.store.snapshot();
   const ledger::VotingSet voting = ledger::voting_set(*state);
   const auto place = voting.validators.index_of(node.key.public_key());
   if (!place) return refuse("node.key_file", "this node has no vote in epoch " + std::to_string(voting.epoch.value));
   if (node.journal == nullptr) return refuse("node.data_dir", node.follower_reason);
   const auto journal = read_journal(*node.journal);
-  if (journal.empty() && !new_key)
+  if (journal.empty() && !options.new_key)
     return refuse(
         "node.data_dir",
         "this key has not voted yet from this folder, and a node that lost its disk looks the same. If the key "
@@ -332,7 +377,7 @@ Result<std::string> testify(const StoppedNode& node, bool new_key) {
   const bool vowed = newest.epoch > voting.epoch && newest.view == View{};
   if (newest.epoch > voting.epoch && !vowed)
     return refuse("node.data_dir", "its log is behind its votes: let the node catch up first");
-  if (!vowed)
+  if (!vowed && !options.drill)
     TRY(vow(*node.journal, node.genesis.chain_id, node.key, voting.epoch, static_cast<std::uint32_t>(*place)));
 
   const Known known = knowledge(node.store, journal, voting.epoch);
@@ -341,6 +386,9 @@ Result<std::string> testify(const StoppedNode& node, bool new_key) {
   testimony.set_epoch(voting.epoch.value);
   testimony.set_validator(static_cast<std::uint32_t>(*place));
   testimony.set_final_height(state->tip().height.value);
+  testimony.set_final_time_ms(state->tip().height.value == 0 ? 0 : state->tip().block_time_ms.value);
+  testimony.set_made_ms(options.now.value);
+  testimony.set_drill(options.drill);
   testimony.set_highest_view(known.highest.value);
   testimony.set_new_key(std::ranges::none_of(journal, [](const auto& record) { return record.vote.view > View{}; }));
   if (known.newest) {
@@ -348,28 +396,27 @@ Result<std::string> testify(const StoppedNode& node, bool new_key) {
     add_blocks(node.store, known.newest->block, testimony);
   }
   testimony.set_signature(std::string(node.key.sign_tagged(kTestimonyTag, testimony_payload(testimony)).view()));
-  return serialize_canonical(testimony);
+  return Statement{serialize_canonical(testimony), voting.epoch, voting.validators.size(),
+                   summarize(testimony, node.participant)};
 }
 
-Result<std::string> propose_rescue(const StoppedNode& node, TimeMs now, const std::vector<std::string>& files) {
+Result<RecoveryProposal> propose_rescue(const StoppedNode& node, TimeMs now, const std::vector<std::string>& files) {
   return Proposer(node).propose(now, files);
 }
 
-Result<RescuePlan> carry_out_rescue(const StoppedNode& node, const std::vector<std::string>& proposals) {
+Result<RescuePlan> carry_out_rescue(const StoppedNode& node, const std::vector<std::string>& proposals, bool dry_run) {
   const auto proposal = merge(proposals);
   if (!proposal) return std::unexpected(proposal.error());
   auto plan = check_proposal(node.genesis, *proposal);
   if (!plan) return plan;
+  if (plan->is_drill()) return refuse("testimonies", "this proposal is from a drill, and cannot be carried out");
   TRY(check_signers(*plan));
   const auto state = node.store.snapshot();
   if (state->height_of(plan->block)) return plan;  // done before
   Execution execution(node.genesis.chain_id, node.genesis.validators.digest(), state);
   execute_all(execution, proposal->blocks(), node.genesis.chain_id);
-  if (!execution.has(plan->block))
-    return refuse("",
-                  state->epoch_link(plan->last.epoch)
-                      ? "epoch " + std::to_string(plan->last.epoch.value) + " ended otherwise here"
-                      : "this node's log is shorter than the proposer's. Carry it out there: this one learns of it");
+  if (!execution.has(plan->block)) return cannot_continue(*state, *plan);
+  if (dry_run) return plan;
   std::vector<storage::FinalBlock> blocks;
   for (const ExecutedPtr& block : execution.decide(plan->block)) blocks.push_back(to_final(*block));
   const auto certificate = decode(certificate_of(*proposal, *plan));

@@ -1,9 +1,10 @@
-// What a node does for a network that lost more than a third of its nodes for good (kimberlite/v1/rescue.proto). All of
-// it happens while the node does not run. Not thread-safe.
+// A stopped node's part in disaster recovery (kimberlite/v1/rescue.proto): it makes a statement, builds the proposal,
+// and stores the signed block. Not thread-safe.
 //
-// No block that was final is lost: at least f + 1 nodes testify, and of those who voted for the newest final block one
-// is among them. No log splits: whoever testifies has vowed in its vote journal to say no more in the epoch, which
-// every release keeps to. So the epoch has no quorum any more, also when nodes come back that were thought lost.
+// Statements come from recovery_threshold validators, so every quorum of the epoch includes one of them. This gives two
+// guarantees, provided that the statements are honest and come from disks that were not restored from a backup. One
+// statement shows the newest final block, or a block that extends it. And because each of these nodes has written a
+// fence record into its vote journal, the epoch has no quorum left, even if the lost nodes return.
 #pragma once
 
 #include <string>
@@ -29,18 +30,38 @@ struct StoppedNode {
   const std::string& follower_reason;  ///< why, if so
 };
 
-/// Vows that this node votes no more in its epoch, and says what it knows: a serialised v1::Testimony. Again, it says
-/// the same. `new_key`: people know that its key never voted, from no disk; a node that lost its disk cannot tell.
-/// Errors: BAD_REQUEST for a node whose word does not count, and what the journal's disk reports.
-Result<std::string> testify(const StoppedNode& node, bool new_key);
+struct StatementOptions {
+  TimeMs now;
+  /// The operator declares that the key never voted from any disk. A node cannot tell a new key from a lost disk.
+  bool new_key{};
+  /// Writes no fence record, and marks the statement so that nobody can sign a proposal that contains it.
+  bool drill{};
+};
 
-/// Makes the block that ends the epoch: a serialised v1::RescueProposal. `files`: testimonies as testify gave them, and
-/// signed envelopes that register other nodes, or retire those that nobody replaces. Errors: BAD_REQUEST, those of
-/// check_proposal, and why the rules refuse an envelope.
-Result<std::string> propose_rescue(const StoppedNode& node, TimeMs now, const std::vector<std::string>& files);
+struct Statement {
+  std::string bytes;  ///< a serialised v1::Testimony
+  Epoch epoch;
+  std::size_t validators{};  ///< in that epoch
+  RecoveryStatement summary;
+};
 
-/// Stores the block that root keys of a quorum signed. `proposals`: copies of one proposal, each with some of the
-/// signatures. Errors: as check_proposal, and NOT_ENOUGH_SIGNATURES with the names of those who did not sign.
-Result<RescuePlan> carry_out_rescue(const StoppedNode& node, const std::vector<std::string>& proposals);
+/// Writes the fence record, after which the node does not vote in its epoch, and signs what the node knows. It can be
+/// repeated. Errors: BAD_REQUEST if this node's statement would not count, and those of the journal's disk.
+Result<Statement> testify(const StoppedNode& node, const StatementOptions& options);
+
+struct RecoveryProposal {
+  std::string bytes;  ///< a serialised v1::RescueProposal
+  RescuePlan plan;
+};
+
+/// Builds the block that ends the epoch. `files` are statements, and signed envelopes that register or retire nodes.
+/// Errors: BAD_REQUEST, those of check_proposal, and the reason why the rules refuse an envelope.
+Result<RecoveryProposal> propose_rescue(const StoppedNode& node, TimeMs now, const std::vector<std::string>& files);
+
+/// Stores the block that a quorum of root keys signed; with `dry_run` it only checks that it could. `proposals` are
+/// copies of one proposal, each with some of the signatures. Errors: those of check_proposal, NOT_ENOUGH_SIGNATURES
+/// with the participants that have not signed, RECOVERY_LOSES_BLOCKS if this node's final log contradicts the proposal,
+/// and BAD_REQUEST.
+Result<RescuePlan> carry_out_rescue(const StoppedNode& node, const std::vector<std::string>& proposals, bool dry_run);
 
 }  // namespace kimberlite::runtime

@@ -169,7 +169,11 @@ StoreChecks check_stopped_node(const Configuration& configuration, const Identit
 Result<Startup> prepare(const Configuration& configuration, TimeMs now) {
   auto identity = read_identity(configuration);
   if (!identity) return std::unexpected(identity.error());
-  auto& [genesis, key] = *identity;
+  return prepare(*std::move(identity), configuration, now);
+}
+
+Result<Startup> prepare(Identity identity, const Configuration& configuration, TimeMs now) {
+  auto& [genesis, key] = identity;
 
   std::error_code error;
   std::filesystem::create_directories(configuration.data_dir, error);

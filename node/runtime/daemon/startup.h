@@ -50,5 +50,7 @@ StoreChecks check_stopped_node(const Configuration& configuration, const Identit
 
 /// Errors: see Node::start.
 Result<Startup> prepare(const Configuration& configuration, TimeMs now);
+/// The same with an identity that was read earlier, perhaps with other permissions.
+Result<Startup> prepare(Identity identity, const Configuration& configuration, TimeMs now);
 
 }  // namespace kimberlite::runtime

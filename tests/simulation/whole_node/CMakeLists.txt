@@ -15,7 +15,7 @@ target_link_options(node_simulation PRIVATE LINKER:--wrap=crypto_sign_verify_det
 
 add_test(NAME node_simulation.any_replicas COMMAND node_simulation --count 12)
 add_test(NAME node_simulation.archive COMMAND node_simulation --archive ${CMAKE_CURRENT_SOURCE_DIR}/archive.txt)
-foreach(check determinism canary evidence judge words)
+foreach(check determinism canary evidence judge recovery words)
   add_test(NAME node_simulation.${check} COMMAND node_simulation --check ${check})
 endforeach()
 # The search for a lie that hurts begins shortly before the first one, as runs go today.

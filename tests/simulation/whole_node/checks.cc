@@ -37,6 +37,7 @@ struct Canary {
   std::string property;
   std::string what;
   bool calm{};
+  bool disaster{};
 };
 
 bool canary(std::uint64_t first_seed) {
@@ -47,7 +48,7 @@ bool canary(std::uint64_t first_seed) {
       {Broken::kJournalWithStore, "S3", "a journal that goes with the store"},
       {Broken::kOtherRules, "S5", "nodes that go by another state than their log gives"},
       {Broken::kRottenJournals, "S3", "journals of which both copies rot alike"},
-      {Broken::kForgottenVow, "S1", "nodes that vote on after they testified for a rescue"},
+      {Broken::kForgottenVow, "S1", "nodes that vote on after they testified for a rescue", false, true},
       {Broken::kLawless, "S2", "nodes that accept what the rules refuse, beside a liar"},
       {Broken::kFastClocks, "S2", "clocks that all run an hour ahead"},
       {Broken::kTooManyDead, "L1", "f + 1 validators that never come back"},
@@ -62,7 +63,8 @@ bool canary(std::uint64_t first_seed) {
   for (const Canary& one : canaries) {
     std::string seen = "no violation in " + std::to_string(kSeedsMax) + " seeds";
     for (std::uint64_t seed = first_seed; seed < first_seed + kSeedsMax; ++seed) {
-      const auto violation = run({.seed = seed, .broken = one.broken, .calm = one.calm}).violation;
+      const auto violation =
+          run({.seed = seed, .broken = one.broken, .calm = one.calm, .disaster = one.disaster}).violation;
       if (!violation || !violation->starts_with(one.property + ":")) continue;
       seen = "seed " + std::to_string(seed) + ", " + violation->substr(0, violation->find('\n'));
       break;
@@ -110,6 +112,30 @@ bool evidence(std::uint64_t first_seed) {
          good;
 }
 
+/// Networks of each size recover without a violation. With one statement fewer, the oracle finds a lost final block.
+bool recovery(std::uint64_t first_seed) {
+  constexpr std::uint64_t kSeedsMax = 60;
+  constexpr std::uint64_t kRecoveries = 3;
+  bool good = true;
+  for (const std::size_t replicas : {4, 5, 6, 7, 9}) {
+    const std::string size = std::to_string(replicas) + " validators";
+    std::uint64_t recovered = 0;
+    for (std::uint64_t seed = first_seed; seed < first_seed + kSeedsMax && recovered < kRecoveries; ++seed) {
+      const auto result = run({.seed = seed, .replicas = replicas, .disaster = true});
+      if (result.violation) good = expect(false, size + ", seed " + std::to_string(seed) + ": " + *result.violation);
+      recovered += result.faults.of(simulation::Fault::kVotersGone);
+    }
+    good = expect(recovered >= kRecoveries, size + " recover " + std::to_string(recovered) + " times") && good;
+    std::string lost;
+    for (std::uint64_t seed = first_seed; seed < first_seed + kSeedsMax && !lost.starts_with("S1:"); ++seed)
+      lost = run({.seed = seed, .replicas = replicas, .broken = Broken::kTooFewStatements, .disaster = true})
+                 .violation.value_or("");
+    good =
+        expect(lost.starts_with("S1:"), size + " with too few statements: " + lost.substr(0, lost.find('\n'))) && good;
+  }
+  return good;
+}
+
 bool quiet(std::uint64_t first_seed) {
   bool good = true;
   for (const std::size_t replicas : {2, 3, 4, 7}) {
@@ -139,13 +165,9 @@ bool words(std::uint64_t /*first_seed*/) {
 }  // namespace
 
 const simulation::Checks& checks() {
-  static const simulation::Checks all{{"determinism", determinism},
-                                      {"canary", canary},
-                                      {"credulous", credulous},
-                                      {"evidence", evidence},
-                                      {"judge", judge},
-                                      {"quiet", quiet},
-                                      {"words", words}};
+  static const simulation::Checks all{{"determinism", determinism}, {"canary", canary}, {"credulous", credulous},
+                                      {"evidence", evidence},       {"judge", judge},   {"quiet", quiet},
+                                      {"recovery", recovery},       {"words", words}};
   return all;
 }
 

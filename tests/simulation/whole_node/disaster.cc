@@ -16,6 +16,10 @@ namespace {
 
 constexpr std::uint64_t kDisasterDraw = 2301;
 constexpr std::uint64_t kDisasterPerMille = 100;
+constexpr std::uint64_t kFallBehindDraw = 2302;
+constexpr std::uint64_t kFallBehindPerMille = 500;
+/// Certificates that are submitted while the survivors are stopped.
+constexpr int kCertificatesMissed = 3;
 /// Chance of a thousand that a disk which is given up is burnt indeed, and that its participant names another node also
 /// if it is not.
 constexpr std::uint64_t kBurntPerMille = 600;
@@ -30,7 +34,9 @@ constexpr int kAttemptsMax = 60;
 }  // namespace
 
 Disaster::Disaster(Deployment& deployment, std::uint64_t seed)
-    : deployment_(deployment), random_(simulation::mix(seed, kDisasterDraw)) {}
+    : deployment_(deployment),
+      random_(simulation::mix(seed, kDisasterDraw)),
+      survivors_fall_behind_(simulation::Random(simulation::mix(seed, kFallBehindDraw)).chance(kFallBehindPerMille)) {}
 
 bool Disaster::is_drawn() {
   return random_.chance(kDisasterPerMille);
@@ -39,6 +45,7 @@ bool Disaster::is_drawn() {
 void Disaster::strike() {
   if (!choose()) return;
   deployment_.world.faults.add(Fault::kVotersGone);
+  if (survivors_fall_behind_) let_survivors_fall_behind();
   lose_others();
   // Once more if the nodes had made the epoch's last block themselves: it names none of the new ones.
   while (!end_epoch()) {
@@ -94,14 +101,42 @@ bool Disaster::choose() {
                        deployment_.oracle.reported_by(id).value > 0;
     (whole ? left_ : lost_).push_back(id);
   }
-  const std::size_t least = voters.faulty() + 1;
+  // The product's own threshold sets up the worst case that it accepts. The oracle judges the outcome without it.
+  const std::size_t least = recovery_threshold(voters.size());
   if (left_.size() < least || voters.size() < 2 * least) return false;
   for (std::size_t i = left_.size(); i > 1; --i) std::swap(left_[i - 1], left_[random_.below(i)]);
   const std::size_t most = std::min(left_.size(), voters.size() - least);
-  const std::size_t count = least + random_.below(most - least + 1);
+  const bool too_few = deployment_.setting.broken == Broken::kTooFewStatements;
+  const std::size_t count = too_few ? least - 1 : least + random_.below(most - least + 1);
   lost_.insert(lost_.end(), left_.begin() + static_cast<std::ptrdiff_t>(count), left_.end());
   left_.resize(count);
   return true;
+}
+
+void Disaster::let_survivors_fall_behind() {
+  for (const NodeId id : left_)
+    if (deployment_.up(id)) deployment_.crash(id);
+  for (const NodeId id : lost_)
+    if (!deployment_.up(id)) deployment_.start(id);
+  deployment_.world.restore_all();
+  deployment_.connect_all();
+  for (int i = 0; i < kCertificatesMissed; ++i) wait();
+}
+
+std::string Disaster::empty_statement() const {
+  const ledger::VotingSet& voters = deployment_.oracle.log().newest_voters();
+  const auto& all = voters.validators.all();
+  const auto lost = std::ranges::find_if(all, [this](const Validator& validator) {
+    return std::ranges::find(left_, deployment_.cast.id_of(validator.participant)) == left_.end();
+  });
+  v1::Testimony statement;
+  statement.set_chain_id(std::string(deployment_.cast.genesis().chain_id.view()));
+  statement.set_epoch(voters.epoch.value);
+  statement.set_validator(static_cast<std::uint32_t>(lost - all.begin()));
+  const Signature signature =
+      deployment_.cast.secret(lost->key).sign_tagged(kTestimonyTag, testimony_payload(statement));
+  statement.set_signature(std::string(signature.view()));
+  return serialize_canonical(statement);
 }
 
 void Disaster::lose_others() {
@@ -138,12 +173,12 @@ void Disaster::testify(NodeId id, std::vector<std::string>& files) {
   auto said = while_stopped(id, [&](const runtime::StoppedNode& node) {
     const JournalImage* const votes = disk.journal(node.key.public_key());
     const std::string before = forgets && votes != nullptr ? votes->bytes : "";
-    auto testimony = runtime::testify(node, true);
+    auto testimony = runtime::testify(node, {.now = deployment_.time.true_wall_ms(), .new_key = true});
     if (!before.empty()) disk.journal(node.key.public_key())->bytes = before;
     return testimony;
   });
   if (said)
-    files.push_back(*std::move(said));
+    files.push_back(std::move(said->bytes));
   else
     deployment_.world.note(id, 0, [&] { return "HAS NO WORD: " + said.error().to_string(); });
 }
@@ -152,6 +187,7 @@ std::optional<std::string> Disaster::propose() {
   std::vector<std::string> files;
   for (const auto& [id, letter] : letters_)
     if (has_seat(id)) files.push_back(letter);
+  if (deployment_.setting.broken == Broken::kTooFewStatements) files.push_back(empty_statement());
   Height longest;
   for (const NodeId id : left_) {
     if (!has_seat(id)) continue;  // it withdrew when nobody was lost yet
@@ -165,7 +201,7 @@ std::optional<std::string> Disaster::propose() {
   });
   for (const NodeId id : left_)
     if (id != proposer_) deployment_.start(id);
-  if (proposal) return *std::move(proposal);
+  if (proposal) return std::move(proposal->bytes);
   why_ = proposal.error();
   return std::nullopt;
 }
@@ -193,8 +229,9 @@ std::vector<std::string> Disaster::sign(const std::string& proposal) {
 }
 
 BlockHeader Disaster::carry_out(const std::vector<std::string>& signed_copies) {
-  const auto done = while_stopped(
-      proposer_, [&](const runtime::StoppedNode& node) { return runtime::carry_out_rescue(node, signed_copies); });
+  const auto done = while_stopped(proposer_, [&](const runtime::StoppedNode& node) {
+    return runtime::carry_out_rescue(node, signed_copies, false);
+  });
   if (!done) throw Violation("L1", "a rescue that was signed is not carried out: " + done.error().to_string());
   deployment_.world.note(proposer_, done->last.height.value, [&] {
     return std::string("ENDS the epoch with ") +

@@ -23,14 +23,19 @@ class Disaster {
 
   /// Whether the seed has one.
   [[nodiscard]] bool is_drawn();
-  /// Nothing if fewer than f + 1 nodes could say what they know: then no rescue is promised. Violation L1 if operators
+  /// Does nothing if too few nodes could make a statement: no recovery is promised then. Violation L1 if operators
   /// who do as the manual says do not get the network going. REQUIRES: no more disks are lost from now on.
   void strike();
 
  private:
   /// Draws who is left of the newest set; false if that is nobody whose word would do.
   bool choose();
+  /// Stops the survivors while all others run undisturbed. If those are a quorum, they finalize blocks that no
+  /// statement shows, and the oracle reports their loss.
+  void let_survivors_fall_behind();
   void lose_others();
+  /// A statement, signed with a lost node's key, that shows no block at all.
+  [[nodiscard]] std::string empty_statement() const;
   /// Whether the last block names the new nodes.
   bool end_epoch();
   /// Whether the newest set names a node of this participant.
@@ -51,6 +56,7 @@ class Disaster {
 
   Deployment& deployment_;
   simulation::Random random_;
+  bool survivors_fall_behind_;
   std::vector<NodeId> left_;  ///< their disks are whole
   std::vector<NodeId> lost_;
   std::map<NodeId, std::string> letters_;  ///< signed, each names a new node

@@ -38,6 +38,7 @@ enum class Broken : std::uint8_t {
   kFastClocks,        ///< every wall clock runs an hour ahead: S2
   kRottenJournals,    ///< both copies of a journal rot alike: S3
   kForgottenVow,      ///< whoever testified for a rescue votes on: S1
+  kTooFewStatements,  ///< a recovery lacks one statement, and an empty one takes its place: S1
   kTooManyDead,       ///< f + 1 validators never come back: L1
   kRestless,          ///< one node has new work every minute: Q1
   kUnknownLiar,       ///< one liar passes for honest: S3, S6

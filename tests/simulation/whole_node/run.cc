@@ -172,7 +172,7 @@ void Run::start() {
 // The network stays as bad as it is: only disks are safe from now on.
 void Run::rescue() {
   const bool any = options_.broken == Broken::kNothing && !options_.calm;
-  if (!(any && disaster_.is_drawn()) && options_.broken != Broken::kForgottenVow) return;
+  if (!(any && disaster_.is_drawn()) && !options_.disaster) return;
   chaos_.stop();
   misfortunes_.end();
   disaster_.strike();

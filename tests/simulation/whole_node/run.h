@@ -15,7 +15,8 @@ struct RunOptions {
   std::uint64_t seed{};
   std::size_t replicas{4};  ///< validators of genesis, or simulation::kAnyReplicas
   Broken broken{Broken::kNothing};
-  bool calm{};  ///< no faults at all
+  bool calm{};      ///< no faults at all
+  bool disaster{};  ///< the network loses its quorum, whatever the seed says
   simulation::World::TraceSink trace;
 };
 

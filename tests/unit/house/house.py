@@ -58,7 +58,7 @@ storeys(
     {"cli/nodes": {"node/tables"}, "cli/network": {"node/ledger"}},
     {"cli/audit": {"node/ledger", "node/tables"}, "cli/import": {"node/ledger", "node/guidance", "node/registers"},
      "cli/desk": {"node/console", "node/registers"}},
-    {"cli/event": {"node/guidance"}},
+    {"cli/event": {"node/guidance"}, "cli/recovery": set()},
     {"cli/commands": {"node/ledger", "node/guidance", "node/tables", "node/registers"}},
     {"cli": {"node/registers"}})
 # These have a main program and rooms, and no other folders.

@@ -1,0 +1,160 @@
+#include "cli/recovery/lower_bounds.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <memory>
+#include <optional>
+#include <string>
+#include <system_error>
+#include <utility>
+
+#include "cli/audit/keep_file.h"
+#include "cli/audit/tile_fetch.h"
+#include "cli/home/files.h"
+#include "cli/home/home.h"
+#include "cli/nodes/tile_source.h"
+#include "kimberlite/v1/genesis.pb.h"
+#include "kimberlite/v1/proof.pb.h"
+#include "proto/block.h"
+
+namespace kimberlite::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+/// Every proof file begins with its format number, 1, and the tag of its key.
+constexpr std::string_view kProofBeginning = "\x08\x01\x12";
+constexpr std::string_view kProofExtension = ".kimberlite-proof";
+
+bool begins_with(const fs::path& file, std::string_view beginning) {
+  std::string bytes(beginning.size(), '\0');
+  std::ifstream(file, std::ios::binary).read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
+  return bytes == beginning;
+}
+
+/// Searches a home for lower bounds of one network.
+class HomeSearch {
+ public:
+  HomeSearch(const GenesisDocument& genesis, LowerBoundPaths& paths)
+      : genesis_(genesis), first_line_(genesis.genesis->network_name() + "\n"), paths_(paths) {}
+
+  Result<void> search(const fs::path& folder, int depth) {
+    std::error_code ignored;
+    if (is_checkpoint(folder / "checkpoint") && fs::is_directory(folder / "tile", ignored)) {
+      add_mirror(folder);
+      if (depth > 0) return {};
+    }
+    std::vector<fs::directory_entry> entries;
+    for (const auto& entry : fs::directory_iterator(folder, fs::directory_options::skip_permission_denied, ignored)) {
+      if (++entries_seen_ > kHomeSearchEntriesMax)
+        return fail(Reason::BAD_REQUEST, "--home",
+                    "it has more than " + std::to_string(kHomeSearchEntriesMax) +
+                        " files to search for proofs. Use a folder that holds only this network's files");
+      entries.push_back(entry);
+    }
+    std::ranges::sort(entries);
+    for (const auto& entry : entries) {
+      const std::string name = entry.path().filename().string();
+      if (entry.is_regular_file(ignored))
+        classify(entry.path());
+      else if (entry.is_directory(ignored) && depth < kHomeSearchDepthMax && !name.starts_with('.') && name != "keys")
+        TRY(search(entry.path(), depth + 1));
+    }
+    return {};
+  }
+
+  /// The signed checkpoints of the `audit --keep` files, by file.
+  std::vector<std::pair<std::string, std::string>> audit_checkpoints;
+
+ private:
+  [[nodiscard]] bool is_checkpoint(const fs::path& file) const {
+    if (std::error_code ignored; !fs::is_regular_file(file, ignored) || !begins_with(file, first_line_)) return false;
+    const auto note = read_file(file, kNoteBytesMax);
+    return note && claimed_log_size(*note).value > 0;
+  }
+
+  /// A file that is named like a proof counts even if it is damaged, so that the signer hears of the damage.
+  [[nodiscard]] bool is_proof(const fs::path& file) const {
+    const bool named = file.extension() == kProofExtension;
+    if (!named && !begins_with(file, kProofBeginning)) return false;
+    const auto bytes = read_file(file);
+    v1::StateProof proof;
+    if (!bytes || !proof.ParseFromString(*bytes)) return named;
+    const auto record = decode_block_leaf(proof.record_leaf());
+    return record ? record->chain_id == genesis_.chain_id : named;
+  }
+
+  void add_mirror(const fs::path& folder) {
+    const auto genesis = read_file(folder / "genesis.json");
+    if (!genesis || *genesis == genesis_.bytes) paths_.mirrors.push_back(folder.string());
+  }
+
+  void classify(const fs::path& file) {
+    if (is_proof(file))
+      paths_.proofs.push_back(file.string());
+    else if (is_checkpoint(file))
+      paths_.checkpoints.push_back(file.string());
+    else if (auto kept = KeepReader::open(file); kept && kept->text() == genesis_.chain_id.view())
+      audit_checkpoints.emplace_back(file.string(), kept->text());
+  }
+
+  const GenesisDocument& genesis_;
+  std::string first_line_;
+  LowerBoundPaths& paths_;
+  std::size_t entries_seen_{};
+};
+
+/// The mirrors and nodes that can supply old hashes.
+class HashSources {
+ public:
+  HashSources(const Context& context, const std::vector<std::string>& mirrors) {
+    for (const std::string& folder : mirrors) add(open_tiles(folder, 0));
+    // Hash tiles are public on every network, so no key is opened for them.
+    if (const auto config = load_client_config(context.options, false))
+      for (const NodeAddress& node : config->default_first())
+        if (!node.http.empty()) add(open_tiles(node.http, context.timeout_ms(), {}, node.tls));
+  }
+
+  [[nodiscard]] std::span<const NodeReader> readers() const { return readers_; }
+
+ private:
+  void add(Result<std::unique_ptr<TileSource>> source) {
+    const auto note = source ? (*source)->get("checkpoint") : std::unexpected(source.error());
+    if (!note) return;
+    const LogSize size = claimed_log_size(*note);
+    readers_.emplace_back([size, tiles = tile_nodes(**source, size)](unsigned level, std::uint64_t index) {
+      const bool within = index < (size.value >> level);
+      return within ? tiles(level, index) : fail(Reason::NOT_FOUND, "", "this log is too short");
+    });
+    sources_.push_back(*std::move(source));
+  }
+
+  std::vector<std::unique_ptr<TileSource>> sources_;
+  std::vector<NodeReader> readers_;
+};
+
+}  // namespace
+
+Result<std::vector<LowerBound>> check_lower_bounds(const Context& context, const GenesisDocument& genesis,
+                                                   const RescuePlan& plan, LowerBoundPaths named) {
+  HomeSearch home(genesis, named);
+  TRY(home.search(context.options.home, 0));
+  auto bounds = read_lower_bounds(named, [](const fs::path& file) { return read_file(file); }, genesis, plan.epochs);
+  if (!bounds) return bounds;
+  for (const auto& [file, note] : home.audit_checkpoints) {
+    auto bound = checkpoint_bound(file, note, genesis, plan.epochs);
+    if (!bound) return std::unexpected(bound.error());
+    bounds->push_back(*std::move(bound));
+  }
+  // The longest log comes first, because it is the most likely to be discarded.
+  std::ranges::sort(*bounds, std::greater(), [](const LowerBound& bound) { return bound.checkpoint.size; });
+  std::optional<HashSources> sources;
+  for (const LowerBound& bound : *bounds) {
+    if (!sources && bound.checkpoint.size < plan.before_recent.size()) sources.emplace(context, named.mirrors);
+    TRY(check_lower_bound(plan, bound, sources ? sources->readers() : std::span<const NodeReader>()));
+  }
+  return bounds;
+}
+
+}  // namespace kimberlite::cli

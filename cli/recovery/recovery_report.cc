@@ -1,0 +1,182 @@
+#include "cli/recovery/recovery_report.h"
+
+#include <absl/strings/str_join.h>
+
+#include <algorithm>
+#include <vector>
+
+#include "cli/terminal/message_fields.h"
+#include "cli/terminal/table.h"
+#include "kimberlite/v1/envelope.pb.h"
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/rescue.pb.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/printable.h"
+#include "proto/envelope.h"
+#include "proto/text/event_json.h"
+
+namespace kimberlite::cli {
+namespace {
+
+namespace json = boost::json;
+
+/// The text lists this many of the longest lower bounds, and counts the others.
+constexpr std::size_t kBoundsListedMax = 10;
+
+std::string time_or_unknown(TimeMs time) {
+  return time == TimeMs{} ? "unknown" : format_time(time);
+}
+
+json::value time_or_null(TimeMs time) {
+  return time == TimeMs{} ? json::value() : json::value(format_time(time));
+}
+
+/// The envelopes of the recovery block. Without the recent hashes they are not verified, so none are returned.
+std::vector<Result<EnvelopePtr>> verified_envelopes(const v1::RescueProposal& proposal, const RescuePlan& plan) {
+  std::vector<Result<EnvelopePtr>> envelopes;
+  if (plan.recent_leaves.empty()) return envelopes;
+  for (const std::string& bytes : proposal.blocks().rbegin()->envelopes())
+    envelopes.push_back(open_envelope(bytes, plan.last.chain_id));
+  return envelopes;
+}
+
+void print_statements(std::ostream& out, const RescuePlan& plan) {
+  out << "\nStatements (" << recovery_threshold(plan.voters().size()) << " of " << plan.voters().size()
+      << " are needed). Check that the heights and times match the outage:\n";
+  Table table({"node", ">final block", "time of that block", "statement made", "note"});
+  for (const RecoveryStatement& statement : plan.statements) {
+    std::vector<std::string> notes;
+    if (statement.new_key) notes.emplace_back("declares that its key never voted");
+    if (statement.drill) notes.emplace_back("drill");
+    table.add({statement.participant, std::to_string(statement.final_height.value),
+               time_or_unknown(statement.final_time_ms), time_or_unknown(statement.made_ms),
+               absl::StrJoin(notes, "; ")});
+  }
+  table.print(out);
+}
+
+void print_block_events(std::ostream& out, const v1::RescueProposal& proposal, const RescuePlan& plan) {
+  if (plan.recent_leaves.empty())
+    out << "\nWARNING: an older release made this proposal, so the events in its block cannot be verified or shown.\n";
+  for (const auto& envelope : verified_envelopes(proposal, plan)) {
+    if (!envelope) {
+      out << "\nWARNING: the block has an envelope that cannot be read: " << printable(envelope.error().message)
+          << '\n';
+      continue;
+    }
+    for (const v1::Event& event : (*envelope)->envelope().events()) {
+      out << "\nThe block has this event of " << printable((*envelope)->envelope().participant()) << ":\n";
+      labelled_fields(all_fields(event)).print(out);
+    }
+  }
+}
+
+void print_next_validators(std::ostream& out, const RescuePlan& plan) {
+  out << "\nValidators afterwards:\n";
+  Table table({"code", "node key", "node"});
+  for (const Validator& validator : plan.next.all())
+    table.add(
+        {validator.participant, validator.key.hex(), plan.voters().index_of(validator.key) ? "as before" : "new"});
+  for (const Validator& validator : plan.voters().all())
+    if (std::ranges::find(plan.next.all(), validator.participant, &Validator::participant) == plan.next.all().end())
+      table.add({validator.participant, "", "retired"});
+  table.print(out);
+}
+
+}  // namespace
+
+void print_proposal(std::ostream& out, const v1::RescueProposal& proposal, const RescuePlan& plan) {
+  const BlockHeader& kept = plan.newest_kept();
+  FieldList fields;
+  fields.add("ends", "epoch " + std::to_string(plan.last.epoch.value) + ", with block " +
+                         std::to_string(plan.last.height.value) + " of " + format_time(plan.last.time_ms));
+  fields.add("keeps", "the log up to block " + std::to_string(kept.height.value) + " of " + format_time(kept.time_ms) +
+                          ", and nothing later");
+  fields.add("fingerprint", plan.block.hex());
+  fields.add("root keys that signed", (plan.signed_by.empty() ? "none" : absl::StrJoin(plan.signed_by, ", ")) + "; " +
+                                          std::to_string(plan.voters().quorum_size()) + " of " +
+                                          std::to_string(plan.voters().size()) + " must");
+  fields.print(out);
+  if (!plan.last.rescue)
+    out << "\nThe validators made this block before they were lost, and it may be final at some of them. It names none "
+           "of the new nodes.\nRecovery needs a second round, for the next epoch. Signing once in each round is "
+           "safe.\n";
+  print_statements(out, plan);
+  print_block_events(out, proposal, plan);
+  print_next_validators(out, plan);
+}
+
+void print_bounds(std::ostream& out, std::span<const LowerBound> bounds) {
+  if (bounds.empty()) {
+    out << "\nWARNING: this home has no proof, checkpoint or mirror, so only the statements show that no final block "
+           "is "
+           "lost.\nIf you have one elsewhere, give it with --proof, --checkpoint or --mirror.\n";
+    return;
+  }
+  out << "\nThe recovery keeps these logs, checked by hash:\n";
+  Table table({">entries", "shown by"});
+  for (const LowerBound& bound : bounds.first(std::min(bounds.size(), kBoundsListedMax)))
+    table.add({grouped(bound.checkpoint.size.value), bound.source});
+  table.print(out);
+  if (bounds.size() > kBoundsListedMax) out << "and " << bounds.size() - kBoundsListedMax << " more\n";
+}
+
+json::object proposal_to_json(const v1::RescueProposal& proposal, const RescuePlan& plan,
+                              std::span<const LowerBound> bounds) {
+  json::array testified;
+  json::array new_keys;
+  json::array statements;
+  for (const RecoveryStatement& statement : plan.statements) {
+    testified.emplace_back(statement.participant);
+    if (statement.new_key) new_keys.emplace_back(statement.participant);
+    statements.push_back(json::object{{"participant", statement.participant},
+                                      {"final_height", statement.final_height.value},
+                                      {"final_time", time_or_null(statement.final_time_ms)},
+                                      {"made", time_or_null(statement.made_ms)}});
+  }
+  json::array events;
+  for (const auto& envelope : verified_envelopes(proposal, plan))
+    if (envelope)
+      for (const v1::Event& event : (*envelope)->envelope().events())
+        events.push_back(
+            json::object{{"participant", (*envelope)->envelope().participant()}, {"event", event_to_json(event)}});
+  json::array checked;
+  for (const LowerBound& bound : bounds)
+    checked.push_back(json::object{{"source", bound.source}, {"leaves", bound.checkpoint.size.value}});
+  return {{"epoch", plan.last.epoch.value},
+          {"height", plan.last.height.value},
+          {"block", plan.block.hex()},
+          {"testified", std::move(testified)},
+          {"new_keys", std::move(new_keys)},
+          {"signed_by", json::array(plan.signed_by.begin(), plan.signed_by.end())},
+          {"needed", plan.voters().quorum_size()},
+          {"kept_height", plan.newest_kept().height.value},
+          {"statements", std::move(statements)},
+          {"events", std::move(events)},
+          {"lower_bounds", std::move(checked)},
+          {"drill", plan.is_drill()}};
+}
+
+std::string describe_recovery(const Recovery& recovery) {
+  const auto participant = [](std::string* out, const Validator& signer) { out->append(signer.participant); };
+  return "epoch " + std::to_string(recovery.epoch.value) + " ended by disaster recovery at block " +
+         std::to_string(recovery.height.value) + " of " + format_time(recovery.time_ms) +
+         ", signed by the root keys of " + absl::StrJoin(recovery.signers, ", ", participant);
+}
+
+json::array recoveries_to_json(std::span<const Recovery> recoveries) {
+  json::array list;
+  for (const Recovery& recovery : recoveries) {
+    json::array signers;
+    for (const Validator& signer : recovery.signers)
+      signers.push_back(json::object{{"participant", signer.participant}, {"root_key", signer.key.hex()}});
+    list.push_back(json::object{{"epoch", recovery.epoch.value},
+                                {"height", recovery.height.value},
+                                {"time", format_time(recovery.time_ms)},
+                                {"block", recovery.block.hex()},
+                                {"signers", std::move(signers)}});
+  }
+  return list;
+}
+
+}  // namespace kimberlite::cli

@@ -1,0 +1,28 @@
+// Shows recovery proposals and past recoveries, as text for people and as JSON. Thread-safe: pure.
+#pragma once
+
+#include <boost/json.hpp>
+#include <ostream>
+#include <span>
+#include <string>
+
+#include "proto/epoch_chain.h"
+#include "proto/lower_bound.h"
+#include "proto/rescue.h"
+
+namespace kimberlite::cli {
+
+/// Prints everything that a signer approves: the block that is kept, the statements, the events of the recovery block
+/// and the next validator set. REQUIRES: `plan` is the result of check_proposal for `proposal`.
+void print_proposal(std::ostream& out, const v1::RescueProposal& proposal, const RescuePlan& plan);
+/// Prints the lower bounds that the proposal keeps, or a warning if there are none.
+void print_bounds(std::ostream& out, std::span<const LowerBound> bounds);
+/// The content of both as one object.
+boost::json::object proposal_to_json(const v1::RescueProposal& proposal, const RescuePlan& plan,
+                                     std::span<const LowerBound> bounds);
+
+/// One sentence: "epoch 1 ended by disaster recovery at block 4 of TIME, signed by the root keys of AE, BW, IN".
+std::string describe_recovery(const Recovery& recovery);
+boost::json::array recoveries_to_json(std::span<const Recovery> recoveries);
+
+}  // namespace kimberlite::cli

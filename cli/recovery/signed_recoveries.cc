@@ -1,0 +1,61 @@
+#include "cli/recovery/signed_recoveries.h"
+
+#include <absl/cleanup/cleanup.h>
+#include <absl/strings/str_split.h>
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <utility>
+#include <vector>
+
+#include "cli/home/files.h"
+
+namespace kimberlite::cli {
+namespace {
+
+constexpr std::string_view kRecordFolder = "signed-recoveries";
+
+std::filesystem::path record_file(const std::filesystem::path& home, const RescuePlan& plan) {
+  return home / kRecordFolder / (plan.last.chain_id.hex() + "-epoch-" + std::to_string(plan.last.epoch.value));
+}
+
+/// Returns the record's text, which is empty if the home has signed nothing for this epoch.
+Result<std::string> read_checked(const std::filesystem::path& file, const RescuePlan& plan,
+                                 std::string_view superseded) {
+  auto text = read_file(file);
+  if (!text) return text.error().reason == Reason::NOT_FOUND ? std::string() : text;
+  const std::vector<std::string> lines = absl::StrSplit(*text, '\n', absl::SkipWhitespace());
+  if (lines.empty()) return text;
+  const std::string earlier = lines.back().substr(0, lines.back().find(' '));
+  if (earlier == plan.block.hex() || earlier == superseded) return text;
+  return fail(Reason::RECOVERY_ALREADY_SIGNED, "FILE",
+              "this home has signed another proposal for epoch " + std::to_string(plan.last.epoch.value) +
+                  ". If all signers agree that nobody will carry that one out, add --supersede " + earlier);
+}
+
+}  // namespace
+
+Result<void> check_first_signature(const std::filesystem::path& home, const RescuePlan& plan,
+                                   std::string_view superseded) {
+  TRY(read_checked(record_file(home, plan), plan, superseded));
+  return {};
+}
+
+Result<void> record_signature(const std::filesystem::path& home, const RescuePlan& plan, const std::string& party,
+                              std::string_view superseded) {
+  const auto file = record_file(home, plan);
+  TRY(make_folder(file.parent_path()));
+  const int folder = ::open(file.parent_path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  if (folder < 0) return fail(Reason::STORE_IO, file.parent_path().string(), "this folder cannot be opened");
+  const absl::Cleanup unlock = [folder] { ::close(folder); };
+  if (::flock(folder, LOCK_EX) != 0)
+    return fail(Reason::STORE_IO, file.parent_path().string(), "this folder cannot be locked");
+  const auto text = read_checked(file, plan, superseded);
+  if (!text) return std::unexpected(text.error());
+  TRY(replace_file(file, *text + plan.block.hex() + " " + party + "\n"));
+  if (::fsync(folder) != 0) return fail(Reason::STORE_IO, file.parent_path().string(), "this folder cannot be synced");
+  return {};
+}
+
+}  // namespace kimberlite::cli
