@@ -303,6 +303,7 @@ Result<AuditReport> Auditor::run() {
   const ValidatorSet& signing = epochs->signing(report_.size);
   report_.signers_needed = signing.weak_quorum_size();
   report_.log_root = verified->checkpoint.root;
+  report_.recoveries = epochs->recoveries;
   for (const std::size_t signer : verified->signers) report_.signers.push_back(signing[signer].participant);
   TRY(check_genesis_copy());
   if (!keep_.empty()) {
@@ -329,7 +330,10 @@ Result<AuditReport> Auditor::run() {
   report_.certificates = replay_->certificates();
   report_.last_block_time_ms = replay_->last_block() ? replay_->last_block()->time_ms : TimeMs{};
   if (report_.finding_count > 0) return std::move(report_);
-  if (taker_ != nullptr) taker_->take_state(replay_->state());
+  if (taker_ != nullptr) {
+    taker_->take_recoveries(report_.recoveries);
+    taker_->take_state(replay_->state());
+  }
   if (!keep_.empty() && replay_->blocks() > 0) TRY(keep_place(keep_, *note, by_leaves_, *replay_));
   return std::move(report_);
 }

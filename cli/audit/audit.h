@@ -14,6 +14,7 @@
 #include "cli/nodes/tile_source.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
+#include "proto/epoch_chain.h"
 #include "proto/genesis.h"
 
 namespace kimberlite::cli {
@@ -28,6 +29,7 @@ struct AuditReport {
   std::vector<std::string> signers;  ///< participants whose signatures on the checkpoint hold
   std::size_t signers_needed{};      ///< f + 1
   Epoch epoch;                       ///< that votes on the next block, recomputed
+  std::vector<Recovery> recoveries;  ///< the disaster recoveries in the log's history
   std::uint64_t envelopes{};
   std::uint64_t blocks{};
   TimeMs last_block_time_ms;

@@ -32,6 +32,8 @@ class LogTaker {
   virtual ~LogTaker() = default;
   /// The next block that holds, without its changes.
   virtual void take_block(tables::TableBlock block) = 0;
+  /// The disaster recoveries in the log's history. Called before take_state.
+  virtual void take_recoveries(std::vector<Recovery> recoveries) = 0;
   /// The records as the last block left them. Only of a log that holds to its end.
   virtual void take_state(const DiskMap& state) = 0;
 };

@@ -31,6 +31,9 @@ void TableFile::write() {
   Result<void> written =
       tables_.catch_up([this] { return next(blocks_, Phase::kBlocks); },
                        [this] { return next(records_, Phase::kRecords); }, tables::LedgerTables::Records::kAll);
+  if (written)
+    for (const Recovery& recovery : recoveries_)
+      if (written) written = tables_.add_recovery(recovery);
   if (written) written = tables_.close();
   const std::lock_guard lock(mutex_);
   written_ = std::move(written);
@@ -61,6 +64,11 @@ void TableFile::take_block(tables::TableBlock block) {
   std::size_t bytes = 0;
   for (const EnvelopePtr& envelope : block.envelopes) bytes += envelope->signed_bytes().size();
   put(bytes, [&] { blocks_.push_back(std::move(block)); });
+}
+
+void TableFile::take_recoveries(std::vector<Recovery> recoveries) {
+  const std::lock_guard lock(mutex_);
+  recoveries_ = std::move(recoveries);
 }
 
 void TableFile::take_state(const DiskMap& state) {

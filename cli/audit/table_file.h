@@ -29,6 +29,7 @@ class TableFile : public LogTaker {
   ~TableFile() override;
 
   void take_block(tables::TableBlock block) override;
+  void take_recoveries(std::vector<Recovery> recoveries) override;
   void take_state(const DiskMap& state) override;
   /// Writes the rest. A log that did not hold to its end leaves no file. The first error of all.
   Result<void> finish();
@@ -52,6 +53,7 @@ class TableFile : public LogTaker {
   std::condition_variable changed_;
   Phase phase_{Phase::kBlocks};
   std::vector<tables::TableBlock> blocks_;
+  std::vector<Recovery> recoveries_;  ///< not changed after the phase of blocks
   StateChanges records_;
   std::size_t bytes_{};  ///< of both
   bool ended_{};         ///< nothing more is written

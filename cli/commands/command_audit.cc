@@ -16,6 +16,7 @@
 #include "cli/commands/commands.h"
 #include "cli/home/home.h"
 #include "cli/home/reader_key.h"
+#include "cli/recovery/recovery_report.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/progress.h"
 #include "cli/terminal/table.h"
@@ -128,6 +129,7 @@ void print_json(const Context& context, const GenesisDocument& genesis, const Au
                               {"state_root", report.state_root.hex()},
                               {"signers", std::move(signers)},
                               {"signers_needed", report.signers_needed},
+                              {"recoveries", recoveries_to_json(report.recoveries)},
                               {"certificate_count", total},
                               {"certificates", std::move(certificates)},
                               {"continued_from", report.continued_from.value},
@@ -166,6 +168,7 @@ void print_text(const Context& context, const GenesisDocument& genesis, const Au
   if (report.continued_from.value > 0)
     fields.add("continued", "after " + grouped(report.continued_from.value) + " leaves that an earlier audit verified");
   fields.add("signed by", signers + " (" + std::to_string(report.signers_needed) + " needed)");
+  for (const Recovery& recovery : report.recoveries) fields.add("recovery", describe_recovery(recovery));
   fields.add("tiles", grouped(report.tiles) + " read and recomputed");
   fields.add("envelopes", grouped(report.envelopes) + ": every signature and every rule");
   fields.add("blocks", report.blocks == 0

@@ -8,6 +8,7 @@
 #include "cli/commands/paper_verdict.h"
 #include "cli/home/files.h"
 #include "cli/nodes/any_node.h"
+#include "cli/recovery/recovery_report.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/record_table.h"
 #include "cli/terminal/state_key.h"
@@ -66,7 +67,8 @@ json::object proven_to_json(const ProvenState& proven, const GenesisDocument& ge
                       {"checkpoint_size", proven.checkpoint.checkpoint.size.value},
                       {"epoch", proven.epoch.value},
                       {"checkpoint_root", proven.checkpoint.checkpoint.root.hex()},
-                      {"signers", std::move(signers)}};
+                      {"signers", std::move(signers)},
+                      {"recoveries", recoveries_to_json(proven.recoveries)}};
   if (const auto judgement = paper_judgement(proven, genesis)) object["paper"] = to_json(*judgement);
   if (proven.value) {
     if (const auto message = parse_state_value(proven.key, *proven.value)) object["record"] = record_to_json(**message);
@@ -89,11 +91,11 @@ void print_proven(const Context& context, const ProvenState& proven, const Genes
   links.add({"checkpoint", "yes",
              "signed by " + json_text(all.at("signers")) + " (" + needed + " needed of " +
                  std::to_string(proven.validators.size()) + ")"});
-  if (proven.epoch.value > 1) {
+  if (const std::uint64_t changes = proven.epoch.value - 1 - proven.recoveries.size(); changes > 0)
     links.add({"epochs", "yes",
-               std::to_string(proven.epoch.value - 1) + " changes of the validators since genesis, each finalized by "
-                                                        "those before it"});
-  }
+               std::to_string(changes) +
+                   " changes of the validators since genesis were finalized by the validators before them"});
+  for (const Recovery& recovery : proven.recoveries) links.add({"recovery", "yes", describe_recovery(recovery)});
   links.print(context.out);
   context.out << "\nnetwork " << genesis.genesis->network_name() << ", chain id " << genesis.chain_id.hex() << '\n';
   if (genesis.genesis->clock() == v1::CLOCK_REPLAY)

@@ -354,6 +354,23 @@ Result<void> LedgerTables::catch_up(const NextBlocks& next_blocks, const NextRec
   return database_.run("DETACH filled");
 }
 
+Result<void> LedgerTables::add_recovery(const Recovery& recovery) {
+  return in_transaction([&]() -> Result<void> {
+    auto insert = database_.prepare("INSERT OR REPLACE INTO recovery_signatures VALUES (?, ?, ?, ?, ?, ?, ?)");
+    if (!insert) return std::unexpected(insert.error());
+    const std::string at = format_time(recovery.time_ms);
+    const std::string block = recovery.block.hex();
+    for (const Validator& signer : recovery.signers) {
+      const std::string key = signer.key.hex();
+      insert->bind(0, static_cast<std::int64_t>(recovery.epoch.value)).bind(1, signer.participant).bind(2, key);
+      insert->bind(3, static_cast<std::int64_t>(recovery.height.value));
+      insert->bind(4, static_cast<std::int64_t>(recovery.record_index.value)).bind(5, at).bind(6, block);
+      TRY(insert->run());
+    }
+    return {};
+  });
+}
+
 Result<void> LedgerTables::settle() {
   records_.clear();
   events_.clear();

@@ -21,6 +21,7 @@
 #include "proto/base/types.h"
 #include "proto/digest.h"
 #include "proto/envelope.h"
+#include "proto/epoch_chain.h"
 #include "proto/state_reader.h"
 
 namespace kimberlite::tables {
@@ -69,6 +70,9 @@ class LedgerTables {
   Result<void> add_genesis(const StateChanges& state, TimeMs genesis_time);
   /// Adds blocks, in one transaction. REQUIRES: each follows on what was added before.
   Result<void> add(const std::vector<TableBlock>& blocks);
+  /// Lists the root keys that signed a disaster recovery, which stand in an epoch link and not in the log. It can be
+  /// repeated. REQUIRES: nothing is outdated.
+  Result<void> add_recovery(const Recovery& recovery);
   using NextBlocks = std::function<Result<std::vector<TableBlock>>()>;
   using NextRecords = std::function<Result<StateChanges>()>;
   /// Which records come: those that the missed blocks changed, or all, so that what triggers keep is counted anew.

@@ -17,6 +17,8 @@ constexpr const char* kEvents =
     "CREATE TABLE events (log_index INTEGER, position INTEGER, height INTEGER, at TEXT, party TEXT, action TEXT, "
     "number TEXT, public_key TEXT, envelope_id TEXT, PRIMARY KEY (log_index, position)) WITHOUT ROWID;"
     "CREATE INDEX events_by_number ON events (number, log_index);"
+    "CREATE TABLE recovery_signatures (epoch INTEGER, participant TEXT, public_key TEXT, height INTEGER, log_index "
+    "INTEGER, at TEXT, block TEXT, PRIMARY KEY (epoch, participant)) WITHOUT ROWID;"
     "CREATE TABLE tables (version TEXT, chain_id TEXT, height INTEGER, log_size INTEGER, clock TEXT, clock_ms "
     "INTEGER, "
     "replay INTEGER)";

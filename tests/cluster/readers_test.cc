@@ -65,7 +65,8 @@ const std::map<std::string, For>& named_tables() {
     add(For::kCertificates,
         "certificate_duties counted decisions_to_carry_out diggings dollars draws events exports flows goods history "
         "imports matters "
-        "papers parcels periods report_duties reported root_key_uses scheme_duties stock summary sums sums_counted "
+        "papers parcels periods report_duties recovery_signatures reported root_key_uses scheme_duties stock summary "
+        "sums sums_counted "
         "supplements supports today trace trade "
         "vintages "
         "yearbook");

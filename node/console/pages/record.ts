@@ -6,7 +6,7 @@ import {Child, h, link, replace} from '../parts/dom';
 import {eventTable} from '../parts/event_table';
 import {Ledger} from '../parts/ledger';
 import {notesPlace} from '../parts/notes';
-import {prove} from '../parts/trust';
+import {prove, recoveryNotes} from '../parts/trust';
 import {Fields, Json, Schema} from '../proof/wire';
 import {moment, say, sayAction, sayName} from '../words/words';
 
@@ -45,7 +45,8 @@ async function motionParts(ledger: Ledger, motion: string): Promise<Child> {
 
 export async function showRecord(ledger: Ledger, page: HTMLElement, key: string): Promise<void> {
   const [kind = '', ...rest] = key.split('/');
-  const {record, signers, needed, time} = await prove(ledger, key);
+  const proven = await prove(ledger, key);
+  const {record, signers, needed, time} = proven;
   const place = h('div', {class: 'work'});
   const again = () => void showRecord(ledger, page, key);
   const buttons = record && ledger.key ? await actionButtons(ledger, await actionsOn(ledger, key), place, again) : null;
@@ -54,7 +55,7 @@ export async function showRecord(ledger: Ledger, page: HTMLElement, key: string)
       page, h('h1', {}, rest.join('/') || sayName(kind)),
       record ?
           [
-            h('p', {class: 'checked'}, say('trust_record', signed)), buttons, place,
+            h('p', {class: 'checked'}, say('trust_record', signed)), recoveryNotes(proven), buttons, place,
             kind === 'motion' ? await motionParts(ledger, rest.join('/')) : null, fields(await ledger.schema(), record)
           ] :
           h('p', {}, say('nothing')),

@@ -47,6 +47,14 @@ export async function prove(ledger: Ledger, key: string): Promise<Proven&{record
   return {...proven, record: proven.value && decodeRecord(await ledger.schema(), key, proven.value)};
 }
 
+/// One paragraph for each disaster recovery on which the proof depends.
+export function recoveryNotes({recoveries}: Proven): HTMLElement[] {
+  return recoveries.map(
+      ({time, signers}) =>
+          h('p', {class: 'help'},
+            say('trust_recovery', {who: signers.join(', '), time: moment(new Date(time).toISOString())})));
+}
+
 /// Whether this browser met the node with another network's document before.
 async function isAnotherNetwork(): Promise<boolean> {
   const fingerprint = toHex((await known)?.chainId ?? new Uint8Array());
@@ -80,7 +88,8 @@ export async function showTrust(
               }),
               h('small', {title: toHex((await known)?.chainId ?? new Uint8Array())}, ` ${say('trust_fingerprint', {
                   digits: toHex((await known)?.chainId ?? new Uint8Array()).slice(0, 16)
-                })}`)));
+                })}`)),
+            recoveryNotes(proven));
       }
       if (tries === triesMax) {
         const state = proven.record ? sayName(String(proven.record['state'])) : say('nothing');

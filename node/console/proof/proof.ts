@@ -76,6 +76,12 @@ export interface Genesis {
   exporters: Validator[];  ///< the offices that issue certificates, each with its participant
 }
 
+/// A disaster recovery: root keys, and not the validators, ended an epoch.
+export interface Recovery {
+  time: number;  ///< of the epoch's last block, in milliseconds
+  signers: string[];
+}
+
 export interface Proven {
   key: string;
   value: Uint8Array|undefined;  ///< undefined: the ledger holds nothing there
@@ -83,6 +89,7 @@ export interface Proven {
   time: number;  ///< of the block, in milliseconds
   signers: string[];
   needed: number;
+  recoveries: Recovery[];  ///< oldest first
 }
 
 const utf8 = new TextEncoder();
@@ -134,6 +141,7 @@ function digestOf(validators: Validator[]): Uint8Array {
   }));
 }
 const faulty = (validators: Validator[]) => Math.floor((validators.length - 1) / 3);
+const weakQuorum = (validators: Validator[]) => faulty(validators) + 1;
 const quorum = (validators: Validator[]) => Math.floor((validators.length + faulty(validators)) / 2) + 1;
 
 function readRecord(leaf: Uint8Array, where: string): Message {
@@ -260,6 +268,13 @@ function nextSet(
   return {validators, size: record['first'] + record['count'] + 1n, last};
 }
 
+/// Returns who signed the recovery in a verified epoch link, and when.
+function recoveryOf(end: Message, voters: Validator[]): Recovery {
+  const signers =
+      (end['finalization']['validators'] as bigint[]).map((index) => voters[Number(index)]?.participant ?? '');
+  return {time: Number(readRecord(end['record'], 'epochs')['time']), signers};
+}
+
 function leafHash(leaf: Uint8Array): Uint8Array {
   return sha256(Uint8Array.of(0), leaf);
 }
@@ -305,7 +320,7 @@ function readCheckpoint(
     });
     return signer?.participant ?? fail(where, 'a signature does not fit');
   });
-  must(new Set(signers).size === signers.length && signers.length > faulty(validators), where, 'too few signed');
+  must(new Set(signers).size === signers.length && signers.length >= weakQuorum(validators), where, 'too few signed');
   const digest = fromBase64(root);
   must(digest.length === 32, where, 'its root has not 32 bytes');
   return {root: digest, signers};
@@ -355,8 +370,10 @@ export function checkProof(file: Uint8Array, genesis: Genesis): Proven {
   const sets = [voters];
   let closed = 0n;
   let began = genesis.chainId;
+  const recoveries: Recovery[] = [];
   for (const end of proof['epochs'] as Message[]) {
     const next = nextSet(genesis, {voters, epoch: sets.length, began}, end);
+    if (end['finalization']['rescue'].length > 0) recoveries.push(recoveryOf(end, voters));
     voters = next.validators;
     closed = next.size;
     began = next.last;
@@ -381,6 +398,7 @@ export function checkProof(file: Uint8Array, genesis: Genesis): Proven {
     height: record['height'],
     time: Number(record['time']),
     signers,
-    needed: faulty(voters) + 1,
+    needed: weakQuorum(voters),
+    recoveries,
   };
 }

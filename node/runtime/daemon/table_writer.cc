@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "kimberlite/v1/genesis.pb.h"
+#include "kimberlite/v1/proof.pb.h"
 #include "node/ledger/genesis_state.h"
 #include "node/runtime/machine/give_way.h"
 #include "node/runtime/machine/log.h"
@@ -212,6 +213,7 @@ Result<void> TableWriter::write(const std::vector<tables::TableBlock>& blocks) {
   const bool misses =
       !tables_ || (!blocks.empty() && blocks.back().height.value > tables_->position().height.value + next.size());
   if (misses) return catch_up();
+  TRY(add_recoveries());
   TRY(tables_->add(next));
   height_ = tables_->position().height.value;
   return {};
@@ -231,11 +233,23 @@ Result<void> TableWriter::catch_up() {
                           told ? Records::kChanged : Records::kAll, filling_file()));
   }
   tables::remove_database(filling_file());
+  TRY(add_recoveries());
   height_ = tables_->position().height.value;
   return {};
 }
 
+Result<void> TableWriter::add_recoveries() {
+  const std::shared_ptr<const storage::Snapshot> store = newest_();
+  for (; const auto bytes = store->epoch_link(next_link_); ++next_link_.value) {
+    v1::EpochLink link;
+    KIMBERLITE_ASSERT(link.ParseFromString(*bytes), "a stored epoch link parses");
+    if (const auto recovery = recovery_of(link)) TRY(tables_->add_recovery(*recovery));
+  }
+  return {};
+}
+
 Result<void> TableWriter::open() {
+  next_link_ = Epoch{1};
   std::error_code problem;
   std::filesystem::create_directories(file_.parent_path(), problem);
   if (!problem) std::filesystem::permissions(file_.parent_path(), std::filesystem::perms::owner_all, problem);

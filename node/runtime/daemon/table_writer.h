@@ -65,6 +65,7 @@ class TableWriter {
   bool remove_damaged();
   Result<void> write(const std::vector<tables::TableBlock>& blocks);
   Result<void> catch_up();
+  Result<void> add_recoveries();
   Result<void> open();
   Result<void> fill(const tables::LedgerTables::Names& names, Height at_least);
   tables::LedgerTables::NextBlocks blocks_of(const storage::Snapshot& store, LogSize from,
@@ -77,6 +78,7 @@ class TableWriter {
   const GenesisDocument& genesis_;
   const Newest newest_;
   std::optional<tables::LedgerTables> tables_;  // the thread's
+  Epoch next_link_{1};  // the thread's: the first epoch whose link add_recoveries() has not read
   std::atomic<std::uint64_t> height_{0};
   std::mutex mutex_;
   std::condition_variable changed_;

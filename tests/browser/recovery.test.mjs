@@ -1,0 +1,48 @@
+// The web console reports the disaster recovery on which a proof depends, and who signed it.
+import {execFileSync} from 'node:child_process';
+import {copyFileSync, realpathSync, rmSync} from 'node:fs';
+import {join} from 'node:path';
+import {after, before, test} from 'node:test';
+
+import {Browser} from './browser.mjs';
+import {startNetwork} from './own_network.mjs';
+
+let browser, network;
+
+/// AE loses its node, and the network recovers from the statements of BW and EC.
+function recover({home, bash}) {
+  const file = (name) => join(home, name);
+  const kimberlite = (...words) => execFileSync(process.env.KIMBERLITE, ['--home', home, ...words], {stdio: 'pipe'});
+  const rescue = (code, ...words) => execFileSync(
+      join(realpathSync(process.env.KIMBERLITE), '../../node/kimberlited'),
+      ['rescue', ...words, '--config', file(`nodes/${code}/kimberlited.toml`)], {stdio: 'pipe'});
+  kimberlite('keys', 'new', file('AE.key'));
+  kimberlite('node', 'register', file('AE.key'), '--as', 'AE', '--save', file('AE.registration'));
+  bash('stop_network "$1"');
+  for (const code of ['BW', 'EC']) rescue(code, 'testify', '--out', file(code));
+  rescue('BW', 'propose', '--out', file('proposal'), file('BW'), file('EC'), file('AE.registration'));
+  for (const code of ['AE', 'BW', 'IN']) kimberlite('network', 'rescue', file('proposal'), '--as', code);
+  rescue('BW', 'carry-out', file('proposal'));
+  rmSync(file('nodes/AE/data'), {recursive: true});
+  copyFileSync(file('AE.key'), file('nodes/AE/node.key'));
+  bash('start_network "$1"');
+}
+
+before(async () => {
+  network = startNetwork((template) => template);
+  (await import('./office.mjs')).issue('BW-0000001', 'IN');
+  recover(network);
+  browser = await Browser.open({folder: join(network.home, '../profile')});
+});
+after(async () => {
+  await browser?.close();
+  network?.bash('stop_network "$1"');
+});
+
+for (const path of ['certificate/BW-0000001', 'record/participant/BW']) {
+  test(`/${path} names the root keys that signed the recovery`, async () => {
+    await browser.go(`http://${network.nodes.BW}/${path}`);
+    await browser.see('Disaster recovery on');
+    await browser.see('the root keys of AE, BW, IN appointed new nodes');
+  });
+}
