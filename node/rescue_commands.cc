@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "node/folder_owner.h"
+#include "node/runtime/daemon/conflict_files.h"
 #include "node/runtime/daemon/rescue.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/machine/clock.h"
@@ -29,6 +30,7 @@ namespace {
 struct Arguments {
   std::vector<std::string> files;
   std::string out;
+  std::string fingerprint;
   LowerBoundPaths bounds;
   bool new_key{};
   bool dry_run{};
@@ -191,6 +193,13 @@ Result<void> carry_out(const runtime::Configuration& configuration, const Argume
   return {};
 }
 
+Result<void> dismiss(const runtime::Configuration& configuration, const Arguments& arguments) {
+  TRY(as_folder_owner(configuration.data_dir,
+                      [&] { return runtime::dismiss_conflict(configuration.data_dir, arguments.fingerprint); }));
+  std::cout << "The conflict is dismissed, and its evidence is kept. After a restart this node follows its own log.\n";
+  return {};
+}
+
 void add_bound_options(CLI::App& command, LowerBoundPaths& bounds) {
   const auto add = [&command](const char* name, std::vector<std::string>& paths, const char* type, const char* help) {
     command.add_option(name, paths, help)->type_name(type)->allow_extra_args(false);
@@ -235,6 +244,10 @@ void add_rescue_commands(CLI::App& app, std::string& configuration, std::functio
   auto* store = add("carry-out", "store the recovery block that the participants' root keys signed", carry_out);
   store->add_option("FILES", arguments->files, "the signed copies of the proposal")->required();
   store->add_flag("--dry-run", arguments->dry_run, "check the signatures and execute the block, but store nothing");
+
+  add("dismiss", "resolve a recovery conflict in favour of this node's log", dismiss)
+      ->add_option("FINGERPRINT", arguments->fingerprint, "the recovery's fingerprint, as the node's warning gives it")
+      ->required();
 }
 
 }  // namespace kimberlite

@@ -1,6 +1,7 @@
 // evidence: who signed two votes or two checkpoints that no honest validator signs, as the nodes keep it. That they are
 // that participant's is proven here, from the genesis document on. What is proven can be put on the ledger.
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <boost/json.hpp>
 #include <filesystem>
 #include <map>
@@ -15,6 +16,7 @@
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/client.h"
 #include "cli/nodes/submitter.h"
+#include "cli/recovery/conflict_report.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/consensus.pb.h"
@@ -96,13 +98,15 @@ struct Gathered {
   EpochSets epochs;                   ///< the longest walk that any of them proved
   std::size_t silent = 0;             ///< nodes that did not answer
   std::size_t unproven = 0;
+  std::vector<ReportedConflict> conflicts = {};
 };
 
 void ask(const Context& context, const NodeAddress& address, const GenesisDocument& genesis, Gathered& all) {
   NodeClient node(address, context.timeout_ms());
   const auto ours = node.serves(genesis.chain_id);
   const auto pairs = ours ? node.evidence() : std::unexpected(ours.error());
-  const auto chain = pairs ? node.epochs() : std::unexpected(pairs.error());
+  const auto conflicts = pairs ? node.recovery_conflicts() : std::unexpected(pairs.error());
+  const auto chain = conflicts ? node.epochs() : std::unexpected(conflicts.error());
   if (!chain) {
     ++all.silent;
     context.err << address.name
@@ -114,6 +118,8 @@ void ask(const Context& context, const NodeAddress& address, const GenesisDocume
     context.err << address.name << " does not prove its epochs: " << printable(walked.error().to_string()) << '\n';
   else if (walked->sets.size() > all.epochs.sets.size())
     all.epochs = *std::move(walked);
+  for (const auto& conflict : *conflicts)
+    all.conflicts.push_back(verify_conflict(conflict, address.name, genesis, *chain));
   for (const auto& pair : *pairs) {
     Kept& kept = all.pairs[pair.SerializeAsString()];
     kept.pair = pair;
@@ -190,6 +196,7 @@ void print_json(const Context& context, const Gathered& all) {
                                 {"ledger", kept.ledger},
                                 {"pair", to_hex(bytes)}});
   }
+  for (const ReportedConflict& conflict : all.conflicts) list.push_back(conflict_to_json(conflict));
   context.out << list << '\n';
 }
 
@@ -216,7 +223,9 @@ ExitCode show_evidence(const Context& context, const EvidenceArguments& argument
     print_json(context, all);
   else if (!context.options.json)
     print_table(context, all, config->nodes.size());
-  if (all.unproven > 0) return ExitCode::kVerificationFailed;
+  if (!context.options.json) print_conflicts(context.out, all.conflicts);
+  const auto is_unproven = [](const ReportedConflict& conflict) { return !conflict.fault.empty(); };
+  if (all.unproven > 0 || std::ranges::any_of(all.conflicts, is_unproven)) return ExitCode::kVerificationFailed;
   if (all.silent == config->nodes.size()) return ExitCode::kUnreachable;
   return all.silent == 0 ? ExitCode::kOk : ExitCode::kPartlyDone;
 }
@@ -224,8 +233,8 @@ ExitCode show_evidence(const Context& context, const EvidenceArguments& argument
 }  // namespace
 
 void add_evidence_command(CLI::App& app, Context& context) {
-  auto* command =
-      app.add_subcommand("evidence", "Validators that contradicted themselves, with proof")->group("Verification");
+  auto* command = app.add_subcommand("evidence", "List contradicting votes and conflicting recoveries, with proof")
+                      ->group("Verification");
   command->footer(
       "Each pair is proven from the genesis document: whose key it was, and both signatures. "
       "Exit code 4 if one is not, 5 if some nodes answer and others do not, 3 if none does.");

@@ -256,6 +256,13 @@ Result<std::vector<v1::EvidencePair>> NodeClient::evidence() {
   return pairs;
 }
 
+Result<std::vector<v1::RecoveryConflict>> NodeClient::recovery_conflicts() {
+  const auto page = stubs_->call<v1::GetEvidenceResponse>(*stubs_->node, &v1::Node::Stub::GetEvidence,
+                                                          v1::GetEvidenceRequest(), timeout_ms_, address_);
+  if (!page) return std::unexpected(page.error());
+  return std::vector(page->recovery_conflicts().begin(), page->recovery_conflicts().end());
+}
+
 Result<v1::EpochChain> NodeClient::epochs() {
   return stubs_->call<v1::EpochChain>(*stubs_->node, &v1::Node::Stub::GetEpochs, v1::GetEpochsRequest(), timeout_ms_,
                                       address_);

@@ -54,6 +54,8 @@ class NodeClient {
   Result<v1::GetStatusResponse> checked_status(const std::optional<Digest>& chain_id);
   /// All evidence of equivocation that the node keeps.
   Result<std::vector<v1::EvidencePair>> evidence();
+  /// All recovery conflicts that the node keeps. They are not verified.
+  Result<std::vector<v1::RecoveryConflict>> recovery_conflicts();
   /// How the epochs ended, as the node says. walk_epochs verifies it.
   Result<v1::EpochChain> epochs();
   /// The genesis document's bytes.

@@ -32,6 +32,10 @@ groups:
         expr: kimberlite_evidence > 0
         annotations:
           summary: "a validator contradicted itself, or its key runs twice: kimberlite evidence names it"
+      - alert: KimberliteRecoveryConflict
+        expr: kimberlite_recovery_conflicts > 0
+        annotations:
+          summary: "{{ $labels.instance }} saw a disaster recovery that conflicts with a final block: see manual/rescue.md"
       - alert: KimberliteCertificateEnds
         expr: kimberlite_certificate_end_seconds > 0 and kimberlite_certificate_end_seconds - time() < 30 * 86400
         annotations:

@@ -54,6 +54,9 @@ grpc::ServerUnaryReactor* NodeService::GetEvidence(grpc::CallbackServerContext* 
     const bool parsed = response->add_pairs()->ParseFromString(pairs[at]);
     KIMBERLITE_ASSERT(parsed, "stored evidence parses");
   }
+  if (request->page_token() == 0)
+    for (const std::string& conflict : node_.recovery_conflicts())
+      KIMBERLITE_ASSERT(response->add_recovery_conflicts()->ParseFromString(conflict), "a stored conflict parses");
   auto* reactor = new CountedAnswer(*context, answers_);
   reactor->answer(*response);
   return reactor;

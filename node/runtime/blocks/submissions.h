@@ -29,6 +29,11 @@ struct SubmitResult {
   ledger::Refusal refusal;             ///< kRefused
 };
 
+/// The result for a submission that the node refuses for a reason outside the ledger's rules.
+inline SubmitResult refusal_for(const Error& why) {
+  return {Outcome::kRefused, {}, {why.reason, 0, why.field, why.message}};
+}
+
 using SubmitCallback = std::function<void(const SubmitResult&)>;
 using SteadyTime = std::chrono::steady_clock::time_point;
 

@@ -25,6 +25,11 @@ Core::Core(Parts parts)
       pool_(parts_.pool_envelopes_max),
       store_writer_(parts_.store, parts_.store_thread, parts_.context),
       evidence_(parts_.store, store_writer_),
+      conflicts_({.genesis = parts_.genesis,
+                  .execution = execution_,
+                  .store = parts_.store,
+                  .keep = parts_.keep_conflict,
+                  .halt = [this] { halt(); }}),
       intake_({.lines = lines_,
                .execution = execution_,
                .pool = pool_,
@@ -122,9 +127,13 @@ Core::Core(Parts parts)
     // Silent while it caught up: old prefixes have their signatures. The newest may still lack ours.
     if (const auto vote = parts_.checkpoints.own_newest(); vote && self()) send_checkpoint(*vote, std::nullopt);
   };
+  outside.diverged = [this](const auto& recovery) { conflicts_.record_divergence(recovery); };
   outside.connected_peers = [this] { return std::vector<std::size_t>(lines_.peers().begin(), lines_.peers().end()); };
   catch_up_ = std::make_unique<CatchUp>(parts_.genesis.chain_id, execution_, parts_.context, parts_.workers,
                                         parts_.verify_threads, std::move(outside));
+  note_recoveries();
+  // Before any query can be answered.
+  conflicts_.restore(parts_.recovery_conflicts);
 }
 
 Core::~Core() = default;
@@ -150,7 +159,8 @@ void Core::start(net::PeerNetwork& network) {
              {"epoch", membership_.epoch().value},
              {"role", self() ? "validator" : "follower"}});
   say_whether_we_vote();
-  if (!self()) log_event(right_.is_held() ? Level::kInfo : Level::kError, "follower", {{"why", right_.why_not()}});
+  if (!self() && !is_halted())
+    log_event(right_.is_held() ? Level::kInfo : Level::kError, "follower", {{"why", right_.why_not()}});
   start_replica(std::move(journal));
   // Also of an empty log: its readers expect a checkpoint.
   parts_.checkpoints.sign(tip.log_size, tip.log_root, parts_.key);
@@ -176,6 +186,7 @@ void Core::start_replica(std::vector<consensus::JournalRecord> journal) {
     if (kept->epoch == membership_.epoch()) recovered.certificates.push_back(*std::move(kept));
   }
   replica_.emplace(consensus_config(), std::move(recovered));
+  if (is_halted()) return;
   begin(replica_->start(steady_now_ms()));
   if (told_work_) step(consensus::WorkChanged{true});
 }
@@ -193,10 +204,12 @@ void Core::drain() {
 }
 
 void Core::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallback callback) {
+  if (is_halted()) return callback(refusal_for(halt_error()));
   intake_.submit(std::move(envelope), deadline, std::move(callback));
 }
 
 void Core::find(const Digest& id, const SubmitCallback& callback) {
+  if (is_halted()) return callback(refusal_for(halt_error()));
   intake_.find(id, callback);
 }
 
@@ -230,7 +243,7 @@ void Core::take_inputs() {
     const auto [epoch, input] = std::move(inputs_.front());
     inputs_.pop_front();
     const bool is_late = epoch != membership_.epoch() && std::holds_alternative<consensus::Received>(input);
-    if (!is_late) perform(replica_->step(input, steady_now_ms()));
+    if (!is_late && !is_halted()) perform(replica_->step(input, steady_now_ms()));
   }
   stepping_ = false;
 }
@@ -335,7 +348,9 @@ void Core::told_more_work() {
 void Core::arm_heartbeat() {
   heartbeat_due_ = false;
   const std::int64_t due = execution_.final_state().tip().block_time_ms.value + parts_.heartbeat_ms;
-  const std::int64_t wait = std::max<std::int64_t>(due - wall_now_ms().value, 0);
+  // No checkpoint covers a recovery block, because its signers are lost. Proofs need a block of the new validators.
+  const bool just_recovered = newest_recovery_ && newest_recovery_->block == execution_.final_state().tip().block;
+  const std::int64_t wait = just_recovered ? 0 : std::max<std::int64_t>(due - wall_now_ms().value, 0);
   // At genesis of a past year the block time says nothing: count from now.
   const bool begun = execution_.final_state().tip().height.value > 0;
   heartbeat_timer_.expires_after(std::chrono::milliseconds(begun ? wait : parts_.heartbeat_ms));

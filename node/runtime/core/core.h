@@ -23,6 +23,7 @@
 #include "node/runtime/core/kept_evidence.h"
 #include "node/runtime/core/peer_note.h"
 #include "node/runtime/core/proposals.h"
+#include "node/runtime/core/recovery_conflicts.h"
 #include "node/runtime/core/voting_right.h"
 #include "node/runtime/machine/disk_writer.h"
 #include "node/runtime/machine/metrics.h"
@@ -53,6 +54,9 @@ inline constexpr std::uint64_t kCheckpointEveryBlocks = 8;
 inline constexpr std::size_t kNextEpochFramesMax = 8;
 /// A peer that speaks of another epoch is asked, or answered, at most this often.
 inline constexpr std::int64_t kOtherEpochIntervalMs = 250;
+/// Over one connection, a node examines or sends at most this many certificates that may show a fork. Each costs the
+/// verification of a quorum's signatures.
+inline constexpr std::size_t kForkCertificatesMax = 8;
 /// Bytes of undecided bodies on disk. Above them a replica votes for, and proposes, blocks of one envelope at most: it
 /// may give up no body that it voted for, and where nobody took any more, nothing would ever become final.
 inline constexpr std::uint64_t kUndecidedBytesMax = 256UL * 1024 * 1024;
@@ -88,6 +92,7 @@ struct CoreStatus {
   std::uint64_t pool_bytes{};
   std::uint64_t submissions_waiting{};
   std::uint64_t evidence{};
+  std::uint64_t recovery_conflicts{};  ///< that the operator has not dismissed
   std::uint64_t undecided_blocks{};
   std::uint64_t undecided_bytes{};  ///< of bodies on disk
   bool catching_up{};
@@ -120,6 +125,12 @@ struct NodeParts {
   std::function<void(const std::vector<ExecutedPtr>&)> blocks_final;
   /// Called on the core thread, once: this release cannot go on, and the node is to be stopped.
   std::function<void(const Error& why)> ended;
+  std::vector<StoredConflict> recovery_conflicts = {};  ///< of earlier runs
+  /// Stores a new serialised v1::RecoveryConflict durably. Called on the core thread; may be empty.
+  std::function<void(const std::string&)> keep_conflict = {};
+  /// Called on the core thread, once, when a recovery contradicts the final log. `why` is the UNAVAILABLE error that
+  /// every query must get from then on. May be empty.
+  std::function<void(const Error& why)> halted = {};
 };
 
 class Core {
@@ -215,7 +226,6 @@ class Core {
 
   // core_epochs.cc: the set of validators changes
   [[nodiscard]] std::optional<consensus::ValidatorIndex> self() const;
-  [[nodiscard]] Digest began_on(Epoch epoch) const;
   [[nodiscard]] consensus::Config consensus_config() const;
   [[nodiscard]] consensus::BlockRef final_block() const;
   void say_whether_we_vote();
@@ -224,13 +234,22 @@ class Core {
   void begin_next_epoch();
   void on_other_epoch(std::size_t peer, OtherEpochFrame frame);
   void send_closing_certificate(std::size_t peer, Epoch epoch);
-  void name_double_signers(const OtherEpochFrame& frame);
-  void take_rescue(std::size_t peer, const consensus::QuorumCertificate& certificate);
   bool due_for_other_epoch(std::size_t peer, Epoch epoch);
   void send_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate);
   void tell_followers(const consensus::QuorumCertificate& finalization);
   void ask_how_epoch_ended(std::size_t peer);
   void arm_epoch_timer();
+
+  // core_recovery.cc: disaster recoveries, and halting when one contradicts the log
+  void take_rescue(std::size_t peer, const consensus::QuorumCertificate& certificate);
+  void examine_past_certificate(std::size_t peer, const OtherEpochFrame& frame);
+  void recheck_pending_recovery();
+  void note_recoveries();
+  void send_recoveries(std::size_t peer);
+  void show_own_side(std::size_t peer, Epoch epoch);
+  void halt();
+  [[nodiscard]] bool is_halted() const { return conflicts_.halted_by().has_value(); }
+  [[nodiscard]] Error halt_error() const;
 
   // core_status.cc: what status pages say
   [[nodiscard]] std::optional<std::string> why_away(consensus::ValidatorIndex validator, std::int64_t ahead_ms) const;
@@ -276,6 +295,10 @@ class Core {
   std::optional<JournalWriter> journal_;
   StoreWriter store_writer_;
   KeptEvidence evidence_;
+  RecoveryConflicts conflicts_;
+  std::optional<consensus::QuorumCertificate> pending_recovery_;  // that catch_up_ is heading for
+  std::optional<consensus::QuorumCertificate> newest_recovery_;   // in the final log
+  Epoch unread_link_{1};  // the first epoch whose link note_recoveries() has not read
   std::unique_ptr<CatchUp> catch_up_;
   std::optional<consensus::Replica> replica_;
   std::deque<std::pair<Epoch, consensus::Input>> inputs_;  // for it, and when they came up

@@ -89,6 +89,8 @@ void Core::on_committed(const std::vector<ExecutedPtr>& blocks,
   if (std::ranges::any_of(blocks, [this](const auto& block) { return right_.is_of_another_life(block->header); }))
     step(consensus::RolledBack{});
   end_if_too_old(*snapshot);
+  if (blocks.back()->ref().closes_epoch) note_recoveries();
+  recheck_pending_recovery();
   parts_.committed(snapshot);  // first: whoever is told that an event is final finds it in what he reads next
   if (parts_.blocks_final) parts_.blocks_final(blocks);
   for (const auto& block : blocks) {

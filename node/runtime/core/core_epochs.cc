@@ -11,12 +11,11 @@
 #include "node/runtime/machine/log.h"
 #include "node/runtime/peers/codec.h"
 #include "proto/base/assert.h"
-#include "proto/rescue.h"
 
 namespace kimberlite::runtime {
 
 std::optional<consensus::ValidatorIndex> Core::self() const {
-  return right_.place();
+  return is_halted() ? std::nullopt : right_.place();
 }
 
 // The others would count on our vote for a quorum, and call a network ready that stands still.
@@ -43,17 +42,10 @@ consensus::BlockRef Core::final_block() const {
   return {tip.block, header->parent, tip.height, tip.view, !header->next_validators.is_zero()};
 }
 
-Digest Core::began_on(Epoch epoch) const {
-  if (epoch.value <= 1) return parts_.genesis.chain_id;
-  const auto link = execution_.final_state().epoch_link(Epoch{epoch.value - 1});
-  KIMBERLITE_ASSERT(link, "the store links every epoch that ended");
-  return finalization_of_link(*link).block;
-}
-
 consensus::Config Core::consensus_config() const {
   return {.chain_id = parts_.genesis.chain_id,
           .epoch = membership_.epoch(),
-          .leader_seed = began_on(membership_.epoch()),
+          .leader_seed = epoch_began_on(parts_.genesis, execution_.final_state(), membership_.epoch()),
           .validators = membership_.validators(),
           .self = self(),
           .delta_ms = parts_.delta_ms,
@@ -85,13 +77,18 @@ std::vector<std::string> Core::out_of_reach() const {
 }
 
 void Core::know_validators(const EpochSets& epochs) {
-  if (stopping_ || epochs.sets.size() <= membership_.epoch().value || !membership_.know(epochs.sets.back())) return;
+  if (stopping_) return;
+  // A node whose key a recovery retired may never be connected to a peer again, so it learns of the recovery only here.
+  for (const Recovery& recovery : epochs.recoveries)
+    if (const auto certificate = decode_certificate(recovery.certificate))
+      static_cast<void>(conflicts_.examine_recovery(*certificate));
+  if (epochs.sets.size() <= membership_.epoch().value || !membership_.know(epochs.sets.back())) return;
   log_event(Level::kInfo, "keys_found", {{"epoch", static_cast<std::uint64_t>(epochs.sets.size())}});
   name_peers();
 }
 
 void Core::begin_next_epoch() {
-  if (stopping_) return;
+  if (stopping_ || is_halted()) return;
   if (execution_.final_voters().epoch == membership_.epoch()) {
     if (membership_.set_candidates(ledger::candidates(execution_.final_state()))) name_peers();
     return;
@@ -160,11 +157,11 @@ void Core::on_other_epoch(std::size_t peer, OtherEpochFrame frame) {
       highest = std::max(highest, Epoch{frame.epoch.value + 1});
       return;
     }
+    examine_past_certificate(peer, frame);
   }
   // No fault: the peer may be behind, or we. The reason is that of consensus::verify_message.
   if (!is_next) parts_.metrics.peer_message_refused(reason_name(Reason::FIELD_OUT_OF_RANGE));
   if (!due_for_other_epoch(peer, frame.epoch)) return;
-  if (frame.epoch < membership_.epoch() && frame.finalized) name_double_signers(frame);
   if (frame.epoch < membership_.epoch()) return send_closing_certificate(peer, frame.epoch);
   ask_how_epoch_ended(peer);
 }
@@ -181,37 +178,6 @@ void Core::ask_how_epoch_ended(std::size_t peer) {
 void Core::send_closing_certificate(std::size_t peer, Epoch epoch) {
   const auto link = execution_.final_state().epoch_link(epoch);
   if (link) send_certificate(peer, finalization_of_link(*link));
-}
-
-// Root keys that ended one epoch twice split the log. Nothing mends that but the people whose keys these are.
-void Core::name_double_signers(const OtherEpochFrame& frame) {
-  v1::PeerMessage message;
-  const auto link = execution_.final_state().epoch_link(frame.epoch);
-  if (!link || !message.ParseFromString(frame.frame->bytes()) || message.certificate().rescue().empty()) return;
-  const auto ours = finalization_of_link(*link);
-  const ValidatorSet voters = validators_of(parts_.genesis, execution_.final_state(), frame.epoch);
-  const auto other =
-      check_rescue({parts_.genesis.chain_id, voters, frame.epoch, began_on(frame.epoch)}, message.certificate());
-  if (ours.block == frame.finalized || ours.rescue.empty() || !other) return;
-  std::string both;
-  for (const auto signer : message.certificate().validators())
-    if (std::ranges::find(ours.validators, signer) != ours.validators.end())
-      both += (both.empty() ? "" : " ") + voters[signer].participant;
-  log_event(Level::kError, "epoch_ended_twice", {{"epoch", frame.epoch.value}, {"signed_both", both}});
-}
-
-// Root keys ended this epoch, because its nodes could make no quorum any more. Consensus knows no root keys: it is told
-// as of a log that is far ahead.
-void Core::take_rescue(std::size_t peer, const consensus::QuorumCertificate& certificate) {
-  const bool known = execution_.final_state().tip().block == certificate.block || catch_up_->seeks(certificate.block);
-  if (certificate.epoch != membership_.epoch() || known) return;
-  v1::QuorumCertificate message;
-  encode(certificate, message);
-  const auto end = check_rescue(
-      {parts_.genesis.chain_id, membership_.validators(), certificate.epoch, began_on(certificate.epoch)}, message);
-  if (!end) return punish(peer, end.error());
-  log_event(Level::kWarn, "epoch_rescued", {{"epoch", certificate.epoch.value}, {"block", certificate.block.hex()}});
-  catch_up_->start(certificate, *end);
 }
 
 void Core::send_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate) {

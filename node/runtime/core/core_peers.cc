@@ -53,6 +53,8 @@ void Core::greet(std::size_t peer) {
   if (const auto validator = membership_.validator_of(peer)) step(consensus::PeerConnected{*validator});
   // In a new epoch there may be nothing yet that would tell it that the one before is over.
   if (membership_.epoch().value > 1) send_closing_certificate(peer, Epoch{membership_.epoch().value - 1});
+  send_recoveries(peer);
+  if (is_halted()) return;
   if (const auto newest = decode_certificate(parts_.store.finalization()); newest && !membership_.validator_of(peer))
     send_certificate(peer, *newest);
   // It missed what was gossiped while it was away, and we may be the only one who has it.

@@ -145,6 +145,10 @@ CoreStatus Core::status() const {
               .catching_up = out.catching_up,
               .stalled = told_work_ && waited > std::chrono::milliseconds(kStalledDeltas * parts_.delta_ms)};
   if (!out.role.empty() && !right_.is_held()) out.warnings.push_back("this node does not vote: " + out.role);
+  const std::vector<std::string> conflicts = conflicts_.warnings();
+  out.recovery_conflicts = conflicts.size();
+  out.warnings.insert(out.warnings.end(), conflicts.begin(), conflicts.end());
+  if (is_halted()) out.role = conflicts_.halt_reason();
   if (std::abs(out.clock_ahead_ms) > net::kClockApartMaxMs)
     out.warnings.push_back("this node's clock is " + clock_in_words(out.clock_ahead_ms) + ": set it");
   if (auto uncalled = why_nobody_calls(); !uncalled.empty()) out.warnings.push_back(std::move(uncalled));
@@ -158,7 +162,7 @@ CoreStatus Core::status() const {
       out.warnings.push_back("the clock of " + one.participant + " is " + clock_in_words(one.clock_ahead_ms));
     out.by_validator.push_back(std::move(one));
   }
-  out.why = why_it_stands(reach, membership_.validators(), out.replica);
+  out.why = is_halted() ? conflicts_.halt_reason() : why_it_stands(reach, membership_.validators(), out.replica);
   out.progressing = out.why.empty();
   return out;
 }

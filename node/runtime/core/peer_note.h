@@ -29,6 +29,7 @@ struct PeerNote {
   Epoch spoken;                            ///< highest epoch of which it spoke
   Epoch told_of;                           ///< the last other epoch that we spoke to it of, and when
   SteadyTime told_at;
+  std::size_t fork_certificates{};                           ///< examined or sent since it connected
   std::deque<std::shared_ptr<const net::Frame>> next_epoch;  ///< what it said of it, until it begins here
 
   /// Of the peer itself, whatever its connection: what stays when that ends.

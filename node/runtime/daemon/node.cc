@@ -21,6 +21,7 @@
 #include "node/net/hello.h"
 #include "node/runtime/core/engine.h"
 #include "node/runtime/daemon/client_certificate.h"
+#include "node/runtime/daemon/conflict_files.h"
 #include "node/runtime/daemon/disk_room.h"
 #include "node/runtime/daemon/evidence_files.h"
 #include "node/runtime/daemon/startup.h"
@@ -57,10 +58,6 @@ void name_thread(const char* name) {
 
 Error overloaded() {
   return {Reason::OVERLOADED, "calls", "as many calls wait as the node allows"};
-}
-
-SubmitResult refused(const Error& why) {
-  return {Outcome::kRefused, {}, {why.reason, 0, why.field, why.message}};
 }
 
 access::OwnNames own_names(const Configuration& configuration) {
@@ -145,7 +142,10 @@ class RunningNode final : public Node {
                   .store_thread = store_thread_.get_executor(),
                   .committed = [this](auto snapshot) { publish(std::move(snapshot)); },
                   .blocks_final = [this](const auto& blocks) { tables_->add(blocks); },
-                  .ended = ended_},
+                  .ended = ended_,
+                  .recovery_conflicts = read_conflicts(configuration_.data_dir),
+                  .keep_conflict = [this](const std::string& conflict) { keep_conflict(conflict); },
+                  .halted = [this](const Error& why) { refuse_queries(why); }},
         Engine::Snapshots{configuration_.data_dir / "snapshots", configuration_.snapshot_every_blocks});
     // First in the queue, which nobody works on yet: whatever peers say meanwhile finds a core that was started.
     boost::asio::post(context_, [this] {
@@ -178,12 +178,12 @@ class RunningNode final : public Node {
     const bool taken = calls_.add(kEnvelopeLane, [this, envelope = std::move(envelope), deadline, told]() mutable {
       core().submit(std::move(envelope), deadline, told);
     });
-    if (!taken) callback(refused(overloaded()));
+    if (!taken) callback(refusal_for(overloaded()));
   }
 
   void find(const Digest& id, SubmitCallback callback) override {
     const bool taken = calls_.add(kEnvelopeLane, [this, id, callback] { core().find(id, callback); });
-    if (!taken) callback(refused(overloaded()));
+    if (!taken) callback(refusal_for(overloaded()));
   }
 
   void status(std::function<void(const Result<NodeStatus>&)> callback) override {
@@ -211,6 +211,7 @@ class RunningNode final : public Node {
   }
 
   Result<access::Reader> reader(const access::Caller& caller, const access::Check& may) override {
+    if (auto why = halt_error()) return std::unexpected(*std::move(why));
     const auto state = snapshot();
     auto reader = read_access_.reader(caller, {*state, state->tip().block_time_ms, wall_now_ms()});
     if (reader)
@@ -230,6 +231,13 @@ class RunningNode final : public Node {
   std::filesystem::path notes() const override { return configuration_.data_dir / "notes.sqlite"; }
 
   std::vector<std::string> evidence() const override { return startup_.store->evidence(); }
+
+  std::vector<std::string> recovery_conflicts() const override {
+    std::vector<std::string> conflicts;
+    for (StoredConflict& conflict : read_conflicts(configuration_.data_dir))
+      conflicts.push_back(std::move(conflict.bytes));
+    return conflicts;
+  }
 
   Checkpoints& checkpoints() override { return engine_->checkpoints(); }
 
@@ -252,6 +260,7 @@ class RunningNode final : public Node {
                         .checkpoint_size = now.checkpoint.size.value,
                         .checkpoint_signatures = now.checkpoint.signatures,
                         .evidence = now.core.evidence,
+                        .recovery_conflicts = now.core.recovery_conflicts,
                         .skipped_leaders = now.core.skipped_leaders.size(),
                         .undecided_blocks = now.core.undecided_blocks,
                         .undecided_bytes = now.core.undecided_bytes,
@@ -281,6 +290,22 @@ class RunningNode final : public Node {
 
  private:
   Core& core() { return engine_->core(); }
+
+  // If the file cannot be written, the node still halts. After a restart it finds the conflict again through its peers.
+  void keep_conflict(const std::string& conflict) const {
+    if (const auto stored = store_conflict(configuration_.data_dir, conflict); !stored)
+      log_event(Level::kError, "evidence_not_copied", {{"file", stored.error().field}});
+  }
+
+  void refuse_queries(const Error& why) {
+    const std::lock_guard lock(mutex_);
+    halt_error_ = why;
+  }
+
+  std::optional<Error> halt_error() const {
+    const std::lock_guard lock(mutex_);
+    return halt_error_;
+  }
 
   // Every call that was taken is answered before the core stops; after drain() none is worked on for long.
   void stop_when_answered() {
@@ -432,6 +457,7 @@ class RunningNode final : public Node {
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard_;
   mutable std::mutex mutex_;
   std::shared_ptr<const storage::Snapshot> snapshot_;
+  std::optional<Error> halt_error_;  // guarded by mutex_, like snapshot_
   std::mutex readiness_mutex_;
   std::function<void(bool)> tell_readiness_;
   std::optional<bool> told_ready_;

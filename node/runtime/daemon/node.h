@@ -83,7 +83,8 @@ class Node {
   virtual void watch_readiness(std::function<void(bool progressing)> told) = 0;
 
   /// Who asks, if `may` lets him have what he asks for. Every port asks before it answers with entries or state.
-  /// Refusals are counted. Errors: those of `may`, and PASS_REFUSED.
+  /// Refusals are counted. Errors: those of `may`, PASS_REFUSED, and UNAVAILABLE once a recovery conflict has halted
+  /// the node.
   virtual Result<access::Reader> reader(const access::Caller& caller, const access::Check& may) = 0;
   virtual std::shared_ptr<const storage::Snapshot> snapshot() const = 0;
   /// The file of tables that the node writes (node/tables/).
@@ -96,6 +97,8 @@ class Node {
   virtual std::filesystem::path notes() const = 0;
   /// All evidence kept, each a serialised EvidencePair.
   virtual std::vector<std::string> evidence() const = 0;
+  /// All recovery conflicts kept, each a serialised RecoveryConflict.
+  virtual std::vector<std::string> recovery_conflicts() const = 0;
   virtual Checkpoints& checkpoints() = 0;
   virtual std::string metrics() = 0;
 

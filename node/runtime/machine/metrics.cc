@@ -40,6 +40,8 @@ constexpr std::array kGauges{
     Row{"kimberlite_evidence",
         "Pairs of conflicting votes or checkpoints kept; above zero: a validator misbehaves, see status",
         &MetricsSnapshot::evidence},
+    Row{"kimberlite_recovery_conflicts", "Disaster recoveries that conflict with a final block and are not dismissed",
+        &MetricsSnapshot::recovery_conflicts},
     Row{"kimberlite_skipped_leaders", "Validators that get no time in their next turn as leader: see status",
         &MetricsSnapshot::skipped_leaders},
     Row{"kimberlite_undecided_blocks", "Executed blocks that are not final", &MetricsSnapshot::undecided_blocks},

@@ -37,6 +37,7 @@ struct MetricsSnapshot {
   std::uint64_t checkpoint_size{};
   std::uint64_t checkpoint_signatures{};
   std::uint64_t evidence{};
+  std::uint64_t recovery_conflicts{};
   std::uint64_t skipped_leaders{};
   std::uint64_t undecided_blocks{};
   std::uint64_t undecided_bytes{};

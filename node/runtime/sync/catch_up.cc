@@ -92,6 +92,22 @@ bool CatchUp::on_block(const BlockFrame& block) {
   return true;
 }
 
+void CatchUp::on_range(std::size_t peer, LogRangeFrame range) {
+  if (!end_ || !proves_other_prefix(range)) return fetch_.on_range(peer, std::move(range));
+  const consensus::QuorumCertificate recovery = *target_;
+  forget();
+  parts_.diverged(recovery);
+  if (next_) start(*std::exchange(next_, std::nullopt), next_end_);
+}
+
+// The first range starts where our log ends, so its peaks must be ours.
+bool CatchUp::proves_other_prefix(const LogRangeFrame& range) const {
+  const storage::Snapshot& state = execution_.final_state();
+  return target_header_ && range.first.value == state.tip().log_size.value &&
+         range.target.value == target_header_->record_index().value && range.before != state.log_range().peaks() &&
+         verify_range(range, target_header_->events_root);
+}
+
 // Everything that can go on does. Runs whenever leaves came, were opened, or a commit is done.
 void CatchUp::pump() {
   if (!target_header_) return;

@@ -50,6 +50,8 @@ class CatchUp {
                        std::function<void()> done)>
         commit;
     std::function<void(const consensus::BlockRef&, const consensus::QuorumCertificate&)> caught_up;
+    /// The log that a recovery continues does not begin with ours. The catch-up has ended without executing anything.
+    std::function<void(const consensus::QuorumCertificate& recovery)> diverged;
     std::function<std::vector<std::size_t>()> connected_peers;
   };
   CatchUp(Digest chain_id, Execution& execution, boost::asio::io_context& core, boost::asio::any_io_executor workers,
@@ -62,7 +64,7 @@ class CatchUp {
   void start(const consensus::QuorumCertificate& finalization, const std::optional<RescuedEnd>& end = std::nullopt);
   /// True if it is the block that was asked for.
   bool on_block(const BlockFrame& block);
-  void on_range(std::size_t peer, LogRangeFrame range) { fetch_.on_range(peer, std::move(range)); }
+  void on_range(std::size_t peer, LogRangeFrame range);
   [[nodiscard]] bool active() const { return target_.has_value(); }
   /// Whether it goes to this block, now or next.
   [[nodiscard]] bool seeks(const Digest& block) const {
@@ -84,6 +86,7 @@ class CatchUp {
     std::size_t next{};  // leaf to be executed
   };
   void request_block();
+  [[nodiscard]] bool proves_other_prefix(const LogRangeFrame& range) const;
   void open_segments();
   void open(std::vector<std::string> leaves);
   void pump();

@@ -75,7 +75,8 @@ void Node::start() {
                        .committed = [this](auto snapshot) { committed(std::move(snapshot)); },
                        .punish = [this](const PublicKey& peer, const Error& why) { punish(peer, why); },
                        .send = [this](const PublicKey& peer, const FrameBytes& frame) { send(peer, frame); },
-                       .named = [this] { setting_.world.after(0, [this] { setting_.wires.review(id_); }); }});
+                       .named = [this] { setting_.world.after(0, [this] { setting_.wires.review(id_); }); },
+                       .keep_conflict = [this](const std::string&) { setting_.oracle.found_conflict(id_); }});
   }
   setting_.time.leave();
   if (!clock) {

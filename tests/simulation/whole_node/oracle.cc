@@ -229,6 +229,11 @@ void Oracle::answered(NodeId node, const Digest& envelope, const runtime::Submit
     throw Violation("S4", node_name(node) + " reports " + short_name(envelope) + " final, and it is not there");
 }
 
+void Oracle::found_conflict(NodeId node) const {
+  if (!distrusts(node))
+    throw Violation("S1", node_name(node) + " reports a recovery that conflicts with a final block");
+}
+
 void Oracle::punished(NodeId node, const PublicKey& peer, const Error& why) const {
   if (distrusts(node) || may_contradict(peer)) return;
   throw Violation("S3", node_name(node) + " finds fault with an honest peer: " + why.to_string());

@@ -44,6 +44,8 @@ class Oracle {
   void sent(NodeId node, const PublicKey& key, const std::shared_ptr<const std::string>& frame);
   /// A node told a client what became of its envelope.
   void answered(NodeId node, const Digest& envelope, const runtime::SubmitResult& result) const;
+  /// A node reports a recovery that conflicts with a final block. That is S1 if it is right, and a false alarm if not.
+  void found_conflict(NodeId node) const;
   /// A node refuses what a peer sent.
   void punished(NodeId node, const PublicKey& peer, const Error& why) const;
 

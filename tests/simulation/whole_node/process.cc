@@ -70,7 +70,8 @@ Process::Process(const ProcessOptions& options, DiskContents contents, Hooks hoo
                .workers = workers_.executor(),
                .journal_thread = journal_thread_.executor(),
                .store_thread = store_thread_.executor(),
-               .committed = std::move(hooks.committed)},
+               .committed = std::move(hooks.committed),
+               .keep_conflict = std::move(hooks.keep_conflict)},
               {options.snapshots_folder, options.snapshot_every_blocks}) {
   network_.set_peers(core().membership().peers());
 }

@@ -72,6 +72,7 @@ class Process {
     ProcessNetwork::Punish punish;
     ProcessNetwork::Send send;
     std::function<void()> named;
+    std::function<void(const std::string&)> keep_conflict = {};
   };
   Process(const ProcessOptions& options, DiskContents contents, Hooks hooks);
   Process(const Process&) = delete;

@@ -1,0 +1,32 @@
+// Verifies and shows the recovery conflicts that nodes keep. Thread-safe: pure.
+#pragma once
+
+#include <boost/json.hpp>
+#include <ostream>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "kimberlite/v1/rescue.pb.h"
+#include "proto/epoch_chain.h"
+#include "proto/genesis.h"
+
+namespace kimberlite::cli {
+
+struct ReportedConflict {
+  v1::RecoveryConflict conflict;
+  std::string node;                  ///< the node that keeps it
+  std::vector<std::string> signers;  ///< the participants that signed the recovery; empty if `fault` is set
+  std::string fault;                 ///< why a signature does not hold; empty if those of both sides do
+};
+
+/// Verifies the signatures of both sides. `epochs` are those of the node that reports the conflict. Only the two logs
+/// can show that the sides exclude each other, so that remains the node's claim.
+ReportedConflict verify_conflict(v1::RecoveryConflict conflict, std::string node, const GenesisDocument& genesis,
+                                 const v1::EpochChain& epochs);
+
+void print_conflicts(std::ostream& out, std::span<const ReportedConflict> conflicts);
+/// The object has the keys of the other entries of `kimberlite evidence --json`, with the kind "recovery".
+boost::json::object conflict_to_json(const ReportedConflict& reported);
+
+}  // namespace kimberlite::cli

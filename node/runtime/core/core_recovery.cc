@@ -1,0 +1,80 @@
+// The core's handling of disaster recoveries: it catches up to one that continues its log, and halts if one contradicts
+// it (recovery_conflicts.h).
+#include "kimberlite/v1/peer.pb.h"
+#include "node/runtime/core/core.h"
+#include "node/runtime/machine/log.h"
+#include "node/runtime/peers/codec.h"
+
+namespace kimberlite::runtime {
+
+// Consensus does not know root keys, so the node catches up to a recovery as to a log that is far ahead.
+void Core::take_rescue(std::size_t peer, const consensus::QuorumCertificate& certificate) {
+  if (certificate.epoch != membership_.epoch() || catch_up_->seeks(certificate.block)) return;
+  const auto end = conflicts_.examine_recovery(certificate);
+  if (!end) return punish(peer, end.error());
+  if (is_halted()) return show_own_side(peer, certificate.epoch);
+  if (!*end) return;
+  log_event(Level::kWarn, "epoch_rescued", {{"epoch", certificate.epoch.value}, {"block", certificate.block.hex()}});
+  pending_recovery_ = certificate;
+  catch_up_->start(certificate, **end);
+}
+
+// The peer has finalized another block than the one that ended that epoch here. Usually the peer is only behind.
+void Core::examine_past_certificate(std::size_t peer, const OtherEpochFrame& frame) {
+  if (execution_.final_state().height_of(*frame.finalized)) return;
+  if (++notes_[peer].fork_certificates > kForkCertificatesMax) return;
+  v1::PeerMessage message;
+  if (!message.ParseFromString(frame.frame->bytes())) return;
+  const auto certificate = decode(message.certificate());
+  if (!certificate) return;
+  if (certificate->rescue.empty()) return conflicts_.examine_finalization(*certificate);
+  if (const auto examined = conflicts_.examine_recovery(*certificate); !examined) punish(peer, examined.error());
+}
+
+// Consensus keeps running during the catch-up, and may finalize a block that the recovery does not continue.
+void Core::recheck_pending_recovery() {
+  if (!pending_recovery_) return;
+  const auto end = conflicts_.examine_recovery(*pending_recovery_);
+  if (!end || !*end) pending_recovery_.reset();
+}
+
+void Core::note_recoveries() {
+  for (; const auto link = execution_.final_state().epoch_link(unread_link_); ++unread_link_.value)
+    if (auto finalization = finalization_of_link(*link); !finalization.rescue.empty())
+      newest_recovery_ = std::move(finalization);
+}
+
+// A peer on the other side of a fork cannot verify our later epochs, but it can verify the recovery where the logs
+// part.
+void Core::send_recoveries(std::size_t peer) {
+  const bool sent_as_closing = newest_recovery_ && newest_recovery_->epoch.value + 1 == membership_.epoch().value;
+  if (newest_recovery_ && !sent_as_closing) send_certificate(peer, *newest_recovery_);
+  if (const auto& recovery = conflicts_.halted_by()) send_certificate(peer, *recovery);
+}
+
+// Only a peer that has shown the recovery gets the contradicting finalization. Any other peer would follow it.
+void Core::show_own_side(std::size_t peer, Epoch epoch) {
+  const auto newest = decode_certificate(parts_.store.finalization());
+  if (newest && newest->epoch == epoch && ++notes_[peer].fork_certificates <= kForkCertificatesMax)
+    send_certificate(peer, *newest);
+}
+
+Error Core::halt_error() const {
+  return {Reason::UNAVAILABLE, "node", conflicts_.halt_reason()};
+}
+
+void Core::halt() {
+  if (parts_.halted) parts_.halted(halt_error());
+  catch_up_->stop();
+  proposals_.stop();
+  body_fetch_.stop();
+  right_.stop();
+  intake_.drain();
+  say_whether_we_vote();
+  for (const std::size_t peer : lines_.peers()) {
+    send_certificate(peer, *conflicts_.halted_by());
+    if (notes_.at(peer).spoken > conflicts_.halted_by()->epoch) show_own_side(peer, conflicts_.halted_by()->epoch);
+  }
+}
+
+}  // namespace kimberlite::runtime

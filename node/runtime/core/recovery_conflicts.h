@@ -1,0 +1,91 @@
+// Detects disaster recoveries that contradict final blocks, and keeps both sides as evidence. Such a conflict is a
+// fork, which no protocol rule can resolve. A node whose own final log contradicts a recovery halts: it stops voting
+// and gives no verdicts until its operator acts. Only the core thread may use this class.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "consensus/types.h"
+#include "node/runtime/blocks/execution.h"
+#include "proto/genesis.h"
+#include "proto/rescue.h"
+#include "storage/store.h"
+
+namespace kimberlite::runtime {
+
+/// The most conflicts that a node keeps. A conflict that halts the node is kept beyond this limit.
+inline constexpr std::size_t kRecoveryConflictsMax = 32;
+
+/// A conflict as it is stored between runs.
+struct StoredConflict {
+  std::string bytes;  ///< a serialised v1::RecoveryConflict
+  bool dismissed{};   ///< the operator decided that this node keeps its own log
+};
+
+class RecoveryConflicts {
+ public:
+  /// Everything referred to outlives this object.
+  struct Parts {
+    const GenesisDocument& genesis;
+    const Execution& execution;
+    const storage::Store& store;
+    /// Stores a new serialised v1::RecoveryConflict durably. May be empty.
+    std::function<void(const std::string&)> keep;
+    /// Called once, when the node must halt.
+    std::function<void()> halt;
+  };
+  explicit RecoveryConflicts(Parts parts) : parts_(std::move(parts)) {}
+
+  /// Restores the conflicts of earlier runs. The node halts again if its log still has the contradicting block.
+  void restore(const std::vector<StoredConflict>& stored);
+
+  /// Verifies a recovery certificate and compares it with the final log. Returns what its block must be if the node
+  /// should catch up to it. Returns nullopt if the log has the block already, contradicts it, or has not reached its
+  /// epoch. The errors are those of check_rescue.
+  Result<std::optional<RescuedEnd>> examine_recovery(const consensus::QuorumCertificate& recovery);
+  /// Records that a verified recovery continues a longer log that does not begin with this node's.
+  void record_divergence(const consensus::QuorumCertificate& recovery);
+  /// Keeps a valid finalization as evidence if a recovery in this node's log discarded its block. It never halts the
+  /// node, because the keys that signed it may be those of lost machines.
+  void examine_finalization(const consensus::QuorumCertificate& finalization);
+
+  /// The recovery that halted the node, if one did.
+  [[nodiscard]] const std::optional<consensus::QuorumCertificate>& halted_by() const { return halted_by_; }
+  /// Why the node is halted; empty if it is not.
+  [[nodiscard]] const std::string& halt_reason() const { return halt_reason_; }
+  /// One sentence for each conflict that the operator has not dismissed.
+  [[nodiscard]] std::vector<std::string> warnings() const;
+
+ private:
+  struct Conflict {
+    Digest recovery;
+    Digest final_block;
+    std::string warning;
+    bool dismissed{};
+  };
+
+  [[nodiscard]] Result<RescuedEnd> verify(const consensus::QuorumCertificate& recovery) const;
+  [[nodiscard]] bool has_reached(Epoch epoch) const;
+  [[nodiscard]] bool is_contradicted(const Digest& recovery) const;
+  [[nodiscard]] bool signers_are_current(const consensus::QuorumCertificate& recovery) const;
+  void record_own(const consensus::QuorumCertificate& recovery);
+  void record(const consensus::QuorumCertificate& recovery, const Digest& final_block,
+              const std::optional<consensus::QuorumCertificate>& finalization);
+  [[nodiscard]] bool must_halt(const consensus::QuorumCertificate& recovery, const Digest& final_block) const;
+  void add(const consensus::QuorumCertificate& recovery, const Digest& final_block, bool dismissed);
+
+  Parts parts_;
+  std::vector<Conflict> conflicts_;
+  std::optional<consensus::QuorumCertificate> halted_by_;
+  std::string halt_reason_;
+};
+
+/// Returns the block on which an epoch began. REQUIRES: the state has reached that epoch.
+Digest epoch_began_on(const GenesisDocument& genesis, const storage::Snapshot& state, Epoch epoch);
+
+}  // namespace kimberlite::runtime

@@ -1,0 +1,91 @@
+#include "node/runtime/daemon/conflict_files.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <fstream>
+#include <iterator>
+#include <set>
+#include <system_error>
+
+#include "kimberlite/v1/rescue.pb.h"
+#include "node/runtime/machine/log.h"
+#include "proto/base/encoding.h"
+#include "proto/digest.h"
+
+namespace kimberlite::runtime {
+namespace {
+
+constexpr std::string_view kConflictsFolder = "recovery-conflicts";
+constexpr std::string_view kConflictExtension = ".conflict";
+constexpr std::string_view kDismissedExtension = ".dismissed";
+
+std::string fingerprint_of(const std::string& bytes) {
+  v1::RecoveryConflict conflict;
+  return conflict.ParseFromString(bytes) ? to_hex(conflict.recovery().block()) : std::string();
+}
+
+std::filesystem::path conflict_file(const std::filesystem::path& data_dir, const std::string& bytes) {
+  return data_dir / kConflictsFolder / sha256(bytes).hex().append(kConflictExtension);
+}
+
+std::filesystem::path dismissal_file(const std::filesystem::path& data_dir, std::string_view fingerprint) {
+  return data_dir / kConflictsFolder / std::string(fingerprint).append(kDismissedExtension);
+}
+
+bool sync_path(const std::filesystem::path& path) {
+  const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  if (descriptor < 0) return false;
+  const bool synced = ::fsync(descriptor) == 0;
+  ::close(descriptor);
+  return synced;
+}
+
+Result<void> write_synced(const std::filesystem::path& file, const std::string& bytes) {
+  const auto folder = file.parent_path();
+  std::error_code ignored;
+  std::filesystem::create_directories(folder, ignored);
+  std::ofstream stream(file, std::ios::binary | std::ios::trunc);
+  stream << bytes;
+  stream.close();
+  if (stream && sync_path(file) && sync_path(folder) && sync_path(folder.parent_path())) return {};
+  return fail(Reason::STORE_IO, file.string(), "this file cannot be written");
+}
+
+}  // namespace
+
+std::vector<StoredConflict> read_conflicts(const std::filesystem::path& data_dir) {
+  std::error_code ignored;
+  std::set<std::filesystem::path> files;
+  for (const auto& entry : std::filesystem::directory_iterator(data_dir / kConflictsFolder, ignored))
+    if (entry.path().extension() == kConflictExtension) files.insert(entry.path());
+  std::vector<StoredConflict> conflicts;
+  for (const auto& file : files) {
+    std::ifstream stream(file, std::ios::binary);
+    const std::string bytes(std::istreambuf_iterator<char>(stream), {});
+    const std::string fingerprint = fingerprint_of(bytes);
+    if (fingerprint.empty() || file != conflict_file(data_dir, bytes))
+      log_event(Level::kWarn, "evidence_unreadable", {{"file", file.string()}});
+    else
+      conflicts.push_back({bytes, std::filesystem::exists(dismissal_file(data_dir, fingerprint), ignored)});
+  }
+  return conflicts;
+}
+
+Result<void> store_conflict(const std::filesystem::path& data_dir, const std::string& conflict) {
+  return write_synced(conflict_file(data_dir, conflict), conflict);
+}
+
+Result<void> dismiss_conflict(const std::filesystem::path& data_dir, std::string_view fingerprint) {
+  const bool known = std::ranges::any_of(read_conflicts(data_dir), [&](const StoredConflict& conflict) {
+    return fingerprint_of(conflict.bytes) == fingerprint;
+  });
+  if (!known)
+    return fail(
+        Reason::NOT_FOUND, "FINGERPRINT",
+        "this node has no conflict with that recovery. Copy the 64 digits after \"the recovery\" from its warning");
+  return write_synced(dismissal_file(data_dir, fingerprint), "");
+}
+
+}  // namespace kimberlite::runtime

@@ -1,0 +1,26 @@
+// Stores recovery conflicts as files in the data folder's `recovery-conflicts`. They lie outside the store, because the
+// operator of a halted node may replace the store, and the evidence must survive that. Thread-safe.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "node/runtime/core/recovery_conflicts.h"
+#include "proto/base/error.h"
+
+namespace kimberlite::runtime {
+
+/// Returns the stored conflicts in the order of their file names. A file whose content does not match its name is
+/// skipped and logged.
+std::vector<StoredConflict> read_conflicts(const std::filesystem::path& data_dir);
+
+/// Writes and syncs a serialised v1::RecoveryConflict. STORE_IO.
+Result<void> store_conflict(const std::filesystem::path& data_dir, const std::string& conflict);
+
+/// Marks the conflicts with a recovery as dismissed. `fingerprint` is the digest of the recovery's block in hex.
+/// Errors: NOT_FOUND if no stored conflict has that fingerprint, and STORE_IO.
+Result<void> dismiss_conflict(const std::filesystem::path& data_dir, std::string_view fingerprint);
+
+}  // namespace kimberlite::runtime
