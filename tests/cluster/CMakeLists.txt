@@ -14,7 +14,7 @@ target_link_libraries(kimberlited_next PRIVATE kimberlite_warnings kimberlite_ap
 add_executable(cluster_tests
   client_tls_test.cc chaos/node_clock.cc doubt_test.cc faults_test.cc follow_test.cc guidance_test.cc health_test.cc hostile_clients_test.cc hostile_peers_test.cc http_document_test.cc import_test.cc liar.cc
   health/doctor_test.cc health/partial_failure_test.cc health/stale_node_test.cc
-  keys/epochs_test.cc keys/lost_keys_test.cc keys/rescue_test.cc members_test.cc readers_test.cc registers_test.cc
+  keys/epochs_test.cc keys/lost_keys_test.cc members_test.cc readers_test.cc registers_test.cc
   old_network_test.cc operator_test.cc plenary_test.cc second_signature.cc secrets_test.cc snapshot_join_test.cc streams_test.cc submission_stream_test.cc tables_test.cc
   tampering_test.cc too_old_node_test.cc raw_call.cc raw_http2.cc
   ../unit/api/http_client.cc ../unit/net/raw_peer.cc)
@@ -59,3 +59,4 @@ add_dependencies(cluster_tests token_spy)
 
 add_subdirectory(chaos)
 add_subdirectory(bounds)
+add_subdirectory(recovery)

@@ -1,0 +1,234 @@
+// Disaster recovery with real daemons: the procedure, its threshold at each network size, and drills. Lower bounds are
+// in lower_bounds_test.cc, and conflicts in conflict_test.cc.
+#include <boost/json.hpp>
+#include <cstdio>
+
+#include "cli/home/stored_key.h"
+#include "tests/cluster/recovery/recovery_fixture.h"
+
+namespace kimberlite::cluster {
+namespace {
+
+using ::testing::AllOf;
+using ::testing::ContainsRegex;
+using ::testing::HasSubstr;
+using ::testing::Not;
+
+/// AE has lost its disk. IN is offline and believed lost as well. BW and EC survive.
+class Rescue : public RecoveryFixture {
+ protected:
+  void SetUp() override {
+    for (std::uint64_t number = 1; number <= 3; ++number) finalize("AE", number);
+    network_.kill_all();
+    std::filesystem::remove_all(data("AE"));
+  }
+
+  /// Registers a new node for AE. EC's node runs afterwards.
+  Words register_new_node() {
+    start({"EC"});
+    Words files = registrations("EC", {"AE"});
+    install_key("AE");
+    return files;
+  }
+
+  /// Runs a program on a terminal, and types `response` at its prompt.
+  static std::string on_terminal(const std::string& response, const Words& command) {
+    std::string line = "python3 " KIMBERLITE_SOURCE_DIR "/tests/cluster/keys/on_terminal.py '[y/N]' " + response;
+    for (const std::string& word : command) line += " '" + word + "'";
+    std::string shown;
+    FILE* const pipe = popen(line.c_str(), "r");
+    for (int c = std::fgetc(pipe); c != EOF; c = std::fgetc(pipe)) shown.push_back(static_cast<char>(c));
+    pclose(pipe);
+    return shown;
+  }
+};
+
+TEST_F(Rescue, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
+  const Words both = statements({"BW", "EC"});
+  const Words new_node = register_new_node();
+  EXPECT_THAT(propose("BW", "no", {{both[0]}, new_node}, kDaemonRefuses),
+              HasSubstr("statements of 2 of the 4 validators are needed, and there are 1"));
+  EXPECT_THAT(propose("BW", "no", {both}, kDaemonRefuses), HasSubstr("no other node is named"));
+  propose("BW", "proposal", {both, new_node});
+  const std::string public_key = cli::shown_key(file("AE.key"))->hex();
+  EXPECT_THAT(cli({"network", "rescue", file("proposal")}),
+              AllOf(ContainsRegex("BW +3 +20[0-9T:.-]+Z +20[0-9T:.-]+Z"), ContainsRegex("EC +3 +20"),
+                    HasSubstr("this event of AE"), HasSubstr(public_key)));
+
+  // Each signs a copy of its own; the last one signs the copy of another.
+  for (const std::string copy : {"by-AE", "by-BW"}) std::filesystem::copy_file(file("proposal"), file(copy));
+  sign("by-AE", {"AE"});
+  sign("by-BW", {"BW"});
+  const Words carry_out{"carry-out", file("by-AE"), file("by-BW")};
+  EXPECT_THAT(rescue("BW", carry_out, kDaemonRefuses), HasSubstr("Not yet: EC IN"));
+  sign("by-BW", {"IN"});
+  rescue("BW", carry_out);
+  rescue("BW", carry_out);
+
+  start({"BW", "AE", "IN"});
+  for (const std::string& code : network_.codes()) EXPECT_TRUE(comes_to_vote_in(code, 2)) << network_.describe();
+  // No event has been submitted in the new epoch yet.
+  cli({"--timeout", "60", "prove", "BW-0000001", "--out", file("proof")});
+  finalize("IN", 4);
+  network_.signal("BW", SIGKILL);
+  commit(network_, "AE", 5);
+
+  const auto names_signers = ContainsRegex("epoch 1 ended by disaster recovery at block 4 .* root keys of AE, BW, IN");
+  const std::string http = network_.address("EC").http;
+  EXPECT_THAT(cli({"audit", "--http", http, "--sqlite", file("audited")}),
+              AllOf(HasSubstr("Everything holds"), names_signers));
+  EXPECT_THAT(cli({"verify", file("proof")}), AllOf(names_signers, Not(HasSubstr("finalized by the validators"))));
+  for (const Words& command : {Words{"--json", "verify", file("proof")}, Words{"--json", "audit", "--http", http}}) {
+    const auto recovery = boost::json::parse(cli(command)).at("recoveries").at(0);
+    EXPECT_EQ(recovery.at("height").as_int64(), 4);
+    EXPECT_EQ(recovery.at("signers").at(2).at("participant").as_string(), "IN");
+  }
+  EXPECT_THAT(cli({"ask", "root_key_uses", "participant=IN", "--tables", file("audited")}), HasSubstr("recovery"));
+  EXPECT_TRUE(wait_until(kPatienceMs, [&] { return network_.run_cli({"today", "IN"}).output.contains("1 recovery"); }));
+  EXPECT_THAT(cli({"ask", "root_key_uses", "participant=EC"}), Not(HasSubstr("recovery"))) << "EC did not sign";
+}
+
+TEST_F(Rescue, AHomeSignsASecondProposalOnlyIfTheUserNamesTheFirst) {
+  const std::vector<Words> inputs{statements({"BW", "EC"}), register_new_node()};
+  stop({"EC"});
+  propose("BW", "first", inputs);
+  propose("EC", "second", inputs);
+  const auto fingerprint = [&](const std::string& name) {
+    return std::string(boost::json::parse(cli({"--json", "network", "rescue", file(name)})).at("block").as_string());
+  };
+  cli({"network", "rescue", file("second"), "--as", "AE", "--dry-run"});
+  sign("first", {"AE", "AE", "BW"});
+  const std::string unsigned_second = read(file("second"));
+  const Words sign_second{"network", "rescue", file("second"), "--as", "AE"};
+  const auto superseding = [&](const std::string& name) {
+    Words command = sign_second;
+    command.insert(command.end(), {"--supersede", fingerprint(name)});
+    return command;
+  };
+  const auto names_first =
+      AllOf(HasSubstr("RECOVERY_ALREADY_SIGNED"), HasSubstr("--supersede " + fingerprint("first")));
+  EXPECT_THAT(cli(sign_second, 1), names_first);
+  EXPECT_THAT(cli(superseding("second"), 1), names_first);
+  EXPECT_EQ(read(file("second")), unsigned_second);
+
+  cli(superseding("first"));
+  EXPECT_NE(read(file("second")), unsigned_second);
+  EXPECT_THAT(cli({"network", "rescue", file("first"), "--as", "IN"}, 1), HasSubstr("RECOVERY_ALREADY_SIGNED"));
+  EXPECT_THAT(rescue("BW", {"carry-out", file("first"), file("second")}, kDaemonRefuses),
+              HasSubstr("these are two proposals"));
+}
+
+// A node cannot tell an empty folder from a lost one, so its operator declares it and every signer sees that.
+TEST_F(Rescue, SignersSeeTheDeclarationThatAKeyNeverVoted) {
+  std::filesystem::remove_all(data("IN"));
+  EXPECT_THAT(rescue("IN", {"testify", "--out", file("IN.statement")}, kDaemonRefuses),
+              HasSubstr("say so with --new-key"));
+  rescue("IN", {"testify", "--new-key", "--out", file("IN.statement")});
+  const Words of_bw = statements({"BW"});
+  const Words new_node = register_new_node();
+  stop({"EC"});
+  propose("EC", "proposal", {of_bw, {file("IN.statement")}, new_node});
+  EXPECT_THAT(cli({"network", "rescue", file("proposal")}), ContainsRegex("IN +0 +unknown .*its key never voted"));
+}
+
+// Three of four run again, which was a quorum.
+TEST_F(Rescue, ANodeDoesNotVoteAfterItsStatement) {
+  statements({"BW", "EC"});
+  start({"BW", "EC", "IN"});
+  constexpr std::int64_t kLongMs = 8'000;
+  const auto answer = network_.client("IN").submit(network_.issue("BW", "IN", 9), kLongMs);
+  EXPECT_TRUE(!answer || answer->outcome() == v1::OUTCOME_PENDING);
+  const auto status = test::must(network_.client("BW").status());
+  EXPECT_EQ(status->final_height(), 3U);
+  EXPECT_FALSE(status->validator());
+}
+
+TEST_F(Rescue, ADrillChangesNothingAndCannotBeSigned) {
+  for (const std::string code : {"BW", "EC"}) rescue(code, {"testify", "--dry-run", "--out", file(code + ".drill")});
+  propose("BW", "drill", {{file("BW.drill"), file("EC.drill")}, register_new_node()});
+  const std::string before = read(file("drill"));
+  EXPECT_THAT(cli({"network", "rescue", file("drill"), "--as", "BW", "--dry-run"}), HasSubstr("Nothing was signed"));
+  EXPECT_THAT(cli({"network", "rescue", file("drill"), "--as", "BW"}, 2), HasSubstr("from a drill"));
+  EXPECT_EQ(read(file("drill")), before);
+  EXPECT_THAT(rescue("BW", {"carry-out", file("drill")}, kDaemonRefuses), HasSubstr("from a drill"));
+  start({"BW", "IN"});
+  finalize("BW", 4);
+}
+
+TEST_F(Rescue, StatementsAndSignaturesAskForConfirmationOnATerminal) {
+  const Words testify{
+      KIMBERLITED_PATH,    "rescue", "testify", "--config", network_.configuration("BW").string(), "--out",
+      file("BW.statement")};
+  const std::string journal = read(network_.journal_file("BW"));
+  EXPECT_THAT(on_terminal("n", testify), AllOf(HasSubstr("newest final block is 3"), HasSubstr("cannot be undone"),
+                                               HasSubstr("nothing has changed")));
+  EXPECT_FALSE(std::filesystem::exists(file("BW.statement")));
+  EXPECT_TRUE(read(network_.journal_file("BW")) == journal);
+  EXPECT_THAT(on_terminal("y", testify), HasSubstr("wrote"));
+  EXPECT_FALSE(read(network_.journal_file("BW")) == journal);
+
+  const Words of_ec = statements({"EC"});
+  propose("BW", "proposal", {{file("BW.statement")}, of_ec, register_new_node()});
+  const std::string before = read(file("proposal"));
+  const Words signing{
+      KIMBERLITE_CLI_PATH, "--home", network_.folder().string(), "network", "rescue", file("proposal"), "--as", "BW"};
+  EXPECT_THAT(on_terminal("n", signing), HasSubstr("nothing was signed"));
+  EXPECT_EQ(read(file("proposal")), before);
+  EXPECT_THAT(on_terminal("y", signing), HasSubstr("signed for BW"));
+}
+
+/// The figures are those of the manual's table, and not computed.
+struct RecoverySize {
+  std::size_t validators;
+  std::size_t statements;
+  std::size_t signatures;
+};
+
+class RecoveryAtEachSize : public RecoveryFixture, public ::testing::WithParamInterface<RecoverySize> {
+ protected:
+  RecoveryAtEachSize() : RecoveryFixture({.nodes = GetParam().validators}) {}
+};
+
+// All statements but one come from nodes that were stopped while the others finalized a certificate.
+TEST_P(RecoveryAtEachSize, KeepsABlockThatOnlyOneSurvivorHas) {
+  const Words& codes = network_.codes();
+  const auto first = [&](std::size_t count) {
+    return Words(codes.begin(), codes.begin() + static_cast<std::ptrdiff_t>(count));
+  };
+  const Words behind = first(GetParam().statements - 1);
+  const std::string current = codes.at(behind.size());
+  const Words lost(codes.begin() + static_cast<std::ptrdiff_t>(GetParam().statements), codes.end());
+  finalize(current, 1);
+  stop(behind);
+  finalize(current, 2);
+  const auto certificate = test::must(network_.client(current).value("certificate/BW-0000002"));
+  ASSERT_TRUE(certificate->has_value());
+  stop(lost);
+  const Words new_nodes = registrations(current, lost);
+  stop({current});
+
+  const Words too_few = statements(behind);
+  EXPECT_THAT(propose(behind[0], "no", {too_few, new_nodes}, kDaemonRefuses), HasSubstr("NOT_ENOUGH_SIGNATURES"));
+  propose(current, "proposal", {too_few, statements({current}), new_nodes});
+  sign("proposal", first(GetParam().signatures - 1));
+  EXPECT_THAT(rescue(current, {"carry-out", file("proposal")}, kDaemonRefuses), HasSubstr("Not yet"));
+  sign("proposal", {codes.back()});
+  EXPECT_THAT(rescue(current, {"carry-out", "--dry-run", file("proposal")}), HasSubstr("would end"));
+  rescue(current, {"carry-out", file("proposal")});
+
+  for (const std::string& code : lost) replace_machine(code);
+  start(codes);
+  for (const std::string& code : codes) ASSERT_TRUE(comes_to_vote_in(code, 2)) << code << ": " << network_.describe();
+  finalize(lost.back(), 3);
+  for (const std::string& code : codes)
+    EXPECT_EQ(*test::must(network_.client(code).value("certificate/BW-0000002")), *certificate) << code;
+  EXPECT_THAT(cli({"audit"}), HasSubstr("Everything holds"));
+}
+
+INSTANTIATE_TEST_SUITE_P(Validators, RecoveryAtEachSize,
+                         ::testing::Values(RecoverySize{4, 2, 3}, RecoverySize{5, 2, 4}, RecoverySize{6, 3, 4},
+                                           RecoverySize{7, 3, 5}, RecoverySize{9, 4, 6}),
+                         [](const auto& size) { return std::to_string(size.param.validators); });
+
+}  // namespace
+}  // namespace kimberlite::cluster

@@ -1,0 +1,115 @@
+// The steps of disaster recovery on a network of real daemons, as deploy/manual/rescue.md gives them. Not thread-safe.
+#pragma once
+
+#include <gmock/gmock.h>
+#include <signal.h>
+
+#include <cstdint>
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "tests/cluster/cluster_test.h"
+#include "tests/cluster/daemon_network.h"
+
+namespace kimberlite::cluster {
+
+class RecoveryFixture : public ::testing::Test {
+ protected:
+  using Words = std::vector<std::string>;
+  static constexpr int kDaemonRefuses = 3;
+
+  explicit RecoveryFixture(const NetworkOptions& options = {}) : network_(options) {
+    std::filesystem::create_directory(network_.folder() / ".files");
+  }
+
+  /// A path in a hidden folder, where the signer's search of the home does not look.
+  std::string file(const std::string& name) const { return (network_.folder() / ".files" / name).string(); }
+  std::filesystem::path data(const std::string& code) const { return network_.node_folder(code) / "data"; }
+
+  /// Runs `kimberlite`, checks its exit status, and returns its output.
+  std::string cli(const Words& command, int exit_code = 0) const { return done(network_, command, exit_code).output; }
+  /// Runs `kimberlited rescue` on a stopped node, checks its exit status, and returns its output.
+  std::string rescue(const std::string& code, Words command, int exit_code = 0) const {
+    command.insert(command.begin(), "rescue");
+    command.insert(command.end(), {"--config", network_.configuration(code).string()});
+    const auto printed = DaemonNetwork::run_daemon(command);
+    EXPECT_EQ(printed.exit_code, exit_code) << printed.output;
+    return printed.output;
+  }
+
+  void stop(const Words& codes) {
+    for (const std::string& code : codes)
+      if (network_.runs(code)) network_.signal(code, SIGTERM);
+  }
+  /// Starts the nodes and waits until they respond, whether or not they have a quorum.
+  void start(const Words& codes) {
+    for (const std::string& code : codes) network_.start(code);
+    for (const std::string& code : codes) ASSERT_TRUE(network_.wait_ready(code, kPatienceMs, false)) << code;
+  }
+  /// Finalizes one block with certificate `number`, and waits until every running node has it.
+  void finalize(const std::string& code, std::uint64_t number) {
+    commit(network_, code, number);
+    ASSERT_TRUE(network_.wait_equal(test::must(network_.client(code).status())->final_height(), kPatienceMs))
+        << network_.describe();
+  }
+
+  void back_up(const std::string& code, const std::string& name) const {
+    std::filesystem::copy(data(code), file(code + "." + name), std::filesystem::copy_options::recursive);
+  }
+  void restore(const std::string& code, const std::string& name) const {
+    std::filesystem::remove_all(data(code));
+    std::filesystem::copy(file(code + "." + name), data(code), std::filesystem::copy_options::recursive);
+  }
+
+  /// Makes the statements of stopped nodes, and returns their files.
+  Words statements(const Words& codes) const {
+    Words files;
+    for (const std::string& code : codes) {
+      files.push_back(file(code + ".statement"));
+      rescue(code, {"testify", "--out", files.back()});
+    }
+    return files;
+  }
+  /// Makes new node keys and their signed registrations with the help of a running node, and returns the files.
+  Words registrations(const std::string& running, const Words& codes) const {
+    Words files;
+    for (const std::string& code : codes) {
+      files.push_back(file(code + ".registration"));
+      cli({"keys", "new", file(code + ".key")});
+      cli({"--node", network_.address(running).grpc, "node", "register", file(code + ".key"), "--as", code, "--save",
+           files.back()});
+    }
+    return files;
+  }
+  /// Gives a stopped node an empty data folder and the key that registrations() made.
+  void replace_machine(const std::string& code) const {
+    std::filesystem::remove_all(data(code));
+    install_key(code);
+  }
+  void install_key(const std::string& code) const {
+    std::filesystem::copy_file(file(code + ".key"), network_.node_folder(code) / "node.key",
+                               std::filesystem::copy_options::overwrite_existing);
+  }
+
+  std::string propose(const std::string& code, const std::string& name, const std::vector<Words>& arguments,
+                      int exit_code = 0) const {
+    Words command{"propose", "--out", file(name)};
+    for (const Words& some : arguments) command.insert(command.end(), some.begin(), some.end());
+    return rescue(code, command, exit_code);
+  }
+  void sign(const std::string& name, const Words& codes) const {
+    for (const std::string& code : codes) cli({"network", "rescue", file(name), "--as", code});
+  }
+
+  bool comes_to_vote_in(const std::string& code, std::uint64_t epoch) {
+    return wait_until(kPatienceMs, [&] {
+      const auto status = network_.client(code).status();
+      return status && status->epoch() == epoch && status->validator();
+    });
+  }
+
+  ReadyNetwork network_;
+};
+
+}  // namespace kimberlite::cluster
