@@ -1,5 +1,4 @@
 // What nodes do when a signed disaster recovery contradicts a final block.
-#include <algorithm>
 #include <boost/json.hpp>
 
 #include "tests/cluster/recovery/recovery_fixture.h"
@@ -109,13 +108,14 @@ TEST_F(RecoveryConflict, AnOperatorCanDecideForTheNodesOwnLog) {
   EXPECT_THAT(rescue("EC", {"dismiss", std::string(fingerprint.size(), '0')}, kDaemonRefuses),
               HasSubstr("no conflict"));
   rescue("EC", {"dismiss", fingerprint});
+  const std::size_t restart = read(network_.log_file("EC")).size();
   start({"EC"});
-  // A peer sends the recovery as soon as it connects.
-  ASSERT_TRUE(wait_until(kPatienceMs, [&] {
-    const auto status = test::must(network_.client("EC").status());
-    return std::ranges::count_if(status->peers(), &v1::PeerStatus::connected) >= 2;
-  }));
-  EXPECT_TRUE(test::must(network_.client("EC").status())->validator()) << cli({"status"});
+  // Each peer sends the recovery when it connects. It then disconnects, because EC signs a checkpoint of another log.
+  for (const std::string code : {"AE", "IN"})
+    ASSERT_TRUE(wait_until(kPatienceMs, [&] {
+      return read(network_.log_file("EC")).substr(restart).contains("peer_connected participant=" + code);
+    }));
+  EXPECT_TRUE(test::must(network_.client("EC").status())->validator());
   EXPECT_FALSE(warnings("EC").contains("recovery"));
   EXPECT_EQ(test::must(network_.client("EC").status())->epoch(), 1U);
   EXPECT_TRUE(test::must(network_.client("EC").value("certificate/BW-0000002"))->has_value());
