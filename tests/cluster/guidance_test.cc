@@ -362,5 +362,38 @@ TEST(GuidanceOfRules, KnowsTheNumberThatBeganOnAReplayNetwork) {
   EXPECT_TRUE(may_note());
 }
 
+TEST_F(Guidance, ThePublicCheckKnowsEveryEarlierWeightAndNoOther) {
+  const std::string number = shipped();
+  done(network_, {"arrive", number});
+  done(network_, {"hold", number, "--cause", "weight"});
+  for (const std::string carats : {"101.00", "102.00"})
+    done(network_,
+         {"correct", number, "--carats", carats, "--hs", "710231:" + carats + ":10000.00", "--cause", "typo"});
+  cli::HttpGet http(network_.address("BW").http, kHttpMs);
+  const auto verdict = [&](const std::string& carats) {
+    const json::value answer = json::parse(http.get("/v1/check?number=" + number + "&carats=" + carats).value());
+    return json::value_to<std::string>(answer.at("rows").at(0).at("weight"));
+  };
+  ASSERT_TRUE(wait_until(kPatienceMs, [&] {
+    return http.get("/v1/check?number=" + number + "&carats=102.00").value_or("").contains(R"("weight":"valid")");
+  }));
+  for (const char* earlier : {"100.00", "101.00"}) EXPECT_EQ(verdict(earlier), "corrected") << earlier;
+  for (const char* forged : {"101.50", "800.00"}) EXPECT_EQ(verdict(forged), "altered") << forged;
+}
+
+TEST_F(Guidance, ThePublicCheckAcceptsANumberAsPeopleTypeIt) {
+  const std::uint64_t serial = next_number();
+  commit(network_, "BW", serial);
+  const std::string digits = test::certificate_number("BW", serial).substr(3);
+  cli::HttpGet http(network_.address("BW").http, kHttpMs);
+  for (const char* prefix : {"BW-", "BW", "bw+", "BW%2F", "%20BW%E2%80%93"}) {
+    const std::string answer = http.get("/v1/check?number=" + (prefix + digits)).value();
+    EXPECT_TRUE(answer.contains(R"("number":"BW-)" + digits + R"(","genuine":"yes")")) << prefix << answer;
+  }
+  const Error too_short = test::error_of(http.get("/v1/check?number=BW-" + std::to_string(serial)));
+  EXPECT_EQ(too_short.reason, Reason::MALFORMED_NUMBER);
+  EXPECT_TRUE(too_short.message.contains("did you mean BW-" + digits)) << too_short.message;
+}
+
 }  // namespace
 }  // namespace kimberlite::cluster

@@ -60,6 +60,21 @@ TEST(Operator, TheDoctorSaysWhatToMend) {
   EXPECT_NE(DaemonNetwork::run_daemon(doctor).output.find("is it running?"), std::string::npos);
 }
 
+TEST(Operator, TheNodeCreatesItsNotesFileAndReportsDamageToIt) {
+  ReadyNetwork network({.nodes = 2, .voters = 1});
+  const std::filesystem::path notes = network.node_folder("BW") / "data" / "notes.sqlite";
+  EXPECT_TRUE(wait_until(kPatienceMs, [&] { return read(notes).contains("CREATE TABLE notes"); }));
+  network.signal("BW", SIGTERM);
+  write(notes, std::string(4'096, 'x'));
+  network.start("BW");
+  const std::string warning = "notes.sqlite cannot be opened";
+  ASSERT_TRUE(wait_until(kPatienceMs, [&] { return read(network.log_file("BW")).contains(warning); }));
+  EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+    return DaemonNetwork::run_daemon({"doctor", "--config", network.configuration("BW").string()})
+        .output.contains(warning);
+  }));
+}
+
 TEST(Operator, UnderAServiceManagerANodeWaitsForItsPort) {
   namespace ip = boost::asio::ip;
   DaemonNetwork network({});
