@@ -17,7 +17,8 @@ add_executable(cluster_tests
   keys/epochs_test.cc keys/lost_keys_test.cc members_test.cc readers_test.cc registers_test.cc
   old_network_test.cc operator_test.cc plenary_test.cc second_signature.cc secrets_test.cc snapshot_join_test.cc streams_test.cc submission_stream_test.cc tables_test.cc
   tampering_test.cc too_old_node_test.cc raw_call.cc raw_http2.cc
-  ../unit/api/http_client.cc ../unit/net/raw_peer.cc)
+  ../unit/api/http_client.cc ../unit/net/raw_peer.cc
+  reading/applicant_test.cc reading/download_test.cc reading/reader_clock_test.cc)
 target_link_libraries(cluster_tests PRIVATE
   kimberlite_warnings cluster_network kimberlite_net gRPC::grpc++ OpenSSL::SSL PkgConfig::sodium GTest::gtest_main)
 target_compile_definitions(cluster_tests PRIVATE
