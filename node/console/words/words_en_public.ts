@@ -177,6 +177,7 @@ export const publicEnglish = {
   name_used_for: 'used for',
   name_flow: 'direction',
   name_quarter: 'quarter',
+  name_first_quarter: 'from quarter',
   name_certificates: 'certificates',
   name_unit: 'unit',
   name_watch: 'watched',
