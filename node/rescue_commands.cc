@@ -103,7 +103,7 @@ bool operator_confirms(const runtime::Statement& statement) {
   std::cerr
       << describe(statement)
       << "\nWARNING: a statement cannot be undone. This node stops voting until the epoch ends. Continue only if\n"
-         "the network has lost its quorum for good, and this node's disk was not restored from a backup.\n"
+         "the network has permanently lost its quorum, and this node's disk was not restored from a backup.\n"
          "Make the statement? [y/N] "
       << std::flush;
   std::string response;
@@ -214,7 +214,7 @@ using Command = Result<void> (*)(const runtime::Configuration&, const Arguments&
 }  // namespace
 
 void add_rescue_commands(CLI::App& app, std::string& configuration, std::function<Result<void>()>& chosen) {
-  auto* rescue = app.add_subcommand("rescue", "recover a network that has lost its quorum for good");
+  auto* rescue = app.add_subcommand("rescue", "recover a network that has permanently lost its quorum");
   rescue->require_subcommand(1);
   const auto arguments = std::make_shared<Arguments>();
   const auto add = [&](const char* name, const char* help, Command run) {

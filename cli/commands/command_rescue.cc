@@ -120,7 +120,7 @@ ExitCode rescue(const Context& context, const RescueOptions& options) {
 
 void add_rescue_command(CLI::App& app, Context& context) {
   auto* command = app.get_subcommand("network")->add_subcommand(
-      "rescue", "Check and sign a proposal to recover a network that has lost its quorum for good");
+      "rescue", "Check and sign a proposal to recover a network that has permanently lost its quorum");
   const auto options = std::make_shared<RescueOptions>();
   command->add_option("FILE", options->file, "the proposal, as `kimberlited rescue propose` writes it")->required();
   auto* party = command->add_option("--as", options->party, "participant whose root key, in the home, signs it")

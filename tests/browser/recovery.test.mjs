@@ -43,6 +43,6 @@ for (const path of ['certificate/BW-0000001', 'record/participant/BW']) {
   test(`/${path} names the root keys that signed the recovery`, async () => {
     await browser.go(`http://${network.nodes.BW}/${path}`);
     await browser.see('Disaster recovery on');
-    await browser.see('the root keys of AE, BW, IN appointed new nodes');
+    await browser.see('Root keys that signed it: AE, BW, IN');
   });
 }

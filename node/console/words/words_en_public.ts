@@ -82,7 +82,7 @@ export const publicEnglish = {
   name_chair: 'Chair',
   name_participant: 'participant',
   name_meeting: 'meeting',
-  trust_recovery: 'Disaster recovery on {time}: the root keys of {who} appointed new nodes.',
+  trust_recovery: 'Disaster recovery on {time}. Root keys that signed it: {who}',
   trust_fingerprint: 'Fingerprint of the network: {digits}',
   trust_network: 'This node shows another network than the one that this browser saw here before.',
   trust_none: 'Not checked: {why}',
