@@ -85,6 +85,15 @@ Result<void> open_journal(Startup& out, const std::filesystem::path& folder) {
   return {};
 }
 
+Result<void> set_up_signature_checks(const Configuration& configuration) {
+  TRY(check_signature_library());
+  frequent_signers().set_libsodium_only(configuration.libsodium_only);
+  if (configuration.libsodium_only) return {};
+  auto checked = check_fast_verification();
+  if (!checked) checked.error().message += ". Set node.libsodium_only = true, and report this fault of the build";
+  return checked;
+}
+
 }  // namespace
 
 Result<SecretKey> read_key_file(const std::filesystem::path& file) {
@@ -139,7 +148,7 @@ Result<void> check_clock(TimeMs now, TimeMs newest_block) {
 }
 
 Result<Identity> read_identity(const Configuration& configuration) {
-  TRY(check_signature_library());
+  TRY(set_up_signature_checks(configuration));
   auto document = read_file(configuration.genesis_file, "the genesis document");
   if (!document) return std::unexpected(document.error());
   auto genesis = parse_genesis(*document);

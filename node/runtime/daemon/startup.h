@@ -19,7 +19,8 @@ struct Identity {
   GenesisDocument genesis;
   SecretKey key;
 };
-/// Reads the genesis document and the key file. BAD_CONFIGURATION, UNKNOWN_KEY, or as parse_genesis.
+/// Tests signature verification, applies node.libsodium_only to the process, and reads the genesis document and the key
+/// file. Errors: BAD_CONFIGURATION, UNKNOWN_KEY, or those of parse_genesis.
 Result<Identity> read_identity(const Configuration& configuration);
 
 /// Everything that a start needs, checked.
