@@ -1,6 +1,7 @@
 #include "tests/cluster/liar.h"
 
 #include <algorithm>
+#include <atomic>
 #include <csignal>
 #include <random>
 #include <system_error>
@@ -34,7 +35,8 @@ std::string framed(const v1::PeerMessage& message) {
 }
 
 std::string random_bytes(std::size_t bytes) {
-  thread_local std::mt19937_64 generator{std::random_device{}()};
+  static std::atomic<std::uint64_t> next_seed{1};
+  thread_local std::mt19937_64 generator{next_seed++};
   std::string out;
   while (out.size() < bytes) {
     const std::uint64_t word = generator();

@@ -10,9 +10,9 @@ namespace {
 using boost::asio::ip::tcp;
 
 // Below the ports that the system gives to outgoing connections (from 32,768 on): one of those could take the port of
-// a node while it is down.
-constexpr unsigned kFirstPort = 12'000;
-constexpr unsigned kRanges = 68;
+// a node while it is down. Lower ports are for the browser tests and the shell tests, which have fixed ones.
+constexpr unsigned kFirstPort = 12'300;
+constexpr unsigned kRanges = 67;
 
 bool listen(tcp::acceptor& acceptor, std::uint16_t port) {
   boost::system::error_code error;

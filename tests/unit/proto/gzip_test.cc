@@ -10,7 +10,8 @@ namespace {
 constexpr std::size_t kOpenedBytesMax = 1'000'000;
 
 TEST(Gzip, WhatWasCompressedOpens) {
-  rc::check([](const std::string& bytes) { RC_ASSERT(gunzip(gzip(bytes), kOpenedBytesMax).value() == bytes); });
+  EXPECT_TRUE(
+      rc::check([](const std::string& bytes) { RC_ASSERT(gunzip(gzip(bytes), kOpenedBytesMax).value() == bytes); }));
   const std::string long_one(kOpenedBytesMax, 'x');
   EXPECT_LT(gzip(long_one).size(), kOpenedBytesMax / 100);
   EXPECT_EQ(gunzip(gzip(long_one), kOpenedBytesMax), long_one);

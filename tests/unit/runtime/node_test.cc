@@ -305,11 +305,18 @@ TEST(Node, AnEmptyFolderIsShownTheVotesOfItsKey) {
     return network.node("AE").status().core.replica.why.starts_with("waiting for votes");
   };
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kPatienceMs);
+  // AE is the only peer left, so a signature that BW verifies from now on is AE's vote.
+  const auto verified_by_bw = [&] {
+    constexpr std::string_view kMetric = "\nkimberlite_signatures_verified_total ";
+    const std::string metrics = network.node("BW").metrics();
+    return std::stod(metrics.substr(metrics.find(kMetric) + kMetric.size()));
+  };
+  const double verified_before = verified_by_bw();
   network.submit("BW", network.issue("BW", "EC", 1), 100);
-  while (!waits_for_votes() && std::chrono::steady_clock::now() < deadline)
+  while ((!waits_for_votes() || verified_by_bw() == verified_before) && std::chrono::steady_clock::now() < deadline)
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
   ASSERT_TRUE(waits_for_votes()) << network.node("AE").status().core.replica.why;
-  std::this_thread::sleep_for(std::chrono::seconds(1));  // until BW has them
+  ASSERT_GT(verified_by_bw(), verified_before);
   network.stop("AE");
   std::filesystem::remove_all(network.configuration("AE").data_dir);
   network.start("EC");
