@@ -1,6 +1,6 @@
 # Kimberlite: one target a room, and who may link (and so include) whom. README.md says how to build and run.
 cmake_minimum_required(VERSION 3.25)
-project(kimberlite VERSION 0.3.0 LANGUAGES CXX)
+project(kimberlite VERSION 0.3.1 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
