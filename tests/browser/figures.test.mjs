@@ -4,16 +4,14 @@ import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {issue, nodes, send} from './office.mjs';
+import {issue, nodes, rowsAt, send} from './office.mjs';
 
 const page = `http://${nodes.BW}/figures`;
 const year = String(new Date().getUTCFullYear());
 const {english} = await import(process.env.WORDS);
 let browser;
 
-async function rowsOf(question) {
-  return (await (await fetch(`http://${nodes.BW}/v1/${question}`)).json()).rows;
-}
+const rowsOf = (query) => rowsAt(nodes.BW, query);
 /// What the node has for these conditions, as the page says it.
 async function carats(conditions) {
   const [{centicarats}] = await rowsOf(`flows?${conditions}&sums=`);

@@ -9,6 +9,22 @@ export function kimberlite(...args) {
   return execFileSync(process.env.KIMBERLITE, ['--home', home, ...args], {encoding: 'utf8'});
 }
 
+const queryTriesMax = 600;
+
+/// Returns the rows of a query such as "certificates?exporter=BW", from tables that have the node's newest block. A
+/// node responds with 503 while a page's own queries keep it busy, so the request is repeated as the pages repeat
+/// theirs.
+export async function rowsAt(node, query) {
+  const {final_height: height} = await (await fetch(`http://${node}/v1/status`)).json();
+  for (let tries = 1;; ++tries) {
+    const response = await fetch(`http://${node}/v1/${query}${query.includes('?') ? '&' : '?'}wait_for=${height}`);
+    const body = await response.text();
+    if (response.ok) return JSON.parse(body).rows;
+    if (response.status !== 503 || tries === queryTriesMax) throw new Error(`${query}: ${response.status} ${body}`);
+    await new Promise((resolve) => setTimeout(resolve, 100));
+  }
+}
+
 export function keyFile(participant, key) {
   return `${home}/keys/${participant}/${key}.key`;
 }

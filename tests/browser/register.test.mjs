@@ -8,7 +8,7 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
 import {Desk} from './desk.mjs';
-import {issue, keyFile, nodes, send} from './office.mjs';
+import {issue, keyFile, nodes, rowsAt, send} from './office.mjs';
 
 const day = new Date().toISOString().slice(0, 10);
 const [year, month, date] = day.split('-');
@@ -81,7 +81,7 @@ test('a register in French is read, shown with its sums, and signed', async () =
   const {carats, usd, importer, hs} = await certificate('IN-0000302');
   assert.deepEqual([carats, usd, importer, hs[0].hs], ['10000.25', '1088000.00', 'EC', '710210']);
   // The code on a paper holds the envelope of its certificate alone.
-  const {rows} = await ask('events?action=cert.issue&number.from=IN-0000301&number.to=IN-0000302');
+  const rows = await rowsAt(nodes.IN, 'events?action=cert.issue&number.from=IN-0000301&number.to=IN-0000302');
   assert.equal(new Set(rows.map((event) => event.envelope ?? event.log_index)).size, 2);
 });
 

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {issue, kimberlite, nodes, send} from './office.mjs';
+import {issue, kimberlite, nodes, rowsAt, send} from './office.mjs';
 
 const {states, verdicts} = await (await fetch(`http://${nodes.IN}/v1/schema`)).json();
 /// What brings a certificate from India to the European Community there. It expires by the day alone: the tests of the
@@ -72,7 +72,7 @@ test('every state gives the order that belongs to it', async () => {
     await browser.see(title);
     await browser.see(order.split('{')[0].trim());
     assert.equal(await verdictShown(), `verdict ${colour}`, state);
-    const [row] = (await (await fetch(`http://${nodes.IN}/v1/check?number=${number}`)).json()).rows;
+    const [row] = await rowsAt(nodes.IN, `check?number=${number}`);
     assert.equal(row.verdict, verdict, state);
     assert.doesNotMatch(row.text + row.order, /[{}]/);
     const {paper} = JSON.parse(kimberlite('--json', 'show', number));
@@ -112,7 +112,7 @@ test('a corrected certificate is not called forged by its own code', async () =>
 test('the code of a receipt lets no goods through', async () => {
   const number = certificateIn('confirmed');
   await browser.until('the receipt in the tables of that node', async () => {
-    const {rows} = await (await fetch(`http://${nodes.EC}/v1/certificates?number=${number}`)).json();
+    const rows = await rowsAt(nodes.EC, `certificates?number=${number}`);
     return rows[0]?.received;
   });
   await browser.go(`http://${nodes.EC}/paper/${number}?receipt`);

@@ -5,15 +5,14 @@ import {tmpdir} from 'node:os';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {keyFile, kimberlite, nodes, send} from './office.mjs';
+import {keyFile, kimberlite, nodes, rowsAt, send} from './office.mjs';
 
 const issued = 1_020;
 let browser;
 
 /// What the ledger has of these: the row of sums.
 async function sums(table, conditions) {
-  const {rows} = await (await fetch(`http://${nodes.BW}/v1/${table}?${conditions}&sums=`)).json();
-  return rows[0];
+  return (await rowsAt(nodes.BW, `${table}?${conditions}&sums=`))[0];
 }
 const shown = (value) => value.toLocaleString('en');
 
