@@ -30,11 +30,11 @@ using testing::HasSubstr;
 /// What takes the place of a reader.
 class RegisterReader : public testing::Test {
  protected:
-  Result<std::string> ask(const std::string& script) {
+  Result<std::string> ask(const std::string& script, std::chrono::seconds time = std::chrono::minutes(2)) {
     const auto program = folder_.path() / "reader";
     write(program, "#!/bin/sh\n" + script + "\n");
     std::filesystem::permissions(program, std::filesystem::perms::owner_all);
-    return ask_reader("{}\n", {.time = std::chrono::seconds(1), .program = program.string()});
+    return ask_reader("{}\n", {.time = time, .program = program.string()});
   }
 
  private:
@@ -57,7 +57,8 @@ TEST_F(RegisterReader, HasNoFileOfWhoAsks) {
 }
 
 TEST_F(RegisterReader, EndsInASentenceHoweverItEnds) {
-  EXPECT_THAT(test::error_of(ask("exec sleep 60")).message, HasSubstr("takes more than 1 seconds to read"));
+  EXPECT_THAT(test::error_of(ask("exec sleep 60", std::chrono::seconds(1))).message,
+              HasSubstr("takes more than 1 seconds to read"));
   EXPECT_THAT(test::error_of(ask("echo '{\"lines\":['; kill -SEGV $$")).message, HasSubstr("or is damaged"));
   EXPECT_THAT(test::error_of(ask("exec yes")).message, HasSubstr("takes more than 64 MB to show"));
   EXPECT_EQ(test::error_of(ask_reader("{}\n", {.program = "/nothing"})).reason, Reason::UNAVAILABLE);
