@@ -111,21 +111,25 @@ bool operator_confirms(const runtime::Statement& statement) {
   return response == "y" || response == "Y" || response == "yes";
 }
 
+/// With `confirms`, a statement for a drill shows the operator what the real one will say.
+Result<runtime::Statement> make_statement(const runtime::StoppedNode& node, const Arguments& arguments, bool confirms) {
+  if (confirms) {
+    auto preview = runtime::testify(node, {.now = runtime::wall_now_ms(), .new_key = arguments.new_key, .drill = true});
+    if (!preview) return preview;
+    if (!operator_confirms(*preview))
+      return fail(Reason::BAD_REQUEST, "", "the statement was not confirmed, and nothing has changed");
+  }
+  return runtime::testify(node,
+                          {.now = runtime::wall_now_ms(), .new_key = arguments.new_key, .drill = arguments.dry_run});
+}
+
 Result<void> testify(const runtime::Configuration& configuration, const Arguments& arguments) {
   TRY(check_writable(arguments.out));
   const bool confirms = !arguments.dry_run && !arguments.yes && isatty(STDIN_FILENO) == 1 && isatty(STDERR_FILENO) == 1;
   Result<runtime::Statement> statement;
   TRY(with_stopped_node(configuration, [&](const runtime::StoppedNode& node) -> Result<void> {
-    const auto make = [&](bool drill) {
-      return statement = runtime::testify(node, {runtime::wall_now_ms(), arguments.new_key, drill});
-    };
-    if (confirms) {
-      TRY(make(true));
-      if (!operator_confirms(*statement))
-        return fail(Reason::BAD_REQUEST, "", "the statement was not confirmed, and nothing has changed");
-    }
-    TRY(make(arguments.dry_run));
-    return {};
+    statement = make_statement(node, arguments, confirms);
+    return statement ? Result<void>() : std::unexpected(statement.error());
   }));
   if (!confirms) std::cout << describe(*statement);
   TRY(write(arguments.out, statement->bytes));
