@@ -117,11 +117,14 @@ test('without a line the code tells whose key signed it', async () => {
   await scan(signedBy(newcomer.key, sealed));
   await browser.see('The authority (India) signed');
 
-  // Its last day is 60 days from now, in the field before the traders.
+  // Its last day is 60 days after its issue, which was yesterday if midnight has just passed. The field stands before
+  // the traders.
   const varint = (value) => [value & 127 | 128, value >> 7 & 127 | 128, value >> 14];
-  const lastDay = Math.floor(Date.now() / 86_400_000) + 60;
+  const today = Math.floor(Date.now() / 86_400_000);
   const hundredDaysAgo = (payload) => {
-    const at = payload.indexOf(Buffer.from([0x60, ...varint(lastDay)]));
+    const placeOf = (day) => payload.indexOf(Buffer.from([0x60, ...varint(day)]));
+    const lastDay = placeOf(today + 60) > 0 ? today + 60 : today + 59;
+    const at = placeOf(lastDay);
     assert.ok(at > 0, 'the day of expiry stands in the code');
     payload.set(varint(lastDay - 160), at + 1);
     return payload;
