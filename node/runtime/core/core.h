@@ -171,8 +171,7 @@ class Core {
   [[nodiscard]] CoreStatus status() const;
   /// Probes validators that have been silent, and marks those that do not respond as offline. Call it once a second.
   void check_peer_liveness();
-  /// Addresses of validators that are not reached, if they are too many for this node to learn what is final; else
-  /// none.
+  /// Returns the addresses of the validators that are not connected, if the node lacks a quorum without them.
   [[nodiscard]] std::vector<std::string> out_of_reach() const;
   /// Tells which nodes vote in a later epoch than ours, so that they are let in.
   void know_validators(const EpochSets& epochs);

@@ -61,7 +61,8 @@ void Core::name_peers() {
             {{"peers", static_cast<std::uint64_t>(lost)}, {"why", "more keys than a process can name: start it anew"}});
 }
 
-// One honest validator is enough to learn from: with f + 1 of them that is sure.
+// A node needs a weak quorum of peers to be sure of an honest one. Without a quorum it must also look further: the
+// nodes that it reaches may all have been replaced by a recovery that none of them has seen.
 std::vector<std::string> Core::out_of_reach() const {
   std::vector<std::string> addresses;
   std::size_t reached = 0;
@@ -73,7 +74,9 @@ std::vector<std::string> Core::out_of_reach() const {
     else if (!peer.address.empty() && std::ranges::find(addresses, peer.address) == addresses.end())
       addresses.push_back(peer.address);
   }
-  return reached >= membership_.validators().weak_quorum_size() ? std::vector<std::string>() : addresses;
+  const ValidatorSet& validators = membership_.validators();
+  const bool enough = reached >= validators.weak_quorum_size() && reached + 1 >= validators.quorum_size();
+  return enough ? std::vector<std::string>() : addresses;
 }
 
 void Core::know_validators(const EpochSets& epochs) {

@@ -100,6 +100,16 @@ TEST_F(RecoveryConflict, ANodeWithADiscardedBlockHaltsAndBothSidesKeepEvidence) 
   EXPECT_THAT(warnings("EC"), HasSubstr("discarded the final block"));
 }
 
+// The others do not connect to a key that the recovery retired. Whichever way the node reaches them, it must halt.
+TEST_F(RecoveryConflict, ANodeThatTheRecoveryReplacedHaltsWhenItReturns) {
+  finalize("BW", 2);
+  stop(network_.codes());
+  for (const std::string code : {"AE", "IN"}) restore(code, "backup");
+  recover();
+  start({"IN", "BW"});
+  expect_halted("BW");
+}
+
 TEST_F(RecoveryConflict, AnOperatorCanDecideForTheNodesOwnLog) {
   const std::string fingerprint = fork();
   start({"EC"});
@@ -166,7 +176,8 @@ TEST_F(RecoveryConflict, ARecoveryByEndedRootKeysStopsNothing) {
   stop({"IN"});
   restore("IN", "recovered");
   start({"IN"});
-  for (const std::string code : {"AE", "BW", "EC"}) {
+  // The recovery retires BW's key, so IN may not connect to BW.
+  for (const std::string code : {"AE", "EC"}) {
     EXPECT_TRUE(comes_to_warn(code, "root keys that signed it have ended")) << code << ": " << warnings(code);
     EXPECT_TRUE(get(code, "/v1/check?number=BW-0000002")) << code;
   }
