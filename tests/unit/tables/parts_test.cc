@@ -14,7 +14,8 @@ namespace kimberlite::tables {
 namespace {
 
 TEST(Parts, WhatNeitherTheLogNorTheStateFillsHasAViewThatCountsIt) {
-  std::set<std::string> filled{"events", "tables"};
+  // The epoch links fill recovery_signatures each time the tables are opened.
+  std::set<std::string> filled{"events", "recovery_signatures", "tables"};
   for (const RecordKind& kind : record_kinds())
     for (const MessageTable& table : record_tables(kind)) filled.insert(table.name);
   for (const EventKind& kind : event_kinds())
