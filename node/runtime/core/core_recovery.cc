@@ -16,7 +16,7 @@ void Core::take_rescue(std::size_t peer, const consensus::QuorumCertificate& cer
   if (!*end) return;
   log_event(Level::kWarn, "epoch_rescued", {{"epoch", certificate.epoch.value}, {"block", certificate.block.hex()}});
   pending_recovery_ = certificate;
-  catch_up_->start(certificate, **end);
+  catch_up_->start(certificate, *end);
 }
 
 // The peer has finalized another block than the one that ended that epoch here. Usually the peer is only behind.
