@@ -14,15 +14,30 @@ function portOf(driver) {
       const port = /started successfully on port (\d+)\./.exec(printed += text)?.[1];
       if (port) resolve(port);
     });
-    driver.on('error', reject).on('exit', () => reject(new Error(`chromedriver ended: ${printed}`)));
+    driver.on('error', reject).on('close', () => reject(new Error(`chromedriver ended: ${printed}`)));
   });
+}
+
+const driverStartsMax = 10;
+
+/// Starts chromedriver, and resolves to its process and address. The driver picks a free IPv6 port and exits if the
+/// same IPv4 port is in use, so it is started again in that case.
+async function startDriver() {
+  for (let starts = 1;; ++starts) {
+    const driver = spawn('chromedriver', ['--port=0', '--log-level=SEVERE'], {stdio: ['ignore', 'pipe', 'ignore']});
+    try {
+      return {driver, address: `http://127.0.0.1:${await portOf(driver)}`};
+    } catch (error) {
+      if (starts === driverStartsMax || !error.message.includes('port not available')) throw error;
+    }
+  }
 }
 
 export class Browser {
   /// `folder`: where the browser keeps what it remembers; without one it forgets. `settings`: Chromium's own, by name.
   static async open({folder, settings: prefs = {}} = {}) {
-    const driver = spawn('chromedriver', ['--port=0', '--log-level=SEVERE'], {stdio: ['ignore', 'pipe', 'ignore']});
-    const browser = new Browser(driver, `http://127.0.0.1:${await portOf(driver)}`);
+    const {driver, address} = await startDriver();
+    const browser = new Browser(driver, address);
     driver.stdout.unref();  // the browser inherits the pipe, and must not keep this process alive
     await browser.until('the driver answers', async () => (await browser.call('GET', '/status')).ready);
     const args = [
