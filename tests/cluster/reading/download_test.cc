@@ -59,7 +59,7 @@ class DownloadThroughNginx : public testing::Test {
     // Readers can open a new file before the node's writer has checked it, and that check would drop the test's view.
     // A block in the tables shows that the writer has finished.
     const auto submitted =
-        test::must(network_.client("BW").submit(network_.issue("BW", network_.codes().at(1), views_ + 1), kPatienceMs));
+        test::must(network_.client("BW").submit(network_.issue("BW", "EC", views_ + 1), kPatienceMs));
     const std::string target = "/v1/tables?wait_for=" + std::to_string(submitted->height());
     EXPECT_GT(submitted->height(), 0U);
     EXPECT_TRUE(wait_until(kPatienceMs, [&] { return http.get(target).has_value(); }));
