@@ -19,6 +19,7 @@ function portOf(driver) {
 }
 
 const driverStartsMax = 10;
+const typingAttemptsMax = 5;
 
 /// Starts chromedriver, and resolves to its process and address. The driver picks a free IPv6 port and exits if the
 /// same IPv4 port is in use, so it is started again in that case.
@@ -151,7 +152,17 @@ export class Browser {
        for (const event of ['input', 'change']) select.dispatchEvent(new Event(event, {bubbles: true}));`,
         name, value);
   }
+  /// Replaces the field's text. If the page redraws the field meanwhile, types into the new one.
   async type(selector, text) {
+    for (let attempts = 1;; ++attempts) {
+      try {
+        return await this.typeOnce(selector, text);
+      } catch (error) {
+        if (attempts === typingAttemptsMax || !error.message.startsWith('stale element reference')) throw error;
+      }
+    }
+  }
+  async typeOnce(selector, text) {
     const element = await this.find(selector);
     const isFile = await this.run('return arguments[0].type === "file"', {[elementKey]: element});
     if (!isFile) await this.call('POST', `${this.session}/element/${element}/clear`, {});
