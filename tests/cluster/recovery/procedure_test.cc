@@ -67,7 +67,8 @@ TEST_F(Rescue, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
 
   start({"BW", "AE", "IN"});
   for (const std::string& code : network_.codes()) EXPECT_TRUE(comes_to_vote_in(code, 2)) << network_.describe();
-  // No event has been submitted in the new epoch yet.
+  // The new validators make a block without any event. Only a proof from that block on depends on the recovery.
+  ASSERT_TRUE(network_.wait_equal(5, kPatienceMs)) << network_.describe();
   cli({"--timeout", "60", "prove", "BW-0000001", "--out", file("proof")});
   finalize("IN", 4);
   network_.signal("BW", SIGKILL);
