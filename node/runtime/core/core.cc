@@ -348,7 +348,7 @@ void Core::told_more_work() {
 void Core::arm_heartbeat() {
   heartbeat_due_ = false;
   const std::int64_t due = execution_.final_state().tip().block_time_ms.value + parts_.heartbeat_ms;
-  // No checkpoint covers a recovery block, because its signers are lost. Proofs need a block of the new validators.
+  // Too few old validators may be left to sign a checkpoint of a recovery block. Proofs then need a newer block.
   const bool just_recovered = newest_recovery_ && newest_recovery_->block == execution_.final_state().tip().block;
   const std::int64_t wait = just_recovered ? 0 : std::max<std::int64_t>(due - wall_now_ms().value, 0);
   // At genesis of a past year the block time says nothing: count from now.
