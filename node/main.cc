@@ -112,16 +112,14 @@ struct Serving {
 
 Result<Serving> start(const runtime::Configuration& configuration, const std::function<void(const Error&)>& ended) {
   Serving serving;
-  auto node = runtime::Node::start(configuration, software(), ended);
-  if (!node) return std::unexpected(node.error());
-  serving.node = *std::move(node);
+  TRY_ASSIGN(auto node, runtime::Node::start(configuration, software(), ended));
+  serving.node = std::move(node);
   const api::CertificateFiles certificate{configuration.tls_certificate_file, configuration.tls_key_file};
-  auto http = api::HttpServer::start(configuration.listen_http, api::http_parts_of(*serving.node), certificate);
-  if (!http) return std::unexpected(http.error());
-  serving.http = *std::move(http);
-  auto grpc = api::GrpcServer::start(configuration.listen_grpc, *serving.node, certificate);
-  if (!grpc) return std::unexpected(grpc.error());
-  serving.grpc = *std::move(grpc);
+  TRY_ASSIGN(auto http,
+             api::HttpServer::start(configuration.listen_http, api::http_parts_of(*serving.node), certificate));
+  serving.http = std::move(http);
+  TRY_ASSIGN(auto grpc, api::GrpcServer::start(configuration.listen_grpc, *serving.node, certificate));
+  serving.grpc = std::move(grpc);
   return serving;
 }
 

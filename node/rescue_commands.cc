@@ -49,9 +49,8 @@ Result<std::string> read_whole(const std::filesystem::path& file) {
 Result<std::vector<std::string>> read_all(const std::vector<std::string>& files) {
   std::vector<std::string> contents;
   for (const std::string& file : files) {
-    auto bytes = read_whole(file);
-    if (!bytes) return std::unexpected(bytes.error());
-    contents.push_back(*std::move(bytes));
+    TRY_ASSIGN(auto bytes, read_whole(file));
+    contents.push_back(std::move(bytes));
   }
   return contents;
 }
@@ -79,13 +78,11 @@ Result<void> write(const std::string& file, const std::string& bytes) {
 /// readable by root only. The store is opened as the owner of its folder, so that the service can read new files.
 Result<void> with_stopped_node(const runtime::Configuration& configuration,
                                const std::function<Result<void>(const runtime::StoppedNode&)>& work) {
-  auto identity = runtime::read_identity(configuration);
-  if (!identity) return std::unexpected(identity.error());
+  TRY_ASSIGN(auto identity, runtime::read_identity(configuration));
   return as_folder_owner(configuration.data_dir, [&]() -> Result<void> {
-    const auto node = runtime::prepare(*std::move(identity), configuration, runtime::wall_now_ms());
-    if (!node) return std::unexpected(node.error());
-    return work({node->genesis, configuration.participant, node->key, *node->store, node->journal.get(),
-                 node->follower_reason});
+    TRY_ASSIGN(const auto node, runtime::prepare(std::move(identity), configuration, runtime::wall_now_ms()));
+    return work(
+        {node.genesis, configuration.participant, node.key, *node.store, node.journal.get(), node.follower_reason});
   });
 }
 
@@ -152,26 +149,24 @@ Result<void> check_bounds(const runtime::StoppedNode& node, const RescuePlan& pl
 
 Result<void> propose(const runtime::Configuration& configuration, const Arguments& arguments) {
   TRY(check_writable(arguments.out));
-  const auto files = read_all(arguments.files);
-  if (!files) return std::unexpected(files.error());
+  TRY_ASSIGN(const auto files, read_all(arguments.files));
   Result<runtime::RecoveryProposal> proposal;
   std::optional<GenesisDocument> genesis;
   TRY(with_stopped_node(configuration, [&](const runtime::StoppedNode& node) -> Result<void> {
     genesis = node.genesis;
-    proposal = runtime::propose_rescue(node, runtime::wall_now_ms(), *files);
+    proposal = runtime::propose_rescue(node, runtime::wall_now_ms(), files);
     return proposal ? Result<void>() : std::unexpected(proposal.error());
   }));
   const RescuePlan& plan = proposal->plan;
   // The operator's files are read outside with_stopped_node, where they may be readable by root only.
-  const auto bounds = read_lower_bounds(arguments.bounds, read_whole, *genesis, plan.epochs);
-  if (!bounds) return std::unexpected(bounds.error());
-  if (!bounds->empty())
-    TRY(with_stopped_node(configuration, [&](const auto& node) { return check_bounds(node, plan, *bounds); }));
+  TRY_ASSIGN(const auto bounds, read_lower_bounds(arguments.bounds, read_whole, *genesis, plan.epochs));
+  if (!bounds.empty())
+    TRY(with_stopped_node(configuration, [&](const auto& node) { return check_bounds(node, plan, bounds); }));
   TRY(write(arguments.out, proposal->bytes));
   const std::string out = printable(arguments.out);
   std::cout << "The recovery keeps the log up to block " << plan.newest_kept().height.value << ", of "
             << format_time(plan.newest_kept().time_ms) << ".\n";
-  for (const LowerBound& bound : *bounds) std::cout << "It includes the log in " << printable(bound.source) << ".\n";
+  for (const LowerBound& bound : bounds) std::cout << "It includes the log in " << printable(bound.source) << ".\n";
   std::cout << "wrote " << out << ". Next: each participant "
             << (plan.is_drill()
                     ? "checks this drill (kimberlite network rescue " + out + " --as CODE --dry-run).\n"
@@ -180,11 +175,10 @@ Result<void> propose(const runtime::Configuration& configuration, const Argument
 }
 
 Result<void> carry_out(const runtime::Configuration& configuration, const Arguments& arguments) {
-  const auto files = read_all(arguments.files);
-  if (!files) return std::unexpected(files.error());
+  TRY_ASSIGN(const auto files, read_all(arguments.files));
   Result<RescuePlan> plan;
   TRY(with_stopped_node(configuration, [&](const runtime::StoppedNode& node) -> Result<void> {
-    plan = runtime::carry_out_rescue(node, *files, arguments.dry_run);
+    plan = runtime::carry_out_rescue(node, files, arguments.dry_run);
     return plan ? Result<void>() : std::unexpected(plan.error());
   }));
   std::cout << "epoch " << plan->last.epoch.value << (arguments.dry_run ? " would end" : " ended") << " with block "

@@ -112,22 +112,19 @@ LogSize claimed_log_size(std::string_view note) {
 
 Result<VerifiedCheckpoint> verify_checkpoint(std::string_view note, std::string_view origin,
                                              const ValidatorSet& validators, std::size_t needed) {
-  const Result<SignedNote> parsed = parse_note(note);
-  if (!parsed) return std::unexpected(parsed.error());
-  Result<Checkpoint> checkpoint = Checkpoint::from_text(parsed->text);
-  if (!checkpoint) return std::unexpected(std::move(checkpoint.error()));
-  if (checkpoint->origin != origin) {
+  TRY_ASSIGN(const SignedNote parsed, parse_note(note));
+  TRY_ASSIGN(Checkpoint checkpoint, Checkpoint::from_text(parsed.text));
+  if (checkpoint.origin != origin) {
     return fail(Reason::PROOF_INVALID, "origin",
-                "the checkpoint is of '" + checkpoint->origin + "', expected '" + std::string(origin) + "'");
+                "the checkpoint is of '" + checkpoint.origin + "', expected '" + std::string(origin) + "'");
   }
-  Result<std::vector<std::size_t>> signers = verify_note(*parsed, log_keys(validators, origin));
-  if (!signers) return std::unexpected(std::move(signers.error()));
-  if (signers->size() < needed) {
+  TRY_ASSIGN(std::vector<std::size_t> signers, verify_note(parsed, log_keys(validators, origin)));
+  if (signers.size() < needed) {
     return fail(Reason::NOT_ENOUGH_SIGNATURES, "",
-                std::to_string(signers->size()) + " of " + std::to_string(needed) +
-                    " signatures needed; missing: " + names_of_missing(validators, *signers));
+                std::to_string(signers.size()) + " of " + std::to_string(needed) +
+                    " signatures needed; missing: " + names_of_missing(validators, signers));
   }
-  return VerifiedCheckpoint{std::move(*checkpoint), std::move(*signers)};
+  return VerifiedCheckpoint{std::move(checkpoint), std::move(signers)};
 }
 
 }  // namespace kimberlite

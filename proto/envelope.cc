@@ -86,19 +86,17 @@ Digest envelope_id(std::string_view signed_bytes) {
 }
 
 Result<EnvelopePtr> open_envelope(std::string_view signed_bytes, const Digest& chain_id) {
-  Result<Opened> opened = open(signed_bytes, chain_id);
-  if (!opened) return std::unexpected(std::move(opened.error()));
-  if (!verify_tagged(opened->envelope->key(), kEnvelopeSignatureTag, opened->payload, opened->signature)) {
+  TRY_ASSIGN(Opened opened, open(signed_bytes, chain_id));
+  if (!verify_tagged(opened.envelope->key(), kEnvelopeSignatureTag, opened.payload, opened.signature)) {
     return fail(Reason::BAD_SIGNATURE, "signature",
-                "not a signature of key " + opened->envelope->key().hex() + " over this payload");
+                "not a signature of key " + opened.envelope->key().hex() + " over this payload");
   }
-  return std::move(opened->envelope);
+  return std::move(opened.envelope);
 }
 
 Result<EnvelopePtr> open_envelope_unverified(std::string_view signed_bytes, const Digest& chain_id) {
-  Result<Opened> opened = open(signed_bytes, chain_id);
-  if (!opened) return std::unexpected(std::move(opened.error()));
-  return std::move(opened->envelope);
+  TRY_ASSIGN(Opened opened, open(signed_bytes, chain_id));
+  return std::move(opened.envelope);
 }
 
 bool is_of_newer_rules(const Error& error) {

@@ -32,14 +32,12 @@ class LinkChecker {
         path_("epochs[" + std::to_string(epoch_.value - 1) + "]") {}
 
   Result<void> extend(EpochSets& known) const {
-    auto header = check_record();
-    if (!header) return std::unexpected(header.error());
-    TRY(check_finalization(*header));
-    auto next = check_set(header->next_validators);
-    if (!next) return std::unexpected(next.error());
-    known.closed.push_back(header->log_size());
+    TRY_ASSIGN(auto header, check_record());
+    TRY(check_finalization(header));
+    TRY_ASSIGN(auto next, check_set(header.next_validators));
+    known.closed.push_back(header.log_size());
     known.last_closing = block_digest(link_.record_leaf());
-    known.sets.push_back(*std::move(next));
+    known.sets.push_back(std::move(next));
     if (auto recovery = recovery_of(link_)) known.recoveries.push_back(*std::move(recovery));
     return {};
   }
@@ -80,9 +78,8 @@ class LinkChecker {
   }
 
   [[nodiscard]] Result<void> check_root_keys(const BlockHeader& header) const {
-    const auto end = check_rescue({chain_id_, voters_, epoch_, began_on_}, link_.finalization());
-    if (!end) return std::unexpected(end.error());
-    if (end->fits(header)) return {};
+    TRY_ASSIGN(const auto end, check_rescue({chain_id_, voters_, epoch_, began_on_}, link_.finalization()));
+    if (end.fits(header)) return {};
     return fail(Reason::PROOF_INVALID, ".rescue", "the record is another block than root keys may end the epoch with");
   }
 

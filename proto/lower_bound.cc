@@ -16,22 +16,20 @@ std::unexpected<Error> unverified(const std::string& source, const Error& why) {
 }
 
 Result<LowerBound> proof_bound(const std::string& file, const FileReader& read, const GenesisDocument& genesis) {
-  const auto bytes = read(file);
-  if (!bytes) return std::unexpected(bytes.error());
-  auto proven = verify_state_proof(*bytes, genesis);
+  TRY_ASSIGN(const auto bytes, read(file));
+  auto proven = verify_state_proof(bytes, genesis);
   if (!proven) return unverified(file, proven.error());
   return LowerBound{file, std::move(proven->checkpoint.checkpoint)};
 }
 
 Result<LowerBound> mirror_bound(const std::string& folder, const FileReader& read, const GenesisDocument& genesis) {
-  const auto note = read(std::filesystem::path(folder) / "checkpoint");
-  if (!note) return std::unexpected(note.error());
+  TRY_ASSIGN(const auto note, read(std::filesystem::path(folder) / "checkpoint"));
   // A mirror of a log in its first epoch has no file of links.
   const auto links = read(std::filesystem::path(folder) / kEpochsFile);
   if (!links && links.error().reason != Reason::NOT_FOUND) return std::unexpected(links.error());
   const auto epochs = walk_epochs(genesis, links.value_or(""));
   if (!epochs) return unverified(folder, epochs.error());
-  return checkpoint_bound(folder, *note, genesis, *epochs);
+  return checkpoint_bound(folder, note, genesis, *epochs);
 }
 
 /// Returns the root of the first `size` leaves, if `log` proves that they are a prefix of `known`.
@@ -68,7 +66,7 @@ Result<std::vector<LowerBound>> read_lower_bounds(const LowerBoundPaths& paths, 
                                                   const GenesisDocument& genesis, const EpochSets& epochs) {
   std::vector<LowerBound> bounds;
   const auto add = [&bounds](Result<LowerBound> bound) -> Result<void> {
-    if (!bound) return std::unexpected(bound.error());
+    TRY(bound);
     bounds.push_back(*std::move(bound));
     return {};
   };

@@ -95,9 +95,8 @@ Result<std::vector<Digest>> log_peaks(LogSize size, const NodeReader& read) {
   std::uint64_t begin = 0;
   for (unsigned level = 64; level-- > 0;) {
     if ((size.value >> level & 1U) == 0) continue;
-    Result<Digest> peak = read(level, begin >> level);
-    if (!peak) return std::unexpected(std::move(peak.error()));
-    peaks.push_back(*peak);
+    TRY_ASSIGN(Digest peak, read(level, begin >> level));
+    peaks.push_back(peak);
     begin += std::uint64_t{1} << level;
   }
   return peaks;
@@ -116,9 +115,8 @@ Result<std::vector<Digest>> inclusion_proof(LogIndex index, LogSize size, const 
   while (count > 1) {
     const std::uint64_t left = split_point(count);
     const bool go_left = index.value - begin < left;
-    Result<Digest> sibling = go_left ? range_root(begin + left, count - left, read) : range_root(begin, left, read);
-    if (!sibling) return std::unexpected(std::move(sibling.error()));
-    proof.push_back(*sibling);
+    TRY_ASSIGN(Digest sibling, go_left ? range_root(begin + left, count - left, read) : range_root(begin, left, read));
+    proof.push_back(sibling);
     begin += go_left ? 0 : left;
     count = go_left ? left : count - left;
   }
@@ -137,9 +135,8 @@ Result<std::vector<Digest>> consistency_proof(LogSize old_size, LogSize new_size
   while (old_count != count) {
     const std::uint64_t left = split_point(count);
     const bool go_left = old_count <= left;
-    Result<Digest> sibling = go_left ? range_root(begin + left, count - left, read) : range_root(begin, left, read);
-    if (!sibling) return std::unexpected(std::move(sibling.error()));
-    proof.push_back(*sibling);
+    TRY_ASSIGN(Digest sibling, go_left ? range_root(begin + left, count - left, read) : range_root(begin, left, read));
+    proof.push_back(sibling);
     if (go_left) {
       count = left;
     } else {
@@ -150,9 +147,8 @@ Result<std::vector<Digest>> consistency_proof(LogSize old_size, LogSize new_size
     }
   }
   if (!verifier_knows_old_root) {
-    Result<Digest> common = range_root(begin, count, read);
-    if (!common) return std::unexpected(std::move(common.error()));
-    proof.push_back(*common);
+    TRY_ASSIGN(Digest common, range_root(begin, count, read));
+    proof.push_back(common);
   }
   std::ranges::reverse(proof);
   return proof;

@@ -35,18 +35,16 @@ std::string sign_read_pass(const SecretKey& key, const Digest& chain_id, std::st
 Result<ReadPass> open_read_pass(std::string_view text, const Digest& chain_id) {
   const auto bytes = from_base64(text);
   if (!bytes) return fail(Reason::MALFORMED, "pass", "a reader's pass is padded base64");
-  const auto outside = read<v1::SignedReadPass>(*bytes);
-  if (!outside) return std::unexpected(outside.error());
-  const auto pass = read<v1::ReadPass>(outside->payload());
-  if (!pass) return std::unexpected(pass.error());
-  if (pass->chain_id() != chain_id.view())
+  TRY_ASSIGN(const auto outside, read<v1::SignedReadPass>(*bytes));
+  TRY_ASSIGN(const auto pass, read<v1::ReadPass>(outside.payload()));
+  if (pass.chain_id() != chain_id.view())
     return fail(Reason::WRONG_NETWORK, "pass",
-                "it is for the network " + to_hex(pass->chain_id()) + ", this is " + chain_id.hex());
-  const PublicKey key = PublicKey::from_bytes(outside->public_key()).value_or(PublicKey{});
-  const Signature signature = Signature::from_bytes(outside->signature()).value_or(Signature{});
-  if (!verify_tagged(key, kReadPassTag, outside->payload(), signature))
+                "it is for the network " + to_hex(pass.chain_id()) + ", this is " + chain_id.hex());
+  const PublicKey key = PublicKey::from_bytes(outside.public_key()).value_or(PublicKey{});
+  const Signature signature = Signature::from_bytes(outside.signature()).value_or(Signature{});
+  if (!verify_tagged(key, kReadPassTag, outside.payload(), signature))
     return fail(Reason::BAD_SIGNATURE, "pass", "its signature is not that of key " + key.hex());
-  return ReadPass{key, pass->party(), pass->node(), TimeMs{pass->until_ms()}};
+  return ReadPass{key, pass.party(), pass.node(), TimeMs{pass.until_ms()}};
 }
 
 }  // namespace kimberlite

@@ -159,10 +159,10 @@ Result<void> check_signatures(const EndingEpoch& ending, const v1::RescueProposa
   for (const v1::RootSignature& each : proposal.signatures()) {
     if (each.validator() >= ending.voters.size()) return fail(Reason::MALFORMED, "signatures", "not a validator's");
     const std::string& participant = ending.voters[each.validator()].participant;
-    const auto key = check_root(proposal.rescue().roots(static_cast<int>(each.validator())), participant, ground);
-    if (!key) return std::unexpected(key.error());
+    TRY_ASSIGN(const auto key,
+               check_root(proposal.rescue().roots(static_cast<int>(each.validator())), participant, ground));
     const auto signature = Signature::from_bytes(each.signature());
-    if (!signature || !verify_tagged(*key, kRescueTag, payload, *signature))
+    if (!signature || !verify_tagged(key, kRescueTag, payload, *signature))
       return fail(Reason::BAD_SIGNATURE, "signatures", "not the signature of the root key of " + participant);
     plan.signed_by.push_back(participant);
   }
@@ -175,8 +175,7 @@ Result<RescuedEnd> check_rescue(const EndingEpoch& ending, const v1::QuorumCerti
   v1::Rescue rescue;
   if (const Result<void> parsed = parse_strict(certificate.rescue(), rescue, kRescueLimits); !parsed)
     return fail(parsed.error().reason, ".rescue." + parsed.error().field, parsed.error().message);
-  auto ground = check_ground(ending, rescue, certificate.block());
-  if (!ground) return std::unexpected(ground.error());
+  TRY_ASSIGN(auto ground, check_ground(ending, rescue, certificate.block()));
   if (certificate.kind() != v1::VOTE_KIND_FINALIZE || certificate.epoch() != ending.epoch.value ||
       rescue.roots_size() != certificate.validators_size())
     return fail(Reason::PROOF_INVALID, ".rescue", "not of the epoch's last block, with a root key for each signature");
@@ -184,9 +183,8 @@ Result<RescuedEnd> check_rescue(const EndingEpoch& ending, const v1::QuorumCerti
   for (int i = 0; i < rescue.roots_size(); ++i) {
     const std::uint32_t signer = certificate.validators(i);
     if (signer >= ending.voters.size()) return fail(Reason::FIELD_OUT_OF_RANGE, ".validators", "not a validator");
-    const auto key = check_root(rescue.roots(i), ending.voters[signer].participant, ground->base);
-    if (!key) return std::unexpected(key.error());
-    keys[signer] = *key;
+    TRY_ASSIGN(const auto key, check_root(rescue.roots(i), ending.voters[signer].participant, ground.base));
+    keys[signer] = key;
   }
   TRY(check_quorum(ending.chain_id, certificate, kRescueTag, ending.voters, keys));
   return ground;
@@ -231,10 +229,9 @@ bool RescuePlan::is_drill() const {
 
 Result<RescuePlan> check_proposal(const GenesisDocument& genesis, const v1::RescueProposal& proposal) {
   const auto& links = proposal.epochs().links();
-  auto known =
-      walk_epochs(genesis, std::span<const v1::EpochLink* const>(links.data(), static_cast<std::size_t>(links.size())));
-  if (!known) return std::unexpected(known.error());
-  RescuePlan plan{.epochs = *std::move(known)};
+  TRY_ASSIGN(auto known, walk_epochs(genesis, std::span<const v1::EpochLink* const>(
+                                                  links.data(), static_cast<std::size_t>(links.size()))));
+  RescuePlan plan{.epochs = std::move(known)};
   const Epoch epoch{plan.epochs.sets.size()};
   const EndingEpoch ending{genesis.chain_id, plan.voters(), epoch, plan.epochs.began_on(genesis.chain_id)};
 
@@ -244,20 +241,19 @@ Result<RescuePlan> check_proposal(const GenesisDocument& genesis, const v1::Resc
   if (!last) return fail(last.error().reason, "blocks", last.error().message);
   plan.last = *std::move(last);
   plan.block = block_digest(leaf);
-  const auto ground = check_ground(ending, proposal.rescue(), plan.block.view());
-  if (!ground) return std::unexpected(ground.error());
+  TRY_ASSIGN(const auto ground, check_ground(ending, proposal.rescue(), plan.block.view()));
   std::vector<Validator> next;
   for (const v1::EpochValidator& each : proposal.validators())
     next.push_back({each.participant(), PublicKey::from_bytes(each.node_key()).value_or(PublicKey{})});
   plan.next = ValidatorSet(std::move(next));
-  if (plan.last.chain_id != genesis.chain_id || plan.last.epoch != epoch || !ground->fits(plan.last) ||
+  if (plan.last.chain_id != genesis.chain_id || plan.last.epoch != epoch || !ground.fits(plan.last) ||
       plan.last.validators != ending.voters.digest() || plan.last.next_validators != plan.next.digest())
     return fail(Reason::PROOF_INVALID, "blocks", "the last block does not end the epoch as the proposal says");
 
-  plan.base = ground->base;
+  plan.base = ground.base;
   TRY(check_recent_hashes(proposal, plan));
   TRY(check_witnesses(ending, proposal, plan));
-  TRY(check_signatures(ending, proposal, ground->base, plan));
+  TRY(check_signatures(ending, proposal, ground.base, plan));
   return plan;
 }
 

@@ -136,9 +136,8 @@ Result<SignedNote> parse_note(std::string_view bytes) {
     if (end == std::string_view::npos) return malformed_note("the last signature line does not end in a newline");
     if (note.signatures.size() == kNoteSignaturesMax)
       return malformed_note("more than " + std::to_string(kNoteSignaturesMax) + " signatures");
-    Result<NoteSignature> signature = parse_signature_line(lines.substr(0, end), note.signatures.size() + 1);
-    if (!signature) return std::unexpected(std::move(signature.error()));
-    note.signatures.push_back(std::move(*signature));
+    TRY_ASSIGN(NoteSignature signature, parse_signature_line(lines.substr(0, end), note.signatures.size() + 1));
+    note.signatures.push_back(std::move(signature));
     lines.remove_prefix(end + 1);
   }
   return note;

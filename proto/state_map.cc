@@ -71,11 +71,10 @@ Result<void> verify_state_map(const Digest& root, std::string_view key, std::opt
                 "the proof has " + std::to_string(proof.siblings.size()) + " siblings, but a path has 256 bits");
   }
   const Digest path = map_path(key);
-  const Result<Digest> end = found_at_the_end(path, value, proof);
-  if (!end) return std::unexpected(end.error());
+  TRY_ASSIGN(const Digest end, found_at_the_end(path, value, proof));
   if (!proof.siblings.empty() && proof.siblings.back().is_zero())
     return invalid("the deepest sibling is empty, so the proof goes deeper than the map");
-  Digest computed = *end;
+  Digest computed = end;
   for (auto depth = static_cast<unsigned>(proof.siblings.size()); depth-- > 0;) {
     const Digest& sibling = proof.siblings[depth];
     computed = map_path_bit(path, depth) ? map_node_hash(sibling, computed) : map_node_hash(computed, sibling);

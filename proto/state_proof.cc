@@ -124,10 +124,9 @@ Result<VerifiedCheckpoint> check_checkpoint(const v1::StateProof& proof, const G
 }
 
 Result<void> check_inclusion(const v1::StateProof& proof, const Checkpoint& checkpoint) {
-  const Result<std::vector<Digest>> path = read_digests("inclusion", proof.inclusion());
-  if (!path) return std::unexpected(path.error());
+  TRY_ASSIGN(const std::vector<Digest> path, read_digests("inclusion", proof.inclusion()));
   Result<void> included = verify_inclusion(leaf_hash(proof.record_leaf()), LogIndex{proof.record_index()},
-                                           LogSize{proof.log_size()}, *path, checkpoint.root);
+                                           LogSize{proof.log_size()}, path, checkpoint.root);
   if (!included)
     return broken("inclusion", std::move(included.error()), "the block record or the path to the log root was altered");
   return {};
@@ -171,9 +170,8 @@ Result<BlockHeader> check_record(const v1::StateProof& proof, const EpochSets& k
 }
 
 Result<void> check_map(const v1::StateProof& proof, const Digest& state_root) {
-  Result<std::vector<Digest>> siblings = read_digests("map.siblings", proof.map().siblings());
-  if (!siblings) return std::unexpected(std::move(siblings.error()));
-  StateMapProof map{std::move(*siblings), std::nullopt};
+  TRY_ASSIGN(std::vector<Digest> siblings, read_digests("map.siblings", proof.map().siblings()));
+  StateMapProof map{std::move(siblings), std::nullopt};
   const std::string& other_path = proof.map().other_leaf_path();
   const std::string& other_value = proof.map().other_leaf_value_digest();
   if (!other_path.empty() || !other_value.empty()) {
@@ -204,23 +202,20 @@ Result<ProvenState> verify_state_proof(std::string_view file, const GenesisDocum
   v1::StateProof proof;
   TRY(read_file(file, proof));
   TRY(check_network(proof, genesis));
-  Result<EpochSets> known = check_epochs(proof, genesis);
-  if (!known) return std::unexpected(std::move(known.error()));
-  Result<VerifiedCheckpoint> checkpoint = check_checkpoint(proof, genesis, known->sets.back());
-  if (!checkpoint) return std::unexpected(std::move(checkpoint.error()));
-  TRY(check_inclusion(proof, checkpoint->checkpoint));
-  const Result<BlockHeader> header = check_record(proof, *known);
-  if (!header) return std::unexpected(header.error());
-  TRY(check_map(proof, header->state_root));
+  TRY_ASSIGN(EpochSets known, check_epochs(proof, genesis));
+  TRY_ASSIGN(VerifiedCheckpoint checkpoint, check_checkpoint(proof, genesis, known.sets.back()));
+  TRY(check_inclusion(proof, checkpoint.checkpoint));
+  TRY_ASSIGN(const BlockHeader header, check_record(proof, known));
+  TRY(check_map(proof, header.state_root));
   ProvenState proven;
   proven.key = proof.key();
   if (!proof.value().empty()) proven.value = proof.value();
-  proven.height = header->height;
-  proven.block_time_ms = header->time_ms;
-  proven.checkpoint = std::move(*checkpoint);
-  proven.epoch = Epoch{known->sets.size()};
-  proven.validators = std::move(known->sets.back());
-  proven.recoveries = std::move(known->recoveries);
+  proven.height = header.height;
+  proven.block_time_ms = header.time_ms;
+  proven.checkpoint = std::move(checkpoint);
+  proven.epoch = Epoch{known.sets.size()};
+  proven.validators = std::move(known.sets.back());
+  proven.recoveries = std::move(known.recoveries);
   return proven;
 }
 

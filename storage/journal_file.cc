@@ -119,8 +119,7 @@ Result<std::unique_ptr<JournalFile>> create_journal_file(const std::filesystem::
   const std::string zeros(kFillBytes, '\0');
   for (std::uint64_t offset = 0; offset < bytes; offset += kFillBytes) {
     const auto count = static_cast<std::size_t>(std::min<std::uint64_t>(kFillBytes, bytes - offset));
-    const Result<void> written = file->write(offset, std::string_view(zeros).substr(0, count));
-    if (!written) return std::unexpected(written.error());
+    TRY(file->write(offset, std::string_view(zeros).substr(0, count)));
   }
   TRY(file->sync());
   if (::rename(unfinished.c_str(), path.c_str()) != 0) return system_error(path, "rename");

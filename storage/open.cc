@@ -35,19 +35,16 @@ struct Case {
 };
 
 Result<bool> has_key(const Opened& opened, Family family, std::string_view key) {
-  const Result<std::optional<std::string>> value = opened.snapshot.read(family, key);
-  if (!value) return std::unexpected(value.error());
-  return value->has_value();
+  TRY_ASSIGN(const std::optional<std::string> value, opened.snapshot.read(family, key));
+  return value.has_value();
 }
 
 // The record leaf of a height, by way of the block index; empty if index or leaf is missing.
 Result<std::string> record_at(const Opened& opened, Height height) {
-  const Result<std::optional<LogIndex>> index = opened.snapshot.record_index(height);
-  if (!index) return std::unexpected(index.error());
-  if (!*index) return std::string();
-  const Result<std::optional<std::string>> leaf = opened.snapshot.read(Family::kLeaves, encode_number((*index)->value));
-  if (!leaf) return std::unexpected(leaf.error());
-  return leaf->value_or("");
+  TRY_ASSIGN(const std::optional<LogIndex> index, opened.snapshot.record_index(height));
+  if (!index) return std::string();
+  TRY_ASSIGN(const std::optional<std::string> leaf, opened.snapshot.read(Family::kLeaves, encode_number(index->value)));
+  return leaf.value_or("");
 }
 
 Result<bool> genesis_is_empty(const Opened& opened) {
@@ -70,12 +67,11 @@ Result<bool> no_leaf_after_the_tip(const Opened& opened) {
 
 Result<bool> last_leaf_is_the_tips_record(const Opened& opened) {
   if (opened.at_genesis()) return true;
-  const Result<std::optional<std::string>> leaf =
-      opened.snapshot.read(Family::kLeaves, encode_number(opened.size() - 1));
-  if (!leaf) return std::unexpected(leaf.error());
-  const Result<BlockHeader> header = decode_block_leaf(leaf->value_or(""));
+  TRY_ASSIGN(const std::optional<std::string> leaf,
+             opened.snapshot.read(Family::kLeaves, encode_number(opened.size() - 1)));
+  const Result<BlockHeader> header = decode_block_leaf(leaf.value_or(""));
   const Tip& tip = opened.tip();
-  return header && block_digest(**leaf) == tip.block && header->chain_id == opened.options.chain_id &&
+  return header && block_digest(*leaf) == tip.block && header->chain_id == opened.options.chain_id &&
          header->height == tip.height && header->view == tip.view && header->time_ms == tip.block_time_ms &&
          header->log_size() == tip.log_size && header->state_root == tip.state_root;
 }
@@ -84,19 +80,18 @@ Result<bool> tiles_have_the_tips_root(const Opened& opened) {
   const Result<Digest> root = log_root(opened.tip().log_size, [&opened](unsigned level, std::uint64_t index) {
     return opened.snapshot.log_node(level, index);
   });
-  if (!root) return std::unexpected(root.error());
+  TRY(root);
   return *root == opened.tip().log_root;
 }
 
 Result<bool> record_names_the_log_before_it(const Opened& opened) {
   if (opened.at_genesis()) return true;
-  const Result<std::string> leaf = record_at(opened, opened.tip().height);
-  if (!leaf) return std::unexpected(leaf.error());
-  const Result<BlockHeader> header = decode_block_leaf(*leaf);
+  TRY_ASSIGN(const std::string leaf, record_at(opened, opened.tip().height));
+  const Result<BlockHeader> header = decode_block_leaf(leaf);
   const Result<Digest> root = log_root(LogSize{opened.size() - 1}, [&opened](unsigned level, std::uint64_t index) {
     return opened.snapshot.log_node(level, index);
   });
-  if (!root) return std::unexpected(root.error());
+  TRY(root);
   return header && header->events_root == *root;
 }
 
@@ -111,13 +106,11 @@ Result<bool> no_hash_after_the_tip(const Opened& opened) {
 
 Result<bool> block_index_has_the_tip(const Opened& opened) {
   if (opened.at_genesis()) return true;
-  const Result<std::optional<std::string>> index =
-      opened.snapshot.read(Family::kBlocks, height_key(opened.tip().height));
-  if (!index) return std::unexpected(index.error());
-  const Result<std::optional<std::string>> height =
-      opened.snapshot.read(Family::kBlocks, digest_key(opened.tip().block));
-  if (!height) return std::unexpected(height.error());
-  return *index == encode_number(opened.size() - 1) && *height == encode_number(opened.tip().height.value);
+  TRY_ASSIGN(const std::optional<std::string> index,
+             opened.snapshot.read(Family::kBlocks, height_key(opened.tip().height)));
+  TRY_ASSIGN(const std::optional<std::string> height,
+             opened.snapshot.read(Family::kBlocks, digest_key(opened.tip().block)));
+  return index == encode_number(opened.size() - 1) && height == encode_number(opened.tip().height.value);
 }
 
 Result<bool> no_block_after_the_tip(const Opened& opened) {
@@ -128,20 +121,17 @@ Result<bool> no_block_after_the_tip(const Opened& opened) {
 
 Result<bool> parent_is_there(const Opened& opened) {
   if (opened.at_genesis()) return true;
-  const Result<std::string> leaf = record_at(opened, opened.tip().height);
-  if (!leaf) return std::unexpected(leaf.error());
-  const Result<BlockHeader> header = decode_block_leaf(*leaf);
+  TRY_ASSIGN(const std::string leaf, record_at(opened, opened.tip().height));
+  const Result<BlockHeader> header = decode_block_leaf(leaf);
   if (!header) return false;
   if (opened.tip().height.value == 1) return header->parent == opened.options.chain_id;
-  const Result<std::string> parent = record_at(opened, Height{opened.tip().height.value - 1});
-  if (!parent) return std::unexpected(parent.error());
-  return !parent->empty() && block_digest(*parent) == header->parent;
+  TRY_ASSIGN(const std::string parent, record_at(opened, Height{opened.tip().height.value - 1}));
+  return !parent.empty() && block_digest(parent) == header->parent;
 }
 
 Result<bool> map_has_the_tips_root(const Opened& opened) {
-  const Result<MapPagePtr> page = opened.snapshot.read_page(MapPageId{});
-  if (!page) return std::unexpected(page.error());
-  return (*page ? (*page)->hash() : Digest{}) == opened.tip().state_root;
+  TRY_ASSIGN(const MapPagePtr page, opened.snapshot.read_page(MapPageId{}));
+  return (page ? page->hash() : Digest{}) == opened.tip().state_root;
 }
 
 Result<bool> finalization_is_there(const Opened& opened) {
@@ -155,7 +145,7 @@ Result<bool> body_keys_are_sound(const Opened& opened) {
   const Result<void> scanned = opened.database.scan({}, Family::kBodies, {}, [&sound](std::string_view key, auto) {
     return sound = decode_body_key(key).has_value();
   });
-  if (!scanned) return std::unexpected(scanned.error());
+  TRY(scanned);
   return sound;
 }
 
@@ -185,19 +175,17 @@ std::string name_of(Family family) {
 
 Result<void> check_content(const Opened& opened) {
   for (const Case& row : kCases) {
-    const Result<bool> holds = row.holds(opened);
-    if (!holds) return std::unexpected(holds.error());
-    if (!*holds) return fail(Reason::STORE_CORRUPT, name_of(row.family), std::string(row.wrong));
+    TRY_ASSIGN(const bool holds, row.holds(opened));
+    if (!holds) return fail(Reason::STORE_CORRUPT, name_of(row.family), std::string(row.wrong));
   }
   return {};
 }
 
 // The format of a store that exists; nullopt if the record is missing.
 Result<std::optional<std::uint32_t>> read_format(const Database& database) {
-  const Result<std::optional<std::string>> bytes = database.get({}, Family::kMeta, kFormatKey);
-  if (!bytes) return std::unexpected(bytes.error());
-  if (!*bytes) return std::optional<std::uint32_t>();
-  const std::optional<std::uint32_t> format = decode_format(**bytes);
+  TRY_ASSIGN(const std::optional<std::string> bytes, database.get({}, Family::kMeta, kFormatKey));
+  if (!bytes) return std::optional<std::uint32_t>();
+  const std::optional<std::uint32_t> format = decode_format(*bytes);
   if (!format || *format == 0) return fail(Reason::STORE_CORRUPT, "default", "the format record is not a format");
   if (*format > kStoreFormat) {
     return fail(Reason::STORE_NEWER_FORMAT, "default",
@@ -212,17 +200,15 @@ Result<void> check_holds_nothing(const Database& database) {
   for (std::size_t index = 0; index < kFamilies; ++index) {
     const auto family = static_cast<Family>(index);
     if (!database.has(family)) continue;
-    const Result<bool> empty = database.is_empty(family);
-    if (!empty) return std::unexpected(empty.error());
-    if (!*empty) return fail(Reason::STORE_CORRUPT, name_of(family), "there is data, but no format record");
+    TRY_ASSIGN(const bool empty, database.is_empty(family));
+    if (!empty) return fail(Reason::STORE_CORRUPT, name_of(family), "there is data, but no format record");
   }
   return {};
 }
 
 Result<TipRecord> read_tip(const Database& database, const std::filesystem::path& directory, const Digest& chain_id) {
-  const Result<std::optional<std::string>> chain = database.get({}, Family::kMeta, kChainIdKey);
-  if (!chain) return std::unexpected(chain.error());
-  const std::optional<Digest> stored = Digest::from_bytes(chain->value_or(""));
+  TRY_ASSIGN(const std::optional<std::string> chain, database.get({}, Family::kMeta, kChainIdKey));
+  const std::optional<Digest> stored = Digest::from_bytes(chain.value_or(""));
   if (!stored) return fail(Reason::STORE_CORRUPT, "default", "the chain id is missing or damaged");
   if (*stored != chain_id) {
     return fail(Reason::STORE_OTHER_NETWORK, directory.string(),
@@ -230,9 +216,8 @@ Result<TipRecord> read_tip(const Database& database, const std::filesystem::path
                     ". If the genesis document and the data folder are the intended ones, move this store folder away, "
                     "keep the vote journal, and start the node: it fetches the log from its peers");
   }
-  const Result<std::optional<std::string>> tip = database.get({}, Family::kMeta, kTipKey);
-  if (!tip) return std::unexpected(tip.error());
-  std::optional<TipRecord> record = decode_tip(tip->value_or(""));
+  TRY_ASSIGN(const std::optional<std::string> tip, database.get({}, Family::kMeta, kTipKey));
+  std::optional<TipRecord> record = decode_tip(tip.value_or(""));
   if (!record) return fail(Reason::STORE_CORRUPT, "default", "the tip is missing or damaged");
   return std::move(*record);
 }
@@ -252,16 +237,14 @@ Result<void> check_families(const Database::Contents& contents, const std::files
 
 Result<std::shared_ptr<Database>> open_or_create(const StoreOptions& options, rocksdb::Env& env) {
   TRY(Database::mend(options.directory, env, LogWrites::kSynced));
-  const Result<Database::Contents> contents = Database::inspect(options.directory, env);
-  if (!contents) return std::unexpected(contents.error());
-  TRY(check_current_file(*contents, options.directory));
-  if (contents->exists) {
+  TRY_ASSIGN(const Database::Contents contents, Database::inspect(options.directory, env));
+  TRY(check_current_file(contents, options.directory));
+  if (contents.exists) {
     Result<std::shared_ptr<Database>> database = Database::open(options.directory, env, false);
     if (!database) return database;
-    const Result<std::optional<std::uint32_t>> format = read_format(**database);
-    if (!format) return std::unexpected(format.error());
-    if (*format) {
-      TRY(check_families(*contents, options.directory));
+    TRY_ASSIGN(const std::optional<std::uint32_t> format, read_format(**database));
+    if (format) {
+      TRY(check_families(contents, options.directory));
       return database;
     }
     TRY(check_holds_nothing(**database));
@@ -277,37 +260,30 @@ Result<std::shared_ptr<Database>> open_or_create(const StoreOptions& options, ro
 Result<std::unique_ptr<Store>> open_store(const StoreOptions& options, rocksdb::Env& env) {
   TRY(make_private_folder(options.directory));
   TRY(check_room(options.directory, env));
-  const Result<std::shared_ptr<Database>> database = open_or_create(options, env);
-  if (!database) return std::unexpected(database.error());
-  Result<TipRecord> record = read_tip(**database, options.directory, options.chain_id);
-  if (!record) return std::unexpected(record.error());
-  const DatabaseSnapshot snapshot(*database, std::make_shared<PageCache>(record->tip.height), *record);
-  TRY(check_content({options, **database, *record, snapshot}));
-  Result<HeightMark> mark = HeightMark::open(options.directory, env);
-  if (!mark) return std::unexpected(mark.error());
-  TRY(mark->note(record->tip.height));
-  return std::make_unique<DatabaseStore>(options.directory, options.chain_id, *database, *std::move(record),
-                                         *std::move(mark));
+  TRY_ASSIGN(const std::shared_ptr<Database> database, open_or_create(options, env));
+  TRY_ASSIGN(TipRecord record, read_tip(*database, options.directory, options.chain_id));
+  const DatabaseSnapshot snapshot(database, std::make_shared<PageCache>(record.tip.height), record);
+  TRY(check_content({options, *database, record, snapshot}));
+  TRY_ASSIGN(HeightMark mark, HeightMark::open(options.directory, env));
+  TRY(mark.note(record.tip.height));
+  return std::make_unique<DatabaseStore>(options.directory, options.chain_id, database, std::move(record),
+                                         std::move(mark));
 }
 
 Result<std::shared_ptr<const Snapshot>> open_read_only(const std::filesystem::path& directory, const Digest& chain_id) {
   rocksdb::Env& env = *rocksdb::Env::Default();
-  const Result<Database::Contents> contents = Database::inspect(directory, env);
-  if (!contents) return std::unexpected(contents.error());
-  TRY(check_current_file(*contents, directory));
-  if (!contents->exists) return nullptr;
-  const Result<std::shared_ptr<Database>> database = Database::open_read_only(directory, env);
-  if (!database) return std::unexpected(database.error());
-  const Result<std::optional<std::uint32_t>> format = read_format(**database);
-  if (!format) return std::unexpected(format.error());
-  if (!*format) {
-    TRY(check_holds_nothing(**database));
+  TRY_ASSIGN(const Database::Contents contents, Database::inspect(directory, env));
+  TRY(check_current_file(contents, directory));
+  if (!contents.exists) return nullptr;
+  TRY_ASSIGN(const std::shared_ptr<Database> database, Database::open_read_only(directory, env));
+  TRY_ASSIGN(const std::optional<std::uint32_t> format, read_format(*database));
+  if (!format) {
+    TRY(check_holds_nothing(*database));
     return nullptr;
   }
-  TRY(check_families(*contents, directory));
-  const Result<TipRecord> record = read_tip(**database, directory, chain_id);
-  if (!record) return std::unexpected(record.error());
-  return std::make_shared<const DatabaseSnapshot>(*database, std::make_shared<PageCache>(record->tip.height), *record);
+  TRY(check_families(contents, directory));
+  TRY_ASSIGN(const TipRecord record, read_tip(*database, directory, chain_id));
+  return std::make_shared<const DatabaseSnapshot>(database, std::make_shared<PageCache>(record.tip.height), record);
 }
 
 Result<std::unique_ptr<Store>> Store::open(const StoreOptions& options) {

@@ -40,26 +40,23 @@ class DatabaseImport final : public StoreImport {
 
   // What an earlier run left.
   Result<void> resume() {
-    const auto log = database_->get({}, Family::kMeta, kLogKey);
-    if (!log) return std::unexpected(log.error());
-    if (*log) {
-      auto record = decode_tip(**log);
+    TRY_ASSIGN(const auto log, database_->get({}, Family::kMeta, kLogKey));
+    if (log) {
+      auto record = decode_tip(*log);
       if (!record) return fail(Reason::STORE_CORRUPT, "import", "how far the log is cannot be read");
       record_ = *std::move(record);
     }
-    const auto stored = database_->get({}, Family::kMeta, kManifestKey);
-    if (!stored) return std::unexpected(stored.error());
-    TRY(clear_unwanted(!*log, !*stored));
-    if (!*stored) return {};
-    auto manifest = decode_manifest(**stored);
+    TRY_ASSIGN(const auto stored, database_->get({}, Family::kMeta, kManifestKey));
+    TRY(clear_unwanted(!log, !stored));
+    if (!stored) return {};
+    auto manifest = decode_manifest(*stored);
     if (!manifest) return fail(Reason::STORE_CORRUPT, "import", "the manifest cannot be read");
     TRY(choose(*std::move(manifest)));
     if (log_size() > header_->log_size())
       return fail(Reason::STORE_CORRUPT, "import", "the log is beyond the block that it leads to");
     for (std::uint32_t chunk = 0; chunk < chunk_count(top_->depth()); ++chunk) {
-      const auto done = database_->get({}, Family::kMeta, chunk_key(chunk));
-      if (!done) return std::unexpected(done.error());
-      if (*done) missing_.erase(chunk);
+      TRY_ASSIGN(const auto done, database_->get({}, Family::kMeta, chunk_key(chunk)));
+      if (done) missing_.erase(chunk);
     }
     return {};
   }
@@ -102,11 +99,10 @@ class DatabaseImport final : public StoreImport {
   [[nodiscard]] std::vector<std::uint32_t> missing() const override { return {missing_.begin(), missing_.end()}; }
 
   Result<void> put_chunk(std::uint32_t chunk, std::span<const StateItem> items) override {
-    const auto pages = top_->check(chunk, items);
-    if (!pages) return std::unexpected(pages.error());
+    TRY_ASSIGN(const auto pages, top_->check(chunk, items));
     LogBatch batch(*database_, record_);
     for (const StateItem& item : items) batch.put(Family::kState, item.key, item.value);
-    for (const auto& [id, changed] : *pages) batch.put(Family::kMap, id.key(), changed.page->encode());
+    for (const auto& [id, changed] : pages) batch.put(Family::kMap, id.key(), changed.page->encode());
     batch.put(Family::kMeta, chunk_key(chunk), "1");
     TRY(write(batch, false));
     missing_.erase(chunk);
@@ -132,9 +128,8 @@ class DatabaseImport final : public StoreImport {
 
   /// Whether finish() came as far as the name.
   Result<bool> is_whole() const {
-    const auto format = database_->get({}, Family::kMeta, kFormatKey);
-    if (!format) return std::unexpected(format.error());
-    return format->has_value();
+    TRY_ASSIGN(const auto format, database_->get({}, Family::kMeta, kFormatKey));
+    return format.has_value();
   }
 
   /// Makes the folder the store's, for good: power may go at once.
@@ -150,13 +145,11 @@ class DatabaseImport final : public StoreImport {
 
  private:
   Result<void> choose(SnapshotManifest manifest) {
-    auto header = decode_block_leaf(manifest.record_leaf);
-    if (!header) return std::unexpected(header.error());
-    auto top = ChunkTop::decode(manifest.depth, header->state_root, manifest.top);
-    if (!top) return std::unexpected(top.error());
+    TRY_ASSIGN(auto header, decode_block_leaf(manifest.record_leaf));
+    TRY_ASSIGN(auto top, ChunkTop::decode(manifest.depth, header.state_root, manifest.top));
     manifest_ = std::move(manifest);
-    header_ = *std::move(header);
-    top_ = *std::move(top);
+    header_ = std::move(header);
+    top_ = std::move(top);
     missing_.clear();
     for (std::uint32_t chunk = 0; chunk < chunk_count(top_->depth()); ++chunk) missing_.insert(chunk);
     return {};
@@ -167,9 +160,8 @@ class DatabaseImport final : public StoreImport {
     if (log) families = {Family::kLeaves, Family::kTiles, Family::kEnvelopes, Family::kBlocks};
     if (state) families.insert(families.end(), {Family::kState, Family::kMap});
     for (const Family family : families) {
-      const auto empty = database_->is_empty(family);
-      if (!empty) return std::unexpected(empty.error());
-      if (*empty) continue;
+      TRY_ASSIGN(const auto empty, database_->is_empty(family));
+      if (empty) continue;
       TRY(database_->clear(family));
     }
     return {};
@@ -219,12 +211,10 @@ Result<std::unique_ptr<StoreImport>> open_import(const StoreOptions& options, ro
   TRY(check_room(directory, env));
   // Each write says how far it brought the import: what is left after a cut is an earlier state of it.
   TRY(Database::mend(directory, env, LogWrites::kUnsynced));
-  auto database = Database::open(directory, env, true);
-  if (!database) return std::unexpected(database.error());
-  auto import = std::make_unique<DatabaseImport>(options, *std::move(database), env);
-  const auto whole = import->is_whole();
-  if (!whole) return std::unexpected(whole.error());
-  if (*whole) {
+  TRY_ASSIGN(auto database, Database::open(directory, env, true));
+  auto import = std::make_unique<DatabaseImport>(options, std::move(database), env);
+  TRY_ASSIGN(const auto whole, import->is_whole());
+  if (whole) {
     TRY(import->give_name());
     return nullptr;
   }

@@ -25,20 +25,16 @@ VoteJournal::VoteJournal(std::unique_ptr<JournalFile> file, const PublicKey& ide
     : file_(std::move(file)), identity_(identity) {}
 
 Result<std::unique_ptr<VoteJournal>> VoteJournal::open(std::unique_ptr<JournalFile> file, const PublicKey& identity) {
-  const Result<std::string> bytes = file->read(0, static_cast<std::size_t>(file->size()));
-  if (!bytes) return std::unexpected(bytes.error());
-  Result<JournalRecovery> recovery = recover_journal(*bytes, identity);
-  if (!recovery) return std::unexpected(recovery.error());
+  TRY_ASSIGN(const std::string bytes, file->read(0, static_cast<std::size_t>(file->size())));
+  TRY_ASSIGN(JournalRecovery recovery, recover_journal(bytes, identity));
 
   std::unique_ptr<VoteJournal> journal(new VoteJournal(std::move(file), identity));
-  journal->recovered_ = std::move(recovery->entries);
-  journal->is_new_ = recovery->is_new;
-  journal->next_sequence_ = recovery->next_sequence;
-  journal->next_block_ = recovery->next_block;
-  for (const JournalRecovery::Repair& repair : recovery->repairs) {
-    const Result<void> written = journal->file_->write(repair.offset, repair.block);
-    if (!written) return std::unexpected(written.error());
-  }
+  journal->recovered_ = std::move(recovery.entries);
+  journal->is_new_ = recovery.is_new;
+  journal->next_sequence_ = recovery.next_sequence;
+  journal->next_block_ = recovery.next_block;
+  for (const JournalRecovery::Repair& repair : recovery.repairs)
+    TRY(journal->file_->write(repair.offset, repair.block));
   // Always: after a crash of the process alone, what was read may be in the page cache only, and is acted on from now
   // on.
   TRY(journal->sync());

@@ -101,10 +101,8 @@ Result<void> Auditor::take_bundle(const FetchedBundle& bundle, ReadAhead& ahead)
   const TileId& tile = bundle.tile;
   const std::uint64_t first = tile.index * kTileWidth;
   const std::size_t leaves = bundle.split.leaves.size();
-  const auto have_bytes = is_whole(tile, bundle.bytes);
-  if (!have_bytes) return std::unexpected(have_bytes.error());
-  const auto have_hashes = is_whole(tile_at(report_.size, 0, tile.index), bundle.hashes);
-  if (!have_hashes) return std::unexpected(have_hashes.error());
+  TRY(is_whole(tile, bundle.bytes));
+  TRY_ASSIGN(const auto have_hashes, is_whole(tile_at(report_.size, 0, tile.index), bundle.hashes));
   if (!bundle.split.fault.empty()) {
     leaf_faults_.push_back({.reason = Reason::LEAF_ALTERED,
                             .link = "entry bundle",
@@ -114,23 +112,22 @@ Result<void> Auditor::take_bundle(const FetchedBundle& bundle, ReadAhead& ahead)
                             .cause = "a length in this bundle was altered, or the file was cut"});
   }
   for (std::uint64_t at = 0; at < tile.width; ++at) {
-    const Digest by_tile = *have_hashes ? hash_in_tile(*bundle.hashes, at) : Digest{};
+    const Digest by_tile = have_hashes ? hash_in_tile(*bundle.hashes, at) : Digest{};
     if (at < leaves) {
       const OpenedLeaf leaf = ahead.next_leaf();
-      if (*have_hashes && leaf.hash != by_tile) differences_.push_back({first + at, leaf.hash.hex(), by_tile.hex()});
+      if (have_hashes && leaf.hash != by_tile) differences_.push_back({first + at, leaf.hash.hex(), by_tile.hex()});
       // An earlier audit may have judged the first leaves of a bundle.
       if (by_leaves_.whole && first + at < report_.continued_from.value) {
         by_leaves_.append(leaf.hash);
       } else if (by_leaves_.whole) {
-        auto finding = replay_->feed(leaf, by_leaves_.range);
-        if (!finding) return std::unexpected(finding.error());
-        if (*finding) replay_finding_ = *std::move(finding);
+        TRY_ASSIGN(auto finding, replay_->feed(leaf, by_leaves_.range));
+        if (finding) replay_finding_ = std::move(finding);
         by_leaves_.append(leaf.hash);
       }
     } else {
       by_leaves_.whole = false;
     }
-    if (*have_hashes && by_tiles_.whole)
+    if (have_hashes && by_tiles_.whole)
       by_tiles_.append(by_tile);
     else
       by_tiles_.whole = false;
@@ -234,9 +231,8 @@ Result<void> Auditor::check_upper_tiles(const HashTrail& truth) {
     for (std::uint64_t index = 0; index < tile_count(report_.size, level); ++index) {
       const TileId tile = tile_at(report_.size, level, index);
       const auto bytes = fetch_tile(source_, tile);
-      const auto whole = is_whole(tile, bytes);
-      if (!whole) return std::unexpected(whole.error());
-      for (std::uint64_t at = 0; *whole && at < tile.width; ++at) {
+      TRY_ASSIGN(const auto whole, is_whole(tile, bytes));
+      for (std::uint64_t at = 0; whole && at < tile.width; ++at) {
         const Digest found = hash_in_tile(*bytes, at);
         const Digest& expected = hashes.at(index * kTileWidth + at);
         if (found != expected) {
@@ -280,8 +276,7 @@ void Auditor::check_signing_set(const ValidatorSet& signing) {
 }
 
 Result<AuditReport> Auditor::run() {
-  auto note = source_.get("checkpoint");
-  if (!note) return std::unexpected(note.error());
+  TRY_ASSIGN(auto note, source_.get("checkpoint"));
   const auto epochs = read_epochs(source_, genesis_);
   if (!epochs) {
     if (epochs.error().reason == Reason::UNAVAILABLE || epochs.error().reason == Reason::STORE_IO)
@@ -294,7 +289,7 @@ Result<AuditReport> Auditor::run() {
          .cause = "the links were altered, or are another network's than the genesis document's"});
     return std::move(report_);
   }
-  auto verified = check_checkpoint(*note, genesis_, *epochs);
+  auto verified = check_checkpoint(note, genesis_, *epochs);
   if (!verified) {
     add(std::move(verified.error()));
     return std::move(report_);
@@ -307,15 +302,14 @@ Result<AuditReport> Auditor::run() {
   for (const std::size_t signer : verified->signers) report_.signers.push_back(signing[signer].participant);
   TRY(check_genesis_copy());
   if (!keep_.empty()) {
-    const auto same_log = go_on({.note = *note, .checkpoint = verified->checkpoint, .log = &source_}, *epochs);
-    if (!same_log) return std::unexpected(same_log.error());
-    if (!*same_log) return std::move(report_);
+    TRY_ASSIGN(const auto same_log,
+               go_on({.note = note, .checkpoint = verified->checkpoint, .log = &source_}, *epochs));
+    if (!same_log) return std::move(report_);
   }
   TRY(read_bundles());
   if (!replay_finding_ && by_leaves_.whole) {
-    auto finding = replay_->finish();
-    if (!finding) return std::unexpected(finding.error());
-    replay_finding_ = *std::move(finding);
+    TRY_ASSIGN(auto finding, replay_->finish());
+    replay_finding_ = std::move(finding);
   }
   judge();
   check_signing_set(signing);
@@ -334,7 +328,7 @@ Result<AuditReport> Auditor::run() {
     taker_->take_recoveries(report_.recoveries);
     taker_->take_state(replay_->state());
   }
-  if (!keep_.empty() && replay_->blocks() > 0) TRY(keep_place(keep_, *note, by_leaves_, *replay_));
+  if (!keep_.empty() && replay_->blocks() > 0) TRY(keep_place(keep_, note, by_leaves_, *replay_));
   return std::move(report_);
 }
 

@@ -69,9 +69,8 @@ Result<void> DiskMap::update(const ByKey<std::string>& changes) {
   for (const auto& [key, value] : changes) {
     const Digest path = map_path(key);
     leaves.push_back({path, map_leaf_hash(path, map_value_digest(value))});
-    const auto place = records_.add(key, value);
-    if (!place) return std::unexpected(place.error());
-    places.push_back(*place);
+    TRY_ASSIGN(const auto place, records_.add(key, value));
+    places.push_back(place);
   }
   {
     const std::lock_guard lock(mutex_);

@@ -41,9 +41,9 @@ HashTrail up_to_bundle(LogSize size, std::vector<Digest> peaks, std::map<unsigne
 /// That this leaf is the last of the first `size` leaves of the log that is shown.
 Result<void> check_last_leaf(const std::string& leaf, LogSize size, const Sighting& shown) {
   const LogIndex last{size.value - 1};
-  const auto proof = inclusion_proof(last, shown.checkpoint.size, tile_nodes(*shown.log, shown.checkpoint.size));
-  if (!proof) return std::unexpected(proof.error());
-  return verify_inclusion(leaf_hash(leaf), last, shown.checkpoint.size, *proof, shown.checkpoint.root);
+  TRY_ASSIGN(const auto proof,
+             inclusion_proof(last, shown.checkpoint.size, tile_nodes(*shown.log, shown.checkpoint.size)));
+  return verify_inclusion(leaf_hash(leaf), last, shown.checkpoint.size, proof, shown.checkpoint.root);
 }
 
 }  // namespace
@@ -62,13 +62,12 @@ Result<void> keep_place(const std::filesystem::path& file, const std::string& no
 
 Result<KeptPlace> find_place(const std::filesystem::path& file, const GenesisDocument& genesis, const EpochSets& epochs,
                              const Sighting& shown) {
-  auto keep = KeepReader::open(file);
-  if (!keep) return std::unexpected(keep.error());
-  const auto chain_id = Digest::from_bytes(keep->text());
+  TRY_ASSIGN(auto keep, KeepReader::open(file));
+  const auto chain_id = Digest::from_bytes(keep.text());
   if (!chain_id) return fail(Reason::STORE_CORRUPT, file.string(), std::string(kDamaged));
   if (*chain_id != genesis.chain_id)
     return fail(Reason::WRONG_NETWORK, file.string(), "it is of the network with the chain id " + chain_id->hex());
-  const std::string note = keep->text();
+  const std::string note = keep.text();
   const auto held = check_checkpoint(note, genesis, epochs);
   if (!held) return fail(held.error().reason, file.string(), "its checkpoint does not hold: " + held.error().found);
   const LogSize size = held->checkpoint.size;
@@ -77,17 +76,17 @@ Result<KeptPlace> find_place(const std::filesystem::path& file, const GenesisDoc
                 "it has " + std::to_string(size.value) + " leaves, and the log that is shown only " +
                     std::to_string(shown.checkpoint.size.value));
   TRY(check_same_log({.note = note, .checkpoint = held->checkpoint}, shown, file.parent_path()));
-  std::vector<Digest> peaks = digests(*keep);
+  std::vector<Digest> peaks = digests(keep);
   if (peaks.size() != static_cast<std::size_t>(std::popcount(size.value)) ||
       CompactRange(size, peaks).root() != held->checkpoint.root)
     return fail(Reason::STORE_CORRUPT, file.string(), std::string(kDamaged));
   std::map<unsigned, std::vector<Digest>> levels;
-  const std::uint64_t last_level = std::min<std::uint64_t>(keep->number(), kTileLevelMax);
-  for (unsigned level = 1; level <= last_level; ++level) levels[level] = digests(*keep);
-  std::string last_leaf = keep->text();
+  const std::uint64_t last_level = std::min<std::uint64_t>(keep.number(), kTileLevelMax);
+  for (unsigned level = 1; level <= last_level; ++level) levels[level] = digests(keep);
+  std::string last_leaf = keep.text();
   TRY(check_last_leaf(last_leaf, size, shown));
   auto replay = std::make_unique<Replay>(genesis, nullptr);
-  TRY(replay->load(std::move(last_leaf), *keep));
+  TRY(replay->load(std::move(last_leaf), keep));
   return KeptPlace{size, up_to_bundle(size, std::move(peaks), std::move(levels)), std::move(replay)};
 }
 

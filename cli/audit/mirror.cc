@@ -36,14 +36,11 @@ Result<VerifiedCheckpoint> checked(std::string_view note, const GenesisDocument&
 Result<LogSize> check_continues(const fs::path& folder, const GenesisDocument& genesis, const Sighting& shown) {
   const auto note = read_file(folder / "checkpoint");
   if (!note) return note.error().reason == Reason::NOT_FOUND ? Result<LogSize>{} : std::unexpected(note.error());
-  const auto copy = open_tiles(folder.string(), 0);
-  if (!copy) return std::unexpected(copy.error());
+  TRY_ASSIGN(const auto copy, open_tiles(folder.string(), 0));
   // By its own epochs: those of the source may be of the other log.
-  const auto epochs = read_epochs(**copy, genesis);
-  if (!epochs) return std::unexpected(epochs.error());
-  const auto old = checked(*note, genesis, *epochs, (folder / "checkpoint").string());
-  if (!old) return std::unexpected(old.error());
-  const Sighting held{.note = *note, .checkpoint = old->checkpoint, .log = copy->get()};
+  TRY_ASSIGN(const auto epochs, read_epochs(*copy, genesis));
+  TRY_ASSIGN(const auto old, checked(*note, genesis, epochs, (folder / "checkpoint").string()));
+  const Sighting held{.note = *note, .checkpoint = old.checkpoint, .log = copy.get()};
   TRY(check_same_log(held, shown, folder));
   if (held.checkpoint.size > shown.checkpoint.size) {
     return fail(Reason::UNAVAILABLE, shown.log->name(),
@@ -62,9 +59,8 @@ Result<void> check_genesis(TileSource& source, const GenesisDocument& genesis, L
   }
   if (size.value == 0) return {};
   const TileId first = bundle_at(size, 0);
-  const auto bundle = fetch_tile(source, first);
-  if (!bundle) return std::unexpected(bundle.error());
-  const auto leaves = split_bundle(*bundle, first.width, true).leaves;
+  TRY_ASSIGN(const auto bundle, fetch_tile(source, first));
+  const auto leaves = split_bundle(bundle, first.width, true).leaves;
   if (leaves.empty()) return fail(Reason::PROOF_TRUNCATED, source.name() + "/" + first.path(), "it holds no leaf");
   const auto header = decode_block_leaf(leaves.front());
   const auto envelope = decode_accepted_leaf(leaves.front());
@@ -90,11 +86,10 @@ Result<void> copy_tile(TileSource& source, const fs::path& folder, const TileId&
     ++report.kept;
     return {};
   }
-  const auto bytes = fetch_tile(source, tile);
-  if (!bytes) return std::unexpected(bytes.error());
+  TRY_ASSIGN(const auto bytes, fetch_tile(source, tile));
   TRY(make_folder(path.parent_path()));
   ++report.fetched;
-  return replace_file(path, *bytes);
+  return replace_file(path, bytes);
 }
 
 /// Checks a copy's tiles against the checkpoint's root. Every hash tile's own root is an entry of the tile above it,
@@ -125,11 +120,10 @@ class CopyCheck {
 
  private:
   [[nodiscard]] Result<void> check_root() const {
-    const auto root = log_root(checkpoint_.size, tile_nodes(copy_, checkpoint_.size));
-    if (!root) return std::unexpected(root.error());
-    if (*root == checkpoint_.root) return {};
+    TRY_ASSIGN(const auto root, log_root(checkpoint_.size, tile_nodes(copy_, checkpoint_.size)));
+    if (root == checkpoint_.root) return {};
     return altered("checkpoint",
-                   "the hash tiles give the root " + root->hex() + ", the checkpoint says " + checkpoint_.root.hex());
+                   "the hash tiles give the root " + root.hex() + ", the checkpoint says " + checkpoint_.root.hex());
   }
 
   [[nodiscard]] std::unexpected<Error> altered(const std::string& path, std::string what) const {
@@ -145,28 +139,24 @@ class CopyCheck {
   }
 
   [[nodiscard]] Result<void> check_hashes(const TileId& tile) const {
-    const auto bytes = hashes(tile);
-    if (!bytes) return std::unexpected(bytes.error());
+    TRY_ASSIGN(const auto bytes, hashes(tile));
     if (tile.width < kTileWidth || tile.level + 1 == tile_levels(checkpoint_.size)) return {};
     CompactRange row;
-    for (std::uint64_t at = 0; at < tile.width; ++at) row.append(hash_at(*bytes, at));
+    for (std::uint64_t at = 0; at < tile.width; ++at) row.append(hash_at(bytes, at));
     const TileId above = tile_at(checkpoint_.size, tile.level + 1, tile.index / kTileWidth);
-    const auto entries = hashes(above);
-    if (!entries) return std::unexpected(entries.error());
-    if (hash_at(*entries, tile.index % kTileWidth) != row.root())
+    TRY_ASSIGN(const auto entries, hashes(above));
+    if (hash_at(entries, tile.index % kTileWidth) != row.root())
       return altered(tile.path(), "its hashes do not give what " + above.path() + " says");
     return {};
   }
 
   [[nodiscard]] Result<void> check_bundle(const TileId& tile) const {
-    const auto bytes = fetch_tile(copy_, tile);
-    if (!bytes) return std::unexpected(bytes.error());
-    const LeafBundle bundle = split_bundle(*bytes, tile.width, false);
+    TRY_ASSIGN(const auto bytes, fetch_tile(copy_, tile));
+    const LeafBundle bundle = split_bundle(bytes, tile.width, false);
     if (!bundle.fault.empty()) return altered(tile.path(), bundle.fault);
-    const auto entries = hashes(tile_at(checkpoint_.size, 0, tile.index));
-    if (!entries) return std::unexpected(entries.error());
+    TRY_ASSIGN(const auto entries, hashes(tile_at(checkpoint_.size, 0, tile.index)));
     for (std::uint64_t at = 0; at < tile.width; ++at)
-      if (leaf_hash(bundle.leaves[at]) != hash_at(*entries, at))
+      if (leaf_hash(bundle.leaves[at]) != hash_at(entries, at))
         return altered(tile.path(), "leaf " + std::to_string(tile.index * kTileWidth + at) + " was altered");
     return {};
   }
@@ -198,10 +188,9 @@ Result<void> copy_tiles(TileSource& source, const fs::path& folder, LogSize held
     if (!is_within(tile, held)) unchecked.push_back(tile);
     progress(++done, tiles.size());
   }
-  const auto copy = open_tiles(folder.string(), 0);
-  if (!copy) return std::unexpected(copy.error());
+  TRY_ASSIGN(const auto copy, open_tiles(folder.string(), 0));
   std::vector<TileId> wrong;
-  auto checked = CopyCheck(**copy, checkpoint).check(std::move(unchecked), wrong);
+  auto checked = CopyCheck(*copy, checkpoint).check(std::move(unchecked), wrong);
   std::error_code status;
   for (const TileId& tile : wrong) fs::remove(folder / tile.path(), status);
   return checked;
@@ -211,25 +200,21 @@ Result<void> copy_tiles(TileSource& source, const fs::path& folder, LogSize held
 
 Result<MirrorReport> mirror_log(TileSource& source, const GenesisDocument& genesis, const fs::path& folder,
                                 const std::function<void(std::uint64_t, std::uint64_t)>& progress) {
-  const auto note = source.get("checkpoint");
-  if (!note) return std::unexpected(note.error());
+  TRY_ASSIGN(const auto note, source.get("checkpoint"));
   // Asked after the checkpoint, so that the links lead at least as far.
   const auto chain = source.get(std::string(kEpochsFile));
   if (!chain && chain.error().reason != Reason::NOT_FOUND) return std::unexpected(chain.error());
-  const auto epochs = walk_epochs(genesis, chain ? *chain : std::string());
-  if (!epochs) return std::unexpected(epochs.error());
-  const auto verified = checked(*note, genesis, *epochs, source.name() + "/checkpoint");
-  if (!verified) return std::unexpected(verified.error());
-  MirrorReport report{.size = verified->checkpoint.size};
-  const Sighting shown{.note = *note, .checkpoint = verified->checkpoint, .log = &source};
-  const auto held = check_continues(folder, genesis, shown);
-  if (!held) return std::unexpected(held.error());
+  TRY_ASSIGN(const auto epochs, walk_epochs(genesis, chain ? *chain : std::string()));
+  TRY_ASSIGN(const auto verified, checked(note, genesis, epochs, source.name() + "/checkpoint"));
+  MirrorReport report{.size = verified.checkpoint.size};
+  const Sighting shown{.note = note, .checkpoint = verified.checkpoint, .log = &source};
+  TRY_ASSIGN(const auto held, check_continues(folder, genesis, shown));
   TRY(check_genesis(source, genesis, report.size, folder));
   TRY(make_folder(folder));
   TRY(replace_file(folder / "genesis.json", genesis.bytes));
   if (chain && !chain->empty()) TRY(replace_file(folder / kEpochsFile, *chain));
-  TRY(copy_tiles(source, folder, *held, verified->checkpoint, report, progress));
-  TRY(replace_file(folder / "checkpoint", *note));
+  TRY(copy_tiles(source, folder, held, verified.checkpoint, report, progress));
+  TRY(replace_file(folder / "checkpoint", note));
   for (const auto& tile : all_tiles(report.size))
     if (tile.width == kTileWidth) report.removed += remove_outgrown(folder, tile);
   return report;

@@ -68,15 +68,14 @@ Result<std::optional<Finding>> Replay::prove(std::size_t unproven_max) {
   while (unproven_.size() > unproven_max) {
     Unproven first = std::move(unproven_.front());
     unproven_.pop_front();
-    const auto root = state_.end_commit();
-    if (!root) return std::unexpected(root.error());
+    TRY_ASSIGN(const auto root, state_.end_commit());
     const BlockHeader& header = first.header;
-    if (*root == header.state_root) {
+    if (root == header.state_root) {
       if (taker_ != nullptr) taker_->take_block(std::move(first.block));
       continue;
     }
     auto finding =
-        block_finding(header.record_index().value, header, "state_root", root->hex(), header.state_root.hex(),
+        block_finding(header.record_index().value, header, "state_root", root.hex(), header.state_root.hex(),
                       "the nodes that signed the checkpoint derived another state, or this program knows other rules");
     finding.reason = Reason::STATE_ROOT_DIFFERS;
     last_ = std::move(first.last);
@@ -117,9 +116,8 @@ Result<std::optional<Finding>> Replay::take_envelope(const Result<EnvelopePtr>& 
                    network ? "this log belongs to another network, or the genesis document was altered"
                            : "the nodes that signed the checkpoint accepted what they must refuse");
   }
-  const auto is_new = ids_.add((*opened)->id());
-  if (!is_new) return std::unexpected(is_new.error());
-  if (!*is_new) {
+  TRY_ASSIGN(const auto is_new, ids_.add((*opened)->id()));
+  if (!is_new) {
     return finding(Reason::ENVELOPE_REPLAYED, "an id that is not on the log yet", (*opened)->id().hex(),
                    "the nodes that signed the checkpoint accepted an envelope twice");
   }
@@ -235,8 +233,7 @@ Result<void> Replay::load(std::string last_leaf, KeepReader& keep) {
   for (std::uint64_t more = keep.number(); more > 0; --more) {
     const auto id = Digest::from_bytes(keep.text());
     if (!id) return keep.finish();
-    const auto added = ids_.add(*id);
-    if (!added) return std::unexpected(added.error());
+    TRY(ids_.add(*id));
   }
   StateChanges records;
   for (std::string key = keep.text(); !key.empty(); key = keep.text()) {

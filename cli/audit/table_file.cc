@@ -13,11 +13,10 @@ Result<std::unique_ptr<TableFile>> TableFile::make(const std::filesystem::path& 
   std::error_code status;
   if (std::filesystem::exists(file, status))
     return fail(Reason::BAD_REQUEST, file.string(), "this file exists, and is not overwritten; name another one");
-  auto tables = tables::LedgerTables::make_at_once(file, genesis.chain_id);
-  if (!tables) return std::unexpected(tables.error());
+  TRY_ASSIGN(auto tables, tables::LedgerTables::make_at_once(file, genesis.chain_id));
   const TimeMs begin{genesis.genesis->genesis_time_ms()};
-  TRY(tables->add_genesis(ledger::genesis_state(genesis), begin));
-  return std::unique_ptr<TableFile>(new TableFile(file, *std::move(tables)));
+  TRY(tables.add_genesis(ledger::genesis_state(genesis), begin));
+  return std::unique_ptr<TableFile>(new TableFile(file, std::move(tables)));
 }
 
 TableFile::TableFile(std::filesystem::path file, tables::LedgerTables tables)

@@ -35,15 +35,14 @@ NodeReader tile_nodes(TileSource& source, LogSize size) {
     const unsigned above = level % kTileHeight;
     const std::uint64_t first = index << above;
     const TileId tile = tile_at(size, level / kTileHeight, first / kTileWidth);
-    const auto bytes = fetch_tile(source, tile);
-    if (!bytes) return std::unexpected(bytes.error());
+    TRY_ASSIGN(const auto bytes, fetch_tile(source, tile));
     const std::uint64_t begin = first % kTileWidth;
     const std::uint64_t end = begin + (std::uint64_t{1} << above);
-    if (bytes->size() < end * Digest::kSize)
+    if (bytes.size() < end * Digest::kSize)
       return fail(Reason::PROOF_INVALID, source.name() + "/" + tile.path(), "the tile is too short");
     CompactRange row;
     for (std::uint64_t at = begin; at < end; ++at)
-      row.append(*Digest::from_bytes(std::string_view(*bytes).substr(at * Digest::kSize, Digest::kSize)));
+      row.append(*Digest::from_bytes(std::string_view(bytes).substr(at * Digest::kSize, Digest::kSize)));
     return row.root();
   };
 }

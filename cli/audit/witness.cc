@@ -27,13 +27,11 @@ Result<fs::path> keep(const Sighting& sighting, const fs::path& folder) {
 Result<void> split_view(const Sighting& held, const Sighting& shown, const fs::path& beside) {
   const fs::path folder = beside / kSplitViewFolder;
   TRY(make_folder(folder));
-  const auto first = keep(held, folder);
-  if (!first) return std::unexpected(first.error());
-  const auto second = keep(shown, folder);
-  if (!second) return std::unexpected(second.error());
+  TRY_ASSIGN(const auto first, keep(held, folder));
+  TRY_ASSIGN(const auto second, keep(shown, folder));
   return fail(
       Reason::LOG_INCONSISTENT, shown.log->name(),
-      "shows another log than the one that is held here, both signed: " + first->string() + " and " + second->string());
+      "shows another log than the one that is held here, both signed: " + first.string() + " and " + second.string());
 }
 
 }  // namespace
@@ -45,24 +43,21 @@ Result<void> check_same_log(const Sighting& held, const Sighting& shown, const f
   const Sighting& shorter = grown ? held : shown;
   const Sighting& longer = grown ? shown : held;
   const NodeReader nodes = tile_nodes(*longer.log, longer.checkpoint.size);
-  const auto end = log_root(longer.checkpoint.size, nodes);
-  if (!end) return std::unexpected(end.error());
-  if (*end != longer.checkpoint.root) {
+  TRY_ASSIGN(const auto end, log_root(longer.checkpoint.size, nodes));
+  if (end != longer.checkpoint.root) {
     return fail(Reason::PROOF_INVALID, longer.log->name(),
-                "its hash tiles give the root " + end->hex() + ", its checkpoint says " + longer.checkpoint.root.hex());
+                "its hash tiles give the root " + end.hex() + ", its checkpoint says " + longer.checkpoint.root.hex());
   }
-  const auto begin = log_root(shorter.checkpoint.size, nodes);
-  if (!begin) return std::unexpected(begin.error());
+  TRY_ASSIGN(const auto begin, log_root(shorter.checkpoint.size, nodes));
   // Both were computed from tiles that were read one by one: that they are of one log is to be proven as well, or
   // whoever serves a false tile would accuse the signers.
-  const auto proof = consistency_proof(shorter.checkpoint.size, longer.checkpoint.size, nodes);
-  if (!proof) return std::unexpected(proof.error());
+  TRY_ASSIGN(const auto proof, consistency_proof(shorter.checkpoint.size, longer.checkpoint.size, nodes));
   if (auto one =
-          verify_consistency(shorter.checkpoint.size, *begin, longer.checkpoint.size, longer.checkpoint.root, *proof);
+          verify_consistency(shorter.checkpoint.size, begin, longer.checkpoint.size, longer.checkpoint.root, proof);
       !one) {
     return fail(Reason::PROOF_INVALID, longer.log->name(), "its hash tiles do not fit one another");
   }
-  return *begin == shorter.checkpoint.root ? Result<void>{} : split_view(held, shown, folder);
+  return begin == shorter.checkpoint.root ? Result<void>{} : split_view(held, shown, folder);
 }
 
 }  // namespace kimberlite::cli

@@ -43,10 +43,9 @@ struct AuditOptions {
 
 /// The HTTP side of the default node, or of the first other that answers.
 Result<std::unique_ptr<TileSource>> open_any_node(const Context& context) {
-  const auto config = load_client_config(context.options);
-  if (!config) return std::unexpected(config.error());
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
   Error problem{Reason::BAD_REQUEST, "--http", "name the node's HTTP address, or a folder with --tiles"};
-  for (const NodeAddress& node : config->default_first()) {
+  for (const NodeAddress& node : config.default_first()) {
     if (node.http.empty()) continue;
     auto source = open_tiles(node.http, context.timeout_ms(), node.reader, node.tls);
     if (!source) return source;
@@ -76,13 +75,11 @@ Result<std::unique_ptr<TileSource>> open_source(const Context& context, const Au
 
 /// The document that the log's own place holds, if it is the one that is meant.
 Result<GenesisDocument> fingerprinted_genesis(const Context& context, const AuditOptions& options) {
-  const auto source = open_source(context, options);
-  if (!source) return std::unexpected(source.error());
-  const auto bytes = (*source)->get("genesis.json");
-  if (!bytes) return std::unexpected(bytes.error());
-  auto genesis = parse_genesis(*bytes);
+  TRY_ASSIGN(const auto source, open_source(context, options));
+  TRY_ASSIGN(const auto bytes, source->get("genesis.json"));
+  auto genesis = parse_genesis(bytes);
   if (!genesis || genesis->chain_id.hex() == absl::AsciiStrToLower(options.fingerprint)) return genesis;
-  return fail(Reason::WRONG_NETWORK, (*source)->name(),
+  return fail(Reason::WRONG_NETWORK, source->name(),
               "its genesis document has the fingerprint " + genesis->chain_id.hex());
 }
 
@@ -249,15 +246,12 @@ ExitCode mirror(const Context& context, const AuditOptions& options) {
 
 /// Who signs the newest checkpoint: proven from the genesis document on, as an audit does it.
 Result<ValidatorSet> find_signers(const Context& context, const AuditOptions& options, const GenesisDocument& genesis) {
-  const auto source = open_source(context, options);
-  if (!source) return std::unexpected(source.error());
-  const auto note = (*source)->get("checkpoint");
-  if (!note) return std::unexpected(note.error());
-  const auto epochs = read_epochs(**source, genesis);
-  if (!epochs) return std::unexpected(epochs.error());
-  const auto verified = check_checkpoint(*note, genesis, *epochs);
-  if (!verified) return fail(verified.error().reason, (*source)->name() + "/checkpoint", verified.error().found);
-  return epochs->signing(verified->checkpoint.size);
+  TRY_ASSIGN(const auto source, open_source(context, options));
+  TRY_ASSIGN(const auto note, source->get("checkpoint"));
+  TRY_ASSIGN(const auto epochs, read_epochs(*source, genesis));
+  const auto verified = check_checkpoint(note, genesis, epochs);
+  if (!verified) return fail(verified.error().reason, source->name() + "/checkpoint", verified.error().found);
+  return epochs.signing(verified->checkpoint.size);
 }
 
 /// Prints something about those who sign the newest checkpoint of the log of this name.

@@ -40,9 +40,8 @@ Result<std::vector<Row>> late_duties(const Context& context, const std::string& 
   tables::Question question{.table = "today", .conditions = {{"days_late", "1", tables::Condition::Kind::kFrom}}};
   if (!wanted.empty()) question.conditions.push_back({"participant", wanted});
   question.order = "due";
-  const auto answer = ask_for_all(context, std::move(question), file);
-  if (!answer) return std::unexpected(answer.error());
-  std::vector<Row> all = rows_of(*answer);
+  TRY_ASSIGN(const auto answer, ask_for_all(context, std::move(question), file));
+  std::vector<Row> all = rows_of(answer);
   std::ranges::sort(all, {}, [](const Row& duty) {
     return std::tie(duty.at("due"), duty.at("participant"), duty.at("duty"), duty.at("about"));
   });

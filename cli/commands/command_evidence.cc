@@ -130,9 +130,9 @@ void ask(const Context& context, const NodeAddress& address, const GenesisDocume
 /// Puts one proof against each key on the ledger: it takes no second one.
 Result<void> report_proven(const Context& context, const ClientConfig& config, const GenesisDocument& genesis,
                            const EvidenceArguments& arguments, Gathered& all) {
-  const auto status = ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
-  if (!status) return std::unexpected(status.error());
-  const TimeMs not_after{status->ledger_time_ms() + kNotAfterMs};
+  TRY_ASSIGN(const auto status,
+             ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  const TimeMs not_after{status.ledger_time_ms() + kNotAfterMs};
   Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
   SignerChoice choice(wallet, genesis);
   Submitter submitter(config, context.timeout_ms(), context.timeout_ms() * kPatienceFactor);
@@ -141,15 +141,14 @@ Result<void> report_proven(const Context& context, const ClientConfig& config, c
     if (!kept.fault.empty() || !keys.insert(kept.pair.node_key()).second) continue;
     v1::Event event;
     *event.mutable_evidence_report()->mutable_pair() = kept.pair;
-    const auto signer = choice.choose(arguments.reporter, event, arguments.body);
-    if (!signer) return std::unexpected(signer.error());
-    const auto verdict =
-        submitter.submit(sign_event(genesis.chain_id, *signer, event, not_after, random_nonce()), arguments.reporter);
-    if (!verdict) return std::unexpected(verdict.error());
-    const auto& refusal = verdict->refusal;
+    TRY_ASSIGN(const auto signer, choice.choose(arguments.reporter, event, arguments.body));
+    TRY_ASSIGN(
+        const auto verdict,
+        submitter.submit(sign_event(genesis.chain_id, signer, event, not_after, random_nonce()), arguments.reporter));
+    const auto& refusal = verdict.refusal;
     if (refusal && refusal->reason != reason_name(Reason::KNOWN_EVIDENCE))
       return fail(reason_from_name(refusal->reason).value_or(Reason::BAD_REQUEST), "--report", refusal->message);
-    kept.ledger = refusal ? refusal->message : "since block " + std::to_string(verdict->height);
+    kept.ledger = refusal ? refusal->message : "since block " + std::to_string(verdict.height);
   }
   return {};
 }

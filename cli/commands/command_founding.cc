@@ -46,9 +46,8 @@ struct OfferArguments {
 
 /// The public key of a file in the home, made if there is none.
 Result<std::string> own_key(Wallet& wallet, const std::string& party, const std::string& file) {
-  const auto signer = wallet.find_or_make(party, file, true);
-  if (!signer) return std::unexpected(signer.error());
-  return std::string(signer->key->public_key().view());
+  TRY_ASSIGN(const auto signer, wallet.find_or_make(party, file, true));
+  return std::string(signer.key->public_key().view());
 }
 
 /// 64 hexadecimal digits as somebody sent them.
@@ -66,10 +65,9 @@ Result<void> add_holder(Wallet& wallet, const std::string& party, const std::str
                         v1::GenesisKey& entry) {
   const std::size_t colon = typed.find(':');
   entry.set_holder(typed.substr(0, colon));
-  auto key = colon == std::string::npos ? own_key(wallet, party, kind + "-" + entry.holder() + ".key")
-                                        : typed_key("--" + kind, typed.substr(colon + 1));
-  if (!key) return std::unexpected(key.error());
-  entry.set_public_key(*std::move(key));
+  TRY_ASSIGN(auto key, colon == std::string::npos ? own_key(wallet, party, kind + "-" + entry.holder() + ".key")
+                                                  : typed_key("--" + kind, typed.substr(colon + 1)));
+  entry.set_public_key(std::move(key));
   return {};
 }
 
@@ -90,12 +88,10 @@ Result<void> add_lot(const std::string& typed, const std::string& holder, v1::Ge
 
 Result<void> add_keys(Wallet& wallet, const OfferArguments& arguments, v1::GenesisParticipant& participant) {
   const std::string& code = arguments.code;
-  const auto root = own_key(wallet, code, "root.key");
-  if (!root) return std::unexpected(root.error());
-  participant.set_root_key(*root);
-  const auto next = own_key(wallet, code, "next.key");
-  if (!next) return std::unexpected(next.error());
-  participant.set_next_root_digest(std::string(sha256(*next).view()));
+  TRY_ASSIGN(const auto root, own_key(wallet, code, "root.key"));
+  participant.set_root_key(root);
+  TRY_ASSIGN(const auto next, own_key(wallet, code, "next.key"));
+  participant.set_next_root_digest(std::string(sha256(next).view()));
   for (const std::string& body : arguments.bodies) {
     v1::GenesisKey& entry = *participant.add_bodies();
     TRY(add_holder(wallet, code, "body", body, entry));
@@ -105,10 +101,9 @@ Result<void> add_keys(Wallet& wallet, const OfferArguments& arguments, v1::Genes
   for (const std::string& trader : arguments.traders)
     TRY(add_holder(wallet, code, "trader", trader, *participant.add_traders()));
   if (arguments.address.empty()) return {};
-  const auto node =
-      arguments.node_key.empty() ? own_key(wallet, code, "node.key") : typed_key("--node-key", arguments.node_key);
-  if (!node) return std::unexpected(node.error());
-  participant.set_node_key(*node);
+  TRY_ASSIGN(const auto node, arguments.node_key.empty() ? own_key(wallet, code, "node.key")
+                                                         : typed_key("--node-key", arguments.node_key));
+  participant.set_node_key(node);
   participant.set_node_address(arguments.address);
   return {};
 }
@@ -131,9 +126,8 @@ Result<void> write_offer(const Context& context, const OfferArguments& arguments
     prefix.set_participant(arguments.code);
   }
   TRY(add_keys(wallet, arguments, participant));
-  const auto root = wallet.root(arguments.code);
-  if (!root) return std::unexpected(root.error());
-  return write_new_file(file, format_offer(part, *root->key));
+  TRY_ASSIGN(const auto root, wallet.root(arguments.code));
+  return write_new_file(file, format_offer(part, *root.key));
 }
 
 ExitCode make_offer(const Context& context, OfferArguments arguments) {
@@ -159,29 +153,24 @@ struct GatherArguments {
 };
 
 Result<NetworkTemplate> load_founding_template(const std::string& file) {
-  const auto text = read_file(file);
-  if (!text) return std::unexpected(text.error());
-  return parse_founding_template(*text, file);
+  TRY_ASSIGN(const auto text, read_file(file));
+  return parse_founding_template(text, file);
 }
 
 Result<std::vector<v1::Genesis>> load_offers(const std::vector<std::string>& files) {
   std::vector<v1::Genesis> offers;
   for (const std::string& file : files) {
-    const auto text = read_file(file, kNoteBytesMax);
-    if (!text) return std::unexpected(text.error());
-    auto offer = read_offer(*text, file);
-    if (!offer) return std::unexpected(offer.error());
-    offers.push_back(*std::move(offer));
+    TRY_ASSIGN(const auto text, read_file(file, kNoteBytesMax));
+    TRY_ASSIGN(auto offer, read_offer(text, file));
+    offers.push_back(std::move(offer));
   }
   return offers;
 }
 
 Result<GenesisDocument> gathered(const GatherArguments& arguments) {
-  const auto wanted = load_founding_template(arguments.template_file);
-  if (!wanted) return std::unexpected(wanted.error());
-  const auto offers = load_offers(arguments.offers);
-  if (!offers) return std::unexpected(offers.error());
-  return gather(*wanted, *offers);
+  TRY_ASSIGN(const auto wanted, load_founding_template(arguments.template_file));
+  TRY_ASSIGN(const auto offers, load_offers(arguments.offers));
+  return gather(wanted, offers);
 }
 
 ExitCode gather_offers(const Context& context, const GatherArguments& arguments) {
@@ -237,15 +226,13 @@ void compare_with_offer(const GenesisCheckArguments& arguments, const v1::Genesi
 }
 
 Result<GenesisComparison> compare_genesis(const GenesisCheckArguments& arguments, const v1::Genesis& document) {
-  const auto offers = load_offers(arguments.offers);
-  if (!offers) return std::unexpected(offers.error());
+  TRY_ASSIGN(const auto offers, load_offers(arguments.offers));
   GenesisComparison comparison;
   v1::Genesis network_template;
   if (!arguments.template_file.empty()) {
-    const auto wanted = load_founding_template(arguments.template_file);
-    if (!wanted) return std::unexpected(wanted.error());
-    network_template = *wanted->genesis;
-    auto found = differences_from_template(document, network_template, *offers);
+    TRY_ASSIGN(const auto wanted, load_founding_template(arguments.template_file));
+    network_template = *wanted.genesis;
+    auto found = differences_from_template(document, network_template, offers);
     if (!found)
       return fail(found.error().reason, arguments.template_file,
                   "this template and the document's participants make no valid document: " + found.error().message);
@@ -259,8 +246,8 @@ Result<GenesisComparison> compare_genesis(const GenesisCheckArguments& arguments
     if (std::ranges::any_of(comparison.fields, [](const std::string& path) { return path.starts_with("prefixes"); }))
       comparison.problems.emplace_back("If another participant offered its own prefix, add its offer with --offer");
   }
-  for (std::size_t index = 0; index < offers->size(); ++index)
-    compare_with_offer(arguments, document, network_template, arguments.offers[index], (*offers)[index], comparison);
+  for (std::size_t index = 0; index < offers.size(); ++index)
+    compare_with_offer(arguments, document, network_template, arguments.offers[index], offers[index], comparison);
   return comparison;
 }
 

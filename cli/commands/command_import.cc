@@ -99,9 +99,8 @@ Result<ImportJournal> open_journal(const Context& context, const ImportArguments
   if (!journal) return journal;
   if (const std::string known = ImportJournal::file_name_of(path); known != name)
     context.err << "This file was imported before, as \"" << known << "\": what is on the ledger is not sent again\n";
-  const auto before = take_over_accepted(*journal, file, arguments.options.default_actor, genesis.chain_id);
-  if (!before) return std::unexpected(before.error());
-  if (before->events > 0) tell_taken_over(context, *before);
+  TRY_ASSIGN(const auto before, take_over_accepted(*journal, file, arguments.options.default_actor, genesis.chain_id));
+  if (before.events > 0) tell_taken_over(context, before);
   return journal;
 }
 

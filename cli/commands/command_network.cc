@@ -46,9 +46,8 @@ Result<NetworkTemplate> wanted_network(const NewOptions& options) {
       return fail(Reason::BAD_REQUEST, "--begin", "the wall clock shows today; give --clock replay as well");
     return simple_network(options.nodes, options.clock, TimeMs{*day * kDayMs});
   }
-  auto text = read_file(options.template_file);
-  if (!text) return std::unexpected(text.error());
-  return parse_network_template(*text, options.template_file);
+  TRY_ASSIGN(auto text, read_file(options.template_file));
+  return parse_network_template(text, options.template_file);
 }
 
 void print_network(const Context& context, const NewNetwork& network, const NewOptions& options) {

@@ -52,9 +52,8 @@ bool is_validator(const ledger::VotingSet& set, const Validator& node) {
 
 /// Returns the public half of a key that a node could run with. A key behind a passphrase or on a token is none.
 Result<PublicKey> plain_key_in(const Context& context, const std::filesystem::path& file) {
-  const auto stored = read_stored_key(file, context.err);
-  if (!stored) return std::unexpected(stored.error());
-  if (!stored->is_closed()) return std::get<SecretKey>(stored->key).public_key();
+  TRY_ASSIGN(const auto stored, read_stored_key(file, context.err));
+  if (!stored.is_closed()) return std::get<SecretKey>(stored.key).public_key();
   return fail(Reason::BAD_REQUEST, file.string(),
               "this key has a passphrase or is on a token, so it is not a node key. Name the file that key_file names "
               "in the node's configuration");
@@ -67,11 +66,11 @@ Result<void> check_is_node_key(RemoteState& state, const ledger::VotingSet& set,
   if (is_validator(set, old) ||
       std::ranges::find(set.candidates, old, &ledger::Candidate::node) != set.candidates.end())
     return {};
-  const auto value =
-      state.read([&](const StateReader& records) { return records.get(ledger::signing_key_key(old.key.view())); });
-  if (!value) return std::unexpected(value.error());
+  TRY_ASSIGN(const auto value, state.read([&](const StateReader& records) {
+    return records.get(ledger::signing_key_key(old.key.view()));
+  }));
   v1::KeyRecord record;
-  const bool registered = *value && record.ParseFromString(**value);
+  const bool registered = value && record.ParseFromString(*value);
   if (resumed && record.kind() == v1::KEY_KIND_NODE && record.party() == old.participant) return {};
   const auto* kind = v1::KeyKind_descriptor()->FindValueByNumber(record.kind());
   std::string held = "a key that is not on the ledger";
@@ -86,9 +85,9 @@ Result<void> check_is_node_key(RemoteState& state, const ledger::VotingSet& set,
 /// Warns if the network stops until the node is restarted, and then asks a user at a terminal whether to continue.
 Result<void> confirm_if_network_stops(const Context& context, const ClientConfig& config, const ValidatorChange& change,
                                       bool yes) {
-  const auto status = ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
-  if (!status) return std::unexpected(status.error());
-  const auto warning = quorum_warning(change, *status);
+  TRY_ASSIGN(const auto status,
+             ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  const auto warning = quorum_warning(change, status);
   if (!warning) return {};
   context.err << "warning: " << *warning << '\n';
   if (yes || context.options.json || !on_terminal() || confirm_sending(context)) return {};
@@ -98,10 +97,8 @@ Result<void> confirm_if_network_stops(const Context& context, const ClientConfig
 /// An event about the key in the file. `known`: the refusal that says that an earlier run has sent it.
 Result<void> send_about(const Context& context, std::string_view action, const std::string& file,
                         const std::string& party, std::optional<Reason> known = std::nullopt) {
-  auto config = load_client_config(context.options);
-  if (!config) return std::unexpected(config.error());
-  auto genesis = load_home_genesis(context.options);
-  if (!genesis) return std::unexpected(genesis.error());
+  TRY_ASSIGN(auto config, load_client_config(context.options));
+  TRY_ASSIGN(auto genesis, load_home_genesis(context.options));
   const auto verb =
       std::ranges::find_if(event_verbs(), [&](const EventVerb& one) { return one.event->name == action; });
   EventArguments arguments;
@@ -110,16 +107,15 @@ Result<void> send_about(const Context& context, std::string_view action, const s
   arguments.yes = true;
   arguments.quorum_checked = true;
   for (const EventOption& option : verb->options) arguments.texts[option.flag];  // as typed: nothing
-  EventSubmission submission(context, *std::move(config), *std::move(genesis));
-  const auto verdict = submission.submit(*verb, arguments);
-  if (!verdict) return std::unexpected(verdict.error());
-  if (!verdict->refusal) {
-    context.out << "accepted " << action << ": final in block " << verdict->height << '\n';
+  EventSubmission submission(context, std::move(config), std::move(genesis));
+  TRY_ASSIGN(const auto verdict, submission.submit(*verb, arguments));
+  if (!verdict.refusal) {
+    context.out << "accepted " << action << ": final in block " << verdict.height << '\n';
     return {};
   }
-  const Reason reason = reason_from_name(verdict->refusal->reason).value_or(Reason::BAD_REQUEST);
+  const Reason reason = reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST);
   if (reason == known) return {};
-  return fail(reason, verdict->refusal->field, verdict->refusal->message);
+  return fail(reason, verdict.refusal->field, verdict.refusal->message);
 }
 
 /// Until all nodes that vote know what this one knows: before that the old key's votes are needed.
@@ -127,11 +123,11 @@ Result<void> wait_final_everywhere(const Context& context, const ClientConfig& c
   std::string late;
   std::uint64_t height = 0;
   for (int look = 0; look < kLooksMax; ++look) {
-    const auto status = ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
-    if (!status) return std::unexpected(status.error());
-    if (height == 0) height = status->final_height();
+    TRY_ASSIGN(const auto status,
+               ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+    if (height == 0) height = status.final_height();
     late.clear();
-    for (const auto& validator : status->validators())
+    for (const auto& validator : status.validators())
       if (!validator.away() && validator.final_height() < height) late += " " + validator.participant();
     if (late.empty()) return {};
     std::this_thread::sleep_for(kLookEvery);
@@ -151,14 +147,13 @@ bool copy_owner_and_mode(const std::filesystem::path& model, const std::filesyst
 /// Copies the key in `file` to a backup beside it, then moves `next` over `file`. Returns the path of the backup.
 Result<std::string> put_in_place(const Context& context, const std::filesystem::path& next,
                                  const std::filesystem::path& file, const PublicKey& old_key) {
-  const auto key = load_key(file, context.err);
-  if (!key) return std::unexpected(key.error());
-  if (key->public_key() != old_key)
+  TRY_ASSIGN(const auto key, load_key(file, context.err));
+  if (key.public_key() != old_key)
     return fail(Reason::BAD_REQUEST, file.string(),
                 "the file changed while the command ran, and was not overwritten. The new key is in " + next.string());
   std::string backup = file.string() + ".replaced-" + old_key.hex().substr(0, kBackupNameDigits);
   // An interrupted run may have written the backup already.
-  if (const auto kept = plain_key_in(context, backup); !kept || *kept != old_key) TRY(save_new_key(backup, *key));
+  if (const auto kept = plain_key_in(context, backup); !kept || *kept != old_key) TRY(save_new_key(backup, key));
   std::error_code error;
   const bool owned = copy_owner_and_mode(file, backup) && copy_owner_and_mode(file, next);
   if (owned) std::filesystem::rename(next, file, error);
@@ -173,9 +168,8 @@ Result<void> register_new_key(const Context& context, const ClientConfig& config
                               const Validator& fresh) {
   TRY(send_about(context, "node.register", next, fresh.participant, Reason::KEY_EXISTS));
   // Under rules version 1, registering changes the validator set at once.
-  const auto set = ledger_view(context, config).read(ledger::voting_set);
-  if (!set) return std::unexpected(set.error());
-  return is_validator(*set, fresh) ? Result<void>() : send_about(context, "node.ready", next, fresh.participant);
+  TRY_ASSIGN(const auto set, ledger_view(context, config).read(ledger::voting_set));
+  return is_validator(set, fresh) ? Result<void>() : send_about(context, "node.ready", next, fresh.participant);
 }
 
 /// Returns the path of the old key's backup.
@@ -184,32 +178,28 @@ Result<std::string> replace_node_key(const Context& context, const NodeReplaceAr
   const std::filesystem::path file = std::filesystem::canonical(arguments.file, status);
   if (status)
     return fail(Reason::NOT_FOUND, arguments.file, "there is no such key file: name the one that the node reads");
-  const auto old_key = plain_key_in(context, file);
-  if (!old_key) return std::unexpected(old_key.error());
+  TRY_ASSIGN(const auto old_key, plain_key_in(context, file));
   const std::string next = file.string() + ".next";
   const bool has_next = std::filesystem::exists(next, status);
   const SecretKey generated = SecretKey::generate();
-  const auto new_key = has_next ? plain_key_in(context, next) : Result<PublicKey>(generated.public_key());
-  if (!new_key) return std::unexpected(new_key.error());
-  const Validator fresh{arguments.party, *new_key};
+  TRY_ASSIGN(const auto new_key, has_next ? plain_key_in(context, next) : Result<PublicKey>(generated.public_key()));
+  const Validator fresh{arguments.party, new_key};
 
-  const auto config = load_client_config(context.options);
-  if (!config) return std::unexpected(config.error());
-  RemoteState state = ledger_view(context, *config);
-  const auto set = state.read(ledger::voting_set);
-  if (!set) return std::unexpected(set.error());
-  const bool resumed = is_validator(*set, fresh);
-  TRY(check_is_node_key(state, *set, {arguments.party, *old_key}, resumed, arguments.file));
-  if (*new_key == *old_key || (!resumed && set->validators.index_of(*new_key)))
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
+  RemoteState state = ledger_view(context, config);
+  TRY_ASSIGN(const auto set, state.read(ledger::voting_set));
+  const bool resumed = is_validator(set, fresh);
+  TRY(check_is_node_key(state, set, {arguments.party, old_key}, resumed, arguments.file));
+  if (new_key == old_key || (!resumed && set.validators.index_of(new_key)))
     return fail(Reason::BAD_REQUEST, next, "this file holds a key that is already in use, not a new one. Move it away");
   if (!resumed) {
-    const ValidatorChange change{set->validators, with_replaced_key(set->validators, fresh)};
-    TRY(confirm_if_network_stops(context, *config, change, arguments.yes));
+    const ValidatorChange change{set.validators, with_replaced_key(set.validators, fresh)};
+    TRY(confirm_if_network_stops(context, config, change, arguments.yes));
     if (!has_next) TRY(save_new_key(next, generated));
-    TRY(register_new_key(context, *config, next, fresh));
+    TRY(register_new_key(context, config, next, fresh));
   }
-  TRY(wait_final_everywhere(context, *config));
-  return put_in_place(context, next, file, *old_key);
+  TRY(wait_final_everywhere(context, config));
+  return put_in_place(context, next, file, old_key);
 }
 
 }  // namespace

@@ -181,10 +181,10 @@ bool is_wanted(const ListOptions& options, const json::object& record) {
 Result<void> check_participant(const Context& context, const ClientConfig& config, const std::string& code) {
   if (code.empty()) return {};
   const std::string key = "participant/" + code;
-  const auto value = ask_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(key); });
-  if (!value) return std::unexpected(value.error());
-  return value->found() ? Result<void>()
-                        : fail(Reason::NOT_FOUND, code, "no participant has this code; `kimberlite list participants`");
+  TRY_ASSIGN(const auto value,
+             ask_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(key); }));
+  return value.found() ? Result<void>()
+                       : fail(Reason::NOT_FOUND, code, "no participant has this code; `kimberlite list participants`");
 }
 
 /// Reads certificates one by one that a node's tables name, since a few among a million are found there at once.
@@ -196,17 +196,17 @@ std::optional<Result<void>> each_named(const Context& context, const ClientConfi
        {std::pair("state", &options.state), {"exporter", &options.exporter}, {"importer", &options.importer}})
     if (!value->empty()) question.conditions.push_back({column, *value});
   if (question.conditions.empty() || options.limit == 0 || options.limit > tables::kRowsMax) return std::nullopt;
-  const auto status = ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
-  if (!status) return std::unexpected(status.error());
-  question.wait_for = status->final_height();
+  TRY_ASSIGN(const auto status,
+             ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  question.wait_for = status.final_height();
   const auto named = ask_tables(context, question);
   if (!named) return std::nullopt;
   const auto number = std::ranges::find(named->columns, "key") - named->columns.begin();
   for (const auto& row : named->rows) {
     const std::string key = "certificate/" + row.at(number).text;
-    const auto value = ask_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(key); });
-    if (!value) return std::unexpected(value.error());
-    if (value->found() && !each(key, value->value())) break;
+    TRY_ASSIGN(const auto value,
+               ask_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(key); }));
+    if (value.found() && !each(key, value.value())) break;
   }
   return Result<void>();
 }

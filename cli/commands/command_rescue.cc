@@ -39,10 +39,9 @@ struct RescueOptions {
 };
 
 Result<v1::RescueProposal> read_proposal(const std::string& file) {
-  const auto bytes = read_file(file, kProposalBytesMax);
-  if (!bytes) return std::unexpected(bytes.error());
+  TRY_ASSIGN(const auto bytes, read_file(file, kProposalBytesMax));
   v1::RescueProposal proposal;
-  if (const auto parsed = parse_strict(*bytes, proposal, kRescueFileLimits); !parsed)
+  if (const auto parsed = parse_strict(bytes, proposal, kRescueFileLimits); !parsed)
     return fail(Reason::BAD_REQUEST, file, "this is not a recovery proposal: " + parsed.error().message);
   return proposal;
 }
@@ -59,9 +58,8 @@ Result<void> sign_proposal(const Context& context, const RescueOptions& options,
     return fail(Reason::BAD_REQUEST, "--as", "this proposal is from a drill, and cannot be signed. Add --dry-run");
   const auto index = static_cast<std::uint32_t>(voter - voters.begin());
   Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
-  const auto root = wallet.root(party);
-  if (!root) return std::unexpected(root.error());
-  if (proposal.rescue().roots(static_cast<int>(index)).public_key() != root->key->public_key().view())
+  TRY_ASSIGN(const auto root, wallet.root(party));
+  if (proposal.rescue().roots(static_cast<int>(index)).public_key() != root.key->public_key().view())
     return fail(Reason::UNKNOWN_KEY, "--as", "the ledger knows another root key of " + party);
   if (options.dry_run) return {};
   if (!options.yes && !context.options.json && on_terminal() &&
@@ -74,7 +72,7 @@ Result<void> sign_proposal(const Context& context, const RescueOptions& options,
   if (earlier != signatures.end()) signatures.erase(earlier);
   v1::RootSignature& signature = *signatures.Add();
   signature.set_validator(index);
-  signature.set_signature(std::string(root->key->sign_tagged(kRescueTag, payload).view()));
+  signature.set_signature(std::string(root.key->sign_tagged(kRescueTag, payload).view()));
   std::ranges::sort(signatures, {}, &v1::RootSignature::validator);
   return replace_file(options.file, serialize_canonical(proposal));
 }

@@ -38,9 +38,9 @@ Result<TimeMs> wanted_time(const Context& context, const ClientConfig& config, c
     if (!parsed) return fail(parsed.error().reason, "--on", parsed.error().message);
     return TimeMs{(*parsed + 1) * kDayMs - 1};
   }
-  const auto status = ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
-  if (!status) return std::unexpected(status.error());
-  return TimeMs{status->ledger_time_ms()};
+  TRY_ASSIGN(const auto status,
+             ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  return TimeMs{status.ledger_time_ms()};
 }
 
 std::string powers_of(ledger::Standing standing, bool presides) {

@@ -49,11 +49,9 @@ Result<ClientConfig> open_sandbox(const std::filesystem::path& folder) {
     options.home = folder.string();
     return load_client_config(options, false);
   }
-  const auto port = free_base_port(kSandboxNodes);
-  if (!port) return std::unexpected(port.error());
-  auto made = write_network(simple_network(kSandboxNodes, "wall"), folder, *port);
-  if (!made) return std::unexpected(made.error());
-  return std::move(made->client);
+  TRY_ASSIGN(const auto port, free_base_port(kSandboxNodes));
+  TRY_ASSIGN(auto made, write_network(simple_network(kSandboxNodes, "wall"), folder, port));
+  return std::move(made.client);
 }
 
 /// False: told to stop.

@@ -114,11 +114,10 @@ Result<void> check_is_read(const Context& context, const TableOptions& options) 
   Question question;
   question.table = tables::kCheck;
   question.conditions.emplace_back("number", options.subject);
-  const auto checked = ask_tables(context, question, options.file);
-  if (!checked) return std::unexpected(checked.error());
-  const auto genuine = std::ranges::find(checked->columns, "genuine");
-  if (genuine == checked->columns.end() || checked->rows.empty()) return {};
-  if (checked->rows.front().at(genuine - checked->columns.begin()).text != "yes") return {};
+  TRY_ASSIGN(const auto checked, ask_tables(context, question, options.file));
+  const auto genuine = std::ranges::find(checked.columns, "genuine");
+  if (genuine == checked.columns.end() || checked.rows.empty()) return {};
+  if (checked.rows.front().at(genuine - checked.columns.begin()).text != "yes") return {};
   return fail(Reason::NOT_A_PARTICIPANT, options.subject,
               "this certificate is on the ledger, and not for this reader: ask with the key of a participant, or of a "
               "trader that it names (--read-as CODE)");

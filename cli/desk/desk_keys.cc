@@ -79,9 +79,8 @@ Result<DeskKeys> DeskKeys::open(const std::filesystem::path& keys, bool root_key
         desk.closed_.push_back(party.filename().string());
         continue;
       }
-      auto key = load_key(file, warnings);
-      if (!key) return std::unexpected(key.error());
-      desk.entries_.push_back({party.filename().string(), *holder, *std::move(key)});
+      TRY_ASSIGN(auto key, load_key(file, warnings));
+      desk.entries_.push_back({party.filename().string(), *holder, std::move(key)});
     }
   }
   if (!desk.entries_.empty()) return desk;
@@ -109,10 +108,9 @@ Result<const DeskKeys::Entry*> DeskKeys::find(std::string_view public_key) const
 }
 
 Result<Digest> DeskKeys::draft_secret(std::string_view public_key) const {
-  const auto found = find(public_key);
-  if (!found) return std::unexpected(found.error());
+  TRY_ASSIGN(const auto found, find(public_key));
   // A token gives no secret away, but signs the same text always in the same way.
-  const SecretKey& key = (*found)->key;
+  const SecretKey& key = found->key;
   const SecretText seed(key.is_here() ? key.seed() : std::string(key.sign_tagged(kDraftsTag, "").view()));
   Digest secret;
   const auto* made =
@@ -123,16 +121,14 @@ Result<Digest> DeskKeys::draft_secret(std::string_view public_key) const {
 }
 
 Result<Signature> DeskKeys::sign(std::string_view public_key, std::string_view message, std::ostream& log) const {
-  const auto found = find(public_key);
-  if (!found) return std::unexpected(found.error());
-  const Entry& entry = **found;
+  TRY_ASSIGN(const auto found, find(public_key));
+  const Entry& entry = *found;
   const std::size_t end = message.find('\n');
   const std::string_view tag = message.substr(0, end);
   const std::string_view payload = end == std::string_view::npos ? "" : message.substr(end + 1);
   if (tag == kEnvelopeSignatureTag) {
-    const auto words = words_of(payload, chain_id_);
-    if (!words) return std::unexpected(words.error());
-    log << "signed as " << entry.party << (entry.holder.empty() ? "" : "/" + entry.holder) << ": " << *words << '\n'
+    TRY_ASSIGN(const auto words, words_of(payload, chain_id_));
+    log << "signed as " << entry.party << (entry.holder.empty() ? "" : "/" + entry.holder) << ": " << words << '\n'
         << std::flush;
   } else if (tag != kReadPassTag) {
     return fail(Reason::BAD_REQUEST, "message", "it is neither an envelope nor a pass to read");

@@ -100,9 +100,8 @@ Result<bool> ask(NodeConnection& node, const HttpAuthority& name, const DeskRequ
   std::optional<AnswerParser> parser;
   TRY(read_head(node, buffer, parser, request.method() != http::verb::head));
   if (parser->get().result() == http::status::service_unavailable && may_retry()) return false;
-  const auto head = head_for_browser(parser->get());
-  if (!head) return std::unexpected(head.error());
-  if (browser.begin(*head)) pass_on_body(node, buffer, *parser, browser, superseded);
+  TRY_ASSIGN(const auto head, head_for_browser(parser->get()));
+  if (browser.begin(head)) pass_on_body(node, buffer, *parser, browser, superseded);
   return true;
 }
 
@@ -135,9 +134,8 @@ Result<void> relay(NodeSelector& selector, const DeskRequest& request, BrowserCo
     if (!is_private) chosen = selector.select_again();
     return chosen != before;
   };
-  const auto relayed = ask_from(selector.nodes(), chosen, request, browser, chooses_another, superseded);
-  if (!relayed) return std::unexpected(relayed.error());
-  if (!*relayed) TRY(ask_from(selector.nodes(), chosen, request, browser, [] { return false; }, superseded));
+  TRY_ASSIGN(const auto relayed, ask_from(selector.nodes(), chosen, request, browser, chooses_another, superseded));
+  if (!relayed) TRY(ask_from(selector.nodes(), chosen, request, browser, [] { return false; }, superseded));
   return {};
 }
 

@@ -21,11 +21,9 @@ std::vector<std::string> keys_of(const google::protobuf::RepeatedPtrField<v1::Ge
 }  // namespace
 
 Result<void> take_offer(const std::string& file, EventArguments& arguments) {
-  const auto letter = read_file(file, kNoteBytesMax);
-  if (!letter) return std::unexpected(letter.error());
-  const auto offer = read_offer(*letter, file);
-  if (!offer) return std::unexpected(offer.error());
-  const v1::GenesisParticipant& own = offer->participants(0);
+  TRY_ASSIGN(const auto letter, read_file(file, kNoteBytesMax));
+  TRY_ASSIGN(const auto offer, read_offer(letter, file));
+  const v1::GenesisParticipant& own = offer.participants(0);
   if (own.code() != arguments.first)
     return fail(Reason::BAD_REQUEST, file, "this is the offer of " + own.code() + ", not of " + arguments.first);
   const auto fill = [&](const std::string& flag, std::string value) {
@@ -41,11 +39,11 @@ Result<void> take_offer(const std::string& file, EventArguments& arguments) {
   fill("--next-root-digest", to_hex(own.next_root_digest()));
   fill("--node-key", to_hex(own.node_key()));
   fill("--node-address", own.node_address());
-  if (offer->prefixes_size() > 0) fill("--prefix", offer->prefixes(0).prefix());
+  if (offer.prefixes_size() > 0) fill("--prefix", offer.prefixes(0).prefix());
   fill_list("--first-body", keys_of(own.bodies()));
   fill_list("--first-trader", keys_of(own.traders()));
   std::vector<std::string> stock;
-  for (const v1::GenesisLot& lot : offer->lots())
+  for (const v1::GenesisLot& lot : offer.lots())
     stock.push_back(lot.lot() + ":" + lot.origin() + ":" + format_hundredths(lot.weight_centicarats()));
   fill_list("--stock", std::move(stock));
   return {};

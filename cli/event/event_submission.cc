@@ -45,14 +45,12 @@ Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arg
   const auto put = [&](const FieldDescriptor& field, const std::string& text) -> Result<void> {
     if (text.empty()) return {};
     if (field.message_type() != nullptr) {
-      auto parts = entry_from_text(field, text);
-      if (!parts) return std::unexpected(parts.error());
-      fields[json_name(field)] = *std::move(parts);
+      TRY_ASSIGN(auto parts, entry_from_text(field, text));
+      fields[json_name(field)] = std::move(parts);
       return {};
     }
-    const auto value = typed_value(field, text);
-    if (!value) return std::unexpected(value.error());
-    fields[json_name(field)] = *value;
+    TRY_ASSIGN(const auto value, typed_value(field, text));
+    fields[json_name(field)] = value;
     return {};
   };
   TRY(put(*verb.first, arguments.first));
@@ -89,7 +87,7 @@ EventSubmission::EventSubmission(const Context& context, ClientConfig config, Ge
 Result<std::string> EventSubmission::chair() {
   const auto value = ask_any_node(config_, context_.timeout_ms(), [](NodeClient& node) { return node.state("chair"); });
   v1::ChairRecord record;
-  if (!value) return std::unexpected(value.error());
+  TRY(value);
   if (!value->found() || !record.ParseFromString(value->value()))
     return fail(Reason::BAD_REQUEST, "--as", "the ledger names no Chair; name the party that signs");
   return record.chair();
@@ -113,9 +111,8 @@ Result<std::string> EventSubmission::party_for(const EventVerb& verb, const Even
   const Option::Signer signer = verb.event->option->signed_by();
   const bool by_importing_body = signer == Option::IMPORTING_BODY && !verb.about_no_certificate;
   if (by_importing_body || (signer == Option::TRADER && is_about_certificate(verb))) {
-    const auto certificate = completion_.certificate(config_.default_node, arguments.first);
-    if (!certificate) return std::unexpected(certificate.error());
-    return arguments.party.empty() ? certificate->importer() : arguments.party;
+    TRY_ASSIGN(const auto certificate, completion_.certificate(config_.default_node, arguments.first));
+    return arguments.party.empty() ? certificate.importer() : arguments.party;
   }
   if (!arguments.party.empty()) return arguments.party;
   if (signer == Option::CLOCK) return "CLOCK";
@@ -151,17 +148,15 @@ Error EventSubmission::whose_key(const std::string& party, Error missing) const 
 Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& event, const json::object& typed,
                                           std::string holder) {
   if (event.has_receipt_acknowledge() && holder.empty()) {
-    const auto certificate = completion_.certificate(party, event.receipt_acknowledge().number());
-    if (!certificate) return std::unexpected(certificate.error());
-    holder = certificate->importer_trader();
+    TRY_ASSIGN(const auto certificate, completion_.certificate(party, event.receipt_acknowledge().number()));
+    holder = certificate.importer_trader();
   }
   if (const std::string notice = state_countries(roll_of(genesis_), event); !notice.empty())
     context_.err << notice << '\n';
   const auto signer = choice_.choose(party, event, event_name(event) == "node.ready" ? key_file_ : holder);
   if (!signer) return std::unexpected(whose_key(party, signer.error()));
-  auto completed = completion_.complete(*signer, ledger_time_, event, typed);
-  if (!completed) return std::unexpected(completed.error());
-  event = *std::move(completed);
+  TRY_ASSIGN(auto completed, completion_.complete(*signer, ledger_time_, event, typed));
+  event = std::move(completed);
   doubts_ = completion_.doubts(*signer, event);
   TRY(claim_key(party, event));
   event_ = event;
@@ -264,7 +259,7 @@ Result<Verdict> EventSubmission::rehearse(const SignedBytes& envelope) {
     answers = node.address();
     return node.status();
   });
-  if (!status) return std::unexpected(status.error());
+  TRY(status);
   NodeClient node(*answers, context_.timeout_ms());
   return Rehearsal(node, genesis_.chain_id, *status).submit(envelope, {});
 }
@@ -287,11 +282,10 @@ std::string EventSubmission::trader_trouble(const std::string& party, const v1::
 /// Whoever registers a key by its file holds it, and can show that. The ledger takes it from number 2 of the rules on.
 Result<void> EventSubmission::claim_key(const std::string& party, v1::Event& event) {
   if (rules_ < 2 || !event.has_key_register() || key_file_.empty()) return {};
-  const auto key = load_key(key_file_);
-  if (!key) return std::unexpected(key.error());
+  TRY_ASSIGN(const auto key, load_key(key_file_));
   v1::KeyRegister& registration = *event.mutable_key_register();
   const std::string claim = key_claim(genesis_.chain_id.view(), party, registration.holder());
-  registration.set_proof(std::string(key->sign_tagged(kKeyClaimTag, claim).view()));
+  registration.set_proof(std::string(key.sign_tagged(kKeyClaimTag, claim).view()));
   return {};
 }
 
@@ -310,40 +304,35 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
   const bool is_number = field_option(*verb.first).form() == v1::FieldOption::CERTIFICATE_NUMBER;
   if (is_number && !is_certificate_number(arguments.first))
     return fail(Reason::MALFORMED_NUMBER, arguments.first, number_fault(arguments.first));
-  const auto party = party_for(verb, arguments);
-  if (!party) return std::unexpected(party.error());
+  TRY_ASSIGN(const auto party, party_for(verb, arguments));
   TRY(learn_ledger_time());
   std::error_code no_file;
   if (std::filesystem::is_regular_file(arguments.first, no_file)) key_file_ = arguments.first;
   auto fields = fields_for(verb, arguments);
   if (fields && !arguments.proposal.motion.empty())
     fields = motion_on(*std::move(fields), arguments.proposal, context_, config_, rules_, ledger_time_);
-  if (!fields) return std::unexpected(fields.error());
-  auto event = event_from_json(*fields);
-  if (!event) return std::unexpected(event.error());
-  const auto envelope = sign(*party, *event, *fields, arguments.body);
-  return envelope ? submit_signed(*party, *event, *envelope) : std::unexpected(envelope.error());
+  TRY(fields);
+  TRY_ASSIGN(auto event, event_from_json(*fields));
+  const auto envelope = sign(party, event, *fields, arguments.body);
+  return envelope ? submit_signed(party, event, *envelope) : std::unexpected(envelope.error());
 }
 
 Result<Verdict> EventSubmission::submit_raw(const EventArguments& arguments) {
   take_manners(arguments);
-  const auto object = parse_object(arguments.raw, "EVENT");
-  if (!object) return std::unexpected(object.error());
-  auto parsed = event_from_json(*object);
-  if (!parsed) return std::unexpected(parsed.error());
-  v1::Event event = *std::move(parsed);
-  const auto* actor = object->if_contains("actor");
+  TRY_ASSIGN(const auto object, parse_object(arguments.raw, "EVENT"));
+  TRY_ASSIGN(auto parsed, event_from_json(object));
+  v1::Event event = std::move(parsed);
+  const auto* actor = object.if_contains("actor");
   const std::string party = !arguments.party.empty() ? arguments.party : actor == nullptr ? "" : json_text(*actor);
   if (party.empty()) return fail(Reason::BAD_REQUEST, "--as", "name the party that signs");
   TRY(learn_ledger_time());
-  const auto envelope = sign(party, event, *object, arguments.body);
+  const auto envelope = sign(party, event, object, arguments.body);
   return envelope ? submit_signed(party, event, *envelope) : std::unexpected(envelope.error());
 }
 
 Result<Verdict> EventSubmission::carry_out(EventArguments arguments) {
-  const auto event = event_of_motion(arguments.first, context_, config_);
-  if (!event) return std::unexpected(event.error());
-  arguments.raw = json::serialize(*event);
+  TRY_ASSIGN(const auto event, event_of_motion(arguments.first, context_, config_));
+  arguments.raw = json::serialize(event);
   untyped_ = true;
   return submit_raw(arguments);
 }

@@ -22,9 +22,8 @@ constexpr std::int64_t kInTheRoomMs = 11 * 60'000;
 Result<std::string> earliest_close(const ProposalArguments& arguments, const Context& context,
                                    const ClientConfig& config, TimeMs ledger_time) {
   if (!arguments.meeting.empty()) return format_time(TimeMs{ledger_time.value + kInTheRoomMs});
-  const auto parameters = parameters_now(context, config, ledger_time);
-  if (!parameters) return std::unexpected(parameters.error());
-  const std::int32_t days = parameters->has_objection_days() ? parameters->objection_days() : kObjectionDaysDefault;
+  TRY_ASSIGN(const auto parameters, parameters_now(context, config, ledger_time));
+  const std::int32_t days = parameters.has_objection_days() ? parameters.objection_days() : kObjectionDaysDefault;
   return format_time(TimeMs{ledger_time.value + days * kDayMs + kOnItsWayMs});
 }
 
@@ -34,28 +33,26 @@ Result<boost::json::object> motion_on(boost::json::object event, const ProposalA
                                       const Context& context, const ClientConfig& config, std::uint32_t rules,
                                       TimeMs ledger_time) {
   event["motion"] = arguments.motion;
-  const auto read = event_from_json(event);
-  if (!read) return std::unexpected(read.error());
+  TRY_ASSIGN(const auto read, event_from_json(event));
   Result<std::string> closes = arguments.closes;
   if (closes->empty()) closes = earliest_close(arguments, context, config, ledger_time);
-  if (!closes) return std::unexpected(closes.error());
+  TRY(closes);
   boost::json::object motion{{"action", "motion.open"}, {"id", arguments.motion}, {"closes", *closes}};
   if (!arguments.meeting.empty()) motion["meeting"] = arguments.meeting;
   if (rules >= 3)
-    motion["event"] = event_to_json(*read);
-  else if (const auto content = open_event(*read))
+    motion["event"] = event_to_json(read);
+  else if (const auto content = open_event(read))
     motion["subject"] = decided_subject(*content);
   return motion;
 }
 
 Result<boost::json::object> event_of_motion(const std::string& motion, const Context& context,
                                             const ClientConfig& config) {
-  const auto value =
-      ask_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state("proposal/" + motion); });
-  if (!value) return std::unexpected(value.error());
+  TRY_ASSIGN(const auto value, ask_any_node(config, context.timeout_ms(),
+                                            [&](NodeClient& node) { return node.state("proposal/" + motion); }));
   v1::ProposalRecord proposal;
   v1::Event event;
-  if (!value->found() || !proposal.ParseFromString(value->value()) || !event.ParseFromString(proposal.event()))
+  if (!value.found() || !proposal.ParseFromString(value.value()) || !event.ParseFromString(proposal.event()))
     return fail(Reason::NOT_FOUND, motion, "no motion of this id holds an event");
   return event_to_json(event);
 }

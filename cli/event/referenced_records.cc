@@ -21,12 +21,10 @@ namespace {
 Result<void> append_record(const std::string& key, const RemoteState::Ask& read,
                            std::vector<ReferencedRecord>& records) {
   if (key.empty()) return {};
-  const auto value = read(key);
-  if (!value) return std::unexpected(value.error());
-  if (!*value) return {};
-  auto record = parse_state_value(key, **value);
-  if (!record) return std::unexpected(record.error());
-  records.push_back({key, *std::move(record)});
+  TRY_ASSIGN(const auto value, read(key));
+  if (!value) return {};
+  TRY_ASSIGN(auto record, parse_state_value(key, *value));
+  records.push_back({key, std::move(record)});
   return {};
 }
 
@@ -67,13 +65,12 @@ Result<std::vector<ReferencedRecord>> records_behind(const std::string& key, con
 }
 
 Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& event, const RemoteState::Ask& read) {
-  const auto content = open_event(event);
-  if (!content) return std::unexpected(content.error());
-  const auto* motion = dynamic_cast<const v1::MotionOpen*>(content->message);
-  const std::string key = motion != nullptr ? record_of_proposed_event(motion->event()) : needed_record(*content);
+  TRY_ASSIGN(const auto content, open_event(event));
+  const auto* motion = dynamic_cast<const v1::MotionOpen*>(content.message);
+  const std::string key = motion != nullptr ? record_of_proposed_event(motion->event()) : needed_record(content);
   std::vector<ReferencedRecord> records;
   TRY(append_record(key, read, records));
-  if (!records.empty()) TRY(check_signed_digests(*content, records.front()));
+  if (!records.empty()) TRY(check_signed_digests(content, records.front()));
   auto behind = records_behind(key, read);
   if (!behind) return behind;
   std::ranges::move(*behind, std::back_inserter(records));

@@ -23,9 +23,8 @@ Result<std::string> typed_value(const google::protobuf::FieldDescriptor& field, 
                 "there is no file \"" + text + "\"; name the file, or give the 64 hexadecimal digits");
   }
   if (is_key || option.of_key()) {
-    const auto key = load_key(text);
-    if (!key) return std::unexpected(key.error());
-    return is_key ? key->public_key().hex() : sha256(key->public_key().view()).hex();
+    TRY_ASSIGN(const auto key, load_key(text));
+    return is_key ? key.public_key().hex() : sha256(key.public_key().view()).hex();
   }
   const auto document = read_file(text);
   return document ? Result<std::string>(sha256(*document).hex()) : std::unexpected(document.error());

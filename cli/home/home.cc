@@ -151,9 +151,8 @@ Result<ClientConfig> chosen_nodes(const GlobalOptions& options) {
     return ClientConfig{
         .default_node = "node", .nodes = {{"node", grpc, http, options.tls}}, .submit = {}, .chain_id = {}};
   }
-  auto text = read_file(file);
-  if (!text) return std::unexpected(text.error());
-  auto config = parse_client_config(*text, file.string());
+  TRY_ASSIGN(auto text, read_file(file));
+  auto config = parse_client_config(text, file.string());
   if (!config) return config;
   if (!options.node.empty()) {
     const auto known = std::find_if(config->nodes.begin(), config->nodes.end(),
@@ -181,16 +180,14 @@ Result<ClientConfig> load_client_config(const GlobalOptions& options, bool shows
   if (!genesis) return fail(Reason::BAD_CONFIGURATION, genesis.error().field, genesis.error().message);
   config->chain_id = genesis->chain_id;
   if (!shows_key) return config;
-  const auto reader = load_reader(options, *genesis);
-  if (!reader) return std::unexpected(reader.error());
-  for (NodeAddress& node : config->nodes) node.reader = *reader;
+  TRY_ASSIGN(const auto reader, load_reader(options, *genesis));
+  for (NodeAddress& node : config->nodes) node.reader = reader;
   return config;
 }
 
 Result<GenesisDocument> load_genesis(const std::filesystem::path& file) {
-  auto bytes = read_file(file, kGenesisBytesMax);
-  if (!bytes) return std::unexpected(bytes.error());
-  auto document = parse_genesis(*bytes);
+  TRY_ASSIGN(auto bytes, read_file(file, kGenesisBytesMax));
+  auto document = parse_genesis(bytes);
   if (!document) {
     return fail(document.error().reason,
                 file.string() + (document.error().field.empty() ? "" : " " + document.error().field),

@@ -72,17 +72,15 @@ class Passphrases {
       return fail(Reason::BAD_REQUEST, file,
                   "one more wrong PIN locks the token, so the PIN in " + source_ +
                       " was not tried. Run the command on a terminal without --passphrase-file, and type the PIN");
-    const auto text = lines();
-    if (!text) return std::unexpected(text.error());
-    return copy_of(text->substr(0, text->find('\n')));
+    TRY_ASSIGN(const auto text, lines());
+    return copy_of(text.substr(0, text.find('\n')));
   }
 
   Result<SecretText> choose(const std::string& file) {
     const std::lock_guard lock(mutex_);
     if (source_.empty()) return choose_by_person(file);
-    const auto text = lines();
-    if (!text) return std::unexpected(text.error());
-    const std::string_view last = text->substr(text->rfind('\n') + 1);
+    TRY_ASSIGN(const auto text, lines());
+    const std::string_view last = text.substr(text.rfind('\n') + 1);
     if (const std::string fault = fault_of(last); !fault.empty())
       return fail(Reason::BAD_REQUEST, source_, "the last line is to be the new passphrase, and " + fault);
     return copy_of(last);
@@ -100,17 +98,15 @@ class Passphrases {
   static Result<SecretKey> open_by_person(const ProtectedKey& key, const std::string& file) {
     const std::string question = "Passphrase of " + printable(file) + ": ";
     for (int tries = 0; tries < kPassphraseTriesMax; ++tries) {
-      const auto typed = ask((tries == 0 ? "" : "That does not open it. ") + question, file);
-      if (!typed) return std::unexpected(typed.error());
-      if (auto opened = open_protected_key(key, typed->view())) return *std::move(opened);
+      TRY_ASSIGN(const auto typed, ask((tries == 0 ? "" : "That does not open it. ") + question, file));
+      if (auto opened = open_protected_key(key, typed.view())) return *std::move(opened);
     }
     return fail(Reason::BAD_REQUEST, file, "none of these passphrases opens the key");
   }
 
   Result<SecretKey> open_by_file(const ProtectedKey& key, const std::string& file) {
-    const auto text = lines();
-    if (!text) return std::unexpected(text.error());
-    if (auto opened = open_protected_key(key, text->substr(0, text->find('\n')))) return *std::move(opened);
+    TRY_ASSIGN(const auto text, lines());
+    if (auto opened = open_protected_key(key, text.substr(0, text.find('\n')))) return *std::move(opened);
     return fail(Reason::BAD_REQUEST, file, "the first line of " + source_ + " does not open the key");
   }
 
@@ -125,9 +121,8 @@ class Passphrases {
         before = "Another one, please: " + fault + ". ";
         continue;
       }
-      const auto again = ask("The same once more: ", file);
-      if (!again) return std::unexpected(again.error());
-      if (again->view() == typed->view()) return typed;
+      TRY_ASSIGN(const auto again, ask("The same once more: ", file));
+      if (again.view() == typed->view()) return typed;
       before = "These were two different ones. ";
     }
     return fail(Reason::BAD_REQUEST, file, "no new passphrase was chosen, and nothing was changed");

@@ -100,9 +100,8 @@ Result<std::shared_ptr<const ReaderKey>> load_reader(const GlobalOptions& option
     const auto first = first_of_home(keys, *genesis.genesis);
     return first ? std::make_shared<const ReaderKey>(first->party, first->file, genesis.chain_id) : nullptr;
   }
-  const auto named = place_named(keys, options.read_as);
-  if (!named) return std::unexpected(named.error());
-  return std::make_shared<const ReaderKey>(named->party, named->file, genesis.chain_id);
+  TRY_ASSIGN(const auto named, place_named(keys, options.read_as));
+  return std::make_shared<const ReaderKey>(named.party, named.file, genesis.chain_id);
 }
 
 }  // namespace kimberlite::cli

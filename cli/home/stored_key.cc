@@ -110,25 +110,23 @@ Result<StoredKey> read_stored_key(const std::filesystem::path& path, std::ostrea
 }
 
 Result<SecretKey> load_key(const std::filesystem::path& path, std::ostream& warnings) {
-  auto stored = read_stored_key(path, warnings);
-  if (!stored) return std::unexpected(stored.error());
-  const auto* protected_key = std::get_if<ProtectedKey>(&stored->key);
-  const auto* uri = std::get_if<std::string>(&stored->key);
+  TRY_ASSIGN(auto stored, read_stored_key(path, warnings));
+  const auto* protected_key = std::get_if<ProtectedKey>(&stored.key);
+  const auto* uri = std::get_if<std::string>(&stored.key);
   auto key = protected_key != nullptr ? open_by_passphrase(*protected_key, path.string())
              : uri != nullptr         ? open_token_key(*uri, path.string())
-                                      : Result<SecretKey>(std::get<SecretKey>(std::move(stored->key)));
-  if (key && stored->noted && *stored->noted != key->public_key())
+                                      : Result<SecretKey>(std::get<SecretKey>(std::move(stored.key)));
+  if (key && stored.noted && *stored.noted != key->public_key())
     warnings << "warning: " << printable(path.string()) << " notes another public key than it holds, which is "
              << key->public_key().hex() << '\n';
   return key;
 }
 
 Result<PublicKey> shown_key(const std::filesystem::path& path, std::ostream& warnings) {
-  const auto stored = read_stored_key(path, warnings);
-  if (!stored) return std::unexpected(stored.error());
-  if (!stored->is_closed()) return std::get<SecretKey>(stored->key).public_key();
-  if (stored->noted) return *stored->noted;
-  if (const auto* uri = std::get_if<std::string>(&stored->key)) return token_public_key(*uri);
+  TRY_ASSIGN(const auto stored, read_stored_key(path, warnings));
+  if (!stored.is_closed()) return std::get<SecretKey>(stored.key).public_key();
+  if (stored.noted) return *stored.noted;
+  if (const auto* uri = std::get_if<std::string>(&stored.key)) return token_public_key(*uri);
   const auto key = load_key(path, warnings);
   return key ? Result<PublicKey>(key->public_key()) : std::unexpected(key.error());
 }
@@ -153,9 +151,8 @@ Result<void> rewrite_key(const std::filesystem::path& path, const SecretKey& key
     return cannot(path, "cannot be found", status ? status.value() : errno);
   // While somebody thought of a passphrase, another command may have put the sealed key here, of which there is no
   // copy.
-  const auto there = load_key(file);
-  if (!there) return std::unexpected(there.error());
-  if (there->public_key() != key.public_key())
+  TRY_ASSIGN(const auto there, load_key(file));
+  if (there.public_key() != key.public_key())
     return fail(Reason::BAD_REQUEST, path.string(), "the file holds another key by now, and stays as it is");
   const auto before = read_key_text(file, kKeyFileBytesMax);
   if (!before) return fail(Reason::STORE_IO, path.string(), "the file cannot be read");

@@ -200,9 +200,8 @@ Signature sign(const TokenKey& token, CK_OBJECT_HANDLE key, std::string_view mes
 }  // namespace
 
 Result<PublicKey> token_public_key(const std::string& uri) {
-  const auto token = find(uri);
-  if (!token) return std::unexpected(token.error());
-  return (*token)->public_key;
+  TRY_ASSIGN(const auto token, find(uri));
+  return token->public_key;
 }
 
 Result<SecretKey> open_token_key(const std::string& uri, const std::string& file) {
@@ -212,12 +211,10 @@ Result<SecretKey> open_token_key(const std::string& uri, const std::string& file
   auto& opened = logins.opened;
   auto known = opened.find(uri);
   if (known == opened.end()) {
-    const auto token = find(uri);
-    if (!token) return std::unexpected(token.error());
-    TRY(log_in(**token, uri, file, logins));
-    const auto secret = secret_half(**token, uri);
-    if (!secret) return std::unexpected(secret.error());
-    known = opened.emplace(uri, std::pair(*token, *secret)).first;
+    TRY_ASSIGN(const auto token, find(uri));
+    TRY(log_in(*token, uri, file, logins));
+    TRY_ASSIGN(const auto secret, secret_half(*token, uri));
+    known = opened.emplace(uri, std::pair(token, secret)).first;
   }
   const auto& [token, secret] = known->second;
   return SecretKey::elsewhere(token->public_key, [token, secret](std::string_view message) {

@@ -81,9 +81,8 @@ Result<Signer> Wallet::only(const std::string& party, const std::string& kind) {
 }
 
 Result<Signer> Wallet::in_file(const std::string& party, const std::string& file) {
-  auto key = load_key(file, warnings_);
-  if (!key) return std::unexpected(key.error());
-  return Signer{party, &cache_.insert_or_assign(file, std::move(*key)).first->second, {}};
+  TRY_ASSIGN(auto key, load_key(file, warnings_));
+  return Signer{party, &cache_.insert_or_assign(file, std::move(key)).first->second, {}};
 }
 
 Result<Signer> Wallet::find_or_make(const std::string& party, const std::string& file, bool keep) {
@@ -99,9 +98,8 @@ Result<Signer> Wallet::signer(const std::string& party, const std::string& file)
   const std::string name = party + "/" + file;
   if (const auto found = cache_.find(name); found != cache_.end())
     return Signer{party, &found->second, holder_in(file)};
-  auto key = load_key(keys_ / party / file, warnings_);
-  if (!key) return std::unexpected(key.error());
-  const auto placed = cache_.emplace(name, std::move(*key)).first;
+  TRY_ASSIGN(auto key, load_key(keys_ / party / file, warnings_));
+  const auto placed = cache_.emplace(name, std::move(key)).first;
   return Signer{party, &placed->second, holder_in(file)};
 }
 

@@ -97,9 +97,8 @@ Result<TakenOver> take_over_accepted(ImportJournal& journal, const ImportFile& f
     const std::string name = ImportJournal::file_name_of(path);
     const bool same_name = name == ImportJournal::file_name_of(journal.path());
     if (!same_name && ++other_names > kOtherNamesMax) continue;
-    const auto entries = ImportJournal::accepted_events(path, chain_id);
-    if (!entries) return std::unexpected(entries.error());
-    const auto events = events_of(*entries, name);
+    TRY_ASSIGN(const auto entries, ImportJournal::accepted_events(path, chain_id));
+    const auto events = events_of(entries, name);
     if (!same_name && !mostly_among(events, said)) continue;
     for (const auto& event : events) accepted.add(event);
   }
@@ -114,7 +113,7 @@ Result<TakenOver> take_over_accepted(ImportJournal& journal, const ImportFile& f
     if (!event) continue;
     auto written = journal.signed_envelope(line.number, ImportStep::kEvent, event->entry.envelope);
     if (written) written = journal.finished(line.number, ImportStep::kEvent, *event->entry.verdict);
-    if (!written) return std::unexpected(written.error());
+    TRY(written);
     ++taken.events;
     taken.files.insert(event->file);
   }

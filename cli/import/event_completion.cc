@@ -50,12 +50,11 @@ Result<v1::ReceiptPolicy> EventCompletion::receipt_policy(const std::string& par
 }
 
 Result<v1::CertificateRecord> EventCompletion::certificate(const std::string& party, const std::string& number) {
-  const auto value =
-      read(party, [&](const StateReader& state) { return state.get(std::string(kCertificates) + number); });
-  if (!value) return std::unexpected(value.error());
-  if (!*value) TRY(judge_.check_records_current());
+  TRY_ASSIGN(const auto value,
+             read(party, [&](const StateReader& state) { return state.get(std::string(kCertificates) + number); }));
+  if (!value) TRY(judge_.check_records_current());
   v1::CertificateRecord certificate;
-  if (!*value || !certificate.ParseFromString(**value))
+  if (!value || !certificate.ParseFromString(*value))
     return fail(Reason::UNKNOWN_CERTIFICATE, number, unknown_number(number));
   return certificate;
 }

@@ -202,18 +202,16 @@ Result<void> Importer::begin(LineOrder::Line index, registers::ImportLine& line)
   }
   // A certificate without a day of issue is dated by its line.
   const auto written = line.time.transform(day_of);
-  auto event = completion_.complete(*signer, ledger_now(), *line.event, *line.typed, written);
-  if (!event) return std::unexpected(event.error());
-  result.doubts = completion_.doubts(*signer, *event);
-  auto before = acknowledgement_before(line, result.party, *event);
-  if (!before) return std::unexpected(before.error());
+  TRY_ASSIGN(auto event, completion_.complete(*signer, ledger_now(), *line.event, *line.typed, written));
+  result.doubts = completion_.doubts(*signer, event);
+  TRY_ASSIGN(auto before, acknowledgement_before(line, result.party, event));
   TRY(check_no_pin_rejected());
-  if (options_.on_filled_digest && !is_routine_event(*event) &&
-      event->SerializeAsString() != line.event->SerializeAsString())
-    options_.on_filled_digest(line.number, *event,
+  if (options_.on_filled_digest && !is_routine_event(event) &&
+      event.SerializeAsString() != line.event->SerializeAsString())
+    options_.on_filled_digest(line.number, event,
                               [&](const std::string& key) { return judge_.record(key, result.party); });
-  begun.now = {ImportStep::kEvent, *signer, *std::move(event)};
-  if (*before) begun.then = std::exchange(begun.now, **std::move(before));
+  begun.now = {ImportStep::kEvent, *signer, std::move(event)};
+  if (before) begun.then = std::exchange(begun.now, *std::move(before));
   if (options_.pace > 0)
     std::this_thread::sleep_until(start_ + std::chrono::microseconds(sent_++ * 1'000'000 / options_.pace));
   return sign(std::move(begun));
@@ -342,19 +340,17 @@ bool Importer::moves_clock(const registers::ImportLine& line) const {
 }
 
 Result<void> Importer::advance_clock(TimeMs to, const std::string& party) {
-  const auto clock = wallet_.clock();
-  if (!clock) return std::unexpected(clock.error());
+  TRY_ASSIGN(const auto clock, wallet_.clock());
   v1::Event event;
   event.mutable_advance_clock()->set_to_ms(to.value);
   // Deterministic in what it says, so that a run after a crash sends the same envelope; the nonce names the time.
-  const auto envelope = sign_event(genesis_.chain_id, *clock, event, TimeMs{ledger_now().value + kNotAfterMs},
+  const auto envelope = sign_event(genesis_.chain_id, clock, event, TimeMs{ledger_now().value + kNotAfterMs},
                                    nonce(static_cast<std::uint64_t>(to.value), "clock"));
   // Through the node that takes the event next: when the clock's block is final there, everything before it is too.
-  const auto verdict = judge_.submit(envelope, party);
-  if (!verdict) return std::unexpected(verdict.error());
-  if (verdict->refusal && verdict->refusal->reason != reason_name(Reason::CLOCK_GOES_BACK)) {
-    return fail(reason_from_name(verdict->refusal->reason).value_or(Reason::BAD_REQUEST), "clock",
-                verdict->refusal->message);
+  TRY_ASSIGN(const auto verdict, judge_.submit(envelope, party));
+  if (verdict.refusal && verdict.refusal->reason != reason_name(Reason::CLOCK_GOES_BACK)) {
+    return fail(reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST), "clock",
+                verdict.refusal->message);
   }
   ledger_time_ = to;
   ++report_.clock_advances;
@@ -365,9 +361,8 @@ Result<std::optional<Importer::Submission>> Importer::acknowledgement_before(con
                                                                              const std::string& party,
                                                                              v1::Event& event) {
   if (!event.has_receipt_confirm() || !event.receipt_confirm().cause().empty()) return std::nullopt;
-  const auto policy = completion_.receipt_policy(party, ledger_now());
-  if (!policy) return std::unexpected(policy.error());
-  if (*policy != v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY) return std::nullopt;
+  TRY_ASSIGN(const auto policy, completion_.receipt_policy(party, ledger_now()));
+  if (policy != v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY) return std::nullopt;
   auto& confirm = *event.mutable_receipt_confirm();
   if (line.expect == "refused") {
     // The authority stops such a receipt itself; an acknowledgement would only put the goods on hold.

@@ -101,11 +101,10 @@ Result<ImportJournal> ImportJournal::open(const std::filesystem::path& path, con
   ImportJournal journal(path);
   TRY(make_folder(path.parent_path()));
   TRY(journal.lock());
-  const auto text = read_file(path);
-  if (!text) return std::unexpected(text.error());
+  TRY_ASSIGN(const auto text, read_file(path));
   // A disk that was full may have left a file without its first record.
-  const bool fresh = text->find('\n') == std::string::npos;
-  if (!fresh) TRY(journal.read(*text, file, chain_id));
+  const bool fresh = text.find('\n') == std::string::npos;
+  if (!fresh) TRY(journal.read(text, file, chain_id));
   journal.out_.open(path, (fresh ? std::ios::trunc : std::ios::app) | std::ios::out | std::ios::binary);
   if (fresh) TRY(journal.append(header(file, chain_id)));
   TRY(journal.flush());
@@ -118,9 +117,8 @@ Result<ImportJournal> ImportJournal::look(const std::filesystem::path& path, con
   journal.keeps_ = false;
   std::error_code status;
   if (!std::filesystem::exists(path, status)) return journal;
-  const auto text = read_file(path);
-  if (!text) return std::unexpected(text.error());
-  TRY(journal.read(*text, file, chain_id));
+  TRY_ASSIGN(const auto text, read_file(path));
+  TRY(journal.read(text, file, chain_id));
   return journal;
 }
 
@@ -188,9 +186,8 @@ Result<void> ImportJournal::read_record(std::string_view row, const std::filesys
 
 Result<std::vector<ImportJournal::Entry>> ImportJournal::accepted_events(const std::filesystem::path& path,
                                                                          const Digest& chain_id) {
-  const auto text = read_file(path);
-  if (!text) return std::unexpected(text.error());
-  std::istringstream rows(text->substr(0, text->rfind('\n') + 1));
+  TRY_ASSIGN(const auto text, read_file(path));
+  std::istringstream rows(text.substr(0, text.rfind('\n') + 1));
   std::string row;
   const bool ours = std::getline(rows, row) && row.find(chain_id.hex()) != std::string::npos;
   Entries entries;

@@ -103,15 +103,13 @@ void read_names(const ImportFile& file, Newcomers& newcomers) {
 Result<v1::ParticipantAdmit> keys_of(const std::string& code, const Newcomer& newcomer, Wallet& wallet, bool keep) {
   v1::ParticipantAdmit keys;
   const auto make = [&](const std::string& file, std::string& out) -> Result<void> {
-    const auto signer = wallet.find_or_make(code, file, keep);
-    if (!signer) return std::unexpected(signer.error());
-    out = signer->key->public_key().view();
+    TRY_ASSIGN(const auto signer, wallet.find_or_make(code, file, keep));
+    out = signer.key->public_key().view();
     return {};
   };
   TRY(make("root.key", *keys.mutable_root_key()));
-  const auto sealed = wallet.find_or_make(code, "next.key", keep);
-  if (!sealed) return std::unexpected(sealed.error());
-  keys.set_next_root_digest(std::string(sha256(sealed->key->public_key().view()).view()));
+  TRY_ASSIGN(const auto sealed, wallet.find_or_make(code, "next.key", keep));
+  keys.set_next_root_digest(std::string(sha256(sealed.key->public_key().view()).view()));
   const auto make_all = [&](const std::set<std::string>& names, const std::string& prefix, auto& list) -> Result<void> {
     for (const std::string& name : names) {
       v1::NamedKey& key = *list.Add();
@@ -132,10 +130,9 @@ Result<std::size_t> equip_newcomers(ImportFile& file, const ImportOptions& optio
   Newcomers newcomers = newcomers_in(file, options);
   read_names(file, newcomers);
   for (const auto& [code, newcomer] : newcomers) {
-    const auto keys = keys_of(code, newcomer, wallet, keep);
-    if (!keys) return std::unexpected(keys.error());
+    TRY_ASSIGN(const auto keys, keys_of(code, newcomer, wallet, keep));
     for (registers::ImportLine& line : file.lines)
-      if (admitted_without_keys(line) == code) give_keys(*line.event, *keys);
+      if (admitted_without_keys(line) == code) give_keys(*line.event, keys);
   }
   return newcomers.size();
 }

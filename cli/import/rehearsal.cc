@@ -41,7 +41,7 @@ Result<Verdict> Rehearsal::judge(const SignedBytes& envelope) {
   const auto applied = state_.read([&](const StateReader& records) {
     return ledger::apply_envelope(records, {TimeMs{place_.time_ms.value + elapsed.count()}, place_.epoch}, **opened);
   });
-  if (!applied) return std::unexpected(applied.error());
+  TRY(applied);
   if (*applied) {
     state_.apply((*applied)->changes);
   } else {

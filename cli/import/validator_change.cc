@@ -25,20 +25,18 @@ Result<std::optional<ValidatorChange>> predict_validator_change(const SignedByte
   const auto opened = open_envelope(envelope.bytes, chain_id);
   if (!opened) return std::nullopt;
   RemoteState state(read);
-  const auto before = state.read(ledger::voting_set);
-  if (!before) return std::unexpected(before.error());
+  TRY_ASSIGN(const auto before, state.read(ledger::voting_set));
   // The epoch comes from the record, because the rules assert that the two agree and a node's status may be older.
   const auto applied = state.read([&](const StateReader& records) {
-    return ledger::apply_envelope(records, {.time_ms = ledger_time, .epoch = before->epoch}, **opened);
+    return ledger::apply_envelope(records, {.time_ms = ledger_time, .epoch = before.epoch}, **opened);
   });
-  if (!applied) return std::unexpected(applied.error());
+  TRY(applied);
   if (!*applied) return std::nullopt;
   state.apply((*applied)->changes);
-  const auto after = state.read(ledger::voting_set);
-  if (!after) return std::unexpected(after.error());
-  ValidatorChange change{.before = before->validators, .after = after->validators};
-  for (const ledger::Candidate& candidate : after->candidates)
-    if (std::ranges::find(before->candidates, candidate) == before->candidates.end())
+  TRY_ASSIGN(const auto after, state.read(ledger::voting_set));
+  ValidatorChange change{.before = before.validators, .after = after.validators};
+  for (const ledger::Candidate& candidate : after.candidates)
+    if (std::ranges::find(before.candidates, candidate) == before.candidates.end())
       change.after = with_replaced_key(change.after, candidate.node);
   if (change.after.all() == change.before.all()) return std::nullopt;
   return change;

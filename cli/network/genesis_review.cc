@@ -142,9 +142,8 @@ Result<std::vector<FieldDifference>> differences_from_template(const v1::Genesis
         offers, [&](const v1::Genesis& one) { return one.participants(0).code() == participant.code(); });
     add_offer_to(expected, offer != offers.end() ? *offer : presumed_offer(participant, document, network_template));
   }
-  const auto parsed = parse_genesis(format_genesis(expected));
-  if (!parsed) return std::unexpected(parsed.error());
-  return field_differences(effective_fields(document), effective_fields(*parsed->genesis));
+  TRY_ASSIGN(const auto parsed, parse_genesis(format_genesis(expected)));
+  return field_differences(effective_fields(document), effective_fields(*parsed.genesis));
 }
 
 void print_differences(const std::vector<FieldDifference>& differences, std::string_view reference, std::ostream& out) {

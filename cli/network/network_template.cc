@@ -263,14 +263,13 @@ Result<NetworkTemplate> read_network(const json::object& document) {
 }  // namespace
 
 Result<NetworkTemplate> parse_network_template(std::string_view toml_text, const std::string& file) {
-  auto document = read_tables(toml_text, file);
-  if (!document) return std::unexpected(document.error());
-  const auto participants = take(*document, "participants");
+  TRY_ASSIGN(auto document, read_tables(toml_text, file));
+  const auto participants = take(document, "participants");
   if (!participants || !participants->is_array())
     return fail(Reason::BAD_CONFIGURATION, "participants", "a template needs [[participants]]");
-  auto result = read_network(*document);
+  auto result = read_network(document);
   if (!result) return result;
-  const bool own_prefixes = !document->contains("prefixes");
+  const bool own_prefixes = !document.contains("prefixes");
   for (std::size_t index = 0; index < participants->get_array().size(); ++index) {
     const std::string path = "participants[" + std::to_string(index) + "]";
     const auto* table = participants->get_array()[index].if_object();
@@ -281,16 +280,15 @@ Result<NetworkTemplate> parse_network_template(std::string_view toml_text, const
 }
 
 Result<NetworkTemplate> parse_founding_template(std::string_view toml_text, const std::string& file) {
-  const auto document = read_tables(toml_text, file);
-  if (!document) return std::unexpected(document.error());
-  if (document->contains("participants"))
+  TRY_ASSIGN(const auto document, read_tables(toml_text, file));
+  if (document.contains("participants"))
     return fail(Reason::BAD_CONFIGURATION, "participants", "these come by their own offers: leave them out here");
-  if (!document->contains("genesis_time"))
+  if (!document.contains("genesis_time"))
     return fail(Reason::MISSING_FIELD, "genesis_time",
                 "name the day on which the network begins, such as 2027-01-01: then everybody who gathers the same "
                 "offers gets the same document");
-  auto result = read_network(*document);
-  if (result && !document->contains("clock")) result->genesis->set_clock(v1::CLOCK_WALL);
+  auto result = read_network(document);
+  if (result && !document.contains("clock")) result->genesis->set_clock(v1::CLOCK_WALL);
   return result;
 }
 

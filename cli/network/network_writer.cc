@@ -153,10 +153,9 @@ Result<NewNetwork> write_network(const NetworkTemplate& wanted, const std::files
   TRY(check_ports(wanted.validators.size(), base_port));
   v1::Genesis genesis = *wanted.genesis;
   const NewKeys keys = fill_keys(genesis, wanted.validators, base_port);
-  auto document = parse_genesis(format_genesis(genesis));
-  if (!document) return std::unexpected(document.error());
+  TRY_ASSIGN(auto document, parse_genesis(format_genesis(genesis)));
   NewNetwork network{
-      .genesis = std::move(*document), .client = client_config(genesis, keys, base_port), .keys = keys.size()};
+      .genesis = std::move(document), .client = client_config(genesis, keys, base_port), .keys = keys.size()};
   TRY(write_all(network, keys, folder));
   return network;
 }

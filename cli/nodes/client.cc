@@ -80,9 +80,8 @@ struct NodeClient::Stubs {
       if (status.clock() == v1::CLOCK_WALL) clock_ahead_ms = node_clock_ahead_ms(TimeMs{status.ledger_time_ms()});
     });
     if (name.empty()) return {};
-    const auto pass = address.reader->authorization(name, clock_ahead_ms);
-    if (!pass) return std::unexpected(pass.error());
-    context.AddMetadata("authorization", *pass);
+    TRY_ASSIGN(const auto pass, address.reader->authorization(name, clock_ahead_ms));
+    context.AddMetadata("authorization", pass);
     return {};
   }
 
@@ -187,11 +186,10 @@ Result<StateChanges> NodeClient::values(const std::string& prefix) {
   StateChanges values;
   std::string page_token;
   do {
-    auto page = list(prefix, page_token, kPageSize);
-    if (!page) return std::unexpected(page.error());
-    for (auto& item : *page->mutable_items())
+    TRY_ASSIGN(auto page, list(prefix, page_token, kPageSize));
+    for (auto& item : *page.mutable_items())
       values.emplace(std::move(*item.mutable_key()), std::move(*item.mutable_value()));
-    page_token = page->next_page_token();
+    page_token = page.next_page_token();
   } while (!page_token.empty());
   return values;
 }
@@ -209,10 +207,9 @@ Result<v1::ListStateResponse> NodeClient::list(const std::string& prefix, const 
 Result<v1::StateProof> NodeClient::prove(const std::string& key) {
   v1::ProveRequest request;
   request.set_key(key);
-  auto response =
-      stubs_->call<v1::ProveResponse>(*stubs_->ledger, &v1::Ledger::Stub::Prove, request, timeout_ms_, address_);
-  if (!response) return std::unexpected(response.error());
-  return std::move(*response->mutable_proof());
+  TRY_ASSIGN(auto response, stubs_->call<v1::ProveResponse>(*stubs_->ledger, &v1::Ledger::Stub::Prove, request,
+                                                            timeout_ms_, address_));
+  return std::move(*response.mutable_proof());
 }
 
 Result<v1::GetStatusResponse> NodeClient::status() {
@@ -247,20 +244,18 @@ Result<std::vector<v1::EvidencePair>> NodeClient::evidence() {
   std::vector<v1::EvidencePair> pairs;
   v1::GetEvidenceRequest request;
   do {
-    auto page = stubs_->call<v1::GetEvidenceResponse>(*stubs_->node, &v1::Node::Stub::GetEvidence, request, timeout_ms_,
-                                                      address_);
-    if (!page) return std::unexpected(page.error());
-    std::ranges::move(*page->mutable_pairs(), std::back_inserter(pairs));
-    request.set_page_token(page->next_page_token());
+    TRY_ASSIGN(auto page, stubs_->call<v1::GetEvidenceResponse>(*stubs_->node, &v1::Node::Stub::GetEvidence, request,
+                                                                timeout_ms_, address_));
+    std::ranges::move(*page.mutable_pairs(), std::back_inserter(pairs));
+    request.set_page_token(page.next_page_token());
   } while (request.page_token() != 0);
   return pairs;
 }
 
 Result<std::vector<v1::RecoveryConflict>> NodeClient::recovery_conflicts() {
-  const auto page = stubs_->call<v1::GetEvidenceResponse>(*stubs_->node, &v1::Node::Stub::GetEvidence,
-                                                          v1::GetEvidenceRequest(), timeout_ms_, address_);
-  if (!page) return std::unexpected(page.error());
-  return std::vector(page->recovery_conflicts().begin(), page->recovery_conflicts().end());
+  TRY_ASSIGN(const auto page, stubs_->call<v1::GetEvidenceResponse>(*stubs_->node, &v1::Node::Stub::GetEvidence,
+                                                                    v1::GetEvidenceRequest(), timeout_ms_, address_));
+  return std::vector(page.recovery_conflicts().begin(), page.recovery_conflicts().end());
 }
 
 Result<v1::EpochChain> NodeClient::epochs() {
@@ -269,10 +264,9 @@ Result<v1::EpochChain> NodeClient::epochs() {
 }
 
 Result<std::string> NodeClient::genesis() {
-  auto response = stubs_->call<v1::GetGenesisResponse>(*stubs_->node, &v1::Node::Stub::GetGenesis,
-                                                       v1::GetGenesisRequest(), timeout_ms_, address_);
-  if (!response) return std::unexpected(response.error());
-  return std::move(*response->mutable_document());
+  TRY_ASSIGN(auto response, stubs_->call<v1::GetGenesisResponse>(*stubs_->node, &v1::Node::Stub::GetGenesis,
+                                                                 v1::GetGenesisRequest(), timeout_ms_, address_));
+  return std::move(*response.mutable_document());
 }
 
 Result<void> NodeClient::watch(std::uint64_t from_index, const std::function<bool(const v1::WatchResponse&)>& each,

@@ -47,9 +47,8 @@ std::jthread monitor_node(const ClientConfig& config, std::int64_t timeout_ms, s
 
 Result<void> follow_log(const ClientConfig& config, std::int64_t timeout_ms, std::optional<std::uint64_t> from,
                         const Follower& follower) {
-  const auto status = ask_any_node(config, timeout_ms, [](NodeClient& node) { return node.status(); });
-  if (!status) return std::unexpected(status.error());
-  std::uint64_t next = from.value_or(status->log_size());
+  TRY_ASSIGN(const auto status, ask_any_node(config, timeout_ms, [](NodeClient& node) { return node.status(); }));
+  std::uint64_t next = from.value_or(status.log_size());
   const auto nodes = config.default_first();
   std::size_t at = 0;
   std::vector<Error> in_vain;  // since a node gave something, one error each

@@ -96,9 +96,8 @@ Result<std::string> HttpGet::get_once(const std::string& target, const Take& tak
   request.set(http::field::user_agent, "kimberlite/" + std::string(release_version()));
   request.set(http::field::accept_encoding, take ? "identity" : "gzip, identity");
   if (node_ && !node_->empty()) {
-    const auto pass = reader_->authorization(*node_, node_clock_ahead_ms_);
-    if (!pass) return std::unexpected(pass.error());
-    request.set(http::field::authorization, *pass);
+    TRY_ASSIGN(const auto pass, reader_->authorization(*node_, node_clock_ahead_ms_));
+    request.set(http::field::authorization, pass);
   }
   boost::system::error_code error;
   connection_->expires_after(timeout_ms_);

@@ -15,12 +15,12 @@ Result<void> each_record(const ClientConfig& config, std::int64_t timeout_ms, co
                          const std::function<bool(const std::string& key, const std::string& value)>& each) {
   std::string page_token;
   do {
-    const auto page =
-        ask_any_node(config, timeout_ms, [&](NodeClient& node) { return node.list(prefix, page_token, kPageSize); });
-    if (!page) return std::unexpected(page.error());
-    for (const auto& item : page->items())
+    TRY_ASSIGN(const auto page, ask_any_node(config, timeout_ms, [&](NodeClient& node) {
+                 return node.list(prefix, page_token, kPageSize);
+               }));
+    for (const auto& item : page.items())
       if (!each(item.key(), item.value())) return {};
-    page_token = page->next_page_token();
+    page_token = page.next_page_token();
   } while (!page_token.empty());
   return {};
 }

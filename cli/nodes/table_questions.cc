@@ -39,11 +39,10 @@ Result<void> write_csv_of_file(std::ostream& out, const tables::Question& questi
 template <typename Answer, typename Ask>
 Result<Answer> ask_nodes(const Context& context, const Ask& ask,
                          const std::function<bool(const Answer&)>& is_stale = {}) {
-  const auto config = load_client_config(context.options);
-  if (!config) return std::unexpected(config.error());
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
   Error problem{Reason::BAD_REQUEST, "--http", "name the node's HTTP address, or a file of tables with --tables"};
   std::optional<Answer> stale;
-  for (const NodeAddress& node : config->default_first()) {
+  for (const NodeAddress& node : config.default_first()) {
     if (node.http.empty()) continue;
     HttpGet http(node.http, context.timeout_ms(), node.reader, node.tls);
     Result<Answer> answer = ask(http);
@@ -98,9 +97,8 @@ Result<tables::Answer> ask_for_all(const Context& context, tables::Question ques
   for (std::size_t page = 1; all && all->more && page < kPagesMax; ++page) {
     question.offset += tables::kRowsMax;  // as nodes of older releases want it
     if (!all->next.empty()) {
-      auto behind = tables::parse_question(all->next);
-      if (!behind) return std::unexpected(behind.error());
-      question = *std::move(behind);
+      TRY_ASSIGN(auto behind, tables::parse_question(all->next));
+      question = std::move(behind);
     }
     auto next = ask_tables(context, question, file);
     if (!next) return next;
@@ -113,9 +111,9 @@ Result<tables::Answer> ask_for_all(const Context& context, tables::Question ques
 
 Result<void> check_party(const Context& context, const std::string& code, const std::string& file) {
   for (const char* table : {"participants", "observers"}) {
-    const auto found = ask_tables(context, {.table = table, .conditions = {{"key", code}}, .limit = 1}, file);
-    if (!found) return std::unexpected(found.error());
-    if (!found->rows.empty()) return {};
+    TRY_ASSIGN(const auto found,
+               ask_tables(context, {.table = table, .conditions = {{"key", code}}, .limit = 1}, file));
+    if (!found.rows.empty()) return {};
   }
   return fail(Reason::NOT_FOUND, "PARTICIPANT", code + " is not on the roll: `kimberlite ask participants`");
 }

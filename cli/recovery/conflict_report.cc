@@ -20,12 +20,12 @@ Result<void> verify_finalization(const v1::QuorumCertificate& certificate, const
   const auto& links = epochs.links();
   if (certificate.epoch() == 0 || std::cmp_greater(certificate.epoch() - 1, links.size()))
     return fail(Reason::PROOF_INVALID, "epoch", "the node's links do not reach the certificate's epoch");
-  const auto known = walk_epochs(genesis, std::span<const v1::EpochLink* const>(links.data(), certificate.epoch() - 1));
-  if (!known) return std::unexpected(known.error());
-  const ValidatorSet& voters = known->sets.back();
+  TRY_ASSIGN(const auto known,
+             walk_epochs(genesis, std::span<const v1::EpochLink* const>(links.data(), certificate.epoch() - 1)));
+  const ValidatorSet& voters = known.sets.back();
   if (certificate.rescue().empty())
     return check_quorum(genesis.chain_id, certificate, kFinalizeTag, voters, node_keys(voters));
-  TRY(check_rescue({genesis.chain_id, voters, Epoch{certificate.epoch()}, known->began_on(genesis.chain_id)},
+  TRY(check_rescue({genesis.chain_id, voters, Epoch{certificate.epoch()}, known.began_on(genesis.chain_id)},
                    certificate));
   return {};
 }

@@ -143,9 +143,8 @@ Result<std::vector<LowerBound>> check_lower_bounds(const Context& context, const
   auto bounds = read_lower_bounds(named, [](const fs::path& file) { return read_file(file); }, genesis, plan.epochs);
   if (!bounds) return bounds;
   for (const auto& [file, note] : home.audit_checkpoints) {
-    auto bound = checkpoint_bound(file, note, genesis, plan.epochs);
-    if (!bound) return std::unexpected(bound.error());
-    bounds->push_back(*std::move(bound));
+    TRY_ASSIGN(auto bound, checkpoint_bound(file, note, genesis, plan.epochs));
+    bounds->push_back(std::move(bound));
   }
   // The longest log comes first, because it is the most likely to be discarded.
   std::ranges::sort(*bounds, std::greater(), [](const LowerBound& bound) { return bound.checkpoint.size; });

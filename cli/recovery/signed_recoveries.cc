@@ -51,9 +51,8 @@ Result<void> record_signature(const std::filesystem::path& home, const RescuePla
   const absl::Cleanup unlock = [folder] { ::close(folder); };
   if (::flock(folder, LOCK_EX) != 0)
     return fail(Reason::STORE_IO, file.parent_path().string(), "this folder cannot be locked");
-  const auto text = read_checked(file, plan, superseded);
-  if (!text) return std::unexpected(text.error());
-  TRY(replace_file(file, *text + plan.block.hex() + " " + party + "\n"));
+  TRY_ASSIGN(const auto text, read_checked(file, plan, superseded));
+  TRY(replace_file(file, text + plan.block.hex() + " " + party + "\n"));
   if (::fsync(folder) != 0) return fail(Reason::STORE_IO, file.parent_path().string(), "this folder cannot be synced");
   return {};
 }

@@ -84,21 +84,20 @@ Result<ReadPass> ReadAccess::opened(const std::string& text) const {
 }
 
 Result<Reader> ReadAccess::holder_of(const std::string& text, const Moment& moment) const {
-  const auto pass = opened(text);
-  if (!pass) return std::unexpected(pass.error());
-  if (pass->node != rules_.node)
-    return refuse("it is for the node of " + pass->node + ", this is that of " + rules_.node);
-  if (pass->until <= moment.now)
-    return refuse("it ended at " + format_time(pass->until) + ", this node's clock stands at " +
+  TRY_ASSIGN(const auto pass, opened(text));
+  if (pass.node != rules_.node)
+    return refuse("it is for the node of " + pass.node + ", this is that of " + rules_.node);
+  if (pass.until <= moment.now)
+    return refuse("it ended at " + format_time(pass.until) + ", this node's clock stands at " +
                   format_time(moment.now));
-  if (pass->until.value > moment.now.value + kReadPassMs + kClocksDifferMs)
-    return refuse("it holds until " + format_time(pass->until) +
+  if (pass.until.value > moment.now.value + kReadPassMs + kClocksDifferMs)
+    return refuse("it holds until " + format_time(pass.until) +
                   ", and at most 15 minutes are allowed: look at this machine's clock");
-  auto reader = holder_of_key(pass->key, pass->party, moment.state, moment.block_time);
+  auto reader = holder_of_key(pass.key, pass.party, moment.state, moment.block_time);
   if (!reader) return reader;
-  reader->until = pass->until;
+  reader->until = pass.until;
   const bool is_government = reader->sight == Sight::kEverything || reader->sight == Sight::kOwnApplication;
-  reader->is_at_home = is_government && pass->party == rules_.node;
+  reader->is_at_home = is_government && pass.party == rules_.node;
   return reader;
 }
 

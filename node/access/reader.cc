@@ -137,10 +137,9 @@ Result<std::optional<std::string>> shown_record(const Reader& reader, std::strin
     return may ? Result<std::optional<std::string>>(std::move(value)) : std::unexpected(may.error());
   }
   TRY(may_observe(reader, key, kind, value));
-  const auto record = parse_state_value(key, *value);
-  if (!record) return std::unexpected(record.error());
-  clear_dollars(**record);
-  return serialize_canonical(**record);
+  TRY_ASSIGN(const auto record, parse_state_value(key, *value));
+  clear_dollars(*record);
+  return serialize_canonical(*record);
 }
 
 Result<void> may_try(const Reader& reader, std::string_view key) {

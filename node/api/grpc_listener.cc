@@ -44,17 +44,16 @@ error_code GrpcListener::add_listener(const asio::ip::address& address, std::uin
 }
 
 Result<void> GrpcListener::listen(const std::string& listen) {
-  const auto wanted = parse_host_port(listen, "listen.grpc");
-  if (!wanted) return std::unexpected(wanted.error());
+  TRY_ASSIGN(const auto wanted, parse_host_port(listen, "listen.grpc"));
   error_code error;
   std::set<asio::ip::address> addresses;
-  for (const auto& entry : tcp::resolver(context_).resolve(wanted->host, "0", tcp::resolver::passive, error))
+  for (const auto& entry : tcp::resolver(context_).resolve(wanted.host, "0", tcp::resolver::passive, error))
     addresses.insert(entry.endpoint().address());
   // A name such as localhost may resolve to an IPv6 address on a machine without IPv6.
   for (const asio::ip::address& address : addresses) {
     error =
-        add_listener(address.is_unspecified() ? asio::ip::address(asio::ip::address_v6::any()) : address, wanted->port);
-    if (error && address.is_unspecified()) error = add_listener(asio::ip::address_v4::any(), wanted->port);
+        add_listener(address.is_unspecified() ? asio::ip::address(asio::ip::address_v6::any()) : address, wanted.port);
+    if (error && address.is_unspecified()) error = add_listener(asio::ip::address_v4::any(), wanted.port);
     if (error == asio::error::address_in_use) break;
   }
   if (!listeners_.empty() && error != asio::error::address_in_use) return {};

@@ -142,13 +142,13 @@ Result<v1::StateProof> state_proof(const storage::Snapshot& at, const storage::S
     out.mutable_map()->set_other_leaf_value_digest(std::string(map.other_leaf->value_digest.view()));
   }
   const LogIndex index{at.tip().log_size.value - 1};
-  auto inclusion = inclusion_proof(
-      index, note.size, [&](unsigned level, std::uint64_t position) { return newest.log_node(level, position); });
-  if (!inclusion) return std::unexpected(inclusion.error());
+  TRY_ASSIGN(auto inclusion, inclusion_proof(index, note.size, [&](unsigned level, std::uint64_t position) {
+               return newest.log_node(level, position);
+             }));
   out.set_record_leaf(*record);
   out.set_record_index(index.value);
   out.set_log_size(note.size.value);
-  for (const auto& node : *inclusion) out.add_inclusion(std::string(node.view()));
+  for (const auto& node : inclusion) out.add_inclusion(std::string(node.view()));
   out.set_checkpoint(note.bytes);
   add_epoch_links(newest, note.size, *out.mutable_epochs());
   return out;

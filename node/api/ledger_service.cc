@@ -98,9 +98,8 @@ grpc::ServerUnaryReactor* LedgerService::GetState(grpc::CallbackServerContext* c
   const auto snapshot = node_.snapshot();
   std::optional<std::string> value;
   const auto may = [&](const access::Reader& reader) -> Result<void> {
-    auto shown = shown_record(reader, request->key(), snapshot->get(request->key()));
-    if (!shown) return std::unexpected(shown.error());
-    value = *std::move(shown);
+    TRY_ASSIGN(auto shown, shown_record(reader, request->key(), snapshot->get(request->key())));
+    value = std::move(shown);
     return {};
   };
   if (const auto reader = node_.reader(caller_of(*context), may); !reader) return refuse(*context, reader.error());

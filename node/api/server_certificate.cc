@@ -30,9 +30,8 @@ Result<std::shared_ptr<ssl::context>> ServerCertificate::read() const {
 Result<std::shared_ptr<ServerCertificate>> ServerCertificate::load(const CertificateFiles& files) {
   std::shared_ptr<ServerCertificate> certificate(new ServerCertificate(files));
   certificate->read_at_ = certificate->changed();
-  auto context = certificate->read();
-  if (!context) return std::unexpected(context.error());
-  certificate->context_ = *std::move(context);
+  TRY_ASSIGN(auto context, certificate->read());
+  certificate->context_ = std::move(context);
   return certificate;
 }
 

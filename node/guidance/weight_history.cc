@@ -30,9 +30,8 @@ Result<std::vector<std::int64_t>> weight_history(const v1::CertificateRecord& ce
   if (envelope_ids.empty()) return weights;
   envelope_ids.insert(certificate.history(0).envelope_id());
   for (const std::string& id : envelope_ids) {
-    const auto envelope = lookup(Digest::from_bytes(id).value_or(Digest{}));
-    if (!envelope) return std::unexpected(envelope.error());
-    for (const v1::Event& event : envelope->events())
+    TRY_ASSIGN(const auto envelope, lookup(Digest::from_bytes(id).value_or(Digest{})));
+    for (const v1::Event& event : envelope.events())
       if (const auto weight = weight_set_by(event); weight && event_certificate_number(event) == certificate.number())
         weights.push_back(*weight);
   }

@@ -95,13 +95,12 @@ Result<void> apply_event(Context& context, const EventContent& event) {
   // Until number 2 each rule said for itself who may sign, and ids were whoever's came first. The Chair carried out
   // what was adopted, and a motion named no more than the kind of event and whom.
   if (context.rules < 3) return rule_for(*event.kind->type).apply(context, *event.message);
-  const Result<std::optional<Decision>> decision = decision_behind(context, event);
-  if (!decision) return std::unexpected(decision.error());
-  if (!*decision) {
+  TRY_ASSIGN(const std::optional<Decision> decision, decision_behind(context, event));
+  if (!decision) {
     TRY(check_signer(context, *event.kind));
     TRY(check_id(context, event));
   }
-  return apply_decided(context, event, *decision ? &**decision : nullptr);
+  return apply_decided(context, event, decision ? &*decision : nullptr);
 }
 
 Result<void> apply_decided(Context& context, const EventContent& event, const Decision* decision) {

@@ -57,18 +57,16 @@ class Caller final : public ConnectionOwner {
 
 Result<void> Inquiry::ask(const std::string& address, const SecretKey& node_key, std::string question, Hear hear) {
   using Tcp = boost::asio::ip::tcp;
-  const auto parsed = parse_host_port(address, "address");
-  if (!parsed) return std::unexpected(parsed.error());
-  auto tls = make_tls_context(node_key);
-  if (!tls) return std::unexpected(tls.error());
+  TRY_ASSIGN(const auto parsed, parse_host_port(address, "address"));
+  TRY_ASSIGN(auto tls, make_tls_context(node_key));
   boost::system::error_code unresolved;
-  const auto endpoints = Tcp::resolver(context_).resolve(parsed->host, std::to_string(parsed->port), unresolved);
-  if (unresolved) return fail(Reason::UNAVAILABLE, "", "resolving " + parsed->host + ": " + unresolved.message());
+  const auto endpoints = Tcp::resolver(context_).resolve(parsed.host, std::to_string(parsed.port), unresolved);
+  if (unresolved) return fail(Reason::UNAVAILABLE, "", "resolving " + parsed.host + ": " + unresolved.message());
   Caller caller(encode_hello(chain_id_, software_, wall_clock_now(), 0), std::move(question), std::move(hear));
   context_.restart();
   if (cancelled_) return caller.result();
   const auto connection =
-      std::make_shared<Connection>(Tcp::socket(context_), *tls, caller, PinnedKeys{.any = true}, chain_id_);
+      std::make_shared<Connection>(Tcp::socket(context_), tls, caller, PinnedKeys{.any = true}, chain_id_);
   connection->connect(endpoints);
   context_.run_for(std::chrono::milliseconds(kInquiryTimeoutMs));
   connection->close(Error{Reason::UNAVAILABLE, "", "no answer in time"}, Fault::kLine);

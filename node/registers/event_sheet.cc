@@ -56,13 +56,12 @@ std::optional<Error> width_fault(Row& row, std::size_t names) {
 }
 
 Result<EventSheet> read_event_sheet(Table table) {
-  auto columns = event_columns(table.names);
-  if (!columns) return std::unexpected(columns.error());
-  EventSheet sheet{.lines = {}, .unread = std::move(columns->unread)};
+  TRY_ASSIGN(auto columns, event_columns(table.names));
+  EventSheet sheet{.lines = {}, .unread = std::move(columns.unread)};
   for (Row& row : table.rows) {
     // Workbooks drop empty cells at the end of a row.
     if (!table.sheets.empty()) row.cells.resize(std::max(row.cells.size(), table.names.size()));
-    sheet.lines.push_back(line_of_row(columns->keys, std::move(row)));
+    sheet.lines.push_back(line_of_row(columns.keys, std::move(row)));
   }
   return sheet;
 }

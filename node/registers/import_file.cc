@@ -113,15 +113,14 @@ Question which_sheet(const Table& table) {
 
 Result<void> read_register(ImportFile& file, Table table, const ReadingOptions& options) {
   const std::vector<std::string> labels = column_labels(table.names);
-  auto known = options.known ? options.known(labels) : RegisterMap();
-  if (!known) return std::unexpected(known.error());
-  auto proposal =
+  TRY_ASSIGN(auto known, options.known ? options.known(labels) : RegisterMap());
+  TRY_ASSIGN(
+      auto proposal,
       propose(table.names, table.rows,
-              {.event = options.event, .known = *std::move(known), .roll = options.roll, .party = options.party});
-  if (!proposal) return std::unexpected(proposal.error());
+              {.event = options.event, .known = std::move(known), .roll = options.roll, .party = options.party}));
   RegisterReading& reading = file.register_read.emplace();
-  reading.map = std::move(proposal->map);
-  reading.questions = std::move(proposal->questions);
+  reading.map = std::move(proposal.map);
+  reading.questions = std::move(proposal.questions);
   if (!table.rivals.empty()) reading.questions.insert(reading.questions.begin(), which_sheet(table));
   for (const auto& [label, key] : reading.map.columns) {
     const auto column = static_cast<std::size_t>(std::ranges::find(labels, label) - labels.begin());
@@ -141,7 +140,7 @@ Result<void> read_register(ImportFile& file, Table table, const ReadingOptions& 
 
 Result<void> read_sheet(ImportFile& file, std::string_view bytes, const ReadingOptions& options) {
   auto table = read_table(bytes, options.source);
-  if (!table) return std::unexpected(table.error());
+  TRY(table);
   file.sheet = table->sheet;
   file.sheets = table->sheets;
   const std::string encoding = table->encoding;
@@ -151,10 +150,9 @@ Result<void> read_sheet(ImportFile& file, std::string_view bytes, const ReadingO
     if (!encoding.empty()) file.notices.insert("The file is read as " + encoding);
     return {};
   }
-  auto sheet = read_event_sheet(*std::move(table));
-  if (!sheet) return std::unexpected(sheet.error());
-  file.lines = std::move(sheet->lines);
-  file.unread = std::move(sheet->unread);
+  TRY_ASSIGN(auto sheet, read_event_sheet(*std::move(table)));
+  file.lines = std::move(sheet.lines);
+  file.unread = std::move(sheet.unread);
   read_events(file, options.roll, true);
   return {};
 }
@@ -182,11 +180,10 @@ Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& opt
   if (options.format == ImportFormat::kSheet) {
     TRY(read_sheet(file, bytes, options));
   } else {
-    const auto text = text_of_file(bytes, options.source.encoding, options.source.name);
-    if (!text) return std::unexpected(text.error());
-    file.lines = read_ndjson(*text);
-    if (!file.lines.empty() && !has_object_line(*text))
-      return fail(Reason::BAD_REQUEST, "file", std::string(not_ndjson(*text)));
+    TRY_ASSIGN(const auto text, text_of_file(bytes, options.source.encoding, options.source.name));
+    file.lines = read_ndjson(text);
+    if (!file.lines.empty() && !has_object_line(text))
+      return fail(Reason::BAD_REQUEST, "file", std::string(not_ndjson(text)));
     read_events(file, options.roll, false);
   }
   const bool waits = file.register_read && file.register_read->must_be_answered();

@@ -145,9 +145,8 @@ Result<Table> table_of_text(std::string_view text) {
   // Quotes that are broken under one separator may be text under another: then the table has a single column there.
   if (!header || (fault && !header->names_events && header->filled < 2))
     return std::unexpected(fault.value_or(Error{Reason::BAD_REQUEST, "file", "there is no header row"}));
-  auto rows = parse_csv(text, separator);
-  if (!rows) return std::unexpected(rows.error());
-  auto table = table_of(*std::move(rows), *header);
+  TRY_ASSIGN(auto rows, parse_csv(text, separator));
+  auto table = table_of(std::move(rows), *header);
   if (table) table->separator = separator;
   return table;
 }
@@ -165,14 +164,13 @@ std::string text_in_one_column(const Grid& sheet) {
 }
 
 Result<Table> table_of_workbook(std::string_view bytes, const std::string& wanted) {
-  auto sheets = read_workbook(bytes);
-  if (!sheets) return std::unexpected(sheets.error());
+  TRY_ASSIGN(auto sheets, read_workbook(bytes));
   std::vector<std::string> names;
   std::vector<std::string> registers;
   std::optional<std::size_t> chosen;
   Header header;
-  for (std::size_t at = 0; at < sheets->size(); ++at) {
-    const Grid& sheet = (*sheets)[at];
+  for (std::size_t at = 0; at < sheets.size(); ++at) {
+    const Grid& sheet = sheets[at];
     names.push_back(sheet.name);
     const Header found = find_header(sheet.rows);
     const bool is_register = found.names_events || found.above_certificates;
@@ -188,10 +186,10 @@ Result<Table> table_of_workbook(std::string_view bytes, const std::string& wante
                 wanted.empty() ? "the workbook has no sheet with anything in it"
                                : "there is no sheet \"" + wanted + "\"; there are " + in_quotes(names));
   }
-  const std::string text = text_in_one_column((*sheets)[*chosen]);
-  auto table = text.empty() ? table_of(std::move((*sheets)[*chosen].rows), header) : table_of_text(text);
+  const std::string text = text_in_one_column(sheets[*chosen]);
+  auto table = text.empty() ? table_of(std::move(sheets[*chosen].rows), header) : table_of_text(text);
   if (!table) return table;
-  table->sheet = (*sheets)[*chosen].name;
+  table->sheet = sheets[*chosen].name;
   table->sheets = std::move(names);
   if (wanted.empty()) std::ranges::remove_copy(registers, std::back_inserter(table->rivals), table->sheet);
   return table;
@@ -214,12 +212,11 @@ std::size_t words_in(const Table& table) {
 /// stays as it is.
 Result<Table> table_of_bytes(std::string_view bytes, std::string_view name) {
   constexpr std::array kEncodings{"windows-1252", "windows-1251", "windows-1256", "gb18030"};
-  const auto text = text_of_file(bytes, {}, name);
-  if (!text) return std::unexpected(text.error());
-  auto best = table_of_text(*text);
+  TRY_ASSIGN(const auto text, text_of_file(bytes, {}, name));
+  auto best = table_of_text(text);
   std::size_t most = 0;
   for (const char* encoding : kEncodings) {
-    if (is_utf8(*text)) break;
+    if (is_utf8(text)) break;
     const auto converted = text_of_file(bytes, encoding, name);
     auto table = converted ? table_of_text(*converted) : std::unexpected(converted.error());
     const std::size_t words = table ? words_in(*table) : 0;

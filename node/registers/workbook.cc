@@ -43,13 +43,12 @@ Result<std::vector<Grid>> read_workbook(std::string_view bytes) {
   if (bytes.size() > kFileBytesMax)
     return std::unexpected(workbook_fault("this file has more than " + std::to_string(kFileBytesMax / (1024 * 1024)) +
                                           " megabytes: copy the rows that you need into a new workbook"));
-  auto archive = WorkbookArchive::open(bytes);
-  if (!archive) return std::unexpected(archive.error());
+  TRY_ASSIGN(auto archive, WorkbookArchive::open(bytes));
   for (const auto& [part_ends, message] : kOtherDocuments)
-    if (!archive->part_ending(part_ends).empty()) return std::unexpected(workbook_fault(std::string(message)));
-  const bool is_ods = archive->has("content.xml");
-  if (!is_ods && !archive->has("_rels/.rels")) return std::unexpected(no_workbook(*archive));
-  auto sheets = is_ods ? read_ods(*archive) : read_xlsx(*archive);
+    if (!archive.part_ending(part_ends).empty()) return std::unexpected(workbook_fault(std::string(message)));
+  const bool is_ods = archive.has("content.xml");
+  if (!is_ods && !archive.has("_rels/.rels")) return std::unexpected(no_workbook(archive));
+  auto sheets = is_ods ? read_ods(archive) : read_xlsx(archive);
   if (sheets && sheets->empty()) return std::unexpected(workbook_fault("all sheets of this workbook are hidden"));
   return sheets;
 }

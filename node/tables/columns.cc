@@ -66,14 +66,14 @@ std::string listed(const auto& names) {
 }
 
 Result<std::vector<std::string>> tables_of(Database& database) {
-  auto statement = database.prepare(
-      "SELECT name FROM sqlite_schema WHERE type IN ('table', 'view') AND name NOT LIKE 'sqlite%' "
-      "AND name NOT LIKE 'odd~_%' ESCAPE '~' "
-      "UNION SELECT name FROM sqlite_temp_schema WHERE name LIKE 'refusals%' ORDER BY name");
-  if (!statement) return std::unexpected(statement.error());
+  TRY_ASSIGN(
+      auto statement,
+      database.prepare("SELECT name FROM sqlite_schema WHERE type IN ('table', 'view') AND name NOT LIKE 'sqlite%' "
+                       "AND name NOT LIKE 'odd~_%' ESCAPE '~' "
+                       "UNION SELECT name FROM sqlite_temp_schema WHERE name LIKE 'refusals%' ORDER BY name"));
   std::vector<std::string> names;
-  auto more = statement->step();
-  for (; more && *more; more = statement->step()) names.push_back(statement->text(0));
+  auto more = statement.step();
+  for (; more && *more; more = statement.step()) names.push_back(statement.text(0));
   return more ? Result<std::vector<std::string>>(std::move(names)) : std::unexpected(more.error());
 }
 
@@ -114,18 +114,16 @@ bool has_parties(std::string_view column) {
 }
 
 Result<std::vector<TableColumn>> columns_of(Database& database, const std::string& table) {
-  const auto tables = tables_of(database);
-  if (!tables) return std::unexpected(tables.error());
-  if (std::ranges::find(*tables, table) == tables->end()) {
+  TRY_ASSIGN(const auto tables, tables_of(database));
+  if (std::ranges::find(tables, table) == tables.end()) {
     std::vector<std::string> alike;
-    std::ranges::copy_if(*tables, std::back_inserter(alike),
+    std::ranges::copy_if(tables, std::back_inserter(alike),
                          [&](const std::string& name) { return name.find(table) != std::string::npos; });
     return fail(Reason::NOT_FOUND, "table",
-                quoted_excerpt(table) + " is none of " + listed(table.empty() || alike.empty() ? *tables : alike));
+                quoted_excerpt(table) + " is none of " + listed(table.empty() || alike.empty() ? tables : alike));
   }
   // A name that was just found.
-  const auto rows = database.prepare("SELECT * FROM \"" + table + "\"");
-  if (!rows) return std::unexpected(rows.error());
+  TRY_ASSIGN(const auto rows, database.prepare("SELECT * FROM \"" + table + "\""));
   auto types = database.prepare("SELECT type FROM pragma_table_info(?)");
   // A reader who sees less has a view in the table's place, without keys.
   auto keys = database.prepare("SELECT name, pk FROM pragma_table_info(?, 'main') WHERE pk > 0");
@@ -135,13 +133,13 @@ Result<std::vector<TableColumn>> columns_of(Database& database, const std::strin
   std::vector<TableColumn> columns;
   auto more = types->step();
   for (int at = 0; more && *more; more = types->step(), ++at) {
-    TableColumn column{.name = rows->name(at), .typed = !types->text(0).empty()};
-    const FieldDescriptor* field = field_of(rows->source(at));
+    TableColumn column{.name = rows.name(at), .typed = !types->text(0).empty()};
+    const FieldDescriptor* field = field_of(rows.source(at));
     column.holds = holds_of(column.name, field, types->text(0));
     column.words = field == nullptr ? nullptr : field->enum_type();
     columns.push_back(std::move(column));
   }
-  if (!more) return std::unexpected(more.error());
+  TRY(more);
   for (more = keys->step(); more && *more; more = keys->step()) {
     const auto column = std::ranges::find(columns, keys->text(0), &TableColumn::name);
     if (column != columns.end()) column->key_place = static_cast<int>(keys->number(1));
@@ -197,17 +195,15 @@ Result<void> explain_nothing(Database& database, const std::string& table, const
   const bool is_range = condition.kind != Condition::Kind::kEquals;
   const bool asks_type = is_range && column.holds == Holds::kTexts && !column.typed && !is_number(condition.value);
   if ((!asks_roll && !asks_type) || condition.value == kAll) return {};
-  auto found =
-      database.prepare(asks_roll ? "SELECT 1 FROM participants WHERE key = ?1 UNION ALL "
-                                   "SELECT 1 FROM observers WHERE key = ?1 UNION ALL "
-                                   "SELECT 1 FROM applications WHERE key = ?1"
-                                 : "SELECT 1 WHERE 'text' = coalesce((SELECT typeof(\"" + column.name + "\") FROM \"" +
-                                       table + "\" WHERE \"" + column.name + "\" IS NOT NULL LIMIT 1), 'text')");
-  if (!found) return std::unexpected(found.error());
-  if (asks_roll) found->bind(0, std::string_view(condition.value));
-  const auto row = found->step();
-  if (!row) return std::unexpected(row.error());
-  if (*row) return {};
+  TRY_ASSIGN(auto found, database.prepare(asks_roll ? "SELECT 1 FROM participants WHERE key = ?1 UNION ALL "
+                                                      "SELECT 1 FROM observers WHERE key = ?1 UNION ALL "
+                                                      "SELECT 1 FROM applications WHERE key = ?1"
+                                                    : "SELECT 1 WHERE 'text' = coalesce((SELECT typeof(\"" +
+                                                          column.name + "\") FROM \"" + table + "\" WHERE \"" +
+                                                          column.name + "\" IS NOT NULL LIMIT 1), 'text')"));
+  if (asks_roll) found.bind(0, std::string_view(condition.value));
+  TRY_ASSIGN(const auto row, found.step());
+  if (row) return {};
   return refused(condition, asks_roll ? "no such code is on the roll, which /v1/participants lists"
                                       : condition.column + " has numbers");
 }

@@ -54,9 +54,8 @@ LedgerTables::LedgerTables(Database database, const Digest& chain_id, Names only
 Result<LedgerTables> LedgerTables::load(const std::filesystem::path& file, const Digest& chain_id, Names only) {
   if (std::error_code ignored; !std::filesystem::exists(file, ignored))
     return fail(Reason::NOT_FOUND, file.string(), "there is no such file");
-  auto database = Database::open(file, Database::Mode::kWrite);
-  if (!database) return std::unexpected(database.error());
-  LedgerTables tables(*std::move(database), chain_id, std::move(only));
+  TRY_ASSIGN(auto database, Database::open(file, Database::Mode::kWrite));
+  LedgerTables tables(std::move(database), chain_id, std::move(only));
   TRY(tables.database_.run(kSettings));
   TRY(tables.read_row());
   TRY(tables.compare());
@@ -71,9 +70,8 @@ Result<LedgerTables> LedgerTables::open(const std::filesystem::path& file, const
     // Nothing is lost: the log has it all.
     found = fail(Reason::NOT_FOUND, file.string(), "closed");
     remove_database(file);
-    auto database = Database::open(file, Database::Mode::kWrite);
-    if (!database) return std::unexpected(database.error());
-    found = LedgerTables(*std::move(database), chain_id, std::move(only));
+    TRY_ASSIGN(auto database, Database::open(file, Database::Mode::kWrite));
+    found = LedgerTables(std::move(database), chain_id, std::move(only));
     TRY(found->database_.run(kSettings));
     TRY(found->in_transaction([&] { return found->renew(); }));
   }
@@ -82,9 +80,8 @@ Result<LedgerTables> LedgerTables::open(const std::filesystem::path& file, const
 }
 
 Result<LedgerTables> LedgerTables::make_at_once(const std::filesystem::path& file, const Digest& chain_id) {
-  auto database = Database::open(file, Database::Mode::kWrite);
-  if (!database) return std::unexpected(database.error());
-  LedgerTables tables(*std::move(database), chain_id, {});
+  TRY_ASSIGN(auto database, Database::open(file, Database::Mode::kWrite));
+  LedgerTables tables(std::move(database), chain_id, {});
   TRY(tables.database_.run(kSettingsAtOnce));
   Parts bare = tables.parts_;
   std::erase_if(bare, [](const Part& part) { return part.kind != "table"; });
@@ -108,14 +105,12 @@ Result<LedgerTables> LedgerTables::take_over(const std::filesystem::path& file, 
 Result<void> LedgerTables::read_row() {
   const auto none = fail(Reason::NOT_FOUND, "tables", "there are none of this network");
   // Damage shows here. What fails next can only be another table, or none.
-  const auto parts = parts_of(database_);
-  if (!parts) return std::unexpected(parts.error());
+  TRY(parts_of(database_));
   auto row = database_.prepare(
       "SELECT chain_id, user_version, version, height, log_size, clock_ms, replay FROM tables, pragma_user_version");
   if (!row) return none;
-  const auto found = row->step();
-  if (!found) return std::unexpected(found.error());
-  if (!*found || row->text(0) != chain_id_.hex() || row->number(1) != kFilling) return none;
+  TRY_ASSIGN(const auto found, row->step());
+  if (!found || row->text(0) != chain_id_.hex() || row->number(1) != kFilling) return none;
   as_made_ = row->text(2) == parts_version();
   position_ = {Height{static_cast<std::uint64_t>(row->number(3))}, LogSize{static_cast<std::uint64_t>(row->number(4))}};
   clock_ = TimeMs{row->number(5)};
@@ -125,13 +120,12 @@ Result<void> LedgerTables::read_row() {
 
 // A table that another release made by the same statement has the rows that this one would give it.
 Result<void> LedgerTables::compare() {
-  const auto found = parts_of(database_);
-  if (!found) return std::unexpected(found.error());
-  as_made_ = as_made_ && std::ranges::is_permutation(parts_, *found);
+  TRY_ASSIGN(const auto found, parts_of(database_));
+  as_made_ = as_made_ && std::ranges::is_permutation(parts_, found);
   if (as_made_) return {};
   Names changed;
   for (const Part& part : parts_)
-    if (std::ranges::find(*found, part) == found->end()) changed.insert(part.name);
+    if (std::ranges::find(found, part) == found.end()) changed.insert(part.name);
   const auto note = [&](const std::vector<MessageTable>& tables) {
     for (const MessageTable& table : tables)
       if (changed.contains(table.name)) outdated_.insert(table.name);
@@ -144,11 +138,9 @@ Result<void> LedgerTables::compare() {
     const std::vector<MessageTable> tables = event_tables(kind);
     const auto is_changed = [&](const MessageTable& table) { return changed.contains(table.name); };
     if (!happened && std::ranges::any_of(tables, is_changed)) {
-      auto event = database_.prepare("SELECT 1 FROM events WHERE action = ? LIMIT 1");
-      if (!event) return std::unexpected(event.error());
-      const auto row = event->bind(0, kind.name).step();
-      if (!row) return std::unexpected(row.error());
-      happened = *row;
+      TRY_ASSIGN(auto event, database_.prepare("SELECT 1 FROM events WHERE action = ? LIMIT 1"));
+      TRY_ASSIGN(const auto row, event.bind(0, kind.name).step());
+      happened = row;
     }
     if (happened) note(tables);
   }
@@ -172,9 +164,8 @@ Result<void> LedgerTables::renew() {
 
 // What triggers keep is counted at once when all rows are there, and not row by row: until renew().
 Result<void> LedgerTables::drop_triggers() {
-  const auto found = parts_of(database_);
-  if (!found) return std::unexpected(found.error());
-  for (const Part& part : *found)
+  TRY_ASSIGN(const auto found, parts_of(database_));
+  for (const Part& part : found)
     if (part.kind == "trigger") TRY(database_.run("DROP TRIGGER " + part.name));
   return {};
 }
@@ -195,30 +186,26 @@ Result<void> LedgerTables::prepare() {
     Tables tables;
     for (MessageTable& shape : shapes) {
       if (!only_.empty() && !only_.contains(shape.name)) continue;
-      auto insert = database_.prepare(insert_statement(shape));
-      if (!insert) return std::unexpected(insert.error());
+      TRY_ASSIGN(auto insert, database_.prepare(insert_statement(shape)));
       // Of a list, the entries behind its last one. Only records come again, with other entries.
       const std::string rest = shape.entries == nullptr ? "" : " AND entry >= ?";
-      auto remove = database_.prepare("DELETE FROM \"" + shape.name + "\" WHERE \"" + shape.keys[0] + "\" = ?" + rest);
-      if (!remove) return std::unexpected(remove.error());
-      tables.push_back({std::move(shape), *std::move(insert), *std::move(remove)});
+      TRY_ASSIGN(auto remove,
+                 database_.prepare("DELETE FROM \"" + shape.name + "\" WHERE \"" + shape.keys[0] + "\" = ?" + rest));
+      tables.push_back({std::move(shape), std::move(insert), std::move(remove)});
     }
     return tables;
   };
   for (const RecordKind& kind : record_kinds()) {
-    auto tables = prepare_all(record_tables(kind));
-    if (!tables) return std::unexpected(tables.error());
-    if (!tables->empty()) records_.emplace(std::string(kind.prefix), *std::move(tables));
+    TRY_ASSIGN(auto tables, prepare_all(record_tables(kind)));
+    if (!tables.empty()) records_.emplace(std::string(kind.prefix), std::move(tables));
   }
   for (const EventKind& kind : event_kinds()) {
-    auto tables = prepare_all(event_tables(kind));
-    if (!tables) return std::unexpected(tables.error());
-    if (!tables->empty()) events_.emplace(kind.type, *std::move(tables));
+    TRY_ASSIGN(auto tables, prepare_all(event_tables(kind)));
+    if (!tables.empty()) events_.emplace(kind.type, std::move(tables));
   }
   if (!only_.empty() && !only_.contains(kAllEvents)) return {};
-  auto all = database_.prepare("INSERT OR REPLACE INTO events VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)");
-  if (!all) return std::unexpected(all.error());
-  all_events_ = std::make_unique<Statement>(*std::move(all));
+  TRY_ASSIGN(auto all, database_.prepare("INSERT OR REPLACE INTO events VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"));
+  all_events_ = std::make_unique<Statement>(std::move(all));
   return {};
 }
 
@@ -297,14 +284,14 @@ Result<void> LedgerTables::add_block(const TableBlock& block) {
 }
 
 Result<void> LedgerTables::save_position() {
-  auto statement = database_.prepare("UPDATE tables SET height = ?, log_size = ?, clock = ?, clock_ms = ?, replay = ?");
-  if (!statement) return std::unexpected(statement.error());
-  statement->bind(0, static_cast<std::int64_t>(position_.height.value));
-  statement->bind(1, static_cast<std::int64_t>(position_.log_size.value));
+  TRY_ASSIGN(auto statement,
+             database_.prepare("UPDATE tables SET height = ?, log_size = ?, clock = ?, clock_ms = ?, replay = ?"));
+  statement.bind(0, static_cast<std::int64_t>(position_.height.value));
+  statement.bind(1, static_cast<std::int64_t>(position_.log_size.value));
   // Empty tables have no time.
-  if (clock_ != TimeMs{}) statement->bind(2, format_time(clock_));
-  statement->bind(3, clock_.value).bind(4, static_cast<std::int64_t>(replay_));
-  return statement->run();
+  if (clock_ != TimeMs{}) statement.bind(2, format_time(clock_));
+  statement.bind(3, clock_.value).bind(4, static_cast<std::int64_t>(replay_));
+  return statement.run();
 }
 
 Result<void> LedgerTables::in_transaction(const std::function<Result<void>()>& work) {
@@ -339,12 +326,12 @@ Result<void> LedgerTables::catch_up(const NextBlocks& next_blocks, const NextRec
   const Result<void> done = in_transaction([&]() -> Result<void> {
     if (!outdated_.empty()) TRY(put_in_outdated());
     for (auto blocks = next_blocks(); !blocks || !blocks->empty(); blocks = next_blocks()) {
-      if (!blocks) return std::unexpected(blocks.error());
+      TRY(blocks);
       for (const TableBlock& block : *blocks) TRY(add_block(block));
     }
     if (records_are == Records::kAll) TRY(drop_triggers());
     for (auto records = next_records(); !records || !records->empty(); records = next_records()) {
-      if (!records) return std::unexpected(records.error());
+      TRY(records);
       for (const auto& [key, value] : *records) TRY(put_record(key, value));
     }
     return outdated_.empty() && records_are == Records::kChanged ? Result<void>() : renew();
@@ -356,16 +343,16 @@ Result<void> LedgerTables::catch_up(const NextBlocks& next_blocks, const NextRec
 
 Result<void> LedgerTables::add_recovery(const Recovery& recovery) {
   return in_transaction([&]() -> Result<void> {
-    auto insert = database_.prepare("INSERT OR REPLACE INTO recovery_signatures VALUES (?, ?, ?, ?, ?, ?, ?)");
-    if (!insert) return std::unexpected(insert.error());
+    TRY_ASSIGN(auto insert,
+               database_.prepare("INSERT OR REPLACE INTO recovery_signatures VALUES (?, ?, ?, ?, ?, ?, ?)"));
     const std::string at = format_time(recovery.time_ms);
     const std::string block = recovery.block.hex();
     for (const Validator& signer : recovery.signers) {
       const std::string key = signer.key.hex();
-      insert->bind(0, static_cast<std::int64_t>(recovery.epoch.value)).bind(1, signer.participant).bind(2, key);
-      insert->bind(3, static_cast<std::int64_t>(recovery.height.value));
-      insert->bind(4, static_cast<std::int64_t>(recovery.record_index.value)).bind(5, at).bind(6, block);
-      TRY(insert->run());
+      insert.bind(0, static_cast<std::int64_t>(recovery.epoch.value)).bind(1, signer.participant).bind(2, key);
+      insert.bind(3, static_cast<std::int64_t>(recovery.height.value));
+      insert.bind(4, static_cast<std::int64_t>(recovery.record_index.value)).bind(5, at).bind(6, block);
+      TRY(insert.run());
     }
     return {};
   });

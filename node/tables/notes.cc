@@ -15,10 +15,9 @@ constexpr const char* kTable =
 
 Result<Notes> Notes::open(const std::filesystem::path& file) {
   // The sqlite3 shell leaves an empty file when it backs up a database that does not exist.
-  auto database = Database::open(file, Database::Mode::kWriteAllowEmpty);
-  if (!database) return std::unexpected(database.error());
-  TRY(database->run(kTable));
-  return Notes(*std::move(database));
+  TRY_ASSIGN(auto database, Database::open(file, Database::Mode::kWriteAllowEmpty));
+  TRY(database.run(kTable));
+  return Notes(std::move(database));
 }
 
 std::string notes_file_warning(const std::filesystem::path& file) {
@@ -32,42 +31,37 @@ std::string notes_file_warning(const std::filesystem::path& file) {
 }
 
 Result<std::int64_t> Notes::add(const Note& note) {
-  const auto before = about(note.about);
-  if (!before) return std::unexpected(before.error());
-  if (before->size() >= kNotesOfOneMax)
+  TRY_ASSIGN(const auto before, about(note.about));
+  if (before.size() >= kNotesOfOneMax)
     return fail(Reason::OVERLOADED, "about",
                 "there are " + std::to_string(kNotesOfOneMax) + " notes already: take one away first");
-  auto insert =
-      database_.prepare("INSERT INTO notes (about, at, public_key, text, picture) VALUES (?, ?, ?, ?, ?) RETURNING id");
-  if (!insert) return std::unexpected(insert.error());
-  insert->bind(0, std::string_view(note.about)).bind(1, std::string_view(note.at));
-  insert->bind(2, std::string_view(note.public_key)).bind(3, std::string_view(note.text));
-  insert->bind(4, std::string_view(note.picture));
-  const auto added = insert->step();
-  if (!added) return std::unexpected(added.error());
-  const std::int64_t id = insert->number(0);
-  TRY(insert->run());
+  TRY_ASSIGN(auto insert,
+             database_.prepare(
+                 "INSERT INTO notes (about, at, public_key, text, picture) VALUES (?, ?, ?, ?, ?) RETURNING id"));
+  insert.bind(0, std::string_view(note.about)).bind(1, std::string_view(note.at));
+  insert.bind(2, std::string_view(note.public_key)).bind(3, std::string_view(note.text));
+  insert.bind(4, std::string_view(note.picture));
+  TRY(insert.step());
+  const std::int64_t id = insert.number(0);
+  TRY(insert.run());
   return id;
 }
 
 Result<std::vector<Note>> Notes::about(const std::string& about) {
-  auto select =
-      database_.prepare("SELECT id, about, at, public_key, text, picture FROM notes WHERE about = ? ORDER BY id");
-  if (!select) return std::unexpected(select.error());
+  TRY_ASSIGN(
+      auto select,
+      database_.prepare("SELECT id, about, at, public_key, text, picture FROM notes WHERE about = ? ORDER BY id"));
   std::vector<Note> notes;
-  auto more = select->bind(0, std::string_view(about)).step();
-  for (; more && *more; more = select->step())
-    notes.push_back(
-        {select->number(0), select->text(1), select->text(2), select->text(3), select->text(4), select->text(5)});
+  auto more = select.bind(0, std::string_view(about)).step();
+  for (; more && *more; more = select.step())
+    notes.push_back({select.number(0), select.text(1), select.text(2), select.text(3), select.text(4), select.text(5)});
   return more ? Result<std::vector<Note>>(std::move(notes)) : std::unexpected(more.error());
 }
 
 Result<void> Notes::remove(std::int64_t id) {
-  auto found = database_.prepare("DELETE FROM notes WHERE id = ? RETURNING id");
-  if (!found) return std::unexpected(found.error());
-  const auto removed = found->bind(0, id).step();
-  if (!removed) return std::unexpected(removed.error());
-  return *removed ? Result<void>() : fail(Reason::NOT_FOUND, "remove", "there is no such note");
+  TRY_ASSIGN(auto found, database_.prepare("DELETE FROM notes WHERE id = ? RETURNING id"));
+  TRY_ASSIGN(const auto removed, found.bind(0, id).step());
+  return removed ? Result<void>() : fail(Reason::NOT_FOUND, "remove", "there is no such note");
 }
 
 }  // namespace kimberlite::tables

@@ -55,27 +55,26 @@ const std::string& parts_version() {
 }
 
 Result<Parts> parts_of(Database& database) {
-  auto rows = database.prepare(
-      "SELECT type, name, sql FROM main.sqlite_schema WHERE sql IS NOT NULL AND name NOT LIKE 'sqlite%' ORDER BY "
-      "rowid");
-  if (!rows) return std::unexpected(rows.error());
+  TRY_ASSIGN(
+      auto rows,
+      database.prepare(
+          "SELECT type, name, sql FROM main.sqlite_schema WHERE sql IS NOT NULL AND name NOT LIKE 'sqlite%' ORDER BY "
+          "rowid"));
   Parts parts;
-  auto more = rows->step();
-  for (; more && *more; more = rows->step()) parts.push_back({rows->text(0), rows->text(1), rows->text(2)});
+  auto more = rows.step();
+  for (; more && *more; more = rows.step()) parts.push_back({rows.text(0), rows.text(1), rows.text(2)});
   return more ? Result<Parts>(std::move(parts)) : std::unexpected(more.error());
 }
 
 Result<void> make_parts(Database& database, const Parts& wanted) {
-  const auto before = parts_of(database);
-  if (!before) return std::unexpected(before.error());
+  TRY_ASSIGN(const auto before, parts_of(database));
   // What belongs to a table goes with it, so it may be gone already.
-  for (const Part& part : *before)
+  for (const Part& part : before)
     if (std::ranges::find(wanted, part) == wanted.end())
       TRY(database.run("DROP " + part.kind + " IF EXISTS main.\"" + part.name + "\""));
-  const auto kept = parts_of(database);
-  if (!kept) return std::unexpected(kept.error());
+  TRY_ASSIGN(const auto kept, parts_of(database));
   for (const Part& part : wanted)
-    if (std::ranges::find(*kept, part) == kept->end()) TRY(database.run(part.statement));
+    if (std::ranges::find(kept, part) == kept.end()) TRY(database.run(part.statement));
   return {};
 }
 

@@ -69,18 +69,16 @@ Result<Question> parse_question(std::string_view target) {
     } else if (*name == "after") {
       question.after = *std::move(value);
     } else if (*name == "wait_for") {
-      const auto height = count_of(*name, *value, std::numeric_limits<std::int64_t>::max());
-      if (!height) return std::unexpected(height.error());
-      question.wait_for = *height;
+      TRY_ASSIGN(const auto height, count_of(*name, *value, std::numeric_limits<std::int64_t>::max()));
+      question.wait_for = height;
     } else if (*name == "format") {
       const auto known = std::ranges::find(kFormats, *value, &std::pair<std::string_view, Format>::first);
       if (known == std::end(kFormats)) return fail(Reason::BAD_REQUEST, "format", "json, csv, sheet, html or atom");
       question.format = known->second;
     } else if (*name == "limit" || *name == "offset") {
       constexpr std::size_t kOffsetMax = 100'000'000;
-      const auto count = count_of(*name, *value, *name == "limit" ? kRowsMax : kOffsetMax);
-      if (!count) return std::unexpected(count.error());
-      (*name == "limit" ? question.limit : question.offset) = *count;
+      TRY_ASSIGN(const auto count, count_of(*name, *value, *name == "limit" ? kRowsMax : kOffsetMax));
+      (*name == "limit" ? question.limit : question.offset) = count;
       pages = true;
     } else {
       Condition condition{*std::move(name), *std::move(value)};

@@ -37,26 +37,24 @@ constexpr const char* kOwnViews =
 }  // namespace
 
 Result<Refusals> Refusals::open(const std::filesystem::path& file) {
-  auto database = Database::open(file, Database::Mode::kWrite);
-  if (!database) return std::unexpected(database.error());
-  TRY(database->run(kOwnTable));
-  return Refusals(*std::move(database));
+  TRY_ASSIGN(auto database, Database::open(file, Database::Mode::kWrite));
+  TRY(database.run(kOwnTable));
+  return Refusals(std::move(database));
 }
 
 Result<void> Refusals::add(const std::vector<RefusedEvent>& refused) {
-  auto insert = database_.prepare(
-      "INSERT OR IGNORE INTO refusals (at, party, public_key, action, number, reason, envelope_id) VALUES (?, ?, ?, ?, "
-      "?, "
-      "?, ?)");
-  if (!insert) return std::unexpected(insert.error());
+  TRY_ASSIGN(auto insert, database_.prepare("INSERT OR IGNORE INTO refusals (at, party, public_key, action, number, "
+                                            "reason, envelope_id) VALUES (?, ?, ?, ?, "
+                                            "?, "
+                                            "?, ?)"));
   Result<void> done = database_.run("BEGIN");
   for (const RefusedEvent& one : refused) {
     const v1::Envelope& envelope = one.envelope->envelope();
     const v1::Event& event = envelope.events(static_cast<int>(one.position) % envelope.events_size());
-    insert->bind(0, format_time(one.at)).bind(1, envelope.participant()).bind(2, one.envelope->key().hex());
-    insert->bind(3, event_name(event)).bind(4, event_certificate_number(event)).bind(5, reason_name(one.reason));
-    insert->bind(6, one.envelope->id().hex());
-    if (done) done = insert->run();
+    insert.bind(0, format_time(one.at)).bind(1, envelope.participant()).bind(2, one.envelope->key().hex());
+    insert.bind(3, event_name(event)).bind(4, event_certificate_number(event)).bind(5, reason_name(one.reason));
+    insert.bind(6, one.envelope->id().hex());
+    if (done) done = insert.run();
   }
   if (done)
     done = database_.run("DELETE FROM refusals WHERE place <= (SELECT max(place) FROM refusals) - " +
@@ -70,28 +68,25 @@ Result<void> add_refusals(Database& ledger, const std::filesystem::path& file) {
   if (!std::filesystem::exists(file, none)) return {};
   TRY(ledger.attach(file, "seen"));
   // The writer may not have come further yet, or an older release made the file.
-  auto a24 = ledger.prepare(
-      "SELECT sql FROM main.sqlite_schema WHERE name = 'a24' AND EXISTS (SELECT 1 FROM seen.sqlite_schema WHERE name = "
-      "'refusals')");
-  if (!a24) return std::unexpected(a24.error());
-  const auto found = a24->step();
-  if (!found) return std::unexpected(found.error());
-  if (!*found) return {};
+  TRY_ASSIGN(auto a24, ledger.prepare("SELECT sql FROM main.sqlite_schema WHERE name = 'a24' AND EXISTS (SELECT 1 FROM "
+                                      "seen.sqlite_schema WHERE name = "
+                                      "'refusals')"));
+  TRY_ASSIGN(const auto found, a24.step());
+  if (!found) return {};
   constexpr std::string_view kCreate = "CREATE VIEW a24";
-  const std::string bursts = "CREATE TEMP VIEW refusals_a24" + a24->text(0).substr(kCreate.size());
+  const std::string bursts = "CREATE TEMP VIEW refusals_a24" + a24.text(0).substr(kCreate.size());
   return ledger.run(bursts + ";" + kOwnViews);
 }
 
 Result<void> remove_refusals(Database& ledger) {
   std::string statements;
   {
-    auto made = ledger.prepare(
-        "SELECT 'DROP VIEW temp.' || name FROM temp.sqlite_schema WHERE type = 'view' "
-        "UNION ALL SELECT 'DETACH seen' FROM pragma_database_list WHERE name = 'seen'");
-    if (!made) return std::unexpected(made.error());
-    auto more = made->step();
-    for (; more && *more; more = made->step()) statements += made->text(0) + ";";
-    if (!more) return std::unexpected(more.error());
+    TRY_ASSIGN(auto made,
+               ledger.prepare("SELECT 'DROP VIEW temp.' || name FROM temp.sqlite_schema WHERE type = 'view' "
+                              "UNION ALL SELECT 'DETACH seen' FROM pragma_database_list WHERE name = 'seen'"));
+    auto more = made.step();
+    for (; more && *more; more = made.step()) statements += made.text(0) + ";";
+    TRY(more);
   }
   return ledger.run(statements);
 }

@@ -24,29 +24,28 @@ constexpr std::chrono::seconds kAnswerTime{10};
 constexpr std::string_view kCents = "cents";
 
 Result<Statement> trace(Database& database, const std::string& number) {
-  auto certificate = database.prepare("SELECT 1 FROM certificates WHERE key = ?");
-  if (!certificate) return std::unexpected(certificate.error());
-  const auto found = certificate->bind(0, std::string_view(number)).step();
-  if (!found) return std::unexpected(found.error());
-  if (!*found) return fail(Reason::NOT_FOUND, "number", "no certificate " + quoted_excerpt(number));
+  TRY_ASSIGN(auto certificate, database.prepare("SELECT 1 FROM certificates WHERE key = ?"));
+  TRY_ASSIGN(const auto found, certificate.bind(0, std::string_view(number)).step());
+  if (!found) return fail(Reason::NOT_FOUND, "number", "no certificate " + quoted_excerpt(number));
   // UNION, not UNION ALL: mixed parcels have more paths than anybody can walk. Depths below 0 lead to where the carats
   // came from, above to where they went.
-  auto prepared = database.prepare(
-      "WITH RECURSIVE came(depth, number, centicarats) AS ("
-      "  SELECT 0, ?1, NULL UNION "
-      "  SELECT depth - 1, draws.source, draws.centicarats FROM came JOIN draws ON draws.number = came.number"
-      "  WHERE depth > -20),"
-      "went(depth, number, centicarats) AS ("
-      "  SELECT 0, ?1, NULL UNION "
-      "  SELECT depth + 1, draws.number, draws.centicarats FROM went JOIN draws ON draws.source = went.number"
-      "  WHERE depth < 20) "
-      "SELECT CASE sign(depth) WHEN -1 THEN 'came from' WHEN 0 THEN 'this one' ELSE 'went to' END AS way, depth,"
-      "  steps.number, steps.centicarats AS drawn_centicarats, state, exporter, importer, origin,"
-      "  weight_centicarats, received_centicarats, c.drawn_centicarats AS drawn_since_centicarats "
-      "FROM (SELECT * FROM came UNION SELECT * FROM went WHERE depth > 0) steps "
-      "LEFT JOIN certificates c ON c.key = steps.number ORDER BY depth, steps.number");
-  if (!prepared) return std::unexpected(prepared.error());
-  prepared->bind(0, std::string_view(number));
+  TRY_ASSIGN(
+      auto prepared,
+      database.prepare(
+          "WITH RECURSIVE came(depth, number, centicarats) AS ("
+          "  SELECT 0, ?1, NULL UNION "
+          "  SELECT depth - 1, draws.source, draws.centicarats FROM came JOIN draws ON draws.number = came.number"
+          "  WHERE depth > -20),"
+          "went(depth, number, centicarats) AS ("
+          "  SELECT 0, ?1, NULL UNION "
+          "  SELECT depth + 1, draws.number, draws.centicarats FROM went JOIN draws ON draws.source = went.number"
+          "  WHERE depth < 20) "
+          "SELECT CASE sign(depth) WHEN -1 THEN 'came from' WHEN 0 THEN 'this one' ELSE 'went to' END AS way, depth,"
+          "  steps.number, steps.centicarats AS drawn_centicarats, state, exporter, importer, origin,"
+          "  weight_centicarats, received_centicarats, c.drawn_centicarats AS drawn_since_centicarats "
+          "FROM (SELECT * FROM came UNION SELECT * FROM went WHERE depth > 0) steps "
+          "LEFT JOIN certificates c ON c.key = steps.number ORDER BY depth, steps.number"));
+  prepared.bind(0, std::string_view(number));
   return prepared;
 }
 
@@ -54,36 +53,38 @@ Result<Statement> check(Database& database, const std::string& typed) {
   const std::string number = typed_number(typed).number;
   if (number.empty()) return fail(Reason::MALFORMED_NUMBER, "number", number_fault(typed));
   // Of the whole ledger, whoever asks.
-  auto prepared = database.prepare(
-      "SELECT asked.number, iif(c.key IS NULL, 'no', 'yes') AS genuine, c.state, c.issued, "
-      "  (SELECT max(at) FROM main.certificates_history h WHERE h.key = c.key) AS changed, clock AS as_of "
-      "FROM (SELECT ? AS number) asked, main.tables LEFT JOIN main.certificates c ON c.key = asked.number");
-  if (!prepared) return std::unexpected(prepared.error());
-  prepared->bind(0, std::string_view(number));
+  TRY_ASSIGN(auto prepared,
+             database.prepare(
+                 "SELECT asked.number, iif(c.key IS NULL, 'no', 'yes') AS genuine, c.state, c.issued, "
+                 "  (SELECT max(at) FROM main.certificates_history h WHERE h.key = c.key) AS changed, clock AS as_of "
+                 "FROM (SELECT ? AS number) asked, main.tables LEFT JOIN main.certificates c ON c.key = asked.number"));
+  prepared.bind(0, std::string_view(number));
   return prepared;
 }
 
 /// By a number or its last digits, by a seal, or by a trader; the newest first.
 Result<Statement> search(Database& database, const std::string& text) {
-  auto prepared = database.prepare(
-      "SELECT found_by, p.* FROM ("
-      "  SELECT ?1 AS key, 'number' AS found_by"
-      "  UNION SELECT ?4, 'number'"
-      "  UNION SELECT key || '-' || printf('%0*d', digits, ?2), 'number'"
-      "    FROM prefixes, (SELECT 7 AS digits UNION SELECT 8) WHERE ?2 <> ''"
-      "  UNION SELECT key, 'seal' FROM certificates_seals WHERE value = ?3 COLLATE NOCASE"
-      // A large trader has more than anybody reads: the newest of them, by the index of each side.
-      "  UNION SELECT * FROM (SELECT c.key, 'trader' FROM traders t CROSS JOIN certificates c ON exporter = participant"
-      "    AND exporter_trader = trader WHERE trader = upper(?3) ORDER BY issued DESC LIMIT 500)"
-      "  UNION SELECT * FROM (SELECT c.key, 'trader' FROM traders t CROSS JOIN certificates c ON importer = participant"
-      "    AND importer_trader = trader WHERE trader = upper(?3) ORDER BY issued DESC LIMIT 500)"
-      ") found JOIN parcels p ON p.number = found.key ORDER BY issued DESC, p.number DESC");
-  if (!prepared) return std::unexpected(prepared.error());
+  TRY_ASSIGN(
+      auto prepared,
+      database.prepare("SELECT found_by, p.* FROM ("
+                       "  SELECT ?1 AS key, 'number' AS found_by"
+                       "  UNION SELECT ?4, 'number'"
+                       "  UNION SELECT key || '-' || printf('%0*d', digits, ?2), 'number'"
+                       "    FROM prefixes, (SELECT 7 AS digits UNION SELECT 8) WHERE ?2 <> ''"
+                       "  UNION SELECT key, 'seal' FROM certificates_seals WHERE value = ?3 COLLATE NOCASE"
+                       // A large trader has more than anybody reads: the newest of them, by the index of each side.
+                       "  UNION SELECT * FROM (SELECT c.key, 'trader' FROM traders t CROSS JOIN certificates c ON "
+                       "exporter = participant"
+                       "    AND exporter_trader = trader WHERE trader = upper(?3) ORDER BY issued DESC LIMIT 500)"
+                       "  UNION SELECT * FROM (SELECT c.key, 'trader' FROM traders t CROSS JOIN certificates c ON "
+                       "importer = participant"
+                       "    AND importer_trader = trader WHERE trader = upper(?3) ORDER BY issued DESC LIMIT 500)"
+                       ") found JOIN parcels p ON p.number = found.key ORDER BY issued DESC, p.number DESC"));
   const TypedNumber typed = typed_number(text);
   const bool digits =
       !text.empty() && text.size() <= kNumberDigitsMost && std::ranges::all_of(text, absl::ascii_isdigit);
-  prepared->bind(0, std::string_view(typed.number)).bind(1, std::string_view(digits ? text : ""));
-  prepared->bind(2, std::string_view(text)).bind(3, std::string_view(typed.meant));
+  prepared.bind(0, std::string_view(typed.number)).bind(1, std::string_view(digits ? text : ""));
+  prepared.bind(2, std::string_view(text)).bind(3, std::string_view(typed.meant));
   return prepared;
 }
 
@@ -130,10 +131,9 @@ Result<std::string> sums_of(Query& query, const std::string& from) {
   for (std::string_view rest = *query.question.sums; !rest.empty();) {
     const std::string name(rest.substr(0, rest.find(',')));
     rest.remove_prefix(std::min(rest.size(), name.size() + 1));
-    const auto column = column_named(query.columns, query.question.table, name);
-    if (!column) return std::unexpected(column.error());
+    TRY_ASSIGN(const auto column, column_named(query.columns, query.question.table, name));
     groups += (groups.empty() ? "\"" : ", \"") + name + "\"";
-    shown.push_back(**column);
+    shown.push_back(*column);
   }
   std::string text = "SELECT " + groups + (groups.empty() ? "" : ", ") + "count(*) AS \"rows\"";
   shown.push_back({.name = "rows"});
@@ -153,9 +153,8 @@ Result<std::string> order_of(Query& query) {
   const std::string_view direction = descending ? " DESC" : "";
   std::string text;
   if (!order.empty()) {
-    const auto column = column_named(query.columns, query.question.table, order.substr(descending ? 1 : 0));
-    if (!column) return std::unexpected(column.error());
-    query.place.push_back(*column - query.columns.data());
+    TRY_ASSIGN(const auto column, column_named(query.columns, query.question.table, order.substr(descending ? 1 : 0)));
+    query.place.push_back(column - query.columns.data());
     text = " ORDER BY " + query.name(query.place.back()) + std::string(direction) + " NULLS LAST";
   } else if (!query.question.conditions.empty()) {
     return text;  // as SQLite finds them soonest
@@ -208,12 +207,10 @@ Result<std::string> statement_of(Query& query) {
   std::string from = " FROM \"" + query.question.table + "\"";
   std::string_view separator = " WHERE ";
   for (const Condition& condition : query.question.conditions) {
-    const auto column = column_named(query.columns, query.question.table, condition.column);
-    if (!column) return std::unexpected(column.error());
-    auto comparison = compare(**column, condition, query.values.size() + 1);
-    if (!comparison) return std::unexpected(comparison.error());
-    query.values.emplace_back(std::move(comparison->value));
-    from.append(separator).append(comparison->sql);
+    TRY_ASSIGN(const auto column, column_named(query.columns, query.question.table, condition.column));
+    TRY_ASSIGN(auto comparison, compare(*column, condition, query.values.size() + 1));
+    query.values.emplace_back(std::move(comparison.value));
+    from.append(separator).append(comparison.sql);
     separator = " AND ";
   }
   if (query.question.sums) {
@@ -238,17 +235,14 @@ Result<std::string> statement_of(Query& query) {
 Result<Rows> Rows::open(Database& database, Question question) {
   database.give_up_after(kAnswerTime);
   // From the first row on, what is read next is of the same state.
-  auto as_of = database.prepare("SELECT height, clock FROM main.tables");
-  if (!as_of) return std::unexpected(as_of.error());
-  const auto made = as_of->step();
-  if (!made) return std::unexpected(made.error());
-  if (!*made) return fail(Reason::STORE_IO, "tables", "nothing was added to them yet");
+  TRY_ASSIGN(auto as_of, database.prepare("SELECT height, clock FROM main.tables"));
+  TRY_ASSIGN(const auto made, as_of.step());
+  if (!made) return fail(Reason::STORE_IO, "tables", "nothing was added to them yet");
   const auto rows = [&](Result<Statement> statement, std::vector<std::size_t> place = {}) -> Result<Rows> {
-    if (!statement) return std::unexpected(statement.error());
-    Rows all(database, std::move(question), *std::move(as_of), *std::move(statement), std::move(place));
-    const auto found = all.statement_.step();
-    if (!found) return std::unexpected(found.error());
-    all.waits_ = *found;
+    TRY(statement);
+    Rows all(database, std::move(question), std::move(as_of), *std::move(statement), std::move(place));
+    TRY_ASSIGN(const auto found, all.statement_.step());
+    all.waits_ = found;
     return all;
   };
   const auto* list = std::ranges::find(kLists, question.table, &List::name);
@@ -262,13 +256,11 @@ Result<Rows> Rows::open(Database& database, Question question) {
     const std::string value = question.conditions[0].value;
     return rows(list->rows(database, value));
   }
-  auto columns = columns_of(database, question.table);
-  if (!columns) return std::unexpected(columns.error());
-  Query query{question, *columns};
-  const auto text = statement_of(query);
-  if (!text) return std::unexpected(text.error());
-  auto statement = database.prepare(*text + " LIMIT ? OFFSET ?");
-  if (!statement) return std::unexpected(statement.error());
+  TRY_ASSIGN(auto columns, columns_of(database, question.table));
+  Query query{question, columns};
+  TRY_ASSIGN(const auto text, statement_of(query));
+  auto statement = database.prepare(text + " LIMIT ? OFFSET ?");
+  TRY(statement);
   int next = 0;
   for (const auto& value : query.values) {
     const std::int64_t* number = std::get_if<std::int64_t>(&value);
@@ -281,8 +273,8 @@ Result<Rows> Rows::open(Database& database, Question question) {
   auto all = rows(std::move(statement), std::move(query.place));
   if (!all || all->waits_ || all->question_.offset > 0 || !all->question_.after.empty()) return all;
   for (const Condition& condition : all->question_.conditions)
-    TRY(explain_nothing(database, all->question_.table,
-                        **column_named(*columns, all->question_.table, condition.column), condition));
+    TRY(explain_nothing(database, all->question_.table, **column_named(columns, all->question_.table, condition.column),
+                        condition));
   return all;
 }
 
@@ -305,9 +297,8 @@ Result<Answer> Rows::next(std::size_t count) {
         row.push_back({"", true, false});
       else
         row.push_back({statement_.text(column), false, statement_.is_number(column)});
-    const auto more = statement_.step();
-    if (!more) return std::unexpected(more.error());
-    waits_ = *more;
+    TRY_ASSIGN(const auto more, statement_.step());
+    waits_ = more;
   }
   answer.more = waits_;
   return answer;

@@ -74,11 +74,10 @@ const RecordNames& record_names() {
 
 /// The names in the first column, and what stands in the second.
 Result<std::vector<std::pair<std::string, std::string>>> pairs(Database& database, std::string_view statement) {
-  auto prepared = database.prepare(statement);
-  if (!prepared) return std::unexpected(prepared.error());
+  TRY_ASSIGN(auto prepared, database.prepare(statement));
   std::vector<std::pair<std::string, std::string>> all;
-  auto more = prepared->step();
-  for (; more && *more; more = prepared->step()) all.emplace_back(prepared->text(0), prepared->text(1));
+  auto more = prepared.step();
+  for (; more && *more; more = prepared.step()) all.emplace_back(prepared.text(0), prepared.text(1));
   return more ? Result<decltype(all)>(std::move(all)) : std::unexpected(more.error());
 }
 
@@ -108,10 +107,9 @@ std::string own_rows(std::string_view table) {
 
 Result<void> name_reader(Database& database, const Reader& reader) {
   TRY(database.run("CREATE TEMP TABLE reader (participant TEXT, trader TEXT)"));
-  auto insert = database.prepare("INSERT INTO reader VALUES (?, ?)");
-  if (!insert) return std::unexpected(insert.error());
-  insert->bind(0, std::string_view(reader.participant)).bind(1, std::string_view(reader.trader));
-  return insert->run();
+  TRY_ASSIGN(auto insert, database.prepare("INSERT INTO reader VALUES (?, ?)"));
+  insert.bind(0, std::string_view(reader.participant)).bind(1, std::string_view(reader.trader));
+  return insert.run();
 }
 
 /// The rows of a trader's own parcels.
@@ -120,9 +118,8 @@ Result<void> narrow_to_parcels(Database& database, std::string& statements) {
       "CREATE TEMP VIEW own AS SELECT key AS number FROM main.certificates JOIN reader ON exporter_trader = trader AND "
       "exporter = participant UNION SELECT key FROM main.certificates JOIN reader ON importer_trader = trader AND "
       "importer = participant;";
-  const auto tables = pairs(database, "SELECT name, '' FROM main.sqlite_schema WHERE type = 'table'");
-  if (!tables) return std::unexpected(tables.error());
-  for (const auto& [name, ignored] : *tables) {
+  TRY_ASSIGN(const auto tables, pairs(database, "SELECT name, '' FROM main.sqlite_schema WHERE type = 'table'"));
+  for (const auto& [name, ignored] : tables) {
     if (name == "tables" || name.starts_with("sqlite") || record_names().open.contains(name)) continue;
     if (name == "sums") {
       statements += "CREATE TEMP VIEW sums AS SELECT * FROM sums_counted;";
@@ -151,14 +148,14 @@ CREATE TEMP VIEW event_review_sign AS SELECT * FROM main.event_review_sign WHERE
 /// All rows, without dollars. What views count out of these is nothing as well.
 Result<void> narrow_to_carats(Database& database, std::string& statements) {
   // Rows that are told apart by dollars would tell them.
-  const auto tables =
+  TRY_ASSIGN(
+      const auto tables,
       pairs(database,
             "SELECT t.name, group_concat(iif(c.name LIKE '%cents', 'NULL AS ', '') || '\"' || c.name || '\"') || "
             "' FROM main.\"' || t.name || '\"' || iif(sum(c.name LIKE '%cents' AND c.pk > 0), ' WHERE 0', '') "
             "FROM main.sqlite_schema t JOIN pragma_table_info(t.name) c WHERE t.type = 'table' GROUP BY t.name "
-            "HAVING sum(c.name LIKE '%cents')");
-  if (!tables) return std::unexpected(tables.error());
-  for (const auto& [name, rows] : *tables)
+            "HAVING sum(c.name LIKE '%cents')"));
+  for (const auto& [name, rows] : tables)
     statements.append("CREATE TEMP VIEW \"").append(name).append("\" AS SELECT ").append(rows).append(";");
   statements += "CREATE TEMP VIEW anomalies AS SELECT * FROM main.anomalies_without_values;";
   statements += kPublishedReports;
@@ -201,9 +198,8 @@ Result<void> narrow(Database& database, const Reader& reader) {
   std::string statements = "BEGIN;";
   Result<void> tables = own ? narrow_to_parcels(database, statements) : narrow_to_carats(database, statements);
   if (!tables) return tables;
-  const auto views = pairs(database, "SELECT name, sql FROM main.sqlite_schema WHERE type = 'view'");
-  if (!views) return std::unexpected(views.error());
-  for (const auto& [name, text] : *views) {
+  TRY_ASSIGN(const auto views, pairs(database, "SELECT name, sql FROM main.sqlite_schema WHERE type = 'view'"));
+  for (const auto& [name, text] : views) {
     if (own && is_one_of(kOfGovernments, name)) {
       statements.append("CREATE TEMP VIEW ").append(name).append(" AS SELECT * FROM main.");
       statements.append(name).append(" WHERE 0;");

@@ -126,11 +126,10 @@ std::shared_mutex& removal() {
 }  // namespace
 
 Result<void> Database::attach(const std::filesystem::path& file, const std::string& name) {
-  auto attached = prepare("ATTACH ? AS " + name);
-  if (!attached) return std::unexpected(attached.error());
-  attached->bind(0, std::string_view(file.native()));
+  TRY_ASSIGN(auto attached, prepare("ATTACH ? AS " + name));
+  attached.bind(0, std::string_view(file.native()));
   const std::shared_lock lock(removal());
-  return attached->run();
+  return attached.run();
 }
 
 Result<Database> Database::open(const std::filesystem::path& file, Mode mode) {
@@ -150,8 +149,7 @@ Result<Database> Database::open(const std::filesystem::path& file, Mode mode) {
   sqlite3_busy_timeout(opened, kBusyMs);
   // A file that is no database shows it when it is read.
   auto version = database.prepare("PRAGMA schema_version");
-  const Result<bool> readable = version ? version->step() : std::unexpected(version.error());
-  if (!readable) return std::unexpected(readable.error());
+  TRY(version ? version->step() : std::unexpected(version.error()));
   // A node that starts makes the file, and then its tables.
   if (mode == Mode::kRead && version->number(0) == 0)
     return fail(Reason::STORE_IO, file.string(), "there are no tables in it yet");

@@ -78,9 +78,8 @@ Result<WaitingTables::Loan> WaitingTables::borrow(const std::filesystem::path& f
   auto connection = identity ? shelf_->take(seen, *identity) : std::nullopt;
   if (!connection) {
     const auto now = Shelf::Clock::now();
-    auto opened = Database::open(file, Database::Mode::kRead);
-    if (!opened) return std::unexpected(opened.error());
-    connection = {std::make_unique<Database>(*std::move(opened)), seen, identity.value_or(Shelf::FileIdentity{}), now};
+    TRY_ASSIGN(auto opened, Database::open(file, Database::Mode::kRead));
+    connection = {std::make_unique<Database>(std::move(opened)), seen, identity.value_or(Shelf::FileIdentity{}), now};
     if (!everything) TRY(narrow(*connection->database, reader));
   }
   if (everything) TRY(add_refusals(*connection->database, refusals));

@@ -29,8 +29,28 @@ inline std::unexpected<Error> fail(Reason reason, std::string field, std::string
 
 }  // namespace kimberlite
 
-/// Ends the function with the error of a call that failed. What the call gives otherwise is not kept: for checks.
-#define TRY(...)                                                                              \
-  do {                                                                                        \
-    if (auto tried = (__VA_ARGS__); !tried) return std::unexpected(std::move(tried).error()); \
+/// Evaluates an expression of type std::expected. If it holds an error, returns that error from the enclosing function.
+/// Otherwise discards the value. A variable that is passed by name stays unchanged.
+#define TRY(...)                                                     \
+  do {                                                               \
+    KIMBERLITE_TRY_INTO(KIMBERLITE_TRY_NAME(__LINE__), __VA_ARGS__); \
   } while (false)
+
+/// Like TRY, but stores the value in `target`, which is a declaration or an existing variable:
+///
+///     TRY_ASSIGN(const Genesis genesis, parse_genesis(text));
+///
+/// It expands to several statements, so it needs braces when it is the body of an `if` or a loop.
+#define TRY_ASSIGN(target, ...) KIMBERLITE_TRY_ASSIGN(KIMBERLITE_TRY_NAME(__LINE__), target, __VA_ARGS__)
+
+// The temporary is named after its line, so that one scope can hold several and nested uses do not shadow each other.
+#define KIMBERLITE_TRY_NAME(line) KIMBERLITE_TRY_PASTE(try_result_, line)
+#define KIMBERLITE_TRY_PASTE(prefix, line) prefix##line
+// NOLINTBEGIN(bugprone-macro-parentheses): `result` and `target` are declared here, so they cannot be parenthesized.
+#define KIMBERLITE_TRY_INTO(result, ...) \
+  auto&& result = (__VA_ARGS__);         \
+  if (!result) return std::unexpected(std::forward<decltype(result)>(result).error())
+#define KIMBERLITE_TRY_ASSIGN(result, target, ...) \
+  KIMBERLITE_TRY_INTO(result, __VA_ARGS__);        \
+  target = *std::forward<decltype(result)>(result)
+// NOLINTEND(bugprone-macro-parentheses)

@@ -172,8 +172,7 @@ Result<std::int64_t> number_from_json(const boost::json::value& value, const Fie
     }
   }
   const bool as_number = shape == Shape::kHundredths && value.is_number();
-  const auto text = as_number ? number_text(value, path) : text_of(value, path);
-  if (!text) return std::unexpected(text.error());
+  TRY_ASSIGN(const auto text, as_number ? number_text(value, path) : text_of(value, path));
   const auto named = [&](auto parsed) -> Result<std::int64_t> {
     if (!parsed) return fail(parsed.error().reason, path, parsed.error().message);
     if constexpr (requires { parsed->value; })
@@ -183,11 +182,11 @@ Result<std::int64_t> number_from_json(const boost::json::value& value, const Fie
   };
   switch (shape) {
     case Shape::kDate:
-      return named(typed_day(*text, notation));
+      return named(typed_day(text, notation));
     case Shape::kTime:
-      return named(parse_time(*text));
+      return named(parse_time(text));
     default:
-      return named(as_number ? parse_hundredths(*text) : typed_amount(*text, notation, unit_of(field)));
+      return named(as_number ? parse_hundredths(text) : typed_amount(text, notation, unit_of(field)));
   }
 }
 
@@ -205,7 +204,7 @@ Result<void> add_texts(const std::string& text, const FieldDescriptor& field, Me
 Result<void> set_text(const boost::json::value& value, const FieldDescriptor& field, Message& message,
                       const std::string& path) {
   auto text = text_of(value, path);
-  if (!text) return std::unexpected(text.error());
+  TRY(text);
   if (field.type() == FieldDescriptor::TYPE_BYTES) {
     auto bytes = from_hex(*text);
     if (!bytes) return fail(Reason::BAD_REQUEST, path, "expected hexadecimal digits");
@@ -238,12 +237,11 @@ std::string names_of_values(const EnumDescriptor& type) {
 
 Result<void> set_enum(const boost::json::value& value, const FieldDescriptor& field, Message& message,
                       const std::string& path) {
-  const auto text = text_of(value, path);
-  if (!text) return std::unexpected(text.error());
+  TRY_ASSIGN(const auto text, text_of(value, path));
   const EnumDescriptor& type = *field.enum_type();
-  const google::protobuf::EnumValueDescriptor* number = enum_value_named(type, *text);
+  const google::protobuf::EnumValueDescriptor* number = enum_value_named(type, text);
   if (number == nullptr)
-    return fail(Reason::FIELD_OUT_OF_RANGE, path, "\"" + *text + "\" is none of " + names_of_values(type));
+    return fail(Reason::FIELD_OUT_OF_RANGE, path, "\"" + text + "\" is none of " + names_of_values(type));
   message.GetReflection()->SetEnum(&message, &field, number);
   return {};
 }
@@ -252,20 +250,20 @@ Result<void> set_number(const boost::json::value& value, const FieldDescriptor& 
                         const std::string& path, const Notations& notations) {
   const Reflection& reflection = *message.GetReflection();
   const auto known = notations.find(&field);
-  const auto number = number_from_json(value, field, path, known == notations.end() ? Notation{} : known->second);
-  if (!number) return std::unexpected(number.error());
+  TRY_ASSIGN(const auto number,
+             number_from_json(value, field, path, known == notations.end() ? Notation{} : known->second));
   switch (field.cpp_type()) {
     case FieldDescriptor::CPPTYPE_INT32:
-      reflection.SetInt32(&message, &field, static_cast<std::int32_t>(*number));
+      reflection.SetInt32(&message, &field, static_cast<std::int32_t>(number));
       break;
     case FieldDescriptor::CPPTYPE_UINT32:
-      reflection.SetUInt32(&message, &field, static_cast<std::uint32_t>(*number));
+      reflection.SetUInt32(&message, &field, static_cast<std::uint32_t>(number));
       break;
     case FieldDescriptor::CPPTYPE_UINT64:
-      reflection.SetUInt64(&message, &field, static_cast<std::uint64_t>(*number));
+      reflection.SetUInt64(&message, &field, static_cast<std::uint64_t>(number));
       break;
     default:
-      reflection.SetInt64(&message, &field, *number);
+      reflection.SetInt64(&message, &field, number);
   }
   return {};
 }

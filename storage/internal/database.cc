@@ -246,9 +246,8 @@ Result<void> Database::scan(const rocksdb::ReadOptions& options, Family family_o
   const std::unique_ptr<rocksdb::Iterator> items(rocks_->NewIterator(reporting, family(family_of_keys)));
   for (items->Seek(slice(first_key)); items->Valid(); items->Next()) {
     if (look_up) {
-      const Result<std::optional<std::string>> value = get(options, family_of_keys, view(items->key()));
-      if (!value) return std::unexpected(value.error());
-      if (!*value) continue;
+      TRY_ASSIGN(const std::optional<std::string> value, get(options, family_of_keys, view(items->key())));
+      if (!value) continue;
     }
     if (!visit(view(items->key()), view(items->value()))) return {};
   }
@@ -258,9 +257,7 @@ Result<void> Database::scan(const rocksdb::ReadOptions& options, Family family_o
 
 Result<bool> Database::is_empty(Family family_of_keys) const {
   bool empty = true;
-  const Result<void> scanned =
-      scan({}, family_of_keys, {}, [&empty](std::string_view, std::string_view) { return empty = false; });
-  if (!scanned) return std::unexpected(scanned.error());
+  TRY(scan({}, family_of_keys, {}, [&empty](std::string_view, std::string_view) { return empty = false; }));
   return empty;
 }
 

@@ -38,9 +38,8 @@ class Recovery {
       return corrupt("the file has " + std::to_string(file_.size()) + " bytes, which no journal has");
     }
     blocks_ = half_bytes_ / kJournalBlockBytes - 1;
-    const Result<bool> has_header = read_header();
-    if (!has_header) return std::unexpected(has_header.error());
-    if (!*has_header) return result_;
+    TRY_ASSIGN(const bool has_header, read_header());
+    if (!has_header) return result_;
     TRY(read_blocks());
     cut_torn_group();
     TRY(check_strays());

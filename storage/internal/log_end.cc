@@ -111,20 +111,19 @@ Result<std::vector<std::string>> logs_in(const std::filesystem::path& directory,
 
 // Whether the file holds a whole record after all.
 Result<bool> mend(const std::string& path, rocksdb::Env& env, LogWrites writes) {
-  const Result<LogEnd> end = find_end(path, env);
-  if (!end) return std::unexpected(end.error());
-  if (end->goes_on && writes == LogWrites::kSynced) {
+  TRY_ASSIGN(const LogEnd end, find_end(path, env));
+  if (end.goes_on && writes == LogWrites::kSynced) {
     return fail(Reason::STORE_CORRUPT, path,
-                "damaged after byte " + std::to_string(end->whole) + ", and sound records follow");
+                "damaged after byte " + std::to_string(end.whole) + ", and sound records follow");
   }
-  if (end->whole < end->size) {
+  if (end.whole < end.size) {
     std::unique_ptr<rocksdb::WritableFile> file;
     rocksdb::Status cut = env.ReopenWritableFile(path, &file, {});
-    if (cut.ok()) cut = file->Truncate(end->whole);
+    if (cut.ok()) cut = file->Truncate(end.whole);
     if (cut.ok()) cut = file->Close();
     if (!cut.ok()) return database_error(cut, path);
   }
-  return end->whole > 0;
+  return end.whole > 0;
 }
 
 }  // namespace
@@ -133,15 +132,12 @@ Result<void> cut_torn_ends(const std::filesystem::path& directory, rocksdb::Env&
   std::string manifest;
   if (rocksdb::ReadFileToString(&env, (directory / "CURRENT").string(), &manifest).ok() && manifest.ends_with('\n')) {
     manifest.pop_back();
-    const auto mended = mend((directory / manifest).string(), env, LogWrites::kSynced);
-    if (!mended) return std::unexpected(mended.error());
+    TRY(mend((directory / manifest).string(), env, LogWrites::kSynced));
   }
-  const auto logs = logs_in(directory, env);
-  if (!logs) return std::unexpected(logs.error());
-  for (const std::string& name : *logs) {
-    const auto mended = mend((directory / name).string(), env, writes);
-    if (!mended) return std::unexpected(mended.error());
-    if (*mended) break;  // a log without a record was new: the newest record is in the one before
+  TRY_ASSIGN(const auto logs, logs_in(directory, env));
+  for (const std::string& name : logs) {
+    TRY_ASSIGN(const auto mended, mend((directory / name).string(), env, writes));
+    if (mended) break;  // a log without a record was new: the newest record is in the one before
   }
   return {};
 }

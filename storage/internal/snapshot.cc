@@ -54,10 +54,9 @@ std::optional<std::string> DatabaseSnapshot::get(std::string_view key) const {
 }
 
 Result<MapPagePtr> DatabaseSnapshot::read_page(const MapPageId& id) const {
-  Result<std::optional<std::string>> bytes = read(Family::kMap, id.key());
-  if (!bytes) return std::unexpected(std::move(bytes.error()));
-  if (!*bytes) return MapPagePtr();
-  std::optional<MapPage> page = MapPage::decode(**bytes);
+  TRY_ASSIGN(std::optional<std::string> bytes, read(Family::kMap, id.key()));
+  if (!bytes) return MapPagePtr();
+  std::optional<MapPage> page = MapPage::decode(*bytes);
   if (!page) return fail(Reason::STORE_CORRUPT, "map", "the page at " + id.prefix.hex() + " is not in the format");
   return std::make_shared<const MapPage>(std::move(*page));
 }
@@ -128,7 +127,7 @@ Result<std::vector<std::string>> DatabaseSnapshot::leaves(LogIndex first, std::s
                                                  found.emplace_back(leaf);
                                                  return found.size() < wanted;
                                                });
-  if (!scanned) return std::unexpected(scanned.error());
+  TRY(scanned);
   if (!full && found.size() < wanted) return missing(Family::kLeaves, "leaf", first.value + found.size());
   return found;
 }
@@ -144,7 +143,7 @@ Result<std::string> DatabaseSnapshot::hashes(unsigned tile_level, std::uint64_t 
                                                  found.append(hash);
                                                  return ++next < first + count;
                                                });
-  if (!scanned) return std::unexpected(scanned.error());
+  TRY(scanned);
   if (next < first + count)
     return missing(Family::kTiles, "at level " + std::to_string(kTileHeight * tile_level) + " node", next);
   return found;
@@ -155,10 +154,9 @@ Result<Digest> DatabaseSnapshot::log_node(unsigned level, std::uint64_t index) c
   if (level >= 64 || index >= size >> level) return beyond_log("log node", record_.tip.log_size);
   const unsigned above = level % kTileHeight;
   const unsigned width = 1U << above;
-  const Result<std::string> bottom = hashes(level / kTileHeight, index << above, width);
-  if (!bottom) return std::unexpected(bottom.error());
+  TRY_ASSIGN(const std::string bottom, hashes(level / kTileHeight, index << above, width));
   std::vector<Digest> nodes(width);
-  for (unsigned at = 0; at < width; ++at) nodes[at] = digest_at(*bottom, at);
+  for (unsigned at = 0; at < width; ++at) nodes[at] = digest_at(bottom, at);
   for (unsigned left = width / 2; left > 0; left /= 2)
     for (unsigned at = 0; at < left; ++at) nodes[at] = node_hash(nodes[2 * at], nodes[2 * at + 1]);
   return nodes.front();
@@ -179,11 +177,10 @@ Result<std::string> DatabaseSnapshot::entry_bundle(std::uint64_t index, unsigned
   const std::uint64_t size = record_.tip.log_size.value;
   if (index > size >> kTileHeight || index * kTileWidth + width > size)
     return beyond_log("entries", record_.tip.log_size);
-  const Result<std::vector<std::string>> entries =
-      leaves(LogIndex{index * kTileWidth}, width, std::numeric_limits<std::size_t>::max());
-  if (!entries) return std::unexpected(entries.error());
+  TRY_ASSIGN(const std::vector<std::string> entries,
+             leaves(LogIndex{index * kTileWidth}, width, std::numeric_limits<std::size_t>::max()));
   std::string bundle;
-  for (const std::string& entry : *entries) {
+  for (const std::string& entry : entries) {
     bundle.push_back(static_cast<char>(entry.size() >> 8));
     bundle.push_back(static_cast<char>(entry.size() & 0xff));
     bundle.append(entry);
@@ -192,10 +189,9 @@ Result<std::string> DatabaseSnapshot::entry_bundle(std::uint64_t index, unsigned
 }
 
 Result<std::optional<LogIndex>> DatabaseSnapshot::record_index(Height height) const {
-  const Result<std::optional<std::string>> bytes = read(Family::kBlocks, height_key(height));
-  if (!bytes) return std::unexpected(bytes.error());
-  if (!*bytes) return std::optional<LogIndex>();
-  const std::optional<std::uint64_t> index = decode_number(**bytes);
+  TRY_ASSIGN(const std::optional<std::string> bytes, read(Family::kBlocks, height_key(height)));
+  if (!bytes) return std::optional<LogIndex>();
+  const std::optional<std::uint64_t> index = decode_number(*bytes);
   if (!index || *index >= record_.tip.log_size.value) return missing(Family::kBlocks, "block", height.value);
   return std::optional(LogIndex{*index});
 }

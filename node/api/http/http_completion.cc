@@ -45,11 +45,10 @@ struct Asked {
 };
 
 Result<Asked> read_asked(const std::string& body) {
-  auto object = parse_object(body, "body");
-  if (!object) return std::unexpected(object.error());
-  Asked asked{.key = text_at(*object, "key"), .tried_by = {}, .day = 0, .events = {}};
+  TRY_ASSIGN(auto object, parse_object(body, "body"));
+  Asked asked{.key = text_at(object, "key"), .tried_by = {}, .day = 0, .events = {}};
   const auto key = from_hex(asked.key);
-  const auto* tries = object->if_contains("try");
+  const auto* tries = object.if_contains("try");
   if (tries != nullptr && !tries->is_bool()) return fail(Reason::BAD_REQUEST, "try", "true or false, without quotes");
   if (tries != nullptr && tries->get_bool()) {
     asked.tried_by = key ? PublicKey::from_bytes(*key) : std::nullopt;
@@ -60,10 +59,10 @@ Result<Asked> read_asked(const std::string& body) {
     asked.key = to_hex(*key);
   else if (!is_party_code(asked.key))
     return fail(Reason::BAD_REQUEST, "key", "the public key that signs, 64 hex digits, or its party, such as BW");
-  const auto day = parse_date(text_at(*object, "day"));
+  const auto day = parse_date(text_at(object, "day"));
   if (!day) return fail(Reason::BAD_REQUEST, "day", "the civil day where the signer is, such as 2007-01-31");
   asked.day = *day;
-  auto* events = object->if_contains("events");
+  auto* events = object.if_contains("events");
   if (events == nullptr || !events->is_array() || events->get_array().size() > kCompletedEventsMax)
     return fail(
         Reason::BAD_REQUEST, "events",

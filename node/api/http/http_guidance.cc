@@ -95,21 +95,20 @@ std::string name_of(Enum value) {
 }  // namespace
 
 Result<Answer> checked_paper(const HttpParts& parts, const tables::Question& question) {
-  const auto asked = paper_asked(question);
-  if (!asked) return std::unexpected(asked.error());
+  TRY_ASSIGN(const auto asked, paper_asked(question));
   const auto snapshot = parts.snapshot();
   const TimeMs block_time = snapshot->tip().block_time_ms;
   const bool hears_all = parts.readiness().ready;
   v1::CertificateRecord certificate;
-  const auto value = snapshot->get(ledger::key_of<v1::CertificateRecord>(asked->number));
+  const auto value = snapshot->get(ledger::key_of<v1::CertificateRecord>(asked.number));
   const bool found = value && certificate.ParseFromString(*value);
   Result<std::vector<std::int64_t>> earlier;
-  if (asked->stated_centicarats && *asked->stated_centicarats != certificate.weight_centicarats())
+  if (asked.stated_centicarats && *asked.stated_centicarats != certificate.weight_centicarats())
     earlier = guidance::weight_history(certificate, [&](const Digest& id) { return logged_envelope(*snapshot, id); });
-  if (!earlier) return std::unexpected(earlier.error());
+  TRY(earlier);
   const guidance::PaperJudgement judgement = guidance::judge_paper(*snapshot, block_time,
-                                                                   {.number = asked->number,
-                                                                    .stated_centicarats = asked->stated_centicarats,
+                                                                   {.number = asked.number,
+                                                                    .stated_centicarats = asked.stated_centicarats,
                                                                     .hears_all = hears_all,
                                                                     .earlier_centicarats = *earlier});
   const v1::VerdictOption& words = guidance::words_of(judgement.verdict);
@@ -121,7 +120,7 @@ Result<Answer> checked_paper(const HttpParts& parts, const tables::Question& que
     if (line.event() == "cert.correct") corrected = changed;
   }
   Row row;
-  row.add("number", asked->number);
+  row.add("number", asked.number);
   row.add("genuine", found ? "yes" : hears_all ? "no" : "unknown");
   row.add("state", found ? name_of(certificate.state()) : "");
   row.add("issued", TimeMs{certificate.issued_ms()});
@@ -136,8 +135,8 @@ Result<Answer> checked_paper(const HttpParts& parts, const tables::Question& que
   row.add("office", judgement.who);
   row.add("day", judgement.at.value == 0 ? "" : format_date(day_of(judgement.at)));
   row.add("corrected", corrected);
-  if (found && asked->stated_centicarats)
-    row.add("weight", name_of(guidance::judge_weight(certificate, *asked->stated_centicarats, *earlier).verdict));
+  if (found && asked.stated_centicarats)
+    row.add("weight", name_of(guidance::judge_weight(certificate, *asked.stated_centicarats, *earlier).verdict));
   // The sentences before their places are filled in, for whoever says them in another language.
   row.add("text_words", judgement.text);
   row.add("order_words", words.order());
@@ -159,9 +158,8 @@ HttpAnswer actions_answer(const HttpParts& parts, const HttpQuestion& question) 
   std::optional<std::string> value;
   const auto may = [&](const access::Reader& reader) -> Result<void> {
     if (!hex.empty()) TRY(access::may_try(reader, hex));
-    auto shown = access::shown_record(reader, record, snapshot->get(record));
-    if (!shown) return std::unexpected(shown.error());
-    value = *std::move(shown);
+    TRY_ASSIGN(auto shown, access::shown_record(reader, record, snapshot->get(record)));
+    value = std::move(shown);
     return {};
   };
   if (const auto reader = parts.reader(question.caller, may); !reader) return refusal_answer(reader.error());

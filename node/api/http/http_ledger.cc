@@ -51,9 +51,8 @@ HttpAnswer record_answer(const HttpParts& parts, const HttpQuestion& question, c
   const auto snapshot = parts.snapshot();
   std::optional<std::string> value;
   const auto may = [&](const access::Reader& reader) -> Result<void> {
-    auto shown = shown_record(reader, key, snapshot->get(key));
-    if (!shown) return std::unexpected(shown.error());
-    value = *std::move(shown);
+    TRY_ASSIGN(auto shown, shown_record(reader, key, snapshot->get(key)));
+    value = std::move(shown);
     return {};
   };
   if (const auto reader = parts.reader(question.caller, may); !reader) return refusal_answer(reader.error());
@@ -78,10 +77,9 @@ const auto kAsJson = [](const auto& message) { return json_answer(message_to_jso
 
 /// Whether a program wants a status of its own for what the ledger refuses: "/v1/envelope?refused=422".
 Result<bool> wants_status(const std::string& target) {
-  const auto asked = tables::parse_question(target);
-  if (!asked) return std::unexpected(asked.error());
-  if (asked->conditions.empty()) return false;
-  const auto& [name, value, kind] = asked->conditions.front();
+  TRY_ASSIGN(const auto asked, tables::parse_question(target));
+  if (asked.conditions.empty()) return false;
+  const auto& [name, value, kind] = asked.conditions.front();
   if (name == "refused" && (value == "200" || value == "422")) return value == "422";
   return fail(Reason::BAD_REQUEST, "refused", "the status of a refusal: 200 or 422");
 }
@@ -103,9 +101,8 @@ HttpAnswer envelope_answer(const HttpParts& parts, const HttpQuestion& question,
 
 /// The signed envelopes of {"envelopes": [BASE64, ...]}.
 Result<std::vector<std::string>> read_envelopes(const std::string& body) {
-  auto object = parse_object(body, "body");
-  if (!object) return std::unexpected(object.error());
-  const auto* list = object->if_contains("envelopes");
+  TRY_ASSIGN(auto object, parse_object(body, "body"));
+  const auto* list = object.if_contains("envelopes");
   if (list == nullptr || !list->is_array())
     return fail(Reason::BAD_REQUEST, "envelopes", "a list of signed envelopes, each in base64");
   std::vector<std::string> envelopes;
@@ -121,9 +118,8 @@ Result<std::vector<std::string>> read_envelopes(const std::string& body) {
 
 HttpAnswer envelopes_answer(const HttpParts& parts, const HttpQuestion& question) {
   const auto submit = [&]() -> Result<std::vector<v1::SubmitResponse>> {
-    const auto envelopes = read_envelopes(question.body);
-    if (!envelopes) return std::unexpected(envelopes.error());
-    return parts.submit_many(*envelopes);
+    TRY_ASSIGN(const auto envelopes, read_envelopes(question.body));
+    return parts.submit_many(envelopes);
   };
   return waited(submit, [](const std::vector<v1::SubmitResponse>& answers) {
     json::array list;

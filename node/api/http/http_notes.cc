@@ -66,28 +66,24 @@ json::object to_json(const Note& note) {
 
 Result<json::object> answer_of(tables::Notes& notes, const HttpQuestion& question, const PublicKey& key) {
   if (!question.posts) {
-    const auto asked =
-        tables::parse_question(std::string_view(question.target).substr(std::string_view("/v1/").size()));
-    if (!asked) return std::unexpected(asked.error());
-    const std::string about = asked->conditions.empty() ? "" : asked->conditions.front().value;
+    TRY_ASSIGN(const auto asked,
+               tables::parse_question(std::string_view(question.target).substr(std::string_view("/v1/").size())));
+    const std::string about = asked.conditions.empty() ? "" : asked.conditions.front().value;
     TRY(check_about(about));
-    const auto found = notes.about(about);
-    if (!found) return std::unexpected(found.error());
+    TRY_ASSIGN(const auto found, notes.about(about));
     json::array list;
-    for (const Note& note : *found) list.push_back(to_json(note));
+    for (const Note& note : found) list.push_back(to_json(note));
     return json::object{{"notes", std::move(list)}};
   }
-  const auto posted = parse_object(question.body, "body");
-  if (!posted) return std::unexpected(posted.error());
-  if (const auto* removed = posted->if_contains("remove")) {
+  TRY_ASSIGN(const auto posted, parse_object(question.body, "body"));
+  if (const auto* removed = posted.if_contains("remove")) {
     if (!removed->is_int64()) return fail(Reason::BAD_REQUEST, "remove", "the id of a note, without quotes");
     TRY(notes.remove(removed->get_int64()));
     return json::object{};
   }
-  auto note = read_note(*posted);
-  if (!note) return std::unexpected(note.error());
-  note->public_key = key.hex();
-  const auto id = notes.add(*note);
+  TRY_ASSIGN(auto note, read_note(posted));
+  note.public_key = key.hex();
+  const auto id = notes.add(note);
   return id ? Result<json::object>(json::object{{"id", *id}}) : std::unexpected(id.error());
 }
 

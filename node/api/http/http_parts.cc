@@ -28,16 +28,15 @@ Result<Answer> wait_for(const std::string& what, const Ask& ask) {
 }
 
 Result<v1::SubmitResponse> submit(runtime::Node& node, const std::string& signed_envelope) {
-  auto envelope = open_envelope(signed_envelope, node.genesis().chain_id);
-  if (!envelope) return std::unexpected(envelope.error());
-  const Digest id = (*envelope)->id();
+  TRY_ASSIGN(auto envelope, open_envelope(signed_envelope, node.genesis().chain_id));
+  const Digest id = envelope->id();
   // It answers somewhat earlier than we stop waiting: then it says that the envelope is pending.
   const auto deadline = runtime::NodeClock::now() + kWait * 9 / 10;
-  const auto result = wait_for<runtime::SubmitResult>(
-      "envelope", [&](auto told) { node.submit(*std::move(envelope), deadline, std::move(told)); });
-  if (!result) return std::unexpected(result.error());
-  if (auto error = service_error(*result)) return std::unexpected(*std::move(error));
-  return submit_response(id, *result);
+  TRY_ASSIGN(const auto result, wait_for<runtime::SubmitResult>("envelope", [&](auto told) {
+               node.submit(std::move(envelope), deadline, std::move(told));
+             }));
+  if (auto error = service_error(result)) return std::unexpected(*std::move(error));
+  return submit_response(id, result);
 }
 
 Result<std::vector<v1::SubmitResponse>> submit_many(runtime::Node& node,
@@ -70,10 +69,10 @@ Result<std::vector<v1::SubmitResponse>> submit_many(runtime::Node& node,
 }
 
 Result<v1::GetEnvelopeResponse> find(runtime::Node& node, const Digest& id) {
-  const auto result = wait_for<runtime::SubmitResult>("envelope", [&](auto told) { node.find(id, std::move(told)); });
-  if (!result) return std::unexpected(result.error());
-  if (auto error = service_error(*result)) return std::unexpected(*std::move(error));
-  return envelope_response(*result);
+  TRY_ASSIGN(const auto result,
+             wait_for<runtime::SubmitResult>("envelope", [&](auto told) { node.find(id, std::move(told)); }));
+  if (auto error = service_error(result)) return std::unexpected(*std::move(error));
+  return envelope_response(result);
 }
 
 Result<v1::StateProof> prove(runtime::Node& node, const std::string& key) {
@@ -86,7 +85,7 @@ Result<v1::StateProof> prove(runtime::Node& node, const std::string& key) {
     if (!waits) return;
   });
   if (!waits) return fail(Reason::OVERLOADED, "checkpoint", "as many proofs wait as the node allows");
-  if (!note) return std::unexpected(note.error());
+  TRY(note);
   if (note->bytes.empty()) return fail(Reason::UNAVAILABLE, "node", "this node is stopping");
   return state_proof(*at, *node.snapshot(), *note, key);
 }

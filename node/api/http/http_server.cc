@@ -36,14 +36,13 @@ class BeastServer final : public HttpServer {
   }
 
   Result<void> listen(const std::string& listen) {
-    const auto address = parse_host_port(listen, "listen_http");
-    if (!address) return std::unexpected(address.error());
+    TRY_ASSIGN(const auto address, parse_host_port(listen, "listen_http"));
     const auto refuse = [&](const error_code& error) {
       return fail(Reason::BAD_CONFIGURATION, "listen_http", "cannot listen on " + listen + ": " + error.message());
     };
     error_code error;
     tcp::resolver resolver(context_);
-    const auto found = resolver.resolve(address->host, std::to_string(address->port), tcp::resolver::passive, error);
+    const auto found = resolver.resolve(address.host, std::to_string(address.port), tcp::resolver::passive, error);
     if (error) return refuse(error);
     error = listener_.listen(found.begin()->endpoint());
     if (error) return refuse(error);
@@ -84,9 +83,8 @@ Result<std::unique_ptr<HttpServer>> HttpServer::start(const std::string& listen,
                                                       const CertificateFiles& files) {
   std::shared_ptr<ServerCertificate> certificate;
   if (files.given()) {
-    auto loaded = ServerCertificate::load(files);
-    if (!loaded) return std::unexpected(loaded.error());
-    certificate = *std::move(loaded);
+    TRY_ASSIGN(auto loaded, ServerCertificate::load(files));
+    certificate = std::move(loaded);
   }
   auto server = std::make_unique<BeastServer>(std::move(parts), std::move(certificate));
   TRY(server->listen(listen));

@@ -91,19 +91,18 @@ HttpAnswer written(const HttpParts& parts, const Question& question, const table
 
 /// The answer as a feed.
 Result<HttpAnswer> feed_of(const HttpParts& parts, tables::Database& database, const Answer& answer) {
-  auto newest = database.prepare("SELECT max(at) FROM events WHERE number = ?");
-  if (!newest) return std::unexpected(newest.error());
+  TRY_ASSIGN(auto newest, database.prepare("SELECT max(at) FROM events WHERE number = ?"));
   const auto about = std::ranges::find(answer.columns, "about") - answer.columns.begin();
   const auto due = std::ranges::find(answer.columns, "due") - answer.columns.begin();
   std::vector<std::string> since;
   for (const auto& row : answer.rows) {
-    newest->bind(0, std::string_view(row.at(about).text));
-    if (const auto found = newest->step(); !found) return std::unexpected(found.error());
+    newest.bind(0, std::string_view(row.at(about).text));
+    TRY(newest.step());
     // What is about no certificate is dated by its last day.
-    since.push_back(!newest->is_null(0)        ? newest->text(0)
+    since.push_back(!newest.is_null(0)         ? newest.text(0)
                     : row.at(due).text.empty() ? answer.time
                                                : row.at(due).text + "T00:00:00Z");
-    newest->reset();
+    newest.reset();
   }
   HttpAnswer page = dated(answer, "application/atom+xml; charset=utf-8");
   page.body = atom_feed(network_name(parts), answer, since);
@@ -131,12 +130,11 @@ Result<tables::PartyNames> party_names(tables::Database& database) {
   tables::PartyNames names;
   for (const char* roll : {"participants", "observers"}) {
     auto rows = tables::Rows::open(database, {.table = roll, .limit = tables::kAllRows});
-    const auto all = rows ? rows->next(tables::kRowsMax) : std::unexpected(rows.error());
-    if (!all) return std::unexpected(all.error());
+    TRY_ASSIGN(const auto all, rows ? rows->next(tables::kRowsMax) : std::unexpected(rows.error()));
     const auto place = [&](std::string_view name) {
-      return std::ranges::find(all->columns, name) - all->columns.begin();
+      return std::ranges::find(all.columns, name) - all.columns.begin();
     };
-    for (const auto& row : all->rows) names[row.at(place("key")).text] = row.at(place("name")).text;
+    for (const auto& row : all.rows) names[row.at(place("key")).text] = row.at(place("name")).text;
   }
   return names;
 }

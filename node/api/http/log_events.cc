@@ -31,10 +31,9 @@ Result<LogEvents> LogEvents::asked_by(const HttpQuestion& question, LogSize now)
     const auto last = index_in(question.last_event);
     return last ? Result<LogEvents>(LogEvents(*last + 1)) : std::unexpected(last.error());
   }
-  const auto asked = tables::parse_question(question.target);
-  if (!asked) return std::unexpected(asked.error());
-  if (asked->conditions.empty()) return LogEvents(now.value);
-  const tables::Condition& condition = asked->conditions.front();
+  TRY_ASSIGN(const auto asked, tables::parse_question(question.target));
+  if (asked.conditions.empty()) return LogEvents(now.value);
+  const tables::Condition& condition = asked.conditions.front();
   const auto from = index_in(condition.column == "from" ? condition.value : "");
   return from ? Result<LogEvents>(LogEvents(*from)) : std::unexpected(from.error());
 }
@@ -56,9 +55,8 @@ std::string LogEvents::first(const Digest& chain_id, LogSize now) const {
 Result<std::string> LogEvents::next(const storage::Snapshot& snapshot) {
   std::string text;
   if (!has_more(snapshot)) return text;
-  const auto leaves = snapshot.leaves(LogIndex{next_}, kPageLeaves, kPageBytes);
-  if (!leaves) return std::unexpected(leaves.error());
-  for (const std::string& leaf : *leaves) {
+  TRY_ASSIGN(const auto leaves, snapshot.leaves(LogIndex{next_}, kPageLeaves, kPageBytes));
+  for (const std::string& leaf : leaves) {
     text += "id: " + std::to_string(next_) + "\ndata: " + boost::json::serialize(leaf_to_json(next_, leaf)) + "\n\n";
     ++next_;
   }

@@ -74,76 +74,72 @@ Result<void> apply(Context& context, const v1::AssistanceNeed& event) {
 }
 
 Result<void> apply(Context& context, const v1::AssistanceOffer& event) {
-  auto need = find_need(context, event.id());
-  if (!need) return std::unexpected(need.error());
-  TRY(check_offer(context, *need, event));
-  auto& offers = *need->mutable_offers();
+  TRY_ASSIGN(auto need, find_need(context, event.id()));
+  TRY(check_offer(context, need, event));
+  auto& offers = *need.mutable_offers();
   auto offer = std::ranges::find(offers, context.signer.party(), &v1::OfferLine::donor);
   if (offer == offers.end()) {
     if (offers.size() >= kOffersMax)
       return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kOffersMax), " offers fit"}));
-    need->add_offers();
+    need.add_offers();
     offer = std::prev(offers.end());
   }
   offer->set_donor(context.signer.party());
   offer->set_text(event.text());
   offer->set_value_cents(event.value_cents());
   offer->set_until_day(event.until_day());
-  store(context, *need);
+  store(context, need);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::AssistanceAccept& event) {
-  auto need = find_need(context, event.id());
-  if (!need) return std::unexpected(need.error());
-  TRY(require_needing(context, *need));
-  TRY(check_state(*need, v1::NEED_STATE_OPEN, "an offer was accepted"));
-  const auto offer = std::ranges::find(need->offers(), event.donor(), &v1::OfferLine::donor);
-  if (offer == need->offers().end())
+  TRY_ASSIGN(auto need, find_need(context, event.id()));
+  TRY(require_needing(context, need));
+  TRY(check_state(need, v1::NEED_STATE_OPEN, "an offer was accepted"));
+  const auto offer = std::ranges::find(need.offers(), event.donor(), &v1::OfferLine::donor);
+  if (offer == need.offers().end())
     return fail(Reason::NOT_FOUND, "donor", concat({event.donor(), " offered nothing"}));
   if (offer->until_day() < day_of(context.now))
     return fail(Reason::TOO_LATE, "donor", concat({"the offer stood until ", format_date(offer->until_day())}));
-  need->set_donor(event.donor());
-  need->set_state(v1::NEED_STATE_MATCHED);
-  store(context, *need);
+  need.set_donor(event.donor());
+  need.set_state(v1::NEED_STATE_MATCHED);
+  store(context, need);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::AssistanceProgress& event) {
-  auto need = find_need(context, event.id());
-  if (!need) return std::unexpected(need.error());
+  TRY_ASSIGN(auto need, find_need(context, event.id()));
   const std::string& party = context.signer.party();
-  const bool donor = party == need->donor() && speaks_for_its_party(context);
-  if (!donor && !signed_by_root_of(context, need->participant()))
+  const bool donor = party == need.donor() && speaks_for_its_party(context);
+  if (!donor && !signed_by_root_of(context, need.participant()))
     return refuse_signer(context.signer, "who needs it or who helps");
-  TRY(check_state(*need, v1::NEED_STATE_MATCHED, "nobody helps now"));
-  if (context.rules >= 3) make_room(*need->mutable_milestones(), &v1::AssistanceLine::by, party);
-  if (need->milestones_size() >= kMilestonesMax)
+  TRY(check_state(need, v1::NEED_STATE_MATCHED, "nobody helps now"));
+  if (context.rules >= 3) make_room(*need.mutable_milestones(), &v1::AssistanceLine::by, party);
+  if (need.milestones_size() >= kMilestonesMax)
     return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kMilestonesMax), " milestones fit"}));
-  v1::AssistanceLine& line = *need->add_milestones();
+  v1::AssistanceLine& line = *need.add_milestones();
   line.set_by(party);
   line.set_text(event.text());
   line.set_evidence_digest(event.evidence_digest());
   line.set_at_ms(context.now.value);
-  store(context, *need);
+  store(context, need);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::AssistanceClose& event) {
-  auto need = find_need(context, event.id());
-  if (!need) return std::unexpected(need.error());
-  TRY(require_needing(context, *need));
-  if (need->state() == v1::NEED_STATE_CLOSED)
-    return fail(Reason::WRONG_STATE, "id", concat({"the need ", need->id(), " is closed"}));
-  if (!need->recommendation().empty()) {
-    const auto recommendation = context.transaction.find<v1::RecommendationRecord>(need->recommendation());
+  TRY_ASSIGN(auto need, find_need(context, event.id()));
+  TRY(require_needing(context, need));
+  if (need.state() == v1::NEED_STATE_CLOSED)
+    return fail(Reason::WRONG_STATE, "id", concat({"the need ", need.id(), " is closed"}));
+  if (!need.recommendation().empty()) {
+    const auto recommendation = context.transaction.find<v1::RecommendationRecord>(need.recommendation());
     if (!recommendation || recommendation->state() != v1::RECOMMENDATION_STATE_VERIFIED)
       return fail(Reason::WRONG_STATE, "id",
-                  concat({"the recommendation ", need->recommendation(), " must be verified first"}));
+                  concat({"the recommendation ", need.recommendation(), " must be verified first"}));
   }
-  need->set_state(v1::NEED_STATE_CLOSED);
-  need->set_evaluation(event.text());
-  store(context, *need);
+  need.set_state(v1::NEED_STATE_CLOSED);
+  need.set_evaluation(event.text());
+  store(context, need);
   return {};
 }
 

@@ -6,13 +6,12 @@
 namespace kimberlite::ledger {
 
 Result<void> apply(Context& context, const v1::CertificateArrive& event) {
-  Result<v1::CertificateRecord> certificate = load_as_importer(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  TRY(require_state(context, *certificate));
-  certificate->set_state(v1::CERTIFICATE_STATE_ARRIVED);
-  certificate->set_arrived_ms(context.now.value);
-  note_measures(context, *certificate);
-  store_certificate(context, *certificate);
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
+  TRY(require_state(context, certificate));
+  certificate.set_state(v1::CERTIFICATE_STATE_ARRIVED);
+  certificate.set_arrived_ms(context.now.value);
+  note_measures(context, certificate);
+  store_certificate(context, certificate);
   return {};
 }
 

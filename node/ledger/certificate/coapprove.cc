@@ -34,19 +34,17 @@ Result<v1::CertificateRecord> load_as_expert(const Context& context, const std::
 }  // namespace
 
 Result<void> apply(Context& context, const v1::CertificateCoapprove& event) {
-  Result<v1::CertificateRecord> certificate = load_as_expert(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  certificate->set_state(v1::CERTIFICATE_STATE_ISSUED);
-  certificate->set_coapproved_by(context.signer.party());
-  store_certificate(context, *certificate, event.finding());
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_expert(context, event.number()));
+  certificate.set_state(v1::CERTIFICATE_STATE_ISSUED);
+  certificate.set_coapproved_by(context.signer.party());
+  store_certificate(context, certificate, event.finding());
   return {};
 }
 
 Result<void> apply(Context& context, const v1::CertificateDeny& event) {
-  Result<v1::CertificateRecord> certificate = load_as_expert(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  certificate->clear_approvers();
-  store_certificate(context, *certificate, event.finding());
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_expert(context, event.number()));
+  certificate.clear_approvers();
+  store_certificate(context, certificate, event.finding());
   return {};
 }
 

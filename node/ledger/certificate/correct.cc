@@ -43,15 +43,14 @@ Result<void> check_correction(const Context& context, const v1::CertificateRecor
 }  // namespace
 
 Result<void> apply(Context& context, const v1::CertificateCorrect& event) {
-  Result<v1::CertificateRecord> certificate = load_as_exporter(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  TRY(check_correction(context, *certificate, event));
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_exporter(context, event.number()));
+  TRY(check_correction(context, certificate, event));
 
-  if (context.rules >= 2) certificate->set_first_weight_centicarats(declared_at_first(context, *certificate));
-  certificate->set_weight_centicarats(event.weight_centicarats());
-  certificate->set_value_cents(event.value_cents());
-  *certificate->mutable_hs_lines() = event.hs_lines();
-  store_certificate(context, *certificate, event.cause());
+  if (context.rules >= 2) certificate.set_first_weight_centicarats(declared_at_first(context, certificate));
+  certificate.set_weight_centicarats(event.weight_centicarats());
+  certificate.set_value_cents(event.value_cents());
+  *certificate.mutable_hs_lines() = event.hs_lines();
+  store_certificate(context, certificate, event.cause());
   return {};
 }
 

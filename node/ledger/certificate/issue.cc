@@ -78,11 +78,10 @@ Result<void> prove_production(const Context& context, const v1::CertificateIssue
 }
 
 Result<void> prove_reexport(Context& context, const v1::CertificateIssue& event) {
-  const Result<std::string> proven = draw_sources(context, event);
-  if (!proven) return std::unexpected(proven.error());
-  if (event.origin() != *proven)
+  TRY_ASSIGN(const std::string proven, draw_sources(context, event));
+  if (event.origin() != proven)
     return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
-                concat({"the sources prove \"", *proven, "\", found \"", event.origin(), "\""}));
+                concat({"the sources prove \"", proven, "\", found \"", event.origin(), "\""}));
   return {};
 }
 

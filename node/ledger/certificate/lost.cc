@@ -5,12 +5,11 @@
 namespace kimberlite::ledger {
 
 Result<void> apply(Context& context, const v1::CertificateLost& event) {
-  Result<v1::CertificateRecord> certificate = load_certificate(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  TRY(require_either_side(context, *certificate));
-  TRY(require_state(context, *certificate));
-  certificate->set_state(v1::CERTIFICATE_STATE_LOST);
-  store_certificate(context, *certificate, event.cause());
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_certificate(context, event.number()));
+  TRY(require_either_side(context, certificate));
+  TRY(require_state(context, certificate));
+  certificate.set_state(v1::CERTIFICATE_STATE_LOST);
+  store_certificate(context, certificate, event.cause());
   return {};
 }
 

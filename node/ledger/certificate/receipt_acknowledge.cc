@@ -51,20 +51,19 @@ void apply_policy(const Context& context, v1::CertificateRecord& certificate, co
 }  // namespace
 
 Result<void> apply(Context& context, const v1::ReceiptAcknowledge& event) {
-  Result<v1::CertificateRecord> certificate = load_certificate(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_certificate(context, event.number()));
   const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels()};
-  TRY(check_acknowledgement(context, *certificate, figures));
+  TRY(check_acknowledgement(context, certificate, figures));
 
-  v1::Acknowledgement& acknowledgement = *certificate->mutable_acknowledgement();
+  v1::Acknowledgement& acknowledgement = *certificate.mutable_acknowledgement();
   acknowledgement.set_trader(context.signer.holder());
   acknowledgement.set_weight_centicarats(event.weight_centicarats());
   acknowledgement.set_value_cents(event.value_cents());
   acknowledgement.set_parcels(event.parcels());
   acknowledgement.set_seals_intact(event.seals_intact());
   acknowledgement.set_at_ms(context.now.value);
-  apply_policy(context, *certificate, figures);
-  store_certificate(context, *certificate);
+  apply_policy(context, certificate, figures);
+  store_certificate(context, certificate);
   return {};
 }
 

@@ -58,22 +58,21 @@ Result<void> check_importers_receipt(const Context& context, v1::CertificateReco
 }  // namespace
 
 Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
-  Result<v1::CertificateRecord> certificate = load_as_importer(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
   TRY(require_own_body(context.signer, event.body()));
-  TRY(require_unconfirmed(context, *certificate));
+  TRY(require_unconfirmed(context, certificate));
   const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels()};
   TRY(require_figures(context, figures));
-  TRY(require_no_excess(context, *certificate, figures.weight_centicarats));
-  TRY(require_acknowledgement(context, *certificate, event));
-  TRY(require_no_ban(context, *certificate));
-  note_measures(context, *certificate);
+  TRY(require_no_excess(context, certificate, figures.weight_centicarats));
+  TRY(require_acknowledgement(context, certificate, event));
+  TRY(require_no_ban(context, certificate));
+  note_measures(context, certificate);
 
-  if (is_confirmed(*certificate))
-    TRY(check_importers_receipt(context, *certificate, figures, event.body()));
+  if (is_confirmed(certificate))
+    TRY(check_importers_receipt(context, certificate, figures, event.body()));
   else
-    confirm_with(context, *certificate, figures, event.body());
-  store_certificate(context, *certificate, event.cause());
+    confirm_with(context, certificate, figures, event.body());
+  store_certificate(context, certificate, event.cause());
   return {};
 }
 

@@ -8,29 +8,27 @@
 namespace kimberlite::ledger {
 
 Result<void> apply(Context& context, const v1::ReceiptHold& event) {
-  Result<v1::CertificateRecord> certificate = load_as_importer(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  if (can_hold_unchecked(*certificate)) {
-    hold_unchecked(*certificate);
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
+  if (can_hold_unchecked(certificate)) {
+    hold_unchecked(certificate);
   } else {
-    if (is_confirmed(*certificate))
+    if (is_confirmed(certificate))
       return fail(Reason::WRONG_STATE, "number",
-                  concat({"the receipt was confirmed by ", certificate->receiving_body(),
+                  concat({"the receipt was confirmed by ", certificate.receiving_body(),
                           ": goods that came in are held "
                           "once that body has taken its receipt back"}));
-    TRY(require_state(context, *certificate));
-    certificate->set_state(v1::CERTIFICATE_STATE_HELD);
+    TRY(require_state(context, certificate));
+    certificate.set_state(v1::CERTIFICATE_STATE_HELD);
   }
-  store_certificate(context, *certificate, event.cause());
+  store_certificate(context, certificate, event.cause());
   return {};
 }
 
 Result<void> apply(Context& context, const v1::ReceiptRefuse& event) {
-  Result<v1::CertificateRecord> certificate = load_as_importer(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  TRY(require_state(context, *certificate));
-  certificate->set_state(v1::CERTIFICATE_STATE_REFUSED);
-  store_certificate(context, *certificate, event.cause());
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
+  TRY(require_state(context, certificate));
+  certificate.set_state(v1::CERTIFICATE_STATE_REFUSED);
+  store_certificate(context, certificate, event.cause());
   return {};
 }
 

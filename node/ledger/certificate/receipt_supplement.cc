@@ -13,32 +13,31 @@
 namespace kimberlite::ledger {
 
 Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
-  Result<v1::CertificateRecord> certificate = load_as_importer(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
   if (context.rules >= 3 && event.id().empty())
     return fail(Reason::MISSING_FIELD, "id", "a supplement has an id, so that none counts twice");
-  auto& supplements = *certificate->mutable_supplements();
+  auto& supplements = *certificate.mutable_supplements();
   if (std::ranges::find(supplements, event.id()) != supplements.end())
     return fail(Reason::EXISTS_ALREADY, "id", "the supplement " + event.id() + " was added before");
-  TRY(require_state(context, *certificate));
+  TRY(require_state(context, certificate));
   const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels()};
   TRY(require_figures(context, figures));
-  const auto weight = checked_add(certificate->received_centicarats(), figures.weight_centicarats);
+  const auto weight = checked_add(certificate.received_centicarats(), figures.weight_centicarats);
   if (!weight) return fail(Reason::BAD_AMOUNT, "weight_centicarats", "the sum of the receipts overflows");
-  const auto value = checked_add(certificate->received_value_cents(), figures.value_cents);
+  const auto value = checked_add(certificate.received_value_cents(), figures.value_cents);
   if (!value) return fail(Reason::BAD_AMOUNT, "value_cents", "the sum of the receipts overflows");
-  const std::uint32_t parcels = certificate->received_parcels() + figures.parcels;  // each is at most kParcelsMax
+  const std::uint32_t parcels = certificate.received_parcels() + figures.parcels;  // each is at most kParcelsMax
   TRY(require_received_value(*value));
   TRY(require_received_parcels(parcels));
-  TRY(require_no_excess(context, *certificate, *weight));
+  TRY(require_no_excess(context, certificate, *weight));
 
   if (!event.id().empty()) *supplements.Add() = event.id();
-  certificate->set_received_centicarats(*weight);
-  certificate->set_received_value_cents(*value);
-  certificate->set_received_parcels(parcels);
-  if (!is_incomplete(context, *certificate, {*weight, *value, parcels}))
-    certificate->set_state(v1::CERTIFICATE_STATE_CONFIRMED);
-  store_certificate(context, *certificate);
+  certificate.set_received_centicarats(*weight);
+  certificate.set_received_value_cents(*value);
+  certificate.set_received_parcels(parcels);
+  if (!is_incomplete(context, certificate, {*weight, *value, parcels}))
+    certificate.set_state(v1::CERTIFICATE_STATE_CONFIRMED);
+  store_certificate(context, certificate);
   return {};
 }
 

@@ -40,11 +40,10 @@ Result<void> check_replacement(const Context& context, const v1::CertificateReco
 }  // namespace
 
 Result<void> apply(Context& context, const v1::CertificateReplace& event) {
-  Result<v1::CertificateRecord> lost = load_lost(context, event);
-  if (!lost) return std::unexpected(lost.error());
-  TRY(check_replacement(context, *lost, event));
+  TRY_ASSIGN(v1::CertificateRecord lost, load_lost(context, event));
+  TRY(check_replacement(context, lost, event));
 
-  v1::CertificateRecord record = *lost;
+  v1::CertificateRecord record = lost;
   record.set_number(event.number());
   record.set_state(v1::CERTIFICATE_STATE_SHIPPED);
   record.set_issue_day(event.issue_day());
@@ -54,10 +53,10 @@ Result<void> apply(Context& context, const v1::CertificateReplace& event) {
   record.clear_history();
   store_certificate(context, record);
 
-  lost->set_state(v1::CERTIFICATE_STATE_REPLACED);
-  lost->clear_sources();
-  lost->set_replaced_by(event.number());
-  store_certificate(context, *lost);
+  lost.set_state(v1::CERTIFICATE_STATE_REPLACED);
+  lost.clear_sources();
+  lost.set_replaced_by(event.number());
+  store_certificate(context, lost);
   return {};
 }
 

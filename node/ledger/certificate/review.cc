@@ -52,34 +52,32 @@ Result<void> check_withdrawal(const Context& context, const v1::CertificateRecor
 }  // namespace
 
 Result<void> apply(Context& context, const v1::ReceiptWithdraw& event) {
-  Result<v1::CertificateRecord> certificate = load_as_importer(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  TRY(check_withdrawal(context, *certificate));
-  clear_receipt(*certificate);
-  certificate->clear_receiving_body();
-  certificate->set_state(v1::CERTIFICATE_STATE_ARRIVED);
-  store_certificate(context, *certificate, event.cause());
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
+  TRY(check_withdrawal(context, certificate));
+  clear_receipt(certificate);
+  certificate.clear_receiving_body();
+  certificate.set_state(v1::CERTIFICATE_STATE_ARRIVED);
+  store_certificate(context, certificate, event.cause());
   return {};
 }
 
 Result<void> apply(Context& context, const v1::CertificateClose& event) {
-  Result<v1::CertificateRecord> certificate = load_certificate(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  TRY(require_either_side(context, *certificate));
-  TRY(require_state(context, *certificate));
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_certificate(context, event.number()));
+  TRY(require_either_side(context, certificate));
+  TRY(require_state(context, certificate));
   const std::string& party = context.signer.party();
-  auto& closing = *certificate->mutable_closing();
+  auto& closing = *certificate.mutable_closing();
   const auto agrees = [&](const std::string& side) { return std::ranges::find(closing, side) != closing.end(); };
   bool is_new = false;
-  for (const std::string& side : {certificate->exporter(), certificate->importer()}) {
+  for (const std::string& side : {certificate.exporter(), certificate.importer()}) {
     if (agrees(side) || !stands_for(context, party, side)) continue;
     *closing.Add() = side;
     is_new = true;
   }
   if (!is_new) return fail(Reason::EXISTS_ALREADY, "number", concat({party, " agreed before; the other side has not"}));
-  if (agrees(certificate->exporter()) && agrees(certificate->importer()))
-    certificate->set_state(v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW);
-  store_certificate(context, *certificate, event.cause());
+  if (agrees(certificate.exporter()) && agrees(certificate.importer()))
+    certificate.set_state(v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW);
+  store_certificate(context, certificate, event.cause());
   return {};
 }
 
@@ -103,8 +101,7 @@ Result<void> apply(Context& context, const v1::CertificateNote& event) {
 }
 
 Result<void> apply(Context& context, const v1::CertificateSecondPaper& event) {
-  Result<v1::CertificateRecord> certificate = load_certificate(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_certificate(context, event.number()));
   if (event.weight_centicarats() < 0 || event.weight_centicarats() > kWeightMaxCenticarats)
     return require_weight(event.weight_centicarats());
   TRY(require_received_value(event.value_cents()));
@@ -123,8 +120,8 @@ Result<void> apply(Context& context, const v1::CertificateSecondPaper& event) {
   record.clear_closed_ms();
   context.transaction.store(std::move(key), record);
   // So that whoever asks for the number is warned.
-  certificate->set_second_papers(certificate->second_papers() + 1);
-  context.transaction.store(key_of<v1::CertificateRecord>(event.number()), *certificate);
+  certificate.set_second_papers(certificate.second_papers() + 1);
+  context.transaction.store(key_of<v1::CertificateRecord>(event.number()), certificate);
   return {};
 }
 

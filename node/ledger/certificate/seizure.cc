@@ -22,23 +22,21 @@ Result<void> require_seizable(const Context& context, const v1::CertificateRecor
 }
 
 Result<void> move_seized(Context& context, std::string_view number, v1::CertificateState to, std::string_view cause) {
-  Result<v1::CertificateRecord> certificate = load_as_importer(context, number);
-  if (!certificate) return std::unexpected(certificate.error());
-  TRY(require_state(context, *certificate));
-  certificate->set_state(to);
-  store_certificate(context, *certificate, cause);
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, number));
+  TRY(require_state(context, certificate));
+  certificate.set_state(to);
+  store_certificate(context, certificate, cause);
   return {};
 }
 
 }  // namespace
 
 Result<void> apply(Context& context, const v1::CertificateSeize& event) {
-  Result<v1::CertificateRecord> certificate = load_as_importer(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  TRY(require_state(context, *certificate));
-  TRY(require_seizable(context, *certificate));
-  certificate->set_state(v1::CERTIFICATE_STATE_SEIZED);
-  store_certificate(context, *certificate, event.cause());
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
+  TRY(require_state(context, certificate));
+  TRY(require_seizable(context, certificate));
+  certificate.set_state(v1::CERTIFICATE_STATE_SEIZED);
+  store_certificate(context, certificate, event.cause());
   return {};
 }
 

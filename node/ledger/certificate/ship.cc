@@ -9,22 +9,21 @@
 
 namespace kimberlite::ledger {
 Result<void> apply(Context& context, const v1::CertificateShip& event) {
-  Result<v1::CertificateRecord> certificate = load_as_exporter(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  if (certificate->state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL)
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_exporter(context, event.number()));
+  if (certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL)
     return fail(Reason::CO_APPROVAL_MISSING, "number", "the exporter is monitored: an expert must co-approve first");
-  TRY(require_state(context, *certificate));
-  if (today(context) > certificate->expiry_day())
+  TRY(require_state(context, certificate));
+  if (today(context) > certificate.expiry_day())
     return fail(Reason::CERT_EXPIRED, "number",
-                concat({"the certificate expired on ", format_date(certificate->expiry_day())}));
-  TRY(require_may_trade(context, *certificate));
+                concat({"the certificate expired on ", format_date(certificate.expiry_day())}));
+  TRY(require_may_trade(context, certificate));
   // Number 1 knows no notes.
-  if (context.rules >= 2) TRY(require_notes(context, *certificate));
+  if (context.rules >= 2) TRY(require_notes(context, certificate));
 
-  certificate->set_state(v1::CERTIFICATE_STATE_SHIPPED);
-  certificate->set_shipped_ms(context.now.value);
-  *certificate->mutable_seals() = event.seals();
-  store_certificate(context, *certificate);
+  certificate.set_state(v1::CERTIFICATE_STATE_SHIPPED);
+  certificate.set_shipped_ms(context.now.value);
+  *certificate.mutable_seals() = event.seals();
+  store_certificate(context, certificate);
   return {};
 }
 

@@ -13,9 +13,8 @@
 namespace kimberlite::ledger {
 
 Result<void> apply(Context& context, const v1::TechnicalIssue& event) {
-  Result<v1::CertificateRecord> certificate = load_as_importer(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  TRY(require_state(context, *certificate));
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
+  TRY(require_state(context, certificate));
   if (context.transaction.contains(key_of<v1::TechnicalRecord>(event.technical())))
     return fail(Reason::DUPLICATE_NUMBER, "technical",
                 concat({"the technical certificate ", event.technical(), " is on the ledger"}));
@@ -32,26 +31,25 @@ Result<void> apply(Context& context, const v1::TechnicalIssue& event) {
   technical.set_cause(event.cause());
   context.transaction.store(key_of<v1::TechnicalRecord>(event.technical()), technical);
 
-  certificate->set_state(v1::CERTIFICATE_STATE_RETURNING);
-  certificate->set_technical(event.technical());
-  store_certificate(context, *certificate, event.cause());
+  certificate.set_state(v1::CERTIFICATE_STATE_RETURNING);
+  certificate.set_technical(event.technical());
+  store_certificate(context, certificate, event.cause());
   return {};
 }
 
 Result<void> apply(Context& context, const v1::TechnicalClose& event) {
-  Result<v1::CertificateRecord> certificate = load_as_exporter(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_exporter(context, event.number()));
   std::optional<v1::TechnicalRecord> technical = context.transaction.find<v1::TechnicalRecord>(event.technical());
   if (!technical || technical->number() != event.number())
     return fail(Reason::WRONG_STATE, "technical",
                 concat({"no technical certificate ", event.technical(), " belongs to ", event.number()}));
-  TRY(require_state(context, *certificate));
+  TRY(require_state(context, certificate));
 
   technical->set_closed(true);
   context.transaction.store(key_of<v1::TechnicalRecord>(event.technical()), *technical);
-  return_draws(context, *certificate);
-  certificate->set_state(v1::CERTIFICATE_STATE_RETURNED);
-  store_certificate(context, *certificate);
+  return_draws(context, certificate);
+  certificate.set_state(v1::CERTIFICATE_STATE_RETURNED);
+  store_certificate(context, certificate);
   return {};
 }
 

@@ -20,23 +20,21 @@ Result<v1::CertificateRecord> load_unshipped(const Context& context, std::string
 }  // namespace
 
 Result<void> apply(Context& context, const v1::CertificateVoid& event) {
-  Result<v1::CertificateRecord> certificate = load_unshipped(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  return_draws(context, *certificate);
-  certificate->set_state(v1::CERTIFICATE_STATE_VOIDED);
-  store_certificate(context, *certificate, event.cause());
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_unshipped(context, event.number()));
+  return_draws(context, certificate);
+  certificate.set_state(v1::CERTIFICATE_STATE_VOIDED);
+  store_certificate(context, certificate, event.cause());
   return {};
 }
 
 Result<void> apply(Context& context, const v1::CertificateExpire& event) {
-  Result<v1::CertificateRecord> certificate = load_unshipped(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  if (today(context) <= certificate->expiry_day())
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_unshipped(context, event.number()));
+  if (today(context) <= certificate.expiry_day())
     return fail(Reason::NOT_EXPIRED, "number",
-                concat({"the certificate is good until ", format_date(certificate->expiry_day()), " inclusive"}));
-  return_draws(context, *certificate);
-  certificate->set_state(v1::CERTIFICATE_STATE_EXPIRED);
-  store_certificate(context, *certificate, event.cause());
+                concat({"the certificate is good until ", format_date(certificate.expiry_day()), " inclusive"}));
+  return_draws(context, certificate);
+  certificate.set_state(v1::CERTIFICATE_STATE_EXPIRED);
+  store_certificate(context, certificate, event.cause());
   return {};
 }
 

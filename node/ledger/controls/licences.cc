@@ -42,7 +42,7 @@ Result<v1::LicenceRecord> own_licence(const Context& context, const std::string&
 Result<v1::LicenceRecord> licensed(const Context& context, const std::string& id,
                                    std::initializer_list<std::string_view> kinds) {
   auto licence = own_licence(context, id, "licence");
-  if (!licence) return std::unexpected(licence.error());
+  TRY(licence);
   if (licence->revoked_ms() != 0 || licence->until_day() < day_of(context.now))
     return fail(Reason::WRONG_STATE, "licence", concat({"the licence ", id, " is over"}));
   if (std::ranges::find(kinds, licence->kind()) == kinds.end())
@@ -72,27 +72,25 @@ Result<void> apply(Context& context, const v1::LicenceGrant& event) {
 
 Result<void> apply(Context& context, const v1::LicenceRevoke& event) {
   TRY(require_exporting_office(context));
-  auto licence = own_licence(context, event.id(), "id");
-  if (!licence) return std::unexpected(licence.error());
-  if (licence->revoked_ms() != 0)
+  TRY_ASSIGN(auto licence, own_licence(context, event.id(), "id"));
+  if (licence.revoked_ms() != 0)
     return fail(Reason::WRONG_STATE, "id", concat({"the licence ", event.id(), " was revoked"}));
-  licence->set_revoked_ms(context.now.value);
-  licence->set_cause(event.cause());
-  store(context, *licence);
+  licence.set_revoked_ms(context.now.value);
+  licence.set_cause(event.cause());
+  store(context, licence);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::LicenceInspect& event) {
   TRY(require_exporting_office(context));
-  auto licence = own_licence(context, event.id(), "id");
-  if (!licence) return std::unexpected(licence.error());
-  if (licence->inspections_size() >= kInspectionsMax)
+  TRY_ASSIGN(auto licence, own_licence(context, event.id(), "id"));
+  if (licence.inspections_size() >= kInspectionsMax)
     return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kInspectionsMax), " inspections fit"}));
-  v1::InspectionLine& line = *licence->add_inspections();
+  v1::InspectionLine& line = *licence.add_inspections();
   line.set_by(context.signer.holder());
   line.set_finding(event.finding());
   line.set_at_ms(context.now.value);
-  store(context, *licence);
+  store(context, licence);
   return {};
 }
 

@@ -94,8 +94,7 @@ bool is_production(const v1::CertificateRecord& certificate) {
 Result<void> apply(Context& context, const v1::ProductionNote& event) {
   TRY(require_exporting_office(context));
   TRY(check_new(context, event.id()));
-  const auto miner = licensed(context, event.licence(), {"mine", "digger"});
-  if (!miner) return std::unexpected(miner.error());
+  TRY_ASSIGN(const auto miner, licensed(context, event.licence(), {"mine", "digger"}));
   if (event.weight_centicarats() <= 0) return fail(Reason::BAD_AMOUNT, "weight_centicarats", "carats are positive");
   if (event.mined_day() > day_of(context.now))
     return fail(Reason::BAD_DATES, "mined_day", "production is noted once it was mined");
@@ -104,7 +103,7 @@ Result<void> apply(Context& context, const v1::ProductionNote& event) {
   note.set_participant(context.signer.party());
   note.set_kind("production");
   note.set_licence(event.licence());
-  note.set_holder(miner->holder());
+  note.set_holder(miner.holder());
   note.set_weight_centicarats(event.weight_centicarats());
   note.set_mined_day(event.mined_day());
   note.set_noted_ms(context.now.value);
@@ -115,17 +114,15 @@ Result<void> apply(Context& context, const v1::ProductionNote& event) {
 Result<void> apply(Context& context, const v1::PurchaseNote& event) {
   TRY(require_exporting_office(context));
   TRY(check_new(context, event.id()));
-  const auto buyer = licensed(context, event.licence(), {"buyer", "exporter"});
-  if (!buyer) return std::unexpected(buyer.error());
-  const auto carats = draw(context, event.sources());
-  if (!carats) return std::unexpected(carats.error());
+  TRY_ASSIGN(const auto buyer, licensed(context, event.licence(), {"buyer", "exporter"}));
+  TRY_ASSIGN(const auto carats, draw(context, event.sources()));
   v1::TradeNoteRecord note;
   note.set_id(event.id());
   note.set_participant(context.signer.party());
   note.set_kind(std::string(kPurchase));
   note.set_licence(event.licence());
-  note.set_holder(buyer->holder());
-  note.set_weight_centicarats(*carats);
+  note.set_holder(buyer.holder());
+  note.set_weight_centicarats(carats);
   *note.mutable_sources() = event.sources();
   note.set_warranty_digest(event.warranty_digest());
   note.set_noted_ms(context.now.value);
@@ -151,20 +148,18 @@ Result<void> apply(Context& context, const v1::PurchaseSign& event) {
 
 Result<void> apply(Context& context, const v1::ExportNote& event) {
   TRY(require_exporting_office(context));
-  const auto certificate = own_export(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  const bool waits = certificate->state() == v1::CERTIFICATE_STATE_ISSUED ||
-                     certificate->state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL;
-  if (!waits || !is_production(*certificate))
+  TRY_ASSIGN(const auto certificate, own_export(context, event.number()));
+  const bool waits = certificate.state() == v1::CERTIFICATE_STATE_ISSUED ||
+                     certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL;
+  if (!waits || !is_production(certificate))
     return fail(Reason::WRONG_STATE, "number", "notes are for exports of production that are not shipped yet");
   if (context.transaction.contains(key_of<v1::ExportNoteRecord>(event.number())))
     return fail(Reason::EXISTS_ALREADY, "number", concat({"the goods of ", event.number(), " were noted"}));
-  const auto carats = draw(context, event.sources());
-  if (!carats) return std::unexpected(carats.error());
-  if (*carats != certificate->weight_centicarats())
+  TRY_ASSIGN(const auto carats, draw(context, event.sources()));
+  if (carats != certificate.weight_centicarats())
     return fail(Reason::SOURCES_NOT_EQUAL, "sources",
-                concat({"the notes give ", format_hundredths(*carats), " carats, the certificate has ",
-                        format_hundredths(certificate->weight_centicarats())}));
+                concat({"the notes give ", format_hundredths(carats), " carats, the certificate has ",
+                        format_hundredths(certificate.weight_centicarats())}));
   v1::ExportNoteRecord note;
   note.set_number(event.number());
   *note.mutable_sources() = event.sources();
@@ -175,13 +170,12 @@ Result<void> apply(Context& context, const v1::ExportNote& event) {
 
 Result<void> apply(Context& context, const v1::ExportRelease& event) {
   TRY(require_exporting_office(context));
-  const auto certificate = own_export(context, event.number());
-  if (!certificate) return std::unexpected(certificate.error());
-  auto exported = note_of_goods(context, *certificate);
+  TRY_ASSIGN(const auto certificate, own_export(context, event.number()));
+  auto exported = note_of_goods(context, certificate);
   if (!exported) return fail(Reason::NOT_FOUND, "number", concat({"the goods of ", event.number(), " were not noted"}));
-  const bool at_home = certificate->state() == v1::CERTIFICATE_STATE_VOIDED ||
-                       certificate->state() == v1::CERTIFICATE_STATE_EXPIRED ||
-                       certificate->state() == v1::CERTIFICATE_STATE_RETURNED;
+  const bool at_home = certificate.state() == v1::CERTIFICATE_STATE_VOIDED ||
+                       certificate.state() == v1::CERTIFICATE_STATE_EXPIRED ||
+                       certificate.state() == v1::CERTIFICATE_STATE_RETURNED;
   if (!at_home || exported->released_ms() != 0)
     return fail(Reason::WRONG_STATE, "number", "carats are given back once, of goods that never left or came back");
   for (const v1::NoteDraw& source : exported->sources()) {

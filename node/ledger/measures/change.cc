@@ -15,25 +15,23 @@ namespace kimberlite::ledger {
 
 Result<void> apply(Context& context, const v1::MeasureAmend& event) {
   TRY(require_chair(context));
-  Result<v1::MeasureRecord> measure = standing_measure(context, event.id());
-  if (!measure) return std::unexpected(measure.error());
+  TRY_ASSIGN(v1::MeasureRecord measure, standing_measure(context, event.id()));
   TRY(use_adopted_motion(context, event));
-  *measure->mutable_zones() = event.zones();
-  *measure->mutable_approvers() = event.approvers();
-  context.transaction.store(key_of<v1::MeasureRecord>(event.id()), *measure);
+  *measure.mutable_zones() = event.zones();
+  *measure.mutable_approvers() = event.approvers();
+  context.transaction.store(key_of<v1::MeasureRecord>(event.id()), measure);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::MeasureRenew& event) {
-  Result<v1::MeasureRecord> measure = standing_measure(context, event.id());
-  if (!measure) return std::unexpected(measure.error());
-  TRY(require_its_organ(context, *measure));
+  TRY_ASSIGN(v1::MeasureRecord measure, standing_measure(context, event.id()));
+  TRY(require_its_organ(context, measure));
   if (event.until_ms() <= context.now.value)
     return fail(Reason::BAD_DATES, "until_ms", concat({"the new term ends after now, ", format_time(context.now)}));
-  if (measure->imposed_by() != kSecurityCouncil) TRY(use_adopted_motion(context, event));
-  measure->set_until_ms(event.until_ms());
-  measure->set_decision(event.decision());
-  context.transaction.store(key_of<v1::MeasureRecord>(event.id()), *measure);
+  if (measure.imposed_by() != kSecurityCouncil) TRY(use_adopted_motion(context, event));
+  measure.set_until_ms(event.until_ms());
+  measure.set_decision(event.decision());
+  context.transaction.store(key_of<v1::MeasureRecord>(event.id()), measure);
   return {};
 }
 

@@ -37,16 +37,15 @@ Result<v1::MeetingRecord> sitting(const Context& context, const std::string& id)
 }  // namespace
 
 Result<int> supports_in_meeting(const Context& context, const std::string& id, TimeMs closes) {
-  const Result<v1::MeetingRecord> meeting = sitting(context, id);
-  if (!meeting) return std::unexpected(meeting.error());
-  if (const Result<void> there = require_presence(context, id); !there) return std::unexpected(there.error());
+  TRY_ASSIGN(const v1::MeetingRecord meeting, sitting(context, id));
+  TRY(require_presence(context, id));
   if (closes.value < context.now.value + kMotionMinutesMin * kMinuteMs)
     return fail(Reason::PERIOD_TOO_SHORT, "closes_ms",
                 concat({"in a meeting a motion is open for at least ", std::to_string(kMotionMinutesMin), " minutes"}));
-  if (closes.value > meeting->ends_ms())
-    return fail(Reason::BAD_DATES, "closes_ms", concat({id, " ends at ", format_time(TimeMs{meeting->ends_ms()})}));
+  if (closes.value > meeting.ends_ms())
+    return fail(Reason::BAD_DATES, "closes_ms", concat({id, " ends at ", format_time(TimeMs{meeting.ends_ms()})}));
   const auto present =
-      std::ranges::count_if(meeting->signed_in(), [&](const std::string& party) { return on_roll(context, party); });
+      std::ranges::count_if(meeting.signed_in(), [&](const std::string& party) { return on_roll(context, party); });
   const int roll = participants_on_roll(context);
   if (present * 2 <= roll)
     return fail(Reason::WRONG_STATE, "meeting",

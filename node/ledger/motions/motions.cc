@@ -99,10 +99,9 @@ bool is_judge_in_own_case(const Context& context, const v1::MotionRecord& motion
 /// How long a motion is open, and who decides on it.
 Result<void> set_terms(const Context& context, const v1::MotionOpen& event, v1::MotionRecord& motion) {
   if (!event.meeting().empty()) {
-    const Result<int> supports = supports_in_meeting(context, event.meeting(), TimeMs{event.closes_ms()});
-    if (!supports) return std::unexpected(supports.error());
+    TRY_ASSIGN(const int supports, supports_in_meeting(context, event.meeting(), TimeMs{event.closes_ms()}));
     motion.set_meeting(event.meeting());
-    motion.set_supports_needed(*supports);
+    motion.set_supports_needed(supports);
     return {};
   }
   const v1::Parameters& parameters = context.network.parameters();
@@ -129,11 +128,10 @@ Result<void> set_subject(Context& context, const v1::MotionOpen& event, v1::Moti
                         " allows nothing by itself: the motion holds the event that it is to allow, as "
                         "`--propose` of that event's command writes it"}));
   }
-  const Result<std::string> subject = put_proposal(context, event);
-  if (!subject) return std::unexpected(subject.error());
-  if (!event.subject().empty() && event.subject() != *subject)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "subject", concat({"its event decides on ", *subject}));
-  motion.set_subject(*subject);
+  TRY_ASSIGN(const std::string subject, put_proposal(context, event));
+  if (!event.subject().empty() && event.subject() != subject)
+    return fail(Reason::FIELD_OUT_OF_RANGE, "subject", concat({"its event decides on ", subject}));
+  motion.set_subject(subject);
   return {};
 }
 
@@ -186,18 +184,17 @@ Result<void> apply(Context& context, const v1::MotionOpen& event) {
 }
 
 Result<void> apply(Context& context, const v1::MotionObject& event) {
-  Result<v1::MotionRecord> motion = open_motion(context, event.id());
-  if (!motion) return std::unexpected(motion.error());
+  TRY_ASSIGN(v1::MotionRecord motion, open_motion(context, event.id()));
   const std::string& party = context.signer.party();
   const v1::Parameters& parameters = context.network.parameters();
-  const bool concerned = party_concerned(context, motion->subject()) == party;
+  const bool concerned = party_concerned(context, motion.subject()) == party;
   if (concerned && parameters.has_self_objection() && !parameters.self_objection())
     return fail(Reason::SIGNER_NOT_AUTHORISED, "id", "on this network nobody objects to a decision on itself");
-  if (context.rules >= 3 && is_judge_in_own_case(context, *motion))
+  if (context.rules >= 3 && is_judge_in_own_case(context, motion))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "id",
                 concat({party, " has no say on its own keys, nor on who takes the Chair after it"}));
 
-  auto& objections = *motion->mutable_objections();
+  auto& objections = *motion.mutable_objections();
   auto own = std::ranges::find(objections, party, &v1::MotionObjection::participant);
   v1::MotionObjection& objection = own == objections.end() ? *objections.Add() : *own;
   objection.set_participant(party);
@@ -205,31 +202,29 @@ Result<void> apply(Context& context, const v1::MotionObject& event) {
   objection.set_at_ms(context.now.value);
   objection.set_withdrawn_ms(0);
   objection.set_concerned(concerned);
-  add_code(*motion->mutable_objectors(), party);
-  store_motion(context, *motion);
+  add_code(*motion.mutable_objectors(), party);
+  store_motion(context, motion);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::MotionWithdrawObjection& event) {
-  Result<v1::MotionRecord> motion = open_motion(context, event.id());
-  if (!motion) return std::unexpected(motion.error());
+  TRY_ASSIGN(v1::MotionRecord motion, open_motion(context, event.id()));
   const std::string& party = context.signer.party();
-  auto& objectors = *motion->mutable_objectors();
+  auto& objectors = *motion.mutable_objectors();
   const auto standing = std::ranges::find(objectors, party);
   if (standing == objectors.end())
     return fail(Reason::NO_OBJECTION, "id", concat({"no objection of ", party, " stands against ", event.id()}));
   objectors.erase(standing);
-  const auto objection = std::ranges::find(*motion->mutable_objections(), party, &v1::MotionObjection::participant);
+  const auto objection = std::ranges::find(*motion.mutable_objections(), party, &v1::MotionObjection::participant);
   objection->set_withdrawn_ms(context.now.value);
-  store_motion(context, *motion);
+  store_motion(context, motion);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::MotionSupport& event) {
-  Result<v1::MotionRecord> motion = open_motion(context, event.id());
-  if (!motion) return std::unexpected(motion.error());
-  add_code(*motion->mutable_supporters(), context.signer.party());
-  store_motion(context, *motion);
+  TRY_ASSIGN(v1::MotionRecord motion, open_motion(context, event.id()));
+  add_code(*motion.mutable_supporters(), context.signer.party());
+  store_motion(context, motion);
   return {};
 }
 

@@ -74,13 +74,13 @@ Result<std::optional<Decision>> decision_behind(Context& context, const EventCon
   if (id.empty()) return std::nullopt;
   const auto proposal = context.transaction.find<v1::ProposalRecord>(id);
   if (!proposal) return std::nullopt;
-  if (const Result<void> speaks = require_speaker(context); !speaks) return std::unexpected(speaks.error());
+  TRY(require_speaker(context));
   if (serialize_canonical(make_event(*event.message)) != proposal->event())
     return fail(Reason::NO_ADOPTED_MOTION, "motion",
                 concat({"the motion ", id, " holds another event than this, and allows that one alone"}));
   auto motion = context.transaction.find<v1::MotionRecord>(id);
   KIMBERLITE_ASSERT(motion, "a proposal is stored with its motion");
-  if (const Result<void> used = use_up(context, *motion); !used) return std::unexpected(used.error());
+  TRY(use_up(context, *motion));
   return Decision{TimeMs{motion->opened_ms()}};
 }
 

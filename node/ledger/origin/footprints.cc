@@ -105,12 +105,11 @@ Result<void> apply(Context& context, const v1::FootprintCompare& event) {
   if (footprint->treatment() != event.treatment())
     return fail(Reason::FIELD_OUT_OF_RANGE, "treatment",
                 concat({"the footprint's treatment is ", footprint->treatment(), ": others cannot be compared"}));
-  const auto parcel = spread_of(event.classes());
-  if (!parcel) return std::unexpected(parcel.error());
+  TRY_ASSIGN(const auto parcel, spread_of(event.classes()));
   const std::string key = key_of<v1::ComparisonRecord>(comparison_of(event.number(), event.footprint()));
   if (context.transaction.contains(key))
     return fail(Reason::EXISTS_ALREADY, "number", concat({event.number(), " was compared with ", event.footprint()}));
-  const Distance apart = distance(*parcel, *spread_of(footprint->classes()));
+  const Distance apart = distance(parcel, *spread_of(footprint->classes()));
   v1::ComparisonRecord record;
   record.set_number(event.number());
   record.set_footprint(event.footprint());

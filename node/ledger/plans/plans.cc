@@ -105,51 +105,48 @@ Result<void> apply(Context& context, const v1::PlanPropose& event) {
 }
 
 Result<void> apply(Context& context, const v1::PlanAgree& event) {
-  auto plan = find_plan(context, event.id());
-  if (!plan) return std::unexpected(plan.error());
-  TRY(check_state(*plan, v1::PLAN_STATE_PROPOSED, "waiting for agreement"));
+  TRY_ASSIGN(auto plan, find_plan(context, event.id()));
+  TRY(check_state(plan, v1::PLAN_STATE_PROPOSED, "waiting for agreement"));
   const auto group = context.transaction.find<v1::GroupRecord>(kMonitoringGroup);
-  const bool group_decides = group && group->chair() != plan->participant();
-  const bool chair = require_impartial_chair(context, plan->participant()).has_value();
+  const bool group_decides = group && group->chair() != plan.participant();
+  const bool chair = require_impartial_chair(context, plan.participant()).has_value();
   const bool monitors = group_decides && signed_by_group_chair(context, kMonitoringGroup);
   if (!chair && !monitors) return refuse_signer(context.signer, "the Chair, or who leads the monitoring group,");
-  plan->set_chair_agrees(plan->chair_agrees() || chair);
-  plan->set_group_agrees(plan->group_agrees() || monitors);
-  if (plan->chair_agrees() && (plan->group_agrees() || !group_decides)) plan->set_state(v1::PLAN_STATE_AGREED);
-  store(context, *plan);
+  plan.set_chair_agrees(plan.chair_agrees() || chair);
+  plan.set_group_agrees(plan.group_agrees() || monitors);
+  if (plan.chair_agrees() && (plan.group_agrees() || !group_decides)) plan.set_state(v1::PLAN_STATE_AGREED);
+  store(context, plan);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::PlanProgress& event) {
-  auto plan = find_plan(context, event.id());
-  if (!plan) return std::unexpected(plan.error());
-  TRY(check_state(*plan, v1::PLAN_STATE_AGREED, "being carried out"));
-  if (event.step() > static_cast<std::uint32_t>(plan->steps_size()))
+  TRY_ASSIGN(auto plan, find_plan(context, event.id()));
+  TRY(check_state(plan, v1::PLAN_STATE_AGREED, "being carried out"));
+  if (event.step() > static_cast<std::uint32_t>(plan.steps_size()))
     return fail(Reason::NOT_FOUND, "step",
-                concat({"the last step of the plan is ", std::to_string(plan->steps_size())}));
-  v1::StepLine& step = *plan->mutable_steps(static_cast<int>(event.step()) - 1);
-  TRY(check_step(context, *plan, step.state(), event.state()));
+                concat({"the last step of the plan is ", std::to_string(plan.steps_size())}));
+  v1::StepLine& step = *plan.mutable_steps(static_cast<int>(event.step()) - 1);
+  TRY(check_step(context, plan, step.state(), event.state()));
   step.set_state(event.state());
   step.set_by(context.signer.party());
   step.set_remark(event.text());
   step.set_evidence_digest(event.evidence_digest());
   step.set_at_ms(context.now.value);
-  if (std::ranges::all_of(plan->steps(),
+  if (std::ranges::all_of(plan.steps(),
                           [](const v1::StepLine& line) { return line.state() == v1::STEP_STATE_VERIFIED; }))
-    plan->set_state(v1::PLAN_STATE_FULFILLED);
-  store(context, *plan);
+    plan.set_state(v1::PLAN_STATE_FULFILLED);
+  store(context, plan);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::PlanInspect& event) {
-  const auto plan = find_plan(context, event.id());
-  if (!plan) return std::unexpected(plan.error());
-  if (!signed_by_monitor(context, *plan)) return refuse_signer(context.signer, "a monitor of the plan");
-  TRY(check_state(*plan, v1::PLAN_STATE_AGREED, "being carried out"));
+  TRY_ASSIGN(const auto plan, find_plan(context, event.id()));
+  if (!signed_by_monitor(context, plan)) return refuse_signer(context.signer, "a monitor of the plan");
+  TRY(check_state(plan, v1::PLAN_STATE_AGREED, "being carried out"));
   const auto certificate = context.transaction.find<v1::CertificateRecord>(event.number());
   if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number(event.number()));
-  if (certificate->exporter() != plan->participant())
-    return fail(Reason::WRONG_PARTY, "number", concat({event.number(), " is no export of ", plan->participant()}));
+  if (certificate->exporter() != plan.participant())
+    return fail(Reason::WRONG_PARTY, "number", concat({event.number(), " is no export of ", plan.participant()}));
   if (certificate->state() != v1::CERTIFICATE_STATE_PENDING_COAPPROVAL &&
       certificate->state() != v1::CERTIFICATE_STATE_ISSUED)
     return fail(Reason::WRONG_STATE, "number", "goods are inspected before they are shipped");

@@ -136,34 +136,32 @@ Result<void> check_amounts(const Context& context, std::string_view field, std::
 }  // namespace
 
 Result<void> apply(Context& context, const v1::StatsTrade& event) {
-  Result<v1::StatisticsRecord> record = new_version(context, event, PeriodKind::kQuarter);
-  if (!record) return std::unexpected(record.error());
+  TRY_ASSIGN(v1::StatisticsRecord record, new_version(context, event, PeriodKind::kQuarter));
   const v1::TradeFigures& exports = event.exports();
   const v1::TradeFigures& imports = event.imports();
   TRY(check_amounts(context, "exports", exports.weight_centicarats(), exports.value_cents()));
   TRY(check_amounts(context, "imports", imports.weight_centicarats(), imports.value_cents()));
-  record->set_exported_certificates(exports.certificates());
-  record->set_exported_centicarats(exports.weight_centicarats());
-  record->set_exported_value_cents(exports.value_cents());
-  record->set_imported_certificates(imports.certificates());
-  record->set_imported_centicarats(imports.weight_centicarats());
-  record->set_imported_value_cents(imports.value_cents());
-  store_statistics(context, *record);
+  record.set_exported_certificates(exports.certificates());
+  record.set_exported_centicarats(exports.weight_centicarats());
+  record.set_exported_value_cents(exports.value_cents());
+  record.set_imported_certificates(imports.certificates());
+  record.set_imported_centicarats(imports.weight_centicarats());
+  record.set_imported_value_cents(imports.value_cents());
+  store_statistics(context, record);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::StatsProduction& event) {
   const bool is_year = context.rules >= 3 && event.period().size() == kYearDigits && only_digits(event.period());
   if (is_year) TRY(check_past_year(context, event.period()));
-  Result<v1::StatisticsRecord> record =
-      is_year ? next_version(context, event) : new_version(context, event, PeriodKind::kHalfYear);
-  if (!record) return std::unexpected(record.error());
+  TRY_ASSIGN(v1::StatisticsRecord record,
+             is_year ? next_version(context, event) : new_version(context, event, PeriodKind::kHalfYear));
   if (!is_year) TRY(check_half_year(context, event));
   TRY(check_amounts(context, "carats", event.weight_centicarats(), event.value_cents()));
-  record->set_produced_centicarats(event.weight_centicarats());
-  record->set_produced_value_cents(event.value_cents());
-  record->set_source(event.source());
-  store_statistics(context, *record);
+  record.set_produced_centicarats(event.weight_centicarats());
+  record.set_produced_value_cents(event.value_cents());
+  record.set_source(event.source());
+  store_statistics(context, record);
   return {};
 }
 

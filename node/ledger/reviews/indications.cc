@@ -57,38 +57,36 @@ Result<void> apply(Context& context, const v1::IndicationRaise& event) {
 }
 
 Result<void> apply(Context& context, const v1::IndicationWeigh& event) {
-  auto record = find_indication(context, event.id());
-  if (!record) return std::unexpected(record.error());
-  if (record->about() == context.signer.party())
-    return fail(Reason::NOT_ELIGIBLE, "id", concat({"the indication is about ", record->about(), " itself"}));
-  if (!signed_by_group_chair(context, kMonitoringGroup)) TRY(require_chair_on(context, record->about()));
+  TRY_ASSIGN(auto record, find_indication(context, event.id()));
+  if (record.about() == context.signer.party())
+    return fail(Reason::NOT_ELIGIBLE, "id", concat({"the indication is about ", record.about(), " itself"}));
+  if (!signed_by_group_chair(context, kMonitoringGroup)) TRY(require_chair_on(context, record.about()));
   if (event.state() == v1::INDICATION_STATE_RAISED)
     return fail(Reason::FIELD_OUT_OF_RANGE, "state", "it is dismissed, asked, credible or settled");
-  TRY(check_open(*record, event.state()));
-  record->set_state(event.state());
-  record->set_cause(event.text());
-  context.transaction.store(key_of<v1::IndicationRecord>(event.id()), *record);
+  TRY(check_open(record, event.state()));
+  record.set_state(event.state());
+  record.set_cause(event.text());
+  context.transaction.store(key_of<v1::IndicationRecord>(event.id()), record);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::IndicationNote& event) {
-  auto record = find_indication(context, event.id());
-  if (!record) return std::unexpected(record.error());
+  TRY_ASSIGN(auto record, find_indication(context, event.id()));
   const std::string& party = context.signer.party();
-  const bool part = party == record->about() || party == record->raised_by() || signed_by_chair(context);
+  const bool part = party == record.about() || party == record.raised_by() || signed_by_chair(context);
   if (!part || !speaks_for_its_party(context))
-    return refuse_signer(context.signer, concat({record->about(), ", ", record->raised_by(), " or the Chair"}));
-  if (record->state() == v1::INDICATION_STATE_DISMISSED || record->state() == v1::INDICATION_STATE_SETTLED)
-    return refuse_weighed(*record);
-  if (context.rules >= 3) make_room(*record->mutable_dialogue(), &v1::IndicationLine::by, party);
-  if (record->dialogue_size() >= kLinesMax)
+    return refuse_signer(context.signer, concat({record.about(), ", ", record.raised_by(), " or the Chair"}));
+  if (record.state() == v1::INDICATION_STATE_DISMISSED || record.state() == v1::INDICATION_STATE_SETTLED)
+    return refuse_weighed(record);
+  if (context.rules >= 3) make_room(*record.mutable_dialogue(), &v1::IndicationLine::by, party);
+  if (record.dialogue_size() >= kLinesMax)
     return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kLinesMax), " lines fit"}));
-  v1::IndicationLine& line = *record->add_dialogue();
+  v1::IndicationLine& line = *record.add_dialogue();
   line.set_by(party);
   line.set_text(event.text());
   line.set_evidence_digest(event.evidence_digest());
   line.set_at_ms(context.now.value);
-  context.transaction.store(key_of<v1::IndicationRecord>(event.id()), *record);
+  context.transaction.store(key_of<v1::IndicationRecord>(event.id()), record);
   return {};
 }
 

@@ -140,17 +140,16 @@ Result<void> apply(Context& context, const v1::ReviewCall& event) {
 }
 
 Result<void> apply(Context& context, const v1::ReviewAnswer& event) {
-  auto record = find_review(context, event.id());
-  if (!record) return std::unexpected(record.error());
-  TRY(require_concerned(context, record->participant()));
-  const bool has_team = record->state() == v1::REVIEW_STATE_TEAM_NAMED && !event.consents();
-  if (!has_team) TRY(check_state(*record, v1::REVIEW_STATE_CALLED));
+  TRY_ASSIGN(auto record, find_review(context, event.id()));
+  TRY(require_concerned(context, record.participant()));
+  const bool has_team = record.state() == v1::REVIEW_STATE_TEAM_NAMED && !event.consents();
+  if (!has_team) TRY(check_state(record, v1::REVIEW_STATE_CALLED));
   if (!event.consents() && event.cause().empty()) return fail(Reason::MISSING_FIELD, "cause", "who declines says why");
-  if (has_team) return decline_team(context, *record, event.cause());
-  record->set_state(event.consents() ? v1::REVIEW_STATE_INVITED : v1::REVIEW_STATE_DECLINED);
-  record->set_cause(event.cause());
-  if (!event.consents()) indicate_refusal(context, *record);
-  store(context, *record);
+  if (has_team) return decline_team(context, record, event.cause());
+  record.set_state(event.consents() ? v1::REVIEW_STATE_INVITED : v1::REVIEW_STATE_DECLINED);
+  record.set_cause(event.cause());
+  if (!event.consents()) indicate_refusal(context, record);
+  store(context, record);
   return {};
 }
 

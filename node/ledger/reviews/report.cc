@@ -56,76 +56,72 @@ Result<void> check_carried(const v1::ReviewRecord& record) {
 }  // namespace
 
 Result<void> apply(Context& context, const v1::ReviewReport& event) {
-  auto record = find_review(context, event.id());
-  if (!record) return std::unexpected(record.error());
-  if (record->state() != v1::REVIEW_STATE_REPORTED) TRY(check_state(*record, v1::REVIEW_STATE_TEAM_NAMED));
-  TRY(require_concerned(context, record->leader()));
-  if (day_of(context.now) < record->to_day())
-    return fail(Reason::PERIOD_NOT_ENDED, "id", concat({"the review lasts until ", format_date(record->to_day())}));
-  record->set_digest(event.digest());
-  *record->mutable_findings() = event.findings();
+  TRY_ASSIGN(auto record, find_review(context, event.id()));
+  if (record.state() != v1::REVIEW_STATE_REPORTED) TRY(check_state(record, v1::REVIEW_STATE_TEAM_NAMED));
+  TRY(require_concerned(context, record.leader()));
+  if (day_of(context.now) < record.to_day())
+    return fail(Reason::PERIOD_NOT_ENDED, "id", concat({"the review lasts until ", format_date(record.to_day())}));
+  record.set_digest(event.digest());
+  *record.mutable_findings() = event.findings();
   if (context.rules >= 3) {
     v1::ReviewReport findings;
     *findings.mutable_findings() = event.findings();
-    record->set_findings_digest(std::string(sha256(serialize_canonical(findings)).view()));
+    record.set_findings_digest(std::string(sha256(serialize_canonical(findings)).view()));
   }
-  record->set_reported_ms(context.now.value);
-  record->set_state(v1::REVIEW_STATE_REPORTED);
+  record.set_reported_ms(context.now.value);
+  record.set_state(v1::REVIEW_STATE_REPORTED);
   // Nobody has signed this text, or commented on it.
-  record->clear_signatures();
-  record->clear_commented();
-  store(context, *record);
+  record.clear_signatures();
+  record.clear_commented();
+  store(context, record);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::ReviewSign& event) {
-  auto record = find_review(context, event.id());
-  if (!record) return std::unexpected(record.error());
-  TRY(check_state(*record, v1::REVIEW_STATE_REPORTED));
+  TRY_ASSIGN(auto record, find_review(context, event.id()));
+  TRY(check_state(record, v1::REVIEW_STATE_REPORTED));
   const std::string& party = context.signer.party();
-  if (!speaks_for_its_party(context) || !is_member(*record, party))
+  if (!speaks_for_its_party(context) || !is_member(record, party))
     return refuse_signer(context.signer, "a member of the team, other than its leader,");
-  if (event.digest() != record->digest())
+  if (event.digest() != record.digest())
     return fail(Reason::WRONG_STATE, "digest", "the leader put another text before the team: read that one first");
   // Until number 2 the leader could change the findings under a signature that was on its way.
-  if (context.rules >= 3 && event.findings_digest() != record->findings_digest())
+  if (context.rules >= 3 && event.findings_digest() != record.findings_digest())
     return fail(Reason::WRONG_STATE, "findings_digest", "the findings are others than those signed: read them first");
-  auto& signatures = *record->mutable_signatures();
+  auto& signatures = *record.mutable_signatures();
   const auto earlier = std::ranges::find(signatures, party, &v1::ReviewSignature::party);
   v1::ReviewSignature& signature = earlier == signatures.end() ? *signatures.Add() : *earlier;
   signature.set_party(party);
   signature.set_dissent(event.dissent());
   signature.set_at_ms(context.now.value);
-  store(context, *record);
+  store(context, record);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::ReviewComment& event) {
-  auto record = find_review(context, event.id());
-  if (!record) return std::unexpected(record.error());
-  TRY(require_concerned(context, record->participant()));
-  if (record->state() != v1::REVIEW_STATE_PUBLISHED) TRY(check_state(*record, v1::REVIEW_STATE_REPORTED));
-  if (record->comments_size() >= kCommentsMax)
+  TRY_ASSIGN(auto record, find_review(context, event.id()));
+  TRY(require_concerned(context, record.participant()));
+  if (record.state() != v1::REVIEW_STATE_PUBLISHED) TRY(check_state(record, v1::REVIEW_STATE_REPORTED));
+  if (record.comments_size() >= kCommentsMax)
     return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kCommentsMax), " comments fit"}));
-  v1::ReviewRemark& comment = *record->add_comments();
+  v1::ReviewRemark& comment = *record.add_comments();
   comment.set_text(event.text());
   comment.set_digest(event.digest());
   comment.set_at_ms(context.now.value);
-  record->set_commented(true);
-  store(context, *record);
+  record.set_commented(true);
+  store(context, record);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::ReviewPublish& event) {
-  auto record = find_review(context, event.id());
-  if (!record) return std::unexpected(record.error());
-  TRY(check_state(*record, v1::REVIEW_STATE_REPORTED));
-  if (!signed_by_root_of(context, record->leader())) TRY(require_impartial_chair(context, record->participant()));
-  TRY(check_heard(context, *record));
-  TRY(check_carried(*record));
-  record->set_state(v1::REVIEW_STATE_PUBLISHED);
-  record->set_published_ms(context.now.value);
-  store(context, *record);
+  TRY_ASSIGN(auto record, find_review(context, event.id()));
+  TRY(check_state(record, v1::REVIEW_STATE_REPORTED));
+  if (!signed_by_root_of(context, record.leader())) TRY(require_impartial_chair(context, record.participant()));
+  TRY(check_heard(context, record));
+  TRY(check_carried(record));
+  record.set_state(v1::REVIEW_STATE_PUBLISHED);
+  record.set_published_ms(context.now.value);
+  store(context, record);
   return {};
 }
 

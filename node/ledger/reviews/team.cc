@@ -79,32 +79,30 @@ bool leave_team(v1::ReviewRecord& record, const std::string& party) {
 }  // namespace
 
 Result<void> apply(Context& context, const v1::ReviewTeam& event) {
-  auto record = find_review(context, event.id());
-  if (!record) return std::unexpected(record.error());
-  TRY(require_impartial_chair(context, record->participant()));
-  if (record->state() != v1::REVIEW_STATE_TEAM_NAMED) TRY(check_state(*record, v1::REVIEW_STATE_INVITED));
+  TRY_ASSIGN(auto record, find_review(context, event.id()));
+  TRY(require_impartial_chair(context, record.participant()));
+  if (record.state() != v1::REVIEW_STATE_TEAM_NAMED) TRY(check_state(record, v1::REVIEW_STATE_INVITED));
   std::set<std::string> team;
-  TRY(check_governments(context, *record, event, team));
-  TRY(check_observers(context, *record, event, team));
-  record->set_leader(event.leader());
-  *record->mutable_governments() = event.governments();
-  *record->mutable_observers() = event.observers();
-  record->set_state(v1::REVIEW_STATE_TEAM_NAMED);
-  store(context, *record);
+  TRY(check_governments(context, record, event, team));
+  TRY(check_observers(context, record, event, team));
+  record.set_leader(event.leader());
+  *record.mutable_governments() = event.governments();
+  *record.mutable_observers() = event.observers();
+  record.set_state(v1::REVIEW_STATE_TEAM_NAMED);
+  store(context, record);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::ReviewRecuse& event) {
-  auto record = find_review(context, event.id());
-  if (!record) return std::unexpected(record.error());
-  TRY(check_state(*record, v1::REVIEW_STATE_TEAM_NAMED));
-  if (!speaks_for_its_party(context) || !leave_team(*record, context.signer.party()))
+  TRY_ASSIGN(auto record, find_review(context, event.id()));
+  TRY(check_state(record, v1::REVIEW_STATE_TEAM_NAMED));
+  if (!speaks_for_its_party(context) || !leave_team(record, context.signer.party()))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",
                 concat({describe_signer(context.signer), " is not in the team of ", event.id()}));
-  v1::Recusal& recusal = *record->add_recused();
+  v1::Recusal& recusal = *record.add_recused();
   recusal.set_party(context.signer.party());
   recusal.set_cause(event.cause());
-  store(context, *record);
+  store(context, record);
   return {};
 }
 

@@ -77,10 +77,9 @@ std::optional<v1::ValidatorEntry> seat_of(const Context& context, const std::str
 }
 
 Result<void> put_validator(Context& context, const v1::ValidatorEntry& entry) {
-  auto set = begin_change(context);
-  if (!set) return std::unexpected(set.error());
-  const auto before = entry_of(*set, entry.participant());
-  const bool replaces = before != set->mutable_validators()->end();
+  TRY_ASSIGN(auto set, begin_change(context));
+  const auto before = entry_of(set, entry.participant());
+  const bool replaces = before != set.mutable_validators()->end();
   v1::ValidatorEntry added = entry;
   if (added.node_address().empty() && replaces) added.set_node_address(before->node_address());
   if (added.node_address().empty())
@@ -89,15 +88,15 @@ Result<void> put_validator(Context& context, const v1::ValidatorEntry& entry) {
     revoke_key(context, before->node_key());
     *before = added;
   } else {
-    *set->add_validators() = added;
-    std::ranges::sort(*set->mutable_validators(), {}, &v1::ValidatorEntry::participant);
+    *set.add_validators() = added;
+    std::ranges::sort(*set.mutable_validators(), {}, &v1::ValidatorEntry::participant);
   }
   v1::KeyRecord key;
   key.set_public_key(added.node_key());
   key.set_kind(v1::KEY_KIND_NODE);
   key.set_party(added.participant());
   context.transaction.store(signing_key_key(added.node_key()), key);
-  TRY(finish_change(context, *set));
+  TRY(finish_change(context, set));
   if (context.rules >= 3) remove_departed(context);
   return {};
 }
@@ -118,13 +117,12 @@ Result<void> take_node_change(Context& context, const std::string& participant) 
 }
 
 Result<void> remove_validator(Context& context, const std::string& participant) {
-  auto set = begin_change(context);
-  if (!set) return std::unexpected(set.error());
-  const auto entry = entry_of(*set, participant);
-  KIMBERLITE_ASSERT(entry != set->mutable_validators()->end(), "a participant with a voting node");
+  TRY_ASSIGN(auto set, begin_change(context));
+  const auto entry = entry_of(set, participant);
+  KIMBERLITE_ASSERT(entry != set.mutable_validators()->end(), "a participant with a voting node");
   const std::string node_key = entry->node_key();
-  set->mutable_validators()->erase(entry);
-  TRY(finish_change(context, *set));
+  set.mutable_validators()->erase(entry);
+  TRY(finish_change(context, set));
   revoke_key(context, node_key);
   return {};
 }

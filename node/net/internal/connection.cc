@@ -176,9 +176,8 @@ Result<void> Connection::on_payload(std::string payload) {
     owner_.received(*this, std::move(payload));
     return {};
   }
-  const auto hello = read_hello(payload, chain_id_, wall_clock_now());
-  if (!hello) return std::unexpected(hello.error());
-  owner_.established(shared_from_this(), *hello);
+  TRY_ASSIGN(const auto hello, read_hello(payload, chain_id_, wall_clock_now()));
+  owner_.established(shared_from_this(), hello);
   established_ = true;
   timer_.cancel();
   decoder_.set_payload_bytes_max(kFrameBytesMax);

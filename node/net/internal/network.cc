@@ -52,14 +52,13 @@ Network::~Network() {
 }
 
 Result<void> Network::listen() {
-  const auto address = parse_host_port(options_.listen, "listen");
-  if (!address) return std::unexpected(address.error());
+  TRY_ASSIGN(const auto address, parse_host_port(options_.listen, "listen"));
   const auto refuse = [&](const error_code& error) {
     return fail(Reason::BAD_CONFIGURATION, "listen", "cannot listen on " + options_.listen + ": " + error.message());
   };
   error_code error;
   const auto found =
-      Tcp::resolver(context_).resolve(address->host, std::to_string(address->port), Tcp::resolver::passive, error);
+      Tcp::resolver(context_).resolve(address.host, std::to_string(address.port), Tcp::resolver::passive, error);
   if (error) return refuse(error);
   const Tcp::endpoint endpoint = found.begin()->endpoint();
   acceptor_.open(endpoint.protocol(), error);

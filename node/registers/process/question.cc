@@ -110,7 +110,7 @@ Result<ReadingOptions> options_of(const json::object& question, std::string_view
       if (name.is_string()) options.roll.emplace(code, name.get_string());
   if (const auto* known = question.if_contains("map"); known != nullptr && known->is_object()) {
     auto map = register_map_from_json(known->get_object());
-    if (!map) return std::unexpected(map.error());
+    TRY(map);
     options.known = [map = *std::move(map)](const auto&) { return map; };
   }
   return options;
@@ -134,18 +134,16 @@ std::string name_of_rest(const std::string& file) {
 
 Result<json::object> answer_to(const json::object& question, std::string_view bytes) {
   if (question.contains("template")) return csv_file("register.csv", template_text());
-  const auto options = options_of(question, bytes);
-  if (!options) return std::unexpected(options.error());
-  const auto file = read_import(bytes, *options);
-  if (!file) return std::unexpected(file.error());
+  TRY_ASSIGN(const auto options, options_of(question, bytes));
+  TRY_ASSIGN(const auto file, read_import(bytes, options));
   if (const auto* problems = question.if_contains("problems"); problems != nullptr && problems->is_array())
     return csv_file(name_of_rest(text_at(question, "file")),
-                    failed_rows(bytes, *options, *file, problems_of(problems->get_array())));
-  json::object answer{{"sheet", file->sheet}, {"sheets", json::value_from(file->sheets)}, {"event", ""}};
-  if (file->register_read) tell_register(*file->register_read, answer);
-  if (!file->unread.empty()) answer["unread"] = json::value_from(file->unread);
-  answer["notices"] = json::value_from(file->notices);
-  answer["lines"] = list_of(file->lines);
+                    failed_rows(bytes, options, file, problems_of(problems->get_array())));
+  json::object answer{{"sheet", file.sheet}, {"sheets", json::value_from(file.sheets)}, {"event", ""}};
+  if (file.register_read) tell_register(*file.register_read, answer);
+  if (!file.unread.empty()) answer["unread"] = json::value_from(file.unread);
+  answer["notices"] = json::value_from(file.notices);
+  answer["lines"] = list_of(file.lines);
   return answer;
 }
 

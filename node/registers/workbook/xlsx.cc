@@ -317,9 +317,8 @@ Result<std::vector<Grid>> read_xlsx(WorkbookArchive& archive) {
     GridBuilder builder(sheet.name, room);
     SheetCells cells(context, builder);
     TRY(archive.read(relation.part, cells));
-    auto grid = std::move(builder).finish();
-    if (!grid) return std::unexpected(grid.error());
-    grids.push_back(std::move(*grid));
+    TRY_ASSIGN(auto grid, std::move(builder).finish());
+    grids.push_back(std::move(grid));
   }
   return grids;
 }

@@ -251,9 +251,8 @@ Result<std::shared_ptr<ExecutedBlock>> Execution::execute_envelopes(const std::s
                                                                     std::vector<EnvelopePtr> envelopes,
                                                                     UnstoredState* unstored) const {
   TRY(check_size(envelopes));
-  auto decoded = decode_block_leaf(record_leaf);
-  if (!decoded) return std::unexpected(decoded.error());
-  BlockHeader& header = *decoded;
+  TRY_ASSIGN(auto decoded, decode_block_leaf(record_leaf));
+  BlockHeader& header = decoded;
   const Parent parent = parent_of(header.parent);
   TRY(check_header(header, parent, envelopes.size()));
 
@@ -290,10 +289,9 @@ Result<std::shared_ptr<ExecutedBlock>> Execution::execute_envelopes(const std::s
 
 Result<ExecutedPtr> Execution::execute(const std::string& record_leaf, std::vector<EnvelopePtr> envelopes) {
   if (auto known = find(block_digest(record_leaf))) return known;
-  auto block = execute_envelopes(record_leaf, std::move(envelopes), nullptr);
-  if (!block) return std::unexpected(block.error());
-  TRY(seal(**block, (*block)->state->map_update()));
-  return keep(*std::move(block));
+  TRY_ASSIGN(auto block, execute_envelopes(record_leaf, std::move(envelopes), nullptr));
+  TRY(seal(*block, block->state->map_update()));
+  return keep(std::move(block));
 }
 
 UnstoredState Execution::unstored_at(const Digest& newest) const {
@@ -304,9 +302,8 @@ UnstoredState Execution::unstored_at(const Digest& newest) const {
 
 Result<ExecutedPtr> Execution::execute_final(const std::string& record_leaf, std::vector<EnvelopePtr> envelopes) {
   if (auto known = find(block_digest(record_leaf))) return known;
-  const auto header = decode_block_leaf(record_leaf);
-  if (!header) return std::unexpected(header.error());
-  if (!unstored_ || unstored_->newest() != header->parent) unstored_ = unstored_at(header->parent);
+  TRY_ASSIGN(const auto header, decode_block_leaf(record_leaf));
+  if (!unstored_ || unstored_->newest() != header.parent) unstored_ = unstored_at(header.parent);
   auto block = execute_envelopes(record_leaf, std::move(envelopes), &*unstored_);
   if (!block) {
     unstored_.reset();

@@ -73,13 +73,12 @@ Result<std::optional<RescuedEnd>> RecoveryConflicts::examine_recovery(const cons
   const storage::Snapshot& state = parts_.execution.final_state();
   if (!has_reached(recovery.epoch) || state.height_of(recovery.block) || is_contradicted(recovery.block))
     return std::nullopt;
-  auto end = verify(recovery);
-  if (!end) return std::unexpected(end.error());
+  TRY_ASSIGN(auto end, verify(recovery));
   const storage::Tip& tip = state.tip();
   // If the recovery stands on a longer log, only catching up can show whether that log begins with ours.
   const bool may_continue =
-      tip.block == end->parent || (tip.height < end->base.height && tip.log_size < end->base.log_size());
-  if (may_continue && !state.epoch_link(recovery.epoch)) return *std::move(end);
+      tip.block == end.parent || (tip.height < end.base.height && tip.log_size < end.base.log_size());
+  if (may_continue && !state.epoch_link(recovery.epoch)) return std::move(end);
   record_own(recovery);
   return std::nullopt;
 }

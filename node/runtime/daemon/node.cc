@@ -152,9 +152,8 @@ class RunningNode final : public Node {
       engine_->start(*network_);
       look_at_readiness();
     });
-    auto network = net::PeerNetwork::start(network_options(), startup_.key, handlers());
-    if (!network) return std::unexpected(network.error());
-    network_ = *std::move(network);
+    TRY_ASSIGN(auto network, net::PeerNetwork::start(network_options(), startup_.key, handlers()));
+    network_ = std::move(network);
     boost::asio::post(journal_thread_, [] { name_thread("kimberlite-vote"); });
     boost::asio::post(store_thread_, [] { name_thread("kimberlite-disk"); });
     thread_ = std::thread([this] {
@@ -489,9 +488,8 @@ class RunningNode final : public Node {
 
 Result<std::unique_ptr<Node>> Node::start(const Configuration& configuration, const std::string& software,
                                           std::function<void(const Error&)> ended) {
-  auto startup = prepare(configuration, wall_now_ms());
-  if (!startup) return std::unexpected(startup.error());
-  auto node = std::make_unique<RunningNode>(*std::move(startup), configuration, software, std::move(ended));
+  TRY_ASSIGN(auto startup, prepare(configuration, wall_now_ms()));
+  auto node = std::make_unique<RunningNode>(std::move(startup), configuration, software, std::move(ended));
   TRY(node->run());
   return std::unique_ptr<Node>(std::move(node));
 }

@@ -94,9 +94,8 @@ Result<void> vow(storage::VoteJournal& journal, const Digest& chain_id, const Se
 Result<ExecutedPtr> execute(Execution& execution, const v1::BlockBody& body, const Digest& chain_id) {
   std::vector<EnvelopePtr> envelopes;
   for (const std::string& signed_bytes : body.envelopes()) {
-    auto envelope = open_envelope(signed_bytes, chain_id);
-    if (!envelope) return std::unexpected(envelope.error());
-    envelopes.push_back(*std::move(envelope));
+    TRY_ASSIGN(auto envelope, open_envelope(signed_bytes, chain_id));
+    envelopes.push_back(std::move(envelope));
   }
   return execution.execute(body.record_leaf(), std::move(envelopes));
 }
@@ -163,13 +162,11 @@ class Proposer {
   Result<RecoveryProposal> propose(TimeMs now, const std::vector<std::string>& files) {
     TRY(read(files));
     TRY(find_newest());
-    auto last = end(now);
-    if (!last) return std::unexpected(last.error());
-    fill(**last);
-    TRY(add_recent_hashes((*last)->header));
-    auto plan = check_proposal(genesis_, proposal_);
-    if (!plan) return std::unexpected(plan.error());
-    return RecoveryProposal{serialize_canonical(proposal_), *std::move(plan)};
+    TRY_ASSIGN(auto last, end(now));
+    fill(*last);
+    TRY(add_recent_hashes(last->header));
+    TRY_ASSIGN(auto plan, check_proposal(genesis_, proposal_));
+    return RecoveryProposal{serialize_canonical(proposal_), std::move(plan)};
   }
 
  private:
@@ -178,9 +175,8 @@ class Proposer {
     for (const std::string& bytes : files) {
       v1::Testimony testimony;
       if (!parse_strict(bytes, testimony, kRescueFileLimits)) {
-        auto envelope = open_envelope(bytes, genesis_.chain_id);
-        if (!envelope) return std::unexpected(envelope.error());
-        envelopes_.push_back(*std::move(envelope));
+        TRY_ASSIGN(auto envelope, open_envelope(bytes, genesis_.chain_id));
+        envelopes_.push_back(std::move(envelope));
         continue;
       }
       if (testimony.epoch() != voting_.epoch.value)
@@ -278,9 +274,8 @@ class Proposer {
     const std::uint64_t end = last.record_index().value;
     const std::uint64_t first = end - std::min(end, kRecentLeavesMax);
     const NodeReader read = [this](unsigned level, std::uint64_t index) { return state_->log_node(level, index); };
-    auto peaks = log_peaks(LogSize{std::min(first, stored)}, read);
-    if (!peaks) return std::unexpected(peaks.error());
-    CompactRange before(LogSize{std::min(first, stored)}, *std::move(peaks));
+    TRY_ASSIGN(auto peaks, log_peaks(LogSize{std::min(first, stored)}, read));
+    CompactRange before(LogSize{std::min(first, stored)}, std::move(peaks));
     v1::RecentHashes& recent = *proposal_.mutable_recent();
     const auto add = [&](const Digest& leaf) {
       if (before.size().value < first)
@@ -289,9 +284,8 @@ class Proposer {
         recent.mutable_leaves()->append(leaf.view());
     };
     for (std::uint64_t index = before.size().value; index < stored; ++index) {
-      const auto leaf = read(0, index);
-      if (!leaf) return std::unexpected(leaf.error());
-      add(*leaf);
+      TRY_ASSIGN(const auto leaf, read(0, index));
+      add(leaf);
     }
     for (const v1::BlockBody& body : proposal_.blocks()) {
       for (const std::string& envelope : body.envelopes()) add(leaf_hash(encode_accepted_leaf(envelope)));
@@ -405,21 +399,20 @@ Result<RecoveryProposal> propose_rescue(const StoppedNode& node, TimeMs now, con
 }
 
 Result<RescuePlan> carry_out_rescue(const StoppedNode& node, const std::vector<std::string>& proposals, bool dry_run) {
-  const auto proposal = merge(proposals);
-  if (!proposal) return std::unexpected(proposal.error());
-  auto plan = check_proposal(node.genesis, *proposal);
+  TRY_ASSIGN(const auto proposal, merge(proposals));
+  auto plan = check_proposal(node.genesis, proposal);
   if (!plan) return plan;
   if (plan->is_drill()) return refuse("testimonies", "this proposal is from a drill, and cannot be carried out");
   TRY(check_signers(*plan));
   const auto state = node.store.snapshot();
   if (state->height_of(plan->block)) return plan;  // done before
   Execution execution(node.genesis.chain_id, node.genesis.validators.digest(), state);
-  execute_all(execution, proposal->blocks(), node.genesis.chain_id);
+  execute_all(execution, proposal.blocks(), node.genesis.chain_id);
   if (!execution.has(plan->block)) return cannot_continue(*state, *plan);
   if (dry_run) return plan;
   std::vector<storage::FinalBlock> blocks;
   for (const ExecutedPtr& block : execution.decide(plan->block)) blocks.push_back(to_final(*block));
-  const auto certificate = decode(certificate_of(*proposal, *plan));
+  const auto certificate = decode(certificate_of(proposal, *plan));
   KIMBERLITE_ASSERT(certificate, "a certificate that was made here decodes");
   blocks.back().epoch_link = encode_epoch_link(blocks.back().record_leaf, *certificate, plan->next);
   TRY(node.store.commit(blocks, encode_certificate(*certificate)));

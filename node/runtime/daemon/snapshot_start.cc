@@ -60,9 +60,8 @@ class Joining {
     options.software = net::software_with_rules(software_, ledger::rules_known());
     options.final_height = [] { return std::uint64_t{0}; };
     options.peers = membership_.peers();
-    auto network = net::PeerNetwork::start(std::move(options), identity_.key, handlers());
-    if (!network) return std::unexpected(network.error());
-    network_ = *std::move(network);
+    TRY_ASSIGN(auto network, net::PeerNetwork::start(std::move(options), identity_.key, handlers()));
+    network_ = std::move(network);
     boost::asio::post(context_, [this] {
       sync_.start();
       look_for_peers();
@@ -159,12 +158,10 @@ class Joining {
 Result<void> make_store_from_snapshot(const Configuration& configuration, const std::string& software) {
   const auto directory = configuration.data_dir / "store";
   if (storage::store_exists(directory)) return {};
-  auto identity = read_identity(configuration);
-  if (!identity) return std::unexpected(identity.error());
-  auto import = storage::StoreImport::open({directory, identity->genesis.chain_id, {}});
-  if (!import) return std::unexpected(import.error());
-  if (!*import) return {};
-  return Joining(*std::move(identity), configuration, software, **import).run();
+  TRY_ASSIGN(auto identity, read_identity(configuration));
+  TRY_ASSIGN(auto import, storage::StoreImport::open({directory, identity.genesis.chain_id, {}}));
+  if (!import) return {};
+  return Joining(std::move(identity), configuration, software, *import).run();
 }
 
 }  // namespace kimberlite::runtime

@@ -67,14 +67,14 @@ Result<void> open_journal(Startup& out, const std::filesystem::path& folder) {
     out.follower_reason = Error{Reason::JOURNAL_MISSING, path.string(), "the vote journal is gone"}.to_string();
     return {};
   }
-  auto file = exists ? storage::open_journal_file(path) : storage::create_journal_file(path, storage::kJournalBytes);
-  if (!file) return std::unexpected(file.error());
-  auto journal = storage::VoteJournal::open(*std::move(file), key);
+  TRY_ASSIGN(auto file,
+             exists ? storage::open_journal_file(path) : storage::create_journal_file(path, storage::kJournalBytes));
+  auto journal = storage::VoteJournal::open(std::move(file), key);
   if (!journal && journal.error().reason == Reason::JOURNAL_CORRUPT) {
     out.follower_reason = journal.error().to_string();
     return {};
   }
-  if (!journal) return std::unexpected(journal.error());
+  TRY(journal);
   if ((*journal)->is_new() && out.store->journal_created(key)) {
     out.follower_reason =
         Error{Reason::JOURNAL_MISSING, path.string(), "the vote journal is a file of zeros"}.to_string();
@@ -149,18 +149,15 @@ Result<void> check_clock(TimeMs now, TimeMs newest_block) {
 
 Result<Identity> read_identity(const Configuration& configuration) {
   TRY(set_up_signature_checks(configuration));
-  auto document = read_file(configuration.genesis_file, "the genesis document");
-  if (!document) return std::unexpected(document.error());
-  auto genesis = parse_genesis(*document);
-  if (!genesis) return std::unexpected(genesis.error());
-  const bool replay = genesis->genesis->clock() == v1::CLOCK_REPLAY;
-  if (configuration.production && (replay || genesis->genesis->development())) {
+  TRY_ASSIGN(auto document, read_file(configuration.genesis_file, "the genesis document"));
+  TRY_ASSIGN(auto genesis, parse_genesis(document));
+  const bool replay = genesis.genesis->clock() == v1::CLOCK_REPLAY;
+  if (configuration.production && (replay || genesis.genesis->development())) {
     return fail(Reason::BAD_CONFIGURATION, "node.production",
                 std::string("a production node does not join a ") + (replay ? "replay" : "development") + " network");
   }
-  auto key = read_key_file(configuration.key_file);
-  if (!key) return std::unexpected(key.error());
-  return Identity{*std::move(genesis), *std::move(key)};
+  TRY_ASSIGN(auto key, read_key_file(configuration.key_file));
+  return Identity{std::move(genesis), std::move(key)};
 }
 
 StoreChecks check_stopped_node(const Configuration& configuration, const Identity& identity, TimeMs now) {
@@ -176,9 +173,8 @@ StoreChecks check_stopped_node(const Configuration& configuration, const Identit
 }
 
 Result<Startup> prepare(const Configuration& configuration, TimeMs now) {
-  auto identity = read_identity(configuration);
-  if (!identity) return std::unexpected(identity.error());
-  return prepare(*std::move(identity), configuration, now);
+  TRY_ASSIGN(auto identity, read_identity(configuration));
+  return prepare(std::move(identity), configuration, now);
 }
 
 Result<Startup> prepare(Identity identity, const Configuration& configuration, TimeMs now) {
@@ -188,11 +184,10 @@ Result<Startup> prepare(Identity identity, const Configuration& configuration, T
   std::filesystem::create_directories(configuration.data_dir, error);
   if (error) return fail(Reason::STORE_IO, configuration.data_dir.string(), "cannot be created: " + error.message());
   const auto directory = configuration.data_dir / "store";
-  auto store = storage::Store::open({directory, genesis.chain_id, ledger::genesis_state(genesis)});
-  if (!store) return std::unexpected(store.error());
-  if (const auto height = (*store)->had_reached()) {
+  TRY_ASSIGN(auto store, storage::Store::open({directory, genesis.chain_id, ledger::genesis_state(genesis)}));
+  if (const auto height = store->had_reached()) {
     log_event(Level::kWarn, "store_cut_short",
-              {{"height", (*store)->snapshot()->tip().height.value},
+              {{"height", store->snapshot()->tip().height.value},
                {"had_reached", height->value},
                {"why",
                 "a file with the newest blocks was deleted or damaged. The node fetches them from its peers and keeps "
@@ -200,10 +195,10 @@ Result<Startup> prepare(Identity identity, const Configuration& configuration, T
                     directory.string()}});
   }
   if (storage::drop_import(directory)) log_event(Level::kInfo, "unfinished_import_dropped");
-  TRY(check_clock_and_rules(*(*store)->snapshot(), now));
-  const auto validators = ledger::voting_set(*(*store)->snapshot()).validators;
+  TRY(check_clock_and_rules(*store->snapshot(), now));
+  const auto validators = ledger::voting_set(*store->snapshot()).validators;
   TRY(check_owner(validators, key.public_key(), configuration.participant));
-  Startup out{std::move(genesis), std::move(key), *std::move(store), nullptr, {}};
+  Startup out{std::move(genesis), std::move(key), std::move(store), nullptr, {}};
   TRY(open_journal(out, configuration.data_dir));
   return out;
 }

@@ -45,9 +45,8 @@ class StoredBlocks {
   Result<std::vector<tables::TableBlock>> next() {
     std::vector<tables::TableBlock> blocks;
     while (blocks.empty() && next_ < store_.tip().log_size.value) {
-      const auto leaves = store_.leaves(LogIndex{next_}, kLeavesTogether, kLeavesBytesMax);
-      if (!leaves) return std::unexpected(leaves.error());
-      for (const std::string& leaf : *leaves) take(leaf, blocks);
+      TRY_ASSIGN(const auto leaves, store_.leaves(LogIndex{next_}, kLeavesTogether, kLeavesBytesMax));
+      for (const std::string& leaf : leaves) take(leaf, blocks);
     }
     return blocks;
   }
@@ -169,9 +168,8 @@ Result<void> TableWriter::write_refusals() {
     refused = refused_;
   }
   if (refused.empty()) return {};
-  auto file = tables::Refusals::open(refusals_file());
-  if (!file) return std::unexpected(file.error());
-  TRY(file->add(refused));
+  TRY_ASSIGN(auto file, tables::Refusals::open(refusals_file()));
+  TRY(file.add(refused));
   const std::lock_guard lock(mutex_);
   refused_.erase(refused_.begin(), refused_.begin() + static_cast<std::ptrdiff_t>(refused.size()));
   return {};
@@ -264,7 +262,7 @@ Result<void> TableWriter::open() {
     std::filesystem::rename(filling_file(), file_, problem);
     if (problem) return fail(Reason::STORE_IO, file_.string(), problem.message());
     found = tables::LedgerTables::open(file_, genesis_.chain_id);
-    if (!found) return std::unexpected(found.error());
+    TRY(found);
   }
   tables_.emplace(*std::move(found));
   // Readers found no file meanwhile, which is no damage.
@@ -275,30 +273,29 @@ Result<void> TableWriter::open() {
 // In a file of their own, which nobody asks. Its steps are kept, so the next start goes on where this one stopped.
 Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height at_least) {
   if (tables::is_barred(filling_file())) tables::remove_database(filling_file());
-  auto filling = tables::LedgerTables::open(filling_file(), genesis_.chain_id, names);
-  if (!filling) return std::unexpected(filling.error());
-  if (filling->position() == tables::Position{}) {
+  TRY_ASSIGN(auto filling, tables::LedgerTables::open(filling_file(), genesis_.chain_id, names));
+  if (filling.position() == tables::Position{}) {
     const TimeMs begin{genesis_.genesis->genesis_time_ms()};
-    TRY(filling->add_genesis(ledger::genesis_state(genesis_), begin));
+    TRY(filling.add_genesis(ledger::genesis_state(genesis_), begin));
   }
   std::shared_ptr<const storage::Snapshot> store = newest_();
-  while (filling->have_events() && filling->position().height < store->tip().height) {
+  while (filling.have_events() && filling.position().height < store->tip().height) {
     const auto until = std::chrono::steady_clock::now() + kFillingKept;
-    TRY(filling->catch_up(
-        blocks_of(*store, filling->position().log_size, until), [] { return StateChanges(); },
+    TRY(filling.catch_up(
+        blocks_of(*store, filling.position().log_size, until), [] { return StateChanges(); },
         tables::LedgerTables::Records::kChanged));
-    const Height height = filling->position().height;
+    const Height height = filling.position().height;
     log_event(Level::kInfo, "tables_filling",
               {{"tables", listed(names)}, {"height", height.value}, {"of", store->tip().height.value}});
     if (height < store->tip().height) store = newest_();
   }
   // A store that lost its newest blocks gets them back from peers.
-  if (store->tip().height < std::max(at_least, filling->position().height))
+  if (store->tip().height < std::max(at_least, filling.position().height))
     return fail(Reason::UNAVAILABLE, "tables", "the store lacks blocks that the tables have");
-  if (filling->have_records())
-    TRY(filling->catch_up([] { return std::vector<tables::TableBlock>(); }, records_of(*store),
-                          tables::LedgerTables::Records::kAll));
-  return filling->settle();
+  if (filling.have_records())
+    TRY(filling.catch_up([] { return std::vector<tables::TableBlock>(); }, records_of(*store),
+                         tables::LedgerTables::Records::kAll));
+  return filling.settle();
 }
 
 tables::LedgerTables::NextBlocks TableWriter::blocks_of(const storage::Snapshot& store, LogSize from,

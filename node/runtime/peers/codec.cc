@@ -82,24 +82,20 @@ void encode(const CheckpointVote& vote, v1::CosignedCheckpoint& out) {
 }
 
 Result<consensus::Vote> decode(const v1::Vote& vote) {
-  auto kind = decode_kind(vote.kind());
-  if (!kind) return std::unexpected(kind.error());
-  auto block = decode_block(vote.block());
-  if (!block) return std::unexpected(block.error());
+  TRY_ASSIGN(auto kind, decode_kind(vote.kind()));
+  TRY_ASSIGN(auto block, decode_block(vote.block()));
   const auto signature = Signature::from_bytes(vote.signature());
   if (!signature) return fail(Reason::MALFORMED, "signature", "a signature has 64 bytes");
-  return consensus::Vote{*kind, Epoch{vote.epoch()}, View{vote.view()}, *block, vote.validator(), *signature};
+  return consensus::Vote{kind, Epoch{vote.epoch()}, View{vote.view()}, block, vote.validator(), *signature};
 }
 
 Result<consensus::QuorumCertificate> decode(const v1::QuorumCertificate& certificate) {
-  auto kind = decode_kind(certificate.kind());
-  if (!kind) return std::unexpected(kind.error());
-  auto block = decode_block(certificate.block());
-  if (!block) return std::unexpected(block.error());
+  TRY_ASSIGN(auto kind, decode_kind(certificate.kind()));
+  TRY_ASSIGN(auto block, decode_block(certificate.block()));
   if (certificate.validators_size() != certificate.signatures_size())
     return fail(Reason::MALFORMED, "signatures", "a certificate has one signature a validator");
   consensus::QuorumCertificate out{
-      *kind, Epoch{certificate.epoch()}, View{certificate.view()}, *block, Height{certificate.height()}, {}, {}, {}};
+      kind, Epoch{certificate.epoch()}, View{certificate.view()}, block, Height{certificate.height()}, {}, {}, {}};
   for (int i = 0; i < certificate.validators_size(); ++i) {
     const auto signature = Signature::from_bytes(certificate.signatures(i));
     if (!signature) return fail(Reason::MALFORMED, "signatures", "a signature has 64 bytes");
@@ -132,13 +128,11 @@ std::string encode_record(const consensus::JournalRecord& record) {
 Result<consensus::JournalRecord> decode_record(std::uint64_t sequence, std::string_view payload) {
   v1::VoteRecord message;
   TRY(parse_strict(payload, message));
-  auto vote = decode(message.vote());
-  if (!vote) return std::unexpected(vote.error());
-  consensus::JournalRecord record{sequence, *vote, {}};
+  TRY_ASSIGN(auto vote, decode(message.vote()));
+  consensus::JournalRecord record{sequence, vote, {}};
   if (message.has_justification()) {
-    auto justification = decode(message.justification());
-    if (!justification) return std::unexpected(justification.error());
-    record.justification = *std::move(justification);
+    TRY_ASSIGN(auto justification, decode(message.justification()));
+    record.justification = std::move(justification);
   }
   return record;
 }

@@ -26,33 +26,28 @@ Result<std::vector<Digest>> digests(const char* field, const Repeated& repeated,
   if (repeated.size() > most) return fail(Reason::FIELD_OUT_OF_RANGE, field, "at most " + std::to_string(most));
   std::vector<Digest> out;
   for (const auto& bytes : repeated) {
-    auto digest = digest_field(field, bytes);
-    if (!digest) return std::unexpected(digest.error());
-    out.push_back(*digest);
+    TRY_ASSIGN(auto digest, digest_field(field, bytes));
+    out.push_back(digest);
   }
   return out;
 }
 
 Result<PeerInput> open_proposal(const v1::Proposal& message) {
-  auto header = decode_block_leaf(message.record_leaf());
-  if (!header) return std::unexpected(header.error());
-  auto vote = decode(message.vote());
-  if (!vote) return std::unexpected(vote.error());
-  auto ids = digests("envelope_ids", message.envelope_ids(), kEnvelopeIdsMax);
-  if (!ids) return std::unexpected(ids.error());
-  if (ids->size() != header->count) return fail(Reason::MALFORMED, "envelope_ids", "not as many as the record counts");
-  const consensus::BlockRef block{block_digest(message.record_leaf()), header->parent, header->height, header->view,
-                                  !header->next_validators.is_zero()};
-  return ProposalFrame{{block, *vote, View{message.parent_view()}}, message.record_leaf(), *std::move(ids)};
+  TRY_ASSIGN(auto header, decode_block_leaf(message.record_leaf()));
+  TRY_ASSIGN(auto vote, decode(message.vote()));
+  TRY_ASSIGN(auto ids, digests("envelope_ids", message.envelope_ids(), kEnvelopeIdsMax));
+  if (ids.size() != header.count) return fail(Reason::MALFORMED, "envelope_ids", "not as many as the record counts");
+  const consensus::BlockRef block{block_digest(message.record_leaf()), header.parent, header.height, header.view,
+                                  !header.next_validators.is_zero()};
+  return ProposalFrame{{block, vote, View{message.parent_view()}}, message.record_leaf(), std::move(ids)};
 }
 
 Result<CheckpointVote> open_checkpoint(const v1::CheckpointSignature& message) {
-  auto root = digest_field("root", message.root());
-  if (!root) return std::unexpected(root.error());
+  TRY_ASSIGN(auto root, digest_field("root", message.root()));
   const auto key = PublicKey::from_bytes(message.public_key());
   const auto signature = Signature::from_bytes(message.signature());
   if (!key || !signature) return fail(Reason::MALFORMED, "checkpoint", "a key has 32 bytes and a signature 64");
-  return CheckpointVote{LogSize{message.size()}, *root, *key, *signature, {}};
+  return CheckpointVote{LogSize{message.size()}, root, *key, *signature, {}};
 }
 
 Result<CheckpointVote> open_checkpoint(const v1::CosignedCheckpoint& message) {
@@ -66,27 +61,23 @@ Result<CheckpointVote> open_checkpoint(const v1::CosignedCheckpoint& message) {
 
 // Shape only: which certificates consensus wants is its own affair.
 Result<PeerInput> open_certificate(const v1::QuorumCertificate& message) {
-  auto certificate = decode(message);
-  if (!certificate) return std::unexpected(certificate.error());
-  return *std::move(certificate);
+  TRY_ASSIGN(auto certificate, decode(message));
+  return std::move(certificate);
 }
 
 Result<PeerInput> open_vote(const v1::VoteMessage& message) {
-  auto vote = decode(message.vote());
-  if (!vote) return std::unexpected(vote.error());
-  return consensus::VoteMessage{*vote, View{message.final_view()}};
+  TRY_ASSIGN(auto vote, decode(message.vote()));
+  return consensus::VoteMessage{vote, View{message.final_view()}};
 }
 
 Result<PeerInput> open_request(const v1::BlockRequest& message) {
-  auto digest = digest_field("digest", message.digest());
-  if (!digest) return std::unexpected(digest.error());
-  return BlockRequestFrame{*digest};
+  TRY_ASSIGN(auto digest, digest_field("digest", message.digest()));
+  return BlockRequestFrame{digest};
 }
 
 Result<PeerInput> open_log_range(const v1::LogRange& message) {
-  auto range = open_range(message);
-  if (!range) return std::unexpected(range.error());
-  return *std::move(range);
+  TRY_ASSIGN(auto range, open_range(message));
+  return std::move(range);
 }
 
 // The epoch that a message of consensus speaks of.
@@ -138,9 +129,8 @@ Result<PeerInput> open_kind(const v1::PeerMessage& message) {
     case v1::PeerMessage::kProposal:
       return open_proposal(message.proposal());
     case v1::PeerMessage::kEnvelopeRequest: {
-      auto ids = digests("ids", message.envelope_request().ids(), kEnvelopeIdsMax);
-      if (!ids) return std::unexpected(ids.error());
-      return EnvelopeRequestFrame{*std::move(ids)};
+      TRY_ASSIGN(auto ids, digests("ids", message.envelope_request().ids(), kEnvelopeIdsMax));
+      return EnvelopeRequestFrame{std::move(ids)};
     }
     case v1::PeerMessage::kBlockRequest:
       return open_request(message.block_request());
@@ -171,17 +161,15 @@ Result<PeerInput> open_kind(const v1::PeerMessage& message) {
 }  // namespace
 
 Result<LogRangeFrame> open_range(const v1::LogRange& message) {
-  auto before = digests("before", message.before(), 64);
-  if (!before) return std::unexpected(before.error());
-  auto consistency = digests("consistency", message.consistency(), 128);
-  if (!consistency) return std::unexpected(consistency.error());
+  TRY_ASSIGN(auto before, digests("before", message.before(), 64));
+  TRY_ASSIGN(auto consistency, digests("consistency", message.consistency(), 128));
   if (static_cast<std::size_t>(message.leaves_size()) > kRangeLeavesMax)
     return fail(Reason::FIELD_OUT_OF_RANGE, "leaves", "at most " + std::to_string(kRangeLeavesMax));
   return LogRangeFrame{LogIndex{message.first_index()},
                        LogSize{message.target_size()},
-                       *std::move(before),
+                       std::move(before),
                        {message.leaves().begin(), message.leaves().end()},
-                       *std::move(consistency)};
+                       std::move(consistency)};
 }
 
 PeerInbox::PeerInbox(Parts parts, boost::asio::any_io_executor workers, boost::asio::io_context& core, Deliver deliver,
@@ -283,7 +271,7 @@ Result<bool> PeerInbox::open_envelopes(std::size_t peer, Opening& opening) {
       opening.unreadable = true;
       continue;
     }
-    if (!envelope) return std::unexpected(envelope.error());
+    TRY(envelope);
     opening.envelopes.push_back(*std::move(envelope));
   }
   const bool done = opening.opened == count;
@@ -303,11 +291,10 @@ Result<std::optional<PeerInput>> PeerInbox::open_whole(std::size_t peer, const O
   const v1::PeerMessage& message = *opening.message;
   if (message.has_snapshot_offer() || message.has_state_chunk() || message.has_epoch_links()) return std::nullopt;
   if (message.has_checkpoint_signature() || message.has_cosigned_checkpoint()) {
-    auto vote = message.has_cosigned_checkpoint() ? open_checkpoint(message.cosigned_checkpoint())
-                                                  : open_checkpoint(message.checkpoint_signature());
-    if (!vote) return std::unexpected(vote.error());
-    parts_.verified(vote->cosignature ? 2 : 1);
-    TRY(parts_.checkpoint(peer, *vote));
+    TRY_ASSIGN(auto vote, message.has_cosigned_checkpoint() ? open_checkpoint(message.cosigned_checkpoint())
+                                                            : open_checkpoint(message.checkpoint_signature()));
+    parts_.verified(vote.cosignature ? 2 : 1);
+    TRY(parts_.checkpoint(peer, vote));
     return std::nullopt;
   }
   const auto now = voters();
@@ -335,7 +322,7 @@ Result<PeerInput> PeerInbox::open(const v1::PeerMessage& message, const Voters& 
   const bool signed_once =
       std::holds_alternative<consensus::VoteMessage>(*input) || std::holds_alternative<ProposalFrame>(*input);
   parts_.verified(certificate != nullptr ? certificate->signatures.size() : signed_once ? 1 : 0);
-  if (!verified) return std::unexpected(verified.error());
+  TRY(verified);
   return input;
 }
 

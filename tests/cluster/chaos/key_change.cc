@@ -17,9 +17,8 @@ constexpr std::int64_t kVotesMs = 60'000;
 Result<void> register_key(Stage& stage, std::size_t node, const PublicKey& key) {
   auto& network = stage.network();
   const std::string& code = stage.code(node);
-  const auto root = network.wallet().root(code);
-  if (!root) return std::unexpected(root.error());
-  const std::string envelope = network.sign(*root, test::register_node(key));
+  TRY_ASSIGN(const auto root, network.wallet().root(code));
+  const std::string envelope = network.sign(root, test::register_node(key));
   std::size_t through = node;
   EnvelopeCall answer;
   const bool decided = cluster::wait_until(kRegisterMs, [&] {

@@ -60,15 +60,14 @@ Result<void> must_notice(Stage& stage, std::size_t node) {
 
 /// A retired node reads what the others have decided.
 Result<void> must_follow(Stage& stage, std::size_t node) {
-  const auto others = status_of(stage, (node + 1) % stage.nodes());
-  if (!others) return std::unexpected(others.error());
+  TRY_ASSIGN(const auto others, status_of(stage, (node + 1) % stage.nodes()));
   const bool follows = cluster::wait_until(kKeyPatienceMs, [&] {
     const auto status = status_of(stage, node);
-    return status && status->final_height() >= others->final_height();
+    return status && status->final_height() >= others.final_height();
   });
   if (follows) return {};
   return fail(Reason::UNAVAILABLE, stage.code(node),
-              "does not reach height " + std::to_string(others->final_height()) + " as a follower");
+              "does not reach height " + std::to_string(others.final_height()) + " as a follower");
 }
 
 /// The key is retired for ever, also after another start; then the participant registers a new one.
@@ -85,9 +84,8 @@ Result<void> heal_retired(Stage& stage, std::size_t node) {
 Result<void> wait_for_own_block(Stage& stage, std::size_t node) {
   const std::string& code = stage.code(node);
   auto& client = stage.network().client(code);
-  const auto begin = client.status();
-  if (!begin) return std::unexpected(begin.error());
-  std::uint64_t next = begin->log_size();
+  TRY_ASSIGN(const auto begin, client.status());
+  std::uint64_t next = begin.log_size();
   bool found = false;
   cluster::wait_until(kKeyPatienceMs, [&] {
     const auto status = client.status();
@@ -181,7 +179,7 @@ Result<ActiveFault> put_backup_back(Stage& stage, Chance& chance) {
   auto noticed = roll_back(stage, node, height_without(stage, drawn), backup);
   if (noticed) noticed = must_notice(stage, node);
   for (const auto paused : drawn) stage.network().signal(stage.code(paused), SIGCONT);
-  if (!noticed) return std::unexpected(noticed.error());
+  TRY(noticed);
   return ActiveFault{.what = describe("started on an old backup:", stage, {node}),
                      .affected = {node},
                      .quorum_since_us = now_us(),

@@ -22,17 +22,15 @@ bool is_of_node(const std::string& signed_bytes) {
 /// Adds one leaf; a block's record gives its height to the leaves since the last one.
 Result<void> add_leaf(NodeLog& log, const std::string& bytes) {
   LogLeaf leaf{.hash = leaf_hash(bytes)};
-  const auto envelope = decode_accepted_leaf(bytes);
-  if (!envelope) return std::unexpected(envelope.error());
-  if (!envelope->empty()) {
-    leaf.envelope = cli::id_of_signed_bytes(*envelope);
-    leaf.by_node = is_of_node(*envelope);
+  TRY_ASSIGN(const auto envelope, decode_accepted_leaf(bytes));
+  if (!envelope.empty()) {
+    leaf.envelope = cli::id_of_signed_bytes(envelope);
+    leaf.by_node = is_of_node(envelope);
     log.leaves.push_back(leaf);
     return {};
   }
-  const auto record = decode_block_leaf(bytes);
-  if (!record) return std::unexpected(record.error());
-  leaf.height = record->height.value;
+  TRY_ASSIGN(const auto record, decode_block_leaf(bytes));
+  leaf.height = record.height.value;
   for (auto before = log.leaves.rbegin(); before != log.leaves.rend() && before->envelope; ++before)
     before->height = leaf.height;
   log.leaves.push_back(leaf);
@@ -42,17 +40,16 @@ Result<void> add_leaf(NodeLog& log, const std::string& bytes) {
 }  // namespace
 
 Result<void> read_on(cli::NodeClient& client, NodeLog& log) {
-  const auto status = client.status();
-  if (!status) return std::unexpected(status.error());
-  if (status->log_size() <= log.leaves.size()) return {};
+  TRY_ASSIGN(const auto status, client.status());
+  if (status.log_size() <= log.leaves.size()) return {};
   Result<void> added;
   const auto read = client.watch(log.leaves.size(), [&](const v1::WatchResponse& response) {
     added = add_leaf(log, response.leaf());
-    return added && log.leaves.size() < status->log_size();
+    return added && log.leaves.size() < status.log_size();
   });
   if (!added) return added;
   if (!read) return read;
-  if (log.leaves.size() < status->log_size()) return fail(Reason::UNAVAILABLE, log.node, "its log ended early");
+  if (log.leaves.size() < status.log_size()) return fail(Reason::UNAVAILABLE, log.node, "its log ended early");
   return {};
 }
 

@@ -127,11 +127,11 @@ Result<void> Oracle::check_rescued(const consensus::QuorumCertificate& certifica
                                    Height height) const {
   v1::QuorumCertificate message;
   runtime::encode(certificate, message);
-  const auto end =
-      check_rescue({cast_.genesis().chain_id, voters, certificate.epoch, log_.began_on(certificate.epoch)}, message);
-  if (!end) return std::unexpected(end.error());
+  TRY_ASSIGN(
+      const auto end,
+      check_rescue({cast_.genesis().chain_id, voters, certificate.epoch, log_.began_on(certificate.epoch)}, message));
   const auto header = decode_block_leaf(log_.record_leaf(height));
-  if (header && end->fits(*header)) return {};
+  if (header && end.fits(*header)) return {};
   return fail(Reason::PROOF_INVALID, "rescue", "not of this block");
 }
 

@@ -228,9 +228,8 @@ TEST_F(Passphrase, ReadingTakesAKeyWithoutOneFirst) {
   ASSERT_TRUE(save_new_key(keys / "trader-BW-T.key", test::key_named("trader")));
   const auto reader = [&]() -> Result<PublicKey> {
     const auto loaded = load_reader({.home = folder_.path().string()}, document);
-    const auto pass = (*loaded)->authorization("AE");
-    if (!pass) return std::unexpected(pass.error());
-    return open_read_pass(pass->substr(kBearer.size()), document.chain_id)->key;
+    TRY_ASSIGN(const auto pass, (*loaded)->authorization("AE"));
+    return open_read_pass(pass.substr(kBearer.size()), document.chain_id)->key;
   };
   EXPECT_EQ(reader(), test::key_named("trader").public_key());
   std::filesystem::remove(keys / "trader-BW-T.key");

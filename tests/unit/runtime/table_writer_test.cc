@@ -92,13 +92,12 @@ bool wait_until(const std::function<bool()>& holds) {
 
 /// Rows with bars between.
 Result<std::vector<std::string>> rows(Database& database, const std::string& query) {
-  auto statement = database.prepare(query);
-  if (!statement) return std::unexpected(statement.error());
+  TRY_ASSIGN(auto statement, database.prepare(query));
   std::vector<std::string> all;
-  auto more = statement->step();
-  for (; more && *more; more = statement->step()) {
+  auto more = statement.step();
+  for (; more && *more; more = statement.step()) {
     std::string row;
-    for (int column = 0; column < statement->columns(); ++column) row += "|" + statement->text(column);
+    for (int column = 0; column < statement.columns(); ++column) row += "|" + statement.text(column);
     all.push_back(row);
   }
   return more ? Result<std::vector<std::string>>(std::move(all)) : std::unexpected(more.error());
@@ -106,13 +105,12 @@ Result<std::vector<std::string>> rows(Database& database, const std::string& que
 
 /// The statements of a file, and all rows of its tables.
 Result<std::vector<std::string>> content(const std::filesystem::path& file) {
-  auto database = Database::open(file, Database::Mode::kRead);
-  if (!database) return std::unexpected(database.error());
-  auto all = rows(*database, "SELECT type, name, sql FROM sqlite_schema WHERE sql IS NOT NULL ORDER BY type, name");
-  const auto names = rows(*database, "SELECT name FROM sqlite_schema WHERE type = 'table' ORDER BY name");
+  TRY_ASSIGN(auto database, Database::open(file, Database::Mode::kRead));
+  auto all = rows(database, "SELECT type, name, sql FROM sqlite_schema WHERE sql IS NOT NULL ORDER BY type, name");
+  const auto names = rows(database, "SELECT name FROM sqlite_schema WHERE type = 'table' ORDER BY name");
   if (!all || !names) return all;
   for (const std::string& name : *names) {
-    const auto table = rows(*database, "SELECT * FROM \"" + name.substr(1) + "\"");
+    const auto table = rows(database, "SELECT * FROM \"" + name.substr(1) + "\"");
     if (!table) return table;
     for (const std::string& row : *table) all->push_back(name + row);
   }
@@ -448,10 +446,9 @@ TEST_F(TableWriterTest, ALockedFileIsNotDamaged) {
 /// When each refusal was, as readers see it; the node is told of their errors.
 std::vector<std::string> refusals(TableWriter& node) {
   const auto read = [&]() -> Result<std::vector<std::string>> {
-    auto ledger = Database::open(node.file(), Database::Mode::kRead);
-    if (!ledger) return std::unexpected(ledger.error());
-    TRY(tables::add_refusals(*ledger, node.refusals_file()));
-    return rows(*ledger, "SELECT at FROM refusals");
+    TRY_ASSIGN(auto ledger, Database::open(node.file(), Database::Mode::kRead));
+    TRY(tables::add_refusals(ledger, node.refusals_file()));
+    return rows(ledger, "SELECT at FROM refusals");
   }();
   if (!read) node.doubt(read.error());
   return read.value_or(std::vector<std::string>());

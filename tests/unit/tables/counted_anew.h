@@ -8,15 +8,14 @@
 namespace kimberlite::tables {
 
 inline Result<void> count_anew(Database& database) {
-  auto kept = database.prepare(
-      "SELECT replace(name, '_counted', '') FROM sqlite_schema WHERE type = 'view' AND name LIKE '%~_counted' ESCAPE "
-      "'~'");
-  if (!kept) return std::unexpected(kept.error());
+  TRY_ASSIGN(auto kept, database.prepare("SELECT replace(name, '_counted', '') FROM sqlite_schema WHERE type = 'view' "
+                                         "AND name LIKE '%~_counted' ESCAPE "
+                                         "'~'"));
   std::string statements;
-  auto more = kept->step();
-  for (; more && *more; more = kept->step())
-    statements += "DELETE FROM " + kept->text(0) + "; INSERT INTO " + kept->text(0) + " SELECT * FROM " +
-                  kept->text(0) + "_counted;";
+  auto more = kept.step();
+  for (; more && *more; more = kept.step())
+    statements += "DELETE FROM " + kept.text(0) + "; INSERT INTO " + kept.text(0) + " SELECT * FROM " + kept.text(0) +
+                  "_counted;";
   return more ? database.run(statements) : std::unexpected(more.error());
 }
 

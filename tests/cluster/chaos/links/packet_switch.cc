@@ -188,14 +188,12 @@ Result<std::unique_ptr<PacketSwitch>> PacketSwitch::make(std::size_t nodes, std:
   auto state = std::make_unique<State>();
   state->random.seed(seed);
   for (std::size_t node = 0; node < nodes; ++node) {
-    const auto made = make_namespace(node);
-    if (!made) return std::unexpected(made.error());
-    state->namespaces.push_back(made->file);
-    state->devices.push_back(made->device);
+    TRY_ASSIGN(const auto made, make_namespace(node));
+    state->namespaces.push_back(made.file);
+    state->devices.push_back(made.device);
   }
-  const auto clients = leave_machine();
-  if (!clients) return std::unexpected(clients.error());
-  state->devices.push_back(*clients);
+  TRY_ASSIGN(const auto clients, leave_machine());
+  state->devices.push_back(clients);
   state->thread = std::thread([running = state.get()] { running->run(); });
   return std::unique_ptr<PacketSwitch>(new PacketSwitch(std::move(state)));
 }
