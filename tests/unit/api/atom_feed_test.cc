@@ -23,7 +23,7 @@ std::string first_id(const std::string& feed) {
   return feed.substr(entry, feed.find("</id>") - feed.find("<id>"));
 }
 
-TEST(AtomFeed, NamesEachDutyWithItsPage) {
+TEST(AtomFeed, LinksEachDutyToItsPage) {
   const std::string feed = atom_feed("network", duties("0"), {"2026-12-20T08:00:00Z", "2026-12-21T08:00:00Z"});
   EXPECT_THAT(feed, HasSubstr("<title>BW to ship: BW-0000001, until 2026-12-31</title>"));
   EXPECT_THAT(feed, HasSubstr("<updated>2026-12-20T08:00:00Z</updated><link href=\"/certificate/BW-0000001\"/>"));
@@ -31,7 +31,7 @@ TEST(AtomFeed, NamesEachDutyWithItsPage) {
   EXPECT_THAT(feed, HasSubstr("<link href=\"/record/motion/M&lt;O&gt;&amp;1\"/>"));
 }
 
-TEST(AtomFeed, ADutyThatGoesOnIsNoNews) {
+TEST(AtomFeed, OngoingDutyKeepsItsEntryId) {
   const std::vector<std::string> since{"2026-12-20T08:00:00Z", "2026-12-21T08:00:00Z"};
   EXPECT_EQ(first_id(atom_feed("network", duties("0"), since)), first_id(atom_feed("network", duties("3"), since)));
 }

@@ -6,18 +6,18 @@
 namespace kimberlite::api {
 namespace {
 
-TEST(Caller, AddressesOfBothKinds) {
+TEST(Caller, ParsesIpv4AndIpv6Peers) {
   EXPECT_EQ(caller_of("ipv4:192.0.2.7:41000").to_string(), "192.0.2.7");
   EXPECT_EQ(caller_of("ipv6:%5B2001:db8::7%5D:41000").to_string(), "2001:db8::7");
   EXPECT_EQ(caller_of("ipv6:[2001:db8::7]:41000").to_string(), "2001:db8::7");
 }
 
-TEST(Caller, WhatHasNoAddressIsNobody) {
+TEST(Caller, UnparsablePeerGivesUnspecifiedAddress) {
   for (const char* peer : {"", "unix:/run/kimberlite.sock", "ipv4:", "ipv4:nonsense:1", "ipv6:]["})
     EXPECT_TRUE(caller_of(peer).is_unspecified()) << peer;
 }
 
-TEST(Asker, IsWhomAProxyOfOursNames) {
+TEST(ClientAddress, TrustsForwardedForOnlyFromPrivateAddresses) {
   const auto asker = [](const char* caller, const char* forwarded_for) {
     return asker_of(boost::asio::ip::make_address(caller), forwarded_for).to_string();
   };

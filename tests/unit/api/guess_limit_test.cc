@@ -21,14 +21,14 @@ class GuessLimitTest : public testing::Test {
   GuessLimit limit_{[this] { return now_; }};
 };
 
-TEST_F(GuessLimitTest, AnOfficeOfTwoHundredNeverFeelsIt) {
+TEST_F(GuessLimitTest, NeverLimitsAnOfficeOfTwoHundredPeople) {
   for (int hour = 0; hour < 24; ++hour) {
     EXPECT_EQ(take(700, "192.0.2.1"), 700U) << "three papers each, in hour " << hour;
     now_ += std::chrono::hours(1);
   }
 }
 
-TEST_F(GuessLimitTest, WhoeverGoesThroughAllNumbersIsSlowedDown) {
+TEST_F(GuessLimitTest, ThrottlesEnumerationOfNumbers) {
   EXPECT_EQ(take(60'000, "192.0.2.1"), kGuessesAtOnceMax);
   now_ += 10 * kGuessEvery;
   EXPECT_EQ(take(60'000, "192.0.2.1"), 10U);

@@ -57,7 +57,7 @@ TEST_F(HttpAnswerTest, HigherTilesAreTheRootsOfThoseBelow) {
   EXPECT_EQ(get("/tile/1/000.p/3").status, 404U);
 }
 
-TEST_F(HttpAnswerTest, EntryBundlesHoldTheLeavesBehindTheirLengths) {
+TEST_F(HttpAnswerTest, EntryBundlesHoldLengthPrefixedLeaves) {
   for (const auto& [target, first, count] :
        {std::tuple{"/tile/entries/001", 256, 256}, std::tuple{"/tile/entries/002.p/88", 512, 88}}) {
     std::string expected;
@@ -71,7 +71,7 @@ TEST_F(HttpAnswerTest, EntryBundlesHoldTheLeavesBehindTheirLengths) {
   }
 }
 
-TEST_F(HttpAnswerTest, TilesAreBytesForEverAndForEveryPage) {
+TEST_F(HttpAnswerTest, TilesAreImmutableAndAllowCrossOrigin) {
   for (const char* target : {"/tile/0/000", "/tile/0/002.p/88", "/tile/entries/000", "/tile/entries/002.p/88"}) {
     const HttpAnswer answer = get(target);
     EXPECT_EQ(answer.status, 200U) << target;
@@ -81,7 +81,7 @@ TEST_F(HttpAnswerTest, TilesAreBytesForEverAndForEveryPage) {
   }
 }
 
-TEST_F(HttpAnswerTest, WhatTheLogDoesNotHaveIsNotFoundAndNotCached) {
+TEST_F(HttpAnswerTest, TilesBeyondTheLogAreNotFoundAndNotCached) {
   for (const char* target : {"/tile/0/002", "/tile/0/002.p/89", "/tile/0/003", "/tile/0/003.p/1", "/tile/1/000",
                              "/tile/2/000.p/1", "/tile/63/000.p/1", "/tile/entries/002", "/tile/entries/002.p/89",
                              "/tile/entries/x018/x446/x744/x073/x709/x551/615"}) {
@@ -97,7 +97,7 @@ TEST_F(HttpAnswerTest, MalformedTilePathsAreBadRequests) {
     EXPECT_EQ(get(target).status, 400U) << target;
 }
 
-TEST_F(HttpAnswerTest, EntriesOfAMembersNetworkAreForItsReaders) {
+TEST_F(HttpAnswerTest, MembersOnlyEntriesRequireAuthorization) {
   const LogFixture closed(10, v1::LOG_READERS_MEMBERS);
   constexpr const char* kEntriesTile = "/tile/entries/000.p/1";
   const auto reader = boost::asio::ip::make_address("192.0.2.1");
@@ -119,7 +119,7 @@ TEST_F(HttpAnswerTest, EntriesOfAMembersNetworkAreForItsReaders) {
   }
 }
 
-TEST_F(HttpAnswerTest, WhatMembersReadStaysInNoBrowser) {
+TEST_F(HttpAnswerTest, MembersOnlyResponsesAreNoStore) {
   const LogFixture closed(10, v1::LOG_READERS_MEMBERS);
   for (const char* target : {"/v1/record/network", "/v1/certificates", "/v1/proof/"}) {
     EXPECT_EQ(answer_to(closed.parts(), {target}).cache_control, "no-store") << target;
@@ -137,7 +137,7 @@ TEST_F(HttpAnswerTest, CheckpointIsTextAndNeverStale) {
 }
 
 /// It would call every cosignature a forgery.
-TEST_F(HttpAnswerTest, TheCommandLineOfRelease01GetsNoCosignatures) {
+TEST_F(HttpAnswerTest, Release01ClientGetsNoCosignatures) {
   const HttpAnswer answer = answer_to(parts_, {"/checkpoint", "kimberlite"});
   EXPECT_EQ(answer.body, "note\n");
   EXPECT_EQ(answer.vary, "User-Agent") << "a cache must not hand one's answer to the other";
@@ -157,7 +157,7 @@ TEST_F(HttpAnswerTest, KeysAndPolicyAreThoseOfTheCheckpoint) {
   EXPECT_EQ(get("/log-policy").body, log_policy(LogFixture::log_validators(), origin));
 }
 
-TEST_F(HttpAnswerTest, BundlesAreCompressedForWhoTakesThem) {
+TEST_F(HttpAnswerTest, BundlesAreCompressedIfTheClientAcceptsGzip) {
   for (const std::string target : {"/tile/entries/000", "/tile/entries/002.p/88"}) {
     const HttpAnswer plain = get(target);
     EXPECT_EQ(plain.encoding, "");
@@ -183,7 +183,7 @@ TEST_F(HttpAnswerTest, GenesisIsTheDocument) {
   EXPECT_TRUE(answer.cross_origin);
 }
 
-TEST_F(HttpAnswerTest, MetricsAreNotForOtherPages) {
+TEST_F(HttpAnswerTest, MetricsDoNotAllowCrossOrigin) {
   const HttpAnswer answer = get("/metrics");
   EXPECT_EQ(answer.body, "figures\n");
   EXPECT_EQ(answer.content_type, "text/plain; version=0.0.4; charset=utf-8");
@@ -203,7 +203,7 @@ TEST_F(HttpAnswerTest, LivenessAndReadiness) {
   EXPECT_EQ(get("/readyz").body, "ready\nthe clock of AE is 60 min ahead\n");
 }
 
-TEST_F(HttpAnswerTest, ThePageNamesTheNetworkAndItsEndpointsAndEscapesThem) {
+TEST_F(HttpAnswerTest, IndexPageListsEscapedNetworkNameAndEndpoints) {
   const HttpAnswer answer = get("/");
   EXPECT_EQ(answer.status, 200U);
   EXPECT_EQ(answer.content_type, "text/html; charset=utf-8");
@@ -216,7 +216,7 @@ TEST_F(HttpAnswerTest, ThePageNamesTheNetworkAndItsEndpointsAndEscapesThem) {
   }
 }
 
-TEST_F(HttpAnswerTest, AQueryIsIgnored) {
+TEST_F(HttpAnswerTest, IgnoresQueryStringOnStaticPaths) {
   EXPECT_EQ(get("/checkpoint?cache=7").body, "note, cosigned\n");
   EXPECT_EQ(get("/tile/0/000?x").status, 200U);
 }
@@ -255,7 +255,7 @@ class BrokenSnapshot final : public storage::Snapshot {
   std::shared_ptr<const storage::Snapshot> whole_;
 };
 
-TEST_F(HttpAnswerTest, AFailingStoreIsSaidToFailAndNeverCached) {
+TEST_F(HttpAnswerTest, StoreErrorReturns500AndIsNotCached) {
   parts_.snapshot = [whole = parts_.snapshot] { return std::make_shared<const BrokenSnapshot>(whole()); };
   for (const char* target : {"/tile/0/000", "/tile/entries/000"}) {
     const HttpAnswer answer = get(target);
@@ -265,7 +265,7 @@ TEST_F(HttpAnswerTest, AFailingStoreIsSaidToFailAndNeverCached) {
   }
 }
 
-TEST_F(HttpAnswerTest, TablesAnswerOnceTheyAreMade) {
+TEST_F(HttpAnswerTest, ServesTablesOnceTheyAreBuilt) {
   EXPECT_EQ(get("/v1/today").status, 503U);
   auto tables = tables::Database::open(parts_.tables(), tables::Database::Mode::kWrite);
   ASSERT_TRUE(
@@ -297,7 +297,7 @@ TEST_F(HttpAnswerTest, TablesAnswerOnceTheyAreMade) {
   EXPECT_EQ(get("/v1/nothing").status, 404U);
 }
 
-TEST_F(HttpAnswerTest, AReaderWaitsUntilTheTablesHaveABlock) {
+TEST_F(HttpAnswerTest, WaitForBlocksUntilTheTablesReachTheHeight) {
   auto tables = tables::Database::open(parts_.tables(), tables::Database::Mode::kWrite);
   ASSERT_TRUE(
       tables->run("PRAGMA journal_mode = WAL; CREATE TABLE tables (height INTEGER, clock TEXT);"
@@ -308,7 +308,7 @@ TEST_F(HttpAnswerTest, AReaderWaitsUntilTheTablesHaveABlock) {
   EXPECT_THAT(waits.get(), HasSubstr("\"height\":13"));
 }
 
-TEST_F(HttpAnswerTest, AQuestionThatCannotBeAnsweredIsNoWorkOnTheTables) {
+TEST_F(HttpAnswerTest, FailingQueryIsABadRequestAndNotARebuild) {
   auto tables = tables::Database::open(parts_.tables(), tables::Database::Mode::kWrite);
   ASSERT_TRUE(
       tables->run("CREATE TABLE tables (height INTEGER, clock TEXT); INSERT INTO tables VALUES (1, '');"
@@ -319,7 +319,7 @@ TEST_F(HttpAnswerTest, AQuestionThatCannotBeAnsweredIsNoWorkOnTheTables) {
   EXPECT_THAT(answer.body, HasSubstr("integer overflow"));
 }
 
-TEST_F(HttpAnswerTest, ProgramsChooseTheStatusOfARefusal) {
+TEST_F(HttpAnswerTest, ClientChoosesTheStatusOfARefusal) {
   parts_.submit = [](const std::string& envelope) -> Result<v1::SubmitResponse> {
     v1::SubmitResponse response;
     response.set_outcome(envelope == "good" ? v1::OUTCOME_FINAL : v1::OUTCOME_REFUSED);
@@ -334,7 +334,7 @@ TEST_F(HttpAnswerTest, ProgramsChooseTheStatusOfARefusal) {
   EXPECT_EQ(post("/v1/envelope?refused=500", "good"), 400U);
 }
 
-TEST_F(HttpAnswerTest, WhoMeetsDamagedTablesTellsTheirWriter) {
+TEST_F(HttpAnswerTest, ReportsCorruptTablesToTheWriter) {
   std::vector<Reason> told;
   parts_.doubt_tables = [&](const Error& why) { told.push_back(why.reason); };
   const auto write = [](const std::filesystem::path& file) { std::ofstream(file) << std::string(4'096, 'x'); };

@@ -38,7 +38,7 @@ class HttpNotesTest : public testing::Test {
                          .is_at_home = true};
 };
 
-TEST_F(HttpNotesTest, ComeBackAsTheyWereWrittenAndGoWhenTheyAreTakenAway) {
+TEST_F(HttpNotesTest, StoresReturnsAndRemovesNotes) {
   EXPECT_EQ(post(R"({"about":"BW-0002601","text":"'); DROP TABLE notes; -- <b>"})").body, "{\"id\":1}\n");
   const std::string picture = to_base64("\xff\xd8\xff drawn");
   EXPECT_EQ(post(R"({"about":"BW-0002601","picture":")" + picture + "\"}").body, "{\"id\":2}\n");
@@ -52,7 +52,7 @@ TEST_F(HttpNotesTest, ComeBackAsTheyWereWrittenAndGoWhenTheyAreTakenAway) {
   EXPECT_THAT(get("BW-0002601").body, Not(HasSubstr("DROP")));
 }
 
-TEST_F(HttpNotesTest, AreForOfficesOfTheNodesOwnParticipantWithTheirKey) {
+TEST_F(HttpNotesTest, RequiresAKeyOfTheNodesOwnParticipant) {
   reader_.is_at_home = false;
   EXPECT_EQ(get("BW-0002601").status, 403U);
   EXPECT_EQ(post(R"({"about":"BW-0002601","text":"x"})").status, 403U);
@@ -61,7 +61,7 @@ TEST_F(HttpNotesTest, AreForOfficesOfTheNodesOwnParticipantWithTheirKey) {
   EXPECT_EQ(get("BW-0002601").status, 403U) << "nobody could tell who wrote it";
 }
 
-TEST_F(HttpNotesTest, WhatIsNoneIsRefusedByItsField) {
+TEST_F(HttpNotesTest, RejectsInvalidNoteAndNamesTheField) {
   const std::string long_text(61'000, 'x');
   for (const auto& [body, field] : std::vector<std::pair<std::string, std::string>>{
            {R"({"about":"BW-26","text":"x"})", "about"},
@@ -78,7 +78,7 @@ TEST_F(HttpNotesTest, WhatIsNoneIsRefusedByItsField) {
   }
 }
 
-TEST_F(HttpNotesTest, OneCertificateHasNoEndlessRowOfThem) {
+TEST_F(HttpNotesTest, LimitsNotesPerCertificate) {
   const std::string note = R"({"about":"BW-0002601","text":"x"})";
   for (std::size_t count = 0; count < tables::kNotesOfOneMax; ++count) ASSERT_EQ(post(note).status, 200U);
   EXPECT_THAT(post(note).body, HasSubstr("take one away first"));
@@ -90,7 +90,7 @@ TEST_F(HttpNotesTest, AnEmptyFileIsANewDatabase) {
   EXPECT_THAT(get("BW-0002601").body, HasSubstr("seen at the counter"));
 }
 
-TEST_F(HttpNotesTest, ADamagedFileIsReportedAsSuchAndKept) {
+TEST_F(HttpNotesTest, ReportsAndKeepsACorruptFile) {
   EXPECT_EQ(tables::notes_file_warning(parts_.notes()), "");
   EXPECT_GT(std::filesystem::file_size(parts_.notes()), 0U);
   const std::string damaged(4'096, 'x');

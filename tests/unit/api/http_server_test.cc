@@ -47,7 +47,7 @@ TEST_F(HttpServerTest, OneConnectionCarriesManyRequests) {
   }
 }
 
-TEST_F(HttpServerTest, PipelinedRequestsAreAnsweredInOrder) {
+TEST_F(HttpServerTest, RespondsToPipelinedRequestsInOrder) {
   HttpClient client(server_->port());
   client.send("GET /livez HTTP/1.1\r\nHost: n\r\n\r\nGET /checkpoint HTTP/1.1\r\nHost: n\r\n\r\n");
   EXPECT_EQ(client.read()->body, "alive\n");
@@ -64,12 +64,12 @@ TEST_F(HttpServerTest, HeadersOfATile) {
   EXPECT_THAT(reply->headers.at("cache-control"), HasSubstr("max-age=31536000"));
 }
 
-TEST_F(HttpServerTest, PrivateAnswersCarryNoCrossOriginHeader) {
+TEST_F(HttpServerTest, PrivateResponsesCarryNoCrossOriginHeader) {
   HttpClient client(server_->port());
   EXPECT_FALSE(client.ask("GET", "/metrics")->headers.contains("access-control-allow-origin"));
 }
 
-TEST_F(HttpServerTest, HeadSaysTheSameWithoutTheBody) {
+TEST_F(HttpServerTest, HeadReturnsHeadersWithoutBody) {
   HttpClient client(server_->port());
   const auto head = test::must(client.ask("HEAD", "/tile/0/000"));
   EXPECT_EQ(head->status, 200U);
@@ -88,7 +88,7 @@ void write_notes(const HttpParts& parts, int count) {
   ASSERT_TRUE(done) << done.error().to_string();
 }
 
-TEST_F(HttpServerTest, AFileHasAllRowsAndAPageSaysThatThereAreMore) {
+TEST_F(HttpServerTest, DownloadHasAllRowsAndPageLinksToTheNext) {
   write_notes(log_.parts(), 25'000);
   HttpClient client(server_->port());
   const auto lines = [](const HttpReply& reply) { return std::ranges::count(reply.body, '\n'); };
@@ -105,7 +105,7 @@ TEST_F(HttpServerTest, AFileHasAllRowsAndAPageSaysThatThereAreMore) {
   EXPECT_GT(second.read_to_end(), 25'000U * 30);
 }
 
-TEST_F(HttpServerTest, TheLogSaysWhoseItIs) {
+TEST_F(HttpServerTest, LogStreamStartsWithChainIdAndSize) {
   HttpClient client(server_->port());
   client.send("GET /v1/log?from=999999 HTTP/1.1\r\nHost: n\r\n\r\n");
   const std::string begin = client.read_until("another one");
@@ -133,7 +133,7 @@ TEST_F(HttpServerTest, AClientThatReconnectsBeforeItsFirstLeafMissesNone) {
   }
 }
 
-TEST_F(HttpServerTest, OtherMethodsAreRefusedAndToldWhich) {
+TEST_F(HttpServerTest, RejectsOtherMethodsWithAllowHeader) {
   for (const char* method : {"POST", "PUT", "DELETE", "OPTIONS", "PATCH", "TRACE"}) {
     HttpClient client(server_->port());
     const auto reply = client.ask(method, "/checkpoint");
@@ -143,12 +143,12 @@ TEST_F(HttpServerTest, OtherMethodsAreRefusedAndToldWhich) {
   }
 }
 
-TEST_F(HttpServerTest, UnknownMethodsAreSaidToBe) {
+TEST_F(HttpServerTest, UnknownMethodReturns501) {
   HttpClient client(server_->port());
   EXPECT_EQ(client.ask("FETCH", "/checkpoint")->status, 501U);
 }
 
-TEST_F(HttpServerTest, ABodyIsNeverRead) {
+TEST_F(HttpServerTest, RejectsUnexpectedBodyAndCloses) {
   HttpClient post(server_->port());
   post.send("POST / HTTP/1.1\r\nHost: n\r\nContent-Length: 100000\r\n\r\n" + std::string(100'000, 'x'));
   EXPECT_EQ(post.read()->status, 405U);
@@ -201,7 +201,7 @@ TEST_F(HttpServerTest, OnlyRegistersMayBeLarge) {
   EXPECT_EQ(chunked.read()->status, 413U);
 }
 
-TEST_F(HttpServerTest, ARegisterOfStrangersIsNotAskedFor) {
+TEST_F(HttpServerTest, RejectsForeignRegisterBeforeReadingTheBody) {
   const auto server = start(with_reader(log_.parts(), [](auto) { return "read"; }, false));
   HttpClient client(server->port());
   client.send(post_head("/v1/register", 1'000, "Expect: 100-continue\r\n"));
@@ -210,7 +210,7 @@ TEST_F(HttpServerTest, ARegisterOfStrangersIsNotAskedFor) {
   EXPECT_THAT(reply->body, HasSubstr("kimberlite desk"));
 }
 
-TEST_F(HttpServerTest, AFewRegistersAreReadAtOnceAndTheOthersAreToldSo) {
+TEST_F(HttpServerTest, LimitsConcurrentRegisterUploads) {
   constexpr int kSenders = 20;
   std::atomic<int> read{};
   std::atomic<int> refused{};
@@ -281,7 +281,7 @@ TEST_F(HttpServerTest, MissingDoubledAndWrongHostsAreBadRequests) {
 }
 
 /// RFC 9112, 3.2.2: as clients ask a proxy.
-TEST_F(HttpServerTest, AbsoluteTargetsAreTaken) {
+TEST_F(HttpServerTest, AcceptsAbsoluteTargets) {
   HttpClient client(server_->port());
   for (const std::string target : {"http://node.example:7300/livez", "HTTP://[::1]/livez?x", "https://n/livez"}) {
     client.send("GET " + target + " HTTP/1.1\r\nHost: other\r\n\r\n");
@@ -294,7 +294,7 @@ TEST_F(HttpServerTest, AbsoluteTargetsAreTaken) {
 }
 
 /// RFC 9110, 6.6.1.
-TEST_F(HttpServerTest, AnswersAreDated) {
+TEST_F(HttpServerTest, ResponsesHaveADateHeader) {
   HttpClient client(server_->port());
   for (const char* target : {"/livez", "/nothing", "/tile/0/000"}) {
     const std::string date = client.ask("GET", target)->headers.at("date");
@@ -306,7 +306,7 @@ TEST_F(HttpServerTest, AnswersAreDated) {
 }
 
 /// RFC 9110, 12.5.3.
-TEST_F(HttpServerTest, ACodingIsUsedWhereTheClientTakesIt) {
+TEST_F(HttpServerTest, HonoursAcceptEncoding) {
   HttpClient client(server_->port());
   for (const auto& [lines, packed] :
        std::vector<std::pair<std::string, bool>>{{"", false},
@@ -335,7 +335,7 @@ TEST_F(HttpServerTest, OversizedHeadersAreRefused) {
   EXPECT_TRUE(client.closed());
 }
 
-TEST_F(HttpServerTest, WhoHoldsAllConnectionsKeepsNobodyOut) {
+TEST_F(HttpServerTest, ClientHoldingAllConnectionsCannotBlockOthers) {
   HttpClient old(server_->port(), "127.0.0.2");
   ASSERT_TRUE(alive(old));
   std::vector<std::unique_ptr<HttpClient>> crowd;
@@ -351,7 +351,7 @@ TEST_F(HttpServerTest, WhoHoldsAllConnectionsKeepsNobodyOut) {
   EXPECT_TRUE(alive(old)) << "and nobody else";
 }
 
-TEST_F(HttpServerTest, HalfARequestIsNoProgress) {
+TEST_F(HttpServerTest, PartialRequestDoesNotCountAsProgress) {
   std::vector<std::unique_ptr<HttpClient>> crowd;
   for (std::size_t i = 0; i < kHttpConnectionsMax; ++i) {
     crowd.push_back(std::make_unique<HttpClient>(server_->port()));
@@ -365,7 +365,7 @@ TEST_F(HttpServerTest, HalfARequestIsNoProgress) {
   EXPECT_TRUE(crowd.front()->closed());
 }
 
-TEST_F(HttpServerTest, AnswersThatNobodyReadsMakeRoomForOthers) {
+TEST_F(HttpServerTest, EvictsUnreadResponsesForOtherClients) {
   // Each answer is a quarter of the bound; clients that do not read keep theirs in memory.
   HttpParts parts = log_.parts();
   parts.metrics = [] { return std::string(kHttpAnswerBytesMax / 4, 'm'); };
@@ -392,7 +392,7 @@ TEST_F(HttpServerTest, AnswersThatNobodyReadsMakeRoomForOthers) {
   EXPECT_EQ(std::ranges::count_if(slow, whole), 2) << "one was cut off";
 }
 
-TEST_F(HttpServerTest, AnAnswerLargerThanAllTheRoomIsRefused) {
+TEST_F(HttpServerTest, RejectsResponseLargerThanTheByteLimit) {
   HttpParts parts = log_.parts();
   parts.metrics = [] { return std::string(kHttpAnswerBytesMax + 1, 'm'); };
   const auto server = start(std::move(parts));
@@ -401,7 +401,7 @@ TEST_F(HttpServerTest, AnAnswerLargerThanAllTheRoomIsRefused) {
   EXPECT_EQ(client.ask("GET", "/livez")->status, 200U);
 }
 
-TEST_F(HttpServerTest, ManyClientsAtOnceGetTheirOwnAnswers) {
+TEST_F(HttpServerTest, ConcurrentClientsGetTheirOwnResponses) {
   std::atomic<int> wrong{};
   std::vector<std::thread> threads;
   for (unsigned thread = 0; thread < 4; ++thread) {
@@ -425,7 +425,7 @@ TEST_F(HttpServerTest, StoppingEndsConnections) {
   EXPECT_TRUE(idle.closed());
 }
 
-TEST_F(HttpServerTest, AddressesThatCannotBeBoundAreNamed) {
+TEST_F(HttpServerTest, ReportsAddressesThatCannotBeBound) {
   for (const std::string& address :
        {std::string("nonsense"), std::string("192.0.2.1:0"), "127.0.0.1:" + std::to_string(server_->port())}) {
     const Error error = test::error_of(HttpServer::start(address, log_.parts()));

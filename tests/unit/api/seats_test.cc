@@ -34,12 +34,12 @@ class SeatsTest : public testing::Test {
   std::vector<std::string> told_;  ///< to let go, in this order
 };
 
-TEST_F(SeatsTest, NobodyLosesAPlaceWhileThereIsRoom) {
+TEST_F(SeatsTest, EvictsNothingWhileCapacityIsFree) {
   for (const char* name : {"a", "b", "c", "d"}) ASSERT_TRUE(take("192.0.2.1", name)) << name;
   EXPECT_THAT(told_, IsEmpty());
 }
 
-TEST_F(SeatsTest, WhoHoldsMostMakesRoomForANewcomer) {
+TEST_F(SeatsTest, EvictsFromTheLargestHolder) {
   const auto first = take("192.0.2.9", "old and alone");
   for (const char* name : {"a", "b", "c"}) ASSERT_TRUE(take("192.0.2.1", name));
   EXPECT_TRUE(take("192.0.2.2", "new"));
@@ -48,7 +48,7 @@ TEST_F(SeatsTest, WhoHoldsMostMakesRoomForANewcomer) {
   seats_.leave(*first);
 }
 
-TEST_F(SeatsTest, WhoHoldsMostMakesRoomForHimselfWithWhatIsStalled) {
+TEST_F(SeatsTest, LargestHolderReplacesOnlyItsOwnStalledSlots) {
   ASSERT_TRUE(take("192.0.2.9", "x"));
   ASSERT_TRUE(take("192.0.2.9", "y"));
   ASSERT_TRUE(take("192.0.2.1", "a"));
@@ -60,7 +60,7 @@ TEST_F(SeatsTest, WhoHoldsMostMakesRoomForHimselfWithWhatIsStalled) {
   EXPECT_THAT(told_, ElementsAre("a"));
 }
 
-TEST_F(SeatsTest, ALargeNewcomerTakesWhatIsStalledFromAnybody) {
+TEST_F(SeatsTest, LargeRequestEvictsStalledSlotsOfAnyClient) {
   ASSERT_TRUE(take("192.0.2.1", "a"));
   ASSERT_TRUE(take("192.0.2.2", "b"));
   ASSERT_TRUE(take("192.0.2.3", "c"));
@@ -71,7 +71,7 @@ TEST_F(SeatsTest, ALargeNewcomerTakesWhatIsStalledFromAnybody) {
   EXPECT_THAT(told_, ElementsAre("a", "b"));
 }
 
-TEST_F(SeatsTest, ProgressKeepsAPlace) {
+TEST_F(SeatsTest, ProgressProtectsASlot) {
   const auto busy = take("192.0.2.1", "busy");
   for (const char* name : {"idle", "idle too", "idle as well"}) ASSERT_TRUE(take("192.0.2.1", name));
   wait(kMoment);
@@ -80,7 +80,7 @@ TEST_F(SeatsTest, ProgressKeepsAPlace) {
   EXPECT_THAT(told_, ElementsAre("idle"));
 }
 
-TEST_F(SeatsTest, OfPartiesThatHoldTheSameTheOneWithoutProgressLosesAPlace) {
+TEST_F(SeatsTest, BreaksTiesByLongestTimeWithoutProgress) {
   const auto first = take("192.0.2.1", "first, and busy");
   ASSERT_TRUE(take("192.0.2.2", "second"));
   ASSERT_TRUE(take("192.0.2.3", "third"));
@@ -91,7 +91,7 @@ TEST_F(SeatsTest, OfPartiesThatHoldTheSameTheOneWithoutProgressLosesAPlace) {
   EXPECT_THAT(told_, ElementsAre("second"));
 }
 
-TEST_F(SeatsTest, ANetworkOfIpv6IsOneParty) {
+TEST_F(SeatsTest, Ipv6PrefixCountsAsOneClient) {
   ASSERT_TRUE(take("2001:db8:0:1::1", "six"));
   ASSERT_TRUE(take("2001:db8:0:1:ffff::2", "six too"));
   ASSERT_TRUE(take("2001:db8:0:2::1", "its neighbour"));
@@ -100,20 +100,20 @@ TEST_F(SeatsTest, ANetworkOfIpv6IsOneParty) {
   EXPECT_THAT(told_, ElementsAre("six"));
 }
 
-TEST_F(SeatsTest, ANewcomerTakesSeveralPlacesOfWhoHoldsMore) {
+TEST_F(SeatsTest, LargeRequestEvictsSeveralSlots) {
   for (const char* name : {"a", "b", "c", "d"}) ASSERT_TRUE(take("192.0.2.1", name));
   EXPECT_TRUE(take("192.0.2.2", "large", 2));
   EXPECT_THAT(told_, ElementsAre("a", "b"));
 }
 
-TEST_F(SeatsTest, WhatIsLargerThanAllTheRoomTakesNobodysPlace) {
+TEST_F(SeatsTest, OversizedRequestEvictsNothing) {
   ASSERT_TRUE(take("192.0.2.1", "a"));
   EXPECT_FALSE(take("192.0.2.2", "too large", 5));
   EXPECT_THAT(told_, IsEmpty());
 }
 
 // Such as calls over a connection that takes nothing: they end when it does.
-TEST_F(SeatsTest, WhoDoesNotLetGoKeepsHimselfOut) {
+TEST_F(SeatsTest, RejectsClientThatStillHoldsAnEvictedSlot) {
   std::vector<Seats::Id> crowd;
   for (int i = 0; i < 4; ++i) crowd.push_back(*take("192.0.2.1", std::to_string(i)));
   wait(kStalledAfter);
@@ -128,7 +128,7 @@ TEST_F(SeatsTest, WhoDoesNotLetGoKeepsHimselfOut) {
   EXPECT_TRUE(take("192.0.2.1", "5"));
 }
 
-TEST_F(SeatsTest, ThoseToldToLetGoAreBounded) {
+TEST_F(SeatsTest, BoundsUnreleasedEvictedSlots) {
   constexpr std::size_t kMost = 4 * (1 + kLeavingFactor);
   std::vector<Seats::Id> held;
   for (std::size_t i = 0; i < kMost; ++i) held.push_back(*take("192.0.2." + std::to_string(i), std::to_string(i)));
@@ -138,7 +138,7 @@ TEST_F(SeatsTest, ThoseToldToLetGoAreBounded) {
   EXPECT_TRUE(take("192.0.2.100", "one more"));
 }
 
-TEST_F(SeatsTest, AVacatedPlaceMayStillProgressAndIsLeftOnce) {
+TEST_F(SeatsTest, EvictedSlotAcceptsProgressAndIsReleasedOnce) {
   const auto first = take("192.0.2.1", "first");
   for (const char* name : {"b", "c", "d"}) ASSERT_TRUE(take("192.0.2.1", name));
   ASSERT_TRUE(take("192.0.2.2", "e"));
@@ -148,7 +148,7 @@ TEST_F(SeatsTest, AVacatedPlaceMayStillProgressAndIsLeftOnce) {
   EXPECT_DEATH(seats_.leave(*first), "a place is left once");
 }
 
-TEST(Seats, ManyThreadsComeAndGo) {
+TEST(SlotPool, ManyThreadsAcquireAndRelease) {
   Seats seats(8);
   std::vector<std::thread> threads;
   for (int thread = 0; thread < 4; ++thread) {
@@ -169,7 +169,7 @@ TEST(Seats, ManyThreadsComeAndGo) {
   EXPECT_EQ(told, 0);
 }
 
-TEST(Seats, WhatWasLetGoOfIsForgotten) {
+TEST(SlotPool, ReleasedEvictedSlotsNoLongerCount) {
   Seats seats(4);
   const auto one = boost::asio::ip::make_address("192.0.2.1");
   const auto other = boost::asio::ip::make_address("192.0.2.2");
