@@ -1,0 +1,269 @@
+// The table of behaviours that differ between rules versions. Code checks for a feature with has_feature() and never
+// compares a version with a number. The version that introduced an event or a field is in its schema (`since`).
+//
+// A released version is frozen, because old logs must replay with the same results. To change a rule, add a feature
+// with the next version to the end of the enum and of the table. Thread-safe: constants.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+namespace kimberlite {
+
+/// The version that has none of the features. It applies wherever a version is absent or 0.
+inline constexpr std::uint32_t kFirstRulesVersion = 1;
+
+/// A behaviour that one rules version introduced and all later versions keep.
+enum class RulesFeature : std::uint8_t {
+  // Version 2: certificates.
+
+  /// The limit on `cert.correct` applies to the weight that was first declared. Without this feature it applies to the
+  /// latest weight, so that corrections add up.
+  kCorrectionLimitFromFirstWeight,
+  /// A certificate records the measures that apply to its exporter or origin when the goods arrive.
+  kMeasuresNotedOnArrival,
+  /// A participant's own ban on an origin blocks its `receipt.confirm`.
+  kImportBans,
+  /// A receipt with fewer parcels than declared is short, even if the weight matches.
+  kMissingParcelsMakeReceiptShort,
+  /// `cert.replace` requires that exporter and importer may still trade the goods.
+  kReplacementChecksTradeBars,
+  /// The number of a technical certificate must have a prefix of the participant that issues it.
+  kTechnicalNumberNeedsOwnPrefix,
+  /// A participant can require an `export.note` before its production is shipped.
+  kExportNotes,
+  /// Production from a mining area that its participant has closed cannot be certified or shipped.
+  kClosedAreas,
+  /// A network that starts with this feature lists its traders, and certificates may name only listed traders.
+  kTraderRegistry,
+
+  // Version 2: membership and measures.
+
+  /// `participant.admit` needs an adopted motion, assigns a number prefix, and can readmit a former participant.
+  kAdmissionByMotion,
+  /// After a merger, the surviving participant acts for the participant that merged into it.
+  kMergers,
+  /// A participant's record states whether it left by withdrawal, removal or merger.
+  kExitReasonRecorded,
+  /// The measure `partial_export` limits a participant's exports to the zones that it names.
+  kPartialExportMeasure,
+  /// The measure `removal` ends the target's membership, and only a new admission lifts it. Without this feature a
+  /// removal only bars trade.
+  kRemovalEndsMembership,
+  /// The Vice-Chair presides once the Chair is no longer a member.
+  kViceChairPresidesAfterChairLeaves,
+
+  // Version 2: keys, nodes and envelopes.
+
+  /// A participant that has left the scheme cannot register keys.
+  kKeyRegistrationNeedsMembership,
+  /// `key.register` can carry a signature by the new key, which proves that the registrant holds it.
+  kKeyOwnershipProof,
+  /// A root key can name a recovery key that is able to replace it.
+  kRecoveryKeys,
+  /// A newly registered node votes only after it has sent `node.ready`.
+  kCandidateNodes,
+  /// An envelope from a participant that was never admitted fails with NOT_A_PARTICIPANT instead of UNKNOWN_KEY.
+  kUnknownPartyIsNotAParticipant,
+  /// Texts in events must not contain line breaks or escape sequences.
+  kPrintableTextOnly,
+
+  // Version 2: the peer protocol. Check these against the newest version that the peer supports.
+
+  /// The peer understands the message that announces whether a node votes.
+  kPeerVotingStatus,
+  /// The peer understands the message `cosigned_checkpoint`. Older peers disconnect when they receive it.
+  kPeerCosignedCheckpoints,
+
+  // Version 3: certificates.
+
+  /// The prefix registry states whether certificate numbers have 7 or 8 digits. Without this feature they have 7.
+  kPrefixDigits,
+  /// A certificate that was issued before its participant joined the ledger can be entered at any later time.
+  kCertificatesFromBeforeJoining,
+  /// A receipt must state a value and a parcel count above zero.
+  kReceiptNeedsValueAndParcels,
+  /// `receipt.supplement` must have an id, so that a retry does not count twice.
+  kSupplementNeedsId,
+  /// Each report of an incident is closed by its own reporter and claimed exporter, and a new report keeps the earlier
+  /// responses. Without this feature the parties of the newest report close the whole incident.
+  kIncidentReportsClosedSeparately,
+
+  // Version 3: motions, meetings and the Chair.
+
+  /// A motion contains the exact event that it authorizes, and any participant may submit that event after adoption.
+  /// Without this feature a motion names only a subject, such as "suspension:VE".
+  kMotionCarriesEvent,
+  /// Any participant may announce the result of a motion, not only the Chair and the Vice-Chair.
+  kAnyParticipantClosesMotion,
+  /// The number of supporters that a motion needs is fixed when it opens, instead of when it closes.
+  kSupportsFixedAtOpening,
+  /// A participant cannot object to the replacement of its own key, nor the Chair to the choice of its successor.
+  kNoObjectionInOwnCase,
+  /// A participant can register temporary delegate keys, which act for it in motions and meetings.
+  kDelegateKeys,
+  /// `chair.select_vice` needs an adopted motion.
+  kViceChairSelectionNeedsMotion,
+  /// The Vice-Chair may sign `chair.handover` once the Chair's term has ended.
+  kViceChairMayTakeOver,
+  /// `meeting.record` can add minutes to a convened meeting, and can replace earlier minutes.
+  kReplaceableMinutes,
+  /// The minutes of a meeting may list only known participants and observers.
+  kAttendanceChecked,
+  /// A recommendation can be addressed to all participants, with the owner "ALL".
+  kRecommendationsToAll,
+  /// The Chair, the Vice-Chair or the monitoring group's chair verifies a recommendation, unless it owns the
+  /// recommendation or reported it as done.
+  kIndependentRecommendationVerifier,
+
+  // Version 3: reports and reviews.
+
+  /// The year of a report must be between the start of the scheme and the current year.
+  kReportYearRange,
+  /// Reported carats and dollars have an upper limit, so that sums cannot overflow.
+  kReportAmountLimit,
+  /// Production from before a participant joined the ledger can be reported for a whole year.
+  kWholeYearProduction,
+  /// A review visit can be rescheduled after its team has been named.
+  kVisitPostponement,
+  /// `review.sign` covers the findings as well as the report's digest, so that the leader cannot change the findings
+  /// while a signature is in flight.
+  kSignedFindings,
+  /// A review report does not wait for the comment of an applicant that has no key to sign with.
+  kNoWaitForKeylessApplicant,
+  /// An observer's kind comes from a fixed list, and a review team needs both "industry" and "civil_society". Without
+  /// this feature any two different kinds suffice.
+  kFixedObserverKinds,
+
+  // Version 3: membership, keys and nodes.
+
+  /// The genesis state records the time at which the network started.
+  kNetworkStartRecorded,
+  /// An applicant can have a root key before its admission. Admission keeps that key or revokes it.
+  kApplicantKeys,
+  /// `participant.admit` must state at least one member state.
+  kAdmissionNeedsMemberStates,
+  /// Each pair of participants has its own merger record, so that one proposed merger does not block another.
+  kMergerRecordPerPair,
+  /// A participant can leave even if the validator set cannot shrink at that time. Its node is removed later.
+  kDeferredValidatorRemoval,
+  /// A new recovery key replaces the previous one only after `key_delay_days`, so that the thief of a root key cannot
+  /// lock out its owner.
+  kDelayedRecoveryKeyChange,
+  /// The recovery key can veto a replacement key that a motion assigned. Without this feature the old key has the veto,
+  /// even if it was stolen.
+  kRecoveryKeyVetoesAssignedKey,
+
+  // Version 3: all events.
+
+  /// An event must be signed by a kind of key that its schema lists (`signed_by`, `also_signed_by`).
+  kSchemaSignerCheck,
+  /// Only a party itself can create a record whose id starts with that party's code.
+  kPartyOwnedIds,
+  /// A list in a record keeps only the newest entries of each party, so that one party cannot fill the record.
+  kPerPartyEntryLimit,
+  /// Texts in events must not contain invisible characters. This is stricter than kPrintableTextOnly.
+  kVisibleTextOnly,
+  /// Records with restricted access get a salt, so that their contents cannot be guessed from their digests.
+  kSaltedRecords,
+  /// Each party has a daily quota of envelope bytes (`daily_kilobytes`).
+  kWriteQuota,
+
+  // Version 3: the peer protocol.
+
+  /// The peer accepts a quorum certificate that holds a disaster recovery instead of votes.
+  kPeerDisasterRecovery,
+};
+
+/// One row of the feature table.
+struct RulesFeatureRow {
+  RulesFeature feature;
+  std::string_view name;  ///< The feature's name outside C++, for example in SQL.
+  std::uint32_t since;    ///< The first rules version that has the feature.
+};
+
+/// All features, in the order of the enum.
+inline constexpr auto kRulesFeatures = std::to_array<RulesFeatureRow>({
+    {RulesFeature::kCorrectionLimitFromFirstWeight, "correction_limit_from_first_weight", 2},
+    {RulesFeature::kMeasuresNotedOnArrival, "measures_noted_on_arrival", 2},
+    {RulesFeature::kImportBans, "import_bans", 2},
+    {RulesFeature::kMissingParcelsMakeReceiptShort, "missing_parcels_make_receipt_short", 2},
+    {RulesFeature::kReplacementChecksTradeBars, "replacement_checks_trade_bars", 2},
+    {RulesFeature::kTechnicalNumberNeedsOwnPrefix, "technical_number_needs_own_prefix", 2},
+    {RulesFeature::kExportNotes, "export_notes", 2},
+    {RulesFeature::kClosedAreas, "closed_areas", 2},
+    {RulesFeature::kTraderRegistry, "trader_registry", 2},
+    {RulesFeature::kAdmissionByMotion, "admission_by_motion", 2},
+    {RulesFeature::kMergers, "mergers", 2},
+    {RulesFeature::kExitReasonRecorded, "exit_reason_recorded", 2},
+    {RulesFeature::kPartialExportMeasure, "partial_export_measure", 2},
+    {RulesFeature::kRemovalEndsMembership, "removal_ends_membership", 2},
+    {RulesFeature::kViceChairPresidesAfterChairLeaves, "vice_chair_presides_after_chair_leaves", 2},
+    {RulesFeature::kKeyRegistrationNeedsMembership, "key_registration_needs_membership", 2},
+    {RulesFeature::kKeyOwnershipProof, "key_ownership_proof", 2},
+    {RulesFeature::kRecoveryKeys, "recovery_keys", 2},
+    {RulesFeature::kCandidateNodes, "candidate_nodes", 2},
+    {RulesFeature::kUnknownPartyIsNotAParticipant, "unknown_party_is_not_a_participant", 2},
+    {RulesFeature::kPrintableTextOnly, "printable_text_only", 2},
+    {RulesFeature::kPeerVotingStatus, "peer_voting_status", 2},
+    {RulesFeature::kPeerCosignedCheckpoints, "peer_cosigned_checkpoints", 2},
+    {RulesFeature::kPrefixDigits, "prefix_digits", 3},
+    {RulesFeature::kCertificatesFromBeforeJoining, "certificates_from_before_joining", 3},
+    {RulesFeature::kReceiptNeedsValueAndParcels, "receipt_needs_value_and_parcels", 3},
+    {RulesFeature::kSupplementNeedsId, "supplement_needs_id", 3},
+    {RulesFeature::kIncidentReportsClosedSeparately, "incident_reports_closed_separately", 3},
+    {RulesFeature::kMotionCarriesEvent, "motion_carries_event", 3},
+    {RulesFeature::kAnyParticipantClosesMotion, "any_participant_closes_motion", 3},
+    {RulesFeature::kSupportsFixedAtOpening, "supports_fixed_at_opening", 3},
+    {RulesFeature::kNoObjectionInOwnCase, "no_objection_in_own_case", 3},
+    {RulesFeature::kDelegateKeys, "delegate_keys", 3},
+    {RulesFeature::kViceChairSelectionNeedsMotion, "vice_chair_selection_needs_motion", 3},
+    {RulesFeature::kViceChairMayTakeOver, "vice_chair_may_take_over", 3},
+    {RulesFeature::kReplaceableMinutes, "replaceable_minutes", 3},
+    {RulesFeature::kAttendanceChecked, "attendance_checked", 3},
+    {RulesFeature::kRecommendationsToAll, "recommendations_to_all", 3},
+    {RulesFeature::kIndependentRecommendationVerifier, "independent_recommendation_verifier", 3},
+    {RulesFeature::kReportYearRange, "report_year_range", 3},
+    {RulesFeature::kReportAmountLimit, "report_amount_limit", 3},
+    {RulesFeature::kWholeYearProduction, "whole_year_production", 3},
+    {RulesFeature::kVisitPostponement, "visit_postponement", 3},
+    {RulesFeature::kSignedFindings, "signed_findings", 3},
+    {RulesFeature::kNoWaitForKeylessApplicant, "no_wait_for_keyless_applicant", 3},
+    {RulesFeature::kFixedObserverKinds, "fixed_observer_kinds", 3},
+    {RulesFeature::kNetworkStartRecorded, "network_start_recorded", 3},
+    {RulesFeature::kApplicantKeys, "applicant_keys", 3},
+    {RulesFeature::kAdmissionNeedsMemberStates, "admission_needs_member_states", 3},
+    {RulesFeature::kMergerRecordPerPair, "merger_record_per_pair", 3},
+    {RulesFeature::kDeferredValidatorRemoval, "deferred_validator_removal", 3},
+    {RulesFeature::kDelayedRecoveryKeyChange, "delayed_recovery_key_change", 3},
+    {RulesFeature::kRecoveryKeyVetoesAssignedKey, "recovery_key_vetoes_assigned_key", 3},
+    {RulesFeature::kSchemaSignerCheck, "schema_signer_check", 3},
+    {RulesFeature::kPartyOwnedIds, "party_owned_ids", 3},
+    {RulesFeature::kPerPartyEntryLimit, "per_party_entry_limit", 3},
+    {RulesFeature::kVisibleTextOnly, "visible_text_only", 3},
+    {RulesFeature::kSaltedRecords, "salted_records", 3},
+    {RulesFeature::kWriteQuota, "write_quota", 3},
+    {RulesFeature::kPeerDisasterRecovery, "peer_disaster_recovery", 3},
+});
+
+static_assert(
+    [] {
+      for (std::size_t index = 0; index < kRulesFeatures.size(); ++index)
+        if (static_cast<std::size_t>(kRulesFeatures.at(index).feature) != index) return false;
+      return true;
+    }(),
+    "kRulesFeatures lists the features in the order of the enum");
+
+/// Returns the first rules version that has `feature`.
+constexpr std::uint32_t first_version_with(RulesFeature feature) {
+  return kRulesFeatures.at(static_cast<std::size_t>(feature)).since;
+}
+
+/// Returns true if the rules version `version` has `feature`.
+constexpr bool has_feature(std::uint32_t version, RulesFeature feature) {
+  return version >= first_version_with(feature);
+}
+
+}  // namespace kimberlite
