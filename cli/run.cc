@@ -1,6 +1,7 @@
 // Builds the parser from the command families, parses, and carries the chosen command out.
 #include "cli/run.h"
 
+#include <absl/strings/str_join.h>
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <exception>
@@ -82,10 +83,10 @@ const CLI::App& command_of(const CLI::App& app) {
 
 /// Everything that the command asks for and was not given, where the parser names one of them.
 std::string missing_of(const CLI::App& command) {
-  std::string missing;
+  std::vector<std::string> missing;
   for (const CLI::Option* option : command.get_options())
-    if (option->get_required() && option->count() == 0) missing += (missing.empty() ? "" : ", ") + option->get_name();
-  return missing;
+    if (option->get_required() && option->count() == 0) missing.push_back(option->get_name());
+  return absl::StrJoin(missing, ", ");
 }
 
 /// Of a word that the command does not know: what it is not, and what was probably meant.

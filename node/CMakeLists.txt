@@ -28,7 +28,7 @@ file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/views.cc" @ONLY CONTENT "${
 file(GLOB table_sources CONFIGURE_DEPENDS tables/*.cc)
 add_library(kimberlite_tables STATIC ${table_sources} "${CMAKE_BINARY_DIR}/generated/views.cc")
 target_link_libraries(kimberlite_tables
-  PUBLIC kimberlite_proto kimberlite_access PRIVATE kimberlite_warnings absl::strings Boost::headers SQLite::SQLite3)
+  PUBLIC kimberlite_proto kimberlite_access PRIVATE kimberlite_warnings Boost::headers SQLite::SQLite3)
 
 file(GLOB register_sources CONFIGURE_DEPENDS registers/*.cc registers/*/*.cc)
 # What offices call the columns of their registers is data, for programs and for the pages.
@@ -40,7 +40,7 @@ file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/headings.cc" @ONLY CONTENT
 add_library(kimberlite_registers STATIC ${register_sources} "${CMAKE_BINARY_DIR}/generated/headings.cc")
 target_link_libraries(kimberlite_registers
   PUBLIC kimberlite_proto Boost::headers
-  PRIVATE kimberlite_warnings tomlplusplus::tomlplusplus absl::strings EXPAT::EXPAT PkgConfig::zip)
+  PRIVATE kimberlite_warnings tomlplusplus::tomlplusplus EXPAT::EXPAT PkgConfig::zip)
 
 file(GLOB net_sources CONFIGURE_DEPENDS net/*.cc net/internal/*.cc)
 add_library(kimberlite_net STATIC ${net_sources})

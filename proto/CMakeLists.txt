@@ -79,6 +79,6 @@ add_library(kimberlite_proto STATIC
 target_include_directories(kimberlite_proto PUBLIC "${CMAKE_SOURCE_DIR}")
 # utf8proc: a text is the same however a keyboard writes its signs and accents.
 target_link_libraries(kimberlite_proto
-  PUBLIC kimberlite_schema Boost::headers
+  PUBLIC kimberlite_schema Boost::headers absl::strings
   PRIVATE kimberlite_warnings OpenSSL::Crypto PkgConfig::sodium PkgConfig::utf8proc ZLIB::ZLIB)
 set_source_files_properties(base/release.cc PROPERTIES COMPILE_DEFINITIONS "KIMBERLITE_RELEASE=\"${PROJECT_VERSION}\"")

@@ -4,6 +4,8 @@
 #include <optional>
 #include <utility>
 
+#include <absl/strings/str_join.h>
+
 #include "proto/base/encoding.h"
 
 namespace kimberlite {
@@ -31,15 +33,15 @@ std::optional<std::uint64_t> parse_size(std::string_view line) {
 }
 
 std::string names_of_missing(const ValidatorSet& validators, const std::vector<std::size_t>& signers) {
-  std::string names;
+  std::vector<std::string> names;
   for (std::size_t index = 0, next = 0; index < validators.size(); ++index) {
     if (next < signers.size() && signers[next] == index) {
       ++next;
       continue;
     }
-    names.append(names.empty() ? "" : ", ").append(validators[index].participant);
+    names.emplace_back(validators[index].participant);
   }
-  return names;
+  return absl::StrJoin(names, ", ");
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "proto/forms.h"
 
+#include <absl/strings/str_join.h>
 #include <google/protobuf/message.h>
 
 #include <algorithm>
@@ -174,8 +175,7 @@ Fault check_text(const FieldCheck& check, const std::string& value, bool optiona
   const v1::FieldOption& option = *check.option;
   if (!option.choices().empty()) {
     if (std::ranges::find(option.choices(), value) != option.choices().end()) return {};
-    std::string choices;
-    for (const std::string& choice : option.choices()) choices.append(choices.empty() ? "" : ", ").append(choice);
+    const std::string choices = absl::StrJoin(option.choices(), ", ");
     return fault(Reason::FIELD_OUT_OF_RANGE,
                  value.empty() ? "not set: one of " + choices : quoted_excerpt(value) + " is none of " + choices);
   }
@@ -258,10 +258,10 @@ Fault check_message(const Message& message) {
     Fault found = check_field(message, *check);
     if (!found) continue;
     if (is_missing(found)) {
-      std::string others;
+      std::vector<std::string> others;
       for (auto other = check + 1; other != checks.end(); ++other)
-        if (is_missing(check_field(message, *other))) others += (others.empty() ? "" : ", ") + other->field->name();
-      if (!others.empty()) found->message += "; nor are " + others;
+        if (is_missing(check_field(message, *other))) others.push_back(other->field->name());
+      if (!others.empty()) found->message += "; nor are " + absl::StrJoin(others, ", ");
     }
     found->field.insert(0, check->field->name());
     return found;

@@ -1,5 +1,6 @@
 #include "proto/parameters.h"
 
+#include <absl/strings/str_join.h>
 #include <google/protobuf/message.h>
 
 #include <algorithm>
@@ -55,9 +56,9 @@ std::uint32_t parameter_since(std::string_view name) {
 Result<void> set_parameter(v1::Parameters& parameters, std::string_view name, std::int64_t value) {
   const auto range = std::ranges::find(kRanges, name, &ParameterRange::name);
   if (range == kRanges.end()) {
-    std::string names;
-    for (const ParameterRange& known : kRanges) names.append(names.empty() ? "" : ", ").append(known.name);
-    return fail(Reason::FIELD_OUT_OF_RANGE, "parameter", "the parameters are " + names);
+    std::vector<std::string> names;
+    for (const ParameterRange& known : kRanges) names.emplace_back(known.name);
+    return fail(Reason::FIELD_OUT_OF_RANGE, "parameter", "the parameters are " + absl::StrJoin(names, ", "));
   }
   if (value < range->least || value > range->most)
     return fail(Reason::FIELD_OUT_OF_RANGE, "value",

@@ -1,6 +1,7 @@
 // audit, mirror: verify a whole log from genesis on, from a node or from a copied folder. log-keys, log-policy: what
 // other programs need to follow it.
 #include <absl/strings/ascii.h>
+#include <absl/strings/str_join.h>
 
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
@@ -152,12 +153,11 @@ void print_text(const Context& context, const GenesisDocument& genesis, const Au
   FieldList fields;
   fields.add("network", genesis.genesis->network_name());
   fields.add("chain id", genesis.chain_id.hex());
-  std::string signers;
-  for (const auto& signer : report.signers) signers += (signers.empty() ? "" : ", ") + signer;
-  std::string certificates;
+  const std::string signers = absl::StrJoin(report.signers, ", ");
+  std::vector<std::string> certificates;
   std::uint64_t total = 0;
   for (const auto& [state, count] : report.certificates) {
-    certificates += (certificates.empty() ? "" : ", ") + grouped(count) + " " + state;
+    certificates.push_back(grouped(count) + " " + state);
     total += count;
   }
   fields.add("source", source);
@@ -172,7 +172,7 @@ void print_text(const Context& context, const GenesisDocument& genesis, const Au
                            ? "none"
                            : grouped(report.blocks) + ": every record, to " + format_time(report.last_block_time_ms));
   fields.add("state root", report.state_root.hex());
-  fields.add("certificates", total == 0 ? "none" : grouped(total) + ": " + certificates);
+  fields.add("certificates", total == 0 ? "none" : grouped(total) + ": " + absl::StrJoin(certificates, ", "));
   fields.add("rate", grouped(static_cast<std::uint64_t>(progress.rate())) + " leaves a second");
   fields.print(context.out);
   context.out << "\nEverything holds, from genesis to the checkpoint.\n";

@@ -192,11 +192,11 @@ constexpr std::string_view kDecision = "--decision";
 
 void require_without_offer(const EventVerb& verb, const EventArguments& arguments) {
   if (verb.event->name != kWithOffer || !arguments.offer.empty()) return;
-  std::string missing;
+  std::vector<std::string> missing;
   for (const EventOption& option : verb.options)
     if (option.required && !is_motion(option) && arguments.texts.at(option.flag).empty())
-      missing += (missing.empty() ? "" : ", ") + option.flag;
-  if (!missing.empty()) throw CLI::RequiredError(missing);
+      missing.push_back(option.flag);
+  if (!missing.empty()) throw CLI::RequiredError(absl::StrJoin(missing, ", "));
 }
 
 /// Where an event takes a motion in any case: the adopted one, or the one to open.

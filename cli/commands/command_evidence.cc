@@ -1,5 +1,6 @@
 // evidence: who signed two votes or two checkpoints that no honest validator signs, as the nodes keep it. That they are
 // that participant's is proven here, from the genesis document on. What is proven can be put on the ledger.
+#include <absl/strings/str_join.h>
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json.hpp>
@@ -86,12 +87,6 @@ struct Kept {
   std::string ledger;  ///< with --report, of one pair a key: since when the ledger has it
 };
 
-std::string joined(const std::vector<std::string>& names) {
-  std::string text;
-  for (const auto& name : names) text += (text.empty() ? "" : " ") + name;
-  return text;
-}
-
 /// What the nodes of a home keep.
 struct Gathered {
   std::map<std::string, Kept> pairs;  ///< by their bytes
@@ -164,7 +159,7 @@ void print_table(const Context& context, const Gathered& all, std::size_t nodes)
   for (const auto& [bytes, kept] : all.pairs) {
     const Words words = words_of(kept.pair);
     table.add({kept.pair.participant(), words.epoch, words.view, words.first, words.second,
-               kept.fault.empty() ? "yes" : "NO: " + kept.fault, joined(kept.nodes)});
+               kept.fault.empty() ? "yes" : "NO: " + kept.fault, absl::StrJoin(kept.nodes, " ")});
   }
   table.print(context.out);
   if (all.unproven < all.pairs.size()) {
@@ -191,7 +186,7 @@ void print_json(const Context& context, const Gathered& all) {
                                 {"second", words.second},
                                 {"proven", kept.fault.empty()},
                                 {"fault", kept.fault},
-                                {"kept_by", joined(kept.nodes)},
+                                {"kept_by", absl::StrJoin(kept.nodes, " ")},
                                 {"ledger", kept.ledger},
                                 {"pair", to_hex(bytes)}});
   }

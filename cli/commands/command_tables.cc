@@ -1,6 +1,7 @@
 // today, trace, history, trade, summary, odd, ask: questions to the tables that a node keeps, or that an audit wrote.
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -129,10 +130,10 @@ void print_root_key_uses(const Context& context, const TableOptions& options) {
       context, {.table = "root_key_uses", .conditions = {{"participant", options.subject}}, .sums = "action"},
       options.file);
   if (!uses || uses->rows.empty()) return;
-  std::string signed_by_it;
-  for (const auto& use : uses->rows)
-    absl::StrAppend(&signed_by_it, signed_by_it.empty() ? "" : ", ", use.at(1).text, " ", printable(use.at(0).text));
-  context.out << "\nIn the last 30 days the root key of " << options.subject << " signed " << signed_by_it
+  std::vector<std::string> counts;
+  for (const auto& use : uses->rows) counts.push_back(use.at(1).text + " " + printable(use.at(0).text));
+  context.out << "\nIn the last 30 days the root key of " << options.subject << " signed "
+              << absl::StrJoin(counts, ", ")
               << ".\nWas it you each time? kimberlite ask root_key_uses participant=" << options.subject << '\n';
 }
 

@@ -1,6 +1,7 @@
 // Completion scripts: see completion.h.
 #include "cli/commands/completion.h"
 
+#include <absl/strings/str_join.h>
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <string_view>
@@ -30,9 +31,9 @@ void collect(const CLI::App& app, const std::string& path, std::vector<Node>& no
 }
 
 std::string commands_of(const Node& node) {
-  std::string words;
-  for (const CLI::App* command : node.commands) words += (words.empty() ? "" : " ") + command->get_name();
-  return words;
+  std::vector<std::string> words;
+  for (const CLI::App* command : node.commands) words.push_back(command->get_name());
+  return absl::StrJoin(words, " ");
 }
 
 std::string options_of(const Node& node, const Node& root) {

@@ -5,6 +5,8 @@
 #include <string_view>
 #include <utility>
 
+#include <absl/strings/str_join.h>
+
 #include "cli/event/event_verbs.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/text/message_json.h"
@@ -71,10 +73,9 @@ std::string value_of(const FieldDescriptor& field);
 
 /// The parts of an entry of a list: "710231:8.00:1200.00".
 std::string entry_of(const google::protobuf::Descriptor& type) {
-  std::string entry;
-  for (int index = 0; index < type.field_count(); ++index)
-    entry += (index == 0 ? "" : ":") + value_of(*type.field(index));
-  return entry;
+  std::vector<std::string> entry;
+  for (int index = 0; index < type.field_count(); ++index) entry.push_back(value_of(*type.field(index)));
+  return absl::StrJoin(entry, ":");
 }
 
 /// What the help gives as an example: "a quarter that is over, such as 2007Q1". Empty if it gives none.

@@ -3,6 +3,7 @@
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
 
+#include <absl/strings/str_join.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <utility>
@@ -55,14 +56,15 @@ Result<std::string> words_of(std::string_view payload, const std::optional<Diges
   // The page has the chain id from its node.
   if (chain_id && envelope.chain_id() != chain_id->view())
     return fail(Reason::WRONG_NETWORK, "envelope", "this node serves another network than the home is for");
-  std::string words;
+  std::vector<std::string> words;
   for (const v1::Event& event : envelope.events()) {
     const auto content = open_event(event);
     if (!content) return unknown();
-    words += (words.empty() ? "" : ", ") + std::string(content->kind->name);
-    if (const std::string number = event_certificate_number(event); !number.empty()) words += " " + printable(number);
+    words.emplace_back(content->kind->name);
+    if (const std::string number = event_certificate_number(event); !number.empty())
+      words.back() += " " + printable(number);
   }
-  return words;
+  return absl::StrJoin(words, ", ");
 }
 
 }  // namespace

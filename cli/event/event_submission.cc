@@ -4,6 +4,8 @@
 #include <chrono>
 #include <filesystem>
 
+#include <absl/strings/str_join.h>
+
 #include "cli/event/admission_offer.h"
 #include "cli/event/agreement.h"
 #include "cli/event/long_wait.h"
@@ -138,8 +140,7 @@ Result<void> EventSubmission::learn_ledger_time() {
 
 /// Who lacks a key mostly holds those of another party.
 Error EventSubmission::whose_key(const std::string& party, Error missing) const {
-  std::string held;
-  for (const std::string& other : wallet_.parties()) held += (held.empty() ? "" : ", ") + other;
+  const std::string held = absl::StrJoin(wallet_.parties(), ", ");
   if (!held.empty() && !wallet_.holds(party))
     missing.message += "; this is " + party + "'s to sign, and the home holds keys of " + held;
   return missing;

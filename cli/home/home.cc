@@ -1,6 +1,7 @@
 // The client's configuration: see home.h.
 #include "cli/home/home.h"
 
+#include <absl/strings/str_join.h>
 #include <toml++/toml.h>
 
 #include <algorithm>
@@ -19,14 +20,14 @@ namespace {
 /// Collects every fault of the file before giving up.
 class Faults {
  public:
-  void add(const std::string& key, const std::string& what) { text_ += (text_.empty() ? "" : "; ") + key + " " + what; }
-  [[nodiscard]] bool any() const { return !text_.empty(); }
+  void add(const std::string& key, const std::string& what) { messages_.push_back(key + " " + what); }
+  [[nodiscard]] bool any() const { return !messages_.empty(); }
   [[nodiscard]] std::unexpected<Error> failure(const std::string& file) const {
-    return fail(Reason::BAD_CONFIGURATION, file, text_);
+    return fail(Reason::BAD_CONFIGURATION, file, absl::StrJoin(messages_, "; "));
   }
 
  private:
-  std::string text_;
+  std::vector<std::string> messages_;
 };
 
 /// HOST:PORT in its one form; gRPC takes other kinds of addresses as well.

@@ -4,6 +4,8 @@
 #include <ranges>
 #include <utility>
 
+#include <absl/strings/str_join.h>
+
 #include "cli/terminal/table.h"
 
 namespace kimberlite::cli {
@@ -63,9 +65,9 @@ void print_doubts(const std::vector<LineResult>& doubtful, std::ostream& out) {
   out << "\nLook at these lines once more:\n";
   Table table({">line", "event", "number", "what looks odd"});
   for (const LineResult& result : doubtful | std::views::take(kLinesShown)) {
-    std::string texts;
-    for (const guidance::Doubt& doubt : result.doubts) texts += (texts.empty() ? "" : " ") + doubt.text;
-    table.add({std::to_string(result.line), result.action, result.subject, texts});
+    std::vector<std::string> texts;
+    for (const guidance::Doubt& doubt : result.doubts) texts.push_back(doubt.text);
+    table.add({std::to_string(result.line), result.action, result.subject, absl::StrJoin(texts, " ")});
   }
   table.print(out);
   tell_rest(doubtful.size(), out);

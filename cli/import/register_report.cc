@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include <absl/strings/str_join.h>
+
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/doubts.h"
@@ -50,14 +52,13 @@ void print_left_out(const std::vector<registers::LeftOut>& left_out, std::ostrea
                                                            {"number", "with nothing but a certificate's number"}};
   std::map<std::string_view, std::vector<std::uint64_t>> lines;
   for (const auto& [line, why] : left_out) lines[why].push_back(line);
-  std::string text;
+  std::vector<std::string> groups;
   for (const auto& [why, these] : lines) {
-    text += (text.empty() ? "" : "; ") + grouped(these.size()) + " " + std::string(words.at(why)) + " (line ";
-    for (std::size_t at = 0; at < std::min(these.size(), kRowsShown); ++at)
-      text += (at == 0 ? "" : ", ") + std::to_string(these[at]);
-    text += these.size() > kRowsShown ? ", ...)" : ")";
+    const std::span shown(these.data(), std::min(these.size(), kRowsShown));
+    groups.push_back(grouped(these.size()) + " " + std::string(words.at(why)) + " (line " + absl::StrJoin(shown, ", ") +
+                     (these.size() > kRowsShown ? ", ...)" : ")"));
   }
-  if (!text.empty()) out << "Rows that are left out: " << text << '\n';
+  if (!groups.empty()) out << "Rows that are left out: " << absl::StrJoin(groups, "; ") << '\n';
 }
 
 }  // namespace

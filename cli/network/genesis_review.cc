@@ -4,6 +4,8 @@
 #include <string>
 #include <utility>
 
+#include <absl/strings/str_join.h>
+
 #include "cli/network/founding.h"
 #include "cli/network/network_template.h"
 #include "cli/terminal/table.h"
@@ -96,10 +98,9 @@ void print_marked_fields(const v1::Genesis& genesis, const std::vector<FieldDiff
 std::string read_out(const Digest& chain_id) {
   constexpr std::size_t kDigitsAtOnce = 4;
   const std::string digits = chain_id.hex();
-  std::string text;
-  for (std::size_t at = 0; at < digits.size(); at += kDigitsAtOnce)
-    text += (text.empty() ? "" : " ") + digits.substr(at, kDigitsAtOnce);
-  return text;
+  std::vector<std::string> text;
+  for (std::size_t at = 0; at < digits.size(); at += kDigitsAtOnce) text.push_back(digits.substr(at, kDigitsAtOnce));
+  return absl::StrJoin(text, " ");
 }
 
 void print_genesis_summary(const v1::Genesis& genesis, std::ostream& out) {
@@ -114,14 +115,14 @@ void print_genesis_summary(const v1::Genesis& genesis, std::ostream& out) {
   out << '\n';
   Table table({"code", "name", "role", ">states", "node", "offices", ">traders", ">stock ct", "root key"});
   for (const auto& participant : genesis.participants()) {
-    std::string offices;
-    for (const auto& body : participant.bodies()) offices += (offices.empty() ? "" : " ") + body.holder();
+    std::vector<std::string> offices;
+    for (const auto& body : participant.bodies()) offices.push_back(body.holder());
     std::int64_t stock = 0;
     for (const auto& lot : genesis.lots())
       if (lot.holder() == participant.code()) stock += lot.weight_centicarats();
     const auto root = PublicKey::from_bytes(participant.root_key());
     table.add({participant.code(), participant.name(), participant.role(), std::to_string(participant.member_states()),
-               participant.node_address(), offices, std::to_string(participant.traders_size()),
+               participant.node_address(), absl::StrJoin(offices, " "), std::to_string(participant.traders_size()),
                format_hundredths(stock), root ? root->hex() : ""});
   }
   table.print(out);

@@ -1,5 +1,6 @@
 #include "cli/terminal/message_fields.h"
 
+#include <absl/strings/str_join.h>
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
 #include <google/protobuf/unknown_field_set.h>
@@ -98,11 +99,11 @@ void flatten_into(const json::value& value, const std::string& path, const std::
 std::string entry_summary(const json::value& entry) {
   std::vector<FlatField> fields;
   flatten_into(entry, "", "", fields);
-  std::string text;
+  std::vector<std::string> pairs;
   for (const FlatField& field : fields)
     if (field.value != kNotSetText && field.value != kNoEntryText && field.value != "0")
-      text.append(text.empty() ? "" : ", ").append(field.path).append("=").append(field.value);
-  return text;
+      pairs.push_back(field.path + "=" + field.value);
+  return absl::StrJoin(pairs, ", ");
 }
 
 void compare_entries(const json::array& actual, json::array unmatched, const std::string& path,

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <absl/strings/str_join.h>
+
 #include "proto/base/assert.h"
 #include "proto/base/printable.h"
 
@@ -52,10 +54,10 @@ void Table::print(std::ostream& out) const {
     widths.push_back(width);
   }
   const auto print_cells = [&](const std::vector<std::string>& cells) {
-    std::string line;
+    std::vector<std::string> line;
     for (std::size_t column = 0; column < cells.size(); ++column)
-      line += (column == 0 ? "" : "  ") + padded(cells[column], widths[column], right_[column]);
-    print_line(out, std::move(line));
+      line.push_back(padded(cells[column], widths[column], right_[column]));
+    print_line(out, absl::StrJoin(line, "  "));
   };
   print_cells(headers_);
   for (const auto& row : rows_) print_cells(row);

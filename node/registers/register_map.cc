@@ -1,5 +1,6 @@
 #include "node/registers/register_map.h"
 
+#include <absl/strings/str_join.h>
 #include <toml++/toml.h>
 
 #include <algorithm>
@@ -68,9 +69,9 @@ std::string answer_line(const Question& question) {
 std::string faults_of(const RegisterMap& map) {
   const EventKind* event = event_kind_named(map.event);
   if (event == nullptr) return "event is none: see `kimberlite help events`";
-  std::string faults;
+  std::vector<std::string> faults;
   const auto fault = [&](std::string_view part, const std::string& name, const std::string& what) {
-    faults.append(faults.empty() ? "" : "; ").append(part).append(".\"").append(name).append("\": ").append(what);
+    faults.push_back(std::string(part) + ".\"" + name + "\": " + what);
   };
   const std::set<std::string> keys = keys_of(*event);
   std::set<std::string> taken;
@@ -88,7 +89,7 @@ std::string faults_of(const RegisterMap& map) {
       fault("notation", name, "write 1234.56, 1234,56, 31/12/2026 or 12/31/2026");
   for (const auto& [name, meaning] : map.empty)
     if (meaning != "above" && meaning != "none") fault("empty", name, "write above or none");
-  return faults;
+  return absl::StrJoin(faults, "; ");
 }
 
 }  // namespace
@@ -152,29 +153,24 @@ Result<RegisterMap> parse_register_map(std::string_view toml_text, const std::st
   }
   RegisterMap map;
   map.event = table["event"].value_or(std::string());
-  std::string faults;
+  std::vector<std::string> faults;
   const auto read = [&](std::string_view part, bool needed, const auto& take) {
     const toml::table* entries = table[part].as_table();
-    if (entries == nullptr && (needed || table.contains(part)))
-      faults.append(faults.empty() ? "" : "; ").append(part).append(" must be a table");
+    if (entries == nullptr && (needed || table.contains(part))) faults.emplace_back(part).append(" must be a table");
     if (entries == nullptr) return;
     for (const auto& [key, value] : *entries)
       if (const auto text = value.template value<std::string>())
         take(std::string(key.str()), *text);
       else
-        faults.append(faults.empty() ? "" : "; ")
-            .append(part)
-            .append(".\"")
-            .append(key.str())
-            .append("\" must be text in quotes");
+        faults.emplace_back(part).append(".\"").append(key.str()).append("\" must be text in quotes");
   };
   read("columns", true, [&](const std::string& name, const std::string& key) { map.columns.emplace_back(name, key); });
   for (const auto& [part, answers] : kAnswerParts) {
     auto& into = map.*answers;
     read(part, part == "default", [&](const std::string& name, const std::string& value) { into[name] = value; });
   }
-  if (const std::string wrong = faults_of(map); !wrong.empty()) faults.append(faults.empty() ? "" : "; ").append(wrong);
-  if (!faults.empty()) return fail(Reason::BAD_CONFIGURATION, file, faults);
+  if (const std::string wrong = faults_of(map); !wrong.empty()) faults.push_back(wrong);
+  if (!faults.empty()) return fail(Reason::BAD_CONFIGURATION, file, absl::StrJoin(faults, "; "));
   return map;
 }
 

@@ -9,6 +9,8 @@
 #include <string_view>
 #include <utility>
 
+#include <absl/strings/str_join.h>
+
 #include "node/tables/message_table.h"
 #include "node/tables/schema_tables.h"
 #include "proto/base/civil_time.h"
@@ -60,9 +62,7 @@ Holds holds_of(const std::string& name, const FieldDescriptor* field, std::strin
 }
 
 std::string listed(const auto& names) {
-  std::string text;
-  for (const auto& name : names) text += (text.empty() ? "" : ", ") + std::string(name);
-  return text;
+  return absl::StrJoin(names, ", ", absl::StreamFormatter());
 }
 
 Result<std::vector<std::string>> tables_of(Database& database) {

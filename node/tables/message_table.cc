@@ -1,6 +1,7 @@
 #include "node/tables/message_table.h"
 
 #include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
 #include <google/protobuf/message.h>
 
 #include <cstddef>
@@ -126,32 +127,32 @@ std::vector<MessageTable> tables_of(const Descriptor& type, const std::string& n
 }
 
 std::string create_statement(const MessageTable& table) {
-  std::string columns;
-  std::string keys;
+  std::vector<std::string> columns;
+  std::vector<std::string> keys;
   const auto add = [&](const std::string& name, std::string_view type) {
-    columns += (columns.empty() ? "" : ", ") + ("\"" + name + "\" ") + std::string(type);
+    columns.push_back("\"" + name + "\" " + std::string(type));
   };
   for (const std::string& key : table.keys) {
     add(key, key == "key" ? "TEXT" : "INTEGER");
-    keys += (keys.empty() ? "\"" : ", \"") + key + "\"";
+    keys.push_back("\"" + key + "\"");
   }
   // Files of releases that wrote 0 for a missing number lack the word NULL, and are filled anew.
   for (const Column& column : table.columns)
     add(column.name, is_text(column) ? "TEXT" : is_optional_number(column) ? "INTEGER NULL" : "INTEGER");
-  return "CREATE TABLE \"" + table.name + "\" (" + columns + ", PRIMARY KEY (" + keys + ")) WITHOUT ROWID";
+  return "CREATE TABLE \"" + table.name + "\" (" + absl::StrJoin(columns, ", ") + ", PRIMARY KEY (" +
+         absl::StrJoin(keys, ", ") + ")) WITHOUT ROWID";
 }
 
 // A row that comes again is changed and not replaced, and only if it is another one. Triggers then see what it was, and
 // nothing is written of the many lists that stayed as they were.
 std::string insert_statement(const MessageTable& table) {
-  std::string names;
-  std::string values;
+  std::vector<std::string> names;
+  std::vector<std::string> values;
   for (const std::string& name : names_of(table)) {
-    names += (names.empty() ? "\"" : ", \"") + name + "\"";
-    values += values.empty() ? "?" : ", ?";
+    names.push_back("\"" + name + "\"");
+    values.emplace_back("?");
   }
-  std::string keys;
-  for (const std::string& key : table.keys) keys += (keys.empty() ? "" : ", ") + key;
+
   std::string changes;
   std::string differs;
   for (const Column& column : table.columns) {
@@ -159,7 +160,8 @@ std::string insert_statement(const MessageTable& table) {
     absl::StrAppend(&changes, changes.empty() ? "UPDATE SET " : ", ", name, " = excluded.", name);
     absl::StrAppend(&differs, differs.empty() ? " WHERE " : " OR ", name, " IS NOT excluded.", name);
   }
-  return "INSERT INTO \"" + table.name + "\" (" + names + ") VALUES (" + values + ") ON CONFLICT (" + keys + ") DO " +
+  return "INSERT INTO \"" + table.name + "\" (" + absl::StrJoin(names, ", ") + ") VALUES (" +
+         absl::StrJoin(values, ", ") + ") ON CONFLICT (" + absl::StrJoin(table.keys, ", ") + ") DO " +
          (changes.empty() ? "NOTHING" : changes + differs);
 }
 

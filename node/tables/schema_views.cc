@@ -1,5 +1,7 @@
 #include "node/tables/schema_views.h"
 
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
 #include <google/protobuf/descriptor.h>
 
 #include <initializer_list>
@@ -114,18 +116,17 @@ std::string review_terms() {
 
 /// Changes by motion stand in the order in which they were decided. The last that has begun holds, as for the rules.
 std::string parameters_now() {
-  std::string columns;
+  std::vector<std::string> columns;
   const google::protobuf::Descriptor& parameters = *v1::Parameters::descriptor();
   for (int index = 0; index < parameters.field_count(); ++index) {
     const std::string& name = parameters.field(index)->name();
-    columns.append(index == 0 ? "" : ",\n").append("  coalesce((SELECT value FROM begun WHERE parameter = '");
-    columns.append(name).append("' ORDER BY entry DESC LIMIT 1), parameters_").append(name);
-    columns.append(") AS ").append(name);
+    columns.push_back(absl::StrCat("  coalesce((SELECT value FROM begun WHERE parameter = '", name,
+                                   "' ORDER BY entry DESC LIMIT 1), parameters_", name, ") AS ", name));
   }
   return "CREATE VIEW parameters_now AS\n"
          "WITH begun AS (SELECT c.* FROM network_parameter_changes c, tables "
          "WHERE julianday(\"from\") <= julianday(tables.clock))\nSELECT\n" +
-         columns + "\nFROM network;";
+         absl::StrJoin(columns, ",\n") + "\nFROM network;";
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "proto/text/event_json.h"
 
+#include <absl/strings/str_join.h>
 #include <google/protobuf/message.h>
 
 #include <algorithm>
@@ -43,16 +44,16 @@ std::string typed_field(std::string_view path) {
   };
   const auto kind = std::ranges::find(event_kinds(), next_step(), &EventKind::path);
   if (kind == event_kinds().end()) return std::string(path);
-  std::string typed;
+  std::vector<std::string> typed;
   for (const google::protobuf::Descriptor* type = kind->type; !rest.empty() && type != nullptr;) {
     const std::string_view step = next_step();
     const std::string_view name = step.substr(0, step.find('['));
     const auto* field = type->FindFieldByName(std::string(name));
     if (field == nullptr) return std::string(path);
-    typed += (typed.empty() ? "" : ".") + json_name(*field) + std::string(step.substr(name.size()));
+    typed.push_back(json_name(*field) + std::string(step.substr(name.size())));
     type = field->message_type();
   }
-  return typed;
+  return absl::StrJoin(typed, ".");
 }
 
 std::string trader_pseudonym(std::string_view name) {

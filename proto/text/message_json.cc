@@ -1,6 +1,7 @@
 // Protobuf <-> JSON by reflection: see message_json.h.
 #include "proto/text/message_json.h"
 
+#include <absl/strings/str_join.h>
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
 
@@ -222,17 +223,12 @@ Result<void> set_text(const boost::json::value& value, const FieldDescriptor& fi
   return {};
 }
 
-/// "a, b, c".
-void list(std::string& names, const std::string& name) {
-  names.append(names.empty() ? "" : ", ").append(name);
-}
-
 /// All but the one that stands for none.
 std::string names_of_values(const EnumDescriptor& type) {
-  std::string names;
+  std::vector<std::string> names;
   for (int index = 0; index < type.value_count(); ++index)
-    if (type.value(index)->number() != 0) list(names, value_name(*type.value(index)));
-  return names;
+    if (type.value(index)->number() != 0) names.push_back(value_name(*type.value(index)));
+  return absl::StrJoin(names, ", ");
 }
 
 Result<void> set_enum(const boost::json::value& value, const FieldDescriptor& field, Message& message,
@@ -312,9 +308,9 @@ Result<void> set_value(const boost::json::value& value, const FieldDescriptor& f
 }
 
 std::string names_of_fields(const google::protobuf::Descriptor& type) {
-  std::string names;
-  for (int index = 0; index < type.field_count(); ++index) list(names, json_name(*type.field(index)));
-  return names.empty() ? "none" : names;
+  std::vector<std::string> names;
+  for (int index = 0; index < type.field_count(); ++index) names.push_back(json_name(*type.field(index)));
+  return names.empty() ? "none" : absl::StrJoin(names, ", ");
 }
 
 /// What a field's value looks like, of a list what each of its values does.
@@ -428,17 +424,18 @@ Result<boost::json::value> entry_from_text(const FieldDescriptor& field, std::st
   if (field.message_type() == nullptr) return boost::json::value(trimmed(text));
   const auto& type = *field.message_type();
   boost::json::object object;
-  std::string form;
+  std::vector<std::string> form;
   std::string_view rest = text;
   for (int index = 0; index < type.field_count(); ++index) {
     const FieldDescriptor& part = *type.field(index);
-    form += (index == 0 ? "" : ":") + upper(part.has_json_name() ? part.name() : json_name(part));
+    form.push_back(upper(part.has_json_name() ? part.name() : json_name(part)));
     const std::string_view value = rest.substr(0, rest.find(':'));
     rest.remove_prefix(std::min(rest.size(), value.size() + 1));
     object[json_name(part)] = trimmed(value);
   }
   if (std::ranges::count(text, ':') + 1 != type.field_count())
-    return fail(Reason::BAD_REQUEST, json_name(field), "\"" + std::string(text) + "\" is not " + form);
+    return fail(Reason::BAD_REQUEST, json_name(field),
+                "\"" + std::string(text) + "\" is not " + absl::StrJoin(form, ":"));
   return object;
 }
 

@@ -10,6 +10,8 @@
 #include <utility>
 #include <vector>
 
+#include <absl/strings/str_join.h>
+
 #include "tests/bench/costs.h"
 #include "tests/bench/load.h"
 #include "tests/bench/studies.h"
@@ -35,10 +37,10 @@ void print_costs(const Costs& spent, double events, Text& text) {
   std::vector<std::pair<double, std::string>> threads;
   for (const auto& [purpose, us] : spent.by_thread_us) threads.emplace_back(us / events, purpose);
   std::ranges::sort(threads, std::greater());
-  std::string shares;
+  std::vector<std::string> shares;
   for (const auto& [us, purpose] : threads)
-    if (us >= 1) shares += (shares.empty() ? "" : ", ") + purpose + " " + std::to_string(std::lround(us));
-  text.line("                              by threads: %s", shares.c_str());
+    if (us >= 1) shares.push_back(purpose + " " + std::to_string(std::lround(us)));
+  text.line("                              by threads: %s", absl::StrJoin(shares, ", ").c_str());
 }
 
 /// What an event may cost four nodes together when more is offered than they can do, in Ed25519 verifications of one

@@ -4,6 +4,8 @@
 #include <string>
 #include <utility>
 
+#include <absl/strings/str_join.h>
+
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/controls/areas.h"
 #include "node/ledger/state_key.h"
@@ -81,8 +83,7 @@ Result<void> require_open_zone(const Context& context, std::string_view exporter
   TRY(require_area_open(context, exporter, zone));
   const auto measure = partial_export(context, exporter);
   if (!measure || std::ranges::find(measure->zones(), zone) != measure->zones().end()) return {};
-  std::string zones;
-  for (const std::string& open : measure->zones()) zones += concat({zones.empty() ? "" : ", ", open});
+  const std::string zones = absl::StrJoin(measure->zones(), ", ");
   return fail(Reason::ZONE_NOT_ALLOWED, "zone",
               concat({"under the measure ", measure->id(), " production of ", exporter, " leaves only from ",
                       zones.empty() ? "no zone" : zones, ", not from ", zone.empty() ? "an unnamed one" : zone}));

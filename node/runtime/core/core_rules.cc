@@ -3,6 +3,8 @@
 #include <string>
 #include <utility>
 
+#include <absl/strings/str_join.h>
+
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/rules.pb.h"
 #include "node/ledger/rules_number/rules_number.h"
@@ -29,12 +31,13 @@ std::vector<std::pair<std::string, std::uint32_t>> Core::rules_of_validators() c
 std::optional<ledger::Refusal> Core::refuse_early_rules(const OpenedEnvelope& envelope) const {
   const std::uint32_t begun = ledger::rules_begun_by(envelope.envelope());
   if (begun == 0) return std::nullopt;
-  std::string behind;
+  std::vector<std::string> behind;
   for (const auto& [participant, rules] : rules_of_validators())
-    if (rules < begun) behind += (behind.empty() ? "" : ", ") + participant;
+    if (rules < begun) behind.push_back(participant);
   if (behind.empty()) return std::nullopt;
-  return ledger::Refusal{Reason::NODES_NOT_READY, 0, "number",
-                         "these have not said that they know rules number " + std::to_string(begun) + ": " + behind};
+  return ledger::Refusal{
+      Reason::NODES_NOT_READY, 0, "number",
+      "these have not said that they know rules number " + std::to_string(begun) + ": " + absl::StrJoin(behind, ", ")};
 }
 
 // What needs newer rules must not stay in the pool, which is passed on to all peers: a release that knows no numbers

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <absl/strings/str_join.h>
+
 #include "consensus/messages.h"
 #include "kimberlite/v1/rescue.pb.h"
 #include "kimberlite/v1/state.pb.h"
@@ -25,11 +27,11 @@ v1::QuorumCertificate message_of(const consensus::QuorumCertificate& certificate
 /// Names the participants whose root keys signed two recoveries of one epoch.
 void log_double_signers(const ValidatorSet& voters, const consensus::QuorumCertificate& ours,
                         const consensus::QuorumCertificate& other) {
-  std::string both;
+  std::vector<std::string> both;
   for (const auto signer : other.validators)
-    if (std::ranges::find(ours.validators, signer) != ours.validators.end())
-      both += (both.empty() ? "" : " ") + voters[signer].participant;
-  log_event(Level::kError, "epoch_ended_twice", {{"epoch", other.epoch.value}, {"signed_both", both}});
+    if (std::ranges::find(ours.validators, signer) != ours.validators.end()) both.push_back(voters[signer].participant);
+  log_event(Level::kError, "epoch_ended_twice",
+            {{"epoch", other.epoch.value}, {"signed_both", absl::StrJoin(both, " ")}});
 }
 
 }  // namespace

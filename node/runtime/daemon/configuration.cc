@@ -1,5 +1,6 @@
 #include "node/runtime/daemon/configuration.h"
 
+#include <absl/strings/str_join.h>
 #include <toml++/toml.h>
 #include <algorithm>
 #include <fstream>
@@ -83,11 +84,8 @@ class Reader {
       fault(node, key, "expected a text that is not empty");
       return default_of(key);
     }
-    if (!allowed.empty() && !allowed.contains(*value)) {
-      std::string list;
-      for (const auto& item : allowed) list += (list.empty() ? "" : ", ") + item;
-      fault(node, key, "\"" + *value + "\" is not one of: " + list);
-    }
+    if (!allowed.empty() && !allowed.contains(*value))
+      fault(node, key, "\"" + *value + "\" is not one of: " + absl::StrJoin(allowed, ", "));
     return *value;
   }
 
@@ -218,10 +216,10 @@ class Reader {
   }
 
   [[nodiscard]] std::string faults() const {
-    std::string all;
+    std::vector<std::string> all;
     for (const auto& [line, message] : faults_)
-      all += (all.empty() ? "" : "\n") + (line == 0 ? std::string() : "line " + std::to_string(line) + ": ") + message;
-    return all;
+      all.push_back((line == 0 ? std::string() : "line " + std::to_string(line) + ": ") + message);
+    return absl::StrJoin(all, "\n");
   }
 
  private:

@@ -8,6 +8,8 @@
 #include <optional>
 #include <utility>
 
+#include <absl/strings/str_join.h>
+
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/proof.pb.h"
 #include "node/ledger/genesis_state.h"
@@ -74,9 +76,7 @@ class StoredBlocks {
 };
 
 std::string listed(const tables::LedgerTables::Names& names) {
-  std::string text;
-  for (const std::string& name : names) text += (text.empty() ? "" : " ") + name;
-  return text.empty() ? "all" : text;
+  return names.empty() ? "all" : absl::StrJoin(names, " ");
 }
 
 /// Missing or emptied.

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cstdio>
 
+#include <absl/strings/str_join.h>
+
 namespace kimberlite::bounds {
 namespace {
 
@@ -24,12 +26,12 @@ double mib(std::uint64_t bytes) {
 }
 
 std::string refused(const Sample& sample) {
-  std::string out;
+  std::vector<std::string> out;
   for (const auto& [reason, count] : sample.refused) {
     if (count <= 0) continue;
-    out += (out.empty() ? "" : ", ") + reason + " " + std::to_string(static_cast<std::uint64_t>(count));
+    out.push_back(reason + " " + std::to_string(static_cast<std::uint64_t>(count)));
   }
-  return out.empty() ? "-" : out;
+  return out.empty() ? "-" : absl::StrJoin(out, ", ");
 }
 
 /// How much a flood sent of what it may make the node hold, or that time was up before it was enough.

@@ -1,6 +1,7 @@
 // Which lines may overtake which. That real nodes take them so: tests/cluster/import_test.cc.
 #include "cli/import/line_order.h"
 
+#include <absl/strings/str_join.h>
 #include <gtest/gtest.h>
 
 #include "tests/world/events.h"
@@ -10,12 +11,12 @@ namespace {
 
 /// Begins all lines that can be; returns them with blanks between.
 std::string begin_all(LineOrder& order) {
-  std::string begun;
+  std::vector<std::string> begun;
   for (auto line = order.next(); line; line = order.next()) {
     order.begin(*line);
-    begun.append(begun.empty() ? "" : " ").append(std::to_string(*line));
+    begun.emplace_back(std::to_string(*line));
   }
-  return begun;
+  return absl::StrJoin(begun, " ");
 }
 
 TEST(LineOrder, LinesOfOneCertificateFollowOneAnother) {

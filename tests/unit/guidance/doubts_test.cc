@@ -1,6 +1,7 @@
 // What looks odd. That every way in says so: tests/cluster/guidance_test.cc.
 #include "node/guidance/doubts.h"
 
+#include <absl/strings/str_join.h>
 #include <gtest/gtest.h>
 
 #include "tests/world/ledger.h"
@@ -10,9 +11,9 @@ namespace {
 
 /// Names of the doubts, with blanks between.
 std::string names(const std::vector<Doubt>& doubts) {
-  std::string all;
-  for (const Doubt& doubt : doubts) all.append(all.empty() ? "" : " ").append(doubt.name);
-  return all;
+  std::vector<std::string> all;
+  for (const Doubt& doubt : doubts) all.emplace_back(doubt.name);
+  return absl::StrJoin(all, " ");
 }
 
 std::string doubts_of(const test::World& world, const test::Said& said, std::optional<Usual> usual = {}) {

@@ -1,5 +1,6 @@
 #include "golden.h"
 
+#include <absl/strings/str_join.h>
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
 
@@ -107,9 +108,7 @@ void fill(Message& message, int alternative, std::uint64_t seed) {
 }
 
 std::string line(const std::vector<std::string>& fields) {
-  std::string text;
-  for (const std::string& field : fields) text.append(text.empty() ? "" : "|").append(field);
-  return text + "\n";
+  return absl::StrJoin(fields, "|") + "\n";
 }
 
 // Vectors keep the name under which they were written: it is part of what is hashed.
