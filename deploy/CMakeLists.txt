@@ -1,8 +1,8 @@
-# What a machine needs to run a node without the source. `cmake --install` puts it under a prefix, package/build into a
-# Debian package.
+# Install rules for running a node without the source tree. `cmake --install` installs the files under a prefix, and
+# deploy/package/build puts them into a Debian package.
 include(GNUInstallDirs)
 
-# The manual pages and what shells complete are what the programs say of themselves.
+# The man pages and shell completions are generated from the programs' own output.
 set(texts "${CMAKE_CURRENT_BINARY_DIR}/texts")
 set(page "${CMAKE_CURRENT_SOURCE_DIR}/package/manual-page")
 file(MAKE_DIRECTORY "${texts}")
@@ -21,7 +21,8 @@ add_custom_command(OUTPUT "${texts}/changelog.gz"
   COMMAND gzip -9nc "${CMAKE_CURRENT_SOURCE_DIR}/package/changelog" > "${texts}/changelog.gz"
   DEPENDS package/changelog VERBATIM)
 
-# Documents lie elsewhere in the package than in the source, and so do what they link to.
+# The package lays out its documents differently from the source tree, so package/documents rewrites their links. Each
+# entry is SOURCE=INSTALLED.
 set(documents README.md=README.md deploy/OPERATE.md=OPERATE.md deploy/KEY_IS_GONE.md=KEY_IS_GONE.md
   node/api/HTTP.md=HTTP.md node/tables/README.md=TABLES.md proto/README.md=PROTOCOL.md proto/EVENTS.md=EVENTS.md
   deploy/connect/README.md=connect/README.md)

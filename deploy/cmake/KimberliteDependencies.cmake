@@ -1,4 +1,4 @@
-# Every library the project stands on, found once. Debian 12 package names are in deploy/packages.txt.
+# Finds all third-party libraries. Their Debian 12 package names are in deploy/packages.txt.
 find_package(Threads REQUIRED)
 find_package(OpenSSL 3 REQUIRED)
 find_package(Boost 1.81 REQUIRED)
@@ -25,11 +25,12 @@ if(KIMBERLITE_TESTS)
   find_package(rapidcheck CONFIG REQUIRED)
 endif()
 
-# Asio and Beast are compiled once, not by each source that includes them.
+# Compile Asio and Beast once as a library, rather than in every source file that includes them.
 file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/boost.cc" CONTENT
   "#include <boost/asio/impl/src.hpp>\n#include <boost/asio/ssl/impl/src.hpp>\n#include <boost/beast/src.hpp>\n")
 add_library(kimberlite_boost STATIC "${CMAKE_BINARY_DIR}/generated/boost.cc")
-set_target_properties(kimberlite_boost PROPERTIES UNITY_BUILD OFF)  # the linter leaves generated sources alone
+# Keep this file out of unity builds, so that the linter skips it as generated code.
+set_target_properties(kimberlite_boost PROPERTIES UNITY_BUILD OFF)
 target_compile_definitions(kimberlite_boost PUBLIC BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION)
 target_link_libraries(kimberlite_boost PUBLIC OpenSSL::SSL Threads::Threads)
 target_link_libraries(Boost::headers INTERFACE kimberlite_boost)

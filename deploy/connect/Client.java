@@ -1,9 +1,11 @@
-// A first program for the ledger: signs a certificate and sends it, reads its record, and follows the log up to it.
+// Example Kimberlite client: signs and submits a certificate, reads its record, and follows the log up to that event.
 //
-//     java Client.java NODE PARTY KEYFILE NUMBER   e.g. http://127.0.0.1:7300 BW keys/BW/body-BW-AUTHORITY.key BW-0000001
+//     java Client.java NODE PARTY KEYFILE NUMBER
 //
-// NODE may name several nodes, separated by commas. It takes a JDK of 17 or later alone.
-// The numbers of fields are those of the schema.
+// Example arguments: http://127.0.0.1:7300 BW keys/BW/body-BW-AUTHORITY.key BW-0000001
+//
+// NODE may list several nodes, separated by commas. Requires only JDK 17 or later. The field numbers below are those of
+// the protobuf schema.
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -34,7 +36,8 @@ class Client {
     return answer.body();
   }
 
-  /// What stands in a text behind others: enough of JSON for here. A larger program takes a library.
+  /// Returns the JSON scalar that follows `prefix` in `text`, or "0" if there is none. Use a JSON library in a real
+  /// client.
   static String after(String words, String text) {
     var found = Pattern.compile(words + "([^\\s\",}]+)").matcher(text);
     return found.find() ? found.group(1) : "0";
@@ -45,7 +48,8 @@ class Client {
     out.write((int) value);
   }
 
-  /// Protobuf: numbers of fields, each before its whole number, text, bytes or other message; none is 0.
+  /// Encodes a protobuf message. The arguments alternate between a field number and its value: a positive integer, a
+  /// string, bytes or an encoded message.
   static byte[] message(Object... fields) {
     var out = new ByteArrayOutputStream();
     for (int at = 0; at < fields.length; at += 2) {
@@ -71,7 +75,7 @@ class Client {
     return message(1, payload, 2, publicKey, 3, signature.sign());
   }
 
-  /// Returns the node's status, and makes an access token for that node, valid for ten minutes (access.proto).
+  /// Returns the node's status, and creates an access token for that node that is valid for ten minutes (access.proto).
   static String connect() throws Exception {
     pass = "";
     String status = ask("/v1/status", null, HttpResponse.BodyHandlers.ofString());
@@ -81,7 +85,7 @@ class Client {
     return status;
   }
 
-  /// Returns the result of the request. Goes on to the next node while there is no response, or the result is null.
+  /// Returns the result of `request`. Retries on the next node if there is no response or the result is null.
   static String retried(Callable<String> request) throws Exception {
     for (int tries = 0; tries < TRIES_MAX; tries++) {
       try {
@@ -116,31 +120,34 @@ class Client {
     byte[] chainId = HexFormat.of().parseHex(chain);
     long today = System.currentTimeMillis() / 86_400_000;
 
-    // CertificateIssue (event.proto): 8.00 carats for 1,200.00 US$ from PARTY's mines to India. Days count from 1970.
+    // Build a CertificateIssue (event.proto) that exports 8.00 carats worth US$ 1,200.00, mined by PARTY, to India.
+    // Dates are days since 1970-01-01.
     byte[] goods = message(1, "710231", 2, 800, 3, 120_000);
     byte[] certificate = message(1, number, 2, party + "-AUTHORITY", 3, "IN", 4, 1, 5, party, 6, 800, 7, 120_000, 8, 1,
         9, goods, 11, today, 12, today + 60, 13, party + "-TRADER-01", 14, "IN-TRADER-01");
-    // The nonce follows from the number. Who runs this again on the same day sends the same bytes, and they count once.
+    // Derive the nonce from the certificate number. A second run on the same day then sends identical bytes, which the
+    // ledger accepts only once.
     byte[] nonce = Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(number.getBytes()), 16);
     byte[] envelope = message(1, chainId, 2, party, 3, (today + 2) * 86_400_000, 4, nonce, 5, message(20, certificate));
-    // Sign once. After a lost response the ledger may hold the envelope, so only the same bytes are safe to send.
+    // Sign only once. If a response is lost, the ledger may already hold the envelope, so only the same bytes are safe
+    // to resend.
     byte[] signed = sign("kimberlite/v1/envelope-signature", envelope);
     String answer = retried(() -> submit(signed));
     System.out.print(answer);
     if (!answer.contains("\"outcome\":\"final\"")) System.exit(1);
     System.out.print(ask("/v1/record/certificate/" + number, null, text));
 
-    // A place in the log is the same at all nodes of a network, and means nothing in another network.
+    // Resume from the saved log index. An index is valid on every node of a network, but not on another network.
     var file = Path.of("log-place");
     String[] place = Files.exists(file) ? Files.readString(file).strip().split(" ") : new String[] {chain, "0"};
     if (!place[0].equals(chain)) throw new IllegalStateException("log-place is of another network");
     long sent = Long.parseLong(after("\"log_index\":", answer));
-    if (Long.parseLong(place[1]) > sent) System.exit(0); // read already
+    if (Long.parseLong(place[1]) > sent) System.exit(0);  // An earlier run has already read past this event.
     var log = ask("/v1/log?from=" + place[1], null, HttpResponse.BodyHandlers.ofLines());
     for (var line : (Iterable<String>) log.filter(each -> each.startsWith("data: "))::iterator) {
       System.out.println(line.substring(6));
       if (!line.contains("\"block\":")) continue;
-      // It closes the events before it: a program commits them together with its place.
+      // A block record follows its events. A real client commits those events and the next index in one transaction.
       long index = Long.parseLong(after("\"index\":", line));
       Files.writeString(file, chain + " " + (index + 1) + "\n");
       if (index > sent) System.exit(0);

@@ -1,10 +1,12 @@
 #!/usr/bin/env node
-// A first program for the ledger: signs a certificate and sends it, reads its record, and follows the log up to it.
+// Example Kimberlite client: signs and submits a certificate, reads its record, and follows the log up to that event.
 //
-//     client.mjs NODE PARTY KEYFILE NUMBER      e.g. http://127.0.0.1:7300 BW keys/BW/body-BW-AUTHORITY.key BW-0000001
+//     client.mjs NODE PARTY KEYFILE NUMBER
 //
-// NODE may name several nodes, separated by commas. It takes Node.js 18 alone. The numbers of fields are those of the
-// schema.
+// Example arguments: http://127.0.0.1:7300 BW keys/BW/body-BW-AUTHORITY.key BW-0000001
+//
+// NODE may list several nodes, separated by commas. Requires only Node.js 18 or later. The field numbers below are
+// those of the protobuf schema.
 import {createHash, createPrivateKey, createPublicKey, sign as signature} from 'node:crypto';
 import {existsSync, readFileSync, writeFileSync} from 'node:fs';
 
@@ -25,7 +27,8 @@ async function ask(path, body, signal) {
 const json = async (path, body) => (await ask(path, body, AbortSignal.timeout(60_000))).json();
 
 const varint = (value) => value < 128 ? [value] : [value % 128 + 128, ...varint(Math.floor(value / 128))];
-/// Protobuf: whole numbers, texts, bytes and other messages by the numbers of their fields; none is 0.
+/// Encodes a protobuf message from an object that maps field numbers to values: positive integers, strings, bytes or
+/// encoded messages.
 const message = (fields) => Buffer.concat(Object.entries(fields).flatMap(([number, value]) => {
   if (typeof value === 'number') return [Buffer.from([...varint(number * 8), ...varint(value)])];
   const bytes = Buffer.from(value);
@@ -34,7 +37,7 @@ const message = (fields) => Buffer.concat(Object.entries(fields).flatMap(([numbe
 const sign = (tag, payload) =>
     message({1: payload, 2: publicKey, 3: signature(null, Buffer.concat([Buffer.from(`${tag}\n`), payload]), key)});
 
-/// Returns the node's status, and makes an access token for that node, valid for ten minutes (access.proto).
+/// Returns the node's status, and creates an access token for that node that is valid for ten minutes (access.proto).
 async function connect() {
   delete headers.Authorization;
   const status = await json('/v1/status');
@@ -44,7 +47,7 @@ async function connect() {
   return status;
 }
 
-/// Returns the result of request(). Goes on to the next node while there is no response, or the result is undefined.
+/// Returns the result of request(). Retries on the next node if there is no response or the result is undefined.
 async function retried(request) {
   for (let tries = 0; tries < triesMax; tries++) {
     try {
@@ -69,7 +72,8 @@ async function submit(signed) {
 const status = await retried(connect);
 const chainId = Buffer.from(status.chain_id, 'hex');
 
-// CertificateIssue (event.proto): 8.00 carats for 1,200.00 US$ from PARTY's mines to India. Days count from 1970-01-01.
+// Build a CertificateIssue (event.proto) that exports 8.00 carats worth US$ 1,200.00, mined by PARTY, to India. Dates
+// are days since 1970-01-01.
 const today = Math.floor(Date.now() / 86_400_000);
 const goods = message({1: '710231', 2: 800, 3: 120_000});
 const certificate = message({
@@ -87,20 +91,22 @@ const certificate = message({
   13: `${party}-TRADER-01`,
   14: 'IN-TRADER-01'
 });
-// The nonce follows from the number. Who runs this again on the same day sends the same bytes, and they count once.
+// Derive the nonce from the certificate number. A second run on the same day then sends identical bytes, which the
+// ledger accepts only once.
 const nonce = createHash('sha256').update(number).digest().subarray(0, 16);
 const envelope = message({1: chainId, 2: party, 3: (today + 2) * 86_400_000, 4: nonce, 5: message({20: certificate})});
-// Sign once. After a lost response the ledger may hold the envelope, so only the same bytes are safe to send.
+// Sign only once. If a response is lost, the ledger may already hold the envelope, so only the same bytes are safe to
+// resend.
 const signed = sign('kimberlite/v1/envelope-signature', envelope);
 const answer = await retried(() => submit(signed));
 console.log(JSON.stringify(answer));
 if (answer.outcome !== 'final') process.exit(1);
 console.log(JSON.stringify(await json(`/v1/record/certificate/${number}`)));
 
-// A place in the log is the same at all nodes of a network, and means nothing in another network.
+// Resume from the saved log index. An index is valid on every node of a network, but not on another network.
 const [chain, from] = existsSync('log-place') ? readFileSync('log-place', 'utf8').split(/\s/) : [status.chain_id, 0];
 if (chain !== status.chain_id) throw new Error('log-place is of another network');
-if (from > (answer.log_index ?? 0)) process.exit();  // read already
+if (from > (answer.log_index ?? 0)) process.exit();  // An earlier run has already read past this event.
 const log = (await ask(`/v1/log?from=${from}`)).body.pipeThrough(new TextDecoderStream());
 let rest = '';
 for await (const piece of log) {
@@ -109,7 +115,7 @@ for await (const piece of log) {
   for (const leaf of lines.filter((line) => line.startsWith('data: ')).map((line) => JSON.parse(line.slice(6)))) {
     console.log(JSON.stringify(leaf));
     if (!leaf.block) continue;
-    // It closes the events before it: a program commits them together with its place.
+    // A block record follows its events. A real client commits those events and the next index in one transaction.
     writeFileSync('log-place', `${chain} ${leaf.index + 1}\n`);
     if (leaf.index > (answer.log_index ?? 0)) process.exit();
   }

@@ -66,16 +66,19 @@ def submit(signed):
 status = retried(connect)
 chain_id = bytes.fromhex(status["chain_id"])
 
-# CertificateIssue (event.proto): 8.00 carats for 1,200.00 US$ from PARTY's mines to India. Days count from 1970-01-01.
+# Build a CertificateIssue (event.proto) that exports 8.00 carats worth US$ 1,200.00, mined by PARTY, to India. Dates
+# are days since 1970-01-01.
 today = int(time.time()) // 86_400
 goods = message({1: "710231", 2: 800, 3: 120_000})
 certificate = message({
     1: number, 2: party + "-AUTHORITY", 3: "IN", 4: 1, 5: party, 6: 800, 7: 120_000, 8: 1, 9: goods, 11: today,
     12: today + 60, 13: party + "-TRADER-01", 14: "IN-TRADER-01"})
-# The nonce follows from the number. Who runs this again on the same day sends the same bytes, and they count once.
+# Derive the nonce from the certificate number. A second run on the same day then sends identical bytes, which the
+# ledger accepts only once.
 nonce = hashlib.sha256(number.encode()).digest()[:16]
 envelope = message({1: chain_id, 2: party, 3: (today + 2) * 86_400_000, 4: nonce, 5: message({20: certificate})})
-# Sign once. After a lost response the ledger may hold the envelope, so only the same bytes are safe to send.
+# Sign only once. If a response is lost, the ledger may already hold the envelope, so only the same bytes are safe to
+# resend.
 signed = sign("kimberlite/v1/envelope-signature", envelope)
 answer = retried(lambda: submit(signed))
 print(json.dumps(answer))
@@ -83,17 +86,18 @@ if answer["outcome"] != "final":
     sys.exit(1)
 print(json.dumps(json.load(ask("/v1/record/certificate/" + number))))
 
-# A place in the log is the same at all nodes of a network, and means nothing in another network.
+# Resume from the saved log index. An index is valid on every node of a network, but not on another network.
 place = open("log-place").read().split() if os.path.exists("log-place") else [status["chain_id"], "0"]
 if place[0] != status["chain_id"]:
     sys.exit("log-place is of another network")
 if int(place[1]) > answer.get("log_index", 0):
-    sys.exit()  # read already
+    sys.exit()  # An earlier run has already read past this event.
 for line in ask("/v1/log?from=" + place[1]):
     leaf = json.loads(line[6:]) if line.startswith(b"data: ") else {}
     if leaf:
         print(json.dumps(leaf))
-    if "block" in leaf:  # it closes the events before it: a program commits them together with its place
+    # A block record follows its events. A real client commits those events and the next index in one transaction.
+    if "block" in leaf:
         open("log-place", "w").write(f"{status['chain_id']} {leaf['index'] + 1}\n")
         if leaf["index"] > answer.get("log_index", 0):
             break

@@ -1,7 +1,8 @@
-# Building by preset. Sourced after common.sh.
+# Builds a CMake preset. Source this file after common.sh.
 
-# build PRESET [TARGET...]: configures build/PRESET when needed and builds the targets (none: everything).
-# On a terminal ninja shows its progress; else the output goes to build/PRESET.log and its end is shown on failure.
+# build PRESET [TARGET...]: configures build/PRESET if necessary and builds the targets (default: all). On a terminal,
+# ninja shows its progress. Otherwise the output goes to build/PRESET.log, and the errors are printed if the build
+# fails.
 build() {
   local preset=$1 log begin status=0
   shift

@@ -1,5 +1,5 @@
-# What every script of deploy/, tests/ and .ci/ shares: where the project is, how to talk, how to stop.
-# Sourced, not run. REQUIRES bash with `set -Eeuo pipefail`.
+# Helpers for the scripts in deploy/, tests/ and .ci/: the repository root, messages, timing and build parallelism.
+# Source this file from bash, after `set -Eeuo pipefail`.
 
 # shellcheck disable=SC2034
 KIMBERLITE_ROOT="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
@@ -8,24 +8,25 @@ say() { printf '%s\n' "$*"; }
 heading() { printf '\n== %s\n' "$*"; }
 warn() { printf 'warning: %s\n' "$*" >&2; }
 
-# die WHAT [REMEDY]
+# die MESSAGE [REMEDY]: prints an error and exits with status 1.
 die() {
   printf 'error: %s\n' "$1" >&2
   [ $# -lt 2 ] || printf '       %s\n' "$2" >&2
   exit 1
 }
 
-# Seconds since the epoch, and a span of seconds for people.
+# now_s prints the Unix time in seconds. span SECONDS formats a duration, such as "2 min 05 s".
 now_s() { date +%s; }
 span() {
   local seconds=$1
   if [ "$seconds" -lt 60 ]; then printf '%d s' "$seconds"; else printf '%d min %02d s' $((seconds / 60)) $((seconds % 60)); fi
 }
 
-# usage_of SCRIPT: the comment at the head of a script is its help text.
+# usage_of SCRIPT: prints the comment at the top of SCRIPT, which is its help text.
 usage_of() { awk 'NR > 1 { if (!/^#/) exit; sub(/^# ?/, ""); print }' "$1"; }
 
-# How many compilers at once: one a core, but never more than memory allows (1.5 GiB each, what the heaviest files take).
+# Prints the number of parallel compile jobs: KIMBERLITE_JOBS if set, otherwise one per core, limited by the available
+# memory (the largest files need 1.5 GiB each).
 build_jobs() {
   if [ -n "${KIMBERLITE_JOBS:-}" ]; then
     printf '%s' "$KIMBERLITE_JOBS"

@@ -1,15 +1,15 @@
-# Starting, watching and stopping the daemons of a network on this machine. Sourced after common.sh.
+# Starts, monitors and stops the daemons of a network on this machine. Source this file after common.sh.
 #
-# A network's folder is what `kimberlite network new --out DIR` writes. Beside each nodes/X/kimberlited.toml these
-# functions keep kimberlited.log and kimberlited.pid. A process is only ever signalled after /proc has confirmed that the
-# recorded number is still our daemon.
+# DIR is a folder that `kimberlite network new --out DIR` created. These functions write kimberlited.log and
+# kimberlited.pid next to each nodes/NODE/kimberlited.toml. Before they signal a process, they check in /proc that the
+# recorded PID still belongs to that node's daemon.
 
 KIMBERLITED="${KIMBERLITED:-$KIMBERLITE_ROOT/build/release/node/kimberlited}"
 KIMBERLITE_CLI="${KIMBERLITE_CLI:-$KIMBERLITE_ROOT/build/release/cli/kimberlite}"
 
 readonly KIMBERLITE_STOP_SECONDS=15
 
-# Names of the network's nodes, in the order of their ports.
+# node_names DIR: prints the names of the network's nodes, sorted by peer port.
 node_names() {
   local file
   for file in "$1"/nodes/*/kimberlited.toml; do
@@ -18,12 +18,12 @@ node_names() {
   done | sort -n | cut -d' ' -f2
 }
 
-# setting FILE KEY: the text value of a key that is unique in a node's file.
+# setting FILE KEY: prints the string value of KEY, which must be unique in the node's configuration FILE.
 setting() { sed -n "s/^$2 *= *\"\\(.*\\)\"\$/\\1/p" "$1" | head -n 1; }
 node_http() { setting "$1/nodes/$2/kimberlited.toml" http; }
 node_grpc() { setting "$1/nodes/$2/kimberlited.toml" grpc; }
 
-# node_pid DIR NODE: prints the number of the running daemon; fails when it does not run.
+# node_pid DIR NODE: prints the PID of the node's daemon. Fails if the daemon is not running.
 node_pid() {
   local file="$1/nodes/$2/kimberlited.pid" pid
   [ -f "$file" ] || return 1
@@ -35,13 +35,13 @@ node_pid() {
 start_node() {
   local dir=$1 node=$2 folder="$1/nodes/$2"
   node_pid "$dir" "$node" >/dev/null && return 0
-  # A session of its own: Ctrl-C reaches this script, which then stops the daemons in order.
+  # Run the daemon in its own session, so that Ctrl-C reaches only this script, which then stops the daemons cleanly.
   setsid "$KIMBERLITED" run --config "$folder/kimberlited.toml" >>"$folder/kimberlited.log" 2>&1 </dev/null &
   printf '%s\n' "$!" >"$folder/kimberlited.pid"
   disown
 }
 
-# signal_node DIR NODE SIGNAL
+# signal_node DIR NODE SIGNAL: signals the node's daemon. Fails if the daemon is not running.
 signal_node() {
   local pid
   pid=$(node_pid "$1" "$2") || return 1
@@ -50,10 +50,11 @@ signal_node() {
 
 http_get() { curl --silent --fail --max-time 5 --noproxy '*' "http://$1"; }
 
-# Whether the node says that it makes progress.
+# node_ready DIR NODE: succeeds if the node's /readyz reports that it is making progress.
 node_ready() { http_get "$(node_http "$1" "$2")/readyz" >/dev/null 2>&1; }
 
-# wait_ready DIR NODE SECONDS: fails with the end of the log when the daemon ends or does not get ready in time.
+# wait_ready DIR NODE SECONDS: waits until the node is ready. If the daemon exits or the wait times out, prints the end
+# of the node's log and exits the script.
 wait_ready() {
   local dir=$1 node=$2 until
   until=$(($(now_s) + $3))
@@ -81,7 +82,8 @@ show_logs() {
   for node in $(node_names "$1"); do show_log "$1" "$node"; done
 }
 
-# Fails if another program answers where the node would listen: it would be taken for the node.
+# check_addresses DIR NODE: exits with an error if another program listens on one of the node's addresses, because the
+# readiness check would mistake that program for the node.
 check_addresses() {
   local dir=$1 node=$2 file="$1/nodes/$2/kimberlited.toml" key address
   node_pid "$dir" "$node" >/dev/null && return 0
@@ -99,8 +101,8 @@ start_network() {
   for node in $(node_names "$dir"); do wait_ready "$dir" "$node" 60; done
 }
 
-# Ends all daemons of the network: SIGTERM first, SIGKILL for what is still there after KIMBERLITE_STOP_SECONDS.
-# Prints the names of those that ran.
+# stop_network DIR: sends SIGTERM to all daemons, and SIGKILL to any that still run after KIMBERLITE_STOP_SECONDS.
+# Prints the names of the nodes that were running.
 stop_network() {
   local dir=$1 node until stopped=""
   for node in $(node_names "$dir"); do
@@ -123,10 +125,10 @@ network_runs() {
   return 1
 }
 
-# port_taken HOST:PORT
+# port_taken HOST:PORT: succeeds if a program accepts TCP connections at that address.
 port_taken() { (exec 3<>"/dev/tcp/${1%:*}/${1##*:}") 2>/dev/null; }
 
-# One line a node: what runs, where it answers, whether it is ready and why not.
+# print_network DIR: prints one line per node with its addresses and its state, and the reason if it is not ready.
 print_network() {
   local dir=$1 node state
   printf '  %-5s %-22s %-22s %s\n' node gRPC HTTP state

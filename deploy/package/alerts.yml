@@ -1,5 +1,5 @@
-# When to call the operator of a node: rules for Prometheus, which reads http://NODE:7300/metrics. Name this file under
-# rule_files. What each figure means, and what to do, stands in OPERATE.md under "Metrics".
+# Prometheus alerting rules for Kimberlite nodes. Scrape http://NODE:7300/metrics and list this file under rule_files.
+# The "Metrics" section of OPERATE.md explains each metric and what to do about it.
 groups:
   - name: kimberlite
     rules:

@@ -15,9 +15,9 @@ DATA = HERE / "data"
 TARGET = HERE / "network-2007.toml"
 
 GENESIS_TIME = "2007-01-01T00:00:00Z"
-VALIDATORS = ["BW", "EC", "IN", "AE"]  # on the template's roll these come first, in this order
+VALIDATORS = ["BW", "EC", "IN", "AE"]  # These participants come first in the template, in this order.
 IMPORTER_FIRST = {"IN"}
-ADMITTED_BY_EVENT = {"LR"}  # on 4 May 2007, after the embargo was lifted
+ADMITTED_BY_EVENT = {"LR"}  # Liberia was admitted on 4 May 2007, after its embargo was lifted.
 OBSERVERS_AT = "2007-01-01"
 TRADERS_MIN = 12
 
