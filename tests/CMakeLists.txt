@@ -1,48 +1,53 @@
-# Tests mirror the source tree; each folder declares its own programs. tests/README.md says how to run them.
+# The tests mirror the source tree, and each folder declares its own programs. See tests/README.md for how to run them.
 
-# Runs a program of GoogleTest in so many processes, each with its share of the cases; the rest are properties of ctest.
+set(KIMBERLITE_SHARD_TIMEOUT_SECONDS 600)
+if(KIMBERLITE_SANITIZE)
+  set(KIMBERLITE_SHARD_TIMEOUT_SECONDS 3600)
+endif()
+
+# Registers a GoogleTest program with ctest, split into `processes` shards. Further arguments are ctest properties.
 function(kimberlite_cases program label processes)
   foreach(process RANGE 1 ${processes})
-    math(EXPR share "${process} - 1")
+    math(EXPR shard "${process} - 1")
     add_test(NAME ${program}.${process} COMMAND ${program})
-    set_tests_properties(${program}.${process} PROPERTIES LABELS "${label};cases" TIMEOUT 600
-      ENVIRONMENT "GTEST_TOTAL_SHARDS=${processes};GTEST_SHARD_INDEX=${share}" ${ARGN})
+    set_tests_properties(${program}.${process} PROPERTIES LABELS "${label};cases" TIMEOUT ${KIMBERLITE_SHARD_TIMEOUT_SECONDS}
+      ENVIRONMENT "GTEST_TOTAL_SHARDS=${processes};GTEST_SHARD_INDEX=${shard}" ${ARGN})
   endforeach()
 endfunction()
 
-# A source of a product's library as an object by itself: a program that brings the same functions keeps its own.
+# Compiles a product source outside the unity build, so that a test program can link its own version of that object.
 function(kimberlite_replaceable library source)
   set_source_files_properties("${CMAKE_SOURCE_DIR}/${source}" TARGET_DIRECTORY ${library}
     PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endfunction()
 
-# Gives a program a product source with `text`, which must be there, replaced: for tests that show a rule, or their own
-# judge, failing.
+# Builds `program` with a copy of a product source in which `text` is replaced. Such broken variants show that a test or
+# its oracle detects the fault. Configuration fails if the source does not contain `text`.
 function(kimberlite_break program library source text replacement)
   kimberlite_replaceable(${library} ${source})
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${source}")
   file(READ "${CMAKE_SOURCE_DIR}/${source}" content)
   string(FIND "${content}" "${text}" found)
   if(found EQUAL -1)
-    message(FATAL_ERROR "\"${text}\" is no longer in ${source}: say anew how to break the rule")
+    message(FATAL_ERROR "\"${text}\" is no longer in ${source}: update the call of kimberlite_break for ${program}")
   endif()
   string(REPLACE "${text}" "${replacement}" content "${content}")
   file(CONFIGURE OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/${program}_broken.cc" CONTENT "${content}" @ONLY)
   target_sources(${program} PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/${program}_broken.cc")
 endfunction()
 
-# A compiler optimises a test for longer than the test then saves, above all under sanitizers. Simulations and benchmarks
-# are optimised as the product is.
+# Optimizing a test takes longer than it saves, especially under sanitizers. Simulations and benchmarks do not use these
+# flags, and are optimized like the product.
 set(KIMBERLITE_QUICKLY_BUILT -Og)
 if(KIMBERLITE_SANITIZE)
   set(KIMBERLITE_QUICKLY_BUILT -O0)
   add_compile_options(-O0)
 endif()
 
-# What most of those include is translated once, which asks that all have the flags that some libraries bring.
+# Test programs share one precompiled header, so all of them need the flags that some libraries would add.
 add_compile_definitions(GTEST_HAS_PTHREAD=1)
 add_compile_options(-pthread)
-# GCC warns of what an if guards when that is an expectation, which has an if and an else of its own.
+# GoogleTest's EXPECT macros expand to an if-else, so GCC warns about every unbraced `if` that contains one.
 add_compile_options(-Wno-dangling-else)
 file(CONFIGURE OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/test_headers.cc" CONTENT "")
 add_library(test_headers OBJECT EXCLUDE_FROM_ALL "${CMAKE_CURRENT_BINARY_DIR}/test_headers.cc")
@@ -52,7 +57,7 @@ target_precompile_headers(test_headers PRIVATE
   <algorithm> <chrono> <filesystem> <fstream> <functional> <map> <memory> <random> <set> <sstream> <string> <thread> <vector>
   <boost/json.hpp> <gtest/gtest.h> "${CMAKE_BINARY_DIR}/generated/kimberlite/v1/state.pb.h")
 
-# For every program of a folder.
+# Makes every target in the current folder use the shared precompiled header.
 function(kimberlite_share_headers)
   get_property(programs DIRECTORY PROPERTY BUILDSYSTEM_TARGETS)
   foreach(program IN LISTS programs)

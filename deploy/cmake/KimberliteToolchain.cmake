@@ -31,11 +31,6 @@ endif()
 
 if(KIMBERLITE_SANITIZE)
   add_compile_options(-fsanitize=${KIMBERLITE_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
-  # UBSan's checks on every pointer dereference take a fifth of the compile time, and AddressSanitizer also checks
-  # dereferences.
-  if(KIMBERLITE_SANITIZE MATCHES "address")
-    add_compile_options(-fno-sanitize=null,alignment,object-size,vptr)
-  endif()
   add_link_options(-fsanitize=${KIMBERLITE_SANITIZE})
 else()
   # The programs parse untrusted network input. These hardening flags abort the process on a buffer overflow or a
