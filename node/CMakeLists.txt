@@ -1,4 +1,4 @@
-# The node: rules (ledger), peers (net), what it serves (api), the wiring (runtime) and the daemon.
+# Builds the node: the rules (ledger), the peer network (net), the client APIs (api), the runtime and the daemon.
 file(GLOB ledger_sources CONFIGURE_DEPENDS ledger/*.cc ledger/*/*.cc)
 add_library(kimberlite_ledger STATIC ${ledger_sources})
 target_link_libraries(kimberlite_ledger PUBLIC kimberlite_proto PRIVATE kimberlite_warnings)
@@ -13,7 +13,7 @@ target_link_libraries(kimberlite_access
   PUBLIC kimberlite_proto kimberlite_ledger Boost::headers
   PRIVATE kimberlite_warnings OpenSSL::Crypto)
 
-# Questions are SQL: the views are files of their own, and part of the program.
+# Embeds the SQL files that define the query views into the program.
 file(GLOB views CONFIGURE_DEPENDS tables/views/*.sql)
 set(view_texts "")
 foreach(view IN LISTS views)
@@ -31,7 +31,7 @@ target_link_libraries(kimberlite_tables
   PUBLIC kimberlite_proto kimberlite_access PRIVATE kimberlite_warnings Boost::headers SQLite::SQLite3)
 
 file(GLOB register_sources CONFIGURE_DEPENDS registers/*.cc registers/*/*.cc)
-# What offices call the columns of their registers is data, for programs and for the pages.
+# Embeds the list of column headings that offices use in their registers.
 set(headings "${CMAKE_SOURCE_DIR}/proto/text/headings.json")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${headings}")
 file(READ "${headings}" heading_text)
@@ -56,11 +56,11 @@ target_link_libraries(kimberlite_runtime
          spdlog::spdlog tomlplusplus::tomlplusplus prometheus-cpp::core
   PRIVATE kimberlite_warnings)
 
-# The pages for people, which every node carries: a script for the public one, one for all others, two that run beside
-# them in the browser, and a style.
+# Bundles and embeds the web console: a script for the public page, a script for all other pages, two workers and a
+# style sheet.
 find_program(ESBUILD esbuild REQUIRED)
 file(GLOB console CONFIGURE_DEPENDS console/*.ts console/*/*.ts console/*.css console/*.cmake)
-# A file there is a page, and its name the address.
+# Each file in console/pages is a page, and the file name is the page's URL path.
 file(GLOB pages RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/console/pages" CONFIGURE_DEPENDS console/pages/*.ts)
 string(REPLACE ";" "," pages "${pages}")
 file(GLOB languages RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/console" CONFIGURE_DEPENDS
@@ -85,7 +85,7 @@ add_custom_command(
   COMMENT "Building the pages"
   VERBATIM)
 
-# The linter reads it too, and builds nothing else.
+# A separate target, because the linter needs this generated source without building anything else.
 add_custom_target(kimberlite_console_source DEPENDS "${console_folder}/console.cc")
 add_dependencies(kimberlite_generated kimberlite_console_source)
 add_library(kimberlite_console STATIC console/pages.cc "${console_folder}/console.cc")
@@ -99,8 +99,8 @@ target_link_libraries(kimberlite_api
 
 add_executable(kimberlited main.cc doctor.cc folder_owner.cc help.cc rescue_commands.cc service_user.cc)
 target_link_libraries(kimberlited PRIVATE kimberlite_warnings kimberlite_api CLI11::CLI11 absl::synchronization)
-# What one thread allocates another frees, in blocks of all sizes: glibc spends a fifth of a loaded node on that. The
-# sanitizers bring an allocator of their own.
+# Threads free each other's allocations, of all sizes. With glibc's allocator that takes a fifth of a loaded node's
+# time. Sanitizer builds have their own allocator.
 if(NOT KIMBERLITE_SANITIZE)
   target_link_libraries(kimberlited PRIVATE PkgConfig::jemalloc)
 endif()

@@ -42,7 +42,7 @@ class Report {
     healthy_ = false;
     print("MEND", subject, what);
   }
-  /// One line that is good, or the warning.
+  /// Reports `warning` as a problem, or `otherwise` as a passed check if the warning is empty.
   void tell(const char* subject, const std::string& warning, const std::string& otherwise) {
     warning.empty() ? good(subject, otherwise) : bad(subject, warning);
   }
@@ -72,7 +72,7 @@ std::string ask(Stream& stream, boost::beast::tcp_stream& line, asio::io_context
   return error ? std::string() : response.body();
 }
 
-/// What the running node says of itself; empty if it does not answer.
+/// Returns the body of the local node's /readyz response, or an empty string if the node does not respond.
 std::string readiness(const runtime::Configuration& configuration) {
   constexpr std::chrono::seconds kPatience{10};
   const auto address = parse_host_port(configuration.listen_http, "listen.http");
@@ -83,7 +83,7 @@ std::string readiness(const runtime::Configuration& configuration) {
   const auto endpoints = asio::ip::tcp::resolver(context).resolve(everywhere ? "localhost" : address->host,
                                                                   std::to_string(address->port), error);
   if (error) return {};
-  // This machine's own node: whom its certificate names is for others to judge.
+  // Skips TLS verification: this is a health check of the local node.
   asio::ssl::context tls(asio::ssl::context::tls_client);
   asio::ssl::stream<boost::beast::tcp_stream> stream(context, tls);
   boost::beast::tcp_stream& line = stream.next_layer();
@@ -95,7 +95,7 @@ std::string readiness(const runtime::Configuration& configuration) {
   return error ? std::string() : ask(stream, line, context);
 }
 
-/// Whether something keeps the clock right. The node compares it with the others' besides.
+/// Returns a warning if the kernel reports that the clock is not synchronised, and otherwise an empty string.
 std::string clock_trouble() {
   timex state{};
   const int status = adjtimex(&state);
@@ -160,7 +160,8 @@ void examine_permissions(const std::filesystem::path& file, const runtime::Confi
   report.good("permissions", user + " can use the node's files");
 }
 
-/// A running node has passed the checks against its store, and changes the store while it would be read.
+/// Checks the store only if the node is stopped. A running node has already passed that check, and keeps changing the
+/// store.
 void examine_identity_and_store(const runtime::Configuration& configuration, bool running, Report& report) {
   const auto identity = runtime::read_identity(configuration);
   if (!identity) return report.bad("identity", identity.error().to_string());

@@ -1,5 +1,5 @@
-// What `kimberlited help TOPIC` says, from which its manual page is made: exit statuses, signals, files.
-// Thread-safe: pure.
+// The text of `kimberlited help TOPIC`: exit statuses, signals and files. The manual page is generated from it.
+// Thread-safe.
 #pragma once
 
 namespace CLI {
@@ -13,7 +13,7 @@ inline constexpr int kExitToMend = 1;
 inline constexpr int kExitUsage = 2;
 inline constexpr int kExitRefused = 3;
 
-/// Prints when the command line is read.
+/// Adds the `help` subcommand, which prints its topic while the command line is being parsed.
 void add_help_command(CLI::App& app);
 
 }  // namespace kimberlite

@@ -36,7 +36,7 @@
 namespace kimberlite {
 namespace {
 
-/// Descriptors: whoever opens connections to the gRPC port must not take those that the store needs.
+/// The file descriptor limit to request. It is high, so that a flood of gRPC connections cannot starve the store.
 constexpr rlim_t kOpenFilesWanted = 65'536;
 constexpr rlim_t kOpenFilesFew = 4'096;
 
@@ -49,7 +49,7 @@ int refuse(const Error& error, int code) {
   return code;
 }
 
-// Signals are taken by sigtimedwait in the main thread; every other thread inherits the block.
+// Blocks the signals that the main thread receives with sigtimedwait(). All other threads inherit the signal mask.
 sigset_t block_signals() {
   sigset_t set;
   sigemptyset(&set);
@@ -71,9 +71,9 @@ int wait_briefly_for_stop(const sigset_t& signals) {
   return 0;
 }
 
-/// What a service manager gets to read of a node.
+/// Sends the watchdog keep-alive and the node's status to the service manager.
 void report(runtime::Node& node) {
-  // The core answers. Where it stands still, nothing is told, and the service manager's patience ends.
+  // The core thread runs this callback. If that thread hangs, no keep-alive is sent and the watchdog times out.
   node.status([](const Result<runtime::NodeStatus>& status) {
     if (status)
       runtime::tell_service_manager("WATCHDOG=1\nSTATUS=" +
@@ -91,7 +91,7 @@ int wait_for_signal(const sigset_t& signals, runtime::Node& node) {
   return received;
 }
 
-// Up to what the system lets a process give itself.
+// Raises the soft limit on open files towards kOpenFilesWanted, and warns if the hard limit is too low.
 void raise_open_files() {
   rlimit limit{};
   if (getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
@@ -103,7 +103,7 @@ void raise_open_files() {
                       {"why", "a flood of connections may take them all: raise the limit of this process"}});
 }
 
-/// What people reach of the node. It ends in the order in which it must: last the node.
+/// The running node and its servers. The member order ensures that the node is destroyed last.
 struct Serving {
   std::unique_ptr<runtime::Node> node;
   std::unique_ptr<api::HttpServer> http;
@@ -123,14 +123,15 @@ Result<Serving> start(const runtime::Configuration& configuration, const std::fu
   return serving;
 }
 
-/// What nobody has to mend: a disk that is full for a while, a clock that is not set yet, a store or an address that
-/// another process is about to leave, or that the network has not given this machine yet.
+/// Returns true for startup errors that may clear without the operator: a temporarily full disk, a clock that is not
+/// yet set, a store or port that another process still holds, or an address that is not yet assigned to this machine.
 bool passes_by_itself(const Error& why) {
   return why.reason == Reason::STORE_IO || why.reason == Reason::STORE_LOCKED || why.reason == Reason::WRONG_CLOCK ||
          why.field.starts_with("listen");
 }
 
-/// Tries until the node serves or cannot. Whoever starts it by hand is told at once. Nullopt: a signal came meanwhile.
+/// Starts the node. Under a service manager, retries after transient errors; otherwise returns the first error. Returns
+/// nullopt if a stop signal arrives between attempts.
 std::optional<Result<Serving>> start_patiently(const runtime::Configuration& configuration, const sigset_t& signals,
                                                const std::function<void(const Error&)>& ended) {
   while (true) {
@@ -150,7 +151,7 @@ int run(const std::string& file) {
   auto configuration = runtime::read_configuration(file);
   if (!configuration) return refuse(configuration.error(), kExitUsage);
   runtime::configure_log(configuration->log_level, configuration->log_format);
-  // Debian builds the library below gRPC so that each lock taken is looked up in a graph of all.
+  // Debian builds Abseil, which gRPC uses, with deadlock detection on. That costs a graph lookup for every lock.
   absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
   if (owner_other_than_root(configuration->data_dir))
     runtime::log_event(runtime::Level::kWarn, "runs_as_root",
@@ -162,7 +163,7 @@ int run(const std::string& file) {
       return refuse(made.error(), kExitRefused);
   }
   const sigset_t signals = block_signals();
-  std::optional<Error> ended;  // written before the signal that ends the wait for it
+  std::optional<Error> ended;  // written before the SIGTERM that wakes the main thread
   auto serving = start_patiently(*configuration, signals, [&ended](const Error& why) {
     ended = why;
     kill(getpid(), SIGTERM);
@@ -174,7 +175,7 @@ int run(const std::string& file) {
                      {{"grpc", configuration->listen_grpc}, {"http", configuration->listen_http}});
   const int received = wait_for_signal(signals, *node);
   runtime::log_event(runtime::Level::kInfo, "stopping", {{"signal", static_cast<std::uint64_t>(received)}});
-  // Clients are answered first, then nobody can ask, then consensus stops and the disk drains.
+  // Shutdown order: respond to waiting clients, stop the servers, then stop consensus and flush the disk.
   node->drain();
   grpc.reset();
   http.reset();

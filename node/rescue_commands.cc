@@ -108,7 +108,8 @@ bool operator_confirms(const runtime::Statement& statement) {
   return response == "y" || response == "Y" || response == "yes";
 }
 
-/// With `confirms`, a statement for a drill shows the operator what the real one will say.
+/// Makes the node's recovery statement. If `confirms` is set, first shows the operator a dry-run statement and asks for
+/// confirmation.
 Result<runtime::Statement> make_statement(const runtime::StoppedNode& node, const Arguments& arguments, bool confirms) {
   if (confirms) {
     auto preview = runtime::testify(node, {.now = runtime::wall_now_ms(), .new_key = arguments.new_key, .drill = true});

@@ -1,4 +1,5 @@
-// kimberlited rescue: how a network goes on that lost more than a third of its nodes for good. Used by one thread.
+// The disaster recovery commands (`kimberlited rescue`), for a network that has permanently lost more than a third of
+// its nodes. Not thread-safe.
 #pragma once
 
 #include <functional>
@@ -12,8 +13,8 @@ class App;
 
 namespace kimberlite {
 
-/// `configuration`: the file that the commands read. A command that was typed is put into `chosen`, to be run after
-/// parsing; it says what it did on standard output.
+/// Adds the recovery subcommands to `app`. `configuration` receives the path of the configuration file. Parsing stores
+/// the selected command in `chosen` for the caller to run. The commands report on standard output.
 void add_rescue_commands(CLI::App& app, std::string& configuration, std::function<Result<void>()>& chosen);
 
 }  // namespace kimberlite

@@ -5,7 +5,7 @@
 namespace kimberlite::api {
 namespace {
 
-/// What stands between the two; nothing if they do not.
+/// Returns the text between the first occurrence of `first` and the last occurrence of `last`, or an empty view.
 std::string_view between(std::string_view text, std::string_view first, std::string_view last) {
   const auto begin = text.find(first);
   const auto end = text.rfind(last);
@@ -13,7 +13,7 @@ std::string_view between(std::string_view text, std::string_view first, std::str
   return text.substr(begin + first.size(), end - begin - first.size());
 }
 
-/// Loopback, and the networks of RFC 1918 and RFC 4193.
+/// Returns true for loopback addresses and for the private networks of RFC 1918 and RFC 4193.
 bool is_private(const boost::asio::ip::address& address) {
   namespace ip = boost::asio::ip;
   if (address.is_loopback()) return true;
@@ -37,7 +37,7 @@ boost::asio::ip::address asker_of(const boost::asio::ip::address& caller, std::s
 
 boost::asio::ip::address caller_of(std::string_view peer) {
   std::string_view host = between(peer, "ipv4:", ":");
-  if (host.empty()) host = between(peer, "%5B", "%5D");  // brackets as a URI writes them
+  if (host.empty()) host = between(peer, "%5B", "%5D");  // percent-encoded brackets
   if (host.empty()) host = between(peer, "[", "]");
   boost::system::error_code none;
   return boost::asio::ip::make_address(std::string(host), none);

@@ -1,4 +1,4 @@
-// Who calls, as gRPC and HTTP name it. Pure; thread-safe.
+// Determines a client's IP address from gRPC peer names and HTTP proxy headers. Pure functions; thread-safe.
 #pragma once
 
 #include <array>
@@ -7,16 +7,17 @@
 
 namespace kimberlite::api {
 
-/// Fields in which proxies say that they ask for somebody else, in small letters.
+/// Lower-case names of the headers that mark a request as forwarded by a proxy.
 inline constexpr std::array<std::string_view, 6> kProxyFields{
     "forwarded", "via", "x-forwarded-for", "x-forwarded-host", "x-forwarded-proto", "x-real-ip"};
 
-/// The address in the result of ServerContext::peer(), such as "ipv4:192.0.2.1:4000" or "ipv6:%5B2001:db8::1%5D:4000".
-/// 0.0.0.0 if there is none.
+/// Returns the IP address in a string from ServerContext::peer(), such as "ipv4:192.0.2.1:4000" or
+/// "ipv6:%5B2001:db8::1%5D:4000". Returns 0.0.0.0 if the string has no address.
 boost::asio::ip::address caller_of(std::string_view peer);
 
-/// Whom to count a question for. `forwarded_for`: the field X-Forwarded-For. A proxy of our own, on this machine or in
-/// a private network, wrote its last address, and is believed; of anybody else it is the address that calls.
+/// Returns the address to which rate limits apply. If `caller` is a loopback or private address, it is trusted as the
+/// operator's proxy, and the last address in `forwarded_for` (the X-Forwarded-For header) is used. Otherwise returns
+/// `caller`.
 boost::asio::ip::address asker_of(const boost::asio::ip::address& caller, std::string_view forwarded_for);
 
 }  // namespace kimberlite::api

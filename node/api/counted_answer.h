@@ -1,5 +1,6 @@
-// Unary answers whose bytes are counted until gRPC has let go of them. A client that asks and does not read makes the
-// node hold what it asked for. gRPC's own quota does not count that. Thread-safe.
+// A reactor for unary gRPC calls that counts the response's bytes against a limit until gRPC has released them. A
+// client that never reads its responses makes the node keep them in memory, and gRPC's own quota does not count that
+// memory. Thread-safe.
 #pragma once
 
 #include <grpcpp/support/server_callback.h>
@@ -14,20 +15,20 @@
 
 namespace kimberlite::api {
 
-/// Most bytes of all counted answers under way. For a further one another call is cancelled, or the new one is answered
-/// with OVERLOADED (seats.h).
+/// Maximum total size of the responses in flight. Beyond it, either another call is cancelled or the new call fails
+/// with OVERLOADED (see slot_pool.h).
 inline constexpr std::size_t kGrpcAnswerBytesMax = 64 * 1024 * 1024;
-/// What the smallest answer counts as. This also limits how many calls are under way at once.
+/// Minimum size charged for a response. It also limits the number of calls in flight.
 inline constexpr std::size_t kGrpcAnswerBytesMin = 64 * 1024;
 
-/// Deletes itself when gRPC is done with it. `context` (its call's) and `answers` (of kGrpcAnswerBytesMax bytes)
-/// outlive it.
+/// The reactor of one call. Deletes itself when gRPC is done with the call. `context` and `response_slots`, a pool of
+/// kGrpcResponseBytesMax bytes, must outlive it.
 class CountedAnswer final : public grpc::ServerUnaryReactor {
  public:
   CountedAnswer(grpc::CallbackServerContext& context, Seats& answers) : context_(context), answers_(answers) {}
 
-  /// Answers with the response. If there is no room for it, answers with OVERLOADED alone; if it is larger than all the
-  /// room, with BAD_REQUEST. Call once, instead of Finish.
+  /// Finishes the call with `response`. Fails the call with OVERLOADED if the pool has no capacity left, or with
+  /// BAD_REQUEST if the response is larger than the whole pool. Call once, instead of Finish().
   template <typename Response>
   void answer(Response& response) {
     constexpr std::size_t kCopies = 2;  // the message, and its serialised bytes

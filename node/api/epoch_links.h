@@ -1,4 +1,5 @@
-// How the epochs ended, read from the store for light clients, proofs and auditors. Thread-safe: pure.
+// Reads epoch links from the store. A link proves how an epoch ended, for light clients, proofs and auditors.
+// Thread-safe.
 #pragma once
 
 #include <google/protobuf/repeated_ptr_field.h>
@@ -12,7 +13,7 @@ class EpochLink;
 
 namespace kimberlite::api {
 
-/// Adds the links of all epochs whose last block closed a log of less than `below` leaves, in order.
+/// Appends to `out`, in order, the link of every epoch that ended with fewer than `below` leaves in the log.
 void add_epoch_links(const storage::Snapshot& state, LogSize below,
                      google::protobuf::RepeatedPtrField<v1::EpochLink>& out);
 

@@ -1,4 +1,4 @@
-// Accepts the connections of the gRPC port on a thread of its own. gRPC's built-in listener stops for good after one
+// Accepts the connections of the gRPC port on a dedicated thread. gRPC's built-in listener stops permanently after one
 // failed accept, for example when the process briefly runs out of file descriptors. Not thread-safe.
 #pragma once
 

@@ -20,7 +20,7 @@ namespace {
 
 constexpr auto kShutdownGrace = std::chrono::seconds(2);
 
-/// Under TLS it reads the files again by itself when they change.
+/// Returns the server's credentials. With TLS, gRPC reloads the certificate files when they change.
 std::shared_ptr<grpc::ServerCredentials> credentials_of(const CertificateFiles& files) {
   if (!files.given()) return grpc::InsecureServerCredentials();
   namespace tls = grpc::experimental;
@@ -57,7 +57,7 @@ class RunningServer final : public GrpcServer {
     builder.AddChannelArgument(GRPC_ARG_MAX_CONNECTION_IDLE_MS, kGrpcIdleTimeoutMs);
     builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIME_MS, kGrpcPingEveryMs);
     builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kGrpcPongWithinMs);
-    builder.AddChannelArgument(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);  // as many as it takes
+    builder.AddChannelArgument(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);  // 0 means unlimited
     builder.AddChannelArgument(GRPC_ARG_HTTP2_MIN_RECV_PING_INTERVAL_WITHOUT_DATA_MS, kGrpcPingedEveryMs);
     builder.AddChannelArgument(GRPC_ARG_MAX_CONCURRENT_STREAMS, kGrpcCallsEachMax);
     builder.RegisterService(&ledger_);
@@ -76,7 +76,7 @@ class RunningServer final : public GrpcServer {
   [[nodiscard]] int port() const override { return listener_->port(); }
 
  private:
-  // The whole server and the ledger as /readyz says; the node's own service as long as it answers.
+  // Makes the health of the server and of the Ledger service follow /readyz. The Node service is always serving.
   void report_health() {
     auto* health = server_->GetHealthCheckService();
     health->SetServingStatus(v1::Node::service_full_name(), true);
@@ -84,7 +84,7 @@ class RunningServer final : public GrpcServer {
       health->SetServingStatus("", ready);
       health->SetServingStatus(v1::Ledger::service_full_name(), ready);
     });
-    served_.status();  // so that it was told once before the first question
+    served_.status();  // waits for the core thread, so that the health status is set before the first request
   }
 
   runtime::Node& served_;

@@ -1,5 +1,5 @@
-// The gRPC side: submit, read, list, watch, prove, status, health and reflection. Health follows /readyz; only the
-// service kimberlite.v1.Node serves as long as it answers. Owns its threads.
+// The gRPC server: the Ledger and Node services, health checks and reflection. The health status follows /readyz,
+// except that kimberlite.v1.Node is always reported as serving. The server owns its threads.
 #pragma once
 
 #include <cstddef>
@@ -13,23 +13,23 @@
 
 namespace kimberlite::api {
 
-/// Most memory that gRPC takes for all connections and calls. Above it, new connections are refused.
+/// gRPC's memory quota for all connections and calls. Above it, new connections are refused.
 inline constexpr std::size_t kGrpcBytesMax = 256 * 1024 * 1024;
-/// A connection that has not finished its handshake by then is closed.
+/// A connection is closed if its handshake takes longer than this.
 inline constexpr int kGrpcHandshakeTimeoutMs = 10'000;
-/// A connection without a call for this long is closed. Clients connect again by themselves.
+/// A connection is closed after this long without a call. Clients reconnect automatically.
 inline constexpr int kGrpcIdleTimeoutMs = 300'000;
-/// After kGrpcPingEveryMs of silence the node pings a connection. A client that takes nothing for kGrpcPongWithinMs is
-/// cut off, also in the middle of an answer.
+/// The node pings a connection that has been idle for the keepalive interval. It closes a connection that accepts no
+/// data for the keepalive timeout, even in the middle of a response.
 inline constexpr int kGrpcPingEveryMs = 60'000;
 inline constexpr int kGrpcPongWithinMs = 20'000;
-/// Clients may ping this often.
+/// Shortest allowed interval between two pings from a client.
 inline constexpr int kGrpcPingedEveryMs = 60'000;
-/// Most calls of one connection at once. Further ones wait at the client.
+/// Maximum number of concurrent calls on one connection. Further calls queue at the client.
 inline constexpr int kGrpcCallsEachMax = 1'024;
 /// A submission waits at most this long for finality, whatever the client's deadline.
 inline constexpr std::int64_t kSubmitWaitMaxMs = 60'000;
-/// The answer "pending" leaves this long before the client's deadline, so that it still arrives.
+/// The "pending" response is sent this long before the client's deadline, so that it arrives in time.
 inline constexpr std::int64_t kSubmitMarginMs = 100;
 
 /// Sends the gRPC library's own messages to the node's log. By default gRPC writes them to standard error, which can
@@ -38,11 +38,11 @@ void redirect_grpc_log();
 
 class GrpcServer {
  public:
-  /// Binds `listen` (host:port) and serves `node`, which outlives the server, under TLS if there are files.
-  /// BAD_CONFIGURATION if it cannot be bound.
+  /// Binds `listen` (host:port) and serves `node`, which must outlive the server. Uses TLS if `files` names a
+  /// certificate. Fails with BAD_CONFIGURATION if the address cannot be bound.
   static Result<std::unique_ptr<GrpcServer>> start(const std::string& listen, runtime::Node& node,
                                                    const CertificateFiles& files = {});
-  /// Health turns NOT_SERVING, then running calls end, then the threads. Call node.drain() before.
+  /// Sets the health status to NOT_SERVING, ends the running calls and joins the threads. Call node.drain() first.
   virtual ~GrpcServer() = default;
   [[nodiscard]] virtual int port() const = 0;
 };

@@ -1,5 +1,5 @@
-// Our errors as gRPC statuses: one code for each reason. The stable reason is in the trailing metadata
-// "kimberlite-reason". The status' details hold it with the field, as service.proto says. Thread-safe.
+// Converts errors to gRPC statuses. The stable reason code is sent in the trailing metadata "kimberlite-reason" and,
+// with the offending field, in the status details (see service.proto). Thread-safe.
 #pragma once
 
 #include <grpcpp/support/status.h>
@@ -12,9 +12,9 @@ class CallbackServerContext;
 
 namespace kimberlite::api {
 
-/// The status code of a reason.
+/// Returns the gRPC status code for a reason.
 grpc::StatusCode status_code(Reason reason);
-/// The whole status; adds the metadata to `context`.
+/// Returns the gRPC status for `error`, and adds the reason to the trailing metadata of `context`.
 grpc::Status to_status(const Error& error, grpc::CallbackServerContext& context);
 
 }  // namespace kimberlite::api

@@ -37,7 +37,7 @@ Error streams_taken(std::string call) {
   return {Reason::OVERLOADED, std::move(call), "as many streams are open as the node allows"};
 }
 
-/// Where the call comes from, and the pass that it shows.
+/// Returns the caller's address, its access token, and whether a proxy forwarded the call.
 access::Caller caller_of(const grpc::CallbackServerContext& context) {
   access::Caller caller{api::caller_of(context.peer())};
   const auto& fields = context.client_metadata();
@@ -174,7 +174,8 @@ grpc::ServerUnaryReactor* LedgerService::Prove(grpc::CallbackServerContext* cont
     *response->mutable_proof() = *std::move(proof);
     reactor->answer(*response);
   };
-  // Whoever brings the last signature has votes to read: the network's thread, mostly.
+  // This callback usually runs on the network thread, which must keep reading votes, so build the proof on
+  // `store_thread_`.
   const auto covered = [this, reactor, prove](const runtime::Checkpoints::Note& note) {
     if (note.bytes.empty()) return reactor->refuse({Reason::UNAVAILABLE, "node", "this node is stopping"});
     boost::asio::post(store_thread_, [prove, note] { prove(note); });

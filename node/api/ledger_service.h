@@ -1,5 +1,5 @@
-// kimberlite.v1.Ledger over a node. Thread-safe: gRPC's threads call it. Nothing in it blocks but short reads of the
-// store.
+// Implements the gRPC service kimberlite.v1.Ledger. Thread-safe. Its methods run on gRPC's threads and block only for
+// short reads of the store.
 #pragma once
 
 #include <boost/asio/thread_pool.hpp>
@@ -13,7 +13,8 @@
 
 namespace kimberlite::api {
 
-/// The two calls that take their requests as bytes (submission.h), and the others.
+/// gRPC base classes. The two submit calls receive raw bytes (see submission.h); the other calls receive parsed
+/// messages.
 template <typename Base>
 using SubmissionCalls = v1::Ledger::WithRawCallbackMethod_Submit<v1::Ledger::WithRawCallbackMethod_SubmitMany<Base>>;
 using LedgerCalls = SubmissionCalls<v1::Ledger::WithCallbackMethod_GetEnvelope<
@@ -22,7 +23,7 @@ using LedgerCalls = SubmissionCalls<v1::Ledger::WithCallbackMethod_GetEnvelope<
 
 class LedgerService final : public LedgerCalls {
  public:
-  /// Both outlive it.
+  /// `node` and `response_slots` must outlive the service.
   LedgerService(runtime::Node& node, Seats& answers);
 
   grpc::ServerUnaryReactor* Submit(grpc::CallbackServerContext* context, const grpc::ByteBuffer* request,
@@ -43,8 +44,8 @@ class LedgerService final : public LedgerCalls {
  private:
   runtime::Node& node_;
   Seats& answers_;
-  boost::asio::thread_pool store_thread_{1};  ///< does the long reads, for Watch and Prove
-  Seats streams_{kStreamsMax};                ///< of Watch and SubmitMany
+  boost::asio::thread_pool store_thread_{1};  ///< runs the long store reads of Watch and Prove
+  Seats streams_{kStreamsMax};                ///< open Watch and SubmitMany streams
 };
 
 }  // namespace kimberlite::api

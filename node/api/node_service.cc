@@ -10,7 +10,7 @@
 namespace kimberlite::api {
 namespace {
 
-// Pairs in one answer.
+// Maximum number of evidence pairs in one response.
 constexpr int kEvidencePageMax = 500;
 
 }  // namespace

@@ -1,4 +1,4 @@
-// kimberlite.v1.Node over a node: status, genesis, epochs, evidence. Thread-safe.
+// Implements the gRPC service kimberlite.v1.Node: status, genesis, epochs and evidence. Thread-safe.
 #pragma once
 
 #include "kimberlite/v1/service.grpc.pb.h"
@@ -9,7 +9,7 @@ namespace kimberlite::api {
 
 class NodeService final : public v1::Node::CallbackService {
  public:
-  /// Both outlive it.
+  /// `node` and `response_slots` must outlive the service.
   NodeService(runtime::Node& node, Seats& answers) : node_(node), answers_(answers) {}
 
   grpc::ServerUnaryReactor* GetStatus(grpc::CallbackServerContext* context, const v1::GetStatusRequest* request,

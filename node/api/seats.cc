@@ -26,7 +26,7 @@ std::optional<Seats::Id> Seats::take(const boost::asio::ip::address& address, st
 void Seats::progressed(Id id) {
   const std::lock_guard lock(mutex_);
   const auto found = seated_.find(id);
-  if (found == seated_.end()) return;  // told to let go
+  if (found == seated_.end()) return;  // the slot was evicted
   auto& [party, seat] = found->second;
   seat->progress = now_();
   party->second.seats.splice(party->second.seats.end(), party->second.seats, seat);
@@ -48,8 +48,8 @@ void Seats::leave(Id id) {
   forget_if_gone(party);
 }
 
-// A party that does not let go of what it should keeps itself out: else the first to fill the room would soon hold all
-// that those told to let go may.
+// Evicts slots until `size` fits, and returns false if that is not allowed. A client with unreleased evicted slots may
+// not evict; otherwise one client could use up the whole allowance for evicted slots.
 bool Seats::make_room(Parties::iterator newcomer, std::size_t size) {
   KIMBERLITE_ASSERT(size > 0, "a place has a size");
   if (size > size_max_) return false;
@@ -69,8 +69,8 @@ bool Seats::make_room(Parties::iterator newcomer, std::size_t size) {
   return true;
 }
 
-// The newcomer counts as one of his party's. Where that holds most, another place of its own has to be stalled; or any
-// party's, if it holds nothing else.
+// Returns the client that loses a slot: the largest holder, counting the requested slot. If that is the requester, the
+// evicted slot must be stalled. It is one of the requester's own slots, or any client's if the requester has none.
 std::optional<Seats::Parties::iterator> Seats::who_makes_room(Parties::iterator newcomer, std::size_t size) {
   const auto held = [&](const Parties::value_type& party) {
     return party.second.seated + (party.first == newcomer->first ? size : 0);

@@ -1,6 +1,6 @@
-// Room that strangers share. When all of it is taken, a newcomer gets a place of the party that holds the most: the one
-// that made no progress for the longest time. So nobody can keep others out by holding places and doing nothing with
-// them.
+// A bounded pool of slots (connections, streams or bytes) that anonymous clients share fairly. When the pool is full, a
+// new request evicts the longest-idle slot of the client that holds the most. A client therefore cannot lock others out
+// by holding idle slots.
 #pragma once
 
 #include <boost/asio/ip/address.hpp>
@@ -17,12 +17,12 @@
 
 namespace kimberlite::api {
 
-/// A place without progress for this long is stalled. A party that holds the most, with the new place, can only replace
-/// a stalled one. Sooner it would cut off what it asked for a moment ago.
+/// A slot is stalled after this long without progress. The client that holds the most can evict only stalled slots;
+/// otherwise it would cancel its own recent requests.
 inline constexpr std::chrono::seconds kStalledAfter{10};
-/// Most gRPC streams at once. A further one takes the place of another, which is cancelled, or is refused.
+/// Maximum number of open gRPC streams. Beyond it, a new stream evicts another or is refused.
 inline constexpr std::size_t kStreamsMax = 256;
-/// Places that were told to let go may still hold this many times the room.
+/// Evicted slots that their holders have not yet released may total this multiple of the pool's capacity.
 inline constexpr std::size_t kLeavingFactor = 2;
 
 /// Thread-safe.
@@ -30,27 +30,26 @@ class Seats {
  public:
   using Id = std::uint64_t;
   using Time = std::chrono::steady_clock::time_point;
-  /// Makes the holder let go. The holder then calls leave(). Called at most once, never after leave() returned. Runs
-  /// with a lock held, so it must not call back.
+  /// Callback that makes the holder give up an evicted slot; the holder must then call release(). Called at most once,
+  /// and never after release() has returned. Runs with the pool's lock held, so it must not call the pool.
   using Vacate = std::function<void()>;
 
-  /// `size_max`: connections, or bytes. A newcomer costs time in proportion to the number of places, so sizes in bytes
-  /// should not be too small.
+  /// `size_max` is the capacity, in connections or bytes. Eviction takes time linear in the number of slots, so slots
+  /// that are measured in bytes should have a generous minimum size.
   explicit Seats(std::size_t size_max, std::function<Time()> now = std::chrono::steady_clock::now)
       : size_max_(size_max), now_(std::move(now)) {}
   Seats(const Seats&) = delete;
   Seats& operator=(const Seats&) = delete;
 
-  /// Takes a place of `size`, above 0, for a client at `address`. For IPv6, a /64 is one party. Nullopt if one of these
-  /// holds:
-  /// - `size` is larger than all the room.
-  /// - With this place the client's party would hold the most, and no place that it could replace is stalled.
-  /// - The client's party was told to leave a place and still holds it.
-  /// - Too many others were told to leave and still hold theirs.
+  /// Acquires a slot of `size` (above 0) for the client at `address`. An IPv6 /64 counts as one client. Returns nullopt
+  /// if `size` exceeds the capacity, or if the pool is full and one of these holds:
+  /// - With this slot the client would hold the most, and no slot that it could evict is stalled.
+  /// - The client has not yet released an evicted slot.
+  /// - Too many evicted slots of any client are unreleased.
   std::optional<Id> take(const boost::asio::ip::address& address, std::size_t size, Vacate vacate);
-  /// The client did something, so it is the last of its party to lose its place.
+  /// Records activity on a slot, which makes it the last of its client's slots to be evicted.
   void progressed(Id id);
-  /// Gives the place back, whoever ended it.
+  /// Releases a slot. Call exactly once, whether or not the slot was evicted.
   void leave(Id id);
 
  private:
@@ -61,9 +60,9 @@ class Seats {
     Vacate vacate;
   };
   struct Party {
-    std::size_t seated{};  ///< size of `seats`
+    std::size_t seated{};  ///< total size of `slots`
     std::size_t leaving{};
-    std::list<Seat> seats;  ///< longest without progress first
+    std::list<Seat> seats;  ///< ordered by last progress, oldest first
   };
   using Parties = std::map<boost::asio::ip::address, Party>;
   struct Place {
@@ -85,7 +84,7 @@ class Seats {
   const std::size_t size_max_;
   const std::function<Time()> now_;
   std::mutex mutex_;
-  Parties parties_;  ///< those with a place, or told to let go of one
+  Parties parties_;  ///< clients that hold a slot, evicted or not
   std::unordered_map<Id, Place> seated_;
   std::unordered_map<Id, Leaving> leaving_;
   std::size_t seated_size_{};

@@ -1,4 +1,4 @@
-// The certificate that a node shows its clients, from the operator's files. Thread-safe.
+// Loads and reloads the TLS certificate that the node presents to clients. Thread-safe.
 #pragma once
 
 #include <boost/asio/ssl/context.hpp>
@@ -11,23 +11,23 @@
 
 namespace kimberlite::api {
 
-/// Where certificate and key lie, in PEM. Both empty: clients are answered in the clear.
+/// Paths of the certificate and its private key, in PEM format. If both are empty, TLS is off.
 struct CertificateFiles {
-  std::string certificate;  ///< with those between it and its authority
+  std::string certificate;  ///< includes the intermediate certificates
   std::string key;
   [[nodiscard]] bool given() const { return !certificate.empty(); }
 };
 
-/// How often it is looked whether the files changed.
+/// How often gRPC checks the certificate files for changes.
 inline constexpr unsigned kCertificateLookSeconds = 60;
 
 class ServerCertificate {
  public:
-  /// BAD_CONFIGURATION if the files do not belong together or cannot be read.
+  /// Loads the files. Fails with BAD_CONFIGURATION if they are unreadable or the key does not match the certificate.
   static Result<std::shared_ptr<ServerCertificate>> load(const CertificateFiles& files);
 
-  /// For a new connection. Files that changed are read again. Those that cannot be used leave the earlier ones in
-  /// force.
+  /// Returns the TLS context for a new connection, reloading the files if they have changed. If the new files are
+  /// unusable, the previous certificate stays in use.
   std::shared_ptr<boost::asio::ssl::context> current();
 
  private:
@@ -38,8 +38,9 @@ class ServerCertificate {
   const CertificateFiles files_;
   std::mutex mutex_;
   std::shared_ptr<boost::asio::ssl::context> context_;
-  std::filesystem::file_time_type read_at_;  ///< when the files that `context_` was made from were written
-  /// When files were written that could not be read: one of the two may follow within the same moment.
+  std::filesystem::file_time_type read_at_;  ///< modification time of the files that `context_` was loaded from
+  /// Modification time of the last unusable files, so that the warning is logged once. Loading is still retried,
+  /// because the second file may be replaced within the same timestamp.
   std::filesystem::file_time_type refused_at_;
 };
 

@@ -1,4 +1,4 @@
-// Where a page of ListState ends. Thread-safe: pure.
+// Page size limits for ListState. Pure; thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -9,13 +9,14 @@
 
 namespace kimberlite::api {
 
-/// Items of one page.
+/// Default and maximum number of items per page.
 inline constexpr std::uint32_t kPageDefault = 100;
 inline constexpr std::uint32_t kPageMax = 1'000;
-/// A page ends early where its items would have more bytes: most clients take answers of at most 4 MiB.
+/// Maximum bytes per page. Most gRPC clients accept responses of at most 4 MiB.
 inline constexpr std::size_t kPageBytesMax = 2 * 1024 * 1024;
 
-/// The items of the next page, of at most `count`: the first ones, and one at least, however large, if there is one.
+/// Returns the leading items that fit in a page: at most `count` items and kPageBytesMax bytes. The first item is
+/// included even if it exceeds the byte limit.
 std::span<storage::StateItem> next_page(std::span<storage::StateItem> items, std::size_t count);
 
 }  // namespace kimberlite::api

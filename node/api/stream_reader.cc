@@ -20,7 +20,7 @@ Result<void> StreamReader::may_read() {
   const auto reader = ask_(caller_, access::may_read_log);
   if (!reader) return has_ended() ? pass_ended() : std::unexpected(reader.error());
   until_ = reader->until;
-  // Where everybody reads, nobody is cut off for a pass that he need not have shown.
+  // Drop a token that the client did not need, so that its expiry does not end the stream.
   if (until_.value == 0) caller_.pass.clear();
   return {};
 }

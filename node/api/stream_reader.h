@@ -1,5 +1,5 @@
-// Who follows the log as a stream. He is asked about again before each page, for a pass ends, and a key is revoked,
-// while a stream is open. Not thread-safe: one stream each.
+// Rechecks a client's right to read the log before each page of a stream, because its access token can expire or its
+// key can be revoked while the stream is open. Not thread-safe: use one object per stream.
 #pragma once
 
 #include <functional>
@@ -14,11 +14,11 @@ class StreamReader {
  public:
   using Ask = std::function<Result<access::Reader>(const access::Caller&, const access::Check&)>;
 
-  /// `ask`: as runtime::Node::reader.
+  /// `authorize` authenticates a caller and applies an access check, like `runtime::Node::reader`.
   StreamReader(access::Caller caller, Ask ask) : caller_(std::move(caller)), ask_(std::move(ask)) {}
 
-  /// Whether he may read the log now. UNAVAILABLE: his pass has ended meanwhile, so he comes back with a new one. Any
-  /// other error of `ask` is the stream's end for him: his key was revoked, say.
+  /// Checks that the client may read the log now. Fails with UNAVAILABLE if its access token has expired; the client
+  /// should reconnect with a new token. Any other error, such as a revoked key, is permanent.
   Result<void> may_read();
 
  private:
@@ -26,7 +26,7 @@ class StreamReader {
 
   access::Caller caller_;
   Ask ask_;
-  TimeMs until_{};  ///< of his pass; 0: he needs none
+  TimeMs until_{};  ///< 0 if the client needs no access token
 };
 
 }  // namespace kimberlite::api

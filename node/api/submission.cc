@@ -80,7 +80,7 @@ void SubmissionStream::OnWriteDone(bool ok) {
   read_next();
 }
 
-// Answers that another follows at once leave together with it.
+// Writes the first queued response. If more are queued, lets gRPC buffer the write and send them together.
 void SubmissionStream::write_next() {
   if (finished_) return;
   answer_.Clear();

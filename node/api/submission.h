@@ -1,5 +1,5 @@
-// What clients hand in over gRPC: one envelope a call, or a stream of them. Requests come as bytes, so that we refuse
-// what does not parse with a reason; gRPC would give none. Thread-safe: gRPC's threads call it.
+// Envelope submission over gRPC, as single calls or as a stream. Requests arrive as raw bytes, so that a parse error
+// gets a reason code, which gRPC itself would not provide. Thread-safe; called on gRPC's threads.
 #pragma once
 
 #include <grpcpp/support/byte_buffer.h>
@@ -19,24 +19,24 @@
 
 namespace kimberlite::api {
 
-/// Envelopes of one stream that wait for their answers. The node reads the next when one is answered.
+/// Maximum number of envelopes awaiting a response on one stream. At the limit, the node stops reading the stream.
 inline constexpr std::size_t kStreamSubmissionsMax = 1'024;
 
-/// A SubmitRequest as it came.
+/// A parsed SubmitRequest.
 struct Submission {
-  Digest id;                     ///< zero if the bytes are no SubmitRequest
-  Result<EnvelopePtr> envelope;  ///< errors of open_envelope
+  Digest id;                     ///< the envelope id; zero if the bytes are not a SubmitRequest
+  Result<EnvelopePtr> envelope;  ///< the result of `open_envelope`
 };
 Submission open_submission(const grpc::ByteBuffer& request, const Digest& chain_id);
 
-/// When to say "pending", so that it arrives before the call's deadline.
+/// Returns the time at which to respond with "pending", so that the response arrives before the call's deadline.
 runtime::SteadyTime answer_by(const grpc::CallbackServerContext& context);
 
 /// One SubmitMany stream.
 class SubmissionStream final : public grpc::ServerBidiReactor<grpc::ByteBuffer, grpc::ByteBuffer> {
  public:
-  /// Deletes itself when gRPC is done with it and all its envelopes are answered. Gives back its place among the
-  /// streams at the first of the two. `context`, its call's, outlives that.
+  /// The stream deletes itself once gRPC is done with it and the node has reported on all its envelopes. It releases
+  /// `slot` as soon as gRPC is done with it. `context` must stay valid until then.
   SubmissionStream(grpc::CallbackServerContext& context, runtime::Node& node, Seats& streams, Seats::Id seat);
 
   void OnReadDone(bool ok) override;
@@ -47,7 +47,7 @@ class SubmissionStream final : public grpc::ServerBidiReactor<grpc::ByteBuffer, 
  private:
   void submit();
   void answer(v1::SubmitResponse response);
-  /// The three below: REQUIRES the lock.
+  /// The next three functions require `mutex_` to be held.
   void write_next();
   void read_next();
   void finish(const grpc::Status& status);
@@ -56,12 +56,12 @@ class SubmissionStream final : public grpc::ServerBidiReactor<grpc::ByteBuffer, 
   runtime::Node& node_;
   Seats& streams_;
   const Seats::Id seat_;
-  std::shared_ptr<SubmissionStream> self_;  ///< read by gRPC's reactions alone, which OnDone follows
+  std::shared_ptr<SubmissionStream> self_;  ///< keeps the stream alive until OnDone(); accessed only in gRPC reactions
   grpc::ByteBuffer request_;
   std::mutex mutex_;
-  std::deque<v1::SubmitResponse> answers_;  ///< the first is being written, as `answer_`
+  std::deque<v1::SubmitResponse> answers_;  ///< the first response is being written from `write_buffer_`
   grpc::ByteBuffer answer_;
-  std::size_t waiting_{};  ///< envelopes read and not answered
+  std::size_t waiting_{};  ///< number of envelopes that were read and whose response is not yet written
   bool reading_{};
   bool all_read_{};
   bool finished_{};

@@ -24,7 +24,8 @@ WatchReactor::WatchReactor(grpc::CallbackServerContext& context, runtime::Node& 
   wake(self_);
 }
 
-// The store is read on the watch thread, never on the caller's. A listener may call while OnDone lets go of us.
+// Schedules advance() on the store thread, so that the caller's thread never reads the store. Takes `self` as a
+// parameter, because a listener may call this while OnDone() resets `self_`.
 void WatchReactor::wake(std::shared_ptr<WatchReactor> self) {
   boost::asio::post(thread_, [self = std::move(self)] { self->advance(); });
 }
@@ -36,7 +37,7 @@ void WatchReactor::advance() {
   if (page_.empty()) {
     const auto snapshot = node_.snapshot();
     if (next_ >= snapshot->tip().log_size.value) return;
-    // After the snapshot was taken: whoever lost the right to read in one of its blocks does not get them.
+    // Check access after taking the snapshot, so that a client never receives the block that revoked its access.
     if (const Result<void> may = reader_.may_read(); !may) return end(may.error());
     auto leaves = snapshot->leaves(LogIndex{next_}, kWatchPageLeaves, kWatchPageBytes);
     if (!leaves) return end(leaves.error());

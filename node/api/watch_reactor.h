@@ -1,5 +1,5 @@
-// One Watch stream: first the stored leaves from an index on, then each new one as it becomes final. The client sets
-// the pace: the node holds one page of leaves for it, no more.
+// One Watch stream: sends the stored leaves from a given index, and then each new leaf as it becomes final. The client
+// sets the pace, and the node buffers at most one page of leaves for it.
 #pragma once
 
 #include <boost/asio/thread_pool.hpp>
@@ -15,14 +15,14 @@
 
 namespace kimberlite::api {
 
-/// Leaves, and their bytes, read from the store at once for a stream.
+/// Limits on the leaves and bytes that a stream reads from the store at once.
 inline constexpr std::size_t kWatchPageLeaves = 256;
 inline constexpr std::size_t kWatchPageBytes = 256 * 1024;
 
 class WatchReactor final : public grpc::ServerWriteReactor<v1::WatchResponse> {
  public:
-  /// Deletes itself when gRPC is done with it, and gives back its place among the streams. `context`, its call's,
-  /// outlives it. `reader`: may read.
+  /// The reactor deletes itself and releases `slot` when gRPC is done with it. `context` must outlive it. `authorizer`
+  /// must have passed its first check.
   WatchReactor(grpc::CallbackServerContext& context, runtime::Node& node, boost::asio::thread_pool& thread,
                Seats& streams, Seats::Id seat, StreamReader reader, LogIndex from);
 
@@ -40,7 +40,7 @@ class WatchReactor final : public grpc::ServerWriteReactor<v1::WatchResponse> {
   boost::asio::thread_pool& thread_;
   Seats& streams_;
   const Seats::Id seat_;
-  std::shared_ptr<WatchReactor> self_;  ///< read by gRPC's reactions alone, which OnDone follows
+  std::shared_ptr<WatchReactor> self_;  ///< keeps the reactor alive until OnDone(); accessed only in gRPC reactions
   std::uint64_t listener_{};
   std::mutex mutex_;
   std::uint64_t next_;

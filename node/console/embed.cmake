@@ -1,5 +1,5 @@
-# Writes files into the C++ source OUT, as the bytes that they have. FILES: "path=file,..."; the path is where a node
-# serves it. PAGES: "name.ts,...", whose names are the first parts of the pages' addresses.
+# Embeds files, byte for byte, into the C++ source OUT. FILES is "path=file,...", where path is the URL path that serves
+# the file. PAGES is "name.ts,...", where each name is the first segment of a page's URL path.
 string(REPLACE "," ";" FILES "${FILES}")
 set(bytes_of_all "")
 set(table "")

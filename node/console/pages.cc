@@ -10,7 +10,7 @@ namespace kimberlite::console {
 namespace {
 
 constexpr std::string_view kStyle = "/console.css";
-/// Scripts that run beside the pages, under an address that stays.
+/// Worker scripts. Their URLs must stay the same across releases.
 constexpr std::string_view kWorkers[] = {"/worker.js", "/keeper.js"};
 
 constexpr std::string_view kIcon =
@@ -22,7 +22,7 @@ const File* file_at(std::string_view path) {
   return found == kFiles.end() ? nullptr : &*found;
 }
 
-/// The file's address, which changes with its content.
+/// Returns the file's URL with a content hash appended, for cache busting.
 std::string versioned(std::string_view path) {
   constexpr std::size_t kDigits = 16;
   return std::string(path) + "?" + sha256(file_at(path)->content).hex().substr(0, kDigits);
@@ -33,7 +33,8 @@ std::string_view type_of(std::string_view path) {
   return path.ends_with(".css") ? "text/css; charset=utf-8" : "application/json";
 }
 
-/// Nothing from elsewhere, nothing that somebody wrote into a page: the style is the one that stands in it.
+/// Returns the Content-Security-Policy. It forbids other origins and all inline content except the embedded style
+/// sheet.
 const std::string& policy() {
   static const std::string kPolicy =
       "default-src 'none'; script-src 'self'; style-src 'sha256-" + to_base64(sha256(file_at(kStyle)->content).view()) +
@@ -41,7 +42,7 @@ const std::string& policy() {
   return kPolicy;
 }
 
-/// What stands before the text for browsers without scripts. With its style in it, a page takes two requests.
+/// Returns the HTML up to the opening <noscript> tag. The style sheet is inlined, so that a page loads in two requests.
 std::string head_of(std::string_view script, std::string_view more = {}) {
   return "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
          "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>Kimberlite</title>\n"
@@ -54,7 +55,7 @@ std::string head_of(std::string_view script, std::string_view more = {}) {
 }  // namespace
 
 std::optional<Page> page_at(std::string_view path, const std::string& without_script) {
-  // Some programs that read codes write %23 for the # of an address, and so ask for what stands behind it.
+  // Some QR scanners encode the "#" of a URL as %23, so the fragment arrives as part of the path.
   if (path.starts_with("/%23")) path = "/";
   if (const File* file = file_at(path)) {
     const bool worker = std::ranges::find(kWorkers, path) != std::end(kWorkers);
@@ -64,7 +65,7 @@ std::optional<Page> page_at(std::string_view path, const std::string& without_sc
   if (path == "/console.svg") return Page{"image/svg+xml", false, std::string(kIcon)};
   const std::string_view first = path.substr(1, path.find('/', 1) - 1);
   if (path != "/" && std::ranges::find(kPages, first) == kPages.end()) return std::nullopt;
-  // The public page begins the other script for whoever has a key open.
+  // The public page loads the full console script, named in this meta tag, if the user is signed in.
   static const std::string kPublic =
       head_of("/public.js", "<meta name=\"offices\" content=\"" + versioned("/console.js") + "\">");
   static const std::string kOffices = head_of("/console.js");

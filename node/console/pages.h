@@ -1,5 +1,5 @@
-// The pages for people as they were built into the program: one frame, scripts, a style and texts. A node serves them,
-// and `kimberlite desk` on an officer's own machine. Thread-safe: constants.
+// The web console's embedded files: the HTML shell, scripts, style sheet and translations. Both the node and the local
+// console (`kimberlite desk`) serve them. Thread-safe: all data is constant.
 #pragma once
 
 #include <optional>
@@ -9,23 +9,24 @@
 
 namespace kimberlite::console {
 
-/// A file of the pages, and the path under which it is served.
+/// An embedded file and the URL path that serves it.
 struct File {
   std::string_view path;
   std::string_view content;
 };
 extern const std::span<const File> kFiles;
-/// The first parts of the pages' addresses: the names of the files in pages/.
+/// The first path segment of each page's URL. These are the names of the files in pages/.
 extern const std::span<const std::string_view> kPages;
 
-/// What a browser gets.
+/// The content and headers of a response to a browser.
 struct Page {
   std::string_view content_type;
-  bool changes{};  ///< under its address, with a new release
+  bool changes{};  ///< true if a new release can change the content at this URL
   std::string body;
-  std::string_view policy = {};  ///< what a browser may load for this page; empty: anything
+  std::string_view policy = {};  ///< the Content-Security-Policy header; empty to omit it
 };
-/// Nullopt for a path that is no page. `without_script`: what a browser without scripts shows, as HTML.
+/// Returns the page or file at `path`, or nullopt if there is none. `noscript_html` is shown by browsers without
+/// JavaScript.
 std::optional<Page> page_at(std::string_view path, const std::string& without_script);
 
 }  // namespace kimberlite::console

@@ -1,5 +1,5 @@
-// Writes proofs, sound ones and altered ones, each with what verify_state_proof says of it: "1 HEX" or "0 HEX". The
-// first line is the genesis document. The pages' verifier, which shares no code with this one, must say the same.
+// Test oracle for the web console's proof verifier. Prints the genesis document in hex, and then valid and corrupted
+// proofs with the result of `verify_state_proof`, as "1 HEX" or "0 HEX". The console's independent verifier must agree.
 #include <cstdio>
 #include <cstdlib>
 #include <random>
@@ -19,14 +19,14 @@ namespace {
 
 using Random = std::mt19937_64;
 
-/// The set after an epoch: the last participant has another key.
+/// Returns the validator set of epoch 2, in which the last participant has a different key.
 ValidatorSet second_set() {
   std::vector<Validator> validators = sample_network().validators.all();
   validators.back().key = sample_key(5).public_key();
   return ValidatorSet(std::move(validators));
 }
 
-/// How epoch 1 ended, signed by three of its four.
+/// Returns the link that ends epoch 1, signed by three of its four validators.
 v1::EpochLink first_link() {
   BlockHeader closing = sample_header();
   closing.height = Height{1};
@@ -56,7 +56,7 @@ v1::EpochLink first_link() {
   return link;
 }
 
-/// The same end, by root keys.
+/// Returns a link that ends epoch 1 by disaster recovery, signed by root keys. Some variants are invalid on purpose.
 v1::EpochLink rescued_link(Random& random) {
   SampleRescue sample{.voters = sample_network().validators, .next = second_set(), .made_by_nodes = random() % 3 == 0};
   switch (random() % 12) {
@@ -88,7 +88,8 @@ v1::EpochLink rescued_link(Random& random) {
 
 v1::StateProof sound_proof(Random& random) {
   SampleProof sample;
-  sample.key = "certificate/BW-" + std::to_string(2'590 + random() % 50);  // some are absent
+  // some of these keys are absent from the state
+  sample.key = "certificate/BW-" + std::to_string(2'590 + random() % 50);
   const bool later = random() % 2 == 0;
   if (later) {
     sample.header.epoch = Epoch{2};
@@ -100,7 +101,7 @@ v1::StateProof sound_proof(Random& random) {
   return proof;
 }
 
-/// One change: of a byte, of a number, of a list, or of the order.
+/// Serialises the proof with one random change to a byte, a number or a list.
 std::string altered(v1::StateProof proof, Random& random) {
   switch (random() % 12) {
     case 0:

@@ -1,4 +1,4 @@
-// What somebody has to do as an Atom feed (RFC 4287), for his own mail program or feed reader. Thread-safe: pure.
+// Renders pending duties as an Atom feed (RFC 4287) for mail programs and feed readers. Pure; thread-safe.
 #pragma once
 
 #include <string>
@@ -9,7 +9,8 @@
 
 namespace kimberlite::api {
 
-/// `duties`: rows of the view `today`. `since`: when each arose, as long as them. A duty that goes on stays one entry.
+/// Returns the feed for `duties`, which are rows of the view `today`. `since` has one timestamp per row: when the duty
+/// arose. A duty keeps its entry id for as long as it is pending.
 std::string atom_feed(std::string_view network_name, const tables::Answer& duties,
                       const std::vector<std::string>& since);
 

@@ -1,5 +1,5 @@
-// How many numbers of certificates a stranger may check, where the log is for its members: whoever holds a paper knows
-// its number, and whoever guesses numbers would learn what each participant issues and when. Thread-safe.
+// Rate limit on certificate checks by anonymous clients, on networks whose log only members may read. Without it, a
+// client could enumerate certificate numbers and learn what each participant issues, and when. Thread-safe.
 #pragma once
 
 #include <boost/asio/ip/address.hpp>
@@ -11,11 +11,13 @@
 
 namespace kimberlite::api {
 
-/// From one address (IPv6: from a /64), before the limit is felt. A whole customs office stands behind one.
+/// Number of checks that one address (for IPv6, one /64) may make in a burst. A whole customs office may share an
+/// address.
 inline constexpr std::size_t kGuessesAtOnceMax = 1'000;
-/// One more is allowed after each. That is 17,280 a day; the world issues some 160 certificates on one.
+/// An address gains one more check per interval, or 17,280 a day. About 160 certificates are issued worldwide per day.
 inline constexpr std::chrono::seconds kGuessEvery{5};
-/// Most addresses that are counted. With one more, those are forgotten that have all their guesses again, or else all.
+/// Maximum number of tracked addresses. At the limit, addresses with a full allowance are dropped; if there are none,
+/// all addresses are dropped.
 inline constexpr std::size_t kGuessersMax = 65'536;
 
 class GuessLimit {
@@ -23,13 +25,13 @@ class GuessLimit {
   using Time = std::chrono::steady_clock::time_point;
   explicit GuessLimit(std::function<Time()> now = std::chrono::steady_clock::now) : now_(std::move(now)) {}
 
-  /// Whether this address may check one more number now.
+  /// Counts one check by `address` and returns true, or returns false if the address has used up its allowance.
   bool take(const boost::asio::ip::address& address);
 
  private:
   const std::function<Time()> now_;
   std::mutex mutex_;
-  std::map<boost::asio::ip::address, Time> whole_again_;  ///< when an address has all its guesses again
+  std::map<boost::asio::ip::address, Time> whole_again_;  ///< when each address has its full allowance again
 };
 
 }  // namespace kimberlite::api

@@ -10,7 +10,7 @@
 namespace kimberlite::api {
 namespace {
 
-/// Readable without a network, on paper as well.
+/// The style sheet is inline, so that a saved page is readable offline. It includes print styles.
 constexpr std::string_view kStyle =
     "body{font:15px/1.5 sans-serif;max-width:75rem;margin:2rem auto;padding:0 1rem}"
     "td{max-width:30rem;overflow-wrap:break-word}table{border-collapse:collapse}th,td{padding:.25rem .8rem .25rem "
@@ -42,7 +42,7 @@ tlog-policy)</td></tr>
 participants' keys.</p>
 )";
 
-/// What people ask first, with what it is.
+/// The most commonly queried tables, with their titles.
 constexpr std::pair<std::string_view, std::string_view> kQuestions[] = {
     {"today", "What somebody has to do now"},
     {"certificates", "Certificates"},
@@ -64,13 +64,13 @@ std::string link(const tables::Question& question, std::string_view text) {
   return "<a href=\"/v1/" + escape_html(tables::to_target(question)) + "\">" + escape_html(text) + "</a>";
 }
 
-/// A usual question as a link. What is due comes soonest first.
+/// Returns a link to the HTML page of a table. The table `today` is sorted by due date.
 std::string link_to_page(std::string_view table, std::string_view text) {
   return link({.table = std::string(table), .order = table == "today" ? "due" : "", .format = tables::Format::kHtml},
               text);
 }
 
-/// Links to the usual questions, and to this one in other forms and on other pages.
+/// Returns the navigation bar: links to common tables, to this query as CSV, and to the previous and next page.
 std::string navigation(const tables::Question& question, const tables::Answer& answer) {
   std::string html = "<nav><p><a href=\"/\">Node</a>";
   for (const char* table : {"today", "certificates", "flows", "summary", "anomalies"})
@@ -92,16 +92,16 @@ std::string navigation(const tables::Question& question, const tables::Answer& a
   return html + "</p></nav>";
 }
 
-/// The question whose answer is a participant's year, to print.
+/// The table that holds a participant's printable annual report.
 constexpr std::string_view kYearbook = "yearbook";
-/// The column by which an answer is divided.
+/// A result with this column is split into one section per value.
 constexpr std::string_view kSection = "section";
 
 std::size_t column_named(const tables::Answer& answer, std::string_view name) {
   return static_cast<std::size_t>(std::ranges::find(answer.columns, name) - answer.columns.begin());
 }
 
-/// A participant's year leads to all of it.
+/// Returns the participant's code as a link to its annual report, or as plain text if the row has no year.
 std::string link_to_year(const tables::Answer& answer, std::size_t row, const std::string& participant) {
   const std::size_t year = column_named(answer, "year");
   if (year == answer.columns.size() || participant == "all") return escape_html(participant);
@@ -112,7 +112,7 @@ std::string link_to_year(const tables::Answer& answer, std::size_t row, const st
               participant);
 }
 
-/// A certificate's number leads to its carats.
+/// Renders one table cell. A certificate number links to the trace of its goods.
 std::string cell_of(const tables::Answer& answer, std::size_t row, std::size_t column) {
   const tables::Answer::Cell& cell = answer.rows[row][column];
   const std::string text = tables::readable_cell(answer, row, column);
@@ -127,7 +127,8 @@ std::string cell_of(const tables::Answer& answer, std::size_t row, std::size_t c
          "</td>";
 }
 
-/// The rows from `first` to before `end`, and of them the columns from `column` on that say anything.
+/// Renders rows [`first`, `end`) and the columns from `column` on. For a subset of the rows, omits columns that are
+/// NULL in all of them.
 std::string table_of(const tables::Answer& answer, std::size_t column, std::size_t first, std::size_t end) {
   std::vector<std::size_t> shown;
   for (; column < answer.columns.size(); ++column) {
@@ -190,7 +191,7 @@ std::string index_of(std::string_view network_name, const storage::Tip& tip) {
   if (tip.height.value > 0) body += ", the newest of " + format_time(tip.block_time_ms);
   body += ".</p>\n<ul>\n";
   for (const auto& [table, title] : kQuestions) {
-    if (table == tables::kTrace) break;  // those from here on need a number
+    if (table == tables::kTrace) break;  // this table and the following ones need a certificate number
     body += "<li>" + link_to_page(table, title) + "</li>\n";
   }
   return body + "</ul>\n" + std::string(kEndpoints);

@@ -1,4 +1,4 @@
-// Pages for people: one frame for all, without scripts. Thread-safe: pure.
+// Server-rendered HTML pages, which work without JavaScript. Pure; thread-safe.
 #pragma once
 
 #include <string>
@@ -10,16 +10,16 @@
 
 namespace kimberlite::api {
 
-/// The text as text of a page or of an attribute.
+/// Escapes `text` for use as HTML content or as a double-quoted attribute value.
 std::string escape_html(std::string_view text);
 
-/// A whole page. `body` is HTML, `title` text.
+/// Returns a complete HTML document. `body` is HTML; `title` is plain text.
 std::string html_page(std::string_view title, std::string_view body);
 
-/// What this node is, and where to look, as HTML: for whoever has no scripts.
+/// Returns an HTML fragment that describes the node and lists its endpoints, for browsers without JavaScript.
 std::string index_of(std::string_view network_name, const storage::Tip& tip);
 
-/// An answer from the tables, as a page to read and to print.
+/// Renders a query result as a printable HTML page.
 std::string table_page(std::string_view network_name, const tables::Question& question, const tables::Answer& answer);
 
 }  // namespace kimberlite::api

@@ -26,7 +26,7 @@ constexpr std::string_view kText = "text/plain; charset=utf-8";
 constexpr std::string_view kBytes = "application/octet-stream";
 constexpr std::string_view kJson = "application/json";
 
-/// How HTTP calls a refusal.
+/// Returns the HTTP status for a reason code.
 unsigned status_of(Reason reason) {
   switch (reason) {
     case Reason::PASS_REFUSED:
@@ -71,14 +71,14 @@ HttpAnswer tile_answer(const HttpParts& parts, const HttpQuestion& question, std
                              : snapshot->tile(tile->level, tile->index, tile->width);
   if (!bytes) return plain_answer(500, bytes.error().to_string());
   if (!tile->entries) return {200, kBytes, kCachedForEver, true, *std::move(bytes)};  // hashes do not compress
-  // Tiles never change: a partial one is the beginning of the full one, under a path of its own.
+  // Tiles are immutable: a partial tile is a prefix of the full tile and has its own path.
   const bool everybodys = !is_for_members(*snapshot);
   const std::string_view cached = everybodys ? kCachedForEver : kNeverKept;
   if (!question.takes_gzip) return {200, kBytes, cached, everybodys, *std::move(bytes), "Accept-Encoding"};
   return {200, kBytes, cached, everybodys, gzip(*bytes), "Accept-Encoding", "gzip"};
 }
 
-// The command line of release 0.1.0, which names itself so, takes a cosignature for a forgery.
+// The User-Agent of the command-line client of release 0.1.0, which rejects cosignatures as forged.
 constexpr std::string_view kRefusesCosignatures = "kimberlite";
 
 HttpAnswer checkpoint_answer(const HttpParts& parts, std::string_view user_agent) {
@@ -123,7 +123,7 @@ HttpAnswer plain_answer(unsigned status, std::string sentence) {
 
 HttpAnswer refusal_answer(const Error& error) {
   const bool being_made = error.reason == Reason::STORE_IO || error.reason == Reason::STORE_CORRUPT;
-  // Where the node keeps its files is nobody else's business.
+  // Storage errors contain file paths, which must not be shown to clients.
   const std::string field = being_made ? "tables" : printable(error.field);
   const std::string message = being_made ? "they are being made; ask again in a minute" : printable(error.message);
   boost::json::object object{{"reason", reason_name(error.reason)}, {"field", field}, {"message", message}};

@@ -1,4 +1,4 @@
-// What each HTTP path answers: a function of the parts and the path. Thread-safe if the parts are.
+// Routes HTTP requests to their handlers, independently of sockets. Thread-safe if the backend is.
 #pragma once
 
 #include <functional>
@@ -11,54 +11,54 @@
 
 namespace kimberlite::api {
 
-/// The cache control of what may change.
+/// Cache-Control value for content that may change.
 inline constexpr std::string_view kNeverCached = "no-cache";
-/// That of what only some may read: in no browser does it outlive the key that opened it.
+/// Cache-Control value for restricted content, which must not remain in a browser after the user signs out.
 inline constexpr std::string_view kNeverKept = "no-store";
-/// That of what never changes under its address.
+/// Cache-Control value for content that never changes at its URL.
 inline constexpr std::string_view kCachedForEver = "public, max-age=31536000, immutable";
 
-/// An answer, ready to be sent.
+/// An HTTP response, ready to be sent.
 struct HttpAnswer {
   unsigned status{};
   std::string_view content_type;
   std::string_view cache_control;
-  bool cross_origin{};  ///< public static data: any web page may read it
+  bool cross_origin{};  ///< true for public static data that any web page may read (CORS)
   std::string body;
-  std::string_view vary = {};      ///< the request's header field that chose this answer; empty: none did
-  std::string_view encoding = {};  ///< how the body is compressed; empty: it is not
-  std::string_view policy = {};    ///< what a browser may load for this page; empty: anything
-  std::vector<std::pair<std::string_view, std::string>> fields = {};  ///< further header fields
-  /// What follows on the body, piece by piece, the last of them empty. Null: nothing does. With an error the connection
-  /// ends, so that nobody takes half for the whole.
+  std::string_view vary = {};      ///< the Vary header; empty to omit it
+  std::string_view encoding = {};  ///< the Content-Encoding header; empty if the body is not compressed
+  std::string_view policy = {};    ///< the Content-Security-Policy header; empty to omit it
+  std::vector<std::pair<std::string_view, std::string>> fields = {};  ///< additional headers
+  /// For streamed responses, returns the next chunk after `body`, or an empty string at the end. Null if `body` is the
+  /// whole response. An error resets the connection, so that the client can detect the truncation.
   std::function<Result<std::string>()> rest = {};
 };
 
-/// What an answer depends on.
+/// The parts of an HTTP request that the handlers use.
 struct HttpQuestion {
   std::string target;           ///< begins with "/"
-  std::string user_agent = {};  ///< empty: not said
+  std::string user_agent = {};  ///< empty if the header is absent
   bool takes_gzip = false;
   access::Caller caller = {};
-  std::string forwarded_for = {};  ///< the field X-Forwarded-For
-  std::string last_event = {};     ///< of a stream that is resumed: the last event that the client has; empty: none
+  std::string forwarded_for = {};  ///< the X-Forwarded-For header
+  std::string last_event = {};     ///< the Last-Event-ID header of a resumed event stream, or empty
   bool posts = false;
-  std::string body = {};  ///< of what is posted
+  std::string body = {};  ///< the body of a POST
 };
 
-/// The answer. Only questions under /v1/ have a part after "?" that counts. Status:
-/// - 400: a malformed tile path or question.
-/// - 401: a reader's pass that is refused.
-/// - 403: what this caller may not read.
-/// - 404: what does not exist (yet).
+/// Returns the response to `request`. The query string is ignored outside /v1/. Error statuses:
+/// - 400: malformed tile path or query.
+/// - 401: invalid access token.
+/// - 403: the caller may not read the resource.
+/// - 404: the resource does not exist (yet).
 /// - 500: the store cannot be read.
-/// - 503: /readyz of a node that is not ready; tables that are being made; what takes too long.
+/// - 503: the node is not ready (/readyz), the tables are being rebuilt, or the request timed out.
 HttpAnswer answer_to(const HttpParts& parts, const HttpQuestion& question);
 
-/// An answer in one sentence, never cached.
+/// Returns a plain-text response of one sentence that caches must revalidate.
 HttpAnswer plain_answer(unsigned status, std::string sentence);
-/// The error as JSON for programs: reason, field and message. They stand in `refusal` as well, where every refusal over
-/// HTTP has them.
+/// Returns `error` as a JSON response with the keys reason, field and message. The same keys are repeated under
+/// `refusal`, where every HTTP refusal has them.
 HttpAnswer refusal_answer(const Error& error);
 
 }  // namespace kimberlite::api

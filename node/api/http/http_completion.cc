@@ -34,12 +34,12 @@ namespace json = boost::json;
 
 struct TypedEvent {
   json::object typed;
-  Result<v1::Event> event;  ///< an error only if events are tried: then one spoils no other
+  Result<v1::Event> event;  ///< holds an error only in a dry run, where a malformed event does not fail the others
 };
 
 struct Asked {
   std::string key;                    ///< a public key in hex, or a party's code
-  std::optional<PublicKey> tried_by;  ///< the key, if events are tried
+  std::optional<PublicKey> tried_by;  ///< the signing key; set only for a dry run
   std::int32_t day{};
   std::vector<TypedEvent> events;
 };
@@ -85,7 +85,7 @@ std::vector<const v1::Event*> events_of(const Asked& asked) {
   return events;
 }
 
-/// The ledger as far as a reader sees it.
+/// A view of the state that contains only the records that one reader may see.
 class ShownState : public StateReader {
  public:
   ShownState(const StateReader& state, const access::Reader& reader) : state_(state), reader_(reader) {}
@@ -99,7 +99,7 @@ class ShownState : public StateReader {
   const access::Reader& reader_;
 };
 
-/// The ledger as it would be if events were sent one after another, each in an envelope of its own.
+/// An overlay on the state that applies events in order, each in its own envelope, without storing anything.
 class TriedState : public StateReader {
  public:
   TriedState(const storage::Snapshot& snapshot, const v1::GetStatusResponse& status)
@@ -112,8 +112,8 @@ class TriedState : public StateReader {
     return change == changes_.end() ? snapshot_.get(key) : change->second;
   }
 
-  /// Applies the event if the ledger would take it from this key; otherwise says why not, as far as its holder may
-  /// know.
+  /// Applies the event as if `key` had signed it. If the ledger would refuse it, returns the refusal without the
+  /// details that the key's holder may not read.
   Result<void> apply(const v1::Event& event, const std::string& party, const PublicKey& key) {
     auto envelope = std::make_unique<v1::Envelope>();
     envelope->set_chain_id(chain_id_);
@@ -145,7 +145,8 @@ json::object refusal_to_json(const Error& error) {
       {"reason", reason_name(error.reason)}, {"field", printable(error.field)}, {"message", printable(error.message)}};
 }
 
-/// Prices are for who reads everything. Without tables nothing is compared.
+/// Returns the exporter's typical price and weight. Returns nullopt if the reader lacks full read access, which prices
+/// require, or if the tables are unavailable.
 std::optional<guidance::Usual> usual_of(const HttpParts& parts, const access::Reader& reader,
                                         const std::string& exporter) {
   if (reader.sight != access::Sight::kEverything) return std::nullopt;
@@ -181,7 +182,7 @@ HttpAnswer completion_answer(const HttpParts& parts, const HttpQuestion& questio
     const auto ask_usual = [&] {
       if (usual) return *usual;
       usual = usual_of(parts, *reader, signer.party().empty() ? key : signer.party());
-      // Of a new exporter nobody knows what is usual, but his register does.
+      // A new exporter has no price history, so compare the events in this request with each other.
       if (*usual && (*usual)->carat_cents == 0) *usual = guidance::usual_among(events_of(*asked));
       return *usual;
     };

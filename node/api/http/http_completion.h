@@ -1,5 +1,5 @@
-// POST /v1/complete: events as somebody typed them come back as they would be signed, with what was filled in and what
-// looks odd. Nothing is signed or appended. Thread-safe if the parts are.
+// Handles POST /v1/complete: fills in the missing fields of events that a user typed, and returns the events as they
+// would be signed, with warnings. Signs and appends nothing. Thread-safe if the backend is.
 #pragma once
 
 #include <cstddef>
@@ -9,19 +9,19 @@
 
 namespace kimberlite::api {
 
-/// Where events are completed.
 inline constexpr std::string_view kCompletePath = "/v1/complete";
-/// Most events of one question.
+/// Maximum number of events in one request.
 inline constexpr std::size_t kCompletedEventsMax = 1'000;
 
-/// Takes {"key": HEX or party, "day": "2007-01-31", "events": [{"action": ...}, ...], "try": true}. Answers {"events":
-/// [{"event": {...}, "filled": ["usd"], "doubts": [...]}, ...]}.
+/// Handles a request of the form {"key": HEX or party, "day": "2007-01-31", "events": [{"action": ...}, ...], "try":
+/// true}. The response is {"events": [{"event": {...}, "filled": ["usd"], "doubts": [...]}, ...]}, where "doubts" lists
+/// warnings.
 ///
-/// "try" may be left out. With it, an event that the ledger would refuse, after those above it that it would take, also
-/// has "refusal": {"reason": ..., "field": "carats", "message": ...}. One that the ledger has exactly so already has
-/// "on_ledger": true instead.
+/// The optional "try" dry-runs the events in order. An event that the ledger would refuse then also has "refusal":
+/// {"reason": ..., "field": "carats", "message": ...}. An event that is already on the ledger has "on_ledger": true
+/// instead.
 ///
-/// Who may ask: as for a trial. Nobody is told what he may not read.
+/// Access is checked as for a dry run, and the response contains only data that the caller may read.
 HttpAnswer completion_answer(const HttpParts& parts, const HttpQuestion& question);
 
 }  // namespace kimberlite::api

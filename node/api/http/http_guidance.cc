@@ -72,7 +72,7 @@ Result<v1::Envelope> logged_envelope(const storage::Snapshot& snapshot, const Di
   return envelope;
 }
 
-/// A row that grows by columns. What is empty is NULL.
+/// Builds a single-row result, column by column. Empty values become NULL.
 class Row {
  public:
   void add(std::string name, std::string value) {
@@ -137,7 +137,7 @@ Result<Answer> checked_paper(const HttpParts& parts, const tables::Question& que
   row.add("corrected", corrected);
   if (found && asked.stated_centicarats)
     row.add("weight", name_of(guidance::judge_weight(certificate, *asked.stated_centicarats, *earlier).verdict));
-  // The sentences before their places are filled in, for whoever says them in another language.
+  // Also return the texts with their placeholders unfilled, so that clients can translate them.
   row.add("text_words", judgement.text);
   row.add("order_words", words.order());
   return std::move(row).take();
@@ -173,7 +173,7 @@ HttpAnswer actions_answer(const HttpParts& parts, const HttpQuestion& question) 
   if (record.starts_with(ledger::key_of<v1::CertificateRecord>()) && certificate.ParseFromString(*value))
     for (const guidance::Next& step : guidance::next_steps(certificate))
       next.push_back(json::object{{"event", step.event->name}, {"participant", step.party}, {"duty", step.duty}});
-  // Trials have seats of their own: whoever looks keeps nobody from signing.
+  // This call has its own concurrency limit, so that browsing cannot block submissions.
   return waited(parts.status, [&](const v1::GetStatusResponse& status) {
     const auto place =
         guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()}, Epoch{status.epoch()});

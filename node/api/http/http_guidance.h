@@ -1,9 +1,9 @@
-// What people ask of a paper before they know the ledger, over HTTP:
-// - GET /v1/check?number=NUMBER&carats=WEIGHT: may these goods travel on this paper, now? The weight is the one that
-// the
-//   paper states, and may be left out.
-// - GET /v1/actions?record=KEY&key=HEX: what this key may sign on a record now, and who acts next.
-// Thread-safe if the parts are.
+// HTTP handlers that give guidance to officers:
+// - GET /v1/check?number=NUMBER&carats=WEIGHT: whether goods may travel on this certificate now. The optional weight is
+//   the one on the printed certificate.
+// - GET /v1/actions?record=KEY&key=HEX: the events that the key may sign on a record now, and which party acts next.
+//
+// Thread-safe if the backend is.
 #pragma once
 
 #include <string_view>
@@ -15,7 +15,8 @@ namespace kimberlite::api {
 
 inline constexpr std::string_view kActionsPath = "/v1/actions";
 
-/// One row, from the state: its blocks have checksums, and it is as new as the node. BAD_REQUEST.
+/// Returns the verdict on a certificate as a single row. Reads the state instead of the tables, because the state is
+/// checksummed and never lags. Fails with BAD_REQUEST, MALFORMED_NUMBER or BAD_AMOUNT for invalid parameters.
 Result<tables::Answer> checked_paper(const HttpParts& parts, const tables::Question& question);
 
 HttpAnswer actions_answer(const HttpParts& parts, const HttpQuestion& question);

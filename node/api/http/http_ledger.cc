@@ -39,7 +39,7 @@ HttpAnswer json_answer(const json::object& object) {
   return {200, "application/json", kNeverCached, false, json::serialize(object) + "\n"};
 }
 
-/// The numbers of all fields, so that those that are 0 are shown as well.
+/// Returns the numbers of all fields of `message`. Used to include zero-valued fields in JSON.
 std::vector<int> all_fields(const google::protobuf::Message& message) {
   std::vector<int> numbers;
   for (int index = 0; index < message.GetDescriptor()->field_count(); ++index)
@@ -75,7 +75,7 @@ HttpAnswer proof_answer(const HttpParts& parts, const HttpQuestion& question, co
 
 const auto kAsJson = [](const auto& message) { return json_answer(message_to_json(message)); };
 
-/// Whether a program wants a status of its own for what the ledger refuses: "/v1/envelope?refused=422".
+/// Returns true if the client requested HTTP status 422 for refused envelopes, with "/v1/envelope?refused=422".
 Result<bool> wants_status(const std::string& target) {
   TRY_ASSIGN(const auto asked, tables::parse_question(target));
   if (asked.conditions.empty()) return false;
@@ -99,7 +99,7 @@ HttpAnswer envelope_answer(const HttpParts& parts, const HttpQuestion& question,
   return waited([&] { return parts.find(*digest); }, written);
 }
 
-/// The signed envelopes of {"envelopes": [BASE64, ...]}.
+/// Decodes the signed envelopes in a body of the form {"envelopes": [BASE64, ...]}.
 Result<std::vector<std::string>> read_envelopes(const std::string& body) {
   TRY_ASSIGN(auto object, parse_object(body, "body"));
   const auto* list = object.if_contains("envelopes");
@@ -128,7 +128,7 @@ HttpAnswer envelopes_answer(const HttpParts& parts, const HttpQuestion& question
   });
 }
 
-/// The envelope in a payload, as if the key had signed it.
+/// Parses an envelope payload and returns it as if `key` (in hex) had signed it.
 Result<EnvelopePtr> unsigned_envelope(const std::string& payload, std::string_view key) {
   const auto bytes = from_hex(key);
   const auto signer = bytes ? PublicKey::from_bytes(*bytes) : std::nullopt;
@@ -176,7 +176,7 @@ HttpAnswer trial_answer(const HttpParts& parts, const HttpQuestion& question) {
 
 HttpAnswer code_answer(const HttpQuestion& question) {
   constexpr std::size_t kTextMax = 1'000;
-  constexpr int kQuiet = 4;  // modules of empty space around it, which readers need
+  constexpr int kQuiet = 4;  // width of the blank margin that scanners need, in modules
   const auto asked = tables::parse_question(question.target);
   const std::string text = asked && !asked->conditions.empty() ? asked->conditions.front().value : "";
   if (text.empty() || text.size() > kTextMax || text.find('\0') != std::string::npos)
@@ -192,7 +192,7 @@ HttpAnswer code_answer(const HttpQuestion& question) {
     for (int column = 0; column < code->width; ++column)
       if ((code->data[row * code->width + column] & 1) != 0)
         drawing += "M" + std::to_string(column + kQuiet) + " " + std::to_string(row + kQuiet) + "h1v1h-1z";
-  // The address holds what the certificate says.
+  // Forbid caching: the URL contains the certificate's contents.
   return {200, "image/svg+xml", "no-store", false, drawing + "\"/></svg>\n"};
 }
 

@@ -1,18 +1,18 @@
-// The ledger over HTTP beside its tables, in JSON named as on the command line:
-// - GET /v1/status: how the node stands.
-// - GET /v1/record/KEY: one value of the state, such as /v1/record/certificate/BW-0002601.
-// - GET /v1/proof/KEY: its proof, as the file that `kimberlite verify` takes.
-// - POST /v1/envelope: appends a signed envelope, sent as its bytes, and says what became of it.
-// - GET /v1/envelope/ID: the same later.
-// - POST /v1/envelopes: many at once: {"envelopes": [BASE64, ...]}. The answer has as many, in the same order.
-// - POST /v1/trial?key=HEX: what the rules would say to an envelope that this key would sign, sent as its payload.
-//   Nothing is appended.
-// - POST /v1/complete: events with what their schema fills in (http_completion.h).
-// - POST /v1/register: an office's file as events (http_register.h).
-// - GET /v1/actions?record=KEY&key=HEX: what this key may sign on a record now (http_guidance.h).
-// - GET /v1/code?text=TEXT: the text as a drawing that phones read (QR code).
-// - GET /v1/schema: all events and records with their fields, as the wire has them.
-// Thread-safe if the parts are.
+// Handlers for the /v1/ endpoints other than table queries. JSON field names match those of the command line.
+// - GET /v1/status: the node's status.
+// - GET /v1/record/KEY: one state record, such as /v1/record/certificate/BW-0002601.
+// - GET /v1/proof/KEY: the record's proof, in the file format that `kimberlite verify` reads.
+// - POST /v1/envelope: submits a serialised signed envelope and returns the outcome.
+// - GET /v1/envelope/ID: the outcome of an earlier submission.
+// - POST /v1/envelopes: submits {"envelopes": [BASE64, ...]} and returns the outcomes in the same order.
+// - POST /v1/trial?key=HEX: dry-runs an envelope payload as if the key had signed it. Appends nothing.
+// - POST /v1/complete: fills in the missing fields of events (http_completion.h).
+// - POST /v1/register: converts an office's spreadsheet to events (http_register.h).
+// - GET /v1/actions?record=KEY&key=HEX: the events that the key may sign on a record now (http_guidance.h).
+// - GET /v1/code?text=TEXT: the text as a QR code.
+// - GET /v1/schema: all events and records, with their fields and wire numbers.
+//
+// Thread-safe if the backend is.
 #pragma once
 
 #include <optional>
@@ -22,16 +22,16 @@
 
 namespace kimberlite::api {
 
-/// Where signed envelopes are posted.
+/// The paths that accept signed envelopes, singly and in batches.
 inline constexpr std::string_view kEnvelopePath = "/v1/envelope";
 inline constexpr std::string_view kEnvelopesPath = "/v1/envelopes";
-/// Where payloads are tried.
+/// The path that dry-runs an unsigned envelope payload.
 inline constexpr std::string_view kTrialPath = "/v1/trial";
 
-/// Whether something can be posted there.
+/// Returns true if `path` accepts POST requests.
 bool takes_posts(std::string_view path);
 
-/// Nullopt for any other path.
+/// Handles a request for one of the endpoints listed in this file. Returns nullopt for any other path.
 std::optional<HttpAnswer> ledger_answer(const HttpParts& parts, const HttpQuestion& question, std::string_view path);
 
 }  // namespace kimberlite::api

@@ -21,11 +21,11 @@ namespace {
 namespace json = boost::json;
 using tables::Note;
 
-constexpr std::size_t kNoteBytesMax = 60'000;  // as an envelope, for drafts of one
+constexpr std::size_t kNoteBytesMax = 60'000;  // large enough for a draft of a whole envelope
 constexpr std::string_view kKeyPrefix = "key/";
-/// Beside it stand events that one officer prepared and another is to sign.
+/// The `about` value of drafts: events that one officer has prepared for another officer to sign.
 constexpr std::string_view kDraft = "draft";
-/// What a JPEG file begins with.
+/// The magic bytes of a JPEG file.
 constexpr std::string_view kJpeg = "\xff\xd8\xff";
 
 TimeMs now() {

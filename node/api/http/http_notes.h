@@ -1,5 +1,5 @@
-// /v1/office-notes: what the offices of a node's own participant write down beside a certificate or a key. Thread-safe
-// if the parts are.
+// Handles /v1/office-notes: private notes that the offices of the node's own participant attach to a certificate or a
+// key. Thread-safe if the backend is.
 #pragma once
 
 #include <string_view>
@@ -10,8 +10,8 @@ namespace kimberlite::api {
 
 inline constexpr std::string_view kNotesPath = "/v1/office-notes";
 
-/// GET with `about`: the notes. POST {about, text, picture}: a new one; {remove}: takes one away. 403 for keys of
-/// others.
+/// GET with `about` lists notes. POST {about, text, picture} adds a note, and POST {remove} deletes one. Returns 403
+/// unless the caller uses a key of one of the participant's offices.
 HttpAnswer notes_answer(const HttpParts& parts, const HttpQuestion& question);
 
 }  // namespace kimberlite::api

@@ -16,7 +16,8 @@ namespace {
 
 constexpr std::chrono::milliseconds kWait{kHttpWaitMs};
 
-/// What `ask` tells the callback that it is given, on whichever thread. UNAVAILABLE after kWait.
+/// Calls `start` with a callback, and blocks until any thread passes a value to that callback. Fails with UNAVAILABLE
+/// after kWait.
 template <typename Answer, typename Ask>
 Result<Answer> wait_for(const std::string& what, const Ask& ask) {
   const auto told = std::make_shared<std::promise<Answer>>();
@@ -30,7 +31,7 @@ Result<Answer> wait_for(const std::string& what, const Ask& ask) {
 Result<v1::SubmitResponse> submit(runtime::Node& node, const std::string& signed_envelope) {
   TRY_ASSIGN(auto envelope, open_envelope(signed_envelope, node.genesis().chain_id));
   const Digest id = envelope->id();
-  // It answers somewhat earlier than we stop waiting: then it says that the envelope is pending.
+  // The node's deadline is slightly shorter than our timeout, so that a slow envelope is reported as pending.
   const auto deadline = runtime::NodeClock::now() + kWait * 9 / 10;
   TRY_ASSIGN(const auto result, wait_for<runtime::SubmitResult>("envelope", [&](auto told) {
                node.submit(std::move(envelope), deadline, std::move(told));
@@ -57,11 +58,11 @@ Result<std::vector<v1::SubmitResponse>> submit_many(runtime::Node& node,
   const auto latest = std::chrono::steady_clock::now() + kWait;
   std::vector<v1::SubmitResponse> answers;
   for (std::size_t at = 0; at < results.size(); ++at) {
-    runtime::SubmitResult result;  // pending
+    runtime::SubmitResult result;  // the default outcome is pending
     if (results[at].wait_until(latest) == std::future_status::ready) result = results[at].get();
     const auto error = service_error(result);
     if (error && error->reason == Reason::UNAVAILABLE) return std::unexpected(*error);
-    // What a busy node did not take, it takes the next time.
+    // Report an overloaded node as "pending", so that the client submits the envelope again.
     if (error) result = {};
     answers.push_back(submit_response(envelope_id(signed_envelopes[at]), result));
   }

@@ -1,4 +1,4 @@
-// Where the HTTP side's answers come from. A node fills them in; tests may put others in their place.
+// The interface through which the HTTP handlers access the node. Tests can substitute their own functions.
 #pragma once
 
 #include <filesystem>
@@ -22,61 +22,64 @@ class Node;
 
 namespace kimberlite::api {
 
-/// Longest that an answer over HTTP waits until an envelope is final, or a proof signed.
+/// Maximum time that an HTTP request waits for an envelope to become final or for a proof to be signed.
 inline constexpr std::int64_t kHttpWaitMs = 5'000;
 
-/// Whether the node makes progress. If not, `why` says it in one sentence with names.
+/// Whether the node is making progress. If it is not, `why` gives the reason in one sentence.
 struct Readiness {
   bool ready{};
   std::string why;
-  std::vector<std::string> warnings = {};  ///< what its operator should mend, a sentence each
-  std::string tables_old = {};             ///< why its tables may lack what is final; empty: they have it
+  std::vector<std::string> warnings = {};  ///< problems for the operator to fix, one sentence each
+  std::string tables_old = {};             ///< why the tables lag behind the log; empty if they are current
 };
 
-/// The checkpoint that readers get.
+/// The checkpoint that is served to clients.
 struct ServedCheckpoint {
-  std::string note;         ///< with the validators' signatures alone; empty: none yet
-  std::string cosigned;     ///< the same with their cosignatures
-  ValidatorSet validators;  ///< who signs a log of its size
+  std::string note;         ///< the checkpoint with only the validators' signatures; empty if there is none yet
+  std::string cosigned;     ///< the checkpoint with the validators' cosignatures added
+  ValidatorSet validators;  ///< the validators that sign checkpoints of this log size
 };
 
-/// Every function is called on HTTP threads and must be thread-safe. The last five may wait, for kHttpWaitMs at most.
+/// The node's functions that the HTTP handlers call. All are called on HTTP threads and must be thread-safe. The last
+/// five may block, for at most kHttpWaitMs.
 struct HttpParts {
   std::function<std::shared_ptr<const storage::Snapshot>()> snapshot;
   std::function<ServedCheckpoint()> checkpoint;
-  /// Prometheus text.
+  /// Returns the metrics in Prometheus text format.
   std::function<std::string()> metrics;
   std::function<Readiness()> readiness;
-  /// The genesis document.
+  /// Returns the genesis document.
   std::function<std::string()> genesis;
-  /// Who asks, if `may` lets him have what he asks for: as runtime::Node::reader.
+  /// Authenticates the caller and applies the access check, like `runtime::Node::reader`.
   std::function<Result<access::Reader>(const access::Caller& caller, const access::Check& may)> reader;
-  /// The file of the node's tables (node/tables/).
+  /// Returns the path of the SQLite file with the node's tables (node/tables/).
   std::function<std::filesystem::path()> tables;
-  /// The file of what this node refused.
+  /// Returns the path of the SQLite file that records the envelopes that this node refused.
   std::function<std::filesystem::path()> refusals;
-  /// Connections to both.
+  /// Pool of connections to the tables file and the refusals file.
   std::shared_ptr<tables::WaitingTables> waiting_tables = std::make_shared<tables::WaitingTables>();
-  /// Told of each error that these files gave: as runtime::Node::doubt_tables.
+  /// Reports an error from the tables file or the refusals file as suspected corruption, like
+  /// `runtime::Node::doubt_tables`.
   std::function<void(const Error& why)> doubt_tables;
-  /// The file of what the offices of the node's participant write down.
+  /// Returns the path of the SQLite file with the office notes.
   std::function<std::filesystem::path()> notes;
-  /// What a file says, by the question about it: as registers::ask_reader.
+  /// Parses an uploaded register in a separate process and returns the JSON result, like `registers::ask_reader`.
   std::function<Result<std::string>(std::string_view question)> read_register;
 
   std::function<Result<v1::GetStatusResponse>()> status;
   /// Submits a serialised SignedEnvelope.
   std::function<Result<v1::SubmitResponse>(const std::string& signed_envelope)> submit;
-  /// The same for many at once, in their order. Those that the node had no time for are pending. Returns UNAVAILABLE
-  /// if the node is stopping or too stale to reject one of them; the client then sends them all to another node.
+  /// Submits several envelopes and returns their outcomes in order. Envelopes that the node was too busy to accept are
+  /// reported as pending. Returns UNAVAILABLE if the node is stopping or too stale to reject one of them; the client
+  /// then sends them all to another node.
   std::function<Result<std::vector<v1::SubmitResponse>>(const std::vector<std::string>& signed_envelopes)> submit_many;
-  /// What became of an envelope.
+  /// Returns the outcome of a submitted envelope.
   std::function<Result<v1::GetEnvelopeResponse>(const Digest& id)> find;
-  /// The proof of a key's value as of now.
+  /// Returns a proof of the current value of a state key.
   std::function<Result<v1::StateProof>(const std::string& key)> prove;
 };
 
-/// Those of a node, which outlives them.
+/// Returns a backend that calls `node`. The node must outlive the backend.
 HttpParts http_parts_of(runtime::Node& node);
 
 }  // namespace kimberlite::api

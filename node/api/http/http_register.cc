@@ -12,7 +12,7 @@ namespace {
 
 constexpr unsigned kForbidden = 403;
 
-/// "Botswana" for BW, as the roll has it.
+/// Returns the participant's name, such as "Botswana" for BW, or the code if the ledger has no name.
 std::string name_on_roll(const StateReader& state, const std::string& participant) {
   v1::ParticipantRecord record;
   const auto value = state.get(ledger::key_of<v1::ParticipantRecord>(participant));

@@ -1,6 +1,6 @@
-// POST /v1/register: a file of an office comes back as the events that are in it, and as questions about it. The reader
-// behind it is the command line's (node/registers/process/question.h). Nothing of the file stays on the node.
-// Thread-safe if the parts are.
+// Handles POST /v1/register: converts an office's spreadsheet to events, and lists the ambiguities that the user must
+// resolve. Uses the same parser as the command line (node/registers/process/). The node stores nothing of the file.
+// Thread-safe if the backend is.
 #pragma once
 
 #include <cstddef>
@@ -14,12 +14,12 @@ namespace kimberlite::api {
 
 inline constexpr std::string_view kRegisterPath = "/v1/register";
 
-/// What this caller is told instead of an answer, asked before he sends the file: registers name an office's customers,
-/// so a node takes none of another government's. Nullopt: he may send it.
+/// Returns an error response if the caller may not upload a register, and nullopt otherwise. Call it before reading the
+/// body. Registers name an office's customers, so a node accepts them only from its own participant.
 std::optional<HttpAnswer> register_refusal(const HttpParts& parts, const access::Caller& caller);
 
-/// REQUIRES: register_refusal() had none. The answer of the reader; 400 if it cannot read the file, 503 if it has no
-/// time.
+/// Returns the parser's result, 400 if the file is unreadable, or 503 if the parser is unavailable. REQUIRES:
+/// check_register_upload() returned nullopt.
 HttpAnswer register_answer(const HttpParts& parts, const HttpQuestion& question);
 
 }  // namespace kimberlite::api

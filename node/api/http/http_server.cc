@@ -70,8 +70,8 @@ class BeastServer final : public HttpServer {
     asio::post(executor, [session] { session->run(); });
   }
 
-  const std::shared_ptr<ServerCertificate> certificate_;  ///< null: in the clear
-  HttpShared shared_;  // before the context, whose pending operations hold the sessions
+  const std::shared_ptr<ServerCertificate> certificate_;  ///< null if TLS is off
+  HttpShared shared_;  // must outlive `context_`, whose pending operations own the sessions
   asio::io_context context_;
   TcpListener listener_;
   std::vector<std::thread> threads_;

@@ -1,5 +1,5 @@
-// The HTTP side: C2SP tlog-tiles (/checkpoint, /tile/...), /log-keys, /log-policy, /genesis, /epochs, /metrics, /livez,
-// /readyz, and the ledger for programs and people (/v1/). Owns its threads.
+// The HTTP server: C2SP tlog-tiles (/checkpoint, /tile/...), /log-keys, /log-policy, /genesis, /epochs, /metrics,
+// /livez, /readyz, and the ledger API (/v1/). The server owns its threads.
 #pragma once
 
 #include <cstddef>
@@ -14,30 +14,31 @@
 
 namespace kimberlite::api {
 
-/// Most connections at once. A further one takes the place of another, or is closed itself (seats.h).
+/// Maximum number of open connections. Beyond it, a new connection evicts another or is closed (see slot_pool.h).
 inline constexpr std::size_t kHttpConnectionsMax = 256;
 inline constexpr std::size_t kHttpRequestBytesMax = 16 * 1024;
-/// Most bytes of what is posted, but for registers: an envelope that is a little too large is told so.
+/// Maximum size of a POST body, except for registers. It exceeds the envelope limit, so that a slightly oversized
+/// envelope gets a specific error.
 inline constexpr std::size_t kHttpPostBytesMax = 128 * 1024;
 inline constexpr std::int64_t kHttpIdleTimeoutMs = 30'000;
-/// Longest that somebody sends a register. Until it is read, he keeps one of registers::kReadersMax places.
+/// Time limit for uploading a register. An upload holds one of the `registers::kReadersMax` parser slots.
 inline constexpr std::int64_t kHttpRegisterTimeoutMs = 120'000;
-/// Most bytes of all answers being sent. For a further answer another connection is closed, or the new one gets 503
-/// (seats.h).
+/// Maximum total size of the responses being sent. Beyond it, either another connection is closed or the new response
+/// is replaced by a 503 (see slot_pool.h).
 inline constexpr std::size_t kHttpAnswerBytesMax = 128 * 1024 * 1024;
 
-/// Threads that answer. Each may wait for the disk, some for the tables, others until something is final or signed, or
-/// until a register is read. So one at least is left for whoever asks for a tile or for the node's health.
+/// Number of HTTP threads. It exceeds the combined limits on table queries, downloads, blocking requests and register
+/// parsing, so that a thread remains free for tiles and health checks.
 inline constexpr int kHttpThreads = 18;
-inline constexpr int kTableAnswersMax = 6;  // as many as one browser asks for at once
-inline constexpr int kTableFilesMax = 3;    // answers with all rows, which are read while they are sent
+inline constexpr int kTableAnswersMax = 6;  // as many requests as one browser sends in parallel
+inline constexpr int kTableFilesMax = 3;    // concurrent downloads of all rows, which are read while they are sent
 inline constexpr int kWaitingAnswersMax = 4;
 static_assert(kTableAnswersMax + kTableFilesMax + kWaitingAnswersMax + registers::kReadersMax < kHttpThreads);
 
 class HttpServer {
  public:
-  /// Binds `listen` (host:port) and serves, under TLS if there are files. BAD_CONFIGURATION if it cannot be bound, or
-  /// for files that cannot be used.
+  /// Binds `listen` (host:port) and starts serving, with TLS if `files` names a certificate. Fails with
+  /// BAD_CONFIGURATION if the address cannot be bound or the files are unusable.
   static Result<std::unique_ptr<HttpServer>> start(const std::string& listen, HttpParts parts,
                                                    const CertificateFiles& files = {});
   virtual ~HttpServer() = default;

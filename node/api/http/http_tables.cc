@@ -33,18 +33,18 @@ using tables::Answer;
 using tables::Format;
 using tables::Question;
 
-/// Of a page for people that the node writes: its style stands in it, and it has no script.
+/// Content-Security-Policy of server-rendered pages: inline styles, and no scripts.
 constexpr std::string_view kPagePolicy =
     "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-/// How often somebody who waits for a block looks for it.
+/// How often a request with `wait_for` polls the height of the tables.
 constexpr std::chrono::milliseconds kLookEvery{20};
 
 bool is_csv(const Question& question) {
   return question.format == Format::kCsv || question.format == Format::kSheet;
 }
 
-/// What a file is read from, until its last piece is sent.
+/// The state of a streamed CSV download, kept until its last chunk is sent.
 struct TableFile {
   tables::WaitingTables::Loan database;
   tables::Csv csv = {};
@@ -64,7 +64,8 @@ std::string network_name(const HttpParts& parts) {
   return network.network_name();
 }
 
-/// Without its body: as of when it is, why it may be old, and where it goes on.
+/// Returns a response with an empty body, and with headers for the result's height and time, a staleness warning and
+/// the next page.
 HttpAnswer dated(const Answer& answer, std::string_view content_type) {
   HttpAnswer page{200, content_type, kNeverCached, false, ""};
   page.fields = {{"Kimberlite-Height", std::to_string(answer.height)}, {"Kimberlite-Time", answer.time}};
@@ -73,7 +74,7 @@ HttpAnswer dated(const Answer& answer, std::string_view content_type) {
   return page;
 }
 
-/// The answer as it was asked for.
+/// Renders the result in the format that the query requests: CSV, JSON or HTML.
 HttpAnswer written(const HttpParts& parts, const Question& question, const tables::Csv& csv, const Answer& answer) {
   HttpAnswer page = dated(answer, "application/json");
   if (is_csv(question)) {
@@ -89,7 +90,7 @@ HttpAnswer written(const HttpParts& parts, const Question& question, const table
   return page;
 }
 
-/// The answer as a feed.
+/// Renders rows of the view `today` as an Atom feed.
 Result<HttpAnswer> feed_of(const HttpParts& parts, tables::Database& database, const Answer& answer) {
   TRY_ASSIGN(auto newest, database.prepare("SELECT max(at) FROM events WHERE number = ?"));
   const auto about = std::ranges::find(answer.columns, "about") - answer.columns.begin();
@@ -98,7 +99,7 @@ Result<HttpAnswer> feed_of(const HttpParts& parts, tables::Database& database, c
   for (const auto& row : answer.rows) {
     newest.bind(0, std::string_view(row.at(about).text));
     TRY(newest.step());
-    // What is about no certificate is dated by its last day.
+    // Date each entry by its certificate's newest event. Other duties use their due date, or else the result's time.
     since.push_back(!newest.is_null(0)         ? newest.text(0)
                     : row.at(due).text.empty() ? answer.time
                                                : row.at(due).text + "T00:00:00Z");
@@ -109,13 +110,13 @@ Result<HttpAnswer> feed_of(const HttpParts& parts, tables::Database& database, c
   return page;
 }
 
-/// Why the tables may lack what others know.
+/// Returns the reason why the tables may be stale, or an empty string if they are current.
 std::string doubt_about_tables(const HttpParts& parts) {
   const auto readiness = parts.readiness();
   return printable(readiness.ready ? readiness.tables_old : readiness.why);
 }
 
-/// What the ledger's state says of a paper, as of now.
+/// Handles /v1/check: the verdict on a certificate, from the current state.
 HttpAnswer check_answer(const HttpParts& parts, const Question& question) {
   auto checked = checked_paper(parts, question);
   if (!checked) return refusal_answer(checked.error());
@@ -125,7 +126,7 @@ HttpAnswer check_answer(const HttpParts& parts, const Question& question) {
   return written(parts, question, {}, *checked);
 }
 
-/// Names of participants and observers, for a sheet.
+/// Returns the names of all participants and observers, for the spreadsheet format.
 Result<tables::PartyNames> party_names(tables::Database& database) {
   tables::PartyNames names;
   for (const char* roll : {"participants", "observers"}) {
@@ -139,7 +140,7 @@ Result<tables::PartyNames> party_names(tables::Database& database) {
   return names;
 }
 
-/// Waits until the tables have this block. UNAVAILABLE if that takes longer than kHttpWaitMs.
+/// Blocks until the tables include block `height`. Fails with UNAVAILABLE after kHttpWaitMs.
 Result<void> until_tables_have(const HttpParts& parts, std::uint64_t height) {
   const auto latest = steady_clock::now() + std::chrono::milliseconds(kHttpWaitMs);
   std::uint64_t found = 0;

@@ -1,4 +1,4 @@
-// Questions to the node's tables over HTTP: GET /v1/TABLE?... (node/tables/question.h). Thread-safe if the parts are.
+// Handles table queries over HTTP: GET /v1/TABLE?... (see node/tables/). Thread-safe if the backend is.
 #pragma once
 
 #include <string_view>
@@ -7,12 +7,12 @@
 
 namespace kimberlite::api {
 
-/// The ledger: what follows is a table with conditions, or a path of http_ledger.h.
+/// The prefix of the ledger API. It is followed by a table query or by one of the paths in http_ledger.h.
 inline constexpr std::string_view kLedger = "/v1/";
 
-/// Rows of one piece of a file, of which a large answer has many.
+/// Rows per chunk of a streamed CSV download.
 inline constexpr std::size_t kPieceRows = 1'000;
-/// Longest that a file may take, however slowly it is read: meanwhile SQLite keeps all that is written.
+/// Time limit for a streamed download. While its read transaction is open, SQLite's write-ahead log keeps growing.
 inline constexpr std::int64_t kTableFileMs = 600'000;
 
 HttpAnswer table_answer(const HttpParts& parts, const HttpQuestion& question);

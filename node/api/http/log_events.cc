@@ -9,7 +9,7 @@
 namespace kimberlite::api {
 namespace {
 
-/// Leaves, and their bytes, of one page.
+/// Limits on the leaves and bytes that are read from the store at once.
 constexpr std::size_t kPageLeaves = 256;
 constexpr std::size_t kPageBytes = 64 * 1024;
 

@@ -1,5 +1,6 @@
-// The log as a stream of server-sent events, GET /v1/log?from=INDEX: each leaf as JSON, with its index as the event's
-// id, so that a browser that lost the connection goes on where it was. Not thread-safe: one stream each.
+// Formats the log as server-sent events for GET /v1/log?from=INDEX. Each event is a leaf in JSON, and its id is the
+// leaf's index, so that a browser resumes at the right place after a reconnect. Not thread-safe: use one object per
+// stream.
 #pragma once
 
 #include <cstdint>
@@ -17,16 +18,17 @@ inline constexpr std::string_view kLogPath = "/v1/log";
 
 class LogEvents {
  public:
-  /// From `from` on, after the last event that the client has, or from the next new leaf on. BAD_REQUEST for no number.
+  /// Returns a stream that starts after Last-Event-ID if the request has that header, else at the parameter `from`,
+  /// else at the next new leaf. Fails with BAD_REQUEST if the position is not a number.
   static Result<LogEvents> asked_by(const HttpQuestion& question, LogSize now);
 
   [[nodiscard]] bool has_more(const storage::Snapshot& snapshot) const { return next_ < snapshot.tip().log_size.value; }
-  /// The event "log", which comes first: whose log this is, how long it is, and where the stream begins. Its id is
-  /// the index before that, so a client that reconnects before it has received a leaf misses none.
+  /// Returns the opening event "log", with the chain id, the log size and the start index. Its id is the preceding
+  /// index, so that a client that reconnects before its first leaf misses nothing.
   [[nodiscard]] std::string first(const Digest& chain_id, LogSize now) const;
-  /// What came since, as text; empty if nothing did. STORE_*.
+  /// Returns the events for the next page of leaves, or an empty string if there are none. Fails with STORE_*.
   Result<std::string> next(const storage::Snapshot& snapshot);
-  /// The event "ended", which says why the node closes the stream: a refusal as any other.
+  /// Returns the closing event "ended", which carries the error in the usual JSON format.
   static std::string last(const Error& why);
 
  private:

@@ -17,12 +17,13 @@ namespace json = boost::json;
 using google::protobuf::Descriptor;
 using google::protobuf::FieldDescriptor;
 
-/// What one path takes and gives: a media type, or the name of a schema in JSON; empty: nothing.
+/// One HTTP operation. Its request and response types are each a media type, the name of a JSON schema, or empty for no
+/// body.
 struct Operation {
   std::string_view method;
   std::string_view path;
   std::string_view summary;
-  std::string_view query;  ///< names of parameters; those with a ! are required
+  std::string_view query;  ///< space-separated parameter names; a trailing "!" marks a required parameter
   std::string_view takes;
   std::string_view gives;
 };
@@ -53,7 +54,7 @@ constexpr std::array kOperations{
     Operation{"get", kOpenApiPath, "This document", "", "", kAnyJson},
 };
 
-/// Schemas that no message of the ledger has.
+/// JSON schemas that have no corresponding protobuf message.
 constexpr std::string_view kOwnSchemas = R"({
   "Rows": {"type": "object", "properties": {
     "columns": {"type": "array", "items": {"type": "string"}},
@@ -109,7 +110,7 @@ json::object value_schema(const FieldDescriptor& field, json::object& schemas) {
 
 void add_schema(const Descriptor& type, json::object& schemas) {
   if (schemas.contains(type.name())) return;
-  schemas[type.name()] = nullptr;  // it may hold itself
+  schemas[type.name()] = nullptr;  // placeholder that stops the recursion for self-referential types
   json::object properties;
   for (int index = 0; index < type.field_count(); ++index) {
     const FieldDescriptor& field = *type.field(index);

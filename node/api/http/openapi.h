@@ -1,5 +1,4 @@
-// What programs may ask under /v1/, as an OpenAPI document (3.0), from which they generate clients. Its messages are
-// those of the schema. Thread-safe: pure.
+// Generates the OpenAPI 3.0 document for /v1/ from the protobuf schema. Pure; thread-safe.
 #pragma once
 
 #include <boost/json.hpp>

@@ -1,4 +1,4 @@
-// Answers that wait for somebody else, such as the network or the node's own lane. Thread-safe.
+// Limits the number of HTTP requests that block while waiting for consensus or for the core thread. Thread-safe.
 #pragma once
 
 #include <absl/cleanup/cleanup.h>
@@ -9,7 +9,8 @@
 
 namespace kimberlite::api {
 
-/// What `write` makes of the answer to `ask`. Of each kind only kWaitingAnswersMax are waited for at a time.
+/// Calls the blocking function `fetch` and formats its result with `write`. Each call site allows kBlockingRequestsMax
+/// concurrent calls; further calls get an OVERLOADED response.
 template <typename Ask, typename Write>
 HttpAnswer waited(const Ask& ask, const Write& write) {
   static std::counting_semaphore<kWaitingAnswersMax> turns(kWaitingAnswersMax);

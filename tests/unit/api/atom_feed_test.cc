@@ -1,4 +1,4 @@
-// The feed of what is to be done: each duty is one entry for as long as it goes on, and text stays text.
+// Tests the Atom feed of duties: entry ids are stable, and text is escaped.
 #include "node/api/http/atom_feed.h"
 
 #include <gmock/gmock.h>

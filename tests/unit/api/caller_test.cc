@@ -1,4 +1,4 @@
-// Addresses out of the names that gRPC gives its callers.
+// Tests how a client's address is derived from gRPC peer names and from X-Forwarded-For.
 #include "node/api/caller.h"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-// Refusals as every gRPC library reads them: the details are a google.rpc.Status. Its fields are read here by their
-// numbers, without our schema of it. What our own client makes of them: tests/unit/cli/call_error_test.cc.
+// Tests that error details are a standard google.rpc.Status. The test reads the fields by number, without our copy of
+// that schema. The client side is tested in tests/unit/cli/call_error_test.cc.
 #include "node/api/grpc_status.h"
 
 #include <google/protobuf/any.pb.h>

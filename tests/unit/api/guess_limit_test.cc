@@ -1,4 +1,4 @@
-// How many numbers a stranger may check.
+// Tests the rate limit on anonymous certificate checks.
 #include "node/api/http/guess_limit.h"
 
 #include <gtest/gtest.h>
@@ -10,7 +10,7 @@ namespace {
 
 class GuessLimitTest : public testing::Test {
  protected:
-  /// How many of so many guesses in a row are answered.
+  /// Makes `checks` consecutive checks from one address, and returns how many were allowed.
   std::size_t take(std::size_t guesses, const std::string& from) {
     std::size_t taken = 0;
     for (std::size_t i = 0; i < guesses; ++i) taken += limit_.take(boost::asio::ip::make_address(from)) ? 1 : 0;

@@ -1,4 +1,4 @@
-// What each HTTP path answers, over a real store; how HTTP is spoken is in http_server_test.cc.
+// Tests the HTTP handlers against a real store. The HTTP protocol itself is tested in http_server_test.cc.
 #include "node/api/http/http_answer.h"
 
 #include <gmock/gmock.h>
@@ -28,7 +28,7 @@ class HttpAnswerTest : public testing::Test {
 
   HttpAnswer get(const std::string& target) { return answer_to(parts_, {target}); }
 
-  /// The concatenated leaf hashes from `first` on.
+  /// Returns the concatenated hashes of `count` leaves, starting at `first`.
   std::string leaf_hashes(std::size_t first, std::size_t count) {
     std::string bytes;
     for (std::size_t i = first; i < first + count; ++i) bytes += leaf_hash(log_.leaves()[i]).view();
@@ -136,7 +136,7 @@ TEST_F(HttpAnswerTest, CheckpointIsTextAndNeverStale) {
   EXPECT_TRUE(answer.cross_origin);
 }
 
-/// It would call every cosignature a forgery.
+/// The client of release 0.1.0 rejects every cosignature as forged.
 TEST_F(HttpAnswerTest, Release01ClientGetsNoCosignatures) {
   const HttpAnswer answer = answer_to(parts_, {"/checkpoint", "kimberlite"});
   EXPECT_EQ(answer.body, "note\n");
@@ -228,7 +228,7 @@ TEST_F(HttpAnswerTest, OtherPathsAreNotFound) {
   }
 }
 
-/// A store whose disk fails.
+/// A snapshot whose log reads fail with STORE_IO.
 class BrokenSnapshot final : public storage::Snapshot {
  public:
   explicit BrokenSnapshot(std::shared_ptr<const storage::Snapshot> whole) : whole_(std::move(whole)) {}

@@ -1,5 +1,5 @@
-// HTTP as an attacker would write it: a blocking socket, every byte under the test's control. Reads give up after a
-// generous time, so that a test fails instead of hanging.
+// A raw HTTP client on a blocking socket, which gives a test control of every byte. Reads time out, so that a test
+// fails instead of hanging.
 #pragma once
 
 #include <cstdint>
@@ -18,23 +18,23 @@ struct HttpReply {
 
 class HttpClient {
  public:
-  /// From an address of this machine, so that the server sees several parties.
+  /// Connects from the loopback address `from`. Use different addresses to appear as different clients.
   explicit HttpClient(std::uint16_t port, const char* from = "127.0.0.1");
   HttpClient(const HttpClient&) = delete;
   HttpClient& operator=(const HttpClient&) = delete;
   ~HttpClient();
 
-  /// False if the connection is gone.
+  /// Sends the bytes. Returns false if the connection is closed.
   bool send(std::string_view bytes) const;
-  /// The next reply; nullopt if the connection ends before it is whole. A reply to HEAD has no body.
+  /// Reads the next response, or returns nullopt if the connection ends first. With `to_head`, reads no body.
   std::optional<HttpReply> read(bool to_head = false);
   /// Sends "METHOD target HTTP/1.1" and reads the reply.
   std::optional<HttpReply> ask(const std::string& method, const std::string& target);
-  /// What comes until this text did, or the connection ends.
+  /// Reads until `text` arrives or the connection ends, and returns everything received.
   std::string read_until(std::string_view text);
-  /// Waits for the other side to end the connection.
+  /// Waits for the server to close the connection. Returns false on a timeout.
   bool closed() const;
-  /// Bytes of what is still to come until then.
+  /// Reads until the connection ends, and returns the number of bytes received.
   std::size_t read_to_end();
 
  private:

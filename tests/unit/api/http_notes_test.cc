@@ -1,4 +1,4 @@
-// Notes that an office keeps: who has them, what they may be, and that they come back as they were written.
+// Tests office notes: access control, validation, and that notes are returned unchanged.
 #include "node/api/http/http_notes.h"
 
 #include <gmock/gmock.h>

@@ -1,4 +1,4 @@
-// HTTP over real sockets: methods, headers, keep-alive, limits, malformed requests, a crowd, and a clean stop.
+// Tests the HTTP server over real sockets: methods, headers, keep-alive, limits, malformed requests, load and shutdown.
 #include "node/api/http/http_server.h"
 
 #include <gmock/gmock.h>
@@ -77,7 +77,7 @@ TEST_F(HttpServerTest, HeadReturnsHeadersWithoutBody) {
   EXPECT_EQ(client.ask("GET", "/livez")->body, "alive\n");  // no stray body in between
 }
 
-/// Tables with so many notes.
+/// Creates a tables file whose table `notes` has `count` rows.
 void write_notes(const HttpParts& parts, int count) {
   auto tables = tables::Database::open(parts.tables(), tables::Database::Mode::kWrite);
   const Result<void> done = tables->run(
@@ -163,7 +163,8 @@ TEST_F(HttpServerTest, RejectsUnexpectedBodyAndCloses) {
   EXPECT_TRUE(chunked.closed());
 }
 
-/// A server that reads registers with this function, for whoever is at home.
+/// Returns a backend that parses registers with `read`. `at_home` sets whether callers belong to the node's
+/// participant.
 HttpParts with_reader(HttpParts parts, std::function<Result<std::string>(std::string_view)> read, bool at_home = true) {
   parts.reader = [at_home](const auto&, const auto&) {
     return access::Reader{.sight = access::Sight::kEverything, .is_at_home = at_home};
@@ -227,7 +228,7 @@ TEST_F(HttpServerTest, LimitsConcurrentRegisterUploads) {
   for (int i = 0; i < kSenders; ++i) senders.emplace_back([&] { ++(send() == 200 ? read : refused); });
   for (std::thread& sender : senders) sender.join();
   EXPECT_EQ(read, registers::kReadersMax);
-  // Who leaves before he has sent everything gives his place back.
+  // A client that disconnects during an upload must release its parser slot.
   for (int i = 0; i < 2 * registers::kReadersMax; ++i)
     EXPECT_TRUE(HttpClient(server->port()).send(post_head("/v1/register", 1'000) + "x"));
   unsigned status = 0;
@@ -262,7 +263,7 @@ TEST_F(HttpServerTest, MalformedRequestsAreBadRequests) {
   }
 }
 
-/// RFC 9112, 3.2: each request of HTTP/1.1 names the host once.
+/// RFC 9112, 3.2: every HTTP/1.1 request has exactly one Host header.
 TEST_F(HttpServerTest, MissingDoubledAndWrongHostsAreBadRequests) {
   for (const std::string lines : {"", "Host: n\r\nHost: n\r\n", "Host: two words\r\n", "Host: n/path\r\n"}) {
     for (const std::string method : {"GET", "HEAD", "POST"}) {
@@ -280,7 +281,7 @@ TEST_F(HttpServerTest, MissingDoubledAndWrongHostsAreBadRequests) {
   }
 }
 
-/// RFC 9112, 3.2.2: as clients ask a proxy.
+/// RFC 9112, 3.2.2: the absolute form, which clients send to proxies.
 TEST_F(HttpServerTest, AcceptsAbsoluteTargets) {
   HttpClient client(server_->port());
   for (const std::string target : {"http://node.example:7300/livez", "HTTP://[::1]/livez?x", "https://n/livez"}) {
@@ -366,7 +367,7 @@ TEST_F(HttpServerTest, PartialRequestDoesNotCountAsProgress) {
 }
 
 TEST_F(HttpServerTest, EvictsUnreadResponsesForOtherClients) {
-  // Each answer is a quarter of the bound; clients that do not read keep theirs in memory.
+  // Each response is a quarter of the limit, and stays in the server's memory until its client reads it.
   HttpParts parts = log_.parts();
   parts.metrics = [] { return std::string(kHttpAnswerBytesMax / 4, 'm'); };
   const auto server = start(std::move(parts));

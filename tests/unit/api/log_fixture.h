@@ -1,4 +1,4 @@
-// A real store with a log of known leaves and a network record, as HTTP serves it.
+// A test fixture for the HTTP handlers: a real store with known log leaves and a network record.
 #pragma once
 
 #include <cstddef>
@@ -15,13 +15,13 @@ namespace kimberlite::api {
 
 class LogFixture {
  public:
-  /// A log of `entries` leaves in blocks of up to 100, read by `readers`.
+  /// Creates a log of `entries` leaves in blocks of up to 100. `readers` is the network's read policy.
   explicit LogFixture(std::size_t entries, v1::LogReaders readers = v1::LOG_READERS_PUBLIC);
 
-  /// AE, BW, EC and IN, with keys that follow from their names.
+  /// Returns the validators AE, BW, EC and IN, with keys derived from their names.
   static ValidatorSet log_validators();
-  /// Sources over this store; checkpoint "note\n" by these validators, "note, cosigned\n" with cosignatures, metrics
-  /// "figures\n", genesis "{}", ready.
+  /// Returns a backend over this store. It is always ready, and serves fixed texts: checkpoint "note\n" ("note,
+  /// cosigned\n" with cosignatures), metrics "figures\n" and genesis "{}".
   [[nodiscard]] HttpParts parts() const;
   [[nodiscard]] const std::vector<std::string>& leaves() const { return leaves_; }
 

@@ -1,4 +1,4 @@
-// Room that strangers share: who gets a place, and who loses it.
+// Tests the slot pool: which requests get a slot, and which slots are evicted.
 #include "node/api/seats.h"
 
 #include <gmock/gmock.h>
@@ -31,7 +31,7 @@ class SeatsTest : public testing::Test {
 
   Seats::Time now_;
   Seats seats_{4, [this] { return now_; }};
-  std::vector<std::string> told_;  ///< to let go, in this order
+  std::vector<std::string> told_;  ///< names of the evicted slots, in order of eviction
 };
 
 TEST_F(SeatsTest, EvictsNothingWhileCapacityIsFree) {
@@ -112,7 +112,7 @@ TEST_F(SeatsTest, OversizedRequestEvictsNothing) {
   EXPECT_THAT(told_, IsEmpty());
 }
 
-// Such as calls over a connection that takes nothing: they end when it does.
+// For example, calls on a connection that accepts no data keep their slots until the connection closes.
 TEST_F(SeatsTest, RejectsClientThatStillHoldsAnEvictedSlot) {
   std::vector<Seats::Id> crowd;
   for (int i = 0; i < 4; ++i) crowd.push_back(*take("192.0.2.1", std::to_string(i)));

@@ -19,8 +19,8 @@ namespace {
 namespace http = boost::beast::http;
 using boost::beast::iequals;
 
-// HTTP/1.1 asks for one Host, whatever the target says. A node has one site, so its value chooses nothing but who
-// reads.
+// HTTP/1.1 requires exactly one Host header, even with an absolute target. A node has no virtual hosts, so the value
+// matters only for access control.
 bool has_good_host(const HttpRequest& request) {
   const auto lines = request.count(http::field::host);
   if (lines == 0) return request.version() < kHttp11;
@@ -28,13 +28,13 @@ bool has_good_host(const HttpRequest& request) {
   return lines == 1 && (host.empty() || parse_http_authority({host.data(), host.size()}));
 }
 
-/// What is asked for, and by which name.
+/// The path and the host name of a request.
 struct Place {
   std::string path;
   std::string host;
 };
 
-// "/path", or what clients send to a proxy: "http://host/path", which goes before the field Host.
+// Parses a target of the form "/path" or "http://host/path". In the second form, the host overrides the Host header.
 std::optional<Place> place_of(const HttpRequest& request) {
   const std::string_view target(request.target().data(), request.target().size());
   const auto field = request[http::field::host];
@@ -51,14 +51,14 @@ bool is_forwarded(const HttpRequest& request) {
                              [&](std::string_view name) { return request.count({name.data(), name.size()}) > 0; });
 }
 
-// Whether a weight is 0, as in ";q=0.0": the coding is refused.
+// Returns true if the parameters contain a zero weight such as ";q=0.0", which means that the coding is unacceptable.
 bool is_refused(const http::param_list& parameters) {
   return std::ranges::any_of(parameters, [](const auto& parameter) {
     return iequals(parameter.first, "q") && parameter.second.find_first_not_of("0.") == std::string_view::npos;
   });
 }
 
-// Who names no coding gets none: the command line of release 0.1.0 reads none.
+// Without an Accept-Encoding header, the response is not compressed: the client of release 0.1.0 cannot decompress it.
 bool takes_gzip(const HttpRequest& request) {
   bool any = false;
   const auto [first, last] = request.equal_range(http::field::accept_encoding);

@@ -1,4 +1,4 @@
-// What a request says, by the rules of RFC 9110 and 9112. Thread-safe: pure.
+// Validates and parses HTTP request headers according to RFC 9110 and RFC 9112. Pure; thread-safe.
 #pragma once
 
 #include <boost/beast/http/empty_body.hpp>
@@ -10,11 +10,11 @@
 namespace kimberlite::api {
 
 using HttpRequest = boost::beast::http::request<boost::beast::http::empty_body>;
-/// HTTP/1.1, as Beast writes a version.
+/// HTTP/1.1 in Beast's encoding of versions.
 inline constexpr unsigned kHttp11 = 11;
 
-/// What is asked, but for the body of what is posted. Or the refusal: 400 for a bad request, 405 for a method that has
-/// no use there, 501 for one that HTTP does not know.
+/// Returns the parsed request, without its body. On failure, returns the error response: 400 for a malformed request,
+/// 405 for a method that the path does not support, or 501 for an unknown method.
 std::expected<HttpQuestion, HttpAnswer> read_question(const HttpRequest& request);
 
 }  // namespace kimberlite::api

@@ -29,17 +29,18 @@ using boost::system::error_code;
 constexpr std::chrono::milliseconds kIdleTimeout{kHttpIdleTimeoutMs};
 constexpr std::chrono::milliseconds kRegisterTimeout{kHttpRegisterTimeoutMs};
 constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
-/// What a refused client may still be sending is read and thrown away, so that it gets to see the answer.
+/// Limits on discarding unread request data before a connection is closed. Closing with unread data would reset the
+/// connection, and the client could lose the error response.
 constexpr std::chrono::milliseconds kLingerTimeout{2'000};
 constexpr std::size_t kLingerBytesMax = registers::kQuestionBytesMax;
-/// Shorter texts are sent as they are.
+/// Text responses up to this size are not compressed.
 constexpr std::size_t kCompressedFrom = 1'000;
-/// How often a stream of events looks for new ones, and how long it may say nothing: then a comment shows whether the
-/// client is still there.
+/// How often an event stream polls for new leaves, and how long it may be idle before it sends a comment line to detect
+/// a disconnected client.
 constexpr std::chrono::milliseconds kEventsEvery{200};
 constexpr std::chrono::seconds kSilenceMax{15};
 
-/// The status for a request that cannot be read.
+/// Returns the HTTP status for a request that cannot be parsed.
 unsigned refused_status(const error_code& error) {
   return error == http::error::header_limit || error == http::error::buffer_overflow ? 431 : 400;
 }
@@ -60,7 +61,7 @@ boost::beast::string_view beast_view(std::string_view text) {
   return {text.data(), text.size()};
 }
 
-/// Now, such as "Sun, 06 Nov 1994 08:49:37 GMT".
+/// Returns the current time as an HTTP date, such as "Sun, 06 Nov 1994 08:49:37 GMT".
 std::string http_date() {
   const std::time_t now = runtime::wall_now_ms().value / 1'000;
   std::tm utc{};
@@ -70,7 +71,7 @@ std::string http_date() {
   return text;
 }
 
-/// A piece of a file as it is sent; the empty one ends it.
+/// Applies the chunked transfer encoding to `piece` if `chunked` is set. An empty piece ends the response.
 std::string chunk_of(const std::string& piece, bool chunked) {
   if (!chunked) return piece;
   char size[2 * sizeof(std::size_t) + 1];
@@ -118,7 +119,8 @@ void HttpSession::run() {
   });
 }
 
-// What is posted may come when the next answer is being sent.
+// Returns a callback that resets the connection when the current response is evicted. The callback checks the
+// response's number, because the posted reset may run after the next response has started.
 std::function<void()> HttpSession::abandon_answer() {
   const auto abandon = [weak = weak_from_this(), answer = answers_] {
     const auto self = weak.lock();
@@ -127,7 +129,8 @@ std::function<void()> HttpSession::abandon_answer() {
   return [abandon, executor = stream_.get_executor()] { boost::asio::post(executor, abandon); };
 }
 
-// Room for this answer's body, and for a file.
+// Reserves `bytes` for the response body and, for a streamed download, a download slot. Returns false if either is
+// unavailable.
 bool HttpSession::take_body(std::size_t bytes, bool is_file) {
   ++answers_;
   body_seat_ = shared_.bodies.take(client_, bytes, abandon_answer());
@@ -137,7 +140,7 @@ bool HttpSession::take_body(std::size_t bytes, bool is_file) {
   return false;
 }
 
-// Without what is still to be sent, for which the system would hold memory.
+// Closes with a TCP reset, so that the kernel frees the unsent data at once.
 void HttpSession::abandon() {
   reset_on_close(stream_.tcp().socket(), true);
   stream_.tcp().close();
@@ -152,7 +155,7 @@ void HttpSession::progressed() {
 void HttpSession::read_request() {
   parser_.emplace();
   parser_->header_limit(kHttpRequestBytesMax);
-  parser_->body_limit(boost::none);  // start_body() looks at it
+  parser_->body_limit(boost::none);  // start_body() enforces the limit
   stream_.tcp().expires_after(kIdleTimeout);
   http::async_read_header(
       stream_, buffer_, *parser_,
@@ -179,7 +182,7 @@ void HttpSession::on_request(const error_code& error) {
   answer(*question, request, keep_alive);
 }
 
-// A body is asked for once it is known who sends it, and how much.
+// Checks the declared size of a POST body, and for registers the caller, before reading the body.
 void HttpSession::start_body(HttpQuestion question) {
   const HttpRequest request = parser_->get();
   const bool is_register = std::string_view(question.target).substr(0, question.target.find('?')) == kRegisterPath;
@@ -260,7 +263,7 @@ void HttpSession::start_answer(HttpAnswer answer, const HttpRequest& request, bo
   write_piece();
 }
 
-// In pieces, so that the deadline is for each of them: a slow link may take its time over a large bundle.
+// Writes the response in parts with a timeout for each, so that a slow connection can still download a large bundle.
 void HttpSession::write_piece() {
   stream_.tcp().expires_after(kIdleTimeout);
   http::async_write_some(stream_, *serializer_, [self = shared_from_this()](const error_code& error, std::size_t) {
@@ -271,8 +274,9 @@ void HttpSession::write_piece() {
   });
 }
 
-// In chunks, since nobody knows its length. To HTTP/1.0 its end is that of the connection, so only a reset can tell
-// such a client, for example nginx with its default settings, that the file is truncated.
+// Starts a streamed download. Its length is unknown, so it is chunked. For HTTP/1.0 the response ends with the
+// connection, and only a reset shows such a client (for example nginx with default settings) that the file is
+// truncated.
 void HttpSession::start_file(HttpAnswer answer, bool has_body) {
   const bool chunked = response_.version() >= kHttp11;
   response_.chunked(chunked);
@@ -296,7 +300,7 @@ void HttpSession::write_file_piece(std::string text) {
                              self->progressed();
                              if (!self->rest_) return self->finish_answer();
                              const auto piece = self->rest_();
-                             // Without the last chunk: the client sees that it was cut off.
+                             // Reset without sending the final chunk, so that the client detects the truncation.
                              if (!piece) return self->abandon();
                              if (piece->empty()) self->rest_ = nullptr;
                              self->write_file_piece(chunk_of(*piece, self->response_.chunked()));
@@ -347,7 +351,7 @@ void HttpSession::write_events() {
   });
 }
 
-// Tells why, in an event that readers of leaves do not hear, and closes.
+// Sends the reason as an "ended" event, which clients do not mistake for a leaf, and closes the connection.
 void HttpSession::end_events(const Error& why) {
   events_.reset();
   write_event_text(LogEvents::last(why));
@@ -378,7 +382,7 @@ void HttpSession::linger(std::size_t bytes_read) {
 }
 
 void HttpSession::release_body() {
-  std::string().swap(response_.body());  // with its memory
+  std::string().swap(response_.body());  // unlike clear(), frees the memory
   std::string().swap(file_piece_);
   rest_ = nullptr;
   if (const auto seat = std::exchange(body_seat_, std::nullopt)) shared_.bodies.leave(*seat);

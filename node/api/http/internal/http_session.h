@@ -1,5 +1,6 @@
-// One HTTP connection: reads a request, answers it, and goes on as long as the client keeps it alive.
-// Lives on its strand; its pending operation keeps it alive. Deadlines end a client that sends or reads too slowly.
+// One HTTP connection: reads requests and sends responses for as long as the client keeps the connection alive. A
+// session runs on its own strand and is owned by its pending operation. Timeouts disconnect clients that send or read
+// too slowly.
 #pragma once
 
 #include <boost/asio/steady_timer.hpp>
@@ -26,24 +27,25 @@
 
 namespace kimberlite::api {
 
-/// What the sessions of a server share. Outlives them.
+/// State shared by all sessions of a server. It must outlive the sessions.
 struct HttpShared {
   HttpParts parts;
   Seats connections{kHttpConnectionsMax};
-  Seats bodies{kHttpAnswerBytesMax};  ///< of answers being sent, in bytes
-  Seats files{kTableFilesMax};        ///< answers that are read while they are sent
+  Seats bodies{kHttpAnswerBytesMax};  ///< bytes of the responses being sent
+  Seats files{kTableFilesMax};        ///< streamed downloads
 };
 
 class HttpSession : public std::enable_shared_from_this<HttpSession> {
  public:
-  /// `certificate`: as HttpStream takes it.
+  /// `certificate` is the server's TLS context, or null if TLS is off.
   HttpSession(boost::asio::ip::tcp::socket socket, std::shared_ptr<boost::asio::ssl::context> certificate,
               HttpShared& shared);
   HttpSession(const HttpSession&) = delete;
   HttpSession& operator=(const HttpSession&) = delete;
   ~HttpSession();
 
-  /// Reads the first request, unless there is no place for one more connection. Called once, on the strand.
+  /// Starts reading the first request, or drops the connection if no connection slot is available. Call once, on the
+  /// strand.
   void run();
 
  private:
@@ -75,16 +77,17 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   HttpStream stream_;
   boost::beast::flat_buffer buffer_;
   std::optional<boost::beast::http::request_parser<boost::beast::http::empty_body>> parser_;
-  std::optional<boost::beast::http::request_parser<boost::beast::http::string_body>> body_;  ///< of what is posted
+  /// parses the body of a POST
+  std::optional<boost::beast::http::request_parser<boost::beast::http::string_body>> body_;
   Response response_;
   std::optional<Serializer> serializer_;
-  std::function<Result<std::string>()> rest_;  ///< of a file
-  std::string file_piece_;                     ///< being sent
-  std::optional<LogEvents> events_;            ///< of a stream
-  std::optional<StreamReader> follower_;       ///< who reads it
-  std::string event_text_;                     ///< being sent
+  std::function<Result<std::string>()> rest_;  ///< produces the chunks of a streamed download
+  std::string file_piece_;                     ///< the chunk being sent
+  std::optional<LogEvents> events_;            ///< set while an event stream is open
+  std::optional<StreamReader> follower_;       ///< rechecks the event stream's access rights
+  std::string event_text_;                     ///< the events being sent
   boost::asio::steady_timer event_timer_;
-  std::chrono::steady_clock::time_point event_time_;  ///< when the client was sent something last
+  std::chrono::steady_clock::time_point event_time_;  ///< time of the last write to the event stream
   boost::asio::ip::address client_;
   std::optional<Seats::Id> seat_;
   std::optional<Seats::Id> body_seat_;

@@ -1,5 +1,4 @@
-// The bytes of one HTTP connection, in the clear or under TLS: what Beast reads from and writes to. Lives on its
-// strand.
+// The byte stream of one HTTP connection, with or without TLS, for Beast to read and write. Use it only on its strand.
 #pragma once
 
 #include <boost/asio/buffer.hpp>
@@ -20,7 +19,7 @@ class HttpStream {
  public:
   using executor_type = boost::beast::tcp_stream::executor_type;
 
-  /// `tls`: the server's certificate and key; null: in the clear.
+  /// `tls` holds the server's certificate and key, or is null for an unencrypted connection.
   HttpStream(boost::asio::ip::tcp::socket socket, std::shared_ptr<boost::asio::ssl::context> tls)
       : certificate_(std::move(tls)), tcp_(std::move(socket)) {
     if (certificate_) tls_.emplace(tcp_, *certificate_);
@@ -30,7 +29,7 @@ class HttpStream {
   [[nodiscard]] executor_type get_executor() { return tcp_.get_executor(); }
   [[nodiscard]] bool is_encrypted() const { return tls_.has_value(); }
 
-  /// Greets the client, and says goodbye. REQUIRES: is_encrypted().
+  /// Perform the TLS handshake and the TLS shutdown. REQUIRES: is_encrypted().
   template <typename Handler>
   void async_handshake(Handler&& handler) {
     tls_->async_handshake(boost::asio::ssl::stream_base::server, std::forward<Handler>(handler));
@@ -40,7 +39,7 @@ class HttpStream {
     tls_->async_shutdown(std::forward<Handler>(handler));
   }
 
-  // Whoever reads or writes is of a type of its own. With it in a box, TLS and TCP are compiled once and not for each.
+  // These two functions type-erase the handler, so that the TLS and TCP code is compiled once and not per handler type.
   template <typename Buffers, typename Handler>
   void async_read_some(const Buffers& buffers, Handler&& handler) {
     read_some({boost::asio::buffer_sequence_begin(buffers), boost::asio::buffer_sequence_end(buffers)},
@@ -57,7 +56,8 @@ class HttpStream {
   void read_some(std::vector<boost::asio::mutable_buffer> buffers, Done done);
   void write_some(std::vector<boost::asio::const_buffer> buffers, Done done);
 
-  std::shared_ptr<boost::asio::ssl::context> certificate_;  ///< as it was when the client came
+  /// the TLS context that was current when the client connected
+  std::shared_ptr<boost::asio::ssl::context> certificate_;
   boost::beast::tcp_stream tcp_;
   std::optional<boost::asio::ssl::stream<boost::beast::tcp_stream&>> tls_;
 };
