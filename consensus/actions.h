@@ -1,5 +1,5 @@
-// What goes into a replica and what comes out: one struct a step, duties written on its fields.
-// Thread-safe: plain values.
+// The inputs of a replica and the actions that it returns from each step. The comment on each action field states what
+// the runtime must do. Thread-safe: plain values.
 #pragma once
 
 #include <cstdint>
@@ -15,41 +15,42 @@ namespace kimberlite::consensus {
 
 // ---- inputs -------------------------------------------------------------------------------------------------------
 
-/// A message from a validator. `from` is empty for a follower's. verify_message has checked it already.
+/// A message from a peer, already checked by verify_message. `from` is empty if the sender is a follower.
 struct Received {
   std::optional<ValidatorIndex> from;
   Message message;
 };
-/// A validator's connection is up (again). We tell it where we stand, how we voted, and its own key's newest votes.
+/// The connection to a validator was established or re-established. The replica sends that peer its latest
+/// certificates, its own votes, and the newest votes seen from the peer's key.
 struct PeerConnected {
   ValidatorIndex peer{};
 };
-/// The connection to a validator ended: its process is gone, or nothing gets through. Nobody waits for its turns until
-/// PeerConnected (rule 11).
+/// The connection to a validator ended. The replica does not wait for that validator's proposals until PeerConnected
+/// arrives (rule 11).
 struct PeerDisconnected {
   ValidatorIndex peer{};
 };
-/// Time may have passed a deadline.
+/// A timer input: a deadline may have passed.
 struct Tick {};
-/// Whether there is something to order: the pool holds an acceptable event, or a heartbeat block is due. Say `true`
-/// again when an event arrives after an empty Built. Repeating it is harmless.
+/// Reports whether there is work to order: the pool holds an acceptable event, or a heartbeat block is due. Report
+/// `true` again when an event arrives after an empty Built. Repeated reports are harmless.
 struct WorkChanged {
   bool has_work{};
 };
-/// Answer to Actions::build. `block` is empty if there is nothing to propose after all, or if building failed. Then
-/// consensus asks again half a Δ later while there is work. REQUIRES of a block: it was executed, its parent is the one
-/// asked for, its view is `view`.
+/// The result of Actions::build. `block` is empty if there was nothing to propose or building failed; the replica then
+/// requests another build after Δ/2 while there is work.
+/// REQUIRES: a returned block was executed, has the requested parent, and has the view `view`.
 struct Built {
   View view;
   std::optional<BlockRef> block;
 };
-/// Answer to Actions::verify: the block was executed on its parent's state and its roots compared.
+/// The result of Actions::verify: the runtime executed the block on its parent's state and compared the roots.
 struct Verified {
   View view;
   Digest block;
   bool valid{};
 };
-/// A block's body is here, executed and durable. Said of our own blocks and of fetched ones, too.
+/// A block's body is available locally, executed and durable. Also reported for blocks that this node built or fetched.
 struct BodyReady {
   BlockRef block;
 };
@@ -57,13 +58,13 @@ struct BodyReady {
 struct Durable {
   std::uint64_t sequence{};
 };
-/// Catch-up brought the ledger to this final block: executed, committed, durable.
+/// Catch-up has advanced the ledger to this final block, which is executed, committed and durable.
 struct CaughtUp {
   BlockRef block;
   QuorumCertificate finalization;
 };
-/// The log holds a block that our key proposed, but the journal does not know it. So this is not the journal with which
-/// the key voted.
+/// The log holds a block that our key proposed but that is missing from the vote journal. The journal is therefore not
+/// the one with which the key voted.
 struct RolledBack {};
 
 using Input = std::variant<Received, PeerConnected, Tick, WorkChanged, Built, Verified, BodyReady, Durable, CaughtUp,
@@ -71,88 +72,94 @@ using Input = std::variant<Received, PeerConnected, Tick, WorkChanged, Built, Ve
 
 // ---- actions ------------------------------------------------------------------------------------------------------
 
-/// A vote for the journal, with the certificate that allowed it. The next start reads both back (rules 17 and 18).
+/// A vote to write to the journal, with the certificate that justified it. Both are read back at the next start (rules
+/// 17 and 18).
 struct JournalRecord {
-  std::uint64_t sequence{};  ///< ascending by one from 1; goes on after a restart from the last one on disk
+  std::uint64_t sequence{};  ///< starts at 1 and has no gaps, also across restarts
   Vote vote;
   std::optional<QuorumCertificate> justification;
 };
 
-/// A message to one validator, or to all others.
+/// A message to one validator, or to all other validators if `to` is empty.
 struct Outgoing {
   std::optional<ValidatorIndex> to;
   Message message;
 };
 
-/// Build a block for `view` on `parent`, the highest certified block. Answer with Built.
+/// Requests a block for `view` on `parent`, the highest certified block. The runtime responds with Built.
 struct BuildRequest {
   View view;
   BlockRef parent;
 };
-/// Execute this proposal on its parent. The runtime fetches missing envelopes, first from the proposer. Answer with
-/// Verified.
+/// Requests execution of a proposal on its parent. The runtime fetches missing envelopes, trying the proposer first,
+/// and responds with Verified.
 struct VerifyRequest {
   View view;
   BlockRef block;
-  ValidatorIndex leader{};  ///< of the view: the proposer
+  ValidatorIndex leader{};  ///< the leader of `view`, which proposed the block
 };
-/// Fetch the body of a certified block from those that voted for it, execute it and make it durable. Answer with
-/// BodyReady. Consensus repeats this while the body is missing, so keep one fetch for each digest.
-/// The block's ancestors may be unknown here, and their certificates gone everywhere. So the runtime also fetches the
-/// parent that a body's record names, down to a block that is executed here, and executes them upwards.
+/// Requests the body of a certified block. The runtime fetches it from `voters`, executes it, makes it durable and
+/// responds with BodyReady. The replica repeats the request while the body is missing, so keep only one fetch per
+/// digest.
+///
+/// The block's ancestors may be unknown locally, and every node may have dropped their certificates. The runtime
+/// therefore follows the parent digests in the block records, fetching each ancestor until it reaches an executed
+/// block, and then executes them in height order.
 struct FetchBlock {
   Digest digest;
   std::vector<ValidatorIndex> voters;
 };
-/// Two votes by one validator. An honest validator signs at most one of them. Keep them for ever.
+/// Proof of equivocation: two votes by one validator, of which an honest validator signs at most one. The runtime
+/// stores it permanently.
 struct Evidence {
   ValidatorIndex validator{};
   Vote first;
   Vote second;
 };
 
-/// A signed message that was ignored.
-/// - FIELD_OUT_OF_RANGE: a vote more than 2n views ahead. An honest validator casts it too, if this replica is behind.
+/// A signed message that the replica ignored, and the reason:
+/// - FIELD_OUT_OF_RANGE: a vote more than 2n views ahead. An honest validator can send one if this replica is behind.
 /// - WRONG_PARTY: a proposal by a validator that does not lead the view.
-/// - PROOF_INVALID: a proposal whose place contradicts what is certified.
+/// - PROOF_INVALID: a proposal whose parent or height contradicts the known certificates.
 struct Refusal {
   ValidatorIndex validator{};
   Reason reason{};
 };
 
-/// Duties of the runtime after a step. Two of them have an order: `send_after_persist` waits for `persist`, and `keep`
-/// follows the commit of `finalized`, which deletes what was kept before.
+/// The actions that the runtime must perform after a step. There are two ordering constraints: `send_after_persist`
+/// waits for `persist`, and `keep` is written after the commit of `finalized`, because a commit deletes the kept
+/// certificates.
 struct Actions {
   /// Write these to the vote journal and sync. Then call step(Durable{last sequence}). A notarize record also waits
   /// until its block's body is durable.
   std::vector<JournalRecord> persist;
-  /// May leave at once.
+  /// Messages that may be sent immediately.
   std::vector<Outgoing> send;
-  /// May leave only when `persist` of this step and of all earlier ones is durable.
+  /// Messages that may be sent only when `persist` of this step and of all earlier steps is durable.
   std::vector<Outgoing> send_after_persist;
   std::optional<BuildRequest> build;
   std::vector<VerifyRequest> verify;
-  /// Final blocks in order of height; all their bodies are here. Commit them in one batch. `finalization` certifies the
-  /// last one.
+  /// Newly final blocks in height order, all with their bodies available. Commit them in one batch. `finalization`
+  /// certifies the last block.
   std::vector<BlockRef> finalized;
   std::optional<QuorumCertificate> finalization;
   std::vector<FetchBlock> fetch;
-  /// Catch up by log range, at least up to the block of this finalization. That block is too far away to fetch blocks
-  /// one by one. Any node that has the block in its final log can serve it. Answer with CaughtUp. Until then there is
-  /// no second request and no `finalized`.
+  /// Requests catch-up by log range, at least up to the block of this finalization, which is too far ahead to fetch
+  /// block by block. Any node that has the block in its final log can serve the range. Respond with CaughtUp. Until
+  /// then the replica returns no second request and no `finalized` blocks.
   std::optional<QuorumCertificate> catch_up;
-  /// Half of the leader's time is over: send it the pending envelopes that it may lack.
+  /// Half of this leader's timeout has passed. Send the leader the pending envelopes that it may be missing.
   std::optional<ValidatorIndex> forward_pool_to;
   std::vector<Evidence> evidence;
-  /// Count these for the metrics, nothing else. A step has few.
+  /// Ignored messages, used only for metrics. A step returns few of them.
   std::vector<Refusal> refused;
-  /// Write these certificates to disk and return them in Recovered after a restart. Delete them at the next commit. The
-  /// journal is a ring buffer and is about to overwrite them. Nothing waits for this write.
+  /// Certificates that the journal, a ring buffer, is about to overwrite. Write them to disk, return them in Recovered
+  /// after a restart, and delete them at the next commit. No other action waits for this write.
   std::vector<QuorumCertificate> keep;
-  /// Set once: our own key has cast votes that the journal does not hold, so the journal was set back. The key votes no
-  /// more. Remember that for the next start, when perhaps nobody shows such a vote again.
+  /// Set once, when the replica detects that our key cast votes that the journal does not hold (the journal was rolled
+  /// back). The key must not vote again. Persist this flag, because after a restart no peer may resend such a vote.
   bool rolled_back{};
-  /// Call step(Tick) at this time at the latest. Empty: no timer runs.
+  /// The latest time at which the runtime must call step(Tick). Empty if no timer is running.
   std::optional<TimeMs> wake_at;
 };
 

@@ -1,5 +1,5 @@
-// What peers are told and asked outside the votes of a view: certificates forwarded lazily, pulled when behind,
-// answered on request; retries; what a peer is known to know. Rule numbers: README.md.
+// Certificate exchange with peers: tracking each peer's progress, forwarding certificates lazily, pulling them when
+// behind, serving requests, and retrying. Rule numbers refer to README.md.
 #include <algorithm>
 #include <utility>
 
@@ -9,17 +9,17 @@ namespace kimberlite::consensus {
 
 namespace {
 
-/// Most finalize votes of earlier views repeated at a time.
+/// Maximum number of finalize votes from earlier views that are resent at once.
 constexpr std::size_t kFinalizesRepeatedMax = kCertifiedAboveFinalMax;
 
 }  // namespace
 
 void Replica::Impl::send(std::optional<ValidatorIndex> to, Message message) {
-  // A follower has no address that a validator could answer to: it listens.
+  // A follower only listens, because validators have no address at which to respond to it.
   if (validators_ > 1 && config_.self) actions_.send.push_back(Outgoing{to, std::move(message)});
 }
 
-// ---- what peers know (rules 10, 15) -------------------------------------------------------------------------------
+// ---- tracking the progress of peers (rules 10, 15) ------------------------------------------------------------------
 
 void Replica::Impl::raise(ValidatorIndex validator, View reached) {
   Peer& peer = peers_[validator];
@@ -36,8 +36,8 @@ void Replica::Impl::track(const Vote& vote, View final_view, bool own_word) {
   peers_.heard(vote.validator, std::min(vote.view, horizon()));
   const bool over = vote.kind != VoteKind::kFinalize && vote.view < view_;
   if (over && own_word) {
-    // It may have restarted: believe its newest word. If the word was merely late, one certificate is sent in vain.
-    // What another passes on says nothing of where it stands now.
+    // The peer may have restarted, so trust its latest vote. If the vote was only delayed, the cost is one needless
+    // certificate. A vote relayed by another peer is no evidence of the voter's current view.
     peer.reached = vote.view;
     peer.owed_certificate = true;
     schedule_forward();
@@ -58,7 +58,8 @@ void Replica::Impl::track_certificate(ValidatorIndex from, const QuorumCertifica
 }
 
 void Replica::Impl::notice_rollback(const Vote& vote) {
-  // Of an epoch before the journal's the journal may have dropped what was said.
+  // A vote missing from the journal is no rollback if the journal may have overwritten it: in a closed view, or in an
+  // epoch older than the journal's.
   if (rolled_back_ || !later_journal_.empty() || vote.view <= own_.closed() || own_.said(vote)) return;
   rolled_back_ = actions_.rolled_back = true;  // rule 18
 }
@@ -74,7 +75,7 @@ void Replica::Impl::schedule_forward() {
 void Replica::Impl::forward_certificates() {
   if (!forward_at_ || now_ < *forward_at_) return;
   forward_at_.reset();
-  const QuorumCertificate* finalization = certificates_.finalization();  // a start in mid catch-up has none
+  const QuorumCertificate* finalization = certificates_.finalization();  // null after a restart during catch-up
   for (ValidatorIndex validator = 0; validator < peers_.size(); ++validator) {
     if (validator == config_.self) continue;
     Peer& peer = peers_[validator];
@@ -113,7 +114,8 @@ void Replica::Impl::pull_certificates() {
   if (ahead.size() > enough) ahead.resize(enough);
   for (const ValidatorIndex validator : ahead)
     send(validator, QuorumCertificateRequest{config_.epoch, View{view_.value - 1}, false});
-  // One liar is asked once for each lie; that f + 1 are ahead is true.
+  // At least one of f + 1 validators is honest, so keep pulling while that many are ahead. A smaller group may be
+  // Byzantine and gets only one request per claim.
   if (surely_behind) pull_at_ = later(now_, config_.delta_ms);
 }
 
@@ -123,14 +125,16 @@ void Replica::Impl::ask_for_wanted(ValidatorIndex peer) {
   if (round_.wants_finalization) send(peer, QuorumCertificateRequest{config_.epoch, certificates_.final_view(), true});
 }
 
-// An answer is many certificates, one message each: while they come, the next gap is no reason to ask again.
+// A response consists of many certificates, one per message. Rate-limit further requests so that each arriving
+// certificate does not trigger a request for the next gap.
 std::optional<TimeMs> Replica::Impl::wanted_due() const {
   if (!round_.wanted_above || round_.asked_above == round_.wanted_above) return std::nullopt;
   return round_.asked_at ? later(*round_.asked_at, short_delay_ms()) : now_;
 }
 
 void Replica::Impl::ask_once() {
-  // The leader built on it, so it has it; one that leads itself asks those whose certificate brought it here.
+  // The leader has the missing certificates because it built on them. If we are the leader, request them from the
+  // signers of the certificate by which we entered this view.
   const bool leads = leader_of(view_) == config_.self;
   if (const auto due = wanted_due(); due && now_ >= *due) {
     round_.asked_above = round_.wanted_above;
@@ -151,7 +155,7 @@ void Replica::Impl::ask_once() {
   }
 }
 
-// ---- answering (rules 14, 15) -------------------------------------------------------------------------------------
+// ---- serving requests (rules 14, 15) --------------------------------------------------------------------------------
 
 void Replica::Impl::answer(const QuorumCertificateRequest& request, ValidatorIndex to) {
   const QuorumCertificate* finalization = certificates_.finalization();
@@ -183,7 +187,8 @@ void Replica::Impl::on(const PeerDisconnected& input) {
   if (input.peer < peers_.size()) peers_[input.peer].out_of_reach = true;
 }
 
-// Whoever lost its journal, or has an old copy, lacks the newest at the least, and one is enough (rule 18).
+// Sends a peer the votes that its own key cast in its newest undecided view. A peer whose journal was lost or rolled
+// back lacks at least these, and one unknown vote is enough to detect that (rule 18).
 void Replica::Impl::show_own_votes(ValidatorIndex peer) {
   for (auto entry = votes_.rbegin(); entry != votes_.rend() && entry->first > certificates_.final_view(); ++entry) {
     const std::vector<Vote> newest = entry->second.cast_by(peer);

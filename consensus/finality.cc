@@ -1,5 +1,5 @@
-// From finalizations to final blocks: committing a chain in order, fetching bodies, catching up, forgetting what is
-// decided. Rule numbers: README.md.
+// Turning finalizations into final blocks: committing a chain in order, fetching bodies, catching up, and pruning
+// decided views. Rule numbers refer to README.md.
 #include <algorithm>
 #include <utility>
 
@@ -21,7 +21,7 @@ void Replica::Impl::commit_final() {
     return commit(*path);
   if (!commit_stuck_since_) commit_stuck_since_ = now_;
   const QuorumCertificate& finalization = *certificates_.finalization();
-  // The hint is not trusted: it only chooses the way.
+  // The height in the certificate is untrusted. It only selects between fetching blocks and catching up by range.
   const std::uint64_t height = path ? path->back().height.value : finalization.height.value;
   const bool too_far = too_high(Height{height});
   const std::int64_t patience_ms = path ? kFetchPatienceDeltas * config_.delta_ms : config_.delta_ms;
@@ -45,15 +45,15 @@ void Replica::Impl::on(const CaughtUp& input) {
   commit_stuck_since_.reset();
   if (input.block.height > blocks_.root().height) blocks_.set_root(input.block);
   accept(input.finalization);
-  keep_anew();  // as commit()
+  keep_anew();  // catch-up commits also delete the kept certificates
   if (input.finalization.view < certificates_.final_view()) keep_finalization();
 }
 
-// ---- forgetting (rule 15) -----------------------------------------------------------------------------------------
+// ---- pruning (rule 15) ----------------------------------------------------------------------------------------------
 
 void Replica::Impl::forget_decided() {
   const View decided = certificates_.final_view();
-  const auto wanted = wanted_bodies();  // rule 16: a proposal is one
+  const auto wanted = wanted_bodies();  // rule 16: a proposal can supply a missing body
   std::erase_if(proposals_,
                 [&](const auto& one) { return one.first <= decided && !wanted.contains(one.second.block.digest); });
   own_.close(decided);
@@ -88,7 +88,8 @@ std::map<Digest, std::vector<ValidatorIndex>> Replica::Impl::wanted_bodies() con
   return wanted;
 }
 
-// A proposal that came after its block was certified has no turn any more, but it is the body (rule 16).
+// Obtains a missing body by verifying its proposal, if the proposal arrived after the block was already certified (rule
+// 16).
 void Replica::Impl::try_proposal(const Digest& digest, Missing& missing) {
   const BlockRef* block = blocks_.find(digest);
   if (missing.tried || block == nullptr || !blocks_.ready(block->parent) || too_high(block->height)) return;
@@ -105,8 +106,8 @@ void Replica::Impl::plan_fetches() {
   for (const auto& [digest, voters] : wanted) {
     Missing& missing = missing_.try_emplace(digest, Missing{now_, std::nullopt}).first->second;
     try_proposal(digest, missing);
-    // Its verification is under way: that is no reason to fetch, unless the leader gave out envelopes that it keeps to
-    // itself, to take the next leader's time.
+    // Wait longer before fetching a body that is being verified. Still fetch eventually: a Byzantine leader may
+    // withhold the block's envelopes to use up the next leader's time.
     const bool in_turn = verifying_.contains(digest) && !missing.tried;
     const std::int64_t patience_ms = in_turn ? std::max<std::int64_t>(1, config_.delta_ms / 2) : short_delay_ms();
     const TimeMs due = missing.asked ? later(*missing.asked, retry_ms()) : later(missing.since, patience_ms);

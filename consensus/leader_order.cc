@@ -10,7 +10,7 @@ namespace kimberlite::consensus {
 
 namespace {
 
-/// The stream of words that a seed determines.
+/// A deterministic stream of pseudorandom 32-bit words derived from a seed.
 class WordStream {
  public:
   explicit WordStream(const Digest& seed) : seed_(seed) {}
@@ -28,7 +28,7 @@ class WordStream {
     return word;
   }
 
-  /// Uniform below `bound`.
+  /// Returns a uniform value in [0, bound).
   std::uint32_t below(std::uint32_t bound) {
     const std::uint64_t words = std::uint64_t{1} << 32;
     const std::uint64_t fair = words - words % bound;

@@ -1,5 +1,6 @@
-// Who leads which view: the epoch's validators, shuffled by a digest that nobody could choose alone (that of the
-// previous epoch's last block). Part of the protocol: every replica must find the same order. Thread-safe: immutable.
+// The leader schedule: the epoch's validators, shuffled by the digest of the previous epoch's last block, which no
+// single validator can choose. The order is part of the protocol, so every replica must compute the same one.
+// Thread-safe: immutable.
 #pragma once
 
 #include <cstddef>
@@ -11,12 +12,12 @@ namespace kimberlite::consensus {
 
 class LeaderOrder {
  public:
-  /// Fisher-Yates from the last place down to the second. Each place takes a uniform index from a stream of 32-bit
-  /// big-endian words. The stream is the tagged digests ("kimberlite/v1/leaders") of seed || counter(8, big endian),
-  /// one after the other. Words that would bias the draw are skipped. REQUIRES: validators > 0.
+  /// Shuffles with Fisher-Yates, from the last position down to the second. Each position draws a uniform index from a
+  /// stream of 32-bit big-endian words. The stream is the concatenation of the tagged digests ("kimberlite/v1/leaders")
+  /// of seed || counter (8 bytes, big-endian). Words that would bias the draw are skipped. REQUIRES: validators > 0.
   LeaderOrder(const Digest& seed, std::size_t validators);
 
-  /// order[view mod n].
+  /// Returns order()[view mod n].
   [[nodiscard]] ValidatorIndex leader(View view) const { return order_[view.value % order_.size()]; }
   [[nodiscard]] const std::vector<ValidatorIndex>& order() const { return order_; }
 

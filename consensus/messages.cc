@@ -6,13 +6,13 @@ namespace kimberlite::consensus {
 
 namespace {
 
-/// One message's checks: the same context for every kind.
+/// Visitor that checks one message of any kind against an epoch's validator set.
 struct Checker {
   Epoch epoch;
   std::size_t validators;
   const VoteVerifier& verifier;
 
-  /// Kind known, epoch ours, view from 1, a digest exactly where the kind demands one.
+  /// Checks that the kind is known, the epoch is ours, the view is at least 1, and the digest is zero only for nullify.
   [[nodiscard]] Result<void> subject(VoteKind kind, Epoch of_epoch, View view, const Digest& block,
                                      const std::string& field) const {
     if (kind != VoteKind::kNotarize && kind != VoteKind::kNullify && kind != VoteKind::kFinalize)

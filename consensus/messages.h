@@ -1,5 +1,5 @@
-// What replicas say to one another, and the checks that need no replica state: shape, membership, signatures. Workers
-// can make these checks before a message reaches the replica. Thread-safe: plain values and pure functions.
+// The messages that replicas exchange, and their stateless checks (format, membership, signatures). Worker threads can
+// run these checks before a message reaches the replica. Thread-safe: plain values and pure functions.
 #pragma once
 
 #include <optional>
@@ -10,25 +10,25 @@
 
 namespace kimberlite::consensus {
 
-/// A vote with its sender's highest final view. Whoever knows a higher one answers with the finalization.
+/// A vote, with its sender's highest final view. A receiver that knows a later finalization sends it back.
 struct VoteMessage {
   Vote vote;
   View final_view;
 };
 
-/// Asks for the certificates above a view. The answer has at most kCertificatesPerAnswer of them.
+/// Requests the certificates of views above `from_view`. The response has at most kCertificatesPerResponse of them.
 struct QuorumCertificateRequest {
   Epoch epoch;
   View from_view;
-  bool finalization_only{};  ///< just the highest finalization
+  bool finalization_only{};  ///< request only the newest finalization
 };
 inline constexpr std::size_t kCertificatesPerAnswer = 64;
 
 using Message = std::variant<VoteMessage, QuorumCertificate, Proposal, QuorumCertificateRequest>;
 
-/// Checks everything that needs no replica state: the epoch, the validator's index, whether the digest is zero where
-/// the kind demands it, q distinct ascending signers of a certificate, every signature.
-/// Errors: MALFORMED, FIELD_OUT_OF_RANGE, BAD_SIGNATURE, WRONG_PARTY (a proposal whose vote is not on its block).
+/// Runs all checks that need no replica state: the epoch, the validator index, a zero digest in nullify votes and only
+/// there, a quorum of distinct ascending signers in a certificate, and every signature.
+/// Errors: MALFORMED, FIELD_OUT_OF_RANGE, BAD_SIGNATURE, WRONG_PARTY (a proposal whose vote is not for its block).
 Result<void> verify_message(const Message& message, Epoch epoch, std::size_t validators, const VoteVerifier& verifier);
 
 }  // namespace kimberlite::consensus

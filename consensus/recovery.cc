@@ -1,4 +1,5 @@
-// Start: what the disk remembers becomes the replica's state before anything is sent (rules 17, 18 of README.md).
+// Replica startup: restores the state from what was read from disk, before anything is sent (rules 17 and 18 of
+// README.md).
 #include <algorithm>
 #include <utility>
 
@@ -9,7 +10,7 @@ namespace kimberlite::consensus {
 
 namespace {
 
-/// A final block that closed an epoch is the one on which this epoch begins.
+/// Returns the root block for this epoch. A block that closed the previous epoch has view 0 in this one.
 BlockRef root_of(const Recovered& recovered) {
   BlockRef root = recovered.final_block;
   if (root.closes_epoch) {
@@ -56,7 +57,8 @@ Replica::Impl::Impl(Config config, BlockRef closing, const Impl& before)
   KIMBERLITE_ASSERT(config_.epoch.value == before.config_.epoch.value + 1, "epochs follow one another");
   const bool same_key = config_.self && before.config_.self &&
                         config_.validators[*config_.self].key == before.config_.validators[*before.config_.self].key;
-  // Otherwise nothing was said since the journal was read back, and both go on from it already.
+  // Continue the previous epoch's journal sequence. If the journal held later epochs instead, no vote was cast since it
+  // was read, and the delegated constructor has already restored the sequence from it.
   if (before.later_journal_.empty()) {
     observer_ = Observer(config_, closing, before.observer_);
     own_ = OwnVotes(before.own_.last_sequence());
@@ -67,7 +69,7 @@ Replica::Impl::Impl(Config config, BlockRef closing, const Impl& before)
   now_ = before.now_;
 }
 
-/// The view taken up is the highest for which a certificate is at hand.
+/// Stores a recovered certificate and advances to the view after it, if that is higher than the current view.
 void Replica::Impl::adopt(const QuorumCertificate& certificate) {
   certificates_.add(certificate);
   const View next{certificate.view.value + 1};
@@ -100,7 +102,7 @@ Actions Replica::Impl::start(TimeMs now) {
   return actions;
 }
 
-/// A leader that had proposed when it stopped says the same again.
+/// Rebuilds the proposal that this replica made in the current view before the restart, so that it can be resent.
 void Replica::Impl::restore_proposal() {
   if (leader_of(view_) != config_.self) return;
   for (const Vote& vote : own_.cast_in(view_)) {

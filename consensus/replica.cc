@@ -1,5 +1,5 @@
-// The wiring of a replica: one input in, every rule that now applies, actions out. The rules themselves are in
-// voter.cc, finality.cc and exchange.cc, numbered as in README.md.
+// The replica's step function: dispatches one input, applies every rule that is enabled, and returns the actions. The
+// rules are in voter.cc, finality.cc and exchange.cc, numbered as in README.md.
 #include "consensus/replica.h"
 
 #include <algorithm>
@@ -54,7 +54,7 @@ Standing Replica::Impl::standing() const {
           .certificates = &certificates_};
 }
 
-/// Applies the rules until none of them has anything to say.
+/// Applies the rules repeatedly until the state stops changing, then sends the messages and requests that are due.
 void Replica::Impl::settle() {
   do {
     changed_ = false;
@@ -88,7 +88,7 @@ void Replica::Impl::on(const Received& input) {
 
 void Replica::Impl::on_message(const VoteMessage& message, std::optional<ValidatorIndex> from) {
   if (message.vote.validator == config_.self) return notice_rollback(message.vote);
-  // What the voter knows is not signed: in a vote that another passes on it is hearsay.
+  // The final view is not signed, so trust it only if the vote came directly from the voter.
   const bool own_word = from == message.vote.validator;
   track(message.vote, own_word ? message.final_view : peers_[message.vote.validator].final_view, own_word);
   count(message.vote);
@@ -127,7 +127,7 @@ void Replica::Impl::on(const WorkChanged& input) {
   const bool arrived = input.has_work && !has_work_;
   has_work_ = input.has_work;
   if (has_work_) round_.build_again_at.reset();
-  // Rule 12: views that were lost while there was nothing to order say nothing of the network.
+  // Rule 12: views lost while there was no work are no sign of a slow network, so reset the back-off.
   if (arrived && !lost_with_work_ && back_off_.current_ms() > config_.delta_ms) {
     back_off_.reset();
     timers_.stop();
@@ -137,7 +137,7 @@ void Replica::Impl::on(const WorkChanged& input) {
 void Replica::Impl::on(const Built& input) {
   if (input.view != view_ || !round_.building) return;
   const BlockRef parent = round_.building->parent;
-  // An answer that was under way when the epoch began is about a view of the epoch before.
+  // Ignore a block that was requested for the same view number in the previous epoch.
   if (input.block && input.block->parent != parent.digest) return;
   round_.building.reset();
   round_.build_again_at = later(now_, std::max<std::int64_t>(1, config_.delta_ms / 2));
@@ -175,7 +175,7 @@ void Replica::Impl::on(const Durable& input) {
 // ---- timers -------------------------------------------------------------------------------------------------------
 
 void Replica::Impl::note_deadline(std::optional<TimeMs> deadline) {
-  // What is due already was dealt with in this step, or waits for something else than time.
+  // Ignore past deadlines: they were handled in this step, or are waiting for something other than time.
   if (deadline && *deadline > now_) actions_.wake_at = earlier(actions_.wake_at, deadline);
 }
 
@@ -230,7 +230,7 @@ std::string Replica::Impl::why() const {
   return working() ? "" : "quiet: nothing to order";
 }
 
-// What it waits for the leader with.
+// Describes what the replica is waiting for in this view. The caller appends the leader's name.
 std::string Replica::Impl::why_in_this_view() const {
   if (own_.nullified(view_)) return "waiting for votes to give up the view of";
   const auto proposal = proposals_.find(view_);

@@ -1,5 +1,5 @@
-// The replica: Simplex as a pure state machine. step(input, now) -> actions; the same inputs give the same actions, bit
-// for bit. Not thread-safe: one owner.
+// A Simplex replica as a pure state machine: step(input, now) -> actions. The same inputs always give identical
+// actions. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -13,29 +13,29 @@
 
 namespace kimberlite::consensus {
 
-/// Most certified blocks above the last final one. Once there are so many, leaders only re-propose.
+/// Maximum number of certified blocks above the last final block. At this limit leaders only re-propose (rule 20).
 inline constexpr std::size_t kCertifiedAboveFinalMax = 16;
 
 struct Config {
   Digest chain_id;
   Epoch epoch;
-  Digest leader_seed;  ///< digest of the previous epoch's last block; epoch 1: the chain id
+  Digest leader_seed;  ///< digest of the previous epoch's last block; the chain id in epoch 1
   ValidatorSet validators;
-  std::optional<ValidatorIndex> self;  ///< empty: follower, never votes
-  std::int64_t delta_ms{1000};         ///< the network's Δ
-  const VoteSigner* signer{};          ///< outlives the replica; null for a follower
+  std::optional<ValidatorIndex> self;  ///< empty for a follower, which never votes
+  std::int64_t delta_ms{1000};         ///< the network's message delay bound, Δ
+  const VoteSigner* signer{};          ///< must outlive the replica; null for a follower
 };
 
-/// What a replica starts from. All of it is read from disk before anything is sent.
+/// The state from which a replica starts. The runtime reads all of it from disk before sending anything.
 struct Recovered {
-  BlockRef final_block;                           ///< genesis: digest = chain id, height 0, view 0
-  std::optional<QuorumCertificate> finalization;  ///< of final_block in this epoch; none if the epoch begins on it
-  std::vector<BlockRef> bodies;                   ///< undecided blocks whose bodies are durable and were executed again
+  BlockRef final_block;                           ///< at genesis: digest = chain id, height 0, view 0
+  std::optional<QuorumCertificate> finalization;  ///< of `final_block`; empty if the epoch begins on it
+  std::vector<BlockRef> bodies;                   ///< undecided blocks that are durable and were re-executed
   std::vector<JournalRecord> journal;             ///< every readable record of any epoch, oldest first
-  std::vector<QuorumCertificate> certificates;    ///< of this epoch, as Actions::keep asked for
+  std::vector<QuorumCertificate> certificates;    ///< this epoch's certificates saved by Actions::keep
 };
 
-/// Where the replica stands, for status pages. `why` says why nothing moves.
+/// A summary of the replica's state for status pages, including why it is not making progress.
 struct ReplicaStatus {
   View view;
   ValidatorIndex leader{};
@@ -43,30 +43,31 @@ struct ReplicaStatus {
   Height final_height;
   std::size_t certified_above_final{};
   bool has_work{};
-  bool rolled_back{};                   ///< the journal lacks votes of this key: it votes no more
-  std::vector<ValidatorIndex> skipped;  ///< who gets no time in its next turn (rules 11, 22)
-  std::string why;                      ///< what it waits for
-  std::optional<ValidatorIndex> whose;  ///< `why` is a sentence that ends with the name of this validator
+  bool rolled_back{};                   ///< the journal lacks votes of this key, so voting has stopped
+  std::vector<ValidatorIndex> skipped;  ///< leaders whose next turn is skipped (rules 11, 22)
+  std::string why;                      ///< English description of what the replica is waiting for
+  std::optional<ValidatorIndex> whose;  ///< if set, append this validator's name to `wait_reason`
 };
 
 class Replica {
  public:
   Replica(Config config, Recovered recovered);
   ~Replica();
-  /// The copy goes on independently from the same point. For searches over schedules.
+  /// Creates an independent copy with the same state. Used by tests that search over schedules.
   Replica(const Replica& other);
   Replica& operator=(const Replica&) = delete;
   Replica(Replica&&) noexcept;
   Replica& operator=(Replica&&) noexcept;
 
-  /// The first actions after a start: votes sent again, timers. Call once, before any step.
+  /// Returns the initial actions: votes to resend and timers. Call once, before any step().
   Actions start(TimeMs now);
-  /// Feeds one input. `now` is monotonic local time; it never reaches a message.
+  /// Processes one input and returns the resulting actions. `now` is monotonic local time and never appears in a
+  /// message.
   Actions step(const Input& input, TimeMs now);
-  /// Begins the next epoch on `closing`, the block that closed this one (rule 21). Whatever else this epoch left
-  /// undecided is void. Late answers to actions of the old epoch are harmless.
-  /// REQUIRES: `closing` is final, committed and durable here. config.epoch is one above this one's. config names the
-  /// set and the place that `closing` decided.
+  /// Begins the next epoch on `closing`, the block that closed the current one (rule 21). Discards all undecided state
+  /// of the old epoch. Late results of its actions are harmless.
+  /// REQUIRES: `closing` is final, committed and durable locally; config.epoch is the current epoch plus one; `config`
+  /// has the validator set that `closing` decided and our index in it.
   Actions begin_epoch(Config config, BlockRef closing, TimeMs now);
   [[nodiscard]] Epoch epoch() const;
   [[nodiscard]] ReplicaStatus status() const;

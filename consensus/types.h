@@ -1,4 +1,4 @@
-// The vocabulary of consensus: views, vote kinds, votes, certificates, and blocks as consensus sees them. Rules:
+// The basic types of consensus: votes, certificates, block references, proposals, and vote signing. The rules are in
 // consensus/README.md. Thread-safe: plain values.
 #pragma once
 
@@ -17,7 +17,7 @@ namespace kimberlite::consensus {
 /// Index of a validator in the epoch's set.
 using ValidatorIndex = std::uint32_t;
 
-/// The three votes of Simplex.
+/// The three kinds of vote in Simplex.
 enum class VoteKind : std::uint8_t { kNotarize = 1, kNullify = 2, kFinalize = 3 };
 
 /// One validator's signed vote. `block` is zero for nullify.
@@ -31,27 +31,29 @@ struct Vote {
   friend bool operator==(const Vote&, const Vote&) = default;
 };
 
-/// q votes of one kind on one subject: a notarization, a nullification or a finalization.
+/// A quorum of matching votes: a notarization, a nullification or a finalization.
 struct QuorumCertificate {
   VoteKind kind{VoteKind::kNullify};
   Epoch epoch;
   View view;
   Digest block;
-  Height height;                           ///< a hint, not signed and never trusted
+  Height height;                           ///< an unsigned hint; never trusted
   std::vector<ValidatorIndex> validators;  ///< ascending, distinct
-  std::vector<Signature> signatures;       ///< one a validator
-  std::string rescue{};  ///< not of votes: proves that these are root keys' signatures (proto/rescue.h)
+  std::vector<Signature> signatures;       ///< one per entry of `validators`
+  /// Empty for a certificate of validator votes. After disaster recovery, the proof that the signatures are those of
+  /// root keys (proto/rescue.h).
+  std::string rescue{};
   friend bool operator==(const QuorumCertificate&, const QuorumCertificate&) = default;
 };
 
-/// What consensus knows of a block. `view` is the view in which it was first proposed. The block on which an epoch
-/// begins (genesis, or the last block of the epoch before) has view 0 in that epoch.
+/// The fields of a block that consensus needs. `view` is the view in which the block was first proposed. The block on
+/// which an epoch begins (genesis, or the previous epoch's last block) has view 0 in that epoch.
 struct BlockRef {
   Digest digest;
   Digest parent;
   Height height;
   View view;
-  bool closes_epoch{};  ///< it changes the validator set: its epoch has no block after it
+  bool closes_epoch{};  ///< the block changes the validator set and is the last of its epoch
   friend bool operator==(const BlockRef&, const BlockRef&) = default;
 };
 
@@ -59,19 +61,19 @@ struct BlockRef {
 struct Proposal {
   BlockRef block;
   Vote vote;
-  View parent_view;  ///< of the newest certificate of the parent, or of the block itself if proposed again
+  View parent_view;  ///< newest view that certified the parent, or the block itself in a re-proposal
   friend bool operator==(const Proposal&, const Proposal&) = default;
 };
 
-/// The bytes a vote signs under its kind's tag (proto/vote_payload.h).
+/// Returns the bytes that a vote signs, under the tag of its kind (proto/vote_payload.h).
 std::string vote_payload(const Digest& chain_id, const Vote& vote);
 std::string_view vote_tag(VoteKind kind);
 
-/// Signs votes: Ed25519 in a node, anything deterministic in a simulation.
+/// Signs votes. Nodes use Ed25519; simulations may use any deterministic scheme.
 class VoteSigner {
  public:
   virtual ~VoteSigner() = default;
-  /// Signature over the vote's tag and payload. Deterministic.
+  /// Returns the signature over the vote's tag and payload. Must be deterministic.
   [[nodiscard]] virtual Signature sign(const Vote& vote) const = 0;
 };
 
@@ -79,7 +81,7 @@ class VoteSigner {
 class VoteVerifier {
  public:
   virtual ~VoteVerifier() = default;
-  /// True if vote.validator signed it. REQUIRES: vote.validator is within the set.
+  /// Returns whether vote.validator signed the vote. REQUIRES: vote.validator is in the validator set.
   [[nodiscard]] virtual bool verify(const Vote& vote) const = 0;
 };
 

@@ -1,5 +1,5 @@
-// The rules of a view: votes become certificates, certificates end views, proposals are checked, votes are cast.
-// Rule numbers: README.md.
+// The rules of a view: forming certificates from votes, entering views, checking proposals and casting votes. Rule
+// numbers refer to README.md.
 #include <algorithm>
 #include <utility>
 
@@ -9,8 +9,8 @@
 namespace kimberlite::consensus {
 namespace {
 
-/// Records of the journal since the last finality to which certificates are left: a fraction of what it holds, where a
-/// record with the signatures of 57 validators takes several blocks.
+/// Number of journal records since the last finalization after which certificates are also saved outside the journal.
+/// It is a small fraction of the journal's capacity, because a record with 57 signatures takes several journal blocks.
 constexpr std::uint64_t kRecordsAloneMax = 64;
 
 }  // namespace
@@ -23,7 +23,7 @@ void Replica::Impl::count(const Vote& vote) {
   VoteSet& set = votes_.try_emplace(vote.view, validators_).first->second;
   const VoteSet::Added added = set.add(vote);
   if (added.contradicts) actions_.evidence.push_back(Evidence{vote.validator, *added.contradicts, vote});
-  // Votes of a view that is decided are kept for this alone (rule 19).
+  // Votes of a decided view are kept only to detect equivocation (rule 19).
   if (!added.fresh || vote.view <= certificates_.final_view()) return;
   changed_ = true;
   auto certificate = set.certificate(vote.kind, vote.block);
@@ -67,8 +67,8 @@ void Replica::Impl::count_signers(const QuorumCertificate& certificate) {
   }
 }
 
-// Without work a leader has nothing to propose, and one that got no time could not; what comes in a turn without time
-// shows no more than that.
+// Updates the penalty of the leader whose view `ended_by` ends (rule 22). A nullified view counts against the leader
+// only if there was work. A skipped turn does not change the penalty either way.
 void Replica::Impl::judge_turn(const QuorumCertificate& ended_by) {
   const ValidatorIndex leader = leader_of(ended_by.view);
   if (ended_by.view == view_ && round_.skipped) return;
@@ -86,7 +86,7 @@ void Replica::Impl::enter(View view, const QuorumCertificate& by) {
     lost_with_work_ = lost_with_work_ || has_work_ || tip_view_ > certificates_.final_view();
   }
   if (view.value > view_.value + validators_)
-    peers_.all_heard(View{view.value - 1});  // rule 11: we have not listened to what we jumped over
+    peers_.all_heard(View{view.value - 1});  // rule 11: we saw no votes in the views we jumped over
   view_ = view;
   entered_by_ = by;
   round_ = Round{};
@@ -98,7 +98,7 @@ void Replica::Impl::enter(View view, const QuorumCertificate& by) {
   changed_ = true;
 }
 
-// ---- work and clocks (rules 11, 13, 22) ---------------------------------------------------------------------------
+// ---- work and timers (rules 11, 13, 22) -----------------------------------------------------------------------------
 
 bool Replica::Impl::others_voted() const {
   const auto votes = votes_.find(view_);
@@ -113,7 +113,8 @@ bool Replica::Impl::working() const {
   return has_work_ || tip_late(config_.delta_ms) || others_voted();
 }
 
-// Rules 11 and 22. More views than faulty leaders can take in a row, and what is under way.
+// Returns whether a view was finalized within the last f + 2 views: f for consecutive faulty leaders, plus the views in
+// progress. Leaders are skipped for a penalty or a lost connection only while this holds (rules 11 and 22).
 bool Replica::Impl::deciding() const {
   return view_.value <= certificates_.final_view().value + max_faulty(validators_) + 2;
 }
@@ -142,7 +143,8 @@ void Replica::Impl::refresh_clocks() {
     round_.skipped = skips_leader(view_);
     timers_.start(now_, back_off_.current_ms(), round_.skipped);
   } else if (!round_.skipped && leader_out_of_reach(view_)) {
-    // It went away in its turn. What it proposed here may have reached a quorum.
+    // The leader disconnected during its turn. If it already proposed, wait briefly, because the proposal may have
+    // reached a quorum.
     round_.skipped = true;
     timers_.end_by(later(now_, proposals_.contains(view_) ? short_delay_ms() : 0));
   }
@@ -214,7 +216,7 @@ void Replica::Impl::consider_proposal() {
   actions_.send_after_persist.push_back(Outgoing{std::nullopt, VoteMessage{vote, certificates_.final_view()}});
 }
 
-// Rule 20. Whoever is that far behind waits for a finalization, or catches up.
+// Rule 20. A replica whose last final block is this far below `height` must wait for a finalization or catch up.
 bool Replica::Impl::too_high(Height height) const {
   return height.value > blocks_.root().height.value + kCertifiedAboveFinalMax;
 }
@@ -222,13 +224,14 @@ bool Replica::Impl::too_high(Height height) const {
 Replica::Impl::Check Replica::Impl::check(const Proposal& proposal) {
   const bool again = proposal.block.view < view_;
   const Digest& base = again ? proposal.block.digest : proposal.block.parent;
-  // A view below the last final one has no place: that one was never nullified.
+  // The parent view cannot be below the last final view, because a finalized view is never nullified.
   if (proposal.parent_view < certificates_.final_view() || proposal.parent_view >= view_) return Check::kInvalid;
   const auto certified = certificates_.certified_in(proposal.parent_view);
   if (certified && *certified != base) return Check::kInvalid;
   const auto gap = certificates_.first_gap(proposal.parent_view, view_);
   if (!certified || gap) {
-    // certified_in(0) is genesis or something newer is final: an uncertified parent view is at least 1.
+    // This cannot underflow: parent_view is at least final_view(), which is always certified, so an uncertified parent
+    // view is at least 1.
     round_.wanted_above = View{(certified ? gap->value : proposal.parent_view.value) - 1};
     return Check::kWaiting;
   }
@@ -247,8 +250,9 @@ bool Replica::Impl::leader_nullified() const {
   return votes != votes_.end() && votes->second.has(VoteKind::kNullify, leader_of(view_));
 }
 
-// At once; but where views were lost before, what back-off adds to the leader's time: if all refuse what every leader
-// proposes, as with clocks that were set back, views must not pass as fast as the network is.
+// Returns when to nullify a view with an invalid proposal: immediately, or after lost views, once the time that
+// back-off adds to the leader timeout has passed. Without the delay, views would pass at network speed when every
+// proposal is invalid, for example after clocks were set back.
 TimeMs Replica::Impl::invalid_due() const {
   return later(round_.entered_at, 2 * (back_off_.current_ms() - config_.delta_ms));
 }
@@ -295,8 +299,9 @@ JournalRecord& Replica::Impl::cast(VoteKind kind, View view, const Digest& block
   return record;
 }
 
-// Rule 18. Whoever leads needs the nullification of every view since the last that was certified. After a power cut of
-// everybody none would be left of those that all journals have dropped, and nothing could be proposed ever again.
+// Rule 18. Starts saving certificates outside the journal when it may soon overwrite them. A leader needs the
+// nullification of every view since the last certified one. If all journals had overwritten one of these and all nodes
+// lost power, no block could ever be proposed again.
 void Replica::Impl::keep_certificates() {
   if (keeping_ || own_.last_sequence() - decided_sequence_ <= kRecordsAloneMax) return;
   keeping_ = true;
@@ -304,14 +309,16 @@ void Replica::Impl::keep_certificates() {
     actions_.keep.push_back(std::move(certificate));
 }
 
-// A commit drops from the disk what was kept, also of views above its own.
+// Call after a commit, which deletes all kept certificates from disk, including those of views that are still
+// undecided.
 void Replica::Impl::keep_anew() {
   keeping_ = false;
   keep_certificates();
 }
 
-// Of a block that is committed no commit stores a later finalization. Without it, and once the journals have dropped
-// the view's notarization, nobody could show that anything was certified there, and its nullification never was.
+// Saves a later finalization of an already committed block, which no commit would store. Once the journals overwrite
+// that view's notarization, the finalization is the only certificate that ends the view, because a finalized view has
+// no nullification.
 void Replica::Impl::keep_finalization() {
   if (certificates_.final_block() == blocks_.root().digest) actions_.keep.push_back(*certificates_.finalization());
 }

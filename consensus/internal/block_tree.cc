@@ -30,7 +30,7 @@ std::optional<std::vector<BlockRef>> BlockTree::path(const Digest& tip) const {
   for (Digest at = tip; at != root_.digest; at = blocks.back().parent) {
     const auto found = blocks_.find(at);
     if (found == blocks_.end()) return std::nullopt;
-    // Heights fall by one a step, so a walk ends even if a record lied about its height.
+    // Requiring consecutive heights guarantees that the walk ends even if a record claims a false height.
     if (!blocks.empty() && found->second.block.height.value + 1 != blocks.back().height.value) return std::nullopt;
     blocks.push_back(found->second.block);
   }

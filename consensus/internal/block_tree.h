@@ -1,6 +1,5 @@
-// The undecided blocks: what consensus knows of each (BlockRef), whether its body is here, and how it hangs on the last
-// committed block. Bounded by the views that may propose: what is neither certified nor recent is forgotten. Not
-// thread-safe.
+// The undecided blocks above the last committed block: their parent links and whether each body is available. Memory is
+// bounded because the replica prunes blocks that are neither certified nor recent. Not thread-safe.
 #pragma once
 
 #include <functional>
@@ -16,20 +15,20 @@ class BlockTree {
  public:
   explicit BlockTree(const BlockRef& root) : root_(root) {}
 
-  /// The last committed block; its body is always here.
+  /// The last committed block. Its body always counts as available.
   [[nodiscard]] const BlockRef& root() const { return root_; }
-  /// Remembers a block above the root.
+  /// Adds a block. Ignores blocks at or below the root's height.
   void learn(const BlockRef& block);
-  /// The block's body is here, executed and durable.
+  /// Adds the block if needed and marks its body as available, executed and durable.
   void set_ready(const BlockRef& block);
   [[nodiscard]] const BlockRef* find(const Digest& digest) const;
   [[nodiscard]] bool ready(const Digest& digest) const;
-  /// Blocks above the root up to `tip`, lowest first; nullopt if a link is unknown or `tip` does not descend from the
-  /// root.
+  /// Returns the blocks above the root up to `tip`, lowest first. Returns nullopt if one of them is unknown or `tip`
+  /// does not descend from the root.
   [[nodiscard]] std::optional<std::vector<BlockRef>> path(const Digest& tip) const;
-  /// A new committed block: everything at or below its height goes.
+  /// Makes a newly committed block the root and removes all blocks at or below its height.
   void set_root(const BlockRef& root);
-  /// Forgets blocks whose body is not here and for which `unneeded` holds.
+  /// Removes the blocks that have no body and for which `unneeded` returns true.
   void forget_if(const std::function<bool(const BlockRef&)>& unneeded);
 
  private:

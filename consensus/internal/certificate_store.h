@@ -1,6 +1,6 @@
-// The certificates that decide what may be built on what: of each view above the last finalization its notarization and
-// its nullification (both may exist), and the newest finalization, which makes all older ones redundant. Only q
-// signatures make an entry, so what is kept grows with views that really happened. Not thread-safe.
+// The certificates that determine which blocks may be built on: the newest finalization, and the notarization and
+// nullification of each later view (a view may have both). Older certificates are redundant and are dropped. Each entry
+// needs a quorum of signatures, so the store grows only with views that really took place. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -14,33 +14,35 @@ namespace kimberlite::consensus {
 
 class CertificateStore {
  public:
-  /// Starts from a final block: `root` in `view` (genesis: chain id in view 0), with its finalization if there is one.
+  /// Starts from the block `root`, final in `view` (at genesis: the chain id and view 0), with its finalization if
+  /// known.
   CertificateStore(const Digest& root, View view, std::optional<QuorumCertificate> finalization);
 
-  /// Takes a verified certificate. False if it says nothing new: known, or of a view at or below the newest
+  /// Adds a verified certificate. Returns false if it is already stored or its view is at or below the newest
   /// finalization.
   bool add(const QuorumCertificate& certificate);
 
   /// View of the newest finalization; 0 at genesis.
   [[nodiscard]] View final_view() const { return final_view_; }
   [[nodiscard]] const Digest& final_block() const { return final_block_; }
-  /// The newest finalization; null at genesis, and where a catch-up was cut off: only the last of its commits has one.
+  /// Returns the newest finalization. Null at genesis, and after an interrupted catch-up, which stores a finalization
+  /// only with its last commit.
   [[nodiscard]] const QuorumCertificate* finalization() const { return finalization_ ? &*finalization_ : nullptr; }
-  /// Notarization or nullification of a view above final_view; null if not here.
+  /// Return the notarization or the nullification of a view above final_view(), or null if it is not stored.
   [[nodiscard]] const QuorumCertificate* notarization(View view) const;
   [[nodiscard]] const QuorumCertificate* nullification(View view) const;
 
-  /// What is certified in a view: notarized there, or final there (genesis in view 0).
+  /// Returns the block that is notarized or finalized in `view` (genesis for view 0), if known.
   [[nodiscard]] std::optional<Digest> certified_in(View view) const;
-  /// The highest view below `below` in which something is certified; final_view at the least.
+  /// Returns the highest view below `below` that has a certified block. The result is at least final_view().
   [[nodiscard]] View highest_certified_below(View below) const;
-  /// The lowest view strictly between the two whose nullification is not here.
+  /// Returns the lowest view strictly between `after` and `before` whose nullification is missing.
   [[nodiscard]] std::optional<View> first_gap(View after, View before) const;
-  /// Views above final_view with their notarizations, ascending.
+  /// The notarizations of views above final_view(), in view order.
   [[nodiscard]] const std::map<View, QuorumCertificate>& notarizations() const { return notarizations_; }
-  /// Notarizations and nullifications held.
+  /// Number of stored notarizations and nullifications.
   [[nodiscard]] std::size_t size() const { return notarizations_.size() + nullifications_.size(); }
-  /// Certificates of views above `view`, ascending by view, at most `limit`; the finalization not among them.
+  /// Returns at most `limit` notarizations and nullifications of views above `view`, in view order.
   [[nodiscard]] std::vector<QuorumCertificate> above(View view, std::size_t limit) const;
 
  private:

@@ -99,7 +99,7 @@ void Observer::take_vote(const JournalRecord& record) {
 void Observer::check_sent(const Outgoing& outgoing, std::uint64_t durable) const {
   const Vote* vote = vote_in(outgoing.message);
   if (vote == nullptr) return;
-  if (vote->validator != self_ && vote->validator == outgoing.to) return;  // shown to whose key signed it
+  if (vote->validator != self_ && vote->validator == outgoing.to) return;  // echoed back to its signer (rule 18)
   KIMBERLITE_ASSERT(vote->validator == self_ && vote->epoch == epoch_, "a replica speaks for itself");
   const auto found = said_.find(vote->view);
   KIMBERLITE_ASSERT(found != said_.end(), "a vote that is sent was journalled");
@@ -108,7 +108,7 @@ void Observer::check_sent(const Outgoing& outgoing, std::uint64_t durable) const
   KIMBERLITE_ASSERT(journalled->sequence <= durable, "S3: a vote leaves after it is durable");
 }
 
-// The base of a block is its parent, that of a block proposed again the block itself.
+// The base of a new block is its parent. The base of a re-proposed block is the block itself.
 void Observer::check_notarized(const Vote& vote, const Standing& now) {
   if (vote.block == root_.digest) return check_base(vote.view, vote.block, now);
   const auto body = bodies_.find(vote.block);
@@ -117,7 +117,8 @@ void Observer::check_notarized(const Vote& vote, const Standing& now) {
   check_base(vote.view, block.view < vote.view ? block.digest : block.parent, now);
 }
 
-// Once a view: while a block is built or executed the last final view may rise, and takes older certificates with it.
+// Checks each base only once per view. While a block is being built or executed, a newer finalization may arrive and
+// prune the certificates that a second check would need.
 void Observer::check_base(View view, const Digest& base, const Standing& now) {
   if (based_view_ == view && based_on_ == base) return;
   const CertificateStore& held = *now.certificates;
@@ -130,7 +131,7 @@ void Observer::check_base(View view, const Digest& base, const Standing& now) {
   }
   const bool is_final = at == held.final_view();
   const QuorumCertificate* certificate = is_final ? held.finalization() : held.notarization(at);
-  // The block on which an epoch begins has no finalization in it, nor has one on which a catch-up was cut off.
+  // The root has no finalization if the epoch begins on it or if a catch-up was interrupted there.
   KIMBERLITE_ASSERT(
       certificate == nullptr
           ? base == root_.digest

@@ -1,6 +1,6 @@
-// The observer: a second opinion on every step of a replica, before anything of it leaves. It keeps its own, smaller
-// account of what was said and what is final, and shares no rule with the replica but the leader order. What it finds
-// is a defect of this program: the process stops, and nothing wrong was said. Not thread-safe.
+// Checks the safety invariants after every step of a replica, before the step's actions reach the runtime. The checker
+// keeps its own record of votes and final blocks and shares no logic with the replica except the leader order. A
+// violation is a bug in this program and aborts the process before a wrong vote is sent. Not thread-safe.
 #pragma once
 
 #include <array>
@@ -16,43 +16,44 @@
 
 namespace kimberlite::consensus {
 
-/// Where a replica stands after a step, as far as the observer looks.
+/// The part of a replica's state that the checker inspects after a step.
 struct Standing {
   View view;
   View final_view;
   BlockRef root;  ///< last committed block
   bool may_vote{};
-  const QuorumCertificate* entered_by{};  ///< brought it to its view; null in the first
-  std::size_t vote_views{};               ///< views of which votes are held
+  const QuorumCertificate* entered_by{};  ///< certificate that ended the previous view; null in view 1
+  std::size_t vote_views{};               ///< number of views for which votes are held
   std::size_t proposals{};
-  /// What it builds and votes on. The observer asks it for single certificates and judges these itself.
+  /// The replica's certificates. The checker looks up single certificates and validates them itself.
   const CertificateStore* certificates{};
 };
 
 class Observer {
  public:
   Observer(const Config& config, const Recovered& recovered);
-  /// The observer of the epoch that begins on `closing`; journal sequences go on.
+  /// Creates the checker for the epoch that begins on `closing`. Journal sequences continue from `before`.
   Observer(const Config& config, const BlockRef& closing, const Observer& before);
 
-  /// Checks a step that was asked for by `input` (null: the start). Asserts what README.md promises: S3 (votes never
-  /// contradict one another and are never sent before they are durable), S1 (what is built and notarized was
-  /// executed here and stands on a certified block, every view since nullified; each final block on the one before
-  /// under a quorum's finalization), journal sequences without a gap, views and final blocks that only advance, builds
-  /// only when leading, evidence that is evidence, nothing said after an epoch's end, and the bounds of rules 15
-  /// and 20.
+  /// Checks the step caused by `input` (null for the start), and aborts unless these guarantees of README.md hold:
+  /// - S3: our votes never conflict, and are sent only when durable.
+  /// - S1: a block that we build or notarize extends a certified block with every later view nullified, and a notarized
+  ///   block was executed locally. Each final block extends the previous one and comes with a quorum's finalization.
+  /// - Journal sequences have no gaps. Views and final blocks only advance.
+  /// - Only the leader builds, reported evidence is a real conflict, and nothing follows the end of an epoch.
+  /// - The memory and height bounds of rules 15 and 20 hold.
   void check(const Input* input, const Actions& actions, const Standing& now);
 
  private:
   struct Word {
     Digest block;
-    std::uint64_t sequence{};  ///< of its journal record
+    std::uint64_t sequence{};  ///< sequence of the vote's journal record
   };
-  /// Of one view, a place for each kind of vote.
+  /// Our votes in one view, with one slot per vote kind.
   using Said = std::array<std::optional<Word>, 3>;
   struct Body {
     BlockRef block;
-    bool executed{};  ///< and found good
+    bool executed{};  ///< executed locally and found valid
   };
   static std::optional<Word>& word(Said& said, VoteKind kind) { return said[static_cast<std::size_t>(kind) - 1]; }
   static const std::optional<Word>& word(const Said& said, VoteKind kind) {
@@ -70,17 +71,18 @@ class Observer {
   void check_bounds(const Standing& now) const;
   void forget(const Standing& now);
   [[nodiscard]] bool has_quorum(const QuorumCertificate& certificate) const;
-  /// Whether this is what a quorum said of that view.
+  /// Returns whether `certificate` is a quorum's certificate of this kind for this view of our epoch.
   [[nodiscard]] bool proves(const QuorumCertificate* certificate, VoteKind kind, View view) const;
 
   Epoch epoch_;
   std::size_t validators_;
   std::optional<ValidatorIndex> self_;
-  bool may_vote_;  ///< before the step
+  bool may_vote_;  ///< whether the replica could vote before the current step
   LeaderOrder order_;
   std::map<View, Said> said_;
-  std::map<Digest, Body> bodies_;  ///< above the last final block: executed, or asked to be within the last 2n views
-  View based_view_;                ///< in which something was found to stand on based_on_
+  /// Blocks above the last final block that were executed, or sent to verification within the last 2n views.
+  std::map<Digest, Body> bodies_;
+  View based_view_;  ///< last view in which check_base succeeded, for `checked_base_`
   Digest based_on_;
   std::uint64_t handed_out_{};
   std::uint64_t durable_{};

@@ -9,9 +9,10 @@ namespace kimberlite::consensus {
 
 namespace {
 
-/// Notarize and nullify votes are cast in ascending views, and a finalize vote never above them. So a record that the
-/// ring has dropped is about a view at or below the first such vote that is left. Epochs ascend as well: while one of
-/// another epoch is left, nothing of this one was dropped.
+/// Returns the highest view for which the journal's ring buffer may have overwritten a record. Notarize and nullify
+/// votes are cast in view order, and a finalize vote is never for a higher view than those. An overwritten record is
+/// therefore for a view at or below the oldest remaining notarize or nullify vote. Epochs are also in order: if a
+/// record of another epoch comes first, no record of this epoch was overwritten.
 View highest_view_dropped(const std::vector<JournalRecord>& journal, Epoch epoch) {
   if (journal.empty() || journal.front().sequence == 1 || journal.front().vote.epoch != epoch) return View{};
   View highest;
@@ -34,7 +35,8 @@ OwnVotes::OwnVotes(const std::vector<JournalRecord>& journal, Epoch epoch,
     const bool held = record.vote.kind == VoteKind::kNotarize && !body_here(record.vote.block);
     (held ? withheld_ : said_[record.vote.view].cast).push_back(record.vote);
   }
-  // In a view given up only that is repeated: whoever could not give it up holds the notarization.
+  // In a view that we voted to nullify, resend only the nullify vote. A validator that could not nullify the view
+  // already has its notarization, and so does not need our notarize vote.
   for (auto& [view, said] : said_)
     if (said.nullified) std::erase_if(said.cast, [](const Vote& vote) { return vote.kind == VoteKind::kNotarize; });
   closed_ = highest_view_dropped(journal, epoch);

@@ -1,7 +1,7 @@
-// What this replica's key has said, and so may still say: the memory behind the vote journal. A vote counts as said
-// from the moment its record is handed out, and as cast only once the record is durable. After a restart it is read
-// back from the journal; where the journal, a ring, has dropped records, the views they may have been about are closed.
-// Not thread-safe.
+// The in-memory record of the votes that this replica's key has signed, which determines the votes it may still cast. A
+// vote is binding as soon as its journal record is created, and counts as cast once that record is durable. After a
+// restart the votes are read back from the journal. The journal is a ring buffer, so views whose records may have been
+// overwritten are closed to further votes. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -20,41 +20,42 @@ namespace kimberlite::consensus {
 class OwnVotes {
  public:
   OwnVotes() = default;
-  /// Reads back what a journal, oldest record first, holds of this epoch. A notarize vote whose body is not here was
-  /// never sent: it is withheld. REQUIRES: ascending sequences.
+  /// Restores this epoch's votes from `journal` (oldest record first). A notarize vote whose body is missing was never
+  /// sent, and is withheld until release_withheld(). REQUIRES: ascending sequences.
   OwnVotes(const std::vector<JournalRecord>& journal, Epoch epoch, const std::function<bool(const Digest&)>& body_here);
-  /// Of a new epoch, in which nothing was said yet: records go on from this sequence.
+  /// Starts a new epoch without votes. Journal sequences continue after `last_sequence`.
   explicit OwnVotes(std::uint64_t last_sequence) : last_sequence_(last_sequence) {}
 
-  /// One notarize a view, and none after nullify.
+  /// A notarize vote is allowed only as the first vote of an open view.
   [[nodiscard]] bool may_notarize(View view) const;
-  /// Once a view, and not beside finalize.
+  /// A nullify vote is allowed once per open view, unless we voted to finalize in it.
   [[nodiscard]] bool may_nullify(View view) const;
-  /// Once a view, not beside nullify, and not on another block than the one notarized.
+  /// A finalize vote is allowed once per open view, unless we voted to nullify it or to notarize a different block.
   [[nodiscard]] bool may_finalize(View view, const Digest& block) const;
-  /// Whether this very vote was said.
+  /// Returns whether a vote with this kind, view and block was recorded.
   [[nodiscard]] bool said(const Vote& vote) const;
   [[nodiscard]] bool nullified(View view) const;
-  /// Whether anything was said in this view.
+  /// Returns whether any vote was recorded in this view.
   [[nodiscard]] bool spoke_in(View view) const { return said_.contains(view); }
 
-  /// The journal record of a new vote. REQUIRES: the vote may be cast.
+  /// Records a new vote and returns its journal record. REQUIRES: the matching may_*() function allows the vote.
   JournalRecord record(const Vote& vote, std::optional<QuorumCertificate> justification);
-  /// Votes that became durable with this sequence, in order.
+  /// Marks the records up to `sequence` as durable and returns their votes in order.
   std::vector<Vote> durable(std::uint64_t sequence);
-  /// Votes on this block that were withheld and may now be sent; none in a view that was nullified meanwhile.
+  /// Returns the withheld votes for `block`, which may be sent once its body is available. Drops those whose view we
+  /// have since voted to nullify.
   std::vector<Vote> release(const Digest& block);
   /// Durable votes of a view, in the order in which they were cast.
   [[nodiscard]] std::vector<Vote> cast_in(View view) const;
   /// Durable finalize votes of views above `view`, newest first, at most `limit`.
   [[nodiscard]] std::vector<Vote> finalizes_above(View view, std::size_t limit) const;
-  /// Closes all views up to this one and forgets what was said in them.
+  /// Forbids further votes in all views up to and including `view`, and drops their recorded votes.
   void close(View view);
-  /// Views up to here are closed: nothing more is said in them.
+  /// The highest closed view. No further votes are allowed in views up to this one.
   [[nodiscard]] View closed() const { return closed_; }
-  /// Records of the views that are not closed.
+  /// Number of recorded votes in views that are still open.
   [[nodiscard]] std::uint64_t records() const;
-  /// Sequence of the newest record handed out or read back; 0: none.
+  /// Sequence of the newest record, created or restored; 0 if there is none.
   [[nodiscard]] std::uint64_t last_sequence() const { return last_sequence_; }
 
  private:
@@ -62,13 +63,13 @@ class OwnVotes {
     std::optional<Digest> notarized;
     bool nullified{};
     std::optional<Digest> finalized;
-    std::vector<Vote> cast;  ///< durable ones, at most three
+    std::vector<Vote> cast;  ///< the durable votes, at most three
   };
   void remember(const Vote& vote);
 
   View closed_;
   std::map<View, Said> said_;
-  std::deque<std::pair<std::uint64_t, Vote>> pending_;  ///< handed out, not durable yet: sequence and vote
+  std::deque<std::pair<std::uint64_t, Vote>> pending_;  ///< sequence and vote of each record that is not yet durable
   std::vector<Vote> withheld_;
   std::uint64_t last_sequence_ = 0;
 };

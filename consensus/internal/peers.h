@@ -1,5 +1,5 @@
-// What this replica knows of each other validator: how far it has come, when it was last heard, what it is owed. A
-// fixed record a validator, whatever it sends. Not thread-safe.
+// Per-validator state of a replica: each peer's progress, activity and leader penalty, and the certificates that it
+// should be sent. Uses one fixed-size record per validator, regardless of what the validator sends. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -10,19 +10,19 @@
 
 namespace kimberlite::consensus {
 
-/// Most lost turns that are counted: a leader in doubt gets time in every 1,024th turn at the least.
+/// Maximum leader penalty. Even at this value a leader is given time in every 1,024th turn.
 inline constexpr std::uint8_t kDoubtMax = 10;
 
-/// One validator as seen from here.
+/// The state that this replica tracks for one validator.
 struct Peer {
-  View reached;              ///< it has entered this view at the least
-  View final_view;           ///< highest final view it spoke of
-  View heard;                ///< highest view in which a vote of it was seen
-  std::uint8_t doubt{};      ///< turns that it lost, less those in which it got a block certified
-  bool out_of_reach{};       ///< there is no connection to it
-  bool to_be_asked{};        ///< it told of a view above ours since we last asked
-  bool owed_certificate{};   ///< it voted in a view that is over: send it the certificate of ours
-  bool owed_finalization{};  ///< it votes above our newest finalization without knowing it
+  View reached;              ///< highest view that the peer is known to have entered
+  View final_view;           ///< highest final view that the peer reported
+  View heard;                ///< highest view in which a vote by the peer was seen
+  std::uint8_t doubt{};      ///< turns lost, minus turns that ended in a certified block (rule 22)
+  bool out_of_reach{};       ///< there is no connection to the peer
+  bool to_be_asked{};        ///< the peer reported a view above ours since our last request
+  bool owed_certificate{};   ///< the peer voted in a past view and needs our latest certificate
+  bool owed_finalization{};  ///< the peer voted without knowing our newest finalization
 };
 
 class PeerBook {
@@ -33,22 +33,24 @@ class PeerBook {
   [[nodiscard]] const Peer& operator[](ValidatorIndex validator) const { return peers_[validator]; }
   [[nodiscard]] ValidatorIndex size() const { return static_cast<ValidatorIndex>(peers_.size()); }
 
-  /// A vote by this validator was seen, directly or inside a certificate.
+  /// Records that a vote by `validator` was seen in `view`, directly or inside a certificate.
   void heard(ValidatorIndex validator, View view);
-  /// Everyone counts as heard in this view: silence is measured from here on.
+  /// Treats all validators as having voted in `view`, so that silence is measured from that view on.
   void all_heard(View view);
-  /// Whether a validator was silent since `since` while at least `quorum_size` validators were not.
+  /// Returns whether `validator` has not voted in or after view `since`, while at least `quorum_size` validators have.
   [[nodiscard]] bool silent_alone(ValidatorIndex validator, View since, std::size_t quorum_size) const;
-  /// Its turn passed without a certified block, although it got time and there was work.
+  /// Raises the penalty of a leader whose turn ended without a certified block although it had time and there was work.
   void lost_turn(ValidatorIndex validator);
-  /// A block was certified in its turn.
+  /// Lowers the penalty of a leader whose turn ended in a certified block.
   void used_turn(ValidatorIndex validator);
-  /// Whether its turn of this number goes without time: with doubt d it gets time in every 2^d-th. Nobody is in doubt
-  /// while more than `faulty_max` are: then it is the network, or we ourselves.
+  /// Returns whether the validator's turn number `turn` is skipped: with penalty d, a leader is given time only in
+  /// every 2^d-th turn. Returns false while more than `faulty_max` validators have a penalty, because the fault then
+  /// lies with the network or with this replica.
   [[nodiscard]] bool in_doubt(ValidatorIndex validator, std::uint64_t turn, std::size_t faulty_max) const;
-  /// Whether there is no connection to it. Nobody is out of reach while more than `faulty_max` are, as with doubt.
+  /// Returns whether the connection to `validator` is down. Returns false while more than `faulty_max` validators are
+  /// disconnected, because the fault then lies with the network or with this replica.
   [[nodiscard]] bool out_of_reach(ValidatorIndex validator, std::size_t faulty_max) const;
-  /// How many validators have reached a view above this one.
+  /// Returns the number of validators known to be in a view above `view`.
   [[nodiscard]] std::size_t ahead_of(View view) const;
 
  private:

@@ -1,6 +1,6 @@
-// The state of a replica and the list of its mechanisms. replica.cc wires them; the rules are in voter.cc (one view),
-// finality.cc (final blocks, catching up), exchange.cc (what peers are told and asked) and recovery.cc (start). Rule
-// numbers are those of README.md. Not thread-safe.
+// The private state and methods of a replica. replica.cc dispatches inputs. The rules are in voter.cc (voting in a
+// view), finality.cc (committing and catching up), exchange.cc (certificate exchange) and recovery.cc (startup). Rule
+// numbers refer to README.md. Not thread-safe.
 #pragma once
 
 #include <algorithm>
@@ -23,13 +23,13 @@
 
 namespace kimberlite::consensus {
 
-/// A final chain whose bodies cannot be fetched within this many Δ is caught up with by log range.
+/// Timeout, in multiples of Δ, for fetching the bodies of a final chain. After it the replica catches up by log range.
 inline constexpr std::int64_t kFetchPatienceDeltas = 8;
 
 class Replica::Impl {
  public:
   Impl(Config config, Recovered recovered);
-  /// The epoch after that of `before`, begun on the block that closed it.
+  /// Creates the replica for the epoch after that of `before`, starting on the block that closed that epoch.
   Impl(Config config, BlockRef closing, const Impl& before);
   Actions start(TimeMs now);
   Actions step(const Input& input, TimeMs now);
@@ -37,27 +37,27 @@ class Replica::Impl {
   [[nodiscard]] Epoch epoch() const { return config_.epoch; }
 
  private:
-  /// What concerns the current view alone.
+  /// State that is reset whenever a new view is entered.
   struct Round {
-    std::optional<BuildRequest> building;  ///< asked for, not answered yet
-    View building_on;                      ///< newest view in which its parent is certified
-    std::optional<TimeMs> build_again_at;  ///< a build came back empty: not before this
-    bool proposal_handled{};               ///< handed to verification, voted on, or refused
+    std::optional<BuildRequest> building;  ///< the outstanding build request
+    View building_on;                      ///< newest view in which that request's parent is certified
+    std::optional<TimeMs> build_again_at;  ///< earliest time to retry after an empty build
+    bool proposal_handled{};               ///< the proposal was sent to verification, voted on or refused
     bool invalid{};                        ///< the leader's proposal broke a rule
-    TimeMs entered_at;                     ///< from here an invalid proposal waits (rule 6)
-    bool skipped{};                        ///< the leader got no time (rules 11, 22)
+    TimeMs entered_at;                     ///< start of the delay before nullifying an invalid proposal (rule 6)
+    bool skipped{};                        ///< the leader's timeout was set to zero (rules 11, 22)
     std::optional<Proposal> own_proposal;
-    std::optional<View> wanted_above;  ///< certificates above this view are missing to go on
-    std::optional<View> asked_above;   ///< and were asked for
-    std::optional<TimeMs> asked_at;    ///< then
+    std::optional<View> wanted_above;  ///< certificates above this view are needed to proceed
+    std::optional<View> asked_above;   ///< value of `wanted_above` in the last request
+    std::optional<TimeMs> asked_at;    ///< time of the last request
     bool wants_finalization{};         ///< the proposal is too high above our last final block
     bool asked_finalization{};
   };
-  /// A body that is to be fetched.
+  /// A block body that must be fetched.
   struct Missing {
     TimeMs since;
     std::optional<TimeMs> asked;
-    bool tried{};  ///< by way of its proposal
+    bool tried{};  ///< verification of the block's proposal was already requested
   };
   enum class Check { kReady, kWaiting, kInvalid };
 
@@ -136,7 +136,7 @@ class Replica::Impl {
   void ask_once();
   void answer(const QuorumCertificateRequest& request, ValidatorIndex to);
   void send_position(ValidatorIndex to);
-  void show_own_votes(ValidatorIndex peer);  // to the validator that cast them
+  void show_own_votes(ValidatorIndex peer);  // sends a peer its own newest votes
   void send_votes(std::optional<ValidatorIndex> to);
   void send(std::optional<ValidatorIndex> to, Message message);
 
@@ -145,7 +145,7 @@ class Replica::Impl {
   void adopt_journal(const std::vector<JournalRecord>& journal);
   void restore_proposal();
 
-  /// Nothing is said in an epoch that is over (rule 21).
+  /// False for a follower, after a detected rollback, and in an epoch that has ended (rule 21).
   [[nodiscard]] bool may_vote() const {
     return config_.self.has_value() && !rolled_back_ && !blocks_.root().closes_epoch && later_journal_.empty();
   }
@@ -161,31 +161,32 @@ class Replica::Impl {
   LeaderOrder order_;
   TimeMs now_;
   Actions actions_;
-  bool changed_{};  ///< something happened in this step that may make another rule apply
+  bool changed_{};  ///< the state changed in this step, so the rules must be applied again
 
   View view_{1};
   std::optional<QuorumCertificate> entered_by_;
   Round round_;
   BackOff back_off_;
-  bool lost_with_work_{};  ///< a view, since the last finality
+  bool lost_with_work_{};  ///< a view was lost while there was work, since the last finalization
   ViewTimers timers_;
   bool has_work_{};
   bool rolled_back_{};
 
-  /// The journal, if it holds votes of later epochs: this one is over, and the store was rebuilt.
+  /// The whole journal, if it holds votes of later epochs. That happens when the store was rebuilt and is still in an
+  /// epoch that has ended.
   std::vector<JournalRecord> later_journal_;
   OwnVotes own_;
-  std::uint64_t decided_sequence_{};  ///< newest record when something became final
-  bool keeping_{};                    ///< certificates above the last final view are on disk, or on their way there
+  std::uint64_t decided_sequence_{};  ///< journal sequence before the first vote of an undecided view
+  bool keeping_{};                    ///< undecided certificates are being written to disk (Actions::keep)
   CertificateStore certificates_;
   BlockTree blocks_;
   std::map<View, VoteSet> votes_;
-  std::map<View, Proposal> proposals_;  ///< the first of each view by its leader
+  std::map<View, Proposal> proposals_;  ///< the leader's first proposal in each view
   std::set<Digest> verifying_;
 
-  View tip_view_;  ///< newest view in which something is certified
+  View tip_view_;  ///< newest view with a certified block
   TimeMs tip_since_;
-  View asked_final_for_;  ///< tip_view_ for which peers were asked for the finalization
+  View asked_final_for_;  ///< `tip_view_` when the finalization was last requested
 
   bool catching_up_{};
   std::optional<TimeMs> commit_stuck_since_;

@@ -1,5 +1,6 @@
-// The clocks of a view: how long its leader and the view as a whole may take, and how both grow while nothing becomes
-// final. Deadlines are values compared with the `now` of a step; nothing here runs by itself. Not thread-safe.
+// The timeouts of a view: the leader timeout, the view timeout, and their back-off while no block becomes final.
+// Deadlines are plain values that are compared with the `now` of a step; there are no background timers. Not
+// thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -9,10 +10,10 @@
 
 namespace kimberlite::consensus {
 
-/// Longest time that a view may take, whatever was lost before.
+/// Upper limit to which back-off can raise the view timeout.
 inline constexpr std::int64_t kViewTimeMaxMs = 30'000;
 
-/// `at` plus `ms`.
+/// Returns `at` plus `ms`.
 constexpr TimeMs later(TimeMs at, std::int64_t ms) {
   return TimeMs{at.value + ms};
 }
@@ -23,7 +24,8 @@ constexpr std::optional<TimeMs> earlier(std::optional<TimeMs> a, std::optional<T
   return *a < *b ? a : b;
 }
 
-/// Δ, grown by half with every view that was lost, up to a third of kViewTimeMaxMs; back to Δ on finality.
+/// The effective Δ for timeouts. Grows by 50% with each lost view, up to a third of kViewTimeMaxMs, and is reset when a
+/// block becomes final.
 class BackOff {
  public:
   explicit BackOff(std::int64_t delta_ms);
@@ -36,23 +38,23 @@ class BackOff {
   std::int64_t current_ms_;
 };
 
-/// t_l = 2Δ and t_a = 3Δ of the current view. Stopped until start().
+/// The leader timeout (t_l = 2Δ) and the view timeout (t_a = 3Δ) of the current view. Both are stopped until start().
 class ViewTimers {
  public:
-  /// Both run from now; a skipped leader gets no time at all.
+  /// Starts both timers at `now`. With `skip_leader`, both expire immediately.
   void start(TimeMs now, std::int64_t delta_ms, bool skip_leader);
   void stop();
-  /// Both end at this time at the latest.
+  /// Shortens both running timers so that they expire no later than `deadline`.
   void end_by(TimeMs deadline);
-  /// A proposal is here: the leader's clock stops, the view's goes on.
+  /// Stops the leader timer because a proposal has arrived. The view timer keeps running.
   void proposal_seen() { leader_deadline_.reset(), forward_at_.reset(); }
 
   [[nodiscard]] bool running() const { return view_deadline_.has_value(); }
   [[nodiscard]] bool leader_late(TimeMs now) const { return leader_deadline_ && *leader_deadline_ <= now; }
   [[nodiscard]] bool view_late(TimeMs now) const { return view_deadline_ && *view_deadline_ <= now; }
-  /// True once, halfway through the leader's time.
+  /// Returns true exactly once, when half of the leader timeout has passed.
   bool take_halfway(TimeMs now);
-  /// The next deadline that has not passed.
+  /// Returns the earliest deadline after `now`.
   [[nodiscard]] std::optional<TimeMs> next(TimeMs now) const;
 
  private:

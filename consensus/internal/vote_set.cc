@@ -25,7 +25,8 @@ const std::optional<Vote>& VoteSet::slot(VoteKind kind, ValidatorIndex validator
 std::optional<Vote> VoteSet::contradiction(const Vote& vote) const {
   const auto& same_kind = slot(vote.kind, vote.validator);
   if (same_kind && same_kind->block != vote.block) return same_kind;
-  // Whoever notarized one block of a view finalizes no other, and gives the view up or finalizes it, never both.
+  // An honest validator never finalizes a block other than the one it notarized, and never both nullifies and finalizes
+  // a view.
   const auto clashes = [&](VoteKind kind) {
     const auto& other = slot(kind, vote.validator);
     return other && other->block != vote.block ? other : std::nullopt;
