@@ -1,6 +1,6 @@
-// How long to wait before a peer is dialled again. The wait doubles from kBackoffFirstMs to kBackoffMaxMs. A jitter
-// shortens each wait, so that nodes do not dial in step. It follows from the two keys and the attempt, so that runs can
-// be repeated. Pure.
+// Exponential back-off for reconnecting to a peer. The delay doubles from kBackoffFirstMs to kBackoffMaxMs. Jitter
+// shortens each delay so that nodes do not reconnect in lockstep. The jitter is derived from the two keys and the
+// attempt number, which keeps runs reproducible. Pure.
 #pragma once
 
 #include <cstdint>
@@ -9,8 +9,8 @@
 
 namespace kimberlite::net {
 
-/// Milliseconds to wait after `failures` failures in a row (0: the first retry): in (d / 2, d] with
-/// d = min(kBackoffFirstMs x 2^failures, kBackoffMaxMs).
+/// Returns the delay in milliseconds after `failures` consecutive failures (0 for the first retry). The result is in (d
+/// / 2, d], where d = min(kBackoffFirstMs x 2^failures, kBackoffMaxMs).
 std::int64_t backoff_ms(unsigned failures, const PublicKey& self, const PublicKey& peer);
 
 }  // namespace kimberlite::net

@@ -1,6 +1,6 @@
-// Framing on a peer connection: a 4-byte big-endian length, then that many bytes of payload. Pure: no sockets, no
-// clock. Invariant: a decoder holds at most one unfinished frame, and its memory grows with what arrived, not with what
-// was announced. One owner for each decoder.
+// Framing on a peer connection: a 4-byte big-endian length followed by the payload. Does no I/O. A decoder holds at
+// most one incomplete frame, and allocates memory for the bytes received, not for the announced length. Not
+// thread-safe.
 #pragma once
 
 #include <array>
@@ -17,22 +17,22 @@ namespace kimberlite::net {
 
 inline constexpr std::size_t kFrameHeaderBytes = 4;
 
-/// The four bytes that precede a payload. REQUIRES: 1 to kFrameBytesMax.
+/// Returns the length prefix for a payload. REQUIRES: payload_bytes is between 1 and kFrameBytesMax.
 std::array<char, kFrameHeaderBytes> frame_header(std::size_t payload_bytes);
 
-/// Cuts a byte stream into payloads.
+/// Splits a byte stream into frame payloads.
 class FrameDecoder {
  public:
-  /// Payloads longer than `payload_bytes_max` are refused; it is at most kFrameBytesMax.
+  /// The decoder rejects payloads longer than `payload_bytes_max`, which must be at most kFrameBytesMax.
   explicit FrameDecoder(std::size_t payload_bytes_max) : payload_bytes_max_(payload_bytes_max) {}
 
-  /// Takes bytes off the front of `input`. Returns the next whole payload, or nullopt once the input is used up.
-  /// MALFORMED: a length of zero or above the limit; do not use the decoder after that.
+  /// Consumes bytes from the front of `input`. Returns the next complete payload, or nullopt when the input is
+  /// exhausted. Fails with MALFORMED if a length is zero or above the limit; do not use the decoder after that.
   Result<std::optional<std::string>> next(std::string_view& input);
 
-  /// The limit for frames whose header has not been read yet.
+  /// Sets the size limit for frames whose header has not been read yet.
   void set_payload_bytes_max(std::size_t bytes) { payload_bytes_max_ = bytes; }
-  /// False in the middle of a frame. A connection that closes then was cut.
+  /// Returns false while a frame is incomplete. A connection that closes at that point was truncated.
   [[nodiscard]] bool between_frames() const { return header_bytes_ == 0; }
 
  private:

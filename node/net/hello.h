@@ -1,5 +1,5 @@
-// The first frame each way: who speaks, on which network, by which clock. Pure: the caller brings the time.
-// Thread-safe.
+// The Hello message, which each side sends as its first frame: protocol, chain id, software version, clock and final
+// height. Pure and thread-safe; the caller supplies the time.
 #pragma once
 
 #include <cstddef>
@@ -14,24 +14,25 @@
 
 namespace kimberlite::net {
 
-/// The protocol that this node speaks; another one is refused.
+/// The peer protocol version of this node. Peers with any other version are refused.
 inline constexpr std::uint32_t kPeerProtocol = 1;
-/// Longest first frame: a Hello is far smaller.
+/// Size limit for the first frame. A real Hello is much smaller.
 inline constexpr std::size_t kHelloBytesMax = 4 * 1024;
 
-/// What a node says of its software, with the newest rules that it knows: "kimberlited 0.2.0, rules 2". They have no
-/// field of their own because releases that know no numbers end a connection over any new field.
+/// Appends the newest supported rules version to a software string: "kimberlited 0.2.0, rules 2". The version has no
+/// field of its own, because releases that predate rules versions close the connection on any unknown field.
 std::string software_with_rules(std::string_view software, std::uint32_t rules);
-/// The same text without the rules.
+/// Removes the suffix added by software_with_rules, if present.
 std::string_view software_alone(std::string_view software);
-/// The number in such a text; 1 if it names none.
+/// Returns the rules version in a string made by software_with_rules, or 1 if the string has none.
 std::uint32_t rules_named_in(std::string_view software);
 
-/// A serialised PeerMessage with our Hello.
+/// Returns a serialised PeerMessage that contains our Hello.
 std::string encode_hello(const Digest& chain_id, std::string_view software, TimeMs now, std::uint64_t final_height);
 
-/// Reads a peer's first frame. MALFORMED and the like if it is not a Hello; FIELD_OUT_OF_RANGE for a clock before 1970;
-/// WRONG_NETWORK if it is of another network or protocol: the message names both.
+/// Parses and checks a peer's first frame. Fails with MALFORMED or another parse error if it is not a Hello, with
+/// FIELD_OUT_OF_RANGE for a clock before 1970, and with WRONG_NETWORK (naming both values) for another chain id or
+/// protocol.
 Result<PeerHello> read_hello(std::string_view frame, const Digest& chain_id, TimeMs now);
 
 }  // namespace kimberlite::net

@@ -13,7 +13,7 @@
 namespace kimberlite::net {
 namespace {
 
-/// What one call says and hears.
+/// Drives the connection of one send_request() call and records its result.
 class Caller final : public ConnectionOwner {
  public:
   Caller(std::string hello, std::string question, Inquiry::Hear hear)
@@ -70,7 +70,7 @@ Result<void> Inquiry::ask(const std::string& address, const SecretKey& node_key,
   connection->connect(endpoints);
   context_.run_for(std::chrono::milliseconds(kInquiryTimeoutMs));
   connection->close(Error{Reason::UNAVAILABLE, "", "no answer in time"}, Fault::kLine);
-  // What is under way ends with errors, and refers to the caller until then.
+  // Let the pending operations finish with errors, because they refer to `session` until then.
   context_.restart();
   if (!cancelled_) context_.run();
   return caller.result();

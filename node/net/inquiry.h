@@ -1,5 +1,5 @@
-// A short call to whatever node answers at an address, whichever key it has. For a node whose log is too old to name
-// anybody's key of today: what it is told must prove itself.
+// A short-lived client connection to the node at an address, accepting any node key. A node uses it when its log is too
+// old to contain the current peer keys. The server is not authenticated, so the caller must verify every response.
 #pragma once
 
 #include <atomic>
@@ -16,21 +16,23 @@
 
 namespace kimberlite::net {
 
-/// All of a call is over after this time.
+/// Time limit for a whole exchange, from connecting to the last response.
 inline constexpr std::int64_t kInquiryTimeoutMs = 10'000;
 
 class Inquiry {
  public:
-  /// What goes out next: a serialised PeerMessage. Empty: nothing yet; nullopt: enough was heard.
+  /// Handles a received frame. Returns the next serialised PeerMessage to send, an empty string to send nothing, or
+  /// nullopt to end the exchange successfully.
   using Hear = std::function<std::optional<std::string>(const std::string& frame)>;
 
-  /// `software`: as a Hello says it.
+  /// `software` is the software string for our Hello.
   Inquiry(const Digest& chain_id, std::string software) : chain_id_(chain_id), software_(std::move(software)) {}
 
-  /// Calls the address, host:port, and asks. Each frame that comes goes to `hear`. Blocks. Errors: UNAVAILABLE, and
-  /// those of a connection (WRONG_NETWORK; UNKNOWN_KEY if the other side refuses ours). One call at a time.
+  /// Connects to `address` (host:port), sends `request`, and passes each received frame to `on_frame`. Blocks until the
+  /// exchange ends. Only one call may run at a time.
+  /// Errors: UNAVAILABLE and connection errors (WRONG_NETWORK; UNKNOWN_KEY if the other side refuses our key).
   Result<void> ask(const std::string& address, const SecretKey& node_key, std::string question, Hear hear);
-  /// Ends a call under way, and all later ones. From any thread.
+  /// Aborts the running send_request() and makes all later calls fail. May be called from any thread.
   void cancel() {
     cancelled_ = true;
     context_.stop();

@@ -10,7 +10,7 @@
 namespace kimberlite::net {
 namespace {
 
-/// BAD_CONFIGURATION.
+/// Fails with BAD_CONFIGURATION if a key is our own or is listed twice.
 Result<void> check_peers(const std::vector<PeerAddress>& peers, const PublicKey& self) {
   std::set<PublicKey> keys{self};
   for (std::size_t i = 0; i < peers.size(); ++i) {

@@ -1,6 +1,7 @@
-// Connections to the other nodes: mutual TLS 1.3 with pinned Ed25519 node keys, framing, bounded priority queues,
-// back-off. Each pair has one connection. Mostly the node with the smaller key dials, and the other listens. Owns its
-// threads. Every public function is thread-safe. Handlers are called on the network's thread and must not block.
+// Connections to the other nodes: mutual TLS 1.3 with pinned Ed25519 node keys, framing, bounded priority queues and
+// reconnection with back-off. Each pair of nodes has one connection, normally opened by the node with the smaller key.
+// The network owns its threads. All public functions are thread-safe. Handlers run on the network thread and must not
+// block.
 #pragma once
 
 #include <array>
@@ -19,65 +20,65 @@
 namespace kimberlite::net {
 
 inline constexpr std::size_t kFrameBytesMax = 4 * 1024 * 1024;
-/// Most bytes queued for one peer, by priority. A full queue drops its oldest frame; consensus repeats what matters.
-/// Only the catch-up queue refuses the new frame instead, and its sender waits.
+/// Per-peer send queue limits in bytes, by priority. A full queue drops its oldest frame, since consensus retransmits
+/// what it needs. The catch-up queue refuses the new frame instead, so its sender must wait.
 inline constexpr std::size_t kVoteQueueBytesMax = 1 * 1024 * 1024;
 inline constexpr std::size_t kProposalQueueBytesMax = 8 * 1024 * 1024;
 inline constexpr std::size_t kEnvelopeQueueBytesMax = 16 * 1024 * 1024;
 inline constexpr std::size_t kCatchUpQueueBytesMax = 16 * 1024 * 1024;
-/// Bytes from one peer that the handler got and has not released yet (see Frame). Above this, reading from the peer
-/// pauses.
+/// Limit on the bytes from one peer that were passed to the handler and not yet released (see Frame). Above it, reading
+/// from that peer pauses.
 inline constexpr std::size_t kInboundBytesMax = 16 * 1024 * 1024;
-/// Added to the size of each frame: even a short one costs memory, and so does what was read from it.
+/// Bytes charged per received frame in addition to its size, for bookkeeping and the parsed message.
 inline constexpr std::size_t kFrameOverheadBytes = 1'024;
-/// Most accepted connections with an unfinished handshake. One more closes the oldest connection of the address that
-/// holds the most. So a flood crowds out itself before a validator.
+/// Maximum number of accepted connections with an unfinished handshake. Beyond it, the oldest handshake of the source
+/// address with the most handshakes is closed, so a flood evicts its own connections before a validator's.
 inline constexpr std::size_t kHandshakesMax = 64;
 inline constexpr std::int64_t kHandshakeTimeoutMs = 10'000;
 inline constexpr std::int64_t kBackoffFirstMs = 50;
 inline constexpr std::int64_t kBackoffMaxMs = 5'000;
-/// Most keys that can be named as peers while a node runs. Each keeps its index for good, so that a late answer finds
-/// its peer.
+/// Maximum number of distinct peer keys during the life of a process. A key keeps its index permanently, so that a late
+/// response still reaches the right peer.
 inline constexpr std::size_t kPeersMax = 1'024;
-/// A peer's clock that differs by more than this is named in the log.
+/// A peer whose clock differs from ours by more than this is logged.
 inline constexpr std::int64_t kClockApartMaxMs = 10'000;
 
-/// Streams by priority, first to last.
+/// Message priorities, highest first.
 enum class Priority : std::uint8_t { kVote, kProposal, kEnvelope, kCatchUp };
 inline constexpr std::size_t kPriorities = 4;
 
-/// Who of a pair dials.
+/// Which side of a pair opens the connection.
 enum class Dials : std::uint8_t {
   kSmallerKey,
-  kPeer,  ///< it does: nobody knows yet that a node with its key runs where its participant says
-  kWe,    ///< we do, so that the peer learns of us; it may dial as well, by the keys
+  kPeer,  ///< only the peer connects, because its published address is not yet verified
+  kWe,    ///< we connect so that the peer learns of us; it may also connect if its key is smaller
 };
 
 struct PeerAddress {
   std::string participant;
   PublicKey key;
-  std::string address;  ///< host:port; if empty or malformed, the peer is accepted and never dialled
+  std::string address;  ///< host:port; if empty or malformed, we only accept connections from the peer
   Dials dials = Dials::kSmallerKey;
 };
 
 struct NetworkOptions {
   std::string listen;              ///< host:port
-  std::vector<PeerAddress> peers;  ///< at the start, without ourselves; their order gives the indices
+  std::vector<PeerAddress> peers;  ///< initial peers, excluding this node; their order determines their indices
   Digest chain_id;
   std::string software;
-  /// Our highest final height, for the Hello; called on the network's thread.
+  /// Returns our highest final height, for the Hello. Called on the network thread.
   std::function<std::uint64_t()> final_height;
 };
 
-/// A peer's first message, already checked: same chain id, same protocol.
+/// The content of a peer's Hello, whose chain id and protocol have been checked.
 struct PeerHello {
   std::string software;
-  std::int64_t clock_apart_ms{};  ///< its wall clock minus ours
+  std::int64_t clock_apart_ms{};  ///< the peer's wall clock minus ours
   std::uint64_t final_height{};
-  std::uint32_t rules{1};  ///< the newest number that it knows
+  std::uint32_t rules{1};  ///< the newest rules version that the peer supports
 };
 
-/// A received frame's payload: a serialised PeerMessage. It counts against the peer's inbound bytes while it lives.
+/// A received frame's payload, a serialised PeerMessage. It counts against the peer's kInboundBytesMax until destroyed.
 class Frame {
  public:
   virtual ~Frame() = default;
@@ -86,8 +87,8 @@ class Frame {
 
 struct NetworkHandlers {
   std::function<void(std::size_t peer, const PeerHello&)> connected;
-  /// A connection ended. Without a connection: an attempt failed, for another reason than the last one reported. That
-  /// is told at most once in kBackoffMaxMs.
+  /// Called when a connection ends. Also called when a connection attempt fails with a different error than the last
+  /// one reported, at most once per kBackoffMaxMs.
   std::function<void(std::size_t peer, const Error& why)> disconnected;
   std::function<void(std::size_t peer, std::shared_ptr<const Frame>)> received;
 };
@@ -95,9 +96,9 @@ struct NetworkHandlers {
 struct PeerState {
   std::string participant;
   std::string address;  ///< host:port
-  bool named{};         ///< is a peer now
+  bool named{};         ///< listed in the latest set_peers() call
   bool connected{};
-  std::uint64_t bytes_sent{};  ///< frames with their lengths, before TLS
+  std::uint64_t bytes_sent{};  ///< includes frame headers, but not TLS overhead
   std::uint64_t bytes_received{};
   std::uint64_t frames_received{};
   std::uint64_t frames_dropped{};
@@ -107,7 +108,7 @@ struct PeerState {
   std::string last_error;
 };
 
-/// Accepted connections that were refused before they belonged to a known peer: strangers, garbage, floods.
+/// Statistics on incoming connections that ended before they were established: unknown keys, garbage, floods.
 struct ListenerState {
   std::uint64_t refused{};
   std::string last_refusal;
@@ -115,26 +116,30 @@ struct ListenerState {
 
 class PeerNetwork {
  public:
-  /// Binds and starts. BAD_CONFIGURATION: the listening address cannot be parsed or bound, or a peer's key is ours or
-  /// listed twice. What the roll says of a peer never keeps a node from starting.
+  /// Binds the listening address and starts the network. Fails with BAD_CONFIGURATION if that address cannot be parsed
+  /// or bound, or if a peer's key is ours or is listed twice. A malformed peer address is not an error, so membership
+  /// records cannot prevent a node from starting.
   static Result<std::unique_ptr<PeerNetwork>> start(NetworkOptions options, const SecretKey& node_key,
                                                     NetworkHandlers handlers);
   /// Closes every connection and joins the thread. No handler is called afterwards. Never call it from a handler.
   virtual ~PeerNetwork() = default;
 
-  /// Names the peers from now on. A known key keeps its index, a new one gets the next. A peer that is not named is
-  /// disconnected, and neither dialled nor accepted until it is named again. An address that cannot be parsed is not
-  /// dialled.
-  /// Returns the index of each. Once kPeersMax keys were named, a new key gets none: that peer is out of reach until
-  /// this process starts anew. REQUIRES: distinct keys, not ours; called by one thread.
+  /// Replaces the peer list. A known key keeps its index and a new key gets the next one. A peer that is no longer
+  /// listed is disconnected and refused until it is listed again. No connection is opened to an address that cannot be
+  /// parsed.
+  ///
+  /// Returns each peer's index. After kPeersMax distinct keys, a new key gets nullopt and is unreachable until the
+  /// process restarts.
+  /// REQUIRES: the keys are distinct and exclude ours; all calls come from one thread.
   virtual std::vector<std::optional<std::size_t>> set_peers(const std::vector<PeerAddress>& peers) = 0;
-  /// Queues a serialised PeerMessage. Drops it silently if the peer is away: consensus repeats on reconnect. A frame
-  /// larger than kFrameBytesMax, or a catch-up frame that does not fit its queue, is refused and counted as dropped.
-  /// REQUIRES: at least 1 byte.
+  /// Queues a serialised PeerMessage. Silently drops it if the peer is offline, since consensus retransmits after
+  /// reconnecting. A frame larger than kFrameBytesMax, or a catch-up frame that does not fit its queue, is refused and
+  /// counted as dropped. REQUIRES: the message is not empty.
   virtual void send(std::size_t peer, Priority priority, std::shared_ptr<const std::string> message) = 0;
-  /// The peer sent what cannot be parsed or verified: disconnects it, counts the fault, and backs off.
+  /// Disconnects a peer that sent an unparsable or unverifiable message, counts the fault, and backs off.
   virtual void punish(std::size_t peer, const Error& why) = 0;
-  /// Bytes waiting in the peer's queue of this priority. Whoever answers its questions pauses above half of the bound.
+  /// Returns the bytes in the peer's send queue for this priority. Code that serves the peer's requests should pause
+  /// above half of the queue's limit.
   [[nodiscard]] virtual std::size_t backlog(std::size_t peer, Priority priority) const = 0;
   [[nodiscard]] virtual std::vector<PeerState> states() const = 0;
   [[nodiscard]] virtual ListenerState listener() const { return {}; }

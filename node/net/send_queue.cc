@@ -17,7 +17,8 @@ std::size_t SendQueue::bytes_max(Priority priority) {
 void SendQueue::push(Priority priority, std::shared_ptr<const std::string> payload) {
   KIMBERLITE_ASSERT(payload && !payload->empty(), "a message of 1 byte at the least");
   Lane& lane = lanes_[index(priority)];
-  if (payload->size() > kFrameBytesMax) {  // no peer must be able to make one, but that is not worth a node
+  // should be impossible, but dropping is safer than letting a peer trigger an abort
+  if (payload->size() > kFrameBytesMax) {
     ++lane.dropped;
     return;
   }

@@ -1,7 +1,7 @@
-// What waits to be sent to one peer: a queue of frames for each priority, each with a bound in bytes (peer_network.h).
-// A full queue of votes, proposals or envelopes drops its oldest frame. A catch-up frame that does not fit is refused,
-// so that a range under way keeps its order. A frame whose first byte was taken is always finished. Pure; one owner at
-// a time: the network guards it with the peer's lock.
+// The outgoing frames for one peer, in one queue per priority, each with a byte limit (peer_network.h). A full vote,
+// proposal or envelope queue drops its oldest frame. A catch-up frame that does not fit is refused instead, so that a
+// log range in transit has no gaps. A partly written frame is always completed first. Not thread-safe: PeerLink guards
+// it with its lock.
 #pragma once
 
 #include <array>
@@ -17,19 +17,19 @@ namespace kimberlite::net {
 
 class SendQueue {
  public:
-  /// Queues a payload. One that fits no frame is dropped and counted. REQUIRES: at least 1 byte.
+  /// Queues a payload. A payload larger than kFrameBytesMax is dropped and counted. REQUIRES: the payload is not empty.
   void push(Priority priority, std::shared_ptr<const std::string> payload);
-  /// Appends framed bytes to `out` until it holds `out_bytes_max` bytes or nothing waits. Highest priority first, in
-  /// order within a priority. A long frame is handed out in pieces.
+  /// Appends framed bytes to `out` until it holds `out_bytes_max` bytes or the queues are empty. Frames are taken by
+  /// priority, and in order within a priority. A long frame is split across calls.
   void fill(std::string& out, std::size_t out_bytes_max);
-  /// Forgets everything, also the unfinished frame. The counts stay.
+  /// Drops all frames, including a partly written one. Keeps the drop counters.
   void clear();
 
-  /// Payload bytes that wait in one priority, without the frame that is being handed out.
+  /// Returns the queued payload bytes of a priority, excluding a partly written frame.
   [[nodiscard]] std::size_t bytes(Priority priority) const { return lanes_[index(priority)].bytes; }
-  /// Frames of one priority that were dropped or refused since the beginning.
+  /// Returns the total number of dropped or refused frames of a priority.
   [[nodiscard]] std::uint64_t dropped(Priority priority) const { return lanes_[index(priority)].dropped; }
-  /// The bound of one priority.
+  /// Returns the byte limit of a priority's queue.
   static std::size_t bytes_max(Priority priority);
 
  private:
@@ -43,7 +43,8 @@ class SendQueue {
   bool take_next();
 
   std::array<Lane, kPriorities> lanes_;
-  std::shared_ptr<const std::string> current_;  // its header is out, `current_offset_` bytes of it as well
+  // the partly written frame; its header and `current_offset_` payload bytes have been written
+  std::shared_ptr<const std::string> current_;
   std::size_t current_offset_{};
 };
 

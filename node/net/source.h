@@ -1,12 +1,12 @@
-// Which party a connection belongs to, where strangers share room. Pure; thread-safe.
+// Groups client addresses by their likely owner, for limits that anonymous clients share. Pure and thread-safe.
 #pragma once
 
 #include <boost/asio/ip/address.hpp>
 
 namespace kimberlite::net {
 
-/// What one party can be expected to hold: an IPv4 address, or an IPv6 network of 64 bits (RFC 6177). For the network
-/// its first address is returned.
+/// Returns the address block that a single client typically controls: an IPv4 address itself, or the first address of
+/// an IPv6 /64 network (RFC 6177).
 boost::asio::ip::address source_of(const boost::asio::ip::address& address);
 
 }  // namespace kimberlite::net

@@ -26,7 +26,7 @@ struct CertificateDeleter {
 using KeyPointer = std::unique_ptr<EVP_PKEY, KeyDeleter>;
 using CertificatePointer = std::unique_ptr<X509, CertificateDeleter>;
 
-/// ALPN's wire form: each name with its length in front.
+/// kAlpn in the ALPN wire format: a length byte followed by the name.
 constexpr std::array<unsigned char, kAlpn.size() + 1> kAlpnWire = [] {
   std::array<unsigned char, kAlpn.size() + 1> wire{};
   wire[0] = static_cast<unsigned char>(kAlpn.size());
@@ -54,7 +54,7 @@ KeyPointer openssl_key(const SecretKey& node_key) {
   return key;
 }
 
-/// A self-issued certificate: readable subject, the key's first bytes as serial number.
+/// Creates a self-signed certificate with a readable subject and the key's first bytes as its serial number.
 CertificatePointer self_issued(EVP_PKEY* key, const PublicKey& public_key) {
   CertificatePointer certificate(X509_new());
   if (!certificate) return nullptr;
@@ -88,7 +88,7 @@ std::optional<PublicKey> ed25519_key_of(X509* certificate) {
   return result;
 }
 
-/// Where a session keeps its PinnedKeys. (Asio uses the plain "app data" slot itself.)
+/// Returns the ex_data index under which a session stores its PinnedKeys. Asio already uses the "app data" slot.
 int pinned_slot() {
   static const int slot = SSL_get_ex_new_index(0, nullptr, nullptr, nullptr, nullptr);
   return slot;
@@ -136,7 +136,7 @@ Result<boost::asio::ssl::context> make_tls_context(const SecretKey& node_key) {
     SSL_CTX_set_verify(native, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
     SSL_CTX_set_cert_verify_callback(native, verify_pinned, nullptr);
     SSL_CTX_set_alpn_select_cb(native, select_alpn, nullptr);
-    // OpenSSL's macros take lists that could be written to.
+    // OpenSSL's macros require mutable strings.
     std::string signatures = "ed25519";
     std::string groups = "X25519";
     const bool configured =

@@ -1,6 +1,6 @@
-// A node's identity on the wire: TLS 1.3 with a certificate for its Ed25519 node key, made in memory at start. The
-// pinned key is the identity. Names, dates, issuers and chains of certificates are not looked at, so no certificate can
-// expire and take the network down. Connections of one thread may share a context.
+// TLS 1.3 for peer connections, with a self-signed certificate for the Ed25519 node key that is created in memory at
+// startup. A peer is identified only by its pinned key. Certificate names, dates, issuers and chains are ignored, so an
+// expired certificate cannot take the network down. Connections on the same thread may share a context.
 #pragma once
 
 #include <algorithm>
@@ -18,23 +18,24 @@ namespace kimberlite::net {
 /// Application protocol that both sides must agree on (ALPN).
 inline constexpr std::string_view kAlpn = "kimberlite/1";
 
-/// The keys that one connection may meet, and the key it met. Must outlive the connection's TLS session.
+/// The keys that one connection accepts, and the key that its peer presented. Must outlive the connection's TLS
+/// session.
 struct PinnedKeys {
   std::vector<PublicKey> allowed{};
-  bool any{};                       ///< every key is
-  std::optional<PublicKey> seen{};  ///< set during the handshake, allowed or not; nullopt: no Ed25519 certificate
+  bool any{};                       ///< accept any key
+  std::optional<PublicKey> seen{};  ///< the presented key, even if refused; nullopt without an Ed25519 certificate
 
   [[nodiscard]] bool admits_seen() const { return seen && (any || std::ranges::find(allowed, *seen) != allowed.end()); }
 };
 
-/// A context for both roles: TLS 1.3 only, Ed25519 only, our certificate, the peer's required, no tickets, no
-/// resumption. BAD_CONFIGURATION if OpenSSL refuses any of this.
+/// Creates a context for both client and server: TLS 1.3 and Ed25519 only, mutual authentication, no session tickets
+/// and no resumption. Fails with BAD_CONFIGURATION if OpenSSL rejects a setting.
 Result<boost::asio::ssl::context> make_tls_context(const SecretKey& node_key);
 
-/// Makes a session accept exactly the keys of `pinned`. Without it every peer is refused.
+/// Makes a session accept exactly the keys in `pinned`. A session without this call refuses every peer.
 void pin_keys(SSL* session, PinnedKeys& pinned);
 
-/// After the handshake: whether both sides agreed on kAlpn.
+/// Returns whether both sides agreed on kAlpn. Call after the handshake.
 bool agreed_on_protocol(const SSL* session);
 
 }  // namespace kimberlite::net

@@ -24,21 +24,21 @@ using boost::system::error_code;
 template <int kLevel, int kName>
 using IntegerOption = asio::detail::socket_option::integer<kLevel, kName>;
 
-/// Sent bytes that stay unacknowledged this long end the connection.
+/// The kernel closes the connection when sent bytes stay unacknowledged for this long.
 constexpr int kUnacknowledgedTimeoutMs = 20'000;
-// A silent peer is probed by the kernel; nothing else moves on an idle connection.
+// TCP keepalive settings. These probes are the only traffic that this layer causes on an idle connection.
 constexpr int kKeepaliveIdleS = 8;
 constexpr int kKeepaliveIntervalS = 4;
 constexpr int kKeepaliveProbes = 3;
-// That timeout counts for probes, too, from the last sign of the peer on: past it, one that is lost ends the
-// connection.
+// The unacknowledged timeout also applies to keepalives, measured from the peer's last packet. If the probes took
+// longer than the timeout, a single lost probe could end the connection.
 static_assert((kKeepaliveIdleS + kKeepaliveIntervalS * kKeepaliveProbes) * 1000 <= kUnacknowledgedTimeoutMs,
               "a connection outlives all lost probes but the last");
-/// Bytes that the kernel holds unsent, so that a vote does not wait behind megabytes of catch-up.
+/// Limit on unsent bytes in the kernel, so that a vote does not wait behind megabytes of catch-up data.
 constexpr int kUnsentBytesMax = 128 * 1024;
 
 void set_options(asio::ip::tcp::socket& socket) {
-  error_code ignored;  // a connection without one of these is worse, not wrong
+  error_code ignored;  // these options are optimisations, so a failure is not fatal
   socket.set_option(asio::ip::tcp::no_delay(true), ignored);
   socket.set_option(asio::socket_base::keep_alive(true), ignored);
   socket.set_option(IntegerOption<IPPROTO_TCP, TCP_KEEPIDLE>(kKeepaliveIdleS), ignored);
@@ -48,8 +48,8 @@ void set_options(asio::ip::tcp::socket& socket) {
   socket.set_option(IntegerOption<IPPROTO_TCP, TCP_NOTSENT_LOWAT>(kUnsentBytesMax), ignored);
 }
 
-/// The other side ended TLS with an alert. Once our own handshake is done there is one cause left: in TLS 1.3 the
-/// listener looks at our certificate afterwards.
+/// Returns whether the other side ended TLS with an alert. After our own handshake has finished, this means that it
+/// refused our certificate, which a TLS 1.3 server checks only at that point.
 bool is_alert(const error_code& error) {
   return error.category() == asio::error::get_ssl_category() &&
          ERR_GET_REASON(static_cast<unsigned long>(error.value())) > SSL_AD_REASON_OFFSET;
@@ -185,7 +185,7 @@ Result<void> Connection::on_payload(std::string payload) {
   return {};
 }
 
-/// Lets our Hello get out first, so that the other side learns why it was refused.
+/// Closes the connection once our Hello has been written, so that the other side can work out why it was refused.
 void Connection::end_after_write(const Error& why) {
   if (!writing_) return close(why, Fault::kPeer);
   end_after_write_ = why;

@@ -1,6 +1,6 @@
-// One connection to a peer, from TCP to its end: TLS with pinned keys, the Hello each way, then frames both ways.
-// It knows nothing of queues or of other connections: its owner decides. Lives on the network's thread; its pending
-// operations keep it alive; after closed() it calls its owner no more.
+// One peer connection: TCP, TLS with pinned keys, the Hello exchange, and then frames in both directions. Queueing and
+// policy belong to the ConnectionOwner. Used only on the network thread. Pending operations keep the object alive, and
+// it makes no calls to its owner after closed().
 #pragma once
 
 #include <array>
@@ -23,24 +23,26 @@ namespace kimberlite::net {
 
 class Connection;
 
-/// Whose doing the end of a connection was: a peer that broke the protocol is punished, a broken line is not.
+/// Why a connection ended. A peer is punished for a protocol violation (kPeer), but not for a transport failure.
 enum class Fault : std::uint8_t { kLine, kPeer };
 
-/// What a connection asks of the network. Called on the network's thread.
+/// The callbacks through which a Connection reaches its owner. All run on the network thread.
 class ConnectionOwner {
  public:
   virtual ~ConnectionOwner() = default;
-  /// TLS is up, with an accepted key: our Hello, serialised. An error closes the connection before anything was said.
+  /// Called when the TLS handshake has finished with an accepted key. Returns our serialised Hello, or an error to
+  /// close the connection without sending anything.
   virtual Result<std::string> secured(Connection& connection) = 0;
-  /// Both Hellos are done.
+  /// Called when the Hello exchange has finished.
   virtual void established(const std::shared_ptr<Connection>& connection, const PeerHello& hello) = 0;
-  /// A frame after the Hello.
+  /// Called for each frame received after the Hello.
   virtual void received(Connection& connection, std::string payload) = 0;
-  /// Whether the next bytes may be read; if not, the owner calls read_more() later.
+  /// Returns whether the connection may read more bytes. After returning false, the owner must call read_more() to
+  /// resume.
   virtual bool may_read(Connection& connection) = 0;
-  /// Appends what is to be written next.
+  /// Appends the next bytes to send to `out`.
   virtual void fill(Connection& connection, std::string& out) = 0;
-  /// The connection is over; called once.
+  /// Called exactly once, when the connection has ended.
   virtual void closed(const std::shared_ptr<Connection>& connection, const Error& why, Fault fault) = 0;
 };
 
@@ -51,18 +53,19 @@ class Connection : public std::enable_shared_from_this<Connection> {
   Connection(Tcp::socket socket, boost::asio::ssl::context& tls, ConnectionOwner& owner, PinnedKeys pinned,
              const Digest& chain_id);
 
-  /// Dials one of the endpoints, then as client.
+  /// Connects to one of the endpoints and starts the TLS handshake as the client.
   void connect(const Tcp::resolver::results_type& endpoints);
-  /// Goes on as server with an accepted socket.
+  /// Starts the TLS handshake as the server on an accepted socket.
   void accept();
-  /// Writes what the owner has, unless a write is in flight (which goes on by itself).
+  /// Writes the owner's pending bytes. Does nothing while a write is in flight, because its completion continues
+  /// writing.
   void write_more();
-  /// Reads on, unless a read is in flight or the owner says no.
+  /// Resumes reading, unless a read is in flight or the owner's may_read() returns false.
   void read_more();
-  /// Ends the connection now.
+  /// Closes the connection immediately.
   void close(const Error& why, Fault fault);
 
-  /// The Ed25519 key that the other side showed, accepted or not.
+  /// The Ed25519 key that the other side presented, whether or not it was accepted.
   [[nodiscard]] const std::optional<PublicKey>& peer_key() const { return pinned_.seen; }
 
  private:
@@ -84,7 +87,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   ConnectionOwner& owner_;
   const Digest chain_id_;
   FrameDecoder decoder_;
-  std::array<char, 16 * 1024> read_buffer_{};  // a TLS record holds no more
+  std::array<char, 16 * 1024> read_buffer_{};  // the maximum payload of a TLS record
   std::string write_buffer_;
   std::optional<Error> end_after_write_;
   bool established_{};

@@ -1,5 +1,6 @@
-// Bytes received from one peer that the node still holds (kInboundBytesMax): reading pauses when they are too many and
-// goes on once half of them were released. Frames release from any thread and may outlive the network. Thread-safe.
+// Back-pressure for one peer: counts the received bytes that the node still holds. Reading pauses above
+// kInboundBytesMax and resumes at half of it. Frames may be released from any thread and may outlive the network.
+// Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -14,14 +15,14 @@ namespace kimberlite::net {
 
 class InboundBudget {
  public:
-  /// `resume` is called, under a lock, when a paused reader may go on: it must only post.
+  /// `resume` is called when a paused reader may continue. It runs under a lock, so it must only post work.
   explicit InboundBudget(std::function<void()> resume);
 
   void add(std::size_t bytes);
   void release(std::size_t bytes);
-  /// True if the reader must pause; `resume` is then called once, later.
+  /// Returns true if the reader must pause. `resume` is then called once, when enough bytes have been released.
   bool pause_if_full();
-  /// Never calls `resume` again.
+  /// Prevents any further calls to `resume`.
   void detach();
 
  private:
@@ -31,7 +32,7 @@ class InboundBudget {
   bool paused_{};
 };
 
-/// A payload that counts against its peer's budget as long as it lives.
+/// Returns a frame whose payload counts against `budget` until the frame is destroyed.
 std::shared_ptr<const Frame> make_frame(std::string bytes, std::shared_ptr<InboundBudget> budget);
 
 }  // namespace kimberlite::net

@@ -19,12 +19,12 @@ namespace {
 namespace asio = boost::asio;
 using boost::system::error_code;
 
-/// Bytes gathered into one TLS write: many votes, or a piece of a long frame.
+/// Maximum size of one TLS write, which may hold many votes or part of a long frame.
 constexpr std::size_t kWriteBytesMax = 64 * 1024;
-/// Pause after the system refused to accept (out of descriptors).
+/// Delay before accepting again after accept() failed, for example for lack of file descriptors.
 constexpr std::chrono::milliseconds kAcceptRetry{100};
-/// Names looked up side by side. A lookup holds its thread for as long as DNS is silent, and a participant may name a
-/// host whose DNS always is: fewer of them than this keep no other peer waiting.
+/// Number of DNS lookup threads. A lookup blocks its thread while the name server does not respond, and a participant
+/// can publish such a host name on purpose. With fewer such names than threads, other peers are not delayed.
 constexpr std::size_t kLookupsAtOnce = 16;
 
 Error line_error(std::string message) {
@@ -81,7 +81,7 @@ void Network::run() {
 }
 
 void Network::shut_down() {
-  context_.stop();  // nothing that is still queued runs, so no handler is called
+  context_.stop();  // discards queued work, so no more handlers are called
   error_code ignored;
   acceptor_.close(ignored);
   handshaking_.clear();
@@ -91,7 +91,7 @@ void Network::shut_down() {
   }
 }
 
-// Who the peers are.
+// The peer list.
 
 std::optional<std::size_t> Network::index_for(const PublicKey& key) {
   const auto known = known_keys_.find(key);
@@ -152,7 +152,7 @@ void Network::unname(Peer& peer) {
   if (const auto dialling = peer.dialling) dialling->close(why, Fault::kLine);
 }
 
-// What other threads call.
+// Functions called from other threads.
 
 void Network::send(std::size_t peer, Priority priority, std::shared_ptr<const std::string> message) {
   KIMBERLITE_ASSERT(peer < count(), "the index of a peer");
@@ -217,7 +217,8 @@ void Network::admit(Tcp::socket socket) {
   handshaking_.push_back({connection, source});
   connection->accept();
   if (handshaking_.size() <= kHandshakesMax) return;
-  // Not the newest: then whoever holds all places with silence would keep a validator out.
+  // Do not close the newest handshake: an attacker could then lock validators out by filling all slots with idle
+  // connections.
   oldest_of_most_crowded_source()->close(
       line_error("more than " + std::to_string(kHandshakesMax) + " handshakes at once"), Fault::kLine);
 }
@@ -250,15 +251,15 @@ std::optional<Error> Network::refusal_of(const PublicKey& key) const {
   return std::nullopt;
 }
 
-/// What the pair's dialling side waits after so many failures: a listener that asks for no more turns away no peer that
-/// counted them as well.
+/// Returns the delay that the connecting side of this pair uses after `peer.failures` failures. The listener uses the
+/// same value, so it never refuses a peer that backs off correctly.
 std::chrono::milliseconds Network::back_off(const Peer& peer) const {
   const PublicKey& dialling = peer.we_dial ? self_ : peer.key;
   const PublicKey& listening = peer.we_dial ? peer.key : self_;
   return std::chrono::milliseconds(backoff_ms(peer.failures, dialling, listening));
 }
 
-// Dialling.
+// Outgoing connections.
 
 bool Network::is_dialled(const Peer& peer) {
   return peer.named && (peer.dials == Dials::kWe || (peer.dials == Dials::kSmallerKey && peer.we_dial));
@@ -296,7 +297,8 @@ void Network::dial_endpoints(std::size_t index, const Tcp::resolver::results_typ
 void Network::dial_failed(std::size_t index, const Error& why) {
   Peer& peer = *peers_[index];
   if (!is_dialled(peer)) return;
-  // A peer that knows us already refuses a newcomer's first call, and dials by itself.
+  // Do not report a new node's first failure: a peer that already has our key may refuse that attempt and connect to us
+  // instead.
   if (peer.we_dial || peer.failures > 0) attempt_failed(index, why);
   dial_later(index);
 }
@@ -310,7 +312,7 @@ void Network::dial_later(std::size_t index) {
   });
 }
 
-// What connections report.
+// ConnectionOwner callbacks.
 
 std::size_t Network::index_of(const Connection& connection) const {
   for (std::size_t i = 0; i < count(); ++i)
@@ -324,13 +326,13 @@ Result<std::string> Network::secured(Connection& connection) {
 }
 
 void Network::established(const std::shared_ptr<Connection>& connection, const PeerHello& hello) {
-  // Again: of many that were let in at once, and held their Hellos back, the first is the peer's.
+  // Check again: a peer may open many connections and delay their Hellos, and only the first one may succeed.
   if (const auto why = refusal_of(*connection->peer_key())) return connection->close(*why, Fault::kLine);
   const std::size_t index = index_by_key_.at(*connection->peer_key());
   Peer& peer = *peers_[index];
   const bool dialled = connection == peer.dialling;
   const bool by_keys = dialled == peer.we_dial;
-  // Of two that crossed both sides keep the same one.
+  // If both sides connected at the same time, both keep the connection opened by the smaller key.
   if (peer.connection && peer.by_keys && !by_keys)
     return connection->close(line_error("the pair has a connection already"), Fault::kLine);
   forget_handshake(connection);
@@ -340,8 +342,7 @@ void Network::established(const std::shared_ptr<Connection>& connection, const P
   peer.connection = connection;
   peer.by_keys = by_keys;
   peer.connected_at = std::chrono::steady_clock::now();
-  // Each new connection costs the runtime a greeting, so a peer decides neither how often it comes back nor how often
-  // it replaces its own.
+  // Rate-limit incoming connections, including replacements, because the runtime greets each new one.
   if (!dialled) peer.refused_until = peer.connected_at + back_off(peer);
   peer.reported.clear();
   peer.link.open();
@@ -403,10 +404,10 @@ void Network::connection_lost(std::size_t index, const Error& why, Fault fault) 
 void Network::attempt_failed(std::size_t index, const Error& why) {
   Peer& peer = *peers_[index];
   const SteadyTime now = std::chrono::steady_clock::now();
-  if (now < peer.refused_until) return;  // why the last connection ended says more
+  if (now < peer.refused_until) return;  // keep the more useful error that ended the last connection
   const std::string sentence = why.to_string();
   peer.link.note_error(sentence);
-  // Who dials us chooses the sentence, so that another one at each attempt must not be news each time.
+  // A connecting peer controls the error text, so rate-limit reports even if each attempt has a different one.
   if (peer.connection || sentence == peer.reported || now < peer.quiet_until) return;
   peer.reported = sentence;
   peer.quiet_until = now + std::chrono::milliseconds(kBackoffMaxMs);

@@ -1,8 +1,13 @@
-// The implementation of PeerNetwork: listens, dials, admits, replaces and punishes; one connection a peer.
-// Invariants: only peers with a greater key are dialled, but for newcomers, which call everybody and are called by
-// nobody; only named peers are accepted; the newest connection of a peer that finished its Hello,
-// and did not come too soon after the one before, is the peer's connection, but a newcomer's call replaces none.
-// Everything but the public functions and the lookups of names runs on the network's thread.
+// The implementation of PeerNetwork: listens, connects, and keeps at most one connection per peer.
+//
+// Invariants:
+// - The node with the smaller key connects. The exception is a new node that does not vote yet: it connects to all
+//   peers, and they do not connect to it (see Initiator).
+// - Only configured peers are accepted.
+// - A newer connection replaces the existing one after its Hello, unless it came too soon after the previous one. A
+//   connection opened by the greater key never replaces one opened by the smaller key.
+//
+// Everything except the public functions and DNS lookups runs on the network thread.
 #pragma once
 
 #include <array>
@@ -35,13 +40,13 @@ namespace kimberlite::net {
 
 class Network final : public PeerNetwork, private ConnectionOwner {
  public:
-  /// REQUIRES: options checked.
+  /// REQUIRES: `options` has been validated.
   Network(NetworkOptions options, const PublicKey& self, NetworkHandlers handlers, boost::asio::ssl::context tls);
   ~Network() override;
 
-  /// Binds the listener. BAD_CONFIGURATION.
+  /// Binds the listening socket. Fails with BAD_CONFIGURATION.
   Result<void> listen();
-  /// Starts the thread: accepting and dialling begin.
+  /// Starts the network thread, which begins to accept and open connections.
   void run();
 
   std::vector<std::optional<std::size_t>> set_peers(const std::vector<PeerAddress>& peers) override;
@@ -61,24 +66,24 @@ class Network final : public PeerNetwork, private ConnectionOwner {
         : key(peer_key), we_dial(dialled_by_us), retry(context) {}
 
     const PublicKey key;
-    const bool we_dial;  ///< by the keys
+    const bool we_dial;  ///< by default the side with the smaller key connects
     Dials dials{};
-    PeerLink link;  // thread-safe; the rest belongs to the network's thread
-    bool named{};   ///< a peer now
+    PeerLink link;  // thread-safe; all other members belong to the network thread
+    bool named{};   ///< listed in the latest set_peers() call
     std::optional<HostPort> address;
     std::shared_ptr<InboundBudget> inbound;
-    std::shared_ptr<Connection> connection;  ///< established
-    bool by_keys{};                          ///< it was dialled by whoever has the smaller key
+    std::shared_ptr<Connection> connection;  ///< the established connection, or null
+    bool by_keys{};                          ///< `connection` was opened by the side with the smaller key
     std::shared_ptr<Connection> dialling;
     boost::asio::steady_timer retry;
-    unsigned failures{};  ///< in a row, for the back-off
+    unsigned failures{};  ///< consecutive failures, for the back-off
     SteadyTime connected_at;
-    SteadyTime refused_until;  ///< after a punishment, and while an accepted connection is young
-    std::string reported;      ///< the last failed attempt that the handler was told of
-    SteadyTime quiet_until;    ///< it is told of no other before
+    SteadyTime refused_until;  ///< set after a punishment or a newly accepted connection
+    std::string reported;      ///< the last connection error reported to the handler
+    SteadyTime quiet_until;    ///< no further connection error is reported before this time
   };
 
-  /// An accepted connection before its Hello, and where it came from: the address, for IPv6 its network of 64 bits.
+  /// An accepted connection that has not finished its Hello, with its source address (for IPv6, the /64 network).
   struct Handshake {
     std::shared_ptr<Connection> connection;
     boost::asio::ip::address source;
@@ -123,10 +128,10 @@ class Network final : public PeerNetwork, private ConnectionOwner {
   Tcp::acceptor acceptor_;
   boost::asio::thread_pool lookups_;
   boost::asio::steady_timer accept_retry_;
-  // Peers are only ever added, each before its index is known to anybody.
+  // Append-only. Each entry is created before its index is published through `count_`.
   std::array<std::unique_ptr<Peer>, kPeersMax> peers_;
   std::atomic<std::size_t> count_{0};
-  std::map<PublicKey, std::size_t> known_keys_;  ///< belongs to who calls set_peers()
+  std::map<PublicKey, std::size_t> known_keys_;  ///< used only by the thread that calls set_peers()
   std::map<PublicKey, std::size_t> index_by_key_;
   std::vector<PublicKey> accepted_keys_;
   std::vector<Handshake> handshaking_;  ///< accepted, not yet established; oldest first; at most kHandshakesMax

@@ -1,6 +1,9 @@
-// One peer as every thread sees it: what waits to be sent to it, and its state for status and metrics. Thread-safe.
-// Invariant: while frames wait on an open link, somebody is bound to fetch them: the caller of push() that was told to
-// wake the network's thread, or the write in flight. So a burst of messages wakes that thread once.
+// The part of a peer's state that all threads share: its send queue and the counters for status and metrics.
+// Thread-safe.
+//
+// Invariant: while frames are queued on an open link, a call to fill() is pending, either because push() made its
+// caller wake the network thread or because a write is in flight. A burst of messages therefore wakes that thread only
+// once.
 #pragma once
 
 #include <cstddef>
@@ -15,22 +18,23 @@ namespace kimberlite::net {
 
 class PeerLink {
  public:
-  /// Queues a message if the peer is connected. True: the caller must have the network's thread start to write.
+  /// Queues a message if the peer is connected. Returns true if the caller must wake the network thread to start
+  /// writing.
   [[nodiscard]] bool push(Priority priority, std::shared_ptr<const std::string> message);
-  /// The next bytes to write, at most `bytes_max`; none: the next push() asks to be woken for.
+  /// Appends up to about `bytes_max` queued bytes to `out`. If there are none, the next push() returns true.
   void fill(std::string& out, std::size_t bytes_max);
 
-  /// Who it is and where, and that it is a peer.
+  /// Marks the peer as configured and records its participant and address.
   void name(const std::string& participant, const std::string& address);
-  /// It is a peer no more.
+  /// Marks the peer as removed from the peer list.
   void unname();
-  /// The peer is connected: messages are taken from now on.
+  /// Marks the peer as connected, so that push() accepts messages.
   void open();
-  /// The connection is gone, with all that waited.
+  /// Marks the peer as disconnected and drops all queued messages.
   void shut(const std::string& why);
-  /// An attempt to connect failed.
+  /// Records the error of a failed connection attempt.
   void note_error(const std::string& why);
-  /// A frame came, of so many bytes.
+  /// Counts a received frame of this size.
   void note_received(std::size_t bytes);
   void note_punishment();
 
@@ -40,7 +44,7 @@ class PeerLink {
  private:
   mutable std::mutex mutex_;
   SendQueue queue_;
-  PeerState state_;  // `connected` is what decides whether messages are taken
+  PeerState state_;  // push() accepts messages only while `state_.connected` is set
   bool fetch_due_{};
 };
 

@@ -1,4 +1,4 @@
-// The machine's wall clock, for Hellos only: whether a peer's clock is far from ours. Thread-safe.
+// Reads the system's wall clock. Used only in Hellos, to detect clock skew between peers. Thread-safe.
 #pragma once
 
 #include <chrono>
