@@ -1,4 +1,4 @@
-// The vote journal's file on a POSIX disk: pread, pwrite, fdatasync, and a lock that goes with the descriptor.
+// The POSIX implementation of JournalFile: pread, pwrite, fdatasync, and a lock held while the descriptor is open.
 #include <fcntl.h>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -23,7 +23,7 @@ std::unexpected<Error> system_error(const std::filesystem::path& path, std::stri
               std::string(call) + ": " + std::error_code(errno, std::generic_category()).message());
 }
 
-// A descriptor that closes itself.
+// Owns a file descriptor and closes it on destruction.
 class Descriptor {
  public:
   explicit Descriptor(int number) : number_(number) {}
@@ -105,17 +105,18 @@ Result<std::unique_ptr<JournalFile>> create_journal_file(const std::filesystem::
     return std::filesystem::exists(path, error) || error;
   };
   if (exists()) return fail(Reason::STORE_IO, path.string(), "there is a vote journal: it is never written over");
-  // Filled under another name: a journal that has its name is whole.
+  // Fill the file under a temporary name, so that a file with the final name is always complete.
   const std::filesystem::path unfinished = path.string() + ".new";
   Descriptor descriptor(::open(unfinished.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, kOwnerOnly));
   if (!descriptor.is_open()) return system_error(unfinished, "open");
   TRY(lock(descriptor, path));
-  // Once more, under the lock: another process may have finished what was opened here.
+  // Check again under the lock: another process may have finished creating the journal in the meantime.
   if (exists()) return fail(Reason::STORE_IO, path.string(), "there is a vote journal: it is never written over");
   if (::ftruncate(descriptor.number(), 0) != 0) return system_error(unfinished, "ftruncate");
 
   auto file = std::make_unique<PosixJournalFile>(path, std::move(descriptor), bytes);
-  // Written, not only reserved: a first write to reserved space would change the file's metadata in every sync.
+  // Write real zeros instead of reserving space. Otherwise each first write to a block would also have to sync file
+  // metadata.
   const std::string zeros(kFillBytes, '\0');
   for (std::uint64_t offset = 0; offset < bytes; offset += kFillBytes) {
     const auto count = static_cast<std::size_t>(std::min<std::uint64_t>(kFillBytes, bytes - offset));

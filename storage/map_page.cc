@@ -25,14 +25,14 @@ void append_mask(std::string& out, int mask) {
   out.push_back(static_cast<char>(mask & 0xff));
 }
 
-// The bytes of each slot in use, where they stand in a page's bytes.
+// An encoded page, split into the bytes of each occupied slot.
 struct SlotBytes {
   std::uint16_t occupied{};
   std::uint16_t leaf_mask{};
   std::array<std::string_view, kPageSlots> slots;
 };
 
-// nullopt for bytes that no page has.
+// Returns nullopt if `bytes` is not a valid page encoding.
 std::optional<SlotBytes> split(std::string_view bytes) {
   if (bytes.size() < 4) return std::nullopt;
   SlotBytes page{read_mask(bytes), read_mask(bytes.substr(2)), {}};
@@ -61,7 +61,7 @@ MapLeaf::MapLeaf(const Digest& leaf_path, const Digest& leaf_value_digest)
     : path(leaf_path), value_digest(leaf_value_digest), hash(map_leaf_hash(leaf_path, leaf_value_digest)) {}
 
 std::size_t MapPageIdHash::operator()(const MapPageId& id) const noexcept {
-  // Paths are digests: any eight bytes of them are spread evenly already.
+  // Paths are digests, so their first eight bytes are already uniformly distributed.
   std::uint64_t head = 0;
   std::memcpy(&head, id.prefix.bytes.data(), sizeof head);
   return static_cast<std::size_t>(head * 0x9e3779b97f4a7c15ULL + id.nibbles);

@@ -1,8 +1,10 @@
-// Pages of the sparse Merkle map that proto/state_map.h defines: pieces that are read and written whole. A page covers
-// four levels of the tree. It stands at the root, or where a subtree with at least two leaves has a depth that is a
-// multiple of four. Its sixteen slots are the subtrees four levels below. A slot is empty, a single leaf (which also
-// stands for every collapsed level between), or the hash of a subtree that has a page of its own. Inner hashes are
-// never stored on disk. Thread-safe: values.
+// Pages of the sparse Merkle map defined in proto/state_map.h. A page is the unit of storage and covers four levels of
+// the tree. There is a page at the root, and for each subtree that has at least two leaves and a depth divisible by
+// four.
+//
+// A page's sixteen slots are the subtrees four levels below it. A slot is empty, holds a single leaf (which replaces
+// the collapsed levels above it), or holds the hash of a subtree with its own page. Hashes inside a page are never
+// stored on disk. Thread-safe: plain values.
 #pragma once
 
 #include <array>
@@ -19,9 +21,9 @@ namespace kimberlite::storage {
 
 inline constexpr unsigned kPageBits = 4;                 ///< levels of the tree in a page
 inline constexpr unsigned kPageSlots = 1U << kPageBits;  ///< subtrees below a page
-inline constexpr unsigned kPathNibbles = 64;             ///< four-bit steps in a path
+inline constexpr unsigned kPathNibbles = 64;             ///< four-bit digits in a path
 
-/// Step `index` (0 to 63) of a path, most significant first.
+/// Returns nibble `index` (0 to 63) of a path, counting from the most significant.
 unsigned path_nibble(const Digest& path, unsigned index);
 
 /// A leaf of the map; `hash` is map_leaf_hash(path, value_digest).
@@ -34,24 +36,25 @@ struct MapLeaf {
   friend bool operator==(const MapLeaf&, const MapLeaf&) = default;
 };
 
-/// Position of a page: the first `nibbles` steps of a path, the rest zero.
+/// The position of a page: the first `nibbles` nibbles of a path. The rest of `prefix` is zero.
 struct MapPageId {
   std::uint8_t nibbles{};
   Digest prefix;
 
   friend auto operator<=>(const MapPageId&, const MapPageId&) = default;
-  /// The page below a slot. REQUIRES: nibbles < 63: no step is left below to tell leaves apart.
+  /// Returns the id of the page below `slot`. REQUIRES: nibbles < 63, because a deeper page could not distinguish two
+  /// leaves.
   [[nodiscard]] MapPageId child(unsigned slot) const;
-  /// Key in the store: number of steps, then the steps packed two to a byte.
+  /// Returns the page's database key: the number of nibbles, then the nibbles packed two per byte.
   [[nodiscard]] std::string key() const;
 };
 
-/// For hash tables of pages. Never iterate over one: its order differs between runs.
+/// Hash function for page ids. Do not iterate over a hash table of pages, because the order is not deterministic.
 struct MapPageIdHash {
   std::size_t operator()(const MapPageId& id) const noexcept;
 };
 
-/// Four levels of the map.
+/// Four levels of the sparse Merkle map.
 class MapPage {
  public:
   [[nodiscard]] bool is_empty(unsigned slot) const { return (occupied_ >> slot & 1U) == 0; }
@@ -60,45 +63,48 @@ class MapPage {
   [[nodiscard]] const MapLeaf& leaf(unsigned slot) const { return leaves_[leaf_position(slot)]; }
 
   void set_leaf(unsigned slot, const MapLeaf& leaf);
-  /// REQUIRES: not zero.
+  /// Makes `slot` refer to a subtree with its own page. REQUIRES: `hash` is not zero.
   void set_node(unsigned slot, const Digest& hash);
 
-  /// The only slot in use among [first, first + width), if it is a leaf. The range is then collapsed into that leaf.
+  /// Returns the only occupied slot in [first, first + width), if that slot is a leaf. Such a range hashes to that
+  /// leaf.
   [[nodiscard]] std::optional<unsigned> lone_leaf(unsigned first, unsigned width) const;
   [[nodiscard]] bool range_empty(unsigned first, unsigned width) const;
-  /// Hash of the subtree over [first, first + width), width a power of two and first a multiple of it; zero if empty.
+  /// Returns the hash of the subtree over slots [first, first + width), or zero if it is empty. `width` must be a power
+  /// of two and `first` a multiple of it.
   [[nodiscard]] Digest range_hash(unsigned first, unsigned width) const;
   [[nodiscard]] Digest hash() const { return range_hash(0, kPageSlots); }
-  /// The same, and keeps the inner hashes: after the next change only those above it are computed again.
+  /// Returns hash() and caches the inner hashes, so that a later change recomputes only the hashes above it.
   Digest keep_hashes();
 
-  /// The slots in use, as bits; slot 0 is the lowest.
+  /// Bit mask of the occupied slots; slot 0 is the lowest bit.
   [[nodiscard]] std::uint16_t occupied() const { return occupied_; }
 
-  /// The bytes described in storage/FORMAT.md, "Map": of all slots in use, or of some. REQUIRES: those are in use.
+  /// Encodes all occupied slots, or those in the mask `slots` (storage/FORMAT.md, "Map"). REQUIRES: the selected slots
+  /// are occupied.
   [[nodiscard]] std::string encode() const { return encode(occupied_); }
   [[nodiscard]] std::string encode(std::uint16_t slots) const;
-  /// nullopt for bytes that encode() cannot have made.
+  /// Returns nullopt if `bytes` is not a valid page encoding.
   static std::optional<MapPage> decode(std::string_view bytes);
-  /// Lays `slots` over `page` and returns the new bytes; nullopt as above.
+  /// Overwrites slots of the encoded `page` with the encoded `slots`. Returns nullopt if either encoding is invalid.
   static std::optional<std::string> replace_slots(std::string_view page, std::string_view slots);
 
-  /// Whether they hold the same in the same slots.
+  /// Compares slot contents, ignoring cached inner hashes.
   friend bool operator==(const MapPage& a, const MapPage& b);
 
  private:
-  // Where the hash of a range stands in hashes_: the page's own at 1, those of its halves at 2 and 3, the slots' at the
-  // end.
+  // Returns the index of a range's hash in `hashes_`, which is laid out as a binary heap: the page's hash at 1, its
+  // halves at 2 and 3, and the slots at the end.
   static std::size_t hash_position(unsigned first, unsigned width) { return (kPageSlots + first) / width; }
   [[nodiscard]] std::size_t leaf_position(unsigned slot) const;
-  // Of a range, from the hashes of its halves.
+  // Returns the hash of a range, given the hashes of its halves.
   [[nodiscard]] Digest joined(unsigned first, unsigned width, const Digest& left, const Digest& right) const;
 
   std::uint16_t occupied_{};
   std::uint16_t leaf_mask_{};
-  std::uint16_t set_{};  // slots that were set since the inner hashes were kept
+  std::uint16_t set_{};  // bit mask of the slots changed since the last cache_hashes()
   std::array<Digest, 2 * kPageSlots> hashes_{};
-  std::vector<MapLeaf> leaves_;  // of the slots in leaf_mask_, in slot order
+  std::vector<MapLeaf> leaves_;  // one per bit in `leaf_mask_`, in slot order
 };
 
 }  // namespace kimberlite::storage

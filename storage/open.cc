@@ -1,5 +1,5 @@
-// Opening a store: every inconsistent pair that can be told from a sound one without reading everything, as a table of
-// cases. Each row has a test in tests/unit/storage/open_test.cc.
+// Opens a store and runs every consistency check that does not require reading all data. Each entry of
+// kConsistencyChecks has a test in tests/unit/storage/open_test.cc.
 #include <rocksdb/env.h>
 
 #include <array>
@@ -15,7 +15,7 @@
 namespace kimberlite::storage {
 namespace {
 
-// What the checks look at.
+// The input of the consistency checks.
 struct Opened {
   const StoreOptions& options;
   const Database& database;
@@ -27,7 +27,7 @@ struct Opened {
   [[nodiscard]] bool at_genesis() const { return record.tip.height.value == 0; }
 };
 
-// A row: what is wrong with the store when `holds` says false.
+// One consistency check. `problem` is the error message if `holds` returns false.
 struct Case {
   Family family;
   std::string_view wrong;
@@ -39,7 +39,8 @@ Result<bool> has_key(const Opened& opened, Family family, std::string_view key) 
   return value.has_value();
 }
 
-// The record leaf of a height, by way of the block index; empty if index or leaf is missing.
+// Returns the record leaf at `height` through the block index, or an empty string if the index entry or the leaf is
+// missing.
 Result<std::string> record_at(const Opened& opened, Height height) {
   TRY_ASSIGN(const std::optional<LogIndex> index, opened.snapshot.record_index(height));
   if (!index) return std::string();
@@ -181,7 +182,7 @@ Result<void> check_content(const Opened& opened) {
   return {};
 }
 
-// The format of a store that exists; nullopt if the record is missing.
+// Returns the format version of an existing store, or nullopt if the format record is missing.
 Result<std::optional<std::uint32_t>> read_format(const Database& database) {
   TRY_ASSIGN(const std::optional<std::string> bytes, database.get({}, Family::kMeta, kFormatKey));
   if (!bytes) return std::optional<std::uint32_t>();
@@ -195,7 +196,7 @@ Result<std::optional<std::uint32_t>> read_format(const Database& database) {
   return format;
 }
 
-// A store without a format record is one whose creation was cut short: then it holds nothing at all.
+// A store without a format record must be empty, because it can only result from an interrupted creation.
 Result<void> check_holds_nothing(const Database& database) {
   for (std::size_t index = 0; index < kFamilies; ++index) {
     const auto family = static_cast<Family>(index);

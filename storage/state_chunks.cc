@@ -10,7 +10,7 @@
 namespace kimberlite::storage {
 namespace {
 
-// Where the page of a chunk's subtree stands.
+// Returns the id of the page at the root of a chunk's subtree.
 MapPageId page_of(std::uint32_t chunk, unsigned depth) {
   MapPageId id;
   for (unsigned step = 0; step < depth; ++step)
@@ -24,7 +24,8 @@ bool is_below(const Digest& path, const MapPageId& id) {
   return true;
 }
 
-// Puts in order each page that the walk from the root meets; false if one is missing.
+// walk() visits the pages above `depth` in pre-order, obtains each from `read` and adds it to `pages`. It returns false
+// if one is missing.
 using Read = std::function<std::optional<MapPage>(const MapPageId& id, const Digest& hash)>;
 bool walk(const MapPageId& id, const Digest& hash, unsigned depth, const Read& read,
           std::map<MapPageId, MapPage>& pages) {
@@ -89,11 +90,13 @@ Result<ChunkTop> ChunkTop::decode(unsigned depth, const Digest& state_root, std:
         if (!page) wrong = Error{Reason::MALFORMED, field, "not a page of the map"};
         if (page && page->hash() != hash)
           wrong = Error{Reason::PROOF_INVALID, field, "not the page that its hash names"};
-        // A leaf alone in its range has the same hash in each of its slots: elsewhere, its chunk would seem empty.
+        // A lone leaf gives the same hash in any slot of its range, so check its position. Otherwise a moved leaf would
+        // make its real chunk appear empty.
         for (unsigned slot = 0; page && slot < kPageSlots; ++slot)
           if (page->is_leaf(slot) && !is_below(page->leaf(slot).path, id.child(slot)))
             wrong = Error{Reason::PROOF_INVALID, field, "a leaf in another's place"};
-        // The same hash as of the leaf itself, where the map has no page.
+        // A page with a single leaf has the same hash as the leaf itself, but a valid map has no such page below the
+        // root.
         if (page && id.nibbles > 0 && page->lone_leaf(0, kPageSlots))
           wrong = Error{Reason::PROOF_INVALID, field, "a page of one leaf"};
         return wrong ? std::nullopt : std::move(page);
@@ -152,7 +155,7 @@ Result<MapPages> ChunkTop::check(std::uint32_t chunk, std::span<const StateItem>
   if (right && (wanted.leaf || wanted.node.is_zero())) {
     right = wanted.leaf ? leaves.size() == 1 && leaves.front() == *wanted.leaf : leaves.empty();
   } else if (right) {
-    right = leaves.size() >= (depth_ == 0 ? 1U : 2U);  // a lone leaf has no page but the root's
+    right = leaves.size() >= (depth_ == 0 ? 1U : 2U);  // only the root page may hold a single leaf
     if (right) {
       MapUpdate built = build_subtree(subtree, leaves);
       right = built.root == wanted.node;

@@ -1,6 +1,7 @@
-// The state cut into chunks that prove themselves. Chunk i of 16^depth holds the items whose path begins with the steps
-// of i, and so a subtree of the sparse Merkle map. The pages above the chunks (the top) connect them with the state
-// root. Whoever trusts the root can check each chunk as it comes, from anybody. Thread-safe: values.
+// Splits the state into independently verifiable chunks. Chunk i of 16^depth holds the items whose path starts with the
+// nibbles of i, and so forms a subtree of the sparse Merkle map. The pages above the chunks (the "top") link them to
+// the state root. A node that trusts the root can verify each chunk on arrival, from any source. Thread-safe: plain
+// values.
 #pragma once
 
 #include <cstddef>
@@ -20,41 +21,42 @@
 
 namespace kimberlite::storage {
 
-/// Most steps of a path that choose a chunk: 65,536 chunks, and a top of at most 2.3 MB.
+/// Maximum number of path nibbles that select a chunk: 65,536 chunks, and a top of at most 2.3 MB.
 inline constexpr unsigned kChunkDepthMax = 4;
-/// Chunks have about this many bytes. Paths are hashes, so chunks stay far below the size of a peer's frame. Only
-/// somebody who searches for keys whose hashes begin alike could make a larger one. Such a chunk is not given out.
+/// Target size of a chunk. Paths are hashes, so chunks stay far below the peer frame limit. Only a deliberate search
+/// for keys with a common hash prefix could produce an oversized chunk, and such a chunk is not served.
 inline constexpr std::size_t kChunkBytesAim = 256 * 1024;
 
-/// How many chunks there are.
+/// Returns the number of chunks at this depth.
 constexpr std::uint32_t chunk_count(unsigned depth) {
   return std::uint32_t{1} << (kPageBits * depth);
 }
-/// The depth for a state of so many bytes of keys and values: the least with chunks of at most `aim` bytes on average.
+/// Returns the smallest depth, up to kChunkDepthMax, at which `state_bytes` of keys and values give chunks of at most
+/// `target_bytes` on average.
 unsigned chunk_depth(std::uint64_t state_bytes, std::size_t aim = kChunkBytesAim);
-/// The chunk to which a key belongs.
+/// Returns the number of the chunk that contains `key`.
 std::uint32_t chunk_of(std::string_view key, unsigned depth);
 
 /// The pages of the map above the chunks.
 class ChunkTop {
  public:
-  /// Reads them. REQUIRES: depth <= kChunkDepthMax.
+  /// Reads the top pages from `state`. REQUIRES: depth <= kChunkDepthMax.
   static ChunkTop of(const StateSource& state, unsigned depth);
-  /// From the pages as encode() gives them, checked against a root. Errors: FIELD_OUT_OF_RANGE, MALFORMED,
-  /// PROOF_TRUNCATED, PROOF_INVALID.
+  /// Decodes the output of encode() and verifies it against `state_root`.
+  /// Errors: FIELD_OUT_OF_RANGE, MALFORMED, PROOF_TRUNCATED, PROOF_INVALID.
   static Result<ChunkTop> decode(unsigned depth, const Digest& state_root, std::span<const std::string> pages);
 
-  /// The pages, each before those below it; none at depth 0.
+  /// Returns the encoded pages in pre-order. Empty at depth 0.
   [[nodiscard]] std::vector<std::string> encode() const;
   [[nodiscard]] unsigned depth() const { return depth_; }
   [[nodiscard]] const std::map<MapPageId, MapPage>& pages() const { return pages_; }
 
-  /// Checks that these are exactly the items of a chunk, in any order. Returns the pages of its subtree. Errors:
-  /// FIELD_OUT_OF_RANGE (no such chunk), PROOF_INVALID.
+  /// Verifies that `items`, in any order, are exactly the content of `chunk`, and returns the pages of its subtree.
+  /// Errors: FIELD_OUT_OF_RANGE (no such chunk), PROOF_INVALID.
   [[nodiscard]] Result<MapPages> check(std::uint32_t chunk, std::span<const StateItem> items) const;
 
  private:
-  // What the pages above say of a chunk: nothing in it, one leaf, or the hash of a page.
+  // A chunk's content according to the top pages: empty, a single leaf, or the hash of a page.
   struct Expected {
     std::optional<MapLeaf> leaf;
     Digest node;

@@ -84,7 +84,7 @@ void StateOverlay::seal(MapUpdate update) {
   root_ = update.root;
 }
 
-// Of a key that several layers changed, what the highest says.
+// Returns the changes of this layer and of the deferred layers directly below. For each key the highest layer wins.
 std::vector<StateOverlay::Change> StateOverlay::changes_with_deferred() const {
   std::vector<Change> all;
   const StateOverlay* layer = this;

@@ -1,10 +1,11 @@
-// A state on top of another, in memory: the changes of one undecided block and the map pages that they alter.
-// The final state in RocksDB is the bottom. At most 16 certified blocks stand on it, or the blocks that a catch-up
-// executed and has not stored yet. A read walks down the layers. Rules read a dozen values for every event, so a layer
-// without the key costs a few nanoseconds.
-// One owner. Exceptions: any thread may read changes(), page_changes() and base_root() of a sealed overlay, or of a
-// deferred one that is not sealed any more. Any thread may call map_update() of a deferred one, as long as its owner
-// seals and rebases neither it nor any below.
+// An in-memory layer on top of another state: the changes of one undecided block and the map pages that they alter. The
+// bottom layer is the final state in RocksDB. Above it are at most 16 certified blocks, or the blocks that catch-up has
+// executed but not yet stored. A read searches the layers from the top. The rules read about a dozen values per event,
+// so a miss in one layer is kept to a few nanoseconds.
+//
+// Not thread-safe, with two exceptions. Any thread may call changes(), page_changes() and base_root() on a sealed
+// overlay, or on a deferred one that will not be sealed later. Any thread may call map_update() on a deferred overlay,
+// as long as the owner does not seal or rebase it or any layer below it.
 #pragma once
 
 #include <cstddef>
@@ -25,7 +26,7 @@
 namespace kimberlite::storage {
 
 using MapPagePtr = std::shared_ptr<const MapPage>;
-/// A page after a change, and which of its slots changed (bits; slot 0 is the lowest).
+/// A page after an update, with a bit mask of its changed slots (slot 0 is the lowest bit).
 struct ChangedPage {
   MapPagePtr page;
   std::uint16_t slots{};
@@ -39,39 +40,38 @@ struct MapUpdate {
   MapPages pages;
 };
 
-/// What an overlay stands on: the final state of a store, or another overlay.
+/// A state that an overlay can be built on: a store's final state or another overlay.
 class StateSource : public StateReader {
  public:
-  /// The page at a position. Null if the subtree there has fewer than two leaves (at the root: none).
+  /// Returns the page at `id`. Null if that subtree has fewer than two leaves, or for the root, if the map is empty.
   [[nodiscard]] virtual MapPagePtr page(const MapPageId& id) const = 0;
   [[nodiscard]] virtual Digest state_root() const = 0;
 };
 
-/// Presence or absence of a key in a source, provable against its state_root().
+/// Returns a proof that `key` is present in or absent from `source`, verifiable against source.state_root().
 StateMapProof prove_state(const StateSource& source, std::string_view key);
 
-/// Changes on top of a parent.
+/// A set of state changes on top of a parent state.
 class StateOverlay final : public StateSource {
  public:
   explicit StateOverlay(std::shared_ptr<const StateSource> parent);
 
-  /// Merges changes; later ones win. REQUIRES: not sealed.
+  /// Adds changes, overwriting earlier changes to the same keys. REQUIRES: neither sealed nor deferred.
   void apply(const StateChanges& changes);
-  /// Computes the new root and the altered pages, also those of the deferred layers right below. Immutable from then
-  /// on. Cost: about log2(keys) hashes for each changed key.
+  /// Computes the new root and the changed pages, including those of the deferred layers directly below, and makes the
+  /// overlay immutable. Costs about log2(keys) hashes per changed key.
   void seal();
-  /// What seal() computes.
+  /// Computes the root and pages for seal(), without modifying the overlay.
   [[nodiscard]] MapUpdate map_update() const;
-  /// Seals with that.
+  /// Seals the overlay with a result of map_update().
   void seal(MapUpdate update);
-  /// Ends the changes and takes the root on trust. The next layer above that is sealed updates the map for both. So a
-  /// run of blocks that are known to be final needs one update. Sealing this layer later shows whether the root is
-  /// true.
+  /// Ends the changes and adopts `root` without computing it. The next sealed layer above updates the map for both, so
+  /// a run of blocks known to be final needs only one map update. Sealing this layer later computes the true root.
   void defer(const Digest& root);
   /// True from defer() to seal().
   [[nodiscard]] bool deferred() const { return deferred_; }
-  /// Replaces a committed parent by the store's state at exactly that block, which frees memory. REQUIRES: sealed or
-  /// deferred, and the new parent has the old one's root.
+  /// Replaces a committed parent with the store's state at the same block, which frees the parent's memory. REQUIRES:
+  /// sealed or deferred, and the new parent has the same root as the old one.
   void rebase(std::shared_ptr<const StateSource> parent);
 
   [[nodiscard]] std::optional<std::string> get(std::string_view key) const override;
@@ -80,11 +80,11 @@ class StateOverlay final : public StateSource {
   [[nodiscard]] Digest state_root() const override;
 
   [[nodiscard]] const StateChanges& changes() const { return *changes_; }
-  /// The same, for who keeps them longer than the rest of this.
+  /// Like changes(), for callers that keep the changes longer than the overlay.
   [[nodiscard]] std::shared_ptr<const StateChanges> shared_changes() const { return changes_; }
-  /// Pages to write; none of a deferred layer. REQUIRES: sealed or deferred.
+  /// Returns the pages to write; empty for a deferred layer. REQUIRES: sealed or deferred.
   [[nodiscard]] const MapPages& page_changes() const;
-  /// Root of the state this stands on. REQUIRES: sealed or deferred.
+  /// Returns the parent's state root. REQUIRES: sealed or deferred.
   [[nodiscard]] const Digest& base_root() const;
 
  private:
@@ -102,16 +102,16 @@ class StateOverlay final : public StateSource {
   void stand_on(std::shared_ptr<const StateSource> parent);
   struct Change {
     std::string_view key;
-    std::size_t depth;  // 0: our own, 1: of the layer below
+    std::size_t depth;  // 0 for this layer, 1 for the layer below, and so on
     const std::string* value;
   };
   [[nodiscard]] std::vector<Change> changes_with_deferred() const;
 
   std::shared_ptr<const StateSource> parent_;
-  const StateOverlay* below_{};  // parent_, if that is an overlay
+  const StateOverlay* below_{};  // `parent_` if that is an overlay, otherwise null
   std::shared_ptr<StateChanges> changes_ = std::make_shared<StateChanges>();
   MapPages pages_;
-  // Where a key or a page lies in the two maps above, which do not move their entries. Never iterated.
+  // Hash indices into `changes_` and `pages_`, whose entries have stable addresses. Never iterated.
   std::unordered_map<HashedKey, const std::string*, KeyHash> values_;
   std::unordered_map<MapPageId, const MapPagePtr*, MapPageIdHash> page_index_;
   Digest base_root_;

@@ -20,7 +20,7 @@ namespace fs = std::filesystem;
 constexpr std::string_view kManifestFile = "manifest";
 constexpr std::string_view kUnfinished = ".new";
 constexpr std::size_t kItemsPerRead = 1'000;
-/// Beside each item's bytes its two lengths, and beside each file's the rest of its last block.
+/// Disk overhead for the space estimate: two length fields per item, and a partly used block per file.
 constexpr std::uint64_t kItemOverheadBytes = 16;
 constexpr std::uint64_t kFileOverheadBytes = 4'096;
 constexpr std::size_t kHeightDigits = 20;
@@ -30,7 +30,7 @@ void append_field(std::string& out, std::string_view bytes) {
   out += bytes;
 }
 
-// Takes fields from the front.
+// Reads consecutive length-prefixed fields.
 class SizedFields {
  public:
   explicit SizedFields(std::string_view bytes) : bytes_(bytes) {}
@@ -62,7 +62,7 @@ std::optional<std::string> read_file(const fs::path& file) {
 bool append_file(const fs::path& file, std::string_view bytes) {
   std::ofstream stream(file, std::ios::binary | std::ios::app);
   stream.write(bytes.data(), static_cast<std::streamsize>(bytes.size()));
-  stream.flush();  // a full disk may show only now
+  stream.flush();  // a full disk may be reported only by the flush
   return stream.good();
 }
 
@@ -77,7 +77,7 @@ void for_each_item(const Snapshot& state, const Visit& visit) {
   }
 }
 
-// Items by chunk, written to the chunks' files whenever too many wait.
+// Buffers items by chunk, and appends them to the chunk files whenever the buffer is full.
 class ChunkWriter {
  public:
   explicit ChunkWriter(fs::path folder) : folder_(std::move(folder)) {}
@@ -88,7 +88,7 @@ class ChunkWriter {
     waiting_[chunk] += bytes;
     if (bytes_ >= kTakeBufferBytes) flush();
   }
-  /// False if anything could not be written.
+  /// Flushes the buffer. Returns false if any write failed.
   bool finish() {
     flush();
     return good_;
@@ -107,7 +107,7 @@ class ChunkWriter {
   bool good_ = true;
 };
 
-// Whole snapshots, newest first. Anything else in the folder is removed.
+// Returns the complete snapshots in `folder`, newest first, and removes unfinished ones.
 std::vector<fs::path> whole_ones(const fs::path& folder) {
   std::vector<fs::path> found;
   std::error_code error;
@@ -205,7 +205,7 @@ Result<std::shared_ptr<const StateSnapshot>> StateSnapshot::take(const fs::path&
   for_each_item(state, [&](const StateItem& item) { writer.add(chunk_of(item.key, depth), item); });
   const SnapshotManifest manifest{*record, std::move(finalization), depth, ChunkTop::of(state, depth).encode()};
   if (!writer.finish() || !append_file(unfinished / kManifestFile, encode_manifest(manifest))) {
-    fs::remove_all(unfinished, error);  // what it took is the store's again
+    fs::remove_all(unfinished, error);  // free the disk space for the store
     return fail(Reason::STORE_IO, unfinished.string(), "cannot be written");
   }
   fs::remove_all(whole, error);

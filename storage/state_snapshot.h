@@ -1,6 +1,6 @@
-// A snapshot of the state at one final block, in files, for nodes that join. It is taken from a consistent view while
-// the node goes on, and kept until the next one is whole. The files are neither synced nor trusted: a chunk proves
-// itself before it is given out. Layout: storage/FORMAT.md. One writer; reading is thread-safe.
+// An on-disk snapshot of the state at one final block, served to joining nodes. It is written from a consistent view
+// while the node keeps running, and kept until the next snapshot is complete. The files are neither synced nor trusted:
+// each chunk is verified before it is served. The layout is in storage/FORMAT.md. One writer; reading is thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -15,35 +15,36 @@
 
 namespace kimberlite::storage {
 
-/// The block of a snapshot, and the map pages that connect its chunks.
+/// Describes a snapshot: its block, and the map pages that link its chunks to the state root.
 struct SnapshotManifest {
-  std::string record_leaf;       ///< of the final block whose state it is
-  std::string finalization;      ///< of that very block (opaque)
+  std::string record_leaf;       ///< record of the final block whose state this is
+  std::string finalization;      ///< finalization of that same block (opaque bytes)
   unsigned depth{};              ///< there are 16^depth chunks
-  std::vector<std::string> top;  ///< pages of the map above them, as ChunkTop::encode()
+  std::vector<std::string> top;  ///< the map pages above the chunks, from ChunkTop::encode()
 
   friend bool operator==(const SnapshotManifest&, const SnapshotManifest&) = default;
 };
-/// A manifest as one blob, for files and stores; nullopt for bytes that encode_manifest cannot have made.
+/// Serialise and parse a manifest. decode_manifest returns nullopt for invalid bytes.
 std::string encode_manifest(const SnapshotManifest& manifest);
 std::optional<SnapshotManifest> decode_manifest(std::string_view bytes);
-/// The items of a chunk as one blob; nullopt as above.
+/// Serialise and parse the items of a chunk. decode_items returns nullopt for invalid bytes.
 std::string encode_items(std::span<const StateItem> items);
 std::optional<std::vector<StateItem>> decode_items(std::string_view bytes);
 
 class StateSnapshot {
  public:
-  /// Writes the state of a view into `folder`/<height> and removes older snapshots. The folder appears when it is
-  /// whole. Memory: at most kTakeBufferBytes of items. `aim`: bytes of a chunk. Errors: STORE_IO, also if the store
-  /// would be left with less room than it needs. STORE_CORRUPT if the files cannot be read back.
+  /// Writes `state` to `folder`/<height> and removes older snapshots. The directory gets its final name only when it is
+  /// complete. Buffers at most kSnapshotBufferBytes of items. `target_bytes` is the target chunk size.
+  /// Errors: STORE_IO, also if too little disk space would remain for the store; STORE_CORRUPT if the files cannot be
+  /// read back.
   static Result<std::shared_ptr<const StateSnapshot>> take(const std::filesystem::path& folder, const Snapshot& state,
                                                            std::string finalization, std::size_t aim = kChunkBytesAim);
-  /// The newest whole snapshot in `folder`; null if none can be read. Removes what was left half done.
+  /// Returns the newest complete snapshot in `folder`, or null if none is readable. Removes incomplete snapshots.
   static std::shared_ptr<const StateSnapshot> newest(const std::filesystem::path& folder);
 
   [[nodiscard]] const SnapshotManifest& manifest() const { return manifest_; }
   [[nodiscard]] const BlockHeader& header() const { return header_; }
-  /// The items of a chunk. Errors: FIELD_OUT_OF_RANGE (no such chunk), STORE_CORRUPT (its file is not what it was).
+  /// Reads and verifies a chunk. Errors: FIELD_OUT_OF_RANGE (no such chunk), STORE_CORRUPT (the file is damaged).
   [[nodiscard]] Result<std::vector<StateItem>> chunk(std::uint32_t chunk) const;
 
  private:
@@ -56,7 +57,7 @@ class StateSnapshot {
   ChunkTop top_;
 };
 
-/// Items held in memory while a snapshot is taken.
+/// Maximum size of the items buffered in memory while a snapshot is written.
 inline constexpr std::size_t kTakeBufferBytes = 32 * 1024 * 1024;
 
 }  // namespace kimberlite::storage

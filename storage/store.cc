@@ -40,7 +40,7 @@ Result<void> DatabaseStore::write(rocksdb::WriteBatch& batch, bool sync) {
   rocksdb::WriteOptions options;
   options.sync = sync;
   TRY(check_room(directory_, *database_->rocks().GetEnv()));
-  rocksdb::SetPerfLevel(rocksdb::PerfLevel::kDisable);  // or this thread counts each comparison of two keys
+  rocksdb::SetPerfLevel(rocksdb::PerfLevel::kDisable);  // otherwise this thread counts every key comparison
   const rocksdb::Status status = database_->rocks().Write(options, &batch);
   if (!status.ok()) return fail(Reason::STORE_IO, directory_.string(), status.ToString());
   if (sync) synced_writes_.fetch_add(1, std::memory_order_relaxed);
@@ -187,7 +187,7 @@ Result<void> DatabaseStore::set_mark(const std::string& key) {
   const rocksdb::Status status = batch.Put(database_->family(Family::kMeta), slice(key), slice(kSet));
   KIMBERLITE_ASSERT(status.ok(), "a batch in memory takes a value");
   TRY(write(batch, true));
-  // A key that must not vote must not vote either when the newest log is lost.
+  // Flush to table files, so that the flag survives even the loss of the newest write-ahead log.
   return database_->write_tables();
 }
 

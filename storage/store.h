@@ -1,6 +1,6 @@
-// The store: one RocksDB with the log, the state and its map, indices, undecided bodies and certificates.
-// Invariants: once commit() has returned, its blocks survive any crash. A reader sees whole blocks only.
-// One thread writes; any number of threads read snapshots. Formats: storage/FORMAT.md.
+// The store: one RocksDB database that holds the log, the state and its Merkle map, the indices, and undecided bodies
+// and certificates. Once commit() returns, its blocks survive any crash. Readers see only whole blocks. One thread
+// writes; any number of threads may read snapshots. The formats are in storage/FORMAT.md.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +24,7 @@
 namespace kimberlite::storage {
 
 inline constexpr std::uint32_t kStoreFormat = 1;
-/// So many of the newest blocks the store can tell which values they changed.
+/// Number of recent blocks for which the store records the changed state keys (see Snapshot::changed_since).
 inline constexpr std::uint64_t kChangedKept = 16'384;
 
 struct StoreOptions {
@@ -37,24 +37,25 @@ struct StoreOptions {
 struct Tip {
   Height height;
   Digest block;
-  View view;  ///< of the block's record; 0 at genesis
+  View view;  ///< the view in the block's record; 0 at genesis
   TimeMs block_time_ms;
   LogSize log_size;
   Digest log_root;
   Digest state_root;
 };
 
-/// A final block, ready to be written. The overlay is sealed and stands on the previous block's state.
+/// A final block, ready to be committed. Its `state` must be an overlay on the previous block's state.
 struct FinalBlock {
   std::string record_leaf;
   BlockHeader header;
   std::vector<std::string> envelope_leaves;  ///< serialised LogEntry of each accepted envelope
   std::vector<Digest> envelope_ids;
   std::shared_ptr<const StateOverlay> state;  ///< sealed for the last block of a commit; others may be deferred
-  std::string epoch_link;  ///< how the epoch ended (opaque), kept for ever; only if this block closes one
+  /// proof of how the epoch ended (opaque, kept permanently); empty unless the block closes one
+  std::string epoch_link;
 };
 
-/// Where an accepted envelope stands.
+/// The position of an accepted envelope in the log.
 struct EnvelopeLocation {
   Height height;
   LogIndex index;
@@ -66,91 +67,96 @@ struct StateItem {
   friend bool operator==(const StateItem&, const StateItem&) = default;
 };
 
-/// A consistent view of the store at one final block. Thread-safe and cheap. While it lives, the store's folder stays
-/// open and locked, and the disk keeps what was overwritten since.
+/// A consistent view of the store at one final block. Thread-safe and cheap to obtain. While a snapshot exists, the
+/// store's directory stays open and locked, and overwritten data cannot be removed from disk.
 class Snapshot : public StateSource {
  public:
   [[nodiscard]] virtual const Tip& tip() const = 0;
-  /// Up to `limit` items whose key begins with `prefix`, in key order, after the key `after` (empty: from the start).
+  /// Returns up to `limit` items whose key starts with `prefix`, in key order, after the key `after` (empty for the
+  /// first page).
   [[nodiscard]] virtual std::vector<StateItem> list(std::string_view prefix, std::string_view after,
                                                     std::size_t limit) const = 0;
-  /// Keys of the values that were written after that block: the first `limit` after the key `after` (empty: from the
-  /// start). Nullopt if that block is too long ago to tell.
+  /// Returns the first `limit` keys after the key `after` (empty for the first page) that were written after block
+  /// `height`. Returns nullopt if the change history does not reach back that far.
   [[nodiscard]] virtual std::optional<std::set<std::string>> changed_since(Height height, std::string_view after,
                                                                            std::size_t limit) const = 0;
   [[nodiscard]] virtual std::optional<EnvelopeLocation> find_envelope(const Digest& id) const = 0;
-  /// Leaves from `first`: at most `count`, and about `bytes_max` bytes. At least one if there is one.
+  /// Returns consecutive leaves starting at `first`: at most `count` leaves and about `bytes_max` bytes, but at least
+  /// one leaf if one exists.
   [[nodiscard]] virtual Result<std::vector<std::string>> leaves(LogIndex first, std::size_t count,
                                                                 std::size_t bytes_max) const = 0;
-  /// Hash of a perfect subtree of the log.
+  /// Returns the hash of a perfect subtree of the log.
   [[nodiscard]] virtual Result<Digest> log_node(unsigned level, std::uint64_t index) const = 0;
-  /// C2SP tlog-tiles hash tile: `width` (1 to 256) hashes at tile level `level`. NOT_FOUND beyond the log.
+  /// Returns a C2SP tlog-tiles hash tile: `width` (1 to 256) hashes at tile level `level`. Fails with NOT_FOUND beyond
+  /// the end of the log.
   [[nodiscard]] virtual Result<std::string> tile(unsigned level, std::uint64_t index, unsigned width) const = 0;
-  /// C2SP tlog-tiles entry bundle: `width` entries, each with a big-endian 16-bit length.
+  /// Returns a C2SP tlog-tiles entry bundle: `width` entries, each prefixed with its big-endian 16-bit length.
   [[nodiscard]] virtual Result<std::string> entry_bundle(std::uint64_t index, unsigned width) const = 0;
-  /// The record leaf of a final block, and the height of a final block by its digest.
+  /// Look up a final block's record leaf by height, and its height by digest.
   [[nodiscard]] virtual std::optional<std::string> record_leaf(Height height) const = 0;
   [[nodiscard]] virtual std::optional<Height> height_of(const Digest& block) const = 0;
-  /// The link of an epoch that ended; nullopt of one that did not.
+  /// Returns the link that proves how `epoch` ended, or nullopt if it has not ended.
   [[nodiscard]] virtual std::optional<std::string> epoch_link(Epoch epoch) const = 0;
-  /// The right edge of the log, to append to.
+  /// Returns the log's compact range (the right edge of its Merkle tree), which is needed to append.
   [[nodiscard]] virtual CompactRange log_range() const = 0;
 };
 
-/// Sizes for metrics, and what is to be mended.
+/// Counters for metrics, and any corruption found so far.
 struct StoreStatistics {
   std::uint64_t bytes_on_disk{};
   std::uint64_t synced_writes{};
-  std::string damage = {};  ///< what a reader met; empty: nobody met any
+  std::string damage = {};  ///< the first corruption error that a read hit; empty if none
 };
 
 class Store {
  public:
-  /// Opens or creates. Errors: STORE_OTHER_NETWORK, STORE_NEWER_FORMAT, STORE_LOCKED, STORE_CORRUPT, STORE_IO.
+  /// Opens or creates a store. Errors: STORE_OTHER_NETWORK, STORE_NEWER_FORMAT, STORE_LOCKED, STORE_CORRUPT, STORE_IO.
   static Result<std::unique_ptr<Store>> open(const StoreOptions& options);
   virtual ~Store() = default;
 
   [[nodiscard]] virtual std::shared_ptr<const Snapshot> snapshot() const = 0;
 
-  /// How high this store had been, if it was lower when it was opened: a file with its newest blocks was deleted or
-  /// damaged. The blocks are final, so peers have them.
+  /// Returns the height that the store once had, if it was lower than that when opened: a file with its newest blocks
+  /// was deleted or damaged. Those blocks are final, so peers still have them.
   [[nodiscard]] virtual std::optional<Height> had_reached() const = 0;
 
-  /// Writes blocks that follow one another from the tip on, in one synced batch. The batch also stores the finalization
-  /// of the last block (opaque, kept for the newest block only) and drops all undecided bodies at or below its height.
-  /// Asserts that heights, parents, sizes and roots follow. STORE_IO: the process must stop.
+  /// Writes consecutive blocks on top of the tip in one synced batch. The batch also replaces the stored finalization
+  /// (opaque bytes) with that of the last block, and deletes all undecided bodies at or below its height. Asserts that
+  /// heights, parents, sizes and roots are consistent. After a STORE_IO error the process must stop.
   virtual Result<void> commit(std::span<const FinalBlock> blocks, std::string_view finalization) = 0;
   /// The finalization written with the newest block; empty at genesis.
   [[nodiscard]] virtual std::string finalization() const = 0;
 
-  /// Keeps certificates (opaque bytes), synced. The next commit drops them all. Reading is thread-safe.
+  /// Stores certificates (opaque bytes) and syncs. The next commit deletes them all. Reading is thread-safe.
   virtual Result<void> keep_certificates(std::span<const std::string> certificates) = 0;
   [[nodiscard]] virtual std::vector<std::string> kept_certificates() const = 0;
 
-  /// Stores undecided block bodies (opaque bytes), synced before it returns. Several at once share one sync.
+  /// The body of an undecided block (opaque bytes). put_bodies() stores several bodies with a single sync.
   struct Body {
     Digest block;
     Height height;
     std::string bytes;
   };
   virtual Result<void> put_bodies(std::span<const Body> bodies) = 0;
-  /// The bytes of one body; nullopt if it is not there or was dropped. Thread-safe.
+  /// Returns a stored body, or nullopt if it is absent or was deleted by a commit. Thread-safe.
   [[nodiscard]] virtual std::optional<std::string> body(Height height, const Digest& block) const = 0;
-  /// Calls `each` with every body, ascending by height, one at a time. If nothing becomes final for long, all of them
-  /// together would fill the memory.
+  /// Calls `each` with every stored body in height order. Bodies are loaded one at a time, because after a long period
+  /// without finality they might not all fit in memory.
   virtual void for_each_body(const std::function<void(Body)>& each) const = 0;
 
-  /// The newest published checkpoint with its signatures (opaque bytes). Not synced: peers have it.
+  /// Stores the newest published checkpoint with its signatures (opaque bytes). Does not sync, because peers also have
+  /// it.
   virtual Result<void> put_checkpoint(std::string_view note) = 0;
   [[nodiscard]] virtual std::string checkpoint() const = 0;
-  /// Evidence of equivocation (opaque bytes), synced, kept for ever. Reading is thread-safe.
+  /// Stores evidence of equivocation (opaque bytes) permanently and syncs. Reading is thread-safe.
   virtual Result<void> put_evidence(std::string_view evidence) = 0;
   [[nodiscard]] virtual std::vector<std::string> evidence() const = 0;
 
-  /// Whether a vote journal of this node key was ever created beside this store. Set once for each key, synced.
+  /// Whether a vote journal was ever created for this node key next to this store. The flag is synced and never
+  /// cleared.
   [[nodiscard]] virtual bool journal_created(const PublicKey& node_key) const = 0;
   virtual Result<void> set_journal_created(const PublicKey& node_key) = 0;
-  /// Whether this node key must never vote again, whatever its journal says. Set for ever, synced.
+  /// Whether this node key is forbidden to vote, regardless of its journal. The flag is synced and never cleared.
   [[nodiscard]] virtual bool key_retired(const PublicKey& node_key) const = 0;
   virtual Result<void> retire_key(const PublicKey& node_key) = 0;
 

@@ -38,7 +38,7 @@ class DatabaseImport final : public StoreImport {
   DatabaseImport(StoreOptions options, std::shared_ptr<Database> database, rocksdb::Env& env)
       : options_(std::move(options)), database_(std::move(database)), env_(env) {}
 
-  // What an earlier run left.
+  // Loads the progress of an earlier run, and clears data that no progress record covers.
   Result<void> resume() {
     TRY_ASSIGN(const auto log, database_->get({}, Family::kMeta, kLogKey));
     if (log) {
@@ -70,7 +70,7 @@ class DatabaseImport final : public StoreImport {
     TRY(choose(manifest));
     const bool beyond = log_size() > header_->log_size();
     if (beyond) record_ = {};
-    // First the records that say what is here, then the contents: a start in between clears what nobody vouches for.
+    // Delete the progress records before the data. After a crash in between, resume() clears the remaining data.
     LogBatch forget(*database_, record_);
     if (beyond) forget.remove(Family::kMeta, kLogKey);
     forget.remove(Family::kMeta, kManifestKey);
@@ -89,7 +89,7 @@ class DatabaseImport final : public StoreImport {
     LogBatch batch(*database_, record_);
     for (const auto& leaf : leaves) TRY(add_leaf(batch, leaf));
     Tip reached = batch.record().tip;
-    reached.log_size = batch.record().range.size();  // in the middle of a block the newest record knows less
+    reached.log_size = batch.record().range.size();  // the tip's own size lags in the middle of a block
     batch.put(Family::kMeta, kLogKey, encode_tip(reached, batch.record().range));
     TRY(write(batch, false));
     record_ = batch.record();
@@ -126,13 +126,13 @@ class DatabaseImport final : public StoreImport {
     return give_name();
   }
 
-  /// Whether finish() came as far as the name.
+  /// Returns whether finish() has written its batch, so that only the rename is left.
   Result<bool> is_whole() const {
     TRY_ASSIGN(const auto format, database_->get({}, Family::kMeta, kFormatKey));
     return format.has_value();
   }
 
-  /// Makes the folder the store's, for good: power may go at once.
+  /// Renames the import directory to the store directory, and syncs the parent so that the rename survives a power cut.
   Result<void> give_name() {
     database_.reset();
     auto done = env_.RenameFile(import_directory(options_.directory).string(), options_.directory.string());
@@ -197,7 +197,7 @@ class DatabaseImport final : public StoreImport {
   StoreOptions options_;
   std::shared_ptr<Database> database_;
   rocksdb::Env& env_;
-  TipRecord record_;  // of the leaves so far
+  TipRecord record_;  // the end of the log imported so far
   std::optional<SnapshotManifest> manifest_;
   std::optional<BlockHeader> header_;
   std::optional<ChunkTop> top_;
@@ -209,7 +209,7 @@ class DatabaseImport final : public StoreImport {
 Result<std::unique_ptr<StoreImport>> open_import(const StoreOptions& options, rocksdb::Env& env) {
   const fs::path directory = import_directory(options.directory);
   TRY(check_room(directory, env));
-  // Each write says how far it brought the import: what is left after a cut is an earlier state of it.
+  // Each write records its own progress, so truncating the log leaves a consistent earlier state of the import.
   TRY(Database::mend(directory, env, LogWrites::kUnsynced));
   TRY_ASSIGN(auto database, Database::open(directory, env, true));
   auto import = std::make_unique<DatabaseImport>(options, std::move(database), env);

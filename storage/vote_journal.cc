@@ -35,8 +35,8 @@ Result<std::unique_ptr<VoteJournal>> VoteJournal::open(std::unique_ptr<JournalFi
   journal->next_block_ = recovery.next_block;
   for (const JournalRecovery::Repair& repair : recovery.repairs)
     TRY(journal->file_->write(repair.offset, repair.block));
-  // Always: after a crash of the process alone, what was read may be in the page cache only, and is acted on from now
-  // on.
+  // Sync even without repairs. After a process crash, the records just read may exist only in the page cache, and the
+  // replica is about to act on them.
   TRY(journal->sync());
   return journal;
 }

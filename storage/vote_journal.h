@@ -1,8 +1,12 @@
-// The vote journal: a small preallocated file, used as a ring. It is synced before any vote leaves, since a vote that
-// was sent must never be forgotten. Every block has a checksum, its number and the key's identity, and is written
-// twice, in two halves of the file. So the journal can tell a torn last write from rot. It cuts a torn write, because
-// that vote was never sent. It heals rot in one half. Rot in both halves makes the replica abstain. Format and reasons:
-// storage/FORMAT.md. One owner; append() blocks until the disk has it.
+// The vote journal: a small preallocated file used as a ring buffer. A vote is synced to it before being sent, because
+// a sent vote must never be forgotten.
+//
+// Each block has a checksum, its own number and the node key, and is written to both halves of the file. This
+// distinguishes a torn last write from later corruption. A torn write is discarded, since its vote was never sent.
+// Corruption in one half is repaired from the other. Corruption in both halves makes the replica stop voting. The
+// format and its rationale are in storage/FORMAT.md.
+//
+// Not thread-safe. append() blocks until the data is durable.
 #pragma once
 
 #include <cstdint>
@@ -18,18 +22,18 @@
 
 namespace kimberlite::storage {
 
-/// Size of a new journal file: room for two thousand votes with their certificates, twice.
+/// Size of a new journal file, enough for two copies of about 2,000 votes with their certificates.
 inline constexpr std::uint64_t kJournalBytes = 16ULL * 1024 * 1024;
 /// Largest payload of one record (a vote and a certificate of 85 signatures fit).
 inline constexpr std::size_t kJournalPayloadMax = 16 * 1024;
 
-/// A record: sequence ascending by one, payload opaque.
+/// A journal record with an opaque payload. Sequence numbers are consecutive.
 struct JournalEntry {
   std::uint64_t sequence{};
   std::string payload;
 };
 
-/// The file as the journal sees it. Tests put their own in its place, in which every call can fail or tear.
+/// The file operations that the journal needs. Tests substitute an implementation that can fail or tear any call.
 class JournalFile {
  public:
   virtual ~JournalFile() = default;
@@ -39,26 +43,26 @@ class JournalFile {
   [[nodiscard]] virtual std::uint64_t size() const = 0;
 };
 
-/// Creates a file, or opens one, locked against other processes. A new file is filled with zeros and synced under
-/// another name, then renamed. Errors: STORE_IO (also if the file to create exists, or the one to open does not),
-/// STORE_LOCKED.
+/// Create or open a journal file and lock it against other processes. A new file is filled with zeros, synced under a
+/// temporary name, and then renamed.
+/// Errors: STORE_LOCKED; STORE_IO, also if the file to create exists or the file to open does not.
 Result<std::unique_ptr<JournalFile>> create_journal_file(const std::filesystem::path& path, std::uint64_t bytes);
 Result<std::unique_ptr<JournalFile>> open_journal_file(const std::filesystem::path& path);
 
 class VoteJournal {
  public:
-  /// Reads everything back, cuts a torn tail, and heals what is damaged in one half. A file of zeros becomes a new
-  /// journal. Errors: JOURNAL_CORRUPT (rot), JOURNAL_OTHER_KEY, STORE_IO.
+  /// Reads all records, discards a torn tail, and repairs damage that affects only one half. A file of zeros becomes a
+  /// new journal. Errors: JOURNAL_CORRUPT, JOURNAL_OTHER_KEY, STORE_IO.
   static Result<std::unique_ptr<VoteJournal>> open(std::unique_ptr<JournalFile> file, const PublicKey& identity);
 
-  /// Every readable record, oldest first; sequences without a gap.
+  /// The records that open() read back, oldest first, with consecutive sequence numbers.
   [[nodiscard]] const std::vector<JournalEntry>& recovered() const { return recovered_; }
   /// True if open() found a file of zeros. If the store's journal_created() is true as well, the votes are lost.
   [[nodiscard]] bool is_new() const { return is_new_; }
   /// The sequence that the next record must have (1 in a new journal).
   [[nodiscard]] std::uint64_t next_sequence() const { return next_sequence_; }
-  /// Writes the records and syncs (once for every 16 blocks of 4,008 bytes). REQUIRES: sequences follow.
-  /// STORE_IO: the process must stop; further calls fail too.
+  /// Writes the records and syncs, once per group of at most 16 blocks of 4,008 payload bytes. REQUIRES: the sequence
+  /// numbers continue from next_sequence(). After a STORE_IO error the process must stop, and all later calls fail.
   Result<void> append(std::span<const JournalEntry> entries);
   [[nodiscard]] std::uint64_t synced_writes() const { return synced_writes_; }
 

@@ -1,5 +1,5 @@
-// Turns final blocks into one RocksDB batch, checking on the way that each follows from the one before.
-// One owner.
+// Converts final blocks into one RocksDB write batch, checking that each block extends the previous one. Not
+// thread-safe.
 #pragma once
 
 #include <map>
@@ -14,24 +14,26 @@ class BlockBatch final : public LogBatch {
  public:
   BlockBatch(const Database& database, const Digest& chain_id, TipRecord record);
 
-  /// Adds the next block: leaves, tiles, indices; remembers its state. Stops the process unless it follows.
+  /// Adds the next block's leaves, tile hashes and index entries, and collects its state changes. Aborts the process if
+  /// the block does not extend the tip.
   void add(const FinalBlock& block);
-  /// Adds states, tip and finalization. REQUIRES: at least one block, the last with its map. Call once.
+  /// Adds the collected state changes, the tip and the finalization. Call once. REQUIRES: at least one block was added,
+  /// and the last block's state is sealed.
   void finish(std::string_view finalization);
-  /// Adds a page of the map: only what changed, to be joined with what is stored, unless that is all of it.
+  /// Adds a map page. Writes only the changed slots as a merge operand, or the whole page if all its slots changed.
   void put_page(const MapPageId& id, const ChangedPage& changed);
-  /// The pages that the blocks added so far change, each as it became.
+  /// The latest version of each page changed by the blocks added so far.
   [[nodiscard]] const MapPages& pages() const { return pages_; }
 
  private:
   void check_follows(const FinalBlock& block) const;
 
   const Digest chain_id_;
-  const Height first_;  // of the blocks
-  // Of several blocks the last value of a key and the last version of a page are written, once.
+  const Height first_;  // height of the first block in the batch
+  // When several blocks change the same key or page, only the last version is written.
   std::map<std::string_view, std::string_view> values_;
   MapPages pages_;
-  bool map_is_whole_{};  // the newest block's map pages are among pages_
+  bool map_is_whole_{};  // the last added block is sealed, so `pages_` is complete
 };
 
 }  // namespace kimberlite::storage

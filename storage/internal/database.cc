@@ -17,7 +17,7 @@ namespace {
 
 constexpr int kBloomBitsPerKey = 10;
 constexpr std::size_t kTableBlockBytes = 8 * 1024;
-constexpr std::size_t kPageMergesMax = 16;  // replaced slots that a read may have to join with a page
+constexpr std::size_t kPageMergesMax = 16;  // merge operands that a read may have to apply to one page
 constexpr std::size_t kInfoLogBytesMax = 1024 * 1024;
 constexpr std::size_t kInfoLogsMax = 4;
 
@@ -37,22 +37,22 @@ rocksdb::DBOptions database_options(rocksdb::Env& env, bool create) {
   options.info_log_level = rocksdb::InfoLogLevel::WARN_LEVEL;
   options.max_log_file_size = kInfoLogBytesMax;
   options.keep_log_file_num = kInfoLogsMax;
-  // Quiet when idle: nothing may be written between heartbeats.
+  // Disable periodic statistics, so that an idle node writes nothing between heartbeat blocks.
   options.stats_dump_period_sec = 0;
   options.stats_persist_period_sec = 0;
   return options;
 }
 
-// Append-only and random families differ in what pays: text compresses and hashes do not; only random reads need
-// filters.
+// Options depend on the family: only text is worth compressing (hashes are not), and only families with random reads
+// need Bloom filters.
 rocksdb::ColumnFamilyOptions family_options(Family family, const std::shared_ptr<rocksdb::Cache>& cache) {
   rocksdb::BlockBasedTableOptions table;
   table.block_cache = cache;
   table.block_size = kTableBlockBytes;
   table.cache_index_and_filter_blocks = true;
   table.pin_l0_filter_and_index_blocks_in_cache = true;
-  // Filters in pieces, which needs the index in two levels: in one piece, that of a table of a million keys is larger
-  // than a shard of the cache, which then never keeps it, and each lookup reads and checks it again.
+  // Use partitioned filters, which require the two-level index. A single filter for a table of a million keys is larger
+  // than a cache shard, so it would never be cached and every lookup would read and checksum it again.
   table.index_type = rocksdb::BlockBasedTableOptions::kTwoLevelIndexSearch;
   table.partition_filters = true;
   table.checksum = rocksdb::ChecksumType::kXXH3;
@@ -66,7 +66,7 @@ rocksdb::ColumnFamilyOptions family_options(Family family, const std::shared_ptr
   options.level_compaction_dynamic_level_bytes = true;
   if (!read_in_order) {
     options.memtable_whole_key_filtering = true;
-    options.memtable_prefix_bloom_size_ratio = 0.02;  // of its bytes: about ten bits for each of its keys
+    options.memtable_prefix_bloom_size_ratio = 0.02;  // fraction of the memtable size; about ten bits per key
   }
   const bool text = family == Family::kLeaves || family == Family::kState || family == Family::kBodies;
   options.compression = text ? rocksdb::kLZ4Compression : rocksdb::kNoCompression;
@@ -91,7 +91,7 @@ bool is_lock_failure(const rocksdb::Status& status) {
          (text.find("While lock file") != std::string::npos || text.find("lock hold by") != std::string::npos);
 }
 
-// What says that the database cannot be opened.
+// Converts a failure to open or lock the database, reporting a held lock as STORE_LOCKED.
 std::unexpected<Error> opening_error(const rocksdb::Status& status, const std::filesystem::path& directory) {
   if (!is_lock_failure(status)) return database_error(status, directory.string());
   return fail(Reason::STORE_LOCKED, directory.string(), "the data folder is in use: " + status.ToString());
@@ -104,7 +104,7 @@ std::unexpected<Error> database_error(const rocksdb::Status& status, std::string
   return fail(corrupt ? Reason::STORE_CORRUPT : Reason::STORE_IO, std::string(what), status.ToString());
 }
 
-// Under RocksDB's own lock, since whoever has the database open may be writing the record at the end.
+// Takes RocksDB's own lock, because a process that has the database open may be writing the last record.
 Result<void> Database::mend(const std::filesystem::path& directory, rocksdb::Env& env, LogWrites writes) {
   rocksdb::FileLock* lock = nullptr;
   const rocksdb::Status locked = env.LockFile((directory / "LOCK").string(), &lock);
@@ -154,7 +154,7 @@ Result<std::shared_ptr<Database>> Database::open(const std::filesystem::path& di
 
 Result<std::shared_ptr<Database>> Database::open_read_only(const std::filesystem::path& directory, rocksdb::Env& env) {
   rocksdb::DBOptions options = database_options(env, false);
-  options.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;  // mend() has not cut off a torn end
+  options.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;  // a torn tail has not been truncated
   return open_with(directory, options, true);
 }
 
@@ -229,7 +229,7 @@ Result<std::optional<std::string>> Database::get(const rocksdb::ReadOptions& opt
   return std::optional<std::string>(std::move(value));
 }
 
-// Opening wrote what the log held into tables, so none is in memory.
+// Checking the tables is enough: opening flushes the write-ahead log, so the memtables hold no range deletions.
 bool Database::may_hold_range_deletions(rocksdb::ColumnFamilyHandle* handle) const {
   rocksdb::TablePropertiesCollection tables;
   if (!rocks_->GetPropertiesOfAllTables(handle, &tables).ok()) return true;
@@ -238,8 +238,9 @@ bool Database::may_hold_range_deletions(rocksdb::ColumnFamilyHandle* handle) con
 
 Result<void> Database::scan(const rocksdb::ReadOptions& options, Family family_of_keys, std::string_view first_key,
                             const Visit& visit) const {
-  // An iterator that heeds range deletions takes a damaged block for the end of its table, and goes on with the next
-  // one or ends, with status OK (RocksDB before 8.7). Where there are such deletions, a lookup of each key heeds them.
+  // In RocksDB before 8.7, an iterator that honours range deletions treats a damaged block as the end of its table and
+  // still reports OK. So ignore range deletions here, and if the family may have any, confirm each key with a point
+  // lookup.
   rocksdb::ReadOptions reporting = options;
   reporting.ignore_range_deletions = true;
   const bool look_up = range_deletions_[static_cast<std::size_t>(family_of_keys)];

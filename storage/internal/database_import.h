@@ -1,5 +1,5 @@
-// The making of a store on an environment of the caller's (storage/store_import.h). Private to storage/ and to tests.
-// One owner.
+// Opens a store import (storage/store_import.h) on a custom RocksDB environment. Private to storage/ and tests. Not
+// thread-safe.
 #pragma once
 
 #include <rocksdb/env.h>
@@ -10,8 +10,8 @@
 
 namespace kimberlite::storage {
 
-/// StoreImport::open on a RocksDB environment of the caller's, so that tests can make a disk fail or forget. `env`
-/// outlives the import.
+/// Like StoreImport::open, but on the given environment, so that tests can inject disk failures and lost writes. `env`
+/// must outlive the import.
 Result<std::unique_ptr<StoreImport>> open_import(const StoreOptions& options, rocksdb::Env& env);
 
 }  // namespace kimberlite::storage

@@ -1,4 +1,5 @@
-// The store over one Database. The writer's calls come from one thread; snapshot() and statistics() from any.
+// The implementation of Store on a Database. Writes must come from one thread; snapshot() and statistics() may be
+// called from any thread.
 #pragma once
 
 #include <rocksdb/write_batch.h>
@@ -22,13 +23,13 @@
 
 namespace kimberlite::storage {
 
-/// Store::open on a RocksDB environment of the caller's, so that tests can make a disk fail or forget. `env` outlives
-/// the store.
+/// Like Store::open, but on the given environment, so that tests can inject disk failures and lost writes. `env` must
+/// outlive the store.
 Result<std::unique_ptr<Store>> open_store(const StoreOptions& options, rocksdb::Env& env);
 
 class DatabaseStore final : public Store {
  public:
-  /// REQUIRES: `record` is what the database holds and was checked. `mark`: of the same folder.
+  /// REQUIRES: `record` is the database's validated tip, and `mark` belongs to the same directory.
   DatabaseStore(std::filesystem::path directory, const Digest& chain_id, std::shared_ptr<const Database> database,
                 TipRecord record, HeightMark mark);
 
@@ -52,10 +53,10 @@ class DatabaseStore final : public Store {
   [[nodiscard]] StoreStatistics statistics() const override;
 
  private:
-  // Reads that cannot report damage stop the process.
+  // These reads cannot return an error, so they abort the process on damage.
   [[nodiscard]] std::string read(Family family, std::string_view key) const;
   void scan(Family family, std::string_view first_key, const Database::Visit& visit) const;
-  /// Calls `each` with key and value of everything that keep_certificates wrote.
+  /// Calls `each` with the key and value of every certificate written by keep_certificates().
   void for_each_kept(const std::function<void(const std::string& key, std::string value)>& each) const;
   Result<void> write(rocksdb::WriteBatch& batch, bool sync);
   Result<void> set_mark(const std::string& key);
@@ -67,10 +68,11 @@ class DatabaseStore final : public Store {
   TipRecord record_;
   HeightMark mark_;
   const std::optional<Height> had_reached_;
-  std::set<std::string> body_keys_;  // in order of heights; so that a commit need not look for what it drops
-  std::set<std::string> kept_keys_;  // likewise
+  // keys of stored bodies in height order, so that commit() can delete them without a scan
+  std::set<std::string> body_keys_;
+  std::set<std::string> kept_keys_;  // keys of kept certificates, for the same purpose
   std::atomic<std::uint64_t> synced_writes_{0};
-  mutable std::mutex snapshot_mutex_;  // guards snapshot_ alone
+  mutable std::mutex snapshot_mutex_;  // guards only `snapshot_`
   std::shared_ptr<const Snapshot> snapshot_;
 };
 

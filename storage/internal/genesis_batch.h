@@ -1,5 +1,5 @@
-// What a new store begins with: format, network, the genesis state with its map, and a tip at height 0. Pure but for
-// the write.
+// Writes the initial content of a new store: format version, chain id, the genesis state with its Merkle map, and a tip
+// at height 0.
 #pragma once
 
 #include <memory>
@@ -10,10 +10,10 @@
 
 namespace kimberlite::storage {
 
-/// The genesis state, sealed, on top of nothing.
+/// Returns the genesis state as a sealed overlay on an empty state.
 std::shared_ptr<const StateOverlay> genesis_overlay(const StateChanges& genesis_state);
 
-/// Writes the beginning in one synced batch. STORE_IO.
+/// Writes the initial content in one synced batch. Fails with STORE_IO.
 Result<void> write_genesis(const Database& database, const StoreOptions& options);
 
 }  // namespace kimberlite::storage

@@ -15,7 +15,7 @@ constexpr std::string_view kFileName = "reached";
 constexpr std::size_t kMarkPartBytes = 8;
 constexpr std::size_t kMarkBytes = 2 * kMarkPartBytes;
 
-// The height and the first half of a checksum: zeros, or what rotted, say nothing.
+// Encodes the height followed by the first 8 bytes of its SHA-256, so that a zeroed or damaged file is ignored.
 std::string encode_mark(Height height) {
   const std::string number = encode_number(height.value);
   return number + std::string(sha256(number).view().substr(0, kMarkPartBytes));

@@ -1,6 +1,7 @@
-// How high a store has been, in a small file of its own beside RocksDB's. RocksDB opens without its newest log as if
-// nothing had been in it. This file tells. It is written after each commit and never synced. After a power cut it may
-// be old, which hides a loss; it never names a height that was not on disk. One owner.
+// A high-water mark of the store's height, kept in a small file next to RocksDB's files. RocksDB opens without an error
+// when its newest write-ahead log is lost, and this mark detects the resulting loss of blocks. The mark is written
+// after each commit and never synced. After a power cut it may be too low, which hides a loss, but it is never higher
+// than a height that was durable. Not thread-safe.
 #pragma once
 
 #include <rocksdb/env.h>
@@ -15,12 +16,13 @@ namespace kimberlite::storage {
 
 class HeightMark {
  public:
-  /// Opens the mark of the store in `directory`, or makes it. STORE_IO.
+  /// Opens or creates the mark of the store in `directory`. Fails with STORE_IO.
   static Result<HeightMark> open(const std::filesystem::path& directory, rocksdb::Env& env);
 
-  /// The greatest height so far; 0 if the mark is new or could not be read.
+  /// The greatest height recorded; 0 if the mark is new or damaged.
   [[nodiscard]] Height reached() const { return reached_; }
-  /// Notes the height of the store, which is on disk, if none was greater. STORE_IO.
+  /// Raises the mark to `height`, which must be durable. Does nothing if the mark is already as high. Fails with
+  /// STORE_IO.
   Result<void> note(Height height);
 
  private:

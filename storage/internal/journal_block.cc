@@ -15,7 +15,7 @@ void append_integer(std::string& out, std::uint64_t number, unsigned bytes) {
     out.push_back(static_cast<char>(number >> (shift - 8) & 0xff));
 }
 
-// Takes fields from the front of a block.
+// Reads consecutive fields from the front of a block.
 class Fields {
  public:
   explicit Fields(std::string_view bytes) : bytes_(bytes) {}
@@ -35,14 +35,14 @@ class Fields {
   std::string_view bytes_;
 };
 
-// Pads to a whole block and closes it with the checksum.
+// Pads `block` to the block size, ending with its checksum.
 std::string close_block(std::string block) {
   block.resize(kJournalBlockBytes - kJournalChecksumBytes, '\0');
   block.append(sha256(block).view().substr(0, kJournalChecksumBytes));
   return block;
 }
 
-// The block without its checksum; nullopt if that is not right.
+// Returns the block without its checksum, or nullopt if the size or the checksum is wrong.
 std::optional<std::string_view> open_block(std::string_view bytes) {
   if (bytes.size() != kJournalBlockBytes) return std::nullopt;
   const std::string_view body = bytes.substr(0, kJournalBlockBytes - kJournalChecksumBytes);

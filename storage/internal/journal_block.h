@@ -1,6 +1,6 @@
-// Blocks of the vote journal in bytes (storage/FORMAT.md, "The vote journal"). Every block names its own number, so
-// that a block in the wrong place, of an earlier lap or of another key is never taken for the one expected. Pure
-// functions; thread-safe.
+// Encoding of the vote journal's blocks (storage/FORMAT.md, "The vote journal"). Each block contains its own number and
+// the node key, so a block that is misplaced, left from an earlier pass over the ring, or written for another key is
+// never mistaken for the expected one. Pure and thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -13,44 +13,44 @@
 
 namespace kimberlite::storage {
 
-/// Blocks are written whole: what was synced never shares a sector with what is written later.
+/// Blocks are written whole, so synced data never shares a sector with a later write.
 inline constexpr std::size_t kJournalBlockBytes = 4096;
 inline constexpr std::size_t kJournalBlockFields = 80;
 inline constexpr std::size_t kJournalChecksumBytes = 8;
 inline constexpr std::size_t kJournalBlockPayload = kJournalBlockBytes - kJournalBlockFields - kJournalChecksumBytes;
-/// Most blocks that one sync covers, so most that a power cut can tear.
+/// Maximum number of blocks covered by one sync, and therefore the most that a power cut can tear.
 inline constexpr std::uint64_t kJournalGroupBlocksMax = 16;
-/// Fewest blocks a half may have beside its header.
+/// Minimum number of blocks in each half of the file, excluding the header.
 inline constexpr std::uint64_t kJournalHalfBlocksMin = 2 * kJournalGroupBlocksMax;
 
-/// One block of a record.
+/// One block, which holds a journal record or a part of one.
 struct JournalBlock {
-  std::uint64_t number{};       ///< from 1, ascending by one; stands at position (number - 1) mod blocks of a half
-  std::uint64_t group_first{};  ///< numbers of the first and last block that were synced together
+  std::uint64_t number{};       ///< starts at 1; stored at position (number - 1) mod (blocks per half)
+  std::uint64_t group_first{};  ///< numbers of the first and last block covered by the same sync
   std::uint64_t group_last{};
-  std::uint64_t sequence{};  ///< of the record
-  std::uint16_t part{};      ///< this block is part `part` of `parts` of the record
+  std::uint64_t sequence{};  ///< sequence number of the record
+  std::uint16_t part{};      ///< index of this block among the record's `parts` blocks
   std::uint16_t parts{};
   std::string payload;  ///< at most kJournalBlockPayload bytes
 };
 
 std::string encode_journal_block(const JournalBlock& block, const PublicKey& identity);
 
-/// A block as it was read.
+/// A decoded block, with the node key that it was written for.
 struct ReadBlock {
   JournalBlock block;
   PublicKey identity;
 };
-/// nullopt if checksum or shape are not right.
+/// Returns nullopt if the checksum or the structure is invalid.
 std::optional<ReadBlock> decode_journal_block(std::string_view bytes);
 
-/// The first block of each half: format, size of the file, identity.
+/// Encodes the first block of each half: format version, file size and node key.
 std::string encode_journal_header(std::uint64_t file_bytes, const PublicKey& identity);
 struct JournalHeader {
   std::uint64_t file_bytes{};
   PublicKey identity;
 };
-/// nullopt if checksum, magic or format are not right.
+/// Returns nullopt if the checksum, the magic bytes or the format version is wrong.
 std::optional<JournalHeader> decode_journal_header(std::string_view bytes);
 
 }  // namespace kimberlite::storage

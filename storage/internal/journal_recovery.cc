@@ -16,12 +16,12 @@ std::unexpected<Error> corrupt(std::string message) {
   return fail(Reason::JOURNAL_CORRUPT, "vote journal", std::move(message));
 }
 
-// Equal to itself moved by one byte, and the first is zero. REQUIRES: not empty.
+// All bytes are zero if the first one is and each equals its predecessor. REQUIRES: `bytes` is not empty.
 bool is_zero(std::string_view bytes) {
   return bytes.front() == '\0' && bytes.substr(1) == bytes.substr(0, bytes.size() - 1);
 }
 
-// A sound block and where in the file it was read.
+// A block with a valid checksum, and its raw bytes in the file.
 struct Found {
   JournalBlock block;
   std::string_view bytes;
@@ -62,8 +62,8 @@ class Recovery {
     return found != newest_.end() && found->second.block.number == number;
   }
 
-  // False for a new journal: no block was ever acknowledged. A torn header is told from a rotten one by the zeros
-  // behind it.
+  // Returns false for a new journal. If neither header is valid, the journal is new when the rest of the file is zero
+  // (a torn header write), and corrupt otherwise.
   Result<bool> read_header() {
     std::optional<JournalHeader> header;
     const std::string expected = encode_journal_header(file_.size(), identity_);
@@ -91,7 +91,7 @@ class Recovery {
     return true;
   }
 
-  // The newest sound block of each position, from whichever half has it.
+  // Finds the newest valid block for each ring position, from either half.
   Result<void> read_blocks() {
     for (std::size_t half = 0; half < kHalves; ++half) {
       for (std::uint64_t position = 0; position < blocks_; ++position) {
@@ -113,7 +113,7 @@ class Recovery {
     return {};
   }
 
-  // The last group counts only if all of it is there: otherwise its sync never returned.
+  // Drops the newest group if any of its blocks is missing, because its sync then never completed.
   void cut_torn_group() {
     const auto newest =
         std::ranges::max_element(newest_, {}, [](const auto& item) { return item.second.block.number; });
@@ -125,8 +125,9 @@ class Recovery {
     std::erase_if(newest_, [this](const auto& item) { return item.second.block.number > last_; });
   }
 
-  // A write that went astray damaged the copy that it hit, which heals like any other damage. But no power cut leaves a
-  // sound block in a wrong place, so nothing may be taken for torn that is missing where it hit, or where it belongs.
+  // A misdirected write damages the copy that it hits, which is repaired like any other damage. But a power cut never
+  // leaves a valid block in the wrong position. So if that block, or the one it overwrote, has no good copy, the
+  // journal is corrupt rather than torn.
   Result<void> check_strays() const {
     for (const auto& [place, number] : strays_) {
       const auto& [half, position] = place;
@@ -137,9 +138,11 @@ class Recovery {
     return {};
   }
 
-  // Every acknowledged block of the last lap must be readable, but for those that a torn group may have overwritten.
+  // Checks that every acknowledged block of the last pass over the ring is readable, except those that a torn group may
+  // have overwritten.
   Result<void> check_complete() {
-    const std::uint64_t may_be_torn = last_ + kJournalGroupBlocksMax;  // the highest number a torn group can have had
+    // highest block number that a torn group can have
+    const std::uint64_t may_be_torn = last_ + kJournalGroupBlocksMax;
     const std::uint64_t first = may_be_torn > blocks_ ? may_be_torn - blocks_ + 1 : 1;
     for (std::uint64_t number = first; number <= last_; ++number)
       if (!holds(number)) return corrupt("block " + std::to_string(number) + " is damaged, later ones are not");
@@ -148,7 +151,7 @@ class Recovery {
         if (!is_zero(stored(half, position_of(number))) && !strays_.contains({half, position_of(number)}))
           return corrupt("block " + std::to_string(number) + " was never written, but is not zero");
     }
-    // Older blocks, under the write head, count as far back as they follow one another.
+    // Also keep older blocks, which a torn group might have overwritten, as far back as they are consecutive.
     first_ = first;
     while (first_ > 1 && last_ - first_ + 1 < blocks_ && holds(first_ - 1)) --first_;
     return {};
@@ -159,7 +162,7 @@ class Recovery {
     unsigned parts_read = 0;
     for (std::uint64_t number = first_; number <= last_; ++number) {
       const JournalBlock& block = newest_.at(position_of(number)).block;
-      if (!open && block.part > 0 && result_.entries.empty()) continue;  // its beginning was overwritten
+      if (!open && block.part > 0 && result_.entries.empty()) continue;  // the record's first part was overwritten
       if (!open) {
         open = JournalEntry{block.sequence, {}};
         parts_read = 0;
@@ -179,8 +182,8 @@ class Recovery {
     return {};
   }
 
-  // Both halves shall hold what counts, and nothing shall remain of a torn group. The newest group is written in any
-  // case: where its sync failed, the system may have it in memory, take it for written, and never write it.
+  // Plans the writes that put every kept block in both halves and erase a torn group. The newest group is always
+  // rewritten: after a failed sync the kernel may mark its pages clean and never write them.
   void heal() {
     const std::string zeros(kJournalBlockBytes, '\0');
     for (std::uint64_t position = 0; position < blocks_; ++position) {
@@ -198,9 +201,10 @@ class Recovery {
   const PublicKey identity_;
   const std::uint64_t half_bytes_;
   std::uint64_t blocks_{};
-  std::map<std::uint64_t, Found> newest_;                                  // by position
-  std::map<std::pair<std::size_t, std::uint64_t>, std::uint64_t> strays_;  // numbers of sound blocks in wrong places
-  std::uint64_t first_{1};  // numbers of the oldest and newest block that count
+  std::map<std::uint64_t, Found> newest_;  // by ring position
+  // (half, position) -> number of the valid block that was wrongly written there.
+  std::map<std::pair<std::size_t, std::uint64_t>, std::uint64_t> strays_;
+  std::uint64_t first_{1};  // numbers of the oldest and newest recovered block
   std::uint64_t last_{};
   JournalRecovery result_;
 };

@@ -1,5 +1,5 @@
-// What the two halves of a journal file say together: the records that were acknowledged, and the blocks to write so
-// that both halves say it. Pure: reads bytes, writes nothing. Thread-safe.
+// Recovers the acknowledged records from the two halves of a journal file, and computes the writes that make both
+// halves identical again. Does no I/O. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -16,17 +16,17 @@ namespace kimberlite::storage {
 /// The result of reading a journal back.
 struct JournalRecovery {
   struct Repair {
-    std::uint64_t offset{};  ///< in the file
+    std::uint64_t offset{};  ///< byte offset in the file
     std::string block;
   };
   bool is_new{};
   std::vector<JournalEntry> entries;
   std::uint64_t next_sequence{1};
   std::uint64_t next_block{1};
-  std::vector<Repair> repairs;  ///< copies to restore, and blocks of a torn group to erase
+  std::vector<Repair> repairs;  ///< writes that restore damaged copies and erase a torn group
 };
 
-/// Reads the whole file's bytes. Errors: JOURNAL_CORRUPT, JOURNAL_OTHER_KEY.
+/// Recovers a journal from the content of its whole file. Errors: JOURNAL_CORRUPT, JOURNAL_OTHER_KEY.
 Result<JournalRecovery> recover_journal(std::string_view file, const PublicKey& identity);
 
 }  // namespace kimberlite::storage

@@ -1,5 +1,5 @@
-// A RocksDB batch that appends to the log: leaves, hashes and the indices over both. One owner; nothing is written
-// before the caller writes the batch.
+// A RocksDB write batch that appends to the log: leaves, tile hashes and the envelope and block indices. Nothing is
+// stored until the caller writes the batch. Not thread-safe.
 #pragma once
 
 #include <rocksdb/write_batch.h>
@@ -14,21 +14,20 @@ namespace kimberlite::storage {
 
 class LogBatch {
  public:
-  /// `record`: where the log stands.
+  /// `record` is the current end of the log.
   LogBatch(const Database& database, TipRecord record);
 
-  /// Puts a key of a family, or removes it.
   void put(Family family, std::string_view key, std::string_view value);
   void remove(Family family, std::string_view key);
-  /// Lays the bytes over what stands there, as the family's merge does.
+  /// Adds a merge operand, which the family's merge operator applies to the stored value.
   void merge(Family family, std::string_view key, std::string_view value);
 
-  /// The leaf of an accepted envelope of the block that comes after the tip.
+  /// Appends and indexes the leaf of an accepted envelope of the block after the tip.
   void append_envelope(std::string_view leaf, const Digest& id);
-  /// The leaf of that block's record, which becomes the tip. REQUIRES: `header` is what the leaf says.
+  /// Appends the record leaf of the next block and makes that block the tip. REQUIRES: `header` is the decoded leaf.
   void append_record(std::string_view leaf, const BlockHeader& header);
 
-  /// Where the log stands after what was appended so far.
+  /// The end of the log, including everything appended so far.
   [[nodiscard]] const TipRecord& record() const { return record_; }
   [[nodiscard]] rocksdb::WriteBatch& batch() { return batch_; }
 

@@ -16,9 +16,8 @@
 namespace kimberlite::storage {
 namespace {
 
-// RocksDB's format: blocks of 32 KiB, each with pieces one after the other. A piece has a checksum (4 bytes), the
-// length of its payload (2), its kind (1) and the payload. Of a record that goes over the end of a block each has a
-// part.
+// RocksDB's log format: 32 KiB blocks, each a sequence of fragments. A fragment has a checksum (4 bytes), a payload
+// length (2), a kind (1) and the payload. A record that crosses a block boundary has one fragment in each block.
 constexpr std::size_t kBlockBytes = 32 * 1024;
 constexpr std::size_t kPieceHeaderBytes = 7;
 constexpr std::size_t kKindAt = 6;
@@ -36,14 +35,14 @@ struct Piece {
   [[nodiscard]] bool leaves_record_open() const { return kind == kFirstPart || kind == kMiddlePart; }
 };
 
-// CRC-32C of kind and payload, turned and shifted so that a checksum of data with checksums in it stays a good one.
+// RocksDB's masked CRC-32C. The rotation and offset keep the checksum strong for data that itself contains checksums.
 std::uint32_t checksum(std::string_view bytes) {
   boost::crc_optimal<32, 0x1EDC6F41, 0xFFFFFFFF, 0xFFFFFFFF, true, true> crc;
   crc.process_bytes(bytes.data(), bytes.size());
   return ((crc.checksum() >> 15U) | (crc.checksum() << 17U)) + 0xA282EAD8U;
 }
 
-// The piece that stands whole at the beginning of these bytes.
+// Returns the fragment at the start of `block`, or nullopt if it is incomplete or invalid.
 std::optional<Piece> piece_at(std::string_view block) {
   if (block.size() < kPieceHeaderBytes) return std::nullopt;
   const auto byte = [block](std::size_t at) { return static_cast<std::uint8_t>(block[at]); };
@@ -57,7 +56,7 @@ std::optional<Piece> piece_at(std::string_view block) {
 
 bool a_record_begins_in(std::string_view block) {
   for (; block.size() >= kPieceHeaderBytes; block.remove_prefix(1)) {
-    // Of the bytes between pieces few are such a kind, and each that is costs a checksum.
+    // Test the kind first, which rules out most offsets without computing a checksum.
     const auto kind = static_cast<std::uint8_t>(block[kKindAt]);
     if ((kind == kWholeRecord || kind == kFirstPart) && piece_at(block)) return true;
   }
@@ -65,9 +64,9 @@ bool a_record_begins_in(std::string_view block) {
 }
 
 struct LogEnd {
-  std::uint64_t size{};   // of the file
-  std::uint64_t whole{};  // of its whole records, up to the first damage
-  bool goes_on{};         // a record begins after the damage
+  std::uint64_t size{};   // file size in bytes
+  std::uint64_t whole{};  // length of the complete records before the first damage
+  bool goes_on{};         // a valid record begins after the damage
 };
 
 Result<LogEnd> find_end(const std::string& path, rocksdb::Env& env) {
@@ -99,7 +98,7 @@ Result<LogEnd> find_end(const std::string& path, rocksdb::Env& env) {
   return end;
 }
 
-// Newest first.
+// Returns the names of the write-ahead log files, newest first.
 Result<std::vector<std::string>> logs_in(const std::filesystem::path& directory, rocksdb::Env& env) {
   std::vector<std::string> names;
   const rocksdb::Status listed = env.GetChildren(directory.string(), &names);
@@ -109,7 +108,7 @@ Result<std::vector<std::string>> logs_in(const std::filesystem::path& directory,
   return names;
 }
 
-// Whether the file holds a whole record after all.
+// Truncates one file after its last complete record. Returns whether it holds at least one such record.
 Result<bool> mend(const std::string& path, rocksdb::Env& env, LogWrites writes) {
   TRY_ASSIGN(const LogEnd end, find_end(path, env));
   if (end.goes_on && writes == LogWrites::kSynced) {
@@ -137,7 +136,7 @@ Result<void> cut_torn_ends(const std::filesystem::path& directory, rocksdb::Env&
   TRY_ASSIGN(const auto logs, logs_in(directory, env));
   for (const std::string& name : logs) {
     TRY_ASSIGN(const auto mended, mend((directory / name).string(), env, writes));
-    if (mended) break;  // a log without a record was new: the newest record is in the one before
+    if (mended) break;  // if this log was empty, the newest record is in the previous one
   }
   return {};
 }

@@ -1,6 +1,6 @@
-// The ends of RocksDB's write-ahead log and manifest after a power cut. A file system may leave the last record with
-// its full length and zeros in place of what was never written. RocksDB takes that for rot and opens nothing.
-// Thread-safe: a pure function over files.
+// Truncates torn records at the end of RocksDB's write-ahead log and manifest. After a power cut, a file system may
+// leave the last record at its full length with zeros in place of the unwritten bytes. RocksDB treats that as
+// corruption and refuses to open. Thread-safe: keeps no state.
 #pragma once
 
 #include <rocksdb/env.h>
@@ -11,14 +11,17 @@
 
 namespace kimberlite::storage {
 
-/// Whether each record of the log was synced before the next one was written. An import syncs its first and last alone.
+/// Whether each write-ahead log record was synced before the next was written. An import syncs only its first and last
+/// writes.
 enum class LogWrites { kSynced, kUnsynced };
 
-/// Cuts off what follows the last whole record of the newest log and of the manifest, if no further record begins after
-/// it. Otherwise the damage lies further in, where everything was synced: STORE_CORRUPT. Also STORE_IO. In a log of
-/// unsynced writes any record may be torn, so all is cut from the first damage on. A synced record
-/// that rotted is cut as well. What is then missing is noticed: blocks by the height mark, logs and tables by RocksDB.
-/// REQUIRES: nobody has the database open.
+/// Truncates the newest write-ahead log and the manifest after their last complete record. If a valid record follows
+/// the damage, the damage is in synced data and the call fails with STORE_CORRUPT. With LogWrites::kUnsynced any log
+/// record may be torn, so the log is truncated at the first damage. May also fail with STORE_IO.
+///
+/// A last record that was synced and later corrupted is truncated too. The loss is still detected: by the height mark
+/// for blocks, and by RocksDB for log and table files.
+/// REQUIRES: the database is not open.
 Result<void> cut_torn_ends(const std::filesystem::path& directory, rocksdb::Env& env, LogWrites writes);
 
 }  // namespace kimberlite::storage

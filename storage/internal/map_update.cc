@@ -13,7 +13,7 @@ class Updater {
  public:
   explicit Updater(const StateSource* source) : source_(source) {}
 
-  // Sets `leaves`, all below `id`, in the page that stood there so far. Returns the page's new hash.
+  // Sets `leaves`, which are all below `id`, in `page`, the previous version of that page. Returns the page's new hash.
   Digest update(const MapPageId& id, MapPage page, std::span<const MapLeaf> leaves) {
     std::uint16_t changed = 0;
     while (!leaves.empty()) {
@@ -54,7 +54,7 @@ class Updater {
     }
   }
 
-  // The standing leaf moves down beside the new ones, unless one of them replaces it.
+  // Returns `leaves` with `existing` inserted in path order, unless one of them replaces it.
   static std::vector<MapLeaf> with(const MapLeaf& standing, std::span<const MapLeaf> leaves) {
     std::vector<MapLeaf> all(leaves.begin(), leaves.end());
     const auto at = std::ranges::lower_bound(all, standing.path, {}, &MapLeaf::path);
@@ -62,7 +62,7 @@ class Updater {
     return all;
   }
 
-  const StateSource* source_;  // null: nothing stands yet
+  const StateSource* source_;  // null when building a new subtree
   MapPages pages_;
 };
 

@@ -1,5 +1,5 @@
-// Sets many leaves of the map in one recursive pass: every page on the changed paths is read and hashed once.
-// Pure but for the page reader; not thread-safe.
+// Updates many leaves of the sparse Merkle map in one recursive pass, reading and hashing each page on the changed
+// paths once. Has no side effects other than reading pages. Not thread-safe.
 #pragma once
 
 #include <span>
@@ -9,10 +9,11 @@
 
 namespace kimberlite::storage {
 
-/// Sets `leaves` (ascending by path, distinct) on top of a source's map. REQUIRES: at least one leaf.
+/// Sets `leaves` in the map of `source`, and returns the new root and the changed pages. REQUIRES: `leaves` is not
+/// empty, is sorted by path and has no duplicates.
 MapUpdate update_map(const StateSource& source, std::span<const MapLeaf> leaves);
-/// The pages of a subtree that has exactly these leaves, from the page at `id` down; `root` is that page's hash.
-/// REQUIRES: as above, all below `id`.
+/// Builds the pages of the subtree at `id` that contains exactly `leaves`. The returned `root` is the hash of the page
+/// at `id`. REQUIRES: as for update_map, and all leaves are below `id`.
 MapUpdate build_subtree(const MapPageId& id, std::span<const MapLeaf> leaves);
 
 }  // namespace kimberlite::storage

@@ -1,6 +1,6 @@
-// Decoded pages of the newest committed map, so that the top of the tree is not read and parsed again for every block.
-// A page is remembered with a height since which it has not changed; snapshots older than that read it from the
-// database. Bounded; thread-safe by one lock.
+// A cache of decoded pages of the latest committed map, so that the top of the tree is not read and parsed for every
+// block. Each entry records a height since which the page is unchanged; older snapshots read the page from the database
+// instead. Bounded in size. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -15,19 +15,19 @@
 
 namespace kimberlite::storage {
 
-/// Pages that are remembered at most, of one to three KiB each.
+/// Maximum number of cached pages, of 1 to 3 KiB each.
 inline constexpr std::size_t kCachedPagesMax = 32 * 1024;
 
 class PageCache {
  public:
   explicit PageCache(Height committed) : committed_(committed) {}
 
-  /// The page as the state at `height` has it; nullopt: not remembered, ask the database. (A null page is remembered,
-  /// too.)
+  /// Returns the page as of `height`, or nullopt on a cache miss. A null pointer is a hit and means that the page does
+  /// not exist.
   [[nodiscard]] std::optional<MapPagePtr> find(const MapPageId& id, Height height);
-  /// Remembers what was read from the state at `height`, if that is still the newest.
+  /// Caches a page read from the state at `height`. Does nothing unless that is still the latest committed height.
   void remember(const MapPageId& id, Height height, const MapPagePtr& page);
-  /// The state at `height`, with these changes, is the newest now.
+  /// Makes `height` the latest committed height and caches the pages that changed.
   void advance(Height height, const MapPages& changes);
 
  private:
@@ -35,7 +35,8 @@ class PageCache {
     MapPagePtr page;
     Height unchanged_since;
   };
-  // Never iterated. Two generations instead of an order of use: when the young one is full it becomes the old one.
+  // Two generations approximate LRU: when `young_` is full, it replaces `old_`. Never iterated, so the order is
+  // irrelevant.
   using Pages = std::unordered_map<MapPageId, Remembered, MapPageIdHash>;
 
   void insert(const MapPageId& id, const Remembered& remembered);

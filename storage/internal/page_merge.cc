@@ -9,7 +9,7 @@ namespace kimberlite::storage {
 
 bool PageMerge::Merge(const rocksdb::Slice& /*key*/, const rocksdb::Slice* existing, const rocksdb::Slice& slots,
                       std::string* result, rocksdb::Logger* /*logger*/) const {
-  // A commit merges into pages that exist only; without one the page was lost.
+  // Commits only merge into existing pages, so a missing page has been lost.
   if (existing == nullptr) return false;
   std::optional<std::string> joined = MapPage::replace_slots(view(*existing), view(slots));
   if (!joined) return false;

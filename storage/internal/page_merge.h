@@ -1,5 +1,5 @@
-// How RocksDB joins a stored page of the map with slots that were replaced later: so a commit writes what changed, not
-// whole pages. Thread-safe: no state.
+// The RocksDB merge operator that applies changed slots to a stored map page, so that a commit need not write whole
+// pages. Thread-safe: has no state.
 #pragma once
 
 #include <rocksdb/merge_operator.h>
@@ -10,7 +10,7 @@ namespace kimberlite::storage {
 
 class PageMerge final : public rocksdb::AssociativeMergeOperator {
  public:
-  /// False, which RocksDB reports as corruption, if either is not a page's bytes.
+  /// Returns false, which RocksDB reports as corruption, if either value is not a valid page encoding.
   bool Merge(const rocksdb::Slice& key, const rocksdb::Slice* existing, const rocksdb::Slice& slots,
              std::string* result, rocksdb::Logger* logger) const override;
   [[nodiscard]] const char* Name() const override { return "kimberlite.PageMerge"; }

@@ -1,4 +1,4 @@
-// Folders of the store on a real disk. Thread-safe.
+// Creates the store's directories with restricted permissions. Thread-safe.
 #pragma once
 
 #include <filesystem>
@@ -7,8 +7,8 @@
 
 namespace kimberlite::storage {
 
-/// Makes a folder and its parents if need be, and closes it to the machine's other accounts: they could read past what
-/// the node lets its readers see. The group's rights stay as they are. STORE_IO.
+/// Creates a folder and its parents if needed, and removes all permissions for other users, who could otherwise bypass
+/// the node's access control. Leaves group permissions unchanged. Fails with STORE_IO.
 Result<void> make_private_folder(const std::filesystem::path& folder);
 
 }  // namespace kimberlite::storage

@@ -1,5 +1,5 @@
-// Keys and small values in bytes (storage/FORMAT.md). Integers are big-endian, so that RocksDB's order is the order of
-// numbers. Thread-safe: pure functions.
+// Encoding of the store's keys and small values (storage/FORMAT.md). Integers are big-endian so that RocksDB's key
+// order is numeric order. Pure and thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -21,17 +21,17 @@ inline constexpr std::string_view kFinalizationKey = "finalization";
 inline constexpr std::string_view kCheckpointKey = "checkpoint";
 inline constexpr std::string_view kKeptPrefix = "kept";
 
-/// Eight bytes, most significant first.
+/// Encodes a number as eight big-endian bytes.
 std::string encode_number(std::uint64_t number);
-/// nullopt unless there are exactly eight bytes.
+/// Returns nullopt unless `bytes` has exactly eight bytes.
 std::optional<std::uint64_t> decode_number(std::string_view bytes);
-/// Four bytes, most significant first.
+/// Encodes a format version as four big-endian bytes.
 std::string encode_format(std::uint32_t format);
 std::optional<std::uint32_t> decode_format(std::string_view bytes);
 
 /// Key of the hash at tree level 8 x tile_level.
 std::string tile_key(unsigned tile_level, std::uint64_t index);
-/// Key of a final block by height, and by digest.
+/// Keys of the block index: by height and by block digest.
 std::string height_key(Height height);
 std::string digest_key(const Digest& block);
 /// Key of an undecided body: its height, then its digest.
@@ -42,21 +42,21 @@ struct BodyKey {
 };
 std::optional<BodyKey> decode_body_key(std::string_view bytes);
 
-/// Key under which stands that this node key had a vote journal.
+/// Key of the flag that records that a vote journal was created for this node key.
 std::string journal_key(const PublicKey& node_key);
-/// Key under which stands that this node key must not vote again.
+/// Key of the flag that forbids this node key from voting again.
 std::string retired_key(const PublicKey& node_key);
-/// Key of the link of an epoch that ended; in order of epochs.
+/// Key of the link that proves how an epoch ended. These keys sort by epoch.
 std::string epoch_key(Epoch epoch);
 std::string kept_key(const Digest& certificate);
 
-/// The keys of the values that one commit changed, and of which blocks it was.
+/// The state keys changed by one commit, and the heights of the commit's first and last block.
 struct ChangedRecord {
   Height first;
   Height last;
-  std::vector<std::string_view> keys;  ///< they outlive this
+  std::vector<std::string_view> keys;  ///< the strings must outlive this record
 };
-/// Key under which that stands, until so many blocks later another takes its place.
+/// Key of the ChangedRecord of the commit that ends at `last`. Keys are reused every kChangeHistoryBlocks heights.
 std::string changed_key(Height last);
 std::string encode_changed(const ChangedRecord& changed);
 std::optional<ChangedRecord> decode_changed(std::string_view bytes);
@@ -64,7 +64,7 @@ std::optional<ChangedRecord> decode_changed(std::string_view bytes);
 std::string encode_location(const EnvelopeLocation& location);
 std::optional<EnvelopeLocation> decode_location(std::string_view bytes);
 
-/// The tip with the right edge of the log.
+/// The tip, with the compact range (the right edge of the log's Merkle tree) needed to append.
 struct TipRecord {
   Tip tip;
   CompactRange range;

@@ -10,7 +10,8 @@
 namespace kimberlite::storage {
 namespace {
 
-// Reads that have no way to report damage stop the process: a replica that cannot trust its disk must not go on.
+// Unwraps the result of a read that cannot return an error. Aborts on damage, because a replica that cannot trust its
+// disk must not continue.
 template <typename T>
 T or_stop(Result<T> result) {
   KIMBERLITE_ASSERT(result.has_value(), result.error().to_string());
@@ -89,7 +90,7 @@ std::optional<std::set<std::string>> DatabaseSnapshot::changed_since(Height heig
   for (Height last = record_.tip.height; last > height;) {
     const std::optional<std::string> bytes = or_stop(read(Family::kMeta, changed_key(last)));
     const std::optional<ChangedRecord> changed = bytes ? decode_changed(*bytes) : std::nullopt;
-    // An earlier build noted nothing, and left what stood there before.
+    // The record may be missing, or stale if the key was reused or an older release made the commit.
     if (!changed || changed->last != last) return std::nullopt;
     for (const std::string_view key : changed->keys) {
       if (key <= after || (keys.size() >= limit && (keys.empty() || key > *keys.rbegin()))) continue;

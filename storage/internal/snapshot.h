@@ -1,4 +1,4 @@
-// A consistent view of the store: one RocksDB snapshot and the tip that it holds. Thread-safe: immutable.
+// The implementation of Snapshot: a RocksDB snapshot and the tip stored in it. Thread-safe: immutable.
 #pragma once
 
 #include <rocksdb/snapshot.h>
@@ -20,7 +20,7 @@ namespace kimberlite::storage {
 
 class DatabaseSnapshot final : public Snapshot {
  public:
-  /// Takes the view now. REQUIRES: `tip` is what the database holds and nobody writes meanwhile.
+  /// Takes the snapshot. REQUIRES: `tip` is the database's current tip, and there is no concurrent write.
   DatabaseSnapshot(std::shared_ptr<const Database> database, std::shared_ptr<PageCache> pages, TipRecord tip);
   ~DatabaseSnapshot() override;
 
@@ -43,14 +43,15 @@ class DatabaseSnapshot final : public Snapshot {
   [[nodiscard]] std::optional<std::string> epoch_link(Epoch epoch) const override;
   [[nodiscard]] CompactRange log_range() const override { return record_.range; }
 
-  /// Log index of a final block's record; nullopt for a height that is not final. STORE_CORRUPT, STORE_IO.
+  /// Returns the log index of a final block's record, or nullopt if the height is not final.
+  /// Errors: STORE_CORRUPT, STORE_IO.
   [[nodiscard]] Result<std::optional<LogIndex>> record_index(Height height) const;
-  /// Reads of a map page that report damage. STORE_CORRUPT, STORE_IO.
+  /// Reads that return an error on damage instead of aborting. Errors: STORE_CORRUPT, STORE_IO.
   [[nodiscard]] Result<MapPagePtr> read_page(const MapPageId& id) const;
   [[nodiscard]] Result<std::optional<std::string>> read(Family family, std::string_view key) const;
 
  private:
-  // `count` hashes at tree level 8 x tile_level, one after the other. REQUIRES: within the log.
+  // Returns `count` concatenated hashes at tree level 8 x tile_level. REQUIRES: they are all within the log.
   [[nodiscard]] Result<std::string> hashes(unsigned tile_level, std::uint64_t first, unsigned count) const;
 
   std::shared_ptr<const Database> database_;
