@@ -21,8 +21,8 @@ namespace {
 namespace json = boost::json;
 using google::protobuf::FieldDescriptor;
 
-/// Whether a comma before this text separates two entries: in "710231:12,50:500,25" it is a decimal sign, and sentences
-/// have their own.
+/// Returns true if `text` begins with a new list entry, so that the comma before it is a separator. Other commas are
+/// decimal separators, as in "710231:12,50:500,25", or belong to a sentence.
 bool begins_entry(const FieldDescriptor& list, std::string_view text) {
   const std::size_t colon = text.find(':');
   if (list.message_type() == nullptr || colon == std::string_view::npos) return false;
@@ -45,7 +45,7 @@ std::vector<std::string_view> entries_of(const FieldDescriptor& list, std::strin
   return entries;
 }
 
-/// Gives a single entry that is a code alone the amounts of the event.
+/// Copies the event's totals into each list that has a single entry without amounts.
 void complete_goods(google::protobuf::Message& event) {
   const auto& type = *event.GetDescriptor();
   const auto& reflection = *event.GetReflection();
@@ -70,7 +70,7 @@ std::string cell_text(const Row& row, std::size_t column) {
   constexpr std::size_t kThousand = 3;
   if (column >= row.cells.size()) return {};
   std::string text(text_of_cell(trimmed(row.cells[column])));
-  // "134.525" could be thousands for a column that writes them so.
+  // Write "134.525" as "134.5250", or a column that uses the point as a thousands separator would misread it.
   const std::size_t point = text.find('.');
   if (row.is_exact(column) && point != std::string::npos && text.size() - point - 1 == kThousand) text += '0';
   return text;

@@ -1,4 +1,5 @@
-// Cells as values of an event's fields: lists as people write them, goods by their code alone. Thread-safe: pure.
+// Converts spreadsheet cells to the values of event fields, including lists and goods that are given only by their HS
+// code. Thread-safe: pure.
 #pragma once
 
 #include <google/protobuf/descriptor.h>
@@ -16,19 +17,21 @@ class Event;
 
 namespace kimberlite::registers {
 
-/// What a row says in a column: without white space around it and without the apostrophe that keeps a text from being a
-/// formula. A number that means one thing is written so that no notation gives it another.
+/// Returns the text of a cell, trimmed and without the apostrophe that marks it as text in a spreadsheet. An exact
+/// number with three decimals gets a fourth, so that its point cannot be read as a thousands separator.
 std::string cell_text(const Row& row, std::size_t column);
 
-/// The certificate's number in a cell: "BW-0000101" of "KPC No. bw 0000101". Empty if there is none.
+/// Returns the certificate number in a cell, such as "BW-0000101" for "KPC No. bw 0000101", or an empty string.
 std::string number_in_cell(std::string_view cell);
 
-/// As event_from_json takes it. `field`: null for what stands around an event. Lists have semicolons, commas or line
-/// breaks between their entries: "710231:12,50:500,25; 710221:3:90". One code alone is that of all the goods.
-/// BAD_REQUEST.
+/// Converts a cell to the JSON value that event_from_json expects for `field`. `field` is null for line metadata such
+/// as the actor. List entries are separated by semicolons, commas or line breaks: "710231:12,50:500,25; 710221:3:90". A
+/// single HS code without amounts applies to all the goods. Fails with BAD_REQUEST if an entry has the wrong number of
+/// parts.
 Result<boost::json::value> value_of_cell(const google::protobuf::FieldDescriptor* field, std::string_view cell);
 
-/// The event with the carats and dollars of the whole given to goods that were a code alone.
+/// Returns a copy of the event. If its goods are a single HS code without amounts, that entry gets the event's total
+/// carats and dollars.
 v1::Event with_complete_goods(const v1::Event& event);
 
 }  // namespace kimberlite::registers

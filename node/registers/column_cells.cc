@@ -18,11 +18,11 @@ namespace {
 
 using google::protobuf::FieldDescriptor;
 
-/// As many cells tell what a column is as all of them.
+/// The number of non-empty cells that are sampled to classify a column.
 constexpr std::size_t kSampleMax = 200;
-/// Of the harmonised system: precious stones. Other numbers have six digits, too.
+/// The Harmonised System chapter for precious stones. It distinguishes HS codes from other six-digit numbers.
 constexpr std::string_view kChapter = "71";
-/// Nine of ten: a register has a typing error here and there.
+/// A column clearly matches a field if this many cells out of ten parse. The margin allows for typing errors.
 constexpr std::size_t kMostOfTen = 9;
 
 std::string_view cell_of(const Row& row, std::size_t column) {
@@ -34,7 +34,7 @@ bool is_country(std::string_view text, const Roll& roll) {
   return country && (roll.contains(country->code) || is_known_country(country->code));
 }
 
-/// "BW" of "BW-TRADER-01"; empty if the text is no such code.
+/// Returns "BW" for "BW-TRADER-01", or an empty string if the text is not a trader or office code.
 std::string prefix_of(std::string_view text) {
   const std::string code = capitals(plain_signs(text));
   const bool is_code = code.size() > 3 && code[2] == '-' && is_participant_code(code.substr(0, 2)) &&
@@ -73,7 +73,7 @@ bool reads(const FieldDescriptor& field, const std::string& text, const Roll& ro
   return option.form() != v1::FieldOption::CODE || is_country(text, roll);
 }
 
-/// Whether the cells of such a field have a form of their own.
+/// Returns true if the field's values can be recognized by their format: enum names, certificate numbers and HS codes.
 bool has_own_form(const FieldDescriptor& field) {
   const FieldDescriptor& value = field.message_type() == nullptr ? field : *field.message_type()->field(0);
   const auto form = field_option(value).form();
@@ -106,7 +106,7 @@ bool ColumnCells::tell(const FieldDescriptor& field) const {
   if (sample_.empty()) return false;
   const auto most = [&](std::size_t count) { return 10 * count >= kMostOfTen * sample_.size(); };
   if (shape_of(field) == Shape::kHundredths) {
-    // Carats are no dollars: an amount with its unit is one of them alone.
+    // Only a unit in the cell, such as "ct" or "US$", distinguishes carats from dollars.
     const AmountUnit other = unit_of(field) == AmountUnit::kCarats ? AmountUnit::kDollars : AmountUnit::kCarats;
     return most(static_cast<std::size_t>(std::ranges::count_if(sample_, [&](const std::string& cell) {
       return reads_amount(cell, unit_of(field)) && !reads_amount(cell, other);

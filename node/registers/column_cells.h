@@ -1,4 +1,4 @@
-// Which fields of an event the cells of a column could be. Thread-safe: pure.
+// Tests which event fields the cells of a column could hold. Thread-safe: pure.
 #pragma once
 
 #include <google/protobuf/descriptor.h>
@@ -14,22 +14,23 @@ namespace kimberlite::registers {
 
 class ColumnCells {
  public:
-  /// `column`: from 0. REQUIRES: `rows` and `roll` outlive this object.
+  /// `column` counts from 0. REQUIRES: `rows` and `participants` outlive this object.
   ColumnCells(const std::vector<Row>& rows, std::size_t column, const Roll& roll);
 
-  /// The first cell with something in it; empty if there is none.
+  /// Returns the first cell that is not empty, or an empty string.
   [[nodiscard]] const std::string& example() const { return example_; }
-  /// Whether most cells can be read as this field. True if all are empty.
+  /// Returns true if at least half of the sampled cells parse as this field, or if the column is empty.
   [[nodiscard]] bool may_be(const google::protobuf::FieldDescriptor& field) const;
-  /// Whether the cells say by themselves that they are this field, or one of its kind.
+  /// Returns true if the format of the cells, without the heading, identifies this field or another of the same kind.
   [[nodiscard]] bool tell(const google::protobuf::FieldDescriptor& field) const;
-  /// Whether any cell of all rows says that a certificate was cancelled.
+  /// Returns true if any cell of the column marks a certificate as cancelled.
   [[nodiscard]] bool say_cancelled() const;
-  /// Whether both columns hold the same in each row.
+  /// Returns true if both columns have the same text in every row.
   [[nodiscard]] bool equal(const ColumnCells& other) const;
-  /// The first certificate's number in them; empty if there is none.
+  /// Returns the first certificate number in the sampled cells, or an empty string.
   [[nodiscard]] std::string certificate() const;
-  /// The participants whose codes the cells begin with: "BW" of "BW-TRADER-01". Empty if one of them is no such code.
+  /// Returns the distinct participant codes that the cells begin with, such as "BW" for "BW-TRADER-01". Returns an
+  /// empty list if a sampled cell has another format.
   [[nodiscard]] std::vector<std::string> prefixes() const;
 
  private:

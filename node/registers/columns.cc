@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::string_view kAction = "action";
 
-/// Every key that a line can have.
+/// Returns every JSON key that an import line may have.
 const std::set<std::string>& known_keys() {
   static const std::set<std::string> kKeys = [] {
     std::set<std::string> keys{std::string(kAction), "actor",        "t", "expect", "reason", "seq",

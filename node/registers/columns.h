@@ -1,4 +1,4 @@
-// What the columns of a sheet of events are, by their names as people type them. Thread-safe: pure.
+// Maps the column headings of an event sheet to the JSON keys of events. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -9,21 +9,22 @@
 
 namespace kimberlite::registers {
 
-/// What failed_rows writes beside a line, and an import does not read.
+/// The column in which failed_rows writes the error. An import ignores it.
 inline constexpr std::string_view kProblemKey = "problem";
 
 struct Columns {
-  std::vector<std::string> keys;    ///< of each column: its key in an event's JSON; empty: it is not read
-  std::vector<std::string> unread;  ///< names of the columns that no event has a field for
+  std::vector<std::string> keys;    ///< the JSON key of each column; empty if the column is ignored
+  std::vector<std::string> unread;  ///< headings that match no field of any event
 };
 
-/// "issue_date" for "Issue date ", and "action" for "Event".
+/// Normalizes a heading to a JSON key: "issue_date" for "Issue date ", and "action" for "Event".
 std::string column_key(std::string_view name);
-/// Whether the name is that of a field, or one that offices give to a field's column.
+/// Returns true if the heading is a field name, or a known synonym from headings.json.
 bool is_known_heading(std::string_view name);
-/// Whether a column says which event each row is.
+/// Returns true if one of the headings is "event" or "action", the column that holds each row's event name.
 bool names_events(const std::vector<std::string>& cells);
-/// BAD_REQUEST for a column that stands twice, and for a name that is almost a field's: it would be left out.
+/// Maps each heading to its key. Fails with BAD_REQUEST if a column appears twice, or if a heading looks like a
+/// misspelled field name, because its data would otherwise be ignored.
 Result<Columns> event_columns(const std::vector<std::string>& names);
 
 }  // namespace kimberlite::registers

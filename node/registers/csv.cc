@@ -1,4 +1,3 @@
-// RFC 4180 rows: see csv.h.
 #include "node/registers/csv.h"
 
 #include <algorithm>
@@ -32,7 +31,7 @@ class Parser {
   Result<void> read_row(Row& row) {
     while (true) {
       std::string cell;
-      // Some programs write a blank behind each comma.
+      // Some programs write a space after each comma.
       const std::size_t blanks = std::min(rest_.find_first_not_of(' '), rest_.size());
       const bool is_quoted = rest_.substr(blanks).starts_with('"');
       if (is_quoted) rest_.remove_prefix(blanks);

@@ -1,4 +1,4 @@
-// Separated values as in RFC 4180: quoted cells, doubled quotes, line breaks inside quotes. Thread-safe: pure.
+// Reads and writes CSV (RFC 4180), with quoted cells, doubled quotes and line breaks inside quotes. Thread-safe: pure.
 #pragma once
 
 #include <cstddef>
@@ -12,13 +12,13 @@
 
 namespace kimberlite::registers {
 
-/// The first `rows_max` rows that have more than white space in them. BAD_REQUEST with the line for a quote that never
-/// ends or text after a closing quote.
+/// Returns the first `rows_max` rows that are not blank. Fails with BAD_REQUEST and the line number if a quote is never
+/// closed or text follows a closing quote.
 Result<std::vector<Row>> parse_csv(std::string_view text, char separator = ',', std::size_t rows_max = SIZE_MAX);
-/// A row as spreadsheets read it, in quotes where it needs them. A cell that begins as a formula does gets an
-/// apostrophe, so that it stays text.
+/// Formats one CSV row, and quotes the cells that need it. A cell that begins like a formula gets a leading apostrophe,
+/// so that spreadsheets treat it as text.
 std::string csv_row(const std::vector<std::string>& cells, char separator);
-/// A cell without the apostrophe that keeps it text.
+/// Returns the cell without the leading apostrophe that marks a number or formula as text.
 std::string_view text_of_cell(std::string_view cell);
 
 }  // namespace kimberlite::registers

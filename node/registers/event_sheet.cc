@@ -59,7 +59,7 @@ Result<EventSheet> read_event_sheet(Table table) {
   TRY_ASSIGN(auto columns, event_columns(table.names));
   EventSheet sheet{.lines = {}, .unread = std::move(columns.unread)};
   for (Row& row : table.rows) {
-    // Workbooks drop empty cells at the end of a row.
+    // Workbooks omit empty cells at the end of a row.
     if (!table.sheets.empty()) row.cells.resize(std::max(row.cells.size(), table.names.size()));
     sheet.lines.push_back(line_of_row(columns.keys, std::move(row)));
   }

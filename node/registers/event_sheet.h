@@ -1,4 +1,4 @@
-// Sheets whose rows name their events, in a column "event". Thread-safe: pure.
+// Reads event sheets: tables in which a column "event" gives each row's event name. Thread-safe: pure.
 #pragma once
 
 #include <cstddef>
@@ -13,17 +13,17 @@
 namespace kimberlite::registers {
 
 struct EventSheet {
-  std::vector<ImportLine> lines;    ///< with their fields alone, or a fault
-  std::vector<std::string> unread;  ///< names of the columns that no event has a field for
+  std::vector<ImportLine> lines;    ///< each has only its raw `fields`, or a fault
+  std::vector<std::string> unread;  ///< headings that match no field of any event
 };
 
-/// BAD_REQUEST if a column stands twice or almost has a field's name. REQUIRES: names_events(table.names).
+/// Converts each row to an import line. Fails with BAD_REQUEST if a column appears twice or its heading looks like a
+/// misspelled field name. REQUIRES: has_event_column(table.names).
 Result<EventSheet> read_event_sheet(Table table);
 
-/// Why a row of a text has more or fewer cells than there are names; nullopt if it has not. Empty cells behind the last
-/// name are dropped.
+/// Drops empty cells after the last of `names` columns. Returns an error if the row then has too many or too few cells.
 std::optional<Error> width_fault(Row& row, std::size_t names);
-/// The fault of a cell in another encoding.
+/// Returns the error for a cell that is not UTF-8.
 Error not_utf8(const std::string& field);
 
 }  // namespace kimberlite::registers

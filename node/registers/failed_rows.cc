@@ -15,18 +15,18 @@ namespace {
 
 namespace json = boost::json;
 
-/// By the line where they are told.
+/// Error texts by line number.
 using Problems = std::map<std::uint64_t, std::string>;
 
 std::string failed_sheet(Table table, const ImportFile& file, const Problems& problems) {
-  // A certificate may take several rows: all of them go along.
+  // A certificate may span several rows, and all of them must be copied.
   std::map<std::uint64_t, std::uint64_t> lasts;
   for (const ImportLine& line : file.lines)
     if (problems.contains(line.number)) lasts[line.number] = line.last;
   const auto known = std::ranges::find(table.names, kProblemKey, column_key);
   const auto column = static_cast<std::size_t>(known - table.names.begin());
   if (known == table.names.end()) table.names.emplace_back(kProblemKey);
-  // With the mark, spreadsheets take the text for what it is.
+  // The byte order mark makes spreadsheets open the file as UTF-8.
   std::string rows = "\xEF\xBB\xBF" + csv_row(table.names, table.separator);
   for (Row& row : table.rows) {
     auto failed = lasts.upper_bound(row.line);
@@ -49,14 +49,14 @@ std::string failed_objects(std::string_view text, const Problems& problems) {
     if (problem == problems.end()) continue;
     auto object = parse_object(row, "json");
     if (object && !object->contains(kProblemKey)) {
-      // As it was written: to write it anew would spell its numbers otherwise.
+      // Keep the original text, because serializing the object again would reformat its numbers.
       rows.append(row.substr(0, row.rfind('}'))).append(object->empty() ? "" : ",");
       rows += "\"" + std::string(kProblemKey) + "\":" + json::serialize(json::string(problem->second)) + "}\n";
     } else if (object) {
       (*object)[kProblemKey] = problem->second;
       rows += json::serialize(*object) + "\n";
     } else {
-      rows.append(row).append("\n");  // no place for a reason in what is no object
+      rows.append(row).append("\n");  // a line that is not a JSON object has no place for the error
     }
   }
   return rows;

@@ -1,5 +1,5 @@
-// The lines of a file that an import could not get accepted, as a file to correct: each as it was, with the reason
-// beside it. Whoever corrects them imports that file. Thread-safe: pure.
+// Writes the rows that failed in an import to a new file, each with its error. The user corrects that file and imports
+// it. Thread-safe: pure.
 #pragma once
 
 #include <cstdint>
@@ -12,12 +12,12 @@
 namespace kimberlite::registers {
 
 struct Problem {
-  std::uint64_t line{};  ///< of the file, as ImportLine has it
+  std::uint64_t line{};  ///< line number in the imported file, as in ImportLine::number
   std::string text;
 };
 
-/// The text of the new file: NDJSON of NDJSON, and CSV of any sheet. `file`: what read_import made of the bytes with
-/// these options.
+/// Returns the text of the new file: NDJSON if the input was NDJSON, and CSV otherwise. `file` must be the result of
+/// read_import for the same bytes and options.
 std::string failed_rows(std::string_view bytes, const ReadingOptions& options, const ImportFile& file,
                         const std::vector<Problem>& problems);
 

@@ -47,10 +47,11 @@ constexpr std::array kKindsOfBytes{
     KindOfBytes{0, "SQLite format 3", kDatabase},
 };
 
-/// How programs before 2007 stored all their documents, and how Excel stores a workbook with a password.
+/// The first bytes of an OLE compound file. Microsoft Office used this format before 2007, and Excel still uses it for
+/// password-protected workbooks.
 constexpr std::string_view kOldContainer = "\xD0\xCF\x11\xE0";
 
-/// In UTF-16, as the container has the names of its parts.
+/// Returns true if the compound file contains this stream name. Stream names are stored in UTF-16.
 bool has_part(std::string_view container, std::string_view name) {
   std::string wide;
   for (const char letter : name) wide.append({letter, '\0'});
@@ -65,7 +66,7 @@ std::string_view old_document(std::string_view container) {
   return "this is a workbook of Excel before 2007 (.xls): open it and save it as .xlsx";
 }
 
-/// What is text, and has a table only for a browser or another program.
+/// Returns an error message if the file is HTML or XML, and an empty string otherwise.
 std::string_view marked_up(std::string_view bytes) {
   constexpr std::size_t kLookedAtBytes = 4096;
   const std::string_view text = trimmed(without_byte_order_mark(bytes.substr(0, kLookedAtBytes)));
@@ -85,7 +86,7 @@ std::string_view marked_up(std::string_view bytes) {
 bool is_lock_file(std::string_view bytes, std::string_view name) {
   name.remove_prefix(name.find_last_of("/\\") + 1);
   if (name.starts_with("~$") || name.starts_with(".~lock.")) return true;
-  // Excel's has a name twice, each time behind its length: in bytes, and from byte 55 in UTF-16.
+  // Excel's lock file holds a name twice, each time after its length: in single bytes, and in UTF-16 from byte 55.
   constexpr std::size_t kBytes = 165;
   constexpr std::size_t kWideName = 55;
   return bytes.size() == kBytes && bytes[0] != '\0' && bytes[0] == bytes[kWideName] && bytes[kWideName + 1] == '\0';

@@ -1,4 +1,5 @@
-// What a file is that people take for their register and that has no table that can be read. Thread-safe: pure.
+// Recognizes file types that users mistake for a register, such as PDFs, scans and old Excel formats. Thread-safe:
+// pure.
 #pragma once
 
 #include <optional>
@@ -8,8 +9,8 @@
 
 namespace kimberlite::registers {
 
-/// BAD_REQUEST says what the file is, and the way out; nullopt: it may be a text, or an archive, which read_workbook
-/// knows. `name` of the file may be empty.
+/// Returns a BAD_REQUEST error that names the unsupported file type and the fix. Returns nullopt if the file may be
+/// text, or a ZIP archive for read_workbook. `name` is the file name, and may be empty.
 std::optional<Error> fault_of_kind(std::string_view bytes, std::string_view name);
 
 }  // namespace kimberlite::registers

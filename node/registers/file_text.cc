@@ -26,7 +26,7 @@ struct CloseConversion {
 using Conversion = std::unique_ptr<std::remove_pointer_t<iconv_t>, CloseConversion>;
 
 Result<std::string> convert(std::string_view bytes, const std::string& encoding) {
-  // A slash would begin iconv's own options, which drop what they cannot convert.
+  // A slash would start iconv options such as //IGNORE, which silently drop characters.
   const bool is_name = encoding.find('/') == std::string::npos;
   const iconv_t opened = ::iconv_open("UTF-8", is_name ? encoding.c_str() : "none");
   if (reinterpret_cast<std::intptr_t>(opened) == -1) {
@@ -34,7 +34,7 @@ Result<std::string> convert(std::string_view bytes, const std::string& encoding)
                 "this machine knows no encoding \"" + encoding + "\"; there are windows-1252, windows-1251 and others");
   }
   const Conversion conversion(opened);
-  std::string input(bytes);  // iconv's type asks for bytes that it may change, though it does not
+  std::string input(bytes);  // iconv takes a non-const pointer, although it does not modify the input
   char* in = input.data();
   std::size_t left = input.size();
   std::string text;
@@ -52,7 +52,7 @@ Result<std::string> convert(std::string_view bytes, const std::string& encoding)
   return text;
 }
 
-/// What is written in UTF-16 without saying so has zeros beside its ASCII letters.
+/// Detects UTF-16 without a byte order mark: one of the two bytes of a leading ASCII character is zero.
 bool is_unmarked_utf16(std::string_view bytes) {
   return bytes.size() > 1 && (bytes[0] == '\0') != (bytes[1] == '\0');
 }
@@ -70,7 +70,7 @@ Result<std::string> text_of_file(std::string_view bytes, const std::string& enco
   Result<std::string> text = from.empty() ? std::string(bytes) : convert(bytes, from);
   if (!text) return text;
   *text = std::string(without_byte_order_mark(*text));
-  // Programs on a Macintosh end lines with CR alone. A break within a cell may still be LF.
+  // Old Macintosh programs end lines with a single CR. A line break inside a cell may still be LF.
   for (std::size_t at = text->find('\r'); at != std::string::npos; at = text->find('\r', at + 1))
     if (!std::string_view(*text).substr(at).starts_with("\r\n")) (*text)[at] = '\n';
   return text;

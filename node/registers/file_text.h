@@ -1,4 +1,4 @@
-// The bytes of a file as text in UTF-8, whatever program saved it. Thread-safe: pure.
+// Decodes the bytes of a text file to UTF-8. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -8,11 +8,14 @@
 
 namespace kimberlite::registers {
 
-/// The text in UTF-8, without a byte-order mark, with LF or CR LF after each line. `encoding`: in which the bytes are
-/// written, such as windows-1252. If it is empty, they are UTF-8, or UTF-16 where they look so; bytes that are neither
-/// stay as they are, for the reader to name. `name` of the file, as fault_of_kind takes it. BAD_REQUEST for
-/// a workbook and other files that are no text, and for an encoding that this machine does not know or that the bytes
-/// are not in.
+/// Returns the text in UTF-8, without a byte order mark, and with LF or CR LF line endings.
+///
+/// `encoding` is the encoding of the bytes, such as windows-1252. If it is empty, UTF-16 is detected and all other
+/// bytes are passed through unchanged, so the caller must check them for invalid UTF-8. `name` is the file name, and
+/// may be empty.
+///
+/// Fails with BAD_REQUEST if the file is a workbook or another unsupported type, if the encoding is unknown, or if the
+/// bytes are not valid in it.
 Result<std::string> text_of_file(std::string_view bytes, const std::string& encoding, std::string_view name = {});
 
 }  // namespace kimberlite::registers

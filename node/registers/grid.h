@@ -1,4 +1,4 @@
-// The cells of a file, whichever program saved it. Thread-safe: plain values.
+// The rows and cells of a sheet, independent of the file format. Thread-safe: plain values.
 #pragma once
 
 #include <cstdint>
@@ -8,13 +8,13 @@
 namespace kimberlite::registers {
 
 struct Row {
-  std::uint64_t line{};            ///< where the row begins, from 1
-  std::vector<std::string> cells;  ///< as people read them
-  /// Of each cell: it is a number or a day of a workbook, and so means one thing: "134.52", "2026-12-23". Shorter than
-  /// `cells` or empty: the others are text.
+  std::uint64_t line{};            ///< line number at which the row begins, from 1
+  std::vector<std::string> cells;  ///< the text of each cell, as displayed
+  /// For each cell, whether the workbook stores it as a number or date, so that its text is unambiguous: "134.52",
+  /// "2026-12-23". Missing entries are false.
   std::vector<bool> exact = {};
 
-  /// Of each cell: it was merged with the one above, and repeats its value. Shorter than `cells` or empty: it was not.
+  /// For each cell, whether it is merged with the cell above and repeats its value. Missing entries are false.
   std::vector<bool> merged = {};
 
   [[nodiscard]] bool is_merged(std::size_t cell) const { return cell < merged.size() && merged[cell]; }
@@ -22,8 +22,8 @@ struct Row {
 };
 
 struct Grid {
-  std::string name;       ///< of a workbook's sheet; empty: the file has none
-  std::vector<Row> rows;  ///< without those that are blank
+  std::string name;       ///< name of the sheet; empty if the file is not a workbook
+  std::vector<Row> rows;  ///< all rows that are not blank
 };
 
 }  // namespace kimberlite::registers

@@ -10,16 +10,16 @@
 namespace kimberlite::registers {
 namespace {
 
-/// A column's name, and the key of the event's field that it probably is.
+/// A known heading, and the JSON key of the field that it usually means.
 struct Heading {
-  std::string name;  ///< in small letters, without accents and marks
+  std::string name;  ///< in lower case, without accents and punctuation
   std::string key;
 };
 
 struct Headings {
   std::vector<Heading> columns;
-  std::vector<Heading> units;        ///< what may follow a heading, and of which key alone
-  std::vector<Heading> other_units;  ///< what no field is counted in, each with its usual sign
+  std::vector<Heading> units;        ///< suffixes that may follow a heading, each with the field that it applies to
+  std::vector<Heading> other_units;  ///< units that no field uses, each with its usual symbol
   std::vector<std::string> totals;
   std::vector<std::string> cancelled;
 };
@@ -51,8 +51,8 @@ bool is_between(char32_t value, char32_t first, char32_t last) {
   return value >= first && value <= last;
 }
 
-/// The small letter as proto/text/headings.json has it, in UTF-8; a blank for what is no letter or digit. `bytes`: the
-/// character itself.
+/// Normalizes one character to the form used in headings.json: lower case without accents, or a space if it is not a
+/// letter or digit. `bytes` is the UTF-8 encoding of `value`.
 std::string plain_letter(char32_t value, std::string_view bytes) {
   constexpr char32_t kFirstAccent = 0xC0;
   if (value < 0x80) {
@@ -61,7 +61,7 @@ std::string plain_letter(char32_t value, std::string_view bytes) {
   }
   if (is_between(value, kFirstAccent, kFirstAccent + kWithoutAccents.size() - 1))
     return {kWithoutAccents[value - kFirstAccent]};
-  // Capital letters of Cyrillic: those of Russian, and before them the others.
+  // Cyrillic capitals: U+0410 to U+042F are the basic Russian alphabet, and U+0400 to U+040F are additional letters.
   if (is_between(value, 0x400, 0x42F)) {
     const char32_t small = value + (value < 0x410 ? 0x50 : 0x20);
     return {static_cast<char>(0xC0 | (small >> 6U)), static_cast<char>(0x80 | (small & 0x3FU))};
@@ -71,7 +71,7 @@ std::string plain_letter(char32_t value, std::string_view bytes) {
   return letter ? std::string(bytes) : " ";
 }
 
-/// "numero du certificat" for "Numéro du certificat:", and "weight ct" for "Weight (ct)".
+/// Normalizes a heading: "numero du certificat" for "Numéro du certificat:", and "weight ct" for "Weight (ct)".
 std::string heading_words(std::string_view name) {
   std::string words;
   while (!name.empty()) {
@@ -85,7 +85,8 @@ std::string heading_words(std::string_view name) {
   return words;
 }
 
-/// "value" for "value eur" and "eur value"; nullopt if the name has no such word at an end.
+/// Removes `word` from the start or end of `words`: "value" for "value eur" and "eur value". Returns nullopt if it is
+/// at neither end.
 std::optional<std::string> without_word(std::string_view words, std::string_view word) {
   if (word.empty() || words.size() <= word.size()) return std::nullopt;
   if (words.ends_with(" " + std::string(word)))
@@ -106,7 +107,7 @@ std::vector<std::string> keys_of_words(std::string_view words) {
   return keys;
 }
 
-/// Signs are no letters, and stand in the name as they are.
+/// Returns true for a symbol such as "€". Normalization removes symbols, so they are searched for in the raw heading.
 bool is_sign(std::string_view unit) {
   return heading_words(unit).empty();
 }

@@ -1,5 +1,5 @@
-// What offices call the columns of their registers, in the languages that they keep them in, and the words that they
-// write into them. Thread-safe: constants.
+// Recognizes column headings, and the words for "total" and "cancelled", in the languages in which offices keep their
+// registers. Thread-safe: constants.
 #pragma once
 
 #include <string>
@@ -8,23 +8,23 @@
 
 namespace kimberlite::registers {
 
-/// proto/text/headings.json.
+/// The content of proto/text/headings.json, embedded by the build.
 extern const std::string_view kHeadingsFile;
 
-/// What the name of a column says.
+/// The event fields and the unit that a column heading refers to.
 struct HeadingMeaning {
-  std::vector<std::string> keys;  ///< of the events' fields that it probably is; empty: the name is not known
-  bool states_unit{};             ///< it names the field's own unit: "Weight (ct)"
-  std::string other_unit;         ///< one that the field does not have, as it stands there: "€"
+  std::vector<std::string> keys;  ///< JSON keys of the likely fields; empty if the heading is unknown
+  bool states_unit{};             ///< the heading includes the field's unit: "Weight (ct)"
+  std::string other_unit;         ///< a unit in the heading that the ledger does not use, such as "€"
 };
 
-/// Letters of any size, accents and marks do not matter, and a unit or a form of days may follow: "Numéro du
+/// Looks up a heading, ignoring case, accents and punctuation. A unit or a date format may follow it: "Numéro du
 /// certificat", "Weight (ct)", "Date of issue (dd/mm/yyyy)".
 HeadingMeaning meaning_of_heading(std::string_view name);
 
-/// Whether a cell begins with the word for a sum: "Total January", "Итого".
+/// Returns true if the cell begins with a word for "total", as in "Total January" or "Итого".
 bool says_total(std::string_view cell);
-/// Whether a cell says that the certificate of its row was cancelled or spoilt.
+/// Returns true if the cell begins with a word for "cancelled" or "spoilt".
 bool says_cancelled(std::string_view cell);
 
 }  // namespace kimberlite::registers

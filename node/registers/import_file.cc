@@ -24,9 +24,9 @@ namespace kimberlite::registers {
 namespace {
 
 constexpr std::string_view kGenesisActor = "GENESIS";
-constexpr std::size_t kFormatSeenBy = 4096;  // bytes: white space before the first event does not go on for ever
+constexpr std::size_t kFormatSeenBy = 4096;  // format detection looks at this many bytes
 
-/// `of_sheet`: goods may be a code alone.
+/// Parses the line's fields into its event. If `of_sheet` is set, goods may be given as an HS code without amounts.
 void read_event(ImportLine& line, const Notations& notations, bool of_sheet, TypedFields& typed) {
   if (line.fault || event_kind_named(line.action) == nullptr || line.actor == kGenesisActor) return;
   auto event = event_from_json(line.fields, notations);
@@ -64,7 +64,7 @@ std::vector<ImportLine> read_ndjson(std::string_view text) {
   return lines;
 }
 
-/// How each field of the file writes what may mean two things, by all its lines.
+/// Infers each field's decimal separator and date order from all lines of the file.
 Notations notations_of(const std::vector<ImportLine>& lines) {
   FileNotation learner;
   for (const ImportLine& line : lines) {
@@ -74,7 +74,7 @@ Notations notations_of(const std::vector<ImportLine>& lines) {
   return learner.learned();
 }
 
-/// Whether any line is at least meant to be an object.
+/// Returns true if any line begins with '{' and ends with '}'.
 bool has_object_line(std::string_view text) {
   while (!text.empty()) {
     const std::string_view row = text.substr(0, text.find('\n'));
@@ -85,7 +85,7 @@ bool has_object_line(std::string_view text) {
   return false;
 }
 
-/// What is wrong with a file that has no such line. REQUIRES: it is not blank.
+/// Returns the error message for a file in which no line is a JSON object. REQUIRES: the text is not blank.
 std::string_view not_ndjson(std::string_view text) {
   const std::size_t first = text.find_first_not_of(" \t\r\n");
   if (text[first] == '[' || text[first] == '{')

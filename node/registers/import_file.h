@@ -1,5 +1,5 @@
-// Files of many events, as whoever imports them reads them: registers and event sheets of any program (a row for each
-// certificate or event), and NDJSON (one JSON object a line, as scenario files). Thread-safe: pure.
+// The entry point for reading an import file. It accepts registers (one row per certificate), event sheets (one row per
+// event) and NDJSON (one JSON object per line, as in scenario files). Thread-safe: pure.
 #pragma once
 
 #include <cstddef>
@@ -24,45 +24,46 @@ namespace kimberlite::registers {
 
 enum class ImportFormat { kNdjson, kSheet };
 
-/// The format by a file's name, or by its first bytes if the name does not tell.
+/// Guesses the format from the file name, or from the first bytes if the extension is unknown.
 ImportFormat format_of(std::string_view file_name, std::string_view bytes = {});
 
-/// What is known of a register with columns of these names; an empty map: nothing.
+/// Returns the saved map for a register with these column labels, or an empty map if there is none.
 using KnownColumns = std::function<Result<RegisterMap>(const std::vector<std::string>& labels)>;
 
 struct ReadingOptions {
   ImportFormat format = ImportFormat::kSheet;
-  TableSource source;  ///< also of NDJSON: its name and encoding
-  std::string event;   ///< which event each row of a register is; empty: as its columns suggest
-  std::string party;   ///< whose office keeps it; empty: not known
-  Roll roll;           ///< the participants; empty: not known
+  TableSource source;  ///< its file name and encoding also apply to NDJSON
+  std::string event;   ///< the event that each register row becomes; empty: inferred from the columns
+  std::string party;   ///< code of the participant whose office keeps the register; empty if unknown
+  Roll roll;           ///< empty if unknown
   KnownColumns known;
 };
 
-/// How a register was read.
+/// Details of how a register was interpreted, for the user to review.
 struct RegisterReading {
   RegisterMap map;
-  std::vector<std::string> examples;  ///< of the map's columns: a cell of each
+  std::vector<std::string> examples;  ///< a sample cell for each column of `map`
   std::vector<Question> questions;
   std::vector<LeftOut> left_out;
   Totals totals;
 
-  /// Whether something has to be answered before anything is signed.
+  /// Returns true if the user must answer a question before anything may be signed.
   [[nodiscard]] bool must_be_answered() const;
 };
 
 struct ImportFile {
-  Digest digest;  ///< SHA-256 of the file, and of a register's map; envelopes' nonces derive from it and the line
+  /// SHA-256 of the file and, for a register, its map. Envelope nonces derive from this digest and the line number.
+  Digest digest;
   std::vector<ImportLine> lines;
-  std::vector<std::string> unread;               ///< of an event sheet: names of columns that no event has a field for
-  std::set<std::string> notices;                 ///< who signs for whom, and which encoding was found
-  std::optional<RegisterReading> register_read;  ///< empty: each line names its event
-  std::string sheet;                             ///< of a workbook: the one that was read
-  std::vector<std::string> sheets;               ///< of a workbook: all
+  std::vector<std::string> unread;               ///< event sheets only: headings that match no field
+  std::set<std::string> notices;                 ///< notes for the user, such as the detected encoding
+  std::optional<RegisterReading> register_read;  ///< set only if the file is a register
+  std::string sheet;                             ///< workbooks only: name of the sheet that was read
+  std::vector<std::string> sheets;               ///< workbooks only: names of all visible sheets
 };
 
-/// Reads the bytes. Faults of single lines stay with the lines; BAD_REQUEST or NOT_UTF8 only if the file as a whole
-/// cannot be read, and whatever `options.known` returns.
+/// Parses an import file. An error in a single line is stored in that line's `fault`. Fails with BAD_REQUEST or
+/// NOT_UTF8 only if the whole file is unreadable. Errors from `options.known` are passed on.
 Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& options);
 
 inline constexpr std::size_t kImportLinesMax = 1'000'000;

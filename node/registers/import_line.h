@@ -1,4 +1,5 @@
-// One line of a file of events, and what it means. Small, for a file may have a million. Thread-safe: plain values.
+// One parsed line of an import file. It is kept small, because a file may have a million lines. Thread-safe: plain
+// values.
 #pragma once
 
 #include <boost/json.hpp>
@@ -19,30 +20,30 @@ class Event;
 namespace registers {
 
 struct ImportLine {
-  std::uint64_t number{};            ///< line in the file, from 1
-  std::uint64_t last{};              ///< of the last row that belongs to it; mostly the same
-  std::string actor;                 ///< participant or observer code, GENESIS, UNSC; empty: not given
-  std::string action;                ///< dotted event name; empty: not given
-  std::optional<TimeMs> time;        ///< when it happened, on replay networks
-  std::string expect;                ///< "accepted", "refused" or empty
-  std::string reason;                ///< expected reason of a refusal
-  boost::json::object fields;        ///< the whole object, until `event` was read from it
-  std::shared_ptr<v1::Event> event;  ///< null: the action is not known, or `fault` says why it cannot be read
-  /// Of a line with an event: an object with the names of the fields that somebody filled in, also with 0. Most lines
-  /// of a file share it.
+  std::uint64_t number{};      ///< line number in the file, from 1
+  std::uint64_t last{};        ///< line number of its last row, if a certificate spans several rows; else `number`
+  std::string actor;           ///< participant or observer code, GENESIS or UNSC; empty if not given
+  std::string action;          ///< dotted event name; empty if not given
+  std::optional<TimeMs> time;  ///< time of the event, used on replay networks
+  std::string expect;          ///< expected outcome: "accepted", "refused" or empty
+  std::string reason;          ///< expected reason code of a refusal
+  boost::json::object fields;  ///< the raw JSON object; cleared once `event` has been parsed from it
+  std::shared_ptr<v1::Event> event;  ///< null if the action is unknown or `fault` is set
+  /// An object whose keys are the fields that the user filled in, including those set to 0. It is set if `event` is,
+  /// and shared between lines that fill in the same fields.
   std::shared_ptr<const boost::json::object> typed;
   std::optional<Error> fault;
 };
 
-/// Reads what stands around the line's event: actor, action, time, expectation. A fault stays with the line.
+/// Reads the actor, action, time and expected outcome from `line.fields`. Stores any error in `line.fault`.
 void read_around(ImportLine& line);
 
-/// Gives lines that fill in the same fields one object for their `typed`.
+/// Deduplicates ImportLine::filled_fields, so that lines with the same fields share one object.
 class TypedFields {
  public:
-  /// Takes the place of `line.fields`. REQUIRES: `line.event`.
+  /// Sets `line.filled_fields` from `line.fields`, and clears `line.fields`. REQUIRES: `line.event` is set.
   void keep_names(ImportLine& line);
-  /// For a line that was made of both.
+  /// Adds the filled fields of `more` to those of `line`, after their rows were joined into one event.
   void join(ImportLine& line, const ImportLine& more);
 
  private:

@@ -23,9 +23,9 @@ using google::protobuf::FieldDescriptor;
 
 constexpr std::string_view kIssue = "cert.issue";
 constexpr std::string_view kReceipt = "receipt.confirm";
-/// What registers are of, the likeliest first.
+/// The events that a register can hold, the most likely first.
 constexpr std::array<std::string_view, 3> kEvents{kIssue, kReceipt, "cert.ship"};
-/// Columns of an empty register: names that are known.
+/// The headings of the empty register. All of them are recognized on import.
 constexpr std::array<std::string_view, 14> kTemplate{"Certificate number",
                                                      "Date of issue",
                                                      "Date of expiry",
@@ -40,10 +40,11 @@ constexpr std::array<std::string_view, 14> kTemplate{"Certificate number",
                                                      "Exporter",
                                                      "Importer",
                                                      "Why entered late"};
-/// The signing office is whoever signs, and nobody types a digest.
+/// Fields that never come from a column. The office (`body` in the schema) follows from the signing key, and users do
+/// not type digests.
 constexpr std::array<std::string_view, 2> kNeverColumns{"body", "private_digest"};
 
-/// The fields that columns can be.
+/// Returns the fields of the event that a column can map to.
 std::vector<const FieldDescriptor*> fields_of_event(const EventKind& event) {
   std::vector<const FieldDescriptor*> fields;
   for (int index = 0; index < event.type->field_count(); ++index) {
@@ -54,16 +55,17 @@ std::vector<const FieldDescriptor*> fields_of_event(const EventKind& event) {
   return fields;
 }
 
-/// How well a column's name says that it is a field.
+/// How strongly a heading indicates a field, from weakest to strongest. kNameOnly means that the heading matches but
+/// the cells do not. kStated means that the heading is the field's own name or includes its unit.
 enum class Fit { kNone, kNameAlone, kSynonym, kStated };
 
 struct ProposedColumn {
   std::string label;
   HeadingMeaning meaning;
-  std::string own_key;  ///< the name itself as a key
+  std::string own_key;  ///< the heading, normalized by column_key
   ColumnCells cells;
-  std::string key;       ///< of the field that it is
-  bool settled = false;  ///< as a field, as one that is not read, or by a question
+  std::string key;       ///< JSON key of the assigned field
+  bool settled = false;  ///< the column is assigned, ignored, or has an open question
 };
 
 class Proposer {
@@ -79,7 +81,8 @@ class Proposer {
 
   Proposal run() {
     take_known();
-    // A column that can be one field only goes before one that could be several. What its cells contradict comes last.
+    // Assign columns with one possible field before those with several. Columns whose cells contradict their heading
+    // come last.
     for (const Fit least : {Fit::kSynonym, Fit::kNameAlone})
       for (const bool certain : {true, false}) take_by_names(least, certain);
     take_by_cells();
@@ -95,7 +98,8 @@ class Proposer {
     std::erase_if(free_, [&](const FieldDescriptor* field) { return json_name(*field) == column.key; });
   }
 
-  /// What was answered before. A question that is still open is asked anew: other answers may have settled it.
+  /// Applies the user's earlier answers. Undecided columns are examined again, because other answers may have resolved
+  /// them.
   void take_known() {
     for (ProposedColumn& column : columns_) {
       if (column.own_key == kProblemKey) column.settled = true;
@@ -122,10 +126,10 @@ class Proposer {
     return column.own_key == key || column.meaning.states_unit ? Fit::kStated : Fit::kSynonym;
   }
 
-  /// The free fields that the column may be, by its name.
+  /// Returns the unassigned fields that match the column's heading at least as well as `least`.
   [[nodiscard]] std::vector<const FieldDescriptor*> possible(const ProposedColumn& column, Fit least) const {
     std::vector<const FieldDescriptor*> fields;
-    // In the order of the headings: the likeliest first.
+    // Keep the order of headings.json, which lists the most likely field first.
     for (const std::string& key : column.meaning.keys)
       if (const auto* field = field_named(key); field != nullptr && fit(column, *field) >= least)
         fields.push_back(field);
@@ -152,12 +156,13 @@ class Proposer {
         best = std::max(best, how);
       }
       choose(rivals, field);
-      // Whoever lost may still be another field.
+      // If another column got the field, retry this column with its remaining fields.
       if (!columns_[at].settled) --at;
     }
   }
 
-  /// Columns that say the same are one.
+  /// Assigns the field to the first candidate if all candidates have identical cells. Otherwise asks the user to
+  /// choose.
   void choose(const std::vector<ProposedColumn*>& rivals, const FieldDescriptor& field) {
     const bool same =
         std::ranges::all_of(rivals, [&](const ProposedColumn* one) { return one->cells.equal(rivals[0]->cells); });
@@ -173,7 +178,7 @@ class Proposer {
     std::erase(free_, &field);
   }
 
-  /// Only what cells say clearly by themselves, and of one column alone.
+  /// Assigns fields that the format of a column's cells identifies clearly, regardless of its heading.
   void take_by_cells() {
     for (const FieldDescriptor* field : std::vector(free_)) {
       std::vector<ProposedColumn*> telling;
@@ -185,7 +190,8 @@ class Proposer {
     take_traders();
   }
 
-  /// The exporter's traders have the codes of the certificates' own country, the importers' have others.
+  /// Assigns columns of trader codes. Exporters have the same country prefix as the certificates, and importers have
+  /// other prefixes.
   void take_traders() {
     const auto number = std::ranges::find(columns_, kNumberKey, &ProposedColumn::key);
     if (number == columns_.end()) return;
@@ -220,7 +226,8 @@ class Proposer {
     }
   }
 
-  /// Days, amounts, countries and cancellations that nobody reads, while the event has a place for them.
+  /// Asks about unassigned columns that hold cancellations, or dates, amounts or countries that fit an unassigned
+  /// field.
   void ask_about_rest() {
     const auto wanted = [&](const ProposedColumn& column, auto is_kind) {
       std::vector<std::string> keys;
@@ -234,7 +241,7 @@ class Proposer {
       return field_option(field).form() == v1::FieldOption::CODE;
     };
     for (ProposedColumn& column : columns_) {
-      // A name that is known, and no field of this event, says what the column is: something else.
+      // Do not ask about a column whose heading is known and belongs to a field of another event.
       const auto& keys = column.meaning.keys;
       const bool is_known =
           !keys.empty() && std::ranges::none_of(keys, [&](const auto& key) { return has_field(key); });
@@ -289,7 +296,8 @@ std::size_t columns_read(const RegisterMap& map) {
   }));
 }
 
-/// Whether the certificates are another's, as in a register of arrivals.
+/// Returns true if the certificates were issued by another participant than `hints.party`, as in a register of
+/// arrivals.
 bool are_others(const std::vector<Row>& rows, const RegisterMap& map, const std::vector<std::string>& labels,
                 const Hints& hints) {
   if (hints.party.empty()) return false;
@@ -355,7 +363,7 @@ std::vector<std::string> column_fields(const EventKind& event) {
 }
 
 std::string template_text() {
-  // The first line lets Excel find the cells in every country; it is gone when the sheet is saved.
+  // The "sep=" line makes Excel split at commas in every locale. Excel removes the line when it saves the sheet.
   return "sep=,\r\n" + csv_row({kTemplate.begin(), kTemplate.end()}, ',');
 }
 

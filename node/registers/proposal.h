@@ -1,5 +1,5 @@
-// What the columns of a register are, by their names and by their cells. Whatever could be two things is asked, and
-// never chosen. Thread-safe: pure.
+// Proposes a mapping from a register's columns to event fields, based on headings and cell contents. An ambiguous
+// column is never guessed: it becomes a question for the user. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -14,12 +14,14 @@
 
 namespace kimberlite::registers {
 
-/// What helps to understand a register.
+/// Optional context for mapping a register's columns.
 struct Hints {
-  std::string event;  ///< which event a row is; empty: as the columns suggest
-  RegisterMap known;  ///< what was answered before, perhaps of other registers; may be empty
-  Roll roll;          ///< the participants; empty: not known
-  std::string party;  ///< whose office keeps it: others' certificates are arrivals there; empty: not known
+  std::string event;  ///< the event that each row becomes; empty: inferred from the columns
+  RegisterMap known;  ///< the user's earlier answers, possibly for other registers; may be empty
+  Roll roll;          ///< empty if unknown
+  /// The participant whose office keeps the register, or empty if unknown. Certificates of other participants are read
+  /// as arrivals.
+  std::string party;
 };
 
 struct Proposal {
@@ -27,16 +29,18 @@ struct Proposal {
   std::vector<Question> questions;
 };
 
-/// `names`: of the columns, none twice. Errors: BAD_REQUEST if no column is a certificate's number.
+/// Proposes a map for the columns with the headings `names`. Fails with BAD_REQUEST if no column holds certificate
+/// numbers.
 Result<Proposal> propose(const std::vector<std::string>& names, const std::vector<Row>& rows, const Hints& hints);
 
-/// The names under which a map knows columns: the second "Carats" is "Carats (2)", and one without a name "column D".
+/// Returns a unique label for each column, for use in a map. A second "Carats" becomes "Carats (2)", and a column
+/// without a heading is labelled like "column D".
 std::vector<std::string> column_labels(const std::vector<std::string>& names);
 
-/// What a column of a register of these events can be: keys of fields, and kCancelledKey.
+/// Returns the keys that a column can map to for this event: its fields, and kCancelledKey.
 std::vector<std::string> column_fields(const EventKind& event);
 
-/// An empty register, a row for each certificate, to fill in with a spreadsheet.
+/// Returns an empty register as CSV, which an office fills in with one row per certificate.
 std::string template_text();
 
 }  // namespace kimberlite::registers

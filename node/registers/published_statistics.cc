@@ -15,11 +15,11 @@ constexpr std::string_view kCountry = "iso2";
 
 struct Meaning {
   std::string_view column;
-  std::string_view field;  ///< of the event, or what stands around it
+  std::string_view field;  ///< JSON key of an event field or of line metadata
 };
 constexpr std::array kMeanings{Meaning{"year", "period"}, Meaning{kCountry, "actor"}, Meaning{"carats", "carats"},
                                Meaning{"usd", "usd"}, Meaning{"source", "source"}};
-constexpr std::size_t kNeeded = 3;  // without dollars and source it is one as well
+constexpr std::size_t kNeeded = 3;  // the first three columns are required; usd and source are optional
 
 std::vector<std::string>::const_iterator column_of(const Table& table, std::string_view column) {
   return std::ranges::find_if(table.names, [column](const std::string& name) { return column_key(name) == column; });
@@ -39,7 +39,7 @@ Table as_event_sheet(Table table) {
     const auto meaning = std::ranges::find(kMeanings, column_key(name), &Meaning::column);
     name = meaning == kMeanings.end() ? "" : std::string(meaning->field);
   }
-  // Before the others: a row of a text may be cut short.
+  // Insert the new columns at the front, because a CSV row may have too few cells.
   table.names.insert(table.names.begin(), {"action", "expect"});
   for (Row& row : table.rows) {
     row.cells.insert(row.cells.begin(), {"stats.production", "accepted"});

@@ -1,4 +1,4 @@
-// What an office is asked about its register: whatever could be read in two ways. Thread-safe: plain values.
+// A question for the user about something ambiguous in a register. Thread-safe: plain values.
 #pragma once
 
 #include <boost/json.hpp>
@@ -9,13 +9,14 @@
 namespace kimberlite::registers {
 
 struct Question {
-  std::string part;            ///< of the map, where the answer belongs; "sheet": which sheet of the workbook it is
-  std::string name;            ///< under which it stands there: the column's name, or the text in question
-  std::string_view why;        ///< "other_unit", for whoever says it in another language
-  boost::json::object values;  ///< what the text speaks of, by name
-  std::string text;            ///< for people
-  std::vector<std::string> choices;  ///< answers, the likeliest first; empty: any text
-  bool must{};                       ///< without an answer the register would be read wrong; else some rows have faults
+  std::string part;                  ///< section of the map that takes the answer, or "sheet" for the choice of a sheet
+  std::string name;                  ///< key of the answer in that section: a column label, or the ambiguous text
+  std::string_view why;              ///< a code such as "other_unit", by which the console translates `text`
+  boost::json::object values;        ///< named values for the translated text
+  std::string text;                  ///< the question in English
+  std::vector<std::string> choices;  ///< possible answers, the most likely first; empty: free text
+  /// If true, the register would be misread without an answer, so nothing may be signed. If false, only some rows fail.
+  bool must{};
 };
 
 }  // namespace kimberlite::registers

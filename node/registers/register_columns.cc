@@ -14,7 +14,8 @@ bool is_day_sample(const std::string& sample) {
   return sample.find('/') != std::string::npos;
 }
 
-/// What the cells say themselves goes before an answer that was given for another file.
+/// Completes `known` from the sample notation in the user's answer. The notation inferred from the cells takes
+/// precedence, because the answer may have been given for another file.
 Notation answered(Notation known, const std::string& sample) {
   if (!is_day_sample(sample) && known.decimal_sign == '\0')
     known.decimal_sign = sample.find(',') == std::string::npos ? '.' : ',';
@@ -22,7 +23,8 @@ Notation answered(Notation known, const std::string& sample) {
   return known;
 }
 
-/// "2026-12-01" for "2026-01-12"; a day after the 12th was never taken for a month.
+/// Returns "2026-12-01" for "2026-01-12". A date with a day above 12 cannot have been swapped, and is returned
+/// unchanged.
 std::string with_turned_day(const std::string& date) {
   constexpr std::size_t kDateBytes = 10;
   const std::string day = date.size() == kDateBytes ? date.substr(8) : "";
@@ -55,7 +57,7 @@ RegisterColumns::RegisterColumns(const Table& table, const RegisterMap& map, con
   }
 }
 
-/// Each column by its own cells: scales and spreadsheets write differently.
+/// Infers the notation separately for each column, because scales and spreadsheets format numbers differently.
 FileNotation RegisterColumns::learn(const Table& table, const EventKind& event) {
   FileNotation learner;
   for (const Row& row : table.rows) {
@@ -76,7 +78,8 @@ FileNotation RegisterColumns::learn(const Table& table, const EventKind& event) 
   return learner;
 }
 
-/// An American spreadsheet takes 01/12/2026 for a day in January, and leaves 23/12/2026 a text.
+/// Asks whether day and month were swapped. A spreadsheet with a US locale stores 01/12/2026 as 12 January, but leaves
+/// 23/12/2026 as text.
 void RegisterColumns::ask_about_turned_days(std::size_t column, std::vector<Question>& questions) {
   const std::string& label = columns_[column].label;
   const auto answer = map_.notation.find(label);

@@ -1,4 +1,4 @@
-// The columns of a register as they are read: with the notation that their cells teach, and the office's answers. Not
+// Reads cell values from the columns of a register, using each column's inferred notation and the user's answers. Not
 // thread-safe.
 #pragma once
 
@@ -20,31 +20,32 @@ namespace kimberlite::registers {
 
 struct ReadColumn {
   std::string label;
-  std::string key;                                   ///< of the field; empty: it is not read
-  const google::protobuf::FieldDescriptor* field{};  ///< null: what stands around an event, or nothing
+  std::string key;                                   ///< JSON key of the field; empty if the column is ignored
+  const google::protobuf::FieldDescriptor* field{};  ///< null for line metadata and for ignored columns
 };
 
 class RegisterColumns {
  public:
-  /// Learns from all rows. What they leave open goes to `questions`. REQUIRES: `map` outlives this object.
+  /// Infers each column's notation from all rows, and appends a question for each ambiguity. REQUIRES: `map` outlives
+  /// this object.
   RegisterColumns(const Table& table, const RegisterMap& map, const EventKind& event, std::vector<Question>& questions);
 
   [[nodiscard]] const std::vector<ReadColumn>& all() const { return columns_; }
-  /// The column of the certificates' numbers; behind the last one if there is none.
+  /// Returns the index of the column of certificate numbers, or all().size() if there is none.
   [[nodiscard]] std::size_t number() const { return number_; }
   [[nodiscard]] const Notations& notations() const { return notations_; }
   [[nodiscard]] std::vector<RegisterSums::Column> with_sums() const;
 
-  /// What the row says in this column, after the office's own codes and what it said of empty cells. Rows are given in
-  /// the order of the file.
+  /// Returns the text of a cell after applying the map: the office's own codes, swapped dates and the meaning of empty
+  /// cells. Call it for the rows in file order.
   std::string meaning(const Row& row, std::size_t column);
 
  private:
-  /// What is special about a column of this register.
+  /// Properties of one column that affect how its cells are read.
   struct Habits {
-    bool has_days{};       ///< a workbook has days in it, and not only texts
-    bool turns_days{};     ///< the spreadsheet took day and month for one another
-    bool repeats_above{};  ///< an empty cell means the one above
+    bool has_days{};       ///< some cells are stored as workbook dates rather than text
+    bool turns_days{};     ///< the spreadsheet swapped day and month in those dates
+    bool repeats_above{};  ///< an empty cell repeats the value above it
     std::string above;
   };
   FileNotation learn(const Table& table, const EventKind& event);
@@ -53,7 +54,7 @@ class RegisterColumns {
 
   const RegisterMap& map_;
   std::vector<ReadColumn> columns_;
-  std::vector<Habits> habits_;  ///< of each column
+  std::vector<Habits> habits_;  ///< one entry per column
   std::size_t number_{};
   Notations notations_;
 };

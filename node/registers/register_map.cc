@@ -21,7 +21,8 @@ namespace json = boost::json;
 constexpr std::size_t kNamesDigestShown = 16;
 constexpr std::array<std::string_view, 5> kNotations{"1234.56", "1234,56", "31/12/2026", "12/31/2026", "2026-12-31"};
 
-/// What stands above a part in the file. Parts without a note are written only if there is something in them.
+/// Returns the comment above a section of the TOML file. A section without a comment is omitted unless it has answers
+/// or questions.
 std::string_view note_on(std::string_view part) {
   if (part == "default") return "What a row means that leaves a field out, or has no column for it.";
   if (part == "values") return "Codes of your own, and what they mean: \"ANTW\" = \"EC\"";
@@ -44,7 +45,7 @@ std::string help_of(const EventKind& event, const std::string& key) {
   return field == fields.end() ? std::string() : field->help;
 }
 
-/// Text in quotes as TOML has it, on one line, as names must be.
+/// Quotes text as a single-line TOML string, which is also valid as a key.
 std::string quoted(const std::string& text) {
   const toml::value<std::string> value(text);
   std::ostringstream out;
@@ -52,20 +53,20 @@ std::string quoted(const std::string& text) {
   return out.str();
 }
 
-/// ' ("usd" or "")'
+/// Formats the choices of a question for a comment, as in ' ("usd" or "")'.
 std::string choices_of(const Question& question) {
   std::string choices;
   for (const std::string& choice : question.choices) choices += (choices.empty() ? " (" : " or ") + quoted(choice);
   return choices.empty() ? choices : choices + ")";
 }
 
-/// A line of the file that only has to lose its mark: # "Exporter" = "above"  # some cells are empty ...
+/// Formats a suggested answer as a TOML line that the user can uncomment: # "Exporter" = "above"  # some cells ...
 std::string answer_line(const Question& question) {
   return "# " + quoted(question.name) + " = " + quoted(question.choices.empty() ? "" : question.choices.front()) +
          "  # " + question.text + choices_of(question) + "\n";
 }
 
-/// Everything that is wrong with a map: each with its place.
+/// Returns all errors in the map, each with its section and key, or an empty string if the map is valid.
 std::string faults_of(const RegisterMap& map) {
   const EventKind* event = event_kind_named(map.event);
   if (event == nullptr) return "event is none: see `kimberlite help events`";
@@ -104,7 +105,7 @@ std::vector<std::string> RegisterMap::missing() const {
     const bool needed = (option.form() != v1::FieldOption::ANY && !option.optional()) || option.asked();
     const bool has = defaults.contains(key) ||
                      std::ranges::any_of(columns, [&](const auto& column) { return column.second == key; });
-    if (needed && !has && field.name() != "body") names.push_back(key);  // the signing body follows from the party
+    if (needed && !has && field.name() != "body") names.push_back(key);  // the signing office follows from the party
   }
   return names;
 }

@@ -1,5 +1,6 @@
-// How an office's register is read: what its columns are, and what was answered about them. The home keeps it in a file
-// that people correct, pages in the browser. Thread-safe: plain values.
+// A register map records how to read an office's register: the field of each column, and the user's answers to
+// questions. The command line stores it as an editable TOML file in the home folder, and the web console stores it in
+// the browser. Thread-safe: plain values.
 #pragma once
 
 #include <array>
@@ -17,33 +18,34 @@
 
 namespace kimberlite::registers {
 
-/// The key of the column that makes a sheet a register.
+/// The key of the column of certificate numbers, which every register must have.
 inline constexpr std::string_view kNumberKey = "number";
-/// Stands for a field: nobody has said yet what the column is.
+/// The key of a column whose meaning the user has not decided yet.
 inline constexpr std::string_view kAsked = "?";
-/// Stands for a field: a row that has a word for it here is left out.
+/// The key of a status column. A row with a word for "cancelled" in this column is skipped.
 inline constexpr std::string_view kCancelledKey = "cancelled";
 
 struct RegisterMap {
-  /// By the names that people gave.
+  /// The user's answers, by column label, field key or cell text.
   using Answers = std::map<std::string, std::string>;
 
-  std::string event;                                         ///< "cert.issue"
-  std::vector<std::pair<std::string, std::string>> columns;  ///< name, and key of the field; empty key: not read
-  Answers defaults;                                          ///< values of keys for rows that leave them out
-  Answers values;                                            ///< what the office's own codes mean: "ANTW" -> "EC"
-  Answers notation;  ///< of columns: "1234.56", "1234,56", "31/12/2026" or "12/31/2026"
-  Answers empty;     ///< of columns: what empty cells mean, "above" or "none"
-  Answers totals;    ///< sums in the register that may be wrong: "differs"
+  std::string event;  ///< the event of each row, such as "cert.issue"
+  /// column label and field key; an empty key ignores the column
+  std::vector<std::pair<std::string, std::string>> columns;
+  Answers defaults;  ///< by field key: the value for rows that omit the field
+  Answers values;    ///< translations of the office's own codes: "ANTW" -> "EC"
+  Answers notation;  ///< by column: "1234.56", "1234,56", "31/12/2026" or "12/31/2026"
+  Answers empty;     ///< by column: the meaning of empty cells, "above" or "none"
+  Answers totals;    ///< totals that the user allows to differ from the rows; each value is "differs"
 
-  /// The event's fields that must be there and that neither a column nor `defaults` has.
+  /// Returns the required fields of the event that have neither a column nor a default.
   [[nodiscard]] std::vector<std::string> missing() const;
-  /// The key of the column; empty: it is not read, or there is none.
+  /// Returns the field key of a column, or an empty string if the column is ignored or unknown.
   [[nodiscard]] std::string key_of(const std::string& column) const;
   friend bool operator==(const RegisterMap&, const RegisterMap&) = default;
 };
 
-/// The parts of a map that answers stand in, by their names in files.
+/// The sections of a map that hold answers, with their names in TOML and JSON.
 inline constexpr std::array<std::pair<std::string_view, RegisterMap::Answers RegisterMap::*>, 5> kAnswerParts{{
     {"default", &RegisterMap::defaults},
     {"values", &RegisterMap::values},
@@ -52,17 +54,18 @@ inline constexpr std::array<std::pair<std::string_view, RegisterMap::Answers Reg
     {"totals", &RegisterMap::totals},
 }};
 
-/// The text of a map's file, with notes on what is missing and on what is asked.
+/// Formats the map as TOML, with comments on missing fields and open questions.
 std::string format_register_map(const RegisterMap& map, std::span<const Question> questions = {});
-/// Reads it. BAD_CONFIGURATION lists every fault with its key.
+/// Parses a map from TOML. Fails with BAD_CONFIGURATION, which lists every error with its key.
 Result<RegisterMap> parse_register_map(std::string_view toml, const std::string& file);
 
-/// The map as pages keep it: {"event": ..., "columns": {...}, "default": {...}, ...}.
+/// Converts the map to the JSON form that the web console stores: {"event": ..., "columns": {...}, "default": {...}}.
 boost::json::object register_map_to_json(const RegisterMap& map);
-/// Reads it; all parts may be left out. BAD_REQUEST names the part at fault.
+/// Parses a map from JSON. Every section is optional. Fails with BAD_REQUEST, which names the invalid section.
 Result<RegisterMap> register_map_from_json(const boost::json::object& object);
 
-/// Where the map of sheets with these columns lies in `folder`; `event`: for which event, if the user named one.
+/// Returns the path in `folder` of the map for registers with these headings. `event` is the event that the user chose,
+/// or empty.
 std::filesystem::path register_map_path(const std::filesystem::path& folder, const std::vector<std::string>& names,
                                         const std::string& event);
 

@@ -21,10 +21,10 @@ namespace {
 
 using google::protobuf::FieldDescriptor;
 
-/// Codes that are asked about; a register with more of them has another column there.
+/// The maximum number of questions about unknown codes. More than that suggests that the column is mapped wrongly.
 constexpr std::size_t kUnknownCodesMax = 20;
 
-/// Whether a certificate has one such event. Notes, and what arrives later and says so by an id, may be many.
+/// Returns true if the event occurs at most once per certificate. Notes and events with an `id` field may repeat.
 bool is_once(const EventKind& event) {
   const bool is_note = !event.option->on().empty() && event.option->to_size() == 0;
   return !is_note && event.type->FindFieldByName("id") == nullptr;
@@ -72,8 +72,8 @@ class RegisterReader {
   }
 
  private:
-  /// An empty cell below a full one may be one that was merged with it. It matters where something else would be filled
-  /// in, or nobody would miss it.
+  /// Asks what an empty cell below a filled one means, because the two may have been merged. Only asks for fields whose
+  /// absence would go unnoticed: dates that have a default, and optional fields that users normally fill in.
   void ask_about_empty_cells() {
     for (std::size_t at = 0; at < columns_.all().size(); ++at) {
       const auto& [label, key, field] = columns_.all()[at];
@@ -132,12 +132,12 @@ class RegisterReader {
     }
   }
 
-  /// Whether the row has the number of the one above it.
+  /// Returns true if the row has the same certificate number as the previous line.
   [[nodiscard]] bool is_of_last(const Row& row) const {
     return !last_number_.empty() && last_number_ == number_in_cell(cell_text(row, columns_.number()));
   }
 
-  /// The field of an amount that this row has from the one above it; empty if there is none.
+  /// Returns the key of the first amount whose cell is merged with the row above, or an empty string.
   [[nodiscard]] std::string shared_amount(const Row& row) const {
     for (const auto& [place, field] : columns_.with_sums())
       if (row.is_merged(place)) return json_name(*field);
@@ -146,7 +146,7 @@ class RegisterReader {
 
   void add(Row row, bool continues) {
     const bool joins = continues && is_once(event_) && !result_.lines.empty();
-    // What was merged over the rows of a certificate is said once.
+    // A cell that is merged across the rows of one certificate must count only once.
     for (std::size_t at = 0; joins && at < row.cells.size(); ++at)
       if (row.is_merged(at) && at != columns_.number()) row.cells[at].clear();
     const std::string shared = joins ? std::string() : shared_amount(row);
@@ -203,7 +203,8 @@ class RegisterReader {
       result_.notices.insert(std::move(notice));
   }
 
-  /// A code that is none has a meaning that only the office knows.
+  /// Returns an error if the cell is not a valid certificate number, country or trader code. For the last two, it also
+  /// asks the user what the text means.
   std::optional<Error> code_fault(const ReadColumn& column, const std::string& cell) {
     if (column.field == nullptr || column.field->is_repeated()) return std::nullopt;
     const v1::FieldOption& option = field_option(*column.field);
@@ -236,7 +237,7 @@ class RegisterReader {
   RegisterColumns columns_;
   RegisterSums sums_;
   TypedFields typed_;
-  std::string last_number_;  ///< of the certificate in the last line; empty: it has none
+  std::string last_number_;  ///< certificate number of the previous line; empty if it has none
   std::set<std::string> unknown_;
 };
 

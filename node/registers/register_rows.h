@@ -1,4 +1,4 @@
-// The rows of an office's register as events, one for each certificate. Thread-safe: pure.
+// Converts the rows of an office's register to events, one per certificate. Thread-safe: pure.
 #pragma once
 
 #include <cstdint>
@@ -18,31 +18,32 @@
 
 namespace kimberlite::registers {
 
-/// Why a row is no event: "cancelled", "total", "heading" (repeated, or running numbers), "note", or "number" alone,
-/// as for certificates that nothing is known of yet.
+/// A row that produces no event. `why` is "cancelled", "total", "heading" (repeated headings or column numbers),
+/// "note", or "number" (a certificate number without any other data).
 struct LeftOut {
   std::uint64_t line{};
   std::string_view why;
 };
 
-/// What was read, to be looked at before anything is signed.
+/// A summary of the parsed events, which the user checks before signing.
 struct Totals {
   std::uint64_t certificates{};
-  std::map<std::string, std::int64_t> sums;  ///< by keys of fields: hundredths of carats and dollars, parcels
-  std::optional<std::pair<std::int32_t, std::int32_t>> days;  ///< the first and the last date of issue
-  std::uint64_t agreeing{};                                   ///< sums in the register that are those of its rows
+  std::map<std::string, std::int64_t> sums;  ///< by field key: hundredths of carats and dollars, and parcels
+  /// earliest and latest value of the event's first date field
+  std::optional<std::pair<std::int32_t, std::int32_t>> days;
+  std::uint64_t agreeing{};  ///< number of totals in the register that match its rows
 };
 
 struct RegisterRows {
-  std::vector<ImportLine> lines;  ///< in the order of the file; a certificate's is that of its first row
+  std::vector<ImportLine> lines;  ///< in file order; each has the line number of its certificate's first row
   std::vector<LeftOut> left_out;
   std::vector<Question> questions;
-  std::set<std::string> notices;  ///< who signs for whom
+  std::set<std::string> notices;  ///< notes on member states that the European Community signs for
   Totals totals;
 };
 
-/// Rows that belong together are one event: those with the same number, and those without one under it. If one of them
-/// has a fault, all have it. REQUIRES: the map's event exists.
+/// Converts the rows to events. Consecutive rows with the same number, and rows without a number below them, form one
+/// event. An error in any of these rows fails the whole event. REQUIRES: `map.event` is a known event.
 RegisterRows read_register_rows(Table table, const RegisterMap& map, const Roll& roll);
 
 }  // namespace kimberlite::registers

@@ -1,4 +1,5 @@
-// The sums that stand in a register itself, of a page, a month or all of it, held against its rows. Not thread-safe.
+// Compares the totals written in a register, for a page, a month or the whole file, with the sums of its rows. Not
+// thread-safe.
 #pragma once
 
 #include <google/protobuf/descriptor.h>
@@ -22,36 +23,38 @@ class RegisterSums {
     std::size_t place{};
     const google::protobuf::FieldDescriptor* field{};
   };
-  /// Whether a sum of such a field means something: amounts and pieces.
+  /// Returns true for fields that can be summed: amounts and counts.
   static bool can_sum(const google::protobuf::FieldDescriptor& field);
 
-  /// `accepted`: sums that may differ, as the office said. REQUIRES: it and `notations` outlive this object.
+  /// `accepted` holds the totals that the user allows to differ. REQUIRES: `accepted` and `notations` outlive this
+  /// object.
   RegisterSums(std::vector<Column> columns, const Notations& notations, const RegisterMap::Answers& accepted);
 
-  /// A row of the register. `is_sent`: false for one that was cancelled; the office may have counted it or not.
+  /// Adds a row to the running sums. `is_sent` is false for a cancelled row, which the office's totals may or may not
+  /// include.
   void add(const Row& row, bool is_sent);
-  /// Whether all amounts of this row are sums of those above it: of all, or since the last sum.
+  /// Returns true if every amount in the row equals the sum of all rows above it, or of the rows since the last total.
   [[nodiscard]] bool is_sum(const Row& row) const;
-  /// Takes the row for a sum, and asks about what differs from the rows.
+  /// Treats the row as a total, and appends a question for each amount that differs from the running sums.
   void compare(const Row& row, std::vector<Question>& questions);
-  /// Amounts that were found to be the sums of their rows.
+  /// Returns the number of compared amounts that matched.
   [[nodiscard]] std::uint64_t agreeing() const { return agreeing_; }
 
  private:
   struct Sum {
     std::int64_t sent{};
-    std::int64_t written{};  ///< with the cancelled ones
+    std::int64_t written{};  ///< includes cancelled rows
   };
   struct Sums {
     Sum all;
     Sum since_last;
-    bool readable = true;  ///< false: a cell above could not be read, so nothing can be compared
+    bool readable = true;  ///< false once a cell fails to parse; the column is then not compared
   };
   [[nodiscard]] std::optional<std::int64_t> amount(const Row& row, const Column& column) const;
   [[nodiscard]] static bool is_one_of(std::int64_t amount, const Sums& sums);
 
   std::vector<Column> columns_;
-  std::vector<Sums> sums_;  ///< of each column
+  std::vector<Sums> sums_;  ///< one entry per column
   const Notations& notations_;
   const RegisterMap::Answers& accepted_;
   std::uint64_t agreeing_{};

@@ -22,7 +22,7 @@ bool is_heading(const Row& row, const std::vector<std::string>& names) {
   return filled > 1 && (equal == filled || running == filled);
 }
 
-/// Columns of fields, and those of them in which the row has something beside its number.
+/// The number of mapped columns other than the certificate number, and how many of them a row fills.
 struct Filled {
   std::size_t read{};
   std::size_t full{};
@@ -49,7 +49,7 @@ RowKind kind_of_row(const Row& row, const RegisterColumns& columns, const std::v
   if (!number_in_cell(number).empty()) return full > 0 ? RowKind::kCertificate : RowKind::kNumberAlone;
   if (is_heading(row, names)) return RowKind::kHeading;
   if (std::ranges::any_of(row.cells, says_total)) return RowKind::kTotal;
-  // Whoever signs a register writes his name below it, and above a new month stands its name.
+  // A mostly empty row with words in the number column is a note, such as a signer's name or the name of a month.
   const bool has_digits = number.find_first_of("0123456789") != std::string::npos;
   if (full == 0 || (!number.empty() && !has_digits && 2 * full < read)) return RowKind::kNote;
   return number.empty() ? RowKind::kContinued : RowKind::kCertificate;

@@ -1,4 +1,4 @@
-// What a row of a register is, before anybody reads its values. Thread-safe: pure.
+// Classifies the rows of a register before their values are parsed. Thread-safe: pure.
 #pragma once
 
 #include "node/registers/grid.h"
@@ -8,17 +8,17 @@ namespace kimberlite::registers {
 
 enum class RowKind {
   kCertificate,
-  kContinued,    ///< has no number, and something of the certificate above it
-  kTotal,        ///< begins with the word for a sum
-  kCancelled,    ///< says so in a column for that
-  kHeading,      ///< names of columns again, or running numbers below them
-  kNote,         ///< nothing that is read, a signature, the name of a month
-  kNumberAlone,  ///< a certificate that nothing is known of yet
+  kContinued,    ///< has no number, and continues the certificate above it
+  kTotal,        ///< has a cell that begins with a word for "total"
+  kCancelled,    ///< is marked as cancelled in the status column
+  kHeading,      ///< repeats the headings, or numbers the columns
+  kNote,         ///< holds no data, such as a signature or the name of a month
+  kNumberAlone,  ///< has a certificate number and no other data
 };
 
 RowKind kind_of_row(const Row& row, const RegisterColumns& columns, const std::vector<std::string>& names);
 
-/// Whether it has amounts and pieces, and nothing else that is read: sums often stand without a word.
+/// Returns true if the row has no data other than amounts and counts. Totals often look like this, without a label.
 bool has_only_sums(const Row& row, const RegisterColumns& columns);
 
 }  // namespace kimberlite::registers

@@ -27,7 +27,7 @@ void refuse(ImportLine& line, Error fault) {
   line.event = nullptr;
 }
 
-/// The list of goods, whose entries have carats and dollars of their own; null if the event has none.
+/// Returns the event's list of goods, whose entries have their own carats and dollars, or null if it has none.
 const FieldDescriptor* goods_of(const EventKind& event) {
   for (int index = 0; index < event.type->field_count(); ++index) {
     const FieldDescriptor* field = event.type->field(index);
@@ -41,7 +41,7 @@ class Joining {
  public:
   Joining(Message& into, const Message& more, const FieldDescriptor* goods) : into_(into), more_(more), goods_(goods) {}
 
-  /// The field that the rows contradict each other in, and how.
+  /// Merges the second row's message into the first. If they conflict, returns the field and a description instead.
   std::optional<std::pair<std::string, std::string>> run() {
     const auto& type = *into_.GetDescriptor();
     if (goods_ != nullptr && entries(more_) == 0)
@@ -81,7 +81,7 @@ class Joining {
   [[nodiscard]] bool is_count(const FieldDescriptor& field) const {
     return goods_ != nullptr && field.cpp_type() == FieldDescriptor::CPPTYPE_UINT32;
   }
-  /// Carats and dollars, of which each of the goods has its own.
+  /// Returns true for the event's total carats and dollars, which each entry of the goods also has.
   [[nodiscard]] bool is_amount(const FieldDescriptor& field) const {
     return goods_ != nullptr && field.cpp_type() == FieldDescriptor::CPPTYPE_INT64 &&
            goods_->message_type()->FindFieldByName(field.name()) != nullptr;
@@ -103,7 +103,7 @@ class Joining {
       if (!field->is_repeated() && (is_amount(*field) || is_count(*field)))
         sums[field] = number(into_, *field) + number(more_, *field);
     }
-    // Takes over what the first row left out, and adds to its lists.
+    // MergeFrom fills in the fields that the first row omitted, and appends to its lists.
     Message* const into = &into_;
     into->MergeFrom(more_);
     for (const auto& [field, sum] : sums)

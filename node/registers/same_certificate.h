@@ -1,4 +1,4 @@
-// Rows of a register that are one certificate: goods of several kinds take a row each. Thread-safe: pure.
+// Joins register rows that belong to one certificate, as when each kind of goods has its own row. Thread-safe: pure.
 #pragma once
 
 #include <vector>
@@ -8,11 +8,12 @@
 
 namespace kimberlite::registers {
 
-/// Puts a further row of its certificate to the first one: lists grow, and carats, dollars and parcels of goods are
-/// added up. What could be meant in two ways, and any fault of either row, becomes the fault of both.
+/// Merges `next` into `first`: appends its list entries, and adds up carats, dollars and parcels. Sets `first.fault` if
+/// either row has an error, or if the rows are contradictory or ambiguous.
 void join_rows(ImportLine& first, ImportLine next, const EventKind& event, TypedFields& typed);
 
-/// A number that stands in distant rows is a typing error in one of them: neither is an event.
+/// Fails all lines that share a certificate number. A number that appears in non-adjacent rows is mistyped in one of
+/// them.
 void refuse_scattered(std::vector<ImportLine>& lines);
 
 }  // namespace kimberlite::registers

@@ -24,7 +24,8 @@ namespace {
 
 constexpr std::array kSeparators{',', ';', '\t', '|'};
 
-/// "sep=;": how a file tells Excel what separates its cells. Takes it out of the text; the empty line stays and counts.
+/// Removes a leading "sep=;" line, which declares the separator to Excel, and returns that separator. The line break
+/// stays, so that line numbers do not shift.
 std::optional<char> take_stated_separator(std::string_view& text) {
   constexpr std::string_view kWord = "SEP=";
   std::string_view line = text.substr(0, text.find('\n'));
@@ -48,7 +49,7 @@ std::size_t known_names(const Row& row) {
       row.cells, [](const std::string& cell) { return !trimmed(cell).empty() && is_known_heading(cell); }));
 }
 
-/// Running numbers under the names, as forms have them, are none.
+/// Returns false for a row of only numbers, such as the column numbers that printed forms have below their headings.
 bool is_text(const Row& row) {
   return std::ranges::any_of(
       row.cells, [](const std::string& cell) { return cell.find_first_not_of("0123456789 .()") != std::string::npos; });
@@ -60,20 +61,20 @@ std::string in_quotes(const std::vector<std::string>& names) {
   return all;
 }
 
-/// A row that may name the columns.
+/// A candidate for the header row.
 struct Header {
   std::size_t row{};
   bool names_events{};
   bool above_certificates{};
   std::size_t known{};
   std::size_t filled{};
-  std::optional<std::uint64_t> lost{};  ///< line of a certificate above it
+  std::optional<std::uint64_t> lost{};  ///< line number of a certificate above this row, if there is one
 
   [[nodiscard]] auto rank() const { return std::tuple(names_events, above_certificates, known, filled); }
 };
 
-/// The row that names events or most columns. Where no name is known, it is the one above the first certificate, or the
-/// first with the most filled cells.
+/// Picks the row with an "event" heading, or else the row with the most known headings. If no heading is known, picks
+/// the row above the first certificate, or the first row with the most filled cells.
 Header find_header(const std::vector<Row>& rows) {
   Header best;
   std::optional<std::size_t> first_certificate;
@@ -142,7 +143,8 @@ Result<Table> table_of_text(std::string_view text) {
     header = found;
     separator = tried;
   }
-  // Quotes that are broken under one separator may be text under another: then the table has a single column there.
+  // Quotes that are broken under the real separator may parse under another one, giving a single column. Report the
+  // original error in that case.
   if (!header || (fault && !header->names_events && header->filled < 2))
     return std::unexpected(fault.value_or(Error{Reason::BAD_REQUEST, "file", "there is no header row"}));
   TRY_ASSIGN(auto rows, parse_csv(text, separator));
@@ -151,7 +153,8 @@ Result<Table> table_of_text(std::string_view text) {
   return table;
 }
 
-/// A CSV file that was opened as if it had other separators: each row stands in its first cell. Empty if it is none.
+/// Reconstructs the text of a CSV file that was opened with the wrong separator and saved as a workbook, so that each
+/// row is in its first cell. Returns an empty string for any other sheet.
 std::string text_in_one_column(const Grid& sheet) {
   std::string text;
   std::uint64_t line = 1;
@@ -195,7 +198,7 @@ Result<Table> table_of_workbook(std::string_view bytes, const std::string& wante
   return table;
 }
 
-/// Names of columns and countries that are words, and would be none in another encoding.
+/// Counts the recognized headings and country names that contain non-ASCII characters. The right encoding has the most.
 std::size_t words_in(const Table& table) {
   constexpr std::size_t kRowsLookedAt = 200;
   const auto is_foreign = [](const std::string& text) {
@@ -208,8 +211,8 @@ std::size_t words_in(const Table& table) {
   return words;
 }
 
-/// Spreadsheets save CSV in the encoding of their country, and say nowhere which it is. Where no word tells, the text
-/// stays as it is.
+/// Reads a text file of unknown encoding. Spreadsheets save CSV in their locale's encoding without declaring it. If the
+/// file is not UTF-8, this tries common encodings and picks the one that yields the most known words.
 Result<Table> table_of_bytes(std::string_view bytes, std::string_view name) {
   constexpr std::array kEncodings{"windows-1252", "windows-1251", "windows-1256", "gb18030"};
   TRY_ASSIGN(const auto text, text_of_file(bytes, {}, name));
@@ -220,7 +223,8 @@ Result<Table> table_of_bytes(std::string_view bytes, std::string_view name) {
     const auto converted = text_of_file(bytes, encoding, name);
     auto table = converted ? table_of_text(*converted) : std::unexpected(converted.error());
     const std::size_t words = table ? words_in(*table) : 0;
-    // Names that are no words in any encoding are of columns that nobody reads.
+    // If only the headings prevented parsing, accept the first encoding that parses. Unknown headings are ignored
+    // anyway.
     const bool is_first = !best && table && !table->rows.empty();
     if (words <= most && !is_first) continue;
     most = words;

@@ -1,4 +1,4 @@
-// The table in a file, whatever program saved it: which sheet and which row names its columns. Thread-safe: pure.
+// Finds the table in a workbook or text file: its sheet, encoding, separator and header row. Thread-safe: pure.
 #pragma once
 
 #include <cstddef>
@@ -12,30 +12,30 @@
 
 namespace kimberlite::registers {
 
-/// How many rows, titles and all, may stand up to the names of the columns.
+/// The header must be within this many non-blank rows from the top, including titles.
 inline constexpr std::size_t kHeaderWithinRows = 100;
 
 struct Table {
-  std::string sheet;                ///< of a workbook: its name
-  std::vector<std::string> sheets;  ///< of a workbook: all names
-  std::vector<std::string> rivals;  ///< other sheets that hold certificates or events, if none was named
-  char separator = ',';             ///< between the cells of a text
-  std::string encoding;             ///< that was found for bytes that say of none: "windows-1252"; mostly empty
-  std::uint64_t line{};             ///< of the names
-  std::vector<std::string> names;   ///< of the columns, without white space around them; may be empty or equal
-  std::vector<Row> rows;            ///< what stands below them
+  std::string sheet;                ///< workbooks only: name of the sheet that was read
+  std::vector<std::string> sheets;  ///< workbooks only: names of all visible sheets
+  std::vector<std::string> rivals;  ///< other sheets with certificates or events, if the caller chose no sheet
+  char separator = ',';             ///< text files only: the cell separator
+  std::string encoding;             ///< the guessed legacy encoding, such as "windows-1252"; usually empty
+  std::uint64_t line{};             ///< line number of the header row
+  std::vector<std::string> names;   ///< trimmed column headings; may be empty or repeated
+  std::vector<Row> rows;            ///< the rows below the header
 };
 
-/// How a file is to be read.
+/// Options for reading a table.
 struct TableSource {
-  std::string name;      ///< of the file; may be empty
-  std::string encoding;  ///< empty: UTF-8, UTF-16, or the one in which the words of a register are words
-  std::string sheet;     ///< of a workbook; empty: the one that names events or certificates
+  std::string name;      ///< file name; may be empty
+  std::string encoding;  ///< empty: UTF-8, UTF-16, or the legacy encoding that yields the most known words
+  std::string sheet;     ///< sheet to read; empty: the sheet that holds events or certificates
 };
 
-/// Reads a workbook, or a text with commas, semicolons, tabs or bars between its cells. BAD_REQUEST for what has no
-/// table in it, for broken quotes, for a sheet that is not there, and if rows above the names hold certificates: they
-/// would be lost. NOT_UTF8 for names that are in no encoding known here.
+/// Reads a workbook, or text separated by commas, semicolons, tabs or vertical bars. Fails with BAD_REQUEST if the file
+/// has no table, has broken quotes, lacks the requested sheet, or has certificates above the header, which would be
+/// lost. Fails with NOT_UTF8 if the headings cannot be decoded.
 Result<Table> read_table(std::string_view bytes, const TableSource& source);
 
 }  // namespace kimberlite::registers

@@ -13,7 +13,7 @@ namespace kimberlite::registers {
 namespace {
 
 struct OtherDocument {
-  std::string_view part_ends;  ///< what only its archives have
+  std::string_view part_ends;  ///< end of a file name that occurs only in archives of this format
   std::string_view message;
 };
 
@@ -25,7 +25,8 @@ constexpr std::array kOtherDocuments{
                   "this is a document of Apple's Numbers or Pages: export it as .xlsx (File > Export To > Excel)"},
 };
 
-/// Says what an archive is that is no workbook, and which table in it may be meant.
+/// Returns the error for a ZIP archive that is not a workbook. It names a spreadsheet inside the archive, if there is
+/// one.
 Error no_workbook(const WorkbookArchive& archive) {
   for (const std::string_view ending : {".xlsx", ".xlsm", ".ods", ".xls", ".csv", ".tsv", ".txt"})
     if (const std::string name = archive.part_ending(ending); !name.empty())

@@ -1,4 +1,4 @@
-// Workbooks as office programs save them: .xlsx and .ods. Thread-safe: pure.
+// Reads .xlsx and .ods workbooks. Thread-safe: pure.
 #pragma once
 
 #include <cstddef>
@@ -10,15 +10,15 @@
 
 namespace kimberlite::registers {
 
-/// Most rows of a file, and most bytes of it.
+/// The maximum number of rows and bytes in one file.
 inline constexpr std::size_t kRowsMax = 1'000'000;
 inline constexpr std::size_t kFileBytesMax = std::size_t{64} * 1024 * 1024;
 
-/// Whether these are the first bytes of an archive, as workbooks are.
+/// Returns true if the bytes begin like a ZIP archive, the container format of workbooks.
 bool is_archive(std::string_view bytes);
-/// The visible sheets, in their order. Days are written 2026-12-23, and numbers as their cells show them, but without
-/// marks between thousands: "10508.82". A merged cell's value stands in each of its cells. BAD_REQUEST for what is no
-/// workbook, or a damaged, encrypted or too large one.
+/// Returns the visible sheets in order. Dates are formatted as "2026-12-23". Numbers are formatted as displayed, but
+/// without thousands separators: "10508.82". The value of a merged area is repeated in each of its cells. Fails with
+/// BAD_REQUEST if the file is not a workbook, or is damaged, encrypted or too large.
 Result<std::vector<Grid>> read_workbook(std::string_view bytes);
 
 }  // namespace kimberlite::registers

@@ -31,7 +31,7 @@ json::object to_json(const Question& question) {
           {"must", question.must}};
 }
 
-/// With what was typed as 0: only what nobody typed is filled in later.
+/// Returns the line's event as JSON. Fields that the user set to 0 are included, so that they get no default later.
 json::object event_as_typed(const ImportLine& line) {
   const auto content = open_event(*line.event);
   std::vector<int> typed;
@@ -127,7 +127,7 @@ std::vector<Problem> problems_of(const json::array& list) {
   return problems;
 }
 
-/// "rest of register.csv", whatever the file was.
+/// Returns the name of the file of failed rows: "rest of register.csv" for "register.xlsx".
 std::string name_of_rest(const std::string& file) {
   return "rest of " + file.substr(0, file.rfind('.')) + ".csv";
 }

@@ -1,5 +1,5 @@
-// What pages ask of a file: one line of JSON, and the file behind it. A process of its own answers, so that no file can
-// take the memory or the time of a node. Thread-safe: pure.
+// The protocol between the web console and the register reader. A request is one line of JSON followed by the file. It
+// is handled in a child process, so that no file can exhaust a node's memory or CPU time. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -7,45 +7,50 @@
 
 namespace kimberlite::registers {
 
-/// `question`: {"file": "register.xlsx", "party": "IN", "sheet": "", "event": "", "encoding": "", "roll": {"BW":
-/// "Botswana", ...}, "map": {...}}, a line feed, and the bytes of the file. All keys but "file" may be left out.
-/// "party": whose office asks, so that a register of others' certificates is one of arrivals. "map" is that of an
-/// earlier answer, with what the office corrected, or only what is known of some columns:
+/// Parses the file in a request, and returns the response.
+///
+/// A request is a line of JSON, a line feed, and the bytes of the file. Only "file" is required:
+///
+///   {"file": "register.xlsx", "party": "IN", "sheet": "", "event": "", "encoding": "",
+///    "roll": {"BW": "Botswana", ...}, "map": {...}}
+///
+/// "party" is the participant whose office imports the file. A register of another participant's certificates is read
+/// as arrivals. "map" is the map from an earlier response with the user's corrections, or a partial map:
 ///
 ///   {"event": "cert.issue",
-///    "columns": {"KPC No.": "number", "Value (€)": "?", "Remarks": ""},   "" is not read, "?" waits for an answer
-///    "default": {"basis": "production"},                                  what a row means that leaves a field out
+///    "columns": {"KPC No.": "number", "Value (€)": "?", "Remarks": ""},   "" is ignored, "?" is undecided
+///    "default": {"basis": "production"},                                  values for fields that a row omits
 ///    "values": {"ANTW": "EC"},                                            the office's own codes
-///    "notation": {"Carats": "1234.56", "Expiry": "31/12/2026"},           how a column writes what may mean two things
-///    "empty": {"Exporter": "above"},                                      or "none": what an empty cell means
-///    "totals": {"3,500.00": "differs"}}                                   a sum in the register that may be wrong
+///    "notation": {"Carats": "1234.56", "Expiry": "31/12/2026"},           formats of ambiguous columns
+///    "empty": {"Exporter": "above"},                                      meaning of empty cells, or "none"
+///    "totals": {"3,500.00": "differs"}}                                   totals that may differ from the rows
 ///
-/// The answer is a line of JSON:
+/// The response is a line of JSON:
 ///
 ///   {"sheet": "2026", "sheets": ["2026", "Prices"],
-///    "event": "cert.issue",                       empty: each row names its own
-///    "map": {...},                                whole, to be sent back
+///    "event": "cert.issue",                       empty if each row has its own event name
+///    "map": {...},                                the complete map, for the next request
 ///    "columns": [{"name": "KPC No.", "field": "number", "example": "BW-0002601"}, ...],
-///    "fields": ["number", "issue_date", ...],     what a column can be
-///    "missing": ["origin"],                       fields that must be there, and no column or default has
+///    "fields": ["number", "issue_date", ...],     the fields that a column can map to
+///    "missing": ["origin"],                       required fields without a column or default
 ///    "questions": [{"part": "columns", "name": "Value (€)", "why": "other_unit", "values": {"unit": "€"},
 ///                   "text": "...", "choices": ["", "usd"], "must": true}, ...],
-///    "lines": [{"line": 5, "rows": 1, "event": {"action": "cert.issue", ...}},
-///              {"line": 6, "rows": 2, "event": {...}, "fault": {"reason": "BAD_DATES", "field": "issue_date",
+///    "lines": [{"line": 5, "event": {"action": "cert.issue", ...}},
+///              {"line": 6, "last": 7, "event": {...}, "fault": {"reason": "BAD_DATES", "field": "issue_date",
 ///               "text": "31/02/2027", "message": "..."}}, ...],
-///    "left_out": [{"line": 7, "why": "cancelled"}, ...],
+///    "left_out": [{"line": 8, "why": "cancelled"}, ...],
 ///    "totals": {"certificates": 29, "carats": "25080.46", "usd": "...", "parcels": "40",
 ///               "first_day": "2026-12-01", "last_day": "2026-12-23", "agrees": 1}}
 ///
-/// Nothing may be signed while there are questions that must be answered; without an answer to the others some rows
-/// have faults. A question is answered in the part of "map" that it names, under its name; that of the part "sheet" in
-/// the question's own "sheet". `text` is for people; `why` and `values` say the same in another language.
+/// Nothing may be signed while a question with "must" is open. Other open questions only make some rows fail. The
+/// user's answer goes into map[part][name] of the next request, or into its "sheet" if the part is "sheet". "text" is
+/// the question in English; "why" and "values" let the console translate it.
 ///
-/// {"template": true} asks for an empty register: {"file": "register.csv", "csv": "..."}.
-/// {"file": ..., "problems": [{"line": 6, "text": "..."}]} asks for these rows as a file to correct: {"file": "rest of
-/// register.csv", "csv": "..."}.
+/// Two other requests return a CSV file, as {"file": NAME, "csv": TEXT}:
+/// - {"template": true} returns an empty register.
+/// - {"file": ..., "problems": [{"line": 6, "text": "..."}]} returns those rows with their errors, for correction.
 ///
-/// What cannot be read as a whole: {"reason": "BAD_REQUEST", "field": "file", "message": "..."}.
+/// If the whole file is unreadable, the response is {"reason": "BAD_REQUEST", "field": "file", "message": "..."}.
 std::string answer_question(std::string_view question);
 
 }  // namespace kimberlite::registers

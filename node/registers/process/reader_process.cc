@@ -26,7 +26,7 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-/// The first argument of a reader; its limits follow, in megabytes and seconds.
+/// The first command-line argument of the child process. Its limits follow, in megabytes and seconds.
 constexpr std::string_view kReaderArgument = "read-register";
 constexpr int kReaderArguments = 4;
 constexpr std::size_t kMegabyte = 1024 * 1024;
@@ -41,20 +41,21 @@ bool write_all(int descriptor, std::string_view bytes) {
   return true;
 }
 
-// ------------------------------------------------------------------ whoever asks
+// ------------------------------------------------------------------ parent process
 
-/// Starts a reader that reads `input` and writes to `output`. Nullopt if the system starts none.
+/// Starts the child process with `input` and `output` as its standard input and output. Returns nullopt on failure.
 std::optional<pid_t> start_reader(const ReaderLimits& limits, int input, int output) {
   posix_spawn_file_actions_t files;
   posix_spawn_file_actions_init(&files);
   const absl::Cleanup free_files = [&] { posix_spawn_file_actions_destroy(&files); };
   posix_spawn_file_actions_adddup2(&files, input, STDIN_FILENO);
   posix_spawn_file_actions_adddup2(&files, output, STDOUT_FILENO);
-  // What a library says of a file may name an office's customers: it belongs into no log.
+  // Discard standard error: a library's messages may quote the names of an office's customers, which must not be
+  // logged.
   posix_spawn_file_actions_addopen(&files, STDERR_FILENO, "/dev/null", O_WRONLY, 0);
   posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
 
-  // A daemon's threads block the signals that end it.
+  // The daemon's threads block termination signals, and the child must not inherit that mask.
   posix_spawnattr_t attributes;
   posix_spawnattr_init(&attributes);
   const absl::Cleanup free_attributes = [&] { posix_spawnattr_destroy(&attributes); };
@@ -77,7 +78,7 @@ std::optional<pid_t> start_reader(const ReaderLimits& limits, int input, int out
 
 enum class End { kWhole, kTooLong, kTooLate };
 
-/// Reads until the reader closes its output.
+/// Reads into `response` until the child closes its output, the deadline passes or the size limit is exceeded.
 End read_answer(int output, Clock::time_point deadline, std::string& answer) {
   std::string piece(kReadAtOnceBytes, '\0');
   while (answer.size() <= kAnswerBytesMax) {
@@ -99,16 +100,16 @@ std::unexpected<Error> no_process() {
   return fail(Reason::UNAVAILABLE, "file", "this machine starts no further process that could read the file");
 }
 
-// ------------------------------------------------------------------ the reader
+// ------------------------------------------------------------------ child process
 
-/// Beside what the program itself takes, which is a lot where sanitizers watch it.
+/// Limits the address space to its current size plus `megabytes`. The current size is huge under sanitizers.
 void limit_memory(std::size_t megabytes) {
   std::size_t pages = 0;
   std::ifstream("/proc/self/statm") >> pages;
   const rlim_t most = pages * static_cast<std::size_t>(::sysconf(_SC_PAGESIZE)) + megabytes * kMegabyte;
   const rlimit limit{most, most};
   ::setrlimit(RLIMIT_AS, &limit);
-  // When the machine itself runs out of memory, the system ends a reader before a node.
+  // If the machine runs out of memory, the kernel should kill this process rather than the node.
   std::ofstream("/proc/self/oom_score_adj") << 1'000;
 }
 
@@ -118,7 +119,7 @@ std::size_t argument_number(const char* text) {
   return number;
 }
 
-/// The bytes of standard input, which is a file; nullopt if there is no room for them.
+/// Maps standard input, which is a file, into memory. Returns nullopt if that fails, for example at the memory limit.
 std::optional<std::string_view> input_bytes() {
   struct stat status{};
   if (::fstat(STDIN_FILENO, &status) != 0) return std::nullopt;
@@ -172,7 +173,7 @@ std::optional<int> run_as_reader(int argc, char** argv) {
   if (argc != kReaderArguments || argv[1] != kReaderArgument) return std::nullopt;
   limit_memory(argument_number(argv[2]));
   const rlim_t seconds = argument_number(argv[3]);
-  const rlimit processor{seconds, seconds + 1};  // the first has a signal of its own
+  const rlimit processor{seconds, seconds + 1};  // the soft limit raises SIGXCPU, which the parent recognizes
   ::setrlimit(RLIMIT_CPU, &processor);
   const rlimit no_files{0, 0};
   ::setrlimit(RLIMIT_FSIZE, &no_files);

@@ -1,5 +1,5 @@
-// Reads a file in a process of its own, so that no file can take the memory or the time of whoever asks: a node, or a
-// desk. That process is the same program once more. It has no descriptor of the one that asks. Thread-safe.
+// Parses an uploaded file in a child process, so that no file can exhaust the memory or CPU time of a node or local
+// console. The child runs the same executable and inherits none of the parent's file descriptors. Thread-safe.
 #pragma once
 
 #include <chrono>
@@ -14,33 +14,35 @@
 
 namespace kimberlite::registers {
 
-/// Most files that are sent and read at once.
+/// The maximum number of files that are uploaded and parsed at the same time.
 inline constexpr int kReadersMax = 4;
-/// Most bytes of a question: a file, and the line before it.
+/// The maximum size of a request: the file and the line of JSON before it.
 inline constexpr std::size_t kQuestionBytesMax = kFileBytesMax + 1024 * 1024;
-/// Most bytes of an answer.
+/// The maximum size of a response.
 inline constexpr std::size_t kAnswerBytesMax = kFileBytesMax;
 
-/// What the reading of one file may take. Only tests name anything.
+/// Resource limits for parsing one file. Only tests change the defaults.
 struct ReaderLimits {
   std::size_t memory_mb = 1'024;
-  std::chrono::seconds time{30};  ///< as long by the clock as on a processor
+  std::chrono::seconds time{30};  ///< limits both wall time and CPU time
   std::string program = "/proc/self/exe";
 };
 
-/// One of kReadersMax places, which is free again when its last copy is gone.
+/// A handle to one of the kReadersMax slots. The slot is released when the last copy is destroyed.
 using ReaderPlace = std::shared_ptr<void>;
-/// Taken before a file is received, and kept until it is read. UNAVAILABLE if there is none.
+/// Acquires a slot, or fails with UNAVAILABLE if all are in use. Call it before receiving a file, and hold the slot
+/// until the file has been parsed.
 Result<ReaderPlace> take_reader_place();
 
-/// What answer_question (question.h) says to this question. BAD_REQUEST if the file takes more than the limits, or ends
-/// its reader in another way. UNAVAILABLE if no process can be started. REQUIRES: a place.
+/// Runs handle_reader_request in a child process and returns its response. Fails with BAD_REQUEST if the child exceeds
+/// a limit or crashes, and with UNAVAILABLE if it cannot be started. REQUIRES: the caller holds a ReaderSlot.
 Result<std::string> ask_reader(std::string_view question, const ReaderLimits& limits = {});
-/// Whether such an answer says that the file cannot be read as a whole.
+/// Returns true if a response of the reader process reports that the whole file is unreadable.
 bool is_refusal(std::string_view answer);
 
-/// Every program that asks calls this first in its main(). In a reader it answers the question on standard input, and
-/// returns the exit status with which main() has to end at once. Nullopt: the program was started for something else.
+/// Every program that uses run_reader_process must call this first in main(). In the child process, it handles the
+/// request on standard input and returns the exit status, which main() must return at once. In any other process, it
+/// returns nullopt.
 std::optional<int> run_as_reader(int argc, char** argv);
 
 }  // namespace kimberlite::registers

@@ -13,7 +13,7 @@ namespace kimberlite::registers {
 namespace {
 
 constexpr int kPieceBytes = 64 * 1024;
-/// Most bytes that expat may take. It keeps a tag whole, all tags that are open, and each name that it ever saw.
+/// The memory limit for expat, which buffers each whole tag, the stack of open tags and every distinct name.
 constexpr std::size_t kParserBytesMax = std::size_t{4} * 1024 * 1024;
 
 constexpr std::string_view kDamaged =
@@ -23,7 +23,8 @@ std::string_view without_prefix(std::string_view name) {
   return name.substr(name.find(':') + 1);
 }
 
-/// What expat took on this thread: its functions for memory are not told for which parser.
+/// Bytes that expat has allocated on this thread. Its allocation callbacks take no context, so this cannot be per
+/// parser.
 thread_local std::size_t parser_bytes = 0;
 
 void free_for_parser(void* memory) {
@@ -51,12 +52,12 @@ Error too_large() {
                         " elements: copy the rows that you need into a new one");
 }
 
-/// What expat calls, with the parser that is to stop after a fault.
+/// The context of expat's callbacks while one part is parsed.
 struct PartReading {
   PartReader& reader;
   XML_Parser parser;
   std::size_t& elements_left;
-  std::optional<Error> fault = std::nullopt;  ///< of the part itself
+  std::optional<Error> fault = std::nullopt;  ///< an error in the XML itself, as opposed to one from `reader`
 
   static PartReading& of(void* data) { return *static_cast<PartReading*>(data); }
   void stop_after_fault() const {
@@ -86,7 +87,8 @@ void give_text(void* data, const char* text, int size) {
   reading.stop_after_fault();
 }
 
-/// No workbook has one. It could define entities, which name files or grow without end.
+/// Rejects a DOCTYPE declaration. Real workbooks have none, and its entities could refer to files or expand without
+/// limit.
 void refuse_document_type(void* data, const char* /*name*/, const char* /*system*/, const char* /*known_as*/,
                           int /*has_internal_subset*/) {
   PartReading& reading = PartReading::of(data);
@@ -139,7 +141,7 @@ void WorkbookArchive::Close::operator()(zip* archive) const {
 }
 
 Result<WorkbookArchive> WorkbookArchive::open(std::string_view bytes) {
-  // libzip takes memory for each file of an archive before it can be asked how many there are.
+  // Count the directory entries first, because libzip allocates memory for each one before it reports their number.
   constexpr std::string_view kFileEntry = "PK\x01\x02";
   std::size_t parts = 0;
   for (std::size_t at = bytes.find(kFileEntry); at != std::string_view::npos; at = bytes.find(kFileEntry, at + 1))

@@ -1,5 +1,5 @@
-// The parts of a workbook: files of XML in an archive. They are read piece by piece, so that none takes more memory
-// than its longest text, and only up to a limit, so that a small file cannot unpack to a huge one. Not thread-safe.
+// Reads the parts of a workbook, which are XML files in a ZIP archive. Parts are streamed, so memory use is bounded by
+// the longest text. The unpacked size is limited, to defend against ZIP bombs. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -14,29 +14,29 @@ struct zip;
 
 namespace kimberlite::registers {
 
-/// Most files in an archive, and most bytes and elements that its parts have together. A sheet of a million rows has
-/// half of that.
+/// Limits on the number of files in an archive, and on the total bytes and XML elements of its parts. A sheet with a
+/// million rows needs about half of the last two.
 inline constexpr std::size_t kPartsMax = 20'000;
 inline constexpr std::size_t kUnpackedBytesMax = std::size_t{1024} * 1024 * 1024;
 inline constexpr std::size_t kElementsMax = 50'000'000;
-/// Most bytes of a cell. Excel takes 32,767 letters.
+/// The maximum size of a cell's text. Excel allows 32,767 characters.
 inline constexpr std::size_t kCellBytesMax = std::size_t{1024} * 1024;
 
-/// BAD_REQUEST of "file".
+/// Returns a BAD_REQUEST error for the field "file".
 Error workbook_fault(std::string message);
 
-/// Of one element. Names come without prefixes, which each program chooses for itself.
+/// The attributes of one XML element. Names are matched without their namespace prefix, which differs between programs.
 class PartAttributes {
  public:
   explicit PartAttributes(const char** names_and_values) : names_and_values_(names_and_values) {}
-  /// The first one of this name; empty: there is none.
+  /// Returns the value of the first attribute with this name, or an empty string.
   [[nodiscard]] std::string_view operator[](std::string_view name) const;
 
  private:
   const char** names_and_values_;
 };
 
-/// Takes what stands in a part, in its order.
+/// A SAX-style handler that receives the elements and text of one part in document order.
 class PartReader {
  public:
   PartReader() = default;
@@ -46,13 +46,13 @@ class PartReader {
 
   virtual void on_open(std::string_view element, const PartAttributes& attributes) = 0;
   virtual void on_close(std::string_view /*element*/) {}
-  /// A text may come in several pieces.
+  /// May be called several times for one text node.
   virtual void on_text(std::string_view /*text*/) {}
 
   [[nodiscard]] const std::optional<Error>& fault() const { return fault_; }
 
  protected:
-  /// Ends the reading, if `result` is an error.
+  /// Stops the parser if `result` is an error. Only the first error is kept.
   void check(Result<void> result) {
     if (!result && !fault_) fault_ = std::move(result).error();
   }
@@ -61,21 +61,23 @@ class PartReader {
   std::optional<Error> fault_;
 };
 
-/// A text comes in pieces. BAD_REQUEST if it gets longer than a cell may be.
+/// Appends `more` to `text`. Fails with BAD_REQUEST if the result would exceed kCellBytesMax.
 Result<void> add_text(std::string& text, std::string_view more);
-/// The number in an attribute; `otherwise` if there is none.
+/// Parses an attribute value as a number. Returns `otherwise` if it is not one.
 std::size_t number_in(std::string_view attribute, std::size_t otherwise);
 
 class WorkbookArchive {
  public:
-  /// `bytes` must outlive it. BAD_REQUEST for a damaged archive.
+  /// Opens an archive in memory. Fails with BAD_REQUEST if it is damaged or has too many files. REQUIRES: `bytes`
+  /// outlives the result.
   static Result<WorkbookArchive> open(std::string_view bytes);
 
-  /// Whether there is a part of this name, in letters of any size.
+  /// Returns true if the archive has a part with this name, ignoring case.
   [[nodiscard]] bool has(const std::string& part) const;
-  /// The first name that ends so; empty: none does.
+  /// Returns the name of the first part that ends with `ending`, or an empty string.
   [[nodiscard]] std::string part_ending(std::string_view ending) const;
-  /// BAD_REQUEST for a part that is missing, damaged, locked by a password or too large, and the reader's own fault.
+  /// Streams a part into `reader`. Fails with BAD_REQUEST if the part is missing, damaged, encrypted or too large. Also
+  /// returns any error that `reader` reports.
   Result<void> read(const std::string& part, PartReader& reader);
 
  private:

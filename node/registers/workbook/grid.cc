@@ -8,7 +8,7 @@
 namespace kimberlite::registers {
 namespace {
 
-/// Takes so much of what is left; false: there is less.
+/// Subtracts `amount` from `left`. Returns false, and changes nothing, if too little is left.
 bool take_room(std::size_t& left, std::size_t amount) {
   if (left < amount) return false;
   left -= amount;
@@ -42,7 +42,7 @@ Result<void> GridBuilder::put(std::uint64_t line, std::size_t column, CellValue 
     if (!take_room(room_.rows, 1)) return no_room();
     const std::size_t cells = grid_.rows.empty() ? 0 : grid_.rows.back().cells.size();
     grid_.rows.push_back({.line = line, .cells = {}});
-    grid_.rows.back().cells.reserve(cells);  // growing by itself it would take up to twice as much
+    grid_.rows.back().cells.reserve(cells);  // automatic growth could double the memory use
   }
   return set(grid_.rows.back(), column, std::move(value));
 }
@@ -68,7 +68,7 @@ Result<void> GridBuilder::merge(const MergedArea& area) {
 
 Result<Grid> GridBuilder::finish() && {
   const auto row_at = [&](std::uint64_t line) { return std::ranges::lower_bound(grid_.rows, line, {}, &Row::line); };
-  // People merge whole rows and columns: only what stands beside other cells counts.
+  // Users merge entire rows and columns, so clip each area to the rows and columns that hold data.
   const std::size_t columns = columns_;
   for (const MergedArea& area : merged_) {
     const auto first = row_at(area.first_line);

@@ -1,4 +1,4 @@
-// Puts the cells of a workbook's sheet into a grid, within what one file may have. Not thread-safe.
+// Builds a Grid from the cells of a workbook's sheet, within size limits for the whole file. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -14,11 +14,11 @@
 
 namespace kimberlite::registers {
 
-/// As spreadsheets have them.
+/// The dimensions of a sheet in Excel and LibreOffice.
 inline constexpr std::size_t kColumnsMax = 16'384;
 inline constexpr std::uint64_t kLinesMax = 1'048'576;
 
-/// What all sheets of a file may still take.
+/// The remaining size limits, shared by all sheets of one file.
 struct GridRoom {
   std::size_t rows = kRowsMax;
   std::size_t cells = std::size_t{16} * kRowsMax;
@@ -26,7 +26,7 @@ struct GridRoom {
   std::size_t text_bytes = std::size_t{256} * 1024 * 1024;
 };
 
-/// Cells that were merged into one: the first row and column, and the last ones.
+/// A rectangle of merged cells. The bounds are inclusive.
 struct MergedArea {
   std::uint64_t first_line{};
   std::uint64_t last_line{};
@@ -38,13 +38,13 @@ class GridBuilder {
  public:
   GridBuilder(std::string name, GridRoom& room) : grid_{.name = std::move(name), .rows = {}}, room_(room) {}
 
-  /// `line` from 1, `column` from 0. Cells without text take no place. BAD_REQUEST for a row above the last one, and
-  /// for more than there is room for.
+  /// Stores a cell, unless it is blank. `line` counts from 1 and `column` from 0. Fails with BAD_REQUEST if the row is
+  /// above the previous one, the cell is outside the sheet, or the budget is exhausted.
   Result<void> put(std::uint64_t line, std::size_t column, CellValue value);
-  /// The last row stands `times` more times below itself.
+  /// Appends `times` copies of the last row.
   Result<void> repeat_row(std::size_t times);
   Result<void> merge(const MergedArea& area);
-  /// The value of merged cells stands in each of them, as far as the sheet has rows and columns with something else.
+  /// Returns the grid, with the value of each merged area copied into its cells. Merging adds no new rows or columns.
   Result<Grid> finish() &&;
 
  private:

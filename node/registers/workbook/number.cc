@@ -14,7 +14,7 @@ namespace {
 
 constexpr int kExactDigits = 15;
 
-/// Decimal digits of a number, the first of which is not 0, and how many of them stand before the point.
+/// The significant decimal digits of a number, and how many of them precede the decimal point.
 struct Digits {
   std::string digits;
   int before_point{};
@@ -34,7 +34,7 @@ Digits digits_of(double number) {
   return result;
 }
 
-/// Half away from zero, as spreadsheets do.
+/// Rounds half away from zero, as spreadsheets do.
 void round_digits(Digits& number, int decimals) {
   const int kept = number.before_point + decimals;
   if (kept >= static_cast<int>(number.digits.size())) return;
@@ -52,7 +52,7 @@ void round_digits(Digits& number, int decimals) {
 }
 
 std::string written_digits(const Digits& number, const NumberFormat& format, int decimals_min) {
-  const auto digit = [&](int place) {  // 0 is the first one before the point, -1 the first one behind it
+  const auto digit = [&](int place) {  // place 0 is the units digit, and -1 the first decimal
     const int at = number.before_point - 1 - place;
     return at >= 0 && at < static_cast<int>(number.digits.size()) ? number.digits[static_cast<std::size_t>(at)] : '0';
   };
@@ -69,7 +69,8 @@ std::string written_digits(const Digits& number, const NumberFormat& format, int
   return decimals.empty() ? text : text + '.' + decimals;
 }
 
-/// Sheets count a 29th of February 1900, which did not exist. Empty for a day that they cannot show either.
+/// Converts a spreadsheet's serial day number to an ISO date, or to an empty string if it is out of range. The 1900
+/// date system counts 29 February 1900, which did not exist.
 std::string shown_day(double days, bool from_1904) {
   constexpr double kLastDay = 2'958'465;  // 9999-12-31
   constexpr double kFalseLeapDay = 60;
@@ -82,14 +83,14 @@ std::string shown_day(double days, bool from_1904) {
   return format_date(static_cast<std::int32_t>(day) + kOf1900 + (day < kFalseLeapDay ? 1 : 0));
 }
 
-/// "10:30" of a cell that has a time and no day.
+/// Formats a fraction of a day as a time, such as "10:30".
 std::string shown_time(double days) {
   const int minutes = static_cast<int>(std::lround(days * 24 * 60)) % (24 * 60);
   const auto two = [](int number) { return std::string(number < 10 ? "0" : "") + std::to_string(number); };
   return two(minutes / 60) + ":" + two(minutes % 60);
 }
 
-/// With one plain blank for each run of blanks.
+/// Replaces each run of Unicode white space with one ASCII space.
 std::string with_plain_blanks(std::string_view text) {
   std::string plain;
   while (!text.empty()) {
@@ -104,7 +105,7 @@ std::string with_plain_blanks(std::string_view text) {
   return plain;
 }
 
-/// Reads the first section of a format's code that shows a number, sign by sign. Others hide zeros, or show a text.
+/// Parses the first section of a format code that displays a number. Other sections hide zeros or display text.
 class FormatReader {
  public:
   explicit FormatReader(std::string_view code) : code_(code) {}
@@ -117,7 +118,7 @@ class FormatReader {
     if (as_stored_) return {.before = format_.before, .after = format_.after};
     format_.thousands = commas_;
     format_.decimals_max = decimals_;
-    // So far they say how many digits stand before them.
+    // Convert each literal's position from the number of digits before it to the number of digits after it.
     for (auto& [place, sign] : format_.within) place = digits_ - place;
     return std::move(format_);
   }
@@ -143,7 +144,7 @@ class FormatReader {
       take(kGeneral.size());
       return take_stored();
     }
-    // LibreOffice writes Arabic signs between digits as if they were texts.
+    // LibreOffice escapes the Arabic decimal and thousands separators as if they were literals.
     if (code_.starts_with("\\\u066B") || code_.starts_with("\\\u066C")) take(1);
     const std::string_view sign = take_character();
     const char letter = static_cast<char>(sign.front() | 0x20);
@@ -151,7 +152,7 @@ class FormatReader {
       literal_ += take_until('"');
     } else if (sign == "\\" || sign == "!") {
       if (!code_.empty()) literal_ += take_character();
-    } else if (sign == "_" || sign == "*") {  // a blank as wide as the next sign, and one that fills the cell
+    } else if (sign == "_" || sign == "*") {  // padding as wide as the next character, or filling the cell
       if (!code_.empty()) take_character();
       literal_ += " ";
     } else if (sign == "[") {
@@ -159,7 +160,7 @@ class FormatReader {
     } else if (sign == "0" || sign == "#" || sign == "?") {
       take_digit(sign.front());
     } else if (sign == "-" && behind_point_ && format_.decimals_min == 0) {
-      take_digit('#');  // "0.--" shows dashes for no cents
+      take_digit('#');  // "0.--" displays dashes if there are no cents
     } else if (sign == "." || sign == "\u066B") {
       behind_point_ = true;
     } else if (sign == "," || sign == "\u066C") {
@@ -180,16 +181,18 @@ class FormatReader {
   void take_stored() {
     if (!has_digits_) take_digit('0');
     as_stored_ = true;
-    take(std::min(code_.find_first_not_of("+-0123456789"), code_.size()));  // of an exponent, or of eighths
+    // skip an exponent's sign and digits, or a denominator
+    take(std::min(code_.find_first_not_of("+-0123456789"), code_.size()));
   }
 
-  /// Exponents, fractions and texts.
+  /// Returns true if the token marks scientific, fraction or text format. These display the number as it is stored.
   [[nodiscard]] bool is_as_stored(std::string_view sign) const {
     const bool is_exponent = (sign == "E" || sign == "e") && (code_.starts_with('+') || code_.starts_with('-'));
     return is_exponent || (sign == "/" && has_digits_) || sign == "@";
   }
 
-  /// "$€-407" is a currency, "h" the hours of a time, and others are colours, conditions and languages.
+  /// Handles a bracketed token: "$€-407" is a currency and "h" is elapsed time. Colours, conditions and locales are
+  /// ignored.
   void take_brackets(std::string_view inside) {
     if (inside.starts_with('$')) {
       inside.remove_prefix(1);
@@ -213,16 +216,16 @@ class FormatReader {
     }
     has_digits_ = true;
     literal_.clear();
-    commas_ = 0;  // they stood between thousands
+    commas_ = 0;  // commas before a digit are thousands separators, and do not scale the number
   }
 
   std::string_view code_;
   NumberFormat format_;
-  std::string literal_;  ///< since the last digit
+  std::string literal_;  ///< literal text since the last digit
   bool as_stored_{};
   bool has_digits_{};
   bool behind_point_{};
-  int digits_{};  ///< before the point
+  int digits_{};  ///< digit placeholders before the decimal point
   int zeros_{};
   int decimals_{};
   int commas_{};
@@ -248,7 +251,7 @@ std::string unit_after(std::string_view literal) {
 }
 
 NumberFormat number_format(std::string_view code) {
-  constexpr std::size_t kCodeBytesMax = 1024;  // office programs take 255 signs
+  constexpr std::size_t kCodeBytesMax = 1024;  // office programs allow 255 characters
   return FormatReader(code.substr(0, kCodeBytesMax)).read();
 }
 
@@ -287,7 +290,7 @@ CellValue shown(std::string_view number, const NumberFormat& format, bool from_1
     if (std::string day = shown_day(value, from_1904); !day.empty()) return {.text = std::move(day), .exact = true};
     return {.text = std::string(number)};
   }
-  // A sheet that divides by thousands and does not say so in the cell has the whole number.
+  // If the format divides by thousands but has no suffix such as "K" to show that, keep the unscaled number.
   const bool has_unit = !format.before.empty() || !format.after.empty();
   const bool is_whole = format.thousands > 0 && format.after.empty();
   Digits digits = digits_of(std::abs(value));
@@ -295,7 +298,7 @@ CellValue shown(std::string_view number, const NumberFormat& format, bool from_1
   round_digits(digits, is_whole ? NumberFormat::kAllDecimals : format.decimals_max);
   const bool is_zero = digits.digits.find_first_not_of('0') == std::string::npos;
   std::string text = value < 0 && !is_zero ? "-" : "";
-  // Beside a unit "12.500" is text again, and may mean two numbers.
+  // A number with a unit is parsed as text later, where "12.500" is ambiguous. So pad it to at most two decimals.
   const int decimals_min = has_unit ? std::min(format.decimals_min, 2) : format.decimals_min;
   text += format.before + written_digits(digits, format, decimals_min) + format.after;
   if (format.is_percent) text += '%';

@@ -15,7 +15,7 @@
 namespace kimberlite::registers {
 namespace {
 
-/// Whether the parts are encrypted.
+/// Reads the manifest, and fails if the workbook is encrypted.
 class Manifest : public PartReader {
  public:
   void on_open(std::string_view element, const PartAttributes& /*attributes*/) override {
@@ -25,12 +25,12 @@ class Manifest : public PartReader {
   }
 };
 
-/// A row or a cell may stand for many that are the same. Empty ones reach to the end of the sheet.
+/// Parses a repeat or span count. Empty rows and cells are often repeated up to the end of the sheet.
 std::size_t repeated(std::string_view attribute) {
   return std::clamp<std::size_t>(number_in(attribute, 1), 1, kLinesMax);
 }
 
-/// "$" in "$ 1,234.50".
+/// Returns the currency symbol of a displayed amount: "$" for "$ 1,234.50".
 std::string currency_in(std::string_view amount) {
   std::string currency = plain_signs(amount);
   std::erase_if(currency, [](char sign) { return std::string_view("0123456789.,' -()").contains(sign); });
@@ -38,19 +38,19 @@ std::string currency_in(std::string_view amount) {
 }
 
 struct OdsCell {
-  std::string kind;  ///< "float", "date", "string" and others; empty: it has no value
+  std::string kind;  ///< value type, such as "float", "date" or "string"; empty if the cell has no value
   std::string value;
   std::string currency;
   std::string formula;
   std::string style;
-  std::string text;  ///< as the program showed it
+  std::string text;  ///< the displayed text
   std::size_t times{};
-  std::size_t columns{};  ///< that were merged into it
+  std::size_t columns{};  ///< number of columns that the cell spans
   std::size_t rows{};
 };
 
-/// Styles stand before the sheets that use them. Rows that a filter hides are read as well: they belong to the
-/// register.
+/// Reads content.xml, in which the styles precede the sheets. Rows hidden by a filter are included, because they are
+/// still part of the register.
 class OdsContent : public PartReader {
  public:
   explicit OdsContent(OdsStyles& styles) : styles_(styles) {}
@@ -104,7 +104,7 @@ class OdsContent : public PartReader {
   std::vector<Grid> grids;
 
  private:
-  /// Columns up to this one, and the style of their cells.
+  /// The default cell style of a run of columns that ends before the column `end`.
   struct ColumnStyle {
     std::size_t end{};
     std::string style;
@@ -140,7 +140,8 @@ class OdsContent : public PartReader {
     }
   }
 
-  /// A cell's own paragraphs are its text. Notes and drawings have paragraphs, too, but stand deeper.
+  /// Collects the text of the cell's direct child paragraphs. Paragraphs in notes and drawings are nested deeper, and
+  /// are skipped.
   void open_in_cell(std::string_view element, const PartAttributes& attributes) {
     if (element == "p" && depth_ == cell_at_ + 1) {
       if (!cell_->text.empty()) check(add_text(cell_->text, "\n"));
@@ -164,7 +165,7 @@ class OdsContent : public PartReader {
   }
 
   [[nodiscard]] CellValue value_of(const OdsCell& cell) const {
-    // Some versions kept 0 as the value of a formula that failed, and the fault as its text.
+    // Some versions store a failed formula with the value 0, and the error only as its text.
     const bool has_failed = cell.text.starts_with('#') || cell.text.starts_with("Err:");
     if (!cell.formula.empty() && (cell.kind.empty() || has_failed))
       return {.text =
@@ -177,7 +178,7 @@ class OdsContent : public PartReader {
     if (cell.kind == "float" || cell.kind == "percentage" || cell.kind == "currency") {
       const NumberFormat& format = styles_.of_cells(style_of(cell));
       CellValue number = shown(cell.value, format);
-      // A currency without a name is that of the country in which the program ran. Only the shown text has its sign.
+      // A currency format without a symbol uses the currency of the author's locale. Only the displayed text shows it.
       if (cell.kind == "currency" && format.before.empty() && format.after.empty())
         number = {.text = (cell.currency.empty() ? currency_in(cell.text) : cell.currency) + " " + number.text};
       return number;
@@ -201,7 +202,7 @@ class OdsContent : public PartReader {
 
   OdsStyles& styles_;
   GridRoom room_;
-  std::optional<GridBuilder> sheet_;  ///< the one that is being read
+  std::optional<GridBuilder> sheet_;  ///< the sheet that is being read
   std::optional<OdsCell> cell_;
   std::vector<ColumnStyle> columns_;
   std::string row_style_;
@@ -209,7 +210,7 @@ class OdsContent : public PartReader {
   std::size_t row_times_{1};
   std::size_t next_column_{};
   bool row_has_cells_{};
-  // How deep the elements stand that are being read. 0: none of the kind is.
+  // The current nesting depth, and the depth of each kind of open element. 0 means that no such element is open.
   std::size_t depth_{};
   std::size_t spreadsheet_at_{};
   std::size_t cell_at_{};

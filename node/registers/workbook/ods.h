@@ -1,4 +1,4 @@
-// Workbooks of LibreOffice and other programs that write OpenDocument: .ods. Thread-safe: no shared state.
+// Reads OpenDocument workbooks (.ods), as written by LibreOffice. Thread-safe: no shared state.
 #pragma once
 
 #include <vector>
@@ -9,7 +9,7 @@
 
 namespace kimberlite::registers {
 
-/// As read_workbook says.
+/// Returns the visible sheets. See read_workbook for the cell format and the errors.
 Result<std::vector<Grid>> read_ods(WorkbookArchive& archive);
 
 }  // namespace kimberlite::registers

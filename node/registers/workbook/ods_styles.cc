@@ -8,7 +8,7 @@ namespace kimberlite::registers {
 namespace {
 
 constexpr std::size_t kOdsStylesMax = 100'000;
-/// A style is made from another, which is made from another.
+/// The maximum length of a chain of parent styles that is followed.
 constexpr int kAncestorsMax = 16;
 constexpr int kDigitsMax = 255;
 
@@ -48,7 +48,7 @@ void OdsStyles::on_open(std::string_view element, const PartAttributes& attribut
   } else if (element == "number" || element == "scientific-number" || element == "fraction") {
     format_.before = unit_before(std::exchange(literal_, {}));
     has_digits_ = true;
-    if (element != "number") return;  // as it is stored
+    if (element != "number") return;  // scientific and fraction formats keep the number as it is stored
     format_.digits_min = digits_in(attributes["min-integer-digits"], 1);
     if (const std::string_view decimals = attributes["decimal-places"]; !decimals.empty()) {
       format_.decimals_max = digits_in(decimals, 0);
@@ -71,7 +71,7 @@ void OdsStyles::on_close(std::string_view element) {
   in_literal_ = false;
   if (element == "embedded-text") format_.add_within(digits_behind_, std::exchange(literal_, {}));
   if (format_name_.empty() || !is_format(element)) return;
-  // The sign of a percentage is one of the texts.
+  // The percent sign arrives as a literal, but `is_percent` already adds it.
   std::erase(literal_, '%');
   if (has_digits_) format_.after = unit_after(std::exchange(literal_, {}));
   const auto positive = formats_.find(positive_);

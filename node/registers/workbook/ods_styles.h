@@ -1,4 +1,4 @@
-// How the cells of an .ods workbook show numbers, and which of its sheets are hidden. Not thread-safe.
+// Reads the styles of an .ods workbook: the number formats of cells, and which sheets are hidden. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -19,7 +19,7 @@ class OdsStyles : public PartReader {
   void on_close(std::string_view element) override;
   void on_text(std::string_view text) override;
 
-  /// Of cells with this style. One that says nothing of numbers shows them as the style that it is made from.
+  /// Returns the number format of a cell style. A style without one inherits it from its parent.
   [[nodiscard]] const NumberFormat& of_cells(std::string_view style) const;
   [[nodiscard]] bool hides_sheet(std::string_view style) const { return hidden_.contains(style); }
 
@@ -32,14 +32,14 @@ class OdsStyles : public PartReader {
   std::map<std::string, NumberFormat, std::less<>> formats_;
   std::map<std::string, CellStyle, std::less<>> cells_;
   std::set<std::string, std::less<>> hidden_;
-  std::string style_;        ///< the one that is being read
-  std::string format_name_;  ///< the format that is being read; empty: none is
+  std::string style_;        ///< name of the style that is being read
+  std::string format_name_;  ///< name of the number format that is being read; empty outside a format
   NumberFormat format_;
-  std::string literal_;  ///< what stands in it since the digits
+  std::string literal_;  ///< literal text in that format since the last digits
   bool in_literal_{};
-  int digits_behind_{};  ///< where a literal stands between digits
+  int digits_behind_{};  ///< number of digits after a literal that is embedded between digits
   bool has_digits_{};
-  std::string positive_;  ///< the format that takes its place for numbers above 0
+  std::string positive_;  ///< name of the format that replaces the current one for positive numbers
 };
 
 }  // namespace kimberlite::registers

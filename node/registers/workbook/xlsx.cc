@@ -17,7 +17,7 @@
 namespace kimberlite::registers {
 namespace {
 
-/// Most entries of a list beside the cells: sheets, formats, styles and parts. Excel takes 64,000 styles.
+/// The maximum number of sheets, formats, styles or relationships. Excel allows 64,000 styles.
 constexpr std::size_t kListMax = 100'000;
 
 Result<void> check_list(std::size_t size) {
@@ -26,15 +26,15 @@ Result<void> check_list(std::size_t size) {
                                         " sheets or styles: copy the rows that you need into a new one"));
 }
 
-/// Which parts belong to a part, and what they are.
+/// Reads a .rels part, which lists the parts that another part refers to.
 class Relations : public PartReader {
  public:
   struct Relation {
-    std::string kind;  ///< "worksheet"
-    std::string part;  ///< "xl/worksheets/sheet1.xml"
+    std::string kind;  ///< such as "worksheet"
+    std::string part;  ///< such as "xl/worksheets/sheet1.xml"
   };
 
-  /// `folder` of the part: names may be relative to it.
+  /// `folder` contains the referring part. Relative targets are resolved against it.
   explicit Relations(std::filesystem::path folder) : folder_(std::move(folder)) {}
 
   void on_open(std::string_view element, const PartAttributes& attributes) override {
@@ -50,7 +50,7 @@ class Relations : public PartReader {
     const auto found = by_id_.find(id);
     return found == by_id_.end() ? Relation{} : found->second;
   }
-  /// The part of this kind; empty: there is none.
+  /// Returns the name of the first part of this kind, or an empty string.
   [[nodiscard]] std::string part_of(std::string_view kind) const {
     for (const auto& [id, relation] : by_id_)
       if (relation.kind == kind) return relation.part;
@@ -62,7 +62,7 @@ class Relations : public PartReader {
   std::map<std::string, Relation, std::less<>> by_id_;
 };
 
-/// Which sheets there are, and what holds for all of them.
+/// Reads workbook.xml: the list of visible sheets, and the settings that apply to all of them.
 class Book : public PartReader {
  public:
   struct Sheet {
@@ -85,7 +85,7 @@ class Book : public PartReader {
   bool computes_when_opened{};
 };
 
-/// How the cells of each style show a number.
+/// Reads styles.xml: the number format of each cell style.
 class BookStyles : public PartReader {
  public:
   void on_open(std::string_view element, const PartAttributes& attributes) override {
@@ -115,7 +115,7 @@ class BookStyles : public PartReader {
   bool in_cells_{};
 };
 
-/// "\r" for "_x000D_": signs that XML cannot have are written so.
+/// Decodes the escapes for ASCII characters that XML cannot hold: "\r" for "_x000D_".
 std::string without_escapes(std::string text) {
   constexpr std::size_t kEscapeBytes = 7;
   for (std::size_t at = text.find("_x"); at != std::string::npos; at = text.find("_x", at + 1)) {
@@ -128,7 +128,7 @@ std::string without_escapes(std::string text) {
   return text;
 }
 
-/// A text of several pieces, each in a format of its own. How it is pronounced is left out.
+/// Concatenates the runs of a rich text. Phonetic runs are skipped.
 class RichText {
  public:
   void open(std::string_view element, const PartAttributes& attributes) {
@@ -155,7 +155,7 @@ class RichText {
   bool keeps_blanks_{};
 };
 
-/// Texts that cells name by their number: each stands in the workbook once.
+/// Reads the shared string table, to which cells refer by index.
 class SharedTexts : public PartReader {
  public:
   void on_open(std::string_view element, const PartAttributes& attributes) override { text_.open(element, attributes); }
@@ -187,7 +187,7 @@ struct BookContext {
   SharedTexts texts;
 };
 
-/// "C" of "C5" is 2. Nothing for what does not begin with letters.
+/// Returns the column index of a cell reference, such as 2 for "C5", or nullopt if it does not begin with a letter.
 std::optional<std::size_t> column_of(std::string_view cell) {
   std::size_t column = 0;
   for (const char letter : cell) {
@@ -209,7 +209,7 @@ struct XlsxCell {
   std::optional<std::string> value;
 };
 
-/// Rows that a filter hides are read as well: they belong to the register.
+/// Reads the cells of one sheet. Rows hidden by a filter are included, because they are still part of the register.
 class SheetCells : public PartReader {
  public:
   SheetCells(const BookContext& context, GridBuilder& grid) : context_(context), grid_(grid) {}
@@ -250,8 +250,8 @@ class SheetCells : public PartReader {
   }
 
  private:
-  /// Whether a formula's result was kept. Programs that do not compute leave it out, or write 0, and ask Excel to
-  /// compute when it opens the workbook.
+  /// Returns true if the file holds the formula's result. Programs that do not evaluate formulas omit the result, or
+  /// write 0 and request a recalculation when the workbook is opened.
   [[nodiscard]] bool is_computed(const XlsxCell& cell) const {
     if (context_.book.computes_when_opened) return cell.value && !cell.value->empty() && *cell.value != "0";
     return cell.value && (!cell.value->empty() || cell.type == "str");
@@ -290,8 +290,8 @@ class SheetCells : public PartReader {
   GridBuilder& grid_;
   std::uint64_t line_{};
   std::size_t next_column_{};
-  std::optional<XlsxCell> cell_;  ///< the one that is being read
-  std::string* into_{};           ///< what the next text belongs to
+  std::optional<XlsxCell> cell_;  ///< the cell that is being read
+  std::string* into_{};           ///< destination of the next text: the cell's formula or value, or null
   RichText text_;
 };
 
@@ -313,7 +313,7 @@ Result<std::vector<Grid>> read_xlsx(WorkbookArchive& archive) {
   GridRoom room;
   for (const Book::Sheet& sheet : context.book.visible) {
     const auto relation = relations.of(sheet.id);
-    if (relation.kind != "worksheet") continue;  // a chart
+    if (relation.kind != "worksheet") continue;  // for example, a chart sheet
     GridBuilder builder(sheet.name, room);
     SheetCells cells(context, builder);
     TRY(archive.read(relation.part, cells));

@@ -1,4 +1,4 @@
-// Workbooks of Excel: .xlsx and .xlsm. Thread-safe: no shared state.
+// Reads Excel workbooks (.xlsx and .xlsm). Thread-safe: no shared state.
 #pragma once
 
 #include <vector>
@@ -9,7 +9,7 @@
 
 namespace kimberlite::registers {
 
-/// As read_workbook says.
+/// Returns the visible sheets. See read_workbook for the cell format and the errors.
 Result<std::vector<Grid>> read_xlsx(WorkbookArchive& archive);
 
 }  // namespace kimberlite::registers
