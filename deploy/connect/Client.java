@@ -21,25 +21,25 @@ import java.util.regex.Pattern;
 class Client {
   static final int TRIES_MAX = 10;
   static List<String> nodes;
-  static String party, pass = "";
+  static String party, accessToken = "";
   static PrivateKey key;
   static byte[] publicKey;
 
-  static <T> T ask(String path, byte[] body, HttpResponse.BodyHandler<T> as) throws Exception {
-    var question = HttpRequest.newBuilder(URI.create(nodes.get(0) + path)).version(HttpClient.Version.HTTP_1_1);
-    question.timeout(Duration.ofSeconds(60));
-    if (body != null) question.POST(HttpRequest.BodyPublishers.ofByteArray(body));
-    if (!pass.isEmpty()) question.header("Authorization", "Bearer " + pass);
-    var answer = HttpClient.newHttpClient().send(question.build(), as);
-    if (List.of(429, 502, 503, 504).contains(answer.statusCode())) throw new IOException("status " + answer.statusCode());
-    if (answer.statusCode() != 200) throw new IllegalStateException(answer.statusCode() + " " + answer.body());
-    return answer.body();
+  static <T> T send(String path, byte[] body, HttpResponse.BodyHandler<T> handler) throws Exception {
+    var request = HttpRequest.newBuilder(URI.create(nodes.get(0) + path)).version(HttpClient.Version.HTTP_1_1);
+    request.timeout(Duration.ofSeconds(60));
+    if (body != null) request.POST(HttpRequest.BodyPublishers.ofByteArray(body));
+    if (!accessToken.isEmpty()) request.header("Authorization", "Bearer " + accessToken);
+    var response = HttpClient.newHttpClient().send(request.build(), handler);
+    if (List.of(429, 502, 503, 504).contains(response.statusCode())) throw new IOException("status " + response.statusCode());
+    if (response.statusCode() != 200) throw new IllegalStateException(response.statusCode() + " " + response.body());
+    return response.body();
   }
 
   /// Returns the JSON scalar that follows `prefix` in `text`, or "0" if there is none. Use a JSON library in a real
   /// client.
-  static String after(String words, String text) {
-    var found = Pattern.compile(words + "([^\\s\",}]+)").matcher(text);
+  static String valueAfter(String prefix, String text) {
+    var found = Pattern.compile(prefix + "([^\\s\",}]+)").matcher(text);
     return found.find() ? found.group(1) : "0";
   }
 
@@ -77,16 +77,16 @@ class Client {
 
   /// Returns the node's status, and creates an access token for that node that is valid for ten minutes (access.proto).
   static String connect() throws Exception {
-    pass = "";
-    String status = ask("/v1/status", null, HttpResponse.BodyHandlers.ofString());
-    byte[] token = message(1, HexFormat.of().parseHex(after("\"chain_id\":\"", status)), 2, party,
-        3, after("\"participant\":\"", status), 4, System.currentTimeMillis() + 600_000);
-    pass = Base64.getEncoder().encodeToString(sign("kimberlite/v1/read-pass", token));
+    accessToken = "";
+    String status = send("/v1/status", null, HttpResponse.BodyHandlers.ofString());
+    byte[] token = message(1, HexFormat.of().parseHex(valueAfter("\"chain_id\":\"", status)), 2, party,
+        3, valueAfter("\"participant\":\"", status), 4, System.currentTimeMillis() + 600_000);
+    accessToken = Base64.getEncoder().encodeToString(sign("kimberlite/v1/read-pass", token));
     return status;
   }
 
   /// Returns the result of `request`. Retries on the next node if there is no response or the result is null.
-  static String retried(Callable<String> request) throws Exception {
+  static String retry(Callable<String> request) throws Exception {
     for (int tries = 0; tries < TRIES_MAX; tries++) {
       try {
         String result = request.call();
@@ -102,21 +102,21 @@ class Client {
 
   static String submit(byte[] signed) throws Exception {
     connect();
-    String answer = ask("/v1/envelope", signed, HttpResponse.BodyHandlers.ofString());
-    return List.of("final", "refused").contains(after("\"outcome\":\"", answer)) ? answer : null;
+    String response = send("/v1/envelope", signed, HttpResponse.BodyHandlers.ofString());
+    return List.of("final", "refused").contains(valueAfter("\"outcome\":\"", response)) ? response : null;
   }
 
   public static void main(String[] arguments) throws Exception {
     nodes = Arrays.asList(arguments[0].split(","));
     party = arguments[1];
     String keyFile = Files.readString(Path.of(arguments[2])), number = arguments[3];
-    String seed = HexFormat.of().formatHex(Base64.getDecoder().decode(after("kimberlite-key-v1 ", keyFile)));
+    String seed = HexFormat.of().formatHex(Base64.getDecoder().decode(valueAfter("kimberlite-key-v1 ", keyFile)));
     key = KeyFactory.getInstance("Ed25519").generatePrivate(
         new PKCS8EncodedKeySpec(HexFormat.of().parseHex("302e020100300506032b657004220420" + seed)));
-    publicKey = HexFormat.of().parseHex(after("# public key ", keyFile));
+    publicKey = HexFormat.of().parseHex(valueAfter("# public key ", keyFile));
     var text = HttpResponse.BodyHandlers.ofString();
 
-    String chain = after("\"chain_id\":\"", retried(Client::connect));
+    String chain = valueAfter("\"chain_id\":\"", retry(Client::connect));
     byte[] chainId = HexFormat.of().parseHex(chain);
     long today = System.currentTimeMillis() / 86_400_000;
 
@@ -132,23 +132,23 @@ class Client {
     // Sign only once. If a response is lost, the ledger may already hold the envelope, so only the same bytes are safe
     // to resend.
     byte[] signed = sign("kimberlite/v1/envelope-signature", envelope);
-    String answer = retried(() -> submit(signed));
-    System.out.print(answer);
-    if (!answer.contains("\"outcome\":\"final\"")) System.exit(1);
-    System.out.print(ask("/v1/record/certificate/" + number, null, text));
+    String response = retry(() -> submit(signed));
+    System.out.print(response);
+    if (!response.contains("\"outcome\":\"final\"")) System.exit(1);
+    System.out.print(send("/v1/record/certificate/" + number, null, text));
 
     // Resume from the saved log index. An index is valid on every node of a network, but not on another network.
     var file = Path.of("log-place");
-    String[] place = Files.exists(file) ? Files.readString(file).strip().split(" ") : new String[] {chain, "0"};
-    if (!place[0].equals(chain)) throw new IllegalStateException("log-place is of another network");
-    long sent = Long.parseLong(after("\"log_index\":", answer));
-    if (Long.parseLong(place[1]) > sent) System.exit(0);  // An earlier run has already read past this event.
-    var log = ask("/v1/log?from=" + place[1], null, HttpResponse.BodyHandlers.ofLines());
+    String[] position = Files.exists(file) ? Files.readString(file).strip().split(" ") : new String[] {chain, "0"};
+    if (!position[0].equals(chain)) throw new IllegalStateException("log-place is of another network");
+    long sent = Long.parseLong(valueAfter("\"log_index\":", response));
+    if (Long.parseLong(position[1]) > sent) System.exit(0);  // An earlier run has already read past this event.
+    var log = send("/v1/log?from=" + position[1], null, HttpResponse.BodyHandlers.ofLines());
     for (var line : (Iterable<String>) log.filter(each -> each.startsWith("data: "))::iterator) {
       System.out.println(line.substring(6));
       if (!line.contains("\"block\":")) continue;
       // A block record follows its events. A real client commits those events and the next index in one transaction.
-      long index = Long.parseLong(after("\"index\":", line));
+      long index = Long.parseLong(valueAfter("\"index\":", line));
       Files.writeString(file, chain + " " + (index + 1) + "\n");
       if (index > sent) System.exit(0);
     }

@@ -19,12 +19,13 @@ const key = createPrivateKey({key: pkcs8, format: 'der', type: 'pkcs8'});
 const publicKey = Buffer.from(createPublicKey(key).export({format: 'jwk'}).x, 'base64url');
 const headers = {};
 
-async function ask(path, body, signal) {
-  const answer = await fetch(nodes[0] + path, {method: body ? 'POST' : 'GET', body, headers, signal});
-  if (!answer.ok) throw Object.assign(new Error(`${answer.status} ${await answer.text()}`), {status: answer.status});
-  return answer;
+async function send(path, body, signal) {
+  const response = await fetch(nodes[0] + path, {method: body ? 'POST' : 'GET', body, headers, signal});
+  if (!response.ok)
+    throw Object.assign(new Error(`${response.status} ${await response.text()}`), {status: response.status});
+  return response;
 }
-const json = async (path, body) => (await ask(path, body, AbortSignal.timeout(60_000))).json();
+const json = async (path, body) => (await send(path, body, AbortSignal.timeout(60_000))).json();
 
 const varint = (value) => value < 128 ? [value] : [value % 128 + 128, ...varint(Math.floor(value / 128))];
 /// Encodes a protobuf message from an object that maps field numbers to values: positive integers, strings, bytes or
@@ -48,7 +49,7 @@ async function connect() {
 }
 
 /// Returns the result of request(). Retries on the next node if there is no response or the result is undefined.
-async function retried(request) {
+async function retry(request) {
   for (let tries = 0; tries < triesMax; tries++) {
     try {
       const result = await request();
@@ -65,11 +66,11 @@ async function retried(request) {
 
 async function submit(signed) {
   await connect();
-  const answer = await json('/v1/envelope', signed);
-  return ['final', 'refused'].includes(answer.outcome) ? answer : undefined;
+  const response = await json('/v1/envelope', signed);
+  return ['final', 'refused'].includes(response.outcome) ? response : undefined;
 }
 
-const status = await retried(connect);
+const status = await retry(connect);
 const chainId = Buffer.from(status.chain_id, 'hex');
 
 // Build a CertificateIssue (event.proto) that exports 8.00 carats worth US$ 1,200.00, mined by PARTY, to India. Dates
@@ -98,25 +99,25 @@ const envelope = message({1: chainId, 2: party, 3: (today + 2) * 86_400_000, 4: 
 // Sign only once. If a response is lost, the ledger may already hold the envelope, so only the same bytes are safe to
 // resend.
 const signed = sign('kimberlite/v1/envelope-signature', envelope);
-const answer = await retried(() => submit(signed));
-console.log(JSON.stringify(answer));
-if (answer.outcome !== 'final') process.exit(1);
+const response = await retry(() => submit(signed));
+console.log(JSON.stringify(response));
+if (response.outcome !== 'final') process.exit(1);
 console.log(JSON.stringify(await json(`/v1/record/certificate/${number}`)));
 
 // Resume from the saved log index. An index is valid on every node of a network, but not on another network.
 const [chain, from] = existsSync('log-place') ? readFileSync('log-place', 'utf8').split(/\s/) : [status.chain_id, 0];
 if (chain !== status.chain_id) throw new Error('log-place is of another network');
-if (from > (answer.log_index ?? 0)) process.exit();  // An earlier run has already read past this event.
-const log = (await ask(`/v1/log?from=${from}`)).body.pipeThrough(new TextDecoderStream());
+if (from > (response.log_index ?? 0)) process.exit();  // An earlier run has already read past this event.
+const log = (await send(`/v1/log?from=${from}`)).body.pipeThrough(new TextDecoderStream());
 let rest = '';
-for await (const piece of log) {
-  const lines = (rest + piece).split('\n');
+for await (const chunk of log) {
+  const lines = (rest + chunk).split('\n');
   rest = lines.pop();
   for (const leaf of lines.filter((line) => line.startsWith('data: ')).map((line) => JSON.parse(line.slice(6)))) {
     console.log(JSON.stringify(leaf));
     if (!leaf.block) continue;
     // A block record follows its events. A real client commits those events and the next index in one transaction.
     writeFileSync('log-place', `${chain} ${leaf.index + 1}\n`);
-    if (leaf.index > (answer.log_index ?? 0)) process.exit();
+    if (leaf.index > (response.log_index ?? 0)) process.exit();
   }
 }

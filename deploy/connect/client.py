@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
-"""A first program for the ledger: signs a certificate and sends it, reads its record, and follows the log up to it.
+"""Example Kimberlite client: signs and submits a certificate, reads its record, and follows the log up to that event.
 
     client.py NODE PARTY KEYFILE NUMBER      e.g. http://127.0.0.1:7300 BW keys/BW/body-BW-AUTHORITY.key BW-0000001
 
-NODE may name several nodes, separated by commas. It takes python3-cryptography. The numbers of fields are those of the schema.
+NODE may list several nodes, separated by commas. Requires python3-cryptography. The field numbers below are those of
+the protobuf schema.
 """
 import base64, hashlib, http.client, json, os, sys, time, urllib.request
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
@@ -16,14 +17,14 @@ key = Ed25519PrivateKey.from_private_bytes(base64.b64decode(seed))
 public_key = key.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw)
 headers = {}
 
-def ask(path, body=None):
+def send(path, body=None):
     return urllib.request.urlopen(urllib.request.Request(nodes[0] + path, body, headers), timeout=60)
 
 def varint(value):
     return bytes([value]) if value < 128 else bytes([value % 128 + 128]) + varint(value // 128)
 
 def message(fields):
-    """Protobuf: whole numbers, texts, bytes and other messages by the numbers of their fields, in order; none is 0."""
+    """Encodes a protobuf message from a dict of ascending field numbers to positive integers, strings or bytes."""
     encoded = b""
     for number, value in fields.items():
         if isinstance(value, int):
@@ -37,15 +38,15 @@ def sign(tag, payload):
     return message({1: payload, 2: public_key, 3: key.sign(tag.encode() + b"\n" + payload)})
 
 def connect():
-    """Returns the node's status, and makes an access token for that node, valid for ten minutes (access.proto)."""
+    """Returns the node's status, and creates an access token for that node, valid for ten minutes (access.proto)."""
     headers.clear()
-    status = json.load(ask("/v1/status"))
+    status = json.load(send("/v1/status"))
     token = message({1: bytes.fromhex(status["chain_id"]), 2: party, 3: status["participant"], 4: int(time.time() + 600) * 1000})
     headers["Authorization"] = "Bearer " + base64.b64encode(sign("kimberlite/v1/read-pass", token)).decode()
     return status
 
-def retried(request):
-    """Returns the result of request(). Goes on to the next node while there is no response, or the result is None."""
+def retry(request):
+    """Returns the result of request(). Retries on the next node if there is no response or the result is None."""
     for _ in range(TRIES_MAX):
         try:
             if (result := request()) is not None:
@@ -60,10 +61,10 @@ def retried(request):
 
 def submit(signed):
     connect()
-    answer = json.load(ask("/v1/envelope", signed))
-    return answer if answer["outcome"] in ("final", "refused") else None
+    response = json.load(send("/v1/envelope", signed))
+    return response if response["outcome"] in ("final", "refused") else None
 
-status = retried(connect)
+status = retry(connect)
 chain_id = bytes.fromhex(status["chain_id"])
 
 # Build a CertificateIssue (event.proto) that exports 8.00 carats worth US$ 1,200.00, mined by PARTY, to India. Dates
@@ -80,24 +81,24 @@ envelope = message({1: chain_id, 2: party, 3: (today + 2) * 86_400_000, 4: nonce
 # Sign only once. If a response is lost, the ledger may already hold the envelope, so only the same bytes are safe to
 # resend.
 signed = sign("kimberlite/v1/envelope-signature", envelope)
-answer = retried(lambda: submit(signed))
-print(json.dumps(answer))
-if answer["outcome"] != "final":
+response = retry(lambda: submit(signed))
+print(json.dumps(response))
+if response["outcome"] != "final":
     sys.exit(1)
-print(json.dumps(json.load(ask("/v1/record/certificate/" + number))))
+print(json.dumps(json.load(send("/v1/record/certificate/" + number))))
 
 # Resume from the saved log index. An index is valid on every node of a network, but not on another network.
-place = open("log-place").read().split() if os.path.exists("log-place") else [status["chain_id"], "0"]
-if place[0] != status["chain_id"]:
+position = open("log-place").read().split() if os.path.exists("log-place") else [status["chain_id"], "0"]
+if position[0] != status["chain_id"]:
     sys.exit("log-place is of another network")
-if int(place[1]) > answer.get("log_index", 0):
+if int(position[1]) > response.get("log_index", 0):
     sys.exit()  # An earlier run has already read past this event.
-for line in ask("/v1/log?from=" + place[1]):
+for line in send("/v1/log?from=" + position[1]):
     leaf = json.loads(line[6:]) if line.startswith(b"data: ") else {}
     if leaf:
         print(json.dumps(leaf))
     # A block record follows its events. A real client commits those events and the next index in one transaction.
     if "block" in leaf:
         open("log-place", "w").write(f"{status['chain_id']} {leaf['index'] + 1}\n")
-        if leaf["index"] > answer.get("log_index", 0):
+        if leaf["index"] > response.get("log_index", 0):
             break
