@@ -19,7 +19,7 @@ Voters voters_after(const BlockHeader& header) {
   return {Epoch{header.epoch.value + 1}, header.next_validators};
 }
 
-// Digest of the set that votes after a block of this epoch, if the block changed it.
+// Returns the digest of the next epoch's validator set if the block changed the validators, and zero otherwise.
 Digest next_validators(const storage::StateOverlay& state, Epoch epoch) {
   if (!state.changes().contains(ledger::key_of<v1::ValidatorsRecord>())) return {};
   const auto set = ledger::voting_set(state);
@@ -37,7 +37,8 @@ Result<void> seal(const ExecutedBlock& block, storage::MapUpdate update) {
   return fail(Reason::STATE_ROOT_DIFFERS, "state_root", both(block.header.state_root, block.state->state_root()));
 }
 
-// A leader of another mind may order more than ours would: a block that fits no frame could never be fetched.
+// Enforces the block size limits on other leaders' blocks. A block that does not fit into a frame could never be
+// fetched.
 Result<void> check_size(const std::vector<EnvelopePtr>& envelopes) {
   const auto add = [](std::size_t bytes, const EnvelopePtr& envelope) {
     return bytes + envelope->signed_bytes().size();
@@ -53,7 +54,8 @@ Result<void> check_size(const std::vector<EnvelopePtr>& envelopes) {
   return {};
 }
 
-// What a leader spent in vain on whose envelopes. One key uses up half of its participant's part at most.
+// Tracks the execution cost that a leader has spent on rejected envelopes, per key and per participant. One key can use
+// at most half of its participant's budget.
 class RefusedWork {
  public:
   [[nodiscard]] bool is_spent(const OpenedEnvelope& envelope) const {
@@ -74,7 +76,7 @@ class RefusedWork {
   std::map<std::string, std::uint64_t> of_participant_;
 };
 
-// What the envelopes of one participant take of a block.
+// The part of a block's capacity that a group of envelopes uses.
 struct Share {
   std::size_t envelopes{};
   std::size_t bytes{};
@@ -107,7 +109,7 @@ Execution::Execution(Digest chain_id, Digest genesis_validators, std::shared_ptr
 
 Voters Execution::voters_after_final() const {
   const auto record = final_state().record_leaf(final_state().tip().height);
-  if (!record) return first_voters_;  // genesis
+  if (!record) return first_voters_;  // no block has been committed since genesis
   const auto header = decode_block_leaf(*record);
   KIMBERLITE_ASSERT(header, "the record of a final block decodes");
   return voters_after(*header);
@@ -138,7 +140,7 @@ std::shared_ptr<const storage::StateSource> Execution::state_of(const Digest& di
   return blocks_.at(digest)->state;
 }
 
-// Nearly always no undecided block has it, on whatever chain.
+// The index lookup avoids walking the chain in the common case that no undecided block contains the envelope.
 bool Execution::undecided_chain_has(const Digest& block, const Digest& id) const {
   if (!undecided_ids_.contains(id)) return false;
   for (auto executed = find(block); executed; executed = find(executed->header.parent))
@@ -164,15 +166,15 @@ Execution::Parent Execution::parent_of(const Digest& digest) const {
   return {digest, block.header.height, block.header.time_ms, block.range, block.state, voters_after(block.header)};
 }
 
-// Whoever has more than a share of a block waiting stands behind all others with the rest, so that nobody's flood,
-// however valid, makes others wait.
+// Adds candidates to the block until it is full. Envelopes beyond a participant's share go last, so that a flood of
+// valid envelopes from one participant does not delay the others.
 void Execution::fill(ExecutedBlock& block, const Parent& parent, const BlockTemplate& what,
                      const std::vector<EnvelopePtr>& candidates, const Skipped& skipped) const {
   Share all;
   std::map<std::string, Share> of_participant;
   RefusedWork refused;
   std::vector<EnvelopePtr> over_share;
-  // False once the block is full.
+  // Adds the envelope if it is valid. Returns false once the block is full.
   const auto take = [&](const EnvelopePtr& envelope) {
     const std::size_t bytes = envelope->signed_bytes().size();
     if (all.envelopes == what.envelopes_max || all.bytes + bytes > kBlockBytesMax) return false;
@@ -338,8 +340,8 @@ Execution::Blocks::iterator Execution::forget(Blocks::iterator block) {
   return blocks_.erase(block);
 }
 
-// A leader that proposes without end cannot fill memory: the leaf of lowest view goes, never a parent of another block,
-// nor one on which a block is about to stand, nor one that is final and not stored yet.
+// Evicts the childless block with the lowest view, so that a leader cannot exhaust memory with proposals. Spares
+// `needed`, which is about to get a child, and the newest finalized block.
 void Execution::drop_oldest_rival(const Digest& needed) {
   auto victim = blocks_.end();
   for (auto it = blocks_.begin(); it != blocks_.end(); ++it) {
@@ -426,7 +428,7 @@ void Execution::advance(std::shared_ptr<const storage::Snapshot> final_state) {
     return blocks_.size() < before;
   };
   forget_if([&](const ExecutedBlock& block) { return block.header.height <= tip.height; });
-  // What stood on a block that lost (or on one of its descendants) can never be final.
+  // Descendants of a block that lost can never become final.
   while (forget_if([&](const ExecutedBlock& block) { return !has(block.header.parent); })) continue;
   for (auto& [digest, block] : blocks_)
     if (block->header.parent == tip.block) block->state->rebase(final_);

@@ -1,6 +1,6 @@
-// Executing blocks. Holds the tree of undecided blocks above the final one, each with its state overlay and log edge. A
-// block joins it in two ways: built from candidates, or executed as somebody else built it. The rules and roots are
-// pure; time is passed in. One owner (the core thread).
+// Execution holds the tree of undecided blocks above the final block. Each block has its own state overlay and log
+// peaks. A block enters the tree when this node builds it from the pool, or executes another leader's proposal. The
+// class is deterministic: callers pass in the time. Only the core thread may use it.
 #pragma once
 
 #include <cstdint>
@@ -25,21 +25,23 @@
 
 namespace kimberlite::runtime {
 
-/// Most envelopes of one block.
+/// Maximum number of envelopes in one block.
 inline constexpr std::size_t kBlockEnvelopesMax = 4'000;
-/// Most bytes of signed envelopes in one block: its body must fit a peer frame.
+/// Maximum total size of a block's signed envelopes, in bytes. The block's body must fit into one peer frame.
 inline constexpr std::size_t kBlockBytesMax = 2 * 1024 * 1024;
-/// Most work (ledger::Applied) of the envelopes of one block. Executing it must take a small part of a leader's time.
+/// Maximum execution cost of one block, in bytes of records read and written (see `ledger::Applied`). It keeps
+/// execution well below the leader's timeout.
 inline constexpr std::uint64_t kBlockWorkBytesMax = 64UL * 1024 * 1024;
-/// A block has this many shares, in number, bytes and work. One participant may fill one of them. The rest of its
-/// envelopes comes after everybody else's.
+/// Number of equal shares into which a block's count, size and cost limits are divided. Once a participant has used one
+/// share, its remaining envelopes are ordered after those of all other participants.
 inline constexpr std::size_t kSharesOfBlock = 4;
-/// Most work that a leader spends on refused envelopes in one block, for one key and for one participant. Otherwise
-/// somebody's invalid envelopes could hold up all others'.
+/// Maximum execution cost, in bytes, that a leader spends per block on the rejected envelopes of one key and of one
+/// participant. Without these limits, one sender's invalid envelopes could delay all valid ones.
 inline constexpr std::uint64_t kRefusedWorkOfKeyMax = 4UL * 1024 * 1024;
 inline constexpr std::uint64_t kRefusedWorkOfParticipantMax = 8UL * 1024 * 1024;
-/// Most undecided blocks kept in memory. Consensus certifies at most 16 above the final one; the rest are rivals and
-/// proposals. A block that leaves the tree is still on disk, and is executed again if somebody builds on it.
+/// Maximum number of undecided blocks kept in memory. Consensus certifies at most 16 blocks above the final one; the
+/// rest are competing blocks and proposals. An evicted block stays on disk, and is executed again if a later block
+/// builds on it.
 inline constexpr std::size_t kTreeBlocksMax = 256;
 
 /// A block that was executed on its parent's state.
@@ -48,9 +50,9 @@ struct ExecutedBlock {
   std::string record_leaf;
   Digest digest;
   std::vector<EnvelopePtr> envelopes;
-  std::unordered_set<Digest, DigestHash> ids;  ///< of the envelopes; their order differs between runs
+  std::unordered_set<Digest, DigestHash> ids;  ///< the envelopes' ids; iteration order differs between runs
   std::shared_ptr<storage::StateOverlay> state;
-  CompactRange range;  ///< log edge after the record
+  CompactRange range;  ///< the peaks of the Merkle log after this block's record
 
   [[nodiscard]] consensus::BlockRef ref() const {
     return {digest, header.parent, header.height, header.view, !header.next_validators.is_zero()};
@@ -59,90 +61,95 @@ struct ExecutedBlock {
 
 using ExecutedPtr = std::shared_ptr<const ExecutedBlock>;
 
-/// The block as the store takes it, but for how an epoch ended with it.
+/// Converts an executed block to the form that the store commits. Leaves `epoch_link` empty.
 storage::FinalBlock to_final(const ExecutedBlock& block);
 
-/// Who votes on a block: an epoch and the digest of its set. The parent determines it.
+/// The epoch and the digest of the validator set that votes on a block. Both follow from the block's parent.
 struct Voters {
   Epoch epoch;
   Digest set;
   friend bool operator==(const Voters&, const Voters&) = default;
 };
 
-/// What a new block says about itself beside its content.
+/// The inputs for building a block, other than its parent and its envelopes.
 struct BlockTemplate {
   View view;
   TimeMs time_ms;
   std::string proposer;
   std::size_t envelopes_max{kBlockEnvelopesMax};
-  bool rescue{};  ///< root keys are to end the epoch with it
+  bool rescue{};  ///< true for a disaster recovery block, which root keys sign to end the epoch
 };
 
-/// Bytes of records that trial runs read and wrote, after which a piece of the core's work makes no more of them.
+/// Budget for the dry runs of one task on the core thread, in bytes of records read and written. A task that exceeds it
+/// stops, so that other tasks can run.
 inline constexpr std::uint64_t kTrialWorkBytesMax = 4UL * 1024 * 1024;
 
 class Execution {
  public:
-  /// `genesis_validators`: digest of the set of epoch 1. `blocks_max`: most undecided blocks kept; only a single chain
-  /// may be longer.
+  /// `genesis_validators` is the digest of the validator set of epoch 1. `blocks_max` limits the undecided blocks kept
+  /// in memory; only a single chain without forks may exceed it.
   Execution(Digest chain_id, Digest genesis_validators, std::shared_ptr<const storage::Snapshot> final_state,
             std::size_t blocks_max = kTreeBlocksMax);
 
-  /// True if the block is the final one or was executed.
+  /// Returns true if `block` is the newest final block or is in the tree.
   [[nodiscard]] bool has(const Digest& block) const;
-  /// An executed, undecided block; null if there is none.
+  /// Returns the undecided block with this digest, or null if it is not in the tree.
   [[nodiscard]] ExecutedPtr find(const Digest& block) const;
-  /// Block time of the final or an executed block. REQUIRES: has(block).
+  /// Returns the block's timestamp. REQUIRES: has(block).
   [[nodiscard]] TimeMs time_of(const Digest& block) const;
 
-  /// Builds a block: executes candidates on `parent` in order. Leaves out those that the chain already has, and the
-  /// refused ones, which it reports to `skipped`. Once refused envelopes of a key or a participant have cost too much,
-  /// passes over the rest of theirs. What exceeds a participant's share comes last.
-  /// With `allow_empty` (a heartbeat) the block may be empty; otherwise null if nothing was accepted. REQUIRES:
-  /// has(parent).
+  /// Receives each envelope that build() leaves out because the rules reject it.
   using Skipped = std::function<void(const EnvelopePtr&, const ledger::Refusal&)>;
   ExecutedPtr build(const Digest& parent, const BlockTemplate& what, const std::vector<EnvelopePtr>& candidates,
                     bool allow_empty, const Skipped& skipped);
 
-  /// Executes a block as received. REQUIRES: has(header.parent), and the leaf's digest was asked for.
-  /// Errors: FIELD_OUT_OF_RANGE, TOO_COSTLY (more than a block may hold or cost); ENVELOPE_REPLAYED; PROOF_INVALID (not
-  /// the envelopes of the record); LEAF_ALTERED (the record contradicts its parent, or the change of validators that
-  /// its envelopes make); STATE_ROOT_DIFFERS; or the refusal of an envelope.
+  /// Executes a received block and adds it to the tree. REQUIRES: has(header.parent), and the caller has checked that
+  /// `record_leaf` has the expected digest.
+  ///
+  /// Fails with the rejection reason of an envelope, or with:
+  /// - FIELD_OUT_OF_RANGE or TOO_COSTLY if the block exceeds a size or cost limit;
+  /// - ENVELOPE_REPLAYED if an envelope is already in the log;
+  /// - PROOF_INVALID if the envelopes do not match the record;
+  /// - LEAF_ALTERED if the record contradicts its parent, or the validator change that its envelopes make;
+  /// - STATE_ROOT_DIFFERS if execution yields another state root.
   Result<ExecutedPtr> execute(const std::string& record_leaf, std::vector<EnvelopePtr> envelopes);
-  /// Executes a block that is known to be final, without updating the map. Takes the state root that a quorum signed on
-  /// trust until a block on top is executed, or this one is completed. Errors: as above, except STATE_ROOT_DIFFERS.
+  /// Executes a block that is known to be final, and defers the update of the Merkle map. The state root in the record
+  /// is trusted until complete() is called or a child block is executed. Fails like execute(), except that it never
+  /// returns STATE_ROOT_DIFFERS.
   Result<ExecutedPtr> execute_final(const std::string& record_leaf, std::vector<EnvelopePtr> envelopes);
-  /// Updates the map for a block of execute_final(), and for those before it. `update`: what its state's map_update()
-  /// gave. Errors: STATE_ROOT_DIFFERS.
+  /// Applies the Merkle map update that execute_final() deferred for `block` and its ancestors. `update` is the result
+  /// of `block.state->map_update()`. Fails with STATE_ROOT_DIFFERS if the root does not match the record.
   static Result<void> complete(const ExecutedBlock& block, storage::MapUpdate update);
 
   struct Trial {
     std::optional<ledger::Refusal> refusal;
     std::uint64_t work_bytes{};
   };
-  /// Trial run on the newest executed state and on the final one, as if in a block made `now`. Refused only if both
-  /// refuse.
+  /// Dry-runs an envelope as if it were in a block with timestamp `now`. The result has a refusal only if both the
+  /// newest executed state and the final state reject the envelope.
   [[nodiscard]] Trial trial(const OpenedEnvelope& envelope, TimeMs now) const;
-  /// Whether any undecided block holds the id, on whatever chain: any of them may still win.
+  /// Returns true if an undecided block on any branch contains this envelope.
   [[nodiscard]] bool undecided_has(const Digest& id) const;
-  /// Where an id already stands in the final log.
+  /// Returns the envelope's position in the final log, or nullopt if it is not final.
   [[nodiscard]] std::optional<storage::EnvelopeLocation> final_location(const Digest& id) const;
-  /// The newest executed block by height (the final one if there is none above).
+  /// Returns the digest of the highest block in the tree, or of the final block if the tree is empty.
   [[nodiscard]] Digest newest() const;
 
-  /// The chain from the block after the final one up to `block`, for a commit. It stays in the tree until advance(), or
-  /// until another chain is asked for: its bodies may leave the disk before. REQUIRES: all executed.
+  /// Marks `block` as finalized and returns the chain from the stored tip (exclusive) up to it. That chain is not
+  /// evicted until advance() or the next decide(), because the store may delete its bodies before then. REQUIRES: every
+  /// block of the chain is in the tree.
   [[nodiscard]] std::vector<ExecutedPtr> decide(const Digest& block);
-  /// The store committed up to the snapshot's tip. Drops what is decided, and puts what stands on it onto the new
-  /// state.
+  /// Moves the final state to a newly committed snapshot. Drops the committed blocks and the branches that lost, and
+  /// rebases the remaining blocks onto the new state.
   void advance(std::shared_ptr<const storage::Snapshot> final_state);
 
   [[nodiscard]] const storage::Snapshot& final_state() const { return final_->snapshot(); }
-  /// Who votes on the block after the final one. If the final one closed an epoch, that is the next epoch's set.
+  /// Returns the voters for the block after the final one. If the final block closed an epoch, these are the next
+  /// epoch's validators.
   [[nodiscard]] const Voters& final_voters() const { return final_voters_; }
-  /// Newest number of the rules on the newest executed block.
+  /// Returns the newest rules version recorded in the state of the highest executed block.
   [[nodiscard]] std::uint32_t rules() const;
-  /// The clock that rules see on the final state.
+  /// Returns the time that the ledger's rules see in the final state.
   [[nodiscard]] TimeMs ledger_time() const;
   [[nodiscard]] std::size_t undecided() const { return blocks_.size(); }
 
@@ -153,18 +160,18 @@ class Execution {
     TimeMs time_ms;
     CompactRange range;
     std::shared_ptr<const storage::StateSource> state;
-    Voters voters;  // on a child
+    Voters voters;  // the voters for a child of this block
   };
-  /// True if the id is on the log that ends with `block`.
+  /// Returns true if the envelope is in `block` or in any of its ancestors, including final ones.
   [[nodiscard]] bool chain_has(const Digest& block, const Digest& id) const;
   [[nodiscard]] Parent parent_of(const Digest& digest) const;
   [[nodiscard]] std::shared_ptr<const storage::StateSource> state_of(const Digest& digest) const;
-  /// Executes a block as received, but for what follows from its map.
-  /// `unstored`: the parent's state in another form, which then is this block's; null if there is none.
+  /// Validates a received block and applies its envelopes, without updating the Merkle map or checking the state root.
+  /// If `unstored` is not null, it must equal the parent's state; reads go through it, and it receives the changes.
   Result<std::shared_ptr<ExecutedBlock>> execute_envelopes(const std::string& record_leaf,
                                                            std::vector<EnvelopePtr> envelopes,
                                                            UnstoredState* unstored) const;
-  /// The state after a final block, of which the store lacks some.
+  /// Builds a flat view of the state after `block`, which is finalized but may not be stored yet.
   [[nodiscard]] UnstoredState unstored_at(const Digest& block) const;
   Result<void> check_header(const BlockHeader& header, const Parent& parent, std::size_t count) const;
   [[nodiscard]] Voters voters_on_child_of(const Digest& digest) const;
@@ -184,10 +191,12 @@ class Execution {
   std::shared_ptr<const FinalState> final_;
   Voters final_voters_;
   CompactRange final_range_;
-  std::optional<UnstoredState> unstored_;  ///< while final blocks are executed faster than stored
-  Digest decided_;                         ///< newest block known to be final, which stays with its ancestors
+  std::optional<UnstoredState> unstored_;  ///< set while catch-up executes blocks faster than the store writes them
+  Digest decided_;                         ///< the newest finalized block; it and its ancestors are never evicted
   Blocks blocks_;
-  std::unordered_map<Digest, std::size_t, DigestHash> undecided_ids_;  ///< in how many of blocks_; never iterated
+  /// For each envelope id, the number of blocks in the tree that contain it. Never iterated, because the order is not
+  /// deterministic.
+  std::unordered_map<Digest, std::size_t, DigestHash> undecided_ids_;
 };
 
 }  // namespace kimberlite::runtime

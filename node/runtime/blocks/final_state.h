@@ -1,6 +1,5 @@
-// The final state as rules read it: the store's, with a bounded memory of values read before. Rules read the same few
-// records (network, roll, keys, measures) for every envelope. A look-up in the store costs microseconds, here almost
-// nothing.
+// FinalState is a bounded read cache over the store's newest snapshot. The rules read the same few records (network,
+// membership, keys, measures) for every envelope, and each store lookup costs microseconds.
 #pragma once
 
 #include <cstddef>
@@ -16,15 +15,15 @@
 
 namespace kimberlite::runtime {
 
-/// Most values remembered. With one more, all are forgotten. At a kilobyte a value this is 16 MiB.
+/// Maximum number of cached values. A full cache is cleared entirely. At 1 KiB per value, it holds 16 MiB.
 inline constexpr std::size_t kRememberedValuesMax = 16'384;
 
-/// One final state. One owner (the core thread).
+/// The state at one final height. Only the core thread may use it.
 class FinalState final : public storage::StateSource {
  public:
   explicit FinalState(std::shared_ptr<const storage::Snapshot> snapshot);
-  /// The state after `older`, reached by `changes` in this order. Takes over what `older` remembers; `older` goes on
-  /// answering from its own snapshot. REQUIRES: `changes` are all changes between the two.
+  /// Creates the successor of `older` and takes over its cache. `older` stays usable and reads from its own snapshot.
+  /// REQUIRES: `changes` lists all changes between the two snapshots, in order.
   FinalState(std::shared_ptr<const storage::Snapshot> snapshot, const FinalState& older,
              const std::vector<std::reference_wrapper<const StateChanges>>& changes);
 

@@ -35,7 +35,7 @@ bool Pool::fits(std::size_t bytes, bool needed) const {
          bytes_ + bytes <= kPoolBytesMax + (needed ? kNeededBytesMax : 0);
 }
 
-// Otherwise one that sends without end would leave no room for anybody.
+// The per-participant limit keeps one sender from filling the whole pool.
 bool Pool::has_its_share(const OpenedEnvelope& envelope) const {
   if (entries_.size() < envelopes_max_ / 2 && bytes_ < kPoolBytesMax / 2) return false;
   const auto share = of_participant_.find(envelope.envelope().participant());
@@ -152,8 +152,8 @@ std::vector<EnvelopePtr> Pool::on_final(Height height) {
   std::vector<Entry*> waiting;
   for (auto& entry : entries_) {
     if (entry.decided) continue;
-    // One that a leader refused is tried at once, so that its submitter has its answer; others have had their chance
-    // in the block that follows their arrival, and are looked at again only when two blocks went by without them.
+    // Revalidate blocked envelopes at once, so that their submitters get a result. Other envelopes normally enter the
+    // next block, so revalidate them only after two blocks.
     if (entry.blocked)
       stale.push_back(&entry);
     else if (entry.checked_at.value + 2 <= height.value)

@@ -1,5 +1,12 @@
-// Envelopes that wait to be ordered, in order of arrival, each id once. A full pool refuses (OVERLOADED). One that is
-// half full refuses a participant that already has a quarter of it. One owner (the core thread).
+// Pool is the mempool: the envelopes that wait to be included in a block, in arrival order and without duplicates. A
+// full pool rejects new envelopes (OVERLOADED). A half-full pool rejects a participant that already uses a quarter of
+// the capacity. Only the core thread may use it.
+//
+// An envelope is in one of four states:
+// - unvalidated: a peer sent it, and it has had no dry run;
+// - valid: its last dry run passed. Only valid envelopes count as work for consensus;
+// - blocked: its last execution failed, but it may pass on a later state;
+// - decided: it is in a finalized block that is not durable yet.
 #pragma once
 
 #include <cstddef>
@@ -17,19 +24,20 @@
 
 namespace kimberlite::runtime {
 
-/// Most bytes of signed envelopes held. Their number is a setting.
+/// Maximum total size of the signed envelopes in the pool, in bytes. The maximum count is a setting.
 inline constexpr std::size_t kPoolBytesMax = 64 * 1024 * 1024;
-/// Room beyond a full pool for the envelopes of a proposal under way.
+/// Extra capacity beyond a full pool, reserved for the envelopes of the proposal being verified.
 inline constexpr std::size_t kNeededBytesMax = 4 * 1024 * 1024;
 inline constexpr std::size_t kNeededEnvelopesMax = 4'096;
-/// Most untried envelopes, and their bytes. With more, each is tried as it comes.
+/// Limits on the number and total bytes of unvalidated envelopes. Beyond them, each envelope is dry-run on arrival.
 inline constexpr std::size_t kUntriedMax = 8'000;
 inline constexpr std::size_t kUntriedBytesMax = 16 * 1024 * 1024;
-/// Most envelopes kept from one peer although our own trial refuses them. A block may bring what they lack.
+/// Maximum number of envelopes kept per peer although they failed the local dry run. They may become valid after a
+/// pending block.
 inline constexpr std::size_t kDoubtedEachMax = 256;
 
-/// Most envelopes that are tried again after a block because two blocks went by without them. Without a limit a backlog
-/// would be tried again with every block, and grow by that.
+/// Maximum number of old envelopes that are revalidated after each block. Without a limit, revalidating a backlog would
+/// slow the node down and make the backlog grow.
 inline constexpr std::size_t kRetriedMax = 16;
 
 class Pool {
@@ -37,65 +45,67 @@ class Pool {
   explicit Pool(std::size_t envelopes_max) : envelopes_max_(envelopes_max) {}
 
   enum class Added : std::uint8_t { kNew, kKnown, kFull };
-  /// Appends. `checked_at`: final height at which its trial run passed.
+  /// Appends a valid envelope. `checked_at` is the final height at which its dry run passed.
   Added add(EnvelopePtr envelope, Height checked_at) {
     return add(std::move(envelope), checked_at, std::nullopt, false);
   }
-  /// Appends one of this peer's that nobody has tried. It is no work before its trial. `arrived_at`: final height.
+  /// Appends an envelope from `peer` that has had no dry run. `arrived_at` is the current final height.
   Added add_untried(EnvelopePtr envelope, Height arrived_at, std::size_t peer) {
     return add(std::move(envelope), arrived_at, peer, false);
   }
-  /// The same for an envelope of the newest proposal under way, also beyond a full pool. Without it we could not vote,
-  /// and perhaps nothing would ever empty the pool. REQUIRES: make_room_for() that proposal.
+  /// Like add_unvalidated(), but for an envelope of the proposal being verified, which may exceed the pool's capacity.
+  /// Otherwise a full pool could keep the node from voting, and then never drain. REQUIRES: evict_for_proposal() was
+  /// called for that proposal.
   Added add_needed(EnvelopePtr envelope, Height arrived_at, std::size_t peer) {
     return add(std::move(envelope), arrived_at, peer, true);
   }
-  /// Makes room beyond a full pool for the one proposal that consists of `wanted`. Removes other envelopes that are
-  /// doubted or were needed earlier. Otherwise a lost proposal would fill that room until something is final, and
-  /// nothing could become final.
+  /// If the pool is full, frees the reserve for the proposal whose envelopes are `wanted`. Evicts other envelopes that
+  /// failed the precheck or were added for earlier proposals. Otherwise a failed proposal could occupy the reserve
+  /// forever.
   void make_room_for(const std::vector<Digest>& wanted);
   [[nodiscard]] EnvelopePtr find(const Digest& id) const;
-  /// Whether it is here and untried, or refused by some trial.
+  /// Returns true if the envelope is in the pool and is unvalidated or blocked.
   [[nodiscard]] bool is_doubtful(const Digest& id) const;
   void remove(const Digest& id);
 
-  /// One that nobody has tried.
+  /// An envelope from a peer that has had no dry run yet.
   struct Untried {
     EnvelopePtr envelope;
     std::size_t peer;
-    bool needed;  ///< by a proposal, when it came
+    bool needed;  ///< true if a proposal was waiting for the envelope when it arrived
   };
-  /// The oldest untried envelope; nullopt if there is none.
+  /// Returns the oldest unvalidated envelope, or nullopt if there is none.
   [[nodiscard]] std::optional<Untried> next_untried() const;
-  /// Whether as much is untried as may be.
+  /// Returns true if the unvalidated envelopes have reached their count or size limit.
   [[nodiscard]] bool crowded() const {
     return untried_by_arrival_.size() >= kUntriedMax || untried_bytes_ >= kUntriedBytesMax;
   }
-  /// Its trial run passed: it is work, whatever an earlier trial said.
+  /// Records that the envelope passed a dry run, which overrides any earlier failure.
   void trust(const Digest& id);
 
-  /// A leader's trial refused it on an undecided state: it is no work until the final state moves.
+  /// Records that the envelope failed while this node built a block. It does not count as work until it passes a dry
+  /// run.
   void block(const Digest& id);
-  /// The same for one of this peer's that our own trial run refused.
+  /// Blocks an envelope that failed the local dry run, and counts the failure against the peer that sent it.
   void doubt(const Digest& id, std::size_t peer);
-  /// How many of this peer's are doubted.
+  /// Returns the number of pooled envelopes from this peer that failed the precheck.
   [[nodiscard]] std::size_t doubted(std::size_t peer) const;
-  /// Consensus finalized its block, which is not durable yet. It is no work any more, and still held for peers that
-  /// ask.
+  /// Records that the envelope's block is finalized but not durable yet. The envelope no longer counts as work, but
+  /// peers can still request it.
   void decide(const Digest& id);
-  /// The final state moved. Returns what deserves another trial run: all blocked envelopes, which stay blocked until
-  /// they are trusted again, and envelopes that two blocks went by without. If there are many of the latter, those
-  /// whose last trial is longest ago.
+  /// Call after each commit. Returns the envelopes to revalidate: all blocked ones, and up to kRevalidatedMax others
+  /// that have waited for two blocks, least recently checked first. Blocked envelopes stay blocked until mark_valid().
   std::vector<EnvelopePtr> on_final(Height height);
 
-  /// Envelopes that are not decided, in order of arrival, at most `count`.
+  /// Returns up to `count` envelopes that are not decided, in arrival order.
   [[nodiscard]] std::vector<EnvelopePtr> in_order(std::size_t count) const;
-  /// Those of them that are not blocked either; some may be untried.
+  /// Returns up to `count` valid or unvalidated envelopes, in arrival order.
   [[nodiscard]] std::vector<EnvelopePtr> workable(std::size_t count) const;
-  /// What a leader tries for a block: the workable ones, then the blocked ones. The blocked ones may pass on the
-  /// leader's own parent. Since they come last, liars cannot take others' places with them.
+  /// Returns the envelopes that a leader tries for a block: unblocked ones first, then blocked ones, which may pass on
+  /// the leader's parent block. Blocked ones come last so that Byzantine peers cannot use them to displace valid
+  /// envelopes.
   [[nodiscard]] std::vector<EnvelopePtr> candidates() const;
-  /// Whether there is an envelope that was tried and is neither blocked nor decided.
+  /// Returns true if the pool has a valid envelope that is not decided.
   [[nodiscard]] bool has_work() const { return work_ > 0; }
   [[nodiscard]] std::size_t size() const { return entries_.size(); }
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
@@ -105,9 +115,9 @@ class Pool {
     EnvelopePtr envelope;
     Height checked_at;
     std::uint64_t arrival;
-    std::optional<std::size_t> untried_from;  // a peer
+    std::optional<std::size_t> untried_from;  // the sending peer, while the envelope is unvalidated
     bool needed{};
-    std::optional<std::size_t> doubted_from{};  // a peer
+    std::optional<std::size_t> doubted_from{};  // the peer charged with the failed dry run
     bool blocked{};
     bool decided{};
     [[nodiscard]] bool is_work() const { return !blocked && !decided && !untried_from; }
@@ -115,7 +125,7 @@ class Pool {
   using Entries = std::list<Entry>;
   Added add(EnvelopePtr envelope, Height checked_at, std::optional<std::size_t> untried_from, bool needed);
   [[nodiscard]] bool fits(std::size_t bytes, bool needed) const;
-  /// Changes an entry in a way that may make it work, or no work any more.
+  /// Applies `change` to an entry and keeps the count of valid envelopes up to date.
   template <typename Change>
   void update(Entry& entry, Change change);
   void end_trial(Entry& entry);
@@ -123,7 +133,7 @@ class Pool {
 
   [[nodiscard]] bool has_its_share(const OpenedEnvelope& envelope) const;
 
-  /// What one participant's envelopes take of the pool.
+  /// The pool capacity that one participant's envelopes use.
   struct Share {
     std::size_t envelopes{};
     std::size_t bytes{};
@@ -135,7 +145,8 @@ class Pool {
   std::uint64_t arrivals_{};
   std::map<std::size_t, std::size_t> doubted_;
   Entries entries_;
-  std::unordered_map<Digest, Entries::iterator, DigestHash> by_id_;  // never iterated
+  // Never iterated, because the order is not deterministic.
+  std::unordered_map<Digest, Entries::iterator, DigestHash> by_id_;
   std::map<std::uint64_t, Entries::iterator> untried_by_arrival_;
   std::size_t untried_bytes_{};
 };

@@ -1,6 +1,6 @@
-// Who waits for which envelope, and the refusals already given. So a client that lost its answer and asks again gets
-// the first one, until the final state has moved: then its envelope may be taken. One owner (the core thread).
-// Callbacks are called there and must not block.
+// Submissions tracks the clients that wait for an envelope's result, and caches recent rejections. A client that
+// resubmits gets the cached rejection until the final state changes. Only the core thread may use this class. Callbacks
+// run on that thread and must not block.
 #pragma once
 
 #include <chrono>
@@ -17,19 +17,19 @@
 
 namespace kimberlite::runtime {
 
-/// Most refusals remembered, by envelope id. The oldest is forgotten first; then its envelope is judged anew.
+/// Maximum number of cached rejections. The oldest is evicted first.
 inline constexpr std::size_t kRefusalsRemembered = 65'536;
 
 enum class Outcome : std::uint8_t { kFinal, kRefused, kPending, kUnknown };
 
-/// What became of an envelope.
+/// The result of submitting or looking up an envelope.
 struct SubmitResult {
   Outcome outcome{Outcome::kPending};
-  storage::EnvelopeLocation location;  ///< kFinal
-  ledger::Refusal refusal;             ///< kRefused
+  storage::EnvelopeLocation location;  ///< set if the outcome is kFinal
+  ledger::Refusal refusal;             ///< set if the outcome is kRefused
 };
 
-/// The result for a submission that the node refuses for a reason outside the ledger's rules.
+/// Returns the result for a submission that the node rejects for a reason outside the ledger's rules.
 inline SubmitResult refusal_for(const Error& why) {
   return {Outcome::kRefused, {}, {why.reason, 0, why.field, why.message}};
 }
@@ -39,20 +39,22 @@ using SteadyTime = std::chrono::steady_clock::time_point;
 
 class Submissions {
  public:
-  /// Calls back once: on resolve(), or with kPending at the deadline.
+  /// Registers a waiting client. `callback` runs exactly once: with the envelope's result, or with kPending at the
+  /// deadline.
   void wait(const Digest& id, SteadyTime deadline, SubmitCallback callback);
-  /// Answers everybody who waits for the id. Remembers a refusal if somebody did. `judged_at`: final height.
+  /// Delivers `result` to all clients that wait for the envelope. Caches a rejection if at least one client was
+  /// waiting. `validated_at` is the final height at which the result was determined.
   void resolve(const Digest& id, const SubmitResult& result, Height judged_at);
-  /// Calls back the clients that wait for this envelope, without remembering the result.
+  /// Delivers `result` to all clients that wait for the envelope, without caching it.
   void notify(const Digest& id, const SubmitResult& result);
-  /// Remembers the refusal of an envelope that was submitted here. Do not remember that of an envelope that only peers
-  /// sent: what it needs may still be under way, and nobody was told of the refusal.
+  /// Caches the rejection of an envelope that a client submitted to this node. Do not call it for envelopes that came
+  /// only from peers: they may have arrived before an envelope that they depend on.
   void remember(const Digest& id, const ledger::Refusal& refusal, Height judged_at);
-  /// Answers those whose deadline has passed.
+  /// Calls back with kPending every client whose deadline is at or before `now`.
   void expire(SteadyTime now);
   [[nodiscard]] std::optional<SteadyTime> next_deadline() const;
   [[nodiscard]] std::optional<ledger::Refusal> remembered_refusal(const Digest& id) const;
-  /// The same, if the final state is still that of its judgement.
+  /// Returns the cached rejection only if it was determined at the final height `now`.
   [[nodiscard]] std::optional<ledger::Refusal> standing_refusal(const Digest& id, Height now) const;
   [[nodiscard]] std::size_t waiting() const { return waiting_.size(); }
 

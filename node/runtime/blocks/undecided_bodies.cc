@@ -25,7 +25,7 @@ void UndecidedBodies::recover() {
   });
 }
 
-// False where its parent is not to be had.
+// Executes a body read from disk. Returns false if its parent is unavailable or execution fails.
 bool UndecidedBodies::execute_stored(const std::string& bytes) {
   v1::BlockBody message;
   KIMBERLITE_ASSERT(message.ParseFromString(bytes), "a stored body parses");
@@ -33,7 +33,7 @@ bool UndecidedBodies::execute_stored(const std::string& bytes) {
   if (!header || !recall(header->parent)) return false;
   std::vector<EnvelopePtr> envelopes;
   for (const auto& one : message.envelopes()) {
-    // Verified before the body was stored: thousands of signatures would take the time of votes.
+    // The signatures were verified before the body was stored. Verifying thousands of them again would delay votes.
     auto envelope = open_envelope_unverified(one, parts_.chain_id);
     KIMBERLITE_ASSERT(envelope, "a stored body holds envelopes that were opened before it was stored");
     envelopes.push_back(*std::move(envelope));

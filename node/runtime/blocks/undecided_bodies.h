@@ -1,5 +1,6 @@
-// Bodies of blocks above the final one: in the tree of executed blocks, on disk, or on their way there. Where nothing
-// becomes final for long, the tree drops the oldest, and they are read back from disk. One owner (the core thread).
+// UndecidedBodies persists the bodies of blocks above the final one, and tracks which are on disk or being written. If
+// nothing becomes final for a long time, Execution evicts old blocks from memory, and this class reloads them on
+// demand. Only the core thread may use it.
 #pragma once
 
 #include <cstddef>
@@ -18,12 +19,12 @@
 
 namespace kimberlite::runtime {
 
-/// A block's body as the store keeps it: a serialised v1::BlockBody.
+/// Returns the block's body as the store keeps it: a serialised v1::BlockBody.
 std::string encode_body(const ExecutedBlock& block);
 
 class UndecidedBodies {
  public:
-  /// All outlive this object.
+  /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
     const Digest& chain_id;
     const storage::Store& store;
@@ -33,21 +34,22 @@ class UndecidedBodies {
   };
   explicit UndecidedBodies(Parts parts) : parts_(parts) {}
 
-  /// Executes again what was durable when the process stopped.
+  /// Re-executes the bodies that were on disk when the process last stopped.
   void recover();
-  /// True if the block is executed here, now at the latest. Consensus was told that its body is here, and so it is.
+  /// Returns true if the block is executed, reloading it and its ancestors from disk if they were evicted.
   bool recall(const Digest& block);
-  /// Calls `done` once the body is on disk; at once if it is.
+  /// Writes the block's body and calls `done` once it is durable. Calls `done` immediately if it is already on disk.
   void keep(const ExecutedPtr& block, std::function<void()> done);
-  /// Calls `done` once the body is on disk. False: it is not on its way there.
+  /// If the block's body is being written, returns true and calls `done` once it is durable. Otherwise returns false
+  /// and never calls `done`.
   bool await(const Digest& block, std::function<void()> done);
-  /// The blocks that are durable and executed, by height.
+  /// Returns the blocks that are both durable and executed, sorted by height.
   [[nodiscard]] std::vector<consensus::BlockRef> blocks() const;
-  /// Height of a block whose body is on disk.
+  /// Returns the block's height, or nullopt if its body is not on disk.
   [[nodiscard]] std::optional<Height> height_of(const Digest& block) const;
-  /// Of all bodies on disk.
+  /// Returns the total size of the undecided bodies on disk.
   [[nodiscard]] std::uint64_t bytes() const;
-  /// What is final needs no body any more.
+  /// Stops tracking the bodies at or below the final height.
   void forget_decided();
 
  private:
@@ -59,7 +61,7 @@ class UndecidedBodies {
   void durable(const Digest& block, const Stored& body);
 
   Parts parts_;
-  std::map<Digest, Stored> stored_;  // above the final block, executed or not
+  std::map<Digest, Stored> stored_;  // the durable bodies above the final block, whether executed or not
   std::map<Digest, std::vector<std::function<void()>>> in_flight_;
 };
 

@@ -18,7 +18,7 @@ void UnstoredState::add(const storage::StateOverlay& block, const StateChanges& 
   for (const auto& [key, value] : changed) {
     const auto kept = block.changes().find(key);
     KIMBERLITE_ASSERT(kept != block.changes().end(), "a block's overlay has what its envelopes changed");
-    // The key of an earlier block goes with that block.
+    // Replace the key too: the old key is a view into an earlier block's overlay, which is freed first.
     values_.erase(key);
     values_.emplace(kept->first, &kept->second);
   }

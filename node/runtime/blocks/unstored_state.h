@@ -1,5 +1,6 @@
-// The state after the newest of many final blocks that are executed faster than they are stored. Rules find a value by
-// one look-up, where the blocks' own overlays would be asked one after the other. One owner (the core thread).
+// UnstoredState is a flat view of the state after finalized blocks that are executed but not stored yet, as during
+// catch-up. A read costs one hash lookup instead of a walk through every block's overlay. Only the core thread may use
+// it.
 #pragma once
 
 #include <memory>
@@ -17,27 +18,28 @@ namespace kimberlite::runtime {
 
 class UnstoredState final : public StateReader {
  public:
-  /// The state after the final block `newest`.
+  /// Starts from the `stored` state. The caller then calls add() for each unstored block up to `newest`.
   UnstoredState(std::shared_ptr<const FinalState> stored, const Digest& newest);
 
   [[nodiscard]] std::optional<std::string> get(std::string_view key) const override;
-  /// Takes the values of these keys from the overlay of the block after the newest one. REQUIRES: it has them, and
-  /// outlives them here.
+  /// Points the keys in `changed` at their values in the overlay `block`, without copying. REQUIRES: the overlay has
+  /// those keys, and lives until drop_stored() removes them.
   void add(const storage::StateOverlay& block, const StateChanges& changed);
-  /// That block has no more changes.
+  /// Records that all changes of `block` have been added.
   void end_block(const Digest& block) { newest_ = block; }
-  /// The store has the oldest of the blocks, which changed these, and now gives this state.
+  /// Removes the entries of a block that has been stored. Call rebase() with the new stored state afterwards.
   void forget(const StateChanges& changes);
   void stand_on(std::shared_ptr<const FinalState> stored);
 
   [[nodiscard]] const Digest& newest() const { return newest_; }
-  /// Whether all is stored.
+  /// Returns true if no unstored changes remain.
   [[nodiscard]] bool empty() const { return values_.empty(); }
 
  private:
   std::shared_ptr<const FinalState> stored_;
   Digest newest_;
-  std::unordered_map<std::string_view, const std::string*> values_;  ///< never iterated
+  /// Never iterated, because the order is not deterministic.
+  std::unordered_map<std::string_view, const std::string*> values_;
 };
 
 }  // namespace kimberlite::runtime

@@ -24,7 +24,7 @@ void ClientIntake::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallb
   if (submissions_.waiting() >= parts_.submissions_max)
     return refused({Reason::OVERLOADED, 0, "submissions", "as many clients wait as the node allows"});
   if (auto refusal = parts_.too_early(*envelope)) return refused(unavailable_if_stale().value_or(*refusal));
-  // What peers sent was perhaps not tried, or is kept though it was refused, in case that a block has what it lacks.
+  // An envelope that is already pooled still needs a dry run if it came from a peer and is unvalidated or blocked.
   Pool& pool = parts_.pool;
   if (!pool.find(id) || (pool.is_doubtful(id) && !parts_.execution.undecided_has(id))) {
     if (auto refusal = parts_.execution.trial(*envelope, wall_now_ms()).refusal) {
@@ -33,7 +33,7 @@ void ClientIntake::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallb
       refusal = told(*envelope, *std::move(refusal));
       submissions_.remember(id, *refusal, now);
       submissions_.resolve(id, {Outcome::kRefused, {}, *refusal},
-                           now);  // it was here before, perhaps, and lost its place
+                           now);  // Clients may still be waiting from an earlier submission of the same envelope.
       return refused(*std::move(refusal));
     }
     if (pool.add(envelope, now) == Pool::Added::kFull)
@@ -55,7 +55,8 @@ void ClientIntake::find(const Digest& id, const SubmitCallback& callback) const 
     callback({parts_.pool.find(id) ? Outcome::kPending : Outcome::kUnknown, {}, {}});
 }
 
-// The first goes out at once; those that follow close behind go together, in one frame that wakes everybody once.
+// Sends the first envelope immediately, and batches those that follow closely, so that each peer wakes up once per
+// batch.
 void ClientIntake::gossip(EnvelopePtr envelope) {
   gossip_.push_back(std::move(envelope));
   if (gossip_.size() > 1) return;
@@ -99,7 +100,7 @@ void ClientIntake::judge_pool(Height final_height) {
   judge_some();
 }
 
-// Those that are left over at the bound have their turn a little later.
+// Revalidates queued envelopes until the dry run budget is spent, and posts a task for the rest.
 void ClientIntake::judge_some() {
   std::uint64_t work_bytes = 0;
   while (!unjudged_.empty() && work_bytes <= kTrialWorkBytesMax) {
@@ -107,7 +108,7 @@ void ClientIntake::judge_some() {
     unjudged_.pop_front();
     if (!parts_.pool.find(envelope->id())) continue;
     if (parts_.execution.undecided_has(envelope->id()))
-      parts_.pool.trust(envelope->id());  // that block may lose
+      parts_.pool.trust(envelope->id());  // keep the envelope, because its block may not become final
     else if (parts_.execution.final_location(envelope->id()))
       parts_.pool.remove(envelope->id());
     else

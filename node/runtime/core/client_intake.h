@@ -1,6 +1,6 @@
-// Envelopes that clients of this node hand in: judged by a trial run, passed on to the peers, and answered once they
-// are final or refused. What was acceptable may be refused later, so what waits is judged anew after each final block.
-// One owner (the core thread).
+// ClientIntake handles the envelopes that clients submit to this node. It dry-runs each envelope, gossips it to the
+// peers, and responds once the envelope is final or rejected. A pooled envelope can become invalid, so the pool is
+// revalidated after each commit. Only the core thread may use this class.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -23,12 +23,12 @@
 
 namespace kimberlite::runtime {
 
-/// New envelopes of our clients leave at most this often; one that follows none leaves at once.
+/// Minimum interval between gossip batches. After an idle period, the first envelope is sent immediately.
 inline constexpr std::int64_t kGossipIntervalMs = 10;
 
 class ClientIntake {
  public:
-  /// All outlive this object.
+  /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
     const PeerLines& lines;
     const Execution& execution;
@@ -36,13 +36,13 @@ class ClientIntake {
     Metrics& metrics;
     boost::asio::io_context& context;
     std::size_t submissions_max{};
-    /// Why an envelope is not taken yet, whatever the rules say.
+    /// Returns a rejection if the envelope activates a rules version that some validator does not support yet.
     std::function<std::optional<ledger::Refusal>(const OpenedEnvelope&)> too_early;
     /// Returns why the final state may be stale, or an empty string. A stale node reports UNAVAILABLE, not a rejection.
     std::function<std::string()> why_not_ready;
-    /// What waits in the pool has changed.
+    /// Called after revalidation has changed the pool.
     std::function<void()> pool_changed;
-    /// There is more to order, also for a leader that had found nothing to build.
+    /// Called when new envelopes are ready for a block, so that a leader that had nothing to propose tries again.
     std::function<void()> more_work;
   };
   explicit ClientIntake(Parts parts)
@@ -50,13 +50,14 @@ class ClientIntake {
 
   void submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallback callback);
   void find(const Digest& id, const SubmitCallback& callback) const;
-  /// Answers those who wait for the block's envelopes. REQUIRES: readers see the block already.
+  /// Removes the block's envelopes from the pool and responds to their submitters. REQUIRES: the block is already
+  /// visible to readers.
   void on_final(const ExecutedBlock& block);
-  /// Judges anew whatever waited through the block of this height.
+  /// Revalidates the envelopes that Pool::on_final() selects for this height. May continue in later tasks.
   void judge_pool(Height final_height);
-  /// Judges an envelope of the pool anew. Bytes of records that the trial read and wrote.
+  /// Dry-runs a pooled envelope again, and rejects it if it fails. Returns the bytes of records read and written.
   std::uint64_t judge(const EnvelopePtr& envelope);
-  /// Answers everybody who waits; later submissions are refused with UNAVAILABLE.
+  /// Responds to all waiting clients with kPending. Later submissions are rejected with UNAVAILABLE.
   void drain();
   [[nodiscard]] bool draining() const { return draining_; }
   void stop();
@@ -66,7 +67,7 @@ class ClientIntake {
   void gossip(EnvelopePtr envelope);
   void send_gossip();
   void judge_some();
-  /// As its signer may read it.
+  /// Removes the details from a rejection that the envelope's signer is not allowed to read.
   [[nodiscard]] ledger::Refusal told(const OpenedEnvelope& envelope, ledger::Refusal refusal) const;
   /// Returns UNAVAILABLE if the final state may be stale.
   [[nodiscard]] std::optional<ledger::Refusal> unavailable_if_stale() const;
@@ -75,9 +76,10 @@ class ClientIntake {
 
   Parts parts_;
   Submissions submissions_;
-  std::unordered_map<Digest, SteadyTime, DigestHash> submitted_;  // envelopes submitted here; never iterated
+  // The submission time of each pending local envelope, for the latency metric. Never iterated.
+  std::unordered_map<Digest, SteadyTime, DigestHash> submitted_;
   Timer submission_timer_;
-  std::vector<EnvelopePtr> gossip_;  // to be sent
+  std::vector<EnvelopePtr> gossip_;  // the envelopes of the next gossip batch
   SteadyTime last_gossip_{};
   Timer gossip_timer_;
   std::deque<EnvelopePtr> unjudged_;

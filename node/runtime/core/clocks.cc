@@ -18,7 +18,8 @@ std::int64_t middle_clock(std::vector<std::int64_t> others) {
   return std::abs(low) <= std::abs(high) ? low : high;
 }
 
-// Who is behind takes the others' blocks for early ones, and waits a little. Who is ahead takes them for old ones.
+// The limits are asymmetric. A slow clock sees new blocks as future-dated, which is tolerated only briefly. A fast
+// clock sees them as old, which is tolerated for about a minute.
 bool costs_the_vote(std::int64_t ahead_ms) {
   return ahead_ms < -net::kClockApartMaxMs || ahead_ms > kBlockTimeAheadMaxMs + kBlockTimeBehindMaxMs;
 }

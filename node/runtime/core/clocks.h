@@ -1,5 +1,5 @@
-// Whose clock is off? A node knows by how much the others' clocks differ from its own. Most of them are right, so the
-// middle one counts. Thread-safe: pure.
+// Functions that estimate and describe clock skew between validators. Most clocks are assumed to be correct, so the
+// median serves as the reference. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -8,14 +8,15 @@
 
 namespace kimberlite::runtime {
 
-/// By how much the middle of all clocks is ahead of ours, in milliseconds. `others`: by how much each other one is. Of
-/// two in the middle the one nearer to ours counts.
+/// Returns how far the median of all clocks is ahead of the local clock, in milliseconds. `others` holds the offsets of
+/// the other nodes' clocks. With an even count, the middle value closer to the local clock is used.
 [[nodiscard]] std::int64_t middle_clock(std::vector<std::int64_t> others);
 
-/// Whether a node votes for nobody's blocks with a clock that is so far ahead of the others', or behind (negative).
+/// Returns true if a node with this clock offset (negative if behind) would reject the timestamps of all other leaders'
+/// blocks.
 [[nodiscard]] bool costs_the_vote(std::int64_t ahead_ms);
 
-/// "60 min ahead", "15 s behind".
+/// Formats a clock offset, for example "60 min ahead" or "15 s behind".
 [[nodiscard]] std::string clock_in_words(std::int64_t ahead_ms);
 
 }  // namespace kimberlite::runtime

@@ -10,7 +10,8 @@
 namespace kimberlite::runtime {
 namespace {
 
-// Prefixes up to the block that closed the epoch before are signed by its set.
+// Returns the checkpoint signers for the stored state. The previous epoch's validators sign log prefixes up to the
+// block that closed that epoch.
 CheckpointSigners checkpoint_signers(const GenesisDocument& genesis, const storage::Store& store) {
   const auto state = store.snapshot();
   const auto set = ledger::voting_set(*state);
@@ -21,7 +22,8 @@ CheckpointSigners checkpoint_signers(const GenesisDocument& genesis, const stora
 
 }  // namespace
 
-// Notes and contradictions come on whichever thread brought the last signature.
+// The checkpoint callbacks run on whichever thread added the last signature, so they post their work to the core
+// thread.
 Engine::Engine(NodeParts parts, const Snapshots& snapshots)
     : context_(parts.context),
       checkpoints_(

@@ -1,6 +1,5 @@
-// The parts of a node that decide, wired: the core, the inbox that checks for it what peers send, checkpoints,
-// snapshots, metrics. The daemon (node.cc) drives it with threads and connections, the simulation of whole nodes with
-// its own.
+// Engine wires Core to the peer inbox, checkpoints, state snapshots and metrics. It has no threads or sockets of its
+// own. The daemon (node.cc) supplies real ones, and the whole-node simulation supplies simulated ones.
 #pragma once
 
 #include <cstddef>
@@ -21,19 +20,21 @@ class Engine {
  public:
   struct Snapshots {
     std::filesystem::path folder;
-    std::uint64_t every_blocks{};  ///< 0: none are taken
+    std::uint64_t every_blocks{};  ///< the snapshot interval; 0 disables snapshots
   };
-  /// What `parts` refers to outlives this object.
+  /// Every object that `parts` refers to must outlive the engine.
   Engine(NodeParts parts, const Snapshots& snapshots);
 
-  /// On the core thread, before anything that peers say is worked on there. `network` outlives this object.
+  /// Starts the core. Call it on the core thread, before any peer event is handled there. `network` must outlive the
+  /// engine.
   void start(net::PeerNetwork& network) { core_.start(network); }
-  /// A frame of a peer. Thread-safe.
+  /// Passes a peer's frame to the inbox for parsing and verification. Thread-safe.
   void receive(std::size_t peer, std::shared_ptr<const net::Frame> frame) { inbox_.receive(peer, std::move(frame)); }
-  /// A client handed in this envelope, and its signature holds. Thread-safe.
+  /// Caches a client's envelope whose signature has been verified, so that copies from peers skip verification.
+  /// Thread-safe.
   void know(const EnvelopePtr& envelope) { inbox_.know(envelope); }
 
-  /// For the core thread.
+  /// Only the core thread may use the returned object.
   [[nodiscard]] Core& core() { return core_; }
   [[nodiscard]] const Core& core() const { return core_; }
   [[nodiscard]] Checkpoints& checkpoints() { return checkpoints_; }

@@ -9,9 +9,9 @@ namespace kimberlite::runtime {
 
 bool as_far_as_others(std::size_t validators, Height tip, std::vector<Height> told) {
   if (told.size() + 1 < quorum(validators)) return false;
-  if (told.empty()) return true;  // nobody else votes
+  if (told.empty()) return true;  // this node is the only validator
   std::ranges::sort(told, std::greater());
-  // A quorum is 2f + 1 at least, so that f + 1 others are among those who spoke.
+  // Ignore the f highest reports, but keep at least f + 1. A quorum of 2f + 1 guarantees that there are enough.
   const std::size_t passed_over = std::min(max_faulty(validators), told.size() - weak_quorum(validators));
   return tip >= told[passed_over];
 }

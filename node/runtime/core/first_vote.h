@@ -1,5 +1,5 @@
-// Whether a key may vote: does its node know what the network knows, and which blocks can the key have proposed while
-// it kept its journal? voting_right.h acts on the answers. Not thread-safe.
+// The two checks behind VotingEligibility: whether a node has caught up enough to cast its key's first vote, and which
+// views its vote journal covers. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -11,25 +11,25 @@
 
 namespace kimberlite::runtime {
 
-/// Whether a node whose log is final up to `tip` is as far as an honest validator said that it is. `validators`: how
-/// many are in the set, with ourselves. `told`: the final height that each of the others named.
-/// True once a quorum, with ourselves, has spoken and f + 1 of the others are no further than we are: one of them is
-/// honest. So up to f liars who name heights that nobody has reached cannot keep it false once all honest others have
-/// spoken.
+/// Returns true if a node at final height `tip` has reached the height that at least one honest validator reported.
+/// `validators` is the size of the set, including this node. `reported` holds the other validators' final heights.
+///
+/// The result is true once a quorum (including this node) has reported, and f + 1 of the reported heights are at most
+/// `tip`. Once all honest validators have reported, f Byzantine ones cannot keep it false with inflated heights.
 [[nodiscard]] bool as_far_as_others(std::size_t validators, Height tip, std::vector<Height> told);
 
-/// When a key voted, as its journal has it.
+/// The range of (epoch, view) pairs in which the vote journal shows that a key has voted.
 class VotedSpan {
  public:
-  /// The journal's next record.
+  /// Extends the range with the journal's next record.
   void add(const consensus::JournalRecord& record);
-  /// Whether the key may have proposed in this view, as far as the journal knows. A proposal is in the journal before
-  /// it leaves.
+  /// Returns true if the view lies within the range. A proposal is journalled before it is sent, so the range covers
+  /// every block that was proposed with this journal.
   [[nodiscard]] bool covers(Epoch epoch, View view) const;
   [[nodiscard]] const std::pair<Epoch, View>& newest() const { return newest_; }
 
  private:
-  std::pair<Epoch, View> first_;  // zero: the journal, a ring, has dropped it
+  std::pair<Epoch, View> first_;  // zero if the journal, a ring buffer, has overwritten its first record
   std::pair<Epoch, View> newest_;
 };
 

@@ -33,7 +33,7 @@ void KeptEvidence::keep(const CheckpointContradiction& pair) {
             {{"participant", pair.signer.participant}, {"checkpoint_size", pair.first.size.value}});
 }
 
-// False if it is kept already, as after a restart, or enough of this key is.
+// Stores a serialised pair. Returns false if it is already stored, or if the key has reached its limit.
 bool KeptEvidence::keep(const PublicKey& key, std::string pair) {
   auto& kept = kept_[std::string(key.view())];
   if (kept.size() == kEvidenceEachMax || !kept.insert(sha256(pair)).second) return false;

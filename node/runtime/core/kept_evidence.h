@@ -1,5 +1,5 @@
-// Proof that a key signed two things that exclude one another: kept in the store for ever, and said once. One owner
-// (the core thread).
+// EvidenceRecorder stores proof of equivocation: two conflicting votes or checkpoints signed by one key. Each pair is
+// stored permanently and logged once. Only the core thread may use this class.
 #pragma once
 
 #include <cstddef>
@@ -17,25 +17,25 @@
 
 namespace kimberlite::runtime {
 
-/// Pairs of conflicting votes or checkpoints of one key that are kept; the first proves all that a further one could.
+/// Maximum number of conflicting pairs stored per key. One pair is enough to prove that the key misbehaved.
 inline constexpr std::size_t kEvidenceEachMax = 16;
 
 class KeptEvidence {
  public:
-  /// Knows what the store holds from earlier runs. `writer` outlives this object.
+  /// Loads the evidence of earlier runs from the store. `writer` must outlive this object.
   KeptEvidence(const storage::Store& store, StoreWriter& writer);
 
-  /// Votes of one epoch, whose validators these are.
+  /// Records pairs of conflicting votes. `validators` is the set of the votes' epoch.
   void keep(const std::vector<consensus::Evidence>& pairs, const ValidatorSet& validators);
   void keep(const CheckpointContradiction& pair);
-  /// Of all keys.
+  /// Returns the number of stored pairs across all keys.
   [[nodiscard]] std::size_t pairs() const;
 
  private:
   bool keep(const PublicKey& key, std::string pair);
 
   StoreWriter& writer_;
-  std::map<std::string, std::set<Digest>> kept_;  // digests of pairs, by the key that signed them
+  std::map<std::string, std::set<Digest>> kept_;  // the digests of the stored pairs, by signing key
 };
 
 }  // namespace kimberlite::runtime

@@ -7,9 +7,9 @@
 
 namespace kimberlite::runtime {
 
-/// A silent peer is probed at every so many checks.
+/// A silent peer is probed once per this many checks.
 inline constexpr std::uint64_t kProbeEveryChecks = 5;
-/// A peer counts as hung after so many checks in a row without a frame from it.
+/// A peer counts as hung after this many consecutive checks without a frame from it.
 inline constexpr std::uint64_t kHungAfterChecks = 15;
 
 class PeerLiveness {

@@ -12,11 +12,12 @@
 namespace kimberlite::runtime {
 namespace {
 
-// What a leader may not choose, though any block may hold it.
+// Checks the rules that apply only to proposals: a plausible timestamp, the right view and proposer, and no recovery
+// flag.
 Result<void> check_proposed(const BlockHeader& header, const consensus::VerifyRequest& request,
                             const std::string& proposer, std::int64_t early_ms) {
   if (early_ms > 0) return fail(Reason::WRONG_CLOCK, "time_ms", "block time ahead of our clock");
-  // A block that is proposed again keeps its time.
+  // A re-proposed block keeps its original timestamp, so only new blocks must be recent.
   const bool is_new = header.view == request.view;
   if (is_new && early_ms < -kBlockTimeAheadMaxMs - kBlockTimeBehindMaxMs)
     return fail(Reason::WRONG_CLOCK, "time_ms", "block time long past");
@@ -43,7 +44,8 @@ bool Proposals::build(const consensus::BuildRequest& request, bool heartbeat) {
       request.parent.digest, what, parts_.pool.candidates(), heartbeat,
       [this](const EnvelopePtr& envelope, const ledger::Refusal&) { parts_.pool.block(envelope->id()); });
   if (!block) {
-    // Nothing above the final state explains a refusal: the submitter can have its answer now.
+    // With no undecided blocks, the envelopes were rejected on the final state itself, so their submitters can get that
+    // result now.
     const auto& tip = parts_.execution.final_state().tip();
     if (parts_.execution.newest() == tip.block) parts_.intake.judge_pool(tip.height);
     parts_.answer(consensus::Built{request.view, std::nullopt});
@@ -57,7 +59,7 @@ bool Proposals::build(const consensus::BuildRequest& request, bool heartbeat) {
   return true;
 }
 
-// Whether this block is built a little later.
+// Returns true, and starts the timer, if building should wait for more envelopes. Each view is delayed at most once.
 bool Proposals::let_envelopes_come(const consensus::BuildRequest& request) {
   const auto parent = parts_.execution.find(request.parent.digest);
   if (!parent || parent->envelopes.size() < 2) return false;
@@ -92,7 +94,8 @@ void Proposals::remember(const Key& key, Entry entry) {
   if (held > kProposalsEachMax) proposals_.erase(oldest);
 }
 
-// Of a block that is not certified yet. Whoever is full proposes what all others take.
+// Returns the envelope limit for blocks that are not certified yet. A node over its disk limit proposes and accepts
+// only single-envelope blocks, which every other node accepts too.
 std::size_t Proposals::envelopes_max() const {
   return parts_.bodies.bytes() < parts_.undecided_bytes_max ? kBlockEnvelopesMax : 1;
 }
@@ -101,7 +104,8 @@ void Proposals::verify(const consensus::VerifyRequest& request) {
   const Key key{request.block.digest, request.leader};
   const auto it = proposals_.find(key);
   if (it == proposals_.end()) {
-    // A re-proposal of a block that was fetched or recovered: executed, and so valid.
+    // The leader re-proposed a block that this node fetched or reloaded from disk. The block is valid if it has been
+    // executed.
     const bool known = parts_.bodies.recall(request.block.digest);
     if (const auto block = known ? parts_.execution.find(request.block.digest) : nullptr) parts_.executed(block);
     parts_.answer(consensus::Verified{request.view, request.block.digest, known});
@@ -119,7 +123,7 @@ void Proposals::answer_verify(Entry& entry, bool valid) {
   parts_.answer(consensus::Verified{request.view, request.block.digest, valid});
 }
 
-// Executes a proposal as soon as its parent and all its envelopes are here.
+// Executes the proposal and delivers the result, if its parent and all its envelopes are available.
 void Proposals::try_verify(const Key& key) {
   auto& entry = proposals_.at(key);
   if (!entry.verify) return;
@@ -153,8 +157,8 @@ void Proposals::try_verify(const Key& key) {
   parts_.retry_all();
 }
 
-// Under load each arrival leads here, and a block has hundreds of envelopes: we look for all of them again only once
-// the one is here that was missing.
+// Collects the proposal's envelopes from the pool, and requests missing ones from the leader. Returns true if all are
+// present. This runs on every arrival, so it rescans only after the envelope that was last missing has arrived.
 bool Proposals::gather(const Key& key, Entry& entry, std::vector<EnvelopePtr>& envelopes) {
   if (entry.lacks && !parts_.pool.find(*entry.lacks)) return false;
   v1::PeerMessage request;
@@ -183,11 +187,11 @@ Proposals::Envelopes* Proposals::newest_gathering() {
   return newest == nullptr ? nullptr : &newest->envelopes;
 }
 
-// A leader whose predecessor chose a time at the edge can only choose a later one: to those whose clocks are a little
-// behind it is too early, not wrong.
+// Retries verification after a delay. If the parent's timestamp was at the limit, the next leader must choose a later
+// one, so a block that is slightly ahead of the local clock is early rather than invalid.
 void Proposals::wait_for_time(std::int64_t wait_ms) {
   const SteadyTime then = NodeClock::now() + std::chrono::milliseconds(wait_ms);
-  if (early_until_ && *early_until_ <= then) return;  // looks at all that wait, and then for the next
+  if (early_until_ && *early_until_ <= then) return;  // an earlier timer will retry all proposals anyway
   early_until_ = then;
   early_timer_.expires_at(then);
   early_timer_.async_wait([this](const boost::system::error_code& error) {

@@ -1,5 +1,5 @@
-// What leaders propose, this node among them: built from the pool, or gathered from peers and executed before anybody
-// votes for it. One owner (the core thread).
+// Proposals builds this node's block proposals from the pool, and verifies those of other leaders. To verify a
+// proposal, it fetches any missing envelopes and executes the block. Only the core thread may use this class.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -30,20 +30,21 @@ class Proposal;
 
 namespace kimberlite::runtime {
 
-/// Proposals of one validator that are kept, final ones aside; its oldest goes first. A leader has five turns in the
-/// window of views that consensus listens to.
+/// Maximum number of proposals kept per leader; the oldest is dropped first. A leader has five turns within the window
+/// of views that consensus accepts.
 inline constexpr std::size_t kProposalsEachMax = 8;
-/// Under load a leader lets this much time pass since the parent's, for more envelopes to come. Each block costs every
-/// node its votes and synced writes, however little is in it. A parent with a single envelope is no load.
+/// Under load, a leader waits until this long after the parent's timestamp, to batch more envelopes. Every block costs
+/// each node votes and disk syncs, however small it is. Load means a parent with at least two envelopes.
 inline constexpr std::int64_t kBlocksApartMs = 20;
-/// A replica votes for a block whose time is at most this far ahead of its own clock.
+/// A validator votes for a block only if its timestamp is at most this far ahead of the local clock.
 inline constexpr std::int64_t kBlockTimeAheadMaxMs = 2'000;
-/// And at most this far behind it, if the block is new: a leader that dates it back would let expired delegations pass.
+/// A validator votes for a new block only if its timestamp is at most this far behind the local clock. Otherwise a
+/// leader could backdate a block to use expired delegations.
 inline constexpr std::int64_t kBlockTimeBehindMaxMs = 60'000;
 
 class Proposals {
  public:
-  /// All outlive this object.
+  /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
     const Membership& membership;
     const VotingRight& right;
@@ -55,44 +56,47 @@ class Proposals {
     Metrics& metrics;
     boost::asio::io_context& context;
     std::int64_t delta_ms{};
-    std::uint64_t undecided_bytes_max{};                     ///< above them, blocks have one envelope at most
-    std::function<void(const ExecutedPtr& block)> executed;  ///< a block joined the tree
-    std::function<void(consensus::Input answer)> answer;     ///< to what consensus asked
-    std::function<void(const consensus::BuildRequest& request)> build_now;  ///< the time to let envelopes come is over
-    std::function<void()> retry_all;  ///< others, too, may have waited for what is here now
+    std::uint64_t undecided_bytes_max{};  ///< above this many bytes, blocks are limited to one envelope
+    std::function<void(const ExecutedPtr& block)> executed;  ///< called when a block has been executed
+    std::function<void(consensus::Input answer)> answer;     ///< delivers a build or verify result to consensus
+    std::function<void(const consensus::BuildRequest& request)> build_now;  ///< called when the batching delay ends
+    std::function<void()> retry_all;  ///< retries all waiting proposals and fetched blocks
   };
   explicit Proposals(Parts parts)
       : parts_(std::move(parts)), early_timer_(parts_.context), build_timer_(parts_.context) {}
 
-  /// Proposes a block above the parent, if there is anything to order or `heartbeat` is due. True if consensus has its
-  /// answer; otherwise `build_now` follows.
+  /// Builds a block on the requested parent, if the pool has valid envelopes or `heartbeat` is set. Returns true if the
+  /// result was delivered to consensus. Returns false if building is delayed for batching; `build_now` is then called
+  /// later.
   bool build(const consensus::BuildRequest& request, bool heartbeat);
-  /// A validator named this record and these envelopes for a block. What it said first holds.
+  /// Stores the record and envelope ids that a leader sent for a block. A repeated proposal from that leader is
+  /// ignored.
   void hear(const Digest& block, consensus::ValidatorIndex leader, std::string record_leaf,
             std::vector<Digest> envelope_ids);
-  /// Answers as soon as the block's parent and all its envelopes are here.
+  /// Verifies a proposal, and delivers the result to consensus once the parent and all envelopes are available.
   void verify(const consensus::VerifyRequest& request);
-  /// A block or envelopes arrived: looks at all that wait.
+  /// Retries every pending verification. Call it when a block or envelopes have arrived.
   void retry();
-  /// Adds the record and the envelopes' ids of a block that was proposed. False if none was.
+  /// Writes the record and envelope ids of a stored proposal to `out`. Returns false if the block is unknown.
   bool encode(const Digest& block, v1::Proposal& out) const;
 
   /// The envelopes of a proposal.
   struct Envelopes {
     std::vector<Digest> ids;
-    std::unordered_set<Digest, DigestHash> asked;  ///< those that the leader was asked for and that have not come
+    std::unordered_set<Digest, DigestHash> asked;  ///< the ids requested from the leader and not yet received
   };
-  /// Of the newest proposal that cannot be verified without envelopes that its leader was asked for; null if none
-  /// waits.
+  /// Returns the envelopes of the newest proposal whose verification is waiting for missing envelopes, or null if there
+  /// is none.
   [[nodiscard]] Envelopes* newest_gathering();
 
-  /// What is final needs no proposal any more.
+  /// Drops the proposals that are more than one block below the final height.
   void forget_decided();
   void clear() { proposals_.clear(); }
   void stop();
 
  private:
-  // What is proposed, and by whom: of two who name different envelopes for one record, one lies.
+  // Proposals are keyed by leader as well as block, because a Byzantine leader can send wrong envelope ids for another
+  // leader's block.
   struct Key {
     Digest block;
     consensus::ValidatorIndex leader{};
@@ -101,9 +105,9 @@ class Proposals {
   struct Entry {
     std::string record_leaf;
     Envelopes envelopes;
-    std::optional<consensus::VerifyRequest> verify;  // consensus waits for the answer
-    bool gathers{};                                  // its envelopes, since the last request to verify it
-    std::optional<Digest> lacks;                     // one that had not come when we last looked for all
+    std::optional<consensus::VerifyRequest> verify;  // set while consensus waits for the result
+    bool gathers{};                                  // true if the current verification found envelopes missing
+    std::optional<Digest> lacks;                     // one envelope that was missing at the last full scan
     std::uint64_t order{};
   };
   bool let_envelopes_come(const consensus::BuildRequest& request);
@@ -118,9 +122,9 @@ class Proposals {
   std::map<Key, Entry> proposals_;
   std::uint64_t order_{};
   Timer early_timer_;
-  std::optional<SteadyTime> early_until_;  // when it ends
+  std::optional<SteadyTime> early_until_;  // the expiry of `early_timer_`, while it runs
   Timer build_timer_;
-  View built_later_;  // the last that it was for
+  View built_later_;  // the last view whose block was delayed for batching
 };
 
 }  // namespace kimberlite::runtime

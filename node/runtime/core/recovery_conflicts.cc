@@ -24,7 +24,7 @@ v1::QuorumCertificate message_of(const consensus::QuorumCertificate& certificate
   return message;
 }
 
-/// Names the participants whose root keys signed two recoveries of one epoch.
+/// Logs the participants whose root keys signed two different recoveries of one epoch.
 void log_double_signers(const ValidatorSet& voters, const consensus::QuorumCertificate& ours,
                         const consensus::QuorumCertificate& other) {
   std::vector<std::string> both;
@@ -77,7 +77,7 @@ Result<std::optional<RescuedEnd>> RecoveryConflicts::examine_recovery(const cons
     return std::nullopt;
   TRY_ASSIGN(auto end, verify(recovery));
   const storage::Tip& tip = state.tip();
-  // If the recovery stands on a longer log, only catching up can show whether that log begins with ours.
+  // If the recovery builds on a longer log, only catching up can show whether the local log is a prefix of it.
   const bool may_continue =
       tip.block == end.parent || (tip.height < end.base.height && tip.log_size < end.base.log_size());
   if (may_continue && !state.epoch_link(recovery.epoch)) return std::move(end);
@@ -89,7 +89,8 @@ void RecoveryConflicts::record_divergence(const consensus::QuorumCertificate& re
   if (!is_contradicted(recovery.block)) record_own(recovery);
 }
 
-// Our side is the block that ended the recovery's epoch here, or else the newest final block.
+// Records a conflict between the recovery and the local log. The local side is the block that closed the recovery's
+// epoch here, or else the newest final block.
 void RecoveryConflicts::record_own(const consensus::QuorumCertificate& recovery) {
   const storage::Snapshot& state = parts_.execution.final_state();
   if (const auto link = state.epoch_link(recovery.epoch)) {
@@ -114,8 +115,9 @@ void RecoveryConflicts::examine_finalization(const consensus::QuorumCertificate&
     record(recovery, finalization.block, finalization);
 }
 
-// A certificate proves the root keys as of the block on which it stands, which may be years old. Keys that were ended
-// since then, perhaps because they were stolen, must not be able to halt a node.
+// Returns true if a quorum of the recovery's signers have keys that are neither revoked nor expired. The certificate
+// only proves the root keys as of its base block, which may be years old. Keys that were revoked since then, perhaps
+// after a theft, must not be able to halt a node.
 bool RecoveryConflicts::signers_are_current(const consensus::QuorumCertificate& recovery) const {
   const storage::Snapshot& state = parts_.execution.final_state();
   const ledger::Transaction records(state);

@@ -18,7 +18,7 @@
 
 namespace kimberlite::runtime {
 
-/// The most conflicts that a node keeps. A conflict that halts the node is kept beyond this limit.
+/// Maximum number of stored conflicts. A conflict that halts the node is stored even beyond this limit.
 inline constexpr std::size_t kRecoveryConflictsMax = 32;
 
 /// A conflict as it is stored between runs.
@@ -29,7 +29,7 @@ struct StoredConflict {
 
 class RecoveryConflicts {
  public:
-  /// Everything referred to outlives this object.
+  /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
     const GenesisDocument& genesis;
     const Execution& execution;
@@ -44,9 +44,9 @@ class RecoveryConflicts {
   /// Restores the conflicts of earlier runs. The node halts again if its log still has the contradicting block.
   void restore(const std::vector<StoredConflict>& stored);
 
-  /// Verifies a recovery certificate and compares it with the final log. Returns what its block must be if the node
-  /// should catch up to it. Returns nullopt if the log has the block already, contradicts it, or has not reached its
-  /// epoch. The errors are those of check_rescue.
+  /// Verifies a recovery certificate and compares it with the final log. If the node should catch up to the recovery,
+  /// returns the constraints on its block. Returns nullopt if the log already has the block, contradicts it, or has not
+  /// reached its epoch. Fails with the errors of `check_rescue`.
   Result<std::optional<RescuedEnd>> examine_recovery(const consensus::QuorumCertificate& recovery);
   /// Records that a verified recovery continues a longer log that does not begin with this node's.
   void record_divergence(const consensus::QuorumCertificate& recovery);
@@ -58,7 +58,7 @@ class RecoveryConflicts {
   [[nodiscard]] const std::optional<consensus::QuorumCertificate>& halted_by() const { return halted_by_; }
   /// Why the node is halted; empty if it is not.
   [[nodiscard]] const std::string& halt_reason() const { return halt_reason_; }
-  /// One sentence for each conflict that the operator has not dismissed.
+  /// Returns one warning for each conflict that the operator has not dismissed.
   [[nodiscard]] std::vector<std::string> warnings() const;
 
  private:

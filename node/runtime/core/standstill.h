@@ -1,4 +1,4 @@
-// Why a network does not advance, in the words of status pages. Thread-safe: pure.
+// Explains why the network is not finalizing blocks, for status pages. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -11,16 +11,17 @@
 
 namespace kimberlite::runtime {
 
-/// What a node sees of the others.
+/// This node's view of the network's health.
 struct Reach {
-  /// Validators whose node cannot vote now, our own among them, each with the reason if one is known.
+  /// The validators that cannot vote now, possibly including this node. Each entry has the participant and the reason,
+  /// if known.
   std::vector<std::pair<std::string, std::string>> away;
-  std::int64_t clock_ahead_ms{};  ///< our own, of the others'; negative: behind
-  bool catching_up{};             ///< this node, with a log that is ahead
-  bool stalled{};                 ///< there is work, and for long nothing became final
+  std::int64_t clock_ahead_ms{};  ///< the local clock's offset from the median; negative if behind
+  bool catching_up{};             ///< true if this node is behind the other validators
+  bool stalled{};                 ///< true if work is pending and no block has become final for a long time
 };
 
-/// Empty if nothing keeps these validators from the next final block.
+/// Returns the reason why no block can become final, or an empty string if the network can make progress.
 std::string why_it_stands(const Reach& reach, const ValidatorSet& validators, const consensus::ReplicaStatus& replica);
 
 }  // namespace kimberlite::runtime

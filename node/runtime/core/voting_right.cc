@@ -19,13 +19,13 @@ namespace {
 
 constexpr std::int64_t kSeatEnvelopeMs = 60'000;
 
-// Height of the last block of an epoch that ended, or of the newest block.
+// Returns the height of the block that closed the epoch, or the final height if the epoch is still open.
 Height last_height(const storage::Snapshot& state, Epoch epoch) {
   const auto link = state.epoch_link(epoch);
   return link ? closing_block_of_link(*link).height : state.tip().height;
 }
 
-// Whether a block of an epoch in which the key votes was proposed by its participant.
+// Returns true if the key's participant proposed a final block in any epoch in which the key was a validator.
 bool has_proposed(const GenesisDocument& genesis, const storage::Snapshot& state, Epoch newest, const PublicKey& key) {
   for (Epoch epoch = newest; epoch.value > 0; --epoch.value) {
     const ValidatorSet set = validators_of(genesis, state, epoch);
@@ -85,7 +85,7 @@ std::string VotingRight::why_not() const {
       .to_string();
 }
 
-// Consensus is silent already; this makes it last, and says so.
+// Consensus has already stopped voting. Persist that, and log the reason.
 void VotingRight::take_away() {
   may_vote_ = false;
   parts_.withheld = key_retired_error().to_string();
@@ -99,7 +99,7 @@ void VotingRight::hear_height(std::size_t peer, std::uint64_t height) {
 }
 
 void VotingRight::hear_own_vote() {
-  held_ = false;  // the journal is empty, and yet our key has voted
+  held_ = false;
   take_away();
 }
 
@@ -109,12 +109,13 @@ bool VotingRight::knows_what_others_know() const {
   std::vector<Height> told;
   for (const auto& [peer, height] : told_heights_)
     if (membership.validator_of(peer)) told.emplace_back(height);
-  const std::size_t nodes = membership.validators().size() + (membership.place() ? 0 : 1);  // with ourselves
+  // include this node even if it is only a candidate
+  const std::size_t nodes = membership.validators().size() + (membership.place() ? 0 : 1);
   return as_far_as_others(nodes, parts_.execution.final_state().tip().height, std::move(told));
 }
 
-// A registered node counts for no quorum until it says so itself (node.ready). Whoever submits it may be refused,
-// because this epoch had its changes already: then it asks again.
+// Submits a `node.ready` event. A registered node does not count towards quorums until that event is final. The event
+// is rejected if the epoch has reached its limit of validator changes, so the timer retries it.
 void VotingRight::ask_for_seat(const std::string& participant) {
   if (seat_asked_ || parts_.intake.draining()) return;
   const auto& state = parts_.execution.final_state();
@@ -145,7 +146,7 @@ void VotingRight::consider() {
   if (!held_ || stopped_ || !knows_what_others_know()) return;
   if (const auto participant = parts_.membership.waits_for_seat()) return ask_for_seat(*participant);
   if (!parts_.membership.place()) return;
-  // The replica begins anew from what is stored. Blocks on their way to the store would be made final once more.
+  // Voting restarts the replica from the store. Wait for pending commits, or their blocks would be finalized twice.
   if (parts_.storing()) return;
   held_ = false;
   told_heights_.clear();
@@ -163,7 +164,8 @@ bool VotingRight::is_of_another_life(const BlockHeader& header) const {
          !voted_.covers(header.epoch, header.view);
 }
 
-// Blocks that were stored before this start. Views descend with heights, so the newest vote ends the walk.
+// Searches the stored blocks of this epoch for a proposal that the journal does not cover. Views decrease with height,
+// so the search stops at the journal's newest vote.
 bool VotingRight::log_has_another_life() const {
   if (!place()) return false;
   const auto& state = parts_.execution.final_state();

@@ -1,7 +1,10 @@
-// Whether this node's key may vote. A key whose journal is empty may be new, or the disk with its votes may be gone. So
-// the node first follows until it knows what the network knows. Then it looks into the log: a block that this key
-// proposed means that the key voted before, and it never votes again. The same goes for a key with a journal that
-// cannot be that of such a block's proposer: it is an old copy, or begun anew. One owner (the core thread).
+// VotingEligibility decides whether this node's key may vote, so that a node that lost its vote journal cannot
+// equivocate.
+//
+// An empty journal can mean a new key or a lost disk. The node therefore first catches up as a follower, and then
+// searches the log. If the key ever proposed a block, it has voted before and is retired permanently. A key is also
+// retired if it proposed a block that its journal does not cover, because the journal is then an old copy or was
+// recreated. Only the core thread may use this class.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -24,15 +27,15 @@
 
 namespace kimberlite::runtime {
 
-/// A node that waits for its seat asks for it at most this often.
+/// Minimum interval between a candidate node's requests for a validator slot.
 inline constexpr std::int64_t kSeatIntervalMs = 5'000;
 
-/// Why a key that voted what its journal does not hold votes no more.
+/// Returns the error that is reported for a key that cast votes which are missing from its journal.
 Error key_retired_error();
 
 class VotingRight {
  public:
-  /// All outlive this object.
+  /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
     const GenesisDocument& genesis;
     const SecretKey& key;
@@ -41,36 +44,37 @@ class VotingRight {
     ClientIntake& intake;
     StoreWriter& writer;
     boost::asio::io_context& context;
-    std::string withheld;               ///< why the key may never vote; empty if nothing speaks against it
-    std::function<bool()> catching_up;  ///< with a log that is far ahead
-    std::function<bool()> storing;      ///< blocks that are final and not in the store yet
-    std::function<void()> granted;      ///< the key may vote from now on
+    std::string withheld;               ///< why the key may never vote; empty if it may
+    std::function<bool()> catching_up;  ///< returns true while a catch-up is running
+    std::function<bool()> storing;      ///< returns true while finalized blocks are not durable yet
+    std::function<void()> granted;      ///< called when the key becomes eligible to vote
     std::function<void()> taken_away;
   };
   explicit VotingRight(Parts parts) : parts_(std::move(parts)), seat_timer_(parts_.context) {}
 
-  /// What the key's journal holds at the start. Without a journal a key never votes.
+  /// Loads the key's journal records at startup. If this is never called, the key never votes.
   void recover(const std::vector<consensus::JournalRecord>& journal);
-  /// A vote that is about to be cast.
+  /// Records a vote that is about to be journalled and sent.
   void note(const consensus::JournalRecord& record) { voted_.add(record); }
-  /// Our place among the validators, if we vote.
+  /// Returns this node's index in the validator set, or nullopt if it may not vote.
   [[nodiscard]] std::optional<consensus::ValidatorIndex> place() const;
-  /// Why we do not vote; empty if we do.
+  /// Returns why this node does not vote, or an empty string if it does.
   [[nodiscard]] std::string why_not() const;
-  /// Whether the key's journal speaks of a later epoch than this one: it says nothing until that begins.
+  /// Returns true if the journal has a record of a later epoch. The key casts no votes until that epoch begins.
   [[nodiscard]] bool is_silent() const { return voted_.newest().first > parts_.membership.epoch(); }
-  /// Whether the key waits for its first vote.
+  /// Returns true while the journal is empty and the node has not yet established that the key is new.
   [[nodiscard]] bool is_held() const { return held_; }
-  /// What a peer said of its log when it connected.
+  /// Records the final height that a peer reported when it connected.
   void hear_height(std::size_t peer, std::uint64_t height);
-  /// Somebody showed a vote of our key.
+  /// Retires the key, because a peer sent a vote that it signed although the journal is empty.
   void hear_own_vote();
-  /// Looks whether the first vote may be cast, or asks for a seat.
+  /// If the node awaits its first vote and has caught up, requests a validator slot, starts voting, or retires the key.
+  /// Call it whenever the log or the peers change.
   void consider();
-  /// The key never votes again, after the next start either.
+  /// Retires the key permanently. The decision is stored and survives restarts.
   void take_away();
-  /// Whether a block is ours and from a view outside of what the journal covers. Then the journal is an old copy or was
-  /// begun anew, or another process has the key, too.
+  /// Returns true if this node's key proposed the block in a view that the journal does not cover. The journal is then
+  /// an old copy or was recreated, or another process uses the same key.
   [[nodiscard]] bool is_of_another_life(const BlockHeader& header) const;
   void stop();
 
@@ -80,12 +84,12 @@ class VotingRight {
   void ask_for_seat(const std::string& participant);
 
   Parts parts_;
-  bool may_vote_{};                                    // the journal of our key is whole
-  bool held_{};                                        // it is empty, and we do not know yet what others know
-  std::map<std::size_t, std::uint64_t> told_heights_;  // by peers; while the first vote is held
+  bool may_vote_{};                                    // true if the journal is known to hold all of the key's votes
+  bool held_{};                                        // true while the journal is empty and the node has not caught up
+  std::map<std::size_t, std::uint64_t> told_heights_;  // final heights by peer, collected until the first vote
   VotedSpan voted_;
   Timer seat_timer_;
-  bool seat_asked_{};  // a moment ago
+  bool seat_asked_{};  // true until `slot_request_timer_` fires
   bool stopped_{};
 };
 
