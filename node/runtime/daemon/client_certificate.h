@@ -1,5 +1,5 @@
-// When the certificate ends that clients are shown. Whoever renews it by hand forgets it, and clients then reach
-// nobody. Thread-safe: pure.
+// Checks when the TLS certificate of the client ports expires. Operators who renew it by hand can forget to, and
+// clients then cannot connect. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -11,12 +11,13 @@
 
 namespace kimberlite::runtime {
 
-/// So long before the end the operator is told.
+/// The operator is warned this many days before the certificate expires.
 inline constexpr std::int64_t kCertificateWarningDays = 30;
 
-/// The end of the first certificate in a PEM file. BAD_CONFIGURATION if there is none.
+/// Returns the expiry time of the first certificate in a PEM file. Fails with BAD_CONFIGURATION if the file is
+/// unreadable or has no certificate.
 Result<TimeMs> certificate_end(const std::filesystem::path& file);
-/// What the operator should know of this end; empty: nothing yet.
+/// Returns a warning if the certificate has expired or expires soon, and an empty string otherwise.
 std::string certificate_warning(TimeMs end, TimeMs now);
 
 }  // namespace kimberlite::runtime

@@ -63,7 +63,7 @@ constexpr std::int64_t kSubmissionsLimit = 100'000;
 constexpr std::int64_t kVerifyThreadsLimit = 64;
 constexpr std::int64_t kSnapshotBlocksLimit = 1'000'000'000;
 
-// Of a setting that the file leaves out; empty if it has to be there.
+// Returns the default value of a setting, or an empty string if it has none.
 std::string default_of(std::string_view key) {
   const auto setting = std::ranges::find(settings(), key, &Setting::key);
   KIMBERLITE_ASSERT(setting != settings().end(), "every key that is read is among the settings");
@@ -71,7 +71,8 @@ std::string default_of(std::string_view key) {
   return marked.starts_with('`') ? std::string(marked.substr(1, marked.find('`', 1) - 1)) : std::string();
 }
 
-// Collects every fault with its line, so that an operator mends the file in one go.
+// Reads typed settings from a TOML table. It collects all errors with their line numbers, so that the operator can fix
+// them in one edit.
 class Reader {
  public:
   Reader(const toml::table& root, std::filesystem::path folder) : root_(root), folder_(std::move(folder)) {}
@@ -94,7 +95,7 @@ class Reader {
     return value.is_absolute() || value.empty() ? value : (folder_ / value).lexically_normal();
   }
 
-  /// Empty if the file does not name one.
+  /// Like path(), but returns an empty path if the key is absent.
   std::filesystem::path optional_path(std::string_view key) {
     return find(key) == nullptr ? std::filesystem::path() : path(key);
   }
@@ -170,7 +171,7 @@ class Reader {
     return all;
   }
 
-  /// Where people and programs elsewhere reach the node; empty if the file does not say it.
+  /// Reads an HTTP or HTTPS URL without a path. Returns an empty string if the key is absent.
   std::string site(std::string_view key) {
     if (find(key) == nullptr) return "";
     const std::string value = text(key);
@@ -180,7 +181,7 @@ class Reader {
     return value;
   }
 
-  /// Leaves `all` as it is where the file names nobody.
+  /// Replaces `all` with the configured list of reader addresses. Leaves it unchanged if the key is absent.
   void readers(std::string_view key, std::vector<access::ReaderAddresses>& all) {
     const auto* node = find(key);
     if (node == nullptr) return;
@@ -284,7 +285,8 @@ Result<Configuration> parse_configuration(std::string_view text, const std::file
   if (out.tls_certificate_file.empty() != out.tls_key_file.empty())
     reader.refuse_half("tls.certificate_file", "tls.key_file");
   out.public_address = reader.site("listen.public_address");
-  // Before a node with a public address stands a proxy, mostly on its machine. Strangers look like programs of it then.
+  // A node with a public address usually has a reverse proxy on the same machine, which makes remote clients look
+  // local. Local clients are therefore trusted by default only if there is no public address.
   const auto site = parse_http_url(out.public_address);
   const bool is_reached_elsewhere = site && !site->server.host.ends_with("localhost");
   if (!is_reached_elsewhere) out.readers = {access::ReaderAddresses::programs_here()};

@@ -1,5 +1,4 @@
-// The daemon's configuration: one TOML file with documented keys. All faults are reported at once, each with key and
-// line. Thread-safe: a plain value after reading.
+// Reads the daemon's TOML configuration file. All errors are reported at once, each with its key and line. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -23,12 +22,12 @@ struct Configuration {
   std::string listen_peer;
   std::string listen_grpc;
   std::string listen_http;
-  std::filesystem::path tls_certificate_file;  ///< what clients are shown; empty: they are answered in the clear
+  std::filesystem::path tls_certificate_file;  ///< the certificate for the client ports; empty disables TLS there
   std::filesystem::path tls_key_file;
-  std::string public_address;                    ///< "https://ledger.example"; empty: none is known
-  std::vector<access::ReaderAddresses> readers;  ///< who reads a log that is for members
-  std::map<std::string, std::string> peers;      ///< participant -> host:port, over what the roll says
-  std::map<std::string, PublicKey> peer_keys;    ///< participant -> today's node key, if our log is too old to name it
+  std::string public_address;                    ///< for example "https://ledger.example"; empty if not set
+  std::vector<access::ReaderAddresses> readers;  ///< the addresses that may read a members-only log without a key
+  std::map<std::string, std::string> peers;      ///< participant -> host:port, overriding the ledger
+  std::map<std::string, PublicKey> peer_keys;    ///< participant -> current node key, if the local log is too old
   std::string log_level;
   std::string log_format;
   bool production{};
@@ -36,24 +35,24 @@ struct Configuration {
   std::size_t pool_envelopes_max{};
   std::size_t submissions_max{};
   std::size_t verify_threads{};
-  bool sync_by_snapshot{};              ///< how a node without a store begins; false: from genesis
-  std::size_t snapshot_every_blocks{};  ///< 0: never
+  bool sync_by_snapshot{};              ///< if there is no store: true joins by snapshot, false replays from genesis
+  std::size_t snapshot_every_blocks{};  ///< 0 disables snapshots
 };
 
-/// One key of the file. Code stands between backticks, as in deploy/OPERATE.md.
+/// The documentation of one configuration key. Literal values are in backticks, as in deploy/OPERATE.md.
 struct Setting {
   std::string_view key;
-  std::string_view fallback;  ///< what the node does without: a value in backticks, or words
+  std::string_view fallback;  ///< the default: a value in backticks, or a description
   std::string_view meaning;
 };
 const std::vector<Setting>& settings();
-/// A line each, for `kimberlited settings`.
+/// Formats all settings, one per line, for `kimberlited settings`.
 std::string settings_for_people();
 
-/// Reads `text`. Relative paths are taken from `folder`. BAD_CONFIGURATION: the message has one line for each fault,
-/// "line N: key: what is wrong, what is allowed".
+/// Parses a configuration, resolving relative paths against `folder`. Fails with BAD_CONFIGURATION. The message has one
+/// line per error, in the form "line N: key: problem".
 Result<Configuration> parse_configuration(std::string_view text, const std::filesystem::path& folder);
-/// Reads the file itself.
+/// Reads and parses a configuration file, resolving relative paths against the file's folder.
 Result<Configuration> read_configuration(const std::filesystem::path& file);
 
 }  // namespace kimberlite::runtime

@@ -1,5 +1,5 @@
-// Stores recovery conflicts as files in the data folder's `recovery-conflicts`. They lie outside the store, because the
-// operator of a halted node may replace the store, and the evidence must survive that. Thread-safe.
+// Stores recovery conflicts as files in the data folder's `recovery-conflicts`. They are kept outside the store,
+// because the operator of a halted node may replace the store, and the evidence must survive that. Thread-safe.
 #pragma once
 
 #include <filesystem>
@@ -16,7 +16,7 @@ namespace kimberlite::runtime {
 /// skipped and logged.
 std::vector<StoredConflict> read_conflicts(const std::filesystem::path& data_dir);
 
-/// Writes and syncs a serialised v1::RecoveryConflict. STORE_IO.
+/// Writes and syncs a serialised v1::RecoveryConflict. Fails with STORE_IO.
 Result<void> store_conflict(const std::filesystem::path& data_dir, const std::string& conflict);
 
 /// Marks the conflicts with a recovery as dismissed. `fingerprint` is the digest of the recovery's block in hex.

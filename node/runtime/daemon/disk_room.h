@@ -1,5 +1,5 @@
-// How long the disk will do. A node stops before it is full, and the log only grows. Thread-safe: pure but for
-// free_bytes.
+// Warns the operator before the data disk fills up. The log only grows, and a node stops when it cannot write.
+// Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -11,16 +11,16 @@
 
 namespace kimberlite::runtime {
 
-/// With less than this the operator is told, whatever the pace.
+/// The operator is warned below this much free space, regardless of the growth rate.
 inline constexpr std::uint64_t kDiskLowBytes = 1024UL * 1024 * 1024;
-/// So long before the disk is full the operator is told.
+/// The operator is warned if the disk is projected to fill up within this many days.
 inline constexpr std::int64_t kDiskWarningDays = 90;
 
 /// Returns the bytes that this process may still write to the folder's file system, or nullopt if that is unknown.
 std::optional<std::uint64_t> free_bytes(const std::filesystem::path& folder);
 
-/// What the operator should know of `free_bytes`, if the log took `used_bytes` since `began`; empty: nothing yet. A log
-/// younger than a week tells no pace.
+/// Returns a warning if free space is low or will run out soon, and an empty string otherwise. The growth rate is
+/// `used_bytes` over the time since `began`, and is ignored for a log younger than a week.
 std::string disk_warning(std::optional<std::uint64_t> free_bytes, std::uint64_t used_bytes, TimeMs began, TimeMs now);
 
 }  // namespace kimberlite::runtime

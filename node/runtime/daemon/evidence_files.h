@@ -1,6 +1,5 @@
-// Evidence beside the store: a proof that somebody's key contradicted itself may exist at one node alone, and a store
-// that is damaged is thrown away and fetched anew. Each pair is a file named by its digest. Thread-safe: functions over
-// files.
+// Keeps a copy of the equivocation evidence outside the store. Only one node may hold a given proof, and a damaged
+// store is discarded and fetched again. Each pair is one file, named by its digest. Thread-safe.
 #pragma once
 
 #include <filesystem>
@@ -10,11 +9,11 @@
 
 namespace kimberlite::runtime {
 
-/// Gives the store what the folder has and it lacks. STORE_IO. What is no evidence stays where it is, and is named in
-/// the log.
+/// Adds the folder's evidence to the store where it is missing. Files that are not valid evidence are logged and left
+/// in place. Fails with STORE_IO.
 Result<void> restore_evidence(storage::Store& store, const std::filesystem::path& folder);
 
-/// Writes what the store has and the folder lacks; names in the log what cannot be written.
+/// Writes the store's evidence to the folder where it is missing. Write failures are logged.
 void copy_evidence(const storage::Store& store, const std::filesystem::path& folder);
 
 }  // namespace kimberlite::runtime

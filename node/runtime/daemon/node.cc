@@ -42,16 +42,16 @@ namespace {
 
 constexpr std::int64_t kDeltaDefaultMs = 1'000;
 constexpr std::int64_t kHeartbeatDefaultMs = 600'000;
-/// A block that the tables lack for longer than this is missed.
+/// The query tables count as stale if they lack a final block that is older than this.
 constexpr std::int64_t kTablesLateMs = 5'000;
-/// The disk and the certificate's file are looked at with every so many looks at readiness: once a minute.
+/// Number of readiness checks between checks of the disk and the TLS certificate, which makes one per minute.
 constexpr std::uint64_t kLooksAtMachine = 60'000 / kReadinessEveryMs;
 
-// Lanes of clients' calls. Whoever asks about an envelope stays behind its submission.
+// The queues for client calls. Lookups share a queue with submissions, so a lookup never overtakes its submission.
 constexpr std::size_t kEnvelopeLane = 0;
 constexpr std::size_t kStatusLane = 1;
 
-// As top(1) and perf(1) show it: 15 characters at most.
+// Sets the calling thread's name, as shown by top(1) and perf(1). The limit is 15 characters.
 void name_thread(const char* name) {
   pthread_setname_np(pthread_self(), name);
 }
@@ -76,7 +76,7 @@ void add(const net::PeerState& peer, PeerTotals& totals) {
   totals.faults += peer.punishments;
 }
 
-// Members are declared so that destruction runs the other way round: the core with its writers goes before the store.
+// The implementation of Node. Member order matters: the engine and its writers must be destroyed before the store.
 class RunningNode final : public Node {
  public:
   RunningNode(Startup startup, const Configuration& configuration, std::string software,
@@ -106,10 +106,10 @@ class RunningNode final : public Node {
       });
       thread_.join();
     }
-    // What was handed to the disk is written.
+    // Finish all queued disk writes.
     journal_thread_.join();
     store_thread_.join();
-    // Workers may still answer peers, peers may still feed workers: first no new work, then no network.
+    // Workers send to the network, and the network posts to the workers. Stop the workers first, then the network.
     workers_.stop();
     workers_.join();
     for (auto& thread : worker_threads_) thread.join();
@@ -147,7 +147,7 @@ class RunningNode final : public Node {
                   .keep_conflict = [this](const std::string& conflict) { keep_conflict(conflict); },
                   .halted = [this](const Error& why) { refuse_queries(why); }},
         Engine::Snapshots{configuration_.data_dir / "snapshots", configuration_.snapshot_every_blocks});
-    // First in the queue, which nobody works on yet: whatever peers say meanwhile finds a core that was started.
+    // Post this before the network starts, so that the core has started before it handles any peer event.
     boost::asio::post(context_, [this] {
       engine_->start(*network_);
       look_at_readiness();
@@ -195,7 +195,8 @@ class RunningNode final : public Node {
     engine_->checkpoints().close();
   }
 
-  // In no lane: there are never more of these than threads that wait, and operators look at a node that is flooded.
+  // This call bypasses the queues, so that operators can inspect an overloaded node. The caller blocks, which bounds
+  // the number of pending calls.
   NodeStatus status() override {
     std::promise<NodeStatus> promise;
     auto future = promise.get_future();
@@ -306,7 +307,7 @@ class RunningNode final : public Node {
     return halt_error_;
   }
 
-  // Every call that was taken is answered before the core stops; after drain() none is worked on for long.
+  // Stops the core once every queued client call has had its response. After drain(), each call completes quickly.
   void stop_when_answered() {
     if (!calls_.empty()) {
       boost::asio::post(context_, [this] { stop_when_answered(); });
@@ -349,7 +350,7 @@ class RunningNode final : public Node {
                                std::shared_ptr<const net::Frame> frame) { engine_->receive(peer, std::move(frame)); }};
   }
 
-  // Of strangers, and of calls that the node had no time for, nothing is kept.
+  // Adds a rejection to the refusals table, unless the signer is unknown or the node was overloaded or unavailable.
   void note_refusal(const EnvelopePtr& envelope, const ledger::Refusal& refusal) {
     constexpr Reason kNotKept[] = {Reason::OVERLOADED, Reason::UNAVAILABLE, Reason::UNKNOWN_KEY};
     if (std::ranges::find(kNotKept, refusal.reason) != std::end(kNotKept)) return;
@@ -358,7 +359,8 @@ class RunningNode final : public Node {
                   ledger::ledger_time(*now, std::max(now->tip().block_time_ms, wall_now_ms()))});
   }
 
-  // On a worker: it asks the disk.
+  // Checks the TLS certificate, the disk and the notes file, and backs up evidence. Runs on a worker because it does
+  // I/O.
   void look_at_machine() {
     if (!configuration_.tls_certificate_file.empty()) {
       const auto end = certificate_end(configuration_.tls_certificate_file);
@@ -388,14 +390,14 @@ class RunningNode final : public Node {
     });
   }
 
-  // Each once, until it is gone.
+  // Logs each warning once, and again only if it clears and comes back.
   void log_warnings(std::vector<std::string> warnings) {
     for (const std::string& why : warnings)
       if (std::ranges::find(warned_, why) == warned_.end()) log_event(Level::kWarn, "to_mend", {{"why", why}});
     warned_ = std::move(warnings);
   }
 
-  /// Why the tables may lack what is final. What came a moment ago is being written.
+  /// Returns a message if the query tables are stale, and an empty string otherwise. A lag of a few seconds is normal.
   std::string why_tables_are_old(const storage::Snapshot& state) const {
     const Height height = tables_->height();
     if (height >= state.tip().height) return {};
@@ -410,20 +412,20 @@ class RunningNode final : public Node {
     if (tell_readiness_ && std::exchange(told_ready_, ready) != ready) tell_readiness_(ready);
   }
 
-  // On the core thread.
+  // Collects the node's status. Must run on the core thread.
   NodeStatus status_now() {
     NodeStatus out;
     out.core = core().status();
     note_readiness(out.core.progressing);
     const auto now = snapshot();
     out.tip = now->tip();
-    // Where rules see block time, the next event meets a block of now, however old the newest one is.
+    // The next event will be in a new block, so report the ledger time as of now, even if the newest block is old.
     out.ledger_time_ms = ledger::ledger_time(*now, std::max(out.tip.block_time_ms, wall_now_ms()));
     out.checkpoint = engine_->checkpoints().newest();
     const auto peers = network_ ? network_->states() : std::vector<net::PeerState>();
     for (std::size_t peer = 0; peer < peers.size(); ++peer) {
       add(peers[peer], out.peer_totals);
-      // A key that was replaced stays a peer, so that its node learns of that. Nobody waits for it.
+      // A replaced key stays a peer so that its node can learn of the change. List it only while it is connected.
       const bool expected = core().membership().validator_of(peer).has_value();
       if (peers[peer].named && (expected || peers[peer].connected)) out.peers.push_back(peers[peer]);
     }
@@ -449,7 +451,7 @@ class RunningNode final : public Node {
   std::function<void(const Error&)> ended_;
   const access::ReadAccess read_access_;
   boost::asio::io_context context_{1};
-  boost::asio::thread_pool workers_;  // its threads are ours, so that they can be nice
+  boost::asio::thread_pool workers_;  // runs on `worker_threads_`, which have lowered priority
   std::vector<std::thread> worker_threads_;
   boost::asio::thread_pool journal_thread_{1};
   boost::asio::thread_pool store_thread_{1};
@@ -461,14 +463,14 @@ class RunningNode final : public Node {
   std::function<void(bool)> tell_readiness_;
   std::optional<bool> told_ready_;
   Timer readiness_timer_{context_};
-  std::uint64_t looks_{};            // at readiness, on the core thread
-  std::vector<std::string> warned_;  // at the last of them
-  std::string disk_warning_;         // on the core thread
-  std::string notes_warning_;        // on the core thread
+  std::uint64_t looks_{};            // the number of readiness checks so far; core thread only
+  std::vector<std::string> warned_;  // the warnings at the last readiness check
+  std::string disk_warning_;         // core thread only
+  std::string notes_warning_;        // core thread only
   std::atomic<std::int64_t> certificate_end_ms_{};
   std::map<std::uint64_t, std::function<void()>> listeners_;
   std::uint64_t listener_{};
-  std::unique_ptr<TableWriter> tables_;  // reads the snapshot above it
+  std::unique_ptr<TableWriter> tables_;  // its thread reads `snapshot_`, so it must be destroyed first
   std::unique_ptr<Engine> engine_;
   Lanes<std::function<void()>> calls_{[this](auto work) { boost::asio::post(context_, std::move(work)); },
                                       [](std::size_t, auto& call) {

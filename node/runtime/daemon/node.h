@@ -1,5 +1,5 @@
-// A node: configuration, store, journal, consensus and peers, joined. node/api serves what it gives. Every public
-// function is thread-safe.
+// Node is the interface to a running node: its store, vote journal, consensus and peer connections. node/api serves
+// clients through it. Every public function is thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -19,14 +19,14 @@
 
 namespace kimberlite::runtime {
 
-/// Most calls that wait for the core: submit() and find() together, and as many status(callback) beside them. Of either
-/// kind one call at a time stands among the core's own work. So a flood of calls does not keep a node from voting.
+/// Maximum length of each queue of client calls for the core thread. submit() and find() share one queue, and
+/// status(callback) has another. Each queue posts one call at a time, so a flood of calls cannot delay votes.
 inline constexpr std::size_t kCallsWaitingMax = 1'024;
 
-/// How often the node looks whether it still makes progress, if nobody else asks.
+/// Interval between the node's own readiness checks.
 inline constexpr std::int64_t kReadinessEveryMs = 1'000;
 
-/// Added up over all keys that were peers since the start.
+/// Traffic counters, summed over all peers since the process started.
 struct PeerTotals {
   std::uint64_t bytes_sent{};
   std::uint64_t bytes_received{};
@@ -40,22 +40,28 @@ struct NodeStatus {
   storage::Tip tip;
   TimeMs ledger_time_ms;
   Checkpoints::Note checkpoint;
-  std::vector<net::PeerState> peers;  ///< the other validators, and whoever else is connected
+  std::vector<net::PeerState> peers;  ///< the other validators, and any other connected peers
   std::uint64_t synced_writes{};
   PeerTotals peer_totals;
-  std::vector<std::string> warnings;  ///< the core's, and those of the machine
-  std::string tables_old;             ///< why the tables may lack what is final; empty: they have it
-  TimeMs certificate_end;             ///< of the one that clients are shown; 0: there is none
+  std::vector<std::string> warnings;  ///< the core's warnings, plus those about the disk and the certificate
+  std::string tables_old;             ///< why the query tables are stale; empty if they are current
+  TimeMs certificate_end;             ///< the expiry of the client ports' TLS certificate; 0 if there is none
 };
 
 class Node {
  public:
-  /// Opens everything and joins the network. Errors: BAD_CONFIGURATION, UNKNOWN_KEY (another participant's node key),
-  /// WRONG_CLOCK, STORE_* (another process, another network, newer format, rot), JOURNAL_OTHER_KEY.
-  /// The node starts as a follower, and says so, if its journal is lost or damaged, or if the log does not name its key
-  /// (yet).
-  /// RULES_TOO_NEW: this release does not know the rules of the store's network. If they begin while the node runs, it
-  /// calls `ended` with that reason, once and on its core thread. It decides nothing any more and is to be destroyed.
+  /// Opens the store and the vote journal, and joins the network. The node starts as a follower, and logs why, if its
+  /// journal is lost or damaged or the log does not name its key.
+  ///
+  /// Fails with:
+  /// - BAD_CONFIGURATION or WRONG_CLOCK;
+  /// - UNKNOWN_KEY if the key belongs to another participant;
+  /// - STORE_* if the store is locked, damaged, of a newer format or of another network;
+  /// - JOURNAL_OTHER_KEY if the journal belongs to another key;
+  /// - RULES_TOO_NEW if the network uses a rules version that this release does not support.
+  ///
+  /// If an unsupported rules version is activated while the node runs, `ended` is called once, on the core thread. The
+  /// node then finalizes no more blocks, and the caller should destroy it.
   static Result<std::unique_ptr<Node>> start(const Configuration& configuration, const std::string& software,
                                              std::function<void(const Error&)> ended = {});
   virtual ~Node() = default;
@@ -63,46 +69,47 @@ class Node {
   virtual const GenesisDocument& genesis() const = 0;
   virtual const std::string& participant() const = 0;
   virtual const std::string& software() const = 0;
-  /// Where people elsewhere reach its pages; empty: none is known.
+  /// Returns the public URL of the node's web console, or an empty string if none is configured.
   virtual const std::string& public_address() const = 0;
 
-  /// Submits an envelope. Calls back once, on the node's core thread: the callback must not block. If kCallsWaitingMax
-  /// wait already, calls back at once with OVERLOADED, on the caller's thread. find() and status(callback) do the same.
+  /// Submits an envelope. `callback` runs once on the core thread and must not block. If the call queue is full, it
+  /// runs immediately on the caller's thread with OVERLOADED. The same holds for find() and status(callback).
   virtual void submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallback callback) = 0;
-  /// Before a stop: answers everybody who waits. Later submissions are refused with UNAVAILABLE.
+  /// Prepares for shutdown: responds to all waiting clients, and rejects later submissions with UNAVAILABLE.
   virtual void drain() = 0;
-  /// What became of an envelope. Sees every submission made before this call. kRefused with OVERLOADED says nothing of
-  /// the envelope.
+  /// Looks up an envelope's result, after all earlier submissions have been processed. A kRefused result with
+  /// OVERLOADED means that the lookup was rejected, not the envelope.
   virtual void find(const Digest& id, SubmitCallback callback) = 0;
   virtual void status(std::function<void(const Result<NodeStatus>&)> callback) = 0;
-  /// The same, ahead of all calls that wait. Blocks until the core thread answers, so never call it from there.
+  /// Returns the status, bypassing the queue of client calls. Blocks until the core thread responds, so never call it
+  /// from that thread.
   virtual NodeStatus status() = 0;
-  /// Tells `told` whether the node makes progress: soon, and whenever that changes, on the core thread. It must not
-  /// block. It never hears later than whoever asks status(). An empty function ends that; after the return no earlier
-  /// one is called.
+  /// Registers a callback that reports whether the node is making progress. It runs on the core thread at the next
+  /// check and on every change, no later than status() shows the change, and must not block. Pass an empty function to
+  /// unregister. The previous callback is not called after this function returns.
   virtual void watch_readiness(std::function<void(bool progressing)> told) = 0;
 
-  /// Who asks, if `may` lets him have what he asks for. Every port asks before it answers with entries or state.
-  /// Refusals are counted. Errors: those of `may`, PASS_REFUSED, and UNAVAILABLE once a recovery conflict has halted
-  /// the node.
+  /// Authenticates the caller and applies the access check `may`. Every port calls this before it returns log entries
+  /// or state. Denials are counted in the metrics. Fails with the errors of `may`, with PASS_REFUSED for an invalid
+  /// access token, or with UNAVAILABLE once a recovery conflict has halted the node.
   virtual Result<access::Reader> reader(const access::Caller& caller, const access::Check& may) = 0;
   virtual std::shared_ptr<const storage::Snapshot> snapshot() const = 0;
-  /// The file of tables that the node writes (node/tables/).
+  /// Returns the path of the SQLite file with the query tables (node/tables/).
   virtual std::filesystem::path tables() const = 0;
-  /// The file of what this node alone refused (node/tables/refusals.h).
+  /// Returns the path of the SQLite file with the submissions that this node rejected (node/tables/refusals.h).
   virtual std::filesystem::path refusals() const = 0;
-  /// Says that a reader of these files had this error: one that is damaged is made anew. Thread-safe.
+  /// Reports an error from reading the tables or refusals file. If a file turns out to be corrupt, it is rebuilt.
   virtual void doubt_tables(const Error& why) = 0;
-  /// The file of what its offices write down (node/tables/notes.h).
+  /// Returns the path of the SQLite file with the offices' private notes (node/tables/notes.h).
   virtual std::filesystem::path notes() const = 0;
-  /// All evidence kept, each a serialised EvidencePair.
+  /// Returns all stored equivocation evidence, as serialised v1::EvidencePair messages.
   virtual std::vector<std::string> evidence() const = 0;
-  /// All recovery conflicts kept, each a serialised RecoveryConflict.
+  /// Returns all stored recovery conflicts, as serialised v1::RecoveryConflict messages.
   virtual std::vector<std::string> recovery_conflicts() const = 0;
   virtual Checkpoints& checkpoints() = 0;
   virtual std::string metrics() = 0;
 
-  /// Calls `changed` on the core thread after each commit, until it is removed by the number returned.
+  /// Registers `changed` to run on the core thread after each commit. Returns the id to pass to remove_listener().
   virtual std::uint64_t add_listener(std::function<void()> changed) = 0;
   virtual void remove_listener(std::uint64_t listener) = 0;
 };

@@ -28,10 +28,10 @@ std::unexpected<Error> refuse(std::string field, std::string message) {
   return fail(Reason::BAD_REQUEST, std::move(field), std::move(message));
 }
 
-/// What a node knows of its epoch.
+/// How far a node got in one epoch, according to its store and vote journal.
 struct Known {
-  std::optional<QuorumCertificate> newest;  ///< of a block
-  View highest;                             ///< in which it voted, or of which it has a certificate
+  std::optional<QuorumCertificate> newest;  ///< the newest notarization or finalization
+  View highest;                             ///< the highest view with a local vote or a certificate
 
   void take(const QuorumCertificate& certificate, Epoch epoch) {
     if (certificate.epoch != epoch) return;
@@ -63,7 +63,7 @@ Known knowledge(const storage::Store& store, const std::vector<consensus::Journa
   return known;
 }
 
-/// The bodies that lead from the final block to this one, as far as they are here.
+/// Adds the stored bodies of the chain that ends at `newest` to the statement, oldest first.
 void add_blocks(const storage::Store& store, const Digest& newest, v1::Testimony& out) {
   std::map<Digest, v1::BlockBody> bodies;
   store.for_each_body([&bodies](const storage::Store::Body& body) {
@@ -80,8 +80,8 @@ void add_blocks(const storage::Store& store, const Digest& newest, v1::Testimony
   for (auto body = chain.rbegin(); body != chain.rend(); ++body) *out.add_blocks() = std::move(*body);
 }
 
-/// A journal that has spoken of a later epoch keeps every release from voting in this one. View 0 is before the first,
-/// so that it says nothing of the next epoch either.
+/// Appends a fence record: a nullify vote for view 0 of the next epoch. Every release stops voting in an epoch once its
+/// journal has a record of a later one. Real views start at 1, so the record does not affect the next epoch.
 Result<void> vow(storage::VoteJournal& journal, const Digest& chain_id, const SecretKey& key, Epoch epoch,
                  std::uint32_t place) {
   consensus::JournalRecord record{
@@ -100,7 +100,7 @@ Result<ExecutedPtr> execute(Execution& execution, const v1::BlockBody& body, con
   return execution.execute(body.record_leaf(), std::move(envelopes));
 }
 
-/// Executes what stands on blocks that are here; the others stay out.
+/// Executes each body whose parent is available. Skips all others, and ignores execution errors.
 void execute_all(Execution& execution, const google::protobuf::RepeatedPtrField<v1::BlockBody>& bodies,
                  const Digest& chain_id) {
   for (const v1::BlockBody& body : bodies) {
@@ -109,7 +109,8 @@ void execute_all(Execution& execution, const google::protobuf::RepeatedPtrField<
   }
 }
 
-/// The keys of which some may be root keys in force, by participant.
+/// Returns the state keys of all root key records, by participant, including those in the unstored changes `later`. The
+/// root keys may be expired or revoked.
 std::map<std::string, std::vector<std::string>> root_keys(const storage::Snapshot& state, const StateChanges& later) {
   std::map<std::string, std::vector<std::string>> keys;
   const auto take = [&keys](const std::string& key, const std::string& value) {
@@ -149,7 +150,7 @@ std::unexpected<Error> nothing_final() {
   return refuse("", "nothing was ever final on this network: found it anew");
 }
 
-/// A rescue that is being put together, at one node.
+/// Builds a recovery proposal from the validators' statements and this node's store.
 class Proposer {
  public:
   explicit Proposer(const StoppedNode& node)
@@ -189,7 +190,8 @@ class Proposer {
     return {};
   }
 
-  /// The newest block that was certified, as far as anybody knows who testified.
+  /// Sets `parent_block_` to the newest certified block in any statement. Fails if this node cannot build on that
+  /// block.
   Result<void> find_newest() {
     ground_ = state_->tip().block;
     for (const v1::Testimony& testimony : proposal_.testimonies()) {
@@ -210,8 +212,8 @@ class Proposer {
     return refuse("", "block " + ground_.hex() + " was certified, and no node that testified has it");
   }
 
-  /// The block that ends the epoch, on its ground. It is there already if the nodes were lost before they could
-  /// finalize it. It may be final at those, so no other can take its place.
+  /// Returns the block that closes the epoch. If the newest certified block already closes it, that block is reused: it
+  /// may be final on the lost nodes, so no other block may replace it.
   Result<ExecutedPtr> end(TimeMs now) {
     ExecutedPtr newest = execution_.find(ground_);
     if (!newest || newest->header.next_validators.is_zero()) return build(now);
@@ -268,7 +270,8 @@ class Proposer {
     }
   }
 
-  /// The hashes come from the store as far as its log reaches, and from the proposal's blocks after that.
+  /// Adds the log's most recent leaf hashes to the proposal. They come from the store, and then from the proposal's own
+  /// blocks.
   Result<void> add_recent_hashes(const BlockHeader& last) {
     const std::uint64_t stored = state_->tip().log_size.value;
     const std::uint64_t end = last.record_index().value;
@@ -301,13 +304,13 @@ class Proposer {
   std::shared_ptr<const storage::Snapshot> state_;
   ledger::VotingSet voting_;
   Execution execution_;
-  std::vector<EnvelopePtr> envelopes_;  ///< that name other nodes
+  std::vector<EnvelopePtr> envelopes_;  ///< the envelopes that register or retire nodes
   v1::RescueProposal proposal_;
-  Digest ground_;  ///< on which the last block stands
+  Digest ground_;  ///< the parent of the block that closes the epoch
   std::uint64_t highest_{};
 };
 
-/// One proposal with the signatures of all its copies.
+/// Merges the signatures of several copies of one proposal. Fails if the copies are of different proposals.
 Result<v1::RescueProposal> merge(const std::vector<std::string>& proposals) {
   v1::RescueProposal merged;
   std::map<std::uint32_t, std::string> signatures;
@@ -405,7 +408,7 @@ Result<RescuePlan> carry_out_rescue(const StoppedNode& node, const std::vector<s
   if (plan->is_drill()) return refuse("testimonies", "this proposal is from a drill, and cannot be carried out");
   TRY(check_signers(*plan));
   const auto state = node.store.snapshot();
-  if (state->height_of(plan->block)) return plan;  // done before
+  if (state->height_of(plan->block)) return plan;  // the recovery was already applied
   Execution execution(node.genesis.chain_id, node.genesis.validators.digest(), state);
   execute_all(execution, proposal.blocks(), node.genesis.chain_id);
   if (!execution.has(plan->block)) return cannot_continue(*state, *plan);

@@ -1,5 +1,5 @@
-// A stopped node's part in disaster recovery (kimberlite/v1/rescue.proto): it makes a statement, builds the proposal,
-// and stores the signed block. Not thread-safe.
+// The steps of disaster recovery that run on a stopped node (kimberlite/v1/rescue.proto): making a recovery statement,
+// building the proposal, and storing the signed block. Not thread-safe.
 //
 // Statements come from recovery_threshold validators, so every quorum of the epoch includes one of them. This gives two
 // guarantees, provided that the statements are honest and come from disks that were not restored from a backup. One
@@ -20,14 +20,14 @@
 
 namespace kimberlite::runtime {
 
-/// What there is of a node that does not run. All references outlive the call.
+/// The identity and the open files of a stopped node. Every referenced object must outlive the call that uses them.
 struct StoppedNode {
   const GenesisDocument& genesis;
   const std::string& participant;
   const SecretKey& key;
   storage::Store& store;
-  storage::VoteJournal* journal;       ///< null: its key may not vote
-  const std::string& follower_reason;  ///< why, if so
+  storage::VoteJournal* journal;       ///< null if the key may not vote
+  const std::string& follower_reason;  ///< why `journal` is null
 };
 
 struct StatementOptions {
@@ -41,12 +41,13 @@ struct StatementOptions {
 struct Statement {
   std::string bytes;  ///< a serialised v1::Testimony
   Epoch epoch;
-  std::size_t validators{};  ///< in that epoch
+  std::size_t validators{};  ///< the size of the epoch's validator set
   RecoveryStatement summary;
 };
 
-/// Writes the fence record, after which the node does not vote in its epoch, and signs what the node knows. It can be
-/// repeated. Errors: BAD_REQUEST if this node's statement would not count, and those of the journal's disk.
+/// Writes the fence record, after which the node does not vote in its epoch, and returns a signed statement of the
+/// node's progress. Safe to repeat. Fails with BAD_REQUEST if this node's statement would not count, or with a journal
+/// I/O error.
 Result<Statement> testify(const StoppedNode& node, const StatementOptions& options);
 
 struct RecoveryProposal {
@@ -58,10 +59,11 @@ struct RecoveryProposal {
 /// Errors: BAD_REQUEST, those of check_proposal, and the reason why the rules refuse an envelope.
 Result<RecoveryProposal> propose_rescue(const StoppedNode& node, TimeMs now, const std::vector<std::string>& files);
 
-/// Stores the block that a quorum of root keys signed; with `dry_run` it only checks that it could. `proposals` are
-/// copies of one proposal, each with some of the signatures. Errors: those of check_proposal, NOT_ENOUGH_SIGNATURES
-/// with the participants that have not signed, RECOVERY_LOSES_BLOCKS if this node's final log contradicts the proposal,
-/// and BAD_REQUEST.
+/// Stores the recovery block that a quorum of root keys signed. With `dry_run`, only checks that it could. `proposals`
+/// are copies of one proposal, each with some of the signatures.
+///
+/// Fails with BAD_REQUEST, with the errors of `check_proposal`, with NOT_ENOUGH_SIGNATURES (naming the missing
+/// participants), or with RECOVERY_LOSES_BLOCKS if this node's final log contradicts the proposal.
 Result<RescuePlan> carry_out_rescue(const StoppedNode& node, const std::vector<std::string>& proposals, bool dry_run);
 
 }  // namespace kimberlite::runtime

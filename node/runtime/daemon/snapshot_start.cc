@@ -25,7 +25,7 @@
 namespace kimberlite::runtime {
 namespace {
 
-// The state that genesis makes, in memory.
+// The genesis state, held in memory.
 class GenesisState final : public StateReader {
  public:
   explicit GenesisState(StateChanges items) : items_(std::move(items)) {}
@@ -89,7 +89,8 @@ class Joining {
             }};
   }
 
-  // Where nobody of genesis is there any more, whoever is at their addresses knows the nodes of today.
+  // While no peer is connected, query the known addresses for the current validators' keys. All genesis keys may have
+  // been replaced.
   void look_for_peers() {
     std::vector<std::string> addresses;
     for (const net::PeerAddress& peer : membership_.peers())
@@ -129,7 +130,7 @@ class Joining {
     network_->punish(peer, why);
   }
 
-  // Keys may have changed since genesis; addresses come from the configuration, or from genesis.
+  // Makes `validators` the network's peers. Their addresses come from the configuration or the genesis document.
   void name_peers(const ValidatorSet& validators) {
     if (validators.digest() == membership_.validators().digest()) return;
     ledger::VotingSet now{Epoch{membership_.epoch().value + 1}, validators, genesis_set_.addresses};

@@ -1,4 +1,4 @@
-// Makes the first store of a node that joins by a snapshot, before the node runs.
+// Bootstraps a new node's store from its peers' state snapshot, before the node starts.
 #pragma once
 
 #include <string>
@@ -8,9 +8,9 @@
 
 namespace kimberlite::runtime {
 
-/// If there is no store, makes one from a snapshot and the log of peers (snapshot_sync.h). Returns when it is in its
-/// place, however long that takes. This node's key does not vote meanwhile. The process may be killed at any time; the
-/// next call goes on where it stood. Errors: as Node::start.
+/// If the node has no store, creates one from the peers' snapshot and log (snapshot_sync.h). Blocks until the store is
+/// complete, without a timeout. The node does not vote meanwhile. If the process is killed, the next call resumes the
+/// import. Fails with the errors of Node::start.
 Result<void> make_store_from_snapshot(const Configuration& configuration, const std::string& software);
 
 }  // namespace kimberlite::runtime

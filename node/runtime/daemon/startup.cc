@@ -24,10 +24,10 @@ namespace kimberlite::runtime {
 namespace {
 
 constexpr std::size_t kKeyFileBytesMax = 64 * 1024;
-// No node of this release ran before this instant: a clock before it was never set.
+// This release did not exist before this time, so a clock that shows an earlier time has not been set.
 constexpr TimeMs kSoftwareWritten{1'767'225'600'000};  // 2026-01-01T00:00:00Z
 constexpr std::int64_t kClockBehindMaxMs = 60'000;
-// Characters of a key that name its journal.
+// Number of hex digits of the public key that appear in the journal's file name.
 constexpr std::size_t kKeyShown = 16;
 
 Result<std::string> read_file(const std::filesystem::path& file, std::string_view what) {
@@ -38,7 +38,7 @@ Result<std::string> read_file(const std::filesystem::path& file, std::string_vie
   return text.str();
 }
 
-// A key that the log does not name yet may be registered further on; one of somebody else is a mistake.
+// Fails if the key belongs to another participant. An unknown key is accepted, because a later block may register it.
 Result<void> check_owner(const ValidatorSet& validators, const PublicKey& key, const std::string& participant) {
   const auto index = validators.index_of(key);
   if (!index || validators[*index].participant == participant) return {};
@@ -53,8 +53,8 @@ Result<void> check_clock_and_rules(const storage::Snapshot& state, TimeMs now) {
   return {};
 }
 
-// The journal of a key is created once, with the store or when the node is given another key. Where it is missing
-// later, or damaged, this key may have voted something that nobody here remembers: it must not vote again.
+// Opens the key's vote journal, or creates it on the key's first use. If the journal is later missing or damaged, the
+// key may have cast votes that the node cannot recall. The node then gets no journal and starts as a follower.
 Result<void> open_journal(Startup& out, const std::filesystem::path& folder) {
   const PublicKey& key = out.key.public_key();
   if (out.store->key_retired(key)) {

@@ -1,5 +1,4 @@
-// What is checked before a node may start, each with its reason: key, roll, clock, store and journal.
-// Thread-safe: pure functions over files.
+// The checks that run before a node starts: key, membership, clock, store and vote journal. Thread-safe.
 #pragma once
 
 #include <memory>
@@ -14,7 +13,7 @@
 
 namespace kimberlite::runtime {
 
-/// Which network, and who we are in it.
+/// The network that a node belongs to, and the node's key.
 struct Identity {
   GenesisDocument genesis;
   SecretKey key;
@@ -23,35 +22,36 @@ struct Identity {
 /// file. Errors: BAD_CONFIGURATION, UNKNOWN_KEY, or those of parse_genesis.
 Result<Identity> read_identity(const Configuration& configuration);
 
-/// Everything that a start needs, checked.
+/// Everything that a node needs to start, opened and checked.
 struct Startup {
   GenesisDocument genesis;
   SecretKey key;
   std::unique_ptr<storage::Store> store;
-  std::unique_ptr<storage::VoteJournal> journal;  ///< null: follower
-  std::string follower_reason;                    ///< why, if so; a key that is not on the roll yet has a journal
+  std::unique_ptr<storage::VoteJournal> journal;  ///< null if the node may only follow
+  std::string follower_reason;                    ///< why `journal` is null; an unregistered key still has a journal
 };
 
-/// Reads a key file: the line "kimberlite-key-v1 <base64 seed>", comments begin with '#'. BAD_CONFIGURATION,
-/// UNKNOWN_KEY.
+/// Reads a key file, which has the line "kimberlite-key-v1 <base64 seed>". Other lines are ignored. Fails with
+/// BAD_CONFIGURATION.
 Result<SecretKey> read_key_file(const std::filesystem::path& file);
-/// Where the vote journal of a key lies.
+/// Returns the path of a key's vote journal.
 std::filesystem::path journal_path(const std::filesystem::path& data_dir, const PublicKey& key);
-/// WRONG_CLOCK if `now` is before the network's newest block (by more than a minute) or before this software was
-/// written.
+/// Fails with WRONG_CLOCK if `now` is more than a minute before the newest block, or earlier than this software's
+/// release.
 Result<void> check_clock(TimeMs now, TimeMs newest_block);
 
 /// The results of the checks that prepare() makes against the store.
 struct StoreChecks {
-  Result<std::optional<Height>> height;  ///< of the newest block; nullopt if no store has been created yet
+  Result<std::optional<Height>> height;  ///< the final height; nullopt if no store has been created yet
   Result<void> key_owner;                ///< UNKNOWN_KEY if the key belongs to another participant
 };
-/// Makes those checks without changing any file. Without a readable store, the genesis document names the key's owner.
+/// Runs the store checks of prepare() without changing any file. If there is no readable store, the key's owner is
+/// looked up in the genesis document.
 StoreChecks check_stopped_node(const Configuration& configuration, const Identity& identity, TimeMs now);
 
-/// Errors: see Node::start.
+/// Reads the identity, opens the store and the vote journal, and checks them. Fails with the errors of Node::start.
 Result<Startup> prepare(const Configuration& configuration, TimeMs now);
-/// The same with an identity that was read earlier, perhaps with other permissions.
+/// Like the overload above, but with an identity that was read earlier, possibly under other permissions.
 Result<Startup> prepare(Identity identity, const Configuration& configuration, TimeMs now);
 
 }  // namespace kimberlite::runtime

@@ -21,13 +21,13 @@ namespace kimberlite::runtime {
 namespace {
 
 constexpr std::size_t kLeavesTogether = 4'096;
-constexpr std::size_t kLeavesBytesMax = 1024UL * 1024;  // events that are parsed take ten times as much
+constexpr std::size_t kLeavesBytesMax = 1024UL * 1024;  // parsed events take ten times as much memory
 constexpr std::size_t kRecordsTogether = 4'096;
-/// Each such lot reads again what the missed blocks changed.
+/// Number of changed keys read per batch. It is large because each batch rescans the changes of all missed blocks.
 constexpr std::size_t kChangedKeysTogether = 65'536;
-/// After a disk that was full, for instance.
+/// Delay before retrying a failed write, for example after the disk was full.
 constexpr std::chrono::seconds kRetry{10};
-/// Tables that are filled are kept so often: a node that stops loses no more of the work.
+/// A table rebuild commits its progress this often, which bounds the work that a restart loses.
 constexpr std::chrono::seconds kFillingKept{30};
 
 std::size_t signed_bytes(const ExecutedBlock& block) {
@@ -37,13 +37,13 @@ std::size_t signed_bytes(const ExecutedBlock& block) {
   return std::accumulate(block.envelopes.begin(), block.envelopes.end(), std::size_t{}, add);
 }
 
-/// The log of the store from some leaf on, block by block.
+/// Reads the stored log block by block, starting at a given leaf.
 class StoredBlocks {
  public:
   StoredBlocks(const storage::Snapshot& store, const Digest& chain_id, LogSize from)
       : store_(store), chain_id_(chain_id), next_(from.value) {}
 
-  /// The next blocks, without their changes; none at the end.
+  /// Returns the next batch of blocks, without their state changes. Returns an empty batch at the end of the log.
   Result<std::vector<tables::TableBlock>> next() {
     std::vector<tables::TableBlock> blocks;
     while (blocks.empty() && next_ < store_.tip().log_size.value) {
@@ -79,7 +79,6 @@ std::string listed(const tables::LedgerTables::Names& names) {
   return names.empty() ? "all" : absl::StrJoin(names, " ");
 }
 
-/// Missing or emptied.
 bool is_gone(const std::filesystem::path& file) {
   std::error_code none;
   return std::filesystem::file_size(file, none) == 0 || none;
@@ -141,7 +140,8 @@ void TableWriter::doubt(const Error& why) {
   changed_.notify_one();
 }
 
-// SQLite does not say which of the files an error is about. It may even be of the log's own store, so both are checked.
+// Deletes whichever database file is damaged, and returns true if one needs rebuilding. An SQLite error does not name
+// the file, and the error may even come from the ledger's store, so both files are checked.
 bool TableWriter::remove_damaged() {
   doubted_ = false;
   bool removed = false;
@@ -217,7 +217,7 @@ Result<void> TableWriter::write(const std::vector<tables::TableBlock>& blocks) {
   return {};
 }
 
-// The records as they are now, and the events since. In one transaction, so that nobody sees a half.
+// Brings the tables up to date from the store. It uses one transaction, so that readers never see a partial update.
 Result<void> TableWriter::catch_up() {
   if (!tables_) TRY(open());
   const std::shared_ptr<const storage::Snapshot> store = newest_();
@@ -265,12 +265,13 @@ Result<void> TableWriter::open() {
     TRY(found);
   }
   tables_.emplace(*std::move(found));
-  // Readers found no file meanwhile, which is no damage.
+  // Readers may have reported the file as missing while it was rebuilt. That is not corruption.
   doubted_ = false;
   return {};
 }
 
-// In a file of their own, which nobody asks. Its steps are kept, so the next start goes on where this one stopped.
+// Rebuilds the named tables (all, if `names` is empty) in the scratch database, which readers never open. Progress is
+// committed in steps, so a restart resumes the rebuild.
 Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height at_least) {
   if (tables::is_barred(filling_file())) tables::remove_database(filling_file());
   TRY_ASSIGN(auto filling, tables::LedgerTables::open(filling_file(), genesis_.chain_id, names));
@@ -289,7 +290,7 @@ Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height 
               {{"tables", listed(names)}, {"height", height.value}, {"of", store->tip().height.value}});
     if (height < store->tip().height) store = newest_();
   }
-  // A store that lost its newest blocks gets them back from peers.
+  // The store may have lost its newest blocks. Retry later, after it has fetched them from peers.
   if (store->tip().height < std::max(at_least, filling.position().height))
     return fail(Reason::UNAVAILABLE, "tables", "the store lacks blocks that the tables have");
   if (filling.have_records())

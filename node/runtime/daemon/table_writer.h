@@ -1,5 +1,5 @@
-// Keeps the tables (node/tables/) beside the log, on a thread of its own that gives way to all others. It may lag
-// behind, and never holds anything up: what it misses it reads again from the store.
+// TableWriter keeps the SQLite query tables (node/tables/) up to date with the log, on its own lowest-priority thread.
+// It never blocks the core thread. If it falls behind, it drops its queue and reads the missed blocks from the store.
 #pragma once
 
 #include <atomic>
@@ -25,40 +25,40 @@
 
 namespace kimberlite::runtime {
 
-/// Signed bytes of the envelopes of blocks that wait to be written. With more they are forgotten, and read again from
-/// the store.
+/// Maximum total size of the signed envelopes in queued blocks, in bytes. Beyond it, the queue is dropped and the
+/// blocks are read from the store.
 inline constexpr std::size_t kTableBytesMax = 4UL * 1024 * 1024;
-/// From one write to the next. What comes after a quiet while is written at once. Under load the blocks of a pause
-/// share one transaction: each writes the same pages of the file again.
+/// Minimum interval between writes. The first block after an idle period is written immediately. Under load, blocks
+/// share one transaction, because each would rewrite the same database pages.
 inline constexpr std::chrono::milliseconds kTablePause{200};
-/// Refusals that wait to be written.
+/// Maximum number of rejections queued for writing.
 inline constexpr std::size_t kRefusalsWaitingMax = 1'000;
 
 class TableWriter {
  public:
   using Newest = std::function<std::shared_ptr<const storage::Snapshot>()>;
-  /// Keeps `file` in a folder of its own, which no other account may open. `newest`: the final state. REQUIRES:
-  /// `genesis` outlives this object.
+  /// Starts the thread. `file` must be in a folder of its own, which is made private to this account. `newest` returns
+  /// the current final state. `genesis` must outlive this object.
   TableWriter(std::filesystem::path file, const GenesisDocument& genesis, Newest newest);
   ~TableWriter();
   TableWriter(const TableWriter&) = delete;
   TableWriter& operator=(const TableWriter&) = delete;
 
-  /// Blocks that became final, in order. Never waits.
+  /// Queues newly final blocks, in height order. Never blocks.
   void add(const std::vector<ExecutedPtr>& blocks);
-  /// What this node refused. Never waits; what comes too fast is forgotten.
+  /// Queues a submission that this node rejected, or drops it if the queue is full. Never blocks.
   void add(tables::RefusedEvent refused);
-  /// Says that a reader of the files had this error. If one of them is damaged, it is made anew. Thread-safe, never
-  /// waits.
+  /// Reports an error from reading the tables or refusals file. If it may indicate corruption, the writer checks both
+  /// files and rebuilds a damaged one. Thread-safe, and does not wait for the check.
   void doubt(const Error& why);
-  /// How far the tables are. Thread-safe.
+  /// Returns the height of the newest block in the tables. Thread-safe.
   [[nodiscard]] Height height() const { return Height{height_.load()}; }
   [[nodiscard]] const std::filesystem::path& file() const { return file_; }
-  /// The file of what this node refused, beside the other.
+  /// Returns the path of the database of rejected submissions, which is in the same folder as the tables.
   [[nodiscard]] std::filesystem::path refusals_file() const { return file_.parent_path() / "refusals.sqlite"; }
 
  private:
-  /// Where tables are filled before they come into the file.
+  /// Returns the path of the scratch database in which tables are rebuilt before they replace the live ones.
   [[nodiscard]] std::filesystem::path filling_file() const { return file_.parent_path() / "filling.sqlite"; }
   void run();
   [[nodiscard]] bool may_be_damage(const Error& why) const;
@@ -77,16 +77,16 @@ class TableWriter {
   const std::filesystem::path file_;
   const GenesisDocument& genesis_;
   const Newest newest_;
-  std::optional<tables::LedgerTables> tables_;  // the thread's
-  Epoch next_link_{1};  // the thread's: the first epoch whose link add_recoveries() has not read
+  std::optional<tables::LedgerTables> tables_;  // writer thread only
+  Epoch next_link_{1};  // the first epoch that add_recoveries() has not read; writer thread only
   std::atomic<std::uint64_t> height_{0};
   std::mutex mutex_;
   std::condition_variable changed_;
   std::vector<tables::TableBlock> waiting_;
   std::size_t waiting_bytes_{};
   std::vector<tables::RefusedEvent> refused_;
-  std::atomic<bool> doubted_{};   // changes to true under the mutex
-  std::atomic<bool> stopping_{};  // changes under the mutex; a long catch-up looks at it
+  std::atomic<bool> doubted_{};   // set to true under the mutex
+  std::atomic<bool> stopping_{};  // set under the mutex; polled during long catch-ups
   std::thread thread_;
 };
 

@@ -1,5 +1,5 @@
-// The two clocks of the runtime: the wall clock for block times, the steady clock for timers. Consensus sees only the
-// steady one. Both are the machine's, or a simulation's. Thread-safe.
+// The runtime's two clocks: the wall clock for block timestamps, and the steady clock for timers and consensus. A
+// simulation can replace both. Thread-safe.
 #pragma once
 
 #include <chrono>
@@ -8,22 +8,23 @@
 
 namespace kimberlite::runtime {
 
-/// Time that passes as a simulation says.
+/// The interface through which a simulation supplies the time.
 class SimulatedTime {
  public:
   virtual ~SimulatedTime() = default;
-  /// What the steady clock shows.
+  /// Returns the simulated steady clock's time.
   [[nodiscard]] virtual std::chrono::steady_clock::time_point steady_now() const = 0;
-  /// What the wall clock shows, in UTC milliseconds.
+  /// Returns the simulated wall clock's time, in UTC milliseconds.
   [[nodiscard]] virtual TimeMs wall_now_ms() const = 0;
-  /// The event loop would now sleep this long, until its next timer is due.
+  /// Called instead of sleeping, with the time until the event loop's next timer is due.
   virtual void sleeps(std::chrono::steady_clock::duration wait) = 0;
 };
 
-/// Null: the machine's clocks. REQUIRES: set before the first node starts, by a process of one thread.
+/// The simulation's clocks, or null to use the system's. Set it only in a single-threaded process, before any node
+/// starts.
 inline SimulatedTime* simulated_time = nullptr;
 
-/// The steady clock, as timers read it.
+/// A std::chrono clock that reads the simulated steady clock if there is one, and the system's otherwise.
 struct NodeClock {
   using duration = std::chrono::steady_clock::duration;
   using rep = duration::rep;
@@ -36,19 +37,19 @@ struct NodeClock {
   }
 };
 
-/// UTC milliseconds.
+/// Returns the wall clock time, in UTC milliseconds.
 inline TimeMs wall_now_ms() {
   if (simulated_time != nullptr) return simulated_time->wall_now_ms();
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   return TimeMs{std::chrono::duration_cast<std::chrono::milliseconds>(now).count()};
 }
 
-/// Milliseconds of a clock that never goes back; its zero means nothing.
+/// Returns the steady clock's time in milliseconds. It never decreases, and its origin is arbitrary.
 inline TimeMs steady_now_ms() {
   return TimeMs{std::chrono::duration_cast<std::chrono::milliseconds>(NodeClock::now().time_since_epoch()).count()};
 }
 
-/// The steady instant of such a time.
+/// Converts a value from steady_now_ms() to a time point.
 inline std::chrono::steady_clock::time_point to_steady(TimeMs time) {
   return std::chrono::steady_clock::time_point(std::chrono::milliseconds(time.value));
 }

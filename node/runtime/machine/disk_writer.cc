@@ -61,7 +61,8 @@ void StoreWriter::retire_key(const PublicKey& key) {
   batches_.add(Retirement{key});
 }
 
-// Bodies first: votes wait for them. A body that is decided in the same batch is dropped by the commit.
+// Writes one batch. Bodies go first, because votes wait for them. If the same batch commits a body's block, the commit
+// deletes the body again.
 void StoreWriter::write(std::vector<Task> tasks) {
   std::vector<BodyTask> bodies;
   std::vector<Commit> commits;
@@ -70,7 +71,7 @@ void StoreWriter::write(std::vector<Task> tasks) {
     if (auto* body = std::get_if<BodyTask>(&task)) {
       bodies.push_back(std::move(*body));
     } else if (auto* commit = std::get_if<Commit>(&task)) {
-      kept.clear();  // a commit drops what was kept before it
+      kept.clear();  // a commit deletes all certificates stored before it
       commits.push_back(std::move(*commit));
     } else if (auto* more = std::get_if<Kept>(&task)) {
       std::ranges::move(more->certificates, std::back_inserter(kept));

@@ -1,6 +1,6 @@
-// The two writers, each on a thread of its own: one for the vote journal, one for the store. Each takes everything that
-// has queued up and syncs once for all of it. So a body and the vote on it are synced side by side. A failed write
-// stops the process at once, so that nothing can leave it afterwards. Call the functions from the core thread;
+// Asynchronous writers for the vote journal and the store. Each has its own thread, so a block's body and the vote for
+// it are synced in parallel. Each writer batches all queued writes into as few syncs as possible. A failed write exits
+// the process immediately, so that no message depending on it is sent. Call the writers from the core thread;
 // completions are posted back to it.
 #pragma once
 
@@ -23,24 +23,26 @@
 
 namespace kimberlite::runtime {
 
-/// With which stop_after_disk_failure ends the process: EX_IOERR of sysexits.h.
+/// The exit code after a disk failure: EX_IOERR from sysexits.h.
 inline constexpr int kExitDisk = 74;
-/// Most work that waits for a disk. With more, the disk stands still, and the core thread waits.
+/// Maximum number of queued writes per writer. A full queue means that the disk has stalled, and blocks the core
+/// thread.
 inline constexpr std::size_t kDiskQueueMax = 4'096;
 
-/// A queue that an executor of one thread drains in batches. Everything added is done before that thread ends.
+/// A bounded queue that a single-threaded executor drains in batches. All queued tasks run before that thread is
+/// joined.
 template <typename Task>
 class Batches {
  public:
   using Work = std::function<void(std::vector<Task>)>;
   Batches(boost::asio::any_io_executor thread, Work work) : thread_(std::move(thread)), work_(std::move(work)) {}
 
-  /// Blocks while the queue is full.
+  /// Queues a task. Blocks while the queue is full.
   void add(Task task) {
     std::unique_lock lock(mutex_);
     room_.wait(lock, [this] { return queue_.size() < kDiskQueueMax; });
     queue_.push_back(std::move(task));
-    if (queue_.size() > 1) return;  // the thread was called for the first of them
+    if (queue_.size() > 1) return;  // a drain was already posted for the first task
     lock.unlock();
     boost::asio::post(thread_, [this] { drain(); });
   }
@@ -63,16 +65,16 @@ class Batches {
   std::vector<Task> queue_;
 };
 
-/// Stops the process with a named reason.
+/// Prints the error and exits immediately with kExitDisk.
 [[noreturn]] void stop_after_disk_failure(const Error& error);
 
 class JournalWriter {
  public:
   JournalWriter(std::unique_ptr<storage::VoteJournal> journal, boost::asio::any_io_executor thread,
                 boost::asio::io_context& core);
-  /// `done` runs on the core thread once the records are on disk.
+  /// Appends records to the journal. `done` runs on the core thread once they are durable.
   void append(std::vector<storage::JournalEntry> records, std::function<void()> done);
-  /// Syncs so far.
+  /// Returns the number of journal syncs so far. Thread-safe.
   [[nodiscard]] std::uint64_t synced_writes() const { return synced_writes_; }
 
  private:
@@ -92,8 +94,7 @@ class StoreWriter {
  public:
   StoreWriter(storage::Store& store, boost::asio::any_io_executor thread, boost::asio::io_context& core);
   void put_body(storage::Store::Body body, std::function<void()> done);
-  /// Commits blocks that follow one another. Several commits may share one sync. `done` gets the snapshot after that
-  /// sync. With `last_of_sync` it is exactly the snapshot at the commit's last block.
+  /// Receives the store's snapshot after the sync that made a commit durable.
   using Committed = std::function<void(std::shared_ptr<const storage::Snapshot>)>;
   void commit(std::vector<storage::FinalBlock> blocks, std::string finalization, bool last_of_sync, Committed done);
   void keep_certificates(std::vector<std::string> certificates);

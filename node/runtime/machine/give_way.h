@@ -1,6 +1,5 @@
-// Which threads go first when a node has more to do than processors. Those that order and store events go before those
-// that verify what clients and peers hand in, or read for clients. Otherwise a flood of submissions delays the finality
-// of everything before it.
+// Lowers the priority of background threads. When the CPUs are saturated, consensus and storage must run before
+// signature verification and client reads. Otherwise a flood of submissions would delay the finality of earlier ones.
 #pragma once
 
 #include <sys/resource.h>
@@ -8,14 +7,15 @@
 
 namespace kimberlite::runtime {
 
-/// How much nicer a thread that gives way is than the main one (setpriority(2)). It gets about a third of the processor
-/// if all others want it too.
+/// The nice increment for worker threads, relative to the main thread (setpriority(2)). Under contention, such a thread
+/// gets about a third of the CPU time of a normal one.
 inline constexpr int kGiveWayNice = 5;
-/// Of one whose work can wait until the others have none. It gets a hundredth or two.
+/// The nice increment for work that can wait until the node is idle. Under contention, such a thread gets 1-2% of a
+/// CPU.
 inline constexpr int kGoLastNice = 19;
 
-/// A thread calls this on itself. Only its first call does something. A thread started by one that gives way gives way
-/// as much, not more.
+/// Sets the calling thread's nice value to the main thread's plus `nice`. Only the first call on each thread has an
+/// effect. The increment does not accumulate when one low-priority thread starts another.
 inline void give_way(int nice = kGiveWayNice) {
   static thread_local const bool done = [nice] {
     const int main_nice = ::getpriority(PRIO_PROCESS, static_cast<id_t>(::getpid()));

@@ -24,7 +24,7 @@
 namespace kimberlite::runtime {
 namespace {
 
-/// Lines that wait for a slow reader of standard error.
+/// Maximum bytes of log lines queued for a slow reader of standard error.
 constexpr std::size_t kLogQueueBytesMax = 1024UL * 1024;
 /// A process that exits or aborts waits this long for its last lines to be read.
 constexpr std::chrono::seconds kLogFlushTimeout{2};
@@ -71,7 +71,8 @@ spdlog::level::level_enum to_spdlog(Level level) {
   return spdlog::level::err;
 }
 
-/// Whether standard error is the journal of systemd, which reads "<3>" before a line as its priority.
+/// Returns true if standard error is connected to the systemd journal, which reads a prefix such as "<3>" as the line's
+/// priority.
 bool is_journal() {
   const char* stream = std::getenv("JOURNAL_STREAM");
   struct stat file{};
@@ -79,7 +80,7 @@ bool is_journal() {
          std::to_string(file.st_dev) + ":" + std::to_string(file.st_ino) == stream;
 }
 
-/// A level as syslog(3) counts it.
+/// Formats the log level as a syslog(3) priority prefix.
 class Priority final : public spdlog::custom_flag_formatter {
  public:
   void format(const spdlog::details::log_msg& message, const std::tm&, spdlog::memory_buf_t& out) override {
@@ -92,7 +93,7 @@ class Priority final : public spdlog::custom_flag_formatter {
   [[nodiscard]] std::unique_ptr<custom_flag_formatter> clone() const override { return std::make_unique<Priority>(); }
 };
 
-// In quotes, as JSON has it.
+// Returns `text` as a quoted and escaped JSON string.
 std::string json_quoted(std::string_view text) {
   return boost::json::serialize(boost::json::string(text));
 }
@@ -118,7 +119,7 @@ void log_fatal_message(std::string_view text) {
   flush_log();
 }
 
-// The default handler writes to standard error directly.
+// Replaces the default std::terminate handler, which would bypass the log queue and could block on standard error.
 [[noreturn]] void log_termination() {
   std::string what = "std::terminate was called";
   try {

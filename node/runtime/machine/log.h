@@ -1,5 +1,4 @@
-// Structured logs: an event name that never changes, then fields. Text for people, or one JSON object a line for
-// programs. Thread-safe.
+// Structured logging. Each line has a stable event name followed by fields, as text or as one JSON object. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +11,7 @@ namespace kimberlite::runtime {
 
 enum class Level : std::uint8_t { kDebug, kInfo, kWarn, kError };
 
-/// A field's value: text, or a number printed as such.
+/// The value of a log field. Numbers are written without quotes in JSON.
 class LogValue {
  public:
   LogValue(std::string_view text) : text_(text) {}    // NOLINT(google-explicit-constructor)
@@ -30,7 +29,7 @@ class LogValue {
 
 using LogFields = std::initializer_list<std::pair<std::string_view, LogValue>>;
 
-/// Chooses level ("debug", "info", "warn", "error") and format ("text", "json") for the process. Logs go to standard
+/// Sets the process's log level ("debug", "info", "warn", "error") and format ("text", "json"). Logs go to standard
 /// error.
 void configure_log(const std::string& level, const std::string& format);
 /// Makes logging non-blocking: if standard error is a pipe, socket or terminal, lines pass through a bounded queue,

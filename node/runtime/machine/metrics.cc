@@ -52,8 +52,8 @@ constexpr std::array kGauges{
         &MetricsSnapshot::certificate_end_s},
 };
 
-/// What only grows since the start. Each is a counter "<name>_total". Dashboards of release 0.1.0 know it as a gauge by
-/// its bare name.
+/// Monotonic values. Each is exported as the counter "<name>_total", and also as a gauge "<name>" for dashboards built
+/// for release 0.1.0.
 constexpr std::array kCounters{
     Row{"kimberlite_peer_sent_bytes", "Bytes sent to peers", &MetricsSnapshot::peer_bytes_sent},
     Row{"kimberlite_peer_received_bytes", "Bytes received from peers", &MetricsSnapshot::peer_bytes_received},
@@ -76,8 +76,8 @@ struct Metrics::Impl {
   std::array<prometheus::Gauge*, kCounters.size()> bare_counters{};
   prometheus::Gauge* progressing{};
   prometheus::Gauge* votes{};
-  std::mutex text_mutex;                           // one page at a time, for the two below
-  std::map<std::string, prometheus::Gauge*> away;  // by participant: whoever was away since the start
+  std::mutex text_mutex;                           // serialises text(), and guards `offline`
+  std::map<std::string, prometheus::Gauge*> away;  // a gauge for each participant that has ever been offline
   prometheus::Family<prometheus::Gauge>* away_family{};
   prometheus::Family<prometheus::Gauge>* heights{};
   prometheus::Family<prometheus::Gauge>* clocks{};
@@ -199,7 +199,7 @@ std::string Metrics::text(const MetricsSnapshot& now) {
   for (std::size_t i = 0; i < kGauges.size(); ++i) impl_->gauges[i]->Set(static_cast<double>(now.*(kGauges[i].value)));
   for (std::size_t i = 0; i < kCounters.size(); ++i) {
     const auto value = static_cast<double>(now.*(kCounters[i].value));
-    // Pages that are asked for at once may come in another order: a counter never goes back.
+    // Concurrent scrapes can arrive out of order, and a counter must never decrease.
     impl_->counters[i]->Increment(std::max(value - impl_->counters[i]->Value(), 0.0));
     impl_->bare_counters[i]->Set(value);
   }

@@ -1,4 +1,4 @@
-// What the node counts, as Prometheus text. Names and meanings: node/runtime/machine/metrics.cc. Thread-safe.
+// The node's Prometheus metrics. metrics.cc has their names and help texts. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -9,14 +9,14 @@
 
 namespace kimberlite::runtime {
 
-/// What the node knows of a validator's.
+/// The metrics of one validator, as seen by this node.
 struct ValidatorFigures {
   std::string participant;
   std::uint64_t final_height{};
-  double clock_ahead_s{};  ///< of most clocks; negative: behind
+  double clock_ahead_s{};  ///< the offset from the median clock; negative if behind
 };
 
-/// Values that are read when the page is asked for.
+/// The values that are sampled on each scrape of the metrics page.
 struct MetricsSnapshot {
   std::uint64_t final_height{};
   std::uint64_t log_size{};
@@ -42,7 +42,7 @@ struct MetricsSnapshot {
   std::uint64_t undecided_blocks{};
   std::uint64_t undecided_bytes{};
   std::uint64_t warnings{};
-  std::uint64_t certificate_end_s{};  ///< POSIX seconds; 0: clients are shown none
+  std::uint64_t certificate_end_s{};  ///< POSIX seconds; 0 if the client ports have no TLS certificate
   bool progressing{};
   bool votes{};
   std::vector<std::string> away;  ///< participants whose node cannot vote now
@@ -56,21 +56,21 @@ class Metrics {
   Metrics(const Metrics&) = delete;
   Metrics& operator=(const Metrics&) = delete;
 
-  /// An envelope became final `seconds` after it was submitted here.
+  /// Records that an envelope became final `seconds` after it was submitted to this node.
   void envelope_final(double seconds);
-  /// An envelope was refused for this reason.
+  /// Counts a rejected envelope under its reason code.
   void envelope_refused(std::string_view reason);
-  /// A peer's message was refused for this reason.
+  /// Counts a rejected peer message under its reason code.
   void peer_message_refused(std::string_view reason);
-  /// A call was refused because its caller may not read.
+  /// Counts a read request that failed the access check.
   void read_refused();
-  /// Signatures made by this node's key: votes and checkpoints.
+  /// Counts signatures made with this node's key, on votes and checkpoints.
   void signatures_made(std::uint64_t count);
-  /// Signatures verified in what came from peers.
+  /// Counts signatures verified in messages from peers.
   void signatures_verified(std::uint64_t count);
-  /// Events in a block that became final.
+  /// Counts the events of a block that became final.
   void events_final(std::uint64_t count);
-  /// The whole page in Prometheus text format.
+  /// Renders all metrics in the Prometheus text format.
   [[nodiscard]] std::string text(const MetricsSnapshot& now);
 
  private:

@@ -1,14 +1,14 @@
-// What the node tells systemd (sd_notify(3)): that it serves, how it stands, and that it still answers. Nothing is told
-// where nobody asked for it. Thread-safe.
+// Reports readiness, status and watchdog pings to systemd (sd_notify(3)). Does nothing if NOTIFY_SOCKET is not set.
+// Thread-safe.
 #pragma once
 
 #include <string>
 
 namespace kimberlite::runtime {
 
-/// Whether a service manager listens.
+/// Returns true if a service manager expects notifications from this process.
 [[nodiscard]] bool is_supervised();
-/// Lines such as "READY=1" and "STATUS=ready". Never waits.
+/// Sends newline-separated assignments such as "READY=1" and "STATUS=ready". Never blocks, and ignores errors.
 void tell_service_manager(const std::string& lines);
 
 }  // namespace kimberlite::runtime

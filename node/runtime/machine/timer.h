@@ -1,4 +1,4 @@
-// The runtime's timers: Asio's, run by the node's clock. One owner (the core thread).
+// Asio timers driven by NodeClock, so that they also work in simulated time. Only the core thread may use a timer.
 #pragma once
 
 #include <boost/asio/basic_waitable_timer.hpp>
@@ -7,8 +7,8 @@
 
 namespace kimberlite::runtime {
 
-/// How long an event loop sleeps until its next timer is due. In simulated time it never sleeps: the simulation runs
-/// it, and it fires what is due.
+/// Asio wait traits for NodeClock. In simulated time, the event loop reports its next deadline to the simulation
+/// instead of sleeping.
 struct TimerWait {
   static NodeClock::duration to_wait_duration(NodeClock::duration wait) {
     if (simulated_time == nullptr) return wait;
@@ -20,7 +20,7 @@ struct TimerWait {
   }
 };
 
-/// As boost::asio::steady_timer.
+/// A drop-in replacement for boost::asio::steady_timer.
 using Timer = boost::asio::basic_waitable_timer<NodeClock, TimerWait>;
 
 }  // namespace kimberlite::runtime
