@@ -31,7 +31,7 @@ void Checkpoints::begin_epoch(CheckpointSigners signers) {
   {
     const std::lock_guard lock(mutex_);
     signers_ = std::move(signers);
-    // Who left has said enough.
+    // Drop the votes of validators that are in neither the new set nor the previous one.
     std::erase_if(said_, [this](const auto& said) {
       if (knows(said.first)) return false;
       for (const CheckpointVote& vote : said.second) forget(vote);
@@ -42,7 +42,7 @@ void Checkpoints::begin_epoch(CheckpointSigners signers) {
       count(early.second);
       return true;
     });
-    // The newest first: where it is published, those before it are passed over.
+    // Go from newest to oldest, so that only the newest ready prefix is published.
     for (auto own = own_.rbegin(); own != own_.rend() && own->first >= note_.size; ++own) {
       auto told = publish_if_ready(own->first);
       std::ranges::move(told, std::back_inserter(calls));
@@ -97,7 +97,8 @@ Result<void> Checkpoints::add(std::size_t peer, const CheckpointVote& vote) {
       early_.insert_or_assign(peer, vote);
       return {};
     }
-    count(vote);  // also a lie, which the truth may follow
+    // Record even a vote for a wrong root: together with a later correct vote, it is evidence of equivocation.
+    count(vote);
     if (const auto own = own_.find(vote.size); own != own_.end() && own->second != vote.root) {
       return fail(
           Reason::LOG_INCONSISTENT, "root",
@@ -118,14 +119,15 @@ void Checkpoints::count(const CheckpointVote& vote) {
   if (vote.size >= complete_.size) {
     auto& signatures =
         collected_[vote.size][vote.root].try_emplace(vote.key, Signatures{vote.signature, {}}).first->second;
-    if (!signatures.cosignature) signatures.cosignature = vote.cosignature;  // a node that was upgraded meanwhile
+    if (!signatures.cosignature) signatures.cosignature = vote.cosignature;  // the signer may have been upgraded since
   }
   if (said.size() <= kCheckpointsCollected) return;
   forget(said.front());
   said.pop_front();
 }
 
-// With the first that it said of this size: each further root is told once.
+// Reports a contradiction if the signer already voted for this size. The caller skips duplicate votes, so each
+// conflicting root is reported once.
 void Checkpoints::compare(const CheckpointVote& vote, const std::deque<CheckpointVote>& said) const {
   const auto other = std::ranges::find(said, vote.size, &CheckpointVote::size);
   if (other == said.end()) return;
@@ -136,7 +138,7 @@ void Checkpoints::compare(const CheckpointVote& vote, const std::deque<Checkpoin
 
 void Checkpoints::forget(const CheckpointVote& vote) {
   const auto of_size = collected_.find(vote.size);
-  if (of_size == collected_.end()) return;  // published meanwhile
+  if (of_size == collected_.end()) return;  // the size has been published and pruned
   const auto of_root = of_size->second.find(vote.root);
   if (of_root == of_size->second.end()) return;
   of_root->second.erase(vote.key);
@@ -144,7 +146,7 @@ void Checkpoints::forget(const CheckpointVote& vote) {
   if (of_size->second.empty()) collected_.erase(of_size);
 }
 
-// With the signatures of the set that signs this prefix, in its order.
+// Formats a checkpoint note with the signatures of the responsible validator set, in that set's order.
 Checkpoints::Note Checkpoints::write_note(LogSize size, const Digest& root, const Signers& signers) const {
   std::vector<CheckpointSigned> signatures;
   std::vector<NoteSignature> cosignatures;
@@ -162,9 +164,9 @@ Checkpoints::Note Checkpoints::write_note(LogSize size, const Digest& root, cons
   return {std::move(bytes), size, signatures.size(), std::move(cosigned), cosignatures.size()};
 }
 
-// Publishes this prefix if we committed it ourselves, a quorum signed it, and it is more than what is published. No
-// other may have become ready, and so nobody makes us look at what he claims of other sizes. Returns what to call
-// without the lock.
+// Publishes the prefix of this size if it is in the local log, a quorum signed it, and it improves on the published
+// note. Only this size is examined, so signatures on bogus sizes cause no extra work. Returns the waiters' callbacks,
+// which the caller must run after releasing the lock.
 std::vector<std::function<void()>> Checkpoints::publish_if_ready(LogSize size) {
   const auto own = own_.find(size);
   const auto of_size = collected_.find(size);

@@ -1,7 +1,9 @@
-// Checkpoints: signs log prefixes, collects the other nodes' signatures, and publishes the newest prefix that has 2f+1
-// of them. Later signatures are added. Log clients may know a single validator's key, so they are shown the newest
-// prefix that all validators signed, unless it is old. Invariant (S6 of consensus/README.md): signs only what sign()
-// was given, final and durable; publishes only what sign() or know() was given. Thread-safe.
+// Checkpoints signs prefixes of the log, collects the other validators' signatures, and publishes the newest prefix
+// that has 2f+1 of them. Late signatures are added to the published note. Some log clients trust only one validator's
+// key, so readers are served the newest prefix that all validators signed, as long as it is recent.
+//
+// Invariant (S6 in consensus/README.md): only the final, durable prefixes passed to sign() are signed, and only
+// prefixes passed to sign() or add_local_root() are published. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -20,12 +22,13 @@
 
 namespace kimberlite::runtime {
 
-/// Most signatures kept of one validator. Its own oldest goes first, so that nobody crowds out another.
+/// Maximum number of signatures kept per validator. A validator's own oldest signature is evicted first, so it cannot
+/// displace those of others.
 inline constexpr std::size_t kCheckpointsCollected = 256;
-/// So long after a newer checkpoint was published, readers still get the older one that all validators signed. It
-/// covers the time that the last signature takes.
+/// How long readers keep getting an older checkpoint that all validators signed after a newer one is published. This
+/// gives the slowest validator time to sign the newer one.
 inline constexpr std::int64_t kCompletePreferredMs = 5'000;
-/// Most proofs that wait for a checkpoint. More are refused.
+/// Maximum number of proof requests that may wait for a checkpoint. Further ones are rejected.
 inline constexpr std::size_t kCheckpointWaitersMax = 1'024;
 
 /// A validator's signature on a log prefix, as nodes exchange it.
@@ -34,21 +37,22 @@ struct CheckpointVote {
   Digest root;
   PublicKey key;
   Signature signature;
-  std::optional<Cosignature> cosignature;  ///< nodes of release 0.1.0 make none
+  std::optional<Cosignature> cosignature;  ///< absent if the sender runs release 0.1.0
 };
 
-/// Two signatures by one validator on different roots for one size. An honest node makes none, whatever happens to its
-/// disk or its place in the set: it signs only what is final and durable, and one log has one root for each size.
+/// Two signatures by one validator on different roots for the same log size. An honest node never produces such a pair,
+/// even after losing its disk, because it signs only final and durable prefixes.
 struct CheckpointContradiction {
   Validator signer;
-  CheckpointVote first;  ///< with the smaller root, so that one contradiction always gives the same pair
+  CheckpointVote first;  ///< the vote with the smaller root, which makes the pair's order canonical
   CheckpointVote second;
 };
 
-/// Whose signatures count. The set of the epoch before signs prefixes up to the one that closed it.
+/// The validators whose checkpoint signatures count. The previous epoch's set signs prefixes up to the block that
+/// closed that epoch, and the current set signs longer ones.
 struct CheckpointSigners {
   ValidatorSet before;
-  LogSize closed;  ///< 0 in the first epoch
+  LogSize closed;  ///< the log size at the end of the previous epoch; 0 in the first epoch
   ValidatorSet now;
 
   [[nodiscard]] const ValidatorSet& of(LogSize size) const { return size > closed ? now : before; }
@@ -56,51 +60,54 @@ struct CheckpointSigners {
 
 class Checkpoints {
  public:
-  /// `published` gets each new or extended note, in order, with its cosignatures. It runs under the lock, so it must
-  /// only pass the note on. `stored`: the note published before a restart; may be empty.
+  /// Receives each new or extended note, with its cosignatures, in order. It runs under the lock, so it must only hand
+  /// the note on.
   using Published = std::function<void(const std::string& note)>;
-  /// `contradicted` gets each contradiction, also under the lock: one for each further root that a validator signs for
-  /// one size.
+  /// Receives one contradiction for each additional root that a validator signs for the same size. It runs under the
+  /// lock.
   using Contradicted = std::function<void(const CheckpointContradiction& contradiction)>;
   Checkpoints(std::string origin, CheckpointSigners signers, std::string stored, Published published,
               Contradicted contradicted);
 
-  /// An epoch began. Signatures on longer prefixes that came early count now, if the new set knows their keys. Among
-  /// them is the newest of each peer by a key that no set knew.
+  /// Switches to a new epoch's signers. Signatures that arrived early now count if their keys are in the new set. That
+  /// includes each peer's newest signature by a previously unknown key.
   void begin_epoch(CheckpointSigners signers);
 
-  /// Remembers a final and durable prefix. Publishes it if a quorum of others signed it. Whoever signs another root for
-  /// its size contradicts it.
+  /// Records a final and durable prefix without signing it, and publishes it if a quorum has signed it. From then on,
+  /// add() rejects signatures on a different root for this size.
   void know(LogSize size, const Digest& root);
-  /// Signs a final and durable prefix with our key. Counts the signature if we are a validator.
+  /// Signs a final and durable prefix with this node's key. The signature counts towards the quorum if the key is a
+  /// validator's.
   CheckpointVote sign(LogSize size, const Digest& root, const SecretKey& key);
-  /// Adds another validator's signature, which this peer sent. If no set at hand knows the key, keeps it for later: the
-  /// peer's node may be epochs ahead of ours, and in a quiet network it would not send it again.
-  /// Errors: BAD_SIGNATURE; LOG_INCONSISTENT if it contradicts a prefix that we know, which proves its signer
-  /// dishonest, or us.
+  /// Verifies and adds a signature that `peer` sent. A signature by an unknown key is kept for a later epoch, because
+  /// the peer may be epochs ahead and an idle network would not resend it.
+  ///
+  /// Fails with BAD_SIGNATURE, or with LOG_INCONSISTENT if the root differs from the local log's, which means that the
+  /// signer or this node is faulty.
   Result<void> add(std::size_t peer, const CheckpointVote& vote);
 
   struct Note {
-    std::string bytes;  ///< with the validators' signatures alone; empty: none yet
+    std::string bytes;  ///< the signed note without cosignatures; empty if none is published
     LogSize size;
     std::size_t signatures{};
-    std::string cosigned;  ///< the same with their cosignatures
+    std::string cosigned;  ///< the same note with the cosignatures appended
     std::size_t cosignatures{};
   };
   [[nodiscard]] Note newest() const;
-  /// What readers of the log get, and who signs a log of this size.
+  /// The note to serve to log readers, and the validator set that signs a log of its size.
   struct Shown {
     Note note;
     ValidatorSet validators;
   };
-  /// The newest note that all validators signed, if it was the newest of all within kCompletePreferredMs. Otherwise the
-  /// newest. Never a smaller one than before.
+  /// Returns the newest note that all validators signed, if it was superseded less than kCompletePreferredMs ago.
+  /// Otherwise returns the newest note. The size never decreases between calls.
   [[nodiscard]] Shown shown(NodeClock::time_point now);
-  /// Our newest signature, for a peer that connects.
+  /// Returns this node's newest signature, or nullopt if it has not signed yet.
   [[nodiscard]] std::optional<CheckpointVote> own_newest() const;
-  /// Calls `ready` once the published checkpoint covers `size`, at once if it does. False if too many wait already.
+  /// Calls `ready` once the published checkpoint covers `size`, immediately if it already does. Returns false, without
+  /// calling `ready`, if the request would have to wait and the waiter limit is reached or close() was called.
   bool when_covered(LogSize size, std::function<void(const Note&)> ready);
-  /// Before a stop: answers everybody who waits with an empty note, and takes no more.
+  /// Prepares for shutdown: calls every waiter with an empty note, and accepts no new waiters.
   void close();
 
  private:
@@ -125,15 +132,15 @@ class Checkpoints {
   mutable std::mutex mutex_;
   CheckpointSigners signers_;
   std::map<LogSize, std::map<Digest, Signers>> collected_;
-  /// In order of arrival, at most kCheckpointsCollected each; also what is published or refused.
+  /// Each signer's recent votes in arrival order, including published and rejected ones. Used to detect contradictions.
   std::map<PublicKey, std::deque<CheckpointVote>> said_;
-  std::map<std::size_t, CheckpointVote> early_;  ///< by peer: its newest by a key that no set at hand knows
+  std::map<std::size_t, CheckpointVote> early_;  ///< each peer's newest vote by an unknown key
   std::map<LogSize, Digest> own_;
   std::optional<CheckpointVote> own_newest_;
   Note note_;
-  Note complete_;                         ///< the newest that all validators signed; of at most note_'s size
-  NodeClock::time_point complete_until_;  ///< when it was last the best there was
-  LogSize shown_;                         ///< the longest that readers saw
+  Note complete_;                         ///< the newest note that all validators signed; never larger than `note_`
+  NodeClock::time_point complete_until_;  ///< the last time that `complete_` was completed or was the newest note
+  LogSize shown_;                         ///< the largest size served to readers so far
   bool closed_{};
   std::multimap<LogSize, std::function<void(const Note&)>> waiters_;
 };

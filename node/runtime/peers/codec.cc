@@ -33,7 +33,7 @@ static_assert(static_cast<int>(consensus::VoteKind::kNotarize) == static_cast<in
 static_assert(static_cast<int>(consensus::VoteKind::kNullify) == static_cast<int>(v1::VOTE_KIND_NULLIFY));
 static_assert(static_cast<int>(consensus::VoteKind::kFinalize) == static_cast<int>(v1::VOTE_KIND_FINALIZE));
 
-// Nullify votes name no block: the field is empty on the wire and zero inside.
+// Decodes a vote's block digest. Nullify votes have no block: the field is empty on the wire and zero in memory.
 Result<Digest> decode_block(std::string_view bytes) {
   if (bytes.empty()) return Digest{};
   auto digest = Digest::from_bytes(bytes);

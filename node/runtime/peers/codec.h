@@ -1,5 +1,5 @@
-// Converts between consensus' own types and what travels or is journalled (kimberlite.v1). Checks shapes: a message
-// that decodes can be handed to consensus::verify_message. Thread-safe: pure.
+// Converts between the consensus library's types and their protobuf forms (kimberlite.v1), for the network, the vote
+// journal and the store. Decoding checks only the structure; consensus::verify_message checks the content. Thread-safe.
 #pragma once
 
 #include <string>
@@ -27,30 +27,31 @@ void encode(const CheckpointVote& vote, v1::CheckpointSignature& out);
 /// REQUIRES: the vote has a cosignature.
 void encode(const CheckpointVote& vote, v1::CosignedCheckpoint& out);
 
-/// MALFORMED or FIELD_OUT_OF_RANGE with the field at fault.
+/// The decoders fail with MALFORMED or FIELD_OUT_OF_RANGE, naming the invalid field.
 Result<consensus::Vote> decode(const v1::Vote& vote);
 Result<consensus::QuorumCertificate> decode(const v1::QuorumCertificate& certificate);
 
-/// A finalization as the store keeps it.
+/// Serialises a certificate in the form that the store keeps.
 std::string encode_certificate(const consensus::QuorumCertificate& certificate);
 Result<consensus::QuorumCertificate> decode_certificate(std::string_view bytes);
 
-/// A journal payload.
+/// Serialises a record as a vote journal payload.
 std::string encode_record(const consensus::JournalRecord& record);
 Result<consensus::JournalRecord> decode_record(std::uint64_t sequence, std::string_view payload);
 
-/// Evidence as the store keeps it, with the validator whose key signed.
+/// Serialises two conflicting votes, and the validator that signed them, as a v1::EvidencePair.
 std::string encode_evidence(const consensus::Evidence& evidence, const Validator& validator);
 std::string encode_evidence(const CheckpointContradiction& contradiction);
 
-/// How an epoch ended, as the store keeps it: its closing block's record, the finalization, the set that it decided.
+/// Serialises an epoch link: the record of the block that closed an epoch, its finalization, and the next validator
+/// set.
 std::string encode_epoch_link(std::string_view record_leaf, const consensus::QuorumCertificate& finalization,
                               const ValidatorSet& next);
-/// The finalization within such a link. REQUIRES: the link was encoded here.
+/// Returns the finalization in an epoch link. REQUIRES: the link came from encode_epoch_link().
 consensus::QuorumCertificate finalization_of_link(std::string_view epoch_link);
-/// The set that the epoch's last block decided. REQUIRES: as above.
+/// Returns the next epoch's validator set from an epoch link. REQUIRES: the link came from encode_epoch_link().
 ValidatorSet validators_of_link(std::string_view epoch_link);
-/// The epoch's last block. REQUIRES: as above.
+/// Returns the header of the block that closed the epoch. REQUIRES: the link came from encode_epoch_link().
 BlockHeader closing_block_of_link(std::string_view epoch_link);
 
 }  // namespace runtime

@@ -1,6 +1,6 @@
-// Envelopes whose signature was verified lately, by id. Under load an envelope comes several times: by gossip, as a
-// part of a proposal, and from the pool of a peer that waits for its leader. Each time after the first it costs a
-// digest instead of a signature, so that an overloaded node does not get more work by being overloaded. Thread-safe.
+// A cache of recently verified envelopes, by id. Under load an envelope arrives several times: by gossip, for a
+// proposal, and when a peer forwards its pool to the leader. With the cache, each repeat costs a hash instead of a
+// signature check, so overload does not create more work. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -13,15 +13,16 @@
 
 namespace kimberlite::runtime {
 
-/// Most ids remembered. They are forgotten in halves.
+/// Maximum number of cached ids. When the cache is full, the older half is dropped.
 inline constexpr std::size_t kKnownEnvelopesMax = 32'768;
 
-/// Keeps no envelope alive. One that neither the pool nor a block holds is opened anew.
+/// The cache holds weak pointers. An envelope that is no longer in the pool or a block must be verified again.
 class KnownEnvelopes {
  public:
-  /// REQUIRES: its signature was verified.
+  /// Adds an envelope. REQUIRES: its signature has been verified.
   void add(const EnvelopePtr& envelope);
-  /// Null if it is not known. The id covers every byte, the signature included.
+  /// Returns the cached envelope, or null. The id covers every byte, including the signature, so a hit needs no
+  /// verification.
   [[nodiscard]] EnvelopePtr find(const Digest& id) const;
 
  private:

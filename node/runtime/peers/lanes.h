@@ -1,6 +1,6 @@
-// Work from many sources, done by one executor. Each source has a lane of its own, in order, and only one piece of it
-// waits at the executor. So whoever floods waits behind itself, and everybody else behind at most one piece of each
-// source. Thread-safe.
+// FairQueue schedules work from many sources on one executor, round-robin. Each source has its own FIFO queue (a lane),
+// and at most one task per lane is posted at a time. A flooding source therefore delays only itself: the others wait
+// for at most one of its tasks. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -16,18 +16,19 @@ namespace kimberlite::runtime {
 template <typename Item>
 class Lanes {
  public:
-  /// Hands a piece of work to the executor.
+  /// Posts a task to the executor.
   using Post = std::function<void(std::function<void()>)>;
-  /// Does a part of the item. False: there is more of it to do, after the other sources had their turn.
+  /// Processes all or part of an item. Returns false if work remains, which continues after the other sources' turns.
   using Work = std::function<bool(std::size_t source, Item& item)>;
-  /// `lane_max`: most items of one source, with the one that is being done. For sources that nothing else bounds.
+  /// `lane_max` limits the items per source, including the one in progress. Set it for sources that have no other
+  /// bound.
   Lanes(Post post, Work work, std::size_t lane_max = std::numeric_limits<std::size_t>::max())
       : post_(std::move(post)), work_(std::move(work)), lane_max_(lane_max) {}
   Lanes(const Lanes&) = delete;
   Lanes& operator=(const Lanes&) = delete;
 
-  /// Puts an item at the end of its source's lane. False: the lane is full, and the item is dropped. REQUIRES: these
-  /// lanes outlive the posted work.
+  /// Appends an item to its source's lane. Returns false and drops the item if the lane is full. REQUIRES: this queue
+  /// outlives the posted tasks.
   bool add(std::size_t source, Item item) {
     {
       const std::lock_guard lock(mutex_);
@@ -40,20 +41,21 @@ class Lanes {
     return true;
   }
 
-  /// Whether something of this source waits or is being done.
+  /// Returns true if an item of this source is queued or in progress.
   bool waits(std::size_t source) const {
     const std::lock_guard lock(mutex_);
     return lanes_.contains(source);
   }
 
-  /// Whether nothing waits in any lane and nothing is being done.
+  /// Returns true if no item is queued or in progress.
   bool empty() const {
     const std::lock_guard lock(mutex_);
     return lanes_.empty();
   }
 
  private:
-  // Only this runs while the lane is not empty, so its first item is ours.
+  // Processes the lane's first item. Only one run() per lane is active at a time, so it can use the item without the
+  // lock.
   void run(std::size_t source) {
     Item* item = nullptr;
     {

@@ -59,7 +59,8 @@ void Membership::list_peers() {
   place_.reset();
   if (const auto index = set_.validators.index_of(own_key_)) place_ = static_cast<consensus::ValidatorIndex>(*index);
   peers_.clear();
-  // Whoever has no vote yet calls the others: they dial no address of which only its participant speaks.
+  // A node that is not a validator yet opens all its connections itself, because validators do not connect to an
+  // address that only its own participant has vouched for.
   const bool newcomer = !place_ && !before_.index_of(own_key_);
   const net::Dials dials = newcomer ? net::Dials::kWe : net::Dials::kSmallerKey;
   for (const Validator& validator : set_.validators.all()) {
@@ -71,7 +72,8 @@ void Membership::list_peers() {
   }
   for (const Validator& validator : before_.all()) {
     if (validator.key == own_key_ || set_.validators.index_of(validator.key)) continue;
-    // Where a participant has a new key, its address is the new one's; one that left is told where it was.
+    // If the participant replaced its key, the address belongs to the new key, so the old key gets none. A validator
+    // that left is contacted at its last address.
     const bool replaced = set_.addresses.contains(validator.participant);
     const auto known = before_addresses_.find(validator.participant);
     peers_.push_back(

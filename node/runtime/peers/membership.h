@@ -1,5 +1,6 @@
-// Who votes in this epoch, and over which connections the core reaches them. The validators of the epoch before stay
-// peers, so that one that missed the change still learns of it. One owner (the core thread).
+// Membership holds the current epoch's validators, and maps them to the network's peer indices. The previous epoch's
+// validators remain peers, so that one that missed the change can still learn of it. Only the core thread may use this
+// class.
 #pragma once
 
 #include <cstddef>
@@ -16,47 +17,48 @@
 
 namespace kimberlite::runtime {
 
-/// The set of an epoch, from the store's links. REQUIRES: the epoch began on this log.
+/// Returns an epoch's validator set, from the stored epoch links. REQUIRES: the log has reached that epoch.
 ValidatorSet validators_of(const GenesisDocument& genesis, const storage::Snapshot& state, Epoch epoch);
 
 class Membership {
  public:
-  /// `addresses`: participant -> host:port; it goes before what the roll says.
-  /// `known_keys`: participant -> the key that its node has today, whatever this log says. Such a peer may vote in an
-  /// epoch far ahead, and can tell us of it.
-  /// `before`: the set of the epoch before `set`; empty in the first.
+  /// `addresses` maps participants to host:port, and overrides the addresses in the ledger. `known_keys` maps
+  /// participants to their current node keys, which a log that is far behind may not contain yet. `before` is the
+  /// validator set of the epoch before `set`, and is empty in the first epoch.
   Membership(const PublicKey& own_key, std::map<std::string, std::string> addresses,
              std::map<std::string, PublicKey> known_keys, ledger::VotingSet set, ValidatorSet before);
 
-  /// The next epoch's set takes the place of this one.
+  /// Replaces the current validator set with the next epoch's. REQUIRES: `next` is exactly one epoch later.
   void begin(ledger::VotingSet next);
 
-  /// Names keys that nodes have today, over those known before. True if the peers changed.
+  /// Records the current node keys of these validators, replacing those recorded earlier. Returns true if any key
+  /// changed.
   bool know(const ValidatorSet& today);
 
-  /// Other nodes wait for their seats now. True if they are others than before: the peers changed.
+  /// Sets the registered nodes that are waiting for a validator slot. Returns true if the list changed.
   bool set_candidates(std::vector<ledger::Candidate> candidates);
 
   [[nodiscard]] Epoch epoch() const { return set_.epoch; }
   [[nodiscard]] const ValidatorSet& validators() const { return set_.validators; }
   [[nodiscard]] const ValidatorSet& before() const { return before_; }
-  /// Our place in the set; empty if our key is not in it.
+  /// Returns this node's index in the validator set, or nullopt if its key is not in the set.
   [[nodiscard]] std::optional<consensus::ValidatorIndex> place() const { return place_; }
 
-  /// The participant whose node we are, if it waits for its seat.
+  /// Returns this node's participant if the node is waiting for a validator slot, and nullopt otherwise.
   [[nodiscard]] std::optional<std::string> waits_for_seat() const;
 
-  /// The peers to name to the network, without ourselves: this epoch's validators, then those of the epoch before,
-  /// those that wait for their seats, and known keys that are none of these.
+  /// Returns the peers to register with the network, excluding this node: the current validators, then the previous
+  /// epoch's, the candidates, and any other known keys.
   [[nodiscard]] const std::vector<net::PeerAddress>& peers() const { return peers_; }
-  /// The network's index for each of peers(); none for one out of reach. Until this is called, their places in that
-  /// list count.
+  /// Sets the network's index for each entry of peers(); nullopt means that the network could not register the peer.
+  /// Until this is called, positions in peers() serve as the indices.
   void set_indices(const std::vector<std::optional<std::size_t>>& indices);
-  /// The peer that is this validator. Empty for ourselves, and for one out of reach. REQUIRES: a validator of the set.
+  /// Returns a validator's peer index, or nullopt for this node or an unregistered peer. REQUIRES: `validator` is in
+  /// the set.
   [[nodiscard]] std::optional<std::size_t> peer_of(consensus::ValidatorIndex validator) const;
-  /// The validator that this peer is. Empty for one that does not vote in this epoch.
+  /// Returns a peer's validator index, or nullopt if the peer is not a validator in this epoch.
   [[nodiscard]] std::optional<consensus::ValidatorIndex> validator_of(std::size_t peer) const;
-  /// The participant whose node a peer is; "?" if it is no peer any more.
+  /// Returns the participant that runs a peer, or "?" if it is no longer a peer.
   [[nodiscard]] std::string name_of(std::size_t peer) const;
 
  private:
@@ -68,7 +70,7 @@ class Membership {
   std::map<std::string, PublicKey> known_keys_;
   ledger::VotingSet set_;
   ValidatorSet before_;
-  std::map<std::string, std::string> before_addresses_;  // known to who saw the change
+  std::map<std::string, std::string> before_addresses_;  // empty unless this process saw the epoch change
   std::optional<consensus::ValidatorIndex> place_;
   std::vector<net::PeerAddress> peers_;
   std::vector<std::optional<std::size_t>> peer_by_validator_;

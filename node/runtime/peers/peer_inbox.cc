@@ -59,7 +59,7 @@ Result<CheckpointVote> open_checkpoint(const v1::CosignedCheckpoint& message) {
   return vote;
 }
 
-// Shape only: which certificates consensus wants is its own affair.
+// Decodes a certificate without checking its signatures or its relevance.
 Result<PeerInput> open_certificate(const v1::QuorumCertificate& message) {
   TRY_ASSIGN(auto certificate, decode(message));
   return std::move(certificate);
@@ -80,7 +80,7 @@ Result<PeerInput> open_log_range(const v1::LogRange& message) {
   return std::move(range);
 }
 
-// The epoch that a message of consensus speaks of.
+// Returns the epoch of a consensus message, or nullopt for other kinds of message.
 std::optional<Epoch> epoch_of(const v1::PeerMessage& message) {
   switch (message.kind_case()) {
     case v1::PeerMessage::kVote:
@@ -101,7 +101,7 @@ std::optional<Digest> finalized_in(const v1::PeerMessage& message) {
   return finalization ? Digest::from_bytes(message.certificate().block()) : std::nullopt;
 }
 
-// Whether a frame is one field, and that a proposal; without parsing it.
+// Returns true if the frame consists of exactly one proposal field. Reads only the field's tag and length.
 bool is_proposal(const std::string& bytes) {
   using google::protobuf::internal::WireFormatLite;
   google::protobuf::io::CodedInputStream in(reinterpret_cast<const std::uint8_t*>(bytes.data()),
@@ -113,13 +113,13 @@ bool is_proposal(const std::string& bytes) {
          static_cast<std::size_t>(in.CurrentPosition()) + length == bytes.size();
 }
 
-/// The envelopes that a message carries; null if it is of a kind that carries none.
+/// Returns the message's signed envelopes, or null if its kind carries none.
 const google::protobuf::RepeatedPtrField<std::string>* envelopes_in(const v1::PeerMessage& message) {
   if (message.has_envelopes()) return &message.envelopes().envelopes();
   return message.has_block() ? &message.block().envelopes() : nullptr;
 }
 
-// All kinds without envelopes.
+// Decodes any kind of message that carries no envelopes. Does not verify signatures.
 Result<PeerInput> open_kind(const v1::PeerMessage& message) {
   switch (message.kind_case()) {
     case v1::PeerMessage::kVote:
@@ -209,15 +209,16 @@ void PeerInbox::receive(std::size_t peer, std::shared_ptr<const net::Frame> fram
   if (small) {
     if (!opens_here(peer)) return static_cast<void>(floods_.add(peer, std::move(opening)));
     if (!parse(peer, opening)) return;
-    // A quorum's signatures, which anybody can send again without end, would keep the other peers' bytes waiting.
+    // A certificate has a quorum's signatures and any peer can replay it, so verifying it inline could stall the
+    // network thread.
     const bool costly = opening.message->has_certificate();
-    // One that is not done at once, for all its few bytes, takes its place among the others.
+    // Queue a small frame for the workers if it cannot be finished inline.
     if (!costly && take(peer, opening)) return;
   }
   openings_.add(peer, std::move(opening));
 }
 
-// Once one of them is left to the workers, those after it stay behind it until it is done.
+// Once a peer has a frame in the overflow queue, its later small frames go there too, which keeps them in order.
 bool PeerInbox::opens_here(std::size_t peer) {
   if (floods_.waits(peer)) return false;
   const std::lock_guard lock(mutex_);
@@ -258,8 +259,9 @@ Result<EnvelopePtr> PeerInbox::open_or_find(const std::string& signed_bytes) {
   return envelope;
 }
 
-// True once all are open. What newer releases say is no fault of theirs: this node ends by itself (core_rules.cc).
-// Those of a batch go on at once, those of a block when it is whole.
+// Verifies the next batch of the frame's envelopes, and returns true when all are done. Gossiped envelopes are
+// delivered batch by batch, and a block only when it is complete. An envelope that needs newer rules is skipped without
+// penalty, because this node is the outdated one (see core_rules.cc).
 Result<bool> PeerInbox::open_envelopes(std::size_t peer, Opening& opening) {
   const v1::PeerMessage& message = *opening.message;
   if (message.has_block()) TRY(decode_block_leaf(message.block().record_leaf()));
@@ -285,8 +287,8 @@ Result<bool> PeerInbox::open_envelopes(std::size_t peer, Opening& opening) {
   return done;
 }
 
-// Nothing for the core in a checkpoint signature, and in answers to the node that made this store from a snapshot: a
-// peer may give them when that is done.
+// Verifies a message that carries no envelopes. Returns nullopt if the core has nothing to do: for checkpoint
+// signatures, and for late responses to the snapshot sync that created this node's store.
 Result<std::optional<PeerInput>> PeerInbox::open_whole(std::size_t peer, const Opening& opening) const {
   const v1::PeerMessage& message = *opening.message;
   if (message.has_snapshot_offer() || message.has_state_chunk() || message.has_epoch_links()) return std::nullopt;
@@ -312,7 +314,7 @@ Result<PeerInput> PeerInbox::open(const v1::PeerMessage& message, const Voters& 
   };
   Result<void> verified;
   if (const auto* vote = std::get_if<consensus::VoteMessage>(&*input)) verified = check(*vote);
-  // The core knows by whose root keys a rescue is signed.
+  // Recovery certificates are signed by root keys, which only the core can look up and verify.
   if (const auto* certificate = std::get_if<consensus::QuorumCertificate>(&*input);
       certificate != nullptr && certificate->rescue.empty())
     verified = check(*certificate);

@@ -1,7 +1,6 @@
-// From a peer's frame to something checked. Frames are parsed, and their shapes and signatures verified, mostly on the
-// workers. Then they are posted to the core thread. What does not parse or verify is reported to `punish` and goes no
-// further. Peers take turns, on the workers and on the core: however much one sends, the others wait for one piece of
-// its work. Thread-safe.
+// PeerInbox parses frames from peers and verifies their structure and signatures, mostly on the worker threads. It
+// posts valid messages to the core thread, and reports invalid ones to `punish`. Peers are served round-robin on both
+// the workers and the core thread, so one peer's flood delays the others by at most one task. Thread-safe.
 #pragma once
 
 #include <boost/asio/any_io_executor.hpp>
@@ -30,10 +29,10 @@ class PeerMessage;
 
 namespace kimberlite::runtime {
 
-/// Most envelope ids of one request.
+/// Maximum number of envelope ids in one request or proposal.
 inline constexpr int kEnvelopeIdsMax = 4'096;
 
-/// A proposal with what its block is made of.
+/// A proposal, with its block's record and the ids of its envelopes.
 struct ProposalFrame {
   consensus::Proposal proposal;
   std::string record_leaf;
@@ -52,22 +51,22 @@ struct BlockFrame {
   Digest digest;
   std::string record_leaf;
   std::vector<EnvelopePtr> envelopes;
-  bool unreadable{};  ///< envelopes are missing that need newer rules than this release knows
+  bool unreadable{};  ///< true if envelopes were skipped because they need a newer rules version
 };
 struct LogRangeRequestFrame {
   LogIndex first;
   LogSize target;
-  std::uint64_t count{};  ///< leaves wanted at most
+  std::uint64_t count{};  ///< the maximum number of leaves to return
 };
 struct LogRangeFrame {
   LogIndex first;
   LogSize target;
-  std::vector<Digest> before;  ///< peaks of the log up to `first`
+  std::vector<Digest> before;  ///< the Merkle peaks of the log before `first`
   std::vector<std::string> leaves;
   std::vector<Digest> consistency;
 };
 
-/// Requests of a node that joins by a snapshot.
+/// The three requests that a node sends while it joins from a snapshot.
 struct SnapshotRequestFrame {};
 struct StateChunkRequestFrame {
   Height height;
@@ -77,37 +76,38 @@ struct EpochLinksRequestFrame {
   Epoch first;
 };
 
-/// Whether the peer's key votes, as it says.
+/// A peer's report of whether its key currently votes (`standing` in the schema).
 struct StandingFrame {
   bool votes{};
 };
 
-/// A message of consensus that speaks of another epoch than ours. Nothing in it was checked.
+/// A consensus message for an epoch other than the inbox's current one. It has not been verified.
 struct OtherEpochFrame {
   Epoch epoch;
   std::shared_ptr<const net::Frame> frame;
-  std::optional<Digest> finalized;  ///< of a finalization: the block
+  std::optional<Digest> finalized;  ///< the finalized block, if the message is a finalization
 };
 
-/// What reaches the core thread.
+/// A parsed peer message, as delivered to the core thread.
 using PeerInput = std::variant<consensus::VoteMessage, consensus::QuorumCertificate,
                                consensus::QuorumCertificateRequest, ProposalFrame, OtherEpochFrame, EnvelopesFrame,
                                EnvelopeRequestFrame, BlockRequestFrame, BlockFrame, LogRangeRequestFrame, LogRangeFrame,
                                SnapshotRequestFrame, StateChunkRequestFrame, EpochLinksRequestFrame, StandingFrame>;
 
-/// Checks the shape of a range. verify_range() checks what it says. MALFORMED, FIELD_OUT_OF_RANGE.
+/// Converts a log range message and checks its structure; verify_range() checks its proof. Fails with MALFORMED or
+/// FIELD_OUT_OF_RANGE.
 Result<LogRangeFrame> open_range(const v1::LogRange& message);
 
-/// Frames up to this size (votes, requests, an envelope or two) are opened on the network's thread. To wake another
-/// thread costs more than the few signatures that they hold. Certificates are never opened there, however small.
+/// Frames up to this size (votes, requests, one or two envelopes) are verified inline on the network thread, because
+/// waking a worker costs more than their few signatures. Certificates always go to the workers.
 inline constexpr std::size_t kInlineFrameBytesMax = 1'024;
-/// The same limit for proposals. A proposal holds one signature, however many ids, and all wait for it. So it does not
-/// queue behind its sender's envelopes. This is the size of one with kEnvelopeIdsMax ids.
+/// The inline size limit for proposals, which fits kEnvelopeIdsMax ids. A proposal has only one signature and the whole
+/// network waits for it, so it must not queue behind its sender's envelopes.
 inline constexpr std::size_t kInlineProposalBytesMax = 144 * 1'024;
-/// Most frames of one peer that are opened there in a row. The rest of a flood takes its turn on the workers. Otherwise
-/// the other peers' votes would wait for all of it.
+/// Maximum number of consecutive frames from one peer that are verified inline. Further ones go to the workers, so that
+/// a flood does not delay the other peers' votes.
 inline constexpr std::size_t kInlineInARowMax = 16;
-/// Envelopes of one frame that are verified, and then taken by the core, before the other peers have their turn.
+/// Number of envelopes from one frame that are verified and delivered before the other peers get a turn.
 inline constexpr std::size_t kEnvelopesAtOnce = 64;
 
 class PeerInbox {
@@ -116,49 +116,50 @@ class PeerInbox {
     Digest chain_id;
     Epoch epoch;
     ValidatorSet validators;
-    /// Checks and counts a checkpoint signature. Called on a worker or the network's thread.
+    /// Verifies and records a checkpoint signature. Called on a worker or the network thread.
     std::function<Result<void>(std::size_t peer, const CheckpointVote&)> checkpoint;
-    /// Gets the number of signatures that were verified. Called on any thread.
+    /// Receives the number of signatures verified, for the metrics. Called on any thread.
     std::function<void(std::size_t count)> verified;
   };
   using Deliver = std::function<void(std::size_t peer, PeerInput)>;
   using Punish = std::function<void(std::size_t peer, const Error&)>;
-  /// `deliver` is called on the core thread, `punish` on a worker or the network's thread.
+  /// `deliver` is called on the core thread. `punish` is called on whichever thread verified the frame.
   PeerInbox(Parts parts, boost::asio::any_io_executor workers, boost::asio::io_context& core, Deliver deliver,
             Punish punish);
 
-  /// Verifies messages of this epoch from now on, against its set.
+  /// Switches the epoch and the validator set against which consensus messages are verified.
   void begin_epoch(Epoch epoch, ValidatorSet validators);
-  /// Takes a frame. Called on the network's thread, or on the core's with a frame that waited for its epoch.
+  /// Accepts a frame for verification. Called on the network thread, or on the core thread to replay a buffered frame.
   void receive(std::size_t peer, std::shared_ptr<const net::Frame> frame);
-  /// A client handed in this envelope, and its signature holds. If peers send it too, it is not verified again.
+  /// Caches a client's envelope whose signature has been verified, so that copies from peers skip verification.
   void know(const EnvelopePtr& envelope) { known_.add(envelope); }
 
  private:
-  /// Who votes in an epoch.
+  /// An epoch's validator count and signature verifier.
   struct Voters {
     Epoch epoch;
     std::size_t validators{};
     consensus::Ed25519VoteVerifier verifier;
   };
-  /// A frame that is being opened, some envelopes at a time.
+  /// The progress of verifying one frame, which can take several turns if the frame has many envelopes.
   struct Opening {
     std::shared_ptr<const net::Frame> frame;
-    std::shared_ptr<const v1::PeerMessage> message;  ///< null: not parsed yet
+    std::shared_ptr<const v1::PeerMessage> message;  ///< null until the frame is parsed
     std::vector<EnvelopePtr> envelopes;
-    std::size_t opened{};  ///< envelopes that were verified
-    bool unreadable{};     ///< not all of them could be read
+    std::size_t opened{};  ///< the number of envelopes processed so far
+    bool unreadable{};     ///< true if an envelope needs a newer rules version
   };
-  /// What goes to the core. The frame travels along: what waits there counts against the peer's inbound bytes.
+  /// A message queued for the core thread. It holds its frame, so that it counts against the peer's inbound byte
+  /// budget.
   struct Arrival {
     std::shared_ptr<const net::Frame> frame;
     PeerInput input;
   };
-  /// Whether the network's thread has time for one more small frame of this peer.
+  /// Returns true if the network thread may verify another small frame from this peer inline.
   bool opens_here(std::size_t peer);
-  /// False: it does not parse, and the peer was punished.
+  /// Parses the job's frame. If it is malformed, penalizes the peer and returns false.
   bool parse(std::size_t peer, Opening& opening);
-  /// True once nothing of it is left to do.
+  /// Runs one turn of the job. Returns true when the job is finished.
   bool take(std::size_t peer, Opening& opening);
   Result<bool> open_envelopes(std::size_t peer, Opening& opening);
   Result<EnvelopePtr> open_or_find(const std::string& signed_bytes);
@@ -169,14 +170,14 @@ class PeerInbox {
   Parts parts_;
   mutable std::mutex mutex_;
   std::shared_ptr<const Voters> voters_;
-  std::size_t last_peer_{};  ///< of which a small frame came
-  std::size_t in_a_row_{};   ///< so many
+  std::size_t last_peer_{};  ///< the sender of the last small frame
+  std::size_t in_a_row_{};   ///< the number of consecutive small frames from `last_peer_`
   Deliver deliver_;
   Punish punish_;
   KnownEnvelopes known_;
-  Lanes<Opening> openings_;  ///< on the workers
-  Lanes<Opening> floods_;    ///< also: small frames, which wait behind no large ones
-  Lanes<Arrival> arrivals_;  ///< on the core thread
+  Lanes<Opening> openings_;  ///< large frames and certificates; runs on the workers
+  Lanes<Opening> floods_;    ///< small frames over the inline limit, kept apart from large ones; runs on the workers
+  Lanes<Arrival> arrivals_;  ///< verified messages; runs on the core thread
 };
 
 }  // namespace kimberlite::runtime

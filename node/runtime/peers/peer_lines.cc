@@ -5,7 +5,7 @@
 namespace kimberlite::runtime {
 namespace {
 
-// Envelopes of one frame; a frame may be 4 MiB.
+// A batch of envelopes is sent once it reaches this size, well below the frame limit of 4 MiB.
 constexpr std::size_t kEnvelopeBatchBytesMax = 1024 * 1024;
 
 }  // namespace

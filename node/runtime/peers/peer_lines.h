@@ -1,4 +1,4 @@
-// The peers that are connected, and what this node says to them. One owner (the core thread).
+// PeerConnections tracks which peers are connected, and sends messages to them. Only the core thread may use it.
 #pragma once
 
 #include <cstddef>
@@ -18,12 +18,12 @@ class PeerMessage;
 
 namespace kimberlite::runtime {
 
-/// A message as the network sends it.
+/// Serialises a message into a frame that can be shared between several sends.
 std::shared_ptr<const std::string> frame_of(const v1::PeerMessage& message);
 
 class PeerLines {
  public:
-  /// REQUIRES: called before anything else. `network` outlives this.
+  /// Attaches the network, which must outlive this object. Call it before sending anything.
   void open(net::PeerNetwork& network) { network_ = &network; }
   [[nodiscard]] net::PeerNetwork& network() const {
     KIMBERLITE_ASSERT(network_ != nullptr, "the network is there before anybody is told anything");
@@ -32,13 +32,13 @@ class PeerLines {
 
   void connected(std::size_t peer) { connected_.insert(peer); }
   void disconnected(std::size_t peer) { connected_.erase(peer); }
-  /// Those that are connected, in order.
+  /// Returns the indices of the connected peers.
   [[nodiscard]] const std::set<std::size_t>& peers() const { return connected_; }
   [[nodiscard]] bool reaches(std::size_t peer) const { return connected_.contains(peer); }
 
   void send(std::size_t peer, net::Priority priority, const v1::PeerMessage& message) const;
   void send_to_all(net::Priority priority, const v1::PeerMessage& message) const;
-  /// To one peer or to all, in frames of bounded size.
+  /// Sends envelopes to one peer, or to all if `peer` is nullopt. Splits them into frames of about 1 MiB.
   void send_envelopes(std::optional<std::size_t> peer, const std::vector<EnvelopePtr>& envelopes) const;
 
  private:

@@ -1,4 +1,4 @@
-// The answer to a request for a range of the log, from what is final here. Thread-safe: pure.
+// Builds the response to a peer's request for a range of the final log. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -9,13 +9,13 @@
 
 namespace kimberlite::runtime {
 
-/// Most bytes of leaves in one answer, and most leaves. On a line of 1 Mbit/s such an answer takes 4 s. So several can
-/// be on their way before whoever asked gives them up (fetch_pace.h).
+/// Maximum bytes and number of leaves in one response. A full response takes 4 s at 1 Mbit/s, so several can be in
+/// flight before the requester times out (fetch_pace.h).
 inline constexpr std::size_t kRangeBytesMax = 512 * 1024;
 inline constexpr std::size_t kRangeLeavesMax = 16'384;
 
-/// A serialised PeerMessage whose leaves prove themselves (range_fetch.h). Empty: our log does not reach that far, or
-/// nothing was asked for.
+/// Returns a serialised PeerMessage with the requested leaves and their proof (range_fetch.h). Returns an empty string
+/// if the range is empty or the local log is shorter than the target.
 std::string answer_range(const storage::Snapshot& state, const LogRangeRequestFrame& request);
 
 }  // namespace kimberlite::runtime

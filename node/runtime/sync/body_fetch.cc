@@ -25,11 +25,11 @@ bool BodyFetch::fetch(const consensus::FetchBlock& request) {
   ask_for(request.digest);
   bool executed = fetch.body && fetch_parent(*fetch.body, request.voters);
   arm_timer();
-  executed = try_fetched(request.digest) || executed;  // its parent may be here since
+  executed = try_fetched(request.digest) || executed;  // the parent may have arrived since the last attempt
   return executed;
 }
 
-// Consensus may know nothing of a block between one that it misses and those that are here.
+// Fetches a downloaded block's missing parent, which consensus may not know about and would never request.
 bool BodyFetch::fetch_parent(const BlockFrame& body, const std::vector<consensus::ValidatorIndex>& voters) {
   const auto header = decode_block_leaf(body.record_leaf);
   KIMBERLITE_ASSERT(header, "a decoded frame holds a record");
@@ -53,8 +53,9 @@ void BodyFetch::ask(const consensus::QuorumCertificate& finalization, std::size_
   if (const auto peer = who_has(finalization.validators, {}, attempt)) ask_peer(*peer, finalization.block);
 }
 
-// Who voted for a block may be silent, or gone since. Who answered last comes before its equals: a peer that is
-// connected and silent costs one timeout, not one a block.
+// Chooses the peer for an attempt. Voters come first, but they may be unresponsive, so all connected peers get a turn.
+// Among equals, the last peer that responded is preferred, so an unresponsive peer costs one timeout in total rather
+// than one per block.
 std::optional<std::size_t> BodyFetch::who_has(const std::vector<consensus::ValidatorIndex>& voters,
                                               const std::set<std::size_t>& refused, std::size_t attempt) const {
   if (parts_.lines.peers().empty()) return std::nullopt;
@@ -74,7 +75,7 @@ void BodyFetch::ask_peer(std::size_t peer, const Digest& block) const {
   parts_.lines.send(peer, net::Priority::kProposal, message);
 }
 
-// Runs only while a block is wanted.
+// Starts the retry timer, which runs only while a fetch is pending.
 void BodyFetch::arm_timer() {
   if (timer_armed_ || fetches_.empty()) return;
   timer_armed_ = true;
@@ -82,7 +83,8 @@ void BodyFetch::arm_timer() {
   timer_.async_wait([this](const boost::system::error_code& error) {
     timer_armed_ = false;
     if (error) return;
-    // A block that lost is missed by nobody any more, and in a quiet network no commit would say so.
+    // Expire fetches that consensus has stopped renewing. Their blocks have lost, and in an idle network no commit
+    // would clean them up.
     const std::size_t rounds_max = kFetchRoundsMin + parts_.lines.peers().size();
     for (auto& [digest, fetch] : fetches_) ++fetch.rounds;
     std::erase_if(fetches_, [rounds_max](const auto& item) { return item.second.rounds > rounds_max; });
@@ -102,7 +104,7 @@ bool BodyFetch::take(std::size_t peer, BlockFrame body) {
   return try_fetched(digest) || parent_came;
 }
 
-// In whatever order they stand, each may be the parent of another.
+// A block can come before its parent in this pass, so the caller repeats the call while it returns true.
 bool BodyFetch::try_waiting() {
   std::vector<Digest> waiting;
   for (const auto& [digest, fetch] : fetches_)
@@ -133,7 +135,8 @@ bool BodyFetch::try_fetched(const Digest& digest) {
   return true;
 }
 
-// Others may have the true one. Each is asked at once, but where all are refused the timer sets the pace.
+// Discards an invalid body and immediately tries another peer. If the same peer fails again, the retry waits for the
+// timer.
 void BodyFetch::refuse(const Digest& digest, std::size_t peer, const Error& why) {
   log_event(Level::kWarn, "body_refused",
             {{"participant", parts_.membership.name_of(peer)}, {"block", digest.hex()}, {"reason", why.to_string()}});
@@ -141,7 +144,8 @@ void BodyFetch::refuse(const Digest& digest, std::size_t peer, const Error& why)
   fetch.body.reset();
   if (last_peer_ == peer) last_peer_.reset();
   if (why.field == "events_root" || why.field == "count")
-    parts_.punish(peer, why);  // the record is the block's: whoever had it executed has other envelopes
+    // The envelopes do not match the record, which cannot happen to an honest peer that executed the block.
+    parts_.punish(peer, why);
   else
     parts_.metrics.peer_message_refused(reason_name(why.reason));
   if (fetch.refused.insert(peer).second) ask_for(digest);

@@ -1,6 +1,6 @@
-// Bodies of certified blocks that this node lacks. Who voted for a block has its body and is asked first, one peer
-// after the other, until a body comes that is the block's. It is executed as soon as its parent is here. One owner (the
-// core thread).
+// BodyFetch downloads the bodies of certified blocks that this node lacks. It tries one peer at a time, starting with
+// those that voted for the block, until it gets a valid body. The block is executed as soon as its parent is available.
+// Only the core thread may use this class.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -24,14 +24,14 @@
 
 namespace kimberlite::runtime {
 
-/// A peer that does not answer a request for a block within this time is passed over.
+/// Timeout after which a block is requested from the next peer.
 inline constexpr std::int64_t kFetchTimeoutMs = 500;
-/// A block that consensus does not ask for again is given up after so many such times, and one more for each peer.
+/// A fetch that consensus does not renew is abandoned after this many timeouts, plus one per connected peer.
 inline constexpr std::size_t kFetchRoundsMin = 8;
 
 class BodyFetch {
  public:
-  /// All outlive this object.
+  /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
     const PeerLines& lines;
     const Membership& membership;
@@ -39,23 +39,24 @@ class BodyFetch {
     UndecidedBodies& bodies;
     Pool& pool;
     Metrics& metrics;
-    /// A block joined the tree.
+    /// Called when a requested block has been executed.
     std::function<void(const ExecutedPtr& block)> executed;
     std::function<void(std::size_t peer, const Error& why)> punish;
   };
   BodyFetch(Parts parts, boost::asio::io_context& context) : parts_(std::move(parts)), timer_(context) {}
 
-  /// True if a block was executed that had waited for its parent: others may wait for that one.
+  /// Starts or renews the fetch of a block. Returns true if a downloaded block was executed, which may unblock its
+  /// children.
   bool fetch(const consensus::FetchBlock& request);
-  /// The same for a body that came.
+  /// Handles a body from a peer, and ignores it if it was not requested. Returns true if a block was executed.
   bool take(std::size_t peer, BlockFrame body);
-  /// The same after any block or envelope arrived.
+  /// Executes the downloaded blocks whose parents have become available. Returns true if any block was executed.
   bool try_waiting();
-  /// Asks one of those that have the block, with each attempt another one.
+  /// Sends one request for a finalized block, on behalf of catch-up. Each value of `attempt` selects a different peer.
   void ask(const consensus::QuorumCertificate& finalization, std::size_t attempt);
-  /// The peer answered with a block, and is asked first for the next.
+  /// Records that the peer delivered a block, so that it is tried first for the next one.
   void answered(std::size_t peer) { last_peer_ = peer; }
-  /// Blocks that are final are fetched no more.
+  /// Cancels the fetches of blocks that have become final.
   void forget_decided();
   void clear() { fetches_.clear(); }
   void stop() { timer_.cancel(); }
@@ -64,11 +65,11 @@ class BodyFetch {
   struct Fetch {
     std::vector<consensus::ValidatorIndex> voters;
     std::size_t attempts{};
-    std::size_t rounds{};            // of the timer since consensus last said that it misses the block
-    std::set<std::size_t> asked;     // peers that owe an answer; nobody else's is taken
-    std::set<std::size_t> refused;   // peers whose body was not the block's
-    std::optional<BlockFrame> body;  // arrived, waits for its parent
-    std::size_t body_from{};         // a peer
+    std::size_t rounds{};            // timeouts since consensus last requested the block
+    std::set<std::size_t> asked;     // peers with an outstanding request; bodies from others are ignored
+    std::set<std::size_t> refused;   // peers that sent an invalid body
+    std::optional<BlockFrame> body;  // the downloaded body, while it waits for its parent
+    std::size_t body_from{};         // the peer that sent `body`
   };
   bool fetch_parent(const BlockFrame& body, const std::vector<consensus::ValidatorIndex>& voters);
   void ask_for(const Digest& block);
@@ -81,7 +82,7 @@ class BodyFetch {
 
   Parts parts_;
   std::map<Digest, Fetch> fetches_;
-  std::optional<std::size_t> last_peer_;  // who answered last with a block
+  std::optional<std::size_t> last_peer_;  // the last peer that delivered a block
   Timer timer_;
   bool timer_armed_{};
 };

@@ -56,7 +56,7 @@ void CatchUp::forget() {
   executed_changes_ = 0;
 }
 
-// Asks one peer after the other; the timer moves on from one that is silent.
+// Requests the target block, and retries with the next peer after a timeout.
 void CatchUp::request_block() {
   timer_.expires_after(std::chrono::milliseconds(block_wait_ms_));
   timer_.async_wait([this](const boost::system::error_code& error) {
@@ -68,7 +68,8 @@ void CatchUp::request_block() {
 }
 
 bool CatchUp::on_block(const BlockFrame& block) {
-  if (!target_ || target_header_ || finishing_ || block.digest != target_->block) return false;  // a second answer
+  // Ignore other blocks and duplicate responses.
+  if (!target_ || target_header_ || finishing_ || block.digest != target_->block) return false;
   auto header = decode_block_leaf(block.record_leaf);
   KIMBERLITE_ASSERT(header, "a decoded frame holds a record");
   timer_.cancel();
@@ -100,7 +101,8 @@ void CatchUp::on_range(std::size_t peer, LogRangeFrame range) {
   if (next_) start(*std::exchange(next_, std::nullopt), next_end_);
 }
 
-// The first range starts where our log ends, so its peaks must be ours.
+// Returns true if a valid range proves that the local log is not a prefix of the target's log. The first range starts
+// at the end of the local log, so its peaks must equal the local ones.
 bool CatchUp::proves_other_prefix(const LogRangeFrame& range) const {
   const storage::Snapshot& state = execution_.final_state();
   return target_header_ && range.first.value == state.tip().log_size.value &&
@@ -108,7 +110,7 @@ bool CatchUp::proves_other_prefix(const LogRangeFrame& range) const {
          verify_range(range, target_header_->events_root);
 }
 
-// Everything that can go on does. Runs whenever leaves came, were opened, or a commit is done.
+// Advances every stage as far as possible. Runs when leaves arrive, a segment is verified, or a commit completes.
 void CatchUp::pump() {
   if (!target_header_) return;
   open_segments();
@@ -124,7 +126,7 @@ void CatchUp::open_segments() {
   }
 }
 
-// Parses and verifies the signatures on all workers, then goes on in the core thread.
+// Parses a segment's leaves and verifies their signatures on all workers, then resumes on the core thread.
 void CatchUp::open(std::vector<std::string> bytes) {
   auto job = std::make_shared<Opening>();
   job->leaves.resize(bytes.size());
@@ -152,8 +154,8 @@ void CatchUp::open(std::vector<std::string> bytes) {
   }
 }
 
-// One segment at a time, so that the core thread sees to others in between. Where rules begin that this release does
-// not know, nothing can be executed any more; the commit up to there ends the node.
+// Executes at most one segment per call, so that other tasks can run on the core thread. If a block activates an
+// unsupported rules version, execution stops there, and committing that block shuts the node down.
 void CatchUp::execute_leaves() {
   if (rules_too_new_ || opening_.empty() || !opening_.front()->opened) return;
   Opening& segment = *opening_.front();
@@ -181,7 +183,7 @@ void CatchUp::execute(const std::string& record_leaf) {
   const auto header = decode_block_leaf(record_leaf);
   KIMBERLITE_ASSERT(header, "a leaf of a finalized log without an envelope is a record");
   if (header->height <= execution_.final_state().tip().height) {
-    envelopes_.clear();  // consensus had its body meanwhile, and made it final
+    envelopes_.clear();  // consensus has finalized this block in the meantime
     return;
   }
   auto block = execution_.execute_final(record_leaf, std::move(envelopes_));
@@ -209,7 +211,7 @@ void CatchUp::finish() {
   target_header_.reset();
   finishing_ = true;
   const auto block = executed_.back()->ref();
-  // A finalization in a later view than the block's own (re-proposal) certifies the same digest.
+  // The finalization's view can be later than the block's if the block was re-proposed. The digest is the same.
   commit(target_, [this, target = *target_, block] {
     target_.reset();
     finishing_ = false;
@@ -218,7 +220,8 @@ void CatchUp::finish() {
   });
 }
 
-// The block became final by another way; consensus makes nothing final before it has its answer.
+// Ends a catch-up whose target became final by other means. Consensus must still be notified, because it finalizes
+// nothing while it waits for the result.
 void CatchUp::end_early(const BlockHeader& header) {
   const consensus::QuorumCertificate target = *target_;
   const consensus::BlockRef block{target.block, header.parent, header.height, header.view,

@@ -1,7 +1,6 @@
-// Catching up by log range: from a finalization far above us to that block, executed and committed. Leaves are fetched
-// from several peers at once. They are proven to be part of the finalized log before anything is executed
-// (range_fetch.h). All workers verify their signatures. Fetching, executing and writing go on side by side. One owner
-// (the core thread).
+// CatchUp brings a node that is far behind up to a finalized block. It fetches log ranges from several peers in
+// parallel, and each range is proven to be part of the finalized log before use (range_fetch.h). The workers verify the
+// envelopes' signatures. Fetching, execution and disk writes overlap. Only the core thread may use this class.
 #pragma once
 
 #include <atomic>
@@ -23,24 +22,24 @@
 
 namespace kimberlite::runtime {
 
-/// Most segments whose signatures are being verified, or that wait for their execution.
+/// Maximum number of segments that are being verified or waiting for execution.
 inline constexpr std::size_t kSegmentsOpenMax = 4;
-/// Blocks, and values that they changed, after which they are committed together, with one update of the map. An event
-/// changes one to three values.
+/// A batch is committed, with one Merkle map update, once it has this many blocks or changed values. An event changes
+/// one to three values.
 inline constexpr std::size_t kCatchUpBlocksPerCommit = 64;
 inline constexpr std::size_t kCatchUpChangesPerCommit = 32'768;
-/// Most commits that the store writer has and has not finished. Their blocks stay in memory until then.
+/// Maximum number of unfinished commits. Their blocks stay in memory until they are durable.
 inline constexpr std::size_t kCatchUpCommitsMax = 2;
-/// A peer that does not answer a request for the target within this time is passed over. The next one has twice as
-/// long, up to the maximum, since our own line may be slow.
+/// Initial and maximum timeout for fetching the target block from one peer. The timeout doubles with each attempt,
+/// because the local connection may be slow.
 inline constexpr std::int64_t kCatchUpTimeoutMs = 2'000;
 inline constexpr std::int64_t kCatchUpTimeoutMaxMs = 8'000;
 
 class CatchUp {
  public:
-  /// What the core does for it.
+  /// The operations that CatchUp needs from the core.
   struct Parts {
-    /// Asks a peer for the block, with each attempt another one. Those that voted for it come first.
+    /// Requests the target block. Each attempt goes to a different peer, starting with those that voted for the block.
     std::function<void(const consensus::QuorumCertificate& finalization, std::size_t attempt)> request_block;
     std::function<void(std::size_t peer, LogIndex first, std::uint64_t count, LogSize target)> request_range;
     std::function<void(std::size_t peer, const Error& why)> punish;
@@ -50,23 +49,23 @@ class CatchUp {
                        std::function<void()> done)>
         commit;
     std::function<void(const consensus::BlockRef&, const consensus::QuorumCertificate&)> caught_up;
-    /// The log that a recovery continues does not begin with ours. The catch-up has ended without executing anything.
+    /// Called if the local log is not a prefix of the log that a recovery continues. The catch-up has ended without
+    /// executing anything.
     std::function<void(const consensus::QuorumCertificate& recovery)> diverged;
     std::function<std::vector<std::size_t>()> connected_peers;
   };
   CatchUp(Digest chain_id, Execution& execution, boost::asio::io_context& core, boost::asio::any_io_executor workers,
           std::size_t verify_threads, Parts parts);
 
-  /// Starts towards the block that this finalization certifies, and answers with Parts::caught_up. Consensus has one
-  /// catch-up under way at a time, but a new epoch begins anew. So a request that comes while one runs is started after
-  /// it.
-  /// `end`: what the block must be, if root keys made it final.
+  /// Starts catching up to the block that `finalization` certifies, and calls Parts::caught_up when it is stored. A new
+  /// epoch can request a catch-up while one is running; the latest such request starts afterwards. For a disaster
+  /// recovery, `end` holds the constraints that the block must meet.
   void start(const consensus::QuorumCertificate& finalization, const std::optional<RescuedEnd>& end = std::nullopt);
-  /// True if it is the block that was asked for.
+  /// Handles a block from a peer. Returns true if it is the awaited target block.
   bool on_block(const BlockFrame& block);
   void on_range(std::size_t peer, LogRangeFrame range);
   [[nodiscard]] bool active() const { return target_.has_value(); }
-  /// Whether it goes to this block, now or next.
+  /// Returns true if `block` is the target of the running or the queued catch-up.
   [[nodiscard]] bool seeks(const Digest& block) const {
     return (target_ && target_->block == block) || (next_ && next_->block == block);
   }
@@ -75,15 +74,15 @@ class CatchUp {
  private:
   struct Leaf {
     std::string bytes;
-    EnvelopePtr envelope;  // null: a block record
-    bool unreadable{};     // of newer rules, as long as nobody executes it
+    EnvelopePtr envelope;  // null if the leaf is a block record
+    bool unreadable{};     // true if it failed to decode, as under newer rules; it must never be executed
   };
-  // A segment on its way through the workers.
+  // A segment of leaves that the workers parse and verify, in slices.
   struct Opening {
     std::vector<Leaf> leaves;
     std::atomic<std::size_t> slices_left;
-    bool opened{};       // all slices are back
-    std::size_t next{};  // leaf to be executed
+    bool opened{};       // true once all slices are verified
+    std::size_t next{};  // the index of the next leaf to execute
   };
   void request_block();
   [[nodiscard]] bool proves_other_prefix(const LogRangeFrame& range) const;
@@ -92,7 +91,7 @@ class CatchUp {
   void pump();
   void execute_leaves();
   void execute(const std::string& record_leaf);
-  /// Executed blocks for a commit.
+  /// Returns true if enough blocks have been executed to commit them.
   [[nodiscard]] bool have_enough() const;
   void commit(const std::optional<consensus::QuorumCertificate>& finalization, std::function<void()> done);
   void finish();
@@ -111,15 +110,15 @@ class CatchUp {
 
   std::optional<consensus::QuorumCertificate> target_;
   std::optional<RescuedEnd> end_;
-  std::optional<consensus::QuorumCertificate> next_;  // asked for meanwhile
+  std::optional<consensus::QuorumCertificate> next_;  // the target requested while a catch-up was running
   std::optional<RescuedEnd> next_end_;
   std::optional<BlockHeader> target_header_;
-  bool rules_too_new_{};  // from the last executed block on
-  bool finishing_{};      // the target was handed to the store writer
+  bool rules_too_new_{};  // true once an executed block has activated an unsupported rules version
+  bool finishing_{};      // true once the target block has been queued for commit
   std::string target_leaf_;
-  std::deque<std::shared_ptr<Opening>> opening_;  // in the order of the log
-  std::vector<EnvelopePtr> envelopes_;            // of the block whose record is still to come
-  std::vector<ExecutedPtr> executed_;             // to be committed
+  std::deque<std::shared_ptr<Opening>> opening_;  // in log order
+  std::vector<EnvelopePtr> envelopes_;            // the envelopes read since the last block record
+  std::vector<ExecutedPtr> executed_;             // the blocks for the next commit
   std::size_t executed_changes_{};
   std::size_t commits_{};
   std::int64_t block_wait_ms_{};

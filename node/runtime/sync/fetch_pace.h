@@ -1,11 +1,14 @@
-// How much to ask peers for at once, and how long to wait for an answer. Both follow from how the answers come. On a
-// slow line they come late because too many share it. Asking again for the same ones would fill it with what is on its
-// way already.
-// The number at once grows with each answer in time and is halved when one stays out, as in TCP's congestion control
-// (RFC 5681). It is not halved if others answer promptly meanwhile: then the peer is slow, not the line.
-// The wait is twice the median of what answers took lately. A median, because a third of the peers may be slow on
-// purpose. While no answer comes, the wait doubles.
-// The owner chooses whom to ask, and should take whoever was asked longest ago. Pure; one owner.
+// FetchPacer adapts the number of concurrent requests (the window) and the request timeout to the observed responses.
+// On a slow link, responses are late because they share the bandwidth, and repeating the requests would make that
+// worse.
+//
+// As in TCP congestion control (RFC 5681), the window grows with each timely response and halves on a timeout. It does
+// not halve if other peers respond promptly meanwhile, because then one peer is slow rather than the link.
+//
+// The timeout is twice the median of recent latencies. A median resists the third of the peers that may be slow on
+// purpose. The timeout doubles while no response arrives.
+//
+// The caller chooses the peers, and should prefer the least recently used. Not thread-safe.
 #pragma once
 
 #include <array>
@@ -15,32 +18,32 @@
 
 namespace kimberlite::runtime {
 
-/// The shortest wait before a peer is passed over.
+/// Minimum request timeout.
 inline constexpr std::int64_t kAnswerWaitMinMs = 2'000;
-/// While no answer comes, the wait doubles up to this.
+/// Limit up to which the timeout doubles while no response arrives.
 inline constexpr std::int64_t kFirstAnswerWaitMaxMs = 8'000;
-/// The longest wait once answers come, however slowly.
+/// Maximum request timeout, reached only when responses do arrive but are slow.
 inline constexpr std::int64_t kAnswerWaitMaxMs = 32'000;
-/// How many to ask for at once in the beginning.
+/// Initial number of concurrent requests.
 inline constexpr std::size_t kAskedAtFirst = 4;
-/// Answers that the median is taken of.
+/// Number of recent responses from which the median latency is computed.
 inline constexpr std::size_t kAnswersRemembered = 9;
 
 class FetchPace {
  public:
   using Time = std::chrono::steady_clock::time_point;
 
-  /// `asked_max`: never more at once.
+  /// `window_max` is the upper limit for the number of concurrent requests.
   explicit FetchPace(std::size_t asked_max);
 
-  /// Most that may be asked for and unanswered; at least 1.
+  /// Returns how many requests may be outstanding at once. The result is at least 1.
   [[nodiscard]] std::size_t asked_max() const { return asked_; }
   [[nodiscard]] std::chrono::milliseconds wait() const { return wait_; }
-  /// Whether somebody answered since this moment. If so, whoever did not is silent, and the line is not at fault.
+  /// Returns true if any peer has responded since `requested_at`, which shows that the local link works.
   [[nodiscard]] bool answered_since(Time asked_at) const { return answers_ > 0 && answered_at_ > asked_at; }
-  /// The answer to a question that was put `asked_at` came `now`. True if it came in time.
+  /// Records a response to a request sent at `requested_at`. Returns true if it arrived within the timeout.
   bool answered(Time asked_at, Time now);
-  /// Questions were given up at one moment, the oldest of them put `asked_at`.
+  /// Records that one or more requests timed out together. `requested_at` is the send time of the oldest.
   void passed_over(Time asked_at);
 
  private:
@@ -49,8 +52,8 @@ class FetchPace {
   std::size_t asked_max_;
   std::size_t asked_;
   std::chrono::milliseconds wait_{kAnswerWaitMinMs};
-  Time answered_at_;                                                 // last
-  std::array<std::chrono::nanoseconds, kAnswersRemembered> took_{};  // a ring
+  Time answered_at_;
+  std::array<std::chrono::nanoseconds, kAnswersRemembered> took_{};  // a ring buffer
   std::size_t answers_{};
 };
 

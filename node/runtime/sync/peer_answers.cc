@@ -31,7 +31,7 @@ std::shared_ptr<const std::string> stored_block_answer(const std::string& body) 
   return frame_of(message);
 }
 
-// Null for what there is no answer to.
+// Wraps a serialised response in a frame. Returns null if the response is empty.
 std::shared_ptr<const std::string> sendable(std::string answer) {
   return answer.empty() ? nullptr : std::make_shared<const std::string>(std::move(answer));
 }
@@ -55,8 +55,8 @@ std::optional<v1::BlockBody> final_block_in(const storage::Snapshot& state, cons
   return body;
 }
 
-// Asked for are the envelopes of a block: a question for more than a block holds, or for one of them twice, is none
-// that a node would ask.
+// An honest peer requests only the envelopes of one block, so duplicate ids are ignored and the response stops at the
+// block size limit.
 void PeerAnswers::answer(std::size_t peer, const EnvelopeRequestFrame& request) {
   if (parts_.lines.network().backlog(peer, net::Priority::kEnvelope) > net::kEnvelopeQueueBytesMax / 2) return;
   std::vector<EnvelopePtr> found;
@@ -92,8 +92,8 @@ void PeerAnswers::answer(std::size_t peer, const LogRangeRequestFrame& request) 
   answer(peer, RangeQuestion{request, NodeClock::now()});
 }
 
-// Whoever catches up may have heard of a finalization before our store has its block: it has its answer then. Silence
-// would cost it the whole wait, and us its trust.
+// A peer may learn of a finalization before this node has stored the block. Defer such a request until the log covers
+// it. Dropping it would cost the peer a full timeout and make it avoid this node.
 void PeerAnswers::answer(std::size_t peer, const RangeQuestion& question) {
   if (question.request.target > parts_.execution.final_state().tip().log_size) {
     auto& early = early_ranges_[peer];
@@ -104,7 +104,7 @@ void PeerAnswers::answer(std::size_t peer, const RangeQuestion& question) {
   ask_store(peer, [request = question.request](const auto& state) { return sendable(answer_range(state, request)); });
 }
 
-// Those who waited longer than that have asked somebody else.
+// Requests older than the minimum timeout are dropped, because the peer has probably retried elsewhere.
 void PeerAnswers::log_grew() {
   const SteadyTime oldest = NodeClock::now() - std::chrono::milliseconds(kAnswerWaitMinMs);
   for (const auto& [peer, questions] : std::exchange(early_ranges_, {})) {
@@ -140,7 +140,7 @@ void PeerAnswers::answer_next(std::size_t peer) {
   boost::asio::post(parts_.workers,
                     [this, peer, answer = questions_.at(peer).front(), &network = parts_.lines.network(),
                      snapshot = parts_.store.snapshot(), &core = parts_.context] {
-                      // Not even looked up for a peer that does not read.
+                      // Skip the store read if the peer is not draining its send queue.
                       if (network.backlog(peer, net::Priority::kCatchUp) <= net::kCatchUpQueueBytesMax / 2) {
                         if (auto message = answer(*snapshot))
                           network.send(peer, net::Priority::kCatchUp, std::move(message));

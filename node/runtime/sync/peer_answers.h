@@ -1,6 +1,6 @@
-// What other nodes ask for: envelopes and blocks that they lack, the log, and a snapshot to begin with. Whoever is
-// behind must not slow the others down. So the store is read on the workers, for one question of each peer at a time.
-// One owner (the core thread).
+// PeerRequestHandler serves peers' requests for envelopes, blocks, log ranges and snapshots. Store reads run on the
+// workers, one per peer at a time, so that a lagging peer cannot slow this node down. Only the core thread may use this
+// class.
 #pragma once
 
 #include <boost/asio/any_io_executor.hpp>
@@ -29,15 +29,15 @@ class BlockBody;
 
 namespace kimberlite::runtime {
 
-/// Questions of one peer that wait to be answered; more are dropped, and asked again by who means them.
+/// Maximum number of queued store reads per peer. Further requests are dropped, and the peer has to retry them.
 inline constexpr std::size_t kQuestionsMax = 64;
 
-/// A final block: its record, and its envelopes out of the log. Nullopt if it is not final here, or newer than `state`.
+/// Reads a final block's record and envelopes from the log. Returns nullopt if the block is not final in `state`.
 std::optional<v1::BlockBody> final_block_in(const storage::Snapshot& state, const Digest& block);
 
 class PeerAnswers {
  public:
-  /// All outlive this object.
+  /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
     PeerLines& lines;
     const Pool& pool;
@@ -56,12 +56,13 @@ class PeerAnswers {
   void answer(std::size_t peer, const SnapshotRequestFrame& request);
   void answer(std::size_t peer, const StateChunkRequestFrame& request);
   void answer(std::size_t peer, const EpochLinksRequestFrame& request);
-  /// The log is longer: some questions can be answered now.
+  /// Serves the deferred range requests that the log now covers. Call it after each commit.
   void log_grew();
   void disconnected(std::size_t peer) { early_ranges_.erase(peer); }
 
  private:
-  using Answer = std::function<std::shared_ptr<const std::string>(const storage::Snapshot&)>;  // null: none
+  // Builds a response frame on a worker. Returns null if there is nothing to send.
+  using Answer = std::function<std::shared_ptr<const std::string>(const storage::Snapshot&)>;
   struct RangeQuestion {
     LogRangeRequestFrame request;
     SteadyTime asked_at;
@@ -71,8 +72,8 @@ class PeerAnswers {
   void answer_next(std::size_t peer);
 
   Parts parts_;
-  std::map<std::size_t, std::deque<Answer>> questions_;            // the first is at work
-  std::map<std::size_t, std::deque<RangeQuestion>> early_ranges_;  // of a log longer than ours yet
+  std::map<std::size_t, std::deque<Answer>> questions_;            // by peer; the first entry is running
+  std::map<std::size_t, std::deque<RangeQuestion>> early_ranges_;  // requests beyond the end of the local log
 };
 
 }  // namespace kimberlite::runtime

@@ -62,8 +62,9 @@ void RangeFetch::add_segments() {
   }
 }
 
-// The fewest segments under way, and among equals whoever was asked longest ago, so that the silent, whoever they are,
-// do not come first each time; of those who rest, whoever has rested longest, and only if all do.
+// Chooses the peer with the fewest outstanding requests, and among equals the least recently used, so that unresponsive
+// peers do not always come first. A peer in backoff is chosen only if all peers are, starting with the backoff that
+// ends first.
 std::optional<std::size_t> RangeFetch::choose_peer() const {
   const Time now = NodeClock::now();
   std::optional<std::size_t> best;
@@ -110,7 +111,7 @@ void RangeFetch::ask_for(Segment& segment, std::size_t peer) {
 
 void RangeFetch::rest(PeerState& peer, bool longer) {
   const Time now = NodeClock::now();
-  if (peer.rests_until > now) return;  // for another segment that it was asked for at the same time
+  if (peer.rests_until > now) return;  // already backing off for another segment
   peer.rest_ms = std::clamp(longer ? 2 * peer.rest_ms : peer.rest_ms, kRangeRestMs, kRangeRestMaxMs);
   peer.rests_until = now + std::chrono::milliseconds(peer.rest_ms);
 }
@@ -122,7 +123,7 @@ void RangeFetch::pass_over(Segment& segment) {
 }
 
 void RangeFetch::on_range(std::size_t peer, LogRangeFrame range) {
-  if (range.target != target_) return;  // of what was fetched before
+  if (range.target != target_) return;  // a late response to an earlier fetch
   const auto segment = std::ranges::find_if(segments_, [&](const Segment& one) {
     return one.first_asked.contains(peer) && one.wanted() == range.first && !one.complete();
   });
@@ -136,7 +137,8 @@ void RangeFetch::on_range(std::size_t peer, LogRangeFrame range) {
     parts_.punish(peer, verified.error());
     return ask();
   }
-  // Less than what somebody else may be about to send, whose answer would be of no use any more.
+  // Discard a partial response if another peer may still send the whole segment. Accepting it would invalidate that
+  // peer's response.
   if (segment->first_asked.size() > 1 && !is_in_full(*segment, range)) {
     rest(peers_[peer], true);
     segment->first_asked.erase(peer);
@@ -149,12 +151,13 @@ void RangeFetch::on_range(std::size_t peer, LogRangeFrame range) {
   if (first_is_complete) parts_.ready();
 }
 
-// Nodes answer in full, as far as a frame carries it. Whoever gives a little at a time holds everybody up.
+// Returns true if the response has all requested leaves, or fills at least half of the size limit. Honest peers always
+// send that much; a peer that sends less would stall the download.
 bool RangeFetch::is_in_full(const Segment& segment, const LogRangeFrame& range) {
   return range.leaves.size() == segment.count - segment.leaves.size() || bytes_of(range.leaves) >= kRangeBytesMax / 2;
 }
 
-// REQUIRES: it holds.
+// Appends the response's leaves to the segment. REQUIRES: the response has been verified.
 void RangeFetch::take_answer(Segment& segment, std::size_t peer, LogRangeFrame range) {
   if (!is_in_full(segment, range)) {
     rest(peers_[peer], true);
@@ -162,7 +165,7 @@ void RangeFetch::take_answer(Segment& segment, std::size_t peer, LogRangeFrame r
     peers_[peer].rest_ms = 0;
     if (pace_.answered(segment.first_asked.at(peer), NodeClock::now())) peers_[peer].rests_until = Time{};
   }
-  if (segment.asked) pass_over(segment);  // somebody else perhaps, whose answer would be of leaves that are here now
+  if (segment.asked) pass_over(segment);  // The outstanding request may be another peer's, and is now redundant.
   segment.first_asked.clear();
   bytes_ += bytes_of(range.leaves);
   std::ranges::move(range.leaves, std::back_inserter(segment.leaves));
@@ -189,13 +192,13 @@ void RangeFetch::arm_timer() {
 void RangeFetch::on_timer() {
   const Time now = NodeClock::now();
   const auto peers = parts_.connected_peers();
-  std::optional<Time> oldest;  // question that is given up
+  std::optional<Time> oldest;  // the send time of the oldest request that timed out
   for (auto& segment : segments_) {
     if (!segment.asked) continue;
     const bool gone = std::ranges::find(peers, *segment.asked) == peers.end();
     if (!gone && now - segment.asked_at < pace_.wait()) continue;
     if (gone)
-      segment.first_asked.erase(*segment.asked);  // what was asked of it is lost
+      segment.first_asked.erase(*segment.asked);  // a disconnected peer will never respond
     else
       oldest = std::min(oldest.value_or(segment.asked_at), segment.asked_at);
     rest(peers_[*segment.asked], pace_.answered_since(segment.asked_at));

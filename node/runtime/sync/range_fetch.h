@@ -1,8 +1,7 @@
-// Fetches a stretch of the log from several peers at once. The stretch is cut into segments, which are handed out in
-// the order of the log. Each answer proves by itself that it is part of the certified log (RFC 6962). It carries the
-// peaks before it, its leaves, and the consistency proof from there to the target. So a liar is found at once, whoever
-// else answered. What the others sent stays good, also if it comes late and somebody else was asked meanwhile. One
-// owner (the core thread).
+// RangeFetch downloads a range of the log from several peers in parallel. The range is split into segments, which are
+// returned in log order. Each response carries the Merkle peaks before its leaves and a consistency proof to the
+// certified root (RFC 6962), so it is verified on its own. A Byzantine peer is therefore identified immediately, and
+// other peers' responses stay usable, even late ones. Only the core thread may use this class.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -25,44 +24,47 @@
 
 namespace kimberlite::runtime {
 
-/// Leaves of one segment, which is opened as a whole: a leaf has up to 60 kB, and ten times as much when it is parsed.
+/// Number of leaves per segment. A segment is parsed as a whole, and a leaf of up to 60 kB takes ten times as much
+/// memory when parsed.
 inline constexpr std::uint64_t kSegmentLeaves = 256;
-/// Most segments that are asked for or wait to be taken. FetchPace decides how many are asked for at once.
+/// Maximum number of segments that are in flight or buffered. FetchPacer decides how many are requested at once.
 inline constexpr std::size_t kSegmentsMax = 16;
-/// Most segments asked of one peer at a time.
+/// Maximum number of outstanding segment requests per peer.
 inline constexpr std::size_t kSegmentsPerPeerMax = 2;
-/// Most bytes of leaves that wait to be taken. Above it, nothing new is asked for.
+/// Maximum bytes of buffered leaves. Above it, no new segments are started.
 inline constexpr std::size_t kSegmentBytesMax = 64 * 1024 * 1024;
-/// A peer that did not answer in time (FetchPace) rests this long. It is asked sooner if it answers in time meanwhile,
-/// or if there is nobody else. While others answer and it does not, each rest is twice as long as the last, up to the
-/// maximum. So a peer that is silent for good costs less and less.
+/// Initial and maximum backoff for a peer that timed out. The backoff ends early if the peer responds in time or no
+/// other peer is available. It doubles each time the peer times out while others respond.
 inline constexpr std::int64_t kRangeRestMs = 10'000;
 inline constexpr std::int64_t kRangeRestMaxMs = 320'000;
 
-/// Checks that an answer is part of the log of `range.target` leaves with this root. Thread-safe. Errors: MALFORMED
-/// (peaks), PROOF_TRUNCATED (no leaf), FIELD_OUT_OF_RANGE (beyond the target), or as verify_consistency.
+/// Verifies that `range` is part of the log with `range.target` leaves and this root. Fails with MALFORMED (wrong
+/// number of peaks), PROOF_TRUNCATED (no leaves), FIELD_OUT_OF_RANGE (beyond the target), or an error of
+/// verify_consistency. Thread-safe.
 Result<void> verify_range(const LogRangeFrame& range, const Digest& root);
 
 class RangeFetch {
  public:
   struct Parts {
     std::function<void(std::size_t peer, LogIndex first, std::uint64_t count, LogSize target)> request;
-    /// A peer's answer is not part of the certified log: it lied.
+    /// Called when a peer's response fails verification.
     std::function<void(std::size_t peer, const Error& why)> punish;
     std::function<std::vector<std::size_t>()> connected_peers;
-    /// There is something to take.
+    /// Called when pop_segment() has a segment to return.
     std::function<void()> ready;
   };
   RangeFetch(boost::asio::io_context& core, Parts parts);
 
-  /// Fetches the leaves from `first` up to the log of `target` leaves with this root. Forgets what ran before.
+  /// Starts fetching the leaves from `first` to the end of the log with `target` leaves and this root. Cancels any
+  /// earlier fetch.
   void start(LogIndex first, LogSize target, const Digest& root);
   void stop();
-  /// Takes an answer. Ignores one to a question that was not asked.
+  /// Handles a peer's response. Ignores responses that were not requested.
   void on_range(std::size_t peer, LogRangeFrame range);
-  /// The leaves of the next segment, in the order of the log. Nullopt while they are not here, and at the end.
+  /// Removes and returns the leaves of the next segment, in log order. Returns nullopt if that segment is incomplete or
+  /// the fetch is finished.
   std::optional<std::vector<std::string>> take();
-  /// Whether everything up to the target was taken.
+  /// Returns true once pop_segment() has returned every leaf up to the target.
   [[nodiscard]] bool finished() const { return next_taken_ == target_.value; }
 
  private:
@@ -70,26 +72,27 @@ class RangeFetch {
   struct Segment {
     LogIndex first;
     std::uint64_t count{};
-    std::vector<std::string> leaves;   // verified
-    std::optional<std::size_t> asked;  // last, and not passed over
+    std::vector<std::string> leaves;   // the verified leaves received so far
+    std::optional<std::size_t> asked;  // the peer with the outstanding request, if any
     Time asked_at;
-    std::map<std::size_t, Time> first_asked;  // since its last leaf came, everybody whose answer is good: when first
+    // For each peer whose response is still acceptable, when it was first sent the request. Cleared when leaves arrive.
+    std::map<std::size_t, Time> first_asked;
 
     [[nodiscard]] bool complete() const { return leaves.size() == count; }
     [[nodiscard]] LogIndex wanted() const { return LogIndex{first.value + leaves.size()}; }
   };
   struct PeerState {
-    std::size_t asked{};  // segments
+    std::size_t asked{};  // the number of outstanding segment requests
     Time asked_last;
     Time rests_until;
-    std::int64_t rest_ms{};  // last one, if it has not answered since
+    std::int64_t rest_ms{};  // the length of the last backoff; reset by a full response
   };
-  /// `longer`: than the last time.
+  /// Starts a backoff for the peer. If `longer` is set, it lasts twice as long as the previous one.
   static void rest(PeerState& peer, bool longer);
   void ask();
   void add_segments();
   void ask_for(Segment& segment, std::size_t peer);
-  /// Waits no more for whoever was asked last, whose answer stays good.
+  /// Stops waiting for the segment's outstanding request. A late response is still accepted.
   void pass_over(Segment& segment);
   static bool is_in_full(const Segment& segment, const LogRangeFrame& range);
   void take_answer(Segment& segment, std::size_t peer, LogRangeFrame range);
@@ -101,10 +104,10 @@ class RangeFetch {
   Parts parts_;
   LogSize target_;
   Digest root_;
-  std::uint64_t next_cut_{};    // first leaf that is in no segment yet
-  std::uint64_t next_taken_{};  // first leaf that was not taken yet
+  std::uint64_t next_cut_{};    // the first leaf not yet assigned to a segment
+  std::uint64_t next_taken_{};  // the first leaf that pop_segment() has not returned
   std::deque<Segment> segments_;
-  std::size_t bytes_{};  // of leaves that wait
+  std::size_t bytes_{};  // the total size of the buffered leaves
   std::map<std::size_t, PeerState> peers_;
   FetchPace pace_{kSegmentsMax};
   std::set<std::size_t> liars_;

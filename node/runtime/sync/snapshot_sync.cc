@@ -26,7 +26,7 @@ std::chrono::milliseconds ms(std::int64_t value) {
   return std::chrono::milliseconds(value);
 }
 
-// What no peer has to answer for.
+// Returns true if the error comes from the local disk, so that no peer is to blame.
 bool is_of_the_disk(const Error& error) {
   return error.reason == Reason::STORE_IO || error.reason == Reason::STORE_CORRUPT;
 }
@@ -78,7 +78,7 @@ void SnapshotSync::receive(std::size_t peer, const v1::PeerMessage& message) {
       return fetch_.on_range(peer, *std::move(range));
     }
     default:
-      return;  // what validators say to one another
+      return;  // ignore consensus and gossip messages
   }
 }
 
@@ -105,7 +105,7 @@ void SnapshotSync::on_timer() {
   log_progress();
 }
 
-// ---- which snapshot -----------------------------------------------------------------------------------------------
+// ---- Choosing a snapshot ----
 
 void SnapshotSync::ask_for_offers() {
   offers_asked_at_ = now();
@@ -121,7 +121,8 @@ void SnapshotSync::on_offer(std::size_t peer, const v1::SnapshotOffer& message) 
   if (liars_.contains(peer)) return;
   auto header = decode_block_leaf(message.record_leaf());
   if (!header) return parts_.punish(peer, header.error());
-  // Nodes take none there: the store would lack the link of the epoch that it ends, and with it the set that votes.
+  // Honest nodes take no snapshot at a block that closes an epoch. The imported store would lack that epoch's link, and
+  // so the current validator set.
   if (!header->next_validators.is_zero())
     return parts_.punish(peer,
                          Error{Reason::PROOF_INVALID, "snapshot_offer.record_leaf", "a record that ends an epoch"});
@@ -136,15 +137,15 @@ void SnapshotSync::on_offer(std::size_t peer, const v1::SnapshotOffer& message) 
               block_digest(message.record_leaf()),
               *std::move(finalization),
               now()};
-  // An honest peer may have taken another meanwhile. Were it no failure, a peer could offer something else each time
-  // before it is given up, and so for ever be taken for one that never failed.
+  // Count a withdrawn target as a failure, although an honest peer may just have taken a newer snapshot. Otherwise a
+  // Byzantine peer could switch offers before each timeout and keep a clean record.
   const auto standing = offers_.find(peer);
   if (standing != offers_.end() && is_target(standing->second) && !is_target(offer)) ++failures_[peer];
   offers_.insert_or_assign(peer, std::move(offer));
   if (fetching_) ask_for_chunks();
 }
 
-// The same block, cut in the same way.
+// Returns true if the offer has the target's block and chunk depth.
 bool SnapshotSync::is_target(const Offer& offer) const {
   return target_ && offer.block == target_->block && offer.manifest.depth == target_->manifest.depth;
 }
@@ -158,8 +159,8 @@ std::vector<std::size_t> SnapshotSync::offering_peers() const {
   return peers;
 }
 
-// Of a peer whose offers led nowhere as seldom as any's: the one that was begun, if somebody still has it; else the
-// highest.
+// Picks the snapshot to download. It prefers the peers with the fewest failures, then a partly imported snapshot, then
+// the greatest height.
 void SnapshotSync::choose() {
   const auto begun = import_.manifest() ? std::optional(block_digest(import_.manifest()->record_leaf)) : std::nullopt;
   const auto rank = [&](const auto& one) {
@@ -178,14 +179,15 @@ void SnapshotSync::choose() {
   ask_for_links();
 }
 
-// With all chunks here it comes to its end whoever offers what: the block is final, so that every node has the log.
+// Once all chunks have arrived, the target is never abandoned: its block is final, so every node can serve the log.
 bool SnapshotSync::leads_nowhere() const {
   if (fetching_ && wanted_.empty()) return false;
   return now() - target_offered_at_ >= ms(kSnapshotLostMs) || now() - progress_at_ >= ms(kSnapshotStuckMs) ||
          holds_up_others();
 }
 
-// Whoever trickles makes progress, too.
+// Returns true if a single peer has been serving the target for too long while others offer another snapshot. The
+// progress timeout alone would not catch a peer that trickles chunks.
 bool SnapshotSync::holds_up_others() const {
   const auto peers = offering_peers();
   const auto is_other = [this](const auto& one) { return !is_target(one.second); };
@@ -196,8 +198,8 @@ bool SnapshotSync::holds_up_others() const {
   return now() - chosen_at_ >= ms(kSnapshotSoleMs << doublings);
 }
 
-// Gives the snapshot up. If it was a lie, so was the word of everybody who said the same: the block alone may be true,
-// and what is said of it false.
+// Abandons the target. If `fault` is set, penalizes every peer that offered the identical manifest. Peers that offered
+// the same block with another manifest may be honest.
 void SnapshotSync::drop_target(const std::optional<Error>& lie) {
   for (auto offer = offers_.begin(); offer != offers_.end();) {
     const bool same = lie ? offer->second.manifest == target_->manifest : is_target(offer->second);
@@ -221,9 +223,10 @@ void SnapshotSync::drop_target(const std::optional<Error>& lie) {
   first_offer_at_ = now();
 }
 
-// ---- the epochs ---------------------------------------------------------------------------------------------------
+// ---- Verifying the epoch links ----
 
-// All of one peer, so that it is plain who lied.
+// Starts downloading the epoch links from the next offering peer. All links come from one peer, so an invalid link
+// identifies the faulty peer.
 void SnapshotSync::ask_for_links() {
   links_.clear();
   sets_ = {{genesis_.validators}, {}, {}};
@@ -235,9 +238,9 @@ void SnapshotSync::ask_for_links() {
 }
 
 void SnapshotSync::pass_over_late_links() {
-  if (!links_asked_) return ask_for_links();  // nobody was there to be asked
+  if (!links_asked_) return ask_for_links();  // no offering peer was connected at the last attempt
   const bool gone = !is_connected(links_asked_->peer);
-  // Whoever is asked is asked alone, so that its own answers made the wait.
+  // Cap the timeout: links come from one peer at a time, so that peer could inflate the timeout by responding slowly.
   if (!gone && now() - links_asked_->at < std::min(links_pace_.wait(), ms(kFirstAnswerWaitMaxMs))) return;
   if (!gone) links_pace_.passed_over(links_asked_->at);
   ask_for_links();
@@ -255,7 +258,7 @@ void SnapshotSync::request_links() {
   parts_.send(links_asked_->peer, message);
 }
 
-// Each link is proven when it comes, so that whoever makes them up is found at once and nothing of it is kept.
+// Verifies each link on arrival, so that a forged link is detected immediately and never stored.
 void SnapshotSync::on_links(std::size_t peer, const v1::EpochLinks& message) {
   if (!links_asked_ || links_asked_->peer != peer || message.first_epoch() != links_.size() + 1) return;
   links_pace_.answered(links_asked_->at, now());
@@ -270,9 +273,10 @@ void SnapshotSync::on_links(std::size_t peer, const v1::EpochLinks& message) {
     links_.push_back(serialize_canonical(link));
   }
   if (links_.size() >= message.epochs_ended()) return end_walk();
-  // Pages are full but for the last. Where a peer gives less than it says it has, another is asked when its time is up.
+  // Only the last page may be short. If the peer sent a short page but claims more links, let the request time out and
+  // try another peer.
   if (message.ByteSizeLong() < kEpochLinksBytesMax / 2) return;
-  // There may be links of decades; to walk the same ones again leads no further.
+  // Verifying decades of links takes time and counts as progress. Verifying the same links again does not.
   if (links_.size() > longest_walk_) {
     longest_walk_ = links_.size();
     progress_at_ = now();
@@ -281,7 +285,8 @@ void SnapshotSync::on_links(std::size_t peer, const v1::EpochLinks& message) {
 }
 
 void SnapshotSync::end_walk() {
-  if (sets_.of(target_->header.epoch) == nullptr) return;  // it is behind its own offer: others are asked in time
+  // The links do not reach the offer's epoch. Another peer is tried after the timeout.
+  if (sets_.of(target_->header.epoch) == nullptr) return;
   links_asked_.reset();
   if (auto verified = verify_target(); !verified) return drop_target(verified.error());
   parts_.validators(sets_.sets.back());
@@ -300,10 +305,10 @@ Result<void> SnapshotSync::verify_target() const {
                                    consensus::Ed25519VoteVerifier(genesis_.chain_id, voters));
 }
 
-// ---- state and log ------------------------------------------------------------------------------------------------
+// ---- Downloading the state and the log ----
 
 void SnapshotSync::begin() {
-  // What was begun of this snapshot has a finalization of its own, by other signers perhaps.
+  // When resuming, keep the stored manifest. The offer's finalization of the same block may have different signers.
   const auto& standing = import_.manifest();
   const bool resumed =
       standing && block_digest(standing->record_leaf) == target_->block && standing->depth == target_->manifest.depth;
@@ -325,7 +330,8 @@ void SnapshotSync::begin() {
   ask_for_chunks();
 }
 
-// The fewest chunks under way, and among equals whoever was asked longest ago: the silent do not come first each time.
+// Chooses the offering peer with the fewest outstanding chunk requests, and among equals the least recently used, so
+// that unresponsive peers do not always come first.
 std::optional<std::size_t> SnapshotSync::choose_peer() const {
   std::optional<std::size_t> best;
   std::pair<std::size_t, Time> least{kChunksPerPeerMax, Time{}};
@@ -360,16 +366,16 @@ void SnapshotSync::ask_for_chunks() {
 }
 
 void SnapshotSync::pass_over_late_chunks() {
-  std::optional<Time> oldest;  // question that is given up
+  std::optional<Time> oldest;  // the send time of the oldest request that timed out
   std::erase_if(asked_, [&](const auto& one) {
     const auto& [peer, at] = one.second;
     if (!is_connected(peer)) {
-      first_asked_[one.first].erase(peer);  // what was asked of it is lost
+      first_asked_[one.first].erase(peer);  // a disconnected peer will never respond
       return true;
     }
     if (now() - at < pace_.wait()) return false;
     oldest = std::min(oldest.value_or(at), at);
-    // It may have another snapshot by now.
+    // Back off and request a new offer, because the peer may have replaced its snapshot.
     if (std::exchange(rests_until_[peer], now() + ms(kChunkRestMs)) <= now()) peer_connected(peer);
     return true;
   });
@@ -386,7 +392,7 @@ std::optional<SnapshotSync::Time> SnapshotSync::asked_at(std::uint32_t chunk, st
 void SnapshotSync::on_chunk(std::size_t peer, const v1::StateChunk& message) {
   if (!fetching_ || message.height() != target_->header.height.value) return;
   const auto first_asked = asked_at(message.chunk(), peer);
-  if (!first_asked) return;  // or the chunk is here
+  if (!first_asked) return;  // the chunk was not requested from this peer, or has already arrived
   std::vector<storage::StateItem> items;
   for (const auto& entry : message.items()) items.push_back({entry.key(), entry.value()});
   if (auto put = import_.put_chunk(message.chunk(), items); !put) {
@@ -398,7 +404,7 @@ void SnapshotSync::on_chunk(std::size_t peer, const v1::StateChunk& message) {
     parts_.punish(peer, put.error());
   } else {
     if (pace_.answered(*first_asked, now())) rests_until_.erase(peer);
-    asked_.erase(message.chunk());  // of whomever: it is here
+    asked_.erase(message.chunk());  // the outstanding request may be another peer's
     first_asked_.erase(message.chunk());
     wanted_.erase(message.chunk());
     progress_at_ = now();
@@ -407,7 +413,7 @@ void SnapshotSync::on_chunk(std::size_t peer, const v1::StateChunk& message) {
   ask_for_chunks();
 }
 
-// REQUIRES: no chunk is missing.
+// Starts downloading the log up to the snapshot's block. REQUIRES: all chunks have been imported.
 void SnapshotSync::fetch_log() {
   const BlockHeader& header = import_.header();
   if (import_.log_size() < header.log_size())
@@ -423,7 +429,7 @@ void SnapshotSync::take_leaves() {
     if (auto appended = import_.append(record); !appended) return finish(appended);
   }
   if (import_.log_size() != import_.header().log_size()) return;
-  // It may have been walked further than the snapshot.
+  // Drop the links of epochs that ended after the snapshot.
   links_.resize(target_->header.epoch.value - 1);
   finish(import_.finish(links_));
 }

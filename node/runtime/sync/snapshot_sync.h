@@ -1,10 +1,12 @@
-// Joining by a snapshot. A node without a store takes the newest state that a quorum certified, in chunks from several
-// peers at once. Then it fetches the whole log up to it, and checks hashes instead of executing.
-// Nothing that a peer says is trusted. The links of the epochs lead from the genesis document to the set that certified
-// the snapshot's block. That block's record names the log's root and the state's. Every range and chunk proves itself
-// against those.
-// The log comes last, because every node has it: nobody needs to offer the snapshot any more then. And a snapshot whose
-// chunks nobody gives costs no log. After a crash the import goes on where it stood. One owner (the core thread).
+// SnapshotSync creates the store of a new node. It downloads the newest certified state snapshot in chunks from several
+// peers. Then it downloads the log up to that snapshot, verifying hashes instead of executing blocks.
+//
+// No peer is trusted. The epoch links lead from the genesis document to the validators that finalized the snapshot's
+// block. That block's record contains the log root and the state root, against which every range and chunk is verified.
+//
+// The log comes last because every node can serve it, even after the snapshot is no longer offered. This also avoids
+// downloading a log for a snapshot whose chunks never arrive. After a crash, the import resumes. Only the event loop's
+// thread may use this class.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -28,23 +30,24 @@
 
 namespace kimberlite::runtime {
 
-/// How long to wait for other offers after the first.
+/// How long to wait for more snapshot offers after the first one arrives.
 inline constexpr std::int64_t kOfferWaitMs = 1'000;
-/// How often to ask a peer again that made no offer. The second is for a peer that offered another snapshot than the
-/// one being fetched: an offer may be as large as a chunk.
+/// Intervals for requesting an offer again: from a peer that made none, and from a peer that offered a different
+/// snapshot. The second is longer because an offer can be as large as a chunk.
 inline constexpr std::int64_t kOfferIntervalMs = 2'000;
 inline constexpr std::int64_t kOtherOfferIntervalMs = 30'000;
-/// Give up an incomplete snapshot if no connected peer has offered it for this long.
+/// An incomplete snapshot is abandoned if no connected peer has offered it for this long.
 inline constexpr std::int64_t kSnapshotLostMs = 10'000;
-/// Give up an incomplete snapshot if nothing of it came for this long, although it is offered. Then try another peer's
-/// offer first.
+/// An incomplete snapshot is abandoned if its download has made no progress for this long. Other peers' offers are then
+/// preferred.
 inline constexpr std::int64_t kSnapshotStuckMs = 60'000;
-/// Give up a snapshot that only one peer offers, while others offer another, if it is incomplete after this time. The
-/// limit doubles with each retry of the same peer: slow peers finish in the end, liars do not hold us up for ever.
+/// A snapshot that only one peer offers is abandoned after this long, if other snapshots are on offer. The limit
+/// doubles with each retry of the same peer, so a slow peer eventually succeeds and a Byzantine one cannot stall the
+/// sync forever.
 inline constexpr std::int64_t kSnapshotSoleMs = 600'000;
-/// A peer that does not answer for a chunk in time (FetchPace) is passed over and rests this long.
+/// Backoff for a peer whose chunk request timed out.
 inline constexpr std::int64_t kChunkRestMs = 10'000;
-/// Most chunks asked of one peer at a time, and of all peers together.
+/// Maximum number of outstanding chunk requests, per peer and in total.
 inline constexpr std::size_t kChunksPerPeerMax = 2;
 inline constexpr std::size_t kChunksAskedMax = 16;
 
@@ -52,15 +55,15 @@ class SnapshotSync {
  public:
   struct Parts {
     std::function<void(std::size_t peer, const v1::PeerMessage& message)> send;
-    /// A peer lied, or sent something that is no answer.
+    /// Called when a peer sends malformed data or data that fails verification.
     std::function<void(std::size_t peer, const Error& why)> punish;
     std::function<std::vector<std::size_t>()> connected_peers;
-    /// Called with the set that votes now, once the links were walked.
+    /// Called with the current validator set, once the epoch links have been verified.
     std::function<void(const ValidatorSet& validators)> validators;
-    /// Called once: when the store is whole and in its place, or when the disk fails.
+    /// Called once, when the store is complete or the disk has failed.
     std::function<void(Result<void>)> done;
   };
-  /// `genesis` and `import` outlive this.
+  /// `genesis` and `import` must outlive this object.
   SnapshotSync(const GenesisDocument& genesis, storage::StoreImport& import, boost::asio::io_context& core,
                Parts parts);
 
@@ -103,7 +106,7 @@ class SnapshotSync {
   [[nodiscard]] bool is_connected(std::size_t peer) const;
   void pass_over_late_links();
   void pass_over_late_chunks();
-  /// When this peer was asked for a chunk first, whose answer is good though it come late; nullopt: it was not.
+  /// Returns when the chunk was first requested from this peer, or nullopt if no response is expected from it.
   [[nodiscard]] std::optional<Time> asked_at(std::uint32_t chunk, std::size_t peer) const;
   void fetch_log();
   void take_leaves();
@@ -121,22 +124,23 @@ class SnapshotSync {
   Time first_offer_at_;
   Time offers_asked_at_;
   std::optional<Offer> target_;
-  Time target_offered_at_;               // when a connected peer offered it last
-  Time progress_at_;                     // when the target, or anything of it, came last
-  std::map<std::size_t, int> failures_;  // how often a peer's offer was given up, or changed while it was the target
+  Time target_offered_at_;               // the last time that a connected peer offered the target
+  Time progress_at_;                     // the last time that the target's download made progress
+  std::map<std::size_t, int> failures_;  // per peer, how often its offer was abandoned or withdrawn as the target
   Time chosen_at_;
-  std::vector<std::string> links_;  // serialised, each proven when it came
-  EpochSets sets_;                  // to which they lead
+  std::vector<std::string> links_;  // the verified epoch links, serialised
+  EpochSets sets_;                  // the validator sets that `links_` proves
   std::optional<Asked> links_asked_;
   std::size_t link_attempts_{};
-  std::size_t longest_walk_{};  // links, of all walks for the target
-  bool fetching_{};             // the target was verified, and the import begun
+  std::size_t longest_walk_{};  // the most links that any attempt has verified for this target
+  bool fetching_{};             // true once the target is verified and the import has begun
   std::set<std::uint32_t> wanted_;
   std::map<std::uint32_t, Asked> asked_;
   std::map<std::uint32_t, std::map<std::size_t, Time>>
-      first_asked_;                             // of chunks still wanted, also who was passed over
-  std::pair<Digest, unsigned> first_asked_of_;  // block and depth of the snapshot whose chunks these are
-  std::map<std::size_t, Time> asked_last_;      // by peer, for a chunk of whatever snapshot
+      // For each missing chunk, when it was first requested from each peer. Includes requests that timed out.
+      first_asked_;
+  std::pair<Digest, unsigned> first_asked_of_;  // the block and depth that `first_requested_at_` refers to
+  std::map<std::size_t, Time> asked_last_;      // the time of each peer's last chunk request
   FetchPace pace_{kChunksAskedMax};
   FetchPace links_pace_{1};
   std::map<std::size_t, Time> rests_until_;

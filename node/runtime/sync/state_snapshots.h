@@ -1,5 +1,5 @@
-// The snapshots that this node keeps for nodes that join, and its answers to those nodes. A setting says after how many
-// final blocks the next one is taken. A worker takes it while the node goes on. Thread-safe.
+// StateSnapshots takes periodic state snapshots and serves them to joining nodes. Snapshots are written on a worker
+// while the node keeps running. Thread-safe.
 #pragma once
 
 #include <boost/asio/any_io_executor.hpp>
@@ -15,23 +15,24 @@
 
 namespace kimberlite::runtime {
 
-/// Most bytes of epoch links in one answer; its last link may exceed them. On a line of 1 Mbit/s that takes 2 s.
+/// A response with epoch links ends with the link that reaches this size. That takes 2 s at 1 Mbit/s.
 inline constexpr std::size_t kEpochLinksBytesMax = 256 * 1024;
 
 class StateSnapshots {
  public:
-  /// `every_blocks`: 0 for never. `store` and the workers outlive this.
+  /// `every_blocks` is the snapshot interval; 0 disables snapshots. `store` and the workers must outlive this object.
   StateSnapshots(std::filesystem::path folder, std::uint64_t every_blocks, const storage::Store& store,
                  boost::asio::any_io_executor workers);
 
-  /// Whether to take a snapshot at this height. All nodes with the same setting take theirs at the same heights, so
-  /// that a node that joins can ask several for the chunks of one. REQUIRES: the block has a finalization of its own.
+  /// Returns true if a snapshot is due at this height. Nodes with the same interval pick the same heights, so a joining
+  /// node can download one snapshot from several peers. REQUIRES: the block has its own finalization certificate.
   [[nodiscard]] bool due(Height height) const { return every_blocks_ > 0 && height.value % every_blocks_ == 0; }
-  /// Begins to take a snapshot on a worker, unless one is being taken.
+  /// Starts taking a snapshot on a worker. Does nothing if one is already in progress.
   void take(std::shared_ptr<const storage::Snapshot> state, std::string finalization);
   [[nodiscard]] std::shared_ptr<const storage::StateSnapshot> newest() const;
 
-  /// Answers to a node that joins, as serialised PeerMessages. Empty: there is nothing to answer.
+  /// These three functions build the responses for a joining node, as serialised PeerMessages. They return an empty
+  /// string if there is nothing to send.
   [[nodiscard]] std::string offer() const;
   [[nodiscard]] std::string chunk(Height height, std::uint32_t chunk) const;
   [[nodiscard]] std::string epoch_links(Epoch first) const;

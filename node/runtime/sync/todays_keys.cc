@@ -46,7 +46,8 @@ void TodaysKeys::walk(const std::string& address) {
   const auto answer =
       inquiry_.ask(address, key_, ask_from(1), [&](const std::string& frame) -> std::optional<std::string> {
         v1::PeerMessage message;
-        if (!message.ParseFromString(frame) || !message.has_epoch_links()) return "";  // it greets
+        // Skip other messages, such as those that a peer sends on connecting.
+        if (!message.ParseFromString(frame) || !message.has_epoch_links()) return "";
         const v1::EpochLinks& links = message.epoch_links();
         if (links.first_epoch() != known.sets.size()) return "";
         for (const v1::EpochLink& link : links.links())

@@ -1,7 +1,6 @@
-// Finds out which nodes vote today where this node's log is too old to name them: it was away while all the others
-// changed their keys, or begins many years after the genesis document was written. Whoever answers at a known address
-// is asked how the epochs ended, which proves itself from genesis on. One owner; `found` comes on a thread of this
-// object.
+// ValidatorDiscovery finds the current validators' keys when the local log is too old to contain them, for example
+// after a long outage. It requests the epoch links from whichever node responds at a known address, and verifies them
+// from genesis onwards. Not thread-safe. The `found` callback runs on this object's own thread.
 #pragma once
 
 #include <atomic>
@@ -19,22 +18,22 @@
 
 namespace kimberlite::runtime {
 
-/// Nobody is asked more often.
+/// Minimum interval between discovery attempts.
 inline constexpr std::int64_t kInquiryEveryMs = 5'000;
 
 class TodaysKeys {
  public:
   using Found = std::function<void(const EpochSets& epochs)>;
 
-  /// `genesis` and `key` outlive this object. `software`: as a Hello says it.
+  /// `genesis` and `key` must outlive this object. `software` is the version string for the Hello message.
   TodaysKeys(const GenesisDocument& genesis, const SecretKey& key, std::string software, Found found);
-  /// Ends what is under way.
+  /// Cancels the running attempt and waits for the thread.
   ~TodaysKeys();
   TodaysKeys(const TodaysKeys&) = delete;
   TodaysKeys& operator=(const TodaysKeys&) = delete;
 
-  /// Call this again and again with the addresses of those who are out of reach, or none. While there are some, asks
-  /// one after the other. The first time is after kInquiryEveryMs: most come by themselves.
+  /// Call this periodically with the addresses of the unreachable validators, or with an empty list. It queries the
+  /// addresses in turn. The first attempt waits kDiscoveryIntervalMs, because most peers reconnect by themselves.
   void look(const std::vector<std::string>& addresses);
 
  private:
@@ -45,7 +44,7 @@ class TodaysKeys {
   Found found_;
   net::Inquiry inquiry_;
   std::size_t attempts_{};
-  std::optional<NodeClock::time_point> asked_at_;  ///< or when they were out of reach first
+  std::optional<NodeClock::time_point> asked_at_;  ///< or the time when the list first became non-empty
   std::atomic<bool> busy_{};
   boost::asio::thread_pool thread_{1};
 };
