@@ -1,4 +1,5 @@
-// What may happen while a node catches up. Whom it asks is shown by core_test.cc, that it arrives by node_test.cc.
+// Tests of events that can interleave with a catch-up. core_test.cc covers the choice of peers, and node_test.cc covers
+// a complete catch-up.
 #include "node/runtime/sync/catch_up.h"
 
 #include <gtest/gtest.h>
@@ -36,7 +37,7 @@ void commit(storage::Store& store, const std::vector<ExecutedPtr>& blocks) {
   KIMBERLITE_ASSERT(store.commit(final_blocks, "finalization"), "the store takes them");
 }
 
-/// Makes the next block of a store final: the certificate with this number.
+/// Builds and commits the store's next block, which issues the certificate with this number.
 ExecutedPtr commit_next(TestNetwork& network, storage::Store& store, std::uint64_t number) {
   Execution builder(network.genesis().chain_id, network.genesis().validators.digest(), store.snapshot());
   const auto envelope = open_envelope(network.issue("BW", "EC", number), network.genesis().chain_id);
@@ -52,7 +53,7 @@ BlockFrame frame_of(const ExecutedPtr& block) {
   return {block->digest, block->record_leaf, {}};
 }
 
-// A store of two blocks, and one at genesis that catches up with it from a single peer.
+// A node at genesis that catches up from a single peer whose store has two blocks.
 struct Behind {
   std::unique_ptr<storage::Store> open(const char* name) {
     return *storage::Store::open(
@@ -74,7 +75,7 @@ struct Behind {
     boost::asio::post(core, [this] { running->on_block(target); });
   }
 
-  /// Until `caught_up` stops the loop.
+  /// Runs the catch-up until a callback stops the event loop.
   void run() {
     CatchUp catch_up(network.genesis().chain_id, execution, core, workers.get_executor(), 1, std::move(parts));
     running = &catch_up;
@@ -97,12 +98,11 @@ struct Behind {
   CatchUp* running = nullptr;
 };
 
-// Consensus may get hold of single bodies meanwhile and make them final: what is caught up with then begins below the
-// tip.
+// Consensus can finalize single blocks during a catch-up, so the fetched range may start below the stored tip.
 TEST(CatchUp, BlocksThatBecameFinalMeanwhileAreLeftOut) {
   Behind behind;
   behind.before_range = [&] {
-    // The first block is final here before the leaves come.
+    // Finalize the first block locally before the leaves arrive.
     commit(*behind.store, {*behind.execution.execute(behind.first->record_leaf, behind.first->envelopes)});
     behind.execution.advance(behind.store->snapshot());
   };
@@ -118,8 +118,8 @@ TEST(CatchUp, BlocksThatBecameFinalMeanwhileAreLeftOut) {
   EXPECT_EQ(committed.front()->digest, behind.target.digest);
 }
 
-// A late answer of a peer that was passed over, say. It was taken for a new beginning, and consensus was told that the
-// block is stored before it was.
+// A peer that timed out may still deliver the target block. The duplicate must not make the catch-up report success
+// before the block is durable.
 TEST(CatchUp, TheLastBlockComesASecondTimeWhileTheDiskIsSlow) {
   Behind behind;
   boost::asio::steady_timer disk(behind.core);
@@ -128,7 +128,7 @@ TEST(CatchUp, TheLastBlockComesASecondTimeWhileTheDiskIsSlow) {
   std::vector<bool> stored_when_told;
   behind.parts.commit = [&](const std::vector<ExecutedPtr>& blocks, const std::optional<consensus::QuorumCertificate>&,
                             const std::function<void()>& done) {
-    // As the core: what is on its way to the disk is not written twice.
+    // Like CommitPipeline, skip blocks that are already queued.
     if (std::exchange(handed_on, true)) {
       boost::asio::post(behind.core, done);
       return;
@@ -151,7 +151,7 @@ TEST(CatchUp, TheLastBlockComesASecondTimeWhileTheDiskIsSlow) {
   EXPECT_EQ(stored_when_told, std::vector{true});
 }
 
-// A new epoch begins while the old one's replica had asked: the new one waits for an answer of its own.
+// A new epoch can request a catch-up while the old epoch's is still running. Each request must get its own result.
 TEST(CatchUp, WhatIsAskedForMeanwhileIsBegunAfterwards) {
   Behind behind;
   behind.before_range = [&] {

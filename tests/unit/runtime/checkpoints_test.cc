@@ -1,4 +1,5 @@
-// Checkpoints: published at 2f+1, extended by late signatures, never for a prefix that is not final here.
+// Tests of Checkpoints: notes are published at 2f+1 signatures, extended by late ones, and only for locally final
+// prefixes.
 #include "node/runtime/peers/checkpoints.h"
 #include "tests/world/must.h"
 
@@ -39,7 +40,7 @@ struct World {
         [this](const CheckpointContradiction& pair) { contradictions.push_back(pair); });
   }
 
-  /// As a node of release 0.1.0 sends it.
+  /// Returns a vote without a cosignature, as release 0.1.0 sends it.
   CheckpointVote vote(std::size_t by, std::uint64_t size, const Digest& root) const {
     return {LogSize{size}, root, keys[by].public_key(), sign_checkpoint({kOrigin, LogSize{size}, root}, keys[by]), {}};
   }
@@ -48,7 +49,7 @@ struct World {
     made.cosignature = cosign_note(Checkpoint{kOrigin, LogSize{size}, root}.text(), kTime, keys[by]);
     return made;
   }
-  /// The validators who cosigned the note, by their place.
+  /// Returns the indices of the validators that cosigned the note.
   std::vector<std::size_t> cosigners(const std::string& note) const {
     std::vector<NoteVerifier> keys_of_all;
     for (const Validator& validator : validators.all()) keys_of_all.push_back(cosigner_key(validator, kOrigin));
@@ -80,8 +81,7 @@ TEST(Checkpoints, S6NothingIsPublishedThatWasNotSignedHere) {
   EXPECT_EQ(world.published.size(), 1U);
 }
 
-// What is kept for the next start is what was told last, so it must be the newest: nobody is told a note while somebody
-// is still being told an older one.
+// The node stores the last note that it was given, so the callbacks must run one at a time and in order.
 TEST(Checkpoints, NotesArePublishedOneAfterAnotherWhoeverBringsTheLastSignature) {
   constexpr std::uint64_t kSizes = 20;
   World world;
@@ -127,7 +127,7 @@ TEST(Checkpoints, ContradictionIsNamed) {
             Reason::LOG_INCONSISTENT);
 }
 
-/// Whichever of the two comes first, whatever is published meanwhile, and whether or not this node knows the true root.
+/// Contradictions must be detected in either order of arrival, after later checkpoints, and without a local root.
 class ContradictingCheckpoints : public ::testing::Test {
  protected:
   void add(std::size_t by, std::uint64_t size, const Digest& root) {
@@ -197,7 +197,7 @@ TEST(Checkpoints, CosignaturesStandInANoteOfTheirOwn) {
   EXPECT_EQ(world.cosigners(note.cosigned), (std::vector<std::size_t>{0, 1}));
   EXPECT_TRUE(verify_checkpoint(note.cosigned, kOrigin, world.validators, 3));
   EXPECT_EQ(parse_note(note.bytes)->signatures.size(), 3U) << "readers of release 0.1.0 take no cosignature";
-  // The third is upgraded, starts anew and says it once more.
+  // The third validator is upgraded, restarts, and resends its vote with a cosignature.
   ASSERT_TRUE(world.checkpoints->add(kPeer, world.cosigned_vote(2, 5, root)));
   EXPECT_EQ(world.cosigners(world.checkpoints->newest().cosigned), (std::vector<std::size_t>{0, 1, 2}));
 }
@@ -212,7 +212,7 @@ TEST(Checkpoints, ForgedCosignaturesAreRefused) {
   EXPECT_EQ(error.field, "cosignature");
 }
 
-/// Go's package sumdb/note refuses a note of more than 100 lines. f + 1 cosignatures are enough for a reader.
+/// Go's sumdb/note package rejects a note of more than 100 lines. A reader needs only f + 1 cosignatures.
 TEST(Checkpoints, ANoteOfManyValidatorsStaysReadable) {
   World world(60);
   const Digest root = sha256("root");
@@ -224,7 +224,7 @@ TEST(Checkpoints, ANoteOfManyValidatorsStaysReadable) {
   EXPECT_GT(world.cosigners(note).size(), world.validators.faulty());
 }
 
-/// Whoever knows one validator's key alone must find its signature, also when it comes last.
+/// A client that trusts only one validator's key must find that signature, even if that validator signs last.
 class ShownCheckpoint : public ::testing::Test {
  protected:
   void publish(std::uint64_t size, std::size_t signers) {
@@ -322,7 +322,7 @@ TEST(Checkpoints, StoredNoteSurvivesARestart) {
   EXPECT_TRUE(damaged.newest().bytes.empty());
 }
 
-/// A validator that signs thousands of prefixes of no log forgets its own words, not those of others.
+/// A validator that signs thousands of bogus prefixes evicts only its own signatures.
 TEST(Checkpoints, AFloodOfSignaturesCrowdsOutNobody) {
   World world;
   const Digest root = sha256("root");
@@ -338,8 +338,8 @@ TEST(Checkpoints, AFloodOfSignaturesCrowdsOutNobody) {
   EXPECT_EQ(world.checkpoints->newest().signatures, 3U);
 }
 
-/// All f of seven sign as many prefixes of no log as are kept of them. Each prefix of the log is published by its fifth
-/// signature, whatever stands before it, and none after a longer one.
+/// Both Byzantine validators out of seven fill their quota with bogus sizes. Each real prefix must still be published
+/// at its fifth signature, unless a longer one has been published.
 TEST(Checkpoints, LiesAboutHugeSizesDelayNoPrefixOfTheLog) {
   constexpr std::size_t kHonest = 5;
   constexpr std::uint64_t kFarAhead = 1'000'000;
@@ -366,7 +366,7 @@ TEST(Checkpoints, LiesAboutHugeSizesDelayNoPrefixOfTheLog) {
   EXPECT_EQ(world.checkpoints->newest().signatures, kHonest);
 }
 
-/// In the world's second epoch, begun at 10 leaves, a fifth validator stands in the place of the first.
+/// A second epoch that begins at 10 leaves, in which a fifth key replaces the first validator's.
 class NextEpoch : public ::testing::Test {
  protected:
   NextEpoch() {
@@ -416,8 +416,8 @@ TEST_F(NextEpoch, SignaturesThatCameBeforeTheEpochBeganCount) {
   EXPECT_EQ(world_.published.size(), 1U);
 }
 
-// A node that is brought up to date hears what the others sign before it knows their keys. In a quiet network they do
-// not say it again: its checkpoint stayed at nothing.
+// A node that is catching up receives signatures by keys that it does not know yet. An idle network does not resend
+// them, so they must be kept.
 TEST_F(NextEpoch, ASignatureByAKeyThatOnlyTheNewSetKnowsCounts) {
   add(4, 11);
   add(2, 11);

@@ -1,5 +1,5 @@
-// Clients' calls while a node's core is busy: how many wait, what passes them, and what becomes of them at a stop. Each
-// test reads the answers when the node is gone. What it does not cover: gRPC's side of an answer.
+// Tests of the queue of client calls while the core thread is busy: its bounds, its ordering, and shutdown. The tests
+// read the results after the node has stopped. gRPC is not covered.
 #include <gtest/gtest.h>
 
 #include <chrono>
@@ -17,7 +17,7 @@
 namespace kimberlite::runtime {
 namespace {
 
-/// Keeps a node's core busy, in the answer to a call of status, until it goes itself.
+/// Blocks a node's core thread inside a status callback until this object is destroyed.
 class CoreHold {
  public:
   explicit CoreHold(Node& node) {
@@ -39,7 +39,7 @@ SteadyTime in_a_minute() {
   return std::chrono::steady_clock::now() + std::chrono::minutes(1);
 }
 
-/// Valid ones, of certificates 1 to `count`.
+/// Returns valid envelopes that issue certificates 1 to `count`.
 std::vector<EnvelopePtr> envelopes(TestNetwork& network, std::uint64_t count) {
   std::vector<EnvelopePtr> out;
   for (std::uint64_t number = 1; number <= count; ++number) {
@@ -79,7 +79,7 @@ TEST(ClientCalls, QuestionsForTheStatusHaveABoundOfTheirOwn) {
   TestNetwork network(kFour);
   Node& node = network.start("BW");
   {
-    const CoreHold hold(node);  // itself one of those that wait
+    const CoreHold hold(node);  // occupies one slot of the status queue
     for (std::size_t call = 1; call < kCallsWaitingMax; ++call)
       node.status([&answered](const Result<NodeStatus>& status) { answered += status ? 1 : 0; });
     node.status([&refusal](const Result<NodeStatus>& status) {
@@ -95,7 +95,7 @@ TEST(ClientCalls, QuestionsForTheStatusHaveABoundOfTheirOwn) {
   EXPECT_EQ(found.front().outcome, Outcome::kUnknown);
 }
 
-// drain() goes to the core as votes do.
+// drain() bypasses the call queue, as votes do, so it overtakes all but the first queued call.
 TEST(ClientCalls, OneAtATimeStandsAmongTheCoresOwnWork) {
   constexpr std::size_t kCalls = 8;
   std::vector<SubmitResult> results;
@@ -134,7 +134,7 @@ TEST(ClientCalls, AreAnsweredBeforeTheNodeIsGone) {
   std::vector<SubmitResult> results;
   TestNetwork network(kFour);
   Node& node = network.start("BW");
-  // So that most still wait when the stop comes; where they do not, they were answered before.
+  // Delay the core, so that most calls are still queued when the node stops.
   node.status([](const Result<NodeStatus>&) { std::this_thread::sleep_for(std::chrono::milliseconds(200)); });
   for (std::size_t call = 0; call < kCallsWaitingMax; ++call) node.find(Digest{}, keep_in(results));
   network.stop("BW");

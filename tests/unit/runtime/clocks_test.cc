@@ -1,4 +1,4 @@
-// Whose clock is off, by what all clocks show.
+// Tests of clock skew estimation and formatting.
 #include "node/runtime/core/clocks.h"
 
 #include <gtest/gtest.h>
@@ -6,7 +6,7 @@
 namespace kimberlite::runtime {
 namespace {
 
-/// An hour.
+/// One hour.
 constexpr std::int64_t kOffMs = 3'600'000;
 
 TEST(Clocks, MostAreRight) {

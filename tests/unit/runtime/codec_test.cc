@@ -1,4 +1,4 @@
-// Consensus messages survive the wire and the journal; what does not fit is refused with its field.
+// Tests that consensus messages round-trip through the wire and journal formats, and that invalid fields are named.
 #include "node/runtime/peers/codec.h"
 
 #include <gtest/gtest.h>
@@ -68,7 +68,7 @@ TEST(Codec, WrongSizesAndKindsAreRefused) {
   EXPECT_EQ(decode(uneven).error().field, "signatures");
 }
 
-// Empty leaves take two bytes of a frame each, and many times that in memory.
+// An empty leaf takes two bytes in a frame but far more in memory, so the count needs its own limit.
 TEST(Codec, ARangeHoldsNoMoreLeavesThanAnAnswerMay) {
   v1::LogRange message;
   for (std::size_t i = 0; i < kRangeLeavesMax; ++i) message.add_leaves("");

@@ -1,4 +1,4 @@
-// The configuration reader: every fault at once, each with its key and line.
+// Tests of the configuration parser, which reports all errors at once with their keys and lines.
 #include "node/runtime/daemon/configuration.h"
 #include "tests/world/must.h"
 
@@ -120,7 +120,7 @@ TEST(Configuration, SyntaxErrorNamesItsLine) {
   EXPECT_NE(error.message.find("line 2"), std::string::npos) << error.message;
 }
 
-// To write the table anew, put these rows there.
+// If this test fails, paste the rows that it prints into the settings table of deploy/OPERATE.md.
 TEST(Configuration, TheManualListsTheSettings) {
   std::ostringstream manual;
   manual << std::ifstream(KIMBERLITE_SOURCE_DIR "/deploy/OPERATE.md").rdbuf();

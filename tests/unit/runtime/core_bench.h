@@ -1,5 +1,5 @@
-// The core of one node on a real disk, in a thread and a time of the test's. Its three peers are the test's as well,
-// with their keys: whatever up to all of them together could say can be said. Not thread-safe.
+// CoreHarness runs one node's Core on a real disk, in the test's thread and with a manual clock. The test holds the
+// keys of the three peers, so it can send any message that they could produce together. Not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -22,7 +22,7 @@
 
 namespace kimberlite::runtime {
 
-/// Time that stands still until the test lets it pass. REQUIRES: no node runs beside.
+/// A simulated clock that moves only when the test advances it. REQUIRES: no other node is running.
 class StandingTime final : public SimulatedTime {
  public:
   StandingTime() { simulated_time = this; }
@@ -49,36 +49,36 @@ class CoreBench {
  public:
   static constexpr std::int64_t kDeltaMs = 1'000;
 
-  /// The node is a validator that may vote, at genesis and in view 1, which another leads.
+  /// Starts the node as a voting validator at genesis, in view 1, which another validator leads.
   explicit CoreBench(std::uint64_t undecided_bytes_max = kUndecidedBytesMax);
 
   [[nodiscard]] Core& core() { return process_->core(); }
   [[nodiscard]] TestNetwork& network() { return network_; }
   [[nodiscard]] consensus::ValidatorIndex self() const { return self_; }
   [[nodiscard]] consensus::ValidatorIndex leader(View view) const { return order_.leader(view); }
-  /// A peer that does not lead view 1.
+  /// Returns a peer that does not lead view 1.
   [[nodiscard]] consensus::ValidatorIndex bystander() const;
 
-  /// The peer says this; returns when the node has done all that it does about it at once.
+  /// Delivers a message from a peer, and runs the node until it is idle.
   void say(consensus::ValidatorIndex peer, const v1::PeerMessage& message);
-  /// Lets time pass until the condition holds; false if it does not within a hundred Δ.
+  /// Advances the clock until the condition holds. Returns false if it does not hold within 100 times kDeltaMs.
   bool pass_until(const std::function<bool()>& condition);
 
-  /// A block on genesis, with whatever the template says; `alter` then has its way with the record.
+  /// Builds a block on the node's stored state, without sending it to the node.
   ExecutedPtr build(const BlockTemplate& what, const std::vector<EnvelopePtr>& envelopes) const;
-  /// The proposal of a block on genesis by the leader of its view.
+  /// Returns a proposal for a block on genesis, signed by the leader of the block's view.
   [[nodiscard]] v1::PeerMessage proposal(const BlockHeader& header, const std::vector<EnvelopePtr>& envelopes) const;
-  /// All three peers' votes of a kind.
+  /// Returns a certificate with the votes of all three peers.
   [[nodiscard]] v1::PeerMessage certificate(consensus::VoteKind kind, View view, const Digest& block,
                                             Height height = {}) const;
 
-  /// The newest message of a kind that the node sent, and to whom; nullopt if there is none.
+  /// Returns the recipient and content of the node's last message of this kind, or nullopt if it has sent none.
   [[nodiscard]] std::optional<std::pair<consensus::ValidatorIndex, v1::PeerMessage>> heard(
       v1::PeerMessage::KindCase kind) const;
   [[nodiscard]] bool voted_for(const Digest& block) const;
-  /// Of messages from peers, by the metric.
+  /// Returns the metric's count of peer messages rejected for this reason.
   [[nodiscard]] std::uint64_t refused(Reason reason);
-  /// Whose connection was ended.
+  /// Returns the peers that the node disconnected as a penalty.
   [[nodiscard]] const std::vector<consensus::ValidatorIndex>& punished() const { return punished_; }
 
  private:

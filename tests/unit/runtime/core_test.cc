@@ -1,5 +1,5 @@
-// What a core does about peers that lie: each kind of bad input has its reason in the metric, whoever sent what no
-// honest node sends loses its connection, and undecided blocks fill no disk. And about those that are silent or early.
+// Tests of how Core handles Byzantine, unresponsive and early peers. Each invalid input is counted under its reason,
+// provably faulty peers are disconnected, and undecided blocks cannot fill the disk.
 #include "node/runtime/core/core.h"
 
 #include <gtest/gtest.h>
@@ -28,20 +28,20 @@ std::vector<EnvelopePtr> envelopes(CoreBench& bench, std::uint64_t count) {
   return out;
 }
 
-/// An empty block for view 1, by its leader.
+/// Returns the header of an empty block that the leader of view 1 proposes.
 BlockHeader header(CoreBench& bench, std::int64_t ahead_ms = 0) {
   const auto& leader = bench.network().genesis().validators[bench.leader(View{1})].participant;
   return bench.build({View{1}, TimeMs{wall_now_ms().value + ahead_ms}, leader}, {})->header;
 }
 
-/// Who was asked last, if for this block.
+/// Returns the recipient of the node's last block request, if that request was for `block`.
 std::optional<consensus::ValidatorIndex> asked_for(CoreBench& bench, const Digest& block) {
   const auto request = bench.heard(v1::PeerMessage::kBlockRequest);
   if (!request || request->second.block_request().digest() != block.view()) return std::nullopt;
   return request->first;
 }
 
-/// Gives the node this body of a block once it asks.
+/// Waits until the node requests the block, and responds with `body`.
 void answer_with(CoreBench& bench, const Digest& block, const v1::PeerMessage& body) {
   ASSERT_TRUE(bench.pass_until([&] { return asked_for(bench, block).has_value(); }));
   bench.say(*asked_for(bench, block), body);
@@ -91,7 +91,8 @@ void send_a_false_body(CoreBench& bench) {
   answer_with(bench, block->digest, body_of(block->record_leaf, {all[1]}));
 }
 
-/// The record is right, and its state is not what executing gives: whoever passes it on may not have executed it.
+/// The body matches the record, but the record's state root is wrong. The sender may be an honest peer that did not
+/// execute the block.
 void send_the_body_of_a_false_block(CoreBench& bench) {
   auto block = header(bench);
   block.state_root = sha256("false");
@@ -119,7 +120,7 @@ TEST(Core, EachKindOfBadInputIsCountedByItsReason) {
     std::string name;
     std::function<void(CoreBench&)> say;
     Reason reason;
-    bool punished;  // no honest node says it
+    bool punished;  // true if no honest node would send this input
   };
   const std::vector<Row> rows{
       {"a word of another epoch", speak_of_another_epoch, Reason::FIELD_OUT_OF_RANGE, false},
@@ -143,8 +144,8 @@ TEST(Core, EachKindOfBadInputIsCountedByItsReason) {
   }
 }
 
-/// A link that is up and carries nothing: with two of four nodes in that state towards each other, each catch-up began
-/// with the silent peer, lost its timeout, and the network made hardly any block.
+/// A peer can be connected but unresponsive. If every catch-up tried that peer first, the timeouts would almost stall
+/// the network.
 TEST(Core, ASilentPeerCostsOneTimeoutAndNotOneEachTime) {
   CoreBench bench;
   std::optional<consensus::ValidatorIndex> answers;
@@ -152,7 +153,7 @@ TEST(Core, ASilentPeerCostsOneTimeoutAndNotOneEachTime) {
   for (const View view : {View{1}, View{2}, View{3}}) {
     ++time.value;
     const auto block = bench.build({view, time, "BW"}, {});
-    const Height far{100};  // or so it says, and it is caught up with
+    const Height far{100};  // a false height that triggers a catch-up
     bench.say(bench.bystander(), bench.certificate(VoteKind::kFinalize, view, block->digest, far));
     const auto asked = test::must(asked_for(bench, block->digest));
     if (answers) {
@@ -166,7 +167,7 @@ TEST(Core, ASilentPeerCostsOneTimeoutAndNotOneEachTime) {
   }
 }
 
-/// Whoever catches up has heard of the last block's finalization before we have.
+/// A peer that is catching up may request a range just before this node finalizes the range's last block.
 TEST(Core, LeavesThatAreAboutToBeFinalAreSentThen) {
   for (const bool in_time : {true, false}) {
     SCOPED_TRACE(in_time);
@@ -191,8 +192,8 @@ TEST(Core, LeavesThatAreAboutToBeFinalAreSentThen) {
   }
 }
 
-/// Every leader in turn proposes a sound block, and no view ends with its certificate. The node may give up none of
-/// those that it voted for, so at its bound it takes small ones only, and those for which a quorum stands.
+/// Every leader proposes a valid block, but no block is notarized. The node must keep each body that it voted for, so
+/// at its disk limit it accepts only single-envelope blocks and certified ones.
 TEST(Core, BlocksThatNobodyDecidesFillNoDisk) {
   constexpr std::uint64_t kBytesMax = 10'000;
   constexpr std::uint64_t kViews = 60;
@@ -219,7 +220,7 @@ TEST(Core, BlocksThatNobodyDecidesFillNoDisk) {
   View view{1};
   for (; view.value <= kViews; ++view.value) {
     const std::uint64_t before = on_disk();
-    if (bench.leader(view) != bench.self()) {  // it proposes as well, for it knows the envelopes
+    if (bench.leader(view) != bench.self()) {  // in its own views, the node proposes by itself
       const auto block = propose(view, all.size());
       const bool voted = bench.voted_for(block->digest);
       EXPECT_EQ(voted, before < kBytesMax) << "view " << view.value;
@@ -239,7 +240,7 @@ TEST(Core, BlocksThatNobodyDecidesFillNoDisk) {
   }
   EXPECT_TRUE(bench.voted_for(propose(view, 1)->digest)) << "the network goes on";
 
-  // The others had room for it.
+  // A block that this node rejected is still accepted once the other validators finalize it.
   bench.say(bench.bystander(), bench.certificate(VoteKind::kFinalize, refused->header.view, refused->digest));
   answer_with(bench, refused->digest, body_of(refused->record_leaf, all));
   EXPECT_TRUE(bench.pass_until([&] { return on_disk() == 0; }));

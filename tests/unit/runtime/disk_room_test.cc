@@ -1,4 +1,4 @@
-// When an operator hears that the disk will be full.
+// Tests of the low disk space warning.
 #include "node/runtime/daemon/disk_room.h"
 
 #include <gmock/gmock.h>

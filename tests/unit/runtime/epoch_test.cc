@@ -1,5 +1,5 @@
-// Epochs over real nodes in one process: node keys replaced, nodes retired, participants admitted and withdrawn, while
-// events go on, and what a node that missed it all learns afterwards.
+// Tests of epoch changes with real nodes in one process: replacing node keys, retiring nodes, admitting participants,
+// and catching up across several epochs.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -20,7 +20,7 @@ class EpochTest : public ::testing::Test {
  protected:
   EpochTest() : network_(kFour) { network_.start_all(); }
 
-  // Replaces a node's key on the roll, then in its folder, and starts it again.
+  // Registers a new key for a node through the node `by`, installs the key, and restarts the node.
   void replace_key(const std::string& code, const std::string& by) {
     const auto key = SecretKey::generate();
     ASSERT_EQ(network_.submit(by, network_.register_node(code, key.public_key())).outcome, Outcome::kFinal);
@@ -56,7 +56,7 @@ TEST_F(EpochTest, AReplacedKeyBeginsAnEpochAndVotesInIt) {
   while (!std::ranges::all_of(kFour, has_all_peers) && std::chrono::steady_clock::now() < deadline)
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
   EXPECT_TRUE(std::ranges::all_of(kFour, has_all_peers)) << "the old key, which never comes back, is waited for";
-  // With one of the other three away, the new key's vote is needed.
+  // With one of the other three nodes offline, the quorum needs the new key's vote.
   network_.stop("IN");
   issue("EC");
 }

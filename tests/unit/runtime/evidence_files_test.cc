@@ -1,4 +1,4 @@
-// A store that is thrown away takes no evidence with it.
+// Tests that equivocation evidence survives the replacement of the store.
 #include "node/runtime/daemon/evidence_files.h"
 
 #include <gmock/gmock.h>

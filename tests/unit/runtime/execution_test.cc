@@ -1,4 +1,5 @@
-// Execution: what one replica builds another accepts; every altered field or envelope is refused by its own reason.
+// Tests of Execution: a block that one replica builds is accepted by another, and each altered field or envelope is
+// rejected with the right reason.
 #include "node/runtime/blocks/execution.h"
 
 #include <gtest/gtest.h>
@@ -16,7 +17,8 @@ namespace kimberlite::runtime {
 namespace {
 
 constexpr const char* kLargeImport = "EC-9999999";
-/// Work of a draw on it, which looks for a lot, finds the import and writes it, and draws of a costly envelope.
+/// The execution cost of one draw on the large import, the record accesses per draw (find a lot, read the import, write
+/// it), and the number of draws in a costly envelope.
 constexpr std::size_t kDrawBytes = 80'000;
 constexpr std::size_t kAccessesOfADraw = 3;
 constexpr std::size_t kDraws = 50;
@@ -55,8 +57,7 @@ class ExecutionTest : public ::testing::Test {
         [this](const EnvelopePtr&, const ledger::Refusal& refusal) { skipped_.push_back(refusal.reason); });
   }
 
-  // Builder and replica begin anew with an import of BW's on the ledger, whose record is so large that each draw on it
-  // costs kDrawBytes.
+  // Reopens the builder and the replica with an import whose record is so large that each draw on it costs kDrawBytes.
   void begin_with_large_import() {
     v1::CertificateRecord record;
     record.set_number(kLargeImport);
@@ -71,7 +72,8 @@ class ExecutionTest : public ::testing::Test {
     builder_ = open("costly builder", large);
     replica_ = open("costly replica", large);
   }
-  // It costs a little less than an envelope may; refused at its end if it is not `good`.
+  // Returns an envelope that costs slightly less than the per-envelope limit. Unless `good` is set, its last draw is
+  // rejected.
   EnvelopePtr costly(std::uint64_t number, bool good) {
     std::vector<std::string> sources(kDraws, kLargeImport);
     if (!good) sources.back() = "EC-7777777";
@@ -80,7 +82,7 @@ class ExecutionTest : public ::testing::Test {
     return *opened;
   }
 
-  // Why the replica refuses a block that has these envelopes and is otherwise like this one.
+  // Returns the replica's error for a copy of `block` that contains `envelopes` instead of its own.
   Error refusal_with(const ExecutedPtr& block, const std::vector<EnvelopePtr>& envelopes) {
     BlockHeader header = block->header;
     header.count = envelopes.size();
@@ -98,7 +100,7 @@ class ExecutionTest : public ::testing::Test {
     return Execution::complete(block, block.state->map_update());
   }
 
-  // Makes blocks final in a side's store.
+  // Commits blocks to the builder's or the replica's store.
   static void commit(Side& side, const std::vector<ExecutedPtr>& blocks) {
     std::vector<storage::FinalBlock> final_blocks;
     for (const auto& block : blocks) {
@@ -112,7 +114,7 @@ class ExecutionTest : public ::testing::Test {
     ASSERT_TRUE(side.store->commit(final_blocks, "finalization"));
   }
 
-  // The reason for which the replica refuses the block once `alter` had its way with the record.
+  // Returns the reason for which the replica rejects the block after `alter` has modified its header.
   Reason refusal(const ExecutedBlock& block, const std::function<void(BlockHeader&)>& alter) {
     BlockHeader header = block.header;
     alter(header);
@@ -139,7 +141,7 @@ TEST_F(ExecutionTest, S5ReplicaReachesTheSameRoots) {
   }
 }
 
-// Catching up: the roots between are taken on trust, the last one is computed, with all that changed since.
+// During catch-up, intermediate state roots are trusted, and only the last one is computed from all changes.
 TEST_F(ExecutionTest, BlocksKnownToBeFinalReachTheSameStateWithOneMapUpdate) {
   const std::vector blocks{build({envelope(1), envelope(2)}), build({}, true), build({envelope(3)})};
   std::vector<ExecutedPtr> followed;
@@ -214,7 +216,7 @@ TEST_F(ExecutionTest, EveryAlteredFieldIsRefused) {
   EXPECT_EQ(refusal(*block, [](auto& header) { header.events_root = sha256("other"); }), Reason::PROOF_INVALID);
   EXPECT_EQ(refusal(*block, [](auto& header) { header.state_root = sha256("other"); }), Reason::STATE_ROOT_DIFFERS);
   EXPECT_EQ(refusal(*block, [](auto& header) { header.epoch = Epoch{2}; }), Reason::LEAF_ALTERED);
-  // Another parent that the replica has: what it lacks it would ask for.
+  // Substitute a parent that the replica has. An unknown parent would be fetched rather than rejected.
   const auto child = build({envelope(2)});
   ASSERT_TRUE(child && replica_.execution->execute(block->record_leaf, block->envelopes));
   EXPECT_EQ(refusal(*child, [&](auto& header) { header.parent = block->header.parent; }), Reason::LEAF_ALTERED);
@@ -234,7 +236,7 @@ TEST_F(ExecutionTest, OtherEnvelopesThanTheRecordsAreRefused) {
             Reason::PROOF_INVALID);
 }
 
-// Its body could never be sent: whoever was asked for it would have to stop.
+// An oversized body would not fit into a frame, so no node could serve it.
 TEST_F(ExecutionTest, ABlockThatHoldsMoreThanABlockMayIsRefused) {
   const auto block = test::must(build({envelope(1)}));
   const std::vector<EnvelopePtr> many(kBlockEnvelopesMax + 1, envelope(2));
@@ -253,7 +255,7 @@ TEST_F(ExecutionTest, ABlockThatHoldsMoreThanABlockMayIsRefused) {
   EXPECT_NE(refusal_with(block, {heavy.begin(), heavy.end() - 1}).reason, Reason::FIELD_OUT_OF_RANGE);
 }
 
-// Every replica would spend more than a leader's time on it.
+// Executing such a block would take every replica longer than the leader's timeout.
 TEST_F(ExecutionTest, ABlockThatCostsMoreThanABlockMayIsNeitherBuiltNorExecuted) {
   begin_with_large_import();
   std::vector<EnvelopePtr> all;
@@ -266,7 +268,7 @@ TEST_F(ExecutionTest, ABlockThatCostsMoreThanABlockMayIsNeitherBuiltNorExecuted)
   EXPECT_TRUE(replica_.execution->execute(block->record_leaf, block->envelopes));
 }
 
-// All of one key's may be in vain, and in front of all else.
+// One key's costly, invalid envelopes are at the front of the pool.
 TEST_F(ExecutionTest, WhatIsRefusedOfOneKeepsNobodyElseOutOfABlock) {
   begin_with_large_import();
   std::vector<EnvelopePtr> all;
@@ -349,7 +351,7 @@ TEST_F(ExecutionTest, RememberedValuesFollowTheFinalState) {
   commit(builder_, {block});
   const auto after = builder_.store->snapshot();
   const FinalState newer(after, older, {std::cref(changes)});
-  const FinalState blind(after, forgetful, {});  // the broken variant: not told what changed
+  const FinalState blind(after, forgetful, {});  // a broken cache that was not given the changes
   for (const auto& [key, value] : changes) {
     EXPECT_EQ(newer.get(key), after->get(key)) << key;
     EXPECT_EQ(older.get(key), before->get(key)) << key;
@@ -368,7 +370,7 @@ TEST_F(ExecutionTest, ProposalsWithoutEndStayWithinTheBound) {
   EXPECT_LE(builder_.execution->undecided(), kTreeBlocksMax);
 }
 
-// Of the lowest view, and a leaf until its child is there: the next to go, if nobody minded.
+// The parent has the lowest view and no child yet, so it would be the next block to be evicted.
 TEST_F(ExecutionTest, AParentStaysForItsChild) {
   Execution execution(network_.genesis().chain_id, network_.genesis().validators.digest(), builder_.store->snapshot(),
                       3);
@@ -384,7 +386,7 @@ TEST_F(ExecutionTest, AParentStaysForItsChild) {
   EXPECT_TRUE(execution.has(oldest->digest));
   EXPECT_FALSE(execution.has(rival->digest));
   EXPECT_EQ(execution.decide(child->digest).size(), 2U);
-  // Now both are final, though not stored, and of all the oldest.
+  // Both blocks are finalized but not stored, so they must stay although they are the oldest.
   for (std::uint64_t view = 5; view < 10; ++view) add(genesis, view);
   EXPECT_TRUE(execution.has(child->digest));
   EXPECT_TRUE(execution.has(oldest->digest));

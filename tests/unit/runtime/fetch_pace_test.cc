@@ -1,4 +1,4 @@
-// How much is asked for at once, and how long an answer is waited for.
+// Tests of how FetchPacer adapts the request window and the timeout.
 #include "node/runtime/sync/fetch_pace.h"
 
 #include <gtest/gtest.h>
@@ -12,13 +12,13 @@ constexpr std::size_t kMost = 16;
 
 class FetchPaceTest : public ::testing::Test {
  protected:
-  // Asked now, and answered so much later.
+  // Simulates a request whose response arrives `after` later. Returns true if that was within the timeout.
   bool answered(milliseconds after) {
     const auto asked = now;
     now += after;
     return pace.answered(asked, now);
   }
-  // Asked now, and nobody says anything until that is given up.
+  // Simulates a request that times out while no other response arrives.
   void silence() {
     const auto asked = now;
     now += pace.wait();
@@ -62,7 +62,7 @@ TEST_F(FetchPaceTest, WaitsTwiceAsLongAsAnswersTake) {
   EXPECT_EQ(pace.wait(), milliseconds(kAnswerWaitMaxMs));
 }
 
-// A third of the answers may be as slow as their peers like.
+// Byzantine peers control the latency of a third of the responses.
 TEST_F(FetchPaceTest, WhoIsSlowOnPurposeDoesNotMakeOthersWait) {
   for (int i = 0; i < 30; ++i) {
     answered(milliseconds(5));
@@ -72,7 +72,7 @@ TEST_F(FetchPaceTest, WhoIsSlowOnPurposeDoesNotMakeOthersWait) {
   }
 }
 
-// The line is not slow if others answer over it.
+// If other peers respond promptly, a timeout does not indicate a slow link.
 TEST_F(FetchPaceTest, OneSilentPeerAmongOthersChangesNothing) {
   for (std::size_t i = 0; i < kMost; ++i) answered(milliseconds(5));
   const auto asked = now;
@@ -84,7 +84,7 @@ TEST_F(FetchPaceTest, OneSilentPeerAmongOthersChangesNothing) {
   EXPECT_EQ(pace.asked_max(), kMost / 2) << "now nobody does";
 }
 
-// What is full is full, though its answers trickle in.
+// If all responses are slow, a timeout indicates a saturated link even though responses still arrive.
 TEST_F(FetchPaceTest, OnASlowLineWhoStaysOutIsOneTooMany) {
   for (std::size_t i = 0; i < kMost; ++i) answered(milliseconds(3'000));
   ASSERT_EQ(pace.wait(), milliseconds(6'000));

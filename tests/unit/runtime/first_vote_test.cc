@@ -1,5 +1,4 @@
-// The first vote: whose word lets a key vote, whatever up to f say, and which blocks its journal leaves to another
-// life.
+// Tests of when a key may cast its first vote despite f Byzantine peers, and of which views its journal covers.
 #include "node/runtime/core/first_vote.h"
 
 #include <gtest/gtest.h>
@@ -20,10 +19,10 @@ constexpr Height kHonest{100};
 constexpr Height kOneLess{kHonest.value - 1};
 constexpr Height kHuge{std::numeric_limits<std::uint64_t>::max()};
 
-/// What another validator may be; a letter each, so that a network reads as a word.
-constexpr std::array kRoles = {'h', 'a', 'l', 'u'};  // honest, absent, liar about a low height, about a huge one
+/// The roles of the other validators, one character each, so that a string describes a network.
+constexpr std::array kRoles = {'h', 'a', 'l', 'u'};  // honest, absent, reports a low height, reports a huge height
 
-/// The network whose number, written in base four, names the roles.
+/// Returns the network whose roles are the base-4 digits of `number`.
 std::string network_of(std::size_t others, std::uint64_t number) {
   std::string network;
   for (std::size_t i = 0; i < others; ++i, number /= kRoles.size()) network += kRoles.at(number % kRoles.size());
@@ -37,8 +36,8 @@ std::vector<Height> told_by(const std::string& network) {
   return told;
 }
 
-/// Of every network of this many: nobody votes before it is as far as an honest one, however the liars lie and whoever
-/// is away; and if the honest ones are there, whoever is as far as they are votes.
+/// Checks every network of this size with at most f Byzantine validators. A node that is behind the honest validators
+/// must not vote. A node that has caught up must vote, if at most f others are Byzantine or absent.
 void check_all_networks(std::size_t validators) {
   const std::size_t others = validators - 1;
   for (std::uint64_t number = 0; number < std::uint64_t{1} << (2 * others); ++number) {
@@ -59,7 +58,8 @@ TEST(FirstVote, NoFAloneLetAKeyVoteOrKeepItFromVoting) {
   }
 }
 
-// A liar connected first and said 0, then one honest node: as many as a quorum of four needs beside ourselves.
+// With four validators, two reports complete a quorum. One of them may be Byzantine, so the node must have reached both
+// heights.
 TEST(FirstVote, OfThreeWhoMakeAQuorumOfFourBothOthersCount) {
   EXPECT_FALSE(as_far_as_others(4, Height{}, {Height{}, kHonest}));
   EXPECT_FALSE(as_far_as_others(4, kHonest, {kHonest, kHuge})) << "the third may still come";
@@ -82,7 +82,7 @@ struct Place {
   std::uint64_t view;
 };
 
-/// A journal that has votes in these views, the first with this sequence.
+/// Returns the span of a journal with votes in these views. The first record has this sequence number.
 VotedSpan voted_in(std::uint64_t sequence, const std::vector<Place>& places) {
   VotedSpan voted;
   for (const auto& [epoch, view] : places) {

@@ -1,4 +1,4 @@
-// Threads that verify are nicer than the main one, all by as much.
+// Tests that lower_thread_priority() affects only the calling thread and does not accumulate.
 #include "node/runtime/machine/give_way.h"
 
 #include <gtest/gtest.h>

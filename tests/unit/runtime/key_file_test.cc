@@ -1,4 +1,4 @@
-// The node's key file: what it may hold, who may read it, and what stays of it in memory.
+// Tests of the node's key file: its format, its permissions, and that no copy of the key stays in memory.
 #include <fcntl.h>
 #include <gtest/gtest.h>
 #include <sys/stat.h>
@@ -19,7 +19,7 @@ namespace {
 
 class NodeKeyFileTest : public ::testing::Test {
  protected:
-  // Without a buffer, which would keep a copy.
+  // Writes without a stream buffer, which would leave a copy of the key in memory.
   void write(std::string_view text) {
     const int file = ::open(file_.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, S_IRUSR | S_IWUSR);
     EXPECT_EQ(::write(file, text.data(), text.size()), static_cast<ssize_t>(text.size()));
@@ -45,7 +45,7 @@ TEST_F(NodeKeyFileTest, TheFirstKeyLineCounts) {
   }
 }
 
-// Nobody is there to type it when the machine starts.
+// A node starts unattended, so it cannot prompt for a passphrase.
 TEST_F(NodeKeyFileTest, OneWithAPassphraseIsRefusedWithARemedy) {
   write(format_protected_key(protect_key(test::key_named("one"), "correct horse")) + "\n# public key\n");
   const auto refused = read_key_file(file_);

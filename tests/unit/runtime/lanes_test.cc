@@ -1,4 +1,4 @@
-// Lanes: order within a source, turns between sources, and pieces of work that are not done at once.
+// Tests of FairQueue: FIFO order within a source, round-robin between sources, and items that need several turns.
 #include "node/runtime/peers/lanes.h"
 
 #include <gtest/gtest.h>
@@ -8,7 +8,7 @@
 namespace kimberlite::runtime {
 namespace {
 
-/// An executor that does nothing by itself.
+/// An executor that runs posted tasks only when the test calls run_all().
 struct Later {
   std::deque<std::function<void()>> posted;
 

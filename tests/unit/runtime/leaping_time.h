@@ -1,4 +1,4 @@
-// Time that does not pass, for tests of what waits long. Not thread-safe.
+// A simulated clock for tests with long timeouts. Not thread-safe.
 #pragma once
 
 #include <algorithm>
@@ -8,7 +8,8 @@
 
 namespace kimberlite::runtime {
 
-/// Steady time that leaps to the next timer instead of passing, while this lives. REQUIRES: no node runs.
+/// While this object exists, the steady clock jumps to the next timer instead of waiting for it. REQUIRES: no node is
+/// running.
 class LeapingTime final : public SimulatedTime {
  public:
   LeapingTime() { simulated_time = this; }

@@ -1,4 +1,4 @@
-// Lines of the log: one an event, whatever others put into its fields.
+// Tests that each log event is one printable line, whatever its fields contain.
 #include "node/runtime/machine/log.h"
 
 #include <gtest/gtest.h>
@@ -15,7 +15,7 @@
 namespace kimberlite::runtime {
 namespace {
 
-/// An escape sequence, a line of its own, a mark of direction, and a byte that is no text.
+/// A terminal escape sequence, a forged log line, a right-to-left override, and an invalid UTF-8 byte.
 constexpr const char* kHostile = "\x1b[2J\nstarted \"x\" \xe2\x80\xae\xff";
 
 std::string logged(const std::string& format) {

@@ -1,4 +1,4 @@
-// The page that Prometheus reads.
+// Tests of the Prometheus metrics page.
 #include "node/runtime/machine/metrics.h"
 
 #include <gmock/gmock.h>

@@ -1,4 +1,5 @@
-// Nodes in one process: finality, repeated submissions, refusals, restart and catch-up, quiet, start-up refusals.
+// Tests of real nodes in one process: finality, repeated submissions, rejections, restarts, catch-up, idling, and
+// startup errors.
 #include "node/runtime/daemon/node.h"
 
 #include <gtest/gtest.h>
@@ -22,7 +23,7 @@
 namespace kimberlite::runtime {
 namespace {
 
-// Where every node stands, for a failure's message.
+// Describes every node's status, for failure messages.
 std::string describe(TestNetwork& network) {
   std::string out;
   for (const auto& code : kFour) {
@@ -38,7 +39,7 @@ TEST(Node, OneAloneMakesEventsFinal) {
   TestNetwork network({"BW"});
   network.start_all();
   const auto result = network.submit("BW", network.issue("BW", "BW", 1));
-  // A single participant has nobody to export to.
+  // A network with one participant has no other participant to export to.
   ASSERT_EQ(result.outcome, Outcome::kRefused);
   EXPECT_EQ(result.refusal.reason, Reason::INTRA_PARTICIPANT);
 }
@@ -109,7 +110,7 @@ TEST(Node, RestartedNodeCatchesUp) {
     ASSERT_EQ(network.submit("BW", network.issue("BW", "EC", i)).outcome, Outcome::kFinal) << i;
   network.start("IN");
   EXPECT_TRUE(network.wait_equal(59)) << network.node("IN").status().core.why;
-  // It takes part again: with another node down the network needs it.
+  // With another node stopped, the quorum needs the restarted node's vote.
   network.stop("AE");
   EXPECT_EQ(network.submit("IN", network.issue("IN", "EC", 61)).outcome, Outcome::kFinal)
       << network.node("IN").status().core.replica.why;
@@ -130,7 +131,7 @@ TEST(Node, TwoOfFourDownNothingIsFinalAndNothingLost) {
   EXPECT_EQ(network.submit("BW", pending).outcome, Outcome::kFinal);
 }
 
-/// Whoever proposed a block on the node's log.
+/// Returns the participants that proposed a block in the node's log.
 std::set<std::string> proposers(Node& node) {
   std::set<std::string> all;
   const auto snapshot = node.snapshot();
@@ -139,7 +140,7 @@ std::set<std::string> proposers(Node& node) {
   return all;
 }
 
-// They are connected and hold all that the others hold. So the others counted on them, and called themselves ready.
+// The two wiped nodes are connected and up to date but cannot vote. The others must not count them towards a quorum.
 TEST(Node, WhoeverHasNoVoteCountsAsAway) {
   TestNetwork network(kFour);
   network.start_all();
@@ -164,11 +165,11 @@ TEST(Node, WhoeverHasNoVoteCountsAsAway) {
   EXPECT_NE(metrics.find("kimberlite_validator_away{participant=\"EC\"} 1"), std::string::npos) << metrics;
 }
 
-// It is what an operator forgets: the key file is new, and nobody registered the key.
+// A common operator mistake: the node has a new key file, but the key was never registered.
 TEST(Node, APeerThatRefusesOurKeyIsNamedAsTheReason) {
   TestNetwork network(kFour);
   SecretKey key = SecretKey::generate();
-  // The smaller key of a pair dials, and hears why it is refused.
+  // The node with the smaller key opens the connection, and only that node learns why it was rejected.
   while (key.public_key() > test::node("EC").key->public_key()) key = SecretKey::generate();
   network.set_node_key("BW", key);
   network.start_all();
@@ -196,7 +197,7 @@ TEST(Node, QuietWhenIdle) {
   network.start_all();
   ASSERT_EQ(network.submit("BW", network.issue("BW", "EC", 1)).outcome, Outcome::kFinal);
   ASSERT_TRUE(network.wait_equal(1));
-  // A link may come up late and is greeted; what goes on for ever is never still.
+  // A late connection causes some initial traffic, so wait for one interval without any.
   constexpr int kSpansMax = 20;
   NodeStatus before;
   NodeStatus after = network.node("BW").status();
@@ -218,7 +219,7 @@ TEST(Node, HeartbeatBlocksAppearWithoutEvents) {
   EXPECT_GE(network.node("BW").snapshot()->tip().height.value, 3U);
 }
 
-// A node that voted starts again with the file of its votes as `spoil` leaves it, and follows.
+// Stops a node that has voted, lets `tamper` modify its vote journal, and expects it to restart as a follower.
 void expect_follower(TestNetwork& network, const std::function<void(const std::filesystem::path&)>& spoil) {
   network.start_all();
   ASSERT_EQ(network.submit("BW", network.issue("BW", "EC", 1)).outcome, Outcome::kFinal);
@@ -238,7 +239,7 @@ TEST(Node, LostJournalMakesAFollower) {
   EXPECT_TRUE(network.wait_equal(2));
 }
 
-// A backup of sparse files, or a repair of the file system, leaves zeros where votes were.
+// A sparse-file backup or a file system repair can replace the journal's content with zeros.
 TEST(Node, AJournalOfZerosMakesAFollower) {
   TestNetwork network(kFour);
   expect_follower(network, [](const auto& journal) {
@@ -248,8 +249,8 @@ TEST(Node, AJournalOfZerosMakesAFollower) {
   });
 }
 
-// Submits certificates from this number on until a new final block is one that this node proposed. The others do not
-// wait for one that fell behind, and may make hundreds of blocks meanwhile.
+// Submits certificates, numbered after `number`, until the node `code` has proposed a new final block. That can take
+// hundreds of blocks, because the others skip a leader that is behind.
 void submit_until_proposed_by(TestNetwork& network, const std::string& code, std::uint64_t& number) {
   const auto begun = network.node("BW").snapshot()->tip().height;
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kPatienceMs);
@@ -262,8 +263,8 @@ void submit_until_proposed_by(TestNetwork& network, const std::string& code, std
   }
 }
 
-// When consensus notices is for the simulation to show; here, that it lasts.
-// The disk is gone and the key is not: a new folder knows of no vote, but the log has blocks that this key proposed.
+// The node lost its disk but kept its key. Its new journal is empty, but the log has blocks that the key proposed. The
+// key must stay retired across restarts.
 TEST(Node, AnEmptyFolderWithAKeyThatVotedFollowsForEver) {
   TestNetwork network(kFour);
   network.start_all();
@@ -294,7 +295,8 @@ TEST(Node, AnEmptyFolderWithAKeyThatVotedFollowsForEver) {
   }
 }
 
-// It never proposed, and the view in which it voted is open still: only those who heard its votes can tell.
+// The key voted in a view that is still open and never proposed a block, so only the peers that received its votes can
+// reveal them.
 TEST(Node, AnEmptyFolderIsShownTheVotesOfItsKey) {
   TestNetwork network(kFour);
   network.start_all();
@@ -329,7 +331,8 @@ TEST(Node, AnEmptyFolderIsShownTheVotesOfItsKey) {
   EXPECT_TRUE(retired()) << network.node("AE").status().core.role;
 }
 
-// The others went on without it, so that it meets none of its later votes; but the log has its later blocks.
+// The restored node never receives its own later votes, because the network has moved on. The log still contains the
+// blocks that it proposed later.
 TEST(Node, AnOldBackupIsNoticedInTheLog) {
   TestNetwork network(kFour);
   network.start_all();
@@ -359,7 +362,7 @@ TEST(Node, AnOldBackupIsNoticedInTheLog) {
   ASSERT_TRUE(network.wait_equal(network.node("BW").snapshot()->tip().height.value)) << "it follows";
 }
 
-// The store's newest log was deleted, and all blocks with it. The node began at an older block and said nothing.
+// Deleting RocksDB's newest write-ahead log loses the latest blocks. The node must log that and fetch them again.
 TEST(Node, ADeletedLogIsNoticedAndItsBlocksComeBack) {
   TestNetwork network(kFour);
   network.start_all();
@@ -383,7 +386,8 @@ TEST(Node, ADeletedLogIsNoticedAndItsBlocksComeBack) {
   for (const auto& code : kFour) EXPECT_TRUE(network.node(code).evidence().empty());
 }
 
-// Only the journal is an old copy: the store has the blocks that it does not know of, before any peer is heard.
+// Only the journal is restored from a backup. The store has later blocks by this key, so the node notices without any
+// peer.
 TEST(Node, AnOldJournalIsNoticedAtTheStart) {
   TestNetwork network(kFour);
   network.start_all();
@@ -422,7 +426,7 @@ TEST(Node, AKeyThatWasRolledBackFollowsForEver) {
   TestNetwork network(kFour);
   network.start_all();
   ASSERT_EQ(network.submit("BW", network.issue("BW", "EC", 1)).outcome, Outcome::kFinal);
-  ASSERT_TRUE(network.wait_equal(1));  // a store at genesis is opened with the genesis state alone
+  ASSERT_TRUE(network.wait_equal(1));  // a store without blocks could be reopened only with the genesis state
   network.stop("AE");
   const auto& configuration = network.configuration("AE");
   const auto key = test::must(read_key_file(configuration.key_file));

@@ -1,5 +1,5 @@
-// From a peer's frame to what the core gets, where it concerns envelopes: how often one is verified. What each kind of
-// message is checked for is tested with whole nodes (tests/simulation/whole_node, tests/cluster/hostile_peers_test.cc).
+// Tests of how often, and on which thread, PeerInbox verifies signatures. The checks for each kind of message are
+// tested with whole nodes (tests/simulation/whole_node, tests/cluster/hostile_peers_test.cc).
 #include "node/runtime/peers/peer_inbox.h"
 
 #include <gtest/gtest.h>
@@ -37,7 +37,7 @@ class PeerInboxTest : public ::testing::Test {
             },
             [this](std::size_t, const Error& why) { punished_.push_back(why.reason); }) {}
 
-  /// One small frame, which is opened at once.
+  /// Delivers an envelope in a small frame, which the inbox verifies inline.
   void receive(std::size_t peer, const std::string& signed_bytes) {
     v1::PeerMessage message;
     message.mutable_envelopes()->add_envelopes(signed_bytes);
@@ -73,7 +73,7 @@ TEST_F(PeerInboxTest, OneThatAClientHandedInIsKnown) {
   EXPECT_EQ(verified_, 0U);
 }
 
-// The id covers the signature: another one over the same payload is another envelope.
+// The id covers the signature, so the same payload with another signature misses the cache.
 TEST_F(PeerInboxTest, AForgedSignatureOverAKnownPayloadIsRefused) {
   const std::string envelope = network_.issue("BW", "EC", 1);
   receive(0, envelope);
@@ -85,10 +85,10 @@ TEST_F(PeerInboxTest, AForgedSignatureOverAKnownPayloadIsRefused) {
   EXPECT_EQ(punished_, std::vector{Reason::BAD_SIGNATURE});
 }
 
-/// An inbox whose workers do nothing until they are run.
+/// An inbox whose worker tasks run only when the test runs them.
 class BusyWorkersTest : public PeerInboxTest {
  protected:
-  /// One that no honest peer sends, so that it is seen when somebody looks at it.
+  /// Delivers an invalid certificate. The resulting penalty shows when it was verified.
   void receive_bad_certificate(std::size_t peer) {
     v1::PeerMessage message;
     message.mutable_certificate()->set_kind(v1::VOTE_KIND_NULLIFY);
@@ -103,7 +103,7 @@ class BusyWorkersTest : public PeerInboxTest {
   }
 
   boost::asio::io_context workers_;
-  std::map<std::size_t, std::size_t> refused_;  // by peer
+  std::map<std::size_t, std::size_t> refused_;  // the number of penalties, by peer
   PeerInbox inbox_{{.chain_id = network_.genesis().chain_id,
                     .epoch = Epoch{1},
                     .validators = network_.genesis().validators,
@@ -115,7 +115,7 @@ class BusyWorkersTest : public PeerInboxTest {
                    [this](std::size_t peer, const Error&) { ++refused_[peer]; }};
 };
 
-// A validator that sent old certificates back without end kept the network's thread busy, and so the quorum waiting.
+// A validator that replays old certificates must not be able to occupy the network thread.
 TEST_F(BusyWorkersTest, ACertificateHoweverSmallIsLeftToThem) {
   receive_bad_certificate(0);
   EXPECT_EQ(refused_[0], 0U) << "it was looked at on the network's thread";
@@ -123,7 +123,7 @@ TEST_F(BusyWorkersTest, ACertificateHoweverSmallIsLeftToThem) {
   EXPECT_EQ(refused_[0], 1U);
 }
 
-// So did one that sent votes without end.
+// A validator that floods votes must not be able to occupy the network thread.
 TEST_F(BusyWorkersTest, OfAFloodOfVotesTheRestIsLeftToThem) {
   constexpr std::size_t kVotes = 100;
   for (std::size_t i = 0; i < kVotes; ++i) receive_bad_vote(0);

@@ -1,4 +1,4 @@
-// When a silent peer is probed, and when it counts as hung.
+// Tests of when a silent peer is probed, and when it counts as hung.
 #include "node/runtime/core/peer_liveness.h"
 
 #include <gtest/gtest.h>

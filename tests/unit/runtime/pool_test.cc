@@ -1,4 +1,4 @@
-// The pool: order, each id once, bounds, and what counts as work.
+// Tests of the mempool: ordering, deduplication, limits, and which envelopes count as work.
 #include "node/runtime/blocks/pool.h"
 
 #include <gtest/gtest.h>
@@ -21,7 +21,7 @@ EnvelopePtr envelope_of(const std::string& participant, std::uint16_t number, st
   return std::make_shared<const OpenedEnvelope>(std::string(bytes, 's'), id, PublicKey{}, std::move(content));
 }
 
-// Each of another participant.
+// Returns an envelope from a participant that is unique to `number`.
 EnvelopePtr envelope(std::uint16_t number, std::size_t bytes = 12) {
   return envelope_of(std::to_string(number), number, bytes);
 }
@@ -37,7 +37,7 @@ TEST(Pool, KeepsOrderAndTakesEachIdOnce) {
   EXPECT_EQ(pool.in_order(2).size(), 2U);
 }
 
-// What a client hands in is tried then: its answer does not wait for the next block.
+// If a client submits such an envelope, it is dry-run immediately, so the client need not wait for the next block.
 TEST(Pool, WhatPeersSentIsDoubtfulUntilATrialPasses) {
   Pool pool(10);
   const Digest id = envelope(1)->id();
@@ -63,7 +63,7 @@ TEST(Pool, RefusesWhenFull) {
   EXPECT_EQ(pool.add(envelope(3), Height{}), Pool::Added::kNew);
 }
 
-/// Nobody's flood, however valid, keeps out everybody else.
+/// One participant's flood of valid envelopes must not lock out the others.
 TEST(Pool, OfAHalfFullPoolNobodyTakesMoreThanAQuarter) {
   Pool pool(8);
   for (std::uint16_t i = 1; i <= 4; ++i) EXPECT_EQ(pool.add(envelope_of("BW", i), Height{}), Pool::Added::kNew);
@@ -76,7 +76,8 @@ TEST(Pool, OfAHalfFullPoolNobodyTakesMoreThanAQuarter) {
   EXPECT_EQ(pool.add(envelope_of("BW", 10), Height{}), Pool::Added::kNew);
 }
 
-/// What a peer sent in vain must not keep out what a proposal consists of, or nobody could vote and empty the pool.
+/// A peer's invalid envelopes must not lock out a proposal's envelopes, or the node could never vote and drain the
+/// pool.
 TEST(Pool, WhatAProposalNeedsFindsRoom) {
   Pool pool(2);
   pool.add(envelope(1), Height{});
@@ -90,7 +91,7 @@ TEST(Pool, WhatAProposalNeedsFindsRoom) {
   EXPECT_EQ(pool.size(), 3U);
 }
 
-/// What a lost proposal left behind must not keep out the next, or none could be voted for ever again.
+/// The envelopes of a failed proposal must not lock out those of the next proposal.
 TEST(Pool, WhatLaterProposalsNeedFindsRoomAfterALostOne) {
   Pool pool(2);
   pool.add(envelope(1), Height{});
@@ -109,7 +110,7 @@ TEST(Pool, WhatLaterProposalsNeedFindsRoomAfterALostOne) {
   EXPECT_TRUE(pool.find(envelope(2)->id()));
 }
 
-/// Our own trial refuses what stands on another envelope of the same proposal.
+/// An envelope fails the local dry run if it depends on an earlier envelope of the same proposal.
 TEST(Pool, WhatIsWantedAndDoubtedStays) {
   Pool pool(1);
   pool.add(envelope(1), Height{});
@@ -137,7 +138,7 @@ TEST(Pool, CountsWhatIsDoubtedOfEachPeer) {
   for (std::uint8_t i = 1; i <= 3; ++i) pool.add(envelope(i), Height{});
   pool.doubt(envelope(1)->id(), 7);
   pool.doubt(envelope(2)->id(), 7);
-  pool.doubt(envelope(2)->id(), 8);  // the first who sent it answers for it
+  pool.doubt(envelope(2)->id(), 8);  // only the first sender is charged
   pool.doubt(envelope(3)->id(), 8);
   EXPECT_EQ(pool.doubted(7), 2U);
   EXPECT_EQ(pool.doubted(8), 1U);
@@ -173,7 +174,7 @@ TEST(Pool, BlockedAndDecidedEnvelopesAreNoWork) {
   EXPECT_EQ(pool.bytes(), 0U);
 }
 
-// From 25 nodes on, those that a third of them may have doubted are more than a block has candidates.
+// With 25 or more nodes, the invalid envelopes of a Byzantine third could outnumber a block's candidates.
 TEST(Pool, WhatIsDoubtedTakesNoPlaceOfOthersInABlock) {
   Pool pool(10);
   for (std::uint8_t i = 1; i <= 5; ++i) pool.add(envelope(i), Height{});
@@ -199,8 +200,8 @@ TEST(Pool, LooksAgainAtBlockedAndStaleEnvelopes) {
   EXPECT_EQ(second[0]->id().bytes[0], 1);
 }
 
-// A backlog that was tried again block by block cost more than the blocks: beyond what the network carried, it carried
-// half.
+// Revalidating a whole backlog after each block would cost more than executing the blocks, and halve the throughput
+// under overload.
 TEST(Pool, OfABacklogAFewAreLookedAtABlockEachInItsTurn) {
   constexpr std::size_t kBacklog = 3 * kRetriedMax;
   Pool pool(2 * kBacklog);
@@ -231,7 +232,7 @@ TEST(Pool, WhatNobodyTriedIsNoWork) {
   EXPECT_TRUE(pool.has_work());
   pool.decide(envelope(2)->id());
   EXPECT_FALSE(pool.has_work());
-  pool.block(envelope(3)->id());  // by a leader's try, which counts
+  pool.block(envelope(3)->id());  // a failure while building a block counts as a dry run
   EXPECT_EQ(pool.next_untried()->envelope->id(), envelope(4)->id());
   pool.remove(envelope(4)->id());
   EXPECT_FALSE(pool.next_untried());

@@ -1,5 +1,5 @@
-// Fetching a stretch of the log from peers that answer well, late, in part, or with lies. What happens to the leaves is
-// in catch_up_test.cc; whole nodes that catch up are in node_test.cc.
+// Tests of fetching a log range from honest, slow, partial and Byzantine peers. catch_up_test.cc covers executing the
+// leaves, and node_test.cc covers whole nodes.
 #include "node/runtime/sync/range_fetch.h"
 
 #include <gtest/gtest.h>
@@ -14,7 +14,7 @@
 namespace kimberlite::runtime {
 namespace {
 
-/// A log in memory, and what an honest node answers from it.
+/// An in-memory log that builds the range responses of an honest node.
 class Log {
  public:
   explicit Log(std::uint64_t size) {
@@ -53,7 +53,7 @@ struct Request {
   std::uint64_t count;
 };
 
-/// A fetch with peers that a test answers for.
+/// A RangeFetch whose requests the test responds to.
 class RangeFetchTest : public ::testing::Test {
  protected:
   RangeFetchTest() : fetch(core_, parts()) {}
@@ -62,7 +62,7 @@ class RangeFetchTest : public ::testing::Test {
     peers = std::move(connected);
     fetch.start(first, log.size(), log.root());
   }
-  /// Answers all requests, oldest first, until there are none; nullopt: this one is left without an answer.
+  /// Responds to requests, oldest first, until none remain. If `make` returns nullopt, that request gets no response.
   void answer_all(const std::function<std::optional<LogRangeFrame>(const Request&)>& make) {
     while (!requests.empty()) {
       const Request request = requests.front();
@@ -77,7 +77,7 @@ class RangeFetchTest : public ::testing::Test {
   void drain() {
     while (auto leaves = fetch.take()) std::ranges::move(*leaves, std::back_inserter(taken));
   }
-  /// Until there are requests, and not a tick longer; what takes more ticks than these does not come.
+  /// Runs timer ticks until a request is sent, or until a tick limit is reached.
   void run_until_asked() {
     constexpr int kTicksMax = 480;
     for (int tick = 0; tick < kTicksMax && requests.empty(); ++tick) {
@@ -85,7 +85,7 @@ class RangeFetchTest : public ::testing::Test {
       core_.run_one();
     }
   }
-  /// Answers every request with the truth, `delay` after it, until all is here; false if it never is.
+  /// Responds correctly to each request after `delay`, until the fetch finishes. Returns false if it never finishes.
   bool answer_later(
       const std::function<NodeClock::duration()>& delay,
       const std::function<bool(const Request&)>& answers = [](const Request&) { return true; }) {
@@ -221,7 +221,7 @@ TEST_F(RangeFetchTest, EveryLieIsFoundInItsOwnAnswerAndGoodSegmentsAreKept) {
     expect_all();
     ASSERT_TRUE(punished.contains(kLiar));
     EXPECT_EQ(punished.size(), 1U);
-    // Only what the liar was asked for is asked for twice: two segments at the most.
+    // Only the Byzantine peer's segments, at most two, are requested twice.
     EXPECT_LE(std::ranges::count_if(asked, [](const auto& one) { return one.second > 1; }), 2);
   }
 }
@@ -243,7 +243,7 @@ TEST_F(RangeFetchTest, ASilentPeerIsPassedOverAndRests) {
   EXPECT_TRUE(punished.empty()) << "silence proves nothing";
 }
 
-// Longer than anybody waits at first: all are passed over, and what they answer is good all the same.
+// Every response takes longer than the initial timeout, and must be accepted anyway.
 TEST_F(RangeFetchTest, AnswersThatComeLateAreOfUse) {
   const LeapingTime time;
   start({0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11});
@@ -273,7 +273,7 @@ TEST_F(RangeFetchTest, ALateAnswerIsTakenThoughSomebodyElseIsAskedMeanwhile) {
   EXPECT_TRUE(punished.empty());
 }
 
-// The first third of them, however many; a node that is behind itself is as silent as a liar.
+// The first third of the peers never respond. They may be Byzantine, or just behind.
 TEST_F(RangeFetchTest, TheSilentDoNotKeepTheOthersFromBeingAsked) {
   for (const std::size_t silent : {1U, 7U, 28U}) {
     SCOPED_TRACE(silent);
@@ -305,7 +305,7 @@ TEST_F(RangeFetchTest, APieceThatComesLateDoesNotSpoilTheWholeThatIsOnItsWay) {
   EXPECT_EQ(taken.size(), kSegmentLeaves);
 }
 
-// One leaf at a time, each in time: what others were asked for before would come for nothing.
+// A timely response with a single leaf must not invalidate another peer's late but complete response.
 TEST_F(RangeFetchTest, APieceInTimeDoesNotSpoilTheWholeThatIsLate) {
   const LeapingTime time;
   start({0, 1, 2, 3, 4, 5, 6, 7});
@@ -323,7 +323,7 @@ TEST_F(RangeFetchTest, APieceInTimeDoesNotSpoilTheWholeThatIsLate) {
   expect_all();
 }
 
-// All answers share our line, on which each takes a while.
+// All responses share one slow link, so they arrive one after another.
 TEST_F(RangeFetchTest, ASlowLineIsNotFilledWithTheSameAnswers) {
   const LeapingTime time;
   constexpr std::chrono::milliseconds kOneAnswer{5'000};
@@ -337,7 +337,7 @@ TEST_F(RangeFetchTest, ASlowLineIsNotFilledWithTheSameAnswers) {
   EXPECT_LT(questions, 2 * 41);
 }
 
-// One leaf at a time, each within its time and proven: everybody would wait for the segment that it was asked for.
+// A peer that sends one valid leaf per timely response would stall the whole download on its segment.
 TEST_F(RangeFetchTest, WhoAnswersALittleAtATimeRests) {
   constexpr std::size_t kMiser = 0;
   start({kMiser, 1});

@@ -1,4 +1,4 @@
-// What systemd hears, through a socket as systemd has one.
+// Tests of systemd notifications, using a datagram socket like the one that systemd provides.
 #include "node/runtime/machine/service_manager.h"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-// A whole node that makes its store from a snapshot, starts on it and votes. What peers may say meanwhile is in
-// snapshot_sync_test.cc.
+// Tests a whole node that creates its store from a snapshot, starts, and votes. snapshot_sync_test.cc covers faulty
+// peers.
 #include "node/runtime/daemon/snapshot_start.h"
 
 #include <gtest/gtest.h>
@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::uint64_t kBlocksApart = 4;
 
-// Its disk is gone: it joins with a new key, by a snapshot that the others took while they went on.
+// The node has lost its disk. It rejoins with a new key, from a snapshot that the other nodes took meanwhile.
 TEST(SnapshotStart, ANodeJoinsAndItsVoteCounts) {
   TestNetwork network(kFour);
   for (const auto& code : kFour) network.configuration(code).snapshot_every_blocks = kBlocksApart;
@@ -47,7 +47,7 @@ TEST(SnapshotStart, ANodeJoinsAndItsVoteCounts) {
   const auto one = network.node("IN").snapshot();
   const auto other = network.node("BW").snapshot();
   EXPECT_EQ(*one->leaves(LogIndex{}, 1'000, 1U << 30U), *other->leaves(LogIndex{}, 1'000, 1U << 30U));
-  // Where there is a store, nothing is made.
+  // The call does nothing if a store already exists.
   network.stop("IN");
   EXPECT_TRUE(make_store_from_snapshot(network.configuration("IN"), "test"));
 }

@@ -1,6 +1,5 @@
-// Joining by a snapshot: from peers that are honest, silent, behind, or lie in each thing that they can say; cut short
-// and gone on with. A whole node that joins and then votes is in snapshot_start_test.cc, a daemon that is killed
-// meanwhile in tests/cluster.
+// Tests of SnapshotSync with honest, unresponsive, lagging and Byzantine peers, and of resuming after a crash.
+// snapshot_start_test.cc covers a whole node that joins and votes, and tests/cluster covers killing the daemon.
 #include "node/runtime/sync/snapshot_sync.h"
 
 #include <gtest/gtest.h>
@@ -28,7 +27,7 @@ namespace {
 constexpr std::uint64_t kEvery = 4;
 constexpr std::size_t kSmallChunk = 512;
 
-/// A network that ran through a change of epoch; its nodes are stopped, and the store of one answers for them.
+/// A network that has run through an epoch change and then stopped. One node's store supplies all peers' responses.
 class EndedNetwork {
  public:
   EndedNetwork() : network_(kFour) {
@@ -65,7 +64,7 @@ class EndedNetwork {
   [[nodiscard]] const std::filesystem::path& folder() const { return network_.folder(); }
 
  private:
-  // REQUIRES: the node is stopped.
+  // Opens a node's store. REQUIRES: the node is stopped.
   std::unique_ptr<storage::Store> store_of(const std::string& code) {
     return *storage::Store::open({network_.configuration(code).data_dir / "store", network_.genesis().chain_id,
                                   ledger::genesis_state(network_.genesis())});
@@ -79,7 +78,7 @@ class EndedNetwork {
   std::unique_ptr<storage::Store> store_;
 };
 
-/// Each test joins anew; all join one network, which takes longer to make than to join.
+/// Each test joins from scratch. All tests share one source network, because creating it takes longer than joining it.
 class SnapshotSyncTest : public ::testing::Test {
  protected:
   static void SetUpTestSuite() { network_ = std::make_unique<EndedNetwork>(); }
@@ -89,7 +88,7 @@ class SnapshotSyncTest : public ::testing::Test {
   std::unique_ptr<StateSnapshots> snapshots_in(const std::string& folder) {
     return std::make_unique<StateSnapshots>(network_->folder() / folder, kEvery, *store_, workers_.get_executor());
   }
-  // A new process, as it were: what is on disk stays.
+  // Simulates a process restart: recreates the sync, and keeps the files on disk.
   void begin() {
     sync_.reset();
     import_.reset();
@@ -108,14 +107,14 @@ class SnapshotSyncTest : public ::testing::Test {
                   core_.stop();
                 }});
   }
-  // As if nothing was fetched and nobody punished.
+  // Deletes everything downloaded, clears the penalties, and recreates the sync.
   void begin_anew() {
     std::filesystem::remove_all(network_->folder() / "made");
     std::filesystem::remove_all(network_->folder() / "made.import");
     begin();
     punished_.clear();
   }
-  // Peers answer a little later, each with what the honest store says, after `spoil_` had its hands on it.
+  // Builds an honest peer's response, passes it through `tamper_`, and delivers it asynchronously after `delay_`.
   void answer(std::size_t peer, const v1::PeerMessage& request) {
     ++asked_[request.kind_case()];
     std::string bytes;
@@ -137,7 +136,7 @@ class SnapshotSyncTest : public ::testing::Test {
     const auto timer = std::make_shared<Timer>(core_, NodeClock::now() + delay);
     timer->async_wait([this, peer, message, timer](const auto&) { sync_->receive(peer, *message); });
   }
-  // Until the condition holds, or a while longer than that takes.
+  // Starts the sync and runs it until the condition holds or the test times out.
   void run_until(const std::function<bool()>& condition) {
     constexpr std::int64_t kStepMs = 50;
     core_.restart();
@@ -145,7 +144,7 @@ class SnapshotSyncTest : public ::testing::Test {
     for (std::int64_t ms = 0; ms < kPatienceMs && !condition(); ms += kStepMs)
       core_.run_for(std::chrono::milliseconds(kStepMs));
   }
-  // True if the store was made within the time.
+  // Starts the sync. Returns true if it creates the store within `ms`.
   bool run(std::int64_t ms = kPatienceMs) {
     result_.reset();
     core_.restart();
@@ -180,13 +179,13 @@ class SnapshotSyncTest : public ::testing::Test {
   boost::asio::thread_pool workers_;
   const storage::Store* store_;
   std::unique_ptr<StateSnapshots> offered_;
-  std::unique_ptr<StateSnapshots> offered_by_first_;  // by peer 0, if it offers another
+  std::unique_ptr<StateSnapshots> offered_by_first_;  // peer 0's snapshot, if it differs from the others'
   std::unique_ptr<storage::StoreImport> import_;
   boost::asio::io_context core_;
   std::unique_ptr<SnapshotSync> sync_;
   std::vector<std::size_t> connected_ = {0, 1, 2};
-  std::function<bool(std::size_t peer, v1::PeerMessage&)> spoil_;     // false: no answer
-  std::function<NodeClock::duration(const v1::PeerMessage&)> delay_;  // until the answer comes
+  std::function<bool(std::size_t peer, v1::PeerMessage&)> spoil_;     // returns false to drop the response
+  std::function<NodeClock::duration(const v1::PeerMessage&)> delay_;  // returns the response's latency
   std::map<std::size_t, Reason> punished_;
   std::map<int, int> asked_;
   std::optional<ValidatorSet> validators_;
@@ -203,7 +202,7 @@ TEST_F(SnapshotSyncTest, MakesTheStoreOfItsPeers) {
 }
 
 TEST_F(SnapshotSyncTest, EveryLieIsFoundAndItsTellerDropped) {
-  using Falsify = std::function<bool(v1::PeerMessage&)>;  // false: of this message nothing false was said
+  using Falsify = std::function<bool(v1::PeerMessage&)>;  // returns false if it left the message unchanged
   const std::vector<std::pair<const char*, Falsify>> lies = {
       {"a chunk with an item altered",
        [](v1::PeerMessage& message) {
@@ -238,7 +237,7 @@ TEST_F(SnapshotSyncTest, EveryLieIsFoundAndItsTellerDropped) {
          if (!message.has_snapshot_offer()) return false;
          auto& finalization = *message.mutable_snapshot_offer()->mutable_finalization();
          auto header = decode_block_leaf(message.snapshot_offer().record_leaf());
-         header->height.value += 100;  // so that it is chosen
+         header->height.value += 100;  // a higher offer is chosen first
          message.mutable_snapshot_offer()->set_record_leaf(encode_block_leaf(*header));
          finalization.set_block(std::string(block_digest(message.snapshot_offer().record_leaf()).view()));
          finalization.mutable_validators()->RemoveLast();
@@ -255,7 +254,7 @@ TEST_F(SnapshotSyncTest, EveryLieIsFoundAndItsTellerDropped) {
   for (const auto& [name, lie] : lies) {
     SCOPED_TRACE(name);
     begin_anew();
-    std::optional<std::size_t> liar;  // the first who can
+    std::optional<std::size_t> liar;  // the first peer whose message was corrupted
     spoil_ = [&lie, &liar](std::size_t peer, v1::PeerMessage& message) {
       if (liar.value_or(peer) == peer && lie(message)) liar = peer;
       return true;
@@ -268,7 +267,8 @@ TEST_F(SnapshotSyncTest, EveryLieIsFoundAndItsTellerDropped) {
   }
 }
 
-// The block is true, what one peer says of it is not: the others said something else.
+// One peer offers the right block with a corrupt manifest. The peers that offer the same block correctly must not be
+// penalized.
 TEST_F(SnapshotSyncTest, ALieOfATrueBlockIsNotBlamedOnOthers) {
   const std::vector<std::pair<const char*, std::function<void(v1::SnapshotOffer&)>>> lies = {
       {"a signature that does not hold",
@@ -289,18 +289,18 @@ TEST_F(SnapshotSyncTest, ALieOfATrueBlockIsNotBlamedOnOthers) {
   }
 }
 
-// Of the block that ended an epoch, and whose store would lack the link of that epoch, so that no node starts on it.
+// A store imported at a block that closes an epoch would lack that epoch's link, and no node could start on it.
 TEST_F(SnapshotSyncTest, ASnapshotWhereAnEpochEndsIsRefused) {
   const auto closing = test::must(storage::StateSnapshot::newest(network_->folder() / "closing"));
   ASSERT_FALSE(closing->header().next_validators.is_zero());
   offered_by_first_ = snapshots_in("closing");
-  offered_ = snapshots_in("older");  // lower, so that the other one would be chosen
+  offered_ = snapshots_in("older");  // lower, so that peer 0's offer would win
   ASSERT_TRUE(run());
   EXPECT_EQ(punished_, (std::map<std::size_t, Reason>{{0, Reason::PROOF_INVALID}}));
   expect_older_store();
 }
 
-// A slow line: whatever is asked for comes, and later than anybody waits. It fills up with answers, one after another.
+// On a slow link, responses queue up and each arrives after its timeout.
 TEST_F(SnapshotSyncTest, AnswersThatComeLateAreOfUse) {
   constexpr std::int64_t kOneAnswerMs = 3'000;
   LeapingTime time;
@@ -318,7 +318,7 @@ TEST_F(SnapshotSyncTest, AnswersThatComeLateAreOfUse) {
   expect_same_store();
 }
 
-// Each chunk is given once, to whoever asks first, when nobody waits for it any more.
+// Each chunk is sent only once, by the first peer that is asked for it, and arrives after the timeout.
 TEST_F(SnapshotSyncTest, AChunkIsTakenThoughItComesLate) {
   LeapingTime time;
   std::set<std::uint32_t> given;
@@ -333,7 +333,7 @@ TEST_F(SnapshotSyncTest, AChunkIsTakenThoughItComesLate) {
   expect_same_store();
 }
 
-// They offer what is true and answer neither for links nor for chunks.
+// Four peers make a valid offer and then ignore all requests.
 TEST_F(SnapshotSyncTest, TheSilentDoNotKeepTheOthersFromBeingAsked) {
   constexpr std::size_t kSilent = 4;
   connected_ = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12};
@@ -362,7 +362,7 @@ TEST_F(SnapshotSyncTest, WhoWentAwayIsNotWaitedFor) {
   expect_same_store();
 }
 
-// For a moment there is nobody to ask.
+// For a moment, no peer is connected.
 TEST_F(SnapshotSyncTest, ALineThatDropsDuringTheLinksIsUsedAsSoonAsItIsBack) {
   LeapingTime time;
   Timer back(core_);
@@ -381,7 +381,7 @@ TEST_F(SnapshotSyncTest, ALineThatDropsDuringTheLinksIsUsedAsSoonAsItIsBack) {
   expect_same_store();
 }
 
-// It gives the links one by one, and says each time that there are more.
+// Peer 0 sends a short page of links and claims that there are many more.
 TEST_F(SnapshotSyncTest, WhoGivesLessThanAPageOfLinksIsNotAskedForMore) {
   std::map<std::size_t, int> given;
   spoil_ = [&given](std::size_t peer, v1::PeerMessage& message) {
@@ -396,7 +396,7 @@ TEST_F(SnapshotSyncTest, WhoGivesLessThanAPageOfLinksIsNotAskedForMore) {
   expect_same_store();
 }
 
-// Who is asked for links is asked alone: with one peer first, the lie is met.
+// Links are requested from one peer at a time, starting with peer 0, so its forged link is always seen.
 TEST_F(SnapshotSyncTest, FalseLinksAreFoundAndOthersAsked) {
   bool told = false;
   spoil_ = [&told](std::size_t peer, v1::PeerMessage& message) {
@@ -412,7 +412,7 @@ TEST_F(SnapshotSyncTest, FalseLinksAreFoundAndOthersAsked) {
   expect_same_store();
 }
 
-// Or a peer could fill the memory with them, or never come to their end.
+// Without immediate verification, a peer could exhaust memory or send links forever.
 TEST_F(SnapshotSyncTest, LinksThatAreMadeUpAreFoundAtTheFirst) {
   spoil_ = [](std::size_t peer, v1::PeerMessage& message) {
     if (peer != 0 || !message.has_epoch_links()) return true;
@@ -429,7 +429,7 @@ TEST_F(SnapshotSyncTest, LinksThatAreMadeUpAreFoundAtTheFirst) {
   expect_same_store();
 }
 
-// It offers what nobody else has, and gives a chunk of it just often enough to seem to go on.
+// Peer 0 offers a snapshot that no other peer has, and sends chunks just often enough to avoid the progress timeout.
 TEST_F(SnapshotSyncTest, WhoTricklesDoesNotHoldUpTheOthers) {
   constexpr std::int64_t kTrickleMs = 8'000;
   constexpr std::size_t kSmallerChunk = 16;
@@ -452,7 +452,7 @@ TEST_F(SnapshotSyncTest, WhoTricklesDoesNotHoldUpTheOthers) {
   expect_same_store();
 }
 
-// It offers what nobody else has, and something else as soon as it is asked for more of it.
+// Peer 0 offers a snapshot that no other peer has, and responds to each further request with a different offer.
 TEST_F(SnapshotSyncTest, WhoChangesItsOfferDoesNotHoldUpTheOthers) {
   LeapingTime time;
   std::uint64_t ahead = 0;
@@ -470,7 +470,7 @@ TEST_F(SnapshotSyncTest, WhoChangesItsOfferDoesNotHoldUpTheOthers) {
   expect_same_store();
 }
 
-// As honest peers do that took a newer snapshot while somebody joins.
+// Honest peers can replace their snapshot while a node is joining.
 TEST_F(SnapshotSyncTest, WhoTookANewerSnapshotIsAskedForThat) {
   LeapingTime time;
   auto newer = std::exchange(offered_, snapshots_in("older"));
@@ -483,8 +483,8 @@ TEST_F(SnapshotSyncTest, WhoTookANewerSnapshotIsAskedForThat) {
   expect_same_store();
 }
 
-// Two offer the same block of an epoch that never was, so that neither is alone with it. The links they give are true,
-// but said to be but the first of many, and so walked again and again.
+// Two peers offer the same block of a nonexistent epoch, which avoids the sole-offer timeout. They send valid links but
+// claim that more follow, so the same links are verified repeatedly.
 TEST_F(SnapshotSyncTest, LinksThatWereWalkedBeforeAreNoProgress) {
   LeapingTime time;
   spoil_ = [](std::size_t peer, v1::PeerMessage& message) {
@@ -502,8 +502,8 @@ TEST_F(SnapshotSyncTest, LinksThatWereWalkedBeforeAreNoProgress) {
   expect_same_store();
 }
 
-// One peer offers a newer block than the others do, and gives no chunk of it: if the log were fetched up to that block
-// meanwhile, it would be too long for what the others offer.
+// One peer offers a newer snapshot than the others and sends no chunks. A log downloaded for that snapshot would be too
+// long for the others' offer.
 TEST_F(SnapshotSyncTest, ASnapshotWithoutChunksCostsNoLog) {
   LeapingTime time;
   offered_by_first_ = std::exchange(offered_, snapshots_in("older"));
@@ -516,7 +516,7 @@ TEST_F(SnapshotSyncTest, ASnapshotWithoutChunksCostsNoLog) {
   expect_older_store();
 }
 
-// Else it would drop them for the chunks that another peer offers, and does not give.
+// A complete set of chunks must not be dropped for another peer's snapshot just because the log is slow to arrive.
 TEST_F(SnapshotSyncTest, WithAllChunksItWaitsForTheLog) {
   constexpr std::int64_t kWithoutLogMs = 3 * kSnapshotStuckMs;
   LeapingTime time;
@@ -538,7 +538,7 @@ TEST_F(SnapshotSyncTest, WithAllChunksItWaitsForTheLog) {
   expect_older_store();
 }
 
-// As after a fetch of the log first, or after a crash while that of a newer snapshot was fetched.
+// The imported log can be longer than every offer, for example after a crash while importing a newer snapshot.
 TEST_F(SnapshotSyncTest, ALogBeyondAllOffersIsFetchedAnew) {
   offered_ = snapshots_in("older");
   const auto newest = storage::StateSnapshot::newest(network_->folder() / "offered");
@@ -552,7 +552,7 @@ TEST_F(SnapshotSyncTest, ALogBeyondAllOffersIsFetchedAnew) {
 
 TEST_F(SnapshotSyncTest, SilentPeersArePassedOver) {
   spoil_ = [](std::size_t peer, v1::PeerMessage& message) {
-    return peer != 0 || message.has_snapshot_offer();  // it offers, and then says nothing
+    return peer != 0 || message.has_snapshot_offer();  // peer 0 makes an offer and then stops responding
   };
   ASSERT_TRUE(run());
   EXPECT_TRUE(punished_.empty());

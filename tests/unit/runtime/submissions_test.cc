@@ -1,4 +1,4 @@
-// Submissions: everybody who waits is answered once; refusals are remembered.
+// Tests of Submissions: each waiting client gets exactly one response, and rejections are cached.
 #include "node/runtime/blocks/submissions.h"
 
 #include <gtest/gtest.h>
@@ -59,7 +59,8 @@ TEST(Submissions, ARefusalStandsUntilTheStateMoves) {
   EXPECT_EQ(submissions.standing_refusal(id(1), Height{4})->reason, Reason::DUPLICATE_NUMBER);
 }
 
-// A peer may send an envelope before the one that it needs, and so have the answer to a later submission made up.
+// A peer may send an envelope before one that it depends on. Caching that rejection would give a later submission a
+// wrong result.
 TEST(Submissions, RemembersWhatItToldSomebodyAndNothingElse) {
   Submissions submissions;
   const SubmitResult refused{Outcome::kRefused, {}, {Reason::UNKNOWN_CERTIFICATE, 0, "number", "not there yet"}};

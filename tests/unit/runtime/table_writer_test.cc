@@ -1,5 +1,5 @@
-// The node's file of tables, as releases, damage and stops leave it: what is the same stays, the rest is made anew, and
-// in the end it is the file of a node that never had another. Another release is one whose statements differ.
+// Tests of TableWriter after upgrades, corruption and restarts. Unchanged tables are kept, the rest is rebuilt, and the
+// result must equal a freshly built file. An upgrade is simulated by altering the schema.
 #include "node/runtime/daemon/table_writer.h"
 
 #include <gmock/gmock.h>
@@ -24,14 +24,14 @@ namespace {
 using tables::Database;
 using testing::IsEmpty;
 
-/// What was read of the store.
+/// Counts of what the writer has read from the store.
 struct Reads {
   std::atomic<std::uint64_t> first_leaf{std::numeric_limits<std::uint64_t>::max()};
   std::atomic<std::uint64_t> leaves{0};
   std::atomic<std::uint64_t> records{0};
 };
 
-/// The store as it was at some height, but for its records.
+/// A snapshot that counts reads and truncates the log at a given height. Its state records are still the newest ones.
 class CountedSnapshot final : public storage::Snapshot {
  public:
   CountedSnapshot(std::shared_ptr<const Snapshot> whole, Reads& reads, Height height)
@@ -80,7 +80,7 @@ class CountedSnapshot final : public storage::Snapshot {
   storage::Tip tip_;
 };
 
-/// Waits for what must come; false if it does not.
+/// Polls until the condition holds. Returns false if the test times out.
 bool wait_until(const std::function<bool()>& holds) {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kPatienceMs);
   while (!holds()) {
@@ -90,7 +90,7 @@ bool wait_until(const std::function<bool()>& holds) {
   return true;
 }
 
-/// Rows with bars between.
+/// Runs a query and returns each row as one string, with "|" before each column.
 Result<std::vector<std::string>> rows(Database& database, const std::string& query) {
   TRY_ASSIGN(auto statement, database.prepare(query));
   std::vector<std::string> all;
@@ -103,7 +103,7 @@ Result<std::vector<std::string>> rows(Database& database, const std::string& que
   return more ? Result<std::vector<std::string>>(std::move(all)) : std::unexpected(more.error());
 }
 
-/// The statements of a file, and all rows of its tables.
+/// Returns a database's schema statements and all rows of its tables.
 Result<std::vector<std::string>> content(const std::filesystem::path& file) {
   TRY_ASSIGN(auto database, Database::open(file, Database::Mode::kRead));
   auto all = rows(database, "SELECT type, name, sql FROM sqlite_schema WHERE sql IS NOT NULL ORDER BY type, name");
@@ -155,19 +155,19 @@ class TableWriterTest : public testing::Test {
     });
   }
 
-  /// A node starts, follows the log to its end, and stops.
+  /// Runs a writer until it reaches the end of the log, and then stops it.
   void follow() {
     const auto node = writer();
     ASSERT_TRUE(wait_until([&] { return node->height() == top(); }));
   }
 
-  /// Changes the file while no node runs.
+  /// Runs SQL statements directly on the tables file.
   void change(const std::string& statements) const {
     const Result<void> changed = Database::open(file_, Database::Mode::kWrite)->run(statements);
     ASSERT_TRUE(changed) << changed.error().to_string();
   }
 
-  /// What differs from the file of a node that never had another.
+  /// Returns the schema statements and rows that differ from a freshly built file.
   [[nodiscard]] std::vector<std::string> differences() const {
     std::vector<std::string> found = content(file_).value();
     std::vector<std::string> fresh = fresh_;
@@ -178,7 +178,7 @@ class TableWriterTest : public testing::Test {
     return differing;
   }
 
-  /// How many of the marks are there.
+  /// Returns how many of the marker values from kMark remain.
   [[nodiscard]] std::size_t marked() const {
     auto database = Database::open(file_, Database::Mode::kRead);
     return rows(*database,
@@ -197,7 +197,7 @@ class TableWriterTest : public testing::Test {
   Reads reads_;
 };
 
-/// Values that only stay if nobody fills their tables anew.
+/// Writes marker values, which survive only if their tables are not rebuilt.
 constexpr const char* kMark =
     "UPDATE participants SET name = 'marked' WHERE key = 'BW';"
     "UPDATE event_cert_issue SET importer = 'marked' WHERE number = 'BW-0000001';";
@@ -206,7 +206,7 @@ constexpr const char* kUnmark =
     "UPDATE event_cert_issue SET importer = 'IN' WHERE importer = 'marked'";
 
 TEST_F(TableWriterTest, OtherViewsAndIndexesLeaveTheRowsAlone) {
-  // As the release before left it: without one view, and with the other text of another.
+  // Simulate an older release's file, with missing, different and obsolete views, indexes and tables.
   change(
       std::string(kMark) +
       "UPDATE tables SET version = '0123456789abcdef'; DROP VIEW dollars; DROP VIEW today; DROP INDEX draws_by_source;"
@@ -308,7 +308,7 @@ TEST_F(TableWriterTest, AFillingThatWasStoppedGoesOnWhereItStopped) {
   const Height half{5};
   const auto filling = file_.parent_path() / "filling.sqlite";
   {
-    // The store has no more yet, so the writer waits.
+    // The store ends at `half`, so the rebuild cannot finish.
     const auto node = writer(half);
     ASSERT_TRUE(wait_until([&] {
       auto database = Database::open(filling, Database::Mode::kRead);
@@ -336,13 +336,13 @@ TEST_F(TableWriterTest, WhatIsNotProvenTheSameIsMadeAnew) {
   }
 }
 
-/// Another user's rights, where the test has all of them.
+/// If the test runs as root, switches to an unprivileged user while this object exists, so that file permissions apply.
 class WithoutRights {
  public:
   explicit WithoutRights(const std::filesystem::path& folder) : root_(::geteuid() == 0) {
     constexpr uid_t kOther = 65'534;
     if (!root_) return;
-    // Of what all tests of a run leave behind, which is closed to others.
+    // Let the unprivileged user traverse the test run's private temporary folder.
     using std::filesystem::perms;
     std::filesystem::permissions(std::filesystem::temp_directory_path(), perms::group_exec | perms::others_exec,
                                  std::filesystem::perm_options::add);
@@ -361,7 +361,7 @@ class WithoutRights {
   bool root_;
 };
 
-/// Ways to lose a file. Some show at its opening, some when a page is read.
+/// Returns ways to damage a database file. Some are detected on opening, others only when a page is read.
 std::vector<std::pair<std::string, std::function<void(const std::filesystem::path&)>>> damages() {
   const auto overwrite = [](const std::filesystem::path& file, std::uintmax_t from, std::uintmax_t bytes) {
     std::fstream stream(file, std::ios::in | std::ios::out | std::ios::binary);
@@ -402,7 +402,7 @@ TEST_F(TableWriterTest, DamagedTablesAreMadeAnew) {
         if (node) EXPECT_TRUE(wait_until([&] { return node->height() == top(); }));
         damage(file_);
         if (!node) node = writer();
-        // Readers tell what they meet. All of it must be sound in the end.
+        // Report each read error to the writer, as real readers do, until the file has been rebuilt.
         EXPECT_TRUE(wait_until([&] {
           const auto read = content(file_);
           if (!read) node->doubt(read.error());
@@ -443,7 +443,7 @@ TEST_F(TableWriterTest, ALockedFileIsNotDamaged) {
   EXPECT_EQ(marked(), 2U);
 }
 
-/// When each refusal was, as readers see it; the node is told of their errors.
+/// Returns the timestamps in the refusals table, and reports any read error to the writer.
 std::vector<std::string> refusals(TableWriter& node) {
   const auto read = [&]() -> Result<std::vector<std::string>> {
     TRY_ASSIGN(auto ledger, Database::open(node.file(), Database::Mode::kRead));
@@ -458,7 +458,8 @@ TEST_F(TableWriterTest, ADamagedFileOfRefusalsIsMadeAnewAndTheTablesStay) {
   const WithoutRights rights(folder_.path());
   change(kMark);
   const auto envelope = open_envelope(network_->issue("BW", "IN", 1), network_->genesis().chain_id);
-  // The same envelope is refused at another time each time. Only an empty file takes it.
+  // Each call rejects the same envelope on a new day. The table keeps only the first rejection, so the new day appears
+  // only if the file was recreated.
   std::int64_t day = 0;
   const auto refuse = [&](TableWriter& node) {
     const TimeMs at{++day * kDayMs};

@@ -1,5 +1,5 @@
-// A small network inside one process: real nodes with real TLS on loopback, RocksDB and journals in a temporary folder.
-// What it does not cover: processes that die. tests/cluster does.
+// TestNetwork runs a small network of real nodes in one process, with TLS on loopback, and RocksDB and vote journals in
+// a temporary folder. Process crashes are covered by tests/cluster.
 #pragma once
 
 #include <cstdint>
@@ -17,47 +17,49 @@
 
 namespace kimberlite::runtime {
 
-/// The participants of a network of four.
+/// The participant codes of a four-node network.
 inline const std::vector<std::string> kFour = {"AE", "BW", "EC", "IN"};
 
-/// What takes longer than this does not come.
+/// Default timeout for events that a test expects to happen.
 inline constexpr std::int64_t kPatienceMs = 120'000;
 
 class TestNetwork {
  public:
-  /// The participants have the keys that test::root(code), test::node(code) and so on sign with.
+  /// Creates the genesis document and the nodes' configurations. The participants use the keys of test::root(code),
+  /// test::node(code) and so on.
   explicit TestNetwork(std::vector<std::string> codes, std::int64_t heartbeat_ms = 600'000);
 
-  /// Starts a node and keeps it; asserts that it starts.
+  /// Starts a node, and fails the test if it cannot start.
   Node& start(const std::string& code);
   void start_all();
   void stop(const std::string& code);
   [[nodiscard]] Node& node(const std::string& code) { return *nodes_.at(code); }
-  /// What its node has at its next start.
+  /// Returns the configuration that the node uses at its next start.
   [[nodiscard]] Configuration& configuration(const std::string& code) { return configurations_.at(code); }
   [[nodiscard]] const GenesisDocument& genesis() const { return genesis_; }
   [[nodiscard]] const std::filesystem::path& folder() const { return folder_.path(); }
 
-  /// A production certificate from `code` to `importer`, signed by its body, as the wire has it.
+  /// Returns a signed envelope in which the office of `code` issues a production certificate for `importer`.
   std::string issue(const std::string& code, const std::string& importer, std::uint64_t number);
-  /// A re-export of stones from EC, in equal draws on these sources. REQUIRES: as many as divide 10,000.
+  /// Returns a signed envelope that re-exports stones of EC origin, in equal draws on `sources`. REQUIRES: the number
+  /// of sources divides 10,000.
   std::string reexport(const std::string& code, const std::string& importer, std::uint64_t number,
                        const std::vector<std::string>& sources);
-  /// node.register of this key, at the address that the participant's node has, signed by its root key.
+  /// Returns a `node.register` envelope for this key, signed by the participant's root key.
   std::string register_node(const std::string& code, const PublicKey& key);
-  /// Any event in an envelope of its own, as the wire has it.
+  /// Returns a signed envelope that contains one event.
   std::string sign(const test::Signer& signer, const v1::Event& event);
-  /// Gives the participant's node this key for its next start.
+  /// Writes the key file that the participant's node uses at its next start.
   void set_node_key(const std::string& code, const SecretKey& key) const;
-  /// Makes the configuration of a further node, whose participant genesis does not know.
+  /// Creates the configuration for an additional node, whose participant is not in the genesis document.
   void add_node(const std::string& code, const SecretKey& key);
-  /// Waits until every running node is in this epoch; false after the timeout.
+  /// Waits until every running node is in this epoch. Returns false on timeout.
   bool wait_epoch(std::uint64_t epoch, std::int64_t timeout_ms = kPatienceMs);
-  /// Waits until the node votes; false after the timeout.
+  /// Waits until the node is voting. Returns false on timeout.
   bool wait_votes(const std::string& code, std::int64_t timeout_ms = kPatienceMs);
-  /// Submits and waits for the outcome.
+  /// Submits an envelope to a node and waits for the result.
   SubmitResult submit(const std::string& code, std::string_view signed_envelope, std::int64_t timeout_ms = kPatienceMs);
-  /// Waits until every running node has the same tip at this height or above; false after the timeout.
+  /// Waits until all running nodes have the same tip, at `height` or above. Returns false on timeout.
   bool wait_equal(std::uint64_t height, std::int64_t timeout_ms = kPatienceMs);
 
  private:
