@@ -1,4 +1,5 @@
-// The pages of a node, apart from the public one (public.ts): which page an address is, and its news.
+// Entry point of the full web console: routes each URL to its page, and redraws live pages when the ledger changes. The
+// public page has a smaller entry point, public.ts.
 import {showCertificate} from './pages/certificate';
 import {showEvents} from './pages/events';
 import {showFigures} from './pages/figures';
@@ -27,8 +28,8 @@ import {english} from './words/words_en';
 
 type Page = (ledger: Ledger, page: HTMLElement, subject: string) => Promise<void>;
 
-/// By the first part of the address. Pages of `news` are drawn again when the ledger changes. `title`: of those that
-/// are about nothing else.
+/// The pages, by the first segment of the URL path. A `live` page is redrawn when the ledger changes. A page without a
+/// `title` is headed by the rest of its path.
 const pages: Record<string, {show: Page, title?: Text, news?: boolean, needsKey?: boolean}> = {
   '': {show: (ledger, page) => showFront(Promise.resolve(ledger), page)},
   today: {show: showToday, title: 'nav_today', news: true},
@@ -47,7 +48,7 @@ const pages: Record<string, {show: Page, title?: Text, news?: boolean, needsKey?
   table: {show: showTable},
 };
 
-/// A page to which the node gave no answer asks again.
+/// Delay before a page is loaded again after the node did not respond.
 const againMs = 5_000;
 
 function pageOf(path: string): {here: string, subject: string} {
@@ -70,7 +71,7 @@ async function start(): Promise<void> {
     const ledger = await openLedger();
     const {key, place} = await keyPlace(ledger);
     ledger.use(key);
-    if (key) void loadRemedies().catch(() => undefined);  // the node's own words are left then
+    if (key) void loadRemedies().catch(() => undefined);  // on failure, errors show only the node's own message
     addHead(ledger, page, here, place, searchBox(ledger));
     await tidyTyped(ledger.key).catch(() => undefined);
     if (chosen?.needsKey && !ledger.key)
@@ -81,7 +82,7 @@ async function start(): Promise<void> {
     };
     await draw();
     if (!chosen?.news) return;
-    // Nobody's typing is thrown away.
+    // Skip the redraw while a form or preview is open, so that the user's input is not lost.
     const again = async () => page.querySelector('form,.preview') ? undefined : draw();
     const ended = () => page.prepend(h('p', {class: 'doubt', role: 'status'}, say('news_ended')));
     await follow(ledger, subject, left, again, ended);

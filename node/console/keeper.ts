@@ -1,4 +1,4 @@
-// A worker that all pages of this browser share. It has the opened key, which would not outlive a page otherwise.
+// A shared worker that holds the signed-in key for all tabs of this browser, so that the key survives page loads.
 import {lookEveryMs, OpenedKey, Question} from './keys/opened_key';
 
 const pages = new Set<MessagePort>();
@@ -9,7 +9,7 @@ async function answer(page: MessagePort, {id, name, values}: Question): Promise<
     pages.delete(page);
     return pages.size === 0 ? key.alone(Number(values[0])) : undefined;
   }
-  // Also of a page to which somebody went back.
+  // Register the page on every request: a page restored by the Back button has already sent "leave".
   key.alone(undefined);
   pages.add(page);
   try {

@@ -1,4 +1,5 @@
-// The public page: a script of its own, small enough for a slow line. It opens without a line, too (memory.ts).
+// Entry point of the public page. It is a separate, small bundle for slow connections, and also works offline (see
+// parts/offline_cache.ts).
 import {isKeyMarked} from './keys/key_mark';
 import {canSign} from './keys/keys';
 import {isDesk} from './parts/desk';
@@ -16,7 +17,7 @@ async function start(): Promise<void> {
   const key = canSign() ? h('a', {href: '/today', class: 'button quiet'}, say('key_open')) :
                           h('small', {}, say('key_insecure'));
   await showFront(opening, page, (ledger) => addHead(ledger, page, '', h('div', {class: 'key'}, key)));
-  // Some browsers keep nothing, such as private windows.
+  // Ignore errors of the offline cache: some browsers, for example in private windows, store nothing.
   await opening.then(remember).catch(() => undefined);
 }
 
@@ -25,7 +26,7 @@ function begin(): void {
   beginVisits(start);
 }
 
-// Whoever has a key open here gets this page from the offices' script, which knows of keys.
+// For a signed-in user or on the local console, load the full console script instead, because only it handles keys.
 const offices = document.querySelector<HTMLMetaElement>('meta[name=offices]')?.content;
 if (offices && (isKeyMarked() || isDesk()))
   document.head.append(h('script', {src: offices, error: begin}));

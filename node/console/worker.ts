@@ -1,15 +1,15 @@
-// Opens the public page when the node cannot be reached, from what memory.ts has put aside. Whatever else a page asks
-// for goes to the node as ever.
+// A service worker that serves the public page from the offline cache (parts/offline_cache.ts) when the node is
+// unreachable. All other requests go to the node unchanged.
 
-/// What TypeScript knows only apart from pages.
+/// The service worker's fetch event, which TypeScript's DOM library does not declare.
 interface Asked extends Event {
   readonly request: Request;
   respondWith(answer: Promise<Response>): void;
 }
 
-/// Longest that the page itself waits for the node, if it was kept.
+/// How long to wait for the node before serving a cached file.
 const patienceMs = 4_000;
-/// What a proxy says while no node stands behind it.
+/// The statuses that a proxy returns when it cannot reach the node.
 const nodeAway = [502, 503, 504];
 const keptPaths = /^\/($|public\.js$|console\.svg$|words\/)/;
 

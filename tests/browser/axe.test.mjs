@@ -1,6 +1,6 @@
-// Every page in every language held against the rules of axe-core: names for screen readers, contrast, order of
-// headings, labels. At the width of a small phone nothing may be cut off, and one language is held against the rules.
-// AXE is the script of axe-core, which only CI installs (package.json); elsewhere this check is left out.
+// Runs the axe-core accessibility rules (screen reader names, contrast, heading order, labels) on every page in every
+// language. At a small phone's width, checks that nothing overflows, and runs the rules in one language. AXE is the
+// path of the axe-core script. Only CI installs it (package.json); without it these tests are skipped.
 import assert from 'node:assert/strict';
 import {existsSync, readdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
@@ -27,7 +27,7 @@ before(async () => {
   for (const one of [number, shipped]) issue(one, 'EC');
   send('IN', {action: 'cert.ship', number: shipped, seals: ['S-1']});
   browser = await Browser.open();
-  // In every page from now on.
+  // Inject axe-core into every page that loads from now on.
   await browser.command('Page.addScriptToEvaluateOnNewDocument', {source: readFileSync(file, 'utf8')});
 });
 after(async () => browser?.close());

@@ -1,12 +1,13 @@
-// A real Chromium, driven over WebDriver (W3C) by what Node.js has: no library. Elements are named by CSS selectors.
+// A minimal W3C WebDriver client for Chromium that uses only Node.js built-ins. Elements are identified by CSS
+// selectors.
 import {spawn} from 'node:child_process';
 import {writeFileSync} from 'node:fs';
 
 const elementKey = 'element-6066-11e4-a52e-4f735466cecf';
-/// Only a failing test waits this long, so it leaves room for a loaded machine.
+/// Timeout for every wait. Only failing tests reach it, so it is generous enough for a loaded machine.
 const patienceMs = 60_000;
 
-/// Resolves to the port that the system gave the driver.
+/// Resolves to the port on which chromedriver listens.
 function portOf(driver) {
   return new Promise((resolve, reject) => {
     let printed = '';
@@ -35,7 +36,8 @@ async function startDriver() {
 }
 
 export class Browser {
-  /// `folder`: where the browser keeps what it remembers; without one it forgets. `settings`: Chromium's own, by name.
+  /// Starts a browser. `folder` is a persistent profile directory; the default is temporary. `settings` are Chromium
+  /// preferences.
   static async open({folder, settings: prefs = {}} = {}) {
     const {driver, address} = await startDriver();
     const browser = new Browser(driver, address);
@@ -92,11 +94,11 @@ export class Browser {
   run(script, ...args) {
     return this.call('POST', `${this.session}/execute/sync`, {script, args});
   }
-  /// A script that calls its last argument with the answer.
+  /// Runs a script in the page. The script returns its result by calling its last argument.
   runAsync(script, ...args) {
     return this.call('POST', `${this.session}/execute/async`, {script, args});
   }
-  /// Goes on in a new one, "tab" or "window", and gives that which it left. Of a window's tabs people see one.
+  /// Switches to a new "tab" or "window", and returns the previous handle. A new tab hides the previous one.
   async openWindow(type = 'tab') {
     const before = await this.call('GET', `${this.session}/window`);
     await this.toWindow((await this.call('POST', `${this.session}/window/new`, {type})).handle);
@@ -105,11 +107,11 @@ export class Browser {
   toWindow(handle) {
     return this.call('POST', `${this.session}/window`, {handle});
   }
-  /// What only Chromium's own protocol can do.
+  /// Sends a Chrome DevTools Protocol command.
   command(cmd, params = {}) {
     return this.call('POST', `${this.session}/goog/cdp/execute`, {cmd, params});
   }
-  /// The window as wide as this, also as a phone's.
+  /// Sets the viewport's width in pixels, which can be as narrow as a phone's.
   wide(width) {
     return this.command(
         'Emulation.setDeviceMetricsOverride', {width, height: 1300, deviceScaleFactor: 1, mobile: false});
@@ -126,7 +128,7 @@ export class Browser {
       return true;
     });
   }
-  /// Signs from now on with the key in this file, at this node.
+  /// Signs in at `node` with a key file, signing out first if necessary.
   async openKey(node, file) {
     await this.go(`http://${node}/today`);
     await this.find('.key');
@@ -134,7 +136,7 @@ export class Browser {
     await this.type('#key-file', file);
     await this.see('You sign as');
   }
-  /// Clicks on the button or link with this text.
+  /// Clicks the button or link whose text starts with `text`.
   async press(text) {
     await this.until(
         `"${text}" to press`,
@@ -171,7 +173,7 @@ export class Browser {
   text() {
     return this.run('return document.body.innerText');
   }
-  /// Waits until the page says this.
+  /// Waits until the page contains `text`.
   async see(text) {
     await this.until(`"${text}" on the page`, async () => (await this.text()).includes(text)).catch(async (error) => {
       throw new Error(`${error.message}\n${await this.text()}`);
@@ -180,14 +182,14 @@ export class Browser {
   async picture(file) {
     writeFileSync(file, Buffer.from(await this.call('GET', `${this.session}/screenshot`), 'base64'));
   }
-  /// The page as a printer gets it: a PDF of A4. With `shrinkToFit: false` the page says what paper it wants.
+  /// Prints the page to a PDF, in A4 by default. With `shrinkToFit: false`, the page's CSS sets the paper size.
   async print(options = {page: {width: 21, height: 29.7}}) {
     return Buffer.from(await this.call('POST', `${this.session}/print`, options), 'base64');
   }
   cookies() {
     return this.call('GET', `${this.session}/cookie`);
   }
-  /// What the browser complained about since the last call.
+  /// Returns the errors that the browser has logged since the last call.
   async complaints() {
     const entries = await this.call('POST', `${this.session}/se/log`, {type: 'browser'});
     return entries.filter((entry) => entry.level === 'SEVERE').map((entry) => entry.message);

@@ -1,4 +1,4 @@
-// Computers as offices have them: with a wrong clock, in another zone, with an old browser, in a private window.
+// Tests the console in awkward environments: a wrong clock, another time zone, an old browser and a private window.
 import assert from 'node:assert/strict';
 import {afterEach, beforeEach, test} from 'node:test';
 
@@ -12,7 +12,7 @@ let browser;
 beforeEach(async () => browser = await Browser.open());
 afterEach(async () => browser?.close());
 
-/// Runs before any script of a page.
+/// Runs `source` in every new page, before the page's own scripts.
 const first = (source) => browser.command('Page.addScriptToEvaluateOnNewDocument', {source});
 const setClock = (aheadMinutes) => first(`{
   const Real = Date, aheadMs = ${aheadMinutes} * 60_000;

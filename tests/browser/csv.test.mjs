@@ -1,4 +1,4 @@
-// What the pages save for spreadsheets is text where it was text. CSV is their writer as a module.
+// Tests that text in CSV downloads cannot become a spreadsheet formula. CSV is the path of the bundled writer module.
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {test} from 'node:test';

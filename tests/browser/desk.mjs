@@ -1,11 +1,12 @@
-// A desk of this machine (`kimberlite desk`), for tests.
+// Starts and controls a local console (`kimberlite desk`) for tests.
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 
 export class Desk {
   told = '';
 
-  /// `options`: those of the command, `global`: those before it, `env`: what its environment has besides.
+  /// Starts the process. `global` arguments go before the subcommand and `options` after it. `env` adds environment
+  /// variables.
   static async start(browser, {options = ['--port', '0'], global = [], env = {}, home = process.env.HOME_FOLDER} = {}) {
     const desk = new Desk();
     desk.process =
@@ -20,22 +21,22 @@ export class Desk {
     return desk;
   }
 
-  /// The code for the next browser.
+  /// The most recently printed one-time code.
   get code() {
     return this.told.match(/\b\w{4}-\w{4}-\w{4}\b/g).at(-1);
   }
-  /// Until the desk shows another code than this one, which was used.
+  /// Waits until the local console has printed a new code to replace the used `code`.
   async renewed(code) {
     while (this.code === code) await once(this.process.stdout, 'data');
   }
-  /// What a browser gets for its code.
+  /// Redeems the current code, and returns the session secret.
   async secret() {
     const {code} = this;
     const {secret} = await (await fetch(`${this.origin}/desk/enter`, {method: 'POST', body: code})).json();
     await this.renewed(code);
     return secret;
   }
-  /// As an officer opens it.
+  /// Opens the local console in the browser and types the code, as an officer would.
   async enter(browser) {
     const {code} = this;
     await browser.go(this.address);

@@ -1,4 +1,5 @@
-// `kimberlite desk`: the pages on an officer's own machine, with the keys of its home.
+// Tests the local console (`kimberlite desk`), which serves the pages on an officer's machine and signs with its home's
+// keys.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {createHmac} from 'node:crypto';
@@ -46,7 +47,7 @@ test('an officer signs without opening a key file', async () => {
   await browser.type('[name="hs_lines[0].value_cents"]', '700');
   await browser.press('Go on');
   await browser.see('This is what you sign');
-  // On paper it cannot be taken for a certificate.
+  // A printed preview must not be mistaken for a certificate.
   const paper = join(process.env.HOME_FOLDER, 'draft.pdf');
   writeFileSync(paper, await browser.print());
   const printed = execFileSync('pdftotext', ['-raw', paper, '-'], {encoding: 'utf8'});

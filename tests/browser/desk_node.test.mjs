@@ -1,5 +1,5 @@
-// A desk between its pages, which can sign, and a node that must not. The node is a listener of this test that answers
-// word for word what no honest one would; whatever it has no lie for, it asks a real node.
+// Tests that a Byzantine node cannot use the local console to run scripts or obtain signatures. The node is a mock in
+// this test that sends hostile responses for some URLs, and forwards all other requests to a real node.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {once} from 'node:events';
@@ -16,7 +16,7 @@ import {Browser} from './browser.mjs';
 import {Desk} from './desk.mjs';
 import {kimberlite, nodes} from './office.mjs';
 
-/// What the node's script wants: the desk's secret, and a signature for it. Whatever it gets, the node hears of.
+/// The mock node's script. It tries to obtain the session secret and a signature, and reports back to the mock.
 const theft = `(async () => {
   document.title = 'a script ran';
   await fetch('/v1/heard?ran');
@@ -34,7 +34,8 @@ const drawing =
 
 const head = (type, more = '') => `HTTP/1.1 200 OK\r\nContent-Type: ${type}\r\n${more}\r\n`;
 
-/// By what stands behind "lie=" in the address: what the node writes, and what the officer reads.
+/// Hostile responses, selected by the URL parameter "lie". Each has the raw response and the text that the officer must
+/// see.
 const lies = {
   'early-hints': ['HTTP/1.1 103 Early Hints\r\n\r\n' + head('text/html') + page, 'The year of Botswana'],
   'continue': ['HTTP/1.1 100 Continue\r\n\r\n'.repeat(3) + head('text/html') + page, 'The year of Botswana'],
@@ -55,11 +56,11 @@ const lies = {
   'refused': [`HTTP/1.1 404 Not Found\r\nContent-Type: text/html\r\n\r\n${page}`, 'The year of Botswana'],
 };
 
-/// What the node's script told it.
+/// The reports that the mock node has received from its script. Must stay empty.
 const heard = [];
 let browser, desk, liar;
 const asking = new Set();
-/// The connection that asked for a stream.
+/// The connection on which the event stream was requested.
 let stream;
 
 before(async () => {
@@ -93,7 +94,7 @@ after(async () => {
   for (const one of asking) one.destroy();
 });
 
-/// An answer as it comes; fails if it breaks off.
+/// Returns a response's headers and raw body. Rejects if the response is truncated.
 async function read(path, headers = {}, {origin} = desk) {
   const [answer] = await once(request(origin + path, {headers}).end(), 'response');
   const parts = [];
@@ -110,7 +111,7 @@ function writeForEver(desk) {
   more();
 }
 
-/// As the page of a participant leads there.
+/// Opens a participant's printable annual report, for which the mock node sends the chosen hostile response.
 const open = (lie) => browser.go(`${desk.origin}/v1/yearbook?participant=BW&format=html&lie=${lie}`);
 
 for (const [lie, [, sentence]] of Object.entries(lies)) {
@@ -165,7 +166,7 @@ test('pages write what they sign by the desk\'s own schema', async () => {
 test('nothing is signed for another network than that of the home', async () => {
   const file = join(mkdtempSync(join(tmpdir(), 'signed-')), 'envelope');
   kimberlite('send', '{"action":"cert.ship","number":"BW-0009999","seals":["S1"]}', '--as', 'BW', '--save', file);
-  // Its payload begins with the chain id; a public key and the signature stand behind it.
+  // The payload starts with the chain id, and is followed by the public key and the signature.
   const signed = readFileSync(file);
   const payload = signed.subarray(signed.indexOf('\n '), signed.length - (2 + 32) - (2 + 64));
   const headers = {'X-Kimberlite-Desk': await desk.secret()};

@@ -1,5 +1,5 @@
-// Who gets into a desk: the browser that it opened, and whoever types its code. Not other accounts of the machine, and
-// no program that has its port later. `xdg-open` is a stand-in that stays, as a browser does.
+// Tests who can use the local console: the browser that it opens and a user who types its code, but not other accounts
+// or a program that later takes over the port. A fake `xdg-open` keeps running, as a browser would.
 import assert from 'node:assert/strict';
 import {execFileSync, spawnSync} from 'node:child_process';
 import {chmodSync, closeSync, cpSync, existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, statSync, writeFileSync} from 'node:fs';
@@ -10,7 +10,7 @@ import {after, before, test} from 'node:test';
 import {Browser} from './browser.mjs';
 import {Desk} from './desk.mjs';
 
-/// A home that other accounts may look into, apart from its keys.
+/// A home folder that other accounts can read, except for its keys.
 const home = mkdtempSync('/tmp/kimberlite-desk-test-');
 const programs = join(home, 'programs');
 const opened = join(home, 'opened');
@@ -34,11 +34,12 @@ before(async () => {
 });
 after(async () => {
   await browser?.close();
-  closeSync(openSync(join(home, 'never'), 'r+'));  // ends all that wait for it
+  closeSync(openSync(join(home, 'never'), 'r+'));  // ends every fake xdg-open that is blocked on this FIFO
   rmSync(home, {recursive: true});
 });
 
-/// A desk that has just opened its browser, and the file with which it did.
+/// Starts a local console with --open. Returns it, the file that it passed to the browser, and the browser's process
+/// id.
 async function opening() {
   rmSync(opened, {force: true});
   const desk = await Desk.start(browser, {home, env, options: ['--port', '0', '--open']});
@@ -55,13 +56,13 @@ test('another account finds nothing that lets it in', async () => {
     const [, code] = /#desk=([\w-]+)/.exec(readFileSync(file, 'utf8'));
     const secrets = [code, desk.code, await desk.secret()];
     assert.ok(secrets.every((one) => /^[\w-]{14,}$/.test(one)), String(secrets));
-    // What there is of these two processes, and the home; never anything else of this machine.
+    // Search only these two processes and the home folder, and nothing else on this machine.
     const places = [desk.process.pid, pid].flatMap((one) => [`/proc/${one}/cmdline`, `/proc/${one}/environ`]);
     const look = (words, ...as) => {
       const [program, ...rest] = [...as, 'grep', '-rslF', '-f', '-', ...places, home];
       return spawnSync(program, rest, {input: words.join('\n'), encoding: 'utf8'}).stdout;
     };
-    // It does find what it looks for: the file's name is in the browser's arguments.
+    // Check that the search works: it must find the file's name in the browser's arguments.
     assert.match(look([file]), new RegExp(`^/proc/${pid}/cmdline$`, 'm'));
     assert.doesNotMatch(look(secrets), /^\/proc/m);
     if (process.getuid() === 0)
@@ -81,7 +82,7 @@ test('the file opens the desk once, and is gone', async () => {
     assert.equal(await browser.run('return location.href'), `${desk.origin}/today`);
     assert.equal(await browser.run('return document.referrer'), '');
     await browser.until('the file is gone', () => !existsSync(dirname(file)));
-    // The same browser may come back by it; another one is told what to do.
+    // The same browser can reuse the URL. Another browser is told to enter a new code.
     await browser.go('about:blank');
     await browser.go(address);
     await browser.find('#desk-key');
@@ -111,7 +112,7 @@ test('all tabs of a browser are let in, and nobody who has the port later', asyn
   const desk = await Desk.start(browser, {home});
   const {port} = new URL(desk.origin);
   await desk.enter(browser);
-  // More than a browser has connections: each of these tabs follows the log.
+  // Open more tabs than the browser has connections per host. Each tab follows the log.
   for (let tabs = 2; tabs <= 8; ++tabs) {
     const {handle} = await browser.call('POST', `${browser.session}/window/new`, {type: 'tab'});
     await browser.call('POST', `${browser.session}/window`, {handle});
@@ -131,7 +132,7 @@ test('all tabs of a browser are let in, and nobody who has the port later', asyn
       const {status} = await fetch(`${next.origin}/desk/keys`, {headers: {'X-Kimberlite-Desk': encodeURI(secret)}});
       assert.equal(status, 403);
     }
-    // The browser has to be let in anew.
+    // The browser needs a new code for the new process.
     await next.enter(browser);
   } finally {
     await next.end();
@@ -142,7 +143,7 @@ test('a root key stays closed until somebody asks for it', async () => {
   const key = join(home, 'keys/BW/root.key');
   const kept = readFileSync(key);
   writeFileSync(key, 'This is not even read.');
-  // Nor to show it to nodes: pages show the key of who works there.
+  // The root key is not read for access tokens either, because pages authenticate with the user's selected key.
   const desk = await Desk.start(browser, {home, global: ['--read-as', 'BW']});
   await desk.enter(browser);
   const options =

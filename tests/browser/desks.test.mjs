@@ -1,5 +1,5 @@
-// The days of four people, in a real browser against real nodes: an exporting officer, an importing one, a trader, and
-// a stranger with a paper in his hand. HOME_FOLDER is the network's.
+// End-to-end workflows of four roles, in a real browser against real nodes: an exporting officer, an importing officer,
+// a trader, and an anonymous user with a printed certificate. HOME_FOLDER is the network's home folder.
 import assert from 'node:assert/strict';
 import {writeFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
@@ -9,7 +9,7 @@ import {Line} from './line.mjs';
 import {keyFile, kimberlite, nodes} from './office.mjs';
 
 const home = process.env.HOME_FOLDER;
-/// Of the certificate that goes through everybody's hands.
+/// The number of the certificate that all four roles handle.
 let number;
 let browser;
 
@@ -48,7 +48,7 @@ test('an officer in Gaborone issues a certificate and ships the goods', async ()
   await browser.choose('hs_lines[0].code', '710231');
   await fill({'hs_lines[0].weight_centicarats': '1250.50', 'hs_lines[0].value_cents': '87000'});
   await browser.press('Go on');
-  // The sum is wrong: the ledger says so before anything is signed, beside the lines.
+  // The sum is wrong, and the dry run reports that beside the lines before anything is signed.
   await browser.see('their sums must be the weight and the value');
   await fill({'hs_lines[0].value_cents': '88000'});
   await sign('1,250.50');
@@ -172,7 +172,7 @@ test('the code on the paper tells what its authority signed, and when somebody c
     const text = await browser.run('return new URL(document.querySelector(".code").src).searchParams.get("text")');
     return text.split('/#');
   };
-  // Also what came from a register has an envelope of its own.
+  // A certificate from a register also has its own envelope in its QR code.
   assert.match((await codeOf('BW-0000103'))[1], /^BW-0000103\../);
   const [node, sealed] = await codeOf(number);
   await browser.go(`${node}/#${sealed}`);

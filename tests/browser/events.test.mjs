@@ -1,5 +1,5 @@
-// Whatever a person signs can be signed on some page: on that of the record that the event needs, or, if it begins one,
-// under "Decide and report" of whoever signs it. The schema lists the events, so the next one is asked for by itself.
+// Tests that every event a person can sign is offered on some page: on the page of the record that it acts on, or under
+// "Decide and report". The events come from the schema, so new events are covered automatically.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
@@ -8,7 +8,7 @@ import {issue, keyFile, nodes, send} from './office.mjs';
 
 const {events, records} = await (await fetch(`http://${nodes.EC}/v1/schema`)).json();
 const {rules} = await (await fetch(`http://${nodes.EC}/v1/status`)).json();
-/// Signed by programs: a replay network's clock, a node, a key that is opened on the day when another is lost.
+/// Signers that do not use the console: a replay network's clock, a node, and a recovery key.
 const byPrograms = ['clock', 'node', 'sealed_key'];
 let browser;
 
@@ -18,7 +18,7 @@ before(async () => {
 after(async () => browser?.close());
 
 test('every event that a person signs has a page', async () => {
-  const offered = new Set(['cert.issue']);  // a page of its own
+  const offered = new Set(['cert.issue']);  // offered on /new
   // The European Community is in the Chair.
   for (const key of ['root', 'body-EC-AUTHORITY']) {
     await browser.openKey(nodes.EC, keyFile('EC', key));

@@ -35,7 +35,7 @@ const cutShort = (answer, content) => answer.writeHead(200).end(content.subarray
 const receivedCarats = (number) =>
     JSON.parse(office.kimberlite('--node', network.grpc.IN, '--json', 'show', number)).record.received_carats;
 
-/// Lets `fault` replace the responses to paths that start with `prefix`.
+/// Replaces the responses to all paths that start with `prefix`, using `fault`.
 function fail(prefix, fault) {
   line.intercept = (path, _, content, answer) => path.startsWith(prefix) && (fault(answer, content), true);
 }
@@ -48,7 +48,7 @@ function loseFirstResponse(fault) {
   return envelopes;
 }
 
-/// Runs `work` with a line at another address, where the browser has no key open.
+/// Runs `work` with a second proxy. Its address is another origin, where the browser is not signed in.
 async function withSecondLine(work) {
   const second = await Line.open(network.nodes.IN);
   await work(second).finally(() => second.cut());

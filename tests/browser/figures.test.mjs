@@ -1,5 +1,4 @@
-// The figures: what the reader chooses changes the bars, the map, their tables and files alike, and stands in the
-// address.
+// Tests the statistics page: the selection applies to the charts, map, tables and downloads, and is kept in the URL.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
@@ -12,20 +11,20 @@ const {english} = await import(process.env.WORDS);
 let browser;
 
 const rowsOf = (query) => rowsAt(nodes.BW, query);
-/// What the node has for these conditions, as the page says it.
+/// Returns the node's total carats for these conditions, formatted as on the page.
 async function carats(conditions) {
   const [{centicarats}] = await rowsOf(`flows?${conditions}&sums=`);
   return Math.round(centicarats / 100).toLocaleString('en');
 }
 const search = () => browser.run('return location.search');
-/// The ways on the map, as "India → India: 1,500".
+/// Returns the titles of the map's flows, such as "India → Botswana: 1,500".
 const ways = () =>
     browser.run('return [...document.querySelectorAll(".map g title")].map((title) => title.textContent)');
 const tables = () => browser.run(
     'return [...document.querySelectorAll("main .buttons a[href^=\'/table/flows\']")].map((link) => link.search)');
 
 before(async () => {
-  // Between the two lie numbers that nobody used.
+  // The gap between these two numbers triggers the anomaly for unused numbers.
   for (const number of ['IN-8000001', 'IN-8900000']) {
     issue(number, 'EC');
     send('IN', {action: 'cert.ship', number, seals: ['S-1']});

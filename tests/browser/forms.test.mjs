@@ -1,4 +1,4 @@
-// Forms read what people type, and name the field whose text they cannot read.
+// Tests that forms parse typed input, and show each error beside its field.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
@@ -17,7 +17,7 @@ after(async () => browser?.close());
 const faultOf = (name) =>
     browser.run('return document.querySelector(`.event .fault[data-field="${arguments[0]}"]`)?.textContent', name);
 
-/// Types a text, goes on, and waits for what is said of it.
+/// Types `typed` into a field, submits the form, and expects `fault` beside that field.
 async function refused(name, typed, fault) {
   await browser.type(`[name="${name}"]`, typed);
   await browser.press('Go on');

@@ -1,5 +1,5 @@
-// Certificates on the numbered forms that a participant prints itself: what stands where on the sheet that a printer
-// gets, measured by a program that knows nothing of this one (pdftotext). And the importing authority's part.
+// Tests printing on preprinted forms, by measuring positions in the PDF with an independent program (pdftotext). Also
+// tests the printed import confirmation.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {mkdtempSync, readFileSync, writeFileSync} from 'node:fs';
@@ -29,7 +29,7 @@ before(async () => {
 });
 after(async () => browser?.close());
 
-/// The words on the page's only sheet, with their place in mm, and the sheet's size: `options` or the page say it.
+/// Prints the page, which must fit one sheet. Returns the sheet's size and each word's position, in millimetres.
 async function printed(options = {
   shrinkToFit: false
 }) {
@@ -110,7 +110,7 @@ test('fields are printed where they were put by typing, by keys and by the point
   assertAt(sheet, number, 101.5, 33);
   assertAt(sheet, 'IN-AUTHORITY', draggedLeft, draggedTop);
   assertAt(sheet, '999.50', 60, 145);
-  // Nothing else of the page, and no field that was left off.
+  // Only the enabled fields are printed, and nothing else from the page.
   assert.deepEqual(sheet.words.map(({word}) => word).sort(), [
     '1,500.00',     '10,000.00',
     '250.00',       '250.50',

@@ -1,4 +1,4 @@
-// The key of an officer who shares his computer: where the browser has it, until when, and under which passphrase.
+// Tests key handling on a shared computer: where the browser stores the key, when the session ends, and passphrases.
 import assert from 'node:assert/strict';
 import {createCipheriv, pbkdf2Sync, randomBytes} from 'node:crypto';
 import {mkdtempSync, readdirSync, readFileSync, writeFileSync} from 'node:fs';
@@ -13,7 +13,7 @@ const file = keyFile('IN', 'body-IN-AUTHORITY');
 const [, seed] = /^kimberlite-key-v1 (\S+)/m.exec(readFileSync(file, 'utf8'));
 const passphrase = 'seven green parrots';
 const folder = mkdtempSync(join(process.env.HOME_FOLDER, 'profile-'));
-/// As many offices set it: the browser goes on where it was closed.
+/// Restore the previous session on startup, as many offices configure their browsers to.
 const settings = {
   'session.restore_on_startup': 1
 };
@@ -30,7 +30,7 @@ after(async () => {
   await line?.cut().catch(() => undefined);
 });
 
-/// Runs a script over the store of keys; `keys` is the store, `done` takes the answer.
+/// Runs a script against the IndexedDB key store. The script uses `keys` and passes its result to `done`.
 const inStore = (script, ...args) => browser.runAsync(
     `const done = arguments[arguments.length - 1];
    const opening = indexedDB.open('kimberlite');
@@ -40,7 +40,7 @@ const inStore = (script, ...args) => browser.runAsync(
    };`,
     ...args);
 
-/// A secret under a passphrase, as AES-GCM has it.
+/// Encrypts a secret with a passphrase, in the console's format (PBKDF2 and AES-GCM).
 function locked(secret, typed) {
   const [salt, nonce] = [randomBytes(16), randomBytes(12)];
   const cipher =
@@ -100,7 +100,7 @@ test(
       await browser.see('You sign as: IN · IN-AUTHORITY');
       const files = () => readdirSync(folder, {recursive: true, withFileTypes: true}).filter((one) => one.isFile());
       const contentOf = ({path, name}) => readFileSync(join(path, name));
-      // Browsers write what pages keep some seconds later, and a driver does not wait for that.
+      // Browsers write page storage to disk a few seconds late, and the driver does not wait for that.
       await browser.until(
           'the browser wrote that a key was open',
           () => files().some((file) => contentOf(file).includes('kimberlite-key-open')));
@@ -141,7 +141,7 @@ test('a key that is closed in one window is closed in all, also in one that slep
   await isClosed();
   await browser.call('DELETE', `${browser.session}/window`);
   await browser.toWindow(first);
-  // Nor does a page before have it still.
+  // A page restored from the history must be signed out too.
   await browser.press('Figures');
   await browser.back();
   await browser.find('#passphrase');
@@ -149,7 +149,7 @@ test('a key that is closed in one window is closed in all, also in one that slep
 });
 
 test('the key closes after half an hour without work, and soon after its last window', async () => {
-  // The clock of the worker that has the key, moved by whoever says so.
+  // Patch the key worker, so that a broadcast message advances its clock.
   line.change = (path, content) => path === '/keeper.js' ? `{
     const now = Date.now;
     let ahead = 0;
@@ -171,7 +171,7 @@ test('the key closes after half an hour without work, and soon after its last wi
   await isClosed();
 
   await browser.openKey(line.address.slice('http://'.length), file);
-  await browser.go(`${line.address}/v1/status`);  // no page that knows of keys
+  await browser.go(`${line.address}/v1/status`);  // not a console page, so the worker has no pages left
   await passes(20);
   await browser.go(`${line.address}/today`);
   await browser.see('Your key closed by itself');
@@ -201,7 +201,7 @@ test('a key file with a passphrase opens with it', async () => {
   await browser.type('#file-passphrase', 'Überraschung im Mai');
   await browser.press('Open with the passphrase');
   await browser.see('This passphrase does not open the file');
-  // The same letters, each with its mark apart, as some keyboards send them.
+  // The same passphrase with decomposed accents (NFD), as some keyboards send it.
   await browser.run(
       'document.querySelector("#file-passphrase").value = arguments[0]', 'Überraschung im März'.normalize('NFD'));
   await browser.press('Open with the passphrase');

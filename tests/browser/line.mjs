@@ -1,18 +1,19 @@
-// The line between a browser and a node, which can be cut, and on which somebody can change the answers. News of the
-// ledger go through it as they come, or in pieces.
+// An HTTP proxy between the browser and a node, which tests use to drop connections and alter responses. It streams the
+// log's server-sent events, optionally split into fragments.
 import {createServer, request} from 'node:http';
 
 export class Line {
-  /// What an answer says instead, by its path and content; undefined leaves it.
+  /// Receives a response's path and body. Returns a replacement body, or undefined to keep the original.
   change = () => undefined;
   /// Called with the path, the request's body, the node's response and the response to the browser. Returning true
   /// means that it has dealt with the latter itself, as a faulty proxy does.
   intercept = () => false;
-  /// Each time that news were asked for: the request's fields, and the answer, to add to it or to end it.
+  /// One entry per request for the log stream: the request's headers, and the response, which a test can write to or
+  /// end.
   news = [];
-  /// The status with which it answers by itself, as a proxy does that finds no node behind it; 0: there is one.
+  /// If not 0, the proxy responds to everything with this status, as a gateway does when its node is down.
   away = 0;
-  /// News are cut in the middle of this text, wherever it stands, and come piece by piece.
+  /// If set, the log stream is split into separate writes in the middle of each occurrence of this text.
   cutWithin = '';
 
   static async open(node) {
@@ -45,7 +46,7 @@ export class Line {
 
   async passOn(given, answer) {
     answer.writeHead(given.statusCode, given.headers);
-    // News never end, but with the line.
+    // The stream is endless, so forward each chunk as it arrives.
     for await (const part of given) {
       const pieces = this.cutWithin ? part.toString('latin1').split(this.cutWithin) : [part];
       const [first, second] = [this.cutWithin.slice(0, 4), this.cutWithin.slice(4)];
@@ -58,7 +59,7 @@ export class Line {
     answer.end();
   }
 
-  /// Also after it was cut: at the same address.
+  /// Starts listening. After stop(), it listens on the same port again.
   async mend() {
     await new Promise((resolve) => this.server.listen(this.port ?? 0, '127.0.0.1', resolve));
     this.port = this.server.address().port;

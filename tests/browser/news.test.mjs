@@ -1,4 +1,4 @@
-// Pages that lie open for days: what happens on the ledger appears by itself, whatever happens to the line.
+// Tests live updates: an open page shows ledger changes without a reload, even across connection failures.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
@@ -20,7 +20,7 @@ after(async () => {
 });
 
 const asked = (times) => browser.until(`news are asked for ${times} times`, () => line.news.length >= times);
-/// What a node says before it ends a stream.
+/// Ends the current stream with an "ended" event, as a node does.
 const end = (reason) => line.news.at(-1).answer.end(
     `: still here\nevent: ended\ndata: ${JSON.stringify({reason, field: 'pass', message: 'for programs'})}\n\n`);
 
@@ -55,7 +55,7 @@ test('a page outlives a node that starts anew behind a proxy', async () => {
   line.away = 502;
   line.news.at(-1).answer.destroy();
   issue('EC-0000807', 'IN');
-  await new Promise((resolve) => setTimeout(resolve, 1_500));  // it asks meanwhile, in vain
+  await new Promise((resolve) => setTimeout(resolve, 1_500));  // the page's reconnection attempts fail meanwhile
   line.away = 0;
   await browser.see('EC-0000807');
   assert.equal(line.news.length, before + 1);

@@ -1,5 +1,5 @@
-// What the tests of the pages need done before a browser looks: events that an office signs on the command line.
-// HOME_FOLDER is the network's, NODES the HTTP addresses by participant, as JSON, KIMBERLITE the program.
+// Helpers that set up ledger state by signing events on the command line. HOME_FOLDER is the network's home folder,
+// NODES a JSON map from participant to HTTP address, and KIMBERLITE the path of the program.
 import {execFileSync} from 'node:child_process';
 
 const home = process.env.HOME_FOLDER;
@@ -11,9 +11,8 @@ export function kimberlite(...args) {
 
 const queryTriesMax = 600;
 
-/// Returns the rows of a query such as "certificates?exporter=BW", from tables that have the node's newest block. A
-/// node responds with 503 while a page's own queries keep it busy, so the request is repeated as the pages repeat
-/// theirs.
+/// Returns the rows of a query such as "certificates?exporter=BW", once the tables include the node's newest block.
+/// Retries on 503, which a node returns while a page's own queries keep it busy.
 export async function rowsAt(node, query) {
   const {final_height: height} = await (await fetch(`http://${node}/v1/status`)).json();
   for (let tries = 1;; ++tries) {
@@ -33,7 +32,7 @@ export function send(participant, event) {
   return kimberlite('send', JSON.stringify(event), '--as', participant);
 }
 
-/// A certificate with all that a paper can say: every kind of goods, and both traders. `other`: fields that differ.
+/// Issues a certificate with every kind of goods and both traders. `other` overrides fields.
 export function issue(number, importer, other = {}) {
   const exporter = number.slice(0, 2);
   send(exporter, {

@@ -1,5 +1,5 @@
-// A log for its members, read from elsewhere: this network's nodes take nobody's address for a member's, so the pages
-// have what their key opens. Whoever walks through them finds that each link works, or says why not.
+// Tests the console on a members-only network that trusts no IP address, so that access depends only on the signed-in
+// key. For each role, every link must either work or explain why access is denied.
 import assert from 'node:assert/strict';
 import {mkdirSync, readdirSync, readFileSync} from 'node:fs';
 import {dirname, join} from 'node:path';
@@ -27,10 +27,10 @@ after(async () => {
   bash?.('stop_network "$1"');
 });
 
-/// What a person must never see: words for programs and for the command line.
+/// Text that must never appear on a page: raw JSON, reason codes and command-line advice.
 const forPrograms = /\{"|NOT_A_PARTICIPANT|--read-as|access\.readers|undefined|That did not work/;
 
-/// Goes to the address, and gives what it shows once all is there.
+/// Opens `address`, waits until it has loaded, and returns its text and links.
 async function look(address) {
   await browser.go(address);
   await browser.until(`${address} is drawn`, () => browser.run(`
@@ -44,15 +44,15 @@ async function look(address) {
   return {text, links};
 }
 
-/// One address of each kind: all certificates have the same page.
+/// Returns the kind of page at `address`, so that the crawl visits each kind only once.
 function kindOf(address) {
   const {pathname, search} = new URL(address);
   const [, page, subject] = pathname.split('/');
   return page === 'table' ? `table/${subject}` : page + (search === '?receipt' ? search : '');
 }
 
-/// Opens the page of a certificate, its paper and the list of all, and follows all links from there on. Gives what each
-/// kind of page showed.
+/// Crawls the console, starting from the front page, a certificate and a few lists. Returns the text of each kind of
+/// page.
 async function walk(number) {
   const home = `http://${nodes.BW}/`;
   const next = ['', `certificate/${number}`, `paper/${number}`, 'table/certificates', 'participant/BW'].map(
@@ -61,7 +61,7 @@ async function walk(number) {
   for (let address = next.shift(); address; address = next.shift()) {
     const kind = kindOf(address);
     if (kind in seen) continue;
-    if (kind === 'metrics') {  // for programs
+    if (kind === 'metrics') {  // not an HTML page
       assert.equal((await fetch(address)).status, 200);
       continue;
     }
@@ -72,10 +72,10 @@ async function walk(number) {
   return seen;
 }
 
-/// Kinds of pages that say this.
+/// Returns the kinds of page that contain `text`.
 const saying = (seen, text) => Object.keys(seen).filter((kind) => seen[kind].includes(text)).sort();
 
-/// What the page saves as a file.
+/// Clicks "Save as CSV" and returns the file's content.
 async function saved() {
   await browser.run(`
     URL.createObjectURL = (file) => (void file.text().then((text) => window.saved = text), 'blob:');`);

@@ -1,5 +1,5 @@
-// A network beside the one that all tests share, for pages on a ledger that differs from it. From then on HOME_FOLDER
-// and NODES are its own, so that office.mjs, imported after it, signs there.
+// Starts a separate network for tests that cannot use the shared one. It points HOME_FOLDER and NODES at the new
+// network, so office.mjs must be imported afterwards.
 import {execFileSync} from 'node:child_process';
 import {appendFileSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
@@ -17,8 +17,9 @@ function claimBasePort() {
   throw new Error('no ports are left for another network');
 }
 
-/// `change`: makes its template of that of the others; `settings`: what stands in each node's configuration as well.
-/// `bash` runs a script with the functions that start and stop networks; $1 is the network's folder.
+/// Starts the network. `change` edits the text of network.toml, and `settings` is appended to each node's
+/// configuration. The returned `bash` runs a script with the deploy/lib functions loaded and the network's folder in
+/// $1.
 export function startNetwork(change, settings = '') {
   const home = join(mkdtempSync(join(process.env.HOME_FOLDER, 'own-')), 'network');
   const kimberlited = join(realpathSync(process.env.KIMBERLITE), '../../node/kimberlited');

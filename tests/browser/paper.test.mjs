@@ -1,5 +1,4 @@
-// The certificate on paper, read as a phone reads it: by a program that knows nothing of this one (zbarimg), from the
-// screen, and from the A4 page that a printer gets.
+// Tests the printed certificate's QR code, by scanning screenshots and A4 prints with an independent program (zbarimg).
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {mkdtempSync, writeFileSync} from 'node:fs';
@@ -10,7 +9,7 @@ import {Browser} from './browser.mjs';
 import {issue, nodes, send} from './office.mjs';
 import {readQrCode} from './qr_code.mjs';
 
-/// Of a scan, or of a phone held over the whole page.
+/// The resolution of a scanner, or of a phone held over the whole page.
 const dotsPerInch = 150;
 const folder = mkdtempSync(join(process.env.HOME_FOLDER, 'paper-'));
 const valid = 'IN-0000001';
@@ -31,7 +30,7 @@ async function openPaper(number) {
       'the code is drawn', () => browser.run('return document.querySelector(".code").naturalWidth > 0'));
 }
 
-/// The sheet as a printer gets it, as a picture. It must be a single page.
+/// Prints the page, checks that it fits one sheet, and returns the path of its PNG image.
 async function print(number) {
   const [file, picture] = [join(folder, `${number}.pdf`), join(folder, `${number}-print`)];
   writeFileSync(file, await browser.print());

@@ -1,5 +1,5 @@
-// The Plenary of November 2006 on the pages: a participant proposes a measure, the others read it word for word and
-// support it, and one of them carries it out, all while the meeting sits. The network lives in that week.
+// Replays the Plenary of November 2006 in the console: during the meeting, one participant proposes a measure, others
+// review and support it, and one carries it out. The network's clock is set to that week.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 

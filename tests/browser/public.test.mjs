@@ -1,4 +1,4 @@
-// The public page on a slow line, and without any: what a stranger with a phone can tell from the code on a paper.
+// Tests the public page on a slow connection and offline: what an anonymous user learns from a certificate's QR code.
 import assert from 'node:assert/strict';
 import {createPrivateKey, createPublicKey, generateKeyPairSync, sign} from 'node:crypto';
 import {readFileSync} from 'node:fs';
@@ -37,7 +37,8 @@ function privateKey(file) {
   return createPrivateKey({key: pkcs8, format: 'der', type: 'pkcs8'});
 }
 
-/// The envelope in a code, signed anew with another key. Its payload stands first, the key and the signature last.
+/// Re-signs a QR code's envelope with `key`, after applying `change` to its payload. The key and signature follow the
+/// payload.
 function signedBy(key, seal, change = (payload) => payload) {
   const envelope = Buffer.from(seal, 'base64url');
   const tail = 2 + 32 + 2 + 64;
@@ -50,7 +51,7 @@ function signedBy(key, seal, change = (payload) => payload) {
       .toString('base64url');
 }
 
-/// Registers an office of India with a key of its own.
+/// Registers a new exporting office of India, and returns its key.
 function newOffice(name) {
   const {privateKey: key} = generateKeyPairSync('ed25519');
   const publicKey = rawPublicKey(key).toString('hex');
@@ -58,7 +59,7 @@ function newOffice(name) {
   return {key, publicKey};
 }
 
-/// Opens the page until this browser has all that it keeps.
+/// Opens the public page, and waits until the offline cache is ready.
 async function visit(seen) {
   await browser.go('about:blank');
   await browser.go(`${line.address}/`);
@@ -68,7 +69,7 @@ async function visit(seen) {
     navigator.serviceWorker.getRegistration().then((worker) => done(worker?.active?.state === 'activated'));`));
 }
 
-/// Addresses of the files that the browser keeps for the page.
+/// Returns the URLs of the files in the offline cache.
 const kept = () => browser.runAsync(`
   const done = arguments[0];
   const files = caches.open('kimberlite-pages').then((store) => store.keys());
@@ -89,7 +90,7 @@ test('the first visit takes two small answers, and two seconds on a slow line', 
   assert.equal(answers.length, 2, JSON.stringify(answers));
   const bytes = answers.reduce((sum, [, size]) => sum + size, 0);
   assert.ok(bytes < bytesMax, `${bytes} bytes`);
-  // A delay each for TCP, TLS, both answers, and what does not fit into the first packets.
+  // Estimate five round trips: TCP, TLS, the two responses, and data beyond the initial congestion window.
   const ms = 5 * slow.delayMs + bytes * 8 / slow.kilobitsEachSecond;
   assert.ok(ms < usableWithinMs, `${ms} ms`);
 });
@@ -113,12 +114,12 @@ test('without a line the code tells whose key signed it', async () => {
   await browser.see('only the ledger knows what happened since');
   assert.ok(!(await browser.text()).includes('GENUINE'));
 
-  // Registered after the network began: this browser has seen its proof.
+  // This key was registered after genesis, and the browser has verified its proof.
   await scan(signedBy(newcomer.key, sealed));
   await browser.see('The authority (India) signed');
 
-  // Its last day is 60 days after its issue, which was yesterday if midnight has just passed. The field stands before
-  // the traders.
+  // Find the expiry date in the payload. It is 60 days after the issue date, which is yesterday if midnight has just
+  // passed.
   const varint = (value) => [value & 127 | 128, value >> 7 & 127 | 128, value >> 14];
   const today = Math.floor(Date.now() / 86_400_000);
   const hundredDaysAgo = (payload) => {
@@ -152,7 +153,7 @@ test('without a line the code tells whose key signed it', async () => {
   await browser.see('FORGED');
   await scan(sealed, 'IN-0000022');
   await browser.see('belongs to another certificate');
-  // Mail programs cut addresses off.
+  // Mail programs truncate long URLs.
   await scan(sealed.slice(0, 200));
   await browser.see('scan it again');
   assert.ok(!(await browser.text()).includes('FORGED'));

@@ -1,4 +1,4 @@
-// The web console reports the disaster recovery on which a proof depends, and who signed it.
+// Tests that the web console reports the disaster recovery on which a proof depends, and its signers.
 import {execFileSync} from 'node:child_process';
 import {copyFileSync, realpathSync, rmSync} from 'node:fs';
 import {join} from 'node:path';

@@ -1,5 +1,5 @@
-// Registers as offices keep them: the page shows how a file is read and asks what is not clear, then signs each
-// certificate by itself.
+// Tests the register upload: the page shows how the file is parsed, prompts on ambiguities, and signs each certificate
+// separately.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {writeFileSync} from 'node:fs';
@@ -29,7 +29,7 @@ async function drop(name, content, address = `http://${nodes.IN}`) {
   await browser.type('#register', path(name));
 }
 
-/// Answers the questions in their order, each by the beginning of a choice or by a text.
+/// Answers the parser's questions in order. Each answer is the start of an option's label, or a text to type.
 async function answer(...answers) {
   await browser.find('form.asked');
   const missed = await browser.run(
@@ -46,7 +46,7 @@ async function answer(...answers) {
   await browser.click('form.asked button');
 }
 
-/// The files that the page saves from now on are kept in the window.
+/// Captures the page's downloads in `window.saved` from now on.
 const watchFiles = () => browser.run(`window.saved = [];
    const make = URL.createObjectURL;
    URL.createObjectURL = (file) => { file.text().then((text) => window.saved.push(text)); return make(file); };`);
@@ -80,7 +80,7 @@ test('a register in French is read, shown with its sums, and signed', async () =
   await browser.see('Signed and on the ledger');
   const {carats, usd, importer, hs} = await certificate('IN-0000302');
   assert.deepEqual([carats, usd, importer, hs[0].hs], ['10000.25', '1088000.00', 'EC', '710210']);
-  // The code on a paper holds the envelope of its certificate alone.
+  // Each certificate has its own envelope, for its QR code.
   const rows = await rowsAt(nodes.IN, 'events?action=cert.issue&number.from=IN-0000301&number.to=IN-0000302');
   assert.equal(new Set(rows.map((event) => event.envelope ?? event.log_index)).size, 2);
 });
@@ -95,7 +95,7 @@ test('what is not clear is asked once, and a column more changes nothing', async
   await answer('India');
   await browser.see('Sign the certificates (1)');
   await drop('euros-2.csv', [`${euros},Visa`, `${cells('IN-0000312')},A. D.`].join('\n'));
-  await answer();  // as last time
+  await answer();  // accepts the remembered answers
   await browser.press('Sign the certificates (1)');
   await browser.see('Signed and on the ledger');
   assert.equal((await certificate('IN-0000312')).importer, 'EC');
@@ -109,7 +109,7 @@ test('rows with faults cost nobody else anything, and come back as a file to cor
   await browser.see('Please check the decimal points.');
   await browser.see('Cannot be signed: 1');
   await browser.see('Atlantis');
-  // A colleague is faster.
+  // A colleague issues one of the certificates first.
   await browser.find('.rows');
   issue('IN-0000321', 'EC');
   await browser.press('Sign the certificates (3)');
@@ -155,7 +155,7 @@ test('an empty register is there to fill in, and one file is read at a time', as
   await browser.see('One file at a time: one.csv is read');
 });
 
-/// A workbook with these sheets, each of them rows of texts.
+/// Writes an .xlsx file and returns its path. `sheets` maps each sheet's name to rows of text cells.
 function workbook(sheets) {
   const script = `
 import json, sys, zipfile

@@ -1,5 +1,5 @@
-// Days with much to do: ten arrivals at once, a certificate like the last one, goods exported again, and what was
-// where. Each day prints how many clicks and fields it took.
+// Tests the features for busy offices: batch entry, copying a certificate, re-exports, search, notes and drafts. Some
+// tests print how many clicks and fields a task took.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
@@ -10,7 +10,7 @@ const arrivals = Array.from({length: 10}, (_, at) => `BW-00091${String(at + 1).p
 let browser;
 let clicks = 0;
 
-/// As a person does it.
+/// Clicks a button, and counts the click.
 async function press(text) {
   ++clicks;
   await browser.press(text);
@@ -94,7 +94,7 @@ test('a certificate like the last one takes three fields', async () => {
 
 test('a certificate is found by its last digits, its seal and its trader', async () => {
   const look = async (text) => {
-    // The head is drawn anew with each page.
+    // Retry, because the header with the search box is replaced on every navigation.
     await browser.until('a place to search', async () => {
       await browser.type('.menu input[type=search]', text);
       return true;
@@ -151,7 +151,7 @@ test('an office keeps notes and photographs, and knows who signed', async () => 
   await browser.see('issued BW BW-AUTHORITY · Naledi Tau · 1,500.00 carats');
   await browser.press('Remove');
   await browser.until('the note is gone', async () => !(await browser.text()).includes('folder 7'));
-  // Another government's office has none here.
+  // An office of another participant cannot see or write notes on this node.
   await browser.openKey(nodes.BW, keyFile('AE', 'body-AE-AUTHORITY'));
   await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
   await browser.see('What happened');

@@ -1,10 +1,10 @@
-// Texts that people type mean the same to the pages as to all other programs. SHEETS has the pages' readers as
-// modules; tests/unit/proto/texts_test.cc asks those of the programs.
+// Tests the console's input parsers against the vectors that tests/unit/proto/texts_test.cc uses for the C++ parsers.
+// FORMATS is the folder of the bundled parser modules.
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
 
-// What readers say of a text is in the browser's language.
+// The parsers localise their error messages, so they need these browser globals.
 globalThis.localStorage ??= {
   getItem: () => null
 };
@@ -18,8 +18,8 @@ const {plainAmount, plainCount} = await load('values');
 
 const roll = new Map([['BW', 'Botswana'], ['EC', 'European Community'], ['HR', 'Croatia'], ['KI', 'Kimberland']]);
 
-/// By kind: what a text means. Refusals are thrown, or undefined. Days, and what the rest of a file tells, are for the
-/// programs alone.
+/// The parser for each kind of test vector. Invalid input throws or returns undefined. The console does not parse dates
+/// or whole files, so those kinds are not tested here.
 const readers = {
   'certificate number': (text) => {
     const read = certificateNumber(text);

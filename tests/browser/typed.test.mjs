@@ -1,4 +1,4 @@
-// What somebody typed into a form outlives the window and the line, until he signs it or throws it away.
+// Tests that unsigned form input survives a closed tab or a lost connection, until it is signed or discarded.
 import assert from 'node:assert/strict';
 import {createDecipheriv, createHmac} from 'node:crypto';
 import {readFileSync} from 'node:fs';
@@ -47,7 +47,7 @@ test('a form that was not signed is offered again, also after the line was lost'
   await browser.find('[name=importer]');
   const kept = ['importer', 'weight_centicarats', 'basis', 'hs_lines[0].code', 'hs_lines[0].weight_centicarats'];
   assert.deepEqual(await Promise.all(kept.map(value)), ['EC', '12,5', 'production', '710231', '12.50']);
-  // What is typed now joins what was typed then.
+  // New input is merged with the restored input.
   await browser.type('[name="hs_lines[0].value_cents"]', '500');
   await browser.type('[name=importer_trader]', 'EC-TRADER-01');
   await openForm();

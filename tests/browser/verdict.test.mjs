@@ -1,5 +1,5 @@
-// A border guard types the number on a paper, in every state that a certificate can have: the page gives the order that
-// the schema has for it. Then papers that say something else than the ledger.
+// Tests the public check as a border guard uses it: every certificate state must show the schema's verdict and
+// instruction. Also tests printed certificates that differ from the ledger.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
@@ -7,8 +7,8 @@ import {Browser} from './browser.mjs';
 import {issue, kimberlite, nodes, rowsAt, send} from './office.mjs';
 
 const {states, verdicts} = await (await fetch(`http://${nodes.IN}/v1/schema`)).json();
-/// What brings a certificate from India to the European Community there. It expires by the day alone: the tests of the
-/// rules' clock have that.
+/// The events that bring a certificate from India to the European Community into each state. Expiry needs time to pass,
+/// so the ledger's own tests cover it.
 const ship = ['IN', 'cert.ship'];
 const lost = [ship, ['IN', 'cert.lost', {cause: 'FLIGHT'}]];
 const refused = [ship, ['EC', 'receipt.refuse', {cause: 'SEALS'}]];

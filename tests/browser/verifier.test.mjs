@@ -1,5 +1,5 @@
-// The pages' verifier and the node's say the same of a thousand proofs, sound and altered. VERIFIER is the former as
-// a module, JUDGED_PROOFS the program that writes proofs with the latter's verdicts.
+// Tests that the console's verifier agrees with the C++ verifier on a thousand valid and corrupted proofs. VERIFIER is
+// the bundled module, and PROOF_ORACLE is the program that prints proofs with the C++ verifier's results.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {test} from 'node:test';

@@ -1,4 +1,4 @@
-// No page takes a part for the whole: lists that are longer than an answer of the node, which has 1,000 rows at most.
+// Tests that counts and totals are complete for lists longer than a node's limit of 1,000 rows per response.
 import assert from 'node:assert/strict';
 import {mkdtempSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -10,7 +10,7 @@ import {keyFile, kimberlite, nodes, rowsAt, send} from './office.mjs';
 const issued = 1_020;
 let browser;
 
-/// What the ledger has of these: the row of sums.
+/// Returns the node's row count and totals for a query.
 async function sums(table, conditions) {
   return (await rowsAt(nodes.BW, `${table}?${conditions}&sums=`))[0];
 }

@@ -1,6 +1,6 @@
-// Every language says what English says, with the same places to fill in, in the terms of the glossary and where no
-// grammar breaks. Where a text is missing yet, English stands in; a release refuses that (KIMBERLITE_REQUIRE_WORDS, set
-// by `.ci/run release`). WORDS is the English file as a module.
+// Tests the translations: each has the same keys and placeholders as English, uses the glossary's terms, and avoids
+// known grammar traps. Missing texts fall back to English, and fail the test only if KIMBERLITE_REQUIRE_WORDS is set,
+// as in `.ci/run release`. WORDS is the path of the bundled English texts.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {readdirSync, readFileSync} from 'node:fs';
@@ -10,7 +10,7 @@ import {test} from 'node:test';
 const {english} = await import(process.env.WORDS);
 const {publicEnglish} = await import(process.env.WORDS.replace('words_en', 'words_en_public'));
 const folder = new URL('../../node/console/words/', import.meta.url);
-/// What the forms say in the words of the schema.
+/// Returns the schema's texts that the console displays, and that therefore need a translation.
 async function schemaTexts() {
   const {events, messages, states, verdicts} =
       await (await fetch(`http://${JSON.parse(process.env.NODES).BW}/v1/schema`)).json();
@@ -37,7 +37,7 @@ async function schemaTexts() {
 const ofSchema = await schemaTexts();
 const places = (text) => (text.match(/\{\w+\}/g) ?? []).sort();
 
-/// Only what differs: the lists have hundreds of texts.
+/// Compares two lists of keys, and reports only the differences, because the lists have hundreds of entries.
 function compareTexts(context, translated, wanted) {
   assert.deepEqual(translated.filter((text) => !wanted.includes(text)), [], 'nobody asks for these');
   const missing = wanted.filter((text) => !translated.includes(text));
@@ -51,7 +51,7 @@ const translations = readdirSync(folder).filter((name) => /^[a-z]{2}\.json$/.tes
 const reasons = read('reasons/en.json');
 const glossary = read('glossary.json');
 
-/// Buttons beside those of events, `do_...`.
+/// The translation keys of buttons, apart from the event buttons `do_...`.
 const buttons = [
   'add',
   'back',
@@ -91,7 +91,7 @@ const buttons = [
   'typed_go_on',
   'weight_compare'
 ];
-/// How verbs end where that tells them from other words.
+/// Patterns for an infinitive at the start of a text, in languages where the ending identifies it.
 const verbs = {
   'fr.json': /^\p{L}+(er|ir|re)(?!\p{L})/u,
   'pt.json': /^\p{L}+[aei]r(?!\p{L})/u,
@@ -107,7 +107,7 @@ function checkButtons(file, words) {
   }
 }
 
-/// "de Botswana" and "United Arab Emirates ships" are wrong: names need articles, cases and verbs of their own.
+/// Checks that country names are never inside a sentence, where they would need articles or inflection ("de Botswana").
 function checkNames(words) {
   const named = /\{(?:who|exporter|importer|country)\}/g;
   const alone = /(?<=^|\(|: |[→←] )\{(?:who|exporter|importer|country)\}(?=$|\s?[).,:;،؛→←])/g;
@@ -115,11 +115,11 @@ function checkNames(words) {
     assert.equal(text.match(alone)?.length, text.match(named)?.length, `${name}: a name stands alone: ${text}`);
 }
 
-/// `pairs`: texts in English and in the other language.
+/// Checks that translations use the glossary's terms. `pairs` holds [English text, translation].
 function checkTerms(language, pairs) {
-  const plain = (text) => text.toLowerCase().replace(/[\u064B-\u0652]/g, '');  // Arabic is read without its vowels
+  const plain = (text) => text.toLowerCase().replace(/[\u064B-\u0652]/g, '');  // ignores Arabic vowel marks
   for (const [notion, forms] of Object.entries(glossary)) {
-    // Not within codes and names of files, such as certificate:NUMBER or register.key.
+    // Do not match a term inside a code or file name, such as certificate:NUMBER or register.key.
     const said = new RegExp(`(?<![\\w.:-])(?:${forms.en.join('|')})(?![\\w-]|[.:]\\w)`, 'i');
     for (const [english, text] of pairs.filter(([english]) => said.test(english)))
       assert.ok(
@@ -137,7 +137,7 @@ for (const file of translations) {
     for (const [name, text] of Object.entries(words)) assert.deepEqual(places(text), places(english[name]), name);
     for (const [text, translated] of Object.entries(schema)) assert.deepEqual(places(translated), places(text), text);
     checkButtons(file, words);
-    if (file !== 'zh.json') checkNames({...words, ...schema});  // Chinese bends no word
+    if (file !== 'zh.json') checkNames({...words, ...schema});  // Chinese has no inflection
     checkTerms(file.slice(0, 2), [
       ...Object.entries(words).map(([name, text]) => [english[name], text]), ...Object.entries(schema),
       ...Object.entries(remedies).map(([name, text]) => [reasons[name], text])

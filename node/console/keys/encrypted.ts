@@ -1,11 +1,11 @@
-// What lies encrypted: secrets under a passphrase, in key files and in this browser, and what was typed here.
+// Encryption of stored data: secret keys under a passphrase (in key files and in the browser), and unsigned form input.
 
-/// Of PBKDF2 with SHA-256: a guess takes a fast computer a good part of a second.
+/// Iterations of PBKDF2 with SHA-256. Each passphrase guess takes a fast computer a large fraction of a second.
 const rounds = 1_000_000;
 export const saltBytes = 16;
 export const nonceBytes = 12;
 
-/// Encrypted with AES-GCM, whose tag stands at the end.
+/// An AES-GCM ciphertext. The authentication tag is at the end of `content`.
 export interface Box {
   nonce: Uint8Array;
   content: ArrayBuffer;
@@ -27,7 +27,7 @@ export async function encrypt(content: Uint8Array, by: CryptoKey): Promise<Box> 
   const nonce = crypto.getRandomValues(new Uint8Array(nonceBytes));
   return {nonce, content: await crypto.subtle.encrypt({name: 'AES-GCM', iv: nonce}, by, content)};
 }
-/// Undefined if it was encrypted by another key, or changed since.
+/// Returns the plaintext, or undefined if the key is wrong or the ciphertext was modified.
 export async function decrypt({nonce, content}: Box, by: CryptoKey): Promise<Uint8Array|undefined> {
   const read = await crypto.subtle.decrypt({name: 'AES-GCM', iv: nonce}, by, content).catch(() => undefined);
   return read && new Uint8Array(read);
@@ -37,7 +37,7 @@ export async function lock(secret: Uint8Array, passphrase: string): Promise<Lock
   const salt = crypto.getRandomValues(new Uint8Array(saltBytes));
   return {salt, box: await encrypt(secret, await keyOf(passphrase, salt))};
 }
-/// Undefined for a wrong passphrase.
+/// Returns the decrypted secret, or undefined if the passphrase is wrong.
 export async function unlock({box, salt}: Locked, passphrase: string): Promise<Uint8Array|undefined> {
   return decrypt(box, await keyOf(passphrase, salt));
 }

@@ -1,4 +1,5 @@
-// Key files, as `kimberlite` writes them: one line beside those that begin with "#", in clear or under a passphrase.
+// Parses the key files that `kimberlite` writes: comment lines that start with "#", and one line with the key, either
+// in plain text or encrypted with a passphrase.
 import {say} from '../words/words';
 
 import {Locked, nonceBytes, saltBytes, unlock} from './encrypted';
@@ -13,13 +14,13 @@ function bytesOf(base64: string, size: number): Uint8Array {
   try {
     text = atob(base64);
   } catch {
-    // of no size that a key has
+    // Invalid base64 leaves `text` empty, which fails the length check below.
   }
   if (text.length !== size) throw new Error(say('key_file_damaged'));
   return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
 }
 
-/// The key in a file, or what opens it with its passphrase.
+/// Parses a key file. Returns the key pair, or the encrypted key if the file has a passphrase. Throws if it is invalid.
 export async function readKeyFile(file: string): Promise<KeyPair|Locked> {
   const lines = file.replace(/^\ufeff/, '').split(/\r?\n/);
   const line = lines.find((one) => one.trim() !== '' && !one.startsWith('#')) ?? '';
@@ -34,7 +35,7 @@ export async function readKeyFile(file: string): Promise<KeyPair|Locked> {
   };
 }
 
-/// Undefined for a wrong passphrase.
+/// Decrypts a key file's key. Returns undefined if the passphrase is wrong.
 export async function unlockKeyFile(file: Locked, passphrase: string): Promise<KeyPair|undefined> {
   const seed = await unlock(file, passphrase);
   return seed && pairOf(seed);

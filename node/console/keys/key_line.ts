@@ -1,10 +1,10 @@
-// How a page reaches the opened key: over a line to the worker that all pages share (keeper.ts). Where browsers have no
-// such workers, or may not, each page has the key for itself.
+// Client for the shared worker that holds the signed-in key (keeper.ts). If the browser lacks or forbids shared
+// workers, each page holds the key itself.
 import {say} from '../words/words';
 
 import {Answer, lookEveryMs, OpenedKey, Question} from './opened_key';
 
-/// Longest that a page waits for the worker, which answers at once unless the browser ended it.
+/// Timeout for a worker request. The worker responds at once unless the browser has terminated it.
 const answerMsMax = 15_000;
 
 type Asked = Pick<OpenedKey, 'open'|'close'|'current'|'use'|'sign'|'draftSecret'|'lock'>;
@@ -14,7 +14,7 @@ type Ask = <Name extends keyof Asked>(name: Name, ...values: Parameters<Asked[Na
 let line: Ask|undefined;
 let closed = () => {};
 
-/// Calls back when the key was closed, here or in another window.
+/// Sets the callback that runs when the user is signed out, in this tab or another.
 export function onKeyClosed(tell: () => void): void {
   closed = tell;
 }
@@ -26,8 +26,8 @@ function ownKey(): Ask {
 }
 
 function sharedKey(): Ask {
-  // Without the option, Chromium would end the worker when its only page is loaded anew. A worker of an earlier release
-  // may still run: the name has to change with the questions.
+  // Without extendedLifetime, Chromium terminates the worker when its only page reloads. A worker from an earlier
+  // release may still be running, so change `name` whenever the message format changes.
   const options = {name: 'kimberlite', extendedLifetime: true};
   const worker = new SharedWorker('/keeper.js', options as WorkerOptions);
   const waiting = new Map<number, (answer: Answer) => void>();
@@ -57,7 +57,7 @@ function sharedKey(): Ask {
          });
 }
 
-/// Whether this page has asked already. One that needs no key starts no worker.
+/// Returns true if this page has already connected to the key's holder. Pages that need no key start no worker.
 export function hasLine(): boolean {
   return line !== undefined;
 }
@@ -70,7 +70,7 @@ function connect(): Ask {
   }
 }
 
-/// Throws if the key that the question names is not open.
+/// Calls a method of the key session, connecting on first use. Throws if the request names a key that is not signed in.
 export const askKey: Ask = (name, ...values) => {
   line ??= connect();
   return line(name, ...values);

@@ -1,7 +1,7 @@
-// Says that a key was opened in this browser, and on which network. It holds nothing of the key.
+// A localStorage marker that records that a user signed in, and on which network. It contains no key material.
 const place = 'kimberlite-key-open';
 
-/// On any network, unless one is named.
+/// Returns true if the marker is set for the network `chainId`, or for any network if `chainId` is omitted.
 export function isKeyMarked(chainId?: string): boolean {
   const marked = localStorage.getItem(place);
   return marked !== null && (chainId === undefined || marked === chainId);

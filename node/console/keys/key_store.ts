@@ -1,5 +1,5 @@
-// The keys of one network in this browser: the one that is open (opened_key.ts), and those that wait in its store under
-// a passphrase.
+// Manages this browser's keys for one network: the signed-in key (key_session.ts), and keys saved in IndexedDB under a
+// passphrase.
 import {say} from '../words/words';
 
 import {Locked, unlock} from './encrypted';
@@ -12,7 +12,7 @@ export const passphraseCharactersMin = 10;
 export interface Kept extends Holder, Locked {
   publicKey: string;
 }
-/// What an earlier release kept open for good: it signs, and cannot be read.
+/// A key that an earlier release stored without a passphrase. It can sign, but cannot be exported.
 interface Unprotected extends Holder {
   publicKey: string;
   secret: CryptoKey;
@@ -37,7 +37,7 @@ async function inStore<T>(mode: IDBTransactionMode, work: (keys: IDBObjectStore)
          }).finally(() => open.close()) as Promise<T>;
 }
 
-/// An earlier release left opened keys in the store, and in a cookie what decrypts them.
+/// Deletes the signed-in keys that an earlier release left in IndexedDB, and the cookie that decrypts them.
 export async function dropOldSessions(): Promise<void> {
   document.cookie = 'kimberlite-session=; path=/; max-age=0; samesite=strict';
   await inStore('readwrite', (keys) => keys.delete(IDBKeyRange.bound('open ', 'open g')));
@@ -53,7 +53,7 @@ export class KeyStore {
   async open(holder: Holder, {publicKey, secret}: KeyPair): Promise<void> {
     await askKey('open', {...holder, publicKey, secret, chainId: this.chainId});
     markKey(this.chainId);
-    // Some browsers keep nothing, such as private windows.
+    // Ignore storage errors: some browsers, for example in private windows, store nothing.
     await inStore('readwrite', (keys) => keys.delete(this.chainId)).catch(() => undefined);
   }
 
@@ -63,7 +63,7 @@ export class KeyStore {
     return {party, holder, kind, exporting, importing, publicKey, sign, draftSecret};
   }
 
-  /// The key with which the person signs. "ended": it was open, and closed by itself.
+  /// Returns the signed-in key, "ended" if the session has expired, or undefined if the user is signed out.
   async current(): Promise<Key|'ended'|undefined> {
     const marked = isKeyMarked(this.chainId);
     const opened = marked || hasLine() ? await askKey('current', this.chainId) : undefined;
@@ -87,7 +87,7 @@ export class KeyStore {
     await askKey('close');
   }
 
-  /// Keeps the opened key under a passphrase.
+  /// Saves the signed-in key in this browser, encrypted with a passphrase.
   async keep({publicKey, party, holder, kind, exporting, importing}: Key, passphrase: string): Promise<void> {
     const locked = await askKey('lock', publicKey, passphrase);
     const kept: Kept = {publicKey, party, holder, kind, exporting, importing, ...locked};
@@ -101,7 +101,7 @@ export class KeyStore {
     return inStore('readonly', (keys) => keys.getAll(IDBKeyRange.bound(prefix, `${prefix}g`)));
   }
 
-  /// Undefined for a wrong passphrase.
+  /// Decrypts a saved key. Returns undefined if the passphrase is wrong.
   async unlock(kept: Kept, passphrase: string): Promise<KeyPair|undefined> {
     const secret = await unlock(kept, passphrase);
     return secret && {publicKey: kept.publicKey, secret};

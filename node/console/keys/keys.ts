@@ -1,10 +1,10 @@
-// The person's key, and what it signs. Where it is meanwhile: opened_key.ts.
+// The user's signing key, and functions that sign envelopes and access tokens. key_session.ts holds the secret key.
 import {encodeSigned, fromHex, toHex, Writer} from '../proof/wire';
 
-/// Whose key it is, as the ledger says.
+/// The owner and role of a key, as recorded on the ledger.
 export interface Holder {
   party: string;
-  holder: string;  ///< body or trader; empty for a party's own key
+  holder: string;  ///< the office or trader; empty for a party's own key
   kind: string;    ///< "root", "body", "trader", "observer", ...
   exporting: boolean;
   importing: boolean;
@@ -12,9 +12,10 @@ export interface Holder {
 
 export interface Key extends Holder {
   publicKey: string;  ///< hex
-  /// Over exactly these bytes. Throws once the key is closed.
+  /// Signs exactly these bytes. Throws after the user has signed out.
   sign: (message: Uint8Array) => Promise<Uint8Array>;
-  /// 32 bytes that encrypt what he typed and did not sign. Undefined for a key that signs and cannot be read.
+  /// Returns the 32-byte secret that encrypts the user's unsigned form input, or undefined if the key cannot be
+  /// exported.
   draftSecret: () => Promise<Uint8Array|undefined>;
 }
 
@@ -22,24 +23,24 @@ const algorithm = {
   name: 'Ed25519'
 };
 export const seedBytes = 32;
-/// What stands before the seed of a secret key in PKCS #8.
+/// The PKCS #8 encoding of an Ed25519 secret key, up to the seed, in hex.
 const pkcs8 = '302e020100300506032b657004220420';
 const passTag = 'kimberlite/v1/read-pass';
 const draftTag = 'kimberlite/v1/drafts';
 export const envelopeTag = 'kimberlite/v1/envelope-signature';
 const passMs = 10 * 60_000;
 
-/// Browsers sign only where nobody in between can change the page: over TLS, or on one's own machine.
+/// Returns true if WebCrypto is available. Browsers provide it only over TLS and on localhost.
 export function canSign(): boolean {
   return typeof crypto !== 'undefined' && crypto.subtle !== undefined;
 }
 
-/// Whether this browser knows signatures of this kind, which came late to all of them.
+/// Returns true if this browser supports Ed25519, which older versions of all browsers do not.
 export async function knowsSignatures(): Promise<boolean> {
   return pairOf(new Uint8Array(seedBytes)).then(() => true, () => false);
 }
 
-/// A secret key as WebCrypto reads it (PKCS #8), and its public half.
+/// A secret key in PKCS #8 format for WebCrypto, and its public key in hex.
 export interface KeyPair {
   publicKey: string;
   secret: Uint8Array;
@@ -59,7 +60,7 @@ export async function signWith(secret: Uint8Array|CryptoKey, message: Uint8Array
   return new Uint8Array(await crypto.subtle.sign(algorithm, key, message));
 }
 
-/// As Key.draftSecret.
+/// Derives the value of `Key.draftSecret` from a secret key.
 export async function draftSecretOf(secret: Uint8Array): Promise<Uint8Array> {
   const seed = secret.subarray(-seedBytes);
   const key = await crypto.subtle.importKey('raw', seed, {name: 'HMAC', hash: 'SHA-256'}, false, ['sign']);
@@ -75,7 +76,7 @@ export function signEnvelope(key: Key, payload: Uint8Array): Promise<Uint8Array>
   return sign(key, envelopeTag, payload);
 }
 
-/// What shows a node who reads (kimberlite/v1/access.proto). `nowMs`: by the node's clock.
+/// Returns a signed access token for one node, in base64 (kimberlite/v1/access.proto). `nowMs` is the node's time.
 export async function readPass(key: Key, chainId: string, node: string, nowMs: number): Promise<string> {
   const pass = new Writer().value(1, fromHex(chainId)).value(2, key.party).value(3, node);
   const bytes = await sign(key, passTag, pass.number(4, BigInt(nowMs + passMs)).done());

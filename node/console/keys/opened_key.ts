@@ -1,11 +1,11 @@
-// The key that a person opened, for all pages of this browser. It is in memory alone, and closes by itself: some time
-// after he last typed or clicked, and when no page is left.
+// The signed-in key, shared by all tabs of this browser. It is held only in memory. The session expires after a period
+// without user input, or shortly after the last tab closes.
 import {lock, Locked} from './encrypted';
 import {draftSecretOf, Holder, KeyPair, signWith} from './keys';
 
-/// Longest that a key stays open while nobody types or clicks.
+/// The session expires after this many minutes without typing or clicking.
 export const idleMinutesMax = 30;
-/// Longest that it waits for the next page once the last has gone.
+/// The session expires this long after the last page has closed, unless another page connects.
 const aloneMsMax = 10_000;
 export const lookEveryMs = 5_000;
 
@@ -14,17 +14,18 @@ export interface Opened extends Holder {
   chainId: string;
 }
 interface Secret extends Opened {
-  /// A CryptoKey cannot be read: an earlier release stored such keys.
+  /// A non-exportable CryptoKey if an earlier release stored the key.
   secret: KeyPair['secret']|CryptoKey;
 }
 
-/// What a page asks the keeper (keeper.ts): a function of OpenedKey. The answer has the same number.
+/// A page's request to the key worker (keeper.ts), normally a call of a KeySession method. The response has the same
+/// id.
 export interface Question {
   id: number;
   name: 'open'|'close'|'current'|'use'|'sign'|'draftSecret'|'lock'|'leave';
   values: unknown[];
 }
-/// Without a number: the key was closed.
+/// A message from the key worker. A message without an id announces that the user was signed out.
 export interface Answer {
   id?: number;
   value?: unknown;
@@ -37,7 +38,7 @@ export class OpenedKey {
   private aloneMs: number|undefined;
   private ended = false;
 
-  /// `closed`: tells the pages.
+  /// `onClosed` is called whenever the key is closed, to notify the pages.
   constructor(private readonly closed: () => void) {}
 
   open(key: Secret): void {
@@ -52,7 +53,7 @@ export class OpenedKey {
     this.closed();
   }
 
-  /// "ended": it closed by itself.
+  /// Returns the signed-in key's public data for this network, "ended" if the session has expired, or undefined.
   current(chainId: string): Opened|'ended'|undefined {
     this.look();
     if (this.key?.chainId !== chainId) return this.ended ? 'ended' : undefined;
@@ -60,17 +61,18 @@ export class OpenedKey {
     return opened;
   }
 
-  /// The person typed or clicked.
+  /// Records user input, which restarts the idle timeout.
   use(): void {
     this.look();
     this.usedMs = Date.now();
   }
-  /// Since when no page is there; undefined: one is.
+  /// Records the time at which the last page closed. Pass undefined while a page is connected.
   alone(sinceMs: number|undefined): void {
     this.look();
     this.aloneMs = sinceMs;
   }
-  /// To be called every `lookEveryMs`. Browsers stop workers for a while, so each question looks as well.
+  /// Closes the key if the session has expired. Call it every `expiryCheckIntervalMs`. Requests call it too, because
+  /// browsers may suspend a worker's timers.
   look(): void {
     const now = Date.now();
     const idle = now - this.usedMs > idleMinutesMax * 60_000;
@@ -80,7 +82,7 @@ export class OpenedKey {
     this.ended = true;
   }
 
-  /// A page names the key that it shows. Throws if that is not open.
+  /// Returns the signed-in key. Throws if it is not `publicKey`, the key that the calling page displays.
   private shown(publicKey: string): Secret {
     this.look();
     if (this.key?.publicKey !== publicKey) throw new Error('closed');

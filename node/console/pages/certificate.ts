@@ -1,4 +1,4 @@
-// One certificate: what it says, what happened to it, where its carats came from, and what the reader can do with it.
+// The page of one certificate: its contents, its history, the origin of its goods, and the actions open to the user.
 import {actionButtons, actionsOn, nextSteps} from '../parts/actions';
 import {badge, certificateLink} from '../parts/certificate_link';
 import {names, showChecked} from '../parts/check';
@@ -25,7 +25,7 @@ function figures(certificate: Row): HTMLElement {
         h('tr', {}, h('td'), h('th', {class: 'number'}, say('declared')),
           weighed ? h('th', {class: 'number'}, say('received')) : null),
         row('carats', amount(declared), amount(received)),
-        // Observers see no dollars of single certificates.
+        // Observers may not see the value of individual certificates.
         certificate['value_cents'] === undefined ?
             null :
             [
@@ -39,7 +39,8 @@ function figures(certificate: Row): HTMLElement {
           null);
 }
 
-/// What the paper says beside the figures, to be held against it: `kinds` of goods and `seals` have a row each.
+/// Renders the seals, traders, origin and kinds of goods, for comparison with the printed certificate. `kinds` and
+/// `seals` have one row per item.
 function particulars(certificate: Row, kinds: Row[], seals: Row[], who: (code: Row[string]) => string): HTMLElement {
   const said = (name: string, value: Child) =>
       value ? h('div', {}, h('dt', {}, sayName(name)), h('dd', {}, value)) : null;
@@ -52,7 +53,7 @@ function particulars(certificate: Row, kinds: Row[], seals: Row[], who: (code: R
       said('hs', kinds.length > 0 ? h('ul', {class: 'plain'}, kinds.map(goods)) : ''));
 }
 
-/// `who`: of this country's offices, whose key signed.
+/// Renders the certificate's events. `who` maps the public keys of the user's own participant to officers' names.
 function history(steps: Row[], who: Map<string, string>): HTMLElement {
   return h(
       'section', {}, h('h2', {}, say('history')),
@@ -68,7 +69,7 @@ function history(steps: Row[], who: Map<string, string>): HTMLElement {
                   step['cause'] ? ` · ${step['cause']}` : ''))));
 }
 
-/// Boxes in columns: sources before, re-exports after.
+/// Renders the chain of custody in columns: the sources, this certificate, and then its re-exports.
 function custody(parcels: Row[]): HTMLElement|null {
   const others = parcels.filter((parcel) => parcel['depth'] !== 0);
   if (others.length === 0) return null;
@@ -87,7 +88,7 @@ function custody(parcels: Row[]): HTMLElement|null {
                   h('ul', {}, parcels.filter((parcel) => Number(parcel['depth']) === depth).map(box))))));
 }
 
-/// As a file that `kimberlite verify` takes, for a bank or a court.
+/// Downloads the certificate's proof in the format that `kimberlite verify` reads, for example for a bank or a court.
 async function saveProof(ledger: Ledger, number: string): Promise<void> {
   const proof = await ledger.bytes(`/v1/proof/certificate/${number}`);
   saveFile(`${number}.kimberlite-proof`, [proof], 'application/octet-stream');
@@ -99,7 +100,7 @@ async function showStranger(ledger: Ledger, page: HTMLElement, number: string): 
   replace(page, h('h1', {}, number), place);
 }
 
-/// The page of a certificate. Whoever may not see it whole sees whether it is genuine.
+/// Shows the page of a certificate. A user who may not read the certificate sees only whether it is genuine.
 export async function showCertificate(ledger: Ledger, page: HTMLElement, number: string): Promise<void> {
   const draw = async(): Promise<void> => {
     const [[certificate], kinds, seals, steps, parcels, known, possible] = await Promise.all([
@@ -143,7 +144,7 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     if (error instanceof Refusal && ['NOT_A_PARTICIPANT', 'NOT_FOUND'].includes(error.reason)) return error.reason;
     throw error;
   };
-  // What was issued a moment ago may not be in the tables yet.
+  // A newly issued certificate may not be in the tables yet, so retry once after they have caught up.
   let reason = await draw().then(() => '', reasonOf);
   if (reason === 'NOT_FOUND') reason = await ledger.catchUp().then(draw).then(() => '', reasonOf);
   if (reason) await showStranger(ledger, page, number);

@@ -1,12 +1,12 @@
-// Everything else that a key can sign: motions, objections, statistics, reports, keys. The schema lists the events, and
-// says whose they are.
+// The page for signing events that do not concern a certificate: motions, objections, statistics, reports and keys. The
+// schema lists the events and who may sign them.
 import {openDraft, propose, startEvent} from '../parts/act';
 import {h, replace} from '../parts/dom';
 import {Ledger} from '../parts/ledger';
 import {EventKind, Fields, Schema} from '../proof/wire';
 import {say, sayAction, Text} from '../words/words';
 
-/// What one wants, by the first part of the events' names. Others stand last.
+/// The page's sections, each with the prefixes of its events' names. All other events go into a final section.
 const groups: [Text, string[]][] = [
   ['group_report', ['stats', 'report', 'incident', 'conviction', 'notice']],
   ['group_decide', ['motion', 'meeting', 'measure', 'ban', 'recommendation', 'rule', 'rules', 'chair', 'group']],
@@ -27,7 +27,7 @@ function grouped(kinds: EventKind[], line: (kind: EventKind) => HTMLElement): HT
 }
 
 function isOffered(kind: EventKind, ledger: Ledger, chair: boolean): boolean {
-  // These begin in the page of a certificate, and a certificate in one of its own.
+  // These events are started from a certificate's page, or from /new.
   if (kind.on?.startsWith('certificate/') || kind.name === 'cert.issue') return false;
   return [kind.signed_by, ...kind.also_signed_by ?? []].some((signer) => isOf(signer, ledger.key, chair));
 }
@@ -51,8 +51,8 @@ function isOf(signer: string, key: Ledger['key'], chair: boolean): boolean {
   }
 }
 
-/// What this key can put to all participants, so that a motion allows it. Before motions held their event, a subject in
-/// words was all they had.
+/// Returns the events that this key can propose in a motion. Returns none under rules versions whose motions cannot
+/// carry an event.
 function proposed(schema: Schema, ledger: Ledger): EventKind[] {
   const {rules} = ledger.status;
   const motion = schema.events.find(({name}) => name === 'motion.open');
@@ -62,7 +62,7 @@ function proposed(schema: Schema, ledger: Ledger): EventKind[] {
   return holds && speaks ? schema.events.filter(({decides, since}) => decides && since <= rules) : [];
 }
 
-/// `subject`: "stats.trade/2007Q1" begins that event with its first field, as the list of duties asks for it.
+/// Shows the page. A `subject` such as "stats.trade/2007Q1" opens that event's form with its first field filled in.
 export async function showEvents(ledger: Ledger, page: HTMLElement, subject: string): Promise<void> {
   const [schema, [office]] = await Promise.all([ledger.schema(), ledger.ask('chair')]);
   const offered = schema.events.filter(

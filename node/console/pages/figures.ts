@@ -1,5 +1,5 @@
-// Trade at a glance, of the participant and the year that the reader chose: bars, a map, the table behind each, and
-// what looks odd. The choice stands in the address.
+// The trade statistics page: bar charts, a map and anomalies for the selected participant and year, with links to the
+// underlying tables. The selection is kept in the URL.
 import {bars, Figure} from '../parts/chart';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Query, Row, tablePage} from '../parts/ledger';
@@ -12,13 +12,13 @@ import {count, language, moment, periodName, say, sayName, sayParticipant} from 
 type NameOf = (code: string) => string;
 type Options = [value: string, text: string][];
 
-/// Below these, all others have one bar together.
+/// Number of parties that get their own bar. All smaller ones share one bar.
 const partiesMax = 12;
 
 const caratsOf = (row: Row) => Number(row['centicarats']) / 100;
 const sumOf = (rows: Row[]) => rows.reduce((sum, row) => sum + caratsOf(row), 0);
 
-/// What the address says, as conditions of tables.
+/// Returns the participant and year in a URL's query string, as table conditions.
 function choiceOf(address: string): Query {
   const asked = [...new URLSearchParams(address)];
   return Object.fromEntries(asked.filter(([name, value]) => ['participant', 'year'].includes(name) && value));
@@ -36,7 +36,7 @@ function chooser(name: string, label: string, choice: Query, options: Options): 
         options.map(([value, text]) => h('option', {value, selected: value === chosen}, text))));
 }
 
-/// The table behind a drawing, and its file.
+/// Renders a link to a chart's underlying table, and a button that downloads it.
 function tableBelow(ledger: Ledger, conditions: Query): HTMLElement {
   return h(
       'p', {class: 'buttons noprint'}, link(tablePage('flows', conditions), say('figures_table')),
@@ -49,7 +49,7 @@ function largest(rows: Row[], name: (row: Row) => Child): Figure[] {
   return others.length > 0 ? [...shown, [say('figures_others', {count: others.length}), sumOf(others)]] : shown;
 }
 
-/// What was exported or imported: when, and by whom or with whom.
+/// Renders the bar charts of exports or imports: by period, and by participant or trading partner.
 async function flowPart(
     ledger: Ledger, choice: Query, flow: 'export'|'import', span: string, nameOf: NameOf): Promise<Child> {
   const conditions = {...choice, flow};
@@ -73,7 +73,7 @@ async function flowPart(
 }
 
 async function mapPart(ledger: Ledger, choice: Query, whose: string, width: number, nameOf: NameOf): Promise<Child> {
-  // Without a participant each way would be there twice, as it left and as it arrived.
+  // With no participant selected, use only exports. Otherwise each route would appear as both an export and an import.
   const conditions: Query = choice['participant'] ? choice : {...choice, flow: 'export'};
   const {rows, more} = await ledger.table(
       'flows', {...conditions, sums: 'flow,participant,partner', order: '-centicarats', limit: mapLines(width)});
@@ -99,7 +99,7 @@ function otherTables(choice: Query): HTMLElement {
       link(tablePage('dollars', {...participant ? {participant} : {}, ...quarters}), sayName('dollars')));
 }
 
-/// Draws what the address says. `span`: "year", or "quarter" where the ledger has one year.
+/// Draws the charts for the selection in the URL. `span` is "year", or "quarter" if the ledger covers only one year.
 async function drawChoice(ledger: Ledger, place: HTMLElement, span: string, nameOf: NameOf): Promise<void> {
   const address = location.search;
   const choice = choiceOf(address);
@@ -111,7 +111,7 @@ async function drawChoice(ledger: Ledger, place: HTMLElement, span: string, name
     flowPart(ledger, choice, 'export', bySpan, nameOf), flowPart(ledger, choice, 'import', bySpan, nameOf),
     mapPart(ledger, choice, whose, place.clientWidth, nameOf)
   ]);
-  if (location.search !== address) return;  // the reader has chosen something else
+  if (location.search !== address) return;  // the selection changed during the requests
   const odd = h('div');
   replace(
       place, h('p', {class: 'help'}, `${whose} · ${moment(ledger.status.ledger_time)}`, h('br'), say('figures_text')),
@@ -125,7 +125,7 @@ async function drawChoice(ledger: Ledger, place: HTMLElement, span: string, name
               replace(odd, h('p', {class: 'doubt'}, String(error instanceof Error ? error.message : error))));
 }
 
-/// Whatever is chosen is drawn below at once, and the keyboard stays where it is.
+/// Renders the participant and year selectors. A change redraws only the charts, so that the keyboard focus is kept.
 function choiceForm(names: Map<string, string>, years: string[], draw: () => Promise<void>): HTMLElement {
   const choice = choiceOf(location.search);
   const participants = [...names].sort(([, one], [, other]) => one.localeCompare(other, language));

@@ -1,5 +1,5 @@
-// Where a participant's own printed forms have room for each field of a certificate. An officer sets it up once, on a
-// sheet in its real size; a file brings it to his colleagues.
+// The page on which an officer positions the certificate's fields on the participant's preprinted form, at real size.
+// The layout can be shared with colleagues as a file.
 import {FormSetting} from '../papers/own_form_setting';
 import {dayOnly, namesOnPaper, Sheet} from '../papers/paper_sheet';
 import {h, replace} from '../parts/dom';
@@ -7,7 +7,8 @@ import {Ledger, Row} from '../parts/ledger';
 import {officerName} from '../parts/officer';
 import {say} from '../words/words';
 
-/// Something in each field, and the longest name of all: it shows whether a box is wide enough.
+/// Returns a sample certificate with every field filled in. It uses the longest participant name, to show whether the
+/// boxes are wide enough.
 function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>, roll: Row[]): Sheet {
   const longest = roll.reduce((one, other) => String(other['name']).length > String(one['name']).length ? other : one);
   const today = dayOnly(ledger.status.ledger_time);

@@ -1,4 +1,4 @@
-// A trader's parcels: on the way to him, received, and sent; and what he bought and has to sign for.
+// A trader's page: parcels that are in transit, received or sent, and purchases that await the trader's signature.
 import {startEvent} from '../parts/act';
 import {badge, certificateLink} from '../parts/certificate_link';
 import {h, link, replace} from '../parts/dom';
@@ -19,7 +19,7 @@ function list(title: Text, rows: Row[], paper: boolean): HTMLElement {
                       paper ? h('td', {}, link(`/paper/${row['number']}?receipt`, say('receipt'))) : null))));
 }
 
-/// Notes that the office wrote of his purchases.
+/// Renders the purchase notes that the trader has yet to sign.
 function purchases(ledger: Ledger, notes: Row[], place: HTMLElement, done: () => void): HTMLElement|null {
   if (notes.length === 0) return null;
   const sign = (id: string) => startEvent(ledger, place, 'purchase.sign', {values: {id}, hidden: ['id']}, done);

@@ -1,4 +1,4 @@
-// A new certificate, like one before or from nothing, or a register of many.
+// The page for issuing certificates: from scratch, as a copy of an earlier one, or in bulk from a register.
 import {startEvent} from '../parts/act';
 import {names} from '../parts/check';
 import {complete} from '../parts/completion';
@@ -9,18 +9,18 @@ import {visit} from '../parts/visit';
 import {Fields} from '../proof/wire';
 import {say} from '../words/words';
 
-/// Of an office's newest certificates, whose partners and traders are offered again.
+/// Number of the office's recent certificates that are searched for templates, and number of templates offered.
 const lookedAtMax = 50;
 const offeredMax = 5;
 
-/// The form after the office's last one that nobody used yet.
+/// Returns the next unused certificate number after the office's last certificate.
 async function nextNumber(ledger: Ledger, party: string, last: Row|undefined): Promise<string> {
   const after = (number: string) =>
       number.replace(/\d+$/, (value) => String(Number(value) + 1).padStart(value.length, '0'));
   const [prefix] = last ? [] : await ledger.ask('prefixes_holders', {participant: party, order: '-from', limit: 1});
   const none = '0'.repeat(Number(prefix?.['digits'] || 7));
   let number = after(String(last?.['number'] ?? `${prefix?.['key'] ?? party}-${none}`));
-  // Another office may have the next form of the book.
+  // Another office of the same participant may already have used that number.
   if ((await ledger.ask('certificates', {number})).length === 0) return number;
   const [newest] = await ledger.ask('certificates', {exporter: party, order: '-number', limit: 1});
   number = after(String(newest?.['number']));
@@ -29,7 +29,7 @@ async function nextNumber(ledger: Ledger, party: string, last: Row|undefined): P
 
 const same = ['importer', 'basis', 'origin', 'exporter_trader', 'importer_trader'];
 
-/// What certificates for the same partner and traders had in common: one of each, the newest first.
+/// Returns the newest production certificate for each combination of importer, origin and traders, newest first.
 function kindsOf(recent: Row[]): Row[] {
   const kinds = new Map<string, Row>();
   for (const row of recent) {
@@ -52,7 +52,7 @@ export async function showNew(ledger: Ledger, page: HTMLElement): Promise<void> 
         ledger, place, 'cert.issue', {values: begun?.event ?? {}, hidden: ['body', 'private_digest']},
         (event) => visit(`/certificate/${event['number']}`));
   };
-  /// Carats, dollars and parcels are left to type.
+  /// Opens the form as a copy of `row`. The user still enters the carats, value and parcels.
   const beginLike = async (row: Row) => {
     const goods = await ledger.ask('certificates_hs', {key: String(row['number'])});
     const values = Object.fromEntries(same.map((name) => [name, row[name] ?? '']));

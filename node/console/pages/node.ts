@@ -1,4 +1,4 @@
-// The node for whoever runs it: does the network advance, and if not, for whom does it wait?
+// The operator's status page: whether the network is making progress, and which nodes are offline.
 import {h, link, replace} from '../parts/dom';
 import {Ledger, openLedger} from '../parts/ledger';
 import {count, say, Text} from '../words/words';

@@ -1,5 +1,5 @@
-// A certificate on paper, and the receipt of its goods: what the scheme's minimum requirements ask for, in English and
-// in the reader's language, with a code that opens the public page. Whatever is not valid says so across the sheet.
+// Printable certificates and receipts. They show the fields that the scheme requires, in English and in the user's
+// language, with a QR code that opens the public page. An invalid certificate is watermarked.
 import {keptForm, OwnForm} from '../papers/own_form';
 import {drawForm} from '../papers/own_form_sheet';
 import {both, codePicture, dayOnly, figure, namesOnPaper, sayBoth, Sheet} from '../papers/paper_sheet';
@@ -21,7 +21,7 @@ function headOf(sheet: Sheet, title: Text): HTMLElement {
       codePicture(sheet) ?? h('p', {class: 'code doubt'}, sayBoth('paper_no_address')));
 }
 
-/// `stamp`: it needs one beside the signature.
+/// Renders the signature line and the footer. If `stamp` is given, it labels a space for a stamp beside the signature.
 function footOf({ledger, officer}: Sheet, stamp?: Child): Child {
   const {public_address: address, ledger_time: time} = ledger.status;
   const printed = `${dayOnly(time)} ${time.slice(11, 16)} UTC`;
@@ -57,8 +57,8 @@ function certificateSheet(sheet: Sheet): HTMLElement {
       h('p', {}, sayBoth('paper_text')), footOf(sheet));
 }
 
-/// The part of a certificate that the importing authority confirms and sends back; a trader's bank takes it as well.
-/// What arrived stands first, and what was declared below it.
+/// Renders the import confirmation, which the importing authority returns and which banks accept as a receipt. It lists
+/// the received goods above the declared goods.
 function receiptSheet(sheet: Sheet): HTMLElement {
   const {certificate, who} = sheet;
   return h(
@@ -77,7 +77,7 @@ function receiptSheet(sheet: Sheet): HTMLElement {
       footOf(sheet, sayBoth('paper_stamp')));
 }
 
-/// The certificate's fields alone, for the form that its exporter has printed.
+/// Renders only the certificate's fields, for printing on the exporter's preprinted form.
 function ownFormSheet(sheet: Sheet, form: OwnForm): HTMLElement {
   const {ledger, certificate} = sheet;
   return h(
@@ -87,12 +87,12 @@ function ownFormSheet(sheet: Sheet, form: OwnForm): HTMLElement {
       drawForm(form, sheet));
 }
 
-/// Whether the reader's office issued it: no other has its forms.
+/// Returns true if the user's key is an exporting key of the participant that issued the certificate.
 function isIssuer({key}: Ledger, {exporter}: Row): boolean {
   return key?.exporting === true && key.party === exporter;
 }
 
-/// The certificate's other papers.
+/// Renders links to the certificate's other printable documents.
 function otherPapers({ledger, certificate}: Sheet): Child {
   const {number, exporter, received} = certificate;
   const issuer = isIssuer(ledger, certificate);
@@ -109,10 +109,10 @@ function otherPapers({ledger, certificate}: Sheet): Child {
 interface Paper {
   sheet?: Sheet;
   element: HTMLElement;
-  signs: boolean;  ///< by the reader's own office
+  signs: boolean;  ///< true if the user's own office signs this document
 }
 
-/// The paper that the address asks for: the certificate, the receipt, or the fields on a country's own form.
+/// Renders the document that the URL selects: the certificate, the receipt, or the fields for a preprinted form.
 async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
   const [[certificate], kinds, roll, [checked], schema] = await Promise.all([
     ledger.ask('certificates', {number}), ledger.ask('certificates_hs', {key: number}), ledger.ask('participants'),
@@ -120,7 +120,7 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
   ]);
   const none = (why: Child): Paper => ({element: h('div', {}, h('h1', {}, number), why), signs: false});
   if (!certificate) return none(h('p', {}, say('nothing')));
-  // A paper without its value would be none.
+  // A certificate cannot be printed without its value, which this user may not read.
   if (certificate['value_cents'] === undefined) return none(h('p', {class: 'doubt'}, say('members_other')));
   const receipt = location.search === '?receipt' && certificate['received'] !== undefined;
   const action: SealedName = receipt ? 'receipt.confirm' : 'cert.issue';
@@ -142,7 +142,7 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
   return {sheet, element: h('div', {}, unset, paper), signs};
 }
 
-/// `numbers`: one, or several with commas between, each on a page of its own.
+/// Shows the documents of `numbers`, a comma-separated list of certificates. Each is printed on its own page.
 export async function showPaper(ledger: Ledger, page: HTMLElement, numbers: string): Promise<void> {
   const papers: Paper[] = [];
   await fewAtOnce([...numbers.split(',').entries()], async ([at, number]) => {

@@ -1,4 +1,4 @@
-// A participant: since when it is in the scheme, what stands against it, and its years on paper.
+// The page of a participant: its membership dates, the measures against it, and its printable annual reports.
 import {h, link, replace} from '../parts/dom';
 import {Ledger, tablePage} from '../parts/ledger';
 import {amount, count, day, say, sayName, sayParticipant} from '../words/words';

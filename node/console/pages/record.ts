@@ -1,5 +1,5 @@
-// Any record of the ledger by its key: a motion, a measure, a meeting, a report. What is shown is what the participants
-// signed. A motion shows the event that it allows, and fields that name another record lead to it.
+// The page of any ledger record, such as a motion, measure, meeting or report. It shows the record from a verified
+// proof. Fields that refer to other records are links, and a motion also shows the event that it authorises.
 import {actionButtons, actionsOn} from '../parts/actions';
 import {names} from '../parts/check';
 import {Child, h, link, replace} from '../parts/dom';
@@ -10,7 +10,7 @@ import {prove, recoveryNotes} from '../parts/trust';
 import {Fields, Json, Schema} from '../proof/wire';
 import {moment, say, sayAction, sayName} from '../words/words';
 
-/// `kind`: of the record that the value may name; empty: of none.
+/// Renders a field's value. If `kind`, the field's name, is a kind of record, the value links to that record.
 function shown(schema: Schema, value: Json, kind: string): HTMLElement|string {
   if (Array.isArray(value)) return h('ul', {}, value.map((one) => h('li', {}, shown(schema, one, kind))));
   if (value !== null && typeof value === 'object') return fields(schema, value);
@@ -24,11 +24,11 @@ function shown(schema: Schema, value: Json, kind: string): HTMLElement|string {
 function fields(schema: Schema, record: Fields): HTMLElement {
   const row = ([name, value]: [string, Json]) =>
       h('tr', {}, h('th', {scope: 'row'}, sayName(name)), h('td', {}, shown(schema, value, name)));
-  // The salt keeps others from guessing the record; it says nothing.
+  // Hide the salt: it only prevents guessing of the record's contents.
   return h('table', {}, Object.entries(record).filter(([name]) => name !== 'salt').map(row));
 }
 
-/// How many support the motion while it is open, and the event that it allows, word for word.
+/// Renders an open motion's number of supporters, and the exact event that the motion authorises.
 async function motionParts(ledger: Ledger, motion: string): Promise<Child> {
   const [{record}, schema, known, [supports]] = await Promise.all(
       [prove(ledger, `proposal/${motion}`), ledger.schema(), names(ledger), ledger.ask('supports', {id: motion})]);

@@ -1,11 +1,11 @@
-// What is open between participants: motions, meetings, visits, plans and what is asked of somebody, each with its
-// record, on which it is decided.
+// The page of open matters between participants: motions, meetings, review visits, action plans and recommendations.
+// Each links to its record, where the user can act on it.
 import {names} from '../parts/check';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Row, tablePage} from '../parts/ledger';
 import {day, say, sayName, Text} from '../words/words';
 
-/// By the kind of record, in the order in which they stand: the heading, and the table with all there ever were.
+/// The page's sections, in order: the kind of record, the heading, and the table that lists all such records.
 const sections: [string, Text, string][] = [
   ['motion', 'scheme_motions', 'motions'],
   ['meeting', 'scheme_meetings', 'meetings'],
@@ -18,7 +18,7 @@ const sections: [string, Text, string][] = [
 
 const openMax = 1000;
 
-/// The subject of a motion that holds its event is the rules' own word for it: "monitored_export:AE".
+/// Formats a motion's subject. A motion that carries an event has a generated subject such as "monitored_export:AE".
 function subjectOf(text: string): string {
   const [, kind = '', about = ''] = /^([a-z_]+):(.*)$/.exec(text) ?? [];
   return kind ? `${sayName(kind)} ${about}` : text;

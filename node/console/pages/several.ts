@@ -1,5 +1,5 @@
-// One event for several certificates, a row each: /several/receipt.confirm weighs what came in, /several/cert.ship
-// seals what goes out.
+// The page that records one event for several certificates, one per row: /several/receipt.confirm for the weights of
+// arrivals, and /several/cert.ship for the seals of shipments.
 import {names} from '../parts/check';
 import {append, h, replace} from '../parts/dom';
 import {Ledger} from '../parts/ledger';

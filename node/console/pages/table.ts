@@ -1,4 +1,4 @@
-// Any table of the ledger, to read, to print and to save: /table/NAME?CONDITIONS, as HTTP.md has them.
+// The page that shows any ledger table for reading, printing and download: /table/NAME?CONDITIONS (see HTTP.md).
 import {papersLink} from '../parts/certificate_link';
 import {h, link, replace} from '../parts/dom';
 import {certificateFilter} from '../parts/find';
@@ -21,7 +21,7 @@ const titles: Partial<Record<string, Text>> = {
   yearbook: 'nav_figures',
 };
 
-/// What was asked for, in words.
+/// Returns a readable description of each query condition.
 function conditions(query: Query): string[] {
   return Object.entries(query).map(([name, value]) => {
     const [column = '', end] = name.split('.');
@@ -41,7 +41,7 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
   const all = isPart || isFound ? await ledger.sums(name, asked) : {};
   const at = (first: number) => tablePage(name, {...sorted, limit, offset: Math.max(first, 0)});
   const title = titles[name];
-  // What was asked for is the same in all rows.
+  // Hide the columns that the query filters by equality, because they are the same in all rows.
   const columns = shownColumns(table, table.rows).filter((column) => !(column in asked));
   const isBook = table.columns.includes('section');
   const signs = isBook && signsFor(ledger, asked['participant']);

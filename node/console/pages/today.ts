@@ -1,4 +1,4 @@
-// An office's morning: what is due, soonest first, each with a link to where it is done.
+// An office's to-do page: its pending duties, most urgent first, each linked to the page that completes it.
 import {openDraft} from '../parts/act';
 import {certificateLink} from '../parts/certificate_link';
 import {names} from '../parts/check';
@@ -9,7 +9,7 @@ import {registerPlace} from '../parts/register';
 import {csvButton} from '../parts/table_parts';
 import {amount, count, day, moment, say, sayAction, sayDuty, Text} from '../words/words';
 
-/// A report leads to the form in which it is filed.
+/// Links a duty to its subject: a record, a certificate, or the form for filing a report.
 function aboutLink(duty: Row): HTMLElement {
   const about = String(duty['about']);
   if (duty['record']) return link(`/record/${duty['record']}/${about}`, about);
@@ -17,13 +17,13 @@ function aboutLink(duty: Row): HTMLElement {
   return isReport ? link(`/events/${duty['event']}/${about}`, about) : certificateLink(about);
 }
 
-/// Those that are due first. The others stand in their table.
+/// Maximum number of duties listed, by due date. The rest are available in the table view.
 const listedMax = 500;
-/// Longer lists are closed at first.
+/// A group with this many duties or more starts collapsed.
 const openMax = 30;
 
-/// `sums`: how many there are of each duty. Beside each line stands the other party, or for whoever has no list of his
-/// own the one that has to do it.
+/// Renders the duties, grouped by kind. `sums` has the total for each kind. `beside` is the column shown next to each
+/// duty: the other party, or the responsible participant if the user is not signed in.
 function duties(rows: Row[], sums: Row[], query: Query, beside: 'partner'|'participant'): HTMLElement {
   const counts = new Map(sums.map((row) => [String(row['duty']), Number(row['rows'])]));
   const named = new Set([...rows.map((row) => String(row['duty'])), ...counts.keys()]);
@@ -47,7 +47,7 @@ function duties(rows: Row[], sums: Row[], query: Query, beside: 'partner'|'parti
                                                          null)));
 }
 
-/// Where several are recorded with one signature.
+/// Renders links to the batch pages, for events that at least two certificates are waiting for.
 function atOnce(sums: Row[]): HTMLElement {
   const waiting = (duties: string[]) =>
       sums.filter((row) => duties.includes(String(row['duty']))).reduce((all, row) => all + Number(row['rows']), 0);
@@ -58,7 +58,7 @@ function atOnce(sums: Row[]): HTMLElement {
       'p', {class: 'buttons'}, begin('receipt.confirm', ['to arrive', 'to confirm']), begin('cert.ship', ['to ship']));
 }
 
-/// What an office issued and received since yesterday, with the list to print.
+/// Renders the totals that the participant has issued and received since yesterday, linked to printable lists.
 async function done(ledger: Ledger, party: string): Promise<HTMLElement> {
   const yesterday = new Date(Date.parse(ledger.status.ledger_time) - 86_400_000).toISOString().slice(0, 10);
   const line = async (text: Text, query: Record<string, string>, weight: string) => {
@@ -74,14 +74,15 @@ async function done(ledger: Ledger, party: string): Promise<HTMLElement> {
   return h('p', {}, issued, ' · ', received);
 }
 
-/// Whoever keeps the participant's own key in a safe learns here that somebody has it. Null: it signed nothing lately.
+/// Reports recent signatures by the participant's root key, which should normally stay locked away. Returns null if
+/// there are none.
 async function rootKeyUses(ledger: Ledger, party: string): Promise<HTMLElement|null> {
   const uses = Number((await ledger.sums('root_key_uses', {participant: party}))['rows'] ?? 0);
   if (uses === 0) return null;
   return h('p', {}, link(tablePage('root_key_uses', {participant: party}), say('root_key_uses', {count: count(uses)})));
 }
 
-/// What colleagues prepared, to be looked at and signed.
+/// Renders the drafts that colleagues have prepared for review and signature.
 async function drafts(ledger: Ledger, again: () => void): Promise<HTMLElement|null> {
   const all = await sharedDrafts(ledger).catch(() => []);
   if (all.length === 0) return null;
@@ -120,6 +121,6 @@ export async function showToday(ledger: Ledger, page: HTMLElement): Promise<void
       ledger.key?.kind === 'body' ? atOnce(sums) : null,
       rows.length === 0 ? h('p', {}, say('today_done')) : duties(rows, sums, query, party ? 'partner' : 'participant'),
       h('p', {}, csvButton(ledger, 'today', query)), before, uses,
-      // Who issues has it beside the form of a new certificate.
+      // Exporting offices have the register upload on /new instead.
       ledger.key?.importing && !ledger.key.exporting ? registerPlace(ledger) : null);
 }

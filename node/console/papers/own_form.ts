@@ -1,16 +1,16 @@
-// The numbered forms that a participant has printed for itself: how large they are, and where each field of a
-// certificate stands on them. The browser keeps that for the participant, and a file carries it to other computers.
+// The layout of a participant's preprinted, numbered certificate form: the sheet size and the position of each field.
+// The browser stores one layout per participant, and a file can copy it to other computers.
 import {plainSigns} from '../sheets/codes';
 import {say} from '../words/words';
 
 import {formFields, Place} from './own_form_fields';
 
 interface Size {
-  width: number;  ///< in mm, as all that follows
+  width: number;  ///< width and height are in millimetres
   height: number;
 }
 export interface OwnForm extends Size {
-  points: number;  ///< size of the letters, in points
+  points: number;  ///< font size, in points
   places: Record<string, Place>;
 }
 export type Range = [min: number, max: number];
@@ -19,38 +19,38 @@ type Unread = Record<string, unknown>;
 const format = 'kimberlite-form-v1';
 const kept = 'kimberlite-form ';
 
-/// What a sheet may measure. Its fields lie within it.
+/// Allowed ranges of the sheet size (mm) and the font size (points).
 export const sheetRanges = {
   width: [50, 600] as Range,
   height: [50, 600] as Range,
   points: [5, 30] as Range
 };
 export function placeRanges(name: string, {width, height}: Size) {
-  // Phones read no smaller code: a long one has more than a hundred dots a side.
+  // Phones cannot scan a QR code narrower than 30 mm, because a long code has over a hundred modules per side.
   const widthMin = name === 'code' ? 30 : 5;
   return {left: [0, width - 5] as Range, top: [0, height - 5] as Range, width: [widthMin, width] as Range};
 }
 
-/// The place, or the nearest one on this sheet.
+/// Returns `place`, clamped to the sheet.
 export function fitPlace(name: string, place: Place, sheet: Size): Place {
   const ranges = placeRanges(name, sheet);
   const fit = (side: keyof typeof ranges) => Math.min(Math.max(place[side], ranges[side][0]), ranges[side][1]);
   return {...place, left: fit('left'), top: fit('top'), width: fit('width')};
 }
 
-/// The number, if it is one and lies within. `what`: whose it is, for the fault.
+/// Returns `value` if it is a number within the range. Otherwise throws an error that names the field `what`.
 export function numberWithin(value: unknown, what: string, [min, max]: Range): number {
   if (typeof value === 'number' && value >= min && value <= max) return value;
   throw new Error(say('form_number', {what, value: String(value), min, max}));
 }
 
-/// As people type millimetres: "12,5" and "12.5".
+/// Parses a typed number with a decimal comma or point, such as "12,5" or "12.5". Throws if it is out of range.
 export function typedNumber(text: string, what: string, range: Range): number {
   const plain = plainSigns(text).replace(',', '.');
   return numberWithin(/^-?\d+(\.\d+)?$/.test(plain) ? Number(plain) : text, what, range);
 }
 
-/// An A4 sheet with all fields, before anybody moved one.
+/// Returns the default layout: an A4 sheet with all fields.
 export function newForm(): OwnForm {
   const places = Object.fromEntries(formFields.map(({name, place}) => [name, {...place}]));
   return {width: 210, height: 297, points: 11, places};
@@ -74,7 +74,7 @@ function parsed(text: string): Unread {
   }
 }
 
-/// What writeForm() wrote. Throws what is wrong. A field that the file does not have is not printed.
+/// Parses the output of writeForm(), and throws if it is invalid. Fields that the file lacks are not printed.
 export function readForm(text: string): OwnForm {
   const read = parsed(text);
   if (read['format'] !== format || !read['places']) throw new Error(say('form_file_other'));
@@ -90,7 +90,7 @@ export function readForm(text: string): OwnForm {
   return {...sheet, places: Object.fromEntries(places)};
 }
 
-/// Undefined if nobody set one up in this browser, or a later release did so in a way of its own.
+/// Returns the participant's stored layout, or undefined if this browser has none that this release can parse.
 export function keptForm(participant: string): OwnForm|undefined {
   try {
     return readForm(localStorage.getItem(kept + participant) ?? '');

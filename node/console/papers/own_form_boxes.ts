@@ -1,9 +1,9 @@
-// What moves the boxes of a form that is set up, and the rulers beside them.
+// Pointer and keyboard handling for the boxes in the form layout editor, and the editor's rulers.
 import {svg} from '../parts/dom';
 
 import {Place} from './own_form_fields';
 
-const dotsPerMm = 96 / 25.4;  // of CSS, on every screen
+const dotsPerMm = 96 / 25.4;  // CSS pixels, which are the same on every screen
 const rulerMm = 6;
 const arrows: Record<string, [right: number, down: number]> = {
   ArrowLeft: [-1, 0],
@@ -12,10 +12,10 @@ const arrows: Record<string, [right: number, down: number]> = {
   ArrowDown: [0, 1]
 };
 
-/// Puts a box elsewhere; what it leaves out stays.
+/// Moves or resizes a box. Properties that `change` omits keep their values.
 export type Move = (change: Partial<Place>) => void;
 
-/// A tick each millimetre, and a number each centimetre.
+/// Draws a ruler of `length` mm, with a tick per millimetre and a number per centimetre.
 export function ruler(length: number, across: boolean): SVGElement {
   const ticks = Array.from({length: Math.floor(length) + 1}, (_, mm) => {
     const size = mm % 10 === 0 ? 3 : mm % 5 === 0 ? 2 : 1;
@@ -30,7 +30,7 @@ export function ruler(length: number, across: boolean): SVGElement {
   return svg('svg', {...size, class: 'ruler', 'aria-hidden': 'true'}, svg('path', {d: ticks.join('')}), numbers);
 }
 
-/// The box follows the pointer from half to half a millimetre.
+/// Lets the user drag the box, in steps of half a millimetre.
 export function dragBox(box: HTMLElement, place: () => Place, move: Move): void {
   const half = (mm: number) => Math.round(mm * 2) / 2;
   box.addEventListener('pointerdown', (down) => {
@@ -45,13 +45,13 @@ export function dragBox(box: HTMLElement, place: () => Place, move: Move): void 
   });
 }
 
-/// An arrow key moves it by a millimetre, with Shift by a tenth.
+/// Lets the arrow keys move the box by 1 mm, or by 0.1 mm with Shift.
 export function steerBox(box: HTMLElement, place: () => Place, move: Move): void {
   const tenth = (mm: number) => Math.round(mm * 10) / 10;
   box.addEventListener('keydown', (event) => {
     const arrow = arrows[event.key];
     if (!arrow) return;
-    event.preventDefault();  // the page would scroll
+    event.preventDefault();  // keeps the page from scrolling
     const step = event.shiftKey ? 0.1 : 1;
     const {left, top} = place();
     move({left: tenth(left + arrow[0] * step), top: tenth(top + arrow[1] * step)});

@@ -1,11 +1,11 @@
-// What a certificate says on a participant's own form: each field, with its text and where it stands at first.
+// The fields that are printed on a preprinted form, each with its label, its content and its default position.
 import {Child, h} from '../parts/dom';
 import {count, inEnglish, say, sayName} from '../words/words';
 
 import {codePicture, dayOnly, figure, sayBoth, Sheet} from './paper_sheet';
 
 export interface Place {
-  left: number;  ///< mm from the sheet's left edge, as the others
+  left: number;  ///< distance from the sheet's left edge; all lengths are in millimetres
   top: number;
   width: number;
   printed: boolean;
@@ -24,7 +24,7 @@ function field(
   return {name, title, text, place: {left, top, width, printed: true}};
 }
 
-/// Forms have a line for each kind. One that is not in the shipment stays empty.
+/// Returns the fields of the form's line for one HS code. They stay empty if the shipment has no such goods.
 function goods(hs: string, top: number): FormField[] {
   const code = `${hs.slice(0, 4)}.${hs.slice(4)}`;
   const ofKind = (show: (row: Sheet['certificate']) => string) => ({kinds}: Sheet) =>

@@ -1,5 +1,5 @@
-// Sets up a participant's own form: boxes that one drags, moves with the arrow keys, or puts by typing millimetres.
-// The browser keeps each change at once.
+// The layout editor for preprinted forms. The user positions each box by dragging, with the arrow keys, or by typing
+// millimetres. Every change is stored in the browser at once.
 import {Child, h, replace} from '../parts/dom';
 import {saveFile} from '../parts/save_file';
 import {say, Text} from '../words/words';
@@ -10,7 +10,7 @@ import {FormField, formFields} from './own_form_fields';
 import {drawForm, keepShift, printerShift, putBox, Shift, shiftRange} from './own_form_sheet';
 import {Sheet} from './paper_sheet';
 
-/// A button for a file that the person chooses.
+/// Renders a button that opens a file picker.
 function fileButton(id: string, accept: string, text: string, open: (file: File) => void): Child {
   const input = h('input', {
     type: 'file',
@@ -19,7 +19,7 @@ function fileButton(id: string, accept: string, text: string, open: (file: File)
     change: () => {
       const file = input.files?.[0];
       if (file) open(file);
-      input.value = '';  // the same file again is news
+      input.value = '';  // so that choosing the same file again fires another change event
     }
   });
   const label = h('label', {class: 'button quiet'}, text);
@@ -27,7 +27,7 @@ function fileButton(id: string, accept: string, text: string, open: (file: File)
   return h('span', {}, input, label);
 }
 
-/// It never leaves this page: a canvas has no address that a server could be asked for.
+/// Draws an image file on a canvas. Unlike an <img>, a canvas needs no URL, so the image never leaves the page.
 async function canvasOf(file: File): Promise<HTMLCanvasElement> {
   const picture = await createImageBitmap(file).catch(() => {
     throw new Error(say('form_scan_wrong', {name: file.name}));
@@ -44,13 +44,13 @@ export class FormSetting {
   private form: OwnForm;
   private scan: HTMLCanvasElement|undefined;
 
-  /// `sample`: the certificate that stands in the fields.
+  /// `sample` is the certificate whose values fill the boxes.
   constructor(private readonly participant: string, private readonly sample: Sheet) {
     this.form = keptForm(participant) ?? newForm();
     this.draw();
   }
 
-  /// Shows the fault, if the work has one.
+  /// Runs `work`, and displays its error if it throws.
   private async attempt(work: () => void|Promise<void>): Promise<void> {
     replace(this.problem);
     try {
@@ -66,7 +66,8 @@ export class FormSetting {
     return input;
   }
 
-  /// A sheet of another size. The numbers that somebody is typing stay as they are.
+  /// Changes the sheet size or font size. Redraws only the workspace, so that the size inputs keep their text and
+  /// focus.
   private resize(change: Partial<OwnForm>): void {
     const form = {...this.form, ...change};
     const places = Object.entries(form.places).map(([name, place]) => [name, fitPlace(name, place, form)]);
@@ -131,7 +132,7 @@ export class FormSetting {
           formFields.map((field) => this.fieldRow(field, sheet))));
   }
 
-  /// A field's line in the list. Its box follows the line, and the line its box.
+  /// Renders a field's row of inputs, and keeps the row and the field's box on the sheet in sync.
   private fieldRow(field: FormField, sheet: HTMLElement): Child {
     const {name} = field;
     const title = field.title();

@@ -1,11 +1,11 @@
-// A participant's own form in its real size. A printer gets the fields alone, where the form has room for them.
+// Renders a preprinted form's layout at real size. Only the fields' values are printed.
 import {h} from '../parts/dom';
 
 import {OwnForm, Range} from './own_form';
 import {formFields, Place} from './own_form_fields';
 import {Sheet} from './paper_sheet';
 
-/// How far this computer's printer has to move everything, in mm. It is the printer's own, so no file has it.
+/// The offset in millimetres that corrects this computer's printer. It is not included in layout files.
 export interface Shift {
   right: number;
   down: number;
@@ -27,14 +27,14 @@ export function putBox(box: HTMLElement, {left, top, width, printed}: Place): vo
   box.hidden = !printed;
 }
 
-/// Asks the printer for this size, without margins.
+/// Sets the printed page size to the form's size, without margins.
 function usePaper({width, height}: OwnForm): void {
   const paper = new CSSStyleSheet();
   paper.replaceSync(`@page own-form { size: ${width}mm ${height}mm; margin: 0; }`);
   document.adoptedStyleSheets = [paper];
 }
 
-/// The sheet, with a box for each field; `data-field` has its name.
+/// Renders the sheet with one box per field. Each box has its field's name in `data-field`.
 export function drawForm(form: OwnForm, sheet: Sheet): HTMLElement {
   usePaper(form);
   const boxes = formFields.map(({name, text}) => {

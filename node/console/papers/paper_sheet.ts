@@ -1,5 +1,4 @@
-// What papers of certificates are made of: texts in English and in the reader's language, figures, and the code that a
-// phone reads.
+// Building blocks of printed certificates: bilingual texts, numbers and dates, and the QR code.
 import {Child, h} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
 import {amount, inEnglish, say, sayParticipant, Text} from '../words/words';
@@ -7,31 +6,32 @@ import {amount, inEnglish, say, sayParticipant, Text} from '../words/words';
 export interface Sheet {
   ledger: Ledger;
   certificate: Row;
-  kinds: Row[];     ///< a row each kind of goods
-  mark: string;     ///< what stands across it; empty: nothing
-  sealed: string;   ///< what stands behind the # of its address
-  officer: string;  ///< whose name stands below the signature line; empty: nobody's
+  kinds: Row[];     ///< one row per kind of goods
+  mark: string;     ///< the watermark text; empty for none
+  sealed: string;   ///< the fragment (after "#") of the URL in the QR code
+  officer: string;  ///< the name printed below the signature line; may be empty
   who: (code: Row[string]) => Child;
 }
 
-/// In the reader's language, and in English, which every certificate has.
+/// Renders a text in the user's language and in English, which every certificate must include.
 export function both(words: () => string): Child {
   const [own, english] = [words(), inEnglish(words)];
   return own === english ? own : [own, h('span', {class: 'english', lang: 'en'}, ` · ${english}`)];
 }
 export const sayBoth = (text: Text, values: Record<string, string> = {}): Child => both(() => say(text, values));
 
-// Figures and days stand once, as everybody reads them.
+// Numbers and dates are printed once, in English and ISO format.
 export const figure = (hundredths: Row[string]) => inEnglish(() => amount(hundredths));
 export const dayOnly = (time: Row[string]) => String(time ?? '').slice(0, 10);
 
-/// Names of participants by their codes, from the roll.
+/// Returns a function that renders a participant's bilingual name from its code.
 export function namesOnPaper(roll: Row[]): Sheet['who'] {
   const names = new Map(roll.map((row) => [String(row['code']), String(row['name'])]));
   return (code) => both(() => sayParticipant(String(code), names.get(String(code)) ?? String(code)));
 }
 
-/// Undefined without a public address: one of the officer's own machine would be on paper for ever.
+/// Renders the QR code. Returns undefined if the node has no public address, because a local URL would be useless on
+/// paper.
 export function codePicture({ledger, certificate, sealed}: Sheet): HTMLElement|undefined {
   const site = ledger.status.public_address;
   if (!site) return undefined;

@@ -1,5 +1,5 @@
-// From a form to a signature: what the person is about to sign stands before him, with what looks unusual, until he
-// signs it with his own key.
+// The workflow from a form to a signed event: the user fills in the form, reviews a preview with any warnings, and
+// signs.
 import {EventKind, Fields} from '../proof/wire';
 import {moment, say, sayAction, sayName} from '../words/words';
 
@@ -13,7 +13,7 @@ import {Ledger} from './ledger';
 import {Submission} from './submission';
 import {Typed} from './typed';
 
-/// A form, then its preview, then the signature. `done`: after the event is on the ledger.
+/// Shows an event's form, followed by its preview and signature. Calls `done` once the event is on the ledger.
 export async function startEvent(
     ledger: Ledger, place: HTMLElement, name: string, given: Presets, done: (event: Fields) => void): Promise<void> {
   const schema = await ledger.schema();
@@ -50,7 +50,7 @@ export async function startEvent(
   place.scrollIntoView({block: 'nearest'});
 }
 
-/// The form of an event that a motion is to allow, then that of the motion, which holds it.
+/// Proposes an event in a motion: shows the event's form, and then the form of the motion that carries it.
 export async function propose(
     ledger: Ledger, place: HTMLElement, name: string, done: (event: Fields) => void): Promise<void> {
   const schema = await ledger.schema();
@@ -76,7 +76,8 @@ async function firstClose(ledger: Ledger): Promise<string> {
   return new Date(Date.parse(ledger.status.ledger_time) + (days * 24 + 1) * hourMs).toISOString();
 }
 
-/// The event that a motion allows, word for word: there is no form, only the preview.
+/// Shows the preview of the exact event that an adopted motion authorises. There is no form, because nothing may
+/// change.
 export async function carryOut(
     ledger: Ledger, place: HTMLElement, name: string, values: Fields, done: (event: Fields) => void): Promise<void> {
   const schema = await ledger.schema();
@@ -88,7 +89,7 @@ export async function carryOut(
   showPreview(ledger, kind, event, table, trial.records, [], place, h('p'), h('p'), done);
 }
 
-/// Nobody signs what he typed on another day without having been asked.
+/// Asks whether to restore saved input, so that the user does not unknowingly sign values from an earlier session.
 function offerTyped(place: HTMLElement, kind: EventKind, time: string, goOn: () => void, drop: () => void): void {
   replace(
       place, heading(kind), h('p', {}, say('typed_found', {time: moment(time)})),
@@ -96,7 +97,8 @@ function offerTyped(place: HTMLElement, kind: EventKind, time: string, goOn: () 
         h('button', {type: 'button', class: 'quiet', click: drop}, say('typed_drop'))));
 }
 
-/// A colleague's draft, to be looked at and signed by whoever opened it. The body that signs is his.
+/// Opens a colleague's draft for review and signature. The draft's office (`body` in the schema) becomes the user's
+/// own.
 export async function openDraft(
     ledger: Ledger, place: HTMLElement, draft: Fields, signed: (event: Fields) => void): Promise<void> {
   const {action, ...values} = draft;
@@ -109,13 +111,13 @@ function heading(kind: EventKind): HTMLElement {
   return h('h2', {}, sayAction(kind.name, kind.help));
 }
 
-/// What no later event takes back.
+/// Events that no later event can undo.
 const final = new Set([
   'cert.void', 'cert.lost', 'receipt.refuse', 'seizure.forfeit', 'key.revoke', 'node.retire', 'participant.withdraw',
   'participant.merge', 'observer.leave'
 ]);
 
-/// Has to be ticked before the button works. Null: the event can be followed by another.
+/// For an irreversible event, returns a checkbox that must be ticked to enable `button`. Otherwise returns null.
 function finalQuestion(name: string, button: HTMLButtonElement): HTMLElement|null {
   if (!final.has(name)) return null;
   button.disabled = true;
@@ -155,7 +157,7 @@ function showPreview(
         }
       },
         say('sign'));
-  // Who presses Enter twice has read nothing: the next key is not the signature's.
+  // Focus the heading and not the Sign button, so that pressing Enter twice cannot sign an unread preview.
   const read = h('h2', {tabindex: -1}, say('preview'));
   replace(
       place,

@@ -1,4 +1,4 @@
-// What the holder of the key can do now about a record, as the node says after it has asked the rules (/v1/actions).
+// Fetches and renders the actions that the signed-in key may take on a record now (/v1/actions).
 import {Fields} from '../proof/wire';
 import {say, sayAction, sayNext} from '../words/words';
 
@@ -9,8 +9,8 @@ import {Ledger} from './ledger';
 
 interface Action {
   event: string;
-  values: Fields;    ///< what the form begins with
-  decided: boolean;  ///< an adopted motion holds the event: it is signed as it stands
+  values: Fields;    ///< the form's initial values
+  decided: boolean;  ///< true if an adopted motion carries the event, which must be signed unchanged
 }
 
 export interface Actions {
@@ -23,13 +23,15 @@ export async function actionsOn(ledger: Ledger, record: string): Promise<Actions
   return await ledger.request(`/v1/actions?${question}`) as unknown as Actions;
 }
 
-/// What the form of an event about this record begins with. What names the record is not asked again.
+/// Returns the initial values of an event's form. Hides the fields that identify the record, which `on` names in
+/// braces.
 function presets(on: string, values: Fields): Presets {
   const named = [...on.matchAll(/\{(\w+)\}/g)].map(([, name = '']) => name);
   return {values, hidden: [...named, 'body', 'exporter']};
 }
 
-/// A button for each, the next step first. `place`: where its form opens; `done`: after an event is on the ledger.
+/// Renders a button per action, and highlights the next step. Forms open in `place`. Calls `done` once an event is on
+/// the ledger.
 export async function actionButtons(
     ledger: Ledger, {next, actions}: Actions, place: HTMLElement, done: () => void): Promise<Child> {
   if (actions.length === 0) return null;
@@ -45,7 +47,7 @@ export async function actionButtons(
   return h('p', {class: 'buttons'}, actions.map(button));
 }
 
-/// Who acts next. `known`: names of participants, by their codes.
+/// Renders which participant acts next. `known` maps participant codes to names.
 export function nextSteps({next}: Actions, known: Map<string, string>): Child {
   const line = ({participant, duty}: Actions['next'][number]) =>
       h('p', {class: 'next'}, say('waits_for', {who: known.get(participant) ?? participant, what: sayNext(duty)}));

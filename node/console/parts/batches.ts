@@ -1,8 +1,9 @@
-// Much work for a node, in pieces that it takes at once.
+// Splits bulk work into batches that fit a node's request limits, and runs them with limited concurrency.
 
 const atOnceMax = 4;
 
-/// The items in their order, in pieces of at most so many items and bytes. One that is larger stands alone.
+/// Splits `items`, in order, into batches of at most `countMax` items and `bytesMax` bytes. An oversized item gets its
+/// own batch.
 export function batches<T>(items: T[], bytesOf: (item: T) => number, bytesMax: number, countMax: number): T[][] {
   const all: T[][] = [];
   let bytes = Infinity;
@@ -20,7 +21,8 @@ export function batches<T>(items: T[], bytesOf: (item: T) => number, bytesMax: n
   return all;
 }
 
-/// Works on a few at once. After a fault none is begun any more; it is thrown when all that were begun have ended.
+/// Runs `work` on each item, a few at a time. After an error it starts no more items, waits for the running ones, and
+/// throws.
 export async function fewAtOnce<T>(items: T[], work: (item: T) => Promise<void>): Promise<void> {
   const rest = [...items];
   const workOn = async () => {

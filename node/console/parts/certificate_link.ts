@@ -1,9 +1,9 @@
-// A certificate as a link, and its state as a mark.
+// Links to certificates and their printable documents, and the badge for a certificate's state.
 import {count, say, sayName} from '../words/words';
 
 import {h, link} from './dom';
 
-/// A state in words, coloured by whether it needs somebody.
+/// Renders a certificate's state as a coloured label.
 export function badge(state: string|number|undefined): HTMLElement {
   return h('span', {class: `badge ${state}`}, sayName(String(state)));
 }
@@ -12,10 +12,10 @@ export function certificateLink(number: string|number|undefined): HTMLElement {
   return link(`/certificate/${number}`, String(number));
 }
 
-/// Papers on one address, as many as browsers draw at once.
+/// Maximum number of printable documents on one page.
 const papersMax = 100;
 
-/// Leads to the papers of all these certificates, each on a page of its own. Null: there are none, or too many.
+/// Returns a link that prints these certificates or their receipts, or null if there are none or too many.
 export function papersLink(numbers: string[], receipts = false): HTMLAnchorElement|null {
   if (numbers.length === 0 || numbers.length > papersMax) return null;
   return link(

@@ -1,12 +1,12 @@
-// Figures as bars. Each bar stands beside its figure, so that the drawing is its own table.
+// Bar charts. Each chart is an HTML table that shows the number next to its bar.
 import {count} from '../words/words';
 
 import {Child, h, svg} from './dom';
 
-/// What a bar is of, and its figure.
+/// A bar's label and value.
 export type Figure = [Child, number];
 
-/// `of` and `unit` head the columns.
+/// Renders a bar chart. `of` and `unit` are the headings of the label and value columns.
 export function bars(of: string, unit: string, figures: Figure[]): HTMLElement {
   const highest = Math.max(1, ...figures.map(([, value]) => value));
   return h(

@@ -1,4 +1,4 @@
-// What anybody may know of a number: one verdict, and what the paper has to say.
+// The public check of a certificate number: shows the verdict, and what the printed certificate must state.
 import {say, sayParticipant, Text} from '../words/words';
 
 import {Child, h, replace} from './dom';
@@ -6,19 +6,19 @@ import {Ledger, Row} from './ledger';
 import {CodeReading, judgeCode} from './paper_code';
 import {foundVerdict, showVerdict, verdictOf, worst} from './verdict';
 
-/// Names of participants by their codes.
+/// Returns the participants' localised names, by code.
 export async function names(ledger: Ledger): Promise<Map<string, string>> {
   const rows = await ledger.ask('participants');
   return new Map(rows.map((row) => [String(row['code']), sayParticipant(String(row['code']), String(row['name']))]));
 }
 
-/// What the node says of the weight on the paper.
+/// Texts for the results of the node's weight comparison.
 const weights: Record<string, Text> = {
   valid: 'weight_same',
   corrected: 'weight_corrected',
 };
 
-/// Where the weight on the paper is typed: the ledger says whether it has the same, and not which it has.
+/// Renders the form for the weight on the printed certificate. The node reveals only whether it matches the ledger.
 function weightForm(compare: (carats: string) => Promise<void>): HTMLElement {
   const input = h('input', {id: 'weight', name: 'weight', inputmode: 'decimal', autocomplete: 'off', required: true});
   const problem = h('p', {class: 'fault', role: 'alert'});
@@ -32,7 +32,8 @@ function weightForm(compare: (carats: string) => Promise<void>): HTMLElement {
       }, say('weight_label')), input, h('button', {type: 'submit', class: 'quiet'}, say('weight_compare')), problem);
 }
 
-/// `seal`: what the code on the paper holds beside the number; empty: nothing was scanned.
+/// Checks a certificate and shows the verdict in `place`. `encodedEnvelope` comes from the QR code, and is empty if the
+/// number was typed.
 export async function showChecked(ledger: Ledger, place: Element, number: string, seal = ''): Promise<void> {
   const [[row], known] = await Promise.all([ledger.ask('check', {number}), names(ledger)]);
   if (!row) throw new Error(say('no_answer'));
@@ -40,7 +41,7 @@ export async function showChecked(ledger: Ledger, place: Element, number: string
   const draw = async(judged: Row, ...more: Child[]): Promise<void> => {
     let verdict = verdictOf(judged, known);
     if (code.verdict) verdict = worst(await ledger.schema(), verdict, code.verdict);
-    // Goods that came in are what a receipt is about.
+    // The verdict "used" is expected when the scanned document is a receipt, so show the verdict for receipts instead.
     if (code.receipt && verdict.name === 'used') {
       const {title, order, colour} = foundVerdict(await ledger.schema(), 'receipt');
       verdict = {...verdict, title, order, colour};

@@ -1,24 +1,25 @@
-// The time as the node has it. Clocks of office computers are often wrong, and a reader's pass has to fit the node's.
+// Tracks the node's time. Office computers often have wrong clocks, and access tokens must be valid by the node's
+// clock.
 import {language} from '../words/words';
 
-/// Furthest that a node leads anybody away from his own clock.
+/// Maximum correction that a node's time can apply to the local clock.
 const apartMsMax = 86_400_000;
-/// Less is not worth a word.
+/// Smaller clock differences are not reported to the user.
 const apartMsTold = 2 * 60_000;
 
 let apartMs = 0;
 
-/// `time`: the node's, as it came just now.
+/// Updates the clock offset from a timestamp that the node has just sent.
 export function heedClock(time: string): void {
   apartMs = Date.parse(time) - Date.now();
 }
 
-/// In milliseconds since 1970.
+/// Returns the corrected current time, in milliseconds since 1970.
 export function nowMs(): number {
   return Date.now() + Math.max(-apartMsMax, Math.min(apartMs, apartMsMax));
 }
 
-/// How far this computer's clock is from the node's, such as "20 min"; empty: they agree.
+/// Returns the difference between the local clock and the node's, such as "20 min", or an empty string if it is small.
 export function clocksApart(): string {
   const minutes = Math.round(Math.abs(apartMs) / 60_000);
   if (minutes * 60_000 < apartMsTold) return '';

@@ -1,5 +1,4 @@
-// What a form begins with, and what looks odd about what was typed: the node says both (/v1/complete), as it does to
-// commands and imports.
+// Client for /v1/complete, which fills in an event's default values and warns about unusual input.
 import {Fields} from '../proof/wire';
 import {amount, sayKnown} from '../words/words';
 
@@ -8,19 +7,20 @@ import {Ledger, Refused} from './ledger';
 
 interface Doubt {
   doubt: string;
-  values: Record<string, string>;  ///< carats and dollars
+  values: Record<string, string>;  ///< amounts for the text's placeholders, in carats or dollars
   text: string;
 }
 
 export interface Completed {
-  event: Fields;     ///< with what was filled in
-  filled: string[];  ///< its JSON names
-  doubts: string[];  ///< for people
-  /// Where it was asked what the ledger would say: why it would refuse the event, or that it has exactly this already.
+  event: Fields;     ///< the event, including the fields that the node filled in
+  filled: string[];  ///< JSON names of the filled-in fields
+  doubts: string[];  ///< localised warnings
+  /// Set by a dry run if the ledger would refuse the event. If the ledger already has the event, `onLedger` is set
+  /// instead.
   refusal?: Refused|undefined;
   onLedger: boolean;
 }
-/// As the node says it.
+/// One event in the node's JSON response.
 interface Answer {
   event?: Fields;
   filled?: string[];
@@ -34,14 +34,14 @@ function forPeople({doubt, values, text}: Doubt, who: string): string {
   return sayKnown('doubt', doubt, text, {...Object.fromEntries(amounts), who});
 }
 
-/// The civil day where the person sits.
+/// Returns today's date in the user's time zone, as YYYY-MM-DD.
 function today(): string {
   const now = new Date(nowMs());
   return [now.getFullYear(), now.getMonth() + 1, now.getDate()].map((part) => String(part).padStart(2, '0')).join('-');
 }
 
-/// The events as the key would sign them. What was typed stays as it is. "try" asks what the ledger would say to each
-/// as well, with those before it. Throws Refusal.
+/// Returns the events as they would be signed. Typed values are kept unchanged. With "try", the node also dry-runs the
+/// events in order. Throws Refusal.
 export async function complete(ledger: Ledger, typed: Fields[], also?: 'try'): Promise<Completed[]> {
   const question = {key: ledger.key?.publicKey ?? '', day: today(), events: typed, ...also ? {[also]: true} : {}};
   const answer = await ledger.request('/v1/complete', new TextEncoder().encode(JSON.stringify(question)));

@@ -1,23 +1,24 @@
-// The desk of this machine (`kimberlite desk`): it serves these pages here, and signs with the keys of its home folder.
+// Client for the local console (`kimberlite desk`), which serves these pages on the user's machine and signs with the
+// keys in its home folder.
 import {fromHex} from '../proof/wire';
 import {say} from '../words/words';
 
 import {h, replace} from './dom';
 
 export interface DeskKey {
-  public_key: string;  ///< absent for a root key that stayed closed
+  public_key: string;  ///< absent for a root key that the local console has not unlocked
   party: string;
   holder: string;
 }
 
-// A browser is let in by a code, and gets a secret for it, without which the desk signs nothing. All its tabs need
-// that, also new ones, so it lies where they share it. It ends with the desk: whoever has the port afterwards finds
-// nothing that any desk takes.
+// The browser exchanges a one-time code for a session secret, which the local console requires for signing. The secret
+// is in localStorage, so that all tabs share it. It expires when the local console exits, so it is useless to a program
+// that later takes over the port.
 const secretPlace = 'kimberlite-desk';
 const chosenPlace = 'kimberlite-desk-key';
 const atDesk = document.querySelector('meta[name="kimberlite-desk"]') !== null;
 
-/// Whether these pages are a desk's.
+/// Returns true if the local console served this page.
 export function isDesk(): boolean {
   return atDesk;
 }
@@ -31,7 +32,8 @@ async function enter(code: string): Promise<void> {
   localStorage.setItem(secretPlace, (await response.json() as {secret: string}).secret);
 }
 
-/// A browser that the desk opened itself brings a code in its address. Whoever opens that once more is let in already.
+/// Redeems the one-time code in the URL, if the local console opened this browser. If the code was already used, an
+/// existing session remains valid.
 async function arrive(): Promise<void> {
   const brought = /^#desk=([\w-]+)$/.exec(location.hash)?.[1];
   if (!atDesk || !brought) return;
@@ -41,7 +43,7 @@ async function arrive(): Promise<void> {
 let codeWasUsed = false;
 const arrival = arrive();
 
-/// What the desk answers itself, it answers to browsers that were let in.
+/// Returns the header that authenticates this browser to the local console, or no headers if a node served the page.
 export function deskHeaders(): Record<string, string> {
   return atDesk ? {'X-Kimberlite-Desk': secret()} : {};
 }
@@ -57,7 +59,7 @@ async function ask(path: string, body?: Uint8Array): Promise<unknown> {
   throw new Error(say('desk_closed'));
 }
 
-/// The keys that are open. Fails also where this browser was not let in yet.
+/// Returns the keys that the local console can sign with. Throws if this browser has no session yet.
 export async function deskKeys(): Promise<DeskKey[]> {
   const keys = await ask('/desk/keys') as DeskKey[];
   hasClosedKeys = keys.some((one) => !one.public_key);
@@ -65,7 +67,7 @@ export async function deskKeys(): Promise<DeskKey[]> {
 }
 let hasClosedKeys = false;
 
-/// Where a person types the code of the desk; undefined for a browser that was let in.
+/// Renders the form for the one-time code, or returns undefined if this browser already has a session.
 export function entryPlace(): HTMLElement|undefined {
   if (secret()) return undefined;
   const problem = h('p', {class: 'fault', role: 'alert'}, codeWasUsed ? say('desk_code_used') : '');
@@ -74,26 +76,26 @@ export function entryPlace(): HTMLElement|undefined {
     event.preventDefault();
     enter(code.value).then(() => location.reload(), (error: Error) => replace(problem, error.message));
   };
-  // Let in by another tab.
+  // Reload when another tab obtains a session.
   addEventListener('storage', ({key}) => key === secretPlace && location.reload());
   return h('div', {class: 'key'}, h('form', {submit}, h('label', {for: code.id
                                     }, say('desk_code')), code, h('button', {type: 'submit'}, say('go_on')), problem));
 }
-/// At the end of the keys to choose from: why a root key is not among them.
+/// Returns a disabled option for the key selector that explains why root keys are missing, if any are.
 export function closedKeysOption(): HTMLElement|undefined {
   return hasClosedKeys ? h('option', {disabled: true}, say('desk_root_keys')) : undefined;
 }
 
-/// A signature over the message, by the key at the desk.
+/// Requests a signature over `message` from the local console.
 export async function signAtDesk(publicKey: string, message: Uint8Array): Promise<Uint8Array> {
   return fromHex((await ask(`/desk/sign/${publicKey}`, message) as {signature: string}).signature);
 }
-/// What the unsigned forms of this key are encrypted with: 32 bytes that only its holder can compute.
+/// Returns the 32-byte secret that encrypts this key's unsigned form input. Only the key's holder can derive it.
 export async function draftSecret(publicKey: string): Promise<Uint8Array> {
   return fromHex((await ask(`/desk/drafts/${publicKey}`) as {secret: string}).secret);
 }
 
-/// The key that the person works with.
+/// Returns the public key that the user selected, or an empty string.
 export function chosenKey(): string {
   return localStorage.getItem(chosenPlace) ?? '';
 }

@@ -1,4 +1,4 @@
-// Elements of pages. Text is always text: nothing here reads HTML.
+// Helpers that build DOM elements. Strings always become text nodes and are never parsed as HTML.
 
 export type Child = Node|string|number|null|undefined|Child[];
 type Listener = (event: Event) => void;
@@ -26,23 +26,23 @@ export function append(parent: Element, children: Child): void {
     parent.append(children instanceof Node ? children : String(children));
 }
 
-/// An HTML element. A function among the attributes listens to the event of its name.
+/// Creates an HTML element. An attribute whose value is a function becomes a listener for the event of that name.
 export function h<Tag extends keyof HTMLElementTagNameMap>(
     tag: Tag, attributes: Attributes = {}, ...children: Child[]): HTMLElementTagNameMap[Tag] {
   return fill(document.createElement(tag), attributes, children);
 }
 
-/// An element of a drawing.
+/// Creates an SVG element.
 export function svg(tag: string, attributes: Attributes = {}, ...children: Child[]): SVGElement {
   return fill(document.createElementNS(drawing, tag) as SVGElement, attributes, children);
 }
 
-/// A link within the pages, or to elsewhere on this node.
+/// Creates a link to a URL on this node.
 export function link(address: string, ...text: Child[]): HTMLAnchorElement {
   return h('a', {href: address}, ...text);
 }
 
-/// Puts other children in the place of an element's own.
+/// Replaces all children of `parent`.
 export function replace(parent: Element, ...children: Child[]): void {
   parent.replaceChildren();
   append(parent, children);

@@ -1,12 +1,12 @@
-// Four eyes: one prepares an event, another looks at it and signs. Colleagues find it on Today if the reader asks the
-// node of his own participant. Elsewhere it is a file.
+// Drafts for four-eyes review: one officer prepares an event, and another signs it. On the participant's own node, a
+// draft is stored as an office note and appears on /today. On other nodes it is saved as a file.
 import {Fields} from '../proof/wire';
 
 import {Ledger} from './ledger';
 import {isAtHome, namesOf, notesOn, postNote} from './notes';
 import {saveFile} from './save_file';
 
-/// Beside what the node keeps it, instead of a certificate.
+/// The subject under which drafts are stored as office notes.
 const about = 'draft';
 
 export interface Draft {
@@ -16,7 +16,7 @@ export interface Draft {
   event: Fields;
 }
 
-/// False: it was saved as a file.
+/// Stores the draft on the node and returns true, or saves it as a file and returns false.
 export async function shareDraft(ledger: Ledger, event: Fields): Promise<boolean> {
   const text = JSON.stringify(event, null, 1);
   if (isAtHome(ledger))
@@ -26,7 +26,7 @@ export async function shareDraft(ledger: Ledger, event: Fields): Promise<boolean
   return isAtHome(ledger);
 }
 
-/// What colleagues prepared, the oldest first.
+/// Returns the drafts that colleagues have stored on the node, oldest first.
 export async function sharedDrafts(ledger: Ledger): Promise<Draft[]> {
   if (!isAtHome(ledger)) return [];
   const notes = await notesOn(ledger, about);

@@ -1,16 +1,16 @@
-// An event for people: what they are about to sign, or what somebody signed. It says things as the paper does.
+// Renders an event as a readable table, both for previews and for signed events.
 import {EventKind, Field, Fields, hundredths, Json, Schema} from '../proof/wire';
 import {amount, day, moment, say, sayAction, sayName} from '../words/words';
 
 import {Child, h} from './dom';
 
-/// The event that a motion allows.
+/// Renders the event that a motion carries.
 function eventWithin(schema: Schema, event: Fields, names: Map<string, string>): Child {
   const kind = schema.events.find(({name}) => name === event['action']);
   return kind && [sayAction(kind.name, kind.help), eventTable(schema, kind, event, names)];
 }
 
-/// `names`: of participants, by their codes.
+/// Renders an event's fields as a table. `names` maps participant codes to names.
 export function eventTable(schema: Schema, kind: EventKind, event: Fields, names: Map<string, string>): HTMLElement {
   const one = (field: Field, value: Json): Child => {
     if (field.form === 'event') return eventWithin(schema, value as Fields, names);

@@ -1,12 +1,12 @@
-// Finding certificates: by what somebody types, from every page, and by country, month and state. Each answer is a
-// table at an address that one can keep.
+// Certificate search: the search box on every page, and the filter by country, state and month. Results have URLs that
+// can be bookmarked.
 import {say, sayName, sayParticipant} from '../words/words';
 
 import {h} from './dom';
 import {Ledger, Query, tablePage} from './ledger';
 import {visit} from './visit';
 
-/// A number or its last digits, a seal, a trader. What can mean one certificate alone opens it.
+/// Searches by number, trailing digits, seal or trader. Opens the certificate directly if exactly one matches.
 async function find(ledger: Ledger, text: string): Promise<void> {
   const rows = await ledger.ask('search', {text}).catch(() => []);
   const [only] = rows;
@@ -28,14 +28,14 @@ export function searchBox(ledger: Ledger): HTMLElement {
       input, h('button', {type: 'submit', class: 'quiet'}, say('find')));
 }
 
-/// The days of a month, "2026-12".
+/// Returns the first and last date of a month such as "2026-12".
 function daysOf(month: string): [string, string] {
   const next = new Date(`${month}-01T00:00:00Z`);
   next.setUTCMonth(next.getUTCMonth() + 1, 0);
   return [`${month}-01`, next.toISOString().slice(0, 10)];
 }
 
-/// Chooses among certificates. `asked`: the conditions that the table has now.
+/// Renders the filter controls of the certificate list. `current` holds the active conditions.
 export async function certificateFilter(ledger: Ledger, asked: Query): Promise<HTMLElement> {
   const [schema, roll] = await Promise.all([ledger.schema(), ledger.ask('participants')]);
   const states = schema.messages['CertificateRecord']?.find(({json}) => json === 'state')?.choices ?? [];

@@ -1,5 +1,4 @@
-// Forms of events, made from the schema: a field for each of theirs, with its help, its choices, and its faults beside
-// it.
+// Generates event forms from the schema, with help texts, choices and an error message beside each field.
 import {EventKind, Field, Fields, hundredths, Json, Schema} from '../proof/wire';
 import {plainCode, typedList} from '../sheets/codes';
 import {countryField, countryName} from '../sheets/countries';
@@ -10,21 +9,21 @@ import {append, h, replace} from './dom';
 import {Ledger, Refusal} from './ledger';
 import {stockOf, stockTable} from './stock';
 
-/// What a field has before somebody types.
+/// A form's initial values and options.
 export interface Presets {
   values: Fields;
-  hidden?: string[];                   ///< fields that are set and not shown, by their JSON names
-  draft?: boolean;                     ///< a colleague prepared it
-  finish?: (typed: Fields) => Fields;  ///< what follows from the fields that are shown
+  hidden?: string[];                   ///< JSON names of fields that are preset and not shown
+  draft?: boolean;                     ///< true if the values come from a colleague's draft
+  finish?: (typed: Fields) => Fields;  ///< derives further fields from the visible ones
 }
 
 interface Input {
   element: HTMLElement;
   read(): Json|undefined;
-  typed(): Json;  ///< as it stands there, for a preset
+  typed(): Json;  ///< returns the unparsed input, which can be used as a preset later
 }
 
-/// Participants by their codes, once the node has told them.
+/// Participant names by code, cached for each client once they are loaded.
 const rolls = new WeakMap<Ledger, Map<string, string>>();
 
 async function learnRoll(ledger: Ledger): Promise<void> {
@@ -32,7 +31,8 @@ async function learnRoll(ledger: Ledger): Promise<void> {
   rolls.set(ledger, new Map(rows.map((row) => [String(row['code']), String(row['name'])])));
 }
 
-/// Certificates, lots, participants and traders that a field can name.
+/// Returns a field's autocomplete suggestions as [value, label]: participants, traders, or source certificates and
+/// lots.
 async function options(ledger: Ledger, field: Field, fields: () => Fields): Promise<[string, string][]> {
   if (field.form === 'code') {
     const known = await ledger.ask('participants');
@@ -51,7 +51,7 @@ async function options(ledger: Ledger, field: Field, fields: () => Fields): Prom
   return [];
 }
 
-/// What somebody typed, as the event has it. Throws what is wrong with it, and how to write it.
+/// Parses typed text into the field's value. Throws an error that explains the expected format.
 function valueOf(ledger: Ledger, field: Field, typed: string): Json {
   if (field.kind === 'hundredths') return plainAmount(typed, field.name);
   if (field.kind === 'count') return plainCount(typed);
@@ -60,13 +60,13 @@ function valueOf(ledger: Ledger, field: Field, typed: string): Json {
   return field.kind === 'text' ? plainCode(field.form, typed) : typed;
 }
 
-/// A time as browsers take it: to the minute, by the clock on the wall.
+/// Converts a UTC timestamp to the value of a datetime-local input: local time, to the minute.
 function localTime(time: string): string {
   const ms = Date.parse(`${time.slice(0, 16)}Z`);
   return Number.isNaN(ms) ? '' : new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 }
 
-/// Who signs for the member state that was typed; empty for all others.
+/// If `typed` is a member state, returns a notice that names the participant that signs for it. Otherwise returns "".
 function signatureNotice(ledger: Ledger, field: Field, typed: string): string {
   const roll = rolls.get(ledger);
   if (!roll || typed.trim() === '') return '';
@@ -75,13 +75,13 @@ function signatureNotice(ledger: Ledger, field: Field, typed: string): string {
     const who = sayParticipant(code, roll.get(code) ?? code);
     return signsFor ? say('country_signs', {who, country: sayParticipant(signsFor, countryName(signsFor))}) : '';
   } catch {
-    return '';  // told when the person goes on
+    return '';  // the error is shown when the form is submitted
   }
 }
 
 let made = 0;
 
-/// One value of a field.
+/// Creates the input for a single value of a field.
 function valueInput(ledger: Ledger, field: Field, preset: Json|undefined, name: string, all: () => Fields): Input {
   const id = `field-${++made}`;
   const required = !field.optional && !field.default && (field.form !== undefined || field.asked === true);
@@ -164,14 +164,14 @@ function label(field: Field, input: Input): HTMLElement {
       h('p', {class: 'fault', role: 'alert', 'data-field': control?.getAttribute('name') ?? ''}));
 }
 
-/// The entries of a list: texts with semicolons or commas between, or lines of several values.
+/// Creates the input for a repeated field: a text box of separated values, or one row of inputs per nested message.
 function listInput(
     ledger: Ledger, schema: Schema, field: Field, preset: Json|undefined, name: string, all: () => Fields): Input {
   const entries = Array.isArray(preset) ? preset : [];
   if (field.kind !== 'message') {
     const input = valueInput(ledger, {...field, optional: true}, entries.join('; ') || undefined, name, all);
     const typed = () => String(input.typed() ?? '');
-    // Sentences say how long they may be, and have commas of their own.
+    // Free-text fields, which have `bytes_max`, may contain commas, so split them only at semicolons.
     const texts = () =>
         field.bytes_max ? typed().split(';').map((one) => one.trim()).filter(Boolean) : typedList(typed());
     return {
@@ -217,7 +217,7 @@ function listInput(
     try {
       replace(together, say('sum', {carats: amount(Number(sum('carats'))), usd: amount(Number(sum('usd')))}));
     } catch {
-      replace(together);  // while somebody types
+      replace(together);  // an amount is still incomplete
     }
   };
   const element =
@@ -236,7 +236,7 @@ function listInput(
                            })
                            .filter((entry) => Object.keys(entry).length > 0);
   const read = () => {
-    // What the node fills in may be left empty as a whole.
+    // A list may be left entirely empty if it is optional or the node fills in a default.
     const wanted = !field.optional && !('default' in field) && filled().length === 0;
     lines.forEach(({inputs}, at) => {
       const begun = inputs.some(([, input]) => input.read() !== undefined);
@@ -252,7 +252,7 @@ function listInput(
   return {element, read, typed};
 }
 
-/// One entry that names its kind alone is all there is: its weight and value are those of the whole event.
+/// If a list has a single entry with only its kind of goods, copies the event's total weight and value into that entry.
 function completeGoods(schema: Schema, fields: Field[], event: Fields): void {
   for (const field of fields.filter(({list, kind}) => list && kind === 'message')) {
     const [kind, ...others] = schema.messages[field.message ?? ''] ?? [];
@@ -264,7 +264,7 @@ function completeGoods(schema: Schema, fields: Field[], event: Fields): void {
   }
 }
 
-/// All that is wrong with what was typed.
+/// An error that holds the validation errors of all fields.
 class Faults extends Error {
   constructor(readonly all: Refusal[]) {
     super(all.map(({message}) => message).join('\n'));
@@ -273,15 +273,15 @@ class Faults extends Error {
 
 export interface EventForm {
   element: HTMLFormElement;
-  /// The event as typed. Throws Faults for what cannot be read.
+  /// Returns the parsed event. Throws ValidationErrors if any field is invalid.
   read(): Fields;
-  /// What the person changed, as it stands there.
+  /// Returns the unparsed input of the fields that the user has changed.
   typed(): Fields;
-  /// Shows each refusal beside the field at fault.
+  /// Shows each error beside the field that it names.
   refuse(refusals: Refusal[]): void;
 }
 
-/// A form for an event. `done` gets it once the person goes on.
+/// Creates the form for an event. Calls `done` on submit, and shows the errors that it throws.
 export function eventForm(
     ledger: Ledger, schema: Schema, kind: EventKind, presets: Presets,
     done: (form: EventForm) => Promise<void>): EventForm {
@@ -297,20 +297,20 @@ export function eventForm(
     }
     return fields;
   };
-  void learnRoll(ledger).catch(() => undefined);  // its codes are read without it
+  void learnRoll(ledger).catch(() => undefined);  // country codes can be parsed without the list
   const summary = h('p', {class: 'fault', role: 'alert'});
   const element = h('form', {novalidate: true, class: 'event'});
   for (const field of schema.messages[kind.message] ?? []) {
     const preset = presets.values[field.json];
     if (presets.hidden?.includes(field.json)) continue;
-    // What the network's rules do not know yet, and an event within an event, which nobody types.
+    // Skip fields that need a newer rules version, and nested events, which the user does not type.
     if ((field.since ?? 0) > ledger.status.rules || field.form === 'event') continue;
     const input = field.list ? listInput(ledger, schema, field, preset, field.name, all) :
                                valueInput(ledger, field, preset, field.name, all);
     inputs.push([field, input]);
     append(element, field.list && field.kind === 'message' ? input.element : label(field, input));
   }
-  // Only re-exports are made from something that was there before.
+  // Only re-exports have sources, so hide that field for any other basis.
   const basis = element.querySelector<HTMLSelectElement>('select[name=basis]');
   const sources = element.querySelector<HTMLElement>('fieldset[data-field=sources]');
   if (basis && sources) {
@@ -349,7 +349,8 @@ export function eventForm(
       element.querySelectorAll('.fault').forEach((fault) => replace(fault));
       const places = [...element.querySelectorAll<HTMLElement>('.fault[data-field]')];
       const at = refusals.map((refusal) => {
-        // "events[0].certificate_issue.hs_lines[0].code" is the field hs_lines[0].code of this form.
+        // Strip the envelope's prefix: "events[0].certificate_issue.hs_lines[0].code" is this form's
+        // "hs_lines[0].code".
         const field = refusal.field.replace(/^events\[\d+\]\.\w+\./, '');
         const place = places.find((one) => one.dataset['field'] === field) ??
             places.find((one) => field.startsWith(one.dataset['field'] ?? '?'));

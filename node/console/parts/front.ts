@@ -1,4 +1,4 @@
-// For anybody: is this paper genuine? And what the ledger holds altogether.
+// The public front page: the certificate check, and an overview of participants, decisions and measures.
 import {certificateNumber} from '../sheets/codes';
 import {day, say, sayName, sayParticipant} from '../words/words';
 
@@ -8,15 +8,15 @@ import {Ledger, Refusal, Row, tablePage} from './ledger';
 import {recall} from './memory';
 import {judgeCodeAlone} from './paper_code';
 
-/// What a scanned address holds: programs that hand it on write %23 for #, and leave a blank or a bracket behind it.
+/// Parses the URL from a scanned QR code. Tolerates "%23" for "#" and trailing characters, which some apps add.
 function scannedCode(): {number: string, seal: string} {
   const text = decodeURIComponent(location.hash || location.pathname.slice(1)).replace(/^#/, '');
   const [number = '', seal = ''] = text.split('.');
   return {number: certificateNumber(number).number ?? number.trim(), seal: /^[\w-]*/.exec(seal)?.[0] ?? ''};
 }
 
-/// Where a number is typed, or stands already because a code was scanned. It can be used before the node has answered;
-/// what the code says by itself is there at once.
+/// Renders the check form, and runs the check at once if a QR code was scanned. The form works before the node has
+/// responded, and shows the offline result in the meantime.
 function checkForm(opening: Promise<Ledger>): HTMLElement {
   const {number: scanned, seal} = scannedCode();
   const input = h('input', {
@@ -83,7 +83,7 @@ function lines(rows: Row[], line: (row: Row) => Child): HTMLElement {
   return rows.length === 0 ? h('p', {}, say('nothing')) : h('ul', {}, rows.map((row) => h('li', {}, line(row))));
 }
 
-/// The roll, the newest decisions, and the measures in force.
+/// Shows the participants, the latest decisions, and the measures in force.
 async function showLedger(ledger: Ledger, place: HTMLElement): Promise<void> {
   const [roll, decided, measures] = await Promise.all(
       [ledger.ask('participants'), ledger.ask('decisions', {order: '-decided', limit: 5}), ledger.ask('measures')]);
@@ -113,13 +113,13 @@ async function showLedger(ledger: Ledger, place: HTMLElement): Promise<void> {
                    `, ${day(row['from'])}`])));
 }
 
-/// The page, of which the form is there at once. `head`: what stands above it, from the ledger.
+/// Shows the front page. The check form appears at once; `head` adds the page header after the node has responded.
 export async function showFront(
     opening: Promise<Ledger>, page: HTMLElement, head: (ledger: Ledger) => void = () => {}): Promise<void> {
   const below = h('div', {class: 'columns'});
   replace(page, checkForm(opening), below);
   const ledger = await opening.catch((error: Error) => {
-    // Whoever scanned a code is told already.
+    // After a scan, the check form already reports this error.
     if (!scannedCode().number) replace(below, h('p', {class: 'doubt', role: 'status'}, error.message));
   });
   if (!ledger) return;

@@ -1,4 +1,4 @@
-// What every page begins with: the language, the network's banners, the reader's key, and where he can go.
+// The header of every page: network banners, sign-in controls, the language selector and the navigation.
 import {Key} from '../keys/keys';
 import {choices, choose, count, day, language, loadWords, say, Text} from '../words/words';
 
@@ -7,7 +7,8 @@ import {h, link, replace} from './dom';
 import {Ledger} from './ledger';
 import {redraw} from './visit';
 
-/// An empty page in the reader's language. What stood above the last one stays until there is something else.
+/// Replaces the page with an empty one, and loads the user's language. The old header stays until addHeader() replaces
+/// it.
 export async function beginPage(): Promise<HTMLElement> {
   const page = h('main', {id: 'page', tabindex: -1});
   const before = document.querySelector('main');
@@ -15,7 +16,7 @@ export async function beginPage(): Promise<HTMLElement> {
     before.replaceWith(page);
   else
     replace(document.body, page);
-  await loadWords().catch(() => undefined);  // in English then
+  await loadWords().catch(() => undefined);  // falls back to English
   document.documentElement.lang = language;
   document.documentElement.dir = language === 'ar' ? 'rtl' : 'ltr';
   document.title = say('title');
@@ -23,7 +24,7 @@ export async function beginPage(): Promise<HTMLElement> {
   return page;
 }
 
-/// The key's own page comes first.
+/// Renders the links to the pages that are relevant to the key's role.
 function navigation(key: Key|undefined, here: string): HTMLElement {
   const trader = key?.kind === 'trader';
   const offered: [string, Text][] = [['', 'nav_front']];
@@ -41,7 +42,8 @@ function navigation(key: Key|undefined, here: string): HTMLElement {
           ([path, text]) => h('a', {href: `/${path}`, 'aria-current': path === here ? 'page' : undefined}, say(text))));
 }
 
-/// Puts the head above the page. `place`: where the reader opens his key. `search`: where he looks for a certificate.
+/// Inserts the header above `page`. `here` is the current page's name, `place` holds the sign-in controls, and `search`
+/// is the search box.
 export function addHead(
     ledger: Ledger, page: HTMLElement, here: string, place: HTMLElement, search?: HTMLElement): void {
   const {status, key} = ledger;
@@ -55,7 +57,7 @@ export function addHead(
         }
       },
         choices().map(([tag, name]) => h('option', {value: tag, selected: tag === language}, name)));
-  if (!page.isConnected) return;  // another page began meanwhile
+  if (!page.isConnected) return;  // the user has navigated elsewhere
   document.querySelector('header.top')?.remove();
   page.before(
       h('header', {class: 'top'},
@@ -67,7 +69,7 @@ export function addHead(
         h('div', {class: 'menu'}, navigation(key, here), search)));
 }
 
-/// How much there is to do, in the menu and in the tab's title. `counted`: what waits for the key's party.
+/// Shows the number of pending duties in the menu and in the tab's title.
 export function markDuties(counted: number): void {
   document.title = `${counted > 0 ? `(${count(counted)}) ` : ''}${say('title')}`;
   const today = document.querySelector('nav a[href="/today"]');

@@ -1,4 +1,4 @@
-// Where a person opens and closes his key, in the head of every page.
+// The sign-in and sign-out controls in the header of every page.
 import {Locked} from '../keys/encrypted';
 import {readKeyFile, unlockKeyFile} from '../keys/key_file';
 import {askKey, onKeyClosed} from '../keys/key_line';
@@ -17,7 +17,7 @@ function nameOf({party, holder}: Holder): string {
   return [party, holder].filter(Boolean).join(' · ');
 }
 
-/// Whose key it is now. Throws for one that signs nothing.
+/// Returns the key's owner according to the ledger. Throws if the key is unknown or revoked.
 async function holderOf(ledger: Ledger, publicKey: string): Promise<Holder> {
   const record = await ledger.record(`key/${publicKey}`);
   if (!record) throw new Error(say('key_unknown'));
@@ -31,7 +31,7 @@ async function holderOf(ledger: Ledger, publicKey: string): Promise<Holder> {
   };
 }
 
-/// What a form does with a passphrase, with its fault below it.
+/// Renders a passphrase form. On submit it runs `work`, and then redraws the page or shows the error.
 function passphraseForm(button: string, inputs: HTMLElement[], work: () => Promise<void>): HTMLFormElement {
   const problem = h('p', {class: 'fault', role: 'alert'});
   const go = h('button', {type: 'submit'}, button);
@@ -69,7 +69,7 @@ function keepForm(store: KeyStore, key: Key): HTMLElement {
   return h('details', {}, h('summary', {}, say('key_keep')), h('p', {class: 'help'}, say('key_keep_help')), form);
 }
 
-/// Where the person says which file his key is in.
+/// Renders the button that signs in with a key file, and prompts for the file's passphrase if needed.
 function filePlace(ledger: Ledger, store: KeyStore, text: Text): HTMLElement {
   const problem = h('p', {class: 'fault', role: 'alert'});
   const open = async (pair: KeyPair) => store.open(await holderOf(ledger, pair.publicKey), pair);
@@ -109,7 +109,7 @@ function filePlace(ledger: Ledger, store: KeyStore, text: Text): HTMLElement {
   return place;
 }
 
-/// The keys that wait here under a passphrase.
+/// Renders the form that signs in with a key that is saved in this browser under a passphrase.
 function unlockForm(ledger: Ledger, store: KeyStore, kept: Kept[]): Child {
   const choice = h('select', {}, kept.map((one, at) => h('option', {value: at}, nameOf(one))));
   const passphrase = passphraseInput('passphrase');
@@ -127,17 +127,17 @@ function unlockForm(ledger: Ledger, store: KeyStore, kept: Kept[]): Child {
   ];
 }
 
-/// The key that the page shows as open.
+/// The key that this page displays as signed in.
 let shown: {chainId: string, publicKey: string}|undefined;
 
-/// Shows the page anew, without what the key opened.
+/// Redraws the page as signed out, which removes any data that needed the key.
 function drop(): void {
   if (!shown) return;
   shown = undefined;
   redraw();
 }
 
-/// Whether the key is still open. Another window may have closed it while this one slept.
+/// Checks that the displayed key is still signed in. Another tab may have signed out while this one was suspended.
 async function look(): Promise<void> {
   if (!shown) return;
   const {chainId, publicKey} = shown;
@@ -146,11 +146,11 @@ async function look(): Promise<void> {
 }
 
 onKeyClosed(drop);
-// It waits only so long for the next page, whose node may be slow.
+// Contact the key worker at once. It holds the key only briefly between pages, and the node may be slow to respond.
 if (isKeyMarked()) void askKey('current', '').catch(() => undefined);
 const use = () => shown && void askKey('use').catch(() => undefined);
 for (const work of ['pointerdown', 'keydown']) addEventListener(work, use);
-// A page that was left asks nothing: browsers would not keep it for whoever goes back.
+// Do not contact the worker from a hidden page: the browser would evict that page from its back/forward cache.
 const wake = () => document.visibilityState === 'visible' && void look();
 for (const waking of ['pageshow', 'focus', 'visibilitychange']) addEventListener(waking, wake, true);
 setInterval(() => void look(), lookEveryMs);
@@ -171,7 +171,7 @@ function closedPlace(ledger: Ledger, store: KeyStore, kept: Kept[], ended: boole
       filePlace(ledger, store, kept.length > 0 ? 'key_file' : 'key_open'));
 }
 
-/// At a desk the keys are open already: the person says which is his.
+/// Renders the key selector of the local console, whose keys are already unlocked, and returns the selected key.
 async function deskPlace(ledger: Ledger): Promise<{key: Key | undefined, place: HTMLElement}> {
   const problem = h('p', {class: 'fault', role: 'alert'});
   const said = (error: unknown) => replace(problem, error instanceof Error ? error.message : String(error));
@@ -200,7 +200,7 @@ async function deskPlace(ledger: Ledger): Promise<{key: Key | undefined, place: 
   return {key: holder && {...holder, publicKey, sign, draftSecret: () => draftSecret(publicKey)}, place};
 }
 
-/// The key that is open, and the place in the head of the page that belongs to it.
+/// Returns the signed-in key, if any, and the matching controls for the page header.
 export async function keyPlace(ledger: Ledger): Promise<{key: Key | undefined, place: HTMLElement}> {
   if (isDesk()) return deskPlace(ledger);
   if (!canSign()) return {key: undefined, place: h('div', {class: 'key'}, h('small', {}, say('key_insecure')))};
@@ -208,7 +208,7 @@ export async function keyPlace(ledger: Ledger): Promise<{key: Key | undefined, p
     return {key: undefined, place: h('div', {class: 'key'}, h('small', {}, say('key_browser')))};
   const {chain_id: chainId} = ledger.status;
   const store = new KeyStore(chainId);
-  // Some browsers keep nothing, such as private windows.
+  // Ignore storage errors: some browsers, for example in private windows, store nothing.
   await dropOldSessions().catch(() => undefined);
   const current = await store.current().catch(() => undefined);
   const kept = await store.kept().catch(() => []);

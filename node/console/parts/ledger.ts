@@ -1,4 +1,4 @@
-// What pages ask the node that serves them, over /v1/ (node/api/HTTP.md).
+// Client for the /v1/ API of the node that serves the console (see node/api/HTTP.md).
 import {Key, readPass, signEnvelope} from '../keys/keys';
 import {encodeEnvelope, Fields, Json, Schema} from '../proof/wire';
 import {say, sayRefusal} from '../words/words';
@@ -10,25 +10,25 @@ export type Query = Record<string, string|number>;
 export interface Table {
   columns: string[];
   rows: Row[];
-  more: boolean;    ///< further rows follow these
-  next?: string;    ///< the question for them, below /v1/
-  height?: number;  ///< of the state that it is of
+  more: boolean;    ///< true if more rows follow
+  next?: string;    ///< the query for the next page, relative to /v1/
+  height?: number;  ///< the block height that the rows reflect
 }
 
-/// A refusal, with the field at fault.
+/// An error with the node's reason code and the offending field.
 export class Refusal extends Error {
   constructor(readonly reason: string, readonly field: string, message: string) {
     super(message);
   }
 }
 
-/// As a node says it.
+/// A refusal in the node's JSON format.
 export interface Refused {
   reason: string;
   field: string;
   message: string;
 }
-/// For people; empty if nothing was refused.
+/// Returns the localised message for a refusal, or an empty string if there is none.
 export function faultIn(refused: Refused|undefined): string {
   return refused ? sayRefusal(refused.reason, refused.message) : '';
 }
@@ -58,20 +58,20 @@ export interface Status {
   checkpoint_signatures: number;
   peers: {participant: string, address: string, connected?: boolean}[];
   away: string[];
-  public_address: string;  ///< where people elsewhere reach this node's pages; empty: none is known
+  public_address: string;  ///< the public URL of this node's web console; empty if none is configured
 }
 
 const dayMs = 86_400_000;
-/// Of one answer of a node.
+/// Maximum number of rows in one response from a node.
 const answerRowsMax = 1_000;
-/// That a page asks for. Browsers hold them all at once.
+/// Maximum number of rows that a page loads, because the browser holds them all in memory.
 const rowsMax = 100_000;
-/// A request fails after this long without a byte of its response, unless it names another timeout.
+/// Default timeout: a request fails after this long without receiving a byte.
 const patienceMsUsual = 20_000;
-/// Envelopes that stay pending are sent this often. A node waits some seconds for finality each time.
+/// Maximum number of attempts for an envelope that stays pending. The node waits a few seconds for finality each time.
 const sendsMax = 12;
 
-/// What became of an envelope.
+/// The outcome of a submitted envelope.
 export interface Outcome {
   outcome: 'final'|'refused'|'pending';
   log_index?: number;
@@ -85,18 +85,18 @@ export class Ledger {
   /// The participant whose node accepts the access token.
   private passNode = '';
   private events: Promise<Schema>|undefined;
-  /// The oldest state that tables answered of since the status was read.
+  /// The lowest block height among the table responses since the status was last read.
   private heightMin = Infinity;
 
   constructor(public status: Status) {}
 
-  /// From now on questions show this key, and events are signed with it.
+  /// Sets the key that authenticates requests and signs events.
   use(key: Key|undefined): void {
     this.key = key;
     this.pass = undefined;
   }
 
-  /// The next question has a new pass, as after a node refused the last.
+  /// Discards the access token, so that the next request creates a new one.
   dropPass(): void {
     this.pass = undefined;
   }
@@ -129,7 +129,7 @@ export class Ledger {
     }
   }
 
-  /// Answers what the node says at this path, or to what is posted there. Throws Refusal.
+  /// GETs `path`, or POSTs `body` to it, and returns the JSON response. Throws Refusal.
   async request(path: string, body?: BodyInit, {headers = {}, patienceMs = patienceMsUsual}: {
     headers?: Record<string, string>,
     patienceMs?: number
@@ -140,7 +140,7 @@ export class Ledger {
     });
   }
 
-  /// What the node sends at this path, as it comes. Throws Refusal.
+  /// GETs `path` and returns the response with its body unread, for streaming. Throws Refusal.
   async open(path: string, more: Record<string, string> = {}, signal?: AbortSignal): Promise<Response> {
     return this.authorized(async (token) => {
       const headers = {...more, ...token};
@@ -152,13 +152,13 @@ export class Ledger {
     });
   }
 
-  /// A table, or a page of it: conditions as in the part of an address after "?".
+  /// Returns one page of a table. `query` holds the URL's query parameters.
   async table(table: string, query: Query = {}): Promise<Table> {
     const answer = await this.request(withQuery(`/v1/${table}`, query)) as unknown as Table;
     this.heightMin = Math.min(this.heightMin, answer.height ?? Infinity);
     return answer;
   }
-  /// A table with all its rows, however many answers they take. Throws if a page cannot hold them.
+  /// Returns all rows of a table, following the pagination. Throws if there are more than `rowsMax`.
   async whole(table: string, query: Query = {}): Promise<Table> {
     const all = await this.table(table, {...query, limit: answerRowsMax});
     for (let last = all; last.more;) {
@@ -168,16 +168,16 @@ export class Ledger {
     }
     return {...all, more: false};
   }
-  /// Its rows: as many as the question has for a limit, or all.
+  /// Returns a table's rows: one page if `query` has a limit, and otherwise all rows.
   async ask(table: string, query: Query = {}): Promise<Row[]> {
     return ('limit' in query ? await this.table(table, query) : await this.whole(table, query)).rows;
   }
-  /// How many rows there are, and what their amounts add up to.
+  /// Returns the number of matching rows and the totals of their amounts.
   async sums(table: string, query: Query = {}): Promise<Row> {
     return (await this.ask(table, {...query, sums: ''}))[0] ?? {};
   }
 
-  /// What a path of this node holds, as it is.
+  /// GETs `path` and returns the raw response body. Throws Refusal.
   async bytes(path: string): Promise<Uint8Array> {
     return this.authorized(async (headers) => {
       const {ok, status, body} = await fetchWhole(path, {headers}, patienceMsUsual);
@@ -186,7 +186,8 @@ export class Ledger {
     });
   }
 
-  /// "final" for an envelope that the ledger took.
+  /// Returns an envelope's outcome, which is "final" if the ledger accepted it, or "" if the node responds with
+  /// NOT_FOUND.
   async envelopeOutcome(id: string): Promise<string> {
     try {
       return String((await this.request(`/v1/envelope/${id}`) as Fields)['outcome']);
@@ -213,26 +214,26 @@ export class Ledger {
     return this.events;
   }
 
-  /// The ledger's clock goes on while a page lies open.
+  /// Reloads the node's status, whose time and height become stale while a page is open.
   async refresh(): Promise<void> {
     this.status = await statusOf();
     this.heightMin = Infinity;
   }
 
-  /// Whether some answer lacked what the ledger had already: tables follow it.
+  /// True if a table response was older than the ledger. The tables are updated asynchronously.
   get wasBehind(): boolean {
     return this.heightMin < this.status.final_height;
   }
-  /// Waits until tables show all that the ledger has now.
+  /// Waits until the tables include everything that is on the ledger now.
   async catchUp(): Promise<void> {
     await this.refresh();
     await this.showing(this.status.log_size - 1);
   }
 
-  /// What is signed: an envelope for each list of events.
+  /// Returns the unsigned payload of one envelope per list of events.
   private async payloads(all: Fields[][]): Promise<Uint8Array[]> {
     const {chain_id: chainId} = this.status;
-    // Ledgers that live through a past time have a clock of their own.
+    // Base the expiry on the ledger's time, because a replay network's clock is in the past.
     const notAfterMs = Date.parse((await statusOf()).ledger_time) + dayMs;
     const schema = await this.schema();
     const participant = this.key?.party ?? '';
@@ -242,7 +243,8 @@ export class Ledger {
     });
   }
 
-  /// What the ledger would say, and the records as they would be. Nothing is signed or sent.
+  /// Dry-runs the events, and returns the records as they would be afterwards. Signs and stores nothing. Throws
+  /// Refusal.
   async trial(events: Fields[]): Promise<{accepted: boolean, records: Record<string, Fields>}> {
     const answer =
         await this.request(`/v1/trial?key=${this.key?.publicKey}`, (await this.payloads([events]))[0]) as Fields;
@@ -250,7 +252,7 @@ export class Ledger {
     return answer as unknown as {accepted: boolean, records: Record<string, Fields>};
   }
 
-  /// Waits until tables show what stands in the log there: they follow the ledger.
+  /// Waits until the tables include the log entry at `logIndex`. Gives up silently after about five seconds.
   async showing(logIndex: number): Promise<void> {
     for (let tries = 1; tries < triesMax; ++tries) {
       if (Number((await this.ask('tables'))[0]?.['log_size']) > logIndex) return;
@@ -258,7 +260,7 @@ export class Ledger {
     }
   }
 
-  /// The same after an event became final. A failed request is ignored, because it must not look like a failed event.
+  /// Like waitForTables(), but ignores failed requests, which must not make a final event look as if it had failed.
   async showingIfReachable(logIndex: number): Promise<void> {
     await this.showing(logIndex).catch(() => undefined);
   }
@@ -278,7 +280,7 @@ export class Ledger {
         async () => (await this.request('/v1/envelopes', body) as unknown as {envelopes: Outcome[]}).envelopes);
   }
 
-  /// The same for one envelope.
+  /// Like sendAll(), for one envelope.
   async send(envelope: Uint8Array): Promise<Outcome> {
     const [outcome] =
         await this.untilDecided(async () => [await this.request('/v1/envelope', envelope) as unknown as Outcome]);
@@ -303,7 +305,7 @@ function withQuery(path: string, query: Query): string {
   return `${path}${conditions.toString() ? '?' : ''}${conditions}`;
 }
 
-/// The page that shows a table (table.ts).
+/// Returns the URL of the console page that shows a table (pages/table.ts).
 export function tablePage(table: string, query: Query = {}): string {
   return withQuery(`/table/${table}`, query);
 }
@@ -311,7 +313,7 @@ export function tablePage(table: string, query: Query = {}): string {
 const triesMax = 50;
 const pauseMs = 100;
 
-/// Browsers keep nothing of what was answered to somebody's key.
+/// Returns the cache mode for `path`. API responses may contain restricted data, so the browser must not store them.
 function cacheOf(path: string): RequestCache {
   return path.startsWith('/v1/') ? 'no-store' : 'default';
 }
@@ -320,7 +322,7 @@ function noResponse(): Refusal {
   return new Refusal('UNAVAILABLE', '', say('no_answer'));
 }
 
-/// Returns undefined unless the bytes are a whole JSON text.
+/// Parses the bytes as JSON. Returns undefined if they are invalid or truncated.
 function jsonIn(body: Uint8Array): Json|undefined {
   try {
     return JSON.parse(new TextDecoder().decode(body)) as Json;
@@ -358,9 +360,9 @@ async function fetchWhole(path: string, request: RequestInit, silenceMsMax: numb
 
 function refusalOf(status: number, content: Json|undefined, headers: HeadersInit = {}): Refusal {
   const said = (content ?? {}) as Fields;
-  // A proxy says 502, 503 or 504 while no node stands behind it.
+  // A proxy responds with 502, 503 or 504 when it cannot reach the node.
   const reason = String(said['reason'] ?? (status > 501 ? 'UNAVAILABLE' : status));
-  // The node's own words are for the command line.
+  // Replace the node's message for this error, because it gives advice for the command line.
   const notHis = status === 403 && reason === 'NOT_A_PARTICIPANT';
   const message = notHis ? say('Authorization' in headers ? 'members_other' : 'members_only') :
       said['message']    ? sayRefusal(reason, String(said['message'])) :
@@ -368,7 +370,7 @@ function refusalOf(status: number, content: Json|undefined, headers: HeadersInit
   return new Refusal(reason, String(said['field'] ?? ''), message);
 }
 
-/// Asks until the node has time for the question. What it gave up after this time it would give up again.
+/// A GET that returns 503 after this long has timed out on the node and would do so again, so it is not retried.
 const givenUpMs = 5_000;
 async function answerOf(
     path: string, request: RequestInit = {}, patienceMs = patienceMsUsual, tries = 1): Promise<Json> {
@@ -381,7 +383,7 @@ async function answerOf(
   }
   const content = jsonIn(body);
   if (!ok) throw refusalOf(status, content, request.headers);
-  if (content === undefined) throw noResponse();  // it was cut off, or a proxy sent a page of its own
+  if (content === undefined) throw noResponse();  // truncated, or an HTML page from a proxy
   return content;
 }
 

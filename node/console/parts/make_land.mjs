@@ -1,18 +1,18 @@
-// Makes land.ts, the land under the map, from the outlines of Natural Earth (public domain) as world-atlas has them:
+// Generates land.ts, the map's land outlines, from the Natural Earth data (public domain) in the world-atlas package:
 //
-//   npm pack world-atlas@2.0.2 && tar xf world-atlas-2.0.2.tgz
-//   node node/console/parts/make_land.mjs package/land-110m.json > node/console/parts/land.ts
+//  npm pack world-atlas@2.0.2 && tar xf world-atlas-2.0.2.tgz
+//  node node/console/parts/make_land.mjs package/land-110m.json > node/console/parts/land.ts
 //
-// The build does without the registry, so the result stays in the tree.
+// The result is checked in, so that the build does not need the npm registry.
 import {readFileSync} from 'node:fs';
 
 const {arcs, objects, transform} = JSON.parse(readFileSync(process.argv[2], 'utf8'));
 const stepsPerDegree = 4;  // about a pixel of the widest map
-const southernmost = -60;  // nobody trades with Antarctica
-const smallestSide = 4;    // steps; less would be a speck
-const deviationMax = 0.8;  // steps that a point may lie beside the line that leaves it out
+const southernmost = -60;  // omits Antarctica
+const smallestSide = 4;    // in steps; smaller islands are omitted
+const deviationMax = 0.8;  // tolerance of the line simplification, in steps
 
-/// Each arc is a chain of differences. "~at" is the arc `at` from its end on.
+/// The arcs in absolute map coordinates. TopoJSON stores each arc as a list of deltas.
 const decoded = arcs.map((arc) => {
   let [x, y] = [0, 0];
   return arc.map(([dx, dy]) => {
@@ -22,7 +22,8 @@ const decoded = arcs.map((arc) => {
 });
 const around = 360 * stepsPerDegree;
 
-/// The outline of one piece of land. What crosses 180° goes on behind it, as eastern Siberia does.
+/// Joins arcs into one outline; the index ~n means arc n reversed. Land that crosses 180°, such as Siberia, stays in
+/// one piece.
 function ringOf(numbers) {
   const points = numbers.flatMap((at) => at < 0 ? [...decoded[~at]].reverse() : decoded[at]);
   let [before] = points[0];
@@ -39,7 +40,7 @@ function distance([x, y], [ax, ay], [bx, by]) {
   return length === 0 ? Math.hypot(x - ax, y - ay) : Math.abs((bx - ax) * (ay - y) - (ax - x) * (by - ay)) / length;
 }
 
-/// Ramer, Douglas and Peucker: drops points that hardly bend the line.
+/// Simplifies a line with the Ramer-Douglas-Peucker algorithm.
 function simpler(points) {
   const [first, last] = [points[0], points.at(-1)];
   const away = points.map((point) => distance(point, first, last));
@@ -53,7 +54,7 @@ const side = (ring, axis) =>
 const isSeen = (ring) => Math.min(...ring.map(([, y]) => y)) < (90 - southernmost) * stepsPerDegree &&
     Math.max(side(ring, 0), side(ring, 1)) >= smallestSide;
 
-/// Whole steps from one point to the next, written as short as SVG allows.
+/// Returns the outline as a compact SVG path with relative integer coordinates.
 function pathOf(ring) {
   let [x, y] = [0, 0];
   const steps = simpler(ring).map((point) => {

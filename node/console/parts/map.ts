@@ -1,10 +1,10 @@
-// The trade as a map: land, participants where they lie, and what went from one to another. The same stands in a table.
+// Draws trade flows between participants on a world map.
 import {count} from '../words/words';
 
 import {h, svg} from './dom';
 import {land} from './land';
 
-/// Degrees north and east of the middle of each country, roughly.
+/// Approximate centre of each country, as [latitude, longitude] in degrees.
 const places: Record<string, [number, number]> = {
   AE: [24, 54],
   AM: [40, 45],
@@ -69,13 +69,13 @@ const places: Record<string, [number, number]> = {
   ZA: [-30, 24],
   ZW: [-19, 30],
 };
-/// Lines, and pixels between them: more would hide one another.
+/// Limits on the number of flow lines, in total and relative to the map's width, to keep them from overlapping.
 const linesMax = 40;
 const pixelsPerLine = 24;
 export function mapLines(width: number): number {
   return Math.min(linesMax, Math.round(width / pixelsPerLine));
 }
-/// Of the widest line in the width of the map.
+/// Thickness of the widest line, as a fraction of the map's width.
 const lineShare = 1 / 110;
 
 export interface Flow {
@@ -84,20 +84,20 @@ export interface Flow {
   carats: number;
 }
 
-/// What the map shows of the earth, in degrees.
+/// The map's bounds, in degrees.
 const west = -170;
 const north = 78;
 const south = -56;
-/// Degrees of latitude are longer than those of longitude, as they are at 40° north and south.
+/// Vertical scale of the projection: the ratio of a degree of latitude to a degree of longitude at 40°.
 const stretch = 1.3;
-/// land.ts counts quarters of a degree from here.
+/// The coordinate system of land.ts: its origin in degrees, and its steps per degree.
 const landWest = -180;
 const landNorth = 90;
 const landSteps = 4;
 
 type Point = [number, number];
 
-/// A map as wide as this, in pixels, so that its texts have the size of all others.
+/// Projects coordinates onto a map `width` pixels wide. The map is drawn unscaled, so that its labels have normal size.
 class Projection {
   private readonly perDegree: number;
   readonly height: number;
@@ -107,7 +107,7 @@ class Projection {
     this.height = Math.round((north - south) * this.perDegree * stretch);
   }
 
-  /// Undefined for a code that no map has.
+  /// Returns a country's position in pixels, or undefined if its code is not in the table.
   point(code: string): Point|undefined {
     const place = places[code];
     return place && [(place[1] - west) * this.perDegree, (north - place[0]) * this.perDegree * stretch];
@@ -121,7 +121,7 @@ class Projection {
   }
 }
 
-/// An arc with an arrow in its middle. Each way has an arc of its own.
+/// Draws a flow as an arc with an arrow at its midpoint. Opposite directions bend to opposite sides.
 function arc([x1, y1]: Point, [x2, y2]: Point, width: number, title: string): SVGElement {
   const bend = [(x1 + x2) / 2 + (y2 - y1) / 5, (y1 + y2) / 2 - (x2 - x1) / 5];
   const middle = [(x1 + x2) / 2 + (y2 - y1) / 10, (y1 + y2) / 2 - (x2 - x1) / 10];
@@ -150,7 +150,8 @@ const around = ([x, y]: Point, width: number, height: number): Box =>
     ({left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2});
 const overlap = (a: Box, b: Box) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
-/// Names beside their points: the first have the choice. Where a name has no room its code may have, or nothing stands.
+/// Places a label beside each point without overlaps; earlier points have priority. Uses the first of `texts` that
+/// fits, if any.
 function labels(named: {at: Point, texts: string[]}[], map: Projection): SVGElement[] {
   const pen = document.createElement('canvas').getContext('2d');
   if (pen) pen.font = `${textSize}px system-ui, sans-serif`;
@@ -170,7 +171,7 @@ function labels(named: {at: Point, texts: string[]}[], map: Projection): SVGElem
   });
 }
 
-/// `flows`: the largest first, at most `mapLines`. `width`: of the page, in pixels.
+/// Draws the map. `flows` must be sorted largest first and limited to mapLines(width). `width` is in pixels.
 export function flowMap(title: string, flows: Flow[], nameOf: (code: string) => string, width: number): HTMLElement {
   const map = new Projection(width);
   const most = Math.max(1, ...flows.map(({carats}) => carats));

@@ -1,6 +1,5 @@
-// What this browser keeps of its last visit, so that the public page opens without a line and tells from the code on a
-// paper alone whose key signed it: the page's files, the keys of all offices that issue certificates, and how a
-// certificate is written.
+// The offline cache of the public page. It stores the page's files, the keys of all issuing offices and part of the
+// schema, so that the browser can verify the signature in a certificate's QR code without a connection.
 import {Schema, toHex} from '../proof/wire';
 import {language} from '../words/words';
 
@@ -11,24 +10,24 @@ import {genesisOf, prove} from './trust';
 export interface IssuingKey {
   participant: string;
   publicKey: string;
-  until: string;  ///< day on which it ended or was revoked; empty: neither
+  until: string;  ///< the date on which the key expired or was revoked; empty if it has no end
   revoked: boolean;
 }
 
 export interface Memory {
   network: string;
   chainId: string;
-  time: string;              ///< the ledger's, at that visit
-  replays: boolean;          ///< a past time is lived through, not today
-  software: string;          ///< the node's
+  time: string;              ///< the ledger's time when the cache was written
+  replays: boolean;          ///< true for a replay network, whose clock is in the past
+  software: string;          ///< the node's software version
   roll: [string, string][];  ///< participants' codes and names
   keys: IssuingKey[];
-  schema: Schema;  ///< of what stands in codes alone
+  schema: Schema;  ///< only the part of the schema that QR codes need
 }
 
 const kept = 'kimberlite-memory';
 const files = 'kimberlite-pages';
-/// At one visit. Proofs are large: further keys wait for the next.
+/// Maximum number of key proofs to fetch per visit, because proofs are large. Further keys are added on later visits.
 const proofsMax = 10;
 
 export function recall(): Memory|undefined {
@@ -39,7 +38,7 @@ export function recall(): Memory|undefined {
   }
 }
 
-/// The events that stand in codes, with the messages in them, and what papers are worth.
+/// Returns the part of the schema that offline checks need: the events in QR codes, their messages, and the verdicts.
 function partOf(schema: Schema): Schema {
   const events = sealedKinds(schema);
   const messages: Schema['messages'] = {};
@@ -52,7 +51,7 @@ function partOf(schema: Schema): Schema {
   return {events, records: [], verdicts: schema.verdicts, messages};
 }
 
-/// Whether the participants vouch for an office's key: in the document with which the network began, or by a proof.
+/// Verifies an office's key against the genesis document or a state proof, so that the node need not be trusted.
 class Vouching {
   private proofs = 0;
   constructor(private readonly ledger: Ledger) {}
@@ -67,7 +66,7 @@ class Vouching {
   }
 }
 
-/// The keys that the node names, as far as somebody else vouches for them. `before`: those that are known.
+/// Returns the issuing keys that the node lists and that can be verified. Keys in `before` were verified earlier.
 async function issuingKeys(ledger: Ledger, before: IssuingKey[]): Promise<IssuingKey[]> {
   const vouching = new Vouching(ledger);
   const keys: IssuingKey[] = [];
@@ -85,7 +84,7 @@ async function issuingKeys(ledger: Ledger, before: IssuingKey[]): Promise<Issuin
   return keys;
 }
 
-/// Puts the page's files aside, and drops those of an earlier release.
+/// Stores the public page's files in the browser's cache, and deletes those of earlier releases.
 async function keepFiles(): Promise<void> {
   const store = await caches.open(files);
   const frame = await fetch('/');
@@ -100,7 +99,8 @@ async function keepFiles(): Promise<void> {
     if (!['/', ...wanted].includes(url.slice(location.origin.length))) await store.delete(url);
 }
 
-/// For the next visit. Browsers allow it over TLS and on the machine of the node itself.
+/// Updates the offline cache. Does nothing without service workers, which browsers offer only over TLS and on
+/// localhost.
 export async function remember(ledger: Ledger): Promise<void> {
   if (!navigator.serviceWorker) return;
   const {network_name: network, chain_id: chainId, ledger_time: time, software, clock} = ledger.status;

@@ -1,28 +1,29 @@
-// News of the ledger: a stream of the log that a page takes up again wherever it was cut. Nothing is missed, since the
-// node begins after the entry that the page had last.
+// Follows the ledger's log as server-sent events, so that pages can update live. After a disconnect the stream resumes
+// from the last entry received, so no change is missed.
 import {Ledger, Refusal} from './ledger';
 
-/// Pause after the first loss of the line; it doubles up to the longest.
+/// Bounds of the exponential backoff between reconnection attempts.
 const pauseMsMin = 1_000;
 const pauseMsMax = 30_000;
-/// The node says something every 15 seconds.
+/// A stream is considered dead after this long without data. The node sends a heartbeat every 15 seconds.
 const silenceMsMax = 45_000;
-/// Changes that follow each other within this time are drawn once, at most `redrawDelayMsMax` after the first of them.
+/// Changes that arrive within `debounceMs` of each other cause one redraw, at most `redrawDelayMsMax` after the first.
 const togetherMs = 300;
 const redrawDelayMsMax = 2_000;
-/// A browser has six connections for a node. So many windows hold one for news; the others look in, and leave it again.
+/// At most this many tabs keep an event stream open, because browsers allow six connections per host. The other tabs
+/// poll.
 const heldMax = 3;
 const glanceMs = 1_000;
 const glancePauseMs = 4_000;
 
-/// One event of the stream.
+/// One server-sent event.
 interface News {
   id: string;
   name: string;
   data: string;
 }
 
-/// Reads server-sent events, however the line cuts them. A comment is its own line alone.
+/// Parses server-sent events from chunks that may be split at any byte. Ignores comment lines.
 class NewsReader {
   private rest = '';
   private next: News = {id: '', name: '', data: ''};
@@ -49,20 +50,20 @@ class Stream {
   private last = '';
   private readonly first: number;
 
-  /// From the entry that comes next. `told` gets each event.
+  /// The stream starts at the current end of the log, and passes each entry's JSON text to `onEntry`.
   constructor(private readonly ledger: Ledger, private readonly told: (data: string) => void) {
     this.first = ledger.status.log_size;
   }
 
-  /// Goes on where it was. Ends with the line, or after `longestMs`; throws what the node says at its end, or instead
-  /// of a stream.
+  /// Connects and reads from the last position, until the connection closes or `longestMs` has passed. Throws Refusal
+  /// if the node rejects the request or ends the stream with an error.
   async read(left: AbortSignal, begun: () => void, longestMs?: number): Promise<void> {
     const ended = new AbortController();
     const end = () => ended.abort();
     if (longestMs !== undefined) setTimeout(end, longestMs);
     let silence = setTimeout(end, silenceMsMax);
     left.addEventListener('abort', end);
-    // Browsers have few connections for a node: pages that nobody sees leave them to others.
+    // Disconnect when the tab is hidden, to free one of the browser's few connections to the node.
     document.addEventListener('visibilitychange', end, {signal: ended.signal});
     try {
       const last: Record<string, string> = this.last ? {'Last-Event-ID': this.last} : {};
@@ -87,13 +88,14 @@ class Stream {
       const {reason, field, message} = JSON.parse(data) as Record<string, string>;
       throw new Refusal(reason ?? '', field ?? '', message ?? '');
     }
-    if (name) return;  // it says whose log this is
+    if (name) return;  // the opening "log" event is not a log entry
     if (id) this.last = id;
     this.told(data);
   }
 }
 
-/// Waits so long, or until the reader looks at the page again.
+/// Waits for `ms`, and for as long as the tab is hidden. Returns early if the tab becomes visible, the browser comes
+/// online, or `signal` aborts.
 export async function pause(ms: number, left: AbortSignal): Promise<void> {
   if (left.aborted) return;
   const over = new AbortController();
@@ -108,9 +110,9 @@ export async function pause(ms: number, left: AbortSignal): Promise<void> {
   over.abort();
 }
 
-/// Reads with a connection held for it, if this browser has one to spare. False: it has none.
+/// Reads the stream while holding one of the browser's stream slots. Returns false if all slots are taken.
 async function readHeld(stream: Stream, left: AbortSignal, begun: () => void): Promise<boolean> {
-  const {locks} = navigator as Partial<Navigator>;  // none without TLS, but for this machine's own addresses
+  const {locks} = navigator as Partial<Navigator>;  // Web Locks exist only over TLS and on localhost
   for (let place = 0; locks && place < heldMax; place++) {
     const held = await locks.request(`news ${place}`, {ifAvailable: true}, async (lock) => {
       if (lock) await stream.read(left, begun);
@@ -122,8 +124,8 @@ async function readHeld(stream: Stream, left: AbortSignal, begun: () => void): P
   return !locks;
 }
 
-/// Calls `changed` soon after each change of the ledger that names `about`, until the page is
-/// `left`. A line that was lost comes back by itself. `ended`: the node tells this reader no more.
+/// Calls `changed` shortly after each log entry that contains the text `about`, until `signal` aborts. Reconnects
+/// automatically. Calls `ended` if the user loses the right to read the log.
 export async function follow(
     ledger: Ledger, about: string, left: AbortSignal, changed: () => Promise<void>, ended: () => void): Promise<void> {
   let pauseMs = pauseMsMin;
@@ -162,9 +164,11 @@ export async function follow(
       if (!await readHeld(stream, left, begun)) await stream.read(left, glanced, glanceMs);
     } catch (error) {
       const reason = error instanceof Refusal ? error.reason : '';
-      // A pass that was good until now has only ended, unless the next is refused as well.
+      // If the stream had started, a refused access token has probably just expired. Give up only if a new token is
+      // refused too.
       const final = reason === 'NOT_A_PARTICIPANT' || (reason === 'PASS_REFUSED' && begins === before);
-      // Who was never told anything misses nothing: traders, and strangers where the log is for members.
+      // Show no notice to users who never had access to the log, such as traders and anonymous users of a members-only
+      // network.
       if (final && !left.aborted) return begins > 0 ? ended() : undefined;
     }
     ledger.dropPass();

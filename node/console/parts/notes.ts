@@ -1,5 +1,5 @@
-// What an office writes down beside a certificate or a key, with photographs. Its own node keeps it, and no ledger has
-// it.
+// Office notes and photographs attached to a certificate or a key. They are stored on the participant's own node, and
+// not on the ledger.
 import {moment, say} from '../words/words';
 
 import {append, Child, h, replace} from './dom';
@@ -13,7 +13,7 @@ interface Note {
   picture?: string;  ///< a JPEG file in base64
 }
 
-/// A node takes 128 KiB, of which base64 leaves three quarters.
+/// Maximum size of a photograph. In base64 it must fit the node's limit of 128 KiB per request.
 const pictureBytesMax = 88 * 1024;
 const pictureSideMax = 1_400;
 
@@ -22,27 +22,27 @@ export async function notesOn(ledger: Ledger, about: string): Promise<Note[]> {
       .notes;
 }
 
-/// Notes are for offices of the node's own participant.
+/// Returns true if the signed-in key belongs to an office of the node's own participant. Only those keys may use notes.
 export const isAtHome = ({key, status}: Ledger) => key?.kind === 'body' && key.party === status.participant;
 
 export async function postNote(ledger: Ledger, note: Record<string, string|number>): Promise<void> {
   await ledger.request('/v1/office-notes', JSON.stringify(note));
 }
 
-/// As the office calls whoever has this key: by the last note beside it, or by the key's first digits.
+/// Returns the name of a key's holder: the first line of the key's latest note, or else the key's first digits.
 async function nameOf(ledger: Ledger, publicKey: string): Promise<string> {
   const notes = await notesOn(ledger, `key/${publicKey}`);
   return notes[notes.length - 1]?.text.split('\n')[0] || publicKey.slice(0, 8);
 }
 
-/// Names of whoever has these keys; empty where this reader is told none.
+/// Returns the names of the holders of these keys, or an empty map if the user may not read office notes.
 export async function namesOf(ledger: Ledger, publicKeys: string[]): Promise<Map<string, string>> {
   if (!isAtHome(ledger)) return new Map();
   const names = [...new Set(publicKeys)].map(async(one): Promise<[string, string]> => [one, await nameOf(ledger, one)]);
   return new Map(await Promise.all(names));
 }
 
-/// The photograph as a file that a node takes: smaller, and then less exact.
+/// Returns the photograph as a base64 JPEG, reducing its size and quality until it fits `pictureBytesMax`.
 async function shrink(file: File): Promise<string> {
   const picture = await createImageBitmap(file).catch(() => {
     throw new Error(say('notes_no_picture', {name: file.name}));
@@ -87,7 +87,8 @@ class NotesPlace {
         h('button', {type: 'button', class: 'quiet noprint', click: () => this.write()}, say('notes_write')));
   }
 
-  /// Pages with a form are not drawn anew when the ledger changes: this one is there while somebody writes.
+  /// Opens the form for a new note. The form exists only while the user writes, because a page with a form gets no live
+  /// updates.
   private write(): void {
     const text = h('textarea', {rows: 3, 'aria-label': say('notes_text')});
     const chosen = h('small');
@@ -131,7 +132,8 @@ class NotesPlace {
   }
   }
 
-  /// The notes beside a certificate, or beside "key/" and a public key. Null: this reader has none here.
+  /// Renders the notes on `about`, a certificate number or "key/" plus a public key. Returns null if the user may not
+  /// use notes.
   export function notesPlace(ledger: Ledger, about: string): HTMLElement|null {
     if (!isAtHome(ledger)) return null;
     const place = new NotesPlace(ledger, about);

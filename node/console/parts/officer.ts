@@ -1,4 +1,4 @@
-// Who signs papers by hand. He types his name once: this browser keeps it for his key, and papers have it below the
+// The name of the officer who signs printed documents by hand. The browser stores it per key, and prints it below the
 // signature line.
 import {say} from '../words/words';
 
@@ -7,17 +7,18 @@ import {Ledger, Row} from './ledger';
 
 const placeOf = ({key}: Ledger) => `kimberlite-officer ${key?.publicKey}`;
 
-/// Empty if he never typed one.
+/// Returns the officer's name for the signed-in key, or an empty string if none is stored.
 export function officerName(ledger: Ledger): string {
   return localStorage.getItem(placeOf(ledger)) ?? '';
 }
 
-/// Whether the open key is of the office whose signature the paper wants. Nobody's name stands under that of another.
+/// Returns true if the signed-in key is a root or office key of `party`. An officer's name is printed only on that
+/// party's documents.
 export function signsFor({key}: Ledger, party: Row[string]): boolean {
   return key !== undefined && key.party === party && ['root', 'body'].includes(key.kind);
 }
 
-/// Where he types it. It stands at once wherever these papers have a place for it.
+/// Renders the input for the officer's name. Each change is stored and shown in the given documents at once.
 export function officerField(ledger: Ledger, ...papers: HTMLElement[]): HTMLElement {
   const show = () => {
     localStorage.setItem(placeOf(ledger), input.value.trim());

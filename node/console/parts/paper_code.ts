@@ -1,4 +1,4 @@
-// What the code on a paper says to whoever scanned it: with the ledger, and without a line to it.
+// Checks the signed envelope in a printed certificate's QR code, either against the ledger or offline.
 import {Fields, Json, Schema} from '../proof/wire';
 import {day, moment, say, sayParticipant} from '../words/words';
 
@@ -10,17 +10,17 @@ import {Memory} from './memory';
 import {NotSigned, openSeal, Sealed} from './seal';
 import {foundVerdict, showVerdict, Verdict} from './verdict';
 
-/// What a code gives: what speaks against the paper, and what stands below the verdict.
+/// The result of checking a QR code: a verdict if the check failed, and details to show below the verdict.
 export interface CodeReading {
   verdict?: Verdict;
-  receipt?: boolean;     ///< it is on a receipt, not on a certificate
-  asksWeight?: boolean;  ///< the figures on the paper have to be typed
+  receipt?: boolean;     ///< true if the code is from a receipt and not a certificate
+  asksWeight?: boolean;  ///< true if the user must type the printed weight to compare it
   below: Child[];
 }
 
 const unreadable = () => ({asksWeight: true, below: [h('p', {class: 'doubt'}, say('code_unreadable'))]});
 
-/// `known`: names of participants, by their codes.
+/// Renders the signed values that the printed certificate must match. `known` maps participant codes to names.
 function mustSay(schema: Schema, sealed: Sealed, event: Fields, known: Map<string, string>): HTMLElement {
   const who = known.get(sealed.participant) ?? sealed.participant;
   return h(
@@ -28,7 +28,7 @@ function mustSay(schema: Schema, sealed: Sealed, event: Fields, known: Map<strin
       eventTable(schema, sealed.kind, event, known));
 }
 
-/// What the code holds. A verdict if somebody else wrote it; undefined if it did not arrive whole.
+/// Decodes and verifies a QR code's envelope. Returns a verdict if it is forged, or undefined if it is unreadable.
 function opened(schema: Schema, number: string, seal: string, memory: {network: string, chainId: string}): Sealed|
     Verdict|undefined {
   try {
@@ -43,7 +43,8 @@ function opened(schema: Schema, number: string, seal: string, memory: {network: 
   }
 }
 
-/// The figures that a correction can have changed, as they are now; without those that this reader may not see.
+/// Returns the signed event with its correctable fields taken from the current record. Omits fields that the user may
+/// not read.
 async function corrected(ledger: Ledger, schema: Schema, sealed: Sealed): Promise<{event: Fields, whole: boolean}> {
   const kind = schema.events.find(({name}) => name === 'cert.correct');
   const changed =
@@ -61,7 +62,8 @@ async function corrected(ledger: Ledger, schema: Schema, sealed: Sealed): Promis
   return {event, whole: 'usd' in event};
 }
 
-/// What the paper must say, if the ledger took what its code holds. `checked`: what the node says of the number.
+/// Checks a QR code against the ledger, which must have accepted its envelope. `checked` is the node's /v1/check
+/// result.
 export async function judgeCode(
     ledger: Ledger, number: string, seal: string, checked: Row, known: Map<string, string>): Promise<CodeReading> {
   const {network_name: network, chain_id: chainId} = ledger.status;
@@ -69,7 +71,7 @@ export async function judgeCode(
   const sealed = opened(schema, number, seal, {network, chainId});
   if (!sealed) return unreadable();
   if (!('event' in sealed)) return {verdict: sealed, below: []};
-  // A node that hears of nobody has not heard of this either.
+  // Skip the lookup if the node is out of date ("unknown"), because it would not have the envelope either.
   if (checked['genuine'] !== 'unknown' && await ledger.envelopeOutcome(sealed.envelopeId) !== 'final')
     return {verdict: foundVerdict(schema, 'forged', {text: say('code_not_taken')}), below: []};
   const receipt = sealed.kind.name === 'receipt.confirm';
@@ -79,7 +81,7 @@ export async function judgeCode(
   return {asksWeight: !whole, below: [since, mustSay(schema, sealed, event, known)]};
 }
 
-/// Whose key signed the code, by what this browser knows from its last visit.
+/// Checks a QR code's signature offline, against the keys in the offline cache.
 export function judgeCodeAlone(memory: Memory|undefined, number: string, seal: string): HTMLElement {
   const doubt = (why: string) => h('div', {class: 'verdict grey', role: 'alert'}, why);
   if (!memory?.schema.verdicts) return doubt(say('code_first_visit'));
@@ -94,7 +96,7 @@ export function judgeCodeAlone(memory: Memory|undefined, number: string, seal: s
   if (!key) return doubt(say('code_key_unknown', {time}));
   const known = new Map(memory.roll.map(([code, name]) => [code, sayParticipant(code, name)]));
   const who = known.get(key.participant) ?? key.participant;
-  // Whoever stole a key can write any day: after a revocation none counts.
+  // A stolen key can sign with any date, so a revoked key is rejected regardless of the issue date.
   if (key.until && (key.revoked || String(sealed.event['issue_date']) >= key.until))
     return doubt(say('code_key_ended', {who, day: day(key.until)}));
   const today = memory.replays ? memory.time : new Date(nowMs()).toISOString();

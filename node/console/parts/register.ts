@@ -1,5 +1,5 @@
-// An office's register, as its spreadsheet saved it. The node or the desk reads it as `kimberlite import` does; what it
-// cannot know it asks. Each row is shown with what the ledger would say, before anything is signed.
+// Upload of an office's register (spreadsheet). The node or the local console parses it like `kimberlite import`, and
+// the user resolves any ambiguities. Each row is dry-run and shown before anything is signed.
 import {EventKind} from '../proof/wire';
 import {amount, count, say, sayAction, sayKnown} from '../words/words';
 
@@ -18,14 +18,14 @@ function faultOf(error: unknown): HTMLElement {
   return h('p', {class: 'fault', role: 'alert'}, error instanceof Error ? error.message : String(error));
 }
 
-/// Shows how far something is; without `of`, that it goes on.
+/// Shows a progress bar, and returns a function that updates it. Without the total `of`, the bar is indeterminate.
 function showProgress(place: HTMLElement, text: string, of?: number): (done: number) => void {
   const bar = h('progress', {'aria-label': text, max: of});
   replace(place, h('p', {}, text), bar);
   return (done) => bar.value = done;
 }
 
-/// A button for what takes a while. After a fault it can be pressed again.
+/// Renders a button that is disabled while `work` runs, and that shows its error.
 function workButton(attributes: {class?: string}, text: string, work: () => Promise<void>): HTMLElement {
   const problem = h('span');
   const press = () => {
@@ -41,20 +41,20 @@ function save({file, csv}: SavedFile): void {
   saveFile(file, [csv], 'text/csv');
 }
 
-/// A register that is being read, corrected and signed.
+/// The import of one register: parsing, corrections and signing.
 class Work {
   private request: Request = {map: keptMap()};
   private readonly rows = h('div');
   private begun = 0;
 
-  /// `roll`: names of participants.
+  /// `participants` lists the participants' names, for autocompletion.
   constructor(
       private readonly ledger: Ledger, private readonly place: HTMLElement, private readonly register: Register,
       private readonly roll: string[]) {
     replace(place, this.rows);
   }
 
-  /// Reads it and shows what was read. A later correction overtakes an earlier one.
+  /// Parses the register and shows the result. If the calls overlap, only the latest one updates the page.
   async read(columnsShown = false): Promise<void> {
     const reader = ++this.begun;
     const isLast = () => reader === this.begun;
@@ -100,7 +100,7 @@ class Work {
         this.rows);
   }
 
-  /// Shows what the columns are. Answers whether the person has to say something before anything can be signed.
+  /// Shows the column mapping and any questions. Returns true if the user must answer a question before signing.
   private showColumns(register: RegisterReading, fields: FieldsByName, shown: boolean): boolean {
     this.request = {...this.request, map: register.map};
     const needed = neededFields(register, fields);
@@ -115,7 +115,7 @@ class Work {
     const known = rows.filter(({onLedger}) => onLedger).length;
     const progress = h('div');
     const sign = async () => {
-      replace(this.place, this.rows);  // nothing is corrected any more
+      replace(this.place, this.rows);  // removes the correction controls
       const told = showProgress(progress, say('register_signing'), open.length);
       await signRows(this.ledger, open, told).finally(() => replace(progress));
       this.showSigned(rows, open);
@@ -141,7 +141,7 @@ class Work {
         refused.length > 0 ? rowTable(refused) : null);
   }
 
-  /// How many rows have a fault, and a button that saves them to be corrected.
+  /// Renders the number of invalid rows, and a button that downloads them for correction.
   private faults(rows: Row[]): HTMLElement|null {
     const problems = rows.filter(({fault}) => fault).map(({line, fault}) => ({line, text: fault.replace('\n', ' ')}));
     if (problems.length === 0) return null;
@@ -152,7 +152,7 @@ class Work {
   }
 }
 
-/// What the file says as a whole, to be held against the register.
+/// Renders the file's totals, for comparison with the office's register.
 function totalsOf({totals}: RegisterReading): HTMLElement {
   const amounts = ['carats', 'usd'].map((name) => [name, amount(Number(totals[name] ?? 0) * 100)]);
   const found = say('register_found', {...Object.fromEntries(amounts), count: count(totals['certificates'])});
@@ -160,7 +160,7 @@ function totalsOf({totals}: RegisterReading): HTMLElement {
       'p', {class: 'lead'}, found, ' ', totals['agrees'] ? h('span', {class: 'checked'}, say('register_agrees')) : '');
 }
 
-/// Rows that are no certificates to sign, by their reason.
+/// Lists the rows that the parser skipped, grouped by reason.
 function leftOut({left_out: all}: RegisterReading): HTMLElement|null {
   const lines: Record<string, number[]> = {};
   for (const {line, why} of all) (lines[why] ??= []).push(line);
@@ -172,7 +172,7 @@ function leftOut({left_out: all}: RegisterReading): HTMLElement|null {
             ([why, those]) => h('li', {}, `${sayKnown('left', why, why)}: ${those.join(', ')}`))));
 }
 
-/// Where a register is chosen, or dropped.
+/// Renders the area where the user selects or drops a register.
 export function registerPlace(ledger: Ledger): HTMLElement {
   const place = h('div', {class: 'work', 'aria-live': 'polite'});
   const notice = h('p', {class: 'doubt', role: 'status', hidden: true});
@@ -195,7 +195,7 @@ export function registerPlace(ledger: Ledger): HTMLElement {
     accept: accepted,
     change: () => {
       void open(input.files);
-      input.value = '';  // the same file again is news: somebody corrected it
+      input.value = '';  // so that choosing the same file after a correction fires another change event
     }
   });
   const section = h('section', {

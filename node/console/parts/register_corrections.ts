@@ -1,5 +1,5 @@
-// How this office's registers are read where the reader had to ask, or was corrected. The browser keeps each answer by
-// its name: a register with one column more is still read as the last one.
+// Stores the user's answers and corrections to the register parser in the browser. Answers are stored by column or
+// value name, so that they still apply when a later register has additional columns.
 import {Fields} from '../proof/wire';
 
 import {Answer, Request} from './register_reading';
@@ -7,9 +7,9 @@ import {Answer, Request} from './register_reading';
 type Corrections = Record<string, Record<string, string>>;
 
 const kept = 'kimberlite-register';
-/// An earlier release kept the fields of a whole row of names, with commas between these.
+/// Key prefix of an earlier release's format: the key lists all column headings, separated by commas.
 const keptBefore = 'kimberlite-columns ';
-/// The others are of one file alone.
+/// The kinds of answer that are stored. All other kinds apply to one file only.
 const lasting = ['columns', 'values', 'notation', 'empty', 'default'];
 
 function corrections(): Corrections {
@@ -32,20 +32,20 @@ export function keepCorrections(answers: Answer[]): void {
   localStorage.setItem(kept, JSON.stringify(all));
 }
 
-/// The beginning of a register's map. What rows leave out is asked again each time: another register may have other
-/// goods.
+/// Returns the stored answers as the initial mapping for a register. Omits default values, because those can differ per
+/// file.
 export function keptMap(): Fields {
   const {default: _, ...map} = corrections();
   return map;
 }
 
-/// The next question, with this answer in it. Another sheet has columns of its own.
+/// Returns the parser request with one more answer applied. Selecting another sheet resets the mapping.
 export function answered(request: Request, {part, name, value}: Answer): Request {
   if (part === 'sheet') return {sheet: value, map: keptMap()};
   return {...request, map: {...request.map, [part]: {...request.map[part] as Fields, [name]: value}}};
 }
 
-/// What all rows had in a field that the last register left out.
+/// Returns the default value that the user last gave for a field that had no column, or an empty string.
 export function keptDefault(field: string): string {
   return corrections()['default']?.[field] ?? '';
 }

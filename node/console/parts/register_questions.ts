@@ -1,4 +1,4 @@
-// How a register is read, for the person to answer and to correct: what the reader asks, and what each column is.
+// The controls with which the user answers the register parser's questions and corrects its column mapping.
 import {Field, Fields} from '../proof/wire';
 import {say, sayKnown, sayName} from '../words/words';
 
@@ -6,15 +6,15 @@ import {h} from './dom';
 import {keptDefault} from './register_corrections';
 import {Answer, Question, RegisterReading} from './register_reading';
 
-/// Of the event that each row is, by their JSON names.
+/// The fields of the register's event type, by JSON name.
 export type FieldsByName = Map<string, Field>;
 
-/// The reader's own mark for a column that waits for an answer.
+/// The parser's marker for a column whose meaning the user has yet to choose.
 const open = '?';
 
 const nameOf = (choice: string) => choice ? sayKnown('choice', choice, sayName(choice)) : say('register_unread');
 
-/// Where something is answered. Undefined: it is not, yet.
+/// An input control. read() returns undefined while it is empty.
 interface Control {
   element: HTMLElement;
   read(): string|undefined;
@@ -29,7 +29,7 @@ function pickList(choices: string[], required: boolean, chosen = ''): Control {
 
 let lists = 0;
 
-/// Where a value of the field is given, as a cell would have it. `roll`: names of participants.
+/// Creates the control for a field's value, in the format of a spreadsheet cell. `participants` lists names to suggest.
 function valuePlace(field: Field|undefined, roll: string[], required: boolean, value = ''): Control {
   const choices = (field?.choices ?? []).map((one) => Array.isArray(one) ? one[1] : one);
   if (choices.length > 0) return pickList(choices, required, value);
@@ -66,24 +66,25 @@ function questionOf(
   return asked(part, name, sayKnown('why', why, text, {...values, name, field: sayName(field)}), control);
 }
 
-/// Fields that no column has. The node fills in what has a default, and a question may name the column.
+/// Returns the fields that have no column, except those with a default and those that an open question offers as a
+/// choice.
 function lacking({missing, questions}: RegisterReading, fields: FieldsByName): string[] {
   return missing.filter((name) => !fields.get(name)?.default && !questions.some(({choices}) => choices.includes(name)));
 }
 
-/// Those of them that every certificate has.
+/// Returns the required fields that have no column.
 export function neededFields(register: RegisterReading, fields: FieldsByName): string[] {
   return lacking(register, fields).filter((name) => !fields.get(name)?.optional);
 }
 
-/// Those that may be left out, and that the ledger wants in some of these rows. No column has them either.
+/// Returns the fields without a column or a default value for which the ledger refused some of `rows`.
 export function refusedFields({columns, fields, map}: RegisterReading, rows: {field: string}[]): string[] {
   const known = [...columns.map(({field}) => field), ...Object.keys(map['default'] as Fields)];
   return fields.filter((name) => !known.includes(name) && rows.some(({field}) => field === name));
 }
 
-/// Where the person answers what the reader cannot know; null if nothing is asked. `needed`: fields whose value is the
-/// same in all rows. `done` gets the answers.
+/// Renders the form with the parser's questions, or returns null if there are none. It also prompts for each field in
+/// `needed`, whose value then applies to all rows. Passes the answers to `done`.
 export function questionPlace(
     questions: Question[], needed: string[], fields: FieldsByName, roll: string[],
     done: (answers: Answer[]) => void): HTMLElement|null {
@@ -104,14 +105,15 @@ export function questionPlace(
       h('button', {type: 'submit'}, say('go_on')));
 }
 
-/// What each column is, with an example and a pick list, and what holds for all rows. `shown`: unfolded.
+/// Renders the editable column mapping, with an example per column, and the default values. `shown` expands the
+/// section.
 export function columnPlace(
     register: RegisterReading, fields: FieldsByName, roll: string[], shown: boolean,
     done: (answers: Answer[]) => void): HTMLElement {
   const {columns, fields: known, map} = register;
   const columnRow = ({name, field, example}: RegisterReading['columns'][0]) => {
     const choose = () => {
-      // A field is one column's.
+      // A field can have only one column, so unmap any other column that had it.
       const others = columns.filter((one) => one.name !== name && one.field && one.field === select.value);
       done([{name, value: select.value}, ...others.map((one) => ({name: one.name, value: ''}))].map(
           (one) => ({part: 'columns', ...one})));

@@ -1,24 +1,24 @@
-// What the node, or the desk, reads in a register: the questions and answers of node/registers/process/question.h.
+// Client for /v1/register, which parses a register on the node or the local console (see node/registers/process/).
 import {Fields} from '../proof/wire';
 
 import {deskHeaders} from './desk';
 import {Ledger} from './ledger';
 
-/// Longest that a page waits for a file to be read.
+/// Timeout for parsing a file.
 const readingMsMax = 180_000;
 
-/// What the reader cannot know without the person.
+/// An ambiguity in the file that the user must resolve.
 export interface Question {
-  part: string;  ///< of the map; "sheet": of the question itself
-  name: string;  ///< there
+  part: string;  ///< the section of the mapping that takes the answer, or "sheet" to choose a sheet
+  name: string;  ///< the key within that section
   why: string;
   values: Record<string, string>;
-  text: string;       ///< the same in English
-  choices: string[];  ///< none: it is typed
+  text: string;       ///< the question in English
+  choices: string[];  ///< empty if the answer is free text
   must: boolean;
 }
 
-/// An answer to a question, or a correction of what was read.
+/// The user's answer to a question, or a correction of the mapping.
 export interface Answer {
   part: string;
   name: string;
@@ -26,9 +26,9 @@ export interface Answer {
 }
 
 export interface Line {
-  line: number;  ///< in the file
+  line: number;  ///< line number in the file
   event: Fields;
-  actor?: string;  ///< who signs it; absent: whoever reads the file
+  actor?: string;  ///< the party or office that must sign; absent if the current user signs
   fault?: {reason: string, field: string, text?: string, message: string};
 }
 
@@ -37,50 +37,50 @@ export interface Reading {
   sheets: string[];
   lines: Line[];
   notices: string[];
-  register?: RegisterReading;  ///< absent: each row names its own event
+  register?: RegisterReading;  ///< absent if each row names its own event type
 }
 
 export interface RegisterReading {
   event: string;
   map: Fields;
   columns: {name: string, field: string, example: string}[];
-  fields: string[];   ///< what a column can be
-  missing: string[];  ///< fields that every row lacks
+  fields: string[];   ///< the fields that a column can be mapped to
+  missing: string[];  ///< fields that no row has
   questions: Question[];
   left_out: {line: number, why: string}[];
   totals: Record<string, string|number>;
 }
 
-/// A file for people to save.
+/// A generated CSV file for download.
 export interface SavedFile {
   file: string;
   csv: string;
 }
 
-/// How a file is read, and which file.
+/// The parser's options: the sheet to read and the column mapping.
 export interface Request {
   sheet?: string;
   map: Fields;
 }
 
-/// A file that an office keeps, as long as the page shows it. Editing it meanwhile changes nothing.
+/// An uploaded register. It holds a copy of the bytes, so later edits to the file have no effect.
 export class Register {
   private constructor(
       private readonly ledger: Ledger, readonly name: string, private readonly bytes: ArrayBuffer,
       private readonly roll: Record<string, string>) {}
 
-  /// `roll`: names of participants by their codes.
+  /// Reads `file` into memory. `participants` maps participant codes to names.
   static async open(ledger: Ledger, file: File, roll: Map<string, string>): Promise<Register> {
     return new Register(ledger, file.name, await file.arrayBuffer(), Object.fromEntries(roll));
   }
 
-  /// Throws Refusal for what cannot be read as a whole.
+  /// Parses the register. Throws Refusal if the file as a whole is unreadable.
   async read(request: Request): Promise<Reading> {
     const answer = await this.ask({...request}) as Reading & RegisterReading;
     return answer.event ? {...answer, register: answer} : answer;
   }
 
-  /// These rows as a file to correct.
+  /// Returns the given rows, with their errors, as a CSV file to correct.
   async problems(request: Request, problems: {line: number, text: string}[]): Promise<SavedFile> {
     return await this.ask({...request, problems}) as SavedFile;
   }
@@ -96,7 +96,7 @@ function askReader(ledger: Ledger, question: Record<string, unknown>, file: Blob
   return ledger.request('/v1/register', body, {headers: deskHeaders(), patienceMs: readingMsMax});
 }
 
-/// An empty register, to fill in.
+/// Returns an empty register template.
 export async function emptyRegister(ledger: Ledger): Promise<SavedFile> {
   return await askReader(ledger, {template: true}, '') as SavedFile;
 }

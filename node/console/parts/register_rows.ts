@@ -1,4 +1,4 @@
-// The rows of a register as they would be signed: completed by the node, with what the ledger would say to each.
+// Completes and dry-runs the rows of a register, and renders them for review.
 import {Fields, hundredths} from '../proof/wire';
 import {amount, count, day, say, sayName} from '../words/words';
 
@@ -9,24 +9,24 @@ import {append, h} from './dom';
 import {faultIn, Ledger} from './ledger';
 import {Line} from './register_reading';
 
-/// Of one question. A node takes 128 KiB and 1,000 events; more questions show how far it is.
+/// Batch limits for /v1/complete. A node accepts 128 KiB and 1,000 events, but smaller batches show progress.
 const questionBytesMax = 100 * 1024;
 const questionRowsMax = 250;
 const shownMax = 100;
 
 export interface Row {
-  line: number;  ///< in the file
+  line: number;  ///< line number in the file
   event: Fields;
-  fault: string;     ///< why it cannot be signed; empty: it can
-  field: string;     ///< at fault
-  doubts: string[];  ///< what to look at twice
+  fault: string;     ///< why the row cannot be signed; empty if it is valid
+  field: string;     ///< the field that caused the error
+  doubts: string[];  ///< localised warnings
   onLedger: boolean;
-  signed?: Uint8Array;  ///< its envelope, which may have been sent
+  signed?: Uint8Array;  ///< the signed envelope, which may already have been sent
 }
 
 export const bytesOf = (event: Fields) => new TextEncoder().encode(JSON.stringify(event)).length;
 
-/// `told`: hears how many rows were judged.
+/// Completes and dry-runs the parsed lines. Calls `onProgress` with the number of rows checked so far.
 export async function judgeRows(ledger: Ledger, lines: Line[], told: (done: number) => void): Promise<Row[]> {
   const {party = '', holder = ''} = ledger.key ?? {};
   const rows = lines.map(({line, event, fault, actor}): Row => {
@@ -61,7 +61,7 @@ function sum(rows: Row[], field: string): bigint {
   return rows.reduce((all, {event}) => all + hundredths(String(event[field] ?? '0')), 0n);
 }
 
-/// Of what will be signed: how many certificates, carats, dollars and parcels, and of which days.
+/// Renders the totals of the rows to be signed: certificates, carats, dollars, parcels and the range of issue dates.
 export function sumOf(rows: Row[]): HTMLElement {
   const days = rows.map(({event}) => String(event['issue_date'] ?? '')).filter(Boolean).sort();
   const parcels = rows.reduce((all, {event}) => all + Number(event['parcels'] ?? 0), 0);
@@ -75,12 +75,12 @@ export function sumOf(rows: Row[]): HTMLElement {
   return h('dl', {class: 'sums'}, parts.map(([name, value]) => h('div', {}, h('dt', {}, name), h('dd', {}, value))));
 }
 
-/// Faults first, then what to look at twice, then the rest.
+/// Returns a row's sort rank: errors, then warnings, then valid rows, then rows that are already on the ledger.
 function rankOf({fault, doubts, onLedger}: Row): number {
   return fault ? 0 : onLedger ? 3 : doubts.length > 0 ? 1 : 2;
 }
 
-/// A row with a fault has its cells as they stand in the file.
+/// Renders a row's cells. Values that are not valid amounts or dates are shown as they are in the file.
 function cellsOf({event}: Row): HTMLElement[] {
   const [number = '', importer = '', carats = '', usd = '', ...days] =
       ['number', 'importer', 'carats', 'usd', 'issue_date', 'expiry_date'].map((name) => String(event[name] ?? ''));
@@ -104,7 +104,7 @@ function rowOf(row: Row): HTMLElement[] {
   return [h('tr', {class: notes.length > 0 ? 'noted' : ''}, cells), ...note];
 }
 
-/// All rows, what needs a look first. Beyond the first hundred they open on demand.
+/// Renders the rows, with errors and warnings first. Rows beyond the first hundred are shown on request.
 export function rowTable(rows: Row[]): HTMLElement {
   const sorted = [...rows].sort((one, other) => rankOf(one) - rankOf(other));
   const body = h('tbody', {}, sorted.slice(0, shownMax).map(rowOf));
@@ -131,7 +131,7 @@ export function rowTable(rows: Row[]): HTMLElement {
       sorted.length > shownMax ? all : null);
 }
 
-/// The certificates as links.
+/// Renders links to the rows' certificates.
 export function linksOf(rows: Row[]): HTMLElement {
   const links = (some: Row[]) =>
       some.map(({event}) => [h('span', {class: 'whole'}, certificateLink(String(event['number']))), ' ']);

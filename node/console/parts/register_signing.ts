@@ -1,18 +1,19 @@
-// Signs the rows of a register and sends them. Each certificate has an envelope of its own: the code on its paper holds
-// that. So a row that the ledger refuses spoils no other.
+// Signs and submits the rows of a register. Each certificate gets its own envelope, because its QR code contains that
+// envelope. A refused row therefore does not affect the others.
 import {batches, fewAtOnce} from './batches';
 import {faultIn, Ledger} from './ledger';
 import {bytesOf, Row} from './register_rows';
 
-/// Of one question, whose body has at most 128 KiB.
+/// Batch limits for /v1/envelopes, whose request body may be at most 128 KiB.
 const sentBytesMax = 110 * 1024;
 const sentRowsMax = 150;
-/// What an envelope has beside its event: keys, signature, network. As text all of it takes a third more.
+/// Size of an envelope without its event: the key, signature and chain id. Base64 adds a third to the total.
 const envelopeBytes = 250;
 const sentBytesOf = ({event}: Row) => (bytesOf(event) + envelopeBytes) * 4 / 3;
 
-/// Afterwards each row is on the ledger, or has a fault. `told`: hears how many are. If a line is lost this throws;
-/// called again it sends the same envelopes, so that nothing is on the ledger twice.
+/// Signs and submits the rows, and marks each as on the ledger or refused. Calls `onProgress` with the number of
+/// finished rows. Throws if the connection fails; a second call resends the same envelopes, so nothing is recorded
+/// twice.
 export async function signRows(ledger: Ledger, rows: Row[], told: (done: number) => void): Promise<void> {
   const open = rows.filter(({fault, onLedger}) => !fault && !onLedger);
   let done = rows.length - open.length;

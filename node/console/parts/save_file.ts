@@ -1,4 +1,4 @@
-// Files that the page makes, for the person to keep.
+// Downloads content that the page has generated as a file.
 import {h} from './dom';
 
 export function saveFile(name: string, content: BlobPart[], type: string): void {

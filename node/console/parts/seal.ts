@@ -1,5 +1,5 @@
-// The code on a paper: the envelope in which its authority signed the certificate, whole. It stands after the # of an
-// address, which browsers never send. So a phone tells whether somebody changed what the paper says.
+// The payload of a printed certificate's QR code: the complete signed envelope that issued the certificate. It is in
+// the URL's fragment, which browsers do not send. With it, a phone can detect changes to the printed values.
 import {envelopeTag} from '../keys/keys';
 import {fieldsOf, shapeOf} from '../proof/decode';
 import {verifySignature} from '../proof/ed25519';
@@ -9,7 +9,8 @@ import {EventKind, Fields, Schema, toHex} from '../proof/wire';
 
 import {Ledger, Refusal} from './ledger';
 
-/// With the address not more than phones read from paper: 997 bytes, version 25.
+/// Largest envelope that fits in a QR code. With the URL it must not exceed 997 bytes (version 25), or phones cannot
+/// scan it.
 const envelopeBytesMax = 690;
 const bundleEntries = 256;
 const most64 = 2n ** 64n - 1n;
@@ -34,7 +35,7 @@ function fromText(text: string): Uint8Array {
   return Uint8Array.from(atob(text.replace(/-/g, '+').replace(/_/g, '/')), (character) => character.charCodeAt(0));
 }
 
-/// An entry of the log, from the bundle in which nodes serve it (c2sp.org/tlog-tiles).
+/// Fetches one log entry from its entry bundle (c2sp.org/tlog-tiles).
 async function entry(ledger: Ledger, index: number): Promise<Uint8Array> {
   const place = index % bundleEntries;
   const groups = String(Math.floor(index / bundleEntries)).replace(/\B(?=(\d{3})+$)/g, ',').split(',');
@@ -46,7 +47,8 @@ async function entry(ledger: Ledger, index: number): Promise<Uint8Array> {
   return bundle.subarray(at + 2, at + 2 + size());
 }
 
-/// The newest envelope of that event, if it holds nothing else, fits into the code, and the reader may read the log.
+/// Returns the certificate's latest envelope with the event `action`. Returns undefined if the envelope has other
+/// events, is too large for a QR code, or the user may not read the log.
 async function ownEnvelope(ledger: Ledger, number: string, action: SealedName): Promise<Uint8Array|undefined> {
   const [issue] = await ledger.ask('events', {number, action, order: '-log_index', limit: 1});
   if (!issue) return undefined;
@@ -61,13 +63,14 @@ async function ownEnvelope(ledger: Ledger, number: string, action: SealedName): 
   return events.length === 1 ? signed : undefined;
 }
 
-/// What stands behind the # of a paper's address: the certificate's number, and the event's envelope where it can.
+/// Returns the fragment of the QR code's URL: the certificate number, followed by "." and the envelope if it is
+/// available.
 export async function sealedNumber(ledger: Ledger, number: string, action: SealedName): Promise<string> {
   const signed = await ownEnvelope(ledger, number, action);
   return signed ? `${number}.${toText(signed)}` : number;
 }
 
-/// What an authority signed: a certificate, or a receipt.
+/// The verified contents of a QR code: a signed certificate or receipt.
 export interface Sealed {
   kind: EventKind;
   participant: string;
@@ -77,7 +80,7 @@ export interface Sealed {
   envelopeId: string;
 }
 
-/// Events that stand in codes: on certificates, and on receipts.
+/// The events that QR codes contain, on certificates and on receipts.
 export type SealedName = 'cert.issue'|'receipt.confirm';
 const sealedNames: string[] = ['cert.issue', 'receipt.confirm'];
 
@@ -91,12 +94,12 @@ export function sealedKinds(schema: Schema): EventKind[] {
   return schema.events.filter(({name}) => sealedNames.includes(name));
 }
 
-/// Somebody wrote a code that nobody signed. Any other error says that the code did not arrive whole.
+/// Thrown if a QR code's signature is invalid. Any other decoding error means that the code is incomplete.
 export class NotSigned extends Error {}
 
 const signatureBytes = 64;
 
-/// What stands behind the number. Throws unless it is signed by the key beside it.
+/// Decodes the base64url envelope from a QR code. Throws unless it is signed by the key that it contains.
 export function openSeal(schema: Schema, seal: string): Sealed {
   const signed = fromText(seal);
   const {payload, key, signature} = read(signed, signedShape);

@@ -1,4 +1,4 @@
-// One event for several certificates, a row each, with one signature: what came in is weighed, what goes out is sealed.
+// The batch form that records one event for several certificates: the weights of arrivals, or the seals of shipments.
 import {Fields, Json} from '../proof/wire';
 import {typedList} from '../sheets/codes';
 import {plainAmount} from '../sheets/values';
@@ -13,12 +13,12 @@ import {signRows} from './register_signing';
 export interface SeveralKind {
   text: Text;
   side: 'exporter'|'importer';
-  states: string[];  ///< of the certificates that are offered
-  field: string;     ///< that is typed into each row
+  states: string[];  ///< the certificate states that the form lists
+  field: string;     ///< the field that the user fills in for each row
   read(typed: string): Json;
 }
 
-/// By the event's name. Everything else is filled in by the node, as for a single one.
+/// The supported batch forms, by event name. The node fills in all other fields, as it does for a single event.
 export const severalKinds: Record<string, SeveralKind> = {
   'receipt.confirm': {
     text: 'several_receive',
@@ -33,11 +33,11 @@ export const severalKinds: Record<string, SeveralKind> = {
 export interface Line {
   parcel: Parcel;
   input: HTMLInputElement;
-  usd: HTMLInputElement;  ///< shown where another weight was found: then the value may be another, too
+  usd: HTMLInputElement;  ///< shown if the weight differs from the declared one, because the value may then differ too
   note: HTMLElement;
 }
 
-/// Null while nobody needs it. What was typed is never hidden.
+/// Renders the value input if it is needed or already has text. Otherwise returns null.
 function valueField(usd: HTMLInputElement, isWanted = false): HTMLElement|null {
   return isWanted || usd.value.trim() !== '' ? h('label', {}, say('usd'), ' ', usd) : null;
 }
@@ -77,7 +77,7 @@ export class Several {
         this.problem, h('button', {type: 'submit'}, say('go_on')), this.preview);
   }
 
-  /// What was typed, each fault in its own row.
+  /// Returns the events of the rows that are filled in, and shows parse errors in their rows.
   private typed(): Fields[] {
     const events: Fields[] = [];
     for (const {parcel, input, usd, note} of this.lines) {
@@ -118,7 +118,7 @@ export class Several {
     heading.focus();
   }
 
-  /// What the ledger would refuse, and what to look at twice, beside what was typed.
+  /// Shows each row's refusal or warnings beside its input.
   private showNotes(rows: Row[]): void {
     const found = new Map(rows.map((row) => [row.event['number'], row]));
     for (const {parcel, usd, note} of this.lines) {

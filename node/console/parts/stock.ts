@@ -1,4 +1,4 @@
-// What an office can export again, oldest first, to take from while it writes a re-export.
+// Lists an office's stock that is available for re-export, oldest first, so that the user can pick sources.
 import {amount, count, day, say, sayName} from '../words/words';
 
 import {h, replace} from './dom';
@@ -10,7 +10,7 @@ export async function stockOf(ledger: Ledger): Promise<Row[]> {
   return ledger.ask('stock', {participant: ledger.key?.party ?? '', order: 'since', limit: shownMax});
 }
 
-/// `take`: gets a source and all that is left of it, to be changed where less is taken.
+/// Renders the stock table. When the user picks a row, calls `take` with the source and its remaining carats.
 export function stockTable(ledger: Ledger, take: (source: string, carats: string) => void): HTMLElement {
   const rows = h('tbody');
   const line = (row: Row) => {
@@ -36,7 +36,7 @@ export function stockTable(ledger: Ledger, take: (source: string, carats: string
         replace(summary, say('stock_title'), ' ', h('span', {class: 'count'}, count(stock.length)));
         replace(rows, stock.map(line));
       })
-      .catch(() => undefined);  // its numbers can be typed
+      .catch(() => undefined);  // the user can still type source numbers
   return h(
       'details', {open: true}, summary,
       h('div', {class: 'rows', tabindex: 0, role: 'region', 'aria-label': say('stock_title')},

@@ -6,11 +6,11 @@ import {Fields, fromHex, toHex} from '../proof/wire';
 import {Ledger, refusalFrom} from './ledger';
 import {Typed} from './typed';
 
-/// At most this many envelopes without an outcome are stored for a key. The oldest is dropped.
+/// Maximum number of envelopes without an outcome that are stored per key. The oldest is dropped first.
 const unansweredMax = 20;
 
 export class Submission {
-  /// The event as a text that does not depend on the order of its fields.
+  /// The event's identity: its JSON text with sorted fields.
   private readonly name: string;
   private signed: Uint8Array|undefined;
 
@@ -18,7 +18,7 @@ export class Submission {
     this.name = JSON.stringify(Object.keys(event).sort().map((field) => [field, event[field]]));
   }
 
-  /// Whether this key signed the same event before, and no outcome is known. `send` then sends that envelope.
+  /// Returns true if this key already signed the same event and no outcome is known. send() then resends that envelope.
   async isUnanswered(): Promise<boolean> {
     return await this.earlier() !== undefined;
   }
@@ -48,7 +48,7 @@ export class Submission {
   }
 
   private async remember(envelope: Uint8Array|undefined): Promise<void> {
-    this.signed = envelope;  // enough for the next press of the button, if the browser stores nothing
+    this.signed = envelope;  // allows a retry from this page even if the browser cannot store anything
     const {store, all} = await this.stored();
     const kept = Object.entries(all).filter(([name]) => name !== this.name);
     if (envelope) kept.push([this.name, toHex(envelope)]);
@@ -59,7 +59,7 @@ export class Submission {
     await store.flushed();
   }
 
-  /// The key's envelopes without an outcome, in hex, by the names of their events.
+  /// Loads the key's envelopes that have no outcome yet, as a map from event identity to hex bytes.
   private async stored(): Promise<{store: Typed, all: Fields}> {
     const store = await Typed.open(this.ledger, 'unanswered', '');
     return {store, all: (await store.found().catch(() => undefined))?.fields ?? {}};

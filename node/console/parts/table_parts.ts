@@ -1,4 +1,4 @@
-// Answers of the ledger's tables as people read and save them: columns by their names, amounts with their units.
+// Renders table query results as HTML and CSV, with readable column headings and units.
 import {csvText} from '../sheets/csv';
 import {amount, day, moment, say, sayDuty, sayName, sayParticipant} from '../words/words';
 
@@ -9,16 +9,17 @@ import {saveFile} from './save_file';
 
 const unitOf = (column: string) => /^(?:(.+?)_)??(?:(?:weight|value)_)?(centicarats|cents)$/.exec(column);
 
-/// A column as people call it. Amounts have their unit.
+/// Returns a column's localised heading, with the unit if the column is an amount.
 export function nameOf(column: string): string {
   if (column === 'price_cents') return say('a_carat');
-  if (column === 'shipped') return say('step_cert_ship');  // as a state it is called otherwise
+  if (column === 'shipped') return say('step_cert_ship');  // the state "shipped" has a different translation
   const [, what, unit] = unitOf(column) ?? [];
   if (!unit) return sayName(column);
   return [what ? sayName(what) : '', say(unit === 'cents' ? 'usd' : 'carats')].filter(Boolean).join(', ');
 }
 
-/// Columns that say anything in these rows. A record's key stands in its number, code or id as well.
+/// Returns the columns that have a value other than zero in `rows`. Omits "key" if a number, code or id column repeats
+/// it.
 export function shownColumns({columns}: Table, rows: Row[]): string[] {
   const said = columns.filter((column) => rows.some((row) => row[column] !== undefined && row[column] !== 0));
   return said.filter((column) => column !== 'key' || !said.some((other) => ['number', 'code', 'id'].includes(other)));
@@ -50,7 +51,7 @@ export function tableOf(rows: Row[], columns: string[]): HTMLElement {
       h('tbody', {}, rows.map((row) => h('tr', {}, columns.map((column) => cell(row, column))))));
 }
 
-/// A participant's year: a heading and a table for each part, and where the authority signs.
+/// Renders a participant's annual report: a heading and a table per section, and a signature line.
 export function yearbook(table: Table, officer: string): HTMLElement[] {
   const parts = new Map<string, Row[]>();
   for (const row of table.rows) {
@@ -76,7 +77,7 @@ function csvCell(value: string|number|undefined, column: string): string {
   return csvText(value ?? '');
 }
 
-/// Saves all rows.
+/// Downloads all rows of a query as CSV.
 async function saveTable(ledger: Ledger, name: string, query: Query): Promise<void> {
   const all = await ledger.whole(name, query);
   const columns = shownColumns(all, all.rows);
@@ -84,11 +85,11 @@ async function saveTable(ledger: Ledger, name: string, query: Query): Promise<vo
     columns.map((column) => csvCell(nameOf(column), '')),
     ...all.rows.map((row) => columns.map((column) => csvCell(row[column], column)))
   ];
-  // Spreadsheets know by the mark that this is UTF-8.
+  // The byte order mark makes spreadsheet programs read the file as UTF-8.
   saveFile(`${name}.csv`, ['\ufeff', ...lines.map((cells) => `${cells.join(',')}\r\n`)], 'text/csv');
 }
 
-/// Saves the answer to a question, with the reader's key.
+/// Renders a button that downloads a query's result as CSV, using the signed-in key.
 export function csvButton(ledger: Ledger, name: string, query: Query = {}): HTMLElement {
   const problem = h('span', {class: 'fault', role: 'alert'});
   const save = () => {

@@ -1,4 +1,4 @@
-// What a page shows, held against what the participants signed: proofs are checked here, in the browser.
+// Verifies in the browser that the data on a page matches a state proof signed by the validators.
 import {decodeRecord} from '../proof/decode';
 import {checkProof, Genesis, Proven, readGenesis} from '../proof/proof';
 import {Fields, Json, toHex} from '../proof/wire';
@@ -7,7 +7,7 @@ import {moment, say, sayName, Text} from '../words/words';
 import {h, replace} from './dom';
 import {Ledger, Row} from './ledger';
 
-/// Columns of a certificate's row, and the fields of its record that they show.
+/// The verified certificate fields: the table column, the record's field, and the label.
 const shownFields: [string, string, Text][] = [
   ['exporter', 'exporter', 'paper_exporter'],
   ['importer', 'importer', 'paper_importer'],
@@ -18,10 +18,10 @@ const shownFields: [string, string, Text][] = [
 ];
 const keptNetwork = 'kimberlite-network';
 
-/// What differs between the row that the node showed and the record that is proven.
+/// Returns the labels of the fields in which the displayed row differs from the proven record.
 function differences(shown: Row|undefined, record: Fields|undefined): string[] {
   if (!shown || !record) return shown || record ? [say('state')] : [];
-  // The row counts hundredths.
+  // The row has amounts in hundredths, and the record has them with a decimal point.
   const plain = (value: Json|undefined) =>
       String(value ?? 0).replace(/^(\d+)\.(\d\d)$/, '$1$2').replace(/^0+(?=.)/, '');
   return shownFields.filter(([column, field]) => plain(shown[column]) !== plain(record[field])).map(([
@@ -31,7 +31,7 @@ function differences(shown: Row|undefined, record: Fields|undefined): string[] {
 
 let known: Promise<Genesis>|undefined;
 
-/// The document with which the network began.
+/// Fetches and parses the genesis document. The result is cached unless the request fails.
 export function genesisOf(ledger: Ledger): Promise<Genesis> {
   known ??= ledger.bytes('/genesis').then(readGenesis).catch((error: unknown) => {
     known = undefined;
@@ -40,7 +40,7 @@ export function genesisOf(ledger: Ledger): Promise<Genesis> {
   return known;
 }
 
-/// A record that the participants signed; undefined if they signed that there is none.
+/// Fetches and verifies the proof of a state key. `record` is undefined if the proof shows that the key is absent.
 export async function prove(ledger: Ledger, key: string): Promise<Proven&{record: Fields | undefined}> {
   const genesis = await genesisOf(ledger);
   const proven = checkProof(await ledger.bytes(`/v1/proof/${key}`), genesis);
@@ -55,7 +55,7 @@ export function recoveryNotes({recoveries}: Proven): HTMLElement[] {
             say('trust_recovery', {who: signers.join(', '), time: moment(new Date(time).toISOString())})));
 }
 
-/// Whether this browser met the node with another network's document before.
+/// Returns true if this browser saw a different chain id at this address on its first visit.
 async function isAnotherNetwork(): Promise<boolean> {
   const fingerprint = toHex((await known)?.chainId ?? new Uint8Array());
   const before = localStorage.getItem(keptNetwork);
@@ -66,8 +66,8 @@ async function isAnotherNetwork(): Promise<boolean> {
 const triesMax = 6;
 const pauseMs = 400;
 
-/// Checks the row of a certificate, and says in `place` what came of it. Tables may be a moment behind the ledger:
-/// `again` reads the row anew.
+/// Verifies a certificate's row against a proof, and shows the result in `place`. The tables can briefly lag behind the
+/// ledger, so after a mismatch it reloads the row with `reload` and retries.
 export async function showTrust(
     ledger: Ledger, place: HTMLElement, number: string, row: Row|undefined,
     again: () => Promise<Row|undefined>): Promise<void> {

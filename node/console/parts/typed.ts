@@ -1,5 +1,5 @@
-// What somebody typed into a form and has not signed. This browser keeps it for his key, so that a closed window or a
-// lost line costs nothing. It lies encrypted by a secret of that key, since it has prices and names.
+// Saves unsigned form input in the browser, so that it survives a closed tab or a lost connection. The input contains
+// prices and names, so it is encrypted with a secret derived from the user's key.
 import {decrypt, encrypt} from '../keys/encrypted';
 import {Key} from '../keys/keys';
 import {Fields, fromHex, toHex} from '../proof/wire';
@@ -13,7 +13,7 @@ interface Draft {
   time: string;
   fields: Fields;
 }
-/// As it lies in the store: encrypted, or in clear as an earlier release left it.
+/// The stored format: encrypted, or in plain text if an earlier release wrote it.
 type Stored = {
   time: string,
   nonce: string,
@@ -36,7 +36,7 @@ async function store(place: string, {time, fields}: Draft, by: CryptoKey): Promi
   localStorage.setItem(place, JSON.stringify(stored));
 }
 
-/// Drops what is too old, and encrypts what an earlier release left in clear for this key.
+/// Deletes expired input, and encrypts any input of this key that an earlier release stored in plain text.
 export async function tidyTyped(key: Key|undefined): Promise<void> {
   const oldest = new Date(Date.now() - keptDaysMax * 86_400_000).toISOString();
   const clear: [string, Draft][] = [];
@@ -52,12 +52,12 @@ export async function tidyTyped(key: Key|undefined): Promise<void> {
 }
 
 export class Typed {
-  /// Writes come one after another, so that the last stays.
+  /// The queue of writes. They run in order, so that the latest one wins.
   private written = Promise.resolve();
 
   private constructor(private readonly place: string, private readonly cipher: CryptoKey|undefined) {}
 
-  /// `about`: the certificate that the event is about; empty for a new one.
+  /// Opens the saved input of one form. `about` is the event's certificate number, or empty if there is none.
   static async open({status, key}: Ledger, event: string, about: string): Promise<Typed> {
     const place = prefix + [status.chain_id, key?.publicKey, event, about].join(' ');
     return new Typed(place, key && await cipherOf(key));
@@ -77,12 +77,12 @@ export class Typed {
   forget(): void {
     this.after(async () => localStorage.removeItem(this.place));
   }
-  /// Resolves when the earlier calls of `keep` and `forget` have taken effect, or failed.
+  /// Resolves when all earlier calls of `save` and `forget` have taken effect or failed.
   flushed(): Promise<void> {
     return this.written;
   }
 
   private after(work: () => Promise<void>): void {
-    this.written = this.written.then(work).catch(() => undefined);  // a full store, say
+    this.written = this.written.then(work).catch(() => undefined);  // for example, storage is full
   }
 }

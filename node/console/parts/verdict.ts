@@ -1,5 +1,5 @@
-// The one verdict on a paper: may these goods travel on it, now? The node says it of a number (/v1/check), this browser
-// of the code on the paper, and the worst counts.
+// The verdict on a printed certificate: whether goods may travel on it now. The node checks the number (/v1/check), the
+// browser checks the QR code, and the worse result is shown.
 import {Schema, VerdictWords} from '../proof/wire';
 import {day, moment, say, saySchema} from '../words/words';
 
@@ -14,13 +14,13 @@ export interface Verdict extends Omit<VerdictWords, 'crosses'> {
 
 type Known = Map<string, string>;
 
-/// A participant and its office: "European Community · EC-BE-ANTWERP".
+/// Returns the participant's name and office, such as "European Community · EC-BE-ANTWERP".
 function officeOf(row: Row, known: Known): string {
   const [party, office] = [String(row['participant'] ?? ''), String(row['office'] ?? '')];
   return [known.get(party) ?? party, party === office ? '' : office].filter(Boolean).join(' · ');
 }
 
-/// What the node says of a number. `known`: names of participants, by their codes.
+/// Converts a /v1/check row to a verdict. `known` maps participant codes to names.
 export function verdictOf(row: Row, known: Known): Verdict {
   return {
     name: String(row['verdict']),
@@ -34,7 +34,7 @@ export function verdictOf(row: Row, known: Known): Verdict {
   };
 }
 
-/// What this browser found out itself. `text`: why, if it knows better than the schema.
+/// Returns the schema's verdict `name`, for a check made in the browser. `more` overrides its fields.
 export function foundVerdict(schema: Schema, name: string, more: Partial<Verdict> = {}): Verdict {
   const words = schema.verdicts.find((one) => one.name === name);
   if (!words) throw new Error(`this node knows no verdict ${name}`);
@@ -46,7 +46,7 @@ export function worst(schema: Schema, ...verdicts: Verdict[]): Verdict {
   return verdicts.reduce((one, other) => rank(other) > rank(one) ? other : one);
 }
 
-/// `more`: sentences below it.
+/// Renders a verdict, followed by the elements in `more`.
 export function showVerdict(verdict: Verdict, ...more: Child[]): HTMLElement {
   const filled = (text: string) => saySchema(text).replace('{who}', verdict.who).replace('{day}', verdict.day);
   return h(

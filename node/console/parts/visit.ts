@@ -1,27 +1,27 @@
-// Which page is shown. Pages change without being loaded anew: in some browsers the opened key outlives no load.
+// Client-side navigation. Pages change without a reload, because some browsers lose the signed-in key on every reload.
 
 let show: () => Promise<void> = async () => {};
-/// The page's own work ends when another is shown: news, timers.
+/// Aborted on navigation, to stop the previous page's event stream and timers.
 let left = new AbortController();
 
-/// `begin` shows the page of the address, now and whenever the address changes, also by a code that is scanned.
+/// Starts the router. Calls `begin` to render the current URL, now and after every change of the URL.
 export function beginVisits(begin: () => Promise<void>): void {
   show = begin;
   addEventListener('popstate', redraw);
-  // Browsers keep pages that were left. What they show may have changed when somebody goes back.
+  // Browsers restore pages from the back/forward cache. Redraw such a page, because its data may be stale.
   addEventListener('pagehide', () => left.abort());
   addEventListener('pageshow', (event) => event.persisted && redraw());
   redraw();
 }
 
-/// Shows the page anew: in another language, or for another key.
+/// Renders the current page again, for example after a change of language or key.
 export function redraw(): void {
   left.abort();
   left = new AbortController();
   void show();
 }
 
-/// Aborted when the reader leaves the page that is shown now.
+/// Returns a signal that aborts when the user leaves the current page.
 export function visitEnds(): AbortSignal {
   return left.signal;
 }
@@ -30,11 +30,11 @@ export function visit(address: string): void {
   if (address !== location.href) history.pushState(null, '', address);
   redraw();
   scrollTo(0, 0);
-  // Screen readers begin with the new page, as after a load.
+  // Move the focus to the new page, so that screen readers start there as they do after a page load.
   document.querySelector<HTMLElement>('main')?.focus({preventScroll: true});
 }
 
-/// Follows links without a load where `isHere` knows the address.
+/// Intercepts clicks on links, and navigates without a reload if `isHere` accepts the URL.
 export function followLinks(isHere: (address: URL) => boolean): void {
   addEventListener('click', (event) => {
     const link = (event.target as Element).closest?.('a');
@@ -42,7 +42,8 @@ export function followLinks(isHere: (address: URL) => boolean): void {
     if (!link?.href || link.download || !plain || event.defaultPrevented) return;
     const address = new URL(link.href);
     if (address.origin !== location.origin) return;
-    if (!isHere(address)) return left.abort();  // a page with work under way is not kept, nor its key with it
+    // open requests would keep this page, and its key, out of the back/forward cache
+    if (!isHere(address)) return left.abort();
     event.preventDefault();
     visit(address.href);
   });

@@ -1,11 +1,11 @@
-// Records of the state as the node's JSON has them, but from the bytes that a proof vouches for.
+// Decodes proven state records and events from protobuf bytes into the node's JSON format.
 import {Message, read, Shape} from './reader';
 import {Field, Fields, Json, otherField, Schema, toHex} from './wire';
 
 const dayMs = 86_400_000;
 const most64 = 2n ** 64n - 1n;
 
-/// How the message stands on the wire.
+/// Returns the wire layout of a message of the schema.
 export function shapeOf(schema: Schema, message: string): Shape {
   const shape: Shape = {};
   for (const field of schema.messages[message] ?? []) {
@@ -18,7 +18,7 @@ export function shapeOf(schema: Schema, message: string): Shape {
   return shape;
 }
 
-/// An event, with its name as `action`, from the bytes that encodeEvent makes.
+/// Decodes the output of encodeEvent(). The event's name is returned in `action`.
 export function decodeEvent(schema: Schema, bytes: Uint8Array): Fields {
   const packed = {url: 1, content: 2};
   const shape:
@@ -33,7 +33,7 @@ export function decodeEvent(schema: Schema, bytes: Uint8Array): Fields {
   return {action: kind.name, ...fieldsOf(schema, kind.message, content)};
 }
 
-/// 800 as "8.00".
+/// Formats hundredths as a decimal: 800 becomes "8.00".
 function amountOf(value: bigint): string {
   const digits = String(value < 0n ? -value : value).padStart(3, '0');
   return `${value < 0n ? '-' : ''}${digits.slice(0, -2)}.${digits.slice(-2)}`;
@@ -67,7 +67,7 @@ function isSet(value: unknown): boolean {
   return value !== undefined && value !== 0n && (value as {length?: number}).length !== 0;
 }
 
-/// What was read in that shape, as the node's JSON has it.
+/// Converts a message that was read with shapeOf() to the node's JSON format.
 export function fieldsOf(schema: Schema, message: string, values: Message): Fields {
   const fields: Fields = {};
   for (const field of schema.messages[message] ?? []) {
@@ -79,7 +79,7 @@ export function fieldsOf(schema: Schema, message: string, values: Message): Fiel
   return fields;
 }
 
-/// The record of that key. Throws for bytes that are no such record.
+/// Decodes the record that is stored under a state key. Throws if the bytes are not a valid record of that kind.
 export function decodeRecord(schema: Schema, key: string, bytes: Uint8Array): Fields {
   const kind = schema.records.find(({prefix}) => key === prefix || (prefix.endsWith('/') && key.startsWith(prefix)));
   if (!kind) throw new Error(`this node knows no records such as ${key}`);

@@ -1,5 +1,5 @@
-// Ed25519 signatures, judged as the protocol asks (proto/README.md): without the cofactor, S below L, and A and R the
-// one encoding of a point that has no small order.
+// Ed25519 verification with the protocol's strict rules (proto/README.md): no cofactor, S below L, and A and R
+// canonically encoded and not of small order.
 import {sha512} from './sha2';
 
 const p = 2n ** 255n - 19n;
@@ -18,7 +18,7 @@ function power(base: bigint, exponent: bigint): bigint {
 const inverse = (value: bigint) => power(value, p - 2n);
 const d = mod(-121665n * inverse(121666n));
 
-/// x = X/Z, y = Y/Z, and T = XY/Z.
+/// A curve point in extended coordinates: the affine point is (x/z, y/z), and t = xy/z.
 interface Point {
   x: bigint;
   y: bigint;
@@ -53,7 +53,7 @@ function littleEndian(bytes: Uint8Array): bigint {
   return bytes.reduceRight((value, byte) => (value << 8n) | BigInt(byte), 0n);
 }
 
-/// The point in these 32 bytes; undefined if they are none, or another way to write one.
+/// Decodes a 32-byte point. Returns undefined if it is not on the curve or not canonically encoded.
 function point(bytes: Uint8Array): Point|undefined {
   const number = littleEndian(bytes);
   const odd = number >> 255n;

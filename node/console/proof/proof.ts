@@ -1,5 +1,5 @@
-// Checks proof files (proto/README.md): from the genesis document through all epochs to the checkpoint's signatures,
-// from there to a block's record, and from its state root to one value. It shares no code with the node.
+// Verifies state proofs (proto/README.md): from the genesis document through each epoch to the checkpoint's signatures,
+// then to a block record in the log, and from its state root to one value. It shares no code with the node's verifier.
 import {verifySignature} from './ed25519';
 import {fieldsOf, Message, read, Shape} from './reader';
 import {equal, join, sha256, tagged} from './sha2';
@@ -68,25 +68,25 @@ interface Validator {
   key: Uint8Array;
 }
 
-/// What a reader trusts: the genesis document, byte for byte.
+/// The root of trust: the contents of the genesis document.
 export interface Genesis {
   chainId: Uint8Array;
   networkName: string;
   validators: Validator[];
-  exporters: Validator[];  ///< the offices that issue certificates, each with its participant
+  exporters: Validator[];  ///< the keys of the offices that issue certificates, each with its participant
 }
 
 /// A disaster recovery: root keys, and not the validators, ended an epoch.
 export interface Recovery {
-  time: number;  ///< of the epoch's last block, in milliseconds
+  time: number;  ///< time of the epoch's last block, in milliseconds
   signers: string[];
 }
 
 export interface Proven {
   key: string;
-  value: Uint8Array|undefined;  ///< undefined: the ledger holds nothing there
+  value: Uint8Array|undefined;  ///< undefined if the proof shows that the key is absent
   height: bigint;
-  time: number;  ///< of the block, in milliseconds
+  time: number;  ///< the block's time, in milliseconds
   signers: string[];
   needed: number;
   recoveries: Recovery[];  ///< oldest first
@@ -164,7 +164,7 @@ function readRecord(leaf: Uint8Array, where: string): Message {
   return record;
 }
 
-/// Whether a quorum of these validators signed the certificate, each with its key here.
+/// Throws unless a quorum of `voters` signed the certificate `votes`. `keys` has each voter's signing key.
 function checkQuorum(
     genesis: Genesis, votes: Message, tag: string, voters: Validator[], keys: (Uint8Array|undefined)[],
     where: string): void {
@@ -184,21 +184,21 @@ function checkQuorum(
   });
 }
 
-/// An epoch that ends: who votes in it, its number, and the block on which it began.
+/// The epoch being closed: its validators, its number, and the digest of the block that it started from.
 interface Ending {
   voters: Validator[];
   epoch: number;
   began: Uint8Array;
 }
 
-/// Whether root keys ended the epoch with this certificate, whose last block has this record.
+/// Verifies a disaster recovery: throws unless root keys validly ended the epoch with the block record `last`.
 function checkRescue(
     genesis: Genesis, {voters, epoch, began}: Ending, votes: Message, last: Message, where: string): void {
   const proof = read(votes['rescue'], rescue);
   const record = readRecord(proof['record'], where);
   const ground = leafHash(proof['record']);
   const before = proof['certificate'] as Message | undefined;
-  // The nodes made the last block, and were lost before it was final.
+  // True if the validators produced the last block themselves, but were lost before it became final.
   const madeByNodes = before !== undefined && equal(before['block'], votes['block']);
   must(
       equal(ground, last['parent']) && (last['rescue'] === 0n) === madeByNodes, where,
@@ -238,7 +238,8 @@ function checkRescue(
   checkQuorum(genesis, votes, 'rescue', voters, keys, where);
 }
 
-/// The validators after one more epoch, and its last block.
+/// Verifies one epoch link. Returns the next epoch's validators, the log size, and the digest of the epoch's last
+/// block.
 function nextSet(
     genesis: Genesis, ending: Ending, end: Message): {validators: Validator[], size: bigint, last: Uint8Array} {
   const {voters, epoch} = ending;
@@ -268,7 +269,7 @@ function nextSet(
   return {validators, size: record['first'] + record['count'] + 1n, last};
 }
 
-/// Returns who signed the recovery in a verified epoch link, and when.
+/// Returns the signers and the time of the recovery in a verified epoch link.
 function recoveryOf(end: Message, voters: Validator[]): Recovery {
   const signers =
       (end['finalization']['validators'] as bigint[]).map((index) => voters[Number(index)]?.participant ?? '');
@@ -279,7 +280,7 @@ function leafHash(leaf: Uint8Array): Uint8Array {
   return sha256(Uint8Array.of(0), leaf);
 }
 
-/// The root to which a leaf's proof leads (RFC 9162, 2.1.3.2).
+/// Computes the log's root hash from a leaf and its inclusion proof (RFC 9162, 2.1.3.2).
 function rootOf(leaf: Uint8Array, index: bigint, size: bigint, path: Uint8Array[]): Uint8Array {
   must(index < size, 'inclusion', 'the record stands beyond the log');
   let hash = leafHash(leaf);
@@ -300,7 +301,7 @@ function rootOf(leaf: Uint8Array, index: bigint, size: bigint, path: Uint8Array[
   return hash;
 }
 
-/// Who signed the checkpoint, and its root.
+/// Verifies a signed checkpoint, and returns its root hash and its signers.
 function readCheckpoint(
     note: string, genesis: Genesis, validators: Validator[], size: bigint): {root: Uint8Array, signers: string[]} {
   const where = 'checkpoint';
@@ -360,7 +361,7 @@ function checkMap(proof: Message, stateRoot: Uint8Array): void {
   must(equal(hash, stateRoot), where, 'it leads to another state');
 }
 
-/// What a proof file proves. Throws with the link that does not hold.
+/// Verifies a proof file and returns the proven value. Throws an error that names the step that failed.
 export function checkProof(file: Uint8Array, genesis: Genesis): Proven {
   const proof = read(file, stateProof);
   must(

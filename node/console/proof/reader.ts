@@ -1,7 +1,7 @@
-// Reads protobuf in its one canonical form: fields in order of their numbers, no defaults, shortest numbers, nothing
-// unknown. Whatever is written otherwise is refused, so that no byte of a proof can change unnoticed.
+// A strict protobuf parser that accepts only the canonical encoding: fields in ascending order, no default values,
+// minimal varints and no unknown fields. As a result, no byte of a proof can change unnoticed.
 
-/// A number with its highest value, a text, bytes, or a message; a list of them in brackets.
+/// A field's type: an integer (given by its maximum), text, bytes or a nested message. Brackets mark a repeated field.
 type Kind = bigint|'text'|'bytes'|Shape;
 export type Shape = {
   [number: number]: [string, Kind|[Kind]]
@@ -54,8 +54,7 @@ function single(bytes: Bytes, kind: Kind): unknown {
   return kind === 'text' ? textOf(block) : read(block, kind);
 }
 
-/// What stands in the fields of a record, by number. Of a record that the ledger holds, which newer releases may know
-/// more of.
+/// Returns a message's raw fields by number. It is lenient, because ledger records may have fields from newer releases.
 export function fieldsOf(all: Uint8Array): Map<number, bigint|Uint8Array> {
   const fields = new Map<number, bigint|Uint8Array>();
   for (const bytes = new Bytes(all); !bytes.done;) {
@@ -66,7 +65,7 @@ export function fieldsOf(all: Uint8Array): Map<number, bigint|Uint8Array> {
   return fields;
 }
 
-/// The message in the bytes; what is not set has its default. Throws for any other form than the canonical one.
+/// Parses a message, giving absent fields their default values. Throws unless the encoding is canonical.
 export function read(all: Uint8Array, shape: Shape): Message {
   const message: Message = {};
   for (const [name, kind] of Object.values(shape))

@@ -1,4 +1,4 @@
-// SHA-256 and SHA-512 (FIPS 180-4). Browsers have them only over safe connections, and a page checks on any.
+// SHA-256 and SHA-512 (FIPS 180-4). WebCrypto is unavailable over plain HTTP, where proofs must still be verified.
 
 const word = 0xffffffffffffffffn;
 
@@ -10,7 +10,7 @@ function primes(count: number): bigint[] {
   return found;
 }
 
-/// The whole part of the root.
+/// Returns the integer part of the `degree`-th root of `value`.
 function root(value: bigint, degree: bigint): bigint {
   let high = 1n;
   while (high ** degree <= value) high <<= 1n;
@@ -25,14 +25,15 @@ function root(value: bigint, degree: bigint): bigint {
   return low;
 }
 
-// The first 64 bits behind the point of the primes' roots. SHA-256 has the first half of each.
+// The SHA-512 constants are the first 64 fractional bits of the primes' cube and square roots. SHA-256 uses the upper
+// halves.
 const first80 = primes(80);
 const rounds512 = first80.map((prime) => root(prime << 192n, 3n) & word);
 const start512 = first80.slice(0, 8).map((prime) => root(prime << 128n, 2n) & word);
 const rounds256 = Int32Array.from(rounds512.slice(0, 64), (value) => Number(value >> 32n));
 const start256 = Int32Array.from(start512, (value) => Number(value >> 32n));
 
-/// The message with its end mark and length, in whole blocks.
+/// Returns the message padded to whole blocks, with the end marker and the bit length.
 function padded(message: Uint8Array, block: number, lengthBytes: number): DataView {
   const size = Math.ceil((message.length + 1 + lengthBytes) / block) * block;
   const bytes = new Uint8Array(size);
@@ -109,7 +110,7 @@ export function sha512(...parts: Uint8Array[]): Uint8Array {
 
 const text = new TextEncoder();
 
-/// SHA-256(tag || 0x0a || bytes)
+/// Returns SHA-256(tag || 0x0a || bytes).
 export function tagged(tag: string, ...bytes: Uint8Array[]): Uint8Array {
   return sha256(text.encode(`${tag}\n`), ...bytes);
 }

@@ -1,5 +1,5 @@
-// Events and envelopes as the bytes that are signed: protobuf in its one canonical form, by the schema that every node
-// serves (/v1/schema). Written from proto/README.md.
+// Encodes events and envelopes in the canonical protobuf form that is signed, using the schema from /v1/schema. The
+// format is specified in proto/README.md.
 
 export type Json = string|number|boolean|null|Json[]|{[key: string]: Json};
 export type Fields = {
@@ -18,7 +18,7 @@ export interface Field {
   since?: number;
   bytes_max?: number;
   help?: string;
-  default?: string;  ///< what the node fills in where nothing is typed, in words
+  default?: string;  ///< a description of the value that the node fills in if the field is empty
   entry?: string;
   message?: string;
   choices?: (string|[number, string])[];
@@ -29,36 +29,36 @@ export interface EventKind {
   since: number;
   signed_by: string;
   also_signed_by?: string[];
-  decides?: string;  ///< what a motion that allows it decides on; absent: it takes none
+  decides?: string;  ///< the kind of decision in a motion that authorises this event; absent if it takes no motion
   help: string;
   message: string;
-  on?: string;  ///< the key of the record that it needs: "motion/{id}"
+  on?: string;  ///< key pattern of the record that the event acts on, such as "motion/{id}"
   field?: number;
   type_url?: string;
 }
 
-/// What a paper is worth, in English, with {who} and {day} in braces (certificate_state.proto).
+/// The English texts of a verdict, with the placeholders {who} and {day} (see certificate_state.proto).
 export interface VerdictWords {
   name: string;
   colour: 'green'|'grey'|'amber'|'red';
   title: string;
   order: string;
   text: string;
-  crosses: boolean;  ///< it stands across a paper that is printed now
+  crosses: boolean;  ///< true if a certificate with this verdict is printed with a watermark
 }
 
 export interface Schema {
   events: EventKind[];
-  /// Their keys begin with the prefix, or are it.
+  /// The record types. A record's state key equals `prefix` or starts with it.
   records: {prefix: string, message: string}[];
-  verdicts: VerdictWords[];  ///< from good to bad
+  verdicts: VerdictWords[];  ///< ordered from best to worst
   messages: Record<string, Field[]>;
 }
 
 const dayMs = 86_400_000;
 const text = new TextEncoder();
 
-/// Writes a message field by field; the caller keeps the order of their numbers.
+/// Writes a protobuf message field by field. The caller must write the fields in ascending order.
 export class Writer {
   private bytes: number[] = [];
 
@@ -71,17 +71,17 @@ export class Writer {
       this.bytes.push(Number(rest & 127n) | 128);
     }
   }
-  /// A number that is not 0.
+  /// Writes an integer field, unless it is 0.
   number(field: number, value: bigint): this {
     return value === 0n ? this : this.varint(BigInt(field) << 3n).varint(value);
   }
-  /// Bytes, also none.
+  /// Writes a length-delimited field, even if it is empty.
   block(field: number, value: Uint8Array): this {
     this.varint((BigInt(field) << 3n) | 2n).varint(BigInt(value.length));
     for (const byte of value) this.bytes.push(byte);
     return this;
   }
-  /// Text or bytes, if there are any.
+  /// Writes a text or bytes field, unless it is empty.
   value(field: number, value: string|Uint8Array): this {
     const bytes = typeof value === 'string' ? text.encode(value) : value;
     return bytes.length === 0 ? this : this.block(field, bytes);
@@ -100,7 +100,7 @@ export function toHex(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
-/// "8.00" as 800.
+/// Parses a decimal amount into hundredths: "8.00" becomes 800.
 export function hundredths(amount: string): bigint {
   const parts = /^(-?)(\d+)(?:\.(\d{1,2}))?$/.exec(amount.trim());
   if (!parts) throw new Error(`"${amount}" is not an amount such as 12.50`);
@@ -141,7 +141,7 @@ function write(schema: Schema, writer: Writer, field: Field, value: Json): void 
   }
 }
 
-/// A message of the schema.
+/// Encodes `fields` as the schema's message type `message`.
 export function encode(schema: Schema, message: string, fields: Fields): Uint8Array {
   const writer = new Writer();
   const known = schema.messages[message] ?? [];
@@ -153,10 +153,10 @@ export function encode(schema: Schema, message: string, fields: Fields): Uint8Ar
   return writer.done();
 }
 
-/// Of an event: what has no field of its own.
+/// The field of the Event message that wraps event types without a field number of their own.
 export const otherField = 15;
 
-/// An event: its `action` is its dotted name, the other keys are its fields.
+/// Encodes an event. `action` holds its name, such as "cert.ship", and the other keys are its fields.
 export function encodeEvent(schema: Schema, event: Fields): Uint8Array {
   const kind = schema.events.find((one) => one.name === event['action']);
   if (!kind) throw new Error(`this node knows no event ${event['action']}`);
@@ -166,7 +166,7 @@ export function encodeEvent(schema: Schema, event: Fields): Uint8Array {
   return new Writer().block(otherField, packed).done();
 }
 
-/// What is signed.
+/// The payload of an envelope, which is the data that gets signed.
 export interface Envelope {
   chainId: string;
   participant: string;
@@ -182,7 +182,7 @@ export function encodeEnvelope(schema: Schema, envelope: Envelope): Uint8Array {
   return writer.done();
 }
 
-/// Payload, public key and signature, as they travel: of an envelope and of a reader's pass alike.
+/// Encodes a payload with its public key and signature. Signed envelopes and access tokens share this format.
 export function encodeSigned(payload: Uint8Array, publicKey: Uint8Array, signature: Uint8Array): Uint8Array {
   return new Writer().value(1, payload).value(2, publicKey).value(3, signature).done();
 }

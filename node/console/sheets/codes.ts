@@ -1,19 +1,19 @@
-// Numbers of certificates, codes and lists as people type them and scanners give them. proto/base/formats.cc and
-// proto/text/typed_value.cc read the same; tests/data/vectors/texts.json holds both to it.
+// Normalises certificate numbers, codes and lists from keyboards and scanners. It must match proto/base/formats.cc and
+// proto/text/typed_value.cc; both are tested against tests/data/vectors/texts.json.
 import {say} from '../words/words';
 
 const signs: Record<string, string> = {
   '\u2018': '\'',
   '\u2019': '\'',
-  '\u066c': '\'',  // between thousands
+  '\u066c': '\'',  // the Arabic thousands separator
   '\u060c': ',',
-  '\u066b': ',',  // the Arabic decimal sign
+  '\u066b': ',',  // the Arabic decimal separator
   '\u3001': ',',
   '\u061b': ';',
 };
 
-/// What keyboards and programs of many countries write, in the signs of one: wide letters, Arabic digits, and each kind
-/// of dash, blank, comma and apostrophe. Without marks that nobody sees.
+/// Normalises full-width letters, Arabic digits and all variants of dashes, spaces, commas and apostrophes to ASCII.
+/// Removes invisible characters and surrounding spaces.
 export function plainSigns(text: string): string {
   return text.replace(/\p{Default_Ignorable_Code_Point}/gu, '')
       .normalize('NFKC')
@@ -24,19 +24,22 @@ export function plainSigns(text: string): string {
       .replace(/^ +| +$/g, '');
 }
 
-/// With the small letters of ASCII as capitals.
+/// Converts only the ASCII letters to upper case.
 export function capitals(text: string): string {
   return text.replace(/[a-z]+/g, (letters) => letters.toUpperCase());
 }
 
-/// The register of prefixes says whose numbers have more than the usual digits.
+/// Usual and maximum number of digits in a certificate number. The ledger's prefix registry lists the exceptions.
 const numberDigits = 7;
 const numberDigitsMost = 8;
 
-/// `number`: BW-0000004, if the text can mean nothing else: "bw 0000004", "BW0000004", letters O and l for 0 and 1, or
-/// the address that the code on a paper holds. `meant`: what he may have meant who typed too few digits, or too many
-/// zeros. Ask him; never take it for the number. With `number`, which then has 8 digits: ask if there is no certificate
-/// of that number. Neither: this is no number.
+/// Parses a typed or scanned certificate number. Returns an empty object if the text is not a number.
+/// - `number` is the normalised number, such as BW-0000004, if the text is unambiguous. Accepted forms include "bw
+///   0000004", "BW0000004", the letters O and l for 0 and 1, and the URL from a QR code.
+/// - `meant` is a suggestion if the text has too few digits or too many zeros. Never use it without the user's
+///   confirmation.
+///
+/// If both are set, `number` has 8 digits; offer `meant` only if no certificate has that number.
 export function certificateNumber(text: string): {number?: string, meant?: string} {
   const typed = capitals(plainSigns(text)).replace(/^.*#([^.]*).*$/, '$1');
   const [, letters = '', rest = ''] =
@@ -51,7 +54,8 @@ export function certificateNumber(text: string): {number?: string, meant?: strin
   return {...whole, meant: number(counted.padStart(numberDigits, '0'))};
 }
 
-/// "710231" for "7102.31", "7102 31 00" and "7102.31.00"; a spreadsheet drops the last zero of 7102.10.
+/// Normalises an HS code: "7102.31", "7102 31 00" and "7102.31.00" become "710231". Restores the zero that spreadsheets
+/// drop from 7102.10.
 export function plainGoods(text: string): string {
   const code = plainSigns(text);
   const digits = code.replace(/[ .,]/g, '');
@@ -59,12 +63,12 @@ export function plainGoods(text: string): string {
   return /^\d{4}[.,]\d$/.test(code) ? `${digits}0` : digits.replace(/^(\d{6})0+$/, '$1');
 }
 
-/// A code or number as its form in the schema has it. Countries are for countryOf().
+/// Normalises a code according to the field's `form` in the schema. For countries, use countryOf().
 export function plainCode(form: string|undefined, text: string): string {
   const code = capitals(plainSigns(text));
   if (form === undefined || form === 'set' || form === 'host_port') return text;
   if (form === 'hs_code') return plainGoods(text);
-  // A lot may be called as it likes, also BW0000004.
+  // A lot can have any name, even "BW0000004", so text that is a valid lot name is not treated as a certificate number.
   if (form === 'source_number' && !/^[A-Z\d-]{1,32}$/.test(code)) return certificateNumber(text).number ?? code;
   if (form !== 'certificate_number') return code;
   const {number, meant} = certificateNumber(text);
@@ -72,8 +76,8 @@ export function plainCode(form: string|undefined, text: string): string {
   return number ?? code;
 }
 
-/// The entries of "BW 10234; BW 10235": semicolons, commas or new lines stand between them. Refused is what a
-/// spreadsheet made of a long number, and "101,102", which may be one.
+/// Splits a list such as "BW 10234; BW 10235" at semicolons, commas and line breaks. Throws for a number that a
+/// spreadsheet has truncated, and for "101,102", which could be a single number.
 export function typedList(text: string): string[] {
   if (/^[1-9]\d{0,2}(,\d{3})+$|^[1-9]\d{0,2}(,\d\d)+,\d{3}$/.test(plainSigns(text)))
     throw new Error(say('list_unclear', {text}));

@@ -1,19 +1,19 @@
-// Countries as people name them, and who signs for them. proto/text/countries.cc reads the same;
-// tests/data/vectors/texts.json holds both to it.
+// Resolves typed country names to codes and to the participant that signs for them. It must match
+// proto/text/countries.cc; both are tested against tests/data/vectors/texts.json.
 import * as countries from '../../../proto/text/countries.json';
 import {say} from '../words/words';
 
 import {capitals} from './codes';
 
 export interface Country {
-  code: string;       ///< "IN"; of a participant, if one is meant
-  signsFor?: string;  ///< "BE", if a member state was named, and the European Community signs for it
+  code: string;       ///< a country or participant code, such as "IN"
+  signsFor?: string;  ///< the member state, such as "BE", if one was named and the European Community signs for it
 }
 
-const community = 'EC';  // as the roll has had it since 2003
-const union = 'EU';      // as it calls itself today
+const community = 'EC';  // the participant's code since 2003
+const union = 'EU';      // the code of its current name
 
-/// A name as it is compared: its letters and digits alone, small and without accents.
+/// Normalises a name for comparison: only letters and digits, in lower case and without accents.
 function nameKey(name: string): string {
   return name.normalize('NFKD').replace(/[^\p{L}\p{N}]/gu, '').toLowerCase();
 }
@@ -30,8 +30,8 @@ function codeOf(text: string, roll: Map<string, string>): string|undefined {
   return [...roll].find(([, name]) => key !== '' && nameKey(name) === key)?.[0];
 }
 
-/// The country of a code in letters of any size, or of a name: one of the roll's (names by codes), or a usual one in
-/// one of the pages' languages. Undefined: nobody is called so.
+/// Resolves a code in any letter case, a name from `participants` (names by code), or a common name in one of the
+/// console's languages. Returns undefined if nothing matches.
 export function countryOf(text: string, roll: Map<string, string>): Country|undefined {
   const code = codeOf(text, roll);
   const europe = roll.has(union) ? union : community;
@@ -40,13 +40,13 @@ export function countryOf(text: string, roll: Map<string, string>): Country|unde
   return countries.member_states.includes(code) ? {code: europe, signsFor: code} : {code};
 }
 
-/// The usual English name.
+/// Returns a country's common English name.
 export function countryName(code: string): string {
   return (countries.names as Record<string, string[]>)[code]?.[0] ?? code;
 }
 
-/// What somebody typed as a country into a field of this name. Only who exports or imports is a participant by its
-/// signature; stones of a member state come from there.
+/// Resolves a country that was typed into `field`, and throws if it is unknown. A member state maps to the European
+/// Community only as exporter or importer; as an origin it keeps its own code.
 export function countryField(field: string, text: string, roll: Map<string, string>): Country {
   const country = countryOf(text, roll);
   if (!country) throw new Error(say('country_unknown', {text}));

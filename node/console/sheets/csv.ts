@@ -1,8 +1,9 @@
-// Texts as cells of CSV files. node/tables/answer.cc writes the same; tests/data/vectors/csv-cells.json holds both to
-// it.
+// Escapes text for CSV cells. It must match the node's CSV writer in node/tables; both are tested against
+// tests/data/vectors/csv-cells.json.
 
-/// A spreadsheet runs what a cell begins with as a formula. Where it separates by something else than commas, cells
-/// begin within ours: behind each separator, after blanks and quotes. An apostrophe there makes it a text.
+/// Prevents formula injection by inserting an apostrophe wherever a formula could start a cell. A spreadsheet that
+/// splits at another separator sees more cells, so this also applies after each separator and any spaces or quotes that
+/// follow it.
 function withoutFormulas(text: string): string {
   let plain = '';
   let begins = true;

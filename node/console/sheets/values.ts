@@ -1,20 +1,20 @@
-// Amounts and counts as people type them. What may mean two things is refused. proto/text/typed_value.cc reads the
-// same; tests/data/vectors/texts.json holds both to it.
+// Parses typed amounts and counts, and rejects ambiguous input. It must match proto/text/typed_value.cc; both are
+// tested against tests/data/vectors/texts.json.
 import {say} from '../words/words';
 
 import {capitals, plainSigns} from './codes';
 
 const wholeDigitsMax = 16;
-/// 1,234,567 and 1 234 567, and with the lakhs and crores of India 12,34,567.
+/// Matches digit grouping such as 1,234,567 and 1 234 567, and the Indian grouping 12,34,567.
 const thousands = /^[1-9]\d{0,2}([ ',.])(?:\d{3}(?:\1\d{3})*|\d\d(?:\1\d\d)*\1\d{3})$/;
 const eitherWay = /^([1-9]\d{0,2})([,.])(\d{3})$/;
 
 interface Amount {
   whole: string;
-  decimals: string;  ///< without zeros behind the hundredths, which scales print
+  decimals: string;  ///< without trailing zeros after the second decimal, which scales often print
 }
 
-/// Undefined if the text is no amount, or may mean two.
+/// Splits an amount into its whole and decimal digits. Returns undefined if the text is invalid or ambiguous.
 function partsOf(typed: string): Amount|undefined {
   if (eitherWay.test(typed)) return undefined;
   if (/^\d+$/.test(typed) || thousands.test(typed)) return {whole: typed.replace(/\D/g, ''), decimals: ''};
@@ -24,7 +24,7 @@ function partsOf(typed: string): Amount|undefined {
   return {whole: whole.replace(/\D/g, ''), decimals: decimals.replace(/(\d\d)0+$/, '$1')};
 }
 
-/// `field`: whose amount it is, by its name in the schema. Carats are no dollars.
+/// Strips the unit from an amount. The schema name `field` decides whether carats or dollars are allowed.
 function withoutUnit(text: string, field: string): string {
   let typed = capitals(plainSigns(text));
   if (!field.endsWith('_cents')) typed = typed.replace(/ *(CARATS?|CTS?)$/, '');
@@ -32,7 +32,8 @@ function withoutUnit(text: string, field: string): string {
   return typed;
 }
 
-/// "25080.46" for "25,080.46", "25.080,46", "25 080,46" and "US$ 25080.46". `field`: its name in the schema.
+/// Normalises an amount: "25,080.46", "25.080,46", "25 080,46" and "US$ 25080.46" become "25080.46". `field` is the
+/// field's name in the schema. Throws if the text is invalid or ambiguous.
 export function plainAmount(text: string, field = ''): string {
   const typed = withoutUnit(text, field);
   const parts = partsOf(typed);
@@ -44,11 +45,12 @@ export function plainAmount(text: string, field = ''): string {
   return `${whole}.${parts.decimals.padEnd(2, '0')}`;
 }
 
-/// "1234" for "1,234", "1.234", "1 234" and "1234.0".
+/// Normalises a count: "1,234", "1.234", "1 234" and "1234.0" become "1234". Throws if the text is invalid or
+/// ambiguous.
 export function plainCount(text: string): string {
   const typed = plainSigns(text);
   const parts = partsOf(typed);
-  // Some programs write every number with decimals: 2.000 may be 2, but 1.234 are thousands.
+  // Some programs write every number with decimals, so "2.000" is ambiguous, while "1.234" must mean 1234.
   const count = parts && !/[1-9]/.test(parts.decimals)              ? parts.whole :
       thousands.test(typed) && eitherWay.exec(typed)?.[3] !== '000' ? typed.replace(/\D/g, '') :
                                                                       '';

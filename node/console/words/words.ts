@@ -1,4 +1,4 @@
-// What pages say, in the language that the reader chose. Each language has a file of its own; English has every text.
+// Translation and locale-aware formatting. Each language has its own files, and English is the fallback.
 import type {english as everyText} from './words_en';
 import {publicEnglish} from './words_en_public';
 
@@ -18,7 +18,7 @@ const kept = 'kimberlite-language';
 export let language = chosen();
 let numbers = numbersOf();
 let words: Partial<Words> = {};
-/// Texts of the node's schema by the English ones.
+/// Translations of the schema's texts, keyed by the English text.
 let schemaWords: Record<string, string> = {};
 
 function chosen(): string {
@@ -26,7 +26,8 @@ function chosen(): string {
   return wanted.find((tag) => tag in languages) ?? 'en';
 }
 
-/// For Intl, which takes "pt" for Brazil's: the texts are in Portugal's spelling, as those of Angola and Mozambique.
+/// Returns the locale for Intl. "pt" would mean Brazil, but the texts use the European spelling, as Angola and
+/// Mozambique do.
 function regionalTag(): string {
   return language === 'pt' ? 'pt-PT' : language;
 }
@@ -37,7 +38,7 @@ function numbersOf(): {amounts: Intl.NumberFormat, counts: Intl.NumberFormat} {
 }
 
 let english: Partial<Words> = publicEnglish;
-/// For pages that say more than the public one.
+/// Installs the full set of English texts. By default only those of the public page are available.
 export function useEnglish(all: Words): void {
   english = all;
 }
@@ -50,7 +51,7 @@ async function fetchWords(name: string): Promise<unknown> {
 }
 
 let loaded = 'en';
-/// English is part of the pages; another language comes as two files of its own.
+/// Loads the selected language's two translation files. English is bundled and needs no request.
 export async function loadWords(): Promise<void> {
   const wanted = language;
   if (wanted === loaded) return;
@@ -61,19 +62,19 @@ export async function loadWords(): Promise<void> {
   loaded = wanted;
 }
 
-/// What to do about a refusal, by the name of its reason.
+/// Advice on how to fix each refusal, keyed by reason code.
 let remedies: Record<string, string> = {};
-/// A file of its own, for those who sign.
+/// Loads the advice for refusals. It is a separate file, because only signed-in users need it.
 export async function loadRemedies(): Promise<void> {
   remedies = await fetchWords(`reasons/${language}`) as typeof remedies;
 }
 
-/// A refusal of a node: what to do, and on a line of its own what the node says, in English.
+/// Returns the localised advice for a refusal, followed by the node's English message on a new line.
 export function sayRefusal(reason: string, detail: string): string {
   return [remedies[reason], detail].filter(Boolean).join('\n');
 }
 
-/// From the next page on.
+/// Selects and stores the language. The texts change when the next page is drawn.
 export function choose(tag: string): void {
   localStorage.setItem(kept, tag);
   language = tag;
@@ -83,12 +84,12 @@ export function choices(): [string, string][] {
   return Object.entries(languages);
 }
 
-/// The text, with what stands in braces filled in.
+/// Returns the text for a translation key, with its {placeholders} replaced by `values`.
 export function say(text: Text, values: Record<string, string|number> = {}): string {
   return (words[text] ?? english[text] ?? text).replace(/\{(\w+)\}/g, (_, name: string) => String(values[name] ?? ''));
 }
 
-/// What the words are in English, for papers that everybody has to read.
+/// Runs `make` with the language temporarily set to English, for bilingual printed documents.
 export function inEnglish<T>(make: () => T): T {
   const own = {language, numbers, words, schemaWords};
   language = 'en';
@@ -102,79 +103,79 @@ export function inEnglish<T>(make: () => T): T {
   }
 }
 
-/// What the schema says of an event or a field, or calls it.
+/// Translates an English text from the schema, such as a field's name or help.
 export function saySchema(text: string): string {
   return schemaWords[text] ?? text;
 }
 
-/// What an event is called on the button that begins it; `help` of the schema, if it has no short name.
+/// Returns the label of the button that starts an event. Falls back to the schema's `help` text.
 export function sayAction(event: string, help: string): string {
   const known = `do_${event.replace('.', '_')}` as Text;
   return known in english ? say(known) : saySchema(help);
 }
 
-/// What the node says by a name: "doubt" what looks unusual in a form, "odd" in the ledger, "why" what it asks of a
-/// register. `text`: its own English, if there are no words for it.
+/// Translates a message that the node identifies by `name`, and falls back to the node's English `text`. The prefix
+/// `of` is "doubt" for warnings, "odd" for anomalies, and "why", "left" or "choice" for the register parser's messages.
 export function sayKnown(
     of: 'doubt'|'odd'|'why'|'left'|'choice', name: string, text: string, values: Record<string, string> = {}): string {
   const known = `${of}_${name}` as Text;
   return known in english ? say(known, values) : text;
 }
 
-/// A participant by its code, in the reader's language. The ledger has a prefix that is another country's to the world.
+/// Returns a participant's localised name. The code EC is a special case, because in ISO 3166 it means Ecuador.
 export function sayParticipant(code: string, name: string): string {
   if (language === 'en') return name;
   if (code === 'EC') return say('name_ec');
   return new Intl.DisplayNames(regionalTag(), {type: 'region', fallback: 'none'}).of(code) ?? name;
 }
 
-/// A name of the schema for people: in words if there are any, else with blanks.
+/// Translates an identifier from the schema. Falls back to the identifier with spaces for underscores.
 export function sayName(name: string): string {
   const known = `name_${name.replace(/ /g, '_')}` as Text;
   return known in english ? say(known) : saySchema(name.replace(/_/g, ' '));
 }
 
-/// What somebody has to do, as the heading of a list.
+/// Returns a duty's name as a list heading.
 export function sayDuty(duty: string): string {
   const known = `duty_${duty.replace(/ /g, '_')}` as Text;
   return known in english ? say(known) : sayName(duty);
 }
 
-/// What somebody has to do, after his name.
+/// Returns a duty as an instruction, to follow the name of the responsible participant.
 export function sayNext(duty: string): string {
   const known = `next_${duty.replace(/ /g, '_')}` as Text;
   return known in english ? say(known) : sayDuty(duty);
 }
 
-/// What an event did to a certificate: "shipped".
+/// Returns an event's label in a certificate's history, such as "shipped".
 export function sayStep(event: string): string {
   const known = `step_${event.replace('.', '_')}` as Text;
   return known in english ? say(known) : event;
 }
 
-/// Hundredths of a carat or cents, as people read them.
+/// Formats hundredths of a carat, or cents, with two decimals in the user's locale.
 export function amount(hundredths: string|number|undefined): string {
   return numbers.amounts.format(Number(hundredths ?? 0) / 100);
 }
 export function count(value: string|number|undefined): string {
   return numbers.counts.format(Number(value ?? 0));
 }
-/// "2007-01-05T12:00:00Z" or "2007-01-05" as a day.
+/// Formats "2007-01-05T12:00:00Z" or "2007-01-05" as a localised date.
 export function day(time: string|number|undefined): string {
   if (!time) return '';
   const date = new Date(String(time));
   if (Number.isNaN(date.getTime())) return String(time);
-  // The short name of a month is a number in Portugal, which may be taken for the day.
+  // In Portugal's locale the short month is a number, which could be mistaken for the day.
   const month = language === 'pt' ? 'long' : 'short';
   const text = date.toLocaleDateString(regionalTag(), {year: 'numeric', month, day: 'numeric', timeZone: 'UTC'});
-  // Russian adds the word for year, whose full stop would stand beside that of the sentence.
+  // Remove the Russian abbreviation for "year", whose full stop would double the one that ends a sentence.
   return text.replace(/\sг\.$/, '');
 }
 export function moment(time: string|number|undefined): string {
   if (!time) return '';
   return `${day(time)} ${String(time).slice(11, 16)} UTC`;
 }
-/// "2007Q1" as "Jan – Mar 2007", "2007-03" as "Mar 2007". Years stay as they are.
+/// Formats a period: "2007Q1" becomes "Jan – Mar 2007", and "2007-03" becomes "Mar 2007". Years are unchanged.
 export function periodName(period: string): string {
   const [, year, kind, number] = /^(\d{4})([QH-])(\d+)$/.exec(period) ?? [];
   if (!kind) return period;

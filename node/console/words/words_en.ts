@@ -1,4 +1,4 @@
-// English: every text of the pages.
+// All English texts of the web console.
 import {publicEnglish} from './words_en_public';
 
 export const english = {

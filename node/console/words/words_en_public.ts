@@ -1,4 +1,4 @@
-// English: the texts of the public page, whose script is small. All others: words_en.ts.
+// The English texts that the public page's small bundle includes. All other texts are in words_en.ts.
 export const publicEnglish = {
   title: 'Kimberley Process certificates',
   nav_front: 'Check a paper',
