@@ -1,5 +1,4 @@
-# The deterministic simulation of consensus: one library, the program that runs seeds through it, and the
-# player of scenarios.
+# The deterministic simulation of consensus: the library, the program that runs seeds, and the scenario player.
 file(GLOB simulation_sources CONFIGURE_DEPENDS *.cc replicas/*.cc)
 list(FILTER simulation_sources EXCLUDE REGEX "(/main|_test)\\.cc$")
 add_library(simulated_cluster STATIC ${simulation_sources})
@@ -11,7 +10,7 @@ target_link_libraries(simulation PRIVATE kimberlite_warnings simulated_cluster)
 add_executable(simulation_tests on_abort_test.cc replicas/oracle_test.cc replicas/pace_test.cc)
 target_link_libraries(simulation_tests PRIVATE kimberlite_warnings simulated_cluster GTest::gtest_main)
 
-# A few seeds for ever; the many are fresh ones, by `.ci/run simulation`.
+# These tests use fixed seeds. `.ci/run simulation` runs many more with fresh seeds.
 add_test(NAME simulation.4_replicas COMMAND simulation --replicas 4 --count 500)
 add_test(NAME simulation.7_replicas COMMAND simulation --replicas 7 --count 250)
 add_test(NAME simulation.any_replicas COMMAND simulation --replicas 0 --count 20)

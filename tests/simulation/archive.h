@@ -1,5 +1,5 @@
-// Seeds that once failed or show something rare, kept for ever: a text file with one a line, "SEED REPLICAS  # why".
-// Thread-safe: pure.
+// Reads the seed archive: seeds that once failed or that cover a rare case. Each line of the file has the form "SEED
+// REPLICAS  # why". Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -10,11 +10,11 @@ namespace kimberlite::simulation {
 
 struct Archived {
   std::uint64_t seed{};
-  std::size_t replicas{};  ///< or kAnyReplicas
+  std::size_t replicas{};  ///< may be kAnyReplicas
 };
 
-/// Reads such a file; empty lines and what follows a '#' do not count. Throws std::runtime_error with a line that is
-/// not as it must be.
+/// Reads an archive, ignoring empty lines and text after '#'. Throws std::runtime_error on an unreadable file or a
+/// malformed line.
 std::vector<Archived> read_archive(const std::filesystem::path& file);
 
 }  // namespace kimberlite::simulation

@@ -8,9 +8,9 @@ namespace kimberlite::simulation {
 
 namespace {
 
-/// Chance of a thousand that a step hands in an event instead of injecting a fault.
+/// Probability, per mille, that a step submits an event instead of injecting a fault.
 constexpr std::uint64_t kSubmitPerMille = 400;
-/// Chance of a thousand that a kind of fault happens in a run at all: runs differ in kind, not only in order.
+/// Probability, per mille, that a kind of fault is enabled in a run, so that runs differ in their mix of faults.
 constexpr std::uint64_t kKindPerMille = 700;
 constexpr std::int64_t kPauseMsMax = 300'000;
 constexpr std::int64_t kClockJumpMsMax = 4 * 3'600'000;
@@ -19,7 +19,7 @@ constexpr std::int64_t kStallMsMax = 60'000;
 constexpr std::int64_t kSlowLinkMsMax = 180'000;  ///< how long links stay slow
 constexpr std::size_t kReplayedMax = 64;
 
-/// From 1 to `most`, every order of magnitude as likely as the others.
+/// Returns a random value from 1 to `most`, choosing each order of magnitude with equal probability.
 std::int64_t of_any_magnitude(Random& random, std::int64_t most) {
   std::int64_t scale = 1;
   std::uint64_t magnitudes = 0;
@@ -55,7 +55,7 @@ Chaos::Chaos(Target& target, World& world) : target_(target), world_(world) {
       {30, &Chaos::jump_clock},
       {30, &Chaos::drift_clock},
   };
-  // What repairs is never left out.
+  // The repair actions are always enabled.
   kinds_ = {{150, &Chaos::restart_some}, {90, &Chaos::restore_links}};
   for (const Kind& kind : all)
     if (world_.random().chance(kKindPerMille)) kinds_.push_back(kind);
@@ -136,7 +136,7 @@ void Chaos::draw_weather() {
   target_.set_speeds(disk_ms_max, execute_ms_max);
 }
 
-/// Everything to and from one node, or everything there is, takes longer than a view may; minutes later no more.
+/// Delays all packets to and from one node, or between all nodes, by more than a view timeout, for up to three minutes.
 void Chaos::slow_links() {
   world_.faults.add(Fault::kLongDelay);
   Random& random = world_.random();
@@ -197,7 +197,7 @@ void Chaos::cut_one_way() {
   cut_all_of(anyone(), deaf, !deaf);
 }
 
-/// Two halves that hear each other through one node only.
+/// Splits the nodes into two halves that are connected only through one node.
 void Chaos::bridge() {
   world_.faults.add(Fault::kBridge);
   world_.restore_all();
@@ -265,7 +265,7 @@ void Chaos::storm() {
   storm_step(*node, 3 + world_.random().below(8));
 }
 
-/// Down and up again, soon once more.
+/// Restarts a node `left` times in quick succession.
 void Chaos::storm_step(NodeId id, std::uint64_t left) {
   if (left == 0 || !active_) return;
   if (target_.up(id)) target_.crash(id);

@@ -1,6 +1,6 @@
-// The safety phase of a run: faults of all kinds, one after another, at times, places and with a choice of kinds that
-// the seed decides; in between events are handed in. At most f validators are impaired for good (Byzantine, disk lost,
-// rolled back); everything else happens to anybody and at any time. It must outlive the world's events.
+// The fault injector for the safety phase of a run. The seed selects the kinds of fault, their times and their targets,
+// and client events are submitted in between. At most f validators are permanently impaired (Byzantine, disk lost or
+// rolled back); all other faults can hit any node at any time. The object must outlive the world's scheduled events.
 // Not thread-safe.
 #pragma once
 
@@ -16,9 +16,9 @@ namespace kimberlite::simulation {
 class Chaos {
  public:
   Chaos(Target& target, World& world);
-  /// Goes on for a while of virtual time: 10 to 150 Δ.
+  /// Injects faults for 10 to 150 Δ of virtual time.
   void run();
-  /// What is still under way ends: no more restarts, nothing is slow any more.
+  /// Ends the ongoing restart storms, and removes link delays and packet loss.
   void stop();
 
  private:
@@ -28,14 +28,14 @@ class Chaos {
   };
   void one_step();
   [[nodiscard]] NodeId anyone() { return static_cast<NodeId>(world_.random().below(target_.size())); }
-  /// A node that is up; nobody if none is.
+  /// Returns a random running node, or nullopt if all are down.
   [[nodiscard]] std::optional<NodeId> anyone_up();
-  /// Whoever leads the view of some node that is up.
+  /// Returns the current leader as seen by a random running node.
   [[nodiscard]] NodeId leader();
-  /// An honest node that may be impaired for good: within f, and not impaired yet; nobody if there is none.
+  /// Picks a random node to impair permanently. Returns nullopt if that node is already impaired or f nodes are.
   [[nodiscard]] std::optional<NodeId> victim();
 
-  // Each injects one fault and counts it.
+  // Each function injects one fault and counts it.
   void draw_weather();
   void slow_links();
   void replay();
@@ -66,8 +66,8 @@ class Chaos {
 
   Target& target_;
   World& world_;
-  std::vector<Kind> kinds_;                           ///< those of this run
-  std::vector<std::pair<NodeId, NodeId>> links_cut_;  ///< one by one
+  std::vector<Kind> kinds_;                           ///< the kinds of fault enabled in this run
+  std::vector<std::pair<NodeId, NodeId>> links_cut_;  ///< links cut by cut_one_more_link()
   bool active_{true};
 };
 

@@ -1,4 +1,4 @@
-// The faults that a simulated run can meet, by name, and how often each was injected. Thread-safe: plain values.
+// The kinds of fault that a simulated run can inject, and counters for them. Thread-safe: plain values.
 #pragma once
 
 #include <array>
@@ -10,34 +10,34 @@
 namespace kimberlite::simulation {
 
 enum class Fault : std::uint8_t {
-  // To single messages.
+  // Faults that affect a single message.
   kLostMessage,
   kDuplicatedMessage,
-  kClog,              ///< one message much later than the others
-  kReplay,            ///< old messages once more, also from before a restart
-  kForgery,           ///< Byzantine: a signature, a signer or an epoch that is none
-  kFarView,           ///< Byzantine: votes of views far ahead, claims of a final view far ahead
-  kStaleCertificate,  ///< Byzantine: certificates and votes of others from long ago, under its own name
-  kRubbish,           ///< Byzantine: proposals and requests that fit nowhere
+  kClog,              ///< one message is delayed far more than the others
+  kReplay,            ///< old messages are delivered again, even from before a restart
+  kForgery,           ///< Byzantine: an invalid signature, signer or epoch
+  kFarView,           ///< Byzantine: a vote or a claimed final view far in the future
+  kStaleCertificate,  ///< Byzantine: relays old certificates and votes of other validators
+  kRubbish,           ///< Byzantine: proposals and requests that match no valid state
   kEquivocation,      ///< Byzantine: two blocks in one view
-  kDoubleVote,        ///< Byzantine: votes that contradict one another
-  kWithheldBody,      ///< Byzantine: a block whose content only some are shown, the others later or never
-  kSelectiveSend,     ///< Byzantine: a message to some only
-  kNoProposal,        ///< Byzantine: a proposal that is made and not sent
-  kLateReveal,        ///< Byzantine: what was withheld, much later
-  kNoAnswer,          ///< Byzantine: a request left without an answer
-  kBadProposal,       ///< Byzantine: a proposal that breaks a rule, or another's with other content
-  kBadCertificate,    ///< Byzantine: a certificate whose signers, signatures or subject are others
-  kFalseRange,        ///< Byzantine: a stretch of the log that is not what its proof says
-  kFalseBlock,        ///< Byzantine: a block that is not what its record says
+  kDoubleVote,        ///< Byzantine: conflicting votes
+  kWithheldBody,      ///< Byzantine: a block's content is sent to some peers late or never
+  kSelectiveSend,     ///< Byzantine: a message is sent to only some peers
+  kNoProposal,        ///< Byzantine: a proposal is built but not sent
+  kLateReveal,        ///< Byzantine: withheld content is sent much later
+  kNoAnswer,          ///< Byzantine: a request is ignored
+  kBadProposal,       ///< Byzantine: a proposal that breaks a rule, or another leader's with altered content
+  kBadCertificate,    ///< Byzantine: a certificate with altered signers, signatures or subject
+  kFalseRange,        ///< Byzantine: a log range that does not match its proof
+  kFalseBlock,        ///< Byzantine: a block that does not match its record
   kFalseCheckpoint,   ///< Byzantine: a checkpoint of a log that does not exist
-  kFalseSnapshot,     ///< Byzantine: an offer of a snapshot, a chunk or links of epochs that are not what they say
-  kFalseHeight,       ///< Byzantine: a greeting that says another final height
-  kBadEnvelope,       ///< Byzantine: an envelope that no block may hold
-  kOtherEpoch,        ///< Byzantine: a message of an epoch that is over or has not begun
+  kFalseSnapshot,     ///< Byzantine: a forged snapshot offer, chunk or epoch link
+  kFalseHeight,       ///< Byzantine: a greeting with a wrong final height
+  kBadEnvelope,       ///< Byzantine: an envelope that is not valid in any block
+  kOtherEpoch,        ///< Byzantine: a message for a past or future epoch
   kFlood,             ///< Byzantine: many requests at once
-  // To links and nodes: what is meant by "faults a run".
-  kWeather,  ///< loss a link, duplication, delay, speed of disks and of execution drawn anew
+  // Faults that affect links and nodes. Only these count toward the "faults a run" statistic.
+  kWeather,  ///< new random loss, duplication, delay, and disk and execution speeds
   kLongDelay,
   kPartition,
   kIsolation,
@@ -57,25 +57,25 @@ enum class Fault : std::uint8_t {
   kPowerCut,
   kDiskStall,
   kDiskLost,
-  kStoreLost,       ///< the vote journal is still there
-  kStoreRot,        ///< a bit of what was written last is flipped, or a write went astray
-  kJournalDamaged,  ///< one of two copies: a flipped bit, a write that never came or went astray
+  kStoreLost,       ///< the store is lost, but the vote journal survives
+  kStoreRot,        ///< a flipped bit or a misdirected write in recent data
+  kJournalDamaged,  ///< a flipped bit, or a lost or misdirected write, in one of the two copies
   kRolledBack,
   kPause,
   kClockJump,
   kClockDrift,
-  kValidatorChange,  ///< an event that changes the validators is handed in
-  kSnapshotBegun,    ///< a node without a store asks for a snapshot
-  kSnapshotDone,     ///< and has made its store from it
-  kVotersGone,       ///< more than f at once, for good as it seems: root keys end the epoch
+  kValidatorChange,  ///< an event that changes the validator set is submitted
+  kSnapshotBegun,    ///< a node without a store requests a snapshot
+  kSnapshotDone,     ///< a node has built its store from a snapshot
+  kVotersGone,       ///< more than f validators seem permanently lost, which needs disaster recovery
 };
 inline constexpr std::size_t kFaultKinds = static_cast<std::size_t>(Fault::kVotersGone) + 1;
 
-/// Whether one fault of this kind concerns one message.
+/// Returns whether this kind of fault affects a single message.
 constexpr bool concerns_message(Fault fault) {
   return fault < Fault::kWeather;
 }
-/// Its name in tables: "messages lost".
+/// Returns the fault's label in reports, such as "messages lost".
 std::string_view fault_name(Fault fault);
 
 class FaultCounts {
@@ -83,9 +83,9 @@ class FaultCounts {
   void add(Fault fault, std::uint64_t times = 1) { counts_[static_cast<std::size_t>(fault)] += times; }
   void add(const FaultCounts& others);
   [[nodiscard]] std::uint64_t of(Fault fault) const { return counts_[static_cast<std::size_t>(fault)]; }
-  /// All that concern links and nodes.
+  /// Returns the total number of faults that affect links and nodes.
   [[nodiscard]] std::uint64_t injected() const;
-  /// Two columns, one line a kind; those that never happened too.
+  /// Formats a table with the count of every kind of fault, including those that never occurred.
   [[nodiscard]] std::string table() const;
 
  private:

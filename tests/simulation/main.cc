@@ -1,6 +1,6 @@
-// simulation: runs seeds of the deterministic consensus simulation; a failing one is printed with the command that
-// replays it. A table of the faults closes every series. Not covered here: real signatures, sockets and disks
-// (tests/unit, tests/cluster), ledger rules, members that come and go (whole_node/).
+// The `simulation` program: runs seeds of the deterministic consensus simulation. Prints each failing seed with the
+// command that replays it, and ends with a table of the injected faults. Does not cover real signatures, sockets and
+// disks (see tests/unit and tests/cluster), or ledger rules and membership changes (see whole_node/).
 #include "tests/simulation/program.h"
 #include "tests/simulation/replicas/checks.h"
 #include "tests/simulation/run.h"

@@ -14,7 +14,7 @@ namespace {
 std::string program_name;
 RunAtHand (*run_at_hand)() = nullptr;
 
-// abort() calls this on the thread that failed, so it may do what any function may.
+// abort() calls this synchronously on the failing thread, so it need not be async-signal-safe.
 extern "C" void on_abort(int /*signal*/) {
   std::fflush(stdout);
   const RunAtHand run = run_at_hand();

@@ -1,22 +1,22 @@
-// An assertion ends the process at once, and says file and line only. What this adds: which run it was, the command
-// that plays it again, and the end of its trace. Not thread-safe: for programs of one thread.
+// A SIGABRT handler for simulations. A failed assertion prints only its file and line; the handler adds the command
+// that replays the run, and the end of its trace. Not thread-safe: for single-threaded programs only.
 #pragma once
 
 #include <string>
 
 namespace kimberlite::simulation {
 
-/// A run as its program's command line names it.
+/// Identifies the run in progress by its command-line arguments.
 struct RunAtHand {
-  std::string arguments;  ///< that play it again, with a trace
-  bool traced{};          ///< its trace is printed already
+  std::string arguments;  ///< arguments that replay the run with a trace
+  bool traced{};          ///< the trace is already being printed
 };
 
-/// From now on SIGABRT ends the process with exit code 1 and with these words on standard error. The trace costs
-/// another run, by a process of its own. `at_hand` is asked then; it must be callable as long as the process lives.
+/// Installs the handler, which reports the current run on standard error and exits with code 1. To get the trace it
+/// replays the run in a child process. The handler calls `getter`, which must stay callable until the process exits.
 void explain_abort(std::string program, RunAtHand (*at_hand)());
 
-/// The words of SIGABRT, without the trace, for what else ends a run before its time.
+/// Prints the handler's report without the trace, for other failures that end a run early.
 void print_run_at_hand(const std::string& what);
 
 }  // namespace kimberlite::simulation

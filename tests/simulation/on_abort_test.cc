@@ -1,4 +1,4 @@
-// What an assertion's end leaves behind: the run, and the end of its trace.
+// Tests that a failed assertion reports the run and the end of its trace.
 #include "tests/simulation/on_abort.h"
 
 #include <gtest/gtest.h>
@@ -17,7 +17,7 @@ TEST(OnAbortDeathTest, TheRunIsNamedWithItsCommand) {
 }
 
 TEST(OnAbortDeathTest, ItIsPlayedAgainForItsTrace) {
-  // The program that is played again is this one.
+  // The handler re-executes this test binary, so the "trace" is the list of tests.
   const auto stop = [] {
     explain_abort("simulation", [] { return RunAtHand{"--gtest_list_tests", false}; });
     KIMBERLITE_ASSERT(false, "something else");

@@ -25,7 +25,7 @@ struct Arguments {
   std::filesystem::path archive;
 };
 
-/// What is running, for whatever ends it before its time.
+/// The run in progress, for reporting an abort or an exception.
 RunAtHand at_hand;
 
 Series::Runner noted(const Program& program) {
@@ -35,7 +35,7 @@ Series::Runner noted(const Program& program) {
   };
 }
 
-/// Runs the seeds until their number, the time or the patience is used up; the exit code.
+/// Runs seeds until the count, the time limit or the failure limit is reached. Returns the exit code.
 int run_seeds(const Program& program, const Arguments& arguments) {
   World::TraceSink trace;
   if (arguments.trace) trace = [](const std::string& line) { std::printf("%s\n", line.c_str()); };

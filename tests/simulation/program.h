@@ -1,5 +1,5 @@
-// The command line of a simulation: seeds, an archive, or a check by name. What it simulates is the caller's. Not
-// thread-safe.
+// The command line shared by the simulation programs: runs a range of seeds, a seed archive or a named check. The
+// caller supplies the simulation itself. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -11,23 +11,24 @@
 
 namespace kimberlite::simulation {
 
-/// Checks of a simulation itself, and of properties that need runs of their own, by name. Each is given the first seed,
-/// prints what it saw and returns whether it is as it must be.
+/// Named checks: self-tests of the simulation, and properties that need dedicated runs. Each check takes the first
+/// seed, prints its observations and returns whether it passed.
 using Checks = std::map<std::string, std::function<bool(std::uint64_t first_seed)>>;
 
-/// Prints what was seen, and hands on whether it holds.
+/// Prints `seen`, marked as ok or FAILED, and returns `holds`.
 bool expect(bool holds, const std::string& seen);
 
 struct Program {
-  std::string name;         ///< named in the command that plays a run again
+  std::string name;         ///< program name for the replay command
   std::string description;  ///< one sentence
-  std::string replicas;     ///< what --replicas counts
+  std::string replicas;     ///< help text of --replicas
   Series::Runner run_seed;
-  std::function<std::size_t(std::uint64_t seed)> draw_replicas;  ///< of a run with kAnyReplicas
+  std::function<std::size_t(std::uint64_t seed)> draw_replicas;  ///< cluster size for a seed with kAnyReplicas
   const Checks& checks;
 };
 
-/// Does what the arguments ask for; the exit code. `begun` is told before anything runs whether it is traced.
+/// Parses the arguments, runs what they select and returns the exit code. Calls `begun` first, with whether tracing is
+/// on.
 int run_program(const Program& program, int argc, char** argv, const std::function<void(bool traced)>& begun = {});
 
 }  // namespace kimberlite::simulation

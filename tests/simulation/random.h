@@ -1,12 +1,12 @@
-// The only source of chance in a simulated run: splitmix64, the same on every machine and standard library.
-// Not thread-safe.
+// The only source of randomness in a simulated run: splitmix64, which gives the same values on every machine and
+// standard library. Not thread-safe.
 #pragma once
 
 #include <cstdint>
 
 namespace kimberlite::simulation {
 
-/// A well-mixed 64-bit value of two (the step of splitmix64).
+/// Hashes two 64-bit values into one, using the splitmix64 step.
 constexpr std::uint64_t mix(std::uint64_t a, std::uint64_t b = 0) {
   std::uint64_t z = a + 0x9e3779b97f4a7c15 * (b + 1);
   z = (z ^ (z >> 30)) * 0xbf58476d1ce4e5b9;
@@ -25,7 +25,7 @@ class Random {
   std::int64_t between(std::int64_t low, std::int64_t high) {
     return low + static_cast<std::int64_t>(below(static_cast<std::uint64_t>(high - low + 1)));
   }
-  /// True with a chance of `per_mille` in a thousand.
+  /// Returns true with probability `per_mille` / 1000.
   bool chance(std::uint64_t per_mille) { return below(1000) < per_mille; }
 
  private:

@@ -14,24 +14,25 @@ namespace kimberlite::simulation {
 
 namespace {
 
-/// Longest that a view may take, whatever was lost before.
+/// Maximum duration of a view, even after back-off.
 constexpr std::int64_t kViewMs = 30'000;
-/// Virtual time in which everything must be final after the last fault: what consensus/README.md promises the next
-/// block, and a round without faults for events that lie in one pool only. In large clusters chance does not put all
-/// faulty leaders in a row: they are held to less.
+/// Returns the virtual time after the last fault within which all events must be final: the bound for the next block
+/// from consensus/README.md, plus one fault-free round of leaders for events that are in only one pool. Large clusters
+/// get a tighter limit, because their faulty leaders are unlikely to be consecutive.
 std::int64_t recovery_limit_ms(std::size_t replicas, std::int64_t delta_ms) {
   const auto faulty = static_cast<std::int64_t>((replicas - 1) / 3);
   const std::int64_t promised_ms = (2 * faulty + 3) * kViewMs + static_cast<std::int64_t>(replicas) * 3 * delta_ms;
   return std::min(promised_ms, (faulty + 10) * kViewMs);
 }
-/// Virtual time in which a cluster without work must be silent, and before that the time that it has to fall silent.
+/// An idle cluster has kSettleMs to go quiet, and must then stay quiet for kQuietMs of virtual time.
 constexpr std::int64_t kQuietMs = 600'000;
 constexpr std::int64_t kSettleMs = 60'000;
-/// A vote counts up to 2n views ahead and is work for all who come there: a Byzantine validator that voted ahead keeps
-/// a cluster awake for so many views after it has begun to behave. Each takes its time, and a little.
+/// Extra settling time for each view that a Byzantine validator may have voted ahead. Votes count up to 2n views ahead
+/// and are work for a replica in that view, so they keep the cluster active after the validator starts to behave. Each
+/// such view can take a full timeout.
 constexpr std::int64_t kViewAheadMs = kViewMs + 1'000;
 
-/// Who is Byzantine, and how.
+/// Chooses which nodes are Byzantine, and in what way.
 std::vector<Role> draw_roles(const RunOptions& options, std::size_t replicas) {
   Random random(mix(options.seed, 1789));
   const std::size_t faulty = (replicas - 1) / 3;
@@ -45,7 +46,7 @@ std::vector<Role> draw_roles(const RunOptions& options, std::size_t replicas) {
   constexpr Role kRoles[] = {Role::kEquivocator, Role::kWithholder, Role::kLiar};
   std::vector<Role> roles(replicas, Role::kHonest);
   for (std::size_t i = 0; i < byzantine; ++i) roles[i] = all_equivocate ? Role::kEquivocator : kRoles[random.below(3)];
-  // Drawn apart: a run without liars stays what it was.
+  // Use a separate random stream, so that this choice does not disturb the other draws of a seed.
   Random idle(mix(options.seed, 1848));
   for (Role& role : roles)
     if (role == Role::kLiar && idle.chance(400)) role = Role::kIdler;
@@ -96,7 +97,7 @@ void Run::draw_conditions() {
   cluster_.crash_in_step_per_mille = random.chance(500) ? 2 : 0;
   const std::uint64_t kept_per_mille[] = {0, 300, 900};
   cluster_.kept_per_mille = kept_per_mille[random.below(3)];
-  // Drawn apart: a run without changes stays what it was.
+  // Use a separate random stream, so that this choice does not disturb the other draws of a seed.
   Random changes(mix(options_.seed, 1648));
   if (!options_.calm && changes.chance(500)) deployment_.changes_per_mille = changes.chance(500) ? 30 : 200;
   if (options_.broken == Broken::kEpochless) {
@@ -116,7 +117,7 @@ void Run::draw_conditions() {
   deployment_.tells_connections = random.chance(500);
 }
 
-/// Who never comes back: together with those whose votes are lost for good at most f.
+/// Chooses the nodes that stay down after healing. Together with the impaired nodes they number at most f.
 std::set<NodeId> Run::draw_dead() {
   Random& random = world_.random();
   const std::size_t impaired = deployment_.impaired().size();
@@ -141,7 +142,7 @@ void Run::heal() {
   cluster_.crash_in_step_per_mille = 0;
   cluster_.forgets_journal = false;
   const std::set<NodeId> dead = draw_dead();
-  // Clocks that stay wrong count as faulty as well.
+  // A node whose clock stays wrong also counts toward f.
   const std::size_t faulty = deployment_.impaired().size() + dead.size();
   std::size_t may_stay_wrong = deployment_.faulty_max() - std::min(deployment_.faulty_max(), faulty);
   for (NodeId id = 0; id < deployment_.size(); ++id) {
@@ -155,7 +156,7 @@ void Run::heal() {
     if (!dead.contains(id) && !node.up()) deployment_.start(id);
   }
   deployment_.connect_all();
-  // What was lost with a pool is not demanded; what lies in a pool still is.
+  // Earlier events may have been lost with a pool, so require only those that are still in a pool.
   deployment_.forget_demands();
   for (int i = 0; i < 3; ++i) deployment_.submit_somewhere();
 }
@@ -199,7 +200,7 @@ void Run::demand_quiet() {
   result_.active_ms -= world_.now_ms() - start_ms;
 }
 
-/// Nobody has work, and nothing has happened yet: not a message, not a record, not a timer.
+/// Checks that there are no messages, journal records or timers before the first event.
 void Run::demand_silence() {
   world_.run_until(world_.now_ms() + cluster_.delta_ms);
   if (!world_.idle()) throw Violation("Q1", "timers run before there was work");
@@ -253,7 +254,7 @@ OneByOne Run::one_by_one(std::optional<NodeId> dead, std::uint64_t turns) {
   const std::int64_t delta = cluster_.delta_ms;
   world_.weather = Weather{.delay_ms_max = delta / 20};
   cluster_.disk_ms_max = cluster_.execute_ms_max = delta / 20;
-  cluster_.crash_in_step_per_mille = 0;  // the one that fails is the only fault
+  cluster_.crash_in_step_per_mille = 0;  // the failing leader must be the only fault
   for (NodeId id = 0; id < deployment_.size(); ++id)
     if (id != dead) deployment_.start(id);
   OneByOne times{.delta_ms = delta, .events = {}};
@@ -279,7 +280,7 @@ std::size_t draw_from(std::uint64_t seed, std::span<const ReplicaRange> ranges) 
   KIMBERLITE_ASSERT(false, "the ranges make up a thousand");
 }
 
-// Small clusters find most, and quickly; large ones a little of their own.
+// Small clusters find most bugs and run fastest. Large ones find a few additional bugs.
 std::size_t draw_replicas(std::uint64_t seed) {
   constexpr ReplicaRange kRanges[] = {{60, 1, 3}, {500, 4, 4}, {330, 5, 10}, {90, 11, 22}, {15, 23, 46}, {5, 47, 85}};
   return draw_from(seed, kRanges);

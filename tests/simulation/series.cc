@@ -47,7 +47,7 @@ void Series::run(std::uint64_t seed, std::size_t replicas, const World::TraceSin
   print_failure(seed, replicas, trace != nullptr, result);
 }
 
-/// Runs it once more to see how it came about.
+/// Prints a failure, rerunning the seed to capture the end of its trace if it was not traced.
 void Series::print_failure(std::uint64_t seed, std::size_t replicas, bool traced, const RunResult& result) const {
   if (!traced) {
     std::deque<std::string> last;

@@ -1,6 +1,6 @@
-// Many runs, one after another: failures are printed at once with the end of their trace and the command that replays
-// them, and at the end what was done in all: seeds, faults by kind, virtual time and how much faster it went than the
-// real one. Not thread-safe.
+// Runs a sequence of seeds. Prints each failure immediately, with the end of its trace and the replay command. The
+// final summary gives the number of seeds, the faults by kind, the virtual time and the speed-up over real time. Not
+// thread-safe.
 #pragma once
 
 #include <chrono>
@@ -16,12 +16,12 @@ class Series {
  public:
   /// Runs one seed; `replicas` may be kAnyReplicas.
   using Runner = std::function<RunResult(std::uint64_t seed, std::size_t replicas, const World::TraceSink& trace)>;
-  /// Ends after so many seconds of real time; 0: never. `program` is named in the command that plays a run again.
+  /// `seconds_max` limits the real time; 0 means no limit. `program` is the name shown in replay commands.
   Series(std::int64_t seconds_max, std::string program, Runner runner);
-  /// False when the time is used up, or kFailuresMax runs have failed.
+  /// Returns false once the time limit is reached or kFailuresMax runs have failed.
   [[nodiscard]] bool goes_on() const;
   void run(std::uint64_t seed, std::size_t replicas, const World::TraceSink& trace = {});
-  /// Prints the sum of everything; the exit code.
+  /// Prints the summary and returns the exit code.
   [[nodiscard]] int close() const;
 
   static constexpr std::uint64_t kFailuresMax = 10;

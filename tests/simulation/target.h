@@ -1,5 +1,5 @@
-// A cluster of nodes as chaos sees it: who is there, and what can be done to each. What comes over a link is the
-// world's affair. Not thread-safe.
+// The interface through which Chaos inspects a cluster and injects faults into its nodes. Link faults go through World
+// instead. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -15,44 +15,44 @@ class Target {
   virtual ~Target() = default;
 
   [[nodiscard]] virtual NodeId size() const = 0;
-  /// Most validators that may be impaired for good: f of the set.
+  /// Maximum number of validators that may be permanently impaired (f).
   [[nodiscard]] virtual std::size_t faulty_max() const = 0;
-  /// Whose vote can no longer be counted on: Byzantine, or without their disk, or rolled back.
+  /// Nodes whose votes can no longer be relied on: Byzantine, without their disk, or rolled back.
   [[nodiscard]] virtual const std::set<NodeId>& impaired() const = 0;
   virtual void impair(NodeId id) = 0;
   /// Δ of the network.
   [[nodiscard]] virtual std::int64_t delta_ms() const = 0;
 
   [[nodiscard]] virtual bool up(NodeId id) const = 0;
-  /// Who leads the view of this node. REQUIRES: up(id).
+  /// Returns the leader of this node's current view. REQUIRES: up(id).
   [[nodiscard]] virtual NodeId leader_seen_by(NodeId id) const = 0;
   virtual void start(NodeId id) = 0;
   /// REQUIRES: up(id).
   virtual void crash(NodeId id) = 0;
-  /// The process stands still for so long.
+  /// Suspends the node's process for `ms`.
   virtual void pause(NodeId id, std::int64_t ms) = 0;
-  /// Its clock shows another time from now on.
+  /// Shifts the node's clock by `ahead_ms`.
   virtual void jump_clock(NodeId id, std::int64_t ahead_ms) = 0;
-  /// Its clock goes at this rate, LocalClock::kTrueRate being right.
+  /// Sets the speed of the node's clock; LocalClock::kTrueRate is the correct speed.
   virtual void set_clock_rate(NodeId id, std::int64_t per_mille) = 0;
-  /// Nothing is synced for so long.
+  /// Delays all of the node's syncs for `ms`.
   virtual void stall_disk(NodeId id, std::int64_t ms) = 0;
-  /// Everything on its disk is gone.
+  /// Erases the node's disk.
   virtual void lose_disk(NodeId id) = 0;
-  /// Remembers what is on its disk.
+  /// Saves a copy of the node's disk for roll_back().
   virtual void back_up(NodeId id) = 0;
   [[nodiscard]] virtual bool has_backup(NodeId id) const = 0;
-  /// Its disk is as it was at the backup. REQUIRES: has_backup(id).
+  /// Restores the node's disk from its backup. REQUIRES: has_backup(id).
   virtual void roll_back(NodeId id) = 0;
-  /// Longest sync, and longest work on a block, of every node from now on.
+  /// Sets the maximum duration of a sync and of executing a block, for all nodes.
   virtual void set_speeds(std::int64_t disk_ms_max, std::int64_t execute_ms_max) = 0;
 
-  /// The link between two nodes is there again: they may be told.
+  /// Signals that the link between two nodes was restored. The implementation may notify the nodes.
   virtual void connect(NodeId a, NodeId b) = 0;
   virtual void connect_all() = 0;
-  /// Lets time pass, also when nothing is to happen.
+  /// Advances virtual time by `ms`, even if no event is scheduled.
   virtual void run_for(std::int64_t ms) = 0;
-  /// A client of an honest node that runs hands in an event; nothing if none runs.
+  /// Submits a client event to a running honest node. Does nothing if there is none.
   virtual void submit_somewhere() = 0;
 };
 

@@ -1,4 +1,4 @@
-// How a search or a simulated run says that something which must hold did not. Thread-safe: a plain value.
+// The exception that a simulation or a search throws when a property is violated. Thread-safe: a plain value.
 #pragma once
 
 #include <stdexcept>
@@ -7,7 +7,7 @@
 
 namespace kimberlite::simulation {
 
-/// A property was broken: its name ("S1") and what was seen. Ends the run.
+/// A property violation, with the property's name ("S1") and a description. Ends the run.
 struct Violation : std::runtime_error {
   Violation(std::string property_name, const std::string& what)
       : std::runtime_error(property_name + ": " + what), property(std::move(property_name)) {}

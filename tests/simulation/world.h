@@ -1,6 +1,5 @@
-// Virtual time and the hostile network of a simulated run: an event queue in one order for one seed, links with loss,
-// duplication, replay, delay and cuts, distances between nodes, and the trace. What travels is up to who builds on it.
-// Not thread-safe.
+// Virtual time and the unreliable network of a simulated run: a deterministic event queue, links with loss,
+// duplication, replay, delay and cuts, and the trace. The packet type is a parameter of PacketWorld. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -17,28 +16,29 @@ namespace kimberlite::simulation {
 
 using NodeId = std::uint32_t;
 
-/// Packets that the network remembers, so that it can deliver them again.
+/// Number of sent packets that the network keeps for replaying.
 inline constexpr std::size_t kReplayMemory = 512;
 
-/// How the network treats packets at the moment.
+/// The current delay and duplication settings of all links.
 struct Weather {
-  std::int64_t delay_ms_min{1};  ///< on top of the link's own delay
+  std::int64_t delay_ms_min{1};  ///< added to the link's own delay
   std::int64_t delay_ms_max{10};
   std::uint64_t duplicate_per_mille{};
-  std::uint64_t clog_per_mille{};  ///< chance that a packet is delayed up to clog_ms
+  std::uint64_t clog_per_mille{};  ///< probability that a packet gets an extra delay of up to `spike_ms`
   std::int64_t clog_ms{};
-  /// Whether packets arrive after the process that sent them has ended. Connections end with it, so that this is more
-  /// than a real network does; and what a peer that began anew is thought to know is wrong until it speaks again.
+  /// Whether packets may still arrive after their sender's process has ended. A real network is kinder, because
+  /// connections end with the process. A late packet gives its receiver a wrong idea of what the restarted peer knows,
+  /// until that peer sends its next message.
   bool outlives_processes{true};
 };
 
-/// Time, chance, links and the trace.
+/// Virtual time, the random generator, the state of the links, and the trace.
 class World {
  public:
-  /// Takes one line of the trace.
+  /// Receives one line of the trace.
   using TraceSink = std::function<void(const std::string& line)>;
 
-  /// `trace` empty: facts are only folded into the hash.
+  /// If `trace` is empty, events only contribute to the trace hash.
   World(std::uint64_t seed, std::size_t nodes, TraceSink trace);
   virtual ~World() = default;
   World(const World&) = delete;
@@ -46,14 +46,14 @@ class World {
 
   [[nodiscard]] std::int64_t now_ms() const { return now_ms_; }
   Random& random() { return random_; }
-  /// Runs `action` after a delay. Equal times run in the order of their scheduling.
+  /// Schedules `action` after a delay. Actions with equal times run in the order in which they were scheduled.
   void after(std::int64_t delay_ms, std::function<void()> action);
-  /// Runs events until the given time, or until none is left; false if none is left.
+  /// Runs events up to `time_ms`. Returns false if the queue became empty.
   bool run_until(std::int64_t time_ms);
   [[nodiscard]] bool idle() const { return events_.empty(); }
   [[nodiscard]] std::uint64_t events_run() const { return events_run_; }
 
-  /// Sends `count` of kReplayMemory remembered packets, young and old, once more over the links on which they went.
+  /// Delivers `count` randomly chosen earlier packets again, over their original links.
   virtual void replay(std::size_t count) = 0;
 
   Weather weather;
@@ -62,16 +62,16 @@ class World {
   void cut(NodeId from, NodeId to, bool is_cut) { cut_[from * nodes_ + to] = is_cut; }
   [[nodiscard]] bool is_cut(NodeId from, NodeId to) const { return cut_[from * nodes_ + to]; }
   void restore_all() { cut_.assign(cut_.size(), false); }
-  /// The process of this node has ended.
+  /// Records that this node's process has ended.
   void process_ended(NodeId node) { ++processes_[node]; }
-  /// How many processes of this node have ended.
+  /// Returns how many times this node's process has ended.
   [[nodiscard]] std::uint64_t processes_ended(NodeId node) const { return processes_[node]; }
-  /// How many of a thousand packets this direction of a link loses. 0 at first.
+  /// Sets the packet loss of one direction of a link. Initially 0.
   void set_loss(NodeId from, NodeId to, std::uint64_t per_mille) { loss_per_mille_[from * nodes_ + to] = per_mille; }
-  /// What every packet over this direction of a link takes, before the weather. 0 at first.
+  /// Sets the fixed delay of one direction of a link, to which the random delay is added. Initially 0.
   void set_distance(NodeId from, NodeId to, std::int64_t delay_ms) { distance_ms_[from * nodes_ + to] = delay_ms; }
 
-  /// Folds a fact into the trace hash; with tracing on, prints it as a line.
+  /// Mixes `fact` into the trace hash. If tracing is on, also prints the line returned by `words`.
   template <typename Words>
   void note(NodeId node, std::uint64_t fact, const Words& words) {
     trace_hash_ = mix(trace_hash_ ^ mix(static_cast<std::uint64_t>(now_ms_), node), fact);
@@ -83,7 +83,7 @@ class World {
   [[nodiscard]] std::uint64_t loss_per_mille(NodeId from, NodeId to) const {
     return loss_per_mille_[from * nodes_ + to];
   }
-  /// Draws how long a packet over this link takes in this weather, in ms.
+  /// Draws a packet's delay on this link under the current network conditions.
   [[nodiscard]] std::int64_t draw_delay_ms(NodeId from, NodeId to);
 
  private:
@@ -102,21 +102,21 @@ class World {
   std::uint64_t next_order_ = 0;
   std::uint64_t events_run_ = 0;
   std::uint64_t trace_hash_ = 0;
-  std::vector<Event> events_;  ///< a heap, soonest first
+  std::vector<Event> events_;  ///< a heap, earliest first
   std::vector<bool> cut_;
-  std::vector<std::uint64_t> processes_;  ///< ended so far, by node
+  std::vector<std::uint64_t> processes_;  ///< number of ended processes, by node
   std::vector<std::uint64_t> loss_per_mille_;
   std::vector<std::int64_t> distance_ms_;
 };
 
-/// A world in which packets of this type travel, shared and unchanged.
+/// A World that carries shared, immutable packets of the given type.
 template <typename Packet>
 class PacketWorld final : public World {
  public:
   using PacketPtr = std::shared_ptr<const Packet>;
   using World::World;
 
-  /// Sends a packet over the link as it is now. `deliver(to, from, packet)` is called on arrival.
+  /// Sends a packet, subject to the link's current faults. The on_deliver() callback runs when it arrives.
   void send(NodeId from, NodeId to, PacketPtr packet) {
     ++packets_sent_;
     if (observe_) observe_(from, to, packet);
@@ -135,11 +135,11 @@ class PacketWorld final : public World {
   void on_deliver(std::function<void(NodeId to, NodeId from, const PacketPtr&)> deliver) {
     deliver_ = std::move(deliver);
   }
-  /// Calls `observe` for every packet handed to the network, also one that will be lost.
+  /// Calls `observe` for every packet that is sent, including those that will be lost.
   void on_send(std::function<void(NodeId from, NodeId to, const PacketPtr&)> observe) { observe_ = std::move(observe); }
   /// Calls `lost` for every packet that is lost.
   void on_lost(std::function<void(NodeId from, NodeId to)> lost) { lost_ = std::move(lost); }
-  /// From now on only packets for which `passes` says so reach the link; empty: all.
+  /// Drops every later packet for which `passes` returns false. An empty function drops none.
   void set_filter(std::function<bool(NodeId from, NodeId to, const Packet&)> passes) { passes_ = std::move(passes); }
   [[nodiscard]] std::uint64_t packets_sent() const { return packets_sent_; }
 
@@ -155,14 +155,14 @@ class PacketWorld final : public World {
     NodeId from;
     NodeId to;
     PacketPtr packet;
-    std::uint64_t process;  ///< of the sender: how many had ended before it
+    std::uint64_t process;  ///< processes_ended(from) when the packet was sent
   };
 
   void lost(NodeId from, NodeId to) {
     if (lost_) lost_(from, to);
   }
 
-  // Once the memory is full every fourth packet takes the place of one that is there: some stay for long.
+  // Once the buffer is full, every fourth packet replaces a random entry, so some old packets remain for a long time.
   void remember(Sent sent) {
     if (remembered_.size() < kReplayMemory)
       remembered_.push_back(std::move(sent));

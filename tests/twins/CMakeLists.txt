@@ -1,4 +1,5 @@
-# Twins: all schedules of splits with a validator that runs twice; and the same with rules broken on purpose.
+# Twins: an exhaustive search over network partitions with one duplicated validator, and variants with deliberately
+# broken rules.
 add_library(twins_network OBJECT blind_observer.cc main.cc network.cc)
 target_link_libraries(twins_network PRIVATE kimberlite_warnings PUBLIC simulated_cluster CLI11::CLI11)
 kimberlite_replaceable(kimberlite_consensus consensus/internal/observer.cc)

@@ -1,6 +1,6 @@
-// An observer that sees nothing. Here one key runs twice, and each of the two is shown certificates without its own
-// signature: the observer would stop them at once, and a rule broken on purpose before the judge of this search sees
-// it.
+// Replaces the invariant checker with one that checks nothing. In Twins, the duplicated validator receives certificates
+// with its own signature removed, which the real checker would reject. The real checker would also abort on a
+// deliberately broken rule before the search could detect it.
 #include "consensus/internal/observer.h"
 
 namespace kimberlite::consensus {

@@ -1,6 +1,6 @@
-// twins: tries every way to split the network in two, view by view, while one validator of four runs twice. Each
-// schedule of splits and leaders must keep agreement (S1) and, once the splits are over, come to a common final log
-// (L1).
+// The `twins` program: tries every way to partition the network in two, view by view, while one of four validators runs
+// twice. Every schedule of partitions and leaders must preserve agreement (S1) and reach a common final log after the
+// partitions end (L1).
 #include <CLI/CLI.hpp>
 #include <cstdio>
 #include <optional>
@@ -21,7 +21,7 @@ struct Arguments {
   std::string expect;
 };
 
-/// How a schedule is played again with a trace.
+/// Returns the arguments that replay a schedule with a trace.
 std::string replay(const Arguments& arguments, std::size_t place, const std::vector<Sides>& splits) {
   std::string list;
   for (const Sides sides : splits) list += (list.empty() ? " --replay " : ",") + std::to_string(sides);
@@ -29,7 +29,7 @@ std::string replay(const Arguments& arguments, std::size_t place, const std::vec
          (arguments.expect.empty() ? "" : " --expect " + arguments.expect);
 }
 
-/// What is running, for what an assertion's end leaves behind.
+/// The schedule in progress, for reporting a failed assertion.
 struct {
   const Arguments* arguments;
   std::size_t place;
@@ -47,7 +47,7 @@ struct Search {
   std::uint64_t steps = 0;
 };
 
-/// The same split with the halves of the twin exchanged.
+/// Returns the same partition with the two twin instances swapped.
 Sides exchanged(Sides sides) {
   const unsigned first = (sides >> 2) & 1;
   const unsigned second = (sides >> 3) & 1;
@@ -60,8 +60,8 @@ struct Found {
   std::vector<Sides> splits;
 };
 
-/// Tries all that may follow. `symmetric`: so far the halves of the twin were treated alike, so that of a split and its
-/// mirror image one is enough.
+/// Explores all continuations of `network`. `symmetric` means that both twin instances have been treated alike so far,
+/// so only one of each pair of mirrored partitions needs to be tried.
 std::optional<Found> explore(Search& search, Network network, bool symmetric) {
   at_hand.network = &network;
   try {
@@ -103,7 +103,7 @@ void print(const Found& found, const Arguments& arguments, std::size_t place) {
   std::printf("  with a trace: %s\n", replay(arguments, place, found.splits).c_str());
 }
 
-/// The exit status: 0 if what was expected was found, or nothing was expected and nothing found.
+/// Returns the exit code: 0 if the expected violation was found, or if none was expected and none was found.
 int run(const Arguments& arguments) {
   const bool replays = !arguments.splits.empty();
   const std::uint64_t depth = replays ? arguments.splits.size() : arguments.depth;

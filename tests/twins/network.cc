@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::int64_t kDeltaMs = 100;
 constexpr std::int64_t kDeliveryMs = 1;
-/// Virtual time by which every schedule of some views has come to its end.
+/// Virtual time by which every schedule must have finished.
 constexpr std::int64_t kEndMs = 600'000;
 
 ValidatorIndex validator_of(std::size_t instance) {
@@ -27,7 +27,7 @@ std::string name_of(std::size_t instance) {
   return instance == kInstances - 1 ? "3'" : std::to_string(instance);
 }
 
-/// The view that a message speaks of.
+/// Returns the view that a message belongs to.
 View view_of(const Message& message) {
   struct {
     View operator()(const VoteMessage& m) const { return m.vote.view; }
@@ -38,8 +38,8 @@ View view_of(const Message& message) {
   return std::visit(view, message);
 }
 
-/// A half of the twin must not learn of the other, or it would fall silent: a replica that sees votes of its own key
-/// which it did not cast takes itself for rolled back. Nothing if there is nothing else in the message.
+/// Removes the twin key's vote from a message, or returns nullopt if nothing else remains. A twin that saw the other
+/// twin's votes would conclude that it was rolled back and stop voting.
 std::optional<Message> without_twin(const Message& message) {
   if (const auto* vote = std::get_if<VoteMessage>(&message); vote != nullptr && vote->vote.validator == kTwin)
     return std::nullopt;
@@ -86,7 +86,7 @@ Setup::Setup(std::size_t twin_place, std::uint64_t views, bool proposals, bool w
       judged(std::move(judged_property)),
       signers{simulation::FakeSigner{0}, simulation::FakeSigner{1}, simulation::FakeSigner{2},
               simulation::FakeSigner{3}} {
-  // A chain whose id puts the twin where it is wanted.
+  // Search for a chain id whose leader order puts the twin at `twin_place`.
   for (std::uint32_t trial = 0; leaders.empty() || leaders[twin_place] != kTwin; ++trial) {
     for (std::size_t i = 0; i < sizeof trial; ++i) chain_id.bytes[i] = static_cast<std::uint8_t>(trial >> (8 * i));
     leaders = LeaderOrder(chain_id, kValidators).order();
@@ -135,7 +135,7 @@ std::optional<View> Network::run() {
 void Network::split(View view, Sides sides) {
   KIMBERLITE_ASSERT(view.value == splits_.size() + 1, "the view that has no split yet");
   splits_.push_back(sides);
-  // As long as the longest timer of a view before which all were lost (rule 12), and a little more.
+  // The partition lasts a little longer than this view's timeout if all earlier views were lost (rule 12).
   std::int64_t length_ms = 4 * kDeltaMs;
   for (std::uint64_t lost = 1; lost < view.value; ++lost) length_ms += length_ms / 2;
   splits_end_ms_.push_back(now_ms_ + length_ms);
@@ -157,7 +157,7 @@ std::optional<View> Network::hand_on() {
     const Saying& saying = said_[handed];
     const View view = view_of(*saying.message);
     if (view.value <= setup_->depth && view.value > splits_.size()) {
-      // Views are entered one after another, but a request may look further ahead.
+      // Partitions are chosen in view order, even if a request refers to a later view.
       missing = View{splits_.size() + 1};
       break;
     }
@@ -173,7 +173,7 @@ std::optional<View> Network::hand_on() {
   return missing;
 }
 
-/// Feeds one replica what is due next: an event, or a tick.
+/// Delivers the next due event or timer tick to its replica. Returns false if there is none.
 bool Network::next() {
   const auto soonest =
       std::min_element(wake_.begin(), wake_.end(), [](const auto& a, const auto& b) { return a && (!b || *a < *b); });
@@ -224,7 +224,7 @@ void Network::apply(std::size_t instance, Actions actions) {
       violated("S3", "evidence against validator " + std::to_string(evidence.validator) + ", which is honest");
 }
 
-/// The block and those of its ancestors that are not final here, lowest first.
+/// Returns the block `digest` and its ancestors that are not final at `instance`, lowest first.
 std::vector<BlockRef> Network::not_final_up_to(std::size_t instance, const Digest& digest) const {
   std::vector<BlockRef> chain;
   for (BlockRef block = blocks_.at(digest).ref; block.height.value > logs_[instance].size();

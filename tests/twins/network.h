@@ -1,7 +1,9 @@
-// Four validators, the last of which runs twice: two replicas with one key, neither knowing of the other (Bano et al.,
-// "Twins: BFT Systems Made Robust", 2020). Real replicas, instant disks, a network that delivers in a millisecond but
-// splits in two, anew for each view. A network is a value: a copy goes on by itself, so that a search can branch.
-// Not covered: crashes, loss inside a side, lies other than saying two things. Not thread-safe.
+// A network of four validators, the last of which runs twice: two replicas share one key and are unaware of each other
+// (Bano et al., "Twins: BFT Systems Made Robust", 2020). The replicas are real and disks are instant. Messages take 1
+// ms, and each view has its own two-way partition. A Network can be copied, so that a search can branch.
+//
+// Does not cover crashes, message loss within a partition, or Byzantine behaviour other than equivocation. Not
+// thread-safe.
 #pragma once
 
 #include <array>
@@ -19,35 +21,34 @@
 namespace kimberlite::twins {
 
 inline constexpr std::size_t kValidators = 4;
-/// Replicas: 0, 1 and 2 are honest, 3 and 4 are the two halves of validator 3.
+/// Number of replica instances: 0, 1 and 2 are honest, and 3 and 4 are the twins of validator 3.
 inline constexpr std::size_t kInstances = 5;
 inline constexpr std::size_t kHonest = 3;
 inline constexpr consensus::ValidatorIndex kTwin = 3;
 
-/// Which side of the split each replica is on: bit i - 1 for replica i; replica 0 is on side 0.
+/// A partition: bit i - 1 is the side of instance i. Instance 0 is always on side 0.
 using Sides = std::uint8_t;
 inline constexpr Sides kSidesCount = 1 << (kInstances - 1);
 
-/// "0 1 3' | 2 3": the two sides, the second half of the twin with a stroke.
+/// Formats a partition, as in "0 1 3' | 2 3", where 3' is the second twin.
 std::string describe(Sides sides);
 
-/// What all networks of one search share.
+/// The settings shared by all networks of one search.
 class Setup {
  public:
-  /// The twin leads the views w with w mod 4 = `twin_place`, the honest the others in some order: which of them is
-  /// which makes no difference, for all splits are tried.
-  /// `proposals_pass`: splits hold up votes and certificates, but not proposals. `judged`: the only property whose
-  /// violation ends a run; empty: all.
+  /// The twin leads the views w with w mod 4 = `twin_place`. The order of the honest leaders does not matter, because
+  /// all partitions are tried. With `proposals_pass`, partitions block votes and certificates but not proposals.
+  /// `checked_property` is the only property whose violation ends a run; if it is empty, all are checked.
   Setup(std::size_t twin_place, std::uint64_t depth, bool proposals_pass, bool trace, std::string judged);
   Setup(const Setup&) = delete;
   Setup& operator=(const Setup&) = delete;
 
-  std::uint64_t depth;  ///< views up to this one are split
+  std::uint64_t depth;  ///< views up to this one are partitioned
   bool proposals_pass;
   bool trace;
   std::string judged;
   Digest chain_id;
-  std::vector<consensus::ValidatorIndex> leaders;  ///< of views 0, 1, 2, 3 and again
+  std::vector<consensus::ValidatorIndex> leaders;  ///< indexed by view mod 4
   std::array<simulation::FakeSigner, kValidators> signers;
 };
 
@@ -55,14 +56,14 @@ class Network {
  public:
   explicit Network(const Setup& setup);
 
-  /// Goes on until something is said in a view whose split is not chosen yet (that view), or all honest replicas have
-  /// made a block final in a view that was not split and hold the same log (nullopt). Throws simulation::Violation: S1,
-  /// S3 or L1.
+  /// Runs until a message is sent in a view whose partition has not been chosen, and returns that view. Returns nullopt
+  /// once all honest replicas have the same log and have finalized a view beyond the partitioned ones. Throws
+  /// simulation::Violation for S1, S3 or L1.
   std::optional<View> run();
-  /// Chooses the split of a view that run() has named. What is said of that view, by whomever, stays on its side until
-  /// the time is over in which a view that gets nowhere is given up.
+  /// Sets the partition for the view that run() returned. Messages of that view do not cross the partition until the
+  /// view's longest possible timeout has passed.
   void split(View view, Sides sides);
-  /// The splits chosen so far, view 1 first.
+  /// The partitions chosen so far, starting with view 1.
   [[nodiscard]] const std::vector<Sides>& splits() const { return splits_; }
   [[nodiscard]] std::uint64_t steps() const { return steps_; }
 
@@ -87,7 +88,8 @@ class Network {
   [[nodiscard]] std::vector<consensus::BlockRef> not_final_up_to(std::size_t instance, const Digest& digest) const;
   void catch_up(std::size_t instance, const consensus::QuorumCertificate& target);
   void make_final(std::size_t instance, const consensus::BlockRef& block);
-  /// Hands on what was said; the view whose split is missing, if one is.
+  /// Schedules delivery of the sent messages. Stops at the first that needs an unchosen partition, and returns the next
+  /// view to partition.
   std::optional<View> hand_on();
   void violated(const std::string& property, const std::string& what) const;
   [[nodiscard]] bool reaches(std::size_t from, std::size_t to, const consensus::Message& message) const;
@@ -100,8 +102,8 @@ class Network {
   std::array<std::optional<TimeMs>, kInstances> wake_;
   std::array<std::vector<Digest>, kInstances> logs_;
   std::array<View, kInstances> final_views_;
-  std::vector<Event> events_;  ///< a heap, soonest first
-  std::vector<Saying> said_;   ///< not handed on yet
+  std::vector<Event> events_;  ///< a heap, earliest first
+  std::vector<Saying> said_;   ///< sent, but not yet scheduled for delivery
   std::vector<Sides> splits_;
   std::vector<std::int64_t> splits_end_ms_;
   std::int64_t now_ms_ = 0;

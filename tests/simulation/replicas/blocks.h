@@ -1,6 +1,6 @@
-// The made-up ledger of a simulated run: blocks are lists of event numbers, a digest is a hash of what is in the block.
-// Whoever has been sent a digest may look its content up here, as if it had been sent
-// along. Not thread-safe.
+// The model ledger of a simulated run. A block is a list of event numbers, and its digest is a hash of its content. All
+// nodes share one table of blocks, so a node that receives a digest looks up the content instead of receiving it. Not
+// thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -13,18 +13,18 @@ namespace kimberlite::simulation {
 
 using EventId = std::uint64_t;
 
-/// An event with this bit changes the validators: its block is the last of its epoch.
+/// Flag bit of an event that changes the validator set, which makes its block the last of the epoch.
 inline constexpr EventId kChangesValidators = EventId{1} << 62U;
 
 struct ModelBlock {
   consensus::BlockRef ref;
-  Epoch epoch;    ///< in which it is voted on
-  bool closes{};  ///< it changes the validators, whatever consensus is told
+  Epoch epoch;    ///< the epoch in which the block is voted on
+  bool closes{};  ///< the block changes the validator set, even if hide_closing() hides that
   std::vector<EventId> events;
-  bool valid{true};  ///< false: breaks a rule that every honest replica checks
+  bool valid{true};  ///< false if the block breaks a rule that every honest replica checks
 };
 
-/// The epoch in which a child of this block is voted on.
+/// Returns the epoch in which a child of this block is voted on.
 Epoch epoch_after(const ModelBlock& block);
 
 class Blocks {
@@ -32,10 +32,10 @@ class Blocks {
   explicit Blocks(const Digest& genesis);
 
   [[nodiscard]] const ModelBlock& genesis() const { return blocks_.at(genesis_); }
-  /// The block on `parent` with these events; `salt` tells apart blocks that are otherwise equal.
+  /// Returns the block on `parent` with these events. `salt` distinguishes otherwise identical blocks.
   const ModelBlock& make(const consensus::BlockRef& parent, View view, std::vector<EventId> events, std::uint64_t salt,
                          bool valid = true);
-  /// Consensus is not told any more which blocks close their epochs: a broken runtime.
+  /// Simulates a broken runtime that does not set BlockRef::closes_epoch.
   void hide_closing() { hides_closing_ = true; }
   [[nodiscard]] const ModelBlock& at(const Digest& digest) const { return blocks_.at(digest); }
 

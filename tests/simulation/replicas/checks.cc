@@ -117,8 +117,8 @@ bool silent_leader(std::uint64_t first_seed) {
       std::int64_t& slowest_ms = event.view.value <= 4 ? first_ms : last_ms;
       slowest_ms = std::max(slowest_ms, event.took_ms);
     }
-    // Its own time, two deltas, and what the next leader needs; from its second turn on no more than a living one
-    // costs.
+    // The dead leader's first turn costs its timeout (2Δ) plus the next leader's time. Its later turns must cost no
+    // more than those of a live leader.
     const bool once = first_ms >= 2 * times.delta_ms && first_ms < 3 * times.delta_ms;
     good = expect(once && last_ms < times.delta_ms, "with one of four dead the slowest early event takes " +
                                                         std::to_string(first_ms) + " ms, the slowest late one " +
@@ -147,7 +147,7 @@ bool drought(std::uint64_t first_seed) {
 
 bool idle_leader(std::uint64_t first_seed) {
   constexpr std::uint64_t kTurns = 128;
-  constexpr std::int64_t kLostMost = 8;  // one, and one for each doubling
+  constexpr std::int64_t kLostMost = 8;  // the first turn, plus one for each doubling of the interval
   bool good = true;
   for (std::uint64_t seed = first_seed; seed < first_seed + 20; ++seed) {
     const OneByOne times = run_one_by_one(seed, Failing::kIdle, kTurns);

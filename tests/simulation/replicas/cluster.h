@@ -1,4 +1,4 @@
-// The parts of a simulated cluster that every kind of run needs: its validators, its chain id. Thread-safe: pure.
+// Creates the validator set and the chain id of a simulated cluster. Pure and thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -8,9 +8,9 @@
 
 namespace kimberlite::simulation {
 
-/// A digest that follows from a number: the chain id of a run, and so its order of leaders.
+/// Derives a digest from a number. Used as the chain id of a run, which also determines its leader order.
 Digest digest_of(std::uint64_t value);
-/// Validators "AA", "AB", ...; index i has a key of its own. REQUIRES: 1 to 256.
+/// Returns validators named "AA", "AB", ..., each with a distinct key. REQUIRES: `count` is 1 to 256.
 ValidatorSet make_validators(std::size_t count);
 
 }  // namespace kimberlite::simulation

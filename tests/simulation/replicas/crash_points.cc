@@ -9,13 +9,13 @@ namespace kimberlite::simulation {
 namespace {
 
 constexpr std::size_t kReplicas = 4;
-/// More places than one node has while one block becomes final.
+/// Upper bound on the crash points that one node passes while a block becomes final.
 constexpr std::uint64_t kPlacesMax = 1000;
 constexpr std::int64_t kDeltaMs = 500;
-/// Virtual time in which everything must be final, with a node that was down for a moment.
+/// Virtual time within which all events must be final after a brief crash.
 constexpr std::int64_t kRecoveryLimitMs = 60'000;
 
-/// True once everything is final; the crashed node is started again a little after its crash.
+/// Runs the cluster, restarting `victim` shortly after its crash. Returns whether all events became final in time.
 bool all_final(Deployment& deployment, NodeId victim) {
   const std::int64_t end_ms = deployment.world.now_ms() + kRecoveryLimitMs;
   while (deployment.world.now_ms() < end_ms) {
@@ -28,7 +28,7 @@ bool all_final(Deployment& deployment, NodeId victim) {
   return false;
 }
 
-/// One life of a block with a crash; whether its place was reached at all.
+/// Finalizes a block while `victim` crashes at crash point `place`. Returns whether that point was reached.
 bool crash_at(std::uint64_t seed, NodeId victim, std::uint64_t place) {
   Deployment deployment(seed, std::vector<Role>(kReplicas, Role::kHonest), {});
   deployment.cluster.delta_ms = kDeltaMs;

@@ -1,6 +1,6 @@
-// The life of one block on four replicas, over and over: each time one node crashes at another place, until every place
-// of every node was tried: between any two of its duties, before and after every sync, before every message. It comes
-// back, and everything must become final. Not thread-safe.
+// Exhaustive crash testing of one block on four replicas. Each run crashes one node at a different point: between any
+// two actions, before or after a sync, or before a message. The node then restarts, and all events must become final.
+// Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -10,11 +10,11 @@
 namespace kimberlite::simulation {
 
 struct CrashPointsResult {
-  std::uint64_t places{};                ///< tried
-  std::optional<std::string> violation;  ///< the first, with node and place
+  std::uint64_t places{};                ///< number of crash points tried
+  std::optional<std::string> violation;  ///< the first violation, with its node and crash point
 };
 
-/// The seed decides the timing, the leader, and what of the unsynced writes survives.
+/// Tries every crash point of every node. The seed determines the timing, the leader and which unsynced writes survive.
 CrashPointsResult crash_at_every_point(std::uint64_t seed);
 
 }  // namespace kimberlite::simulation

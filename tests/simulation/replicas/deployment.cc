@@ -85,7 +85,7 @@ void Deployment::cut_pair(NodeId a, NodeId b, bool is_cut) {
 
 void Deployment::run_for(std::int64_t ms) {
   const std::int64_t end_ms = world.now_ms() + ms;
-  world.after(ms, [] {});  // with nobody up the queue may run dry: time goes on nevertheless
+  world.after(ms, [] {});  // advances time even if all nodes are down and the queue is empty
   world.run_until(end_ms);
 }
 
@@ -115,7 +115,7 @@ bool Deployment::everything_final() const {
   for (NodeId id = 0; id < size(); ++id) {
     const Node& node = *nodes_[id];
     if (!honest(id) || !node.up()) continue;
-    // Who does not vote has no timer to push what only it knows of.
+    // Ignore the pool of a non-voting node, which has no timer that would forward its events.
     if (node.has_pool() && !impaired_.contains(id)) return false;
     if (node.height() < oracle.reported_height()) return false;
     for (const EventId event : demanded_)

@@ -1,6 +1,6 @@
-// A whole simulated cluster: the world, the judge, and a node for each validator, some of them Byzantine. What every
-// kind of run does with it is here: starting, connecting, handing in events, cutting, asking how far it is. Not
-// thread-safe.
+// A simulated cluster: the world, the test oracle, and one node per validator, some of them Byzantine. Provides the
+// operations that all runs share: starting and connecting nodes, submitting events, cutting links and checking
+// progress. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +19,7 @@ enum class Role : std::uint8_t { kHonest, kEquivocator, kWithholder, kLiar, kIdl
 
 class Deployment final : public Target {
  public:
-  /// One node for each role. Nobody is started. The seed decides all chance, and the order of leaders.
+  /// Creates one stopped node per role. The seed determines all randomness and the leader order.
   Deployment(std::uint64_t seed, std::vector<Role> roles, World::TraceSink trace);
 
   ModelWorld world;
@@ -27,8 +27,8 @@ class Deployment final : public Target {
   Oracle oracle;
   Cluster cluster;
   Conspiracy conspiracy;
-  std::uint64_t changes_per_mille{};  ///< of events handed in, those that change the validators
-  bool tells_connections{};           ///< replicas are told when a link is (again) there, and when a process ended
+  std::uint64_t changes_per_mille{};  ///< share of submitted events that change the validator set
+  bool tells_connections{};           ///< replicas receive PeerConnected and PeerDisconnected
 
   [[nodiscard]] NodeId size() const override { return static_cast<NodeId>(nodes_.size()); }
   [[nodiscard]] std::size_t faulty_max() const override { return (nodes_.size() - 1) / 3; }
@@ -52,28 +52,28 @@ class Deployment final : public Target {
   [[nodiscard]] bool has_backup(NodeId id) const override { return nodes_[id]->has_backup(); }
   void roll_back(NodeId id) override { nodes_[id]->roll_back(); }
   void set_speeds(std::int64_t disk_ms_max, std::int64_t execute_ms_max) override;
-  /// Tells both that the link between them is there, if it is and they are up.
+  /// Notifies both nodes of their connection, if both are running and the link is not cut.
   void connect(NodeId a, NodeId b) override;
   void connect_all() override;
   /// Cuts or restores both directions.
   void cut_pair(NodeId a, NodeId b, bool is_cut);
   void run_for(std::int64_t ms) override;
-  /// What is handed in is demanded from now on.
+  /// Submits an event, which everything_final() requires from then on.
   void submit_somewhere() override;
   void submit_at(NodeId id);
-  /// One that changes the validators.
+  /// Submits an event that changes the validator set.
   void submit_change_at(NodeId id);
-  /// What was handed in before is not demanded any more.
+  /// Stops requiring the events submitted so far to become final.
   void forget_demands() { demanded_.clear(); }
 
-  /// Whether everything demanded, everything in the pools of voters and everything reported is final at every honest
-  /// node up.
+  /// Returns whether every running honest node has finalized all required events and all blocks reported final, and no
+  /// voting node has events left in its pool.
   [[nodiscard]] bool everything_final() const;
-  /// Where each node stands, a line a node.
+  /// Describes each node's progress, one line per node.
   [[nodiscard]] std::string standing() const;
-  /// Records handed to all journals.
+  /// Total number of records submitted to all journals.
   [[nodiscard]] std::uint64_t records_written() const;
-  /// Events that are final for the judge.
+  /// Number of events that the oracle knows to be final.
   [[nodiscard]] std::uint64_t events_final() const { return oracle.events_final(); }
 
  private:
@@ -84,7 +84,7 @@ class Deployment final : public Target {
   std::set<NodeId> impaired_;
   std::set<EventId> demanded_;
   EventId next_event_ = 1;
-  Random changes_;  ///< apart, so that runs without changes are what they were
+  Random changes_;  ///< A separate random stream, so that validator changes do not disturb the other draws of a seed.
 };
 
 }  // namespace kimberlite::simulation

@@ -1,4 +1,4 @@
-// Messages, inputs and actions as words for the trace, and as numbers for its hash. Thread-safe: pure functions.
+// Formats messages, inputs and actions for the trace, and fingerprints them for the trace hash. Pure and thread-safe.
 #pragma once
 
 #include <string>
@@ -11,10 +11,10 @@ std::string describe(const Digest& digest);
 std::string describe(const consensus::Vote& vote);
 std::string describe(const consensus::Message& message);
 std::string describe(const consensus::Input& input);
-/// Everything but wake_at and the messages, which the trace shows where they are sent.
+/// Omits wake_at and the messages, which are traced when they are sent.
 std::string describe(const consensus::Actions& actions);
 
-/// A number that differs, in all likelihood, when an input differs.
+/// Return a hash that almost certainly differs for different inputs or actions.
 std::uint64_t fingerprint(const consensus::Input& input);
 std::uint64_t fingerprint(const consensus::Actions& actions);
 

@@ -1,5 +1,5 @@
-// What survives a crash of a simulated node: the synced vote journal (a ring), bodies of undecided blocks, the final
-// log. Not thread-safe.
+// The state of a simulated node that survives a crash: the synced vote journal (a ring buffer), the bodies of undecided
+// blocks, and the final log. Not thread-safe.
 #pragma once
 
 #include <deque>
@@ -18,10 +18,10 @@ struct Disk {
   std::set<Digest> bodies;
   std::vector<Digest> log;  ///< final blocks, height 1 first
   std::optional<consensus::QuorumCertificate> finalization;
-  std::vector<consensus::QuorumCertificate> kept;          ///< above the log's end, as the replica asked for
+  std::vector<consensus::QuorumCertificate> kept;          ///< certificates saved by Actions::keep
   std::map<Epoch, consensus::QuorumCertificate> closings;  ///< finalizations of the blocks that closed epochs
 
-  /// Appends a record; the ring holds the latest `capacity`.
+  /// Appends a record, keeping only the latest `capacity` records.
   void append(const consensus::JournalRecord& record, std::size_t capacity) {
     journal.push_back(record);
     if (journal.size() > capacity) journal.pop_front();

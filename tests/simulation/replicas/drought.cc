@@ -11,7 +11,7 @@ namespace {
 constexpr std::size_t kDryReplicas = 4;
 constexpr std::int64_t kDryDeltaMs = 500;
 constexpr std::size_t kJournalRecords = 128;
-/// More views than the journal holds records, at one vote a view at the least.
+/// Enough views to overflow the journal, since each view has at least one vote.
 constexpr std::uint64_t kDryViews = 2 * kJournalRecords;
 constexpr std::int64_t kDryRecoveryMsMax = 300'000;
 

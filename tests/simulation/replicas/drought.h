@@ -1,6 +1,6 @@
-// A drought: votes get through and proposals do not, for so many views that every journal has dropped what was said in
-// the first of them; then the power fails everywhere. Whoever leads afterwards needs the nullification of each of those
-// views (rule 18). Not thread-safe.
+// The "drought" check. Votes are delivered but proposals are lost, for so many views that every journal overwrites its
+// records of the first of them. Then all nodes lose power. The next leader still needs the nullification of each of
+// those views (rule 18). Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +11,10 @@ namespace kimberlite::simulation {
 
 struct DroughtResult {
   std::optional<std::string> violation;
-  std::uint64_t views{};  ///< that passed without anything certified
+  std::uint64_t views{};  ///< views that passed without a certified block
 };
 
-/// Four replicas live through it. `keeps_certificates`: their runtime does as Actions::keep says.
+/// Runs the check on four replicas. `keeps_certificates` selects whether their runtime obeys Actions::keep.
 DroughtResult live_through_drought(std::uint64_t seed, bool keeps_certificates);
 
 }  // namespace kimberlite::simulation

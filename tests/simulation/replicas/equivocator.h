@@ -1,6 +1,6 @@
-// A Byzantine validator: it leads like an honest one, but shows one half of its peers one block and the other half
-// another, and votes for both, to notarize, to finalize and to nullify. Several of them conspire: each supports to
-// every peer the block which that peer was shown. Not thread-safe.
+// A Byzantine validator that equivocates. As leader it proposes different blocks to the two halves of its peers, and it
+// also sends conflicting notarize, finalize and nullify votes. Equivocators collude: each sends every peer votes for
+// the block that the peer was shown. Not thread-safe.
 #pragma once
 
 #include <map>
@@ -12,10 +12,10 @@ namespace kimberlite::simulation {
 
 class Equivocator;
 
-/// What the Byzantine validators of a run share: the equivocators act as one.
+/// State shared by the Byzantine validators of a run, through which the equivocators coordinate.
 struct Conspiracy {
   std::vector<Equivocator*> members;
-  bool active{true};  ///< false: they behave
+  bool active{true};  ///< if false, the Byzantine validators behave honestly
 };
 
 class Equivocator final : public Node {
@@ -28,7 +28,7 @@ class Equivocator final : public Node {
 
  private:
   void propose_twice(const consensus::Proposal& proposal);
-  /// Votes to each peer for the block that it was shown.
+  /// Sends each peer notarize and finalize votes for the block that the peer was shown.
   void support(View view, const std::map<NodeId, Digest>& shown);
   void send_vote(NodeId to, consensus::VoteKind kind, View view, const Digest& block);
 

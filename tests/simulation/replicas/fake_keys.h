@@ -1,12 +1,12 @@
-// Signatures for simulated runs: a hash of validator and vote, quick to make and to recompute. Anyone could forge one;
-// the simulated Byzantine actors do not. Thread-safe.
+// Cheap stand-in signatures for simulated runs: a hash of the validator and the vote. They are trivial to forge, but
+// the simulated Byzantine nodes do not exploit that. Thread-safe.
 #pragma once
 
 #include "consensus/types.h"
 
 namespace kimberlite::simulation {
 
-/// What `validator` would sign under this vote.
+/// Returns the signature that `validator` would produce for this vote.
 Signature fake_signature(consensus::ValidatorIndex validator, const consensus::Vote& vote);
 
 class FakeSigner final : public consensus::VoteSigner {

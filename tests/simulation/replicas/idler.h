@@ -1,5 +1,5 @@
-// A Byzantine validator that votes like an honest one and proposes nothing, so that each of its turns runs out. It goes
-// on when the others behave. Not thread-safe.
+// A Byzantine validator that votes honestly but never sends a proposal, so that each of its turns times out. It
+// continues even after the other Byzantine validators start to behave. Not thread-safe.
 #pragma once
 
 #include <variant>

@@ -9,7 +9,7 @@ using namespace consensus;
 
 namespace {
 
-/// Messages of others that it remembers.
+/// Number of received messages kept for replaying.
 constexpr std::size_t kHeardMax = 128;
 
 }  // namespace
@@ -46,24 +46,24 @@ Vote Liar::signed_vote(VoteKind kind, View view, const Digest& block) const {
   return vote;
 }
 
-/// All of these are refused by verify_message.
+/// Returns a forged message of a kind that verify_message rejects.
 Message Liar::forged() {
   Random& random = cluster().world.random();
   const std::size_t validators = cluster().validators.size();
   const Digest& block = cluster().blocks.genesis().ref.digest;
   Vote vote = signed_vote(VoteKind::kFinalize, view(), block);
   switch (random.below(4)) {
-    case 0:  // in another's name
+    case 0:  // in another validator's name
       vote.validator = static_cast<ValidatorIndex>((id() + 1) % validators);
       break;
-    case 1:  // by nobody
+    case 1:  // by a validator outside the set
       vote.validator = static_cast<ValidatorIndex>(validators + random.below(100));
       break;
-    case 2:  // of another epoch
+    case 2:  // for another epoch
       ++vote.epoch.value;
       vote.signature = fake_signature(id(), vote);
       break;
-    default: {  // a finalization signed by itself alone, over and over
+    default: {  // a finalization that repeats this validator's signature
       QuorumCertificate certificate{.kind = VoteKind::kFinalize,
                                     .epoch = replica().epoch(),
                                     .view = view(),
@@ -88,7 +88,7 @@ Message Liar::far_ahead() {
   return VoteMessage{signed_vote(VoteKind::kNullify, view(), Digest{}), there};
 }
 
-/// A vote of another may carry any claim of what that one knows: only the vote is signed.
+/// Replays a received message, sometimes with a false final view, which the vote's signature does not cover.
 Message Liar::stale() {
   Random& random = cluster().world.random();
   if (heard_.empty()) return rubbish();
@@ -102,7 +102,7 @@ Message Liar::rubbish() {
   Random& random = cluster().world.random();
   if (random.chance(400))
     return QuorumCertificateRequest{replica().epoch(), View{random.below(view().value + 2)}, random.chance(300)};
-  // A block on genesis at a wrong height, in a view that it may not lead.
+  // Propose a child of genesis with a wrong height, in a view that this validator may not be leading.
   BlockRef parent = cluster().blocks.genesis().ref;
   parent.height = Height{random.below(50)};
   const View there{view().value + random.below(3)};

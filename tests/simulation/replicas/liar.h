@@ -1,6 +1,6 @@
-// A Byzantine validator that talks nonsense beside its honest words: forged signatures and signers, votes of views far
-// ahead, old votes and certificates of others under its own name, claims about what others know, proposals and requests
-// that fit nowhere. Not thread-safe.
+// A Byzantine validator that sends bogus messages in addition to its honest ones: forged signatures and signers, votes
+// for views far ahead, replayed votes and certificates of other validators, false final views, and invalid proposals
+// and requests. Not thread-safe.
 #pragma once
 
 #include <vector>
@@ -29,7 +29,7 @@ class Liar final : public Node {
   [[nodiscard]] View view() const { return replica().status().view; }
 
   const Conspiracy& conspiracy_;
-  std::vector<PacketPtr> heard_;  ///< consensus messages of others, at most kHeardMax
+  std::vector<PacketPtr> heard_;  ///< messages from other validators, at most kReceivedMax
 };
 
 }  // namespace kimberlite::simulation

@@ -14,7 +14,7 @@ using namespace consensus;
 Node::Node(Cluster& cluster, NodeId id)
     : cluster_(cluster), id_(id), signer_(id), clock_(cluster.world.random().between(0, 3'600'000)) {}
 
-// ---- life ---------------------------------------------------------------------------------------------------------
+// ---- starting and stepping ------------------------------------------------------------------------------------------
 
 void Node::start() {
   KIMBERLITE_ASSERT(!up(), "a node that is down");
@@ -31,7 +31,8 @@ void Node::start() {
   if (up()) tell_work();
 }
 
-/// What is on disk, as a replica takes it. Bodies are executed again, parents first; one whose parent is missing waits.
+/// Builds the replica's starting state from the disk. Re-executes bodies, parents first; a body with a missing parent
+/// waits.
 Recovered Node::read_disk() {
   const Digest tip = disk_.log.empty() ? cluster_.chain_id : disk_.log.back();
   declared_tip_ = tip;
@@ -75,7 +76,7 @@ void Node::step(const Input& input) {
   if (rolled_back_ && up()) notice_rollback();
 }
 
-/// Carries out the duties of one step in their order; by chance the power fails in between.
+/// Performs the actions of one step in order, possibly crashing between two of them.
 void Node::apply(Actions actions) {
   cluster_.world.note(id_, fingerprint(actions), [&] { return "  ->" + describe(actions); });
   Random& random = cluster_.world.random();
@@ -136,7 +137,7 @@ void Node::keep(std::vector<QuorumCertificate> certificates) {
   });
 }
 
-/// What is written to the store is there in the order in which it was handed over.
+/// Calls `done` after a simulated store write. Writes complete in the order in which they were issued.
 void Node::when_stored(std::function<void()> done) {
   const std::int64_t now_ms = cluster_.world.now_ms();
   store_free_at_ms_ = std::max({store_free_at_ms_, now_ms, disk_stalled_until_ms_}) +
@@ -170,7 +171,7 @@ void Node::persist(std::vector<JournalRecord> records) {
   });
 }
 
-/// A record counts as durable with all before it, a notarize record when its block's body is on disk too.
+/// Reports journal records as durable, in order. A notarize record also waits until its block's body is on disk.
 void Node::advance_durable() {
   std::uint64_t durable = 0;
   while (!unsynced_.empty() && unsynced_.front().synced) {
@@ -217,9 +218,9 @@ void Node::receive(NodeId from, const PacketPtr& packet) {
 void Node::connected(NodeId peer) {
   when_awake(life_, [this, peer] {
     step(PeerConnected{peer});
-    // In a new epoch there may be nothing yet that would tell it that the one before is over.
+    // The new epoch may have no traffic yet, so tell the peer explicitly how the previous epoch ended.
     if (up()) send_closing(peer, Epoch{epoch().value - 1});
-    // It missed what was gossiped while it was away, and this node may be the only one that has it.
+    // The peer missed the gossip while it was offline, and this node may have the only copy of those events.
     if (up() && has_pool()) send_to(peer, PoolEvents{{pool_.begin(), pool_.end()}});
   });
 }
@@ -278,7 +279,7 @@ void Node::verify(const VerifyRequest& request) {
   later(cluster_.world.random().between(0, cluster_.execute_ms_max), [this, request] { try_verify(request); });
 }
 
-/// Waits for content that the proposer withholds, as the runtime waits for envelopes.
+/// Retries while the proposer withholds the block's content, just as the real runtime waits for envelopes.
 void Node::try_verify(const VerifyRequest& request) {
   if (!has_content(request.block.digest)) return later(cluster_.delta_ms / 4, [this, request] { try_verify(request); });
   const bool valid = is_valid(cluster_.blocks.at(request.block.digest));
@@ -292,7 +293,7 @@ bool Node::has_content(const Digest& digest) const {
   return is_executed(digest) || cluster_.world.now_ms() >= withheld->second.reveal_at_ms;
 }
 
-/// The body is written; when it is on disk the replica is told. Bodies that waited for this one follow.
+/// Writes an executed body to disk, then reports BodyReady and executes the bodies that were waiting for it.
 void Node::executed(const Digest& digest) {
   if (is_executed(digest)) return;
   executed_.insert(digest);
@@ -326,7 +327,7 @@ void Node::fetch(const FetchBlock& request) {
   ask_for_body(request.digest, request.voters);
 }
 
-/// Asks for the lowest block of the chain that is missing here, as far as its records are here.
+/// Requests the body `digest`, or if that is only waiting for its parent, the nearest missing ancestor.
 void Node::ask_for_body(const Digest& digest, const std::vector<ValidatorIndex>& voters) {
   if (is_executed(digest)) return;
   if (waiting_.contains(digest)) {

@@ -1,7 +1,9 @@
-// One simulated node: a real replica inside a model of the runtime, which does what actions.h asks of it: journal and
-// bodies synced with delays, messages held back until then, blocks built, verified, fetched, committed; log caught up.
-// A crash can come between any two of these, also in the middle of one step's actions. The process may be paused, its
-// clock may jump or drift, its disk may stall, be lost or be put back to an old state. Not thread-safe.
+// One simulated node: a real replica inside a model of the runtime, which performs the actions of consensus/actions.h.
+// The model syncs the journal and bodies with delays, holds messages until they are durable, builds, verifies, fetches
+// and commits blocks, and catches up.
+//
+// The node can crash between any two of these operations, even within one step's actions. It can also be paused, its
+// clock can jump or drift, and its disk can stall, be lost or be rolled back. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -22,26 +24,26 @@
 
 namespace kimberlite::simulation {
 
-/// The content of a block that a Byzantine proposer shows to some only, until it shows it to all.
+/// A block whose content a Byzantine proposer shows only to the nodes in `shown` until `reveal_at_ms`.
 struct Withheld {
   std::set<NodeId> shown;
   std::int64_t reveal_at_ms{};
 };
 
-/// Messages of the next epoch that a node keeps for one peer until it begins.
+/// Maximum number of messages for the next epoch that a node buffers per peer until that epoch begins.
 inline constexpr std::size_t kNextEpochMessagesMax = 8;
 
-/// The epoch that a message speaks of.
+/// Returns the epoch that a message belongs to.
 Epoch epoch_of(const consensus::Message& message);
 
-/// A crash of one node at the so-manieth place in its life at which one could come.
+/// Schedules a crash of one node at the n-th point in its execution at which a crash is possible.
 struct CrashPoint {
   NodeId node{};
-  std::uint64_t places_left{};  ///< to be passed before it
+  std::uint64_t places_left{};  ///< crash points to pass before crashing
   bool reached{};
 };
 
-/// What all nodes of a run share.
+/// The settings and state that all nodes of a run share.
 struct Cluster {
   ModelWorld& world;
   Blocks& blocks;
@@ -49,27 +51,27 @@ struct Cluster {
   ValidatorSet validators;
   Digest chain_id;
   std::int64_t delta_ms{1000};
-  std::int64_t disk_ms_max{20};     ///< longest sync
-  std::int64_t execute_ms_max{20};  ///< longest building or verification
+  std::int64_t disk_ms_max{20};     ///< maximum duration of a sync
+  std::int64_t execute_ms_max{20};  ///< maximum duration of building or verifying a block
   std::size_t journal_capacity{4096};
   bool pool_survives{true};
-  std::uint64_t kept_per_mille{300};        ///< chance that a crash leaves some unsynced writes on the disk
-  std::uint64_t crash_in_step_per_mille{};  ///< chance to crash in the middle of a step's actions
+  std::uint64_t kept_per_mille{300};        ///< probability that some unsynced writes survive a crash
+  std::uint64_t crash_in_step_per_mille{};  ///< probability of a crash in the middle of a step's actions
   std::optional<CrashPoint> crash_point;
   std::map<Digest, Withheld> withheld;
-  // Deliberately broken runtimes, to show that the oracle notices.
-  bool forgets_journal{};           ///< a crash loses records that were called durable
+  // Switches that break the runtime on purpose, to show that the oracle detects it.
+  bool forgets_journal{};           ///< a crash loses journal records that were reported durable
   bool forgets_log{};               ///< a crash loses the last final block
-  bool forgets_kept{};              ///< certificates are in the journal alone
-  bool loses_proposals{};           ///< what is too large for the lines of the day
-  bool sends_before_sync{};         ///< messages leave before their votes are durable
-  bool believes_anything{};         ///< verification says yes to all
-  bool ignores_epochs{};            ///< blocks that close their epoch are blocks like any other
-  bool votes_after_disk_loss{};     ///< a node that lost its journal goes on with its key
-  bool votes_after_rollback{};      ///< a node that noticed that it was rolled back casts one more vote
-  std::optional<NodeId> divergent;  ///< this node's state is another than its log gives
-  std::optional<NodeId> restless;   ///< this node always has work
-  /// Told of every event that becomes durable in a node's log.
+  bool forgets_kept{};              ///< Actions::keep is ignored
+  bool loses_proposals{};           ///< proposals are dropped, as if too large for the links
+  bool sends_before_sync{};         ///< messages are sent before their votes are durable
+  bool believes_anything{};         ///< verification accepts every block
+  bool ignores_epochs{};            ///< blocks that close an epoch are treated as ordinary blocks
+  bool votes_after_disk_loss{};     ///< a node that lost its journal keeps voting with its key
+  bool votes_after_rollback{};      ///< a node casts one more vote after detecting a rollback
+  std::optional<NodeId> divergent;  ///< this node computes a wrong state from its log
+  std::optional<NodeId> restless;   ///< this node always reports work
+  /// Called for each event that becomes durable in a node's log.
   std::function<void(NodeId, EventId)> on_event_final;
 };
 
@@ -82,53 +84,53 @@ class Node {
 
   [[nodiscard]] bool up() const { return replica_ != nullptr; }
   void start();
-  /// Power off: what was not synced is lost, or, by chance, some of it is not.
+  /// Simulates a power cut: unsynced writes are lost, except for a random subset in some crashes.
   void crash();
-  /// The process stands still for so long: packets, timers and disk wait. A paused node stays so at the least.
+  /// Suspends the process for `ms`, deferring packets, timers and disk completions. Never shortens a current pause.
   void pause(std::int64_t ms);
-  /// It goes on at once.
+  /// Ends a pause immediately.
   void resume();
   [[nodiscard]] bool paused() const { return paused_until_ms_ > cluster_.world.now_ms(); }
-  /// Its clock shows a later time from now on.
+  /// Moves the node's clock forward.
   void jump_clock(std::int64_t ahead_ms);
-  /// Its clock goes at this rate, LocalClock::kTrueRate being right.
+  /// Sets the speed of the node's clock; LocalClock::kTrueRate is the correct speed.
   void set_clock_rate(std::int64_t per_mille);
-  /// Nothing is synced for so long.
+  /// Delays all syncs for `ms`.
   void stall_disk(std::int64_t ms);
-  /// Crashes if it is up; everything on its disk is gone. From now on it is a follower: its key votes no more.
+  /// Crashes the node if it is running and erases its disk. The node is a non-voting follower from then on.
   void lose_disk();
-  /// Remembers what is on its disk.
+  /// Saves a copy of the disk for roll_back().
   void back_up() { backup_ = Backup{disk_, final_events_, fold_}; }
   [[nodiscard]] bool has_backup() const { return backup_.has_value(); }
-  /// Crashes if it is up; its disk is as it was at the backup. REQUIRES: has_backup().
+  /// Crashes the node if it is running and restores its disk from the backup. REQUIRES: has_backup().
   void roll_back();
-  /// A client hands in an event: it goes into the pool and to all peers.
+  /// Accepts a client's event: adds it to the pool and sends it to all peers.
   void submit(EventId event);
   virtual void receive(NodeId from, const PacketPtr& packet);
   void connected(NodeId peer);
   void disconnected(NodeId peer);
 
   [[nodiscard]] NodeId id() const { return id_; }
-  /// Height of the log that is durable here.
+  /// Height of the durable log.
   [[nodiscard]] Height height() const { return Height{disk_.log.size()}; }
   /// Whether the event is in the durable log.
   [[nodiscard]] bool has_final(EventId event) const { return final_events_.contains(event); }
-  /// The epoch that votes on the next block of its durable log.
+  /// The epoch in which the next block of the durable log is voted on.
   [[nodiscard]] Epoch epoch() const;
   [[nodiscard]] bool has_pool() const { return !pool_.empty(); }
   [[nodiscard]] const consensus::Replica& replica() const { return *replica_; }
-  /// Records handed to the journal since the run began.
+  /// Number of records submitted to the journal since the run began.
   [[nodiscard]] std::uint64_t records_written() const { return records_written_; }
   [[nodiscard]] const std::vector<consensus::Evidence>& evidence() const { return evidence_; }
-  /// Validators of whom a proposal was refused that no honest one makes.
+  /// Validators that sent a proposal which an honest validator would never send.
   [[nodiscard]] const std::set<consensus::ValidatorIndex>& blamed() const { return blamed_; }
 
  protected:
-  /// Hands a message of the replica to the network. A Byzantine node does something else.
+  /// Sends one of the replica's messages. Byzantine nodes override this.
   virtual void send(const consensus::Outgoing& outgoing);
-  /// An honest node answers to the oracle.
+  /// Whether the oracle checks this node's behaviour.
   [[nodiscard]] virtual bool honest() const { return true; }
-  /// Whether it answers when asked for this body, which it has.
+  /// Whether the node responds to requests for this body, which it has.
   [[nodiscard]] virtual bool serves(const Digest& /*body*/) const { return true; }
   void send_to(NodeId to, Packet packet);
   [[nodiscard]] Cluster& cluster() { return cluster_; }
@@ -151,14 +153,14 @@ class Node {
   };
 
   void later(std::int64_t delay_ms, std::function<void()> action);
-  /// Now, or when the pause is over; not in another life.
+  /// Runs `action` immediately or when the pause ends. Drops it if the node has crashed since `incarnation`.
   void when_awake(std::uint64_t life, std::function<void()> action);
   [[nodiscard]] TimeMs local_now() const { return clock_.at(cluster_.world.now_ms()); }
   void rearm();
   void forget_memory();
   void notice_rollback();
   [[nodiscard]] consensus::Recovered read_disk();
-  /// Whether a crash point is here; then it has crashed.
+  /// Marks a possible crash point. Crashes the node and returns true if this is the scheduled one.
   bool crashes_here();
   void step(const consensus::Input& input);
   void apply(consensus::Actions actions);
@@ -221,11 +223,11 @@ class Node {
   std::set<consensus::ValidatorIndex> blamed_;
   std::set<EventId> pool_;
 
-  // Lost in a crash.
+  // Volatile state, lost in a crash.
   std::unique_ptr<consensus::Replica> replica_;
   std::uint64_t life_ = 0;
   std::int64_t paused_until_ms_ = 0;
-  std::deque<std::function<void()>> deferred_;  ///< what happened during the pause, in order
+  std::deque<std::function<void()>> deferred_;  ///< actions deferred by a pause, in order
   std::int64_t disk_stalled_until_ms_ = 0;
   std::uint64_t alarm_ = 0;
   std::optional<TimeMs> armed_for_;
@@ -235,12 +237,12 @@ class Node {
   std::deque<HeldMessage> held_;
   std::uint64_t last_sequence_ = 0;
   std::set<Digest> executed_;
-  std::set<Digest> writing_;  ///< bodies on their way to disk
+  std::set<Digest> writing_;  ///< bodies that are being written to disk
   std::set<Digest> waiting_;  ///< bodies whose parent is not executed yet
   std::map<Digest, std::vector<consensus::ValidatorIndex>> fetching_;
   Digest declared_tip_;
   std::optional<consensus::QuorumCertificate> catching_up_;
-  std::map<NodeId, Epoch> spoken_;  ///< highest epoch that a peer spoke of
+  std::map<NodeId, Epoch> spoken_;  ///< highest epoch seen in each peer's messages
   std::map<NodeId, std::deque<consensus::Message>> next_epoch_;
   bool told_work_{};
 };

@@ -1,6 +1,6 @@
-// Epochs of a simulated node, as its runtime keeps them: the next begins when the block that closed one is durable
-// here; whoever speaks of another is told how it ended, or asked how ours did. Every epoch has the same members; what
-// changes is their order, their votes and the rules of what may follow what.
+// Epoch handling in the simulated runtime. A new epoch begins when the closing block is durable locally. A peer in an
+// older epoch is sent that epoch's closing finalization, and a peer in a newer epoch is asked for ours. All epochs have
+// the same validators; only the leader order, the votes and the rules at the epoch boundary differ.
 #include <algorithm>
 #include <utility>
 

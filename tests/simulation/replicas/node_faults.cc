@@ -1,4 +1,4 @@
-// What happens to a simulated node from outside: crashes, pauses, its clock, its disk.
+// Faults injected into a simulated node: crashes, pauses, clock errors and disk failures.
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -17,8 +17,7 @@ void Node::crash() {
   faults.add(Fault::kCrash);
   cluster_.world.note(id_, life_, [] { return std::string("CRASHES"); });
   const bool writing = !unsynced_.empty() || !writing_.empty();
-  if (random.chance(
-          cluster_.kept_per_mille)) {  // some of what was not synced reached the platter nevertheless, in order
+  if (random.chance(cluster_.kept_per_mille)) {  // a prefix of the unsynced records reaches the disk
     if (writing) faults.add(Fault::kTornJournal);
     for (std::uint64_t left = random.below(unsynced_.size() + 1); left > 0; --left) {
       if (!unsynced_.front().synced) disk_.append(unsynced_.front().record, cluster_.journal_capacity);
@@ -42,7 +41,7 @@ bool Node::crashes_here() {
   return true;
 }
 
-/// What a process loses when it ends.
+/// Clears the volatile state that a process loses when it ends.
 void Node::forget_memory() {
   ++life_;
   cluster_.world.process_ended(id_);
@@ -95,7 +94,7 @@ void Node::set_clock_rate(std::int64_t per_mille) {
   rearm();
 }
 
-/// The alarm is due at another time of the world than it was.
+/// Reschedules the pending timer after a clock change has moved its world time.
 void Node::rearm() {
   if (const auto wake_at = std::exchange(armed_for_, std::nullopt)) arm(wake_at);
 }

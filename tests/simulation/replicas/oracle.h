@@ -1,8 +1,7 @@
-// The judge of a simulated run. It sees what honest keys send and what honest nodes report final, and keeps its own
-// books: quorums, votes, chains and folds are computed here anew, with nothing of consensus/ but its value types.
-//   S1 agreement, S2 validity, S3 no equivocation, S4 durability, S5 determinism (consensus/README.md, "What must
-//   hold").
-// It does not see disks, clocks or the insides of a replica. Not thread-safe.
+// The test oracle of a simulated run. It observes the votes that honest keys send and the blocks that honest nodes
+// report as final, and checks S1 agreement, S2 validity, S3 no equivocation, S4 durability and S5 determinism
+// (consensus/README.md, "What must hold"). It recomputes quorums, chains and state hashes independently, using only the
+// value types of consensus/. It cannot see disks, clocks or replica internals. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -23,37 +22,38 @@ class Oracle {
  public:
   Oracle(const Blocks& blocks, std::size_t validators) : blocks_(blocks), validators_(validators) {}
 
-  /// An honest replica handed a vote to its journal.
+  /// Checks that an honest replica which submitted a vote to its journal was allowed to vote.
   void cast(std::uint32_t node) const;
-  /// An honest key sent this vote.
+  /// Records a vote sent by an honest key, and checks it against the key's earlier votes.
   void sent(const consensus::Vote& vote);
-  /// An honest replica declared these blocks final on top of `below`, with this certificate for the last.
+  /// Checks that an honest replica's newly final `blocks` extend `below`, and that `finalization` certifies the last
+  /// one.
   void declared_final(std::uint32_t node, const Digest& below, const std::vector<consensus::BlockRef>& blocks,
                       const consensus::QuorumCertificate& finalization);
-  /// An honest node reported a block of its log as final and durable; `fold` is its state after it: mix(fold before,
-  /// first eight bytes of the digest), 0 at genesis. Every height in turn.
+  /// Checks a block that an honest node reports as final and durable. Call for every height in order. `state_hash` is
+  /// the node's state after the block: mix(previous state hash, first eight bytes of the digest), starting from 0.
   void reported(std::uint32_t node, Height height, const Digest& digest, std::uint64_t fold);
-  /// An honest node came back with this log.
+  /// Checks that an honest node restarted without losing final blocks.
   void restarted(std::uint32_t node, Height height, const Digest& digest);
 
-  /// A node lost everything: its key must not vote again, and its log may begin anew.
+  /// Records that a node lost its disk: its key must not vote again, and its log may restart from genesis.
   void disk_lost(std::uint32_t node);
-  /// A node was put back to an old state with this height: until it notices, its key may contradict what it said.
+  /// Records that a node was rolled back to `height`. Until the node detects this, its key may cast conflicting votes.
   void rolled_back(std::uint32_t node, Height height);
-  /// It noticed: until it restarts it must not vote.
+  /// Records that a node detected its rollback, and so must not vote until it restarts.
   void noticed_rollback(std::uint32_t node);
-  /// How often a node noticed that it was rolled back.
+  /// Number of rollbacks that nodes have detected.
   [[nodiscard]] std::uint64_t rollbacks_noticed() const { return rollbacks_noticed_; }
-  /// Whether this key may be accused: it was rolled back.
+  /// Returns whether the node was rolled back, in which case evidence against it is legitimate.
   [[nodiscard]] bool excused(std::uint32_t node) const { return excused_.contains(node); }
 
   /// The greatest height that any honest node reported.
   [[nodiscard]] Height reported_height() const { return reported_height_; }
-  /// Events in blocks known final.
+  /// Number of events in blocks known to be final.
   [[nodiscard]] std::uint64_t events_final() const { return events_.size(); }
-  /// Epochs that ended with a final block.
+  /// Number of epochs that ended with a final block.
   [[nodiscard]] std::uint64_t epochs_ended() const { return epochs_ended_; }
-  /// Blocks known final, by height.
+  /// The blocks known to be final, by height.
   [[nodiscard]] const std::map<Height, Digest>& log() const { return log_; }
 
  private:
@@ -75,9 +75,9 @@ class Oracle {
   std::set<EventId> events_;
   std::map<std::uint32_t, Height> reported_by_;
   Height reported_height_;
-  std::set<std::uint32_t> retired_;  ///< lost their disks
-  std::set<std::uint32_t> excused_;  ///< were rolled back
-  std::set<std::uint32_t> silent_;   ///< noticed that they were
+  std::set<std::uint32_t> retired_;  ///< nodes that lost their disks
+  std::set<std::uint32_t> excused_;  ///< nodes that were rolled back
+  std::set<std::uint32_t> silent_;   ///< nodes that detected their rollback
   std::uint64_t rollbacks_noticed_ = 0;
   std::uint64_t epochs_ended_ = 0;
 };

@@ -1,5 +1,5 @@
-// The oracle of simulated runs: a sound history passes, and each of its sentences is said to a history that deserves
-// it. Not covered: whether replicas keep the promises (simulation asks them).
+// Tests the simulation's oracle: a valid history passes, and each violation is reported for a history that causes it.
+// Whether real replicas satisfy the properties is tested by the simulation itself.
 #include "tests/simulation/replicas/oracle.h"
 
 #include <gtest/gtest.h>
@@ -27,7 +27,7 @@ Digest chain_id() {
   return digest;
 }
 
-/// Four nodes and a chain of two blocks, of one event each.
+/// Four nodes and a chain of two blocks with one event each.
 class OracleOfRuns : public testing::Test {
  protected:
   [[nodiscard]] static Vote vote(VoteKind kind, std::uint64_t view, const Digest& block, ValidatorIndex by = 1) {
@@ -43,7 +43,7 @@ class OracleOfRuns : public testing::Test {
     }
     return made;
   }
-  /// The state after these blocks.
+  /// Returns the state hash after these blocks.
   [[nodiscard]] static std::uint64_t fold(const std::vector<BlockRef>& blocks) {
     std::uint64_t state = 0;
     for (const BlockRef& block : blocks) {
@@ -77,7 +77,7 @@ class OracleOfRuns : public testing::Test {
 TEST_F(OracleOfRuns, ASoundHistoryPasses) {
   oracle_.cast(1);
   oracle_.sent(vote(VoteKind::kNotarize, 1, first_.digest));
-  oracle_.sent(vote(VoteKind::kNotarize, 1, first_.digest));  // again
+  oracle_.sent(vote(VoteKind::kNotarize, 1, first_.digest));  // repeating a vote is allowed
   oracle_.sent(vote(VoteKind::kFinalize, 1, first_.digest));
   oracle_.sent(vote(VoteKind::kNotarize, 2, second_.digest));
   oracle_.sent(vote(VoteKind::kNullify, 2, {}));
@@ -109,7 +109,7 @@ TEST_F(OracleOfRuns, S3VotesOfAKeyThatMustNotVote) {
   expect("S3: node 1 votes after it lost its disk", [&] { oracle_.cast(1); });
   oracle_.rolled_back(2, Height{0});
   oracle_.sent(vote(VoteKind::kNotarize, 1, first_.digest, 2));
-  oracle_.sent(vote(VoteKind::kNotarize, 1, second_.digest, 2));  // it has not noticed yet
+  oracle_.sent(vote(VoteKind::kNotarize, 1, second_.digest, 2));  // allowed before the rollback is detected
   oracle_.noticed_rollback(2);
   expect("S3: node 2 votes after it noticed", [&] { oracle_.cast(2); });
 }

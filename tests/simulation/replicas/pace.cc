@@ -19,7 +19,7 @@ void Pace::check(std::int64_t now_ms) {
   if (furthest_.empty() || furthest_now_ > furthest_.back().place) furthest_.push_back({now_ms, furthest_now_});
   for (auto& [node, standing] : standing_)
     if (!standing.in_epoch_since_ms) standing.in_epoch_since_ms = now_ms;
-  // The newest that is a delta old.
+  // Find the newest entry that is at least Δ old.
   while (furthest_.size() > 1 && furthest_[1].time_ms + delta_ms_ <= now_ms) furthest_.pop_front();
   const auto& [entered_ms, due] = furthest_.front();
   if (entered_ms + delta_ms_ > now_ms || due <= *first_) return;

@@ -1,5 +1,5 @@
-// Whether honest replicas keep pace with one another while the network is timely: once one that votes has entered a
-// view, every one has within one delta (consensus/README.md, "How long it takes"). Not thread-safe.
+// Checks view synchronisation on a timely network: once a voting replica has entered a view, every honest replica must
+// enter it within Δ (consensus/README.md, "How long it takes"). Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -16,13 +16,14 @@ class Pace {
  public:
   explicit Pace(std::int64_t delta_ms) : delta_ms_(delta_ms) {}
 
-  /// Where an honest replica stands. Said of each of them before every check(). One that has no vote tells nobody where
-  /// it is: it only follows.
+  /// Records an honest replica's epoch and view. Call for each replica before every check(). A replica that does not
+  /// vote announces no views, so the others need not keep up with it.
   void stands(std::uint32_t node, Epoch epoch, View view, bool votes);
-  /// Throws Violation "L1" if one is behind a view that another had entered a delta ago, when both were in that epoch:
-  /// one that comes to an epoch later is told its views with the next retry. Once somebody has left the epoch nobody is
-  /// judged by its views: whoever leaves says no more of it than how it ended (rule 21). What was entered before the
-  /// first check, the network may have kept from some.
+  /// Throws Violation "L1" if a replica has not reached a view that another entered Δ ago. These cases are exempt:
+  /// - A replica that joined the epoch after the view was entered, because it learns the view only with the next retry.
+  /// - Views of an epoch that some replica has left, because that replica then only reports how the epoch ended (rule
+  ///   21).
+  /// - Views entered before the first check, whose certificates the network may have lost.
   void check(std::int64_t now_ms);
 
  private:
@@ -32,13 +33,13 @@ class Pace {
     std::optional<std::int64_t> in_epoch_since_ms;  ///< empty until the next check
   };
   struct Furthest {
-    std::int64_t time_ms;  ///< of the check that found somebody there
+    std::int64_t time_ms;  ///< time of the check that first saw a replica at `place`
     Place place;
   };
   std::int64_t delta_ms_;
   std::map<std::uint32_t, Standing> standing_;
   Place furthest_now_;
-  std::deque<Furthest> furthest_;  ///< the newest that is a delta old, and what came after it
+  std::deque<Furthest> furthest_;  ///< the newest entry that is at least Δ old, and all later entries
   std::optional<Place> first_;
 };
 

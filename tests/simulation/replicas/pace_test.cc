@@ -1,4 +1,4 @@
-// Who keeps pace, and who does not.
+// Tests when PaceChecker reports a replica as lagging.
 #include "tests/simulation/replicas/pace.h"
 
 #include <gtest/gtest.h>
@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::int64_t kDeltaMs = 1000;
 
-/// Two replicas at one time, the first of which has no vote if `follows`.
+/// Records the views of two replicas and runs a check. With `follows`, the first replica does not vote.
 void look(Pace& pace, std::int64_t now_ms, std::uint64_t first, std::uint64_t second, std::uint64_t second_epoch = 1,
           bool follows = false) {
   pace.stands(0, Epoch{1}, View{first}, !follows);
@@ -40,13 +40,13 @@ TEST(Pace, OfAnEpochOnlyThoseWhoWereInIt) {
   look(pace, 0, 5, 9);
   look(pace, 1000, 5, 9);
   for (std::int64_t now_ms = 1500; now_ms <= 4000; now_ms += 500) look(pace, now_ms, 5, 3, 2);
-  pace.stands(0, Epoch{2}, View{1}, true);  // it has caught up just now
+  pace.stands(0, Epoch{2}, View{1}, true);  // node 0 has just caught up
   pace.stands(1, Epoch{2}, View{4}, true);
   pace.check(4500);
   look(pace, 5000, 5, 4, 2);
 }
 
-// Peers tell it with their next retry, not within a delta.
+// Such a replica learns the current view with its peers' next retry, not within Δ.
 TEST(Pace, WhoComesToAnEpochLaterFindsItsViews) {
   Pace pace(kDeltaMs);
   look(pace, 0, 5, 5);

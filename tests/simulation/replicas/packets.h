@@ -1,5 +1,4 @@
-// What travels between the simulated nodes whose runtime is a model: consensus messages, and beside them the runtime's
-// part, as far as it matters here.
+// The packets that simulated nodes exchange: consensus messages, and a minimal model of the runtime's own messages.
 #pragma once
 
 #include <memory>
@@ -22,7 +21,7 @@ struct BodyAnswer {
   Digest digest;
 };
 struct LogRequest {
-  consensus::QuorumCertificate target;  ///< at least up to its block
+  consensus::QuorumCertificate target;  ///< requests the log at least up to this block
 };
 struct LogAnswer {
   Digest tip;

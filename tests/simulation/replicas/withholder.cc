@@ -6,7 +6,7 @@ using namespace consensus;
 
 namespace {
 
-/// Longest time after which the content is shown to all, in Δ.
+/// Maximum delay, in multiples of Δ, before withheld content is revealed to all nodes.
 constexpr std::int64_t kRevealDeltasMax = 30;
 
 }  // namespace
@@ -24,7 +24,7 @@ void Withholder::send(const Outgoing& outgoing) {
       send_to(peer, outgoing.message);
 }
 
-/// A block is withheld once: what was shown stays shown.
+/// Chooses which nodes see the block and when it is revealed. Does nothing if the block is already withheld.
 void Withholder::withhold(const Digest& block) {
   World& world = cluster().world;
   const auto [entry, fresh] = cluster().withheld.emplace(block, Withheld{});

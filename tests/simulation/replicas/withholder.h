@@ -1,6 +1,5 @@
-// A Byzantine validator that keeps things back: it proposes, but shows the content of its block to some peers only and
-// to the others much later; and it sends many of its messages to some peers only. It never contradicts itself.
-// Not thread-safe.
+// A Byzantine validator that withholds data. It shows the content of its proposals to only some peers, and to the rest
+// much later, and it sends many messages to only some peers. It never equivocates. Not thread-safe.
 #pragma once
 
 #include "tests/simulation/replicas/equivocator.h"

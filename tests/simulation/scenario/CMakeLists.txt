@@ -1,4 +1,4 @@
-# The player of scenarios, and a test for all that there are.
+# The scenario player, and a test that plays all scenarios.
 file(GLOB scenario_sources CONFIGURE_DEPENDS *.cc)
 add_executable(scenarios ${scenario_sources})
 target_link_libraries(scenarios PRIVATE kimberlite_warnings simulated_cluster CLI11::CLI11)

@@ -1,6 +1,6 @@
-// scenarios: plays the scenarios of a folder and compares what happened, line by line, with the trace that lies beside
-// each (NAME.scenario, NAME.expected). With --rewrite the traces are written anew: look at the difference before it is
-// committed. How scenarios are written: tests/simulation/scenarios/README.md.
+// The `scenarios` program: plays each NAME.scenario in a folder and compares its trace, line by line, with
+// NAME.expected. --rewrite regenerates the expected traces; review the difference before committing it. The scenario
+// language is described in tests/simulation/scenarios/README.md.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdio>
@@ -28,7 +28,7 @@ std::vector<std::string> read_lines(const fs::path& file) {
   return lines;
 }
 
-/// Where two traces part, for a reader; empty if they do not.
+/// Formats the first difference between two traces. Returns an empty string if they are equal.
 std::string difference(const std::vector<std::string>& expected, const std::vector<std::string>& seen) {
   const auto [at, other] = std::mismatch(expected.begin(), expected.end(), seen.begin(), seen.end());
   if (at == expected.end() && other == seen.end()) return {};
@@ -43,7 +43,7 @@ std::string difference(const std::vector<std::string>& expected, const std::vect
   return words;
 }
 
-/// Plays one scenario; what is wrong with it, or nothing.
+/// Plays one scenario. Returns a description of the failure, or an empty string if it passed.
 std::string play(const fs::path& file, bool rewrite) {
   Stage stage;
   std::string failure;

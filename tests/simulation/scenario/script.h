@@ -1,4 +1,4 @@
-// The text of a scenario: one command a line, '#' begins a comment. Thread-safe: plain values.
+// Parses a scenario file: one command per line, with '#' starting a comment. Thread-safe: plain values.
 #pragma once
 
 #include <filesystem>
@@ -8,12 +8,12 @@
 namespace kimberlite::scenario {
 
 struct Line {
-  std::size_t number{};  ///< from 1
-  std::string text;      ///< without comment and outer spaces
+  std::size_t number{};  ///< line number, starting at 1
+  std::string text;      ///< without the comment and surrounding spaces
   std::vector<std::string> words;
 };
 
-/// The commands of a file in order. Throws std::runtime_error if it cannot be read.
+/// Returns the commands of a file in order. Throws std::runtime_error if the file cannot be read.
 std::vector<Line> read_script(const std::filesystem::path& file);
 
 }  // namespace kimberlite::scenario

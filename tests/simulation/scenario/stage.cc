@@ -18,13 +18,13 @@ namespace {
 constexpr std::uint64_t kSeed = 1;
 constexpr std::int64_t kDeltaMs = 1000;
 constexpr std::int64_t kPacketMs = 10;
-/// Virtual time after which what is waited for does not come.
+/// Virtual time after which an `until` command fails.
 constexpr std::int64_t kPatienceMs = 300'000;
-/// A quiet cluster says nothing for so long, after the time it may need to fall silent.
+/// An idle cluster has kSettleMs to go quiet, and must then stay quiet for kQuietMs.
 constexpr std::int64_t kSettleMs = 60'000;
 constexpr std::int64_t kQuietMs = 600'000;
 
-/// What kind of packet this is, in the words of `drop`.
+/// Returns the name that the `drop` command uses for this kind of packet.
 std::string kind_of(const Packet& packet) {
   const auto* message = std::get_if<Message>(&packet);
   if (message == nullptr) return std::holds_alternative<PoolEvents>(packet) ? "pool" : "bodies";
@@ -61,7 +61,7 @@ class Stage::Words {
     return words_[next_++];
   }
   std::uint64_t number() { return std::stoull(take()); }
-  /// Takes this word if it comes next.
+  /// Consumes the next word and returns true if it equals `word`.
   bool skip(const std::string& word) {
     if (empty() || words_[next_] != word) return false;
     ++next_;
@@ -105,7 +105,7 @@ void Stage::play(const Line& line) {
   }
 }
 
-/// Of the world's trace what replicas did; what they were told follows from it.
+/// Keeps the trace lines that show what replicas did. Their inputs follow from those lines and are omitted.
 void Stage::take_line(const std::string& line) {
   if (!tracing_) return;
   const std::string words = line.substr(line.find("node ") + 8);
@@ -113,7 +113,7 @@ void Stage::take_line(const std::string& line) {
   if (did || std::isupper(static_cast<unsigned char>(words.front())) != 0) trace_.push_back(line);
 }
 
-// ---- the cast -----------------------------------------------------------------------------------------------------
+// ---- setting up the cluster -----------------------------------------------------------------------------------------
 
 void Stage::replicas(Words& words) {
   const std::size_t count = words.number();
@@ -160,9 +160,9 @@ void Stage::note_proposal(const Packet& packet) {
   if (proposal != nullptr) proposed_.emplace(proposal->vote.view, proposal->block);
 }
 
-// ---- what clients and time do -------------------------------------------------------------------------------------
+// ---- clients and time -----------------------------------------------------------------------------------------------
 
-/// submit [COUNT] at A [every MS], or submit change at A: an event that changes the validators.
+/// "submit [COUNT] at A [every MS]", or "submit change at A" for an event that changes the validator set.
 void Stage::submit(Words& words) {
   if (words.skip("change")) {
     words.demand("at");
@@ -181,7 +181,7 @@ void Stage::submit(Words& words) {
   }
 }
 
-/// One after another, each when the one before is final.
+/// "events COUNT at A": submits events one at a time, waiting for each to become final.
 void Stage::events(Words& words) {
   const std::uint64_t count = words.number();
   words.demand("at");
@@ -213,7 +213,7 @@ void Stage::trace_switch(Words& words) {
   tracing_ = words.take() == "on";
 }
 
-// ---- what the network does ----------------------------------------------------------------------------------------
+// ---- network faults -------------------------------------------------------------------------------------------------
 
 void Stage::cut(Words& words) {
   const NodeId one = node_of(words.take());
@@ -247,7 +247,7 @@ void Stage::deliver(Words&) {
   drops_.clear();
 }
 
-// ---- what befalls nodes -------------------------------------------------------------------------------------------
+// ---- node faults ----------------------------------------------------------------------------------------------------
 
 void Stage::crash(Words& words) {
   for (const NodeId id : nodes_of(words)) deployment_->node(id).crash();
@@ -283,15 +283,15 @@ void Stage::lose_disk(Words& words) {
   deployment_->node(id).lose_disk();
 }
 
-// ---- what a Byzantine validator says ------------------------------------------------------------------------------
+// ---- Byzantine messages ---------------------------------------------------------------------------------------------
 
 void Stage::send_all(NodeId from, const std::vector<NodeId>& to, const Message& message) {
   const auto packet = std::make_shared<const Packet>(message);
   for (const NodeId peer : to) deployment_->world.send(from, peer, packet);
 }
 
-/// vote A KIND VIEW [BLOCK] [knowing VIEW] [through C] to B...; BLOCK: "proposed", the first block seen in that view,
-/// or "other", one of no one's.
+/// "vote A KIND VIEW [BLOCK] [knowing VIEW] [through C] to B...". BLOCK is "proposed" for the first block seen in that
+/// view, or "other" for a block that no leader proposed.
 void Stage::vote(Words& words) {
   const NodeId from = node_of(words.take());
   Vote vote{vote_kind(words.take()), Epoch{1}, View{words.number()}, {}, from, {}};
@@ -305,7 +305,7 @@ void Stage::vote(Words& words) {
   send_all(sender, nodes_of(words), VoteMessage{vote, known});
 }
 
-/// propose A VIEW [invalid] to B...: a block on genesis that nobody else has made.
+/// "propose A VIEW [invalid] to B...": proposes a new, unique block on genesis.
 void Stage::propose(Words& words) {
   const NodeId from = node_of(words.take());
   const View view{words.number()};
@@ -317,7 +317,7 @@ void Stage::propose(Words& words) {
   send_all(from, nodes_of(words), Proposal{block, vote, View{0}});
 }
 
-// ---- what must hold -----------------------------------------------------------------------------------------------
+// ---- expectations ---------------------------------------------------------------------------------------------------
 
 void Stage::expect(Words& words) {
   if (!holds(words)) throw std::runtime_error("this does not hold;");

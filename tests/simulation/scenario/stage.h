@@ -1,5 +1,5 @@
-// Plays a scenario: a simulated cluster without any chance (every packet takes 10 ms, disks and execution no time, Δ is
-// 1000 ms), driven line by line, and the trace of what its replicas did. The commands are listed in
+// Plays a scenario, line by line, on a simulated cluster with fixed timing, and records a trace of what the replicas
+// do. Every packet takes 10 ms, disks and execution take no time, and Δ is 1000 ms. The commands are listed in
 // tests/simulation/scenarios/README.md. Not thread-safe.
 #pragma once
 
@@ -18,14 +18,14 @@ namespace kimberlite::scenario {
 class Stage {
  public:
   Stage();
-  /// Does what a line says. Throws std::runtime_error with its number if it makes no sense or does not hold, and
-  /// simulation::Violation if a property breaks.
+  /// Executes one command. Throws std::runtime_error with the line number if the command is invalid or its expectation
+  /// fails, and simulation::Violation if a consensus property is violated.
   void play(const Line& line);
-  /// What was done and said, line by line.
+  /// The commands played so far and the replicas' actions, one per line.
   [[nodiscard]] const std::vector<std::string>& trace() const { return trace_; }
 
  private:
-  /// The words after the verb, taken one by one.
+  /// A cursor over a command's arguments.
   class Words;
   using Verb = void (Stage::*)(Words&);
 
@@ -50,9 +50,9 @@ class Stage {
   void trace_switch(Words& words);
   void expect(Words& words);
 
-  /// A number, or "L3" for the leader of view 3.
+  /// Parses a node: its number, or "L3" for the leader of view 3.
   [[nodiscard]] simulation::NodeId node_of(const std::string& word) const;
-  /// The nodes that the remaining words name; "all": all that are up.
+  /// Parses the remaining words as nodes. "all" means all running nodes.
   [[nodiscard]] std::vector<simulation::NodeId> nodes_of(Words& words) const;
   [[nodiscard]] bool holds(Words& words);
   [[nodiscard]] bool holds_at(const std::string& what, std::uint64_t number, simulation::NodeId id) const;
