@@ -1,5 +1,5 @@
-// One replica on a bench: hand-made peers, blocks and time. Signatures are not real; verify_message is tested by
-// itself.
+// A test harness that drives a single replica with scripted peers, blocks and time. Signatures are fake; verify_message
+// is tested separately.
 #pragma once
 
 #include <algorithm>
@@ -57,11 +57,11 @@ inline BlockRef make_block(const BlockRef& parent, std::uint64_t view, std::uint
   return BlockRef{digest_of(name), parent.digest, Height{parent.height.value + 1}, View{view}};
 }
 
-/// The block that view 1 makes, unless a test says otherwise.
+/// The default block of view 1.
 inline const BlockRef kFirst = make_block(kGenesis, 1, 0x11);
 
-/// A certificate by the validators from `first` on, as many as a quorum of `n` needs. A replica on the bench that is
-/// among them takes it for a sign that it was rolled back, unless it voted so.
+/// Returns a certificate signed by a quorum of `n` validators, starting at index `first`. If the replica under test is
+/// among the signers and did not cast that vote, it concludes that it was rolled back.
 inline QuorumCertificate make_certificate(VoteKind kind, std::uint64_t view, const Digest& block, std::size_t n = 4,
                                           ValidatorIndex first = 0) {
   QuorumCertificate certificate{kind, Epoch{1}, View{view}, block, {}, {}, {}};
@@ -76,7 +76,7 @@ inline Recovered from_genesis() {
   return Recovered{kGenesis, std::nullopt, {}, {}};
 }
 
-/// The replica under test. `leads` is a view that it leads (among n validators it leads every n-th).
+/// The replica under test. It leads view `leads`, and so every n-th view.
 class Bench {
  public:
   explicit Bench(std::uint64_t leads = 4, std::size_t n = 4, Recovered recovered = from_genesis())
@@ -88,14 +88,14 @@ class Bench {
     started = replica_.start(now_);
   }
 
-  Actions started;  ///< what start() asked for
+  Actions started;  ///< the actions returned by start()
 
   [[nodiscard]] ValidatorIndex self() const { return self_; }
   [[nodiscard]] ValidatorIndex leader(std::uint64_t view) const { return order_.leader(View{view}); }
   [[nodiscard]] std::uint64_t view() const { return replica_.status().view.value; }
   [[nodiscard]] ReplicaStatus status() const { return replica_.status(); }
   [[nodiscard]] TimeMs now() const { return now_; }
-  /// The validators but this one.
+  /// Returns all validators except the replica under test.
   [[nodiscard]] std::vector<ValidatorIndex> others() const {
     std::vector<ValidatorIndex> all;
     for (ValidatorIndex validator = 0; validator < n_; ++validator)
@@ -108,13 +108,13 @@ class Bench {
     if (!actions.persist.empty()) last_sequence_ = actions.persist.back().sequence;
     return actions;
   }
-  /// Time passes, deadline by deadline; the actions of the last one.
+  /// Advances the clock by `ms` and returns the actions of one Tick.
   Actions wait(std::int64_t ms) {
     now_ = TimeMs{now_.value + ms};
     return step(Tick{});
   }
   Actions work() { return step(WorkChanged{true}); }
-  /// The epoch after this one begins on `closing`, with the same validators; its leaders are shuffled by its digest.
+  /// Begins the next epoch on `closing`, with the same validators. The block's digest seeds the new leader order.
   Actions begin_epoch(const BlockRef& closing) {
     order_ = LeaderOrder(closing.digest, n_);
     const Epoch next{replica_.epoch().value + 1};
@@ -122,7 +122,7 @@ class Bench {
                                 closing, now_);
   }
   [[nodiscard]] Epoch epoch() const { return replica_.epoch(); }
-  /// Everything handed out so far is on disk.
+  /// Reports all journal records so far as durable.
   Actions durable() { return step(Durable{last_sequence_}); }
   Actions vote(VoteKind kind, std::uint64_t view, const Digest& block, ValidatorIndex by,
                std::uint64_t final_view = 0) {
@@ -131,20 +131,20 @@ class Bench {
   Actions certificate(VoteKind kind, std::uint64_t view, const Digest& block) {
     return step(Received{others().front(), by_others(kind, view, block)});
   }
-  /// A certificate that the others made without this replica. REQUIRES: they are a quorum.
+  /// Returns a certificate signed by all other validators. REQUIRES: they form a quorum.
   [[nodiscard]] QuorumCertificate by_others(VoteKind kind, std::uint64_t view, const Digest& block) const {
     QuorumCertificate certificate{kind, Epoch{1}, View{view}, block, {}, others(), {}};
     for (const ValidatorIndex other : certificate.validators)
       certificate.signatures.push_back(make_vote(kind, view, block, other).signature);
     return certificate;
   }
-  /// The leader of `view` proposes.
+  /// Delivers a proposal from the leader of `view`.
   Actions propose(const BlockRef& block, std::uint64_t view, std::uint64_t parent_view) {
     const ValidatorIndex by = leader(view);
     return step(
         Received{by, Proposal{block, make_vote(VoteKind::kNotarize, view, block.digest, by), View{parent_view}}});
   }
-  /// The block is proposed, verified and voted for, and the vote is on disk.
+  /// Proposes and verifies `block`, and makes the replica's notarize vote durable.
   void notarize(const BlockRef& block, std::uint64_t view, std::uint64_t parent_view) {
     propose(block, view, parent_view);
     step(Verified{View{view}, block.digest, true});
@@ -162,7 +162,7 @@ class Bench {
   Replica replica_;
 };
 
-/// The votes of a kind that a step hands to the journal.
+/// Returns the votes of one kind that a step writes to the journal.
 inline std::vector<Vote> persisted(const Actions& actions, VoteKind kind) {
   std::vector<Vote> votes;
   for (const JournalRecord& record : actions.persist)
@@ -173,7 +173,7 @@ inline bool persists(const Actions& actions, VoteKind kind) {
   return !persisted(actions, kind).empty();
 }
 
-/// Messages of type M among those that may leave at once, with their addressees.
+/// Returns the messages of type M in `actions.send`, with their recipients.
 template <typename M>
 std::vector<std::pair<std::optional<ValidatorIndex>, M>> sent(const Actions& actions) {
   std::vector<std::pair<std::optional<ValidatorIndex>, M>> found;

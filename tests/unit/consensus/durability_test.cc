@@ -1,5 +1,5 @@
-// Votes and the disk (consensus/README.md, rules 17 and 18): nothing counts before it is durable, nothing is
-// contradicted after a restart.
+// Vote durability and restarts (consensus/README.md, rules 17 and 18): a vote counts only when it is durable, and a
+// restarted replica never contradicts its earlier votes.
 #include <gtest/gtest.h>
 
 #include "tests/unit/consensus/bench.h"
@@ -7,7 +7,7 @@
 namespace kimberlite::consensus::bench {
 namespace {
 
-/// The validator that leads view 4 among four: the one on the bench by default.
+/// Returns the default replica under test: the leader of view 4 among four validators.
 ValidatorIndex bench_self() {
   return LeaderOrder(kChainId, 4).leader(View{4});
 }
@@ -116,7 +116,7 @@ TEST(Rule18Recover, TakesUpTheHighestViewWithACertificate) {
   EXPECT_EQ(bench.view(), 7U);
 }
 
-// The journal is a ring: what it says of the views after the last final one is gone at last.
+// The journal is a ring buffer, so it eventually overwrites the certificates of undecided views.
 TEST(Rule18Recover, CertificatesThatTheJournalWillDropAreKeptUntilFinality) {
   constexpr std::uint64_t kLeftToTheJournal = 64;  // records
   Bench bench;
@@ -141,9 +141,9 @@ TEST(Rule18Recover, CertificatesThatTheJournalWillDropAreKeptUntilFinality) {
   EXPECT_EQ(kept.size(), kLeftToTheJournal + 2);
 }
 
-// The commit drops what is on disk: of the many views above it, too.
+// A commit deletes all kept certificates, including those of later views.
 TEST(Rule18Recover, WhatIsKeptOfViewsAboveALateFinalizationIsKeptAnew) {
-  constexpr std::uint64_t kViews = 70;  // more than are left to the journal
+  constexpr std::uint64_t kViews = 70;  // more than the 64 records after which certificates are kept
   Bench bench;
   bench.work();
   bench.notarize(kFirst, 1, 0);
@@ -159,8 +159,8 @@ TEST(Rule18Recover, WhatIsKeptOfViewsAboveALateFinalizationIsKeptAnew) {
   EXPECT_EQ(late.keep.front().view, View{2});
 }
 
-// No commit stores it, and the journal drops it. After a power cut of everybody nobody could show that view 2 was not
-// just lost, and no leader could go on.
+// No commit stores this finalization, and the journal eventually overwrites the view's notarization. After all nodes
+// lose power, no certificate would end view 2, and no leader could proceed.
 TEST(Rule18Recover, ALaterFinalizationOfACommittedBlockIsKept) {
   Bench bench;
   bench.work();
@@ -180,7 +180,7 @@ TEST(Rule18Recover, ALaterFinalizationOfACommittedBlockIsKept) {
   EXPECT_EQ(Bench(4, 4, recovered).status().final_view, View{2});
 }
 
-// Caught up with by range in the meantime: the last commit of that stored the finalization that it began with.
+// The later finalization arrives during catch-up, whose last commit stores only the finalization that it started with.
 TEST(Rule18Recover, ALaterFinalizationOfWhatWasCaughtUpWithIsKept) {
   Bench bench;
   const BlockRef far{digest_of(0x77), digest_of(0x76), Height{40}, View{50}};
@@ -192,7 +192,7 @@ TEST(Rule18Recover, ALaterFinalizationOfWhatWasCaughtUpWithIsKept) {
   EXPECT_EQ(caught_up.keep, std::vector{bench.by_others(VoteKind::kFinalize, 51, far.digest)});
 }
 
-// Its blocks are stored without a finalization, but for the last.
+// Catch-up stores a finalization only with its last block.
 TEST(Rule18Recover, AStartInMidCatchUpHasNoFinalizationToForward) {
   Recovered recovered =
       with_journal({record(1, VoteKind::kNullify, 51, {}, make_certificate(VoteKind::kNullify, 50, {}))});
@@ -275,7 +275,7 @@ TEST(Rule18Recover, ALeaderRepeatsItsProposal) {
 }
 
 TEST(Rule18Recover, WhereTheRingForgotNothingIsSaid) {
-  // Records 1 and 2 were overwritten: they may have been about any view up to 5.
+  // Records 1 and 2 were overwritten, and may have been for any view up to 5.
   Bench bench(4, 4,
               with_journal({record(3, VoteKind::kNullify, 5, {}, make_certificate(VoteKind::kNullify, 4, {})),
                             record(4, VoteKind::kNullify, 6, {}, make_certificate(VoteKind::kNullify, 5, {}))}));

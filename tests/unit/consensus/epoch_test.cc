@@ -1,6 +1,6 @@
-// Epochs (consensus/README.md, rule 21): after a certified block that closes an epoch only that block is proposed
-// again; once it is final nothing more is said in its epoch, and the next one begins on it at view 1.
-// What a whole cluster shows of them stands in the traces of tests/simulation/scenarios.
+// Epochs (consensus/README.md, rule 21). Once a block that closes an epoch is certified, only that block is proposed.
+// Once it is final, voting in its epoch stops, and the next epoch begins on it at view 1. The traces in
+// tests/simulation/scenarios show the same rules for a whole cluster.
 #include <gtest/gtest.h>
 
 #include "tests/unit/consensus/bench.h"
@@ -14,7 +14,7 @@ BlockRef closing_block(std::uint64_t view = 1) {
   return block;
 }
 
-/// The closing block is notarized in view 1 by everybody: the bench's replica stands in view 2.
+/// Notarizes the closing block in view 1, which moves the replica to view 2.
 void certify_closing(Bench& bench) {
   bench.work();
   bench.notarize(closing_block(), 1, 0);
@@ -158,7 +158,7 @@ TEST_F(RestartInEpochTwo, ARingThatBeginsInThisEpochMayHaveDroppedItsFirstVotes)
   EXPECT_TRUE(replica.step(Tick{}, TimeMs{1000 + 2 * kDelta}).persist.empty());
 }
 
-/// A node whose store was rebuilt begins in epoch 1, and its journal has what it said in epoch 2.
+/// A node whose store was rebuilt: it starts in epoch 1, while its journal holds a vote of epoch 2.
 class RestartBehindItsJournal : public RestartInEpochTwo {
  protected:
   RestartBehindItsJournal() {

@@ -1,5 +1,5 @@
-// What peers are told and asked (consensus/README.md, rules 9, 10, 14, 15, 19).
-// What a whole cluster shows of them stands in the traces of tests/simulation/scenarios.
+// Certificate exchange with peers (consensus/README.md, rules 9, 10, 14, 15, 19). The traces in
+// tests/simulation/scenarios show the same rules for a whole cluster.
 #include <gtest/gtest.h>
 
 #include <set>
@@ -54,7 +54,7 @@ TEST(Rule10Forward, APeerThatVotesInAViewThatIsOverIsToldAgain) {
   EXPECT_EQ(sent<QuorumCertificate>(actions)[0].second.view.value + 1, bench.view());
 }
 
-// Or whoever kept an old vote of each could make all send their certificates to all, as often as it likes.
+// Otherwise a node that replays old votes could make all validators send certificates to each other at will.
 TEST(Rule10Forward, WhatAnotherPassesOnOwesItsVoterNothing) {
   Bench bench;
   const auto others = bench.others();
@@ -84,8 +84,8 @@ TEST(Rule10Forward, APeerThatVotesWithoutKnowingTheFinalizationIsSentIt) {
   EXPECT_TRUE(found);
 }
 
-// Each certificate of an answer moves the gap. With a request for each, ten views that a leader lacked were asked for
-// ten times over, of each peer.
+// Each certificate of a response moves the gap. Without a rate limit, a leader that lacks ten views would send ten
+// requests to each peer.
 TEST(Rule15Pulling, WhileAnAnswerComesNothingIsAskedAgain) {
   Bench bench;
   bench.certificate(VoteKind::kNullify, 5, {});

@@ -1,4 +1,5 @@
-// Final blocks, fetching and catching up (consensus/README.md, rules 8 and 16), and whole life with few validators.
+// Committing, fetching and catching up (consensus/README.md, rules 8 and 16), plus single-validator and follower
+// operation.
 #include <gtest/gtest.h>
 
 #include "tests/unit/consensus/bench.h"
@@ -56,8 +57,8 @@ TEST(Rule16Fetch, AMissingBodyIsFetchedFromItsVotersAndAgain) {
   EXPECT_TRUE(bench.wait(10 * kDelta).fetch.empty());
 }
 
-// The votes of the others came first, as they do where the proposal's envelopes take longer. Waiting for a fetch, such
-// a block was final a quarter of a delta late.
+// The other validators' votes can arrive first when the proposal's envelopes are slow. Waiting for a fetch would delay
+// finality by Δ/4.
 TEST(Rule16Fetch, AProposalThatComesAfterItsCertificateIsTheBody) {
   Bench bench;
   bench.certificate(VoteKind::kNotarize, 1, kFirst.digest);
@@ -95,7 +96,7 @@ TEST(Rule16Fetch, AProposalWhoseParentComesLastIsTheBodyOfAFinalBlock) {
   EXPECT_EQ(actions.verify[0].block, second);
 }
 
-// They are of the body that is missing, and by the leaders of their views: that makes them no more welcome than others.
+// The view window applies even to proposals that come from the right leaders and name the missing body.
 TEST(Rule16Fetch, ReProposalsFarAheadAreNotKept) {
   Bench bench;
   bench.certificate(VoteKind::kNotarize, 1, kFirst.digest);
@@ -103,7 +104,7 @@ TEST(Rule16Fetch, ReProposalsFarAheadAreNotKept) {
   EXPECT_EQ(bench.view(), 2U) << "and the observer, who counts what is held, lets this go on";
 }
 
-// Its leader gave this replica, which leads next, envelopes that it keeps to itself: the turn must not be lost with it.
+// The previous leader withholds the block's envelopes from this replica, which leads next and must not lose its turn.
 TEST(Rule16Fetch, ABodyThatCannotBeVerifiedIsFetchedWithinTheNextTurn) {
   Bench bench(2);
   ASSERT_EQ(bench.propose(kFirst, 1, 0).verify.size(), 1U);

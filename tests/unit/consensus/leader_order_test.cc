@@ -1,4 +1,4 @@
-// The order of leaders against a naive reading of its definition.
+// Compares the leader order with a naive implementation of its definition.
 #include "consensus/leader_order.h"
 
 #include <gtest/gtest.h>
@@ -11,7 +11,7 @@
 namespace kimberlite::consensus::bench {
 namespace {
 
-/// The definition, word by word: all words of 100 blocks laid out first, then one Fisher-Yates pass.
+/// A literal implementation: generates all words of 100 digests first, then runs one Fisher-Yates pass.
 std::vector<ValidatorIndex> naive_order(const Digest& seed, std::size_t validators) {
   std::vector<std::uint64_t> words;
   for (unsigned char counter = 0; counter < 100; ++counter) {

@@ -1,4 +1,5 @@
-// The smaller mechanisms, each against a naive definition: certificates, blocks, own votes, timers, peers.
+// Tests the replica's small components, partly against naive models: CertificateStore, BlockTree, OwnVotes, the timers
+// and PeerTracker.
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
@@ -88,7 +89,7 @@ TEST(BlockTree, ForgetsOnlyWhatHasNoBody) {
   EXPECT_EQ(tree.find(without.digest), nullptr);
 }
 
-/// Whatever is asked in whatever order, what OwnVotes allows never adds up to a contradiction.
+/// For any sequence of attempted votes, those that OwnVotes allows never conflict.
 RC_GTEST_PROP(OwnVotes, NeverAllowAContradiction, ()) {
   OwnVotes own;
   std::vector<JournalRecord> journal;
@@ -115,7 +116,7 @@ RC_GTEST_PROP(OwnVotes, NeverAllowAContradiction, ()) {
     journal.push_back(own.record(vote, std::nullopt));
     RC_ASSERT(journal.back().sequence == journal.size());
     RC_ASSERT(own.said(vote));
-    // Read back from the journal, it is the same memory.
+    // Restoring from the journal must give the same behaviour.
     if (*rc::gen::inRange(0, 4) == 0) own = OwnVotes(journal, Epoch{1}, [](const Digest&) { return true; });
   }
 }
@@ -187,7 +188,7 @@ TEST(PeerBook, SilentAloneNeedsAQuorumThatIsNot) {
   EXPECT_FALSE(peers.silent_alone(0, View{12}, 3));
 }
 
-/// Of the next 1,024 turns of validator 0, those that go without time.
+/// Counts the skipped turns of validator 0 among 1,024 consecutive turns.
 std::size_t turns_in_doubt(const PeerBook& peers, std::size_t faulty_max) {
   std::size_t count = 0;
   for (std::uint64_t turn = 0; turn < 1024; ++turn) count += peers.in_doubt(0, turn, faulty_max) ? 1U : 0U;

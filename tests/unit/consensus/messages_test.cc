@@ -1,4 +1,4 @@
-// verify_message: every way in which a message can be wrong by itself, each with its own reason and field.
+// Tests verify_message: each kind of invalid message is rejected with its own reason and field.
 #include "consensus/messages.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,5 @@
-// The observer: each thing that a broken replica might ask for is noticed before it leaves, by its name.
+// Tests that the invariant checker aborts, with a specific message, on each invalid action that a broken replica might
+// return.
 #include "consensus/internal/observer.h"
 
 #include <gtest/gtest.h>
@@ -30,7 +31,7 @@ class ObserverDeathTest : public ::testing::Test {
   }
   void check(const Actions& actions) { observer_.check(nullptr, actions, standing_); }
   void check(const Input& input, const Actions& actions) { observer_.check(&input, actions, standing_); }
-  /// A step that journals this vote alone.
+  /// Checks a step that writes only this vote to the journal.
   void journal(VoteKind kind, std::uint64_t view, const Digest& block) {
     Actions actions;
     actions.persist.push_back(record(kind, view, block));
@@ -44,7 +45,7 @@ class ObserverDeathTest : public ::testing::Test {
   [[nodiscard]] Outgoing message(VoteKind kind, std::uint64_t view, const Digest& block) const {
     return {std::nullopt, VoteMessage{make_vote(kind, view, block, self_), View{}}};
   }
-  /// Final blocks with a finalization of the last one.
+  /// Returns actions that finalize `blocks`, with a finalization of the last one.
   [[nodiscard]] static Actions final_blocks(std::vector<BlockRef> blocks) {
     Actions actions;
     actions.finalization = make_certificate(VoteKind::kFinalize, blocks.back().view.value, blocks.back().digest);

@@ -1,4 +1,4 @@
-// The bytes that votes sign, and real signatures over them.
+// Tests the bytes that votes sign, and real Ed25519 signatures over them.
 #include "consensus/types.h"
 
 #include <gtest/gtest.h>

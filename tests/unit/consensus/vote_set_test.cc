@@ -1,4 +1,4 @@
-// The votes of a view against a naive list of them.
+// Compares VoteSet with a naive list of votes.
 #include "consensus/internal/vote_set.h"
 
 #include <gtest/gtest.h>
@@ -11,7 +11,7 @@
 namespace kimberlite::consensus::bench {
 namespace {
 
-/// Keeps every vote in order and answers by looking through them all.
+/// A reference model that keeps the votes in a list and searches it linearly.
 struct NaiveVotes {
   std::vector<Vote> first_of_kind;
   std::set<ValidatorIndex> told;

@@ -1,5 +1,5 @@
-// The rules of a view (consensus/README.md, rules 1 to 7, 11 to 13, 20), each by its number.
-// What a whole cluster shows of them stands in the traces of tests/simulation/scenarios.
+// The rules of a view (consensus/README.md, rules 1 to 7, 11 to 13, 20 and 22), with one test suite per rule. The
+// traces in tests/simulation/scenarios show the same rules for a whole cluster.
 #include <gtest/gtest.h>
 
 #include "tests/unit/consensus/bench.h"
@@ -7,7 +7,7 @@
 namespace kimberlite::consensus::bench {
 namespace {
 
-/// Why a step passed over what this validator said; empty: it refused nothing, or more than one thing.
+/// Returns why a step refused this validator's message. Empty unless that was the step's only refusal.
 std::optional<Reason> refusal(const Actions& actions, ValidatorIndex validator) {
   if (actions.refused.size() != 1 || actions.refused[0].validator != validator) return std::nullopt;
   return actions.refused[0].reason;
@@ -227,8 +227,8 @@ TEST(Rule6Nullify, TheViewsTimePassesAfterAProposal) {
   EXPECT_TRUE(persists(bench.wait(1), VoteKind::kNullify));
 }
 
-// All refuse what every leader proposes, as after clocks that were set back: views that passed as fast as the network
-// is would fill journals and disks.
+// If every proposal is invalid, for example after clocks were set back, views passing at network speed would fill the
+// journals and disks.
 TEST(Rule6Nullify, AnInvalidProposalInTimeWhereViewsWereLostBefore) {
   Bench bench;
   bench.work();
@@ -295,11 +295,11 @@ TEST(Rule11Skip, ALeaderThatProposedInItsLastTurnKeepsTheNext) {
   EXPECT_FALSE(persists(turns[3], VoteKind::kNullify)) << "on entering view 5 it may still speak";
 }
 
-// Or whoever votes in a quiet network could make the next event wait for as long as a view may take.
+// Otherwise a validator that votes in an idle network could delay the next event by the maximum view timeout.
 TEST(Rule12BackOff, ViewsLostWithoutWorkAreForgottenWhenWorkComes) {
   Bench bench;
   for (std::uint64_t view = 1; view <= 2; ++view) bench.certificate(VoteKind::kNullify, view, {});
-  bench.vote(VoteKind::kNullify, 3, {}, bench.leader(1));  // and all clocks run
+  bench.vote(VoteKind::kNullify, 3, {}, bench.leader(1));  // this vote starts the timers
   bench.wait(kDelta);
   bench.work();
   EXPECT_FALSE(persists(bench.wait(2 * kDelta - 1), VoteKind::kNullify));
@@ -371,7 +371,7 @@ TEST(Rule20Sixteen, ThenLeadersOnlyRepropose) {
   EXPECT_FALSE(actions.build);
 }
 
-/// Certifies the sixteen blocks that may stand above the final one; gives the last.
+/// Certifies the maximum of sixteen blocks above the final block, and returns the last.
 BlockRef certify_sixteen(Bench& bench) {
   BlockRef tip = kGenesis;
   for (std::uint64_t view = 1; view <= kCertifiedAboveFinalMax; ++view) {
@@ -395,7 +395,7 @@ TEST(Rule20Sixteen, NobodyVotesForAHeightBeyond) {
   EXPECT_EQ(bench.certificate(VoteKind::kFinalize, 16, tip.digest).verify.size(), 1U);
 }
 
-// The others saw the finalization that we wait for, and went on.
+// The other validators saw the finalization that this replica lacks, and have moved on.
 TEST(Rule20Sixteen, NobodyTriesALateProposalBeyond) {
   Bench bench;
   const BlockRef tip = certify_sixteen(bench);
@@ -405,7 +405,7 @@ TEST(Rule20Sixteen, NobodyTriesALateProposalBeyond) {
   EXPECT_EQ(bench.certificate(VoteKind::kFinalize, 16, tip.digest).verify.size(), 1U);
 }
 
-/// A block is final in each view until this one is entered; the actions of that step.
+/// Finalizes one block per view until the replica enters `view`. Returns the actions of the last step.
 Actions make_final_until(Bench& bench, BlockRef& tip, std::uint64_t view) {
   Actions actions;
   while (bench.view() < view) {
@@ -420,7 +420,7 @@ TEST(Rule22Doubt, ALeaderThatLosesItsTurnsGetsTimeLessAndLessOften) {
   Bench bench;
   bench.work();
   BlockRef tip = kGenesis;
-  // It leads views 1, 5, 9 and so on: turns 0, 1, 2. All votes of all are heard.
+  // The failing leader leads views 1, 5, 9, ..., which are its turns 0, 1, 2, ... All validators keep voting.
   bench.certificate(VoteKind::kNullify, 1, {});
   EXPECT_EQ(bench.status().skipped, std::vector{bench.leader(1)});
   EXPECT_TRUE(persists(make_final_until(bench, tip, 5), VoteKind::kNullify)) << "turn 1 after one that was lost";
@@ -436,7 +436,7 @@ TEST(Rule22Doubt, ALeaderThatLosesItsTurnsGetsTimeLessAndLessOften) {
   EXPECT_FALSE(persists(make_final_until(bench, tip, 25), VoteKind::kNullify)) << "turn 6";
 }
 
-// It re-proposes what is final, say, when nobody gave it time.
+// For example, a skipped leader may re-propose a block that is already final.
 TEST(Rule22Doubt, WhatComesInATurnWithoutTimeLowersNothing) {
   Bench bench;
   bench.work();
@@ -466,8 +466,8 @@ TEST(Rule22Doubt, NobodyIsInDoubtWhileMoreThanTheFaultyOnesAre) {
   EXPECT_TRUE(bench.status().skipped.empty());
 }
 
-// Each replica might doubt another leader, so that none has the time of a quorum, while every view ends in a
-// notarization that takes no doubt away.
+// Otherwise replicas could each skip a different leader, so that no leader gets time from a quorum, while every view
+// ends in a notarization that lowers no penalty.
 TEST(Rule22Doubt, NobodyIsInDoubtWhereNothingBecomesFinal) {
   Bench bench;
   bench.work();

@@ -1,4 +1,4 @@
-// Back-off: doubles within its bounds, is the same every time, and differs between pairs.
+// Tests that the reconnect back-off doubles within its bounds, is deterministic, and differs between pairs of nodes.
 #include "node/net/backoff.h"
 
 #include <gtest/gtest.h>

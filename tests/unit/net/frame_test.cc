@@ -1,4 +1,4 @@
-// The frame decoder: whole, split and coalesced frames, and the lengths it refuses.
+// Tests the frame decoder on whole, split and coalesced frames, and on invalid lengths.
 #include "node/net/frame.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// The first frame: what it says, and every way in which it is refused.
+// Tests the content of the Hello message and each reason for refusing one.
 #include "node/net/hello.h"
 
 #include <gtest/gtest.h>
@@ -37,7 +37,7 @@ TEST(Hello, OtherChainIsRefusedNamingBoth) {
   EXPECT_NE(hello.error().message.find(kTheirs.hex()), std::string::npos);
 }
 
-/// A Hello with one thing changed.
+/// Returns a serialised Hello, modified by `alter`.
 std::string altered(const std::function<void(v1::Hello&)>& alter) {
   v1::PeerMessage message;
   EXPECT_TRUE(message.ParseFromString(encode_hello(kOurs, "x", kNow, 1)));

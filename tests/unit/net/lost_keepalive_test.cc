@@ -1,5 +1,5 @@
-// An idle line on which one of the kernel's keepalives is lost. The kernel tells how many stand unanswered, so that the
-// test waits for what happens and for no set time.
+// Tests that an idle connection survives one lost TCP keepalive. The test polls the kernel's count of unanswered
+// keepalives instead of sleeping for a fixed time.
 #include <gtest/gtest.h>
 
 #include <fstream>
@@ -13,11 +13,12 @@
 namespace kimberlite::net {
 namespace {
 
-/// Keepalives without an answer on the established connection from `local_port` to `remote_port`; nullopt if it ended.
+/// Returns the number of unanswered keepalives on the connection from `local_port` to `remote_port`, or nullopt if it
+/// is no longer established.
 std::optional<int> unanswered_keepalives(std::uint16_t local_port, std::uint16_t remote_port) {
   std::ifstream table("/proc/net/tcp");
   std::string line;
-  std::getline(table, line);  // the heading
+  std::getline(table, line);  // skip the header row
   while (std::getline(table, line)) {
     std::istringstream words(line);
     std::string slot, local, remote, state, queues, timer, retransmissions, user;

@@ -1,5 +1,5 @@
-// A node makes its TLS certificate when it starts, with dates that it may outlive. Not covered: daemons that ran for so
-// long.
+// Tests that nodes still connect after the TLS certificates that they created at startup have expired. Uses a fake
+// clock, not long-running daemons.
 #include <gtest/gtest.h>
 #include <openssl/asn1.h>
 #include <openssl/x509.h>
@@ -16,7 +16,7 @@ std::atomic<std::time_t> ahead_s = 0;
 
 }  // namespace
 
-// In place of the C library's, for OpenSSL as well: it reads all dates by this clock.
+// Overrides the C library's time(), which OpenSSL uses for all date checks.
 extern "C" std::time_t time(std::time_t* out) noexcept {
   timespec now{};
   clock_gettime(CLOCK_REALTIME, &now);

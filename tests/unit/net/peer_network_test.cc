@@ -1,6 +1,6 @@
-// Real nodes over real sockets: connecting, exchanging, reconnecting, back-pressure, order and stop.
-// What strangers and misbehaving peers do is in peer_refusal_test.cc, who comes back too often in peer_return_test.cc.
-// Not covered: DNS that is silent, IPv6, loss on the line.
+// Tests PeerNetwork over real sockets: connecting, exchanging frames, reconnecting, back-pressure, ordering and
+// shutdown. Unknown clients and misbehaving peers are in peer_refusal_test.cc, and reconnect limits in
+// peer_reconnect_test.cc. Does not cover unresponsive DNS, IPv6 or packet loss.
 #include "node/net/peer_network.h"
 
 #include <gtest/gtest.h>
@@ -81,7 +81,7 @@ TEST_F(PeerNetworkTest, APeerNamedLaterIsDialled) {
   ASSERT_TRUE(listening.wait_connects(1));
 }
 
-/// Its participant says where it runs, which may be anybody's machine.
+/// A new node's address is unverified and could belong to a third party, so existing members must not connect to it.
 TEST_F(PeerNetworkTest, ANewcomerCallsAndIsNotDialled) {
   boost::asio::io_context context;
   using Tcp = boost::asio::ip::tcp;
@@ -99,7 +99,7 @@ TEST_F(PeerNetworkTest, ANewcomerCallsAndIsNotDialled) {
 }
 
 TEST_F(PeerNetworkTest, ANewcomerWhomThePeerDialsAsWellGetsOneConnection) {
-  // The port that the newcomer will have.
+  // Find a free port for the new node.
   std::uint16_t port = TestNode(listener_, {}).port();
   TestNode member(dialler_, {{&listener_, port}});
   TestNode newcomer(listener_, {{&dialler_, member.port(), Dials::kWe}}, TestNode::Setup{.port = port});
@@ -119,7 +119,7 @@ TEST_F(PeerNetworkTest, APeerIsFoundByTheNameOfItsHost) {
   ASSERT_TRUE(listening.wait_connects(1));
 }
 
-// An operator named its key; the log, caught up with since, says where it is.
+// The operator configured only the peer's key. Its address arrives later, when the node catches up with the log.
 TEST_F(PeerNetworkTest, APeerWhoseAddressBecomesKnownIsDialled) {
   TestNode listening(listener_, only_dialler());
   TestNode dialling(dialler_, {});
@@ -132,7 +132,7 @@ TEST_F(PeerNetworkTest, APeerWhoseAddressBecomesKnownIsDialled) {
   ASSERT_TRUE(listening.wait_connects(1));
 }
 
-// Whoever is on the roll could stop every other node from starting.
+// Otherwise any member could publish a bad address and stop all other nodes from starting.
 TEST_F(PeerNetworkTest, AnAddressThatCannotBeReadKeepsNobodyFromStarting) {
   NetworkOptions options;
   options.listen = "127.0.0.1:0";
@@ -199,7 +199,7 @@ TEST_F(PeerNetworkTest, AnIdleConnectionIsSilent) {
 TEST_F(PeerNetworkTest, AnAbsentPeerIsReportedOnceNotAtEachAttempt) {
   boost::asio::io_context io;
   boost::asio::ip::tcp::acceptor nobody(io, boost::asio::ip::tcp::v4());
-  nobody.bind({boost::asio::ip::make_address("127.0.0.1"), 0});  // taken, so that nobody else gets it; not listening
+  nobody.bind({boost::asio::ip::make_address("127.0.0.1"), 0});  // reserves the port without listening on it
   TestNode dialling(dialler_, only_listener(nobody.local_endpoint().port()));
   ASSERT_TRUE(dialling.wait_disconnects(1));
   EXPECT_NE(dialling.disconnects()[0].message.find("Connection refused"), std::string::npos);
@@ -245,7 +245,7 @@ TEST_F(PeerNetworkTest, ANewConnectionReplacesTheOld) {
   half_open.write_frame(raw_hello());
   ASSERT_TRUE(listening.wait_connects(1));
   std::unique_ptr<RawPeer> fresh;
-  ASSERT_TRUE(listening.wait_until([&] {  // refused as long as the old one is younger than back-off asks
+  ASSERT_TRUE(listening.wait_until([&] {  // refused until the old connection's back-off has passed
     fresh = std::make_unique<RawPeer>(listening.port());
     return fresh->handshake(dialler_) && fresh->write_frame(raw_hello()) && fresh->read_frame().has_value();
   }));
@@ -282,7 +282,7 @@ TEST_F(PeerNetworkTest, ASlowReaderCostsABoundedAmountOfMemory) {
   EXPECT_GT(listening.network().backlog(0, Priority::kCatchUp), kCatchUpQueueBytesMax / 2);
   EXPECT_TRUE(state.connected);
 
-  // Once it reads, the vote has overtaken what was queued before it, and nothing is garbled.
+  // When the peer starts reading, the vote arrives ahead of frames queued earlier, and all frames are intact.
   std::size_t before_vote = 0;
   for (auto frame = slow.read_frame(); frame && *frame != "vote"; frame = slow.read_frame()) ++before_vote;
   EXPECT_LT(before_vote, 100U);
@@ -309,7 +309,7 @@ TEST_F(PeerNetworkTest, ReadingPausesWhileFramesAreHeld) {
     }
   });
   ASSERT_TRUE(listening.wait_frames(kHeld));
-  // The sender's queue fills up behind the paused reader; the bound holds all the same.
+  // The sender's queue fills while the reader is paused, and the reader's limit still holds.
   ASSERT_TRUE(dialling.wait_until(
       [&] { return dialling.network().backlog(0, Priority::kCatchUp) >= kCatchUpQueueBytesMax / 2 - kPiece; }));
   EXPECT_LE(listening.kept_bytes(), kInboundBytesMax + kPiece);
@@ -320,12 +320,13 @@ TEST_F(PeerNetworkTest, ReadingPausesWhileFramesAreHeld) {
   EXPECT_EQ(dialling.state(0).frames_dropped, 0U);
 }
 
-/// A frame of one byte costs its holder far more than that byte.
+/// A one-byte frame uses far more than one byte of memory.
 TEST_F(PeerNetworkTest, ReadingPausesWhileManyShortFramesAreHeld) {
   TestNode listening(listener_, only_dialler(), TestNode::Setup{.keep_frames = true});
   TestNode dialling(dialler_, only_listener(listening.port()));
   ASSERT_TRUE(dialling.wait_connects(1));
-  constexpr std::size_t kPausing = kInboundBytesMax / (kFrameOverheadBytes + 1) + 1;  // the last of them is too many
+  // the last frame exceeds the limit
+  constexpr std::size_t kPausing = kInboundBytesMax / (kFrameOverheadBytes + 1) + 1;
   constexpr std::size_t kSentLater = 2 * kPausing;
   const auto send = [&](std::size_t frames) {
     for (std::size_t i = 0; i < frames; ++i) dialling.send(0, Priority::kCatchUp, "c");
@@ -333,7 +334,7 @@ TEST_F(PeerNetworkTest, ReadingPausesWhileManyShortFramesAreHeld) {
   send(kPausing);
   ASSERT_TRUE(listening.wait_frames(kPausing));
   send(kSentLater);
-  std::this_thread::sleep_for(std::chrono::milliseconds(300));  // time to take more than it may
+  std::this_thread::sleep_for(std::chrono::milliseconds(300));  // time for a broken reader to exceed the limit
   EXPECT_EQ(listening.kept_bytes(), kPausing);
   listening.release_frames();
   ASSERT_TRUE(listening.wait_frames(kSentLater));
@@ -406,7 +407,7 @@ TEST_F(PeerNetworkTest, BadOptionsAreNamed) {
   };
   TestNode other(listener_, only_dialler());
   EXPECT_EQ(refusal([](NetworkOptions& o) { o.listen = "nonsense"; }).field, "listen");
-  EXPECT_EQ(refusal([](NetworkOptions& o) { o.listen = "192.0.2.1:0"; }).field, "listen");  // not this machine's
+  EXPECT_EQ(refusal([](NetworkOptions& o) { o.listen = "192.0.2.1:0"; }).field, "listen");  // not a local address
   const Error taken = refusal([&](NetworkOptions& o) { o.listen = "127.0.0.1:" + std::to_string(other.port()); });
   EXPECT_NE(taken.message.find("in use"), std::string::npos) << taken.message;
   EXPECT_EQ(refusal([](NetworkOptions& o) { o.peers[1].key = o.peers[0].key; }).field, "peers[1].key");

@@ -1,5 +1,5 @@
-// What strangers and misbehaving peers do to a node, one test a kind: wrong keys, wrong TLS, garbage, bad frames, other
-// networks, floods. Each is refused with its own reason, and an honest peer connects afterwards all the same.
+// Tests how a node handles unknown clients and misbehaving peers: wrong keys, wrong TLS, garbage, bad frames, other
+// networks and floods. Each is refused with its own reason, and an honest peer can still connect afterwards.
 #include <gtest/gtest.h>
 #include <openssl/evp.h>
 #include <openssl/x509.h>
@@ -24,7 +24,7 @@ class PeerRefusalTest : public testing::Test {
   const SecretKey& stranger_ = keys_[3];
   TestNode node_{listener_, {{&dialler_, 1}}};
 
-  /// An accepted connection that has said its Hello.
+  /// Returns a connection that has completed the Hello exchange.
   std::unique_ptr<RawPeer> established(std::size_t connects) {
     auto peer = std::make_unique<RawPeer>(node_.port());
     EXPECT_TRUE(peer->handshake(dialler_));
@@ -34,7 +34,7 @@ class PeerRefusalTest : public testing::Test {
     return peer;
   }
 
-  /// The node still takes the peer it knows.
+  /// Checks that the node still accepts its configured peer.
   void expect_honest_peer_connects() {
     const std::size_t before = node_.hellos().size();
     TestNode honest(dialler_, {{&listener_, node_.port()}});
@@ -44,11 +44,11 @@ class PeerRefusalTest : public testing::Test {
     EXPECT_TRUE(node_.wait_frames(1));
   }
 
-  /// A client that completes TLS or not, but is refused before it is a peer.
+  /// Checks that a client is refused with the message `why`, during or right after the TLS handshake.
   void expect_stranger_refused(const SecretKey& key, const std::function<void(SSL_CTX*)>& alter,
                                const std::string& why) {
     RawPeer peer(node_.port());
-    // In TLS 1.3 a client may finish before the server has looked at its certificate.
+    // In TLS 1.3 the client's handshake may finish before the server has checked the client's certificate.
     if (peer.handshake(key, alter)) peer.write_frame(raw_hello());
     EXPECT_TRUE(peer.closed());
     EXPECT_TRUE(node_.wait_refused(1));
@@ -58,7 +58,7 @@ class PeerRefusalTest : public testing::Test {
     expect_honest_peer_connects();
   }
 
-  /// An established peer sends these bytes (inside TLS), is disconnected for it, counted, and taken back later.
+  /// Checks that a peer that sends `bytes` inside TLS is disconnected, counted as punished, and accepted again later.
   void expect_punished(const std::string& bytes, const std::string& why) {
     const auto peer = established(1);
     EXPECT_TRUE(peer->write(bytes));
@@ -72,7 +72,7 @@ class PeerRefusalTest : public testing::Test {
     expect_honest_peer_connects();
   }
 
-  /// A known peer whose first frame is refused.
+  /// Checks that a known peer that sends `bytes` instead of a valid Hello is refused with `reason`.
   void expect_first_frame_refused(const std::string& bytes, Reason reason) {
     RawPeer peer(node_.port());
     EXPECT_TRUE(peer.handshake(dialler_));
@@ -88,7 +88,7 @@ class PeerRefusalTest : public testing::Test {
 // Keys and TLS.
 
 TEST_F(PeerRefusalTest, ADialledPeerMustBeTheOneDialled) {
-  // Where the node expects the peer with the greater key, a stranger listens that would take it.
+  // A node with an unknown key listens at the expected peer's address and would accept the connection.
   TestNode impostor(stranger_, {{&dialler_, 1}});
   TestNode dialling(dialler_, {{&greater_, impostor.port()}});
   ASSERT_TRUE(dialling.wait_disconnects(1));
@@ -100,7 +100,7 @@ TEST_F(PeerRefusalTest, ADialledPeerMustBeTheOneDialled) {
   EXPECT_TRUE(impostor.hellos().empty());
 }
 
-// "TLS handshake failure" told nobody that he had to register his key.
+// A generic "TLS handshake failure" would not tell the operator that the key must be registered.
 TEST_F(PeerRefusalTest, WhoeverIsRefusedForItsKeyIsToldSo) {
   TestNode refusing(greater_, {{&dialler_, 1}});
   TestNode dialling(listener_, {{&greater_, refusing.port()}});
@@ -113,7 +113,7 @@ TEST_F(PeerRefusalTest, UnknownKey) {
   expect_stranger_refused(stranger_, {}, stranger_.public_key().hex());
 }
 
-// It may not know yet whom it is to wait for.
+// The peer with the greater key normally only listens, but may connect while it is a new node.
 TEST_F(PeerRefusalTest, APeerThatOughtToListenIsHeardAsWell) {
   TestNode node(listener_, {{&dialler_, 1}, {&greater_, 1}});
   RawPeer peer(node.port());
@@ -123,7 +123,7 @@ TEST_F(PeerRefusalTest, APeerThatOughtToListenIsHeardAsWell) {
 }
 
 TEST_F(PeerRefusalTest, KeyWithoutItsSecret) {
-  // The dialler's certificate, public for all to copy, with another secret key: TLS does not let it pass.
+  // A copy of the peer's public certificate with a different private key must fail the TLS handshake.
   const auto victim = make_tls_context(dialler_);
   X509* stolen = SSL_CTX_get0_certificate(const_cast<boost::asio::ssl::context&>(*victim).native_handle());
   RawPeer peer(node_.port());
@@ -152,7 +152,7 @@ TEST_F(PeerRefusalTest, ClientWithoutCertificate) {
 
 TEST_F(PeerRefusalTest, CertificateOfAnotherKindOfKey) {
   const auto use_elliptic_curve_key = [](SSL* session, void* /*unused*/) {
-    std::string curve = "P-256";  // OpenSSL's macro takes text that could be written to
+    std::string curve = "P-256";  // OpenSSL's macro requires a mutable string
     EVP_PKEY* key = EVP_EC_gen(curve.data());
     X509* certificate = X509_new();
     X509_set_version(certificate, 2);
@@ -169,7 +169,7 @@ TEST_F(PeerRefusalTest, CertificateOfAnotherKindOfKey) {
   expect_stranger_refused(
       dialler_,
       [&](SSL_CTX* context) {
-        std::string algorithms = "ed25519:ECDSA+SHA256";  // as above
+        std::string algorithms = "ed25519:ECDSA+SHA256";  // OpenSSL's macro requires a mutable string
         SSL_CTX_set1_sigalgs_list(context, algorithms.data());
         SSL_CTX_set_cert_cb(context, use_elliptic_curve_key, nullptr);
       },
@@ -177,7 +177,7 @@ TEST_F(PeerRefusalTest, CertificateOfAnotherKindOfKey) {
 }
 
 TEST_F(PeerRefusalTest, AnExpiredCertificateIsNoReasonToRefuse) {
-  // The pinned key is the identity: whatever dates its certificate bears, the consortium must not fall apart over them.
+  // Only the pinned key identifies a peer, so certificate dates must never disconnect the network.
   RawPeer peer(node_.port());
   ASSERT_TRUE(peer.handshake(dialler_, [](SSL_CTX* context) {
     X509* certificate = X509_dup(SSL_CTX_get0_certificate(context));
@@ -249,7 +249,7 @@ TEST_F(PeerRefusalTest, TruncatedFrame) {
   ASSERT_TRUE(node_.wait_disconnects(1));
   EXPECT_NE(node_.disconnects()[0].message.find("in the middle of a frame"), std::string::npos);
   EXPECT_EQ(node_.frames(), std::vector<std::string>{"whole"});
-  EXPECT_EQ(node_.state(0).punishments, 0U);  // a broken line is nobody's fault
+  EXPECT_EQ(node_.state(0).punishments, 0U);  // a transport failure is not punished
 }
 
 TEST_F(PeerRefusalTest, TlsRecordsTamperedWith) {
@@ -340,13 +340,13 @@ TEST_F(PeerRefusalTest, AFloodThatHoldsEveryPlaceDoesNotKeepAPeerOut) {
   expect_honest_peer_connects();
   EXPECT_TRUE(flood.front()->closed());
   ASSERT_TRUE(node_.wait_refused(1));
-  // No place became free by a timeout: the peer got in while the others were held.
+  // No slot was freed by a timeout: the peer connected while the other handshakes were still open.
   EXPECT_FALSE(flood.back()->anything_arrives(0));
   EXPECT_EQ(node_.network().listener().refused, 1U);
 }
 
 TEST_F(PeerRefusalTest, AFloodCrowdsOutItselfBeforeAnotherAddress) {
-  RawPeer slow(node_.port(), 0, "127.0.0.2");  // the oldest of all, but alone at its address
+  RawPeer slow(node_.port(), 0, "127.0.0.2");  // the oldest handshake, but the only one from its address
   std::vector<std::unique_ptr<RawPeer>> flood;
   for (std::size_t i = 0; i < 2 * kHandshakesMax; ++i) flood.push_back(std::make_unique<RawPeer>(node_.port()));
   ASSERT_TRUE(node_.wait_refused(kHandshakesMax + 1));

@@ -1,6 +1,6 @@
-// Peers that come back: one with a known key that reconnects as fast as it can gets to the runtime seldom, and one that
-// is honest gets in all the same. What is allowed is reckoned from the time that really passed, so that no test depends
-// on how fast the machine is.
+// Tests the reconnect rate limit: a known peer that reconnects as fast as it can rarely reaches the runtime, while an
+// honest peer still gets through. Limits are computed from the elapsed time, so the tests do not depend on machine
+// speed.
 #include <gtest/gtest.h>
 
 #include <chrono>
@@ -19,7 +19,7 @@ namespace kimberlite::net {
 namespace {
 
 constexpr std::chrono::milliseconds kLasting{kBackoffMaxMs};
-/// So many waits in a row take longer than a connection that lasts, whatever the jitter: at least 25 ms, 50 ms, ...
+/// This many consecutive back-off delays exceed kStableAfter even with maximum jitter (at least 25 ms, 50 ms, ...).
 constexpr unsigned kInARow = 8;
 static_assert(kBackoffFirstMs * ((1 << (kInARow - 1)) - 1) + kBackoffMaxMs >= 2 * kBackoffMaxMs);
 
@@ -31,7 +31,7 @@ class PeerReturnTest : public testing::Test {
   std::chrono::steady_clock::time_point begun_ = std::chrono::steady_clock::now();
   TestNode node_{listener_, {{&dialler_, 1}}};
 
-  /// One attempt, over once the node has said Hello or has refused: then null.
+  /// Makes one connection attempt. Returns the peer once the node has sent its Hello, or null if it was refused.
   std::unique_ptr<RawPeer> come() {
     auto peer = std::make_unique<RawPeer>(node_.port());
     EXPECT_TRUE(peer->handshake(dialler_));
@@ -40,12 +40,12 @@ class PeerReturnTest : public testing::Test {
     return peer;
   }
 
-  /// The node has connected or refused, and counted, so many attempts.
+  /// Waits until the node has accepted or refused this many attempts in total.
   bool wait_decided(std::uint64_t attempts) {
     return node_.wait_until([&] { return node_.state(0).connects + node_.network().listener().refused == attempts; });
   }
 
-  /// Attempts until one is let in.
+  /// Retries until a connection is accepted.
   std::unique_ptr<RawPeer> come_until_let_in() {
     const std::uint64_t before = node_.state(0).connects;
     std::unique_ptr<RawPeer> peer;
@@ -57,7 +57,7 @@ class PeerReturnTest : public testing::Test {
     return peer;
   }
 
-  /// How often something can have happened by now that rests as long each time as a connection must last.
+  /// Returns the number of kStableAfter periods since the test began, counting the current one.
   [[nodiscard]] std::size_t at_most() const {
     return 1 + static_cast<std::size_t>((std::chrono::steady_clock::now() - begun_) / kLasting);
   }
@@ -86,7 +86,7 @@ TEST_F(PeerReturnTest, APeerThatReplacesItsConnectionOverAndOverIsSeldomNews) {
   expect_seldom_told();
 }
 
-/// All are let in before any of them is the peer's connection.
+/// All connections pass the TLS handshake before any of them sends its Hello.
 TEST_F(PeerReturnTest, HellosThatAreHeldBackAreNoWayRound) {
   constexpr std::uint64_t kAttempts = kHandshakesMax / 2;
   std::vector<std::unique_ptr<RawPeer>> held;
@@ -124,7 +124,7 @@ TEST_F(PeerReturnTest, AfterAConnectionThatLastedTheNextIsTakenAtOnce) {
   EXPECT_TRUE(node_.wait_connects(3));
 }
 
-/// The peer's machine lost its power, and its old line still stands here.
+/// Simulates a peer that lost power and left a half-open connection behind.
 TEST_F(PeerReturnTest, AConnectionThatLastedIsReplacedAtOnce) {
   const auto half_open = come_until_let_in();
   std::this_thread::sleep_for(kLasting);

@@ -25,7 +25,7 @@ namespace {
 constexpr int kPollMs = 50;
 constexpr std::size_t kReadBytes = 16 * 1024;
 
-/// Of a system call that a test cannot go on without.
+/// Throws std::system_error if a system call failed.
 void check(int result, const char* call) {
   if (result < 0) throw std::system_error(errno, std::generic_category(), call);
 }
@@ -70,7 +70,7 @@ bool RawPeer::handshake(const SecretKey& key, const std::function<void(SSL_CTX*)
 }
 
 bool RawPeer::handshake(SSL_CTX* context) {
-  session_ = SSL_new(context);  // holds the context
+  session_ = SSL_new(context);  // keeps a reference to the context
   SSL_set_fd(session_, socket_);
   SSL_set_verify(session_, SSL_VERIFY_NONE, nullptr);
   return SSL_connect(session_) == 1;

@@ -1,6 +1,6 @@
-// A peer as an attacker would write it: OpenSSL on a plain socket, every byte under the test's control. It blocks until
-// it is told to flood. Reads and handshakes give up after a while, so that a test fails instead of hanging. Cheap: who
-// shares the machine with a node must not be what slows it down.
+// A low-level test peer that uses OpenSSL on a plain socket, so that the test controls every byte. Calls block until
+// begin_flood(). Reads and handshakes time out, so that a test fails instead of hanging. It uses little CPU, so as not
+// to slow down a node on the same machine.
 #pragma once
 
 #include <openssl/ssl.h>
@@ -18,57 +18,57 @@
 
 namespace kimberlite::net {
 
-/// A payload with its length before it.
+/// Returns `payload` with its length prefix.
 std::string framed(std::string_view payload);
 
 class RawPeer {
  public:
-  /// What to do with a frame of the other side.
+  /// Callback for each frame received from the node.
   using Heard = std::function<void(const std::string& payload)>;
 
-  /// A TCP connection to 127.0.0.1; `receive_buffer` bytes of kernel buffer if not zero; from this address of 127/8.
-  /// Throws std::system_error if there is none.
+  /// Connects to `port` on 127.0.0.1 from the loopback address `source`. A non-zero `receive_buffer` sets the kernel's
+  /// receive buffer size in bytes. Throws std::system_error on failure.
   explicit RawPeer(std::uint16_t port, int receive_buffer = 0, const char* source = "127.0.0.1",
                    std::chrono::seconds patience = std::chrono::seconds(30));
   RawPeer(const RawPeer&) = delete;
   RawPeer& operator=(const RawPeer&) = delete;
   ~RawPeer();
 
-  /// TLS as a well-behaved node with this key would do it, after `alter` had its way with the context. False if it
-  /// failed.
+  /// Performs the TLS handshake like a regular node with this key, after `alter` has modified the context. Returns
+  /// false on failure.
   bool handshake(const SecretKey& key, const std::function<void(SSL_CTX*)>& alter = {});
-  /// The same with a context that was made before.
+  /// Performs the TLS handshake with an existing context.
   bool handshake(SSL_CTX* context);
-  /// Says Hello on this network and hears the node's. False if it does not answer.
+  /// Sends a Hello for this network and reads the node's Hello. Returns false if none arrives.
   bool greet(const Digest& chain_id);
 
-  /// Plain bytes on the socket, below TLS. Throws std::system_error if it does not take them all.
+  /// Writes raw bytes to the socket, bypassing TLS. Throws std::system_error unless all are written.
   void write_plain(std::string_view bytes);
-  /// Bytes inside TLS. False if the connection is gone.
+  /// Writes bytes through TLS. Returns false if the connection is closed.
   bool write(std::string_view bytes);
-  /// A frame inside TLS.
+  /// Writes one frame through TLS.
   bool write_frame(std::string_view payload);
-  /// The next frame; nullopt if the connection ended.
+  /// Reads the next frame. Returns nullopt if the connection ended.
   std::optional<std::string> read_frame();
-  /// Waits for the other side to end the connection, whatever comes before.
+  /// Discards incoming data until the other side closes the connection. Returns false on timeout.
   bool closed();
-  /// Whether the other side has ended the connection, as far as is known; takes nothing out of the buffer.
+  /// Returns whether the other side has closed the connection, without blocking or consuming data.
   [[nodiscard]] bool over() const;
 
-  /// From now on nothing blocks, and what arrives is read only if `reads`.
+  /// Makes the socket non-blocking. Incoming data is read only if `reads` is set.
   void begin_flood(bool reads);
-  /// Writes all of it, and reads meanwhile. False: the connection is over, or a stop was asked for.
+  /// Writes all of `bytes`, reading in the meantime. Returns false if the connection ended or a stop was requested.
   bool flood(std::string_view bytes, const std::stop_token& stop, const Heard& heard);
-  /// Waits this long and reads. False: the connection is over.
+  /// Waits up to `time` for incoming data and reads it. Returns false if the connection ended.
   bool listen(std::chrono::milliseconds time, const Heard& heard);
 
-  /// From now on its kernel drops what arrives and answers nothing, as on a broken line. Waits before until all that it
-  /// sent is acknowledged: otherwise it would send that again and again.
+  /// Makes the kernel drop all incoming packets without responding, as on a broken link. First waits until all sent
+  /// data is acknowledged, because the kernel would otherwise keep retransmitting it.
   void go_deaf();
   void hear_again();
-  /// The port from which it connected.
+  /// Returns the connection's local port.
   [[nodiscard]] std::uint16_t local_port() const;
-  /// Whether anything arrives, at any layer, within the time.
+  /// Returns whether any data, at the TCP or TLS layer, arrives within `wait_ms`.
   bool anything_arrives(int wait_ms);
 
  private:

@@ -1,4 +1,4 @@
-// Send queues: priority, order, bounds, and what is dropped when each is full.
+// Tests send queues: priorities, ordering, size limits, and which frames are dropped when a queue is full.
 #include "node/net/send_queue.h"
 
 #include <gtest/gtest.h>
@@ -15,14 +15,14 @@ std::shared_ptr<const std::string> message(std::string bytes) {
   return std::make_shared<const std::string>(std::move(bytes));
 }
 
-/// A message of `bytes` bytes whose first byte tells it from others.
+/// Returns a message of `bytes` bytes whose first byte is `name`.
 std::shared_ptr<const std::string> sized(char name, std::size_t bytes) {
   std::string text(bytes, '.');
   text[0] = name;
   return message(std::move(text));
 }
 
-/// Everything that waits, as whole payloads.
+/// Empties the queue in writes of `step` bytes and returns the decoded payloads.
 std::vector<std::string> drain(SendQueue& queue, std::size_t step) {
   FrameDecoder decoder(kFrameBytesMax);
   std::vector<std::string> payloads;
@@ -142,7 +142,7 @@ TEST(SendQueue, ClearForgetsAlsoTheUnfinishedFrame) {
   EXPECT_EQ(drain(queue, 1000), std::vector<std::string>{"next"});
 }
 
-// No peer must be able to make one; were it able to, it could stop nodes.
+// Such a message should be impossible, but if a peer could cause one, an assertion would let it stop nodes.
 TEST(SendQueue, AMessageThatNoFrameCanHoldIsDroppedAndCounted) {
   SendQueue queue;
   queue.push(Priority::kCatchUp, sized('x', kFrameBytesMax + 1));

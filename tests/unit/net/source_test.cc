@@ -1,4 +1,4 @@
-// Addresses that one party is taken to hold.
+// Tests how source_of groups client addresses.
 #include "node/net/source.h"
 
 #include <gtest/gtest.h>

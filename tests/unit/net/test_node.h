@@ -1,5 +1,5 @@
-// A PeerNetwork on 127.0.0.1 that writes down what its handlers are told, and tests that wait for it.
-// Waiting has a generous end, so that a test fails instead of hanging; nothing depends on how long things take.
+// A PeerNetwork on 127.0.0.1 that records its handler calls and lets tests wait for them. Waits have a generous
+// timeout, so that a test fails instead of hanging and does not depend on timing.
 #pragma once
 
 #include <chrono>
@@ -17,25 +17,25 @@
 
 namespace kimberlite::net {
 
-/// `count` keys in ascending order of public key: an earlier one dials a later one.
+/// Returns `count` keys sorted by public key, so that an earlier key connects to a later one.
 std::vector<SecretKey> ascending_keys(std::size_t count);
-/// A key is movable only; a restarted node needs it again.
+/// Copies a move-only SecretKey, for a node that restarts with the same key.
 SecretKey copy_of(const SecretKey& key);
-/// The network that tests are on unless they say otherwise.
+/// The default chain id of the tests.
 Digest test_chain_id();
-/// What a raw peer says first, there.
+/// Returns a serialised Hello for test_chain_id(), for a RawPeer to send.
 std::string raw_hello();
 
 class TestNode {
  public:
   struct Known {
     const SecretKey* key;
-    std::uint16_t port;  ///< 1 if it is never dialled
+    std::uint16_t port;  ///< 1 if this node never connects to the peer
     Dials dials = Dials::kSmallerKey;
   };
   struct Setup {
     Digest chain_id = test_chain_id();
-    std::uint16_t port = 0;  ///< 0: any
+    std::uint16_t port = 0;  ///< 0 picks a free port
     bool keep_frames = false;
   };
 
@@ -49,10 +49,10 @@ class TestNode {
   std::uint16_t port() { return network_->port(); }
   void send(std::size_t peer, Priority priority, std::string bytes);
   PeerState state(std::size_t peer) { return network_->states()[peer]; }
-  /// Stops the network; what was written down stays.
+  /// Stops the network and keeps the recorded events.
   void stop() { network_.reset(); }
 
-  // Each waits until it is so; false if it never is.
+  // Each function waits until its condition holds, and returns false on timeout.
   bool wait_connects(std::size_t count);
   bool wait_disconnects(std::size_t count);
   bool wait_frames(std::size_t count);

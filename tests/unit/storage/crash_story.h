@@ -1,4 +1,5 @@
-// What the process that crashes does, step by step, so that the process that looks afterwards knows what to expect.
+// The scripted writes of the child process in the crash tests. The parent uses the same script to work out what must
+// survive.
 #pragma once
 
 #include <cstdint>
@@ -11,37 +12,37 @@
 
 namespace kimberlite::storage::testing {
 
-/// First argument that turns the test program into the process that crashes.
+/// First argument that makes the test program run as the crashing child.
 inline constexpr const char* kCrashChildFlag = "--crash-child";
 
-/// What is cut, as the child's fifth argument says it.
+/// Values of the child's fifth argument, which selects when and how the power cut happens.
 inline constexpr const char* kCutOpening = "opening";
 inline constexpr const char* kCutCommitting = "committing";
 inline constexpr const char* kCutLeavingZeros = "committing-and-zeros-are-left";
 inline constexpr const char* kCutLyingDisk = "committing-on-a-lying-disk";
 
-/// One act: bodies are put, then their blocks are committed together; some acts end with the store reopened.
+/// One round of the script: stores bodies, commits their blocks in one batch, and optionally reopens the store.
 struct CrashAct {
   std::vector<FinalBlock> blocks;
-  std::vector<Store::Body> bodies;  ///< of these blocks, and one that never becomes final
+  std::vector<Store::Body> bodies;  ///< the bodies of `blocks`, plus some that never become final
   std::string finalization;
   bool reopen_after{};
 };
 inline constexpr int kCrashActs = 5;
 
-/// The act with this number, built on what the builder built before.
+/// Returns round `number`, built on the blocks that `chain` has built so far.
 CrashAct crash_act(ChainBuilder& chain, int number);
 
-/// The acknowledgements that the crashing process writes, one byte each.
+/// The one-byte acknowledgements that the child writes after each completed operation.
 inline constexpr char kOpened = 'o';
 inline constexpr char kBodiesPut = 'b';
 inline constexpr char kCommitted = 'c';
 
-/// When the steps that a cut counts begin.
+/// The point from which file system steps are counted toward the power cut.
 enum class CutFrom { kOpening, kFirstCommit };
 
-/// Plays all acts in a folder and dies at the cut; acknowledgements go to a file descriptor. Exit code 0: the cut never
-/// came.
+/// Runs all rounds in `folder` and exits at the power cut. Writes acknowledgements to the file descriptor
+/// `acknowledge_to`. Returns 0 if the script ended before the cut.
 int run_crash_child(const std::filesystem::path& folder, const PowerCut& cut, CutFrom from, int acknowledge_to);
 
 }  // namespace kimberlite::storage::testing

@@ -1,6 +1,7 @@
-// The power goes at every single step of creating a store and of several commits: after each, every acknowledged commit
-// is there, blocks are whole, the state recomputed from its values has the tip's root, the envelope index is complete
-// and the store goes on. Not covered: disks that lie about syncs, and folder entries that come back after a rename.
+// Simulates a power cut at every step of creating a store and of several commits. After each cut, all acknowledged
+// commits must be present, blocks must be whole, the recomputed state root must match the tip, the envelope index must
+// be complete, and the store must accept further commits. Does not cover disks that ignore syncs, or directory entries
+// that reappear after a rename.
 #include <gtest/gtest.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -31,7 +32,7 @@ struct Crash {
   }
 };
 
-// Starts this program as the process that crashes and waits for its end.
+// Runs this program as the crashing child and waits for it to exit.
 Crash crash(const std::filesystem::path& folder, std::uint64_t at_step, std::uint64_t torn_percent, const char* what) {
   int ends[2];
   EXPECT_EQ(::pipe(ends), 0);
@@ -53,7 +54,7 @@ Crash crash(const std::filesystem::path& folder, std::uint64_t at_step, std::uin
   return result;
 }
 
-// What is true after the first `acts` acts.
+// The expected content of the store after a number of rounds.
 struct Expected {
   std::vector<std::string> leaves;
   std::uint64_t envelopes{};
@@ -118,7 +119,7 @@ class CrashStoryTest : public ::testing::Test {
     ASSERT_EQ(expected_.back().height, 7U);
   }
 
-  // Crashes at one step and looks; returns whether the cut came.
+  // Crashes at `step` and checks the store. Returns whether the power cut happened.
   bool crash_at(std::uint64_t step, std::uint64_t torn_percent, const char* what = testing::kCutCommitting) {
     SCOPED_TRACE("step " + std::to_string(step) + ", torn " + std::to_string(torn_percent) + "%, " + what);
     const std::filesystem::path folder = folder_.path() / "crashed";
@@ -136,7 +137,7 @@ class CrashStoryTest : public ::testing::Test {
     EXPECT_FALSE((*store)->had_reached());
     const std::size_t committed = crashed.count(testing::kCommitted);
     const std::size_t bodies_put = crashed.count(testing::kBodiesPut);
-    // The act that was under way may be there as a whole: it was written, but nobody was told.
+    // The round in progress may be fully present: written, but not yet acknowledged.
     const std::uint64_t height = (*store)->snapshot()->tip().height.value;
     std::size_t act = committed;
     if (act < expected_.size() - 1 && height == expected_[act + 1].height) ++act;
@@ -160,7 +161,8 @@ class CrashStoryTest : public ::testing::Test {
 
 using CrashCanaryTest = CrashStoryTest;
 
-// How much of the file at hand is torn, and which of kShards interleaved series of steps: so no one test is long.
+// The steps are split into this many interleaved shards, to keep each test short. The test parameters are the torn
+// percentage and the shard.
 constexpr std::uint64_t kShards = 5;
 class CrashTest : public CrashStoryTest,
                   public ::testing::WithParamInterface<std::tuple<std::uint64_t, std::uint64_t>> {};
@@ -208,8 +210,7 @@ TEST_P(CrashWhileOpeningTest, AtEveryStepUntilTheStoreIsThere) {
 INSTANTIATE_TEST_SUITE_P(Torn, CrashWhileOpeningTest,
                          ::testing::Combine(::testing::Values(0, 50), ::testing::Range<std::uint64_t>(0, kShards)));
 
-// The broken variant: on a disk whose syncs do nothing the same look finds acknowledged commits gone. Otherwise it
-// would be blind.
+// A canary: on a disk that ignores syncs, acknowledged commits must be lost. This shows that the other tests can fail.
 TEST_F(CrashCanaryTest, ADiskThatLiesAboutSyncsIsNoticed) {
   const std::filesystem::path folder = folder_.path() / "lied";
   const Crash result = crash(folder, 20, 0, testing::kCutLyingDisk);

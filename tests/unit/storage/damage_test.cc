@@ -1,5 +1,5 @@
-// Rot: one flipped bit anywhere in a table or in the write-ahead log is reported, or costs at most the newest commits
-// as a whole; what is read is never wrong. A read that cannot report stops the process.
+// Tests disk corruption. A flipped bit in a table or the write-ahead log is either reported or loses only the newest
+// whole commits, and a read never returns wrong data. A read that cannot return an error aborts the process.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -20,7 +20,7 @@ using testing::TemporaryFolder;
 using testing::test_options;
 
 constexpr int kCommits = 12;
-constexpr std::size_t kLogBlockBytes = 32 * 1024;  // of RocksDB's log
+constexpr std::size_t kLogBlockBytes = 32 * 1024;  // block size of RocksDB's log
 
 std::string read_file(const std::filesystem::path& path) {
   std::ifstream in(path, std::ios::binary);
@@ -47,21 +47,21 @@ class DamageTest : public ::testing::Test {
   [[nodiscard]] std::filesystem::path sound() const { return folder_.path() / "sound"; }
   [[nodiscard]] std::filesystem::path damaged() const { return folder_.path() / "damaged"; }
 
-  // A copy of the sound store with one bit of one file flipped.
+  // Copies the intact store and flips one bit in one file of the copy.
   void damage(const std::string& file, std::size_t byte) {
     std::string bytes = read_file(sound() / file);
     bytes[byte] = static_cast<char>(bytes[byte] ^ 0x10);
     damage(file, bytes);
   }
 
-  // A copy of the sound store with these bytes in one file.
+  // Copies the intact store and replaces the content of one file of the copy.
   void damage(const std::string& file, const std::string& bytes) {
     std::filesystem::remove_all(damaged());
     std::filesystem::copy(sound(), damaged());
     write_file(damaged() / file, bytes);
   }
 
-  // The write-ahead log that most was written to: several blocks.
+  // Returns the name of the largest write-ahead log, which spans several blocks.
   [[nodiscard]] std::string largest_log() const {
     std::string log;
     for (const auto& entry : std::filesystem::directory_iterator(sound())) {
@@ -86,7 +86,8 @@ class DamageTest : public ::testing::Test {
     return store.commit({&block, 1}, "finalization").has_value();
   }
 
-  // The damaged store lacks its newest `blocks`. It says so at each start until it has them again.
+  // Checks that the damaged store lacks its newest `blocks`, and reports that at each open until they are committed
+  // again.
   void expect_lost_and_made_good(std::uint64_t blocks) {
     SCOPED_TRACE(std::to_string(blocks) + " lost");
     const Height full{sizes_.size()};
@@ -102,7 +103,8 @@ class DamageTest : public ::testing::Test {
     EXPECT_EQ((*store)->had_reached(), std::nullopt);
   }
 
-  // Opens the damaged store. False: damage was reported. Fails the test if something wrong was read, or half a commit.
+  // Opens the damaged store. Returns false if the damage was reported. Fails the test on wrong data or a partial
+  // commit.
   bool opens_with_whole_commits() {
     const auto store = Store::open(test_options(damaged()));
     if (!store) {
@@ -117,7 +119,7 @@ class DamageTest : public ::testing::Test {
     return true;
   }
 
-  // Reads all leaves and hashes. False: damage was reported. Fails the test if something wrong was read.
+  // Reads all leaves and hashes. Returns false if damage was reported. Fails the test on wrong data.
   bool reads_rightly(const Snapshot& snapshot) {
     const auto leaves = snapshot.leaves(LogIndex{0}, kNoLimit, kNoLimit);
     if (!leaves) {
@@ -135,7 +137,7 @@ class DamageTest : public ::testing::Test {
     return true;
   }
 
-  // Opening again writes what the log holds into tables.
+  // Returns the table files of a family, after reopening the store to flush the write-ahead log.
   std::vector<std::string> tables_of(std::string_view family) {
     EXPECT_TRUE(Store::open(test_options(sound())));
     std::vector<rocksdb::LiveFileMetaData> files;
@@ -150,7 +152,7 @@ class DamageTest : public ::testing::Test {
     return names;
   }
 
-  // Spreads the tables of a family over many small ones of one level, as a large store has them.
+  // Compacts a family into many small tables on one level, as in a large store, and returns their names.
   std::vector<std::string> small_tables_of(Family family) {
     EXPECT_TRUE(Store::open(test_options(sound())));
     {
@@ -201,14 +203,13 @@ TEST_F(DamageTest, AFlippedBitInTheManifestIsReportedOrCostsWholeCommits) {
   }
 }
 
-// What is left where a file was made longer and the power went before all of its new end was written.
+// Zeroes a byte range, as a power cut does when a file was extended but its new data was not written.
 std::string with_zeros(std::string bytes, std::size_t from, std::size_t to) {
   std::fill(bytes.begin() + static_cast<std::ptrdiff_t>(from), bytes.begin() + static_cast<std::ptrdiff_t>(to), '\0');
   return bytes;
 }
 
-// A quiet node's log ends with a record that was never synced, the newest checkpoint. Torn by a power cut, it kept the
-// node from starting.
+// An idle node's log ends with an unsynced record, the newest checkpoint. Tearing it must not prevent a restart.
 TEST_F(DamageTest, ATornRecordAtTheEndOfTheLogIsCutOff) {
   for (const std::size_t note_bytes : {std::size_t{600}, 3 * kLogBlockBytes}) {
     {
@@ -229,7 +230,7 @@ TEST_F(DamageTest, ATornRecordAtTheEndOfTheLogIsCutOff) {
   }
 }
 
-// Zeros between two records are the end of a block to RocksDB: it skipped the commits there and opened the store.
+// RocksDB treats zeros between records as the end of a block, and would silently skip the commits there.
 TEST_F(DamageTest, ZerosFurtherInAreReported) {
   {
     const auto store = Store::open(test_options(sound()));
@@ -247,7 +248,7 @@ TEST_F(DamageTest, ZerosFurtherInAreReported) {
   }
 }
 
-// The rot of a last record that was synced looks like a torn one. The store then says that blocks are gone.
+// A corrupted last record looks like a torn one even if it was synced. The store must then report the lost blocks.
 TEST_F(DamageTest, ALostNewestBlockIsNoticedUntilItIsBack) {
   {
     const auto store = Store::open(test_options(sound()));
@@ -265,7 +266,7 @@ TEST_F(DamageTest, ALostNewestBlockIsNoticedUntilItIsBack) {
   expect_lost_and_made_good(2);
 }
 
-// A key that must not vote, and one that has a journal, are not forgotten with the newest log.
+// The "retired" and "journal created" flags of a key must survive the loss of the newest write-ahead log.
 TEST_F(DamageTest, WhatKeysMayDoOutlivesTheNewestLog) {
   const PublicKey key = SecretKey::generate().public_key();
   {
@@ -335,8 +336,8 @@ TEST_F(DamageDeathTest, AReadThatCannotReportStopsTheProcess) {
   EXPECT_DEATH(static_cast<void>(snapshot->list("", "", 10)), "STORE_CORRUPT");
 }
 
-// RocksDB's iterator took a damaged first block of a later table for the end of all: `list` gave two thirds of a
-// network's certificates and no error.
+// A plain RocksDB iterator treats a damaged first block of a later table as the end of the data, which would truncate a
+// listing without an error.
 TEST_F(DamageTest, ADamagedTableEndsNoListWithoutAWord) {
   for (const Family family : {Family::kState, Family::kLeaves}) {
     const std::vector<std::string> tables = small_tables_of(family);

@@ -1,5 +1,5 @@
-// RocksDB's settings where they decide whether a store of many years can be read. What else the settings promise is
-// tested through the store. Does not cover: speed (tests/bench).
+// Tests the RocksDB settings that keep a very large store readable. Other settings are tested through the store, and
+// speed in tests/bench.
 #include "storage/internal/database.h"
 
 #include <gtest/gtest.h>
@@ -14,7 +14,7 @@
 namespace kimberlite::storage {
 namespace {
 
-// Enough that their filter, in one piece, does not fit what a shard of the block cache holds.
+// Enough keys that an unpartitioned filter would not fit in one shard of the block cache.
 constexpr std::uint64_t kManyKeys = 1'200'000;
 constexpr std::uint64_t kKeysOfABatch = 10'000;
 constexpr std::uint64_t kLookups = 200;
@@ -33,7 +33,8 @@ void fill_one_table(const Database& database, Family family) {
   ASSERT_TRUE(database.rocks().CompactRange(into_one, database.family(family), nullptr, nullptr).ok());
 }
 
-// Blocks that the lookups read from files; keys that are there, and keys that only a filter rules out.
+// Looks up present keys and absent keys (which only the filter rules out), and returns the number of blocks read from
+// disk.
 std::uint64_t blocks_read(const Database& database, Family family) {
   rocksdb::get_perf_context()->Reset();
   for (std::uint64_t lookup = 0; lookup < kLookups; ++lookup) {
@@ -44,8 +45,8 @@ std::uint64_t blocks_read(const Database& database, Family family) {
   return rocksdb::get_perf_context()->block_read_count;
 }
 
-// A filter of all keys of a table, in one piece, was larger than a shard of the cache: it was read and hashed again for
-// every lookup, and a network with a million certificates stood still.
+// An unpartitioned filter would be larger than a cache shard, and so be read and checksummed again for every lookup.
+// That stalls a network with a million certificates.
 TEST(Database, LookupsInALargeTableReadNothingTwice) {
   const testing::TemporaryFolder folder;
   const auto database = Database::open(folder.path(), *rocksdb::Env::Default(), true);

@@ -1,5 +1,5 @@
-// An open store has threads. A death test that only forks may inherit a lock that one of them held and wait for ever:
-// in this program the child begins anew instead.
+// Makes death tests re-execute the program instead of only forking. An open store has threads, and a forked child could
+// inherit one of their locks and deadlock.
 #include <gtest/gtest.h>
 
 namespace kimberlite::storage {

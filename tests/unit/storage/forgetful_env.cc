@@ -11,12 +11,12 @@
 
 namespace kimberlite::storage::testing {
 
-// What the disk would keep of every file written since arm().
+// Tracks how much of each written file would survive a power cut.
 struct ForgetfulEnv::State {
   struct File {
     std::uint64_t size{};
     std::uint64_t synced{};
-    bool named{};  // its folder was synced since it was made
+    bool named{};  // the file's directory entry is durable
   };
 
   std::mutex mutex;
@@ -25,7 +25,7 @@ struct ForgetfulEnv::State {
   std::uint64_t steps{};
   std::map<std::string, File> files;
 
-  // Counts a step on a file; at the chosen one, the power goes.
+  // Counts one operation on a file, and cuts the power if this is the chosen step.
   void step(const std::string& name) {
     const std::scoped_lock lock(mutex);
     if (!armed) return;
@@ -59,7 +59,7 @@ using rocksdb::IODebugContext;
 using rocksdb::IOOptions;
 using rocksdb::IOStatus;
 
-// Real syncs are not passed on: an _exit leaves the page cache alone, and the tests are a hundred times as fast.
+// Skips the real sync, which makes the tests a hundred times faster. The page cache survives _exit anyway.
 template <typename State>
 class ForgetfulFile final : public rocksdb::FSWritableFileOwnerWrapper {
  public:
@@ -160,7 +160,7 @@ class ForgetfulFileSystem final : public rocksdb::FileSystemWrapper {
       auto file = state_->files.extract(from);
       if (file) {
         file.key() = to;
-        file.mapped().named = true;  // a rename may reach the disk at any time, so also at once
+        file.mapped().named = true;  // a rename may become durable at any time, even immediately
         state_->files.erase(to);
         state_->files.insert(std::move(file));
       }

@@ -1,7 +1,6 @@
-// A RocksDB file system that dies at a chosen write and forgets what was not synced, as a power cut does.
-// Writes go to the real disk only when they are synced; until then they wait in memory. At the chosen step the process
-// leaves with _exit: everything waiting is lost, but for a part of the file being written, if the test wants a torn
-// tail.
+// A RocksDB environment that simulates a power cut. It tracks how much of each file has been synced. At the chosen step
+// it discards all unsynced data and ends the process with _exit. For a torn tail, it can keep part of the unsynced data
+// of the file being written.
 #pragma once
 
 #include <rocksdb/env.h>
@@ -12,19 +11,19 @@
 namespace kimberlite::storage::testing {
 
 struct PowerCut {
-  /// The append, sync, rename ... (counted from 0) at which the power goes.
+  /// Index, from 0, of the file operation (append, sync, rename, ...) at which the power is cut.
   std::uint64_t at_step{UINT64_MAX};
-  /// How much of the unsynced bytes of the file at hand reaches the disk all the same.
+  /// Percentage of the current file's unsynced bytes that still reach the disk.
   std::uint64_t torn_percent{};
-  /// Files keep the length that they had, with zeros in place of what was lost.
+  /// Files keep their length, with zeros in place of the lost data.
   bool lengths_stay{};
-  /// A broken disk, to show that the tests would notice: syncs return and do nothing.
+  /// Simulates a broken disk whose syncs do nothing, to show that the tests can fail.
   bool syncs_lie{};
 };
 
 inline constexpr int kPowerCutExitCode = 77;
 
-/// An environment over the real one. Counting begins with arm(); before, writes go straight through.
+/// Wraps the real environment. Steps are not counted until arm() is called.
 class ForgetfulEnv {
  public:
   ForgetfulEnv();
@@ -33,7 +32,7 @@ class ForgetfulEnv {
   ForgetfulEnv& operator=(const ForgetfulEnv&) = delete;
 
   [[nodiscard]] rocksdb::Env& env();
-  /// From now on steps are counted, and the power goes at the chosen one.
+  /// Starts counting steps, and cuts the power at the step given in `cut`.
   void arm(const PowerCut& cut);
 
  private:

@@ -1,4 +1,4 @@
-// A vote journal's file in memory: what was written, what was synced, and calls that fail on demand.
+// An in-memory JournalFile that tracks written and synced bytes separately, and can fail any chosen call.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@
 
 namespace kimberlite::storage::testing {
 
-/// What survives the journal object: the test looks at it and reopens it.
+/// The simulated disk. It outlives the journal, so that a test can inspect and reopen it.
 struct JournalDisk {
   struct Write {
     std::uint64_t offset{};
@@ -21,13 +21,12 @@ struct JournalDisk {
 
   explicit JournalDisk(std::size_t bytes) : synced(bytes, '\0'), current(bytes, '\0') {}
 
-  std::string synced;           ///< what a power cut leaves for sure
-  std::string current;          ///< what a reader sees
-  std::vector<Write> unsynced;  ///< since the last sync, in order
-  std::uint64_t calls{};        ///< of any kind so far
-  std::uint64_t fail_at{
-      UINT64_MAX};  ///< this call fails: a write after half of its bytes, a sync having synced nothing
-  bool forgets{};   ///< as Linux does: what a failed sync was to write counts as written, and no later one writes it
+  std::string synced;                 ///< the content that is certain to survive a power cut
+  std::string current;                ///< the content that reads return
+  std::vector<Write> unsynced;        ///< writes since the last sync, in order
+  std::uint64_t calls{};              ///< number of calls of any kind so far
+  std::uint64_t fail_at{UINT64_MAX};  ///< the call that fails: a write stops halfway, a sync does nothing
+  bool forgets{};  ///< Like Linux, treat the data of a failed sync as written, so that no later sync writes it.
 };
 
 class HostileJournalFile final : public JournalFile {

@@ -1,5 +1,5 @@
-// The log as it is served: every node, tile and bundle equals what RFC 6962 and C2SP tlog-tiles say of the same leaves,
-// and proofs made from stored nodes verify against the tip's root.
+// Tests that every log node, tile and entry bundle matches RFC 6962 and C2SP tlog-tiles, and that proofs built from
+// stored nodes verify against the tip's root.
 #include <gtest/gtest.h>
 
 #include "storage/store.h"

@@ -1,5 +1,5 @@
-// The test program, which is also the process that its crash tests start and let die (a forked copy of a process with
-// RocksDB's threads would not have them).
+// The entry point of the storage tests. The crash tests also re-execute this program as their crashing child, because a
+// forked copy would lack RocksDB's threads.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -10,7 +10,7 @@
 int main(int argc, char** argv) {
   using namespace kimberlite::storage::testing;
   if (argc == 7 && std::string_view(argv[1]) == kCrashChildFlag) {
-    // folder, step, torn percent, what is cut, file descriptor
+    // Arguments: folder, step, torn percentage, kind of cut, file descriptor.
     const std::string_view what = argv[5];
     const PowerCut cut{std::stoull(argv[3]), std::stoull(argv[4]), what == kCutLeavingZeros, what == kCutLyingDisk};
     return run_crash_child(argv[2], cut, what == kCutOpening ? CutFrom::kOpening : CutFrom::kFirstCommit,

@@ -1,4 +1,4 @@
-// Pages of the map: bytes there and back, refusal of bytes that no page has, positions and keys.
+// Tests map pages: encoding round trips, rejection of invalid bytes, page ids and keys.
 #include "storage/map_page.h"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-// The sparse Merkle map straight from its definition: a set of leaves, hashed by splitting it bit by bit. Slow,
-// obvious, and sharing nothing with storage/ but the hash functions of proto/state_map.h.
+// A reference implementation of the sparse Merkle map that hashes a set of leaves by splitting it bit by bit. It is
+// slow and simple, and shares only the hash functions of proto/state_map.h with storage/.
 #pragma once
 
 #include <map>
@@ -10,7 +10,7 @@
 
 namespace kimberlite::storage::testing {
 
-/// Path to value digest.
+/// Maps each path to its value digest.
 using NaiveLeaves = std::map<Digest, Digest>;
 
 inline Digest naive_root(NaiveLeaves::const_iterator begin, NaiveLeaves::const_iterator end, unsigned depth = 0) {

@@ -1,5 +1,5 @@
-// Opening: one test for each row of the table in storage/open.cc, and for what comes before it. A store is made, one
-// thing in it is changed behind its back, and the refusal must name the right reason and place.
+// Tests opening a store, with a case for each consistency check in storage/open.cc and for the format checks before
+// them. Each case creates a store, corrupts one item directly, and expects the right reason and field in the error.
 #include <fcntl.h>
 #include <gtest/gtest.h>
 #include <sys/wait.h>
@@ -23,7 +23,7 @@ using testing::TemporaryFolder;
 using testing::test_chain_id;
 using testing::test_options;
 
-// Changes a closed store without the store's knowledge.
+// Edits a closed store directly through RocksDB.
 class Editor {
  public:
   explicit Editor(const std::filesystem::path& folder)
@@ -36,7 +36,7 @@ class Editor {
     ASSERT_TRUE(get(family, key)) << "there is something to remove";
     ASSERT_TRUE(database_->rocks().Delete({}, database_->family(family), key).ok());
   }
-  // As builds did that made a store from a snapshot and then chose another one.
+  // Writes a range deletion, as older releases did when an import switched to another snapshot.
   void remove_all(Family family) {
     ASSERT_TRUE(database_->rocks().DeleteRange({}, database_->family(family), "", "\xff").ok());
   }
@@ -57,7 +57,7 @@ class Editor {
   std::shared_ptr<Database> database_;
 };
 
-constexpr int kHeight = 3;  // of the store that is changed; its log has ten leaves
+constexpr int kHeight = 3;  // height of the test store, whose log has ten leaves
 
 struct Row {
   std::string name;
@@ -198,7 +198,7 @@ INSTANTIATE_TEST_SUITE_P(Rows, OpenRowTest, ::testing::ValuesIn(rows()),
                          [](const auto& row) { return row.param.name; });
 
 TEST_F(OpenTest, RecordOfAnotherEventsRootIsRefused) {
-  // A consistent forgery of record, tip and tiles: only the events root inside the record gives it away.
+  // Forge the record, tip and tiles consistently, so that only the events root inside the record is wrong.
   make_store(kHeight);
   {
     Editor editor(folder_.path());
@@ -251,7 +251,7 @@ TEST_F(OpenTest, OtherGenesisStateIsRefused) {
   EXPECT_EQ(Store::open(options).error().reason, Reason::STORE_CORRUPT);
 }
 
-// Also one that an earlier build made for everybody to read.
+// This includes a folder that an older release created as world-readable.
 TEST_F(OpenTest, OtherAccountsOfTheMachineCannotReadTheStore) {
   using std::filesystem::perms;
   std::filesystem::create_directories(folder_.path());
@@ -291,7 +291,7 @@ TEST_F(OpenTest, AStoreInUseByAnotherProcessIsLocked) {
   ASSERT_EQ(::pipe(ready), 0);
   ASSERT_EQ(::pipe(done), 0);
   const pid_t other = ::fork();
-  if (other == 0) {  // holds the lock as RocksDB does, and nothing else: it has none of this process's threads
+  if (other == 0) {  // the child has none of this process's threads, so it only takes the lock as RocksDB would
     char byte = 'x';
     const int file = ::open((folder_.path() / "LOCK").c_str(), O_RDWR);
     struct flock whole{};
@@ -319,7 +319,7 @@ TEST_F(OpenTest, AFolderThatCannotBeMadeIsAnIoError) {
   EXPECT_EQ(Store::open(test_options(file / "below")).error().reason, Reason::STORE_IO);
 }
 
-/// A disk with as much room as is said.
+/// An environment that reports a configurable amount of free disk space.
 class RoomyEnv : public rocksdb::EnvWrapper {
  public:
   RoomyEnv() : EnvWrapper(rocksdb::Env::Default()) {}
@@ -331,7 +331,7 @@ class RoomyEnv : public rocksdb::EnvWrapper {
   std::uint64_t free_bytes_ = kFreeBytesMin;
 };
 
-// RocksDB aborted the process, without a reason, when it met a full disk while it opened or after a failed write.
+// RocksDB can abort without a message if it hits a full disk while opening or after a failed write.
 TEST_F(OpenTest, AFullDiskIsNamedBeforeRocksDbMeetsIt) {
   RoomyEnv env;
   {

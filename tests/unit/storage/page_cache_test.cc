@@ -1,4 +1,4 @@
-// The page cache: what it answers is what the database would say for that height, or nothing; and it stays bounded.
+// Tests that the page cache returns either the page for the requested height or a miss, and that its size is bounded.
 #include "storage/internal/page_cache.h"
 
 #include <gtest/gtest.h>

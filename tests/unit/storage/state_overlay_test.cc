@@ -1,6 +1,6 @@
-// Overlays: the root is the definition's whatever the order and batching, proofs hold and no bit of them can be
-// changed, reads go through all layers, and a rebased overlay answers as before. Races are for the sanitizer builds to
-// find.
+// Tests state overlays: the root matches the reference implementation for any order and batching, proofs verify and
+// fail if any bit changes, reads see all layers, and rebasing changes no result. Data races are left to the sanitizer
+// builds.
 #include "storage/state_overlay.h"
 
 #include <gtest/gtest.h>
@@ -34,7 +34,7 @@ StateChanges numbered(int first, int count) {
   return changes;
 }
 
-// Batches of few keys, so that values are replaced often.
+// Generates batches over a small key space, so that values are often overwritten.
 rc::Gen<std::vector<StateChanges>> batches() {
   const auto key = rc::gen::map(rc::gen::inRange(0, 200), [](int number) { return "k" + std::to_string(number); });
   const auto value = rc::gen::map(rc::gen::inRange(0, 50), [](int number) { return "v" + std::to_string(number); });
@@ -64,8 +64,8 @@ RC_GTEST_PROP(StateOverlayProperty, RootIsTheDefinitionsWhateverTheBatches, ()) 
   for (const auto& [key, value] : state) RC_ASSERT(layered->get(key) == value);
 }
 
-// SHA-256 never gives long common prefixes, so these paths are made, not hashed: the first differs from the rest in one
-// late bit.
+// SHA-256 paths never share long prefixes, so this test constructs paths that differ from zero in a single, possibly
+// late, bit.
 RC_GTEST_PROP(StateOverlayProperty, RootIsTheDefinitionsForPathsThatPartLate, ()) {
   const auto bits = *rc::gen::container<std::vector<unsigned>>(rc::gen::inRange(0U, 256U));
   NaiveLeaves leaves{{Digest{}, sha256("zero")}};
@@ -212,7 +212,7 @@ std::shared_ptr<StateOverlay> deferred_on(std::shared_ptr<const StateSource> par
   return overlay;
 }
 
-// Whether the map is updated once a layer or once for several must not show in the root, the pages, or a proof.
+// Updating the map once for several layers must give the same root and pages as updating it for each layer.
 RC_GTEST_PROP(StateOverlayProperty, ARunOfDeferredLayersEndsWithTheSamePages, ()) {
   const std::vector<StateChanges> all = *batches();
   RC_PRE(!all.empty());
@@ -238,11 +238,11 @@ RC_GTEST_PROP(StateOverlayProperty, ARunOfDeferredLayersEndsWithTheSamePages, ()
   RC_ASSERT(last->page_changes().size() == pages.size());
   for (const auto& [id, changed] : last->page_changes()) {
     RC_ASSERT(changed.page->encode() == pages.at(id).page->encode());
-    RC_ASSERT((changed.slots & ~pages.at(id).slots) == 0);  // one that changed and changed back is not written again
+    RC_ASSERT((changed.slots & ~pages.at(id).slots) == 0);  // a slot that changed and changed back need not be written
   }
 }
 
-// The roots of deferred layers come from outside: what is computed in the end is the truth.
+// Deferred roots are untrusted input. Sealing computes the true root regardless of them.
 TEST(StateOverlay, ALayerOnDeferredOnesIsSealedWithTheirChanges) {
   const Digest untrue = sha256("what somebody says");
   const auto bottom = on_top(nothing(), {{"a", "1"}});

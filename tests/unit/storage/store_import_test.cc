@@ -1,6 +1,6 @@
-// Snapshots of the state and stores made from them: chunks that prove themselves, lies that are found, an import that
-// is cut short at any step and goes on, and a result that differs in nothing from the store it came from. Power cuts
-// are not covered: an import that lost unsynced writes begins with what RocksDB kept, as after a kill.
+// Tests state snapshots and imports: chunks verify against the root, forged data is rejected, an import resumes after
+// an interruption at any step, and the result equals the source store. Does not simulate power cuts with a fake disk;
+// an import that lost unsynced writes resumes from what RocksDB kept, as after a kill.
 #include "storage/store_import.h"
 
 #include <gtest/gtest.h>
@@ -18,7 +18,7 @@
 namespace kimberlite::storage::testing {
 namespace {
 
-constexpr std::size_t kSmallChunk = 64;  // so that a small state has 4,096 chunks or so
+constexpr std::size_t kSmallChunk = 64;  // gives a small state up to about 4,096 chunks
 constexpr std::uint64_t kBlocks = 40;
 
 StateChanges changes_of(std::uint64_t block) {
@@ -96,7 +96,7 @@ TEST_F(StoreImportTest, GivesTheStoreThatTheSnapshotCameFrom) {
   auto made = test::must(Store::open(test_options(folder.path() / "store")));
   expect_same_as_source(**made);
   EXPECT_EQ((*made)->snapshot()->epoch_link(Epoch{1}), links.front());
-  // And it goes on as that one does.
+  // The imported store must also produce the same next block as the source.
   ChainBuilder here(source);
   ChainBuilder there((*made)->snapshot());
   const FinalBlock next = here.next(3, changes_of(99));
@@ -110,7 +110,7 @@ TEST_F(StoreImportTest, GoesOnAfterBeingCutShortAtEveryStep) {
   constexpr std::size_t kChunksAStep = 300;
   std::size_t steps = 0;
   while (true) {
-    auto import = open_import();  // what came before was left as a killed process leaves it
+    auto import = open_import();  // reopens the import as if the process had been killed
     if (!import->manifest()) {
       ASSERT_TRUE(import->begin(snapshot->manifest()));
     } else if (import->log_size().value < leaves.size()) {
@@ -133,7 +133,7 @@ TEST_F(StoreImportTest, GoesOnAfterBeingCutShortAtEveryStep) {
   expect_same_as_source(**made);
 }
 
-// Writes of an import wait for no sync. After a power cut any page of its log may be missing.
+// An import does not sync its writes, so a power cut can lose any page of its write-ahead log.
 TEST_F(StoreImportTest, GoesOnAfterAPageOfItsLogWasLost) {
   constexpr std::size_t kPageBytes = 4096;
   constexpr std::size_t kPagesApart = 9;
@@ -170,7 +170,7 @@ TEST_F(StoreImportTest, GoesOnAfterAPageOfItsLogWasLost) {
   }
 }
 
-// The process died, or the power went, between the last sync and the name.
+// Simulates a crash between the last sync and the rename.
 TEST_F(StoreImportTest, OneThatWasWholeButForItsNameIsNamed) {
   auto import = open_import();
   ASSERT_TRUE(import->begin(snapshot->manifest()));
@@ -220,7 +220,7 @@ TEST_F(StoreImportTest, AnotherSnapshotKeepsTheLogAndDropsTheChunks) {
   EXPECT_EQ((*made)->snapshot()->list("", "", 10'000).size(), source->list("", "", 10'000).size());
 }
 
-// What stands beyond that block's record has no place in its store.
+// Leaves after the snapshot's block must not end up in the store.
 TEST_F(StoreImportTest, AnOlderSnapshotThanTheLogBeginsTheLogAnew) {
   ChainBuilder chain(source);
   const FinalBlock next = chain.next(2, changes_of(kBlocks + 1));
@@ -246,7 +246,7 @@ TEST_F(StoreImportTest, AnOlderSnapshotThanTheLogBeginsTheLogAnew) {
   for (const Digest& id : next.envelope_ids) EXPECT_FALSE((*made)->snapshot()->find_envelope(id));
 }
 
-// The process died after it had forgotten one snapshot and before it had chosen the next.
+// Simulates a crash after one snapshot's progress records were deleted and before the next snapshot was selected.
 TEST_F(StoreImportTest, WhatBelongsToNoSnapshotIsCleared) {
   ChainBuilder chain(source);
   const FinalBlock next = chain.next(2, {{"of another snapshot", "value"}});
@@ -282,7 +282,7 @@ TEST_F(StoreImportTest, WhatBelongsToNoSnapshotIsCleared) {
   EXPECT_FALSE((*made)->snapshot()->record_leaf(next.header.height));
 }
 
-// It ends with that block's record, as it should.
+// The imported log ends exactly at the new snapshot's block.
 TEST_F(StoreImportTest, ASnapshotAtTheEndOfTheLogKeepsTheLog) {
   auto import = open_import();
   ASSERT_TRUE(import->begin({snapshot->manifest().record_leaf, "another", 0, ChunkTop::of(*source, 0).encode()}));
@@ -336,12 +336,12 @@ TEST_F(StoreImportTest, ALieInTheTopIsFound) {
   EXPECT_EQ(ChunkTop::decode(kChunkDepthMax + 1, root, good.top).error().reason, Reason::FIELD_OUT_OF_RANGE);
 }
 
-// A leaf hashes as a page of that leaf alone would: with such a page in its place the root is right and the tree is
-// not.
+// A page with a single leaf has the same hash as the leaf, so substituting it gives the right root but an invalid tree.
 TEST(ChunkTop, APageOfOneLeafIsRefused) {
   const MapLeaf first(map_path("a"), map_value_digest("1"));
   std::string other = "b";
-  while (path_nibble(map_path(other), 0) != (path_nibble(first.path, 0) ^ 1U)) other += "b";  // side by side
+  // find a key in the sibling slot
+  while (path_nibble(map_path(other), 0) != (path_nibble(first.path, 0) ^ 1U)) other += "b";
   const MapLeaf second(map_path(other), map_value_digest("2"));
   MapPage honest;
   honest.set_leaf(path_nibble(first.path, 0), first);
@@ -356,20 +356,20 @@ TEST(ChunkTop, APageOfOneLeafIsRefused) {
   below.set_leaf(path_nibble(first.path, 1), first);
   EXPECT_EQ(test::error_of(ChunkTop::decode(2, root, std::vector{top.encode(), below.encode()})).reason,
             Reason::PROOF_INVALID);
-  // And where the page would be the chunk's own.
+  // The same applies when the single-leaf page would be the chunk's root page.
   const auto shallow = test::must(ChunkTop::decode(1, root, std::vector{top.encode()}));
   EXPECT_FALSE(shallow->check(path_nibble(first.path, 0), std::vector<StateItem>{{"a", "1"}}));
 }
 
-// A leaf alone in its range hashes the same in each slot of it. Moved, both chunks would be proven empty, and whoever
-// joins would have a state without it.
+// A lone leaf gives the same hash in any slot of its range. If it were moved, both chunks would verify as empty, and a
+// joining node would lose the leaf.
 TEST(ChunkTop, ALeafInAnothersPlaceIsRefused) {
   const MapLeaf leaf(map_path("a"), map_value_digest("1"));
   const unsigned slot = path_nibble(leaf.path, 0);
   MapPage honest;
   honest.set_leaf(slot, leaf);
   std::string other = "b";
-  while ((path_nibble(map_path(other), 0) ^ slot) < 8) other += "b";  // in the other half
+  while ((path_nibble(map_path(other), 0) ^ slot) < 8) other += "b";  // find a key in the other half
   const MapLeaf far(map_path(other), map_value_digest("2"));
   honest.set_leaf(path_nibble(far.path, 0), far);
   const Digest root = honest.hash();

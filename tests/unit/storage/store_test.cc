@@ -1,5 +1,5 @@
-// The store's contract: what commit() wrote is read back, whole, by new and old snapshots, also after reopening.
-// Crashes are in crash_test.cc, damage in damage_test.cc, refused folders in open_test.cc.
+// Tests that everything commit() writes can be read back through new and old snapshots, also after reopening. Crashes
+// are in crash_test.cc, corruption in damage_test.cc, and failures to open in open_test.cc.
 #include "storage/store.h"
 
 #include <gtest/gtest.h>
@@ -122,8 +122,8 @@ TEST_F(StoreTest, PagesAreReadFromTheDiskOnce) {
   EXPECT_EQ(store_->snapshot()->page(MapPageId{}), read);
 }
 
-// Hundreds of small commits and old snapshots between them: pages written as replaced slots, joined again, remembered
-// and forgotten.
+// Hundreds of small commits, with old snapshots held in between, exercise partial page writes, merges and the page
+// cache.
 TEST_F(StoreTest, TheMapIsTheDefinitionsAfterManyCommits) {
   StateChanges state = test_options("").genesis_state;
   std::vector<std::pair<std::shared_ptr<const Snapshot>, Digest>> kept;
@@ -289,7 +289,7 @@ TEST_F(StoreTest, ASnapshotOutlivesItsStore) {
 
 using StoreDeathTest = StoreTest;
 
-// Each way a block can fail to follow from the tip stops the process before anything is written.
+// A block that is inconsistent with the tip in any way aborts the process before anything is written.
 TEST_F(StoreDeathTest, ABlockThatDoesNotFollowStopsTheProcess) {
   ChainBuilder chain(store_->snapshot());
   commit({chain.next(1)});

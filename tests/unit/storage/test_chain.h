@@ -1,5 +1,4 @@
-// Builds final blocks that follow one another, as consensus and execution would, without either. Shared by the storage
-// tests.
+// Builds chains of valid final blocks for the storage tests, without running consensus or the ledger rules.
 #pragma once
 
 #include <cstdint>
@@ -17,29 +16,29 @@ namespace kimberlite::storage::testing {
 
 using kimberlite::test::TemporaryFolder;
 
-/// The network that the tests' stores belong to.
+/// The chain id of the test stores.
 Digest test_chain_id();
 /// Options of a store in `directory` with three genesis values.
 StoreOptions test_options(const std::filesystem::path& directory);
 
-/// For reads of leaves that take whatever there is.
+/// A count or size limit that means "no limit".
 inline constexpr std::size_t kNoLimit = std::numeric_limits<std::size_t>::max();
 
-/// The undecided bodies of a store, ascending by height.
+/// Returns a store's undecided bodies in height order.
 std::vector<Store::Body> bodies_of(const Store& store);
 
-/// What the envelope with this number is called, in the index.
+/// Return the id and the log leaf of the test envelope with this number.
 Digest envelope_id_of(std::uint64_t number);
 std::string envelope_leaf_of(std::uint64_t number);
 
-/// Makes the block after the newest one each time it is asked.
+/// Builds consecutive blocks on top of a snapshot.
 class ChainBuilder {
  public:
   explicit ChainBuilder(std::shared_ptr<const Snapshot> from);
 
-  /// A block with `envelopes` new envelopes and these changes (besides one of its own).
+  /// Returns the next block, with `envelopes` new envelopes, these state changes, and an update of "last/height".
   FinalBlock next(std::size_t envelopes, const StateChanges& changes = {});
-  /// The next blocks are built on this one, which was committed.
+  /// Builds later blocks on `snapshot`, which must end with the last block that was built.
   void rebase(std::shared_ptr<const Snapshot> snapshot);
 
   [[nodiscard]] const std::vector<std::string>& leaves() const { return leaves_; }

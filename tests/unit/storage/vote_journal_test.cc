@@ -1,6 +1,6 @@
-// The vote journal: what append() returned from is read back after any tear, failure or lap; rot is told from tears.
-// Not covered: rot of both copies of the very last group, which nothing on this disk can tell from a torn one
-// (FORMAT.md).
+// Tests that every acknowledged journal record is recovered after any torn write, I/O failure or wrap-around, and that
+// corruption is distinguished from torn writes. Does not cover corruption of both copies of the last group, which is
+// indistinguishable from a torn write (storage/FORMAT.md).
 #include "storage/vote_journal.h"
 
 #include <gtest/gtest.h>
@@ -17,7 +17,7 @@ namespace {
 using testing::HostileJournalFile;
 using testing::JournalDisk;
 
-constexpr std::uint64_t kBlocks = kJournalHalfBlocksMin + 1;  // of a half, beside its header
+constexpr std::uint64_t kBlocks = kJournalHalfBlocksMin + 1;  // blocks per half, excluding the header
 constexpr std::size_t kHalfBytes = (1 + kBlocks) * kJournalBlockBytes;
 constexpr std::size_t kFileBytes = 2 * kHalfBytes;
 constexpr std::size_t kSectorBytes = 512;
@@ -41,7 +41,7 @@ Result<std::unique_ptr<VoteJournal>> open(const std::shared_ptr<JournalDisk>& di
   return VoteJournal::open(std::make_unique<HostileJournalFile>(disk), key);
 }
 
-// A journal with `count` records of one block each, one group each.
+// Returns a disk with `count` one-block records, each synced separately.
 std::shared_ptr<JournalDisk> disk_with(std::uint64_t count) {
   auto disk = std::make_shared<JournalDisk>(kFileBytes);
   auto journal = open(disk);
@@ -138,8 +138,7 @@ TEST(VoteJournal, ABlockOfAnotherKeyIsRefused) {
   EXPECT_EQ(reason_of(open(disk)), Reason::JOURNAL_OTHER_KEY);
 }
 
-// Every byte of the last record, torn there: the bytes up to it are new, the rest are as before. `count` records stand
-// before it.
+// Appends a record after `count` others and tears it at every byte: earlier bytes are new, later bytes are old.
 void tear_last_record(std::uint64_t count) {
   const auto disk = disk_with(count);
   const std::string before = disk->current;
@@ -149,7 +148,7 @@ void tear_last_record(std::uint64_t count) {
   }
   const std::string after = disk->current;
   for (std::size_t bytes = 0; bytes <= kJournalBlockBytes; ++bytes) {
-    // The second copy not begun, and both torn at the same byte.
+    // Either only the first copy was started, or both are torn at the same byte.
     for (const unsigned copies : {1U, 2U}) {
       disk->current = before;
       for (unsigned half = 0; half < copies; ++half)
@@ -178,7 +177,7 @@ TEST(VoteJournal, TornAtEveryByteAtTheWrap) {
   tear_last_record(2 * kBlocks);
 }
 
-// A group of several blocks of which the sectors reached the disk in any combination.
+// Any subset of the sectors of a multi-block group may reach the disk.
 RC_GTEST_PROP(VoteJournalProperty, AnySubsetOfAGroupsWritesLosesNothingAcknowledged, ()) {
   const std::uint64_t count = *rc::gen::inRange<std::uint64_t>(0, 3 * kBlocks);
   const auto disk = disk_with(count);
@@ -202,7 +201,7 @@ RC_GTEST_PROP(VoteJournalProperty, AnySubsetOfAGroupsWritesLosesNothingAcknowled
   RC_ASSERT(count == 0 || recovered.size() + kJournalGroupBlocksMax >= std::min(count, kBlocks));
   for (const JournalEntry& found : recovered)
     RC_ASSERT(found.payload == payload_of(found.sequence, found.payload.size()));
-  // What was cut never comes back, whatever is written now.
+  // The journal must accept new records after discarding a torn group.
   RC_ASSERT(bool((*reopened)->append(std::vector{JournalEntry{next, "after the tear"}})));
 }
 
@@ -264,7 +263,7 @@ TEST(VoteJournal, AnOldBlockInPlaceOfANewOneIsCorrupt) {
   EXPECT_EQ(reason_of(open(disk)), Reason::JOURNAL_CORRUPT);
 }
 
-// The write of a block went to the place of another.
+// Simulates a misdirected write by copying block `from` over block `to` in one half.
 void misdirect(JournalDisk& disk, std::uint64_t from, std::uint64_t to, unsigned half) {
   disk.current.replace(offset_of(to, half), kJournalBlockBytes, disk.current, offset_of(from, half),
                        kJournalBlockBytes);
@@ -279,7 +278,7 @@ TEST(VoteJournal, AWriteThatWentAstrayInOneCopyIsHealed) {
       const unsigned half = to % 2;
       misdirect(*disk, count, to, half);
       disk->current.replace(offset_of(count, half), kJournalBlockBytes, kJournalBlockBytes,
-                            '\0');  // it never came here
+                            '\0');  // the write never reached its own position
       const auto journal = open(disk);
       ASSERT_TRUE(journal) << count << " at " << to << journal.error().to_string();
       ASSERT_EQ((*journal)->recovered().back().sequence, count);
@@ -291,7 +290,7 @@ TEST(VoteJournal, AWriteThatWentAstrayInOneCopyIsHealed) {
 TEST(VoteJournal, AWriteThatWentAstrayIsNotTakenForATornOne) {
   const auto sound = disk_with(5);
   auto disk = disk_of(sound->current);
-  for (const unsigned half : {0U, 1U}) misdirect(*disk, 2, 5, half);  // the newest is gone in both copies
+  for (const unsigned half : {0U, 1U}) misdirect(*disk, 2, 5, half);  // overwrites both copies of the newest block
   EXPECT_EQ(reason_of(open(disk)), Reason::JOURNAL_CORRUPT);
 
   disk = disk_of(sound->current);
@@ -301,7 +300,7 @@ TEST(VoteJournal, AWriteThatWentAstrayIsNotTakenForATornOne) {
 
   disk = disk_of(sound->current);
   misdirect(*disk, 5, 7, 0);
-  for (const unsigned half : {0U, 1U})  // the newest stands nowhere but in a wrong place
+  for (const unsigned half : {0U, 1U})  // the newest block exists only in a wrong position
     disk->current.replace(offset_of(5, half), kJournalBlockBytes, kJournalBlockBytes, '\0');
   EXPECT_EQ(reason_of(open(disk)), Reason::JOURNAL_CORRUPT);
 }
@@ -339,8 +338,8 @@ TEST(VoteJournal, AFileOfAnotherSizeIsCorrupt) {
   EXPECT_EQ(reason_of(open(disk_of(""))), Reason::JOURNAL_CORRUPT);
 }
 
-// Every call of opening and of three appends fails in turn; the disk then keeps all unsynced writes, none, or the first
-// half.
+// Fails each I/O call of open() and three appends in turn. The disk then keeps none, half or all of the unsynced
+// writes.
 TEST(VoteJournal, EveryCallMadeToFailLosesNothingAcknowledged) {
   std::uint64_t failures = 0;
   for (std::uint64_t fail_at = 0;; ++fail_at) {
@@ -389,13 +388,13 @@ TEST(VoteJournal, OpeningSyncsWhatItReadsBack) {
   EXPECT_EQ(disk->synced, disk->current);
 }
 
-// A later sync has nothing to write: the system took the pages for clean when the first one failed.
+// After a failed sync the kernel marks the pages clean, so a later sync alone would not write them.
 TEST(VoteJournal, AGroupWhoseSyncFailedIsWrittenAgain) {
   const auto disk = disk_with(2);
   disk->forgets = true;
   {
     const auto journal = open(disk);
-    constexpr std::uint64_t kWrites = 2;  // a block, twice
+    constexpr std::uint64_t kWrites = 2;  // both copies of one block
     disk->fail_at = disk->calls + kWrites;
     const Error error = test::error_of((*journal)->append(std::vector{entry(3)}));
     ASSERT_NE(error.message.find("sync"), std::string::npos);
