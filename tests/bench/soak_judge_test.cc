@@ -19,12 +19,12 @@ std::vector<Holdings> rows(double minutes) {
   return made;
 }
 
-TEST(SoakJudge, FullCachesThatSwingAreNoGrowth) {
+TEST(SoakChecker, AcceptsFullCachesThatFluctuate) {
   EXPECT_TRUE(judge_soak(rows(kRunMinutes)).empty());
   EXPECT_TRUE(judge_soak(rows(kJudgedMinutesMin)).empty());
 }
 
-TEST(SoakJudge, ALeakOfMemoryIsFound) {
+TEST(SoakChecker, DetectsMemoryLeak) {
   auto leaking = rows(kRunMinutes);
   for (auto& row : leaking) row.resident_mib += 10 * row.minute / kRunMinutes;
   const auto found = judge_soak(leaking);
@@ -32,7 +32,7 @@ TEST(SoakJudge, ALeakOfMemoryIsFound) {
   EXPECT_EQ(found.front(), "memory grows");
 }
 
-TEST(SoakJudge, ALeakOfDescriptorsIsFound) {
+TEST(SoakChecker, DetectsDescriptorLeak) {
   auto leaking = rows(kRunMinutes);
   for (auto& row : leaking) row.descriptors += static_cast<std::uint64_t>(row.minute) / 60;
   const auto found = judge_soak(leaking);
@@ -40,7 +40,7 @@ TEST(SoakJudge, ALeakOfDescriptorsIsFound) {
   EXPECT_NE(found.front().find("descriptors grow: 52 in the first half, 64"), std::string::npos) << found.front();
 }
 
-TEST(SoakJudge, AShortRunTellsNothing) {
+TEST(SoakChecker, IgnoresShortRun) {
   auto filling = rows(kJudgedMinutesMin - 1);
   for (auto& row : filling) row.resident_mib += row.minute;
   EXPECT_TRUE(judge_soak(filling).empty());

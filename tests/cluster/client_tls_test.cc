@@ -42,7 +42,7 @@ void make_certificate(const std::filesystem::path& certificate_file, const std::
   PEM_write_bio_PrivateKey(key_out.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr);
 }
 
-TEST(ClientTls, WithTheOperatorsCertificateAlsoAfterItWasRenewed) {
+TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
   DaemonNetwork network({});
   const std::filesystem::path folder = network.node_folder("BW");
   make_certificate(folder / "tls.pem", folder / "tls.key");

@@ -25,7 +25,7 @@ std::string told(const DaemonNetwork& network, const std::string& code, const st
   return answer ? *answer : answer.error().message;
 }
 
-TEST(Doubt, ANodeThatIsCutOffDeniesNothing) {
+TEST(Warnings, IsolatedNodeReportsUnknownRatherThanNotIssued) {
   ReadyNetwork network;
   network.signal("EC", SIGTERM);
   commit(network, "BW", 1);
@@ -55,7 +55,7 @@ TEST(Doubt, ANodeThatIsCutOffDeniesNothing) {
   EXPECT_THAT(asked({"list", "certificates"}), HasSubstr("this may be old"));
 }
 
-TEST(Doubt, AWrongClockIsNamedByItsNodeAndByTheOthers) {
+TEST(Warnings, WrongClockIsReportedByItsNodeAndByPeers) {
   constexpr std::int64_t kHourMs = 3'600'000;
   DaemonNetwork network({});
   auto clock = test::must(chaos::NodeClock::make(network.folder() / "clock"));
@@ -81,7 +81,7 @@ TEST(Doubt, AWrongClockIsNamedByItsNodeAndByTheOthers) {
   EXPECT_TRUE(network.wait_ready("AE", kPatienceMs)) << network.describe();
 }
 
-TEST(Doubt, APortThatNobodyReachesIsNamed) {
+TEST(Warnings, UnreachablePeerPortIsReported) {
   DaemonNetwork network({});
   // The smaller key of a pair calls: this one is called by all.
   const std::string called =

@@ -77,7 +77,7 @@ void expect_whole(DaemonNetwork& network, Load& load) {
   expect_audit(network, total);
 }
 
-TEST(Cluster, CommitOnFour) {
+TEST(Cluster, CommitsOnFourNodes) {
   ReadyNetwork network;
   std::vector<FinalAnswer> answers;
   std::uint64_t number = 0;

@@ -43,7 +43,7 @@ class Follow : public testing::Test {
   std::uint64_t envelopes_{};
 };
 
-TEST_F(Follow, GoesOnAtAnotherNode) {
+TEST_F(Follow, FailsOverToAnotherNode) {
   const auto each = [&](const v1::WatchResponse& response) {
     if (leaves_ == 0) {
       network_.signal(config_.default_node, SIGKILL);
@@ -74,7 +74,7 @@ TEST_F(Follow, WaitsForNodesToComeBack) {
   EXPECT_GE(interruptions, 1);
 }
 
-TEST_F(Follow, EndsWhereNobodyEverAnswered) {
+TEST_F(Follow, FailsIfNoNodeEverResponded) {
   network_.kill_all();
   const auto each = [](const v1::WatchResponse&) { return false; };
   const auto interrupted = [](const Error& why, std::uint64_t) { ADD_FAILURE() << why.to_string(); };

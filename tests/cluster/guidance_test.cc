@@ -151,7 +151,7 @@ std::vector<std::string> command_of(const EventKind& kind, const json::object& e
   return command;
 }
 
-TEST_F(Guidance, EveryWayInFillsInWhatIsLeftOut) {
+TEST_F(Guidance, EveryInterfaceFillsInTheSameDefaults) {
   const std::string about = shipped();
   send("IN", R"({"action":"receipt.refuse","cause":"SEALS_BROKEN"})", about);
   send("IN", R"({"action":"tech.issue","tech":"IN-T000001","cause":"SEALS_BROKEN"})", about);
@@ -197,7 +197,7 @@ TEST_F(Guidance, EveryWayInFillsInWhatIsLeftOut) {
   EXPECT_GT(fields, 15U);
 }
 
-TEST_F(Guidance, AReceiptWithoutFiguresIsOneInFull) {
+TEST_F(Guidance, OmittedReceiptFiguresDefaultToTheFullShipment) {
   const auto state = [&](const std::string& number) {
     const auto shown = done(network_, {"--json", "show", number});
     return std::string(json::parse(shown.output).at("record").at("state").as_string());
@@ -218,7 +218,7 @@ TEST_F(Guidance, AReceiptWithoutFiguresIsOneInFull) {
   EXPECT_EQ(json::parse(again.output).at("resumed").to_number<int>(), 1) << again.output;
 }
 
-TEST_F(Guidance, EveryWayInSaysWhatLooksOdd) {
+TEST_F(Guidance, EveryInterfaceGivesTheSameWarnings) {
   const std::string parcel = shipped();
   const auto usual = [&] { return network_.run_cli({"--json", "ask", "usual", "exporter=BW"}).output; };
   ASSERT_TRUE(wait_until(kPatienceMs, [&] { return usual().find("\"carat_cents\":10000") != std::string::npos; }))
@@ -269,7 +269,7 @@ TEST_F(Guidance, EveryWayInSaysWhatLooksOdd) {
   EXPECT_NE(told.output.find("A carat costs US$ 1000.00 here"), std::string::npos) << told.output;
 }
 
-TEST(Guidance2007, WhatMotionsChangedIsTheSameToEverybody) {
+TEST(Guidance2007, ChangedParametersApplyInEveryInterface) {
   const TimeMs begin = *parse_time("2007-01-01T12:00:00Z");
   ReadyNetwork network({.clock = "replay", .begin = begin});
   const auto day = [&](int days) { return format_time(TimeMs{begin.value + days * kDayMs}); };
@@ -346,7 +346,7 @@ TEST(Guidance2007, WhatMotionsChangedIsTheSameToEverybody) {
 }
 
 // The clock of a replay network stands in the past. Its rules begin by the time of blocks, which does not.
-TEST(GuidanceOfRules, KnowsTheNumberThatBeganOnAReplayNetwork) {
+TEST(GuidanceOfRules, UsesTheActiveRulesVersionOnAReplayNetwork) {
   ReadyNetwork network({.clock = "replay", .begin = parse_time("2007-01-01T00:00:00Z").value(), .rules = 1});
   ASSERT_TRUE(wait_rules_known(network, "BW", 2, kPatienceMs));
   done(network, issue_command());

@@ -39,7 +39,7 @@ TEST_F(RunningNetwork, HealthAndReflection) {
   EXPECT_NE(services.bytes.find("kimberlite.v1.Node"), std::string::npos);
 }
 
-TEST(Operator, HttpSide) {
+TEST(Operator, HttpEndpointsServeLogMetricsAndHealth) {
   ReadyNetwork network;
   commit(network, "BW", 1);
   ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();
@@ -81,7 +81,7 @@ TEST(Operator, HttpSide) {
   EXPECT_EQ(health_of(node, "kimberlite.v1.Node"), kServing) << "it tells why";
 }
 
-TEST(Operator, ANetworkThatStandsStillSaysSoThoughAllItsNodesAnswer) {
+TEST(Operator, StalledNetworkIsReportedAlthoughAllNodesRespond) {
   constexpr int kExitUnreachable = 3;
   constexpr int kExitStandsStill = 8;
   ReadyNetwork network;

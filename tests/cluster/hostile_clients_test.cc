@@ -159,7 +159,7 @@ class HostileClients : public OneNetwork {
   const SecretKey& revoked_ = test::key_named("a revoked key");
 };
 
-TEST_F(HostileClients, BytesThatAreNoEnvelope) {
+TEST_F(HostileClients, RejectsMalformedEnvelopes) {
   const std::string payload = serialize_canonical(good());
   const std::string whole = sealed_payload(payload);
   v1::Envelope many = good();
@@ -194,7 +194,7 @@ TEST_F(HostileClients, BytesThatAreNoEnvelope) {
   });
 }
 
-TEST_F(HostileClients, SignersAndTimes) {
+TEST_F(HostileClients, RejectsBadSignersAndExpiryTimes) {
   v1::Envelope other_network = good();
   other_network.set_chain_id(std::string(32, 'n'));
   v1::Envelope expired = good();
@@ -220,7 +220,7 @@ TEST_F(HostileClients, SignersAndTimes) {
   });
 }
 
-TEST_F(HostileClients, RulesOfTheScheme) {
+TEST_F(HostileClients, RejectsEventsThatBreakTheRules) {
   v1::Envelope half_good = good();
   *half_good.add_events() = DaemonNetwork::issue_event("BW", "IN", kKnownNumber);
   const auto weigh = [](std::int64_t weight) {
@@ -293,7 +293,7 @@ TEST_F(HostileClients, OnePayloadSignedTwiceIsTwoEnvelopes) {
   EXPECT_EQ(next->outcome(), v1::OUTCOME_FINAL);
 }
 
-TEST_F(HostileClients, WhoHoldsAllStreamsKeepsNobodyOut) {
+TEST_F(HostileClients, HoldingAllStreamsDoesNotLockOutOtherClients) {
   const auto& node = network_.address("IN").grpc;
   const std::uint64_t all = network_.client("IN").status()->log_size();
   std::optional<SilentCaller> crowd;
@@ -314,7 +314,7 @@ TEST_F(HostileClients, WhoHoldsAllStreamsKeepsNobodyOut) {
   EXPECT_EQ(others_leaves, all);
 }
 
-TEST_F(HostileClients, AStreamThatLosesItsPlaceIsTold) {
+TEST_F(HostileClients, EvictedStreamEndsWithOverloaded) {
   const auto& node = network_.address("IN").grpc;
   const std::uint64_t all = network_.client("IN").status()->log_size();
   std::optional<SilentCaller> neighbours;
@@ -333,13 +333,13 @@ TEST_F(HostileClients, AStreamThatLosesItsPlaceIsTold) {
   EXPECT_EQ(read.error().reason, Reason::OVERLOADED) << read.error().to_string();
 }
 
-TEST_F(HostileClients, AConnectionThatTakesNothingIsCutOff) {
+TEST_F(HostileClients, ConnectionThatNeverReadsIsClosed) {
   SilentCaller silent(kCrowdsAddress, network_.address("IN").grpc, Silence::kSocket, kGetGenesis,
                       api::kGrpcCallsEachMax);
   EXPECT_TRUE(silent.wait_ended(std::chrono::milliseconds(kPatienceMs)));
 }
 
-TEST_F(HostileClients, WhoReadsNoAnswersKeepsNobodyFromTheirs) {
+TEST_F(HostileClients, UnreadResponsesDoNotBlockOtherClients) {
   constexpr std::size_t kAnswersAtOnce = api::kGrpcAnswerBytesMax / api::kGrpcAnswerBytesMin;
   static_assert(kAnswersAtOnce <= api::kGrpcCallsEachMax);
   const auto& node = network_.address("IN").grpc;

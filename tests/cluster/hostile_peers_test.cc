@@ -79,7 +79,7 @@ class HostilePeers : public testing::Test {
   const std::string target_ = in_dialling_order(network_).back();
 };
 
-TEST_F(HostilePeers, Strangers) {
+TEST_F(HostilePeers, RejectsUnauthenticatedConnections) {
   for (const std::string& bytes : {std::string("GET / HTTP/1.1\r\n\r\n"), std::string(5'000, '\0'),
                                    std::string(5'000, '\xff'), std::string("\x16\x03\x01\xff\xff", 5)}) {
     net::RawPeer peer(target_port());
@@ -167,7 +167,7 @@ TEST_F(HostilePeers, ValidatorThatBreaksTheProtocol) {
 }
 
 /// Who is ahead of a node may be honest, and the node behind: it counts what it cannot use, and stays connected.
-TEST_F(HostilePeers, VotesOfViewsFarAheadAreCountedOnly) {
+TEST_F(HostilePeers, VotesForDistantViewsAreIgnoredWithoutPenalty) {
   const Liar liar(network_, attacker_);
   expect_serving(1);
   const auto peer = establish(liar);
@@ -183,7 +183,7 @@ TEST_F(HostilePeers, VotesOfViewsFarAheadAreCountedOnly) {
 }
 
 /// Evidence is kept for ever and shown, also after a restart.
-TEST_F(HostilePeers, ValidatorThatVotesTwiceIsNamed) {
+TEST_F(HostilePeers, DoubleVoteProducesEvidence) {
   const Liar liar(network_, attacker_);
   expect_serving(1);
   const auto status = test::must(network_.client(target_).status());
@@ -205,7 +205,7 @@ TEST_F(HostilePeers, ValidatorThatVotesTwiceIsNamed) {
 }
 
 /// A view of the log for each observer: the signatures are kept as votes are, once, though they come again.
-TEST_F(HostilePeers, ValidatorThatSignsTwoLogsIsNamed) {
+TEST_F(HostilePeers, ConflictingCheckpointsProduceEvidence) {
   for (int start = 0; start < 2; ++start) {
     const Liar liar(network_, attacker_);
     const auto peer = establish(liar);

@@ -27,7 +27,7 @@ std::vector<std::string> commands() {
   return all;
 }
 
-TEST(HttpDocument, EachOfItsLinesWorks) {
+TEST(HttpDocument, EveryExampleCommandWorks) {
   ReadyNetwork network;
   commit(network, "BW", 1);
   ASSERT_TRUE(wait_until(kPatienceMs, [&] { return network.run_cli({"trace", "BW-0000001"}).exit_code == 0; }));

@@ -49,7 +49,7 @@ class Imports : public OneNetwork {
   }
 };
 
-TEST_F(Imports, LinesThatNeedOneAnotherKeepTheirOrder) {
+TEST_F(Imports, DependentLinesKeepTheirOrder) {
   constexpr int kParcels = 60;
   Sheet sheet;
   for (int parcel = 0; parcel < kParcels; ++parcel) {
@@ -73,7 +73,7 @@ std::string incidents(int count) {
   return lines;
 }
 
-TEST(Import, SendsNothingTwiceWhateverIsCut) {
+TEST(Import, SendsNoDuplicatesAfterClientOrNodeCrash) {
   constexpr int kLines = 3'000;
   ReadyNetwork network;
   const auto file = network.folder() / "incidents.ndjson";
@@ -101,7 +101,7 @@ TEST(Import, SendsNothingTwiceWhateverIsCut) {
 }
 
 // Nobody writes keys into a register: the import makes them, and the motion holds the same ones as the admission.
-TEST(Import, AdmitsByAMotionThatHoldsTheAdmission) {
+TEST(Import, AdmitsByAMotionThatContainsTheAdmission) {
   ReadyNetwork network({.clock = "replay", .begin = parse_time("2007-01-01T00:00:00Z").value(), .rules = 3});
   const std::string admission =
       R"("action":"participant.admit","code":"LR","name":"Liberia","member_states":1,"role":"producer","decision":"adopted","motion":"MO-1"})";
@@ -119,7 +119,7 @@ TEST(Import, AdmitsByAMotionThatHoldsTheAdmission) {
 }
 
 // The files have what many participants mined, and who was visited. Here are the keys of four.
-TEST(Import, TakesWhatWasPublishedBeforeTheLedgerBegan) {
+TEST(Import, AcceptsStatisticsPublishedBeforeGenesis) {
   ReadyNetwork network({.rules = 3});
   const std::string data = KIMBERLITE_SOURCE_DIR "/deploy/quickstart/data/";
   const auto accepted = [&](const std::string& file) {
@@ -134,7 +134,7 @@ TEST(Import, TakesWhatWasPublishedBeforeTheLedgerBegan) {
   })) << network.run_cli({"ask", "published"}).output;
 }
 
-TEST_F(Imports, WhatAColleagueEnteredIsNoFault) {
+TEST_F(Imports, RowsAlreadyOnTheLedgerCountAsAccepted) {
   constexpr int kExitDiffers = 6;
   const std::vector<std::string> numbers{number(), number(), number(), number(), number()};
   Sheet theirs;

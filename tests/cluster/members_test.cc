@@ -11,7 +11,7 @@
 namespace kimberlite::cluster {
 namespace {
 
-TEST(Members, OnlyReadersThatTheOperatorNamesGetEntriesAndState) {
+TEST(Members, OnlyAuthorizedReadersGetEntriesAndState) {
   ReadyNetwork network({.members_only = true});
   test::must(network.client("BW").submit(network.issue("BW", "IN", 1), kPatienceMs));
   ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();

@@ -35,7 +35,7 @@ class OldNetworkTest : public testing::TestWithParam<const char*> {
   DaemonNetwork network_;
 };
 
-TEST_P(OldNetworkTest, IsOpenedAuditedAndGoesOn) {
+TEST_P(OldNetworkTest, IsOpenedAuditedAndContinued) {
   ASSERT_TRUE(network_.wait_all_ready(kPatienceMs)) << network_.describe();
   const auto shown = network_.run_cli({"show", "BW-0000001"});
   EXPECT_NE(shown.output.find("arrived"), std::string::npos) << shown.output;
@@ -60,7 +60,7 @@ TEST_P(OldNetworkTest, IsOpenedAuditedAndGoesOn) {
 }
 
 // A motion is open, and the team of a visit is named.
-TEST(OldNetwork, MovesToTheNextRulesInTheMiddleOfItsWork) {
+TEST(OldNetwork, ActivatesTheNextRulesVersionWithOpenMotionAndReview) {
   DaemonNetwork network({.archive = KIMBERLITE_SOURCE_DIR "/tests/data/networks/rules-2.tgz"});
   network.start_all();
   ASSERT_TRUE(network.wait_all_ready(kPatienceMs)) << network.describe();

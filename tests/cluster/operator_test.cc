@@ -39,12 +39,12 @@ void expect_start_refused(const std::filesystem::path& configuration, const std:
 
 using RunningNetwork = OneNetwork;
 
-TEST_F(RunningNetwork, SecondProcessOnTheSameData) {
+TEST_F(RunningNetwork, SecondProcessOnTheSameDataIsRefused) {
   expect_start_refused(network_.configuration("BW"), "STORE_LOCKED");
   commit(network_, "BW", next_number());
 }
 
-TEST(Operator, TheDoctorSaysWhatToMend) {
+TEST(Operator, DoctorReportsMissingQuorumAndStoppedNode) {
   ReadyNetwork network;
   const std::vector<std::string> doctor{"doctor", "--config", network.configuration("BW").string()};
   const std::string well = DaemonNetwork::run_daemon(doctor).output;
@@ -91,7 +91,7 @@ TEST(Operator, UnderAServiceManagerANodeWaitsForItsPort) {
 }
 
 // It may be registered further on in the log than this node has seen.
-TEST(Operator, KeyThatIsNotOnTheRollFollowsAndSaysSo) {
+TEST(Operator, NodeWithUnregisteredKeyFollowsAndReportsIt) {
   DaemonNetwork network({});
   write(network.folder() / "nodes" / "BW" / "node.key", std::string(format_key(SecretKey::generate()).view()));
   network.start("BW");
@@ -101,13 +101,13 @@ TEST(Operator, KeyThatIsNotOnTheRollFollowsAndSaysSo) {
   EXPECT_NE(status->why().find("UNKNOWN_KEY"), std::string::npos) << status->why();
 }
 
-TEST(Operator, KeyOfAnotherParticipant) {
+TEST(Operator, RefusesToStartWithAnotherParticipantsKey) {
   DaemonNetwork network({});
   write(network.folder() / "nodes" / "BW" / "node.key", read(network.folder() / "nodes" / "EC" / "node.key"));
   expect_start_refused(network.configuration("BW"), "UNKNOWN_KEY");
 }
 
-TEST(Operator, StoreOfAnotherNetwork) {
+TEST(Operator, RefusesToStartWithAnotherNetworksStore) {
   DaemonNetwork network({});
   network.start("BW");
   ASSERT_TRUE(network.wait_ready("BW", kPatienceMs, false));
@@ -154,7 +154,7 @@ TEST(Operator, LostJournalMakesAFollower) {
   EXPECT_TRUE(network.wait_equal(2, kPatienceMs)) << network.describe();
 }
 
-TEST(Operator, EveryFaultOfAConfigurationAtOnce) {
+TEST(Operator, ReportsAllConfigurationErrorsAtOnce) {
   DaemonNetwork network({});
   const auto file = network.folder() / "wrong.toml";
   write(file,
@@ -181,7 +181,7 @@ TEST(Operator, FirstEventOfANetworkByTheCommandLine) {
 }
 
 // Whoever gets no answer types the same again. What he signed first may have been taken meanwhile.
-TEST(Operator, AnEventTypedAgainWhileTheFirstHasNoAnswerCountsOnce) {
+TEST(Operator, CommandRepeatedAfterATimeoutCountsOnce) {
   constexpr int kExitUnreachable = 3;
   ReadyNetwork network;
   done(network, issue_command());
@@ -204,7 +204,7 @@ TEST(Operator, AnEventTypedAgainWhileTheFirstHasNoAnswerCountsOnce) {
   EXPECT_EQ(received(), "8.00") << "as much once more: the first one was answered";
 }
 
-TEST(Operator, InterruptedImportGoesOn) {
+TEST(Operator, InterruptedImportResumes) {
   constexpr int kLines = 40;
   ReadyNetwork network;
   std::string lines;
@@ -242,7 +242,7 @@ std::string short_receipt(const std::string& number) {
 }
 
 // The same file is downloaded again under another name, saved again by a spreadsheet, and imported at another desk.
-TEST_F(RunningNetwork, AFileIsKnownByItsContents) {
+TEST_F(RunningNetwork, ImportRecognizesAFileByItsContents) {
   const std::string number = test::certificate_number("BW", next_number());
   const auto folder = network_.folder();
   write(folder / "begin.csv", short_receipt(number));
@@ -267,7 +267,7 @@ TEST_F(RunningNetwork, AFileIsKnownByItsContents) {
 }
 
 // This network's clock shows today: a line of another day is either dated so and refused, or the user is told.
-TEST_F(RunningNetwork, TimesInAFileAreNotDroppedWithoutAWord) {
+TEST_F(RunningNetwork, ImportWarnsAboutTimestampsOfAnotherDay) {
   const std::string number = test::certificate_number("BW", next_number());
   const auto file = network_.folder() / "november.csv";
   write(file,
@@ -281,7 +281,7 @@ TEST_F(RunningNetwork, TimesInAFileAreNotDroppedWithoutAWord) {
   EXPECT_NE(imported.output.find("1 line says with t"), std::string::npos) << imported.output;
 }
 
-TEST(Operator, AFileOfAPastYearIsTriedOnAReplayNetwork) {
+TEST(Operator, ImportsAPastYearOnAReplayNetwork) {
   ReadyNetwork network({.clock = "replay", .begin = *parse_time("2007-01-01T00:00:00Z")});
   const auto file = network.folder() / "2007.csv";
   const std::string columns =
@@ -301,7 +301,7 @@ TEST(Operator, AFileOfAPastYearIsTriedOnAReplayNetwork) {
 }
 
 // What an interrupted import had signed is too old by the time that it goes on: nobody can have accepted it since.
-TEST_F(RunningNetwork, AnImportGoesOnAfterItsEnvelopeExpired) {
+TEST_F(RunningNetwork, ImportResumesAfterItsEnvelopeExpired) {
   const v1::Event event = DaemonNetwork::issue_event("BW", "IN", next_number());
   auto line = event_to_json(event);
   line["actor"] = "BW";
@@ -322,7 +322,7 @@ TEST_F(RunningNetwork, AnImportGoesOnAfterItsEnvelopeExpired) {
 }
 
 // A file that says nothing of what it expects means each line; what was left undone is named.
-TEST_F(RunningNetwork, AnImportNamesTheLinesThatWereNotAccepted) {
+TEST_F(RunningNetwork, ImportReportsLinesThatWereNotAccepted) {
   constexpr int kExitDiffers = 6;
   const auto file = network_.folder() / "events.ndjson";
   write(file,
@@ -344,7 +344,7 @@ TEST_F(RunningNetwork, AnImportNamesTheLinesThatWereNotAccepted) {
 }
 
 // What stands in the rows or the file itself is found before half of it is final; and the rows that failed can be had.
-TEST_F(RunningNetwork, ACheckSaysWhatTheLedgerWouldSay) {
+TEST_F(RunningNetwork, ImportCheckPredictsRefusals) {
   constexpr int kExitDiffers = 6;
   const std::string good = test::certificate_number("BW", next_number());
   const std::string header =
@@ -384,7 +384,7 @@ TEST_F(RunningNetwork, ACheckSaysWhatTheLedgerWouldSay) {
 }
 
 // A row a certificate and an office's own names of columns: what is proposed is seen before anything is sent.
-TEST_F(RunningNetwork, ARegisterIsReadAsAnOfficeKeepsIt) {
+TEST_F(RunningNetwork, ImportMapsTheColumnsOfAnOfficesRegister) {
   const std::string number = test::certificate_number("BW", next_number());
   const auto file = network_.folder() / "register.csv";
   write(
@@ -404,7 +404,7 @@ TEST_F(RunningNetwork, ARegisterIsReadAsAnOfficeKeepsIt) {
 }
 
 // It can never be sent. It is no reason to wait, nor to leave the lines behind it undone.
-TEST_F(RunningNetwork, AnImportGoesOnBehindAnEventThatIsTooLarge) {
+TEST_F(RunningNetwork, ImportContinuesAfterAnOversizedEvent) {
   constexpr int kExitDiffers = 6;
   const std::uint64_t number = next_number();
   commit(network_, "BW", number);
@@ -423,7 +423,7 @@ TEST_F(RunningNetwork, AnImportGoesOnBehindAnEventThatIsTooLarge) {
 }
 
 // What a line lacked may be there by now.
-TEST_F(RunningNetwork, AnImportSendsAgainWhatWasRefusedAgainstItsExpectation) {
+TEST_F(RunningNetwork, ImportRetriesUnexpectedRefusals) {
   constexpr int kExitDiffers = 6;
   const auto file = network_.folder() / "events.ndjson";
   write(file,
@@ -438,7 +438,7 @@ TEST_F(RunningNetwork, AnImportSendsAgainWhatWasRefusedAgainstItsExpectation) {
 }
 
 // What a home says it is, its nodes must be: an officer would look at another network's certificates.
-TEST(Operator, ANodeOfAnotherNetworkAnswersNobody) {
+TEST(Operator, CommandsRejectANodeOfAnotherNetwork) {
   DaemonNetwork theirs({});
   const std::string node = theirs.codes().front();
   theirs.start(node);
@@ -462,7 +462,7 @@ TEST(Operator, ANodeOfAnotherNetworkAnswersNobody) {
   EXPECT_NE(evidence.output.find("is not of this network"), std::string::npos) << evidence.output;
 }
 
-TEST_F(RunningNetwork, WhatOneNodeRefusedIsFoundThere) {
+TEST_F(RunningNetwork, TxFindsARefusalOnAnotherNode) {
   const auto config = test::must(cli::load_client_config({.home = network_.folder().string()}));
   const std::string other =
       *std::ranges::find_if(network_.codes(), [&](const auto& code) { return code != config->default_node; });
@@ -474,7 +474,7 @@ TEST_F(RunningNetwork, WhatOneNodeRefusedIsFoundThere) {
 }
 
 // What the command line fills in for a person it fills in for a program, too.
-TEST_F(RunningNetwork, EventsAsJsonNeedNoBody) {
+TEST_F(RunningNetwork, JsonEventsMayOmitTheOffice) {
   v1::Event event = DaemonNetwork::issue_event("BW", "IN", next_number());
   event.mutable_certificate_issue()->clear_body();
   auto issue = event_to_json(event);
@@ -506,7 +506,7 @@ TEST_F(RunningNetwork, EventsAsJsonNeedNoBody) {
 }
 
 // The proof is checked before it is written, so that a good one is not lost to one that does not hold.
-TEST_F(RunningNetwork, AProofThatDoesNotHoldIsNotWritten) {
+TEST_F(RunningNetwork, InvalidProofIsNotWritten) {
   constexpr int kExitNotVerified = 4;
   const std::uint64_t number = next_number();
   const std::string certificate = test::certificate_number("BW", number);
@@ -524,7 +524,7 @@ TEST_F(RunningNetwork, AProofThatDoesNotHoldIsNotWritten) {
   write(genesis, ours);
 }
 
-TEST(Operator, AnAuditGoesRoundANodeThatIsAway) {
+TEST(Operator, AuditFailsOverFromAnOfflineNode) {
   ReadyNetwork network;
   commit(network, "BW", 1);
   ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();
@@ -536,7 +536,7 @@ TEST(Operator, AnAuditGoesRoundANodeThatIsAway) {
   done(network, {"mirror", "--out", (network.folder() / "copy").string()});
 }
 
-TEST(Operator, OneEventGoesRoundANodeThatIsAway) {
+TEST(Operator, SubmissionFailsOverFromAnOfflineNode) {
   ReadyNetwork network;
   commit(network, "BW", 1);
   ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();

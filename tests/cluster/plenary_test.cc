@@ -11,7 +11,7 @@
 namespace kimberlite::cluster {
 namespace {
 
-TEST(Plenary, DecidesWhileItSitsAndAnybodyCarriesItOut) {
+TEST(Plenary, AdoptsMotionsDuringAMeetingAndAnyParticipantCarriesThemOut) {
   ReadyNetwork network({.clock = "replay", .begin = *parse_time("2006-11-06T08:00:00Z")});
   ASSERT_TRUE(wait_rules_known(network, "BW", 3, kPatienceMs));
   const auto type = [&](const std::vector<std::string>& words) {
@@ -59,7 +59,7 @@ TEST(Plenary, DecidesWhileItSitsAndAnybodyCarriesItOut) {
 }
 
 // A network that is no play has a limit by itself.
-TEST(Plenary, StatusSaysHowMuchAPartyMayWrite) {
+TEST(Plenary, StatusShowsTheWriteQuota) {
   ReadyNetwork network;
   EXPECT_EQ(network.run_cli({"status"}).output.find("may write"), std::string::npos);
   ASSERT_TRUE(wait_rules_known(network, "BW", 3, kPatienceMs));

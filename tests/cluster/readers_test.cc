@@ -221,7 +221,7 @@ class Readers : public testing::Test {
   static inline std::unique_ptr<DaemonNetwork> network_;
 };
 
-TEST_F(Readers, EachTableAndViewIsForThoseWhomItIsMeantFor) {
+TEST_F(Readers, EveryTableAndViewIsLimitedToItsAudience) {
   std::size_t with_price = 0;
   for (const auto& [name, target] : tables()) {
     const auto readers = readers_of(name);
@@ -232,7 +232,7 @@ TEST_F(Readers, EachTableAndViewIsForThoseWhomItIsMeantFor) {
   EXPECT_GT(with_price, 5U);
 }
 
-TEST_F(Readers, EachRecordAndItsProofAreForThoseWhomTheyAreMeantFor) {
+TEST_F(Readers, EveryRecordAndProofIsLimitedToItsAudience) {
   std::size_t records = 0;
   for (const RecordKind& kind : record_kinds()) {
     const auto listed = test::must(network_->client("EC").list(std::string(kind.prefix), "", 3));
@@ -261,7 +261,7 @@ TEST_F(Readers, EachRecordAndItsProofAreForThoseWhomTheyAreMeantFor) {
   for (const Asker other : {kNobody, kEnded, kObserver, kOtherTrader}) EXPECT_EQ(proof(other), Told::kRefused);
 }
 
-TEST_F(Readers, EachPathTellsStrangersOnlyWhatIsOpen) {
+TEST_F(Readers, AnonymousClientsGetOnlyPublicPaths) {
   for (const char* everybodys :
        {"/", "/today", "/checkpoint", "/log-keys", "/log-policy", "/epochs", "/genesis", "/tile/0/000.p/1", "/metrics",
         "/livez", "/readyz", "/v1/status", "/v1/schema", "/v1/openapi", "/v1/code?text=BW-0000001"}) {
@@ -286,7 +286,7 @@ const std::map<std::string, bool> kCalls{
     {"/kimberlite.v1.Node/GetEvidence", false},
 };
 
-TEST_F(Readers, EachCallAsksWhoCalls) {
+TEST_F(Readers, EveryGrpcMethodEnforcesAccess) {
   constexpr int kPermissionDenied = 7;
   const std::string grpc = network_->address("BW").grpc;
   for (const char* name : {"kimberlite.v1.Ledger", "kimberlite.v1.Node"}) {
@@ -309,7 +309,7 @@ TEST_F(Readers, EachCallAsksWhoCalls) {
   }
 }
 
-TEST_F(Readers, ATrialAnswersForTheKeyOfThePass) {
+TEST_F(Readers, DryRunIsLimitedToTheAccessTokensScope) {
   const auto try_as = [](Asker asker, Asker would_sign, const v1::Event& event) {
     v1::Envelope envelope;
     envelope.set_chain_id(std::string(network_->genesis().chain_id.view()));
@@ -346,7 +346,7 @@ TEST_F(Readers, ATrialAnswersForTheKeyOfThePass) {
   EXPECT_EQ(refused->body.find("IN-TRADER-01"), std::string::npos) << "nor who is: " << refused->body;
 }
 
-TEST_F(Readers, ACompletionFillsInWhatTheKeyOfThePassReads) {
+TEST_F(Readers, CompletionIsLimitedToTheAccessTokensScope) {
   const auto complete_as = [](Asker asker, const std::string& key) {
     const std::string body = R"({"key":")" + key +
                              R"(","day":"2026-12-23","events":[{"action":"receipt.acknowledge","number":")" + kNumber +
@@ -367,7 +367,7 @@ TEST_F(Readers, ACompletionFillsInWhatTheKeyOfThePassReads) {
       EXPECT_EQ(told_by(complete_as(other, key)), Told::kRefused) << kAskerNames.at(other) << " for " << key;
 }
 
-TEST_F(Readers, ARegisterIsReadForTheOfficesOfTheNodesOwnParticipant) {
+TEST_F(Readers, OnlyTheNodesOwnParticipantMayUploadRegisters) {
   const std::string body = "{\"file\":\"register.csv\"}\nnumber,carats\nBW-0000009,1.00\n";
   const auto send = [&](const std::string& node, const Fields& fields) {
     return ask_port(http_port(node), "/v1/register", fields, &body).value_or(api::HttpReply{});
@@ -393,7 +393,7 @@ TEST_F(Readers, ARegisterIsReadForTheOfficesOfTheNodesOwnParticipant) {
   EXPECT_EQ(send("EC", {{"X-Forwarded-For", "203.0.113.9"}}).status, 403U);
 }
 
-TEST_F(Readers, ThisMachineReadsButNotInTheNameOfAnotherSite) {
+TEST_F(Readers, LocalClientsAreTrustedUnlessReboundOrProxied) {
   const std::string port = std::to_string(http_port("EC"));
   for (const auto& [name, target] : tables())
     EXPECT_NE(told_by(ask("EC", target, {})), Told::kRefused) << name << ", asked by a program of this machine";
@@ -404,7 +404,7 @@ TEST_F(Readers, ThisMachineReadsButNotInTheNameOfAnotherSite) {
   EXPECT_EQ(certificates({{"X-Forwarded-For", "203.0.113.9"}}), Told::kRefused) << "a proxy asks for somebody else";
 }
 
-TEST_F(Readers, BehindAProxyStrangersAreStrangers) {
+TEST_F(Readers, ProxiedClientsAreNotTrustedAsLocal) {
   const test::PortRange ports;
   const std::filesystem::path folder = network_->folder() / "nginx";
   std::filesystem::create_directories(folder);
@@ -439,7 +439,7 @@ TEST_F(Readers, BehindAProxyStrangersAreStrangers) {
   pclose(proxy);
 }
 
-TEST_F(Readers, NumbersCannotBeGuessedWithoutEnd) {
+TEST_F(Readers, PublicCheckIsRateLimited) {
   const auto check = [](const std::string& from, Asker asker) {
     return ask("BW", "/v1/check?number=BW-0000001", {{"X-Forwarded-For", from}, authorization(asker, "BW")})->status;
   };

@@ -41,7 +41,7 @@ class RegisterReader : public testing::Test {
   test::TemporaryFolder folder_;
 };
 
-TEST_F(RegisterReader, AnswersWithinItsMemory) {
+TEST_F(RegisterReader, EnforcesItsMemoryLimit) {
   const registers::ReaderLimits limits{.memory_mb = 16, .program = KIMBERLITE_CLI_PATH};
   const std::string question = "{\"file\":\"register.csv\"}\nnumber,carats\nBW-0000009,1.00\n";
   EXPECT_THAT(test::must(ask_reader(question, limits)).value(), HasSubstr("\"lines\":["));
@@ -50,13 +50,13 @@ TEST_F(RegisterReader, AnswersWithinItsMemory) {
   EXPECT_THAT(error.message, HasSubstr("takes more than 16 MB to read"));
 }
 
-TEST_F(RegisterReader, HasNoFileOfWhoAsks) {
+TEST_F(RegisterReader, InheritsNoFileDescriptors) {
   const int inherited = ::open("/dev/null", O_RDONLY);
   EXPECT_EQ(test::must(ask("exec ls /proc/self/fd")).value(), "0\n1\n2\n3\n") << "the last is the folder that ls reads";
   ::close(inherited);
 }
 
-TEST_F(RegisterReader, EndsInASentenceHoweverItEnds) {
+TEST_F(RegisterReader, ReportsEveryKindOfFailure) {
   EXPECT_THAT(test::error_of(ask("exec sleep 60", std::chrono::seconds(1))).message,
               HasSubstr("takes more than 1 seconds to read"));
   EXPECT_THAT(test::error_of(ask("echo '{\"lines\":['; kill -SEGV $$")).message, HasSubstr("or is damaged"));
@@ -104,7 +104,7 @@ std::vector<std::string> told(const json::array& events) {
   return all;
 }
 
-TEST_F(Registers, ARefusedOrBrokenRowCostsOnlyItself) {
+TEST_F(Registers, RefusedOrMalformedRowDoesNotAffectOtherRows) {
   const std::uint64_t first = next_number();
   const std::uint64_t second = next_number();
   const std::uint64_t third = next_number();
@@ -132,7 +132,7 @@ TEST_F(Registers, ARefusedOrBrokenRowCostsOnlyItself) {
   EXPECT_THROW(judged(), std::runtime_error) << "who tries nothing is told what he has to correct";
 }
 
-TEST_F(Registers, ManyEnvelopesAreAnsweredInTheirOrder) {
+TEST_F(Registers, BatchResponsesKeepTheRequestOrder) {
   constexpr std::size_t kCertificates = 300;  // as the page about HTTP says
   constexpr std::size_t kAltered = 150;
   json::array envelopes;

@@ -33,7 +33,7 @@ TEST(Secrets, ACrashLeavesNoCoreDump) {
   EXPECT_EQ(setrlimit(RLIMIT_CORE, &before), 0);
 }
 
-TEST(Secrets, NorWhereTheSystemAllowsNoByteOfIt) {
+TEST(Secrets, ProcessIsNotDumpableIfTheHardCoreLimitIsZero) {
   const auto dumpable_after = [](rlim_t hard) {
     const rlimit limit{0, hard};
     if (setrlimit(RLIMIT_CORE, &limit) != 0) _exit(2);

@@ -28,7 +28,7 @@ std::uint64_t first_height(const std::string& log) {
   return field == std::string::npos ? 0 : std::stoull(log.substr(field + kField.size()));
 }
 
-TEST(SnapshotJoin, KilledOnTheWayItGoesOnAndVotesInTheEnd) {
+TEST(SnapshotJoin, ResumesAfterKillsAndEventuallyVotes) {
   DaemonNetwork network({});
   const std::string joiner = "IN";
   for (const auto& code : network.codes())

@@ -65,7 +65,7 @@ class Streams : public testing::Test {
   DaemonNetwork network_{{.members_only = true}};
 };
 
-TEST_F(Streams, EndWithThePassAndGoOnWithANewOne) {
+TEST_F(Streams, EndWhenTheTokenExpiresAndResumeWithANewOne) {
   commit(network_, "BW", 1);
   std::future<std::string> told;
   TimeMs until;
@@ -88,7 +88,7 @@ TEST_F(Streams, EndWithThePassAndGoOnWithANewOne) {
   again.get();
 }
 
-TEST_F(Streams, EndWithTheKeyAndSayWhy) {
+TEST_F(Streams, EndWithAReasonWhenTheKeyIsRevoked) {
   commit(network_, "BW", 1);
   auto told = follow(pass(TimeMs{wall_now().value + kReadPassMs / 2}), 0);
   const auto genesis = cli::load_home_genesis({.home = network_.folder().string()});

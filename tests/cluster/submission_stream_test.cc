@@ -47,7 +47,7 @@ StreamResult submit_many(const std::string& address, const std::vector<std::stri
   return result;
 }
 
-TEST_F(SubmissionStreams, EachRequestHasItsAnswerAndAFaultyOneDisturbsNobody) {
+TEST_F(SubmissionStreams, EveryRequestGetsAResponseDespiteAnInvalidOne) {
   std::vector<std::string> envelopes;
   while (envelopes.size() < api::kStreamSubmissionsMax + 100)
     envelopes.push_back(network_.issue("BW", "IN", next_number()));
@@ -73,7 +73,7 @@ TEST_F(SubmissionStreams, EachRequestHasItsAnswerAndAFaultyOneDisturbsNobody) {
   EXPECT_EQ(first->second.log_index(), std::next(first)->second.log_index()) << "the ledger takes it once";
 }
 
-TEST_F(SubmissionStreams, RulesRefuseByName) {
+TEST_F(SubmissionStreams, RefusalCarriesItsReason) {
   const std::uint64_t number = next_number();
   commit(network_, "BW", number);
   const auto [answers, status] = submit_many(network_.address("AE").grpc, {network_.issue("BW", "IN", number)}, 1);
@@ -82,7 +82,7 @@ TEST_F(SubmissionStreams, RulesRefuseByName) {
   EXPECT_EQ(answers.begin()->second.refusal().reason(), "DUPLICATE_NUMBER");
 }
 
-TEST_F(SubmissionStreams, BytesThatAreNoRequestAreAnsweredToo) {
+TEST_F(SubmissionStreams, MalformedRequestGetsAResponse) {
   const auto answer = raw_call(network_.address("BW").grpc, "/kimberlite.v1.Ledger/SubmitMany", "\xff\xff");
   EXPECT_EQ(answer.status, 0);
   v1::SubmitResponse response;
@@ -91,7 +91,7 @@ TEST_F(SubmissionStreams, BytesThatAreNoRequestAreAnsweredToo) {
   EXPECT_EQ(response.outcome(), v1::OUTCOME_UNSPECIFIED);
 }
 
-TEST_F(SubmissionStreams, WhatAClientHandedInBecomesFinalWithoutIt) {
+TEST_F(SubmissionStreams, EnvelopesBecomeFinalAfterTheClientCancels) {
   std::vector<std::string> envelopes;
   for (int i = 0; i < 50; ++i) envelopes.push_back(network_.issue("BW", "IN", next_number()));
   const auto [answers, status] = submit_many(network_.address("BW").grpc, envelopes, 1);

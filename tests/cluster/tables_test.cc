@@ -62,7 +62,7 @@ class Tables : public testing::Test {
   const std::filesystem::path kept_ = network_.node_folder("BW") / "data" / "tables" / "ledger.sqlite";
 };
 
-TEST_F(Tables, AreTheAuditorsWhateverBecameOfTheFile) {
+TEST_F(Tables, MatchTheAuditAfterCrashDeletionAndDamage) {
   commit(network_, "BW", 1);
   expect_equal_to_audit("as blocks became final");
   EXPECT_EQ(std::filesystem::status(kept_.parent_path()).permissions(), std::filesystem::perms::owner_all)
@@ -85,7 +85,7 @@ TEST_F(Tables, AreTheAuditorsWhateverBecameOfTheFile) {
   expect_equal_to_audit("after the file was damaged");
 }
 
-TEST_F(Tables, AnswerWhoAsksOverHttp) {
+TEST_F(Tables, ServeQueriesOverHttp) {
   commit(network_, "BW", 1);
   const bool shown = wait_until(kPatienceMs, [&] {
     const auto today = network_.run_cli({"today", "bw", "--csv"});
@@ -107,7 +107,7 @@ TEST_F(Tables, AnswerWhoAsksOverHttp) {
   EXPECT_EQ(http.get("/v1/trace?number=BW-0000009").error().reason, Reason::NOT_FOUND);
 }
 
-TEST_F(Tables, TheNodesOwnRefusalsStandBesideThem) {
+TEST_F(Tables, RecordRefusalsPerNode) {
   commit(network_, "BW", 1);
   const auto again = test::must(network_.client("BW").submit(network_.issue("BW", "IN", 1), kPatienceMs));
   EXPECT_EQ(again->refusal().reason(), "DUPLICATE_NUMBER");
@@ -124,7 +124,7 @@ TEST_F(Tables, TheNodesOwnRefusalsStandBesideThem) {
   expect_equal_to_audit("after a refusal");
 }
 
-TEST_F(Tables, TellWhatLooksOddAsItHappens) {
+TEST_F(Tables, AlertOnNewAnomalies) {
   commit(network_, "BW", 1);
   std::atomic<bool> told = false;
   std::string alert;
@@ -142,7 +142,7 @@ TEST_F(Tables, TellWhatLooksOddAsItHappens) {
   EXPECT_NE(alert.find(R"("indicator":"A10","subject":"BW")"), std::string::npos) << alert;
 }
 
-TEST_F(Tables, TellWhatARootKeySigns) {
+TEST_F(Tables, AlertOnRootKeyUse) {
   std::atomic<bool> told = false;
   std::string alert;
   std::jthread watcher([&] {

@@ -64,7 +64,7 @@ class Tampering : public testing::Test {
   ReadyNetwork network_;
 };
 
-TEST_F(Tampering, OneFlippedBitInACopiedLog) {
+TEST_F(Tampering, AuditDetectsAFlippedBitInAMirror) {
   const auto copy = network_.folder() / "copy";
   done(network_, {"mirror", "--tiles", "http://" + network_.address("EC").http, "--out", copy.string()});
   network_.kill_all();
@@ -99,7 +99,7 @@ TEST_F(Tampering, OneFlippedBitInACopiedLog) {
 }
 
 // The same validators vote twice, from genesis on: once for what the mirror holds, and once for what it is shown later.
-TEST_F(Tampering, AMirrorThatIsShownAnotherLogKeepsBothCheckpoints) {
+TEST_F(Tampering, MirrorKeepsBothCheckpointsOfAFork) {
   const auto copy = network_.folder() / "copy";
   const auto mirror = [&] {
     return network_.run_cli({"mirror", "--tiles", "http://" + network_.address("EC").http, "--out", copy.string()});
@@ -138,7 +138,7 @@ TEST_F(Tampering, AMirrorThatIsShownAnotherLogKeepsBothCheckpoints) {
   }
 }
 
-TEST_F(Tampering, EveryByteOfAProof) {
+TEST_F(Tampering, AlteredOrTruncatedProofIsRejected) {
   const auto file = network_.folder() / "certificate.proof";
   done(network_, {"prove", "BW-0000005", "--out", file.string()});
   network_.kill_all();

@@ -17,7 +17,7 @@ namespace {
 
 constexpr int kExitTooOld = 3;
 
-TEST(TooOldNode, KeepsNewRulesFromBeginningWhileItIsConnected) {
+TEST(TooOldNode, BlocksActivationOfNewRulesWhileConnected) {
   DaemonNetwork network({.daemon = KIMBERLITED_NEXT_PATH});
   const std::string& late = network.codes().front();
   const std::string& through = network.codes().back();
@@ -27,7 +27,7 @@ TEST(TooOldNode, KeepsNewRulesFromBeginningWhileItIsConnected) {
   EXPECT_EQ(verdict(network, through, rules_begin(network, 4)), "NODES_NOT_READY");
 }
 
-TEST(TooOldNode, EndsWithAReasonAndGoesOnAfterItsUpgrade) {
+TEST(TooOldNode, ExitsWithAReasonAndResumesAfterUpgrade) {
   ReadyNetwork network({.daemon = KIMBERLITED_NEXT_PATH});
   const std::string& late = network.codes().front();
   const std::string& through = network.codes().back();

@@ -122,7 +122,7 @@ Flood votes_repeated(const Scene& scene, const Liar& liar) {
 }
 
 /// Certificates that the node gave us itself.
-Flood certificates_old(const Scene& /*scene*/, const Liar& /*liar*/) {
+Flood certificates_old(const Scene& /*context*/, const Liar& /*byzantine*/) {
   auto captured = std::make_shared<std::deque<std::string>>();
   return {.next =
               [captured, next = std::size_t{0}]() mutable {

@@ -37,12 +37,12 @@ std::function<std::string()> in_turn(std::vector<std::string> frames) {
   return [frames = std::move(frames), next = std::size_t{0}]() mutable { return frames[next++ % frames.size()]; };
 }
 
-Flood frames_of_garbage(const Scene& /*scene*/, const Liar& /*liar*/) {
+Flood frames_of_garbage(const Scene& /*context*/, const Liar& /*byzantine*/) {
   return {.next = in_turn({framed(std::string(net::kFrameBytesMax, '\xff'))})};
 }
 
 /// The largest frame but for its last byte, which comes with the next one.
-Flood frames_unfinished(const Scene& /*scene*/, const Liar& /*liar*/) {
+Flood frames_unfinished(const Scene& /*context*/, const Liar& /*byzantine*/) {
   std::string frame = framed(std::string(net::kFrameBytesMax, 'x'));
   frame.pop_back();
   return {.next = [frame, sent = false]() mutable {
@@ -52,7 +52,7 @@ Flood frames_unfinished(const Scene& /*scene*/, const Liar& /*liar*/) {
 }
 
 /// An answer that nobody asked for.
-Flood frames_of_ranges(const Scene& scene, const Liar& /*liar*/) {
+Flood frames_of_ranges(const Scene& scene, const Liar& /*byzantine*/) {
   v1::PeerMessage message;
   auto& range = *message.mutable_log_range();
   range.set_first_index(scene.log_size);
@@ -63,26 +63,26 @@ Flood frames_of_ranges(const Scene& scene, const Liar& /*liar*/) {
   return {.next = in_turn({framed(message)})};
 }
 
-Flood envelopes_in_4_mib(const Scene& scene, const Liar& /*liar*/) {
+Flood envelopes_in_4_mib(const Scene& scene, const Liar& /*byzantine*/) {
   return {.next = in_turn(envelope_frames(scene, kSmallEnvelopes * 2, 0, net::kFrameBytesMax))};
 }
 
-Flood envelopes_invalid(const Scene& scene, const Liar& /*liar*/) {
+Flood envelopes_invalid(const Scene& scene, const Liar& /*byzantine*/) {
   auto frames = envelope_frames(scene, kSmallEnvelopes, 0, kBatchBytes);
   for (auto& frame : frames) frame.back() = static_cast<char>(frame.back() ^ 1);  // of the last signature
   return {.next = in_turn(std::move(frames))};
 }
 
-Flood envelopes_refused(const Scene& scene, const Liar& /*liar*/) {
+Flood envelopes_refused(const Scene& scene, const Liar& /*byzantine*/) {
   return {.next = in_turn(envelope_frames(scene, kSmallEnvelopes, 0, kBatchBytes))};
 }
 
 /// One a frame, as many signatures as bytes allow.
-Flood envelopes_single(const Scene& scene, const Liar& /*liar*/) {
+Flood envelopes_single(const Scene& scene, const Liar& /*byzantine*/) {
   return {.next = in_turn(envelope_frames(scene, kSmallEnvelopes, 0, 1))};
 }
 
-Flood envelopes_large(const Scene& scene, const Liar& /*liar*/) {
+Flood envelopes_large(const Scene& scene, const Liar& /*byzantine*/) {
   return {.next = in_turn(envelope_frames(scene, kLargeEnvelopes, kEnvelopeBytesMax, kBatchBytes))};
 }
 

@@ -31,11 +31,11 @@ Sample good() {
 
 const Demands kDemands{.goodput_ratio_min = 0.8, .folder_bytes_max = 1, .files_max = 100, .late_bytes_max = 1};
 
-TEST(Judge, GoodSample) {
+TEST(SampleChecker, AcceptsGoodSample) {
   EXPECT_TRUE(judge(good(), kDemands).empty());
 }
 
-TEST(Judge, EachRuleCanFail) {
+TEST(SampleChecker, EachRuleCanFail) {
   const std::vector<std::pair<std::string, std::function<void(Sample&)>>> rows{
       {"memory grew", [](Sample& sample) { sample.memory_peak += 1; }},
       {"did not level off", [](Sample& sample) { sample.late_growth += 1; }},
@@ -59,21 +59,21 @@ TEST(Judge, EachRuleCanFail) {
   }
 }
 
-TEST(Judge, MemoryNeedNotLevelOffBeforeEnoughWasSent) {
+TEST(SampleChecker, MemoryNeedNotLevelOffBeforeEnoughWasSent) {
   Sample sample = good();
   sample.late_growth += kMebibyte;
   sample.attack_bytes -= 1;
   EXPECT_TRUE(judge(sample, kDemands).empty());
 }
 
-TEST(Judge, LessMemoryAndASmallerFolderAreNoFault) {
+TEST(SampleChecker, AcceptsShrinkingMemoryAndFolder) {
   Sample sample = good();
   sample.memory_peak = sample.memory_before - kMebibyte;
   sample.folder_growth = -10;
   EXPECT_TRUE(judge(sample, kDemands).empty());
 }
 
-TEST(Limits, AnAttackIsHeldToWhatItReaches) {
+TEST(Limits, AllowanceCountsOnlyLimitsThatTheAttackReaches) {
   const auto lines = bound_lines(4, 1);
   const std::uint64_t store = growth_allowed(lines, {});
   EXPECT_GT(store, 0U);
@@ -83,7 +83,7 @@ TEST(Limits, AnAttackIsHeldToWhatItReaches) {
   EXPECT_EQ(growth_allowed(lines, all), total(lines));
 }
 
-TEST(Limits, GrowWithTheLiars) {
+TEST(Limits, GrowWithTheNumberOfByzantinePeers) {
   EXPECT_GT(growth_allowed(bound_lines(7, 2), {Bound::kReceived}),
             growth_allowed(bound_lines(7, 1), {Bound::kReceived}));
 }

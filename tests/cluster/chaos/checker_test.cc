@@ -68,7 +68,7 @@ class Checker : public testing::Test {
   std::vector<NodeLog> logs_;
 };
 
-TEST_F(Checker, SoundRunPasses) {
+TEST_F(Checker, CorrectRunPasses) {
   add(Question::kFind, 2, 310, 320, 3, Answer::kUnknown);   // another node has not got it yet
   add(Question::kSubmit, 0, 700, 750, 7, Answer::kFailed);  // never ordered, and never reported
   const Verdict verdict = check(history_, logs_);
@@ -80,7 +80,7 @@ TEST_F(Checker, LostEvent) {
   expect_only(Violation::kLostEvent);
 }
 
-TEST_F(Checker, DoubledEvent) {
+TEST_F(Checker, DuplicatedEvent) {
   for (auto& log : logs_) {
     log.leaves.resize(2 * kBlocks);
     log.leaves.back() = {leaf_hash("envelope 4 again"), id_of(4), kBlocks};
@@ -133,7 +133,7 @@ TEST_F(Checker, PendingAfterFinalIsStale) {
   expect_only(Violation::kStaleRead);
 }
 
-TEST_F(Checker, AnotherLifeMayHaveForgotten) {
+TEST_F(Checker, ReadFromAnotherIncarnationIsNotStale) {
   add(Question::kFind, 1, 200, 210, 1, Answer::kUnknown);
   history_.envelopes.back().call.life = 1;
   add(Question::kFind, 1, 220, 230, 1, Answer::kUnknown);
@@ -151,17 +151,17 @@ TEST_F(Checker, FalseRoot) {
   expect_only(Violation::kFalseRoot);
 }
 
-TEST_F(Checker, RootOfALogThatIsGone) {
+TEST_F(Checker, RootBeyondTheEndOfTheLog) {
   history_.statuses.back().log_size += 2;
   expect_only(Violation::kFalseRoot);
 }
 
-TEST_F(Checker, HeightSinks) {
+TEST_F(Checker, HeightDecreases) {
   look(1, 900, 2);
   expect_only(Violation::kBackwards);
 }
 
-TEST_F(Checker, SubmittedLaterStandsEarlier) {
+TEST_F(Checker, LaterSubmissionOrderedEarlier) {
   for (auto& call : history_.envelopes)
     if (call.id == id_of(2)) call.call.invoked_us += 500, call.call.answered_us += 500;
   expect_only(Violation::kOutOfOrder);
@@ -177,7 +177,7 @@ TEST_F(Checker, Evidence) {
   expect_only(Violation::kEvidence);
 }
 
-TEST_F(Checker, EvidenceAgainstAKeyThatWasMadeToVoteTwiceIsDue) {
+TEST_F(Checker, AllowsEvidenceAgainstAnExcusedKey) {
   const PublicKey key = SecretKey::generate().public_key();
   history_.statuses.back().accused.insert(key);
   history_.excused[key] = history_.statuses.back().call.answered_us;
@@ -197,7 +197,7 @@ TEST_F(Checker, EvidenceAgainstAnotherKey) {
   expect_only(Violation::kEvidence);
 }
 
-TEST_F(Checker, SentencesAreBoundedAndCountsAreNot) {
+TEST_F(Checker, MessagesAreBoundedAndCountsAreNot) {
   for (std::uint64_t i = 0; i < 3 * kSentencesMax; ++i) add(Question::kSubmit, 0, 700, 750, 1000 + i, Answer::kFinal);
   const Verdict verdict = check(history_, logs_);
   EXPECT_EQ(verdict.counts.at(Violation::kLostEvent), 3 * kSentencesMax);

@@ -203,7 +203,7 @@ Result<void> must_run(Stage& stage, const std::string& name) {
 
 // Each peer has one connection to a key, the newest, so both processes are heard, one after the other. Mostly one of
 // them soon meets a vote of the other and retires; evidence appears if both vote in one view before that.
-Result<ActiveFault> run_twice(Stage& stage, Chance& /*chance*/) {
+Result<ActiveFault> run_twice(Stage& stage, Chance& /*random*/) {
   auto& network = stage.network();
   const auto node = who_dials_all(stage);
   const std::string& code = stage.code(node);

@@ -41,7 +41,7 @@ Result<ActiveFault> kill_loop(Stage& stage, Chance& chance) {
                      }};
 }
 
-Result<ActiveFault> kill_all(Stage& stage, Chance& /*chance*/) {
+Result<ActiveFault> kill_all(Stage& stage, Chance& /*random*/) {
   stage.network().kill_all();
   return ActiveFault{.what = "kill -9 of all at once",
                      .affected = everybody(stage),

@@ -108,7 +108,7 @@ TEST_F(EpochsTest, AnEmptyNodeFindsOthersAfterAllChangedTheirKeys) {
   commit("IN");
 }
 
-TEST_F(EpochsTest, ANewKeyHealsALostJournal) {
+TEST_F(EpochsTest, ANewKeyRestoresVotingAfterALostJournal) {
   commit("AE");
   network_.signal("IN", SIGKILL);
   ASSERT_TRUE(std::filesystem::remove(network_.journal_file("IN")));
@@ -120,7 +120,7 @@ TEST_F(EpochsTest, ANewKeyHealsALostJournal) {
   commit("IN");
 }
 
-TEST_F(EpochsTest, ANodeThatWasAwayDuringTheChangeComesBack) {
+TEST_F(EpochsTest, ANodeThatWasOfflineDuringTheChangeRejoins) {
   commit("AE");
   network_.signal("IN", SIGKILL);
   replace_key("BW", SIGTERM);

@@ -47,7 +47,7 @@ class LostKeys : public ::testing::Test {
   const std::string passphrase_ = (network_.folder() / "passphrase").string();
 };
 
-TEST_F(LostKeys, AnOfficesKeyIsRevokedAndAnotherOneTakesItsPlace) {
+TEST_F(LostKeys, OfficeKeyIsRevokedAndReplaced) {
   const std::string lost = public_key("body-BW-AUTHORITY.key");
   EXPECT_TRUE(comes_to_tell({"ask", "keys", "party=BW"}, lost)) << "without the file";
   done({"key", "revoke", lost, "--as", "BW"});
@@ -63,7 +63,7 @@ TEST_F(LostKeys, AnOfficesKeyIsRevokedAndAnotherOneTakesItsPlace) {
   EXPECT_TRUE(comes_to_tell({"ask", "events", "public_key=" + found}, "cert.issue")) << "what a key signed";
 }
 
-TEST_F(LostKeys, ASealedKeyThatWasRegisteredWronglyIsNoticedAndMended) {
+TEST_F(LostKeys, MisregisteredRecoveryKeyIsDetectedAndFixed) {
   const std::string digest = sha256(cli::shown_key(keys_ / "next.key")->view()).hex();
   done({"key", "seal", sha256(read(keys_ / "next.key")).hex(), "--as", "BW"});
   EXPECT_THAT(done({"keys", "show", file("next.key")}), HasSubstr(digest));

@@ -145,7 +145,7 @@ TEST_F(RecoveryConflict, ANodeHaltsIfTheRecoveryContinuesALongerBranch) {
   EXPECT_THAT(warnings("EC"), HasSubstr("this node's final block 2"));
 }
 
-TEST_F(RecoveryConflict, TwoRecoveriesOfOneEpochHaltBothSidesAndNameWhoSignedBoth) {
+TEST_F(RecoveryConflict, TwoRecoveriesOfOneEpochHaltBothSidesAndNameDoubleSigners) {
   stop(network_.codes());
   const std::string first = recover();
   propose("AE", "second", {{file("AE.statement"), file("IN.statement")}, new_node_});
@@ -162,7 +162,7 @@ TEST_F(RecoveryConflict, TwoRecoveriesOfOneEpochHaltBothSidesAndNameWhoSignedBot
 }
 
 // The recovery is made from old backups with old root keys, after one of those keys was replaced on the live network.
-TEST_F(RecoveryConflict, ARecoveryByEndedRootKeysStopsNothing) {
+TEST_F(RecoveryConflict, ARecoveryByReplacedRootKeysHaltsNoNode) {
   stop(network_.codes());
   for (const std::string code : {"AE", "IN"}) back_up(code, "live");
   recover();

@@ -102,7 +102,7 @@ TEST_F(Packets, Lost) {
   EXPECT_EQ(hear(1, kQuietMs), "(nothing)");
 }
 
-TEST_F(Packets, Twice) {
+TEST_F(Packets, Duplicated) {
   switch_->set(0, 1, {.twice_percent = 100});
   say(0, 1, "twice");
   EXPECT_EQ(hear(1), "twice");
@@ -116,7 +116,7 @@ TEST_F(Packets, GarbledIsThrownAway) {
   EXPECT_EQ(hear(1, kQuietMs), "(nothing)");
 }
 
-TEST_F(Packets, DelayedAtLeastSoLong) {
+TEST_F(Packets, Delayed) {
   switch_->set(0, 1, {.delay_ms = 200});
   const auto begin = Clock::now();
   say(0, 1, "late");
@@ -124,7 +124,7 @@ TEST_F(Packets, DelayedAtLeastSoLong) {
   EXPECT_GE(Clock::now() - begin, std::chrono::milliseconds(200));
 }
 
-TEST_F(Packets, Overtaken) {
+TEST_F(Packets, Reordered) {
   switch_->set(0, 1, {.delay_ms = 300});
   say(0, 1, "first");
   say(1, 0, "read");
@@ -135,7 +135,7 @@ TEST_F(Packets, Overtaken) {
   EXPECT_EQ(hear(1), "first");
 }
 
-TEST_F(Packets, ThinLine) {
+TEST_F(Packets, BandwidthIsLimited) {
   switch_->set(0, 1, {.bytes_per_s = 500});  // a datagram has 28 bytes of headers
   const auto begin = Clock::now();
   for (int i = 0; i < 4; ++i) say(0, 1, "twenty-two bytes more.");

@@ -71,7 +71,7 @@ TEST_F(Relay, CutOneWayLeavesTheOtherAndKeepsTheBytes) {
   EXPECT_EQ(hear(called_), "lost?");
 }
 
-TEST_F(Relay, DelaysAtLeastSoLong) {
+TEST_F(Relay, Delays) {
   relay_.set(1, 0, {.delay_ms = 200});
   const auto begin = Clock::now();
   say(called_, "late");
@@ -79,7 +79,7 @@ TEST_F(Relay, DelaysAtLeastSoLong) {
   EXPECT_GE(Clock::now() - begin, std::chrono::milliseconds(200));
 }
 
-TEST_F(Relay, ThinLine) {
+TEST_F(Relay, LimitsBandwidth) {
   relay_.set(0, 1, {.bytes_per_s = 100});
   const auto begin = Clock::now();
   for (int i = 0; i < 3; ++i) {
@@ -95,7 +95,7 @@ TEST_F(Relay, GarblesOneBit) {
   EXPECT_EQ(hear(called_), std::string(1, 'x' ^ 0x10));
 }
 
-TEST_F(Relay, ResetEndsBoth) {
+TEST_F(Relay, ResetClosesBothEnds) {
   say(caller_, "hello");
   EXPECT_EQ(hear(called_), "hello");
   relay_.reset(1, 0);
@@ -103,7 +103,7 @@ TEST_F(Relay, ResetEndsBoth) {
   EXPECT_EQ(hear(called_), "(end)");
 }
 
-TEST_F(Relay, RefusesWhatIsNoAddress) {
+TEST_F(Relay, RejectsInvalidAddress) {
   EXPECT_FALSE(relay_.add(0, 1, "nonsense"));
   EXPECT_FALSE(relay_.add(0, 1, "127.0.0.1:"));
   EXPECT_FALSE(relay_.add(0, 1, "127.0.0.1:70000"));

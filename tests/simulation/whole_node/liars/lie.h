@@ -27,7 +27,7 @@ class Lie {
   Lie& operator=(const Lie&) = delete;
 
   /// Takes a letter on its way out. True: what leaves in its place, if anything does, was seen to.
-  virtual bool take(const Letter& /*letter*/) { return false; }
+  virtual bool take(const Letter& /*outgoing*/) { return false; }
   /// Lies without any occasion, now and then.
   virtual void speak() {}
   /// Overhears what a peer says to the node.
