@@ -100,6 +100,11 @@ class Execution {
 
   /// Receives each envelope that build() leaves out because the rules reject it.
   using Skipped = std::function<void(const EnvelopePtr&, const ledger::Refusal&)>;
+  /// Builds a block on `parent` by executing `candidates` in order, and adds it to the tree. Omits envelopes that are
+  /// already in the chain, and reports rejected ones to `skipped`. Ignores a key or participant once its rejected
+  /// envelopes have used up their cost budget. Envelopes beyond a participant's share go last.
+  ///
+  /// Returns null if no envelope was accepted, unless `allow_empty` is set for a heartbeat. REQUIRES: has(parent).
   ExecutedPtr build(const Digest& parent, const BlockTemplate& what, const std::vector<EnvelopePtr>& candidates,
                     bool allow_empty, const Skipped& skipped);
 

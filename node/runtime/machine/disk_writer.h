@@ -96,6 +96,8 @@ class StoreWriter {
   void put_body(storage::Store::Body body, std::function<void()> done);
   /// Receives the store's snapshot after the sync that made a commit durable.
   using Committed = std::function<void(std::shared_ptr<const storage::Snapshot>)>;
+  /// Commits consecutive blocks. Several commits may share one sync, so the snapshot passed to `done` may include later
+  /// blocks. If `last_of_sync` is set, the snapshot ends exactly at this commit's last block.
   void commit(std::vector<storage::FinalBlock> blocks, std::string finalization, bool last_of_sync, Committed done);
   void keep_certificates(std::vector<std::string> certificates);
   void put_evidence(std::string evidence);

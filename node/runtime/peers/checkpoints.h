@@ -66,6 +66,7 @@ class Checkpoints {
   /// Receives one contradiction for each additional root that a validator signs for the same size. It runs under the
   /// lock.
   using Contradicted = std::function<void(const CheckpointContradiction& contradiction)>;
+  /// `stored` is the note that was published before the last restart, or empty if there is none.
   Checkpoints(std::string origin, CheckpointSigners signers, std::string stored, Published published,
               Contradicted contradicted);
 
