@@ -99,7 +99,7 @@ struct Behind {
 };
 
 // Consensus can finalize single blocks during a catch-up, so the fetched range may start below the stored tip.
-TEST(CatchUp, BlocksThatBecameFinalMeanwhileAreLeftOut) {
+TEST(CatchUp, SkipsBlocksFinalizedDuringTheCatchUp) {
   Behind behind;
   behind.before_range = [&] {
     // Finalize the first block locally before the leaves arrive.
@@ -120,7 +120,7 @@ TEST(CatchUp, BlocksThatBecameFinalMeanwhileAreLeftOut) {
 
 // A peer that timed out may still deliver the target block. The duplicate must not make the catch-up report success
 // before the block is durable.
-TEST(CatchUp, TheLastBlockComesASecondTimeWhileTheDiskIsSlow) {
+TEST(CatchUp, IgnoresDuplicateTargetBlockWhileCommitting) {
   Behind behind;
   boost::asio::steady_timer disk(behind.core);
   bool handed_on = false;
@@ -152,7 +152,7 @@ TEST(CatchUp, TheLastBlockComesASecondTimeWhileTheDiskIsSlow) {
 }
 
 // A new epoch can request a catch-up while the old epoch's is still running. Each request must get its own result.
-TEST(CatchUp, WhatIsAskedForMeanwhileIsBegunAfterwards) {
+TEST(CatchUp, QueuesARequestMadeDuringACatchUp) {
   Behind behind;
   behind.before_range = [&] {
     behind.running->start({.kind = consensus::VoteKind::kFinalize, .epoch = Epoch{2}, .block = behind.target.digest});

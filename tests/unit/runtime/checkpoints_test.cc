@@ -57,7 +57,7 @@ struct World {
   }
 };
 
-TEST(Checkpoints, PublishesAtTwoThirdsAndAddsLateOnes) {
+TEST(Checkpoints, PublishesAtQuorumAndAddsLateSignatures) {
   World world;
   const Digest root = sha256("root");
   world.checkpoints->sign(LogSize{5}, root, world.keys[0]);
@@ -72,7 +72,7 @@ TEST(Checkpoints, PublishesAtTwoThirdsAndAddsLateOnes) {
   EXPECT_EQ(world.checkpoints->newest().signatures, 4U);
 }
 
-TEST(Checkpoints, S6NothingIsPublishedThatWasNotSignedHere) {
+TEST(Checkpoints, S6PublishesOnlyLocallyFinalPrefixes) {
   World world;
   const Digest root = sha256("root");
   for (std::size_t i = 1; i < 4; ++i) ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(i, 5, root)));
@@ -82,7 +82,7 @@ TEST(Checkpoints, S6NothingIsPublishedThatWasNotSignedHere) {
 }
 
 // The node stores the last note that it was given, so the callbacks must run one at a time and in order.
-TEST(Checkpoints, NotesArePublishedOneAfterAnotherWhoeverBringsTheLastSignature) {
+TEST(Checkpoints, SerializesPublicationAcrossThreads) {
   constexpr std::uint64_t kSizes = 20;
   World world;
   std::atomic<bool> telling = false;
@@ -107,7 +107,7 @@ TEST(Checkpoints, NotesArePublishedOneAfterAnotherWhoeverBringsTheLastSignature)
   EXPECT_EQ(checkpoints.newest().size, LogSize{kSizes});
 }
 
-TEST(Checkpoints, WhatOthersSignedIsPublishedOnceItIsKnownHere) {
+TEST(Checkpoints, PublishesPeerSignaturesOnceTheLocalRootIsKnown) {
   World world;
   const Digest root = sha256("root");
   for (std::size_t i = 1; i < 4; ++i) ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(i, 5, root)));
@@ -120,7 +120,7 @@ TEST(Checkpoints, WhatOthersSignedIsPublishedOnceItIsKnownHere) {
             Reason::LOG_INCONSISTENT);
 }
 
-TEST(Checkpoints, ContradictionIsNamed) {
+TEST(Checkpoints, RejectsARootThatDiffersFromTheLocalLog) {
   World world;
   world.checkpoints->sign(LogSize{5}, sha256("ours"), world.keys[0]);
   EXPECT_EQ(test::error_of(world.checkpoints->add(kPeer, world.vote(1, 5, sha256("theirs")))).reason,
@@ -156,7 +156,7 @@ class ContradictingCheckpoints : public ::testing::Test {
   const Digest lie_ = sha256("lie");
 };
 
-TEST_F(ContradictingCheckpoints, AreToldOnce) {
+TEST_F(ContradictingCheckpoints, AreReportedOnce) {
   for (int i = 0; i < 3; ++i) {
     add(3, 5, truth_);
     add(3, 5, lie_);
@@ -164,7 +164,7 @@ TEST_F(ContradictingCheckpoints, AreToldOnce) {
   expect_one(5);
 }
 
-TEST_F(ContradictingCheckpoints, AreToldWhereTheLieWasRefused) {
+TEST_F(ContradictingCheckpoints, AreReportedEvenIfTheFalseRootWasRejected) {
   publish(5);
   add(3, 5, lie_);
   EXPECT_TRUE(world_.contradictions.empty()) << "one signature is no pair";
@@ -172,7 +172,7 @@ TEST_F(ContradictingCheckpoints, AreToldWhereTheLieWasRefused) {
   expect_one(5);
 }
 
-TEST_F(ContradictingCheckpoints, AreToldOfWhatIsOutdated) {
+TEST_F(ContradictingCheckpoints, AreReportedForSupersededSizes) {
   publish(5);
   add(3, 5, truth_);
   publish(9);
@@ -180,14 +180,14 @@ TEST_F(ContradictingCheckpoints, AreToldOfWhatIsOutdated) {
   expect_one(5);
 }
 
-TEST_F(ContradictingCheckpoints, AreNoneOfTwoSizesOrTwoKeys) {
+TEST_F(ContradictingCheckpoints, RequireTheSameSizeAndKey) {
   add(3, 5, truth_);
   add(3, 6, lie_);
   add(2, 5, lie_);
   EXPECT_TRUE(world_.contradictions.empty());
 }
 
-TEST(Checkpoints, CosignaturesStandInANoteOfTheirOwn) {
+TEST(Checkpoints, KeepsCosignaturesInASeparateNote) {
   World world;
   const Digest root = sha256("root");
   world.checkpoints->sign(LogSize{5}, root, world.keys[0]);
@@ -213,7 +213,7 @@ TEST(Checkpoints, ForgedCosignaturesAreRefused) {
 }
 
 /// Go's sumdb/note package rejects a note of more than 100 lines. A reader needs only f + 1 cosignatures.
-TEST(Checkpoints, ANoteOfManyValidatorsStaysReadable) {
+TEST(Checkpoints, LimitsNoteLinesWithManyValidators) {
   World world(60);
   const Digest root = sha256("root");
   world.checkpoints->sign(LogSize{5}, root, world.keys[0]);
@@ -259,7 +259,7 @@ TEST_F(ShownCheckpoint, IsTheNewestThatAllSigned) {
   EXPECT_EQ(shown(), 7U);
 }
 
-TEST_F(ShownCheckpoint, IsTheNewestOfAllWhereAValidatorIsAway) {
+TEST_F(ShownCheckpoint, FallsBackToTheNewestIfAValidatorIsOffline) {
   publish(5, 4);
   publish(6, 3);
   EXPECT_EQ(shown(), 5U);
@@ -271,7 +271,7 @@ TEST_F(ShownCheckpoint, IsTheNewestOfAllWhereAValidatorIsAway) {
   EXPECT_EQ(shown(), 8U);
 }
 
-TEST(Checkpoints, StrangersAreIgnoredAndForgeriesRefused) {
+TEST(Checkpoints, IgnoresUnknownKeysAndRejectsForgeries) {
   World world;
   const Digest root = sha256("root");
   world.checkpoints->sign(LogSize{5}, root, world.keys[0]);
@@ -286,7 +286,7 @@ TEST(Checkpoints, StrangersAreIgnoredAndForgeriesRefused) {
   EXPECT_EQ(world.checkpoints->add(kPeer, forged).error().reason, Reason::BAD_SIGNATURE);
 }
 
-TEST(Checkpoints, WaitersHearOnceCovered) {
+TEST(Checkpoints, NotifiesWaitersOnceTheirSizeIsCovered) {
   World world;
   const Digest root = sha256("root");
   std::vector<std::uint64_t> heard;
@@ -323,7 +323,7 @@ TEST(Checkpoints, StoredNoteSurvivesARestart) {
 }
 
 /// A validator that signs thousands of bogus prefixes evicts only its own signatures.
-TEST(Checkpoints, AFloodOfSignaturesCrowdsOutNobody) {
+TEST(Checkpoints, SignatureFloodDoesNotEvictOtherSigners) {
   World world;
   const Digest root = sha256("root");
   ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(1, 5, root)));
@@ -340,7 +340,7 @@ TEST(Checkpoints, AFloodOfSignaturesCrowdsOutNobody) {
 
 /// Both Byzantine validators out of seven fill their quota with bogus sizes. Each real prefix must still be published
 /// at its fifth signature, unless a longer one has been published.
-TEST(Checkpoints, LiesAboutHugeSizesDelayNoPrefixOfTheLog) {
+TEST(Checkpoints, BogusSizesDoNotDelayRealCheckpoints) {
   constexpr std::size_t kHonest = 5;
   constexpr std::uint64_t kFarAhead = 1'000'000;
   World world(7);
@@ -386,7 +386,7 @@ class NextEpoch : public ::testing::Test {
   const Digest root_ = sha256("root");
 };
 
-TEST_F(NextEpoch, TheClosingPrefixIsSignedByTheSetBefore) {
+TEST_F(NextEpoch, TheClosingPrefixIsSignedByThePreviousSet) {
   begin();
   sign(10);
   add(2, 10);
@@ -430,7 +430,7 @@ TEST_F(NextEpoch, ASignatureByAKeyThatOnlyTheNewSetKnowsCounts) {
   EXPECT_TRUE(verify_checkpoint(world_.published[0], kOrigin, next_, 3));
 }
 
-TEST_F(NextEpoch, OfThePrefixesThatItsBeginningMakesReadyTheNewestIsPublished) {
+TEST_F(NextEpoch, PublishesOnlyTheNewestReadyPrefix) {
   for (const std::uint64_t size : {11, 12}) {
     world_.checkpoints->know(LogSize{size}, root_);
     add(2, size);
@@ -444,7 +444,7 @@ TEST_F(NextEpoch, OfThePrefixesThatItsBeginningMakesReadyTheNewestIsPublished) {
   EXPECT_TRUE(verify_checkpoint(world_.published[0], kOrigin, next_, 3));
 }
 
-TEST_F(NextEpoch, OfStrangersTheNewestOfEachPeerIsPutBy) {
+TEST_F(NextEpoch, KeepsOneUnknownKeySignaturePerPeer) {
   constexpr std::size_t kAnother = 8;
   add(4, 11);
   const auto stranger = SecretKey::generate();

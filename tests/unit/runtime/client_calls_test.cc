@@ -50,7 +50,7 @@ std::vector<EnvelopePtr> envelopes(TestNetwork& network, std::uint64_t count) {
   return out;
 }
 
-TEST(ClientCalls, OneTooManyIsRefusedAtOnce) {
+TEST(ClientCalls, FullQueueRejectsImmediately) {
   std::vector<SubmitResult> taken;
   std::vector<SubmitResult> refused;
   TestNetwork network(kFour);
@@ -72,7 +72,7 @@ TEST(ClientCalls, OneTooManyIsRefusedAtOnce) {
   }
 }
 
-TEST(ClientCalls, QuestionsForTheStatusHaveABoundOfTheirOwn) {
+TEST(ClientCalls, StatusRequestsHaveASeparateQueue) {
   std::size_t answered = 0;
   std::optional<Error> refusal;
   std::vector<SubmitResult> found;
@@ -96,7 +96,7 @@ TEST(ClientCalls, QuestionsForTheStatusHaveABoundOfTheirOwn) {
 }
 
 // drain() bypasses the call queue, as votes do, so it overtakes all but the first queued call.
-TEST(ClientCalls, OneAtATimeStandsAmongTheCoresOwnWork) {
+TEST(ClientCalls, OnlyOneCallIsPostedToTheCoreAtATime) {
   constexpr std::size_t kCalls = 8;
   std::vector<SubmitResult> results;
   TestNetwork network(kFour);
@@ -116,7 +116,7 @@ TEST(ClientCalls, OneAtATimeStandsAmongTheCoresOwnWork) {
   }
 }
 
-TEST(ClientCalls, WhoAsksAboutAnEnvelopeStaysBehindItsSubmission) {
+TEST(ClientCalls, LookupDoesNotOvertakeSubmission) {
   std::vector<SubmitResult> results;
   std::promise<SubmitResult> found;
   TestNetwork network(kFour);
@@ -130,7 +130,7 @@ TEST(ClientCalls, WhoAsksAboutAnEnvelopeStaysBehindItsSubmission) {
   EXPECT_EQ(found.get_future().get().outcome, Outcome::kPending);
 }
 
-TEST(ClientCalls, AreAnsweredBeforeTheNodeIsGone) {
+TEST(ClientCalls, AllQueuedCallsCompleteBeforeShutdown) {
   std::vector<SubmitResult> results;
   TestNetwork network(kFour);
   Node& node = network.start("BW");

@@ -30,7 +30,7 @@ consensus::QuorumCertificate certificate() {
   return out;
 }
 
-TEST(Codec, VotesOfEveryKindSurvive) {
+TEST(Codec, VotesOfEveryKindRoundTrip) {
   for (const auto kind :
        {consensus::VoteKind::kNotarize, consensus::VoteKind::kNullify, consensus::VoteKind::kFinalize}) {
     v1::Vote message;
@@ -40,7 +40,7 @@ TEST(Codec, VotesOfEveryKindSurvive) {
   }
 }
 
-TEST(Codec, CertificatesAndRecordsSurvive) {
+TEST(Codec, CertificatesAndRecordsRoundTrip) {
   const auto back = test::must(decode_certificate(encode_certificate(certificate())));
   EXPECT_EQ(*back, certificate());
   const consensus::JournalRecord record{9, vote(consensus::VoteKind::kFinalize), certificate()};
@@ -69,7 +69,7 @@ TEST(Codec, WrongSizesAndKindsAreRefused) {
 }
 
 // An empty leaf takes two bytes in a frame but far more in memory, so the count needs its own limit.
-TEST(Codec, ARangeHoldsNoMoreLeavesThanAnAnswerMay) {
+TEST(Codec, RejectsARangeWithTooManyLeaves) {
   v1::LogRange message;
   for (std::size_t i = 0; i < kRangeLeavesMax; ++i) message.add_leaves("");
   EXPECT_TRUE(open_range(message));

@@ -94,7 +94,7 @@ readers = ["local",
   }
 }
 
-TEST(Configuration, BehindAPublicAddressNobodyReadsAsLocalUnlessItIsSaid) {
+TEST(Configuration, PublicAddressDisablesLocalReadersByDefault) {
   const auto readers = [](const std::string& more) {
     const auto read = parse_configuration(
         "[node]\nparticipant = \"BW\"\n[listen]\npeer = \"a:1\"\ngrpc = \"a:2\"\nhttp = \"a:3\"\n" + more, "/srv");

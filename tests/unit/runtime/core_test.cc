@@ -146,7 +146,7 @@ TEST(Core, EachKindOfBadInputIsCountedByItsReason) {
 
 /// A peer can be connected but unresponsive. If every catch-up tried that peer first, the timeouts would almost stall
 /// the network.
-TEST(Core, ASilentPeerCostsOneTimeoutAndNotOneEachTime) {
+TEST(Core, UnresponsivePeerCostsOnlyOneTimeout) {
   CoreBench bench;
   std::optional<consensus::ValidatorIndex> answers;
   TimeMs time = wall_now_ms();
@@ -168,7 +168,7 @@ TEST(Core, ASilentPeerCostsOneTimeoutAndNotOneEachTime) {
 }
 
 /// A peer that is catching up may request a range just before this node finalizes the range's last block.
-TEST(Core, LeavesThatAreAboutToBeFinalAreSentThen) {
+TEST(Core, DefersRangeRequestsUntilTheLeavesAreFinal) {
   for (const bool in_time : {true, false}) {
     SCOPED_TRACE(in_time);
     CoreBench bench;
@@ -194,7 +194,7 @@ TEST(Core, LeavesThatAreAboutToBeFinalAreSentThen) {
 
 /// Every leader proposes a valid block, but no block is notarized. The node must keep each body that it voted for, so
 /// at its disk limit it accepts only single-envelope blocks and certified ones.
-TEST(Core, BlocksThatNobodyDecidesFillNoDisk) {
+TEST(Core, BoundsTheDiskUsageOfUndecidedBlocks) {
   constexpr std::uint64_t kBytesMax = 10'000;
   constexpr std::uint64_t kViews = 60;
   CoreBench bench(kBytesMax);

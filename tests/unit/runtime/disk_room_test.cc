@@ -19,22 +19,22 @@ std::string after_days(std::int64_t days, std::optional<std::uint64_t> free, std
   return disk_warning(free, used, kBegan, TimeMs{kBegan.value + days * kDayMs});
 }
 
-TEST(DiskRoom, TellsTheDayFromThePaceSoFar) {
+TEST(DiskSpace, ProjectsDaysLeftFromTheGrowthRate) {
   EXPECT_THAT(after_days(100, 50 * kGibibyte, 100 * kGibibyte), HasSubstr("full in 49 days"));
   EXPECT_THAT(after_days(100, 100 * kGibibyte, 100 * kGibibyte), IsEmpty()) << "in 99 days";
 }
 
-TEST(DiskRoom, AFirstDayTellsNoPace) {
+TEST(DiskSpace, IgnoresTheGrowthRateOfANewLog) {
   EXPECT_THAT(after_days(1, 2 * kGibibyte, kGibibyte), IsEmpty());
   EXPECT_THAT(after_days(1, kGibibyte / 2, kGibibyte), HasSubstr("512 MiB free"));
 }
 
-TEST(DiskRoom, OfAQuietLogTheRoomAloneCounts) {
+TEST(DiskSpace, WarnsOfLowSpaceEvenWithSlowGrowth) {
   EXPECT_THAT(after_days(4'000, kGibibyte / 2, 4'000), HasSubstr("512 MiB free"));
   EXPECT_THAT(after_days(4'000, 2 * kGibibyte, 4'000), IsEmpty());
 }
 
-TEST(DiskRoom, DistinguishesAFullDiskFromAnUnknownOne) {
+TEST(DiskSpace, DistinguishesAFullDiskFromAnUnknownOne) {
   EXPECT_THAT(after_days(1, 0, 0), HasSubstr("0 MiB free"));
   EXPECT_THAT(after_days(1, free_bytes("/no/such/folder"), 0), IsEmpty());
 }

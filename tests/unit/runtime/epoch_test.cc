@@ -61,7 +61,7 @@ TEST_F(EpochTest, AReplacedKeyBeginsAnEpochAndVotesInIt) {
   issue("EC");
 }
 
-TEST_F(EpochTest, TheOldKeyFollowsAndSaysWhy) {
+TEST_F(EpochTest, TheOldKeyBecomesAFollowerAndReportsWhy) {
   const auto key = SecretKey::generate();
   ASSERT_EQ(network_.submit("AE", network_.register_node("BW", key.public_key())).outcome, Outcome::kFinal);
   ASSERT_TRUE(network_.wait_epoch(2));
@@ -72,7 +72,7 @@ TEST_F(EpochTest, TheOldKeyFollowsAndSaysWhy) {
   EXPECT_TRUE(network_.wait_equal(height("AE"))) << "the node with the old key still follows";
 }
 
-TEST_F(EpochTest, ANodeThatMissedSeveralEpochsWalksThem) {
+TEST_F(EpochTest, ANodeCatchesUpAcrossSeveralEpochs) {
   issue("AE");
   ASSERT_TRUE(network_.wait_equal(1));
   network_.stop("IN");
@@ -86,7 +86,7 @@ TEST_F(EpochTest, ANodeThatMissedSeveralEpochsWalksThem) {
   issue("IN");
 }
 
-TEST_F(EpochTest, AnEpochSurvivesThePowerCutOfAll) {
+TEST_F(EpochTest, AnEpochSurvivesARestartOfAllNodes) {
   replace_key("BW", "AE");
   ASSERT_TRUE(network_.wait_epoch(2));
   for (const auto& code : kFour) network_.stop(code);
@@ -96,7 +96,7 @@ TEST_F(EpochTest, AnEpochSurvivesThePowerCutOfAll) {
   EXPECT_TRUE(network_.wait_equal(height("IN")));
 }
 
-TEST_F(EpochTest, ALostJournalIsHealedByANewKey) {
+TEST_F(EpochTest, ANewKeyRestoresVotingAfterALostJournal) {
   network_.stop("IN");
   const auto& configuration = network_.configuration("IN");
   const auto old_key = read_key_file(configuration.key_file);
@@ -125,7 +125,7 @@ TEST_F(EpochTest, AnAdmittedParticipantCatchesUpAndVotes) {
   issue("EC");
 }
 
-TEST_F(EpochTest, ARetiredNodeIsNeededNoMore) {
+TEST_F(EpochTest, ARetiredNodeIsNotNeededForAQuorum) {
   ASSERT_EQ(network_.submit("AE", network_.sign(test::root("IN"), test::retire_node())).outcome, Outcome::kFinal);
   ASSERT_TRUE(network_.wait_epoch(2));
   EXPECT_EQ(network_.node("AE").status().core.validators, 3U);
@@ -133,7 +133,7 @@ TEST_F(EpochTest, ARetiredNodeIsNeededNoMore) {
   issue("AE");
 }
 
-TEST_F(EpochTest, TheLinksLeadFromGenesisToTheSetThatVotes) {
+TEST_F(EpochTest, EpochLinksProveTheCurrentValidatorsFromGenesis) {
   replace_key("BW", "AE");
   issue("EC");
   replace_key("EC", "AE");

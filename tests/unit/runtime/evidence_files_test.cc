@@ -20,7 +20,7 @@ namespace {
 using ::testing::ElementsAre;
 using ::testing::IsEmpty;
 
-TEST(EvidenceFiles, AnotherStoreGetsWhatTheLastOneHad) {
+TEST(EvidenceFiles, RestoresEvidenceIntoANewStore) {
   const test::TemporaryFolder folder;
   const auto open = [&](const std::string& name) {
     return *test::must(storage::Store::open({folder.path() / name, sha256("network"), {}}));

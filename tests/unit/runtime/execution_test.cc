@@ -188,7 +188,7 @@ TEST_F(ExecutionTest, AFinalBlockBuildsOnOthersThatAreStoredMeanwhile) {
   EXPECT_EQ(followed.back()->state->state_root(), blocks.back()->header.state_root);
 }
 
-TEST_F(ExecutionTest, AFalseRootOfARunIsFoundAtItsEnd) {
+TEST_F(ExecutionTest, DetectsAWrongDeferredStateRootOnCompletion) {
   const auto block = test::must(build({envelope(1)}));
   BlockHeader header = block->header;
   header.state_root = sha256("other");
@@ -230,14 +230,14 @@ TEST_F(ExecutionTest, BlockTimeMustRise) {
   EXPECT_EQ(refusal(*second, [&](auto& header) { header.time_ms = first->header.time_ms; }), Reason::LEAF_ALTERED);
 }
 
-TEST_F(ExecutionTest, OtherEnvelopesThanTheRecordsAreRefused) {
+TEST_F(ExecutionTest, RejectsEnvelopesThatDoNotMatchTheRecord) {
   const auto block = test::must(build({envelope(1)}));
   EXPECT_EQ(test::error_of(replica_.execution->execute(block->record_leaf, {envelope(2)})).reason,
             Reason::PROOF_INVALID);
 }
 
 // An oversized body would not fit into a frame, so no node could serve it.
-TEST_F(ExecutionTest, ABlockThatHoldsMoreThanABlockMayIsRefused) {
+TEST_F(ExecutionTest, RejectsAnOversizedBlock) {
   const auto block = test::must(build({envelope(1)}));
   const std::vector<EnvelopePtr> many(kBlockEnvelopesMax + 1, envelope(2));
   EXPECT_EQ(refusal_with(block, many).reason, Reason::FIELD_OUT_OF_RANGE);
@@ -256,7 +256,7 @@ TEST_F(ExecutionTest, ABlockThatHoldsMoreThanABlockMayIsRefused) {
 }
 
 // Executing such a block would take every replica longer than the leader's timeout.
-TEST_F(ExecutionTest, ABlockThatCostsMoreThanABlockMayIsNeitherBuiltNorExecuted) {
+TEST_F(ExecutionTest, NeitherBuildsNorExecutesABlockOverTheCostLimit) {
   begin_with_large_import();
   std::vector<EnvelopePtr> all;
   for (std::uint64_t number = 1; number <= kBlockWorkBytesMax / (kDraws * kDrawBytes) + 1; ++number)
@@ -269,7 +269,7 @@ TEST_F(ExecutionTest, ABlockThatCostsMoreThanABlockMayIsNeitherBuiltNorExecuted)
 }
 
 // One key's costly, invalid envelopes are at the front of the pool.
-TEST_F(ExecutionTest, WhatIsRefusedOfOneKeepsNobodyElseOutOfABlock) {
+TEST_F(ExecutionTest, OneKeysInvalidEnvelopesDoNotDisplaceOthers) {
   begin_with_large_import();
   std::vector<EnvelopePtr> all;
   for (std::uint64_t number = 1; number <= 10; ++number) all.push_back(costly(number, false));
@@ -281,7 +281,7 @@ TEST_F(ExecutionTest, WhatIsRefusedOfOneKeepsNobodyElseOutOfABlock) {
   EXPECT_EQ(skipped_.size(), kRefusedWorkOfKeyMax / (kDraws * kDrawBytes) + 1);
 }
 
-TEST_F(ExecutionTest, WhoeverHasMoreThanAShareWaitingStandsBehindTheOthersWithTheRest) {
+TEST_F(ExecutionTest, EnvelopesBeyondAParticipantsShareGoLast) {
   constexpr std::size_t kShare = kBlockEnvelopesMax / kSharesOfBlock;
   std::vector<EnvelopePtr> all;
   for (std::uint64_t number = 1; number <= kShare + 5; ++number) all.push_back(envelope(number));
@@ -308,7 +308,7 @@ TEST_F(ExecutionTest, CommittedBlocksLeaveTheTreeAndTheirChildrenStay) {
   EXPECT_EQ(third->header.height.value, 3U);
 }
 
-TEST_F(ExecutionTest, AnEnvelopeIsOnItsOwnChainAndNotOnARivals) {
+TEST_F(ExecutionTest, DetectsDuplicateEnvelopesPerBranch) {
   Execution& execution = *builder_.execution;
   const auto shared = envelope(1);
   const auto lone = envelope(2);
@@ -340,7 +340,7 @@ TEST_F(ExecutionTest, AnEnvelopeIsOnItsOwnChainAndNotOnARivals) {
   EXPECT_EQ(build({shared, lone}), nullptr);
 }
 
-TEST_F(ExecutionTest, RememberedValuesFollowTheFinalState) {
+TEST_F(ExecutionTest, CachedValuesFollowTheFinalState) {
   const auto before = builder_.store->snapshot();
   const auto block = test::must(build({envelope(1), envelope(2)}));
   const StateChanges& changes = block->state->changes();
@@ -361,7 +361,7 @@ TEST_F(ExecutionTest, RememberedValuesFollowTheFinalState) {
   for (const auto& [key, value] : changes) EXPECT_EQ(newer.get(key), after->get(key)) << "after forgetting all";
 }
 
-TEST_F(ExecutionTest, ProposalsWithoutEndStayWithinTheBound) {
+TEST_F(ExecutionTest, BoundsTheNumberOfUndecidedBlocks) {
   const Digest parent = builder_.execution->newest();
   for (std::uint64_t i = 1; i <= kTreeBlocksMax + 20; ++i) {
     builder_.execution->build(parent, {View{i}, wall_now_ms(), "BW"}, {}, true,
@@ -371,7 +371,7 @@ TEST_F(ExecutionTest, ProposalsWithoutEndStayWithinTheBound) {
 }
 
 // The parent has the lowest view and no child yet, so it would be the next block to be evicted.
-TEST_F(ExecutionTest, AParentStaysForItsChild) {
+TEST_F(ExecutionTest, DoesNotEvictParentsOrFinalizedBlocks) {
   Execution execution(network_.genesis().chain_id, network_.genesis().validators.digest(), builder_.store->snapshot(),
                       3);
   const auto add = [&execution](const Digest& parent, std::uint64_t view) {
@@ -407,7 +407,7 @@ TEST_F(ExecutionTest, ABlockThatChangesTheSetClosesItsEpoch) {
   EXPECT_TRUE(replica_.execution->execute(next->record_leaf, next->envelopes));
 }
 
-TEST_F(ExecutionTest, ARecordThatLiesAboutTheNextSetIsRefused) {
+TEST_F(ExecutionTest, RejectsARecordWithAWrongNextValidatorSet) {
   const auto key = SecretKey::generate();
   const auto change = open_envelope(network_.register_node("BW", key.public_key()), network_.genesis().chain_id);
   const auto closing = test::must(build({*change}));

@@ -29,7 +29,7 @@ class FetchPaceTest : public ::testing::Test {
   FetchPace::Time now{std::chrono::hours(1)};
 };
 
-TEST_F(FetchPaceTest, GrowsWithEachAnswerUpToItsBound) {
+TEST_F(FetchPaceTest, WindowGrowsWithEachResponseUpToItsLimit) {
   EXPECT_EQ(pace.asked_max(), kAskedAtFirst);
   for (std::size_t i = 0; i < 3 * kMost; ++i) EXPECT_TRUE(answered(milliseconds(5)));
   EXPECT_EQ(pace.asked_max(), kMost);
@@ -37,7 +37,7 @@ TEST_F(FetchPaceTest, GrowsWithEachAnswerUpToItsBound) {
   EXPECT_EQ(FetchPace(2).asked_max(), 2U);
 }
 
-TEST_F(FetchPaceTest, IsHalvedAndWaitsLongerWhereNothingComes) {
+TEST_F(FetchPaceTest, TimeoutsHalveTheWindowAndExtendTheTimeout) {
   for (int i = 0; i < 10; ++i) silence();
   EXPECT_EQ(pace.asked_max(), 2U) << "one of them may be silent, and not the line slow";
   EXPECT_EQ(pace.wait(), milliseconds(kFirstAnswerWaitMaxMs));
@@ -49,7 +49,7 @@ TEST_F(FetchPaceTest, IsHalvedAndWaitsLongerWhereNothingComes) {
   EXPECT_EQ(one.asked_max(), 1U);
 }
 
-TEST_F(FetchPaceTest, WaitsTwiceAsLongAsAnswersTake) {
+TEST_F(FetchPaceTest, TimeoutIsTwiceTheMedianLatency) {
   silence();
   const auto few = pace.asked_max();
   EXPECT_FALSE(answered(milliseconds(5'000)));
@@ -63,7 +63,7 @@ TEST_F(FetchPaceTest, WaitsTwiceAsLongAsAnswersTake) {
 }
 
 // Byzantine peers control the latency of a third of the responses.
-TEST_F(FetchPaceTest, WhoIsSlowOnPurposeDoesNotMakeOthersWait) {
+TEST_F(FetchPaceTest, SlowMinorityDoesNotRaiseTheTimeout) {
   for (int i = 0; i < 30; ++i) {
     answered(milliseconds(5));
     answered(milliseconds(5));
@@ -73,7 +73,7 @@ TEST_F(FetchPaceTest, WhoIsSlowOnPurposeDoesNotMakeOthersWait) {
 }
 
 // If other peers respond promptly, a timeout does not indicate a slow link.
-TEST_F(FetchPaceTest, OneSilentPeerAmongOthersChangesNothing) {
+TEST_F(FetchPaceTest, OneUnresponsivePeerDoesNotShrinkTheWindow) {
   for (std::size_t i = 0; i < kMost; ++i) answered(milliseconds(5));
   const auto asked = now;
   answered(milliseconds(5));
@@ -85,7 +85,7 @@ TEST_F(FetchPaceTest, OneSilentPeerAmongOthersChangesNothing) {
 }
 
 // If all responses are slow, a timeout indicates a saturated link even though responses still arrive.
-TEST_F(FetchPaceTest, OnASlowLineWhoStaysOutIsOneTooMany) {
+TEST_F(FetchPaceTest, TimeoutOnASlowLinkShrinksTheWindow) {
   for (std::size_t i = 0; i < kMost; ++i) answered(milliseconds(3'000));
   ASSERT_EQ(pace.wait(), milliseconds(6'000));
   const auto before = pace.asked_max();
@@ -95,7 +95,7 @@ TEST_F(FetchPaceTest, OnASlowLineWhoStaysOutIsOneTooMany) {
   EXPECT_LT(pace.asked_max(), before);
 }
 
-TEST_F(FetchPaceTest, OneAnswerIsEnoughToTell) {
+TEST_F(FetchPaceTest, OneFastResponseResetsTheTimeout) {
   for (int i = 0; i < 10; ++i) silence();
   answered(milliseconds(1));
   EXPECT_EQ(pace.wait(), milliseconds(kAnswerWaitMinMs));

@@ -51,7 +51,7 @@ void check_all_networks(std::size_t validators) {
   }
 }
 
-TEST(FirstVote, NoFAloneLetAKeyVoteOrKeepItFromVoting) {
+TEST(FirstVote, FaultyValidatorsCanNeitherHastenNorBlockIt) {
   for (std::size_t validators = 4; validators <= 10; ++validators) {
     SCOPED_TRACE(validators);
     check_all_networks(validators);
@@ -60,14 +60,14 @@ TEST(FirstVote, NoFAloneLetAKeyVoteOrKeepItFromVoting) {
 
 // With four validators, two reports complete a quorum. One of them may be Byzantine, so the node must have reached both
 // heights.
-TEST(FirstVote, OfThreeWhoMakeAQuorumOfFourBothOthersCount) {
+TEST(FirstVote, MinimalQuorumOfFourRequiresBothReportedHeights) {
   EXPECT_FALSE(as_far_as_others(4, Height{}, {Height{}, kHonest}));
   EXPECT_FALSE(as_far_as_others(4, kHonest, {kHonest, kHuge})) << "the third may still come";
   EXPECT_TRUE(as_far_as_others(4, kHonest, {kHonest, kHonest}));
   EXPECT_TRUE(as_far_as_others(4, kHonest, {kHonest, kHonest, kHuge}));
 }
 
-TEST(FirstVote, WhereNobodyMayBeFaultyEveryWordCounts) {
+TEST(FirstVote, EveryReportCountsIfNoFaultsAreTolerated) {
   EXPECT_TRUE(as_far_as_others(1, Height{}, {}));
   for (const std::size_t validators : {2U, 3U}) {
     EXPECT_FALSE(as_far_as_others(validators, kHonest, {}));
@@ -95,7 +95,7 @@ VotedSpan voted_in(std::uint64_t sequence, const std::vector<Place>& places) {
   return voted;
 }
 
-TEST(VotedSpan, AJournalThatWasBegunAnewCoversNothingFromBefore) {
+TEST(JournalSpan, RecreatedJournalCoversNoEarlierViews) {
   const auto voted = voted_in(1, {{2, 7}, {2, 9}, {2, 8}});
   for (const std::uint64_t view : {7, 8, 9}) EXPECT_TRUE(voted.covers(Epoch{2}, View{view})) << view;
   EXPECT_FALSE(voted.covers(Epoch{2}, View{6})) << "a life before it proposed there";
@@ -104,14 +104,14 @@ TEST(VotedSpan, AJournalThatWasBegunAnewCoversNothingFromBefore) {
   EXPECT_FALSE(voted.covers(Epoch{3}, View{1}));
 }
 
-TEST(VotedSpan, ARingThatDroppedItsFirstRecordMayHaveHeldAnyBefore) {
+TEST(JournalSpan, WrappedJournalCoversAllEarlierViews) {
   const auto voted = voted_in(2, {{2, 7}, {3, 1}});
   EXPECT_TRUE(voted.covers(Epoch{1}, View{1}));
   EXPECT_TRUE(voted.covers(Epoch{2}, View{100}));
   EXPECT_FALSE(voted.covers(Epoch{3}, View{2}));
 }
 
-TEST(VotedSpan, AnEmptyJournalCoversNothing) {
+TEST(JournalSpan, AnEmptyJournalCoversNothing) {
   EXPECT_FALSE(VotedSpan{}.covers(Epoch{1}, View{1}));
 }
 

@@ -13,7 +13,7 @@ int own_nice() {
   return ::getpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()));
 }
 
-TEST(GiveWay, TheCallingThreadAloneAndOnce) {
+TEST(ThreadPriority, LowersOnlyTheCallingThreadAndOnlyOnce) {
   const int before = own_nice();
   int after = 0;
   int of_its_child = 0;

@@ -46,7 +46,7 @@ TEST_F(NodeKeyFileTest, TheFirstKeyLineCounts) {
 }
 
 // A node starts unattended, so it cannot prompt for a passphrase.
-TEST_F(NodeKeyFileTest, OneWithAPassphraseIsRefusedWithARemedy) {
+TEST_F(NodeKeyFileTest, RejectsAPassphraseProtectedKeyWithARemedy) {
   write(format_protected_key(protect_key(test::key_named("one"), "correct horse")) + "\n# public key\n");
   const auto refused = read_key_file(file_);
   ASSERT_FALSE(refused);
@@ -62,7 +62,7 @@ TEST_F(NodeKeyFileTest, LeavesNoCopyInMemory) {
   EXPECT_EQ(seed.copies_in_memory(), 0U);
 }
 
-TEST_F(NodeKeyFileTest, OneThatEveryAccountCanReadIsTakenWithAWarning) {
+TEST_F(NodeKeyFileTest, WarnsAboutAWorldReadableFile) {
   write(format_key(test::key_named("one")).view());
   for (const bool open : {false, true}) {
     using std::filesystem::perms;

@@ -20,7 +20,7 @@ struct Later {
   }
 };
 
-TEST(Lanes, WhoFloodsWaitsBehindItself) {
+TEST(FairQueue, FloodingSourceDelaysOnlyItself) {
   Later later;
   std::string done;
   Lanes<int> lanes(later.post(), [&](std::size_t source, int& item) {
@@ -35,7 +35,7 @@ TEST(Lanes, WhoFloodsWaitsBehindItself) {
   EXPECT_EQ(done, "1:0 2:7 3:9 1:1 1:2 1:3 ");
 }
 
-TEST(Lanes, AnItemThatIsNotDoneKeepsItsPlaceAndLetsOthersPass) {
+TEST(FairQueue, UnfinishedItemYieldsToOtherSources) {
   Later later;
   std::string done;
   Lanes<int> lanes(later.post(), [&](std::size_t source, int& item) {
@@ -49,7 +49,7 @@ TEST(Lanes, AnItemThatIsNotDoneKeepsItsPlaceAndLetsOthersPass) {
   EXPECT_EQ(done, "1:3 2:1 1:2 1:1 1:1 ");
 }
 
-TEST(Lanes, AnEmptyLaneStartsAnew) {
+TEST(FairQueue, DrainedLaneAcceptsNewItems) {
   Later later;
   int sum = 0;
   Lanes<int> lanes(later.post(), [&](std::size_t, int& item) {
@@ -63,7 +63,7 @@ TEST(Lanes, AnEmptyLaneStartsAnew) {
   EXPECT_EQ(sum, 6);
 }
 
-TEST(Lanes, AFullLaneTakesNoMoreAndOthersDo) {
+TEST(FairQueue, FullLaneRejectsOnlyItsOwnSource) {
   Later later;
   std::string done;
   Lanes<int> lanes(
@@ -84,7 +84,7 @@ TEST(Lanes, AFullLaneTakesNoMoreAndOthersDo) {
   EXPECT_EQ(done, "1:0 2:7 1:1 1:3 ");
 }
 
-TEST(Lanes, AreEmptyWhenAllIsDone) {
+TEST(FairQueue, IsEmptyOnlyAfterTheLastItemFinishes) {
   Later later;
   bool empty_at_work = true;
   Lanes<int> lanes(later.post(), [&](std::size_t, int&) {

@@ -37,7 +37,7 @@ TEST(Log, AnEventIsOnePrintableLine) {
   }
 }
 
-TEST(Log, TheJournalHearsHowBadItIs) {
+TEST(Log, AddsPriorityPrefixesForTheSystemdJournal) {
   testing::internal::CaptureStderr();
   struct stat file{};
   ASSERT_EQ(fstat(STDERR_FILENO, &file), 0);
@@ -57,7 +57,7 @@ TEST(Log, TheJournalHearsHowBadItIs) {
   EXPECT_FALSE(logged("text").starts_with("<")) << "no journal, but a file or a terminal";
 }
 
-TEST(Log, ProgramsReadJson) {
+TEST(Log, JsonFormatIsParseable) {
   const auto line = boost::json::parse(logged("json"));
   EXPECT_EQ(line.at("event").as_string(), "peer_disconnected");
   EXPECT_EQ(line.at("participant").as_string(), "BW");

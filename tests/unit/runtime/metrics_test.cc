@@ -9,7 +9,7 @@ namespace {
 
 using testing::HasSubstr;
 
-TEST(Metrics, WhatOnlyGrowsIsACounterAndKeepsItsOldName) {
+TEST(Metrics, ExportsCountersWithALegacyGauge) {
   Metrics metrics;
   EXPECT_THAT(metrics.text({.peer_bytes_sent = 5}), HasSubstr("kimberlite_peer_sent_bytes_total 5\n"));
   const std::string page = metrics.text({.peer_bytes_sent = 7});
@@ -18,7 +18,7 @@ TEST(Metrics, WhatOnlyGrowsIsACounterAndKeepsItsOldName) {
   EXPECT_THAT(metrics.text({.peer_bytes_sent = 6}), HasSubstr("kimberlite_peer_sent_bytes_total 7\n"));
 }
 
-TEST(Metrics, WhoWasAwayIsNamedUntilTheProcessEnds) {
+TEST(Metrics, KeepsTheOfflineGaugeAfterAValidatorReturns) {
   Metrics metrics;
   EXPECT_THAT(metrics.text({.away = {"EC"}}), HasSubstr("kimberlite_validator_away{participant=\"EC\"} 1\n"));
   EXPECT_THAT(metrics.text({}), HasSubstr("kimberlite_validator_away{participant=\"EC\"} 0\n"));

@@ -35,7 +35,7 @@ std::string describe(TestNetwork& network) {
   return out;
 }
 
-TEST(Node, OneAloneMakesEventsFinal) {
+TEST(Node, SingleNodeNetworkRejectsAnExportToItself) {
   TestNetwork network({"BW"});
   network.start_all();
   const auto result = network.submit("BW", network.issue("BW", "BW", 1));
@@ -74,7 +74,7 @@ TEST(Node, RepeatedSubmissionReturnsTheFirstResult) {
   EXPECT_EQ(elsewhere.location.index, first.location.index);
 }
 
-TEST(Node, WhatIsAnsweredAsFinalIsThereToRead) {
+TEST(Node, FinalEnvelopeIsReadableWhenTheClientIsNotified) {
   TestNetwork network(kFour);
   network.start_all();
   for (std::uint64_t number = 1; number <= 5; ++number) {
@@ -90,7 +90,7 @@ TEST(Node, WhatIsAnsweredAsFinalIsThereToRead) {
   }
 }
 
-TEST(Node, RefusalIsAnswered) {
+TEST(Node, ReturnsRejectionsWithoutChangingTheState) {
   TestNetwork network(kFour);
   network.start_all();
   ASSERT_EQ(network.submit("BW", network.issue("BW", "EC", 1)).outcome, Outcome::kFinal);
@@ -141,7 +141,7 @@ std::set<std::string> proposers(Node& node) {
 }
 
 // The two wiped nodes are connected and up to date but cannot vote. The others must not count them towards a quorum.
-TEST(Node, WhoeverHasNoVoteCountsAsAway) {
+TEST(Node, NonVotingValidatorCountsAsOffline) {
   TestNetwork network(kFour);
   network.start_all();
   for (std::uint64_t number = 1; proposers(network.node("AE")).size() < kFour.size(); ++number)
@@ -265,7 +265,7 @@ void submit_until_proposed_by(TestNetwork& network, const std::string& code, std
 
 // The node lost its disk but kept its key. Its new journal is empty, but the log has blocks that the key proposed. The
 // key must stay retired across restarts.
-TEST(Node, AnEmptyFolderWithAKeyThatVotedFollowsForEver) {
+TEST(Node, WipedNodeThatProposedBeforeNeverVotesAgain) {
   TestNetwork network(kFour);
   network.start_all();
   std::uint64_t number = 0;
@@ -297,7 +297,7 @@ TEST(Node, AnEmptyFolderWithAKeyThatVotedFollowsForEver) {
 
 // The key voted in a view that is still open and never proposed a block, so only the peers that received its votes can
 // reveal them.
-TEST(Node, AnEmptyFolderIsShownTheVotesOfItsKey) {
+TEST(Node, WipedNodeLearnsOfItsOwnVotesFromPeers) {
   TestNetwork network(kFour);
   network.start_all();
   ASSERT_TRUE(network.wait_votes("AE") && network.wait_votes("BW"));
@@ -410,7 +410,7 @@ TEST(Node, AnOldJournalIsNoticedAtTheStart) {
   EXPECT_NE(status.core.role.find("JOURNAL_ROLLED_BACK"), std::string::npos) << status.core.role;
 }
 
-TEST(Node, AKeyThatHasNotVotedWaitsForAQuorumToSpeak) {
+TEST(Node, NewKeyWaitsForAQuorumBeforeVoting) {
   TestNetwork network(kFour);
   network.start("AE");
   network.start("BW");
@@ -422,7 +422,7 @@ TEST(Node, AKeyThatHasNotVotedWaitsForAQuorumToSpeak) {
   EXPECT_TRUE(network.wait_votes("AE"));
 }
 
-TEST(Node, AKeyThatWasRolledBackFollowsForEver) {
+TEST(Node, RetiredKeyStaysAFollowerAcrossRestarts) {
   TestNetwork network(kFour);
   network.start_all();
   ASSERT_EQ(network.submit("BW", network.issue("BW", "EC", 1)).outcome, Outcome::kFinal);

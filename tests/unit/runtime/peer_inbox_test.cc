@@ -55,7 +55,7 @@ class PeerInboxTest : public ::testing::Test {
   PeerInbox inbox_;
 };
 
-TEST_F(PeerInboxTest, AnEnvelopeIsVerifiedOnceHoweverManySendIt) {
+TEST_F(PeerInboxTest, VerifiesAnEnvelopeFromSeveralPeersOnce) {
   const std::string envelope = network_.issue("BW", "EC", 1);
   for (std::size_t peer = 0; peer < 3; ++peer) receive(peer, envelope);
   ASSERT_EQ(taken_.size(), 3U);
@@ -63,7 +63,7 @@ TEST_F(PeerInboxTest, AnEnvelopeIsVerifiedOnceHoweverManySendIt) {
   EXPECT_EQ(verified_, 1U);
 }
 
-TEST_F(PeerInboxTest, OneThatAClientHandedInIsKnown) {
+TEST_F(PeerInboxTest, SkipsVerificationOfALocallySubmittedEnvelope) {
   const std::string signed_bytes = network_.issue("BW", "EC", 1);
   const auto envelope = open_envelope(signed_bytes, network_.genesis().chain_id);
   ASSERT_TRUE(envelope);
@@ -116,7 +116,7 @@ class BusyWorkersTest : public PeerInboxTest {
 };
 
 // A validator that replays old certificates must not be able to occupy the network thread.
-TEST_F(BusyWorkersTest, ACertificateHoweverSmallIsLeftToThem) {
+TEST_F(BusyWorkersTest, EvenSmallCertificatesGoToTheWorkers) {
   receive_bad_certificate(0);
   EXPECT_EQ(refused_[0], 0U) << "it was looked at on the network's thread";
   workers_.run();
@@ -124,7 +124,7 @@ TEST_F(BusyWorkersTest, ACertificateHoweverSmallIsLeftToThem) {
 }
 
 // A validator that floods votes must not be able to occupy the network thread.
-TEST_F(BusyWorkersTest, OfAFloodOfVotesTheRestIsLeftToThem) {
+TEST_F(BusyWorkersTest, VoteFloodOverflowsToTheWorkers) {
   constexpr std::size_t kVotes = 100;
   for (std::size_t i = 0; i < kVotes; ++i) receive_bad_vote(0);
   EXPECT_EQ(refused_[0], kInlineInARowMax);
@@ -136,7 +136,7 @@ TEST_F(BusyWorkersTest, OfAFloodOfVotesTheRestIsLeftToThem) {
   EXPECT_EQ(refused_[0], kVotes + 1) << "nothing of it waits any more";
 }
 
-TEST(KnownEnvelopes, KeepNobodyAliveAndForgetTheOldest) {
+TEST(VerifiedEnvelopeCache, HoldsWeakPointersAndEvictsTheOldest) {
   const auto make = [](std::size_t number) {
     return std::make_shared<const OpenedEnvelope>("", sha256(std::to_string(number)), PublicKey{},
                                                   std::make_unique<v1::Envelope>());

@@ -38,7 +38,7 @@ TEST(Pool, KeepsOrderAndTakesEachIdOnce) {
 }
 
 // If a client submits such an envelope, it is dry-run immediately, so the client need not wait for the next block.
-TEST(Pool, WhatPeersSentIsDoubtfulUntilATrialPasses) {
+TEST(Pool, PeerEnvelopeNeedsADryRunUntilMarkedValid) {
   Pool pool(10);
   const Digest id = envelope(1)->id();
   EXPECT_FALSE(pool.is_doubtful(id)) << "it is not here";
@@ -64,7 +64,7 @@ TEST(Pool, RefusesWhenFull) {
 }
 
 /// One participant's flood of valid envelopes must not lock out the others.
-TEST(Pool, OfAHalfFullPoolNobodyTakesMoreThanAQuarter) {
+TEST(Pool, HalfFullPoolLimitsEachParticipantToAQuarter) {
   Pool pool(8);
   for (std::uint16_t i = 1; i <= 4; ++i) EXPECT_EQ(pool.add(envelope_of("BW", i), Height{}), Pool::Added::kNew);
   EXPECT_EQ(pool.add(envelope_of("BW", 5), Height{}), Pool::Added::kFull);
@@ -78,7 +78,7 @@ TEST(Pool, OfAHalfFullPoolNobodyTakesMoreThanAQuarter) {
 
 /// A peer's invalid envelopes must not lock out a proposal's envelopes, or the node could never vote and drain the
 /// pool.
-TEST(Pool, WhatAProposalNeedsFindsRoom) {
+TEST(Pool, AdmitsAProposalsEnvelopesWhenFull) {
   Pool pool(2);
   pool.add(envelope(1), Height{});
   pool.add(envelope(2), Height{});
@@ -92,7 +92,7 @@ TEST(Pool, WhatAProposalNeedsFindsRoom) {
 }
 
 /// The envelopes of a failed proposal must not lock out those of the next proposal.
-TEST(Pool, WhatLaterProposalsNeedFindsRoomAfterALostOne) {
+TEST(Pool, EvictsTheEnvelopesOfAFailedProposal) {
   Pool pool(2);
   pool.add(envelope(1), Height{});
   pool.add_needed(envelope(2), Height{}, 7);
@@ -111,7 +111,7 @@ TEST(Pool, WhatLaterProposalsNeedFindsRoomAfterALostOne) {
 }
 
 /// An envelope fails the local dry run if it depends on an earlier envelope of the same proposal.
-TEST(Pool, WhatIsWantedAndDoubtedStays) {
+TEST(Pool, KeepsAProposalsEnvelopesThatFailedThePrecheck) {
   Pool pool(1);
   pool.add(envelope(1), Height{});
   const std::vector<Digest> wanted{envelope(2)->id(), envelope(3)->id()};
@@ -123,7 +123,7 @@ TEST(Pool, WhatIsWantedAndDoubtedStays) {
   EXPECT_TRUE(pool.find(envelope(2)->id()));
 }
 
-TEST(Pool, WithinItsBoundOrForNothingNothingMakesRoom) {
+TEST(Pool, EvictsNothingIfNotFullOrNothingIsWanted) {
   Pool pool(2);
   pool.add_needed(envelope(1), Height{}, 7);
   pool.make_room_for({envelope(9)->id()});
@@ -133,7 +133,7 @@ TEST(Pool, WithinItsBoundOrForNothingNothingMakesRoom) {
   EXPECT_EQ(pool.size(), 2U);
 }
 
-TEST(Pool, CountsWhatIsDoubtedOfEachPeer) {
+TEST(Pool, CountsPrecheckFailuresPerPeer) {
   Pool pool(10);
   for (std::uint8_t i = 1; i <= 3; ++i) pool.add(envelope(i), Height{});
   pool.doubt(envelope(1)->id(), 7);
@@ -175,7 +175,7 @@ TEST(Pool, BlockedAndDecidedEnvelopesAreNoWork) {
 }
 
 // With 25 or more nodes, the invalid envelopes of a Byzantine third could outnumber a block's candidates.
-TEST(Pool, WhatIsDoubtedTakesNoPlaceOfOthersInABlock) {
+TEST(Pool, BlockedEnvelopesAreTheLastCandidates) {
   Pool pool(10);
   for (std::uint8_t i = 1; i <= 5; ++i) pool.add(envelope(i), Height{});
   pool.doubt(envelope(1)->id(), 7);
@@ -186,7 +186,7 @@ TEST(Pool, WhatIsDoubtedTakesNoPlaceOfOthersInABlock) {
   EXPECT_EQ(numbers, (std::vector{3, 5, 1, 2}));
 }
 
-TEST(Pool, LooksAgainAtBlockedAndStaleEnvelopes) {
+TEST(Pool, RevalidatesBlockedAndStaleEnvelopes) {
   Pool pool(10);
   pool.add(envelope(1), Height{5});
   pool.add(envelope(2), Height{5});
@@ -202,7 +202,7 @@ TEST(Pool, LooksAgainAtBlockedAndStaleEnvelopes) {
 
 // Revalidating a whole backlog after each block would cost more than executing the blocks, and halve the throughput
 // under overload.
-TEST(Pool, OfABacklogAFewAreLookedAtABlockEachInItsTurn) {
+TEST(Pool, RevalidatesABacklogInBoundedBatches) {
   constexpr std::size_t kBacklog = 3 * kRetriedMax;
   Pool pool(2 * kBacklog);
   for (std::uint16_t i = 0; i < kBacklog; ++i) pool.add(envelope(i), Height{5});
@@ -218,7 +218,7 @@ TEST(Pool, OfABacklogAFewAreLookedAtABlockEachInItsTurn) {
   }
 }
 
-TEST(Pool, WhatNobodyTriedIsNoWork) {
+TEST(Pool, UnvalidatedEnvelopesAreNoWork) {
   Pool pool(10);
   for (std::uint16_t i = 1; i <= 4; ++i) EXPECT_EQ(pool.add_untried(envelope(i), Height{}, 7), Pool::Added::kNew);
   EXPECT_FALSE(pool.has_work());
@@ -239,14 +239,14 @@ TEST(Pool, WhatNobodyTriedIsNoWork) {
   EXPECT_FALSE(pool.has_work());
 }
 
-TEST(Pool, RemembersWhetherAProposalNeedsWhatNobodyTried) {
+TEST(Pool, TracksWhetherAProposalNeedsAnUnvalidatedEnvelope) {
   Pool pool(10);
   pool.add_needed(envelope(1), Height{}, 7);
   EXPECT_TRUE(pool.next_untried()->needed);
   EXPECT_FALSE(pool.has_work());
 }
 
-TEST(Pool, WhatNobodyTriedIsLimited) {
+TEST(Pool, LimitsUnvalidatedEnvelopes) {
   Pool pool(10'000);
   std::uint16_t number = 0;
   for (std::size_t i = 0; i < kUntriedMax; ++i) {
@@ -263,7 +263,7 @@ TEST(Pool, WhatNobodyTriedIsLimited) {
   EXPECT_FALSE(pool.crowded());
 }
 
-TEST(Pool, StaleEnvelopesThatNobodyTriedAreLookedAt) {
+TEST(Pool, RevalidatesStaleUnvalidatedEnvelopes) {
   Pool pool(10);
   pool.add_untried(envelope(1), Height{5}, 7);
   EXPECT_TRUE(pool.on_final(Height{6}).empty());

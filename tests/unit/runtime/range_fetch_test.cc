@@ -131,7 +131,7 @@ class RangeFetchTest : public ::testing::Test {
   RangeFetch fetch;
 };
 
-TEST_F(RangeFetchTest, SeveralPeersAreAskedAtOnceAndLeavesComeInOrder) {
+TEST_F(RangeFetchTest, FetchesInParallelAndReturnsLeavesInOrder) {
   start({0, 1, 2});
   ASSERT_EQ(requests.size(), kAskedAtFirst);
   std::ranges::reverse(requests);
@@ -160,7 +160,7 @@ TEST_F(RangeFetchTest, NothingToFetchIsFinished) {
   EXPECT_TRUE(requests.empty());
 }
 
-TEST_F(RangeFetchTest, AnAnswerInPartsIsPutTogether) {
+TEST_F(RangeFetchTest, ReassemblesPartialResponses) {
   start({0, 1});
   answer_all([this](const Request& request) {
     return log.answer(request.first, std::min<std::uint64_t>(request.count, 500));
@@ -168,7 +168,7 @@ TEST_F(RangeFetchTest, AnAnswerInPartsIsPutTogether) {
   expect_all();
 }
 
-TEST_F(RangeFetchTest, NoMoreSegmentsThanTheBoundWaitForTheFirst) {
+TEST_F(RangeFetchTest, BoundsTheSegmentsBufferedBehindAMissingOne) {
   start({0, 1, 2, 3, 4, 5, 6, 7, 8, 9});
   std::optional<Request> first;
   answer_all([&](const Request& request) -> std::optional<LogRangeFrame> {
@@ -191,7 +191,7 @@ struct RangeLie {
   Spoil spoil;
 };
 
-TEST_F(RangeFetchTest, EveryLieIsFoundInItsOwnAnswerAndGoodSegmentsAreKept) {
+TEST_F(RangeFetchTest, DetectsEachCorruptResponseAndKeepsValidSegments) {
   const std::vector<RangeLie> lies = {
       {"a leaf altered", [](LogRangeFrame& frame) { frame.leaves[3] += "!"; }},
       {"a leaf left out", [](LogRangeFrame& frame) { frame.leaves.erase(frame.leaves.begin()); }},
@@ -226,7 +226,7 @@ TEST_F(RangeFetchTest, EveryLieIsFoundInItsOwnAnswerAndGoodSegmentsAreKept) {
   }
 }
 
-TEST_F(RangeFetchTest, ASilentPeerIsPassedOverAndRests) {
+TEST_F(RangeFetchTest, BacksOffFromAnUnresponsivePeer) {
   constexpr std::size_t kSilent = 0;
   start({kSilent, 1});
   const auto answer = [this](const Request& request) -> std::optional<LogRangeFrame> {
@@ -244,7 +244,7 @@ TEST_F(RangeFetchTest, ASilentPeerIsPassedOverAndRests) {
 }
 
 // Every response takes longer than the initial timeout, and must be accepted anyway.
-TEST_F(RangeFetchTest, AnswersThatComeLateAreOfUse) {
+TEST_F(RangeFetchTest, AcceptsLateResponses) {
   const LeapingTime time;
   start({0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11});
   ASSERT_TRUE(answer_later([] { return std::chrono::milliseconds(3'000); }));
@@ -253,7 +253,7 @@ TEST_F(RangeFetchTest, AnswersThatComeLateAreOfUse) {
   EXPECT_LT(questions, 2 * 41) << "and few of the 41 segments are asked for twice";
 }
 
-TEST_F(RangeFetchTest, ALateAnswerIsTakenThoughSomebodyElseIsAskedMeanwhile) {
+TEST_F(RangeFetchTest, AcceptsALateResponseAfterRetryingWithAnotherPeer) {
   const LeapingTime time;
   start({0, 1, 2, 3, 4, 5, 6, 7});
   const auto first = std::exchange(requests, {});
@@ -274,7 +274,7 @@ TEST_F(RangeFetchTest, ALateAnswerIsTakenThoughSomebodyElseIsAskedMeanwhile) {
 }
 
 // The first third of the peers never respond. They may be Byzantine, or just behind.
-TEST_F(RangeFetchTest, TheSilentDoNotKeepTheOthersFromBeingAsked) {
+TEST_F(RangeFetchTest, UnresponsivePeersDoNotStallTheDownload) {
   for (const std::size_t silent : {1U, 7U, 28U}) {
     SCOPED_TRACE(silent);
     const LeapingTime time;
@@ -290,7 +290,7 @@ TEST_F(RangeFetchTest, TheSilentDoNotKeepTheOthersFromBeingAsked) {
   }
 }
 
-TEST_F(RangeFetchTest, APieceThatComesLateDoesNotSpoilTheWholeThatIsOnItsWay) {
+TEST_F(RangeFetchTest, LatePartialResponseDoesNotInvalidateAFullOne) {
   const LeapingTime time;
   start({0, 1, 2, 3, 4, 5, 6, 7});
   const Request late = requests.front();
@@ -306,7 +306,7 @@ TEST_F(RangeFetchTest, APieceThatComesLateDoesNotSpoilTheWholeThatIsOnItsWay) {
 }
 
 // A timely response with a single leaf must not invalidate another peer's late but complete response.
-TEST_F(RangeFetchTest, APieceInTimeDoesNotSpoilTheWholeThatIsLate) {
+TEST_F(RangeFetchTest, TimelyPartialResponseDoesNotInvalidateALateFullOne) {
   const LeapingTime time;
   start({0, 1, 2, 3, 4, 5, 6, 7});
   const Request late = requests.front();
@@ -324,7 +324,7 @@ TEST_F(RangeFetchTest, APieceInTimeDoesNotSpoilTheWholeThatIsLate) {
 }
 
 // All responses share one slow link, so they arrive one after another.
-TEST_F(RangeFetchTest, ASlowLineIsNotFilledWithTheSameAnswers) {
+TEST_F(RangeFetchTest, AvoidsDuplicateRequestsOnASlowLink) {
   const LeapingTime time;
   constexpr std::chrono::milliseconds kOneAnswer{5'000};
   start({0, 1, 2});
@@ -338,7 +338,7 @@ TEST_F(RangeFetchTest, ASlowLineIsNotFilledWithTheSameAnswers) {
 }
 
 // A peer that sends one valid leaf per timely response would stall the whole download on its segment.
-TEST_F(RangeFetchTest, WhoAnswersALittleAtATimeRests) {
+TEST_F(RangeFetchTest, BacksOffFromAPeerThatTricklesLeaves) {
   constexpr std::size_t kMiser = 0;
   start({kMiser, 1});
   int asked = 0;
@@ -351,7 +351,7 @@ TEST_F(RangeFetchTest, WhoAnswersALittleAtATimeRests) {
   EXPECT_TRUE(punished.empty()) << "what it said is true";
 }
 
-TEST_F(RangeFetchTest, AnswersThatNobodyAskedForAreIgnored) {
+TEST_F(RangeFetchTest, IgnoresUnsolicitedResponses) {
   start({0, 1});
   const Request request = requests.front();
   fetch.on_range(7, log.answer(request.first, request.count));

@@ -15,7 +15,7 @@
 namespace kimberlite::runtime {
 namespace {
 
-TEST(ServiceManager, HearsEachMessageWhole) {
+TEST(ServiceManager, SendsEachNotificationAsOneDatagram) {
   const test::TemporaryFolder folder;
   const std::string path = folder.path() / "notify";
   sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};

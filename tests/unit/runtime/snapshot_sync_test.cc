@@ -192,7 +192,7 @@ class SnapshotSyncTest : public ::testing::Test {
   std::optional<Result<void>> result_;
 };
 
-TEST_F(SnapshotSyncTest, MakesTheStoreOfItsPeers) {
+TEST_F(SnapshotSyncTest, CreatesTheSameStoreAsItsPeers) {
   ASSERT_TRUE(run());
   EXPECT_TRUE(punished_.empty());
   ASSERT_TRUE(validators_);
@@ -201,7 +201,7 @@ TEST_F(SnapshotSyncTest, MakesTheStoreOfItsPeers) {
   expect_same_store();
 }
 
-TEST_F(SnapshotSyncTest, EveryLieIsFoundAndItsTellerDropped) {
+TEST_F(SnapshotSyncTest, DetectsEachCorruptionAndPenalizesItsSender) {
   using Falsify = std::function<bool(v1::PeerMessage&)>;  // returns false if it left the message unchanged
   const std::vector<std::pair<const char*, Falsify>> lies = {
       {"a chunk with an item altered",
@@ -269,7 +269,7 @@ TEST_F(SnapshotSyncTest, EveryLieIsFoundAndItsTellerDropped) {
 
 // One peer offers the right block with a corrupt manifest. The peers that offer the same block correctly must not be
 // penalized.
-TEST_F(SnapshotSyncTest, ALieOfATrueBlockIsNotBlamedOnOthers) {
+TEST_F(SnapshotSyncTest, CorruptManifestIsNotBlamedOnOtherPeers) {
   const std::vector<std::pair<const char*, std::function<void(v1::SnapshotOffer&)>>> lies = {
       {"a signature that does not hold",
        [](v1::SnapshotOffer& offer) { offer.mutable_finalization()->mutable_signatures(0)->back() ^= 1; }},
@@ -290,7 +290,7 @@ TEST_F(SnapshotSyncTest, ALieOfATrueBlockIsNotBlamedOnOthers) {
 }
 
 // A store imported at a block that closes an epoch would lack that epoch's link, and no node could start on it.
-TEST_F(SnapshotSyncTest, ASnapshotWhereAnEpochEndsIsRefused) {
+TEST_F(SnapshotSyncTest, RejectsASnapshotAtAnEpochBoundary) {
   const auto closing = test::must(storage::StateSnapshot::newest(network_->folder() / "closing"));
   ASSERT_FALSE(closing->header().next_validators.is_zero());
   offered_by_first_ = snapshots_in("closing");
@@ -301,7 +301,7 @@ TEST_F(SnapshotSyncTest, ASnapshotWhereAnEpochEndsIsRefused) {
 }
 
 // On a slow link, responses queue up and each arrives after its timeout.
-TEST_F(SnapshotSyncTest, AnswersThatComeLateAreOfUse) {
+TEST_F(SnapshotSyncTest, AcceptsLateResponses) {
   constexpr std::int64_t kOneAnswerMs = 3'000;
   LeapingTime time;
   NodeClock::time_point line_is_free = NodeClock::now();
@@ -319,7 +319,7 @@ TEST_F(SnapshotSyncTest, AnswersThatComeLateAreOfUse) {
 }
 
 // Each chunk is sent only once, by the first peer that is asked for it, and arrives after the timeout.
-TEST_F(SnapshotSyncTest, AChunkIsTakenThoughItComesLate) {
+TEST_F(SnapshotSyncTest, AcceptsAChunkAfterItsTimeout) {
   LeapingTime time;
   std::set<std::uint32_t> given;
   spoil_ = [&given](std::size_t, v1::PeerMessage& message) {
@@ -334,7 +334,7 @@ TEST_F(SnapshotSyncTest, AChunkIsTakenThoughItComesLate) {
 }
 
 // Four peers make a valid offer and then ignore all requests.
-TEST_F(SnapshotSyncTest, TheSilentDoNotKeepTheOthersFromBeingAsked) {
+TEST_F(SnapshotSyncTest, UnresponsivePeersDoNotStallTheDownload) {
   constexpr std::size_t kSilent = 4;
   connected_ = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12};
   LeapingTime time;
@@ -348,7 +348,7 @@ TEST_F(SnapshotSyncTest, TheSilentDoNotKeepTheOthersFromBeingAsked) {
   expect_same_store();
 }
 
-TEST_F(SnapshotSyncTest, WhoWentAwayIsNotWaitedFor) {
+TEST_F(SnapshotSyncTest, DoesNotWaitForADisconnectedPeer) {
   connected_ = {0, 1, 2};
   LeapingTime time;
   spoil_ = [this](std::size_t peer, v1::PeerMessage& message) {
@@ -363,7 +363,7 @@ TEST_F(SnapshotSyncTest, WhoWentAwayIsNotWaitedFor) {
 }
 
 // For a moment, no peer is connected.
-TEST_F(SnapshotSyncTest, ALineThatDropsDuringTheLinksIsUsedAsSoonAsItIsBack) {
+TEST_F(SnapshotSyncTest, ResumesEpochLinksPromptlyAfterAReconnect) {
   LeapingTime time;
   Timer back(core_);
   bool dropped = false;
@@ -382,7 +382,7 @@ TEST_F(SnapshotSyncTest, ALineThatDropsDuringTheLinksIsUsedAsSoonAsItIsBack) {
 }
 
 // Peer 0 sends a short page of links and claims that there are many more.
-TEST_F(SnapshotSyncTest, WhoGivesLessThanAPageOfLinksIsNotAskedForMore) {
+TEST_F(SnapshotSyncTest, SwitchesPeersAfterAShortPageOfLinks) {
   std::map<std::size_t, int> given;
   spoil_ = [&given](std::size_t peer, v1::PeerMessage& message) {
     if (!message.has_epoch_links()) return true;
@@ -397,7 +397,7 @@ TEST_F(SnapshotSyncTest, WhoGivesLessThanAPageOfLinksIsNotAskedForMore) {
 }
 
 // Links are requested from one peer at a time, starting with peer 0, so its forged link is always seen.
-TEST_F(SnapshotSyncTest, FalseLinksAreFoundAndOthersAsked) {
+TEST_F(SnapshotSyncTest, DetectsForgedLinksAndSwitchesPeers) {
   bool told = false;
   spoil_ = [&told](std::size_t peer, v1::PeerMessage& message) {
     if (peer != 0 || !message.has_epoch_links()) return true;
@@ -413,7 +413,7 @@ TEST_F(SnapshotSyncTest, FalseLinksAreFoundAndOthersAsked) {
 }
 
 // Without immediate verification, a peer could exhaust memory or send links forever.
-TEST_F(SnapshotSyncTest, LinksThatAreMadeUpAreFoundAtTheFirst) {
+TEST_F(SnapshotSyncTest, StopsAtTheFirstForgedLink) {
   spoil_ = [](std::size_t peer, v1::PeerMessage& message) {
     if (peer != 0 || !message.has_epoch_links()) return true;
     v1::EpochLink link;
@@ -430,7 +430,7 @@ TEST_F(SnapshotSyncTest, LinksThatAreMadeUpAreFoundAtTheFirst) {
 }
 
 // Peer 0 offers a snapshot that no other peer has, and sends chunks just often enough to avoid the progress timeout.
-TEST_F(SnapshotSyncTest, WhoTricklesDoesNotHoldUpTheOthers) {
+TEST_F(SnapshotSyncTest, AbandonsAPeerThatTricklesChunks) {
   constexpr std::int64_t kTrickleMs = 8'000;
   constexpr std::size_t kSmallerChunk = 16;
   network_->take(*store_, "trickled", kSmallerChunk);
@@ -453,7 +453,7 @@ TEST_F(SnapshotSyncTest, WhoTricklesDoesNotHoldUpTheOthers) {
 }
 
 // Peer 0 offers a snapshot that no other peer has, and responds to each further request with a different offer.
-TEST_F(SnapshotSyncTest, WhoChangesItsOfferDoesNotHoldUpTheOthers) {
+TEST_F(SnapshotSyncTest, AbandonsAPeerThatKeepsChangingItsOffer) {
   LeapingTime time;
   std::uint64_t ahead = 0;
   spoil_ = [&](std::size_t peer, v1::PeerMessage& message) {
@@ -471,7 +471,7 @@ TEST_F(SnapshotSyncTest, WhoChangesItsOfferDoesNotHoldUpTheOthers) {
 }
 
 // Honest peers can replace their snapshot while a node is joining.
-TEST_F(SnapshotSyncTest, WhoTookANewerSnapshotIsAskedForThat) {
+TEST_F(SnapshotSyncTest, FollowsPeersToANewerSnapshot) {
   LeapingTime time;
   auto newer = std::exchange(offered_, snapshots_in("older"));
   spoil_ = [&](std::size_t, v1::PeerMessage& message) {
@@ -485,7 +485,7 @@ TEST_F(SnapshotSyncTest, WhoTookANewerSnapshotIsAskedForThat) {
 
 // Two peers offer the same block of a nonexistent epoch, which avoids the sole-offer timeout. They send valid links but
 // claim that more follow, so the same links are verified repeatedly.
-TEST_F(SnapshotSyncTest, LinksThatWereWalkedBeforeAreNoProgress) {
+TEST_F(SnapshotSyncTest, RepeatedLinksDoNotCountAsProgress) {
   LeapingTime time;
   spoil_ = [](std::size_t peer, v1::PeerMessage& message) {
     if (peer == 2) return true;
@@ -504,7 +504,7 @@ TEST_F(SnapshotSyncTest, LinksThatWereWalkedBeforeAreNoProgress) {
 
 // One peer offers a newer snapshot than the others and sends no chunks. A log downloaded for that snapshot would be too
 // long for the others' offer.
-TEST_F(SnapshotSyncTest, ASnapshotWithoutChunksCostsNoLog) {
+TEST_F(SnapshotSyncTest, FetchesTheLogOnlyAfterAllChunks) {
   LeapingTime time;
   offered_by_first_ = std::exchange(offered_, snapshots_in("older"));
   spoil_ = [this](std::size_t peer, v1::PeerMessage& message) {
@@ -517,7 +517,7 @@ TEST_F(SnapshotSyncTest, ASnapshotWithoutChunksCostsNoLog) {
 }
 
 // A complete set of chunks must not be dropped for another peer's snapshot just because the log is slow to arrive.
-TEST_F(SnapshotSyncTest, WithAllChunksItWaitsForTheLog) {
+TEST_F(SnapshotSyncTest, KeepsCompleteChunksWhileWaitingForTheLog) {
   constexpr std::int64_t kWithoutLogMs = 3 * kSnapshotStuckMs;
   LeapingTime time;
   offered_by_first_ = std::exchange(offered_, snapshots_in("older"));
@@ -539,7 +539,7 @@ TEST_F(SnapshotSyncTest, WithAllChunksItWaitsForTheLog) {
 }
 
 // The imported log can be longer than every offer, for example after a crash while importing a newer snapshot.
-TEST_F(SnapshotSyncTest, ALogBeyondAllOffersIsFetchedAnew) {
+TEST_F(SnapshotSyncTest, RefetchesALogThatIsLongerThanAllOffers) {
   offered_ = snapshots_in("older");
   const auto newest = storage::StateSnapshot::newest(network_->folder() / "offered");
   ASSERT_TRUE(import_->begin(newest->manifest()));
@@ -550,7 +550,7 @@ TEST_F(SnapshotSyncTest, ALogBeyondAllOffersIsFetchedAnew) {
   expect_older_store();
 }
 
-TEST_F(SnapshotSyncTest, SilentPeersArePassedOver) {
+TEST_F(SnapshotSyncTest, SkipsUnresponsivePeers) {
   spoil_ = [](std::size_t peer, v1::PeerMessage& message) {
     return peer != 0 || message.has_snapshot_offer();  // peer 0 makes an offer and then stops responding
   };
@@ -559,7 +559,7 @@ TEST_F(SnapshotSyncTest, SilentPeersArePassedOver) {
   expect_same_store();
 }
 
-TEST_F(SnapshotSyncTest, GoesOnAfterACrashWithoutAskingAgainForWhatItHas) {
+TEST_F(SnapshotSyncTest, ResumesAfterACrashWithoutRefetching) {
   std::size_t chunks = 0;
   spoil_ = [&chunks](std::size_t, v1::PeerMessage& message) { return !message.has_state_chunk() || ++chunks <= 10; };
   run_until([&] { return chunks > 10; });

@@ -15,7 +15,7 @@ Digest id(std::uint32_t number) {
 const SteadyTime kStart{};
 const SteadyTime kLater = kStart + std::chrono::seconds(1);
 
-TEST(Submissions, AnswersEveryWaiterOnce) {
+TEST(Submissions, NotifiesEveryWaiterOnce) {
   Submissions submissions;
   int answers = 0;
   for (int i = 0; i < 3; ++i) submissions.wait(id(1), kLater, [&](const SubmitResult&) { ++answers; });
@@ -26,7 +26,7 @@ TEST(Submissions, AnswersEveryWaiterOnce) {
   EXPECT_EQ(submissions.waiting(), 1U);
 }
 
-TEST(Submissions, DeadlineAnswersPending) {
+TEST(Submissions, ReturnsPendingAtTheDeadline) {
   Submissions submissions;
   std::optional<Outcome> outcome;
   submissions.wait(id(1), kLater, [&](const SubmitResult& result) { outcome = result.outcome; });
@@ -38,7 +38,7 @@ TEST(Submissions, DeadlineAnswersPending) {
   EXPECT_FALSE(submissions.next_deadline());
 }
 
-TEST(Submissions, RemembersRefusalsWithinABound) {
+TEST(Submissions, BoundsTheRefusalCache) {
   Submissions submissions;
   const ledger::Refusal refusal{Reason::DUPLICATE_NUMBER, 0, "number", "used"};
   submissions.remember(id(0), refusal, Height{3});
@@ -49,7 +49,7 @@ TEST(Submissions, RemembersRefusalsWithinABound) {
   EXPECT_TRUE(submissions.remembered_refusal(id(1)));
 }
 
-TEST(Submissions, ARefusalStandsUntilTheStateMoves) {
+TEST(Submissions, CachedRefusalAppliesUntilTheStateChanges) {
   Submissions submissions;
   submissions.remember(id(1), {Reason::UNKNOWN_CERTIFICATE, 0, "number", "not there yet"}, Height{3});
   EXPECT_TRUE(submissions.standing_refusal(id(1), Height{3}));
@@ -61,7 +61,7 @@ TEST(Submissions, ARefusalStandsUntilTheStateMoves) {
 
 // A peer may send an envelope before one that it depends on. Caching that rejection would give a later submission a
 // wrong result.
-TEST(Submissions, RemembersWhatItToldSomebodyAndNothingElse) {
+TEST(Submissions, CachesOnlyRefusalsDeliveredToAClient) {
   Submissions submissions;
   const SubmitResult refused{Outcome::kRefused, {}, {Reason::UNKNOWN_CERTIFICATE, 0, "number", "not there yet"}};
   submissions.resolve(id(1), refused, Height{3});

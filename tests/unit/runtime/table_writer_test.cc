@@ -205,7 +205,7 @@ constexpr const char* kUnmark =
     "UPDATE participants SET name = 'Participant BW' WHERE name = 'marked';"
     "UPDATE event_cert_issue SET importer = 'IN' WHERE importer = 'marked'";
 
-TEST_F(TableWriterTest, OtherViewsAndIndexesLeaveTheRowsAlone) {
+TEST_F(TableWriterTest, ChangedViewsAndIndexesKeepTheRows) {
   // Simulate an older release's file, with missing, different and obsolete views, indexes and tables.
   change(
       std::string(kMark) +
@@ -251,7 +251,7 @@ TEST_F(TableWriterTest, ATableOfRecordsWithAnotherColumnIsFilledFromTheState) {
   EXPECT_THAT(differences(), IsEmpty()) << "with the sums that triggers keep of them";
 }
 
-TEST_F(TableWriterTest, TheListOfAllEventsIsFilledAnew) {
+TEST_F(TableWriterTest, RebuildsAChangedEventsTable) {
   change(std::string(kMark) + "ALTER TABLE events ADD COLUMN colour TEXT; DROP TABLE event_cert_ship");
   follow();
   EXPECT_EQ(marked(), 2U);
@@ -259,7 +259,7 @@ TEST_F(TableWriterTest, TheListOfAllEventsIsFilledAnew) {
   EXPECT_THAT(differences(), IsEmpty());
 }
 
-TEST_F(TableWriterTest, WhatWasMissedMeanwhileIsAddedWithTheNewTables) {
+TEST_F(TableWriterTest, AddsMissedBlocksWhileRebuildingTables) {
   std::filesystem::remove_all(file_.parent_path());
   const Height earlier{4};
   {
@@ -272,7 +272,7 @@ TEST_F(TableWriterTest, WhatWasMissedMeanwhileIsAddedWithTheNewTables) {
   EXPECT_THAT(differences(), IsEmpty());
 }
 
-TEST_F(TableWriterTest, MissedBlocksCostTheirOwnRecordsAlone) {
+TEST_F(TableWriterTest, ReadsOnlyTheRecordsThatMissedBlocksChanged) {
   std::filesystem::remove_all(file_.parent_path());
   const Height earlier{4};  // two certificates were issued and shipped
   {
@@ -302,7 +302,7 @@ TEST_F(TableWriterTest, TablesWithoutABlockStayWhenTheNodeStartsAgain) {
   EXPECT_THAT(differences(), IsEmpty());
 }
 
-TEST_F(TableWriterTest, AFillingThatWasStoppedGoesOnWhereItStopped) {
+TEST_F(TableWriterTest, ResumesAnInterruptedRebuild) {
   change("DROP TABLE event_cert_ship; CREATE TABLE event_cert_ship (colour TEXT)");
   const auto before = content(file_).value();
   const Height half{5};
@@ -327,7 +327,7 @@ TEST_F(TableWriterTest, AFillingThatWasStoppedGoesOnWhereItStopped) {
   EXPECT_FALSE(std::filesystem::exists(filling));
 }
 
-TEST_F(TableWriterTest, WhatIsNotProvenTheSameIsMadeAnew) {
+TEST_F(TableWriterTest, RebuildsAFileWithUnexpectedMetadata) {
   for (const char* other : {"PRAGMA user_version = 9", "UPDATE tables SET chain_id = 'another'", "DROP TABLE tables",
                             "UPDATE tables SET height = 0, log_size = 0, clock_ms = 0", "DELETE FROM tables"}) {
     change(std::string(kMark) + other);
@@ -391,7 +391,7 @@ std::vector<std::pair<std::string, std::function<void(const std::filesystem::pat
           {"no rights", [](const auto& file) { std::filesystem::permissions(file, std::filesystem::perms::none); }}};
 }
 
-TEST_F(TableWriterTest, DamagedTablesAreMadeAnew) {
+TEST_F(TableWriterTest, RebuildsDamagedTables) {
   const WithoutRights rights(folder_.path());
   for (const bool running : {false, true}) {
     for (const auto& [name, damage] : damages()) {
@@ -417,7 +417,7 @@ TEST_F(TableWriterTest, DamagedTablesAreMadeAnew) {
   }
 }
 
-TEST_F(TableWriterTest, DeletedTablesAreMadeAnewAsSoonAsSomebodyAsks) {
+TEST_F(TableWriterTest, RebuildsDeletedTablesAfterAReadError) {
   const auto node = writer();
   ASSERT_TRUE(wait_until([&] { return node->height() == top(); }));
   std::filesystem::remove_all(file_.parent_path());
@@ -454,7 +454,7 @@ std::vector<std::string> refusals(TableWriter& node) {
   return read.value_or(std::vector<std::string>());
 }
 
-TEST_F(TableWriterTest, ADamagedFileOfRefusalsIsMadeAnewAndTheTablesStay) {
+TEST_F(TableWriterTest, RecreatesADamagedRefusalsFileAndKeepsTheTables) {
   const WithoutRights rights(folder_.path());
   change(kMark);
   const auto envelope = open_envelope(network_->issue("BW", "IN", 1), network_->genesis().chain_id);
