@@ -65,13 +65,13 @@ async function check(node, pages) {
   assert.deepEqual(all, []);
 }
 
-test('no page is left out', () => {
+test('the list of checked pages is complete', () => {
   const looked = [...ofAnybody, ...ofOffices, ...ofTraders].map((page) => page.split('/')[0]);
   const folder = new URL('../../node/console/pages/', import.meta.url);
   assert.deepEqual(readdirSync(folder).filter((file) => !looked.includes(file.replace('.ts', ''))), []);
 });
 
-test('a fault is found where there is one', {skip: leftOut}, async () => {
+test('axe-core detects a planted violation', {skip: leftOut}, async () => {
   await browser.go(`http://${nodes.AE}/`);
   await browser.find('#number');
   assert.deepEqual(await faults(), []);
@@ -79,17 +79,17 @@ test('a fault is found where there is one', {skip: leftOut}, async () => {
   assert.deepEqual((await faults()).map((fault) => fault.split(':')[0]).sort(), ['color-contrast', 'html-has-lang']);
 });
 
-test('pages for anybody have no faults', {skip: leftOut}, async () => {
+test('public pages have no violations', {skip: leftOut}, async () => {
   await browser.go(`http://${nodes.AE}/`);
   await check(nodes.AE, ofAnybody);
 });
 
-test('pages for offices have no faults', {skip: leftOut}, async () => {
+test('office pages have no violations', {skip: leftOut}, async () => {
   await browser.openKey(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
   await check(nodes.IN, ofOffices);
 });
 
-test('what opens within a page has no faults', {skip: leftOut}, async () => {
+test('forms that open within a page have no violations', {skip: leftOut}, async () => {
   const register = `${process.env.HOME_FOLDER}/axe.csv`;
   writeFileSync(register, 'Certificate number;Destination;Carats;Visa\nIN-0000013;EC;1,5;A. D.');
   await browser.go(`http://${nodes.IN}/new`);
@@ -106,7 +106,7 @@ test('what opens within a page has no faults', {skip: leftOut}, async () => {
   assert.deepEqual(await faults(), []);
 });
 
-test('pages for traders have no faults', {skip: leftOut}, async () => {
+test('trader pages have no violations', {skip: leftOut}, async () => {
   await browser.openKey(nodes.EC, keyFile('EC', 'trader-EC-TRADER-01'));
   await check(nodes.EC, ofTraders);
 });

@@ -23,7 +23,7 @@ const setClock = (aheadMinutes) => first(`{
 }`);
 
 for (const aheadMinutes of [20, -20]) {
-  test(`pages work with a clock that is ${aheadMinutes} minutes ahead, and say so`, async () => {
+  test(`pages work with a clock that is ${aheadMinutes} minutes ahead, and report it`, async () => {
     await setClock(aheadMinutes);
     await browser.openKey(nodes.EC, office);
     await browser.see('To do: European Community');
@@ -44,14 +44,14 @@ test('the local console works with a clock that is an hour ahead', async (contex
   assert.ok(!(await browser.text()).includes('That did not work'));
 });
 
-test('no node leads anybody further than a day from his own clock', async () => {
+test('the clock correction is limited to one day', async () => {
   await setClock(3 * 24 * 60);
   await browser.openKey(nodes.EC, office);
   await browser.see('differs from the node’s by 3 days');
   await browser.see('look at this machine\'s clock');
 });
 
-test('forms take the time on the wall, and show which it is elsewhere', async () => {
+test('forms take local time and show it in UTC', async () => {
   await browser.command('Emulation.setTimezoneOverride', {timezoneId: 'Asia/Tokyo'});
   await browser.openKey(nodes.EC, keyFile('EC', 'root'));
   await browser.go(`http://${nodes.EC}/events/key.register`);
@@ -60,7 +60,7 @@ test('forms take the time on the wall, and show which it is elsewhere', async ()
   await browser.see('= Jan 4, 2027 23:30 UTC');
 });
 
-test('a browser that knows no such signatures is told which do', async () => {
+test('a browser without Ed25519 gets a list of supported browsers', async () => {
   await first(`
     const known = crypto.subtle.importKey.bind(crypto.subtle);
     SubtleCrypto.prototype.importKey = async (format, key, algorithm, ...rest) => {
@@ -72,7 +72,7 @@ test('a browser that knows no such signatures is told which do', async () => {
   await browser.see('kimberlite desk');
 });
 
-test('a private window that keeps nothing says so', async () => {
+test('saving a key in a private window shows an error', async () => {
   await first(`IDBFactory.prototype.open = () => { throw new DOMException('A mutation operation was attempted'); };`);
   await browser.openKey(nodes.EC, office);
   await browser.press('Keep it under a passphrase');

@@ -5,7 +5,7 @@ import {test} from 'node:test';
 
 const {csvText} = await import(process.env.CSV);
 
-test('no text becomes a formula, whatever separates cells', () => {
+test('no text becomes a formula, with any cell separator', () => {
   const cases = JSON.parse(readFileSync(new URL('../data/vectors/csv-cells.json', import.meta.url), 'utf8'));
   assert.ok(cases.length > 5);
   for (const [text, cell] of cases) assert.equal(csvText(text), cell);

@@ -59,7 +59,7 @@ test('an officer signs without opening a key file', async () => {
       'the desk says what it signed', () => /signed as BW\/BW-AUTHORITY: cert.issue BW-/.test(desk.told));
 });
 
-test('the holder of a key can compute what encrypts its drafts', async () => {
+test('the draft secret is derived from the key, and needs a session', async () => {
   const headers = {'X-Kimberlite-Desk': await desk.secret()};
   const keys = await (await fetch(`${desk.origin}/desk/keys`, {headers})).json();
   const {public_key: publicKey} = keys.find(({holder}) => holder === 'BW-AUTHORITY');
@@ -69,7 +69,7 @@ test('the holder of a key can compute what encrypts its drafts', async () => {
   assert.equal((await fetch(`${desk.origin}/desk/drafts/${publicKey}`)).status, 403);
 });
 
-test('an office has its register read there, and nobody else', async () => {
+test('parsing a register needs a session', async () => {
   const read = (headers, file) => fetch(`${desk.origin}/v1/register`, {
     method: 'POST',
     body: '{"file":"register.csv"}\n' + file,
@@ -82,7 +82,7 @@ test('an office has its register read there, and nobody else', async () => {
   assert.equal((await read({}, large)).status, 403);
 });
 
-test('nobody else has anything signed there', async () => {
+test('rejects missing sessions, bad payloads and foreign hosts', async () => {
   const ask = (headers, path = '/desk/keys') => fetch(desk.origin + path, {headers}).then(({status}) => status);
   const secret = await desk.secret();
   assert.equal(await ask({'X-Kimberlite-Desk': secret}), 200);

@@ -115,31 +115,31 @@ function writeForEver(desk) {
 const open = (lie) => browser.go(`${desk.origin}/v1/yearbook?participant=BW&format=html&lie=${lie}`);
 
 for (const [lie, [, sentence]] of Object.entries(lies)) {
-  test(`no script of a node runs at a desk: ${lie}`, async () => {
+  test(`a script from the node does not run: ${lie}`, async () => {
     await open(lie);
     if (sentence) await browser.see(sentence);
     assert.notEqual(await browser.run('return document.title'), 'a script ran');
   });
 }
 
-test('no node heard from a script of its own', async () => {
+test('no script from the node reported back', async () => {
   await browser.go(desk.address);
   await browser.find('#desk-key');
   assert.deepEqual(heard, []);
 });
 
-test('a head without an end is given up, and the officer is told', async () => {
+test('endless response headers end in an error message', async () => {
   await open('endless-head');
   await browser.see('no answer that can be read');
 });
 
-test('pages say it too when their node talks nonsense', async () => {
+test('an invalid node response becomes a JSON error', async () => {
   const {reason, message} = await (await fetch(`${desk.origin}/v1/participants?lie=redirect`)).json();
   assert.equal(reason, 'UNAVAILABLE');
   assert.match(message, /status 302.*--node chooses another one/);
 });
 
-test('a browser gets no field of a node\'s head but those that pages need', async () => {
+test('only the needed response headers reach the browser', async () => {
   lies.fields = [
     'HTTP/1.1 503 Busy\r\nContent-Type: application/json; charset=x\r\nSet-Cookie: a=b\r\nRetry-After: 1\r\n' +
     'Access-Control-Allow-Origin: *\r\nService-Worker-Allowed: /\r\nLink: </x>; rel=preload\r\nClear-Site-Data: "*"\r\n' +
@@ -158,12 +158,12 @@ test('a browser gets no field of a node\'s head but those that pages need', asyn
   });
 });
 
-test('pages write what they sign by the desk\'s own schema', async () => {
+test('the schema comes from the local console and not from the node', async () => {
   const {events} = await (await fetch(`${desk.origin}/v1/schema?lie=page-as-json`)).json();
   assert.ok(events.some(({name}) => name === 'cert.issue'));
 });
 
-test('nothing is signed for another network than that of the home', async () => {
+test('refuses to sign for another network', async () => {
   const file = join(mkdtempSync(join(tmpdir(), 'signed-')), 'envelope');
   kimberlite('send', '{"action":"cert.ship","number":"BW-0009999","seals":["S1"]}', '--as', 'BW', '--save', file);
   // The payload starts with the chain id, and is followed by the public key and the signature.
@@ -180,7 +180,7 @@ test('nothing is signed for another network than that of the home', async () => 
   assert.equal((await sign()).reason, 'WRONG_NETWORK');
 });
 
-test('events arrive one by one, and end with the node', async () => {
+test('forwards events as they arrive, and ends the stream when the node does', async () => {
   const answer = fetch(`${desk.origin}/v1/log?lie=stream`);
   await browser.until('the node is asked', () => stream);
   stream.write(`${head('text/event-stream')}id: 1\ndata: {}\n\n`);
@@ -195,7 +195,7 @@ test('events arrive one by one, and end with the node', async () => {
   assert.equal((await reader.read()).done, true);
 });
 
-test('a stream ends with a node under TLS, too', async () => {
+test('ends the stream when a node with TLS disconnects', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'tls-'));
   const [key, cert] = [join(folder, 'key.pem'), join(folder, 'cert.pem')];
   const made = ['req', '-x509', '-newkey', 'ed25519', '-nodes', '-keyout', key, '-out', cert, '-subj', '/CN=node'];
@@ -215,12 +215,12 @@ test('a stream ends with a node under TLS, too', async () => {
   }
 });
 
-test('an answer that breaks off does not pass for a whole one', async () => {
+test('a truncated response reaches the client as truncated', async () => {
   lies.broken = [head('application/json', 'Content-Length: 100\r\n') + '[]'];
   await assert.rejects(read('/v1/participants?lie=broken'), /aborted/);
 });
 
-test('compressed answers stay compressed', async () => {
+test('compressed responses stay compressed', async () => {
   const {headers, content} = await read('/genesis', {'Accept-Encoding': 'gzip, br'});
   assert.equal(headers['content-encoding'], 'gzip');
   assert.ok(JSON.parse(gunzipSync(content)));
@@ -245,7 +245,7 @@ test('the printable page works: its style, its links, its file for a spreadsheet
   await browser.find('#desk-key');
 });
 
-test('the code on a paper is drawn', async () => {
+test('QR code images load', async () => {
   await browser.go(desk.address);
   const width = await browser.runAsync(`const [done] = arguments;
     const code = new Image();

@@ -48,7 +48,7 @@ async function opening() {
   return {desk, file, pid: Number(pid)};
 }
 
-test('another account finds nothing that lets it in', async () => {
+test('another account cannot find the codes or the secret', async () => {
   const {desk, file, pid} = await opening();
   try {
     assert.equal(mode(file), '600');
@@ -72,7 +72,7 @@ test('another account finds nothing that lets it in', async () => {
   }
 });
 
-test('the file opens the desk once, and is gone', async () => {
+test('the launch file works once and is then deleted', async () => {
   const {desk, file} = await opening();
   const other = await Browser.open();
   try {
@@ -97,7 +97,7 @@ test('the file opens the desk once, and is gone', async () => {
   }
 });
 
-test('a desk that ends takes its file with it, and leaves the port and the browser', async () => {
+test('exiting deletes the launch file, frees the port and leaves the browser running', async () => {
   const {desk, file, pid} = await opening();
   const {port} = new URL(desk.origin);
   await desk.end('SIGINT');
@@ -108,7 +108,7 @@ test('a desk that ends takes its file with it, and leaves the port and the brows
   await next.end();
 });
 
-test('all tabs of a browser are let in, and nobody who has the port later', async () => {
+test('all tabs share the session, which is useless to a later owner of the port', async () => {
   const desk = await Desk.start(browser, {home});
   const {port} = new URL(desk.origin);
   await desk.enter(browser);
@@ -139,7 +139,7 @@ test('all tabs of a browser are let in, and nobody who has the port later', asyn
   }
 });
 
-test('a root key stays closed until somebody asks for it', async () => {
+test('root keys are not read without --root-keys', async () => {
   const key = join(home, 'keys/BW/root.key');
   const kept = readFileSync(key);
   writeFileSync(key, 'This is not even read.');
@@ -160,7 +160,7 @@ test('a root key stays closed until somebody asks for it', async () => {
   assert.ok(keys.some(({party, holder, public_key: publicKey}) => party === 'BW' && holder === '' && publicKey));
 });
 
-test('a home with nothing but root keys is told what to do', async () => {
+test('a home with only root keys gets an error with advice', async () => {
   const other = join(home, 'only-root');
   cpSync(join(home, 'client.toml'), join(other, 'client.toml'));
   cpSync(join(home, 'keys/BW/root.key'), join(other, 'keys/BW/root.key'));

@@ -61,7 +61,7 @@ test('an officer in Gaborone issues a certificate and ships the goods', async ()
   await browser.see('under way');
 });
 
-test('a slipped decimal point is asked about before it is signed', async () => {
+test('a misplaced decimal point causes a warning before signing', async () => {
   await browser.press('New certificate');
   await browser.find('[name=importer]');
   await fill({
@@ -82,7 +82,7 @@ test('a slipped decimal point is asked about before it is signed', async () => {
   await browser.find('[name=importer]');
 });
 
-test('a register shows its faults, and then its other rows are signed', async () => {
+test('a register shows its errors, and its valid rows are signed', async () => {
   const day = new Date().toISOString().slice(0, 10);
   const rows = [
     'Certificate number;Date of issue;Destination;Basis;Country of origin;Carats;Value in US dollars;Parcels;HS code',
@@ -100,7 +100,7 @@ test('a register shows its faults, and then its other rows are signed', async ()
   await browser.see('Signed and on the ledger');
 });
 
-test('an importer acknowledges what names him', async () => {
+test('an importing trader acknowledges a shipment', async () => {
   await openKey('IN', 'trader-IN-TRADER-01');
   await browser.press('My shipments');
   await browser.press(number);
@@ -112,7 +112,7 @@ test('an importer acknowledges what names him', async () => {
   await browser.see('received by the importer');
 });
 
-test('a buyer signs the note that the office made of his purchase', async () => {
+test('a buyer signs a purchase note', async () => {
   const mined = new Date().toISOString().slice(0, 10);
   const noted = (...words) => kimberlite(...words, '--yes');
   noted('controls', 'require', `${mined}T00:00:00Z`, '--as', 'AE', '--buyers-sign');
@@ -155,7 +155,7 @@ test('an officer in Mumbai finds it among today’s work, weighs it and confirms
       'the code is drawn', () => browser.run('return document.querySelector(".code").naturalWidth > 0'));
 });
 
-test('a stranger sees that goods came in on the paper, and that nobody issued another', async () => {
+test('an anonymous user sees the verdicts for a used and an unknown certificate', async () => {
   await browser.go(`http://${nodes.EC}/#${number}`);
   await browser.see('ALREADY USED');
   await browser.see('to India · IN-AUTHORITY');
@@ -164,7 +164,7 @@ test('a stranger sees that goods came in on the paper, and that nobody issued an
   await browser.see('NOBODY ISSUED THIS');
 });
 
-test('the code on the paper tells what its authority signed, and when somebody changed it', async () => {
+test('the QR code shows the signed values, and a modified code is reported as forged', async () => {
   await openKey('BW', 'body-BW-AUTHORITY');
   const codeOf = async (certificate) => {
     await browser.go(`http://${nodes.BW}/paper/${certificate}`);
@@ -185,7 +185,7 @@ test('the code on the paper tells what its authority signed, and when somebody c
   await browser.see('FORGED');
 });
 
-test('the pages speak six languages, one of them from right to left', async () => {
+test('the console supports six languages, including right-to-left Arabic', async () => {
   const titles = {fr: 'authentique', pt: 'autêntico', ru: 'Подлинный', ar: 'أصلية', zh: '这份证书'};
   await browser.go(`http://${nodes.EC}/`);
   for (const [tag, word] of Object.entries(titles)) {
@@ -197,17 +197,17 @@ test('the pages speak six languages, one of them from right to left', async () =
   await browser.run('localStorage.removeItem("kimberlite-language")');
 });
 
-test('an operator sees that all is well', async () => {
+test('the status page shows a healthy network', async () => {
   await browser.go(`http://${nodes.AE}/node`);
   await browser.see('the network advances');
   assert.equal((await browser.text()).match(/connected/g).length, 3);
 });
 
-test('no page asks another host, runs what somebody wrote, or fails in silence', async () => {
+test('the browser logged no errors or policy violations', async () => {
   assert.deepEqual(await browser.complaints(), []);
 });
 
-test('a page says so when its node shows something else than was signed', async (context) => {
+test('a page warns when the node’s data differs from the proof', async (context) => {
   const liar = await Line.open(nodes.EC);
   liar.change = (path, content) => path.startsWith('/v1/certificates?') ?
       content.toString().replace('"received_centicarats":100035', '"received_centicarats":125050') :

@@ -36,7 +36,7 @@ test('every event that a person signs has a page', async () => {
   }
 });
 
-test('an expert can deny an export, and a motion is answered where it stands', async () => {
+test('an expert can deny an export, and a motion can be supported on its page', async () => {
   issue('GH-0000061', 'EC');
   await browser.openKey(nodes.EC, keyFile('WDC', 'observer'));
   await browser.go(`http://${nodes.EC}/certificate/GH-0000061`);
@@ -51,7 +51,7 @@ test('an expert can deny an export, and a motion is answered where it stands', a
   await browser.see('Supporters');
 });
 
-test('a receipt that was typed wrongly can be taken back', async () => {
+test('a mistyped receipt can be withdrawn', async () => {
   const number = 'IN-0000062';
   issue(number, 'EC');
   send('IN', {action: 'cert.ship', number});

@@ -55,7 +55,7 @@ test('a participant and a year change bars, map and tables alike', async () => {
   assert.ok((await tables()).every((conditions) => conditions.includes(`participant=IN&year=${year}`)));
 });
 
-test('the address keeps the choice, and the way back leads to the last one', async () => {
+test('the URL keeps the selection, and Back restores the previous one', async () => {
   await browser.go(`${page}?participant=IN&year=${year}`);
   await browser.see(`Exported: ${await carats(`flow=export&participant=IN&year=${year}`)} carats`);
   assert.deepEqual(
@@ -69,7 +69,7 @@ test('the address keeps the choice, and the way back leads to the last one', asy
   await browser.see('Exported: 0 carats');
 });
 
-test('the file has what was chosen, in carats', async () => {
+test('the CSV download has the selected rows, in carats', async () => {
   await browser.go(`${page}?participant=IN`);
   await browser.see('Exported: ');
   await browser.run(`URL.createObjectURL = (file) => (void file.text().then((text) => window.saved = text), 'blob:');`);
@@ -80,7 +80,7 @@ test('the file has what was chosen, in carats', async () => {
   assert.ok(lines.length > 0 && lines.every((line) => line.startsWith('IN,export,')), lines.join('\n'));
 });
 
-test('what looks odd is said in sentences, with units and a link', async () => {
+test('anomalies are shown as sentences, with units and a link', async () => {
   await browser.go(`${page}?participant=IN`);
   await browser.see('Certificate numbers that nobody used: 899,998 (\u2066IN-8000002\u2069 – \u2066IN-8899999\u2069).');
   const [line] = await browser.run(`return [...document.querySelectorAll('.odd li')]
@@ -89,7 +89,7 @@ test('what looks odd is said in sentences, with units and a link', async () => {
   assert.deepEqual(line, ['worth a question', '/participant/IN']);
 });
 
-test('a network that began today asks nobody about the time before', async () => {
+test('a new network reports no anomalies for earlier periods', async () => {
   const odd = await rowsOf('anomalies?limit=1000');
   assert.ok(odd.length > 0);
   assert.deepEqual(odd.filter(({period}) => period && !period.startsWith(year)), []);

@@ -25,7 +25,7 @@ async function refused(name, typed, fault) {
   assert.match(await faultOf(name), new RegExp(fault.replace(/[?.]/g, '\\$&')));
 }
 
-test('each text that cannot be read is named beside its field', async () => {
+test('each parse error is shown beside its field', async () => {
   await refused('number', 'in-501', 'Did you mean IN-0000501?');
   await browser.type('[name=number]', 'in 0000501');
   await refused('importer', 'Atlantis', 'Atlantis is no country');
@@ -43,7 +43,7 @@ test('each text that cannot be read is named beside its field', async () => {
   assert.match(await faultOf('hs_lines[0].code'), /left empty/);
 });
 
-test('what can be read is signed in the one form', async () => {
+test('valid input is normalised before it is signed', async () => {
   await browser.type('[name=exporter_trader]', 'in-trader-01');
   await browser.type('[name=importer_trader]', 'ec-trader-01');
   await browser.choose('basis', 'production');
@@ -58,7 +58,7 @@ test('what can be read is signed in the one form', async () => {
       ['EC', 'IN', '1250.50', '85272.31', '1250.50']);
 });
 
-test('seals are separated as people do', async () => {
+test('seals are split at semicolons', async () => {
   await browser.go(`http://${nodes.IN}/certificate/IN-0000501`);
   await browser.press('Ship the goods');
   await browser.type('[name=seals]', 'IN 10234; IN 10235');
@@ -71,7 +71,7 @@ test('seals are separated as people do', async () => {
   });
 });
 
-test('a refusal says what to do in the reader’s language, and below it what the node found', async () => {
+test('a refusal shows localised advice above the node’s message', async () => {
   await browser.run('localStorage.setItem("kimberlite-language", "fr")');
   await browser.go(`http://${nodes.IN}/new`);
   await browser.find('[name=number]');

@@ -70,7 +70,7 @@ async function openOnForm(which) {
   await browser.find('.own-form');
 }
 
-test('a certificate without positions is printed as usual, and the page says why', async () => {
+test('without a layout, the standard certificate is shown with a notice', async () => {
   await browser.go(`http://${nodes.IN}/paper/${number}?form`);
   await browser.see('this browser keeps no positions');
   await browser.find('.sheet');
@@ -125,7 +125,7 @@ test('fields are printed where they were put by typing, by keys and by the point
   ].sort());
 });
 
-test('a saved file opens elsewhere, without this printer’s own shift', async () => {
+test('a layout file works in another browser and omits the printer offset', async () => {
   await openSetting();
   await put('Printer: move right, in mm', 4);
   await put('Width of the sheet, in mm', 180);
@@ -181,7 +181,7 @@ test('a wrong file and a wrong number are refused with their cause, and change n
   assert.deepEqual(await place('number'), before);
 });
 
-test('a scan lies under the fields, and no printer gets it', async () => {
+test('a scan is shown behind the fields and is not printed', async () => {
   await openSetting();
   const scan = join(folder, 'scan.png');
   await browser.picture(scan);
@@ -212,12 +212,12 @@ test('a phone reads the longest code at the smallest size that the page allows',
   assert.match(code, new RegExp(`/#${long}\\.[\\w-]{800,}$`, 'm'));
 });
 
-test('a void certificate says so across the form', async () => {
+test('a void certificate is watermarked', async () => {
   await openOnForm(voided);
   assert.equal(await browser.run('return document.querySelector(".own-form").dataset.mark'), 'VOID');
 });
 
-test('the name of who signs stands on the papers of his office, which fit one page in every language', async () => {
+test('the officer’s name is printed on the office’s documents, which fit one page in every language', async () => {
   await browser.go(`http://${nodes.IN}/paper/${number}`);
   await browser.type('[name=officer]', 'Asha');
   for (const tag of ['fr', 'pt', 'ru', 'ar', 'zh', 'en']) {
@@ -236,7 +236,7 @@ test('the name of who signs stands on the papers of his office, which fit one pa
   }
 });
 
-test('the importing authority prints its part, with the name of who signs', async () => {
+test('the importing authority prints its confirmation with the officer’s name', async () => {
   await browser.openKey(nodes.EC, keyFile('EC', 'body-EC-AUTHORITY'));
   await browser.go(`http://${nodes.EC}/paper/${received}`);
   assert.equal(await browser.run('return document.querySelector("[name=officer]")'), null, 'India signs this one');

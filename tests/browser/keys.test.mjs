@@ -54,7 +54,7 @@ async function unlock(typed) {
 }
 const isClosed = () => browser.until('the key is closed', async () => !(await browser.text()).includes('You sign as'));
 
-test('a passphrase is asked for twice, and must be long', async () => {
+test('a passphrase must be long enough and entered twice', async () => {
   await browser.openKey(nodes.IN, file);
   await browser.click('.key summary');
   await browser.type('#passphrase', 'parrot');
@@ -71,7 +71,7 @@ test('a passphrase is asked for twice, and must be long', async () => {
   await browser.see('You sign as: IN · IN-AUTHORITY');
 });
 
-test('an opened key goes from page to page, and lies nowhere', async () => {
+test('the signed-in key survives navigation and is not stored in plain text', async () => {
   await browser.press('Figures');
   await browser.see('What looks odd');
   await browser.reload();
@@ -94,33 +94,31 @@ test('an opened key goes from page to page, and lies nowhere', async () => {
   assert.deepEqual(await browser.cookies(), []);
 });
 
-test(
-    'the key ends with the browser, also with one that goes on where it was, and the passphrase opens it', async () => {
-      await browser.go(home);
-      await browser.see('You sign as: IN · IN-AUTHORITY');
-      const files = () => readdirSync(folder, {recursive: true, withFileTypes: true}).filter((one) => one.isFile());
-      const contentOf = ({path, name}) => readFileSync(join(path, name));
-      // Browsers write page storage to disk a few seconds late, and the driver does not wait for that.
-      await browser.until(
-          'the browser wrote that a key was open',
-          () => files().some((file) => contentOf(file).includes('kimberlite-key-open')));
-      await browser.close();
-      for (const name of files()) {
-        const content = contentOf(name);
-        assert.ok(
-            !content.includes(Buffer.from(seed, 'base64')) && !content.includes(seed), `the key is in ${name.name}`);
-      }
-      browser = await Browser.open({folder, settings});
-      await browser.go(home);
-      await browser.see('Your key closed by itself');
-      await isClosed();
-      await unlock('seven green carrots');
-      await browser.see('This passphrase does not open the key');
-      await unlock(passphrase);
-      await browser.see('You sign as: IN · IN-AUTHORITY');
-    });
+test('closing the browser signs out despite session restore, and the passphrase signs in again', async () => {
+  await browser.go(home);
+  await browser.see('You sign as: IN · IN-AUTHORITY');
+  const files = () => readdirSync(folder, {recursive: true, withFileTypes: true}).filter((one) => one.isFile());
+  const contentOf = ({path, name}) => readFileSync(join(path, name));
+  // Browsers write page storage to disk a few seconds late, and the driver does not wait for that.
+  await browser.until(
+      'the browser wrote that a key was open',
+      () => files().some((file) => contentOf(file).includes('kimberlite-key-open')));
+  await browser.close();
+  for (const name of files()) {
+    const content = contentOf(name);
+    assert.ok(!content.includes(Buffer.from(seed, 'base64')) && !content.includes(seed), `the key is in ${name.name}`);
+  }
+  browser = await Browser.open({folder, settings});
+  await browser.go(home);
+  await browser.see('Your key closed by itself');
+  await isClosed();
+  await unlock('seven green carrots');
+  await browser.see('This passphrase does not open the key');
+  await unlock(passphrase);
+  await browser.see('You sign as: IN · IN-AUTHORITY');
+});
 
-test('a key that is closed in one window is closed in all, also in one that slept', async () => {
+test('signing out applies to all tabs, including suspended ones', async () => {
   const first = await browser.openWindow();
   await browser.go(`http://${nodes.IN}/figures`);
   await browser.see('You sign as: IN · IN-AUTHORITY');
@@ -148,7 +146,7 @@ test('a key that is closed in one window is closed in all, also in one that slep
   assert.ok(!(await browser.text()).includes('closed by itself'));
 });
 
-test('the key closes after half an hour without work, and soon after its last window', async () => {
+test('the session expires after 30 idle minutes, and soon after the last tab closes', async () => {
   // Patch the key worker, so that a broadcast message advances its clock.
   line.change = (path, content) => path === '/keeper.js' ? `{
     const now = Date.now;
@@ -178,7 +176,7 @@ test('the key closes after half an hour without work, and soon after its last wi
   await isClosed();
 });
 
-test('without workers the page alone has the key, and the next one asks for it', async () => {
+test('without shared workers, a reload signs out', async () => {
   const {identifier} =
       await browser.command('Page.addScriptToEvaluateOnNewDocument', {source: 'delete window.SharedWorker'});
   await browser.openKey(nodes.IN, file);
@@ -190,7 +188,7 @@ test('without workers the page alone has the key, and the next one asks for it',
   await browser.command('Page.removeScriptToEvaluateOnNewDocument', {identifier});
 });
 
-test('a key file with a passphrase opens with it', async () => {
+test('an encrypted key file needs its passphrase', async () => {
   const {salt, nonce, content} = locked(Buffer.from(seed, 'base64'), 'Überraschung im März');
   const form = Buffer.concat([salt, nonce, content]).toString('base64');
   const lockedFile = join(process.env.HOME_FOLDER, 'locked.key');
@@ -213,7 +211,7 @@ test('a key file with a passphrase opens with it', async () => {
   await browser.see('This key file is damaged');
 });
 
-test('what an earlier release kept under a passphrase opens, and what it left open is gone', async () => {
+test('keys saved by an earlier release still work, and its sessions are deleted', async () => {
   const {chain_id: chainId} = await (await fetch(`http://${nodes.IN}/v1/status`)).json();
   const publicKey = /[0-9a-f]{64}/.exec(readFileSync(file, 'utf8'))[0];
   const pkcs8 = Buffer.concat([Buffer.from('302e020100300506032b657004220420', 'hex'), Buffer.from(seed, 'base64')]);
@@ -238,7 +236,7 @@ test('what an earlier release kept under a passphrase opens, and what it left op
   await browser.until('it is forgotten', () => browser.run('return !document.querySelector("#passphrase")'));
 });
 
-test('a key that an earlier release kept for good goes on, and says what to do', async () => {
+test('an unprotected key from an earlier release still works, with a warning', async () => {
   const {chain_id: chainId} = await (await fetch(`http://${nodes.IN}/v1/status`)).json();
   const publicKey = /[0-9a-f]{64}/.exec(readFileSync(file, 'utf8'))?.[0];
   await browser.runAsync(

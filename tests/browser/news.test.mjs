@@ -24,7 +24,7 @@ const asked = (times) => browser.until(`news are asked for ${times} times`, () =
 const end = (reason) => line.news.at(-1).answer.end(
     `: still here\nevent: ended\ndata: ${JSON.stringify({reason, field: 'pass', message: 'for programs'})}\n\n`);
 
-test('a page hears of its certificate, also when the line cuts the number in two', async () => {
+test('a certificate page updates even if its number is split across chunks', async () => {
   issue('EC-0000801', 'IN');
   await browser.go(`${line.address}/certificate/EC-0000801`);
   const before = line.news.length;
@@ -36,7 +36,7 @@ test('a page hears of its certificate, also when the line cuts the number in two
   line.cutWithin = '';
 });
 
-test('after the line was lost the page shows what happened meanwhile', async () => {
+test('after a disconnect the page shows the missed changes', async () => {
   const before = line.news.length;
   await browser.press('Today');
   await asked(before + 1);
@@ -50,7 +50,7 @@ test('after the line was lost the page shows what happened meanwhile', async () 
   assert.match(line.news.at(-1).fields['last-event-id'], /^\d+$/);
 });
 
-test('a page outlives a node that starts anew behind a proxy', async () => {
+test('a page recovers when the node restarts behind a proxy', async () => {
   const before = line.news.length;
   line.away = 502;
   line.news.at(-1).answer.destroy();
@@ -61,7 +61,7 @@ test('a page outlives a node that starts anew behind a proxy', async () => {
   assert.equal(line.news.length, before + 1);
 });
 
-test('when the node ends the stream the page comes back with a new pass, unless its key may read no more', async () => {
+test('when the node ends the stream the page reconnects with a new token, unless access was revoked', async () => {
   const {fields: {authorization: pass}} = line.news.at(-1);
   const before = line.news.length;
   end('UNAVAILABLE');
@@ -77,7 +77,7 @@ test('when the node ends the stream the page comes back with a new pass, unless 
   await browser.see('This page no longer follows the ledger');
 });
 
-test('a page that nobody sees leaves its line to others', async () => {
+test('a hidden tab releases its connection', async () => {
   await browser.reload();
   const before = line.news.length;
   await asked(before + 1);
@@ -89,7 +89,7 @@ test('a page that nobody sees leaves its line to others', async () => {
   await browser.see('EC-0000805');
 });
 
-test('more windows than a browser has connections hear the news side by side', async () => {
+test('all windows update, even if they outnumber the browser’s connections', async () => {
   issue('EC-0000808', 'IN');
   const page = `${line.address}/certificate/EC-0000808`;
   const others = [];

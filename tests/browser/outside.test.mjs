@@ -83,7 +83,7 @@ async function saved() {
   return browser.until('it is saved', () => browser.run('return window.saved'));
 }
 
-test('a stranger reads what is open, and is told what is not', async () => {
+test('an anonymous user reads public data, and gets an explanation for the rest', async () => {
   const seen = await walk('BW-0000001');
   assert.deepEqual(
       saying(seen, 'This is for members of the ledger. Open your key to read it.'),
@@ -110,7 +110,7 @@ test('with the key of an office every link works, and lists are saved in carats 
   await browser.see('Checked in this browser');
 });
 
-test('a page that lies open comes back when its node was restarted', async () => {
+test('an open page resumes after its node restarts', async () => {
   await browser.go(`http://${nodes.BW}/today`);
   await browser.see('Issued since yesterday: 1');
   bash(`signal_node "$1" BW TERM; while node_pid "$1" BW >/dev/null; do sleep 0.1; done`);
@@ -120,7 +120,7 @@ test('a page that lies open comes back when its node was restarted', async () =>
   await browser.see('EC-0000001');
 });
 
-test('a trader reads what names him', async () => {
+test('a trader reads only the certificates that name the trader', async () => {
   await browser.openKey(nodes.BW, office.keyFile('BW', 'trader-BW-TRADER-01'));
   const seen = await walk('BW-0000001');
   assert.match(seen.my, /BW-0000001/);
@@ -139,7 +139,7 @@ test('an observer reads everything but the dollars of a certificate', async () =
   for (const kind of ['table/certificates', 'certificate']) assert.doesNotMatch(seen[kind], /88,000|US dollars/, kind);
 });
 
-test('the browser keeps nothing of what was answered to a key', async () => {
+test('the browser caches no authenticated responses', async () => {
   await browser.press('Close the key');
   await browser.see('Open your key');
   await browser.close();

@@ -41,7 +41,7 @@ async function print(number) {
 
 for (const [number, mark, state] of [
          [valid, '', 'GENUINE AND VALID'], [voided, 'VOID', 'VOID'], [waiting, 'NOT YET CLEARED', 'NOT YET CLEARED']]) {
-  test(`the code on the sheet of ${number} opens what was signed: ${state}`, async () => {
+  test(`the QR code of ${number} opens the signed values: ${state}`, async () => {
     await openPaper(number);
     assert.equal(await browser.run('return document.querySelector(".sheet").dataset.mark'), mark);
     const screen = join(folder, `${number}-screen.png`);
@@ -60,7 +60,7 @@ for (const [number, mark, state] of [
   });
 }
 
-test('the longest code is still read from paper', async () => {
+test('the longest QR code can be scanned from a print', async () => {
   const number = 'IN-0000003';
   const sources =
       Array.from({length: 20}, (_, i) => ({number: `OPEN-IN-${String(i + 1).padStart(2, '0')}`, carats: '75.00'}));

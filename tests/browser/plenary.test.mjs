@@ -55,7 +55,7 @@ test('a participant proposes a measure to the meeting', async () => {
   await browser.see('Signed and on the ledger');
 });
 
-test('the others see how many support it, and what it allows', async () => {
+test('other participants see the motion’s support and its event', async () => {
   await openKey('IN');
   await browser.go(`http://${node}/scheme`);
   await browser.see('supported by 0, needed: 2');
@@ -69,7 +69,7 @@ test('the others see how many support it, and what it allows', async () => {
   office.kimberlite('motion', 'support', 'MO-2006-01', '--as', 'BW');
 });
 
-test('whoever is on the roll announces the decision and carries it out', async () => {
+test('any participant can close the motion and carry it out', async () => {
   office.kimberlite('clock', 'advance', '2006-11-06T09:00:00Z');
   office.kimberlite('motion', 'close', 'MO-2006-01', '--result', 'adopted', '--as', 'IN');
   await browser.go(`http://${node}/record/motion/MO-2006-01`);

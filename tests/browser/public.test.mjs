@@ -80,7 +80,7 @@ async function scan(seal, code = number) {
   await browser.go(`${line.address}/#${code}${seal ? `.${seal}` : ''}`);
 }
 
-test('the first visit takes two small answers, and two seconds on a slow line', async () => {
+test('the first visit takes two small responses, and two seconds on a slow connection', async () => {
   await browser.go(`http://${nodes.BW}/`);
   await browser.find('#number');
   const answers = await browser.run(`
@@ -95,7 +95,7 @@ test('the first visit takes two small answers, and two seconds on a slow line', 
   assert.ok(ms < usableWithinMs, `${ms} ms`);
 });
 
-test('without a line the code tells whose key signed it', async () => {
+test('offline, the page verifies who signed a QR code', async () => {
   const newcomer = newOffice('IN-SURAT');
   const revoked = newOffice('IN-DELHI');
   send('IN', {action: 'key.revoke', public_key: revoked.publicKey});
@@ -162,7 +162,7 @@ test('without a line the code tells whose key signed it', async () => {
   assert.ok(!(await browser.text()).includes('SIGNED'));
 });
 
-test('once the line is back, the ledger has the last word', async () => {
+test('back online, the ledger’s verdict replaces the offline result', async () => {
   await line.mend();
   await scan(sealed);
   await browser.see('GENUINE');
@@ -170,7 +170,7 @@ test('once the line is back, the ledger has the last word', async () => {
   assert.ok(!(await browser.text()).includes('SIGNED'));
 });
 
-test('without a line the page speaks the reader’s language, too', async () => {
+test('offline, the page uses the selected language', async () => {
   await browser.run('localStorage.setItem("kimberlite-language", "fr")');
   await visit('Qui participe');
   await browser.until('the French texts are kept', async () => (await kept()).includes('/words/fr.json'));
@@ -182,7 +182,7 @@ test('without a line the page speaks the reader’s language, too', async () => 
   await browser.run('localStorage.removeItem("kimberlite-language")');
 });
 
-test('a proxy that finds no node behind it is no line either', async () => {
+test('gateway errors count as being offline', async () => {
   await visit('Who takes part');
   for (line.away of [502, 503, 504]) {
     await scan(sealed);
@@ -192,7 +192,7 @@ test('a proxy that finds no node behind it is no line either', async () => {
   line.away = 0;
 });
 
-test('a new release takes the place of the old one', async () => {
+test('a new release replaces the cached files', async () => {
   const script = (await kept()).find((file) => file.startsWith('/public.js'));
   line.change = (path, content) => path === '/' ? content.toString().replace(script, '/public.js?next') : undefined;
   await visit('Who takes part');

@@ -56,7 +56,7 @@ const names =
     'Certificate number,Date of issue,Destination,Country of origin,Carats,Value in US dollars,Parcels,HS code';
 const row = (number, carats = '124.52', usd = '10508.82') => `${number},${day},EC,IN,${carats},${usd},2,710231`;
 
-test('a slipped decimal point is seen in the first register of an office', async () => {
+test('a misplaced decimal point is detected in an office’s first register', async () => {
   const rows =
       ['1', '2', '3', '4', '5'].map((digit) => row(`IN-000029${digit}`, digit === '3' ? '12452.00' : '124.52'));
   await drop('first.csv', [names, ...rows].join('\n'));
@@ -85,7 +85,7 @@ test('a register in French is read, shown with its sums, and signed', async () =
   assert.equal(new Set(rows.map((event) => event.envelope ?? event.log_index)).size, 2);
 });
 
-test('what is not clear is asked once, and a column more changes nothing', async () => {
+test('answers are remembered, even if a later register has an extra column', async () => {
   const euros = names.replace('Value in US dollars', 'Value (€)').replace('Country of origin,', '');
   const cells = (number) => row(number).replace('EC,IN,', 'ANTW,');
   await drop('euros.csv', [euros, cells('IN-0000311')].join('\n'));
@@ -101,7 +101,7 @@ test('what is not clear is asked once, and a column more changes nothing', async
   assert.equal((await certificate('IN-0000312')).importer, 'EC');
 });
 
-test('rows with faults cost nobody else anything, and come back as a file to correct', async () => {
+test('invalid rows do not block valid ones, and can be downloaded for correction', async () => {
   const rows = [
     row('IN-0000321'), row('IN-0000322', '12452.00'), row('IN-0000323').replace('EC', 'Atlantis'), row('IN-0000324')
   ];
@@ -125,7 +125,7 @@ test('rows with faults cost nobody else anything, and come back as a file to cor
   await browser.see('On the ledger already: 2');
 });
 
-test('a line that is lost costs nothing, and nothing is signed twice', async () => {
+test('after a lost connection, a retry resends the same envelopes', async () => {
   await drop('lost.csv', [names, row('IN-0000331'), row('IN-0000332')].join('\n'));
   await browser.find('.rows');
   await browser.run(`
@@ -142,7 +142,7 @@ test('a line that is lost costs nothing, and nothing is signed twice', async () 
   await browser.see('Certificates: 2.');
 });
 
-test('an empty register is there to fill in, and one file is read at a time', async () => {
+test('a template can be downloaded, and only one dropped file is read', async () => {
   await browser.go(`http://${nodes.IN}/new`);
   await browser.find('#register');
   await watchFiles();
@@ -178,7 +178,7 @@ with zipfile.ZipFile(sys.argv[1], 'w') as file:
   return path('made.xlsx');
 }
 
-test('a workbook is read at the desk, by the sheet that the officer means', async () => {
+test('the local console reads the selected sheet of a workbook', async () => {
   const sheet = (number) => [names.split(','), row(number).split(',')];
   const file = workbook({January: sheet('IN-0000341'), February: sheet('IN-0000342')});
   const desk = await Desk.start(browser);

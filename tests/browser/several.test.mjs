@@ -58,7 +58,7 @@ test('ten arrivals take a weight each and three clicks', async () => {
   console.log(`# ten arrivals, with their receipts on paper: ${clicks} clicks, 10 fields`);
 });
 
-test('what came in is exported again with a click on it', async () => {
+test('one click adds an import as the source of a re-export', async () => {
   await browser.go(`http://${nodes.AE}/new`);
   await browser.find('[name=basis]');
   await browser.choose('basis', 'reexport');
@@ -118,7 +118,7 @@ test('a certificate is found by its last digits, its seal and its trader', async
   assert.doesNotMatch(await browser.text(), /BW-0009121/);
 });
 
-test('what no event takes back is asked twice', async () => {
+test('an irreversible event needs an extra confirmation', async () => {
   await browser.go(`http://${nodes.BW}/certificate/BW-0009121`);
   await browser.press('Void the certificate');
   await browser.type('[name=cause]', 'a typing error');
@@ -131,7 +131,7 @@ test('what no event takes back is asked twice', async () => {
   assert.equal(await disabled(), false);
 });
 
-test('an office keeps notes and photographs, and knows who signed', async () => {
+test('an office stores notes and photographs, and sees its signers’ names', async () => {
   await browser.openKey(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   const photograph = `${process.env.HOME_FOLDER}/seal.png`;
   await browser.picture(photograph);
@@ -158,7 +158,7 @@ test('an office keeps notes and photographs, and knows who signed', async () => 
   assert.doesNotMatch(await browser.text(), /Write a note|Naledi/);
 });
 
-test('what one officer prepares another finds on Today and signs', async () => {
+test('a colleague finds a draft on Today and signs it', async () => {
   await browser.openKey(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
   await browser.press('Ship the goods');

@@ -24,7 +24,7 @@ after(async () => {
 const openForm = () => browser.go(`${line.address}/new`);
 const value = (name) => browser.run('return document.querySelector(`[name="${arguments[0]}"]`).value', name);
 
-test('a form that was not signed is offered again, also after the line was lost', async () => {
+test('unsigned input is restored, even after a lost connection', async () => {
   await openForm();
   await browser.type('[name=number]', 'IN-0000401');
   await browser.type('[name=importer]', 'EC');
@@ -59,7 +59,7 @@ test('a form that was not signed is offered again, also after the line was lost'
 const stored = () =>
     browser.run('return Object.entries(localStorage).filter(([place]) => place.startsWith("kimberlite-typed"))');
 
-test('it lies encrypted by a secret of the key', async () => {
+test('saved input is encrypted with a secret derived from the key', async () => {
   const [[place, text]] = await browser.until('one is kept', async () => {
     const all = await stored();
     return all.length === 1 && all;
@@ -75,7 +75,7 @@ test('it lies encrypted by a secret of the key', async () => {
   assert.equal(fields.importer_trader, 'EC-TRADER-01');
 });
 
-test('it is gone once it is signed', async () => {
+test('saved input is deleted after signing', async () => {
   await browser.press('Go on');
   await browser.see('This is what you sign');
   await browser.press('Sign');
@@ -85,7 +85,7 @@ test('it is gone once it is signed', async () => {
   assert.equal(await value('importer'), '');
 });
 
-test('it is the key’s own, and can be thrown away', async () => {
+test('saved input belongs to one key, and can be discarded', async () => {
   await browser.type('[name=importer]', 'AE');
   await browser.openKey(line.address.slice('http://'.length), keyFile('BW', 'body-BW-AUTHORITY'));
   await openForm();
@@ -101,7 +101,7 @@ test('it is the key’s own, and can be thrown away', async () => {
   assert.deepEqual(await stored(), []);
 });
 
-test('what an earlier release kept in clear is encrypted once its owner opens his key', async () => {
+test('plain-text input from an earlier release is encrypted when its owner signs in', async () => {
   const {chain_id: chainId} = await (await fetch(`${line.address}/v1/status`)).json();
   const [owner] = /[0-9a-f]{64}/.exec(readFileSync(keyFile('BW', 'body-BW-AUTHORITY'), 'utf8'));
   const keep = (time, about) => browser.run(

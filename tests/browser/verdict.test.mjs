@@ -62,7 +62,7 @@ async function type(number) {
 
 const verdictShown = () => browser.run('return document.querySelector(".verdict").className');
 
-test('every state gives the order that belongs to it', async () => {
+test('every certificate state shows its verdict and instruction', async () => {
   for (const [state, {verdict}] of Object.entries(states)) {
     if (state === 'expired') continue;
     assert.ok(state in paths, `nothing brings a certificate into the state ${state}`);
@@ -80,7 +80,7 @@ test('every state gives the order that belongs to it', async () => {
   }
 });
 
-test('a weight that somebody altered is noticed, also without a code', async () => {
+test('an altered weight is detected without a QR code', async () => {
   const number = certificateIn('shipped');
   const compare = async (carats) => {
     await type(number);
@@ -95,7 +95,7 @@ test('a weight that somebody altered is noticed, also without a code', async () 
   assert.ok(!(await browser.text()).includes('GENUINE'));
 });
 
-test('a corrected certificate is not called forged by its own code', async () => {
+test('the QR code of a corrected certificate is not reported as forged', async () => {
   const number = certificateIn('held');
   const hs = [{hs: '710231', carats: '1490.00', usd: '88000.00'}];
   send('IN', {action: 'cert.correct', number, carats: '1490.00', usd: '88000.00', hs, cause: 'TYPING ERROR'});
@@ -109,7 +109,7 @@ test('a corrected certificate is not called forged by its own code', async () =>
   assert.doesNotMatch(await browser.text(), /1,500\.00|FORGED|ALTERED/);
 });
 
-test('the code of a receipt lets no goods through', async () => {
+test('the QR code of a receipt does not clear goods', async () => {
   const number = certificateIn('confirmed');
   await browser.until('the receipt in the tables of that node', async () => {
     const rows = await rowsAt(nodes.EC, `certificates?number=${number}`);
@@ -125,7 +125,7 @@ test('the code of a receipt lets no goods through', async () => {
   assert.equal(await verdictShown(), 'verdict grey');
 });
 
-test('a number with a zero too few is asked about, and not denied', async () => {
+test('a number with a missing zero gets a suggestion', async () => {
   const number = certificateIn('issued');
   await browser.go('about:blank');
   await browser.go(`http://${nodes.IN}/`);
@@ -136,7 +136,7 @@ test('a number with a zero too few is asked about, and not denied', async () => 
   await browser.see('GENUINE AND VALID');
 });
 
-test('a code behind %23 opens as well', async () => {
+test('a URL with %23 in place of # works', async () => {
   const number = certificateIn('issued');
   await browser.go(`http://${nodes.IN}/%23${number}`);
   await browser.see('GENUINE AND VALID');

@@ -28,7 +28,7 @@ before(async () => {
 });
 after(async () => browser?.close());
 
-test('an office sees how much it has to do, and did', async () => {
+test('Today shows complete counts of duties and issued certificates', async () => {
   await browser.openKey(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   const {rows} = await sums('today', 'participant=BW&duty=to%20ship');
   assert.ok(rows >= issued - 1, `${rows} rows`);
@@ -39,20 +39,20 @@ test('an office sees how much it has to do, and did', async () => {
   await browser.see('More rows');
 });
 
-test('a trader sees all that he sent', async () => {
+test('a trader sees the complete count of sent shipments', async () => {
   await browser.openKey(nodes.BW, keyFile('BW', 'trader-BW-TRADER-01'));
   await browser.press('My shipments');
   const {rows} = await sums('certificates', 'exporter=BW&exporter_trader=BW-TRADER-01');
   await browser.see(`Sent by you ${shown(rows)}`);
 });
 
-test('drawings have the sums of the node', async () => {
+test('charts show the node’s totals', async () => {
   await browser.go(`http://${nodes.BW}/figures`);
   const {centicarats} = await sums('flows', 'flow=export');
   await browser.see(`Exported: ${shown(Math.round(centicarats / 100))} carats`);
 });
 
-test('a page of a table says which rows it has', async () => {
+test('a table page shows its row range and the total', async () => {
   await browser.go(`http://${nodes.BW}/table/certificates?exporter=BW`);
   const {rows} = await sums('certificates', 'exporter=BW');
   await browser.see(`Rows 1 to 100 of ${shown(rows)}`);

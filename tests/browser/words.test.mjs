@@ -129,7 +129,7 @@ function checkTerms(language, pairs) {
 }
 
 for (const file of translations) {
-  test(`${file} says what English says`, (context) => {
+  test(`${file} is consistent with the English texts`, (context) => {
     const [words, schema, remedies] = [read(file), read(`schema/${file}`), read(`reasons/${file}`)];
     compareTexts(context, Object.keys(schema), ofSchema);
     compareTexts(context, Object.keys(words), Object.keys(english));
@@ -145,7 +145,7 @@ for (const file of translations) {
   });
 }
 
-test('the public page has all texts that it asks for', () => {
+test('the public bundle includes every text that it uses', () => {
   const list = `${tmpdir()}/public.json`;
   const files = [`--metafile=${list}`, '--outfile=/dev/null', '--allow-overwrite', 'node/console/public.ts'];
   execFileSync('esbuild', ['--bundle', '--log-level=error', ...files]);
@@ -164,7 +164,7 @@ test('English names stand alone, and no button reads like a state', () => {
   checkButtons('en', english);
 });
 
-test('each reason of refusal has a sentence that says what to do', () => {
+test('every reason code has an advice text', () => {
   const known = JSON.parse(execFileSync(process.env.KIMBERLITE, ['help', 'reasons', '--json'], {encoding: 'utf8'}));
   assert.deepEqual(Object.keys(reasons).sort(), known.map(({reason}) => reason).sort());
 });
