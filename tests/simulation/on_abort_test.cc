@@ -8,7 +8,7 @@
 namespace kimberlite::simulation {
 namespace {
 
-TEST(OnAbortDeathTest, TheRunIsNamedWithItsCommand) {
+TEST(OnAbortDeathTest, PrintsReplayCommand) {
   const auto stop = [] {
     explain_abort("simulation", [] { return RunAtHand{"--seed 7 --trace", true}; });
     KIMBERLITE_ASSERT(false, "something else");
@@ -16,13 +16,13 @@ TEST(OnAbortDeathTest, TheRunIsNamedWithItsCommand) {
   EXPECT_EXIT(stop(), testing::ExitedWithCode(1), "expected: something else(.|\n)*replay: simulation --seed 7 --trace");
 }
 
-TEST(OnAbortDeathTest, ItIsPlayedAgainForItsTrace) {
+TEST(OnAbortDeathTest, ReplaysRunToGetTrace) {
   // The handler re-executes this test binary, so the "trace" is the list of tests.
   const auto stop = [] {
     explain_abort("simulation", [] { return RunAtHand{"--gtest_list_tests", false}; });
     KIMBERLITE_ASSERT(false, "something else");
   };
-  EXPECT_EXIT(stop(), testing::ExitedWithCode(1), "ItIsPlayedAgainForItsTrace(.|\n)*FAILED: an assertion");
+  EXPECT_EXIT(stop(), testing::ExitedWithCode(1), "ReplaysRunToGetTrace(.|\n)*FAILED: an assertion");
 }
 
 }  // namespace

@@ -74,7 +74,7 @@ class OracleOfRuns : public testing::Test {
   const BlockRef second_ = blocks_.make(first_, View{2}, {2}, 0).ref;
 };
 
-TEST_F(OracleOfRuns, ASoundHistoryPasses) {
+TEST_F(OracleOfRuns, ValidHistoryPasses) {
   oracle_.cast(1);
   oracle_.sent(vote(VoteKind::kNotarize, 1, first_.digest));
   oracle_.sent(vote(VoteKind::kNotarize, 1, first_.digest));  // repeating a vote is allowed
@@ -134,7 +134,7 @@ TEST_F(OracleOfRuns, S1TwoBlocksAtOneHeight) {
   expect("S1: node 1 has", [&] { oracle_.declared_final(1, chain_id(), {rival}, finalization(rival)); });
 }
 
-TEST_F(OracleOfRuns, S1AChainThatIsNone) {
+TEST_F(OracleOfRuns, S1InconsistentChain) {
   expect("S1: node 0 finalizes " + second_.digest.hex().substr(0, 8) + " out of order",
          [&] { oracle_.declared_final(0, chain_id(), {second_}, finalization(second_)); });
   expect("S1: node 0 finalizes what its certificate does not name",
@@ -160,19 +160,19 @@ TEST_F(OracleOfRuns, S2AnEventThatIsFinalTwice) {
   expect("S2: event 1 is final twice", [&] { oracle_.declared_final(0, first_.digest, {again}, finalization(again)); });
 }
 
-TEST_F(OracleOfRuns, S4ALogThatGoesBack) {
+TEST_F(OracleOfRuns, S4LogShrinks) {
   begin();
   oracle_.reported(0, Height{2}, second_.digest, fold({first_, second_}));
   expect("S4: node 0 goes back", [&] { oracle_.reported(0, Height{1}, first_.digest, fold({first_})); });
   expect("S4: node 0 lost final blocks", [&] { oracle_.restarted(0, Height{1}, first_.digest); });
 }
 
-TEST_F(OracleOfRuns, S4AHeightThatNobodyDeclared) {
+TEST_F(OracleOfRuns, S4HeightNeverDeclaredFinal) {
   expect("S4: no node declared height 1",
          [&] { oracle_.reported(0, Height{2}, second_.digest, fold({first_, second_})); });
 }
 
-TEST_F(OracleOfRuns, S5AnotherStateThanTheLogGives) {
+TEST_F(OracleOfRuns, S5StateDoesNotMatchLog) {
   expect("S5: node 0 has another state", [&] { oracle_.reported(0, Height{1}, first_.digest, 42); });
 }
 

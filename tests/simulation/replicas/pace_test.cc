@@ -18,7 +18,7 @@ void look(Pace& pace, std::int64_t now_ms, std::uint64_t first, std::uint64_t se
   pace.check(now_ms);
 }
 
-TEST(Pace, ADeltaIsTimeEnough) {
+TEST(Pace, AllowsLagOfOneDelta) {
   Pace pace(kDeltaMs);
   look(pace, 0, 5, 5);
   look(pace, 250, 5, 6);
@@ -27,7 +27,7 @@ TEST(Pace, ADeltaIsTimeEnough) {
   look(pace, 2000, 7, 8);
 }
 
-TEST(Pace, MoreIsTooLate) {
+TEST(Pace, ReportsLagAboveOneDelta) {
   Pace pace(kDeltaMs);
   look(pace, 0, 5, 5);
   look(pace, 250, 5, 6);
@@ -35,7 +35,7 @@ TEST(Pace, MoreIsTooLate) {
   EXPECT_THROW(look(pace, 1250, 5, 8), Violation);
 }
 
-TEST(Pace, OfAnEpochOnlyThoseWhoWereInIt) {
+TEST(Pace, IgnoresReplicasInOtherEpochs) {
   Pace pace(kDeltaMs);
   look(pace, 0, 5, 9);
   look(pace, 1000, 5, 9);
@@ -47,7 +47,7 @@ TEST(Pace, OfAnEpochOnlyThoseWhoWereInIt) {
 }
 
 // Such a replica learns the current view with its peers' next retry, not within Δ.
-TEST(Pace, WhoComesToAnEpochLaterFindsItsViews) {
+TEST(Pace, ExemptsViewsEnteredBeforeReplicaJoinedEpoch) {
   Pace pace(kDeltaMs);
   look(pace, 0, 5, 5);
   const auto look_in_second = [&pace](std::int64_t now_ms, std::uint64_t first, std::uint64_t second) {
@@ -62,14 +62,14 @@ TEST(Pace, WhoComesToAnEpochLaterFindsItsViews) {
   EXPECT_THROW(look_in_second(5250, 1, 9), Violation) << "a view that was entered while it was there";
 }
 
-TEST(Pace, WhoLeavesAnEpochTellsNoMoreOfItsViews) {
+TEST(Pace, ExemptsEpochThatAReplicaHasLeft) {
   Pace pace(kDeltaMs);
   look(pace, 0, 5, 5);
   look(pace, 250, 5, 6);
   for (std::int64_t now_ms = 500; now_ms <= 3000; now_ms += 250) look(pace, now_ms, 5, 1, 2);
 }
 
-TEST(Pace, WhoHasNoVoteTellsNobody) {
+TEST(Pace, NonVotingReplicaDoesNotSetPace) {
   Pace pace(kDeltaMs);
   look(pace, 0, 5, 5, 1, true);
   for (std::int64_t now_ms = 500; now_ms <= 3000; now_ms += 500) look(pace, now_ms, 6, 5, 1, true);

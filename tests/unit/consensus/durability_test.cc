@@ -30,7 +30,7 @@ std::vector<Vote> votes_sent(const Actions& actions) {
   return votes;
 }
 
-TEST(Rule17Durable, AnOwnVoteCountsOnlyOnceItIsOnDisk) {
+TEST(Rule17Durable, OwnVoteCountsOnlyWhenDurable) {
   Bench bench;
   const auto others = bench.others();
   bench.work();
@@ -53,7 +53,7 @@ TEST(Rule17Durable, ALaterSequenceCoversEarlierRecords) {
   EXPECT_EQ(bench.durable().finalized, std::vector<BlockRef>{kFirst});
 }
 
-TEST(Rule17Durable, TheFirstVoteOfAViewCarriesTheCertificateThatLedThere) {
+TEST(Rule17Durable, FirstVoteOfViewIsJournalledWithEntryCertificate) {
   Bench bench;
   bench.work();
   EXPECT_FALSE(bench.wait(2 * kDelta).persist.at(0).justification) << "view 1 needs none";
@@ -65,7 +65,7 @@ TEST(Rule17Durable, TheFirstVoteOfAViewCarriesTheCertificateThatLedThere) {
   EXPECT_EQ(actions.persist[0].justification->kind, VoteKind::kNullify);
 }
 
-TEST(Rule17Durable, ASecondVoteOfAViewCarriesNone) {
+TEST(Rule17Durable, SecondVoteOfViewHasNoJustification) {
   Bench bench;
   bench.certificate(VoteKind::kNullify, 1, {});
   bench.propose(make_block(kGenesis, 2, 0x22), 2, 0);
@@ -75,7 +75,7 @@ TEST(Rule17Durable, ASecondVoteOfAViewCarriesNone) {
   EXPECT_FALSE(given_up.persist[0].justification);
 }
 
-TEST(Rule18Recover, TheVotesOfTheViewAreRepeatedAndNothingElseIsSaid) {
+TEST(Rule18Recover, ResendsVotesAndCastsNoConflictingOne) {
   Bench bench(4, 4, with_journal({record(1, VoteKind::kNotarize, 1, kFirst.digest)}, {kFirst}));
   ASSERT_EQ(votes_sent(bench.started).size(), 1U);
   EXPECT_EQ(votes_sent(bench.started)[0].block, kFirst.digest);
@@ -108,7 +108,7 @@ TEST(Rule18Recover, AFinalizedViewIsNeverNullified) {
     for (const Vote& vote : persisted(bench.wait(kDelta), VoteKind::kNullify)) EXPECT_GT(vote.view, View{1});
 }
 
-TEST(Rule18Recover, TakesUpTheHighestViewWithACertificate) {
+TEST(Rule18Recover, ResumesAfterHighestCertifiedView) {
   Bench bench(4, 4,
               with_journal({record(1, VoteKind::kNullify, 1, {}),
                             record(2, VoteKind::kNullify, 6, {}, make_certificate(VoteKind::kNullify, 5, {})),
@@ -142,7 +142,7 @@ TEST(Rule18Recover, CertificatesThatTheJournalWillDropAreKeptUntilFinality) {
 }
 
 // A commit deletes all kept certificates, including those of later views.
-TEST(Rule18Recover, WhatIsKeptOfViewsAboveALateFinalizationIsKeptAnew) {
+TEST(Rule18Recover, CertificatesAboveLateFinalizationAreKeptAgain) {
   constexpr std::uint64_t kViews = 70;  // more than the 64 records after which certificates are kept
   Bench bench;
   bench.work();
@@ -181,7 +181,7 @@ TEST(Rule18Recover, ALaterFinalizationOfACommittedBlockIsKept) {
 }
 
 // The later finalization arrives during catch-up, whose last commit stores only the finalization that it started with.
-TEST(Rule18Recover, ALaterFinalizationOfWhatWasCaughtUpWithIsKept) {
+TEST(Rule18Recover, LaterFinalizationOfCaughtUpBlockIsKept) {
   Bench bench;
   const BlockRef far{digest_of(0x77), digest_of(0x76), Height{40}, View{50}};
   QuorumCertificate target = bench.by_others(VoteKind::kFinalize, 50, far.digest);
@@ -193,7 +193,7 @@ TEST(Rule18Recover, ALaterFinalizationOfWhatWasCaughtUpWithIsKept) {
 }
 
 // Catch-up stores a finalization only with its last block.
-TEST(Rule18Recover, AStartInMidCatchUpHasNoFinalizationToForward) {
+TEST(Rule18Recover, RestartDuringCatchUpForwardsNoFinalization) {
   Recovered recovered =
       with_journal({record(1, VoteKind::kNullify, 51, {}, make_certificate(VoteKind::kNullify, 50, {}))});
   recovered.final_block = BlockRef{digest_of(0x77), digest_of(0x76), Height{40}, View{100}};
@@ -203,7 +203,7 @@ TEST(Rule18Recover, AStartInMidCatchUpHasNoFinalizationToForward) {
     EXPECT_EQ(certificate.kind, VoteKind::kNullify);
 }
 
-TEST(Rule18Recover, WhatWasKeptStandsForWhatTheJournalDropped) {
+TEST(Rule18Recover, KeptCertificatesReplaceOverwrittenRecords) {
   for (const bool kept : {false, true}) {
     Recovered recovered =
         with_journal({record(100, VoteKind::kNullify, 7, {}, make_certificate(VoteKind::kNullify, 6, {}))});
@@ -218,13 +218,13 @@ TEST(Rule18Recover, WhatWasKeptStandsForWhatTheJournalDropped) {
   }
 }
 
-TEST(Rule18Recover, AViewOfWhichOnlyTheKeptCertificateTellsIsTakenUp) {
+TEST(Rule18Recover, KeptCertificateAdvancesView) {
   Recovered recovered = from_genesis();
   recovered.certificates.push_back(make_certificate(VoteKind::kNullify, 9, {}));
   EXPECT_EQ(Bench(4, 4, recovered).view(), 10U);
 }
 
-TEST(Rule18Recover, TheFinalizationOfTheLogCountsToo) {
+TEST(Rule18Recover, StoredFinalizationAdvancesView) {
   Recovered recovered = from_genesis();
   recovered.final_block = kFirst;
   recovered.finalization = make_certificate(VoteKind::kFinalize, 9, kFirst.digest);
@@ -247,7 +247,7 @@ TEST(Rule18Recover, ANotarizeVoteWhoseBodyWasLostWaitsForIt) {
   EXPECT_EQ(bench.view(), 2U) << "now it counts";
 }
 
-TEST(Rule18Recover, InAViewGivenUpOnlyThatIsRepeated) {
+TEST(Rule18Recover, ResendsOnlyNullifyVoteInNullifiedView) {
   const std::vector<JournalRecord> journal{record(1, VoteKind::kNotarize, 1, kFirst.digest),
                                            record(2, VoteKind::kNullify, 1, {})};
   for (const bool body_here : {true, false}) {
@@ -274,7 +274,7 @@ TEST(Rule18Recover, ALeaderRepeatsItsProposal) {
   EXPECT_FALSE(bench.work().build) << "and never another one";
 }
 
-TEST(Rule18Recover, WhereTheRingForgotNothingIsSaid) {
+TEST(Rule18Recover, DoesNotVoteInViewsOverwrittenInJournal) {
   // Records 1 and 2 were overwritten, and may have been for any view up to 5.
   Bench bench(4, 4,
               with_journal({record(3, VoteKind::kNullify, 5, {}, make_certificate(VoteKind::kNullify, 4, {})),
@@ -290,7 +290,7 @@ TEST(Rule18Recover, WhereTheRingForgotNothingIsSaid) {
       << "with no record dropped nothing was said in view 3";
 }
 
-TEST(Rule18Recover, AnUnknownVoteOfOurOwnKeyMeansThatWeWereRolledBack) {
+TEST(Rule18Recover, UnknownOwnVoteSignalsRollback) {
   Bench bench;
   bench.vote(VoteKind::kNullify, 1, {}, bench.self());
   EXPECT_TRUE(bench.status().rolled_back);
@@ -299,7 +299,7 @@ TEST(Rule18Recover, AnUnknownVoteOfOurOwnKeyMeansThatWeWereRolledBack) {
   EXPECT_TRUE(bench.propose(kFirst, 1, 0).verify.empty());
 }
 
-TEST(Rule18Recover, AKnownVoteOfOurOwnDoesNot) {
+TEST(Rule18Recover, KnownOwnVoteIsNoRollback) {
   Bench bench;
   bench.work();
   bench.wait(2 * kDelta);
@@ -308,7 +308,7 @@ TEST(Rule18Recover, AKnownVoteOfOurOwnDoesNot) {
   EXPECT_FALSE(bench.status().rolled_back);
 }
 
-TEST(Rule18Recover, AVoteOfOursInsideACertificateTellsAsWell) {
+TEST(Rule18Recover, UnknownOwnVoteInCertificateSignalsRollback) {
   Bench bench;
   QuorumCertificate certificate = make_certificate(VoteKind::kNullify, 3, {}, 4, bench.self() == 3 ? 1 : 0);
   ASSERT_NE(std::find(certificate.validators.begin(), certificate.validators.end(), bench.self()),
@@ -317,7 +317,7 @@ TEST(Rule18Recover, AVoteOfOursInsideACertificateTellsAsWell) {
   EXPECT_TRUE(bench.status().rolled_back);
 }
 
-TEST(Rule18Recover, ABlockOfOursThatTheJournalDoesNotKnowMeansTheSame) {
+TEST(Rule18Recover, RolledBackInputStopsVoting) {
   Bench bench;
   EXPECT_TRUE(bench.step(RolledBack{}).rolled_back);
   EXPECT_TRUE(bench.status().rolled_back);
@@ -327,7 +327,7 @@ TEST(Rule18Recover, ABlockOfOursThatTheJournalDoesNotKnowMeansTheSame) {
   EXPECT_TRUE(bench.propose(kFirst, 1, 0).verify.empty());
 }
 
-TEST(Rule18Recover, ThatItWasRolledBackIsSaidOnce) {
+TEST(Rule18Recover, RollbackIsReportedOnce) {
   Bench bench;
   bench.work();
   EXPECT_TRUE(bench.vote(VoteKind::kNullify, 1, {}, bench.self()).rolled_back);

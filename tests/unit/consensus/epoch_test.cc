@@ -22,7 +22,7 @@ void certify_closing(Bench& bench) {
   bench.durable();
 }
 
-TEST(Rule21Epochs, WithoutTheFlagTheSameLeaderBuilds) {
+TEST(Rule21Epochs, LeaderBuildsOnBlockThatDoesNotCloseEpoch) {
   Bench bench(2);
   const BlockRef block = make_block(kGenesis, 1, 0x11);
   bench.work();
@@ -39,7 +39,7 @@ TEST(Rule21Epochs, AProposalOnAClosingBlockIsRefused) {
   EXPECT_TRUE(persists(refused, VoteKind::kNullify));
 }
 
-TEST(Rule21Epochs, NothingIsSaidInAnEpochThatIsOver) {
+TEST(Rule21Epochs, DoesNotVoteInClosedEpoch) {
   Bench bench(2);
   certify_closing(bench);
   const Actions final = bench.certificate(VoteKind::kFinalize, 1, closing_block().digest);
@@ -76,7 +76,7 @@ TEST(Rule21Epochs, TheNextEpochBeginsAtViewOneOnTheClosingBlock) {
   EXPECT_EQ(proposed.persist[0].vote.epoch, Epoch{2});
 }
 
-TEST(Rule21Epochs, ABlockBuiltForAViewOfTheEpochBeforeIsNotTaken) {
+TEST(Rule21Epochs, IgnoresBlockBuiltForPreviousEpoch) {
   const ValidatorIndex leads_next = LeaderOrder(closing_block().digest, 4).leader(View{1});
   std::uint64_t view = 1;
   while (LeaderOrder(kChainId, 4).leader(View{view}) != leads_next) ++view;
@@ -91,7 +91,7 @@ TEST(Rule21Epochs, ABlockBuiltForAViewOfTheEpochBeforeIsNotTaken) {
   EXPECT_TRUE(persists(bench.step(Built{View{1}, first}), VoteKind::kNotarize)) << "the true answer still counts";
 }
 
-TEST(Rule21Epochs, JournalSequencesGoOnAcrossEpochs) {
+TEST(Rule21Epochs, JournalSequencesContinueAcrossEpochs) {
   Bench bench(3);
   certify_closing(bench);  // notarize and finalize: records 1 and 2
   bench.certificate(VoteKind::kFinalize, 1, closing_block().digest);
@@ -130,7 +130,7 @@ class RestartInEpochTwo : public ::testing::Test {
   MarkSigner signer_;
 };
 
-TEST_F(RestartInEpochTwo, VotesOfTheEpochBeforeDoNotBindThisOne) {
+TEST_F(RestartInEpochTwo, VotesOfPreviousEpochAreNotBinding) {
   Replica replica = restarted({record(1, 1, VoteKind::kNullify, 1), record(2, 1, VoteKind::kNullify, 9)});
   EXPECT_EQ(replica.status().view, View{1});
   replica.step(WorkChanged{true}, TimeMs{1000});
@@ -140,19 +140,19 @@ TEST_F(RestartInEpochTwo, VotesOfTheEpochBeforeDoNotBindThisOne) {
   EXPECT_EQ(late.persist[0].sequence, 3U);
 }
 
-TEST_F(RestartInEpochTwo, VotesOfThisEpochBind) {
+TEST_F(RestartInEpochTwo, VotesOfCurrentEpochAreBinding) {
   Replica replica = restarted({record(1, 1, VoteKind::kNullify, 9), record(2, 2, VoteKind::kNullify, 1)});
   replica.step(WorkChanged{true}, TimeMs{1000});
   EXPECT_TRUE(replica.step(Tick{}, TimeMs{1000 + 2 * kDelta}).persist.empty()) << "view 1 was given up already";
 }
 
-TEST_F(RestartInEpochTwo, ARingThatStillHoldsTheEpochBeforeHasDroppedNothingOfThisOne) {
+TEST_F(RestartInEpochTwo, JournalStartingInPreviousEpochClosesNoView) {
   Replica replica = restarted({record(40, 1, VoteKind::kNullify, 9)});
   replica.step(WorkChanged{true}, TimeMs{1000});
   EXPECT_TRUE(persists(replica.step(Tick{}, TimeMs{1000 + 2 * kDelta}), VoteKind::kNullify));
 }
 
-TEST_F(RestartInEpochTwo, ARingThatBeginsInThisEpochMayHaveDroppedItsFirstVotes) {
+TEST_F(RestartInEpochTwo, WrappedJournalStartingInCurrentEpochClosesViews) {
   Replica replica = restarted({record(40, 2, VoteKind::kNullify, 1)});
   replica.step(WorkChanged{true}, TimeMs{1000});
   EXPECT_TRUE(replica.step(Tick{}, TimeMs{1000 + 2 * kDelta}).persist.empty());
@@ -178,17 +178,17 @@ class RestartBehindItsJournal : public RestartInEpochTwo {
   Replica replica_{config(1, kChainId), {kGenesis, std::nullopt, {}, {record(1, 2, VoteKind::kNullify, 1)}}};
 };
 
-TEST_F(RestartBehindItsJournal, NothingIsSaidInAnEpochBeforeTheJournals) {
+TEST_F(RestartBehindItsJournal, DoesNotVoteInEpochOlderThanJournal) {
   for (std::int64_t second = 2; second < 20; ++second)
     EXPECT_TRUE(replica_.step(Tick{}, TimeMs{second * 1000}).persist.empty()) << second;
 }
 
-TEST_F(RestartBehindItsJournal, AVoteThatTheRingMayHaveDroppedIsNoRollback) {
+TEST_F(RestartBehindItsJournal, OwnVoteOfOlderEpochIsNoRollback) {
   EXPECT_FALSE(see_own_vote(1, 3).rolled_back);
   EXPECT_FALSE(replica_.status().rolled_back);
 }
 
-TEST_F(RestartBehindItsJournal, VotesOfThatEpochBindOnceItIsReached) {
+TEST_F(RestartBehindItsJournal, JournalledVotesBindOnceTheirEpochBegins) {
   begin_epoch_two();
   EXPECT_FALSE(see_own_vote(2, 1).rolled_back) << "the journal holds this vote";
   EXPECT_TRUE(replica_.step(Tick{}, TimeMs{2000 + 2 * kDelta}).persist.empty()) << "view 1 was given up already";
@@ -201,7 +201,7 @@ TEST_F(RestartBehindItsJournal, VotesOfThatEpochBindOnceItIsReached) {
   EXPECT_EQ(late.persist[0].sequence, 2U) << "the journal goes on";
 }
 
-TEST_F(RestartBehindItsJournal, AVoteOfThatEpochThatTheJournalLacksIsARollback) {
+TEST_F(RestartBehindItsJournal, UnknownOwnVoteInJournalEpochIsRollback) {
   begin_epoch_two();
   EXPECT_TRUE(see_own_vote(2, 2).rolled_back);
 }

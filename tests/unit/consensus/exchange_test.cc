@@ -39,7 +39,7 @@ TEST(Rule9Retry, UndecidedFinalizeVotesAreRepeated) {
       std::count_if(votes.begin(), votes.end(), [](const Vote& vote) { return vote.kind == VoteKind::kFinalize; }), 1);
 }
 
-TEST(Rule10Forward, APeerThatVotesInAViewThatIsOverIsToldAgain) {
+TEST(Rule10Forward, ResendsCertificateToPeerVotingInPastView) {
   Bench bench;
   const auto others = bench.others();
   bench.certificate(VoteKind::kNullify, 1, {});
@@ -55,7 +55,7 @@ TEST(Rule10Forward, APeerThatVotesInAViewThatIsOverIsToldAgain) {
 }
 
 // Otherwise a node that replays old votes could make all validators send certificates to each other at will.
-TEST(Rule10Forward, WhatAnotherPassesOnOwesItsVoterNothing) {
+TEST(Rule10Forward, RelayedOldVoteTriggersNoCertificate) {
   Bench bench;
   const auto others = bench.others();
   for (std::uint64_t view = 1; view <= 2; ++view) bench.certificate(VoteKind::kNullify, view, {});
@@ -71,7 +71,7 @@ TEST(Rule10Forward, WhatAnotherPassesOnOwesItsVoterNothing) {
   EXPECT_TRUE(old(others[1]).contains(others[1]));
 }
 
-TEST(Rule10Forward, APeerThatVotesWithoutKnowingTheFinalizationIsSentIt) {
+TEST(Rule10Forward, SendsFinalizationToPeerThatLacksIt) {
   Bench bench;
   const auto others = bench.others();
   bench.notarize(kFirst, 1, 0);
@@ -86,7 +86,7 @@ TEST(Rule10Forward, APeerThatVotesWithoutKnowingTheFinalizationIsSentIt) {
 
 // Each certificate of a response moves the gap. Without a rate limit, a leader that lacks ten views would send ten
 // requests to each peer.
-TEST(Rule15Pulling, WhileAnAnswerComesNothingIsAskedAgain) {
+TEST(Rule15Pulling, DoesNotRepeatRequestWhileResponseArrives) {
   Bench bench;
   bench.certificate(VoteKind::kNullify, 5, {});
   const auto first = sent<QuorumCertificateRequest>(bench.propose(make_block(kGenesis, 6, 0x66), 6, 0));
@@ -101,7 +101,7 @@ TEST(Rule15Pulling, WhileAnAnswerComesNothingIsAskedAgain) {
   EXPECT_EQ(again[0].second.from_view, View{3}) << "the fourth did not come";
 }
 
-TEST(Rule14LateTip, TheFinalizationIsAskedForOnceThenOnRetries) {
+TEST(Rule14LateTip, RequestsFinalizationOnceThenOnRetries) {
   Bench bench;
   bench.notarize(kFirst, 1, 0);
   EXPECT_EQ(bench.certificate(VoteKind::kNotarize, 1, kFirst.digest).wake_at->value - bench.now().value, kDelta / 4);
@@ -114,7 +114,7 @@ TEST(Rule14LateTip, TheFinalizationIsAskedForOnceThenOnRetries) {
   EXPECT_FALSE(sent<QuorumCertificateRequest>(bench.wait(2 * kDelta)).empty());
 }
 
-TEST(Rule14LateTip, AnAnswerBringsSilence) {
+TEST(Rule14LateTip, FinalizationStopsTimers) {
   Bench bench;
   bench.notarize(kFirst, 1, 0);
   bench.certificate(VoteKind::kNotarize, 1, kFirst.digest);
@@ -124,7 +124,7 @@ TEST(Rule14LateTip, AnAnswerBringsSilence) {
   EXPECT_FALSE(bench.wait(kDelta).wake_at);
 }
 
-TEST(Rule15Bounds, AVoteFarAheadIsAReasonToAskItsSenderOnly) {
+TEST(Rule15Bounds, FarAheadVoteOnlyTriggersRequest) {
   Bench bench;
   const auto others = bench.others();
   for (const ValidatorIndex other : others) bench.vote(VoteKind::kNullify, 5000, {}, other);
@@ -134,13 +134,13 @@ TEST(Rule15Bounds, AVoteFarAheadIsAReasonToAskItsSenderOnly) {
   EXPECT_FALSE(sent<QuorumCertificateRequest>(bench.wait(kDelta)).empty()) << "f + 1 cannot all lie: ask again";
 }
 
-TEST(Rule15Bounds, VotesWithinTwiceAllViewsCount) {
+TEST(Rule15Bounds, VotesWithinWindowCount) {
   Bench bench;
   for (const ValidatorIndex other : bench.others()) bench.vote(VoteKind::kNullify, 9, {}, other);
   EXPECT_EQ(bench.view(), 10U);
 }
 
-TEST(Rule15Answer, FinalizationFirstThenWhatIsAboveAscending) {
+TEST(Rule15Response, SendsFinalizationFirstThenLaterCertificates) {
   Bench bench;
   const ValidatorIndex peer = bench.others()[0];
   bench.notarize(kFirst, 1, 0);
@@ -161,7 +161,7 @@ TEST(Rule15Answer, FinalizationFirstThenWhatIsAboveAscending) {
       sent<QuorumCertificate>(bench.step(Received{peer, QuorumCertificateRequest{Epoch{1}, View{4}, false}})).empty());
 }
 
-TEST(Rule15Answer, IsBounded) {
+TEST(Rule15Response, IsBounded) {
   Bench bench;
   for (std::uint64_t view = 1; view <= 200; ++view) bench.certificate(VoteKind::kNullify, view, {});
   const auto answer = sent<QuorumCertificate>(
@@ -192,7 +192,7 @@ TEST(PeerConnected, ExchangesPositionAndVotes) {
   EXPECT_EQ(votes[1].second.vote, make_vote(VoteKind::kNullify, 2, {}, peer)) << "its own, from the certificate";
 }
 
-TEST(PeerConnected, ShowsAValidatorItsNewestUndecidedVotes) {
+TEST(PeerConnected, EchoesPeersNewestUndecidedVotes) {
   Bench bench;
   const ValidatorIndex peer = bench.others()[1];
   const auto shown = [&] {
@@ -215,7 +215,7 @@ TEST(PeerConnected, ShowsAValidatorItsNewestUndecidedVotes) {
   EXPECT_TRUE(shown().empty());
 }
 
-TEST(Rule11Skip, ALeaderWhoseConnectionEndedHasNoTimeLeft) {
+TEST(Rule11Skip, SkipsDisconnectedLeader) {
   Bench bench;
   bench.work();
   EXPECT_TRUE(persists(bench.step(PeerDisconnected{bench.leader(1)}), VoteKind::kNullify));
@@ -224,7 +224,7 @@ TEST(Rule11Skip, ALeaderWhoseConnectionEndedHasNoTimeLeft) {
   EXPECT_TRUE(bench.status().skipped.empty()) << "it is back";
 }
 
-TEST(Rule11Skip, WhatALostLeaderProposedHasAMoment) {
+TEST(Rule11Skip, ProposalOfDisconnectedLeaderGetsGracePeriod) {
   Bench bench;
   bench.work();
   bench.notarize(kFirst, 1, 0);
@@ -233,7 +233,7 @@ TEST(Rule11Skip, WhatALostLeaderProposedHasAMoment) {
   EXPECT_TRUE(persists(bench.wait(1), VoteKind::kNullify));
 }
 
-TEST(Rule11Skip, NobodyIsSkippedWhereMoreThanFAreOutOfReach) {
+TEST(Rule11Skip, SkipsNoLeaderIfMoreThanFAreDisconnected) {
   Bench bench;
   bench.work();
   for (const ValidatorIndex other : bench.others())
@@ -255,7 +255,7 @@ TEST(Rule15Bounds, AVoteBeyondTheWindowIsRefusedAndOneBehindItIsNot) {
   EXPECT_EQ(actions.refused[0].reason, Reason::FIELD_OUT_OF_RANGE);
 }
 
-TEST(Rule19Evidence, EachContradictionIsHandedOutOnce) {
+TEST(Rule19Evidence, EachConflictIsReportedOnce) {
   const Digest one = digest_of(1);
   const Digest two = digest_of(2);
   const std::vector<std::pair<std::pair<VoteKind, Digest>, std::pair<VoteKind, Digest>>> contradictions{
@@ -278,7 +278,7 @@ TEST(Rule19Evidence, EachContradictionIsHandedOutOnce) {
   }
 }
 
-TEST(Rule19Evidence, WhatAnHonestValidatorMaySayIsNone) {
+TEST(Rule19Evidence, HonestVotesAreNotEvidence) {
   Bench bench;
   const ValidatorIndex peer = bench.others()[1];
   EXPECT_TRUE(bench.vote(VoteKind::kNotarize, 1, digest_of(1), peer).evidence.empty());
@@ -287,7 +287,7 @@ TEST(Rule19Evidence, WhatAnHonestValidatorMaySayIsNone) {
   EXPECT_TRUE(bench.vote(VoteKind::kFinalize, 2, digest_of(2), peer).evidence.empty());
 }
 
-TEST(Rule19Evidence, AViewThatIsDecidedIsRememberedForTwoRounds) {
+TEST(Rule19Evidence, DetectsConflictsInDecidedViewsWithinWindow) {
   constexpr std::uint64_t kWindow = 8;
   for (const std::uint64_t later : {std::uint64_t{2}, kWindow + 1, kWindow + 2}) {
     Bench bench;
@@ -316,7 +316,7 @@ TEST(Rule19Evidence, VotesOfADecidedViewChangeNothingElse) {
   EXPECT_EQ(bench.view(), 6U);
 }
 
-TEST(Rule19Evidence, AVoteInsideACertificateTellsAsWell) {
+TEST(Rule19Evidence, DetectsConflictInsideCertificate) {
   Bench bench;
   const QuorumCertificate nullification = bench.by_others(VoteKind::kNullify, 1, {});
   const ValidatorIndex liar = bench.others()[2];

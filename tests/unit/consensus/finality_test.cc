@@ -23,7 +23,7 @@ TEST(Rule8Commit, AncestorsBecomeFinalInOrder) {
   EXPECT_EQ(bench.status().final_height, Height{2});
 }
 
-TEST(Rule8Commit, FinalizeVotesOfAQuorumDoIt) {
+TEST(Rule8Commit, QuorumOfFinalizeVotesCommits) {
   Bench bench;
   bench.notarize(kFirst, 1, 0);
   bench.certificate(VoteKind::kNotarize, 1, kFirst.digest);
@@ -33,7 +33,7 @@ TEST(Rule8Commit, FinalizeVotesOfAQuorumDoIt) {
   EXPECT_EQ(bench.durable().finalized, std::vector{kFirst}) << "our own vote is the third, once on disk";
 }
 
-TEST(Rule8Commit, FinalAgainInALaterViewCommitsNothingTwice) {
+TEST(Rule8Commit, SecondFinalizationOfBlockCommitsNothing) {
   Bench bench;
   bench.notarize(kFirst, 1, 0);
   bench.certificate(VoteKind::kFinalize, 1, kFirst.digest);
@@ -44,7 +44,7 @@ TEST(Rule8Commit, FinalAgainInALaterViewCommitsNothingTwice) {
   EXPECT_EQ(bench.view(), 6U);
 }
 
-TEST(Rule16Fetch, AMissingBodyIsFetchedFromItsVotersAndAgain) {
+TEST(Rule16Fetch, FetchesMissingBodyFromVotersAndRetries) {
   Bench bench;
   EXPECT_TRUE(bench.certificate(VoteKind::kNotarize, 1, kFirst.digest).fetch.empty()) << "it may be on its way";
   Actions actions = bench.wait(kDelta / 4);
@@ -59,7 +59,7 @@ TEST(Rule16Fetch, AMissingBodyIsFetchedFromItsVotersAndAgain) {
 
 // The other validators' votes can arrive first when the proposal's envelopes are slow. Waiting for a fetch would delay
 // finality by Δ/4.
-TEST(Rule16Fetch, AProposalThatComesAfterItsCertificateIsTheBody) {
+TEST(Rule16Fetch, ProposalAfterNotarizationSuppliesBody) {
   Bench bench;
   bench.certificate(VoteKind::kNotarize, 1, kFirst.digest);
   ASSERT_EQ(bench.view(), 2U);
@@ -75,7 +75,7 @@ TEST(Rule16Fetch, AProposalThatComesAfterItsCertificateIsTheBody) {
   EXPECT_TRUE(bench.wait(10 * kDelta).fetch.empty());
 }
 
-TEST(Rule16Fetch, AProposalThatComesAfterItsFinalizationIsTheBody) {
+TEST(Rule16Fetch, ProposalAfterFinalizationSuppliesBody) {
   Bench bench;
   bench.certificate(VoteKind::kFinalize, 1, kFirst.digest);
   const Actions actions = bench.propose(kFirst, 1, 0);
@@ -85,7 +85,7 @@ TEST(Rule16Fetch, AProposalThatComesAfterItsFinalizationIsTheBody) {
   EXPECT_TRUE(bench.wait(10 * kDelta).fetch.empty());
 }
 
-TEST(Rule16Fetch, AProposalWhoseParentComesLastIsTheBodyOfAFinalBlock) {
+TEST(Rule16Fetch, ProposalSuppliesBodyOnceParentArrives) {
   Bench bench;
   const BlockRef second = make_block(kFirst, 2, 0x22);
   bench.certificate(VoteKind::kNotarize, 1, kFirst.digest);
@@ -113,7 +113,7 @@ TEST(Rule16Fetch, ABodyThatCannotBeVerifiedIsFetchedWithinTheNextTurn) {
   EXPECT_EQ(bench.wait(1).fetch.size(), 1U);
 }
 
-TEST(Rule16Fetch, AProposalThatLeadsNowhereIsTriedOnceAndTheBodyFetchedAsSoon) {
+TEST(Rule16Fetch, FailedLateProposalIsTriedOnceAndDoesNotDelayFetch) {
   for (const bool answered : {false, true}) {
     Bench bench;
     bench.certificate(VoteKind::kNotarize, 1, kFirst.digest);
@@ -125,14 +125,14 @@ TEST(Rule16Fetch, AProposalThatLeadsNowhereIsTriedOnceAndTheBodyFetchedAsSoon) {
   }
 }
 
-TEST(Rule16Fetch, AnotherProposalIsNotTheBody) {
+TEST(Rule16Fetch, ProposalOfOtherBlockSuppliesNoBody) {
   Bench bench;
   bench.certificate(VoteKind::kNotarize, 1, kFirst.digest);
   EXPECT_TRUE(bench.propose(make_block(kGenesis, 1, 0x12), 1, 0).verify.empty());
   EXPECT_EQ(bench.wait(kDelta / 4).fetch.size(), 1U);
 }
 
-TEST(Rule16Fetch, CommitsWhenTheLastBodyIsHere) {
+TEST(Rule16Fetch, CommitsWhenLastBodyArrives) {
   Bench bench;
   bench.propose(kFirst, 1, 0);
   bench.certificate(VoteKind::kNotarize, 1, kFirst.digest);
@@ -142,7 +142,7 @@ TEST(Rule16Fetch, CommitsWhenTheLastBodyIsHere) {
   EXPECT_EQ(bench.step(BodyReady{kFirst}).finalized, (std::vector{kFirst, kSecond}));
 }
 
-TEST(Rule16CatchUp, AChainThatCannotBePutTogether) {
+TEST(Rule16CatchUp, StartsWhenChainIsUnknown) {
   Bench bench;
   EXPECT_FALSE(bench.certificate(VoteKind::kFinalize, 7, digest_of(0x77)).catch_up) << "a body may bring its record";
   const Actions actions = bench.wait(kDelta);
@@ -155,14 +155,14 @@ TEST(Rule16CatchUp, AChainThatCannotBePutTogether) {
   EXPECT_TRUE(bench.wait(kDelta).catch_up) << "the newer one remains";
 }
 
-TEST(Rule16CatchUp, AtOnceWhenTooFar) {
+TEST(Rule16CatchUp, StartsImmediatelyWhenTooFarBehind) {
   Bench bench;
   QuorumCertificate finalization = bench.by_others(VoteKind::kFinalize, 70, digest_of(0x77));
   finalization.height = Height{kCertifiedAboveFinalMax + 1};
   EXPECT_TRUE(bench.step(Received{bench.others()[0], finalization}).catch_up);
 }
 
-TEST(Rule16CatchUp, WhatIsBuiltOnItIsVotedFor) {
+TEST(Rule16CatchUp, VerifiesChildOfCaughtUpBlock) {
   Bench bench;
   const BlockRef reached{digest_of(0x77), digest_of(0x76), Height{7}, View{7}};
   bench.certificate(VoteKind::kFinalize, 7, reached.digest);
@@ -187,7 +187,7 @@ TEST(OneValidator, IsAQuorumByItself) {
   EXPECT_FALSE(rested.wake_at);
 }
 
-TEST(Follower, FollowsWithoutAVoice) {
+TEST(Follower, CommitsWithoutVotingOrSending) {
   MarkSigner signer;
   Replica follower(Config{kChainId, Epoch{1}, kChainId, make_validators(4), std::nullopt, kDelta, nullptr},
                    from_genesis());

@@ -32,7 +32,7 @@ std::vector<ValidatorIndex> naive_order(const Digest& seed, std::size_t validato
   return order;
 }
 
-RC_GTEST_PROP(LeaderOrder, IsItsDefinition, ()) {
+RC_GTEST_PROP(LeaderOrder, MatchesReferenceImplementation, ()) {
   Digest seed;
   for (auto& byte : seed.bytes) byte = *rc::gen::arbitrary<std::uint8_t>();
   const auto validators = *rc::gen::inRange<std::size_t>(1, 86);

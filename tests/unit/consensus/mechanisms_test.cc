@@ -67,7 +67,7 @@ TEST(BlockTree, APathNeedsEveryLink) {
   EXPECT_TRUE(tree.ready(first.digest)) << "the root's body is always here";
 }
 
-TEST(BlockTree, ARecordThatLiesAboutItsHeightEndsThePath) {
+TEST(BlockTree, WrongHeightBreaksPath) {
   BlockTree tree(kGenesis);
   BlockRef first = make_block(kGenesis, 1, 1);
   first.height = Height{9};
@@ -78,7 +78,7 @@ TEST(BlockTree, ARecordThatLiesAboutItsHeightEndsThePath) {
   EXPECT_FALSE(tree.path(second.digest));
 }
 
-TEST(BlockTree, ForgetsOnlyWhatHasNoBody) {
+TEST(BlockTree, PrunesOnlyBlocksWithoutBody) {
   BlockTree tree(kGenesis);
   const BlockRef with_body = make_block(kGenesis, 1, 1);
   const BlockRef without = make_block(kGenesis, 1, 2);
@@ -135,7 +135,7 @@ TEST(OwnVotes, BecomeDurableInOrder) {
   EXPECT_TRUE(own.durable(2).empty());
 }
 
-TEST(OwnVotes, ARingThatForgotClosesViewsUpToItsFirstVote) {
+TEST(OwnVotes, WrappedJournalClosesViewsUpToOldestVote) {
   const auto keep = [](const Digest&) { return true; };
   const std::vector<JournalRecord> whole{{1, make_vote(VoteKind::kNullify, 5, {}, 0), std::nullopt}};
   EXPECT_EQ(OwnVotes(whole, Epoch{1}, keep).closed(), View{0});
@@ -149,7 +149,7 @@ TEST(OwnVotes, ARingThatForgotClosesViewsUpToItsFirstVote) {
   EXPECT_TRUE(own.may_notarize(View{7}));
 }
 
-TEST(BackOff, GrowsByHalfUpToTenSecondsAndComesBack) {
+TEST(BackOff, GrowsByHalfUpToTenSecondsAndResets) {
   BackOff back_off(1000);
   back_off.lengthen();
   EXPECT_EQ(back_off.current_ms(), 1500);
@@ -178,7 +178,7 @@ TEST(ViewTimers, ASkippedLeaderHasNoTime) {
   EXPECT_EQ(timers.next(TimeMs{2050}), TimeMs{3050});
 }
 
-TEST(PeerBook, SilentAloneNeedsAQuorumThatIsNot) {
+TEST(PeerTracker, PeerIsSilentOnlyWhileQuorumIsActive) {
   PeerBook peers(4);
   for (const ValidatorIndex active : {1U, 2U}) peers.heard(active, View{20});
   EXPECT_FALSE(peers.silent_alone(0, View{12}, 3)) << "perhaps it is we who hear nothing";
@@ -195,7 +195,7 @@ std::size_t turns_in_doubt(const PeerBook& peers, std::size_t faulty_max) {
   return count;
 }
 
-TEST(PeerBook, DoubtDoublesTheDistanceBetweenTurnsWithTime) {
+TEST(PeerTracker, PenaltyDoublesIntervalBetweenTurns) {
   PeerBook peers(4);
   EXPECT_EQ(turns_in_doubt(peers, 1), 0U);
   for (const std::size_t turns_with_time : {512U, 256U, 128U, 64U, 32U, 16U, 8U, 4U, 2U, 1U, 1U}) {
@@ -209,7 +209,7 @@ TEST(PeerBook, DoubtDoublesTheDistanceBetweenTurnsWithTime) {
   }
 }
 
-TEST(PeerBook, NobodyIsInDoubtWhileMoreThanTheFaultyOnesAre) {
+TEST(PeerTracker, PenaltiesAreIgnoredIfMoreThanFLeadersHaveOne) {
   PeerBook peers(7);
   peers.lost_turn(0);
   peers.lost_turn(1);

@@ -26,7 +26,7 @@ Proposal good_proposal() {
   return {block, make_vote(VoteKind::kNotarize, 3, block.digest, 2), View{0}};
 }
 
-TEST(VerifyMessage, TakesWhatIsGood) {
+TEST(VerifyMessage, AcceptsValidMessages) {
   EXPECT_EQ(verdict(good_vote()), "good");
   EXPECT_EQ(verdict(VoteMessage{make_vote(VoteKind::kNullify, 3, {}, 2), View{0}}), "good");
   EXPECT_EQ(verdict(make_certificate(VoteKind::kFinalize, 3, digest_of(1))), "good");

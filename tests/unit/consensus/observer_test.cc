@@ -63,7 +63,7 @@ class ObserverDeathTest : public ::testing::Test {
   Observer observer_;
 };
 
-TEST_F(ObserverDeathTest, ASoundStepPasses) {
+TEST_F(ObserverDeathTest, ValidStepPasses) {
   journal(VoteKind::kNotarize, 1, first_.digest);
   Actions sends;
   sends.send.push_back(message(VoteKind::kNotarize, 1, first_.digest));
@@ -97,7 +97,7 @@ TEST_F(ObserverDeathTest, S3FinalizeOfAnotherBlockThanNotarized) {
   EXPECT_DEATH(journal(VoteKind::kFinalize, 1, digest_of(2)), "finalize what was notarized");
 }
 
-TEST_F(ObserverDeathTest, S3VotesReadBackBindAsWell) {
+TEST_F(ObserverDeathTest, S3ConflictWithRecoveredVote) {
   Recovered recovered = from_genesis();
   recovered.journal.push_back(record(VoteKind::kNullify, 1, {}));
   Observer restarted(config(), recovered);
@@ -113,19 +113,19 @@ TEST_F(ObserverDeathTest, FinalizeWithoutItsNotarization) {
   EXPECT_DEATH(check(actions), "with its notarization");
 }
 
-TEST_F(ObserverDeathTest, AJournalSequenceLeftOut) {
+TEST_F(ObserverDeathTest, GapInJournalSequence) {
   ++sequence_;
   EXPECT_DEATH(journal(VoteKind::kNullify, 1, {}), "follow one another");
 }
 
-TEST_F(ObserverDeathTest, AVoteThatLeavesBeforeItIsDurable) {
+TEST_F(ObserverDeathTest, VoteSentBeforeDurable) {
   journal(VoteKind::kNullify, 1, {});
   Actions sends;
   sends.send.push_back(message(VoteKind::kNullify, 1, {}));
   EXPECT_DEATH(check(sends), "after it is durable");
 }
 
-TEST_F(ObserverDeathTest, AFinalizeVoteThatLeavesBeforeItIsDurableBesideOneThatIs) {
+TEST_F(ObserverDeathTest, FinalizeVoteSentWhenOnlyNotarizeVoteIsDurable) {
   journal(VoteKind::kNotarize, 1, first_.digest);
   journal(VoteKind::kFinalize, 1, first_.digest);
   Actions sends;
@@ -141,7 +141,7 @@ TEST_F(ObserverDeathTest, AVoteThatWasNeverJournalled) {
   EXPECT_DEATH(check(sends), "was journalled");
 }
 
-TEST_F(ObserverDeathTest, AnotherVoteThanJournalled) {
+TEST_F(ObserverDeathTest, SentVoteDiffersFromJournalledVote) {
   journal(VoteKind::kNotarize, 1, digest_of(1));
   Actions sends;
   sends.send_after_persist.push_back(message(VoteKind::kNotarize, 1, digest_of(2)));
@@ -193,7 +193,7 @@ TEST_F(ObserverDeathTest, S2NotarizeWithoutVerification) {
   journal(VoteKind::kNotarize, 1, fresh.digest);
 }
 
-TEST_F(ObserverDeathTest, S1AFinalBlockBesideTheLastOne) {
+TEST_F(ObserverDeathTest, S1FinalBlockForksChain) {
   standing_.root = first_;
   check(final_blocks({first_}));
   const BlockRef rival = make_block(kGenesis, 2, 0x22);
@@ -217,7 +217,7 @@ TEST_F(ObserverDeathTest, ABlockAfterTheEndOfItsEpoch) {
   EXPECT_DEATH(check(final_blocks({closing, child})), "closed the epoch");
 }
 
-TEST_F(ObserverDeathTest, ViewsThatGoBack) {
+TEST_F(ObserverDeathTest, ViewDecreases) {
   const QuorumCertificate by = make_certificate(VoteKind::kNullify, 1, {});
   standing_.view = View{2};
   standing_.entered_by = &by;
@@ -235,13 +235,13 @@ TEST_F(ObserverDeathTest, AViewEnteredWithoutACertificate) {
   EXPECT_DEATH(check(Actions{}), "rule 1");
 }
 
-TEST_F(ObserverDeathTest, ABuildByWhoDoesNotLead) {
+TEST_F(ObserverDeathTest, BuildByNonLeader) {
   Actions actions;
   actions.build = BuildRequest{View{2}, kGenesis};
   EXPECT_DEATH(check(actions), "built by the leader");
 }
 
-TEST_F(ObserverDeathTest, AVoteByWhoMayNot) {
+TEST_F(ObserverDeathTest, VoteByNonVoter) {
   standing_.may_vote = false;
   check(Actions{});
   EXPECT_DEATH(journal(VoteKind::kNullify, 1, {}), "who may not vote");
@@ -253,7 +253,7 @@ TEST_F(ObserverDeathTest, Rule20AHeightBeyondSixteen) {
   EXPECT_DEATH(check(actions), "rule 20");
 }
 
-TEST_F(ObserverDeathTest, EvidenceThatIsNone) {
+TEST_F(ObserverDeathTest, EvidenceWithoutConflict) {
   Actions actions;
   const Vote vote = make_vote(VoteKind::kNotarize, 1, digest_of(1), 2);
   actions.evidence.push_back(Evidence{2, vote, vote});
@@ -280,11 +280,11 @@ TEST_F(ObserverDeathTest, B1MoreProposalsOrCertificatesThanTheWindow) {
   EXPECT_DEATH(check(Actions{}), "B1: at most two certificates");
 }
 
-TEST_F(ObserverDeathTest, WhatIsDurableWithoutHavingBeenHandedOut) {
+TEST_F(ObserverDeathTest, DurableSequenceWithoutRecord) {
   EXPECT_DEATH(check(Durable{1}, Actions{}), "was handed out");
 }
 
-TEST_F(ObserverDeathTest, AVoteInAnothersName) {
+TEST_F(ObserverDeathTest, VoteOfAnotherValidator) {
   Actions actions;
   actions.persist.push_back(record(VoteKind::kNullify, 1, {}));
   actions.persist[0].vote.validator = (self_ + 1) % 4;
@@ -304,12 +304,12 @@ TEST_F(ObserverDeathTest, AJustificationWithoutAQuorum) {
   EXPECT_DEATH(check(actions), "a justification has a quorum");
 }
 
-TEST_F(ObserverDeathTest, ALastFinalBlockThatWasNeverHandedOut) {
+TEST_F(ObserverDeathTest, RootAdvancesWithoutFinalizedAction) {
   standing_.root = first_;
   EXPECT_DEATH(check(Actions{}), "handed out last");
 }
 
-TEST_F(ObserverDeathTest, SequencesGoOnInTheNextEpoch) {
+TEST_F(ObserverDeathTest, SequencesContinueInNextEpoch) {
   journal(VoteKind::kNullify, 1, {});
   Config next = config();
   next.epoch = Epoch{2};

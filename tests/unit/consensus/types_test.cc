@@ -23,7 +23,7 @@ TEST(VotePayload, OfNullifyEndsInZeros) {
   EXPECT_EQ(vote_payload(kChainId, vote).size(), 80U);
 }
 
-TEST(VoteTag, OneAKind) {
+TEST(VoteTag, DiffersByKind) {
   EXPECT_EQ(vote_tag(VoteKind::kNotarize), "kimberlite/v1/notarize");
   EXPECT_EQ(vote_tag(VoteKind::kNullify), "kimberlite/v1/nullify");
   EXPECT_EQ(vote_tag(VoteKind::kFinalize), "kimberlite/v1/finalize");

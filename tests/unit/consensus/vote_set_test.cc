@@ -45,7 +45,7 @@ Vote arbitrary_vote(std::size_t validators) {
   return make_vote(kind, 5, block, static_cast<ValidatorIndex>(*rc::gen::inRange<std::size_t>(0, validators)));
 }
 
-RC_GTEST_PROP(VoteSet, IsTheNaiveList, ()) {
+RC_GTEST_PROP(VoteSet, MatchesNaiveList, ()) {
   const auto validators = *rc::gen::inRange<std::size_t>(1, 12);
   VoteSet votes(validators);
   NaiveVotes naive;
@@ -73,7 +73,7 @@ RC_GTEST_PROP(VoteSet, IsTheNaiveList, ()) {
   }
 }
 
-TEST(VoteSet, TellsWhoWasHeard) {
+TEST(VoteSet, ReportsWhichValidatorsVoted) {
   VoteSet votes(4);
   EXPECT_FALSE(votes.heard_other_than(std::nullopt));
   votes.add(make_vote(VoteKind::kNullify, 5, {}, 2));

@@ -42,7 +42,7 @@ TEST(Rule1Enter, ACertificateOfAnyKindFarAheadIsEnough) {
   }
 }
 
-TEST(Rule2Lead, TheProposalLeavesAfterItsVoteIsDurable) {
+TEST(Rule2Lead, ProposalIsSentAfterItsVoteIsDurable) {
   Bench bench(1);
   bench.work();
   const Actions actions = bench.step(Built{View{1}, kFirst});
@@ -88,7 +88,7 @@ TEST(Rule2Lead, BuildsOnTheHighestCertifiedBlock) {
   EXPECT_EQ(std::get<Proposal>(proposed.send_after_persist[0].message).parent_view, View{1});
 }
 
-TEST(Rule2Lead, AnEmptyBuildIsAskedForAgainOnlyLater) {
+TEST(Rule2Lead, EmptyBuildIsRetriedAfterDelay) {
   Bench bench(1);
   bench.work();
   Actions actions = bench.step(Built{View{1}, std::nullopt});
@@ -100,7 +100,7 @@ TEST(Rule2Lead, AnEmptyBuildIsAskedForAgainOnlyLater) {
   EXPECT_TRUE(bench.work().build) << "said again: something new is in the pool";
 }
 
-TEST(Rule2Lead, AnAnswerForAnotherViewIsIgnored) {
+TEST(Rule2Lead, IgnoresBlockBuiltForAnotherView) {
   Bench bench(1);
   bench.work();
   bench.certificate(VoteKind::kNullify, 1, {});
@@ -109,7 +109,7 @@ TEST(Rule2Lead, AnAnswerForAnotherViewIsIgnored) {
   EXPECT_TRUE(actions.send_after_persist.empty());
 }
 
-TEST(Rule3Repropose, AFinalTipIsNot) {
+TEST(Rule3Repropose, FinalTipIsNotReproposed) {
   Bench bench(2);
   bench.notarize(kFirst, 1, 0);
   bench.certificate(VoteKind::kFinalize, 1, kFirst.digest);
@@ -125,7 +125,7 @@ TEST(Rule4Verify, TheFirstProposalOfTheLeaderIsVerified) {
   EXPECT_TRUE(bench.propose(make_block(kGenesis, 1, 0x12), 1, 0).verify.empty());
 }
 
-TEST(Rule4Verify, WaitsForTheCertificateOfItsParentAndAsksTheLeader) {
+TEST(Rule4Verify, RequestsMissingParentCertificateFromLeader) {
   Bench bench;
   const BlockRef second = make_block(kFirst, 2, 0x22);
   bench.certificate(VoteKind::kNullify, 1, {});
@@ -149,7 +149,7 @@ TEST(Rule4Verify, WaitsForNullificationsOfSkippedViews) {
   EXPECT_EQ(bench.certificate(VoteKind::kNullify, 1, {}).verify.size(), 1U);
 }
 
-TEST(Rule4Verify, AParentThatIsNotWhatIsCertifiedThereMakesItInvalid) {
+TEST(Rule4Verify, ProposalOnUncertifiedParentIsInvalid) {
   Bench bench;
   bench.notarize(kFirst, 1, 0);
   bench.certificate(VoteKind::kNotarize, 1, kFirst.digest);
@@ -161,7 +161,7 @@ TEST(Rule4Verify, AParentThatIsNotWhatIsCertifiedThereMakesItInvalid) {
   EXPECT_TRUE(bench.wait(kDelta).refused.empty()) << "it is told once";
 }
 
-TEST(Rule4Verify, AProposalByWhoDoesNotLeadIsRefused) {
+TEST(Rule4Verify, RefusesProposalByNonLeader) {
   Bench bench;
   const ValidatorIndex other = bench.leader(2);
   const Vote vote = make_vote(VoteKind::kNotarize, 1, kFirst.digest, other);
@@ -170,7 +170,7 @@ TEST(Rule4Verify, AProposalByWhoDoesNotLeadIsRefused) {
   EXPECT_EQ(refusal(actions, other), Reason::WRONG_PARTY);
 }
 
-TEST(Rule4Verify, AWrongHeightMakesItInvalid) {
+TEST(Rule4Verify, ProposalWithWrongHeightIsInvalid) {
   Bench bench;
   BlockRef block = kFirst;
   block.height = Height{2};
@@ -209,7 +209,7 @@ TEST(Rule5Notarize, NeverAfterNullify) {
   EXPECT_TRUE(actions.persist.empty());
 }
 
-TEST(Rule5Notarize, AReproposalWhoseBodyIsHereNeedsNoVerification) {
+TEST(Rule5Notarize, ReproposalWithKnownBodyNeedsNoVerification) {
   Bench bench;
   bench.notarize(kFirst, 1, 0);
   bench.certificate(VoteKind::kNotarize, 1, kFirst.digest);
@@ -220,7 +220,7 @@ TEST(Rule5Notarize, AReproposalWhoseBodyIsHereNeedsNoVerification) {
   EXPECT_EQ(votes[0].view, View{2});
 }
 
-TEST(Rule6Nullify, TheViewsTimePassesAfterAProposal) {
+TEST(Rule6Nullify, OnViewTimeoutAfterProposal) {
   Bench bench;
   bench.propose(kFirst, 1, 0);
   EXPECT_FALSE(persists(bench.wait(3 * kDelta - 1), VoteKind::kNullify));
@@ -229,7 +229,7 @@ TEST(Rule6Nullify, TheViewsTimePassesAfterAProposal) {
 
 // If every proposal is invalid, for example after clocks were set back, views passing at network speed would fill the
 // journals and disks.
-TEST(Rule6Nullify, AnInvalidProposalInTimeWhereViewsWereLostBefore) {
+TEST(Rule6Nullify, InvalidProposalWaitsForBackOffAfterLostViews) {
   Bench bench;
   bench.work();
   bench.certificate(VoteKind::kNullify, 1, {});
@@ -242,7 +242,7 @@ TEST(Rule6Nullify, AnInvalidProposalInTimeWhereViewsWereLostBefore) {
   EXPECT_TRUE(persists(bench.wait(kDelta / 2), VoteKind::kNullify));
 }
 
-TEST(Rule6Nullify, WhenTheLeaderDid) {
+TEST(Rule6Nullify, WhenLeaderNullifies) {
   Bench bench;
   EXPECT_FALSE(persists(bench.vote(VoteKind::kNullify, 1, {}, bench.leader(2)), VoteKind::kNullify));
   EXPECT_TRUE(persists(bench.vote(VoteKind::kNullify, 1, {}, bench.leader(1)), VoteKind::kNullify));
@@ -255,7 +255,7 @@ TEST(Rule7Finalize, WaitsForTheBodyEvenAfterTheViewWasLeft) {
   EXPECT_TRUE(persists(bench.step(BodyReady{kFirst}), VoteKind::kFinalize));
 }
 
-TEST(Rule7Finalize, NeverBesideNullify) {
+TEST(Rule7Finalize, NeverAfterNullify) {
   Bench bench;
   bench.propose(kFirst, 1, 0);
   bench.wait(3 * kDelta);
@@ -296,7 +296,7 @@ TEST(Rule11Skip, ALeaderThatProposedInItsLastTurnKeepsTheNext) {
 }
 
 // Otherwise a validator that votes in an idle network could delay the next event by the maximum view timeout.
-TEST(Rule12BackOff, ViewsLostWithoutWorkAreForgottenWhenWorkComes) {
+TEST(Rule12BackOff, NewWorkResetsBackOffFromIdleViews) {
   Bench bench;
   for (std::uint64_t view = 1; view <= 2; ++view) bench.certificate(VoteKind::kNullify, view, {});
   bench.vote(VoteKind::kNullify, 3, {}, bench.leader(1));  // this vote starts the timers
@@ -306,7 +306,7 @@ TEST(Rule12BackOff, ViewsLostWithoutWorkAreForgottenWhenWorkComes) {
   EXPECT_TRUE(persists(bench.wait(1), VoteKind::kNullify));
 }
 
-TEST(Rule12BackOff, ViewsLostWithWorkAreRememberedUntilFinality) {
+TEST(Rule12BackOff, BackOffFromBusyViewsLastsUntilFinality) {
   Bench bench;
   bench.work();
   for (std::uint64_t view = 1; view <= 2; ++view) bench.certificate(VoteKind::kNullify, view, {});
@@ -326,20 +326,20 @@ TEST(Rule13Quiet, WithoutWorkNothingIsSentWrittenOrTimed) {
   }
 }
 
-TEST(Rule13Quiet, AVoteOfAnotherInOurViewIsWork) {
+TEST(Rule13Quiet, PeerVoteInCurrentViewStartsTimers) {
   Bench bench;
   EXPECT_TRUE(bench.vote(VoteKind::kNullify, 1, {}, bench.leader(2)).wake_at);
   EXPECT_TRUE(persists(bench.wait(2 * kDelta), VoteKind::kNullify));
 }
 
-TEST(Rule13Quiet, WorkThatGoesAwayStopsTheTimers) {
+TEST(Rule13Quiet, EndOfWorkStopsTimers) {
   Bench bench;
   bench.work();
   EXPECT_FALSE(bench.step(WorkChanged{false}).wake_at);
   EXPECT_TRUE(bench.wait(10 * kDelta).persist.empty());
 }
 
-TEST(Rule20Sixteen, ThenLeadersOnlyRepropose) {
+TEST(Rule20Sixteen, LeaderDoesNotBuildAtLimit) {
   Bench bench(17 + 3, 4);  // leads every view divisible by four, view 20 among them
   bench.work();
   BlockRef tip = kGenesis;
@@ -383,7 +383,7 @@ BlockRef certify_sixteen(Bench& bench) {
   return tip;
 }
 
-TEST(Rule20Sixteen, NobodyVotesForAHeightBeyond) {
+TEST(Rule20Sixteen, DoesNotVoteBeyondLimit) {
   Bench bench;
   const BlockRef tip = certify_sixteen(bench);
   const BlockRef beyond = make_block(tip, 17, 0x77);
@@ -396,7 +396,7 @@ TEST(Rule20Sixteen, NobodyVotesForAHeightBeyond) {
 }
 
 // The other validators saw the finalization that this replica lacks, and have moved on.
-TEST(Rule20Sixteen, NobodyTriesALateProposalBeyond) {
+TEST(Rule20Sixteen, DoesNotVerifyLateProposalBeyondLimit) {
   Bench bench;
   const BlockRef tip = certify_sixteen(bench);
   const BlockRef beyond = make_block(tip, 17, 0x77);
@@ -416,7 +416,7 @@ Actions make_final_until(Bench& bench, BlockRef& tip, std::uint64_t view) {
   return actions;
 }
 
-TEST(Rule22Doubt, ALeaderThatLosesItsTurnsGetsTimeLessAndLessOften) {
+TEST(Rule22LeaderPenalty, FailingLeaderIsSkippedMoreAndMoreOften) {
   Bench bench;
   bench.work();
   BlockRef tip = kGenesis;
@@ -437,7 +437,7 @@ TEST(Rule22Doubt, ALeaderThatLosesItsTurnsGetsTimeLessAndLessOften) {
 }
 
 // For example, a skipped leader may re-propose a block that is already final.
-TEST(Rule22Doubt, WhatComesInATurnWithoutTimeLowersNothing) {
+TEST(Rule22LeaderPenalty, BlockInSkippedTurnDoesNotLowerPenalty) {
   Bench bench;
   bench.work();
   BlockRef tip = kGenesis;
@@ -451,13 +451,13 @@ TEST(Rule22Doubt, WhatComesInATurnWithoutTimeLowersNothing) {
   EXPECT_TRUE(persists(make_final_until(bench, tip, 21), VoteKind::kNullify)) << "turn 5: only turn 4 counted";
 }
 
-TEST(Rule22Doubt, ALeaderThatHadNothingToProposeIsNotInDoubt) {
+TEST(Rule22LeaderPenalty, LeaderWithoutWorkIsNotPenalized) {
   Bench bench;
   bench.certificate(VoteKind::kNullify, 1, {});
   EXPECT_TRUE(bench.status().skipped.empty());
 }
 
-TEST(Rule22Doubt, NobodyIsInDoubtWhileMoreThanTheFaultyOnesAre) {
+TEST(Rule22LeaderPenalty, PenaltiesAreIgnoredIfMoreThanFLeadersHaveOne) {
   Bench bench;
   bench.work();
   bench.certificate(VoteKind::kNullify, 1, {});
@@ -468,7 +468,7 @@ TEST(Rule22Doubt, NobodyIsInDoubtWhileMoreThanTheFaultyOnesAre) {
 
 // Otherwise replicas could each skip a different leader, so that no leader gets time from a quorum, while every view
 // ends in a notarization that lowers no penalty.
-TEST(Rule22Doubt, NobodyIsInDoubtWhereNothingBecomesFinal) {
+TEST(Rule22LeaderPenalty, PenaltiesAreIgnoredWithoutRecentFinality) {
   Bench bench;
   bench.work();
   bench.certificate(VoteKind::kNullify, 1, {});

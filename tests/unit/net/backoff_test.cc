@@ -26,11 +26,11 @@ TEST(Backoff, DoublesWithinItsBounds) {
   }
 }
 
-TEST(Backoff, IsTheSameEveryTime) {
+TEST(Backoff, IsDeterministic) {
   EXPECT_EQ(backoff_ms(5, key(1), key(2)), backoff_ms(5, key(1), key(2)));
 }
 
-TEST(Backoff, PairsDoNotDialInStep) {
+TEST(Backoff, JitterDiffersBetweenPairs) {
   std::set<std::int64_t> waits;
   for (std::uint8_t peer = 1; peer <= 40; ++peer) waits.insert(backoff_ms(20, key(0), key(peer)));
   EXPECT_GE(waits.size(), 35U);

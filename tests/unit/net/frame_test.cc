@@ -60,7 +60,7 @@ TEST(Frame, RaisedLimitHoldsForTheNextFrame) {
   EXPECT_EQ(decoder.next(input).value(), "abc");
 }
 
-TEST(Frame, CutFrameIsNeitherReturnedNorForgotten) {
+TEST(Frame, PartialFrameIsBufferedUntilComplete) {
   const std::string bytes = framed("abcd");
   for (std::size_t cut = 1; cut < bytes.size(); ++cut) {
     FrameDecoder decoder(kFrameBytesMax);
@@ -74,7 +74,7 @@ TEST(Frame, CutFrameIsNeitherReturnedNorForgotten) {
   }
 }
 
-TEST(Frame, AnyCuttingOfAnyFramesGivesTheSameFrames) {
+TEST(Frame, AnySplitOfStreamGivesSameFrames) {
   const bool holds = rc::check("frames survive any cutting", [] {
     const auto payloads = *rc::gen::container<std::vector<std::string>>(
         rc::gen::nonEmpty(rc::gen::container<std::string>(rc::gen::arbitrary<char>())));

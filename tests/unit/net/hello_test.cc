@@ -16,7 +16,7 @@ const Digest kOurs = sha256("our network");
 const Digest kTheirs = sha256("their network");
 constexpr TimeMs kNow{1'000'000};
 
-TEST(Hello, SaysWhoSpeaks) {
+TEST(Hello, RoundTrips) {
   const auto hello = read_hello(encode_hello(kOurs, "kimberlited 0.1", TimeMs{1'002'500}, 77), kOurs, kNow);
   ASSERT_TRUE(hello.has_value()) << hello.error().to_string();
   EXPECT_EQ(hello->software, "kimberlited 0.1");
@@ -69,7 +69,7 @@ TEST(Hello, ClockBefore1970IsRefused) {
   EXPECT_EQ(hello.error().field, "hello.clock_ms");
 }
 
-TEST(Hello, FarFutureClockIsTakenAndMeasured) {
+TEST(Hello, FarFutureClockIsAcceptedAndMeasured) {
   constexpr std::int64_t kLatest = std::numeric_limits<std::int64_t>::max();
   const auto hello = read_hello(altered([](v1::Hello& h) { h.set_clock_ms(kLatest); }), kOurs, kNow);
   ASSERT_TRUE(hello.has_value());

@@ -32,7 +32,7 @@ std::optional<int> unanswered_keepalives(std::uint16_t local_port, std::uint16_t
   return std::nullopt;
 }
 
-TEST(LostKeepalive, OneDoesNotEndAnIdleLine) {
+TEST(LostKeepalive, IdleConnectionSurvivesOneLoss) {
   const std::vector<SecretKey> keys = ascending_keys(2);
   TestNode node(keys[1], {{&keys[0], 1}});
   RawPeer peer(node.port());

@@ -57,7 +57,7 @@ TEST_F(PeerNetworkTest, NodesConnectAndExchange) {
   EXPECT_TRUE(dialling.disconnects().empty());
 }
 
-TEST_F(PeerNetworkTest, APeerThatIsNamedNoMoreIsCutOffUntilItIsNamedAgain) {
+TEST_F(PeerNetworkTest, RemovedPeerIsDisconnectedUntilAddedAgain) {
   TestNode listening(listener_, only_dialler());
   TestNode dialling(dialler_, only_listener(listening.port()));
   ASSERT_TRUE(listening.wait_connects(1));
@@ -71,7 +71,7 @@ TEST_F(PeerNetworkTest, APeerThatIsNamedNoMoreIsCutOffUntilItIsNamedAgain) {
   EXPECT_EQ(listening.state(0).participant, "AA");
 }
 
-TEST_F(PeerNetworkTest, APeerNamedLaterIsDialled) {
+TEST_F(PeerNetworkTest, ConnectsToPeerAddedLater) {
   TestNode listening(listener_, only_dialler());
   TestNode dialling(dialler_, {});
   const std::string address = "127.0.0.1:" + std::to_string(listening.port());
@@ -82,7 +82,7 @@ TEST_F(PeerNetworkTest, APeerNamedLaterIsDialled) {
 }
 
 /// A new node's address is unverified and could belong to a third party, so existing members must not connect to it.
-TEST_F(PeerNetworkTest, ANewcomerCallsAndIsNotDialled) {
+TEST_F(PeerNetworkTest, OnlyNewNodeOpensConnection) {
   boost::asio::io_context context;
   using Tcp = boost::asio::ip::tcp;
   Tcp::acceptor elsewhere(context, {boost::asio::ip::address_v4::loopback(), 0});
@@ -98,7 +98,7 @@ TEST_F(PeerNetworkTest, ANewcomerCallsAndIsNotDialled) {
   EXPECT_EQ(none, boost::asio::error::would_block) << "nobody knocked there";
 }
 
-TEST_F(PeerNetworkTest, ANewcomerWhomThePeerDialsAsWellGetsOneConnection) {
+TEST_F(PeerNetworkTest, SimultaneousConnectsLeaveOneConnection) {
   // Find a free port for the new node.
   std::uint16_t port = TestNode(listener_, {}).port();
   TestNode member(dialler_, {{&listener_, port}});
@@ -111,7 +111,7 @@ TEST_F(PeerNetworkTest, ANewcomerWhomThePeerDialsAsWellGetsOneConnection) {
   }
 }
 
-TEST_F(PeerNetworkTest, APeerIsFoundByTheNameOfItsHost) {
+TEST_F(PeerNetworkTest, ResolvesPeerHostName) {
   TestNode listening(listener_, only_dialler());
   TestNode dialling(dialler_, {});
   dialling.network().set_peers({{"BB", listener_.public_key(), "localhost:" + std::to_string(listening.port())}});
@@ -120,7 +120,7 @@ TEST_F(PeerNetworkTest, APeerIsFoundByTheNameOfItsHost) {
 }
 
 // The operator configured only the peer's key. Its address arrives later, when the node catches up with the log.
-TEST_F(PeerNetworkTest, APeerWhoseAddressBecomesKnownIsDialled) {
+TEST_F(PeerNetworkTest, ConnectsWhenPeerAddressBecomesKnown) {
   TestNode listening(listener_, only_dialler());
   TestNode dialling(dialler_, {});
   const auto name = [&](const std::string& address) {
@@ -133,7 +133,7 @@ TEST_F(PeerNetworkTest, APeerWhoseAddressBecomesKnownIsDialled) {
 }
 
 // Otherwise any member could publish a bad address and stop all other nodes from starting.
-TEST_F(PeerNetworkTest, AnAddressThatCannotBeReadKeepsNobodyFromStarting) {
+TEST_F(PeerNetworkTest, StartsDespiteMalformedPeerAddress) {
   NetworkOptions options;
   options.listen = "127.0.0.1:0";
   options.chain_id = test_chain_id();
@@ -144,7 +144,7 @@ TEST_F(PeerNetworkTest, AnAddressThatCannotBeReadKeepsNobodyFromStarting) {
   EXPECT_FALSE((*started)->states()[0].connected);
 }
 
-TEST_F(PeerNetworkTest, MoreKeysThanAProcessCanNameHarmNobodyElse) {
+TEST_F(PeerNetworkTest, ExceedingPeerLimitKeepsExistingPeers) {
   TestNode listening(listener_, only_dialler());
   TestNode dialling(dialler_, only_listener(listening.port()));
   ASSERT_TRUE(listening.wait_connects(1));
@@ -164,7 +164,7 @@ TEST_F(PeerNetworkTest, MoreKeysThanAProcessCanNameHarmNobodyElse) {
   EXPECT_TRUE(dialling.wait_frames(1));
 }
 
-TEST_F(PeerNetworkTest, MessagesForAnAbsentPeerAreForgotten) {
+TEST_F(PeerNetworkTest, DropsMessagesForOfflinePeer) {
   TestNode listening(listener_, only_dialler());
   listening.send(0, Priority::kVote, "too early");
   TestNode dialling(dialler_, only_listener(listening.port()));
@@ -196,7 +196,7 @@ TEST_F(PeerNetworkTest, AnIdleConnectionIsSilent) {
   EXPECT_EQ(listening.state(0).bytes_sent, 0U);
 }
 
-TEST_F(PeerNetworkTest, AnAbsentPeerIsReportedOnceNotAtEachAttempt) {
+TEST_F(PeerNetworkTest, ReportsOfflinePeerOnce) {
   boost::asio::io_context io;
   boost::asio::ip::tcp::acceptor nobody(io, boost::asio::ip::tcp::v4());
   nobody.bind({boost::asio::ip::make_address("127.0.0.1"), 0});  // reserves the port without listening on it
@@ -209,7 +209,7 @@ TEST_F(PeerNetworkTest, AnAbsentPeerIsReportedOnceNotAtEachAttempt) {
   EXPECT_FALSE(dialling.state(0).connected);
 }
 
-TEST_F(PeerNetworkTest, APeerThatGoesAndComesBackIsDialledAgain) {
+TEST_F(PeerNetworkTest, ReconnectsToRestartedPeer) {
   auto listening = std::make_unique<TestNode>(listener_, only_dialler());
   const std::uint16_t port = listening->port();
   TestNode dialling(dialler_, only_listener(port));
@@ -226,7 +226,7 @@ TEST_F(PeerNetworkTest, APeerThatGoesAndComesBackIsDialledAgain) {
   EXPECT_EQ(dialling.state(0).connects, 2U);
 }
 
-TEST_F(PeerNetworkTest, ADialledPeerThatReturnsIsTakenAgain) {
+TEST_F(PeerNetworkTest, AcceptsRestartedPeer) {
   TestNode listening(listener_, only_dialler());
   {
     TestNode dialling(dialler_, only_listener(listening.port()));
@@ -370,7 +370,7 @@ TEST_F(PeerNetworkTest, ManyThreadsMaySendAtOnce) {
   for (const std::string& frame : listening.frames()) EXPECT_EQ(frame.substr(2), std::to_string(next[frame[0]]++));
 }
 
-TEST_F(PeerNetworkTest, ThreeNodesMeetInPairs) {
+TEST_F(PeerNetworkTest, ThreeNodesFormOneConnectionPerPair) {
   TestNode greatest(keys_[2], {{&keys_[0], 1}, {&keys_[1], 1}});
   TestNode middle(keys_[1], {{&keys_[0], 1}, {&keys_[2], greatest.port()}});
   TestNode smallest(keys_[0], {{&keys_[1], middle.port()}, {&keys_[2], greatest.port()}});
@@ -381,7 +381,7 @@ TEST_F(PeerNetworkTest, ThreeNodesMeetInPairs) {
     for (const PeerState& state : node->network().states()) EXPECT_EQ(state.connects, 1U);
 }
 
-TEST_F(PeerNetworkTest, StoppingIsQuietInTheMiddleOfTraffic) {
+TEST_F(PeerNetworkTest, StoppingDuringTrafficReportsNoDisconnect) {
   TestNode listening(listener_, only_dialler());
   TestNode dialling(dialler_, only_listener(listening.port()));
   ASSERT_TRUE(dialling.wait_connects(1));
@@ -393,7 +393,7 @@ TEST_F(PeerNetworkTest, StoppingIsQuietInTheMiddleOfTraffic) {
   EXPECT_TRUE(dialling.disconnects().empty());
 }
 
-TEST_F(PeerNetworkTest, BadOptionsAreNamed) {
+TEST_F(PeerNetworkTest, ErrorNamesInvalidOption) {
   const auto refusal = [&](const std::function<void(NetworkOptions&)>& alter) {
     NetworkOptions options;
     options.listen = "127.0.0.1:0";

@@ -87,7 +87,7 @@ class PeerRefusalTest : public testing::Test {
 
 // Keys and TLS.
 
-TEST_F(PeerRefusalTest, ADialledPeerMustBeTheOneDialled) {
+TEST_F(PeerRefusalTest, ServerMustPresentExpectedKey) {
   // A node with an unknown key listens at the expected peer's address and would accept the connection.
   TestNode impostor(stranger_, {{&dialler_, 1}});
   TestNode dialling(dialler_, {{&greater_, impostor.port()}});
@@ -101,7 +101,7 @@ TEST_F(PeerRefusalTest, ADialledPeerMustBeTheOneDialled) {
 }
 
 // A generic "TLS handshake failure" would not tell the operator that the key must be registered.
-TEST_F(PeerRefusalTest, WhoeverIsRefusedForItsKeyIsToldSo) {
+TEST_F(PeerRefusalTest, ClientWithRefusedKeyReportsUnknownKey) {
   TestNode refusing(greater_, {{&dialler_, 1}});
   TestNode dialling(listener_, {{&greater_, refusing.port()}});
   ASSERT_TRUE(dialling.wait_disconnects(1));
@@ -114,7 +114,7 @@ TEST_F(PeerRefusalTest, UnknownKey) {
 }
 
 // The peer with the greater key normally only listens, but may connect while it is a new node.
-TEST_F(PeerRefusalTest, APeerThatOughtToListenIsHeardAsWell) {
+TEST_F(PeerRefusalTest, AcceptsConnectionFromPeerWithGreaterKey) {
   TestNode node(listener_, {{&dialler_, 1}, {&greater_, 1}});
   RawPeer peer(node.port());
   ASSERT_TRUE(peer.handshake(greater_));
@@ -260,7 +260,7 @@ TEST_F(PeerRefusalTest, TlsRecordsTamperedWith) {
   EXPECT_TRUE(node_.frames().empty());
 }
 
-TEST_F(PeerRefusalTest, TheRuntimesVerdictPunishes) {
+TEST_F(PeerRefusalTest, PunishDisconnectsAndCounts) {
   auto peer = established(1);
   node_.network().punish(0, Error{Reason::BAD_SIGNATURE, "vote.signature", "not a signature of BW"});
   EXPECT_TRUE(peer->closed());
@@ -299,7 +299,7 @@ TEST_F(PeerRefusalTest, HelloOfAnotherProtocol) {
   expect_first_frame_refused(framed(serialize_canonical(message)), Reason::WRONG_NETWORK);
 }
 
-TEST_F(PeerRefusalTest, HelloOfAnotherChainIsToldToBothSides) {
+TEST_F(PeerRefusalTest, WrongChainIsReportedOnBothSides) {
   const Digest other = sha256("another network");
   TestNode astray(dialler_, {{&listener_, node_.port()}}, TestNode::Setup{.chain_id = other});
   ASSERT_TRUE(node_.wait_disconnects(1));
@@ -317,7 +317,7 @@ TEST_F(PeerRefusalTest, HelloOfAnotherChainIsToldToBothSides) {
 
 // Floods.
 
-TEST_F(PeerRefusalTest, AFloodOfHandshakesIsCutAndHarmsNoConnectedPeer) {
+TEST_F(PeerRefusalTest, HandshakeFloodDoesNotAffectConnectedPeer) {
   auto peer = established(1);
   std::vector<std::unique_ptr<RawPeer>> flood;
   for (std::size_t i = 0; i < kHandshakesMax + 10; ++i) flood.push_back(std::make_unique<RawPeer>(node_.port()));
@@ -334,7 +334,7 @@ TEST_F(PeerRefusalTest, AFloodOfHandshakesIsCutAndHarmsNoConnectedPeer) {
   expect_honest_peer_connects();
 }
 
-TEST_F(PeerRefusalTest, AFloodThatHoldsEveryPlaceDoesNotKeepAPeerOut) {
+TEST_F(PeerRefusalTest, PeerConnectsWhenFloodFillsAllSlots) {
   std::vector<std::unique_ptr<RawPeer>> flood;
   for (std::size_t i = 0; i < kHandshakesMax; ++i) flood.push_back(std::make_unique<RawPeer>(node_.port()));
   expect_honest_peer_connects();
@@ -345,7 +345,7 @@ TEST_F(PeerRefusalTest, AFloodThatHoldsEveryPlaceDoesNotKeepAPeerOut) {
   EXPECT_EQ(node_.network().listener().refused, 1U);
 }
 
-TEST_F(PeerRefusalTest, AFloodCrowdsOutItselfBeforeAnotherAddress) {
+TEST_F(PeerRefusalTest, FloodEvictsItsOwnHandshakesFirst) {
   RawPeer slow(node_.port(), 0, "127.0.0.2");  // the oldest handshake, but the only one from its address
   std::vector<std::unique_ptr<RawPeer>> flood;
   for (std::size_t i = 0; i < 2 * kHandshakesMax; ++i) flood.push_back(std::make_unique<RawPeer>(node_.port()));
@@ -356,7 +356,7 @@ TEST_F(PeerRefusalTest, AFloodCrowdsOutItselfBeforeAnotherAddress) {
   EXPECT_TRUE(node_.wait_connects(1));
 }
 
-TEST_F(PeerRefusalTest, ASilentStrangerIsCutAfterTheHandshakeTimeout) {
+TEST_F(PeerRefusalTest, IdleClientIsClosedAfterHandshakeTimeout) {
   RawPeer silent(node_.port());
   EXPECT_TRUE(silent.closed());
   ASSERT_TRUE(node_.wait_refused(1));

@@ -68,7 +68,7 @@ class PeerReturnTest : public testing::Test {
   }
 };
 
-TEST_F(PeerReturnTest, APeerThatReconnectsOverAndOverIsSeldomNews) {
+TEST_F(PeerReturnTest, RateLimitsRepeatedReconnects) {
   constexpr std::uint64_t kAttempts = 200;
   for (std::uint64_t i = 0; i < kAttempts; ++i) come();
   ASSERT_TRUE(wait_decided(kAttempts));
@@ -77,7 +77,7 @@ TEST_F(PeerReturnTest, APeerThatReconnectsOverAndOverIsSeldomNews) {
   EXPECT_EQ(node_.state(0).punishments, 0U);
 }
 
-TEST_F(PeerReturnTest, APeerThatReplacesItsConnectionOverAndOverIsSeldomNews) {
+TEST_F(PeerReturnTest, RateLimitsRepeatedReplacements) {
   constexpr std::uint64_t kAttempts = 200;
   std::vector<std::unique_ptr<RawPeer>> held;
   for (std::uint64_t i = 0; i < kAttempts; ++i) held.push_back(come());
@@ -87,7 +87,7 @@ TEST_F(PeerReturnTest, APeerThatReplacesItsConnectionOverAndOverIsSeldomNews) {
 }
 
 /// All connections pass the TLS handshake before any of them sends its Hello.
-TEST_F(PeerReturnTest, HellosThatAreHeldBackAreNoWayRound) {
+TEST_F(PeerReturnTest, DelayedHellosDoNotBypassRateLimit) {
   constexpr std::uint64_t kAttempts = kHandshakesMax / 2;
   std::vector<std::unique_ptr<RawPeer>> held;
   for (std::uint64_t i = 0; i < kAttempts; ++i) {
@@ -100,7 +100,7 @@ TEST_F(PeerReturnTest, HellosThatAreHeldBackAreNoWayRound) {
   expect_seldom_told();
 }
 
-TEST_F(PeerReturnTest, APeerThatFailsForAnotherReasonEachTimeIsSeldomNews) {
+TEST_F(PeerReturnTest, RateLimitsReportsOfVaryingErrors) {
   constexpr std::uint64_t kAttempts = 50;
   for (std::uint64_t i = 0; i < kAttempts; ++i) {
     RawPeer peer(node_.port());
@@ -113,7 +113,7 @@ TEST_F(PeerReturnTest, APeerThatFailsForAnotherReasonEachTimeIsSeldomNews) {
   EXPECT_NE(come(), nullptr) << "nothing that was no connection makes it wait";
 }
 
-TEST_F(PeerReturnTest, AfterAConnectionThatLastedTheNextIsTakenAtOnce) {
+TEST_F(PeerReturnTest, AcceptsImmediatelyAfterStableConnection) {
   auto peer = come_until_let_in();
   peer.reset();
   peer = come_until_let_in();
@@ -125,7 +125,7 @@ TEST_F(PeerReturnTest, AfterAConnectionThatLastedTheNextIsTakenAtOnce) {
 }
 
 /// Simulates a peer that lost power and left a half-open connection behind.
-TEST_F(PeerReturnTest, AConnectionThatLastedIsReplacedAtOnce) {
+TEST_F(PeerReturnTest, ReplacesStableConnectionImmediately) {
   const auto half_open = come_until_let_in();
   std::this_thread::sleep_for(kLasting);
   const auto fresh = come();
@@ -135,7 +135,7 @@ TEST_F(PeerReturnTest, AConnectionThatLastedIsReplacedAtOnce) {
   EXPECT_EQ(node_.network().listener().refused, 0U);
 }
 
-TEST_F(PeerReturnTest, AnHonestPeerThatRestartsOverAndOverGetsInEachTime) {
+TEST_F(PeerReturnTest, AcceptsHonestPeerAfterEachRestart) {
   constexpr std::size_t kRestarts = 6;
   for (std::size_t i = 1; i <= kRestarts; ++i) {
     TestNode honest(dialler_, {{&listener_, node_.port()}});

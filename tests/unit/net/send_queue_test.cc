@@ -100,7 +100,7 @@ TEST(SendQueue, TheOldestOfAFullPriorityIsDroppedAndCounted) {
   }
 }
 
-TEST(SendQueue, AFullPriorityTakesNothingFromTheOthers) {
+TEST(SendQueue, FullQueueDoesNotAffectOtherPriorities) {
   SendQueue queue;
   queue.push(Priority::kVote, message("vote"));
   queue.push(Priority::kCatchUp, message("range"));
@@ -130,7 +130,7 @@ TEST(SendQueue, AVoteLargerThanItsQueueIsDroppedNotKept) {
   EXPECT_EQ(queue.dropped(Priority::kVote), 1U);
 }
 
-TEST(SendQueue, ClearForgetsAlsoTheUnfinishedFrame) {
+TEST(SendQueue, ClearDropsPartlyWrittenFrame) {
   SendQueue queue;
   queue.push(Priority::kProposal, sized('a', 100));
   queue.push(Priority::kVote, message("vote"));
@@ -151,7 +151,7 @@ TEST(SendQueue, AMessageThatNoFrameCanHoldIsDroppedAndCounted) {
   EXPECT_EQ(queue.dropped(Priority::kCatchUp), 1U);
 }
 
-TEST(SendQueueDeath, AnEmptyMessageIsOurOwnFault) {
+TEST(SendQueueDeath, EmptyMessageAborts) {
   SendQueue queue;
   EXPECT_DEATH(queue.push(Priority::kCatchUp, message("")), "1 byte at the least");
 }

@@ -192,7 +192,7 @@ INSTANTIATE_TEST_SUITE_P(Torn, CrashLeavingZerosTest,
 
 class CrashWhileOpeningTest : public CrashTest {};
 
-TEST_P(CrashWhileOpeningTest, AtEveryStepUntilTheStoreIsThere) {
+TEST_P(CrashWhileOpeningTest, AtEveryStepOfStoreCreation) {
   const auto [torn_percent, shard] = GetParam();
   const std::filesystem::path folder = folder_.path() / "counted";
   std::uint64_t step = shard;
@@ -211,7 +211,7 @@ INSTANTIATE_TEST_SUITE_P(Torn, CrashWhileOpeningTest,
                          ::testing::Combine(::testing::Values(0, 50), ::testing::Range<std::uint64_t>(0, kShards)));
 
 // A canary: on a disk that ignores syncs, acknowledged commits must be lost. This shows that the other tests can fail.
-TEST_F(CrashCanaryTest, ADiskThatLiesAboutSyncsIsNoticed) {
+TEST_F(CrashCanaryTest, DetectsDiskThatIgnoresSyncs) {
   const std::filesystem::path folder = folder_.path() / "lied";
   const Crash result = crash(folder, 20, 0, testing::kCutLyingDisk);
   ASSERT_EQ(result.exit_code, testing::kPowerCutExitCode);

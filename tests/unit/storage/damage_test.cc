@@ -231,7 +231,7 @@ TEST_F(DamageTest, ATornRecordAtTheEndOfTheLogIsCutOff) {
 }
 
 // RocksDB treats zeros between records as the end of a block, and would silently skip the commits there.
-TEST_F(DamageTest, ZerosFurtherInAreReported) {
+TEST_F(DamageTest, ZerosInMiddleOfLogAreReported) {
   {
     const auto store = Store::open(test_options(sound()));
     for (int block = 0; block < 40; ++block) ASSERT_TRUE(store && commit_next(**store));
@@ -249,7 +249,7 @@ TEST_F(DamageTest, ZerosFurtherInAreReported) {
 }
 
 // A corrupted last record looks like a torn one even if it was synced. The store must then report the lost blocks.
-TEST_F(DamageTest, ALostNewestBlockIsNoticedUntilItIsBack) {
+TEST_F(DamageTest, LostNewestBlockIsReportedUntilRestored) {
   {
     const auto store = Store::open(test_options(sound()));
     ASSERT_TRUE(store && commit_next(**store) && commit_next(**store));
@@ -267,7 +267,7 @@ TEST_F(DamageTest, ALostNewestBlockIsNoticedUntilItIsBack) {
 }
 
 // The "retired" and "journal created" flags of a key must survive the loss of the newest write-ahead log.
-TEST_F(DamageTest, WhatKeysMayDoOutlivesTheNewestLog) {
+TEST_F(DamageTest, KeyFlagsSurviveLossOfNewestLog) {
   const PublicKey key = SecretKey::generate().public_key();
   {
     const auto store = Store::open(test_options(sound()));
@@ -282,7 +282,7 @@ TEST_F(DamageTest, WhatKeysMayDoOutlivesTheNewestLog) {
   EXPECT_TRUE((*store)->key_retired(key));
 }
 
-TEST_F(DamageTest, AWriteThatWentAstrayInTheWriteAheadLogIsReportedOrCostsWholeCommits) {
+TEST_F(DamageTest, MisdirectedLogWriteIsReportedOrCostsWholeCommits) {
   const std::string log = largest_log();
   const std::string bytes = read_file(sound() / log);
   for (const std::size_t stray_bytes : {std::size_t{4096}, kLogBlockBytes}) {
@@ -338,7 +338,7 @@ TEST_F(DamageDeathTest, AReadThatCannotReportStopsTheProcess) {
 
 // A plain RocksDB iterator treats a damaged first block of a later table as the end of the data, which would truncate a
 // listing without an error.
-TEST_F(DamageTest, ADamagedTableEndsNoListWithoutAWord) {
+TEST_F(DamageTest, ScanReportsDamagedTable) {
   for (const Family family : {Family::kState, Family::kLeaves}) {
     const std::vector<std::string> tables = small_tables_of(family);
     ASSERT_GT(tables.size(), 1U);
@@ -353,7 +353,7 @@ TEST_F(DamageTest, ADamagedTableEndsNoListWithoutAWord) {
   }
 }
 
-TEST_F(DamageDeathTest, AListOfTheStateIsWholeOrStopsTheProcess) {
+TEST_F(DamageDeathTest, ListOfDamagedStateAborts) {
   damage(small_tables_of(Family::kState).at(1), 10);
   const auto store = test::must(Store::open(test_options(damaged())));
   EXPECT_DEATH(static_cast<void>((*store)->snapshot()->list("", "", kNoLimit)), "STORE_CORRUPT");

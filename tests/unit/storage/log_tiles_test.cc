@@ -48,7 +48,7 @@ class LogTilesTest : public ::testing::Test {
   std::shared_ptr<const Snapshot> snapshot_;
 };
 
-TEST_F(LogTilesTest, EveryNodeIsTheDefinitions) {
+TEST_F(LogTilesTest, EveryNodeMatchesReference) {
   for (unsigned level = 0; level < 10; ++level) {
     for (std::uint64_t index = 0; index < leaves_.size() >> level; ++index) {
       const auto node = snapshot_->log_node(level, index);
@@ -62,7 +62,7 @@ TEST_F(LogTilesTest, EveryNodeIsTheDefinitions) {
   EXPECT_EQ(snapshot_->log_node(0, UINT64_MAX).error().reason, Reason::NOT_FOUND);
 }
 
-TEST_F(LogTilesTest, EveryTileOfEveryWidthIsTheDefinitions) {
+TEST_F(LogTilesTest, EveryTileOfEveryWidthMatchesReference) {
   for (std::uint64_t index = 0; index < 3; ++index) {
     std::string expected;
     for (unsigned width = 1; width <= 256; ++width) {

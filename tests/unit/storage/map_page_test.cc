@@ -37,14 +37,14 @@ TEST(MapPage, EveryTruncationIsRefused) {
   EXPECT_FALSE(MapPage::decode(bytes + '\0'));
 }
 
-TEST(MapPage, RefusesWhatNoPageHas) {
+TEST(MapPage, RefusesInvalidEncodings) {
   EXPECT_FALSE(MapPage::decode(std::string(4, '\0'))) << "an empty page";
   EXPECT_FALSE(MapPage::decode(std::string("\x00\x01\x00\x02", 4) + std::string(64, 'x')))
       << "a leaf in an unused slot";
   EXPECT_FALSE(MapPage::decode(std::string("\x00\x01\x00\x00", 4) + std::string(32, '\0'))) << "a node of hash zero";
 }
 
-TEST(MapPage, ALoneLeafStandsForTheLevelsAboveIt) {
+TEST(MapPage, LoneLeafCollapsesLevelsAboveIt) {
   MapPage page;
   page.set_leaf(5, leaf_numbered(1));
   EXPECT_EQ(page.hash(), leaf_numbered(1).hash);
@@ -71,7 +71,7 @@ TEST(MapPage, ASlotGoesFromLeafToNodeAndBack) {
   EXPECT_EQ(page, sample_page());
 }
 
-TEST(MapPage, ReplacedSlotsAreLaidOver) {
+TEST(MapPage, ReplaceSlotsOverwritesChangedSlots) {
   const MapPage before = sample_page();
   MapPage after = before;
   after.set_node(3, sha256("deeper"));   // a leaf became a subtree
@@ -87,7 +87,7 @@ TEST(MapPage, ReplacedSlotsAreLaidOver) {
   EXPECT_EQ(MapPage::replace_slots(before.encode(), *joined), last.encode());
 }
 
-TEST(MapPage, ReplacingRefusesWhatNoPageHas) {
+TEST(MapPage, ReplaceSlotsRefusesInvalidEncodings) {
   const std::string page = sample_page().encode();
   EXPECT_FALSE(MapPage::replace_slots(page, page.substr(1)));
   EXPECT_FALSE(MapPage::replace_slots(page.substr(1), page));
@@ -99,7 +99,7 @@ TEST(MapPageDeathTest, OnlySlotsInUseAreWritten) {
   EXPECT_DEATH(static_cast<void>(sample_page().encode(0)), "in use");
 }
 
-TEST(MapPageId, KeysArePackedSteps) {
+TEST(MapPageId, KeysArePackedNibbles) {
   MapPageId id;
   EXPECT_EQ(id.key(), std::string(1, '\0'));
   id = id.child(0xa);
@@ -109,7 +109,7 @@ TEST(MapPageId, KeysArePackedSteps) {
   EXPECT_EQ(path_nibble(id.prefix, 2), 0xcU);
 }
 
-TEST(MapPageIdDeathTest, NoPageLiesBelowTheLastStep) {
+TEST(MapPageIdDeathTest, ChildBelowLastNibbleAborts) {
   MapPageId id;
   for (unsigned step = 0; step < kPathNibbles - 1; ++step) id = id.child(0xf);
   EXPECT_DEATH(static_cast<void>(id.child(0)), "never have the same path");

@@ -222,7 +222,7 @@ TEST_F(OpenTest, RecordOfAnotherEventsRootIsRefused) {
   EXPECT_NE(error.message.find("events root"), std::string::npos) << error.to_string();
 }
 
-TEST_F(OpenTest, CreationThatWasCutShortIsFinished) {
+TEST_F(OpenTest, InterruptedCreationIsCompleted) {
   std::filesystem::create_directories(folder_.path());
   rocksdb::Options options;
   options.create_if_missing = true;
@@ -260,7 +260,7 @@ TEST_F(OpenTest, OtherAccountsOfTheMachineCannotReadTheStore) {
   EXPECT_EQ(std::filesystem::status(folder_.path()).permissions(), perms::owner_all | perms::group_read);
 }
 
-TEST_F(OpenTest, RangeDeletionsOfAnEarlierBuildCount) {
+TEST_F(OpenTest, HonoursRangeDeletionsOfOlderReleases) {
   make_store(kHeight);
   const auto items = [this] {
     const auto store = Store::open(test_options(folder_.path()));
@@ -332,7 +332,7 @@ class RoomyEnv : public rocksdb::EnvWrapper {
 };
 
 // RocksDB can abort without a message if it hits a full disk while opening or after a failed write.
-TEST_F(OpenTest, AFullDiskIsNamedBeforeRocksDbMeetsIt) {
+TEST_F(OpenTest, FullDiskIsReportedBeforeRocksDbWrites) {
   RoomyEnv env;
   {
     const auto store = test::must(open_store(test_options(folder_.path()), env));

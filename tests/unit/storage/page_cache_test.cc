@@ -18,7 +18,7 @@ MapPageId id_numbered(int number) {
   return {63, map_path(std::to_string(number))};
 }
 
-TEST(PageCache, AnswersForHeightsSinceWhichAPageIsUnchanged) {
+TEST(PageCache, HitsOnlyForHeightsSinceLastChange) {
   PageCache cache(Height{5});
   const MapPageId id;
   EXPECT_EQ(cache.find(id, Height{5}), std::nullopt);
@@ -35,21 +35,21 @@ TEST(PageCache, AnswersForHeightsSinceWhichAPageIsUnchanged) {
   EXPECT_EQ(cache.find(id, Height{6}), std::nullopt) << "an old snapshot asks the database";
 }
 
-TEST(PageCache, DoesNotTakeWhatAnOldSnapshotRead) {
+TEST(PageCache, IgnoresPagesReadByOldSnapshots) {
   PageCache cache(Height{5});
   cache.advance(Height{6}, {});
   cache.remember(MapPageId{}, Height{5}, page_numbered(1));
   EXPECT_EQ(cache.find(MapPageId{}, Height{6}), std::nullopt);
 }
 
-TEST(PageCache, RemembersThatThereIsNoPage) {
+TEST(PageCache, CachesAbsentPages) {
   PageCache cache(Height{5});
   cache.remember(MapPageId{}, Height{5}, nullptr);
   ASSERT_TRUE(cache.find(MapPageId{}, Height{5}));
   EXPECT_EQ(*cache.find(MapPageId{}, Height{5}), nullptr);
 }
 
-TEST(PageCache, ForgetsWhatWasNotUsed) {
+TEST(PageCache, EvictsUnusedPages) {
   PageCache cache(Height{1});
   const MapPagePtr page = page_numbered(1);
   const auto count = static_cast<int>(kCachedPagesMax);

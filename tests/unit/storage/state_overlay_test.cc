@@ -48,7 +48,7 @@ rc::Gen<std::vector<StateChanges>> batches() {
   return rc::gen::container<std::vector<StateChanges>>(batch);
 }
 
-RC_GTEST_PROP(StateOverlayProperty, RootIsTheDefinitionsWhateverTheBatches, ()) {
+RC_GTEST_PROP(StateOverlayProperty, RootMatchesReferenceForAnyBatching, ()) {
   const std::vector<StateChanges> all = *batches();
   StateChanges state;
   std::shared_ptr<const StateSource> layered = nothing();
@@ -66,7 +66,7 @@ RC_GTEST_PROP(StateOverlayProperty, RootIsTheDefinitionsWhateverTheBatches, ()) 
 
 // SHA-256 paths never share long prefixes, so this test constructs paths that differ from zero in a single, possibly
 // late, bit.
-RC_GTEST_PROP(StateOverlayProperty, RootIsTheDefinitionsForPathsThatPartLate, ()) {
+RC_GTEST_PROP(StateOverlayProperty, RootMatchesReferenceForLongCommonPrefixes, ()) {
   const auto bits = *rc::gen::container<std::vector<unsigned>>(rc::gen::inRange(0U, 256U));
   NaiveLeaves leaves{{Digest{}, sha256("zero")}};
   std::shared_ptr<const StateSource> source = nothing();
@@ -263,7 +263,7 @@ TEST(StateOverlay, OnlyPagesOnTheChangedPathAreWritten) {
   EXPECT_LE(top->page_changes().size(), 6U);
 }
 
-TEST(StateOverlay, RebasedOverlayAnswersAsBeforeAndLetsItsParentGo) {
+TEST(StateOverlay, RebaseKeepsContentAndReleasesParent) {
   const auto bottom = on_top(nothing(), numbered(0, 100));
   auto middle = on_top(bottom, numbered(100, 100));
   const auto top = on_top(middle, {{"top", "1"}});

@@ -83,7 +83,7 @@ class StoreImportTest : public ::testing::Test {
   std::shared_ptr<const StateSnapshot> snapshot;
 };
 
-TEST_F(StoreImportTest, GivesTheStoreThatTheSnapshotCameFrom) {
+TEST_F(StoreImportTest, ReproducesSourceStore) {
   auto import = open_import();
   ASSERT_TRUE(import->begin(snapshot->manifest()));
   auto missing = import->missing();
@@ -105,7 +105,7 @@ TEST_F(StoreImportTest, GivesTheStoreThatTheSnapshotCameFrom) {
   EXPECT_TRUE((*made)->commit({&same, 1}, "finalization"));
 }
 
-TEST_F(StoreImportTest, GoesOnAfterBeingCutShortAtEveryStep) {
+TEST_F(StoreImportTest, ResumesAfterInterruptionAtEveryStep) {
   constexpr std::size_t kLeavesAStep = 7;
   constexpr std::size_t kChunksAStep = 300;
   std::size_t steps = 0;
@@ -134,7 +134,7 @@ TEST_F(StoreImportTest, GoesOnAfterBeingCutShortAtEveryStep) {
 }
 
 // An import does not sync its writes, so a power cut can lose any page of its write-ahead log.
-TEST_F(StoreImportTest, GoesOnAfterAPageOfItsLogWasLost) {
+TEST_F(StoreImportTest, ResumesAfterLostLogPage) {
   constexpr std::size_t kPageBytes = 4096;
   constexpr std::size_t kPagesApart = 9;
   const auto finish = [this](StoreImport& import) {
@@ -171,7 +171,7 @@ TEST_F(StoreImportTest, GoesOnAfterAPageOfItsLogWasLost) {
 }
 
 // Simulates a crash between the last sync and the rename.
-TEST_F(StoreImportTest, OneThatWasWholeButForItsNameIsNamed) {
+TEST_F(StoreImportTest, CompleteImportIsRenamedOnOpen) {
   auto import = open_import();
   ASSERT_TRUE(import->begin(snapshot->manifest()));
   for (const std::uint32_t chunk : import->missing()) ASSERT_TRUE(import->put_chunk(chunk, *snapshot->chunk(chunk)));
@@ -185,7 +185,7 @@ TEST_F(StoreImportTest, OneThatWasWholeButForItsNameIsNamed) {
   expect_same_as_source(**made);
 }
 
-TEST_F(StoreImportTest, OneThatWasGivenUpIsDropped) {
+TEST_F(StoreImportTest, AbandonedImportIsDropped) {
   auto import = open_import();
   ASSERT_TRUE(import->begin(snapshot->manifest()));
   ASSERT_TRUE(import->append(leaves));
@@ -221,7 +221,7 @@ TEST_F(StoreImportTest, AnotherSnapshotKeepsTheLogAndDropsTheChunks) {
 }
 
 // Leaves after the snapshot's block must not end up in the store.
-TEST_F(StoreImportTest, AnOlderSnapshotThanTheLogBeginsTheLogAnew) {
+TEST_F(StoreImportTest, SnapshotOlderThanLogRestartsLog) {
   ChainBuilder chain(source);
   const FinalBlock next = chain.next(2, changes_of(kBlocks + 1));
   auto import = open_import();
@@ -247,7 +247,7 @@ TEST_F(StoreImportTest, AnOlderSnapshotThanTheLogBeginsTheLogAnew) {
 }
 
 // Simulates a crash after one snapshot's progress records were deleted and before the next snapshot was selected.
-TEST_F(StoreImportTest, WhatBelongsToNoSnapshotIsCleared) {
+TEST_F(StoreImportTest, DataWithoutProgressRecordIsCleared) {
   ChainBuilder chain(source);
   const FinalBlock next = chain.next(2, {{"of another snapshot", "value"}});
   {
@@ -291,7 +291,7 @@ TEST_F(StoreImportTest, ASnapshotAtTheEndOfTheLogKeepsTheLog) {
   EXPECT_EQ(import->log_size().value, leaves.size());
 }
 
-TEST_F(StoreImportTest, ALieInAChunkIsFoundAndNothingIsWritten) {
+TEST_F(StoreImportTest, RefusesForgedChunkWithoutWriting) {
   auto import = open_import();
   ASSERT_TRUE(import->begin(snapshot->manifest()));
   std::size_t lies = 0;
@@ -318,7 +318,7 @@ TEST_F(StoreImportTest, ALieInAChunkIsFoundAndNothingIsWritten) {
   EXPECT_EQ(import->put_chunk(chunk_count(snapshot->manifest().depth), {}).error().reason, Reason::FIELD_OUT_OF_RANGE);
 }
 
-TEST_F(StoreImportTest, ALieInTheTopIsFound) {
+TEST_F(StoreImportTest, RefusesForgedTopPages) {
   const SnapshotManifest& good = snapshot->manifest();
   const Digest root = snapshot->header().state_root;
   ASSERT_TRUE(ChunkTop::decode(good.depth, root, good.top));
@@ -363,7 +363,7 @@ TEST(ChunkTop, APageOfOneLeafIsRefused) {
 
 // A lone leaf gives the same hash in any slot of its range. If it were moved, both chunks would verify as empty, and a
 // joining node would lose the leaf.
-TEST(ChunkTop, ALeafInAnothersPlaceIsRefused) {
+TEST(ChunkTop, LeafInWrongSlotIsRefused) {
   const MapLeaf leaf(map_path("a"), map_value_digest("1"));
   const unsigned slot = path_nibble(leaf.path, 0);
   MapPage honest;
@@ -381,7 +381,7 @@ TEST(ChunkTop, ALeafInAnothersPlaceIsRefused) {
   EXPECT_EQ(test::error_of(ChunkTop::decode(1, root, std::vector{moved.encode()})).reason, Reason::PROOF_INVALID);
 }
 
-TEST_F(StoreImportTest, LeavesThatDoNotFollowAreRefused) {
+TEST_F(StoreImportTest, RefusesInvalidOrOutOfOrderLeaves) {
   auto import = open_import();
   ASSERT_TRUE(import->begin(snapshot->manifest()));
   EXPECT_EQ(import->append(std::vector<std::string>{"no leaf"}).error().reason, Reason::LEAF_ALTERED);
@@ -390,7 +390,7 @@ TEST_F(StoreImportTest, LeavesThatDoNotFollowAreRefused) {
   EXPECT_EQ(import->log_size().value, 0U);
 }
 
-TEST_F(StoreImportTest, AChunkThatRottedIsNotGivenOut) {
+TEST_F(StoreImportTest, CorruptChunkIsNotServed) {
   const auto files = folder.path() / "snapshots";
   std::filesystem::path victim;
   for (const auto& entry : std::filesystem::recursive_directory_iterator(files))
@@ -403,7 +403,7 @@ TEST_F(StoreImportTest, AChunkThatRottedIsNotGivenOut) {
   EXPECT_EQ(snapshot->chunk(chunk).error().reason, Reason::STORE_CORRUPT);
 }
 
-TEST_F(StoreImportTest, TheNewestWholeSnapshotIsFoundAgain) {
+TEST_F(StoreImportTest, FindsNewestCompleteSnapshot) {
   const auto files = folder.path() / "snapshots";
   std::filesystem::create_directories(files / "99999999999999999999.new");
   const auto found = StateSnapshot::newest(files);

@@ -44,7 +44,7 @@ class StoreTest : public ::testing::Test {
   std::unique_ptr<Store> store_;
 };
 
-TEST_F(StoreTest, NewStoreStandsAtGenesis) {
+TEST_F(StoreTest, NewStoreIsAtGenesis) {
   const auto snapshot = store_->snapshot();
   EXPECT_EQ(snapshot->tip().height.value, 0U);
   EXPECT_EQ(snapshot->tip().block, test_chain_id());
@@ -124,7 +124,7 @@ TEST_F(StoreTest, PagesAreReadFromTheDiskOnce) {
 
 // Hundreds of small commits, with old snapshots held in between, exercise partial page writes, merges and the page
 // cache.
-TEST_F(StoreTest, TheMapIsTheDefinitionsAfterManyCommits) {
+TEST_F(StoreTest, MapMatchesReferenceAfterManyCommits) {
   StateChanges state = test_options("").genesis_state;
   std::vector<std::pair<std::shared_ptr<const Snapshot>, Digest>> kept;
   for (int round = 0; round < 3; ++round) {
@@ -185,7 +185,7 @@ TEST_F(StoreTest, StateIsListedInPages) {
   EXPECT_EQ(keys("p/", "", 0), "");
 }
 
-TEST_F(StoreTest, TheNewestBlocksSayWhichValuesTheyChanged) {
+TEST_F(StoreTest, ChangedSinceListsKeysOfRecentBlocks) {
   using Keys = std::set<std::string>;
   const auto all_since = [](const Snapshot& state, Height height) { return state.changed_since(height, "", 100); };
   {

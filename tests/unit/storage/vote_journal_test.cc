@@ -97,7 +97,7 @@ TEST(VoteJournal, RecordsAreReadBackRoundAfterRound) {
   }
 }
 
-TEST(VoteJournal, KeepsWhatFitsTheFile) {
+TEST(VoteJournal, KeepsNewestRecordsAfterWrapping) {
   const auto disk = disk_with(3 * kBlocks);
   const auto journal = test::must(open(disk));
   EXPECT_EQ((*journal)->recovered().size(), kBlocks);
@@ -205,7 +205,7 @@ RC_GTEST_PROP(VoteJournalProperty, AnySubsetOfAGroupsWritesLosesNothingAcknowled
   RC_ASSERT(bool((*reopened)->append(std::vector{JournalEntry{next, "after the tear"}})));
 }
 
-TEST(VoteJournal, ACutGroupDoesNotComeBack) {
+TEST(VoteJournal, DiscardedGroupIsNeverRecovered) {
   const auto disk = disk_with(3);
   const std::string before = disk->current;
   {
@@ -226,7 +226,7 @@ TEST(VoteJournal, ACutGroupDoesNotComeBack) {
   EXPECT_EQ((*journal)->recovered().back().payload, "another vote");
 }
 
-TEST(VoteJournal, RotInOneCopyIsHealedAtEveryByte) {
+TEST(VoteJournal, CorruptionInOneCopyIsRepaired) {
   const auto sound = disk_with(5);
   for (const std::uint64_t number : {1U, 3U, 5U}) {
     for (std::size_t byte = 0; byte < kJournalBlockBytes; byte += 7) {
@@ -240,7 +240,7 @@ TEST(VoteJournal, RotInOneCopyIsHealedAtEveryByte) {
   }
 }
 
-TEST(VoteJournal, RotInBothCopiesInTheMiddleIsCorrupt) {
+TEST(VoteJournal, CorruptionInBothCopiesOfOlderBlockIsReported) {
   for (const std::uint64_t count : {5U, 100U}) {
     const auto sound = disk_with(count);
     for (std::uint64_t number = count > kBlocks ? count - kBlocks + kJournalGroupBlocksMax + 1 : 1; number < count;
@@ -269,7 +269,7 @@ void misdirect(JournalDisk& disk, std::uint64_t from, std::uint64_t to, unsigned
                        kJournalBlockBytes);
 }
 
-TEST(VoteJournal, AWriteThatWentAstrayInOneCopyIsHealed) {
+TEST(VoteJournal, MisdirectedWriteInOneCopyIsRepaired) {
   for (const std::uint64_t count : {std::uint64_t{5}, kBlocks, kBlocks + 10}) {
     const auto sound = disk_with(count);
     for (std::uint64_t to = 1; to <= kBlocks; ++to) {
@@ -287,7 +287,7 @@ TEST(VoteJournal, AWriteThatWentAstrayInOneCopyIsHealed) {
   }
 }
 
-TEST(VoteJournal, AWriteThatWentAstrayIsNotTakenForATornOne) {
+TEST(VoteJournal, MisdirectedWriteIsNotMistakenForTornWrite) {
   const auto sound = disk_with(5);
   auto disk = disk_of(sound->current);
   for (const unsigned half : {0U, 1U}) misdirect(*disk, 2, 5, half);  // overwrites both copies of the newest block
@@ -311,7 +311,7 @@ TEST(VoteJournal, BytesWhereNothingWasWrittenAreCorrupt) {
   EXPECT_EQ(reason_of(open(disk)), Reason::JOURNAL_CORRUPT);
 }
 
-TEST(VoteJournal, HeadersAreHealedOrRefused) {
+TEST(VoteJournal, HeadersAreRepairedOrRefused) {
   const auto sound = disk_with(2);
   auto disk = disk_of(sound->current);
   disk->current[3] ^= 1;
