@@ -1,13 +1,13 @@
-/* The voting rules of Simplex for four validators, one of them Byzantine, over the first VIEWS views. Rule numbers are
- * those of ../README.md. README.md here says what is checked, what is left out and why the short cuts are sound; ./check
- * runs it. Options:
+/* A Promela model of the Simplex voting rules for four validators, one of them Byzantine, over the first VIEWS views.
+ * Rule numbers refer to ../README.md. The README.md in this folder explains what is checked, what is omitted and why the
+ * abstractions are sound. ./check runs the model. Options:
  *
- *   -DSAFETY     S1. The Byzantine validator has cast every vote there is, from the start
- *   -DPHASED     everybody's votes of one view come before anybody's of the next
- *   -DLIVENESS   L1, with PHASED. The Byzantine validator votes, or not, vote by vote; from some moment (gst) on the
- *                timers of the others fire only when nothing else can happen, which is what a timely network means
+ *   -DSAFETY     check S1. The Byzantine validator has cast every possible vote from the start.
+ *   -DPHASED     all votes of one view are cast before any vote of the next view.
+ *   -DLIVENESS   check L1 (needs PHASED). The Byzantine validator casts or omits each vote freely. After the global
+ *                stabilisation time (gst), honest timers fire only when nothing else can happen: the network is timely.
  *
- * Broken on purpose, to show that the check can fail:
+ * These options break a rule on purpose, to show that the check can fail:
  *   -DFINALIZE_AFTER_NULLIFY    rule 7 without "never nullified that view"         breaks S1
  *   -DBUILD_ACROSS_GAPS         rule 4 without "every view between is nullified"   breaks S1
  *   -DKEEP_NOTARIZED            rule 6 without nullify after one's own notarize    breaks L1
@@ -20,19 +20,20 @@
 #define NONE 255
 #define BYZANTINE 3
 
-/* Arrays have a place for view 0, which is genesis. Blocks: 0 is genesis; view w may bring forth 2w-1 and 2w. */
-byte proposal[2 * (VIEWS + 1)];  /* up to two by the leader of each view, if it is Byzantine */
-byte base_view[2 * (VIEWS + 1)]; /* view in which the proposal says that what it builds on is certified */
-byte base[2 * (VIEWS + 1)];      /* its parent; of a re-proposal, the block itself */
+/* Array index 0 is view 0, which is genesis. Block 0 is genesis; view w can create blocks 2w-1 and 2w. */
+byte proposal[2 * (VIEWS + 1)];  /* two slots per view; only a Byzantine leader uses the second */
+byte base_view[2 * (VIEWS + 1)]; /* view in which the proposal claims that its base is certified */
+byte base[2 * (VIEWS + 1)];      /* the proposed block's parent, or the block itself in a re-proposal */
 byte parent[2 * VIEWS + 1];
-byte first_leader;               /* leader of view 1; the others follow in a ring */
+byte first_leader;               /* leader of view 1; later leaders follow round-robin */
 
 #define LEADER(w) ((first_leader + (w) - 1) % 4)
 #define P(w, x) proposal[2 * (w) + (x)]
 
-/* The votes of the honest: the block notarized, whether nullified, the block finalized. */
+/* The votes of honest validator i in view w: N is the block it notarized, U whether it nullified, F the block it
+ * finalized. */
 #ifdef PHASED
-byte notarized[3], finalized[3]; /* in the view that all are in */
+byte notarized[3], finalized[3]; /* in the current view */
 bit nullified[3];
 #define N(i, w) notarized[i]
 #define U(i, w) nullified[i]
@@ -51,11 +52,11 @@ bit nullified[3 * (VIEWS + 1)];
 #define BU(w) 1
 #define BF(w, b) 1
 #else
-byte byzantine_notarized; /* in the view that all are in; bit x: for proposal x */
+byte byzantine_notarized; /* in the current view; bit x is its vote for proposal x */
 bit byzantine_nullified;
 #define BN(w, b) (((b) == P(w, 0) && (byzantine_notarized & 1)) || ((b) == P(w, 1) && (byzantine_notarized & 2)))
 #define BU(w) byzantine_nullified
-#define BF(w, b) 0 /* to finalize would only help */
+#define BF(w, b) 0 /* omitted, because a finalize vote could only help liveness */
 #endif
 
 /* Certificates: three of four votes. */
@@ -63,8 +64,8 @@ bit byzantine_nullified;
 #define Q_NULLIFY(w) (U(0, w) + U(1, w) + U(2, w) + BU(w) >= 3)
 #define Q_FINALIZE(w, b) ((F(0, w) == (b)) + (F(1, w) == (b)) + (F(2, w) == (b)) + BF(w, b) >= 3)
 #ifdef PHASED
-byte phase;                                                /* the view that all are in */
-byte past_notarized[VIEWS + 1], past_finalized[VIEWS + 1]; /* certificates of views before: bit x for proposal x */
+byte phase;                                                /* the current view of all validators */
+byte past_notarized[VIEWS + 1], past_finalized[VIEWS + 1]; /* certificates of past views; bit x is for proposal x */
 bit past_nullified[VIEWS + 1];
 #define PAST(bits, w, b) (((b) == P(w, 0) && (bits[w] & 1)) || ((b) == P(w, 1) && (bits[w] & 2)))
 #define NOTARIZATION(w, b) ((b) != NONE && ((w) == phase -> Q_NOTARIZE(w, b) : PAST(past_notarized, w, b)))
@@ -73,7 +74,7 @@ bit past_nullified[VIEWS + 1];
 #define AT(i, w) (phase == (w))
 #define BEYOND(i, w) (phase == (w))
 #else
-byte view[3]; /* where an honest validator is */
+byte view[3]; /* the current view of each honest validator */
 #define NOTARIZATION(w, b) ((b) != NONE && Q_NOTARIZE(w, b))
 #define NULLIFICATION(w) Q_NULLIFY(w)
 #define FINALIZATION(w, b) ((b) != NONE && Q_FINALIZE(w, b))
@@ -98,10 +99,10 @@ byte view[3]; /* where an honest validator is */
 #define ACCEPTABLE(w, x) \
   (P(w, x) != NONE && CERTIFIED(base_view[2 * (w) + (x)], base[2 * (w) + (x)]) && BRIDGED(base_view[2 * (w) + (x)], w))
 
-/* Rule 2: a fresh block on what is certified in view p (proposal y of it). */
+/* Rule 2: proposes a new block in slot x of view w, on block b, which is certified in view p. */
 #define OFFER(w, x, p, b) \
   P(w, x) = 2 * (w) - 1 + (x); parent[2 * (w) - 1 + (x)] = (b); base_view[2 * (w) + (x)] = (p); base[2 * (w) + (x)] = (b)
-/* Rule 3: the same block again. */
+/* Rule 3: re-proposes block b, which is certified in view p. */
 #define OFFER_AGAIN(w, x, p, b) P(w, x) = (b); base_view[2 * (w) + (x)] = (p); base[2 * (w) + (x)] = (b)
 
 #ifdef FINALIZE_AFTER_NULLIFY
@@ -115,9 +116,9 @@ byte view[3]; /* where an honest validator is */
 #define MAY_NULLIFY(i, w) (!U(i, w) && F(i, w) == NONE)
 #endif
 #ifdef LIVENESS
-bit gst;       /* the network is timely from now on */
-byte gst_view; /* highest view that anyone was in then */
-bit waiting;   /* the Byzantine validator waits for a timer of the others */
+bit gst;       /* set once the network has become timely */
+byte gst_view; /* the current view when gst was set */
+bit waiting;   /* the Byzantine validator is waiting for an honest validator's timer */
 #define TIMER (!gst || timeout)
 #define WAKE waiting = 0
 #else
@@ -125,7 +126,7 @@ bit waiting;   /* the Byzantine validator waits for a timer of the others */
 #define WAKE skip
 #endif
 
-/* What an honest validator i may do that concerns view w; p is an earlier view, b its proposal y. */
+/* The moves of honest validator i in view w. p is an earlier view, and b is a block proposed in p. */
 #define LEAD_ON(i, w, p, b)                                                                                           \
   :: atomic { LEADER(w) == i && AT(i, w) && P(w, 0) == NONE && !U(i, w) && CERTIFIED(p, b) && BRIDGED(p, w) ->        \
               OFFER(w, 0, p, b); N(i, w) = P(w, 0) }                                                                  \
@@ -174,7 +175,7 @@ end:
   od
 }
 
-/* A Byzantine leader offers up to two proposals, on anything that the honest would accept, or ever will. */
+/* A Byzantine leader makes up to two proposals, on any certified block, with or without the needed nullifications. */
 #define LIE_ON(w, p, b)                                                                                               \
   :: atomic { LEADER(w) == BYZANTINE && P(w, 0) == NONE && CERTIFIED(p, b) -> OFFER(w, 0, p, b) }                     \
   :: atomic { LEADER(w) == BYZANTINE && P(w, 0) != NONE && P(w, 1) == NONE && CERTIFIED(p, b) -> OFFER(w, 1, p, b) }  \
@@ -208,7 +209,7 @@ end:
   :: atomic { P(phase, 0) != NONE && !(byzantine_notarized & 1) -> byzantine_notarized = byzantine_notarized | 1 }
   :: atomic { P(phase, 1) != NONE && !(byzantine_notarized & 2) -> byzantine_notarized = byzantine_notarized | 2 }
   :: atomic { !byzantine_nullified -> byzantine_nullified = 1 }
-  :: true -> break /* says no more */
+  :: true -> break /* stays silent from here on */
   :: waiting = 1;
 end_waiting:
      !waiting
@@ -217,7 +218,7 @@ end_waiting:
 }
 
 #ifdef SAFETY
-/* S1: of two finalized blocks the one of the earlier view is the other or an ancestor of it. */
+/* S1: of two finalized blocks, the one from the earlier view equals the other or is its ancestor. */
 #define UP(b) parent[b]
 #define DESCENDS(a, b) ((a) == (b) || (a) == UP(b) || (a) == UP(UP(b)) || (a) == UP(UP(UP(b))) || (a) == UP(UP(UP(UP(b)))))
 #define AGREE(w, x, v, y) (!(FINALIZATION(w, P(w, x)) && FINALIZATION(v, P(v, y))) || DESCENDS(P(w, x), P(v, y)))
@@ -242,14 +243,14 @@ end:
   (!COULD_FINALIZE(0, 0) && !COULD_FINALIZE(1, 0) && !COULD_FINALIZE(2, 0) &&              \
    !COULD_FINALIZE(0, 1) && !COULD_FINALIZE(1, 1) && !COULD_FINALIZE(2, 1))
 #ifdef LIVENESS
-/* Whoever may finalize does so in time, though others have left the view. Nobody goes too far before gst. */
+/* After gst, all possible finalize votes are cast before the next view. Before gst, the last views are not entered. */
 #define MAY_GO_ON (gst -> NOBODY_COULD_FINALIZE : phase < VIEWS - 2)
 #else
 #define MAY_GO_ON true
 #endif
 #define CERTIFICATES(of, w) ((of(w, P(w, 0)) -> 1 : 0) + (of(w, P(w, 1)) -> 2 : 0))
 
-/* All go on to the next view; of this one only its certificates are kept. */
+/* Moves all validators to the next view, keeping only the certificates of the current one. */
 proctype Scheduler() {
 end:
   do
@@ -272,14 +273,14 @@ end:
 #endif
 
 #ifdef LIVENESS
-/* The network becomes timely while enough views are left: the one under way, one of the Byzantine leader, one more. */
+/* The network becomes timely while enough views are left: the current one, the Byzantine leader's, and one more. */
 proctype Network() {
 end:
   atomic { phase <= VIEWS - 2 -> gst = 1; gst_view = phase }
 }
 
-/* L1: no run ends before something has become final in the view of gst or later. Every step casts a vote or enters a
- * view, so every run ends; one that ends here is reported as an invalid end state. */
+/* L1: no run ends before a block has become final in view gst_view or later. Every step casts a vote or enters a
+ * view, so every run ends. A run that ends while Observer is blocked is reported as an invalid end state. */
 #define DECIDED(w) ((w) >= gst_view && (FINALIZATION(w, P(w, 0)) || FINALIZATION(w, P(w, 1))))
 proctype Observer() {
 #if VIEWS == 4
