@@ -2,11 +2,11 @@
 // parts/offline_cache.ts).
 import {isKeyMarked} from './keys/key_mark';
 import {canSign} from './keys/keys';
-import {isDesk} from './parts/desk';
 import {h} from './parts/dom';
 import {showFront} from './parts/front';
 import {addHead, beginPage} from './parts/head';
 import {openLedger} from './parts/ledger';
+import {isLocalConsole} from './parts/local_console';
 import {remember} from './parts/memory';
 import {beginVisits, redraw} from './parts/visit';
 import {say} from './words/words';
@@ -28,7 +28,7 @@ function begin(): void {
 
 // For a signed-in user or on the local console, load the full console script instead, because only it handles keys.
 const offices = document.querySelector<HTMLMetaElement>('meta[name=offices]')?.content;
-if (offices && (isKeyMarked() || isDesk()))
+if (offices && (isKeyMarked() || isLocalConsole()))
   document.head.append(h('script', {src: offices, error: begin}));
 else
   begin();

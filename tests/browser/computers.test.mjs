@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import {afterEach, beforeEach, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {Desk} from './desk.mjs';
+import {LocalConsole} from './local_console.mjs';
 import {keyFile, nodes} from './office.mjs';
 
 const office = keyFile('EC', 'body-EC-AUTHORITY');
@@ -33,10 +33,10 @@ for (const aheadMinutes of [20, -20]) {
 }
 
 test('the local console works with a clock that is an hour ahead', async (context) => {
-  const desk = await Desk.start(browser);
-  context.after(() => desk.end());
+  const localConsole = await LocalConsole.start(browser);
+  context.after(() => localConsole.end());
   await setClock(60);
-  await desk.enter(browser);
+  await localConsole.enter(browser);
   const key = await browser.run(
       'return [...document.querySelectorAll("#desk-key option")].find((one) => one.textContent === "EC · EC-AUTHORITY").value');
   await browser.choose('desk-key', key);

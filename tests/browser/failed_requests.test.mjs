@@ -5,8 +5,8 @@ import assert from 'node:assert/strict';
 import {after, afterEach, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {Desk} from './desk.mjs';
 import {Line} from './line.mjs';
+import {LocalConsole} from './local_console.mjs';
 import {startNetwork} from './own_network.mjs';
 
 let browser, line, network, office;
@@ -132,21 +132,21 @@ test('a failed request after finality does not offer Sign again', async () => {
 
 test('the local console sends the same bytes again', async () => {
   const number = partlyReceived();
-  const desk = await Desk.start(browser, {global: ['--http', line.address.slice('http://'.length)]});
+  const localConsole = await LocalConsole.start(browser, {global: ['--http', line.address.slice('http://'.length)]});
   try {
-    await desk.enter(browser);
+    await localConsole.enter(browser);
     await browser.choose(
         'desk-key',
         await browser.run(
             'return [...document.querySelectorAll("#desk-key option")].find((one) => one.textContent === "IN · IN-AUTHORITY").value'));
-    await previewSupplement(desk.origin, number);
+    await previewSupplement(localConsole.origin, number);
     const envelopes = loseFirstResponse(gatewayTimeout);
     await browser.press('Sign');
     await browser.see(unknown);
     await signAndWait();
     assertSentTwiceAndCountedOnce(envelopes, number);
   } finally {
-    await desk.end();
+    await localConsole.end();
   }
 });
 

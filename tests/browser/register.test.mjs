@@ -7,7 +7,7 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {Desk} from './desk.mjs';
+import {LocalConsole} from './local_console.mjs';
 import {issue, keyFile, nodes, rowsAt, send} from './office.mjs';
 
 const day = new Date().toISOString().slice(0, 10);
@@ -181,9 +181,9 @@ with zipfile.ZipFile(sys.argv[1], 'w') as file:
 test('the local console reads the selected sheet of a workbook', async () => {
   const sheet = (number) => [names.split(','), row(number).split(',')];
   const file = workbook({January: sheet('IN-0000341'), February: sheet('IN-0000342')});
-  const desk = await Desk.start(browser);
+  const localConsole = await LocalConsole.start(browser);
   try {
-    await desk.enter(browser);
+    await localConsole.enter(browser);
     await browser.run(`const choice = document.querySelector('#desk-key');
       choice.selectedIndex = [...choice.options].findIndex(({text}) => text === 'IN · IN-AUTHORITY');
       choice.dispatchEvent(new Event('change'));`);
@@ -194,7 +194,7 @@ test('the local console reads the selected sheet of a workbook', async () => {
     await browser.see('IN-0000342');
     await browser.see('Signed and on the ledger');
   } finally {
-    await desk.end();
+    await localConsole.end();
   }
 });
 

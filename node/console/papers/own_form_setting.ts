@@ -39,7 +39,7 @@ async function canvasOf(file: File): Promise<HTMLCanvasElement> {
 
 export class FormSetting {
   readonly element = h('div');
-  private readonly desk = h('div', {class: 'form-desk'});
+  private readonly workspace = h('div', {class: 'form-desk'});
   private readonly problem = h('p', {class: 'fault noprint', role: 'alert'});
   private form: OwnForm;
   private scan: HTMLCanvasElement|undefined;
@@ -73,12 +73,12 @@ export class FormSetting {
     const places = Object.entries(form.places).map(([name, place]) => [name, fitPlace(name, place, form)]);
     this.form = {...form, places: Object.fromEntries(places)};
     keepForm(this.participant, this.form);
-    this.drawDesk();
+    this.drawWorkspace();
   }
 
   private draw(): void {
-    replace(this.element, this.tools(), this.problem, this.desk);
-    this.drawDesk();
+    replace(this.element, this.tools(), this.problem, this.workspace);
+    this.drawWorkspace();
   }
 
   private async openForm(file: File): Promise<void> {
@@ -89,7 +89,7 @@ export class FormSetting {
 
   private async openScan(file: File): Promise<void> {
     this.scan = await canvasOf(file);
-    this.drawDesk();
+    this.drawWorkspace();
   }
 
   private sizes(): Child {
@@ -99,7 +99,7 @@ export class FormSetting {
         labelled(text, this.form[name], sheetRanges[name], (value) => this.resize({[name]: value}));
     const shift = (name: keyof Shift, text: Text) => labelled(text, printerShift()[name], shiftRange, (value) => {
       keepShift({...printerShift(), [name]: value});
-      this.drawDesk();
+      this.drawWorkspace();
     });
     return h(
         'p', {class: 'sizes'}, size('width', 'form_width'), size('height', 'form_height'),
@@ -119,13 +119,13 @@ export class FormSetting {
         this.sizes());
   }
 
-  private drawDesk(): void {
+  private drawWorkspace(): void {
     const sheet = drawForm(this.form, this.sample);
     if (this.scan) sheet.prepend(this.scan);
     const {width, height} = this.form;
     const heads = [say('form_field'), say('form_left'), say('form_top'), say('form_box')];
     replace(
-        this.desk,
+        this.workspace,
         h('div', {class: 'ruled', dir: 'ltr'}, h('span', {class: 'ruler'}), ruler(width, true), ruler(height, false),
           sheet),
         h('table', {class: 'noprint'}, h('tr', {}, heads.map((text) => h('th', {scope: 'col'}, text))),

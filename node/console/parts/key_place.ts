@@ -8,9 +8,9 @@ import {canSign, Holder, Key, KeyPair, knowsSignatures} from '../keys/keys';
 import {idleMinutesMax, lookEveryMs} from '../keys/opened_key';
 import {say, Text} from '../words/words';
 
-import {chooseKey, chosenKey, closedKeysOption, DeskKey, deskKeys, draftSecret, entryPlace, isDesk, signAtDesk} from './desk';
 import {Child, h, replace} from './dom';
 import {Ledger} from './ledger';
+import {chooseKey, chosenKey, closedKeysOption, codeForm, draftSecret, isLocalConsole, LocalConsoleKey, localConsoleKeys, signWithLocalConsole} from './local_console';
 import {redraw} from './visit';
 
 function nameOf({party, holder}: Holder): string {
@@ -172,14 +172,14 @@ function closedPlace(ledger: Ledger, store: KeyStore, kept: Kept[], ended: boole
 }
 
 /// Renders the key selector of the local console, whose keys are already unlocked, and returns the selected key.
-async function deskPlace(ledger: Ledger): Promise<{key: Key | undefined, place: HTMLElement}> {
+async function localConsoleControls(ledger: Ledger): Promise<{key: Key | undefined, place: HTMLElement}> {
   const problem = h('p', {class: 'fault', role: 'alert'});
   const said = (error: unknown) => replace(problem, error instanceof Error ? error.message : String(error));
-  const keys = await deskKeys().catch((error: unknown): DeskKey[] => (said(error), []));
-  const entry = entryPlace();
+  const keys = await localConsoleKeys().catch((error: unknown): LocalConsoleKey[] => (said(error), []));
+  const entry = codeForm();
   if (entry) return {key: undefined, place: entry};
   const chosen = keys.find((one) => one.public_key === chosenKey()) ?? (keys.length === 1 ? keys[0] : undefined);
-  const name = ({party, holder}: DeskKey) => [party, holder].filter(Boolean).join(' · ');
+  const name = ({party, holder}: LocalConsoleKey) => [party, holder].filter(Boolean).join(' · ');
   const choice: HTMLSelectElement = h(
       'select', {
         id: 'desk-key',
@@ -196,13 +196,13 @@ async function deskPlace(ledger: Ledger): Promise<{key: Key | undefined, place: 
   if (!chosen) return {key: undefined, place};
   const {public_key: publicKey} = chosen;
   const holder = await holderOf(ledger, publicKey).catch((error: unknown) => (said(error), undefined));
-  const sign: Key['sign'] = (message) => signAtDesk(publicKey, message);
+  const sign: Key['sign'] = (message) => signWithLocalConsole(publicKey, message);
   return {key: holder && {...holder, publicKey, sign, draftSecret: () => draftSecret(publicKey)}, place};
 }
 
 /// Returns the signed-in key, if any, and the matching controls for the page header.
 export async function keyPlace(ledger: Ledger): Promise<{key: Key | undefined, place: HTMLElement}> {
-  if (isDesk()) return deskPlace(ledger);
+  if (isLocalConsole()) return localConsoleControls(ledger);
   if (!canSign()) return {key: undefined, place: h('div', {class: 'key'}, h('small', {}, say('key_insecure')))};
   if (!await knowsSignatures())
     return {key: undefined, place: h('div', {class: 'key'}, h('small', {}, say('key_browser')))};

@@ -1,8 +1,8 @@
 // Client for /v1/register, which parses a register on the node or the local console (see node/registers/process/).
 import {Fields} from '../proof/wire';
 
-import {deskHeaders} from './desk';
 import {Ledger} from './ledger';
+import {localConsoleHeaders} from './local_console';
 
 /// Timeout for parsing a file.
 const readingMsMax = 180_000;
@@ -93,7 +93,7 @@ export class Register {
 
 function askReader(ledger: Ledger, question: Record<string, unknown>, file: BlobPart): Promise<unknown> {
   const body = new Blob([JSON.stringify(question), '\n', file]);
-  return ledger.request('/v1/register', body, {headers: deskHeaders(), patienceMs: readingMsMax});
+  return ledger.request('/v1/register', body, {headers: localConsoleHeaders(), patienceMs: readingMsMax});
 }
 
 /// Returns an empty register template.

@@ -8,7 +8,7 @@ import {dirname, join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {Desk} from './desk.mjs';
+import {LocalConsole} from './local_console.mjs';
 
 /// A home folder that other accounts can read, except for its keys.
 const home = mkdtempSync('/tmp/kimberlite-desk-test-');
@@ -42,22 +42,22 @@ after(async () => {
 /// id.
 async function opening() {
   rmSync(opened, {force: true});
-  const desk = await Desk.start(browser, {home, env, options: ['--port', '0', '--open']});
+  const localConsole = await LocalConsole.start(browser, {home, env, options: ['--port', '0', '--open']});
   const [, pid, file] = await browser.until(
       'the browser is started', () => existsSync(opened) && /^(\d+) (.+)/.exec(readFileSync(opened, 'utf8')));
-  return {desk, file, pid: Number(pid)};
+  return {localConsole, file, pid: Number(pid)};
 }
 
 test('another account cannot find the codes or the secret', async () => {
-  const {desk, file, pid} = await opening();
+  const {localConsole, file, pid} = await opening();
   try {
     assert.equal(mode(file), '600');
     assert.equal(mode(dirname(file)), '700');
     const [, code] = /#desk=([\w-]+)/.exec(readFileSync(file, 'utf8'));
-    const secrets = [code, desk.code, await desk.secret()];
+    const secrets = [code, localConsole.code, await localConsole.secret()];
     assert.ok(secrets.every((one) => /^[\w-]{14,}$/.test(one)), String(secrets));
     // Search only these two processes and the home folder, and nothing else on this machine.
-    const places = [desk.process.pid, pid].flatMap((one) => [`/proc/${one}/cmdline`, `/proc/${one}/environ`]);
+    const places = [localConsole.process.pid, pid].flatMap((one) => [`/proc/${one}/cmdline`, `/proc/${one}/environ`]);
     const look = (words, ...as) => {
       const [program, ...rest] = [...as, 'grep', '-rslF', '-f', '-', ...places, home];
       return spawnSync(program, rest, {input: words.join('\n'), encoding: 'utf8'}).stdout;
@@ -68,18 +68,18 @@ test('another account cannot find the codes or the secret', async () => {
     if (process.getuid() === 0)
       assert.equal(look(secrets, 'setpriv', '--reuid=65534', '--regid=65534', '--clear-groups'), '');
   } finally {
-    await desk.end();
+    await localConsole.end();
   }
 });
 
 test('the launch file works once and is then deleted', async () => {
-  const {desk, file} = await opening();
+  const {localConsole, file} = await opening();
   const other = await Browser.open();
   try {
     const [, address] = /url=([^"]+)/.exec(readFileSync(file, 'utf8'));
     await browser.go(`file://${file}`);
     await browser.find('#desk-key');
-    assert.equal(await browser.run('return location.href'), `${desk.origin}/today`);
+    assert.equal(await browser.run('return location.href'), `${localConsole.origin}/today`);
     assert.equal(await browser.run('return document.referrer'), '');
     await browser.until('the file is gone', () => !existsSync(dirname(file)));
     // The same browser can reuse the URL. Another browser is told to enter a new code.
@@ -88,45 +88,45 @@ test('the launch file works once and is then deleted', async () => {
     await browser.find('#desk-key');
     await other.go(address);
     await other.see('This code was used already');
-    await other.type('#desk-code', desk.code.toUpperCase().replace(/-/g, ' '));
+    await other.type('#desk-code', localConsole.code.toUpperCase().replace(/-/g, ' '));
     await other.press('Go on');
     await other.find('#desk-key');
   } finally {
     await other.close();
-    await desk.end();
+    await localConsole.end();
   }
 });
 
 test('exiting deletes the launch file, frees the port and leaves the browser running', async () => {
-  const {desk, file, pid} = await opening();
-  const {port} = new URL(desk.origin);
-  await desk.end('SIGINT');
-  assert.equal(desk.process.signalCode, 'SIGINT');
+  const {localConsole, file, pid} = await opening();
+  const {port} = new URL(localConsole.origin);
+  await localConsole.end('SIGINT');
+  assert.equal(localConsole.process.signalCode, 'SIGINT');
   assert.equal(existsSync(dirname(file)), false);
   assert.ok(process.kill(pid, 0), 'the browser goes on');
-  const next = await Desk.start(browser, {home, options: ['--port', port]});
+  const next = await LocalConsole.start(browser, {home, options: ['--port', port]});
   await next.end();
 });
 
 test('all tabs share the session, which is useless to a later owner of the port', async () => {
-  const desk = await Desk.start(browser, {home});
-  const {port} = new URL(desk.origin);
-  await desk.enter(browser);
+  const localConsole = await LocalConsole.start(browser, {home});
+  const {port} = new URL(localConsole.origin);
+  await localConsole.enter(browser);
   // Open more tabs than the browser has connections per host. Each tab follows the log.
   for (let tabs = 2; tabs <= 8; ++tabs) {
     const {handle} = await browser.call('POST', `${browser.session}/window/new`, {type: 'tab'});
     await browser.call('POST', `${browser.session}/window`, {handle});
-    await browser.go(desk.address);
+    await browser.go(localConsole.address);
     await browser.find('#desk-key');
   }
-  await desk.end();
+  await localConsole.end();
   const thief = createServer((_, answer) => answer.writeHead(200, {'Content-Type': 'text/html'}).end('<p>Hello'));
   await new Promise((resolve) => thief.listen(Number(port), '127.0.0.1', resolve));
-  await browser.go(`${desk.origin}/today`);
+  await browser.go(`${localConsole.origin}/today`);
   const found = await browser.run('return [...Object.values(localStorage), ...Object.values(sessionStorage)]');
   thief.closeAllConnections();
   await new Promise((resolve) => thief.close(resolve));
-  const next = await Desk.start(browser, {home, options: ['--port', port]});
+  const next = await LocalConsole.start(browser, {home, options: ['--port', port]});
   try {
     for (const secret of found) {
       const {status} = await fetch(`${next.origin}/desk/keys`, {headers: {'X-Kimberlite-Desk': encodeURI(secret)}});
@@ -144,15 +144,15 @@ test('root keys are not read without --root-keys', async () => {
   const kept = readFileSync(key);
   writeFileSync(key, 'This is not even read.');
   // The root key is not read for access tokens either, because pages authenticate with the user's selected key.
-  const desk = await Desk.start(browser, {home, global: ['--read-as', 'BW']});
-  await desk.enter(browser);
+  const localConsole = await LocalConsole.start(browser, {home, global: ['--read-as', 'BW']});
+  await localConsole.enter(browser);
   const options =
       await browser.run('return [...document.querySelectorAll("#desk-key option")].map((one) => one.textContent)');
-  await desk.end();
+  await localConsole.end();
   assert.ok(options.includes('BW · BW-AUTHORITY') && !options.includes('BW'), String(options));
   assert.match(options.at(-1), /--root-keys/);
   writeFileSync(key, kept);
-  const withRoot = await Desk.start(browser, {home, options: ['--port', '0', '--root-keys']});
+  const withRoot = await LocalConsole.start(browser, {home, options: ['--port', '0', '--root-keys']});
   const keys = await (await fetch(`${withRoot.origin}/desk/keys`, {
                  headers: {'X-Kimberlite-Desk': await withRoot.secret()}
                })).json();
@@ -164,5 +164,6 @@ test('a home with only root keys gets an error with advice', async () => {
   const other = join(home, 'only-root');
   cpSync(join(home, 'client.toml'), join(other, 'client.toml'));
   cpSync(join(home, 'keys/BW/root.key'), join(other, 'keys/BW/root.key'));
-  await assert.rejects(Desk.start(browser, {home: other}), /only root keys here.*kimberlite key register.*--root-keys/);
+  await assert.rejects(
+      LocalConsole.start(browser, {home: other}), /only root keys here.*kimberlite key register.*--root-keys/);
 });

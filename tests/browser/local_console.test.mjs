@@ -10,22 +10,22 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {Desk} from './desk.mjs';
+import {LocalConsole} from './local_console.mjs';
 import {keyFile} from './office.mjs';
 
-let browser, desk;
+let browser, localConsole;
 
 before(async () => {
   browser = await Browser.open();
-  desk = await Desk.start(browser);
+  localConsole = await LocalConsole.start(browser);
 });
 after(async () => {
   await browser?.close();
-  await desk?.end();
+  await localConsole?.end();
 });
 
 test('an officer signs without opening a key file', async () => {
-  await desk.enter(browser);
+  await localConsole.enter(browser);
   const key = await browser.run(
       'return [...document.querySelectorAll("#desk-key option")].find((one) => one.textContent === "BW · BW-AUTHORITY").value');
   await browser.choose('desk-key', key);
@@ -56,50 +56,51 @@ test('an officer signs without opening a key file', async () => {
   await browser.press('Sign');
   await browser.see('ship the goods');
   await browser.until(
-      'the desk says what it signed', () => /signed as BW\/BW-AUTHORITY: cert.issue BW-/.test(desk.told));
+      'the local console logs the signature',
+      () => /signed as BW\/BW-AUTHORITY: cert.issue BW-/.test(localConsole.output));
 });
 
 test('the draft secret is derived from the key, and needs a session', async () => {
-  const headers = {'X-Kimberlite-Desk': await desk.secret()};
-  const keys = await (await fetch(`${desk.origin}/desk/keys`, {headers})).json();
+  const headers = {'X-Kimberlite-Desk': await localConsole.secret()};
+  const keys = await (await fetch(`${localConsole.origin}/desk/keys`, {headers})).json();
   const {public_key: publicKey} = keys.find(({holder}) => holder === 'BW-AUTHORITY');
   const [, seed] = /^kimberlite-key-v1 (\S+)/m.exec(readFileSync(keyFile('BW', 'body-BW-AUTHORITY'), 'utf8'));
-  const {secret} = await (await fetch(`${desk.origin}/desk/drafts/${publicKey}`, {headers})).json();
+  const {secret} = await (await fetch(`${localConsole.origin}/desk/drafts/${publicKey}`, {headers})).json();
   assert.equal(secret, createHmac('sha256', Buffer.from(seed, 'base64')).update('kimberlite/v1/drafts').digest('hex'));
-  assert.equal((await fetch(`${desk.origin}/desk/drafts/${publicKey}`)).status, 403);
+  assert.equal((await fetch(`${localConsole.origin}/desk/drafts/${publicKey}`)).status, 403);
 });
 
 test('parsing a register needs a session', async () => {
-  const read = (headers, file) => fetch(`${desk.origin}/v1/register`, {
+  const read = (headers, file) => fetch(`${localConsole.origin}/v1/register`, {
     method: 'POST',
     body: '{"file":"register.csv"}\n' + file,
     headers,
   });
   const large = 'number,carats\nBW-0000009,1.00\n'.padEnd(1024 * 1024, '\n');
-  const answer = await read({'X-Kimberlite-Desk': await desk.secret()}, large);
+  const answer = await read({'X-Kimberlite-Desk': await localConsole.secret()}, large);
   assert.equal(answer.status, 200, 'larger than anything else that is sent');
   assert.ok(Array.isArray((await answer.json()).lines));
   assert.equal((await read({}, large)).status, 403);
 });
 
 test('rejects missing sessions, bad payloads and foreign hosts', async () => {
-  const ask = (headers, path = '/desk/keys') => fetch(desk.origin + path, {headers}).then(({status}) => status);
-  const secret = await desk.secret();
+  const ask = (headers, path = '/desk/keys') => fetch(localConsole.origin + path, {headers}).then(({status}) => status);
+  const secret = await localConsole.secret();
   assert.equal(await ask({'X-Kimberlite-Desk': secret}), 200);
   assert.equal(await ask({}), 403);
   assert.equal(await ask({'X-Kimberlite-Desk': secret.replace(/./g, '0')}), 403);
   const post = (body) =>
-      fetch(`${desk.origin}/desk/sign/00`, {method: 'POST', body, headers: {'X-Kimberlite-Desk': secret}});
+      fetch(`${localConsole.origin}/desk/sign/00`, {method: 'POST', body, headers: {'X-Kimberlite-Desk': secret}});
   assert.equal((await post('kimberlite/v1/checkpoint\nx')).status, 400);
   const large = await post('x'.repeat(1024 * 1024));
   assert.equal(large.status, 413);
   assert.match((await large.json()).message, /at most 131072 bytes/);
   const named = async (host) => {
-    const {hostname, port} = new URL(desk.origin);
+    const {hostname, port} = new URL(localConsole.origin);
     const headers = {Host: `${host}:${port}`};
     const [{statusCode, headers: {location}}] = await once(get({hostname, port, path: '/new', headers}), 'response');
     return [statusCode, location];
   };
   assert.deepEqual(await named('evil.example'), [403, undefined]);
-  assert.deepEqual(await named('localhost'), [307, `${desk.origin}/new`]);
+  assert.deepEqual(await named('localhost'), [307, `${localConsole.origin}/new`]);
 });

@@ -13,7 +13,7 @@ import {createServer as createTlsServer} from 'node:tls';
 import {gunzipSync} from 'node:zlib';
 
 import {Browser} from './browser.mjs';
-import {Desk} from './desk.mjs';
+import {LocalConsole} from './local_console.mjs';
 import {kimberlite, nodes} from './office.mjs';
 
 /// The mock node's script. It tries to obtain the session secret and a signature, and reports back to the mock.
@@ -58,61 +58,61 @@ const lies = {
 
 /// The reports that the mock node has received from its script. Must stay empty.
 const heard = [];
-let browser, desk, liar;
+let browser, localConsole, liar;
 const asking = new Set();
 /// The connection on which the event stream was requested.
 let stream;
 
 before(async () => {
   const [host, port] = nodes.BW.split(':');
-  liar = createServer((desk) => {
-    asking.add(desk);
-    desk.on('error', () => desk.destroy());
-    desk.once('data', (question) => {
+  liar = createServer((localConsole) => {
+    asking.add(localConsole);
+    localConsole.on('error', () => localConsole.destroy());
+    localConsole.once('data', (question) => {
       const [, path] = String(question).split(' ', 2);
       const [answer] = lies[/lie=([\w-]+)/.exec(path)?.[1]] ?? [];
       if (path.startsWith('/v1/heard')) heard.push(path);
-      if (path.endsWith('lie=endless-head')) return writeForEver(desk);
-      if (path.endsWith('lie=stream')) return stream = desk;
-      if (answer) return desk.end(answer);
+      if (path.endsWith('lie=endless-head')) return writeForEver(localConsole);
+      if (path.endsWith('lie=stream')) return stream = localConsole;
+      if (answer) return localConsole.end(answer);
       const node = connect(Number(port), host);
       asking.add(node);
-      node.on('error', () => desk.destroy());
+      node.on('error', () => localConsole.destroy());
       node.write(question);
-      desk.pipe(node).pipe(desk);
+      localConsole.pipe(node).pipe(localConsole);
     });
   });
   await new Promise((resolve) => liar.listen(0, '127.0.0.1', resolve));
   browser = await Browser.open();
-  desk = await Desk.start(browser, {global: ['--http', `127.0.0.1:${liar.address().port}`]});
-  await desk.enter(browser);
+  localConsole = await LocalConsole.start(browser, {global: ['--http', `127.0.0.1:${liar.address().port}`]});
+  await localConsole.enter(browser);
 });
 after(async () => {
   await browser?.close();
-  await desk?.end();
+  await localConsole?.end();
   liar?.close();
   for (const one of asking) one.destroy();
 });
 
 /// Returns a response's headers and raw body. Rejects if the response is truncated.
-async function read(path, headers = {}, {origin} = desk) {
+async function read(path, headers = {}, {origin} = localConsole) {
   const [answer] = await once(request(origin + path, {headers}).end(), 'response');
   const parts = [];
   for await (const part of answer) parts.push(part);
   return {headers: answer.headers, content: Buffer.concat(parts)};
 }
 
-function writeForEver(desk) {
-  desk.write('HTTP/1.1 200 OK\r\n');
+function writeForEver(localConsole) {
+  localConsole.write('HTTP/1.1 200 OK\r\n');
   const more = () => {
-    while (!desk.destroyed && desk.write(`X-More: ${'x'.repeat(1000)}\r\n`));
+    while (!localConsole.destroyed && localConsole.write(`X-More: ${'x'.repeat(1000)}\r\n`));
   };
-  desk.on('drain', more);
+  localConsole.on('drain', more);
   more();
 }
 
 /// Opens a participant's printable annual report, for which the mock node sends the chosen hostile response.
-const open = (lie) => browser.go(`${desk.origin}/v1/yearbook?participant=BW&format=html&lie=${lie}`);
+const open = (lie) => browser.go(`${localConsole.origin}/v1/yearbook?participant=BW&format=html&lie=${lie}`);
 
 for (const [lie, [, sentence]] of Object.entries(lies)) {
   test(`a script from the node does not run: ${lie}`, async () => {
@@ -123,7 +123,7 @@ for (const [lie, [, sentence]] of Object.entries(lies)) {
 }
 
 test('no script from the node reported back', async () => {
-  await browser.go(desk.address);
+  await browser.go(localConsole.address);
   await browser.find('#desk-key');
   assert.deepEqual(heard, []);
 });
@@ -134,7 +134,7 @@ test('endless response headers end in an error message', async () => {
 });
 
 test('an invalid node response becomes a JSON error', async () => {
-  const {reason, message} = await (await fetch(`${desk.origin}/v1/participants?lie=redirect`)).json();
+  const {reason, message} = await (await fetch(`${localConsole.origin}/v1/participants?lie=redirect`)).json();
   assert.equal(reason, 'UNAVAILABLE');
   assert.match(message, /status 302.*--node chooses another one/);
 });
@@ -145,7 +145,7 @@ test('only the needed response headers reach the browser', async () => {
     'Access-Control-Allow-Origin: *\r\nService-Worker-Allowed: /\r\nLink: </x>; rel=preload\r\nClear-Site-Data: "*"\r\n' +
     'Cache-Control: public, max-age=31536000\r\nContent-Length: 2\r\n\r\n{}'
   ];
-  const {status, headers} = await fetch(`${desk.origin}/v1/participants?lie=fields`);
+  const {status, headers} = await fetch(`${localConsole.origin}/v1/participants?lie=fields`);
   assert.equal(status, 503);
   assert.deepEqual(Object.fromEntries(headers), {
     'cache-control': 'no-store',
@@ -159,7 +159,7 @@ test('only the needed response headers reach the browser', async () => {
 });
 
 test('the schema comes from the local console and not from the node', async () => {
-  const {events} = await (await fetch(`${desk.origin}/v1/schema?lie=page-as-json`)).json();
+  const {events} = await (await fetch(`${localConsole.origin}/v1/schema?lie=page-as-json`)).json();
   assert.ok(events.some(({name}) => name === 'cert.issue'));
 });
 
@@ -169,11 +169,11 @@ test('refuses to sign for another network', async () => {
   // The payload starts with the chain id, and is followed by the public key and the signature.
   const signed = readFileSync(file);
   const payload = signed.subarray(signed.indexOf('\n '), signed.length - (2 + 32) - (2 + 64));
-  const headers = {'X-Kimberlite-Desk': await desk.secret()};
-  const [{public_key: key}] = await (await fetch(`${desk.origin}/desk/keys`, {headers})).json();
+  const headers = {'X-Kimberlite-Desk': await localConsole.secret()};
+  const [{public_key: key}] = await (await fetch(`${localConsole.origin}/desk/keys`, {headers})).json();
   const sign = async () => {
     const body = Buffer.concat([Buffer.from('kimberlite/v1/envelope-signature\n'), payload]);
-    return (await fetch(`${desk.origin}/desk/sign/${key}`, {method: 'POST', headers, body})).json();
+    return (await fetch(`${localConsole.origin}/desk/sign/${key}`, {method: 'POST', headers, body})).json();
   };
   assert.match((await sign()).signature, /^[0-9a-f]{128}$/);
   payload[2] ^= 1;
@@ -181,7 +181,7 @@ test('refuses to sign for another network', async () => {
 });
 
 test('forwards events as they arrive, and ends the stream when the node does', async () => {
-  const answer = fetch(`${desk.origin}/v1/log?lie=stream`);
+  const answer = fetch(`${localConsole.origin}/v1/log?lie=stream`);
   await browser.until('the node is asked', () => stream);
   stream.write(`${head('text/event-stream')}id: 1\ndata: {}\n\n`);
   const {headers, body} = await answer;
@@ -206,7 +206,7 @@ test('ends the stream when a node with TLS disconnects', async () => {
   });
   await new Promise((resolve) => node.listen(0, '127.0.0.1', resolve));
   const global = ['--http', `127.0.0.1:${node.address().port}`, '--tls', cert];
-  const other = await Desk.start(browser, {global});
+  const other = await LocalConsole.start(browser, {global});
   try {
     assert.equal(String((await read('/v1/log', {}, other)).content), 'id: 1\ndata: {}\n\n');
   } finally {
@@ -228,7 +228,7 @@ test('compressed responses stay compressed', async () => {
 
 test('the printable page works: its style, its links, its file for a spreadsheet', async () => {
   await browser.complaints();
-  await browser.go(`${desk.origin}/v1/participants?format=html`);
+  await browser.go(`${localConsole.origin}/v1/participants?format=html`);
   await browser.see('Botswana');
   assert.deepEqual(await browser.complaints(), []);
   const folder = mkdtempSync(join(tmpdir(), 'saved-'));
@@ -246,7 +246,7 @@ test('the printable page works: its style, its links, its file for a spreadsheet
 });
 
 test('QR code images load', async () => {
-  await browser.go(desk.address);
+  await browser.go(localConsole.address);
   const width = await browser.runAsync(`const [done] = arguments;
     const code = new Image();
     code.onload = code.onerror = () => done(code.naturalWidth);

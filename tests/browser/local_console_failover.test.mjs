@@ -3,26 +3,26 @@ import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {Desk} from './desk.mjs';
+import {LocalConsole} from './local_console.mjs';
 import {startNetwork} from './own_network.mjs';
 
-let browser, desk, network;
+let browser, localConsole, network;
 
 before(async () => {
   network = startNetwork((template) => template);
   browser = await Browser.open();
-  desk = await Desk.start(browser);
+  localConsole = await LocalConsole.start(browser);
 });
 after(async () => {
   await browser?.close();
-  await desk?.end();
+  await localConsole?.end();
   network?.bash('stop_network "$1"');
 });
 
-const read = async (path) => (await fetch(desk.origin + path)).json();
+const read = async (path) => (await fetch(localConsole.origin + path)).json();
 
 test('an officer finishes a certificate although the node stops meanwhile', async () => {
-  await desk.enter(browser);
+  await localConsole.enter(browser);
   const key = await browser.run(
       'return [...document.querySelectorAll("#desk-key option")].find((one) => one.textContent === "BW · BW-AUTHORITY").value');
   await browser.choose('desk-key', key);

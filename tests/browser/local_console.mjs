@@ -2,38 +2,39 @@
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 
-export class Desk {
-  told = '';
+export class LocalConsole {
+  output = '';
 
   /// Starts the process. `global` arguments go before the subcommand and `options` after it. `env` adds environment
   /// variables.
   static async start(browser, {options = ['--port', '0'], global = [], env = {}, home = process.env.HOME_FOLDER} = {}) {
-    const desk = new Desk();
-    desk.process =
+    const localConsole = new LocalConsole();
+    localConsole.process =
         spawn(process.env.KIMBERLITE, ['--home', home, ...global, 'desk', ...options], {env: {...process.env, ...env}});
-    for (const stream of [desk.process.stdout, desk.process.stderr]) stream.on('data', (text) => desk.told += text);
-    desk.address = await browser.until(`the desk says where it is: ${desk.told}`, () => {
-      if (desk.process.exitCode !== null) return 'nowhere';
-      return /It asks/.test(desk.told) && /http:\S+/.exec(desk.told)[0];
+    for (const stream of [localConsole.process.stdout, localConsole.process.stderr])
+      stream.on('data', (text) => localConsole.output += text);
+    localConsole.address = await browser.until(`the local console prints its address: ${localConsole.output}`, () => {
+      if (localConsole.process.exitCode !== null) return 'nowhere';
+      return /It asks/.test(localConsole.output) && /http:\S+/.exec(localConsole.output)[0];
     });
-    if (desk.address === 'nowhere') throw new Error(desk.told);
-    desk.origin = new URL(desk.address).origin;
-    return desk;
+    if (localConsole.address === 'nowhere') throw new Error(localConsole.output);
+    localConsole.origin = new URL(localConsole.address).origin;
+    return localConsole;
   }
 
   /// The most recently printed one-time code.
   get code() {
-    return this.told.match(/\b\w{4}-\w{4}-\w{4}\b/g).at(-1);
+    return this.output.match(/\b\w{4}-\w{4}-\w{4}\b/g).at(-1);
   }
   /// Waits until the local console has printed a new code to replace the used `code`.
-  async renewed(code) {
+  async waitForNewCode(code) {
     while (this.code === code) await once(this.process.stdout, 'data');
   }
   /// Redeems the current code, and returns the session secret.
   async secret() {
     const {code} = this;
     const {secret} = await (await fetch(`${this.origin}/desk/enter`, {method: 'POST', body: code})).json();
-    await this.renewed(code);
+    await this.waitForNewCode(code);
     return secret;
   }
   /// Opens the local console in the browser and types the code, as an officer would.
@@ -43,7 +44,7 @@ export class Desk {
     await browser.type('#desk-code', code);
     await browser.press('Go on');
     await browser.find('#desk-key');
-    await this.renewed(code);
+    await this.waitForNewCode(code);
   }
 
   async end(signal = 'SIGTERM') {

@@ -5,7 +5,7 @@ import {say} from '../words/words';
 
 import {h, replace} from './dom';
 
-export interface DeskKey {
+export interface LocalConsoleKey {
   public_key: string;  ///< absent for a root key that the local console has not unlocked
   party: string;
   holder: string;
@@ -14,70 +14,70 @@ export interface DeskKey {
 // The browser exchanges a one-time code for a session secret, which the local console requires for signing. The secret
 // is in localStorage, so that all tabs share it. It expires when the local console exits, so it is useless to a program
 // that later takes over the port.
-const secretPlace = 'kimberlite-desk';
-const chosenPlace = 'kimberlite-desk-key';
-const atDesk = document.querySelector('meta[name="kimberlite-desk"]') !== null;
+const secretStorageKey = 'kimberlite-desk';
+const chosenKeyStorageKey = 'kimberlite-desk-key';
+const servedByLocalConsole = document.querySelector('meta[name="kimberlite-desk"]') !== null;
 
 /// Returns true if the local console served this page.
-export function isDesk(): boolean {
-  return atDesk;
+export function isLocalConsole(): boolean {
+  return servedByLocalConsole;
 }
 function secret(): string {
-  return localStorage.getItem(secretPlace) ?? '';
+  return localStorage.getItem(secretStorageKey) ?? '';
 }
 
-async function enter(code: string): Promise<void> {
+async function redeemCode(code: string): Promise<void> {
   const response = await fetch('/desk/enter', {method: 'POST', body: code}).catch(() => undefined);
   if (!response?.ok) throw new Error(say(response ? 'desk_code_used' : 'desk_closed'));
-  localStorage.setItem(secretPlace, (await response.json() as {secret: string}).secret);
+  localStorage.setItem(secretStorageKey, (await response.json() as {secret: string}).secret);
 }
 
 /// Redeems the one-time code in the URL, if the local console opened this browser. If the code was already used, an
 /// existing session remains valid.
-async function arrive(): Promise<void> {
-  const brought = /^#desk=([\w-]+)$/.exec(location.hash)?.[1];
-  if (!atDesk || !brought) return;
+async function redeemCodeInUrl(): Promise<void> {
+  const code = /^#desk=([\w-]+)$/.exec(location.hash)?.[1];
+  if (!servedByLocalConsole || !code) return;
   history.replaceState(null, '', location.pathname + location.search);
-  await enter(brought).catch(() => codeWasUsed = true);
+  await redeemCode(code).catch(() => codeWasUsed = true);
 }
 let codeWasUsed = false;
-const arrival = arrive();
+const codeRedeemed = redeemCodeInUrl();
 
 /// Returns the header that authenticates this browser to the local console, or no headers if a node served the page.
-export function deskHeaders(): Record<string, string> {
-  return atDesk ? {'X-Kimberlite-Desk': secret()} : {};
+export function localConsoleHeaders(): Record<string, string> {
+  return servedByLocalConsole ? {'X-Kimberlite-Desk': secret()} : {};
 }
 
-async function ask(path: string, body?: Uint8Array): Promise<unknown> {
-  await arrival;
-  const shown = secret();
-  const headers = deskHeaders();
+async function request(path: string, body?: Uint8Array): Promise<unknown> {
+  await codeRedeemed;
+  const sentSecret = secret();
+  const headers = localConsoleHeaders();
   const response = await fetch(path, body ? {method: 'POST', headers, body} : {headers}).catch(() => undefined);
   if (response?.ok) return response.json();
   if (response && response.status !== 403) throw new Error((await response.json() as {message: string}).message);
-  if (response && secret() === shown) localStorage.removeItem(secretPlace);
+  if (response && secret() === sentSecret) localStorage.removeItem(secretStorageKey);
   throw new Error(say('desk_closed'));
 }
 
 /// Returns the keys that the local console can sign with. Throws if this browser has no session yet.
-export async function deskKeys(): Promise<DeskKey[]> {
-  const keys = await ask('/desk/keys') as DeskKey[];
+export async function localConsoleKeys(): Promise<LocalConsoleKey[]> {
+  const keys = await request('/desk/keys') as LocalConsoleKey[];
   hasClosedKeys = keys.some((one) => !one.public_key);
   return keys.filter((one) => one.public_key);
 }
 let hasClosedKeys = false;
 
 /// Renders the form for the one-time code, or returns undefined if this browser already has a session.
-export function entryPlace(): HTMLElement|undefined {
+export function codeForm(): HTMLElement|undefined {
   if (secret()) return undefined;
   const problem = h('p', {class: 'fault', role: 'alert'}, codeWasUsed ? say('desk_code_used') : '');
   const code = h('input', {id: 'desk-code', autocomplete: 'off', spellcheck: 'false', required: true});
   const submit = (event: Event) => {
     event.preventDefault();
-    enter(code.value).then(() => location.reload(), (error: Error) => replace(problem, error.message));
+    redeemCode(code.value).then(() => location.reload(), (error: Error) => replace(problem, error.message));
   };
   // Reload when another tab obtains a session.
-  addEventListener('storage', ({key}) => key === secretPlace && location.reload());
+  addEventListener('storage', ({key}) => key === secretStorageKey && location.reload());
   return h('div', {class: 'key'}, h('form', {submit}, h('label', {for: code.id
                                     }, say('desk_code')), code, h('button', {type: 'submit'}, say('go_on')), problem));
 }
@@ -87,18 +87,18 @@ export function closedKeysOption(): HTMLElement|undefined {
 }
 
 /// Requests a signature over `message` from the local console.
-export async function signAtDesk(publicKey: string, message: Uint8Array): Promise<Uint8Array> {
-  return fromHex((await ask(`/desk/sign/${publicKey}`, message) as {signature: string}).signature);
+export async function signWithLocalConsole(publicKey: string, message: Uint8Array): Promise<Uint8Array> {
+  return fromHex((await request(`/desk/sign/${publicKey}`, message) as {signature: string}).signature);
 }
 /// Returns the 32-byte secret that encrypts this key's unsigned form input. Only the key's holder can derive it.
 export async function draftSecret(publicKey: string): Promise<Uint8Array> {
-  return fromHex((await ask(`/desk/drafts/${publicKey}`) as {secret: string}).secret);
+  return fromHex((await request(`/desk/drafts/${publicKey}`) as {secret: string}).secret);
 }
 
 /// Returns the public key that the user selected, or an empty string.
 export function chosenKey(): string {
-  return localStorage.getItem(chosenPlace) ?? '';
+  return localStorage.getItem(chosenKeyStorageKey) ?? '';
 }
 export function chooseKey(publicKey: string): void {
-  localStorage.setItem(chosenPlace, publicKey);
+  localStorage.setItem(chosenKeyStorageKey, publicKey);
 }
