@@ -62,11 +62,11 @@ test('a page recovers when the node restarts behind a proxy', async () => {
 });
 
 test('when the node ends the stream the page reconnects with a new token, unless access was revoked', async () => {
-  const {fields: {authorization: pass}} = line.news.at(-1);
+  const {fields: {authorization: token}} = line.news.at(-1);
   const before = line.news.length;
   end('UNAVAILABLE');
   await asked(before + 1);
-  assert.notEqual(line.news.at(-1).fields.authorization, pass);
+  assert.notEqual(line.news.at(-1).fields.authorization, token);
   issue('EC-0000804', 'IN');
   await browser.see('EC-0000804');
   end('PASS_REFUSED');

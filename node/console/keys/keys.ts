@@ -25,10 +25,10 @@ const algorithm = {
 export const seedBytes = 32;
 /// The PKCS #8 encoding of an Ed25519 secret key, up to the seed, in hex.
 const pkcs8 = '302e020100300506032b657004220420';
-const passTag = 'kimberlite/v1/read-pass';
+const accessTokenTag = 'kimberlite/v1/read-pass';
 const draftTag = 'kimberlite/v1/drafts';
 export const envelopeTag = 'kimberlite/v1/envelope-signature';
-const passMs = 10 * 60_000;
+const accessTokenLifetimeMs = 10 * 60_000;
 
 /// Returns true if WebCrypto is available. Browsers provide it only over TLS and on localhost.
 export function canSign(): boolean {
@@ -77,8 +77,8 @@ export function signEnvelope(key: Key, payload: Uint8Array): Promise<Uint8Array>
 }
 
 /// Returns a signed access token for one node, in base64 (kimberlite/v1/access.proto). `nowMs` is the node's time.
-export async function readPass(key: Key, chainId: string, node: string, nowMs: number): Promise<string> {
-  const pass = new Writer().value(1, fromHex(chainId)).value(2, key.party).value(3, node);
-  const bytes = await sign(key, passTag, pass.number(4, BigInt(nowMs + passMs)).done());
+export async function createAccessToken(key: Key, chainId: string, node: string, nowMs: number): Promise<string> {
+  const token = new Writer().value(1, fromHex(chainId)).value(2, key.party).value(3, node);
+  const bytes = await sign(key, accessTokenTag, token.number(4, BigInt(nowMs + accessTokenLifetimeMs)).done());
   return btoa(String.fromCharCode(...bytes));
 }

@@ -1,5 +1,5 @@
 // Client for the /v1/ API of the node that serves the console (see node/api/HTTP.md).
-import {Key, readPass, signEnvelope} from '../keys/keys';
+import {createAccessToken, Key, signEnvelope} from '../keys/keys';
 import {encodeEnvelope, Fields, Json, Schema} from '../proof/wire';
 import {say, sayRefusal} from '../words/words';
 
@@ -80,10 +80,10 @@ export interface Outcome {
 
 export class Ledger {
   key: Key|undefined;
-  private pass: Promise<string>|undefined;
-  private passUntil = 0;
+  private accessToken: Promise<string>|undefined;
+  private tokenRenewalMs = 0;
   /// The participant whose node accepts the access token.
-  private passNode = '';
+  private tokenNode = '';
   private events: Promise<Schema>|undefined;
   /// The lowest block height among the table responses since the status was last read.
   private heightMin = Infinity;
@@ -93,26 +93,26 @@ export class Ledger {
   /// Sets the key that authenticates requests and signs events.
   use(key: Key|undefined): void {
     this.key = key;
-    this.pass = undefined;
+    this.accessToken = undefined;
   }
 
   /// Discards the access token, so that the next request creates a new one.
-  dropPass(): void {
-    this.pass = undefined;
+  discardAccessToken(): void {
+    this.accessToken = undefined;
   }
 
   private async headers(): Promise<Record<string, string>> {
     if (!this.key) return {};
-    if (!this.pass || Date.now() > this.passUntil || this.passNode !== this.status.participant) {
-      this.passNode = this.status.participant;
-      this.pass = readPass(this.key, this.status.chain_id, this.status.participant, nowMs());
-      this.passUntil = Date.now() + 5 * 60_000;
+    if (!this.accessToken || Date.now() > this.tokenRenewalMs || this.tokenNode !== this.status.participant) {
+      this.tokenNode = this.status.participant;
+      this.accessToken = createAccessToken(this.key, this.status.chain_id, this.status.participant, nowMs());
+      this.tokenRenewalMs = Date.now() + 5 * 60_000;
     }
-    const pass = await this.pass.catch((error: unknown) => {
-      this.dropPass();
+    const token = await this.accessToken.catch((error: unknown) => {
+      this.discardAccessToken();
       throw error;
     });
-    return {Authorization: `Bearer ${pass}`};
+    return {Authorization: `Bearer ${token}`};
   }
 
   /// Calls `send` with the access token's header. A token is valid at one node only, and the local console may move to

@@ -171,7 +171,7 @@ export async function follow(
       // network.
       if (final && !left.aborted) return begins > 0 ? ended() : undefined;
     }
-    ledger.dropPass();
+    ledger.discardAccessToken();
     await pause(pauseMs, left);
   }
 }
