@@ -8,7 +8,7 @@ interface Asked extends Event {
 }
 
 /// How long to wait for the node before serving a cached file.
-const patienceMs = 4_000;
+const timeoutMs = 4_000;
 /// The statuses that a proxy returns when it cannot reach the node.
 const nodeAway = [502, 503, 504];
 const keptPaths = /^\/($|public\.js$|console\.svg$|words\/)/;
@@ -16,7 +16,7 @@ const keptPaths = /^\/($|public\.js$|console\.svg$|words\/)/;
 async function answer(request: Request): Promise<Response> {
   const kept = await caches.match(request.mode === 'navigate' ? '/' : request);
   if (!kept) return fetch(request);
-  const late = new Promise<Response>((resolve) => setTimeout(() => resolve(kept), patienceMs));
+  const late = new Promise<Response>((resolve) => setTimeout(() => resolve(kept), timeoutMs));
   const asked = fetch(request).then((given) => nodeAway.includes(given.status) ? kept : given, () => kept);
   return Promise.race([asked, late]);
 }

@@ -5,7 +5,7 @@ import {writeFileSync} from 'node:fs';
 
 const elementKey = 'element-6066-11e4-a52e-4f735466cecf';
 /// Timeout for every wait. Only failing tests reach it, so it is generous enough for a loaded machine.
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 /// Resolves to the port on which chromedriver listens.
 function portOf(driver) {
@@ -70,7 +70,7 @@ export class Browser {
 
   async until(what, condition) {
     let last;
-    for (const end = Date.now() + patienceMs; Date.now() < end;) {
+    for (const end = Date.now() + timeoutMs; Date.now() < end;) {
       try {
         const found = await condition();
         if (found) return found;

@@ -5,7 +5,7 @@ import {say} from '../words/words';
 import {Answer, lookEveryMs, OpenedKey, Question} from './opened_key';
 
 /// Timeout for a worker request. The worker responds at once unless the browser has terminated it.
-const answerMsMax = 15_000;
+const workerTimeoutMs = 15_000;
 
 type Asked = Pick<OpenedKey, 'open'|'close'|'current'|'use'|'sign'|'draftSecret'|'lock'>;
 type Ask = <Name extends keyof Asked>(name: Name, ...values: Parameters<Asked[Name]>) =>
@@ -45,7 +45,7 @@ function sharedKey(): Ask {
            const late = setTimeout(() => {
              line = undefined;
              fail();
-           }, answerMsMax);
+           }, workerTimeoutMs);
            post(name, values);
            waiting.set(asked, ({value, fault}) => {
              clearTimeout(late);

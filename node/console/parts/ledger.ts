@@ -67,7 +67,7 @@ const answerRowsMax = 1_000;
 /// Maximum number of rows that a page loads, because the browser holds them all in memory.
 const rowsMax = 100_000;
 /// Default timeout: a request fails after this long without receiving a byte.
-const patienceMsUsual = 20_000;
+const defaultTimeoutMs = 20_000;
 /// Maximum number of attempts for an envelope that stays pending. The node waits a few seconds for finality each time.
 const sendsMax = 12;
 
@@ -130,13 +130,13 @@ export class Ledger {
   }
 
   /// GETs `path`, or POSTs `body` to it, and returns the JSON response. Throws Refusal.
-  async request(path: string, body?: BodyInit, {headers = {}, patienceMs = patienceMsUsual}: {
+  async request(path: string, body?: BodyInit, {headers = {}, timeoutMs = defaultTimeoutMs}: {
     headers?: Record<string, string>,
-    patienceMs?: number
+    timeoutMs?: number
   } = {}): Promise<Json> {
     return this.authorized((token) => {
       const all = {...headers, ...token};
-      return answerOf(path, body ? {method: 'POST', body, headers: all} : {headers: all}, patienceMs);
+      return answerOf(path, body ? {method: 'POST', body, headers: all} : {headers: all}, timeoutMs);
     });
   }
 
@@ -180,7 +180,7 @@ export class Ledger {
   /// GETs `path` and returns the raw response body. Throws Refusal.
   async bytes(path: string): Promise<Uint8Array> {
     return this.authorized(async (headers) => {
-      const {ok, status, body} = await fetchWhole(path, {headers}, patienceMsUsual);
+      const {ok, status, body} = await fetchWhole(path, {headers}, defaultTimeoutMs);
       if (!ok) throw refusalOf(status, jsonIn(body), headers);
       return body;
     });
@@ -371,15 +371,15 @@ function refusalOf(status: number, content: Json|undefined, headers: HeadersInit
 }
 
 /// A GET that returns 503 after this long has timed out on the node and would do so again, so it is not retried.
-const givenUpMs = 5_000;
+const nodeTimeoutMs = 5_000;
 async function answerOf(
-    path: string, request: RequestInit = {}, patienceMs = patienceMsUsual, tries = 1): Promise<Json> {
+    path: string, request: RequestInit = {}, timeoutMs = defaultTimeoutMs, tries = 1): Promise<Json> {
   const begun = Date.now();
-  const {ok, status, body} = await fetchWhole(path, request, patienceMs);
-  const givenUp = request.method !== 'POST' && Date.now() - begun > givenUpMs;
-  if (status === 503 && !givenUp && tries < triesMax) {
+  const {ok, status, body} = await fetchWhole(path, request, timeoutMs);
+  const timedOut = request.method !== 'POST' && Date.now() - begun > nodeTimeoutMs;
+  if (status === 503 && !timedOut && tries < triesMax) {
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
-    return answerOf(path, request, patienceMs, tries + 1);
+    return answerOf(path, request, timeoutMs, tries + 1);
   }
   const content = jsonIn(body);
   if (!ok) throw refusalOf(status, content, request.headers);

@@ -5,7 +5,7 @@ import {Ledger} from './ledger';
 import {localConsoleHeaders} from './local_console';
 
 /// Timeout for parsing a file.
-const readingMsMax = 180_000;
+const parseTimeoutMs = 180_000;
 
 /// An ambiguity in the file that the user must resolve.
 export interface Question {
@@ -93,7 +93,7 @@ export class Register {
 
 function askReader(ledger: Ledger, question: Record<string, unknown>, file: BlobPart): Promise<unknown> {
   const body = new Blob([JSON.stringify(question), '\n', file]);
-  return ledger.request('/v1/register', body, {headers: localConsoleHeaders(), patienceMs: readingMsMax});
+  return ledger.request('/v1/register', body, {headers: localConsoleHeaders(), timeoutMs: parseTimeoutMs});
 }
 
 /// Returns an empty register template.
