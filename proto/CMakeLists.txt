@@ -1,11 +1,11 @@
-# THE PROTOCOL: schemas and the library that gives them meaning. No I/O but of key files.
+# Builds the protobuf schemas and the protocol library. The library does no I/O, except for reading key files.
 file(GLOB schemas RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/kimberlite/v1" CONFIGURE_DEPENDS kimberlite/v1/*.proto)
 list(REMOVE_ITEM schemas service.proto)
 
 set(generated "${CMAKE_BINARY_DIR}/generated")
 file(MAKE_DIRECTORY "${generated}")
 
-# One schema that imports all others: by it programs find every event and record there is (schema.h).
+# Generate all.proto, which imports every other schema. Programs find all event and record types through it (schema.h).
 set(imports "")
 foreach(schema IN LISTS schemas)
   string(APPEND imports "import public \"kimberlite/v1/${schema}\";\n")
@@ -39,31 +39,32 @@ foreach(schema IN LISTS schemas)
   list(APPEND schema_sources ${products})
 endforeach()
 add_library(kimberlite_schema STATIC ${schema_sources})
-# Generated sources share names, so each is a compilation by itself: the headers are then what takes the time.
+# Generated sources reuse file-local names, so they cannot be unity-built. Precompiled headers save most of the time
+# instead.
 set_target_properties(kimberlite_schema PROPERTIES UNITY_BUILD OFF)
 target_precompile_headers(kimberlite_schema PRIVATE
   <google/protobuf/extension_set.h> <google/protobuf/reflection_ops.h> <google/protobuf/wire_format.h>)
 target_include_directories(kimberlite_schema SYSTEM PUBLIC "${generated}")
 target_link_libraries(kimberlite_schema PUBLIC protobuf::libprotobuf)
 
-# The gRPC stubs are apart: only those who speak gRPC pay for their headers.
+# The gRPC stubs are a separate library, so that only gRPC users compile their headers.
 kimberlite_generate("${CMAKE_CURRENT_SOURCE_DIR}" service service_sources GRPC)
 add_library(kimberlite_rpc STATIC ${service_sources})
 set_target_properties(kimberlite_rpc PROPERTIES UNITY_BUILD OFF)
 target_link_libraries(kimberlite_rpc PUBLIC kimberlite_schema gRPC::grpc++)
 
-# What protoc writes is not ours to search, and takes longer with these two than all of the ledger.
+# Do not instrument protoc's output: with ASan and UBSan it takes longer to compile than the whole ledger.
 if(KIMBERLITE_SANITIZE MATCHES address)
   foreach(library kimberlite_schema kimberlite_rpc)
     target_compile_options(${library} PRIVATE -fno-sanitize=${KIMBERLITE_SANITIZE})
   endforeach()
 endif()
 
-# For who reads our sources without building them.
+# Generates the sources without compiling them, for tools such as the linter.
 add_custom_target(kimberlite_generated DEPENDS ${schema_sources} ${service_sources})
 
 file(GLOB proto_sources CONFIGURE_DEPENDS *.cc internal/*.cc base/*.cc text/*.cc)
-# What countries and months are called is data, for programs and for the pages.
+# Embed the names of countries and months. They are JSON files, so that the web console can use them too.
 set(countries "${CMAKE_CURRENT_SOURCE_DIR}/text/countries.json")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${countries}")
 file(READ "${countries}" country_text)
@@ -77,7 +78,7 @@ file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/months.cc" @ONLY CONTENT
 add_library(kimberlite_proto STATIC
   ${proto_sources} "${CMAKE_BINARY_DIR}/generated/countries.cc" "${CMAKE_BINARY_DIR}/generated/months.cc")
 target_include_directories(kimberlite_proto PUBLIC "${CMAKE_SOURCE_DIR}")
-# utf8proc: a text is the same however a keyboard writes its signs and accents.
+# utf8proc normalizes Unicode, so that text compares equal however a keyboard encodes its accents.
 target_link_libraries(kimberlite_proto
   PUBLIC kimberlite_schema Boost::headers absl::strings
   PRIVATE kimberlite_warnings OpenSSL::Crypto PkgConfig::sodium PkgConfig::utf8proc ZLIB::ZLIB)

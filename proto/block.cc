@@ -37,7 +37,8 @@ Result<void> check_record(const v1::BlockRecord& record) {
   return {};
 }
 
-// The bytes of the one length-delimited field that `leaf` consists of; nullopt unless it is exactly that.
+// Returns the content of `leaf` if it is exactly one canonical length-delimited field with this tag, and nullopt
+// otherwise.
 std::optional<std::string_view> only_field(std::string_view leaf, char tag) {
   constexpr std::size_t kLeafBytesMax = std::numeric_limits<int>::max();
   if (leaf.size() < 2 || leaf.size() > kLeafBytesMax || leaf.front() != tag) return std::nullopt;

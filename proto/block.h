@@ -1,5 +1,5 @@
-// Block records as leaves of the log. A block is a run of accepted envelopes, closed by its record. The block's digest
-// is the leaf hash of that record. Thread-safe.
+// Encodes and decodes the leaves of the log. A block is a run of accepted envelopes followed by a block record. The
+// block's digest is the leaf hash of that record. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@
 
 namespace kimberlite {
 
-/// A BlockRecord with its fields checked for shape. `proposer` is a participant code.
+/// A decoded v1::BlockRecord whose fields are well-formed. `proposer` is a participant code.
 struct BlockHeader {
   Digest chain_id;
   Epoch epoch;
@@ -26,26 +26,28 @@ struct BlockHeader {
   Digest events_root;
   Digest state_root;
   Digest validators;
-  Digest next_validators;  ///< zero unless this is an epoch's last block
-  bool rescue{};           ///< root keys ended the epoch with it (rescue.h)
+  Digest next_validators;  ///< digest of the next validator set; zero unless this block ends an epoch
+  bool rescue{};           ///< a disaster recovery created this block to end the epoch (`rescue` in the schema)
 
   friend bool operator==(const BlockHeader&, const BlockHeader&) = default;
-  /// Index of the record's own leaf.
+  /// Returns the log index of the block record, which follows the block's envelopes.
   [[nodiscard]] LogIndex record_index() const { return LogIndex{first_index.value + count}; }
-  /// Size of the log that this block closes.
+  /// Returns the size of the log up to and including the block record.
   [[nodiscard]] LogSize log_size() const { return LogSize{first_index.value + count + 1}; }
 };
 
-/// The leaf (serialised LogEntry) of a record.
+/// Encodes a block record as a log leaf, which is a serialised LogEntry.
 std::string encode_block_leaf(const BlockHeader& header);
-/// Reads a leaf that must be a block record, strictly. MALFORMED, UNKNOWN_FIELD, MISSING_FIELD with the path.
+/// Strictly decodes a leaf that must be a block record. Fails with MALFORMED, UNKNOWN_FIELD, MISSING_FIELD or
+/// FIELD_OUT_OF_RANGE, and the field's path.
 Result<BlockHeader> decode_block_leaf(std::string_view leaf);
-/// leaf_hash(leaf).
+/// Returns the digest of a block, which is the leaf hash of its record.
 Digest block_digest(std::string_view leaf);
 
-/// The leaf (serialised LogEntry) of an accepted envelope, given the serialised SignedEnvelope.
+/// Encodes a serialised SignedEnvelope as a log leaf, which is a serialised LogEntry.
 std::string encode_accepted_leaf(std::string_view signed_envelope);
-/// The serialised SignedEnvelope of an accepted leaf; empty for a block record. MALFORMED for anything else.
+/// Returns the serialised SignedEnvelope in a leaf, or an empty string if the leaf is a block record. Fails with
+/// MALFORMED for anything else.
 Result<std::string> decode_accepted_leaf(std::string_view leaf);
 
 }  // namespace kimberlite

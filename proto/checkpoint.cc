@@ -15,7 +15,7 @@ std::unexpected<Error> malformed(std::string message) {
   return fail(Reason::NOTE_MALFORMED, "", std::move(message));
 }
 
-// The first line of `text`, taken off it; nullopt if it does not end in a newline.
+// Removes the first line from `text` and returns it. Returns nullopt if there is no newline.
 std::optional<std::string_view> take_line(std::string_view& text) {
   const std::size_t end = text.find('\n');
   if (end == std::string_view::npos) return std::nullopt;

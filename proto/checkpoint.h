@@ -1,6 +1,7 @@
-// C2SP tlog checkpoints (c2sp.org/tlog-checkpoint): origin, size, base64 root. Every validator signs the same text with
-// its node key, under the origin as key name: it speaks as the log. Under a name of its own it also cosigns the text
-// (c2sp.org/tlog-cosignature): it speaks as a witness, of which a log client may ask for several. Thread-safe.
+// C2SP log checkpoints (c2sp.org/tlog-checkpoint), which consist of an origin, a size and a root hash. Every validator
+// signs the same text with its node key, using the origin as the key name, and so acts as the log. It also cosigns the
+// text under its own name (c2sp.org/tlog-cosignature), and so acts as a witness. A log client can require several
+// witnesses. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -17,41 +18,42 @@
 
 namespace kimberlite {
 
-/// A log prefix that a node vouches for.
+/// Identifies a prefix of the log by its size and root hash. `origin` is the network's name.
 struct Checkpoint {
   std::string origin;
   LogSize size;
   Digest root;
 
-  /// The three lines, each with its newline.
+  /// Returns the text that is signed: three lines, each ending in a newline.
   [[nodiscard]] std::string text() const;
-  /// Parses exactly three lines; NOTE_MALFORMED otherwise. Extension lines are refused, since nodes publish none.
+  /// Parses exactly three lines, or fails with NOTE_MALFORMED. Extension lines are rejected, because nodes publish
+  /// none.
   static Result<Checkpoint> from_text(std::string_view text);
 };
 
 /// Signs the checkpoint's text.
 Signature sign_checkpoint(const Checkpoint& checkpoint, const SecretKey& key);
-/// Whether a node's signature over a checkpoint holds.
+/// Returns true if `signature` is a valid signature of the checkpoint's text by `key`.
 bool verify_checkpoint_signature(const Checkpoint& checkpoint, const PublicKey& key, const Signature& signature);
-/// The signed note of a checkpoint with the given signatures.
+/// One signature on a checkpoint. format_checkpoint combines these with the checkpoint's text into a signed note.
 struct CheckpointSigned {
   PublicKey key;
   Signature signature;
 };
 std::string format_checkpoint(const Checkpoint& checkpoint, const std::vector<CheckpointSigned>& signatures);
 
-/// Most signature lines of a note that log clients in use read (Go's package sumdb/note).
+/// The maximum number of signature lines that common log clients accept (Go's package sumdb/note).
 inline constexpr std::size_t kClientNoteLinesMax = 100;
 
-/// The validators as the log's own keys: their name is the origin.
+/// Returns a note verifier for each validator in its role as the log. The key name is the origin.
 std::vector<NoteVerifier> log_keys(const ValidatorSet& validators, std::string_view origin);
-/// The validator as a cosigner: "<origin>/<participant>".
+/// Returns the note verifier for a validator in its role as a witness. The key name is "<origin>/<participant>".
 NoteVerifier cosigner_key(const Validator& validator, std::string_view origin);
-/// The trust policy (c2sp.org/tlog-policy) by which log clients follow the network and no single node: signed by any of
-/// its log keys, and cosigned by f + 1 of the validators, among whom one is honest.
+/// Returns a trust policy (c2sp.org/tlog-policy) that lets log clients trust the network rather than a single node. It
+/// requires a signature by any log key, and cosignatures by f + 1 validators, at least one of which is honest.
 std::string log_policy(const ValidatorSet& validators, std::string_view origin);
 
-/// A checkpoint whose signatures were counted.
+/// A checkpoint whose signatures have been verified.
 struct VerifiedCheckpoint {
   Checkpoint checkpoint;
   std::vector<std::size_t> signers;  ///< indices into the validator set
@@ -61,8 +63,9 @@ struct VerifiedCheckpoint {
 /// validator set must have signed it.
 LogSize claimed_log_size(std::string_view note);
 
-/// Parses and verifies: the origin is the expected one, and at least `needed` distinct validators signed. Errors:
-/// NOTE_MALFORMED, PROOF_INVALID, NOT_ENOUGH_SIGNATURES (says how many of how many, and whose are missing).
+/// Parses a signed note, and verifies that it has the expected origin and signatures of at least `needed` distinct
+/// validators. Fails with NOTE_MALFORMED, PROOF_INVALID or NOT_ENOUGH_SIGNATURES. The last error lists the missing
+/// validators.
 Result<VerifiedCheckpoint> verify_checkpoint(std::string_view note, std::string_view origin,
                                              const ValidatorSet& validators, std::size_t needed);
 

@@ -19,7 +19,7 @@ struct FreeAlgorithm {
   void operator()(EVP_MD* algorithm) const { EVP_MD_free(algorithm); }
 };
 
-// Fetching the algorithm and making a context cost several times one compression, so both are kept for each thread.
+// Fetching the algorithm and creating a context cost more than hashing a short input, so each thread reuses both.
 class Hasher {
  public:
   Hasher() : algorithm_(EVP_MD_fetch(nullptr, "SHA256", nullptr)), context_(EVP_MD_CTX_new()) {

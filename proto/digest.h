@@ -1,5 +1,5 @@
-// SHA-256 and tagged digests: the tag says what was hashed, so no digest can pass for one of another kind. Thread-safe:
-// each thread reuses a hashing context.
+// SHA-256 and tagged digests. A tag names the kind of data that is hashed, so that digests of different kinds cannot be
+// confused (domain separation). Thread-safe: each thread has its own hashing context.
 #pragma once
 
 #include <array>
@@ -12,31 +12,32 @@
 
 namespace kimberlite {
 
-/// 32 bytes of SHA-256. Zero means "none" where a field says so.
+/// A SHA-256 digest. Some fields use the all-zero digest to mean "none".
 struct Digest {
   static constexpr std::size_t kSize = 32;
   std::array<std::uint8_t, kSize> bytes{};
 
   friend auto operator<=>(const Digest&, const Digest&) = default;
 
-  /// The 32 bytes as a byte string; valid as long as this digest.
+  /// Returns a view of the 32 bytes, which is valid as long as this digest exists.
   [[nodiscard]] std::string_view view() const;
   [[nodiscard]] bool is_zero() const { return *this == Digest{}; }
-  /// Lower-case hex, 64 characters.
+  /// Returns the digest as 64 lower-case hex characters.
   [[nodiscard]] std::string hex() const;
-  /// The digest in `bytes`; nullopt unless it has exactly 32 bytes.
+  /// Returns nullopt unless `bytes` has exactly 32 bytes.
   static std::optional<Digest> from_bytes(std::string_view bytes);
-  /// The digest in 64 hex characters of either case; nullopt otherwise.
+  /// Parses 64 hex characters of either case. Returns nullopt for anything else.
   static std::optional<Digest> from_hex(std::string_view hex);
 };
 
-/// SHA-256 of the concatenation of the parts.
+/// Returns the SHA-256 of the concatenated arguments.
 Digest sha256(std::string_view a, std::string_view b = {}, std::string_view c = {});
 
-/// SHA-256(tag || 0x0a || bytes). Tags look like "kimberlite/v1/envelope" and never contain 0x0a.
+/// Returns SHA-256(tag || 0x0a || bytes). Tags look like "kimberlite/v1/envelope" and never contain 0x0a.
 Digest tagged_digest(std::string_view tag, std::string_view bytes);
 
-/// Places digests in hash tables. Only for rooms in which the order of iteration reaches no digest, message or trace.
+/// Hashes a digest for unordered containers. Use it only where iteration order cannot affect a digest, message or
+/// trace.
 struct DigestHash {
   std::size_t operator()(const Digest& digest) const noexcept;
 };

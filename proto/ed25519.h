@@ -1,5 +1,5 @@
-// Ed25519 (RFC 8032) by libsodium, verified strictly: canonical S, canonical and not small-order A and R.
-// Thread-safe; sodium_init() runs once on first use.
+// Ed25519 signatures (RFC 8032), using libsodium. Verification is strict: S must be canonical, and A and R must be
+// canonical and not of small order. Thread-safe; sodium_init() runs once, on first use.
 #pragma once
 
 #include <array>
@@ -13,7 +13,7 @@
 
 namespace kimberlite {
 
-/// A 32-byte public key: an identity.
+/// A 32-byte Ed25519 public key.
 struct PublicKey {
   static constexpr std::size_t kSize = 32;
   std::array<std::uint8_t, kSize> bytes{};
@@ -32,15 +32,15 @@ struct Signature {
   static std::optional<Signature> from_bytes(std::string_view bytes);
 };
 
-/// A secret key. Its memory is wiped when it goes. Movable, not copyable.
+/// An Ed25519 secret key. The destructor wipes its memory. Movable, not copyable.
 class SecretKey {
  public:
   static constexpr std::size_t kSeedSize = 32;
-  /// A fresh key from the operating system's randomness.
+  /// Generates a key from the operating system's randomness.
   static SecretKey generate();
-  /// The key of a 32-byte seed (RFC 8032 private key); nullopt for another length.
+  /// Derives a key from a 32-byte seed (the RFC 8032 private key). Returns nullopt for any other length.
   static std::optional<SecretKey> from_seed(std::string_view seed);
-  /// A key whose secret lies elsewhere, as on a token: `sign` makes its signatures, or throws.
+  /// A function that signs with a secret held outside this process, such as on a hardware token. It throws on failure.
   using Sign = std::function<Signature(std::string_view message)>;
   static SecretKey elsewhere(const PublicKey& public_key, Sign sign);
 
@@ -51,25 +51,25 @@ class SecretKey {
   ~SecretKey();
 
   [[nodiscard]] const PublicKey& public_key() const { return public_key_; }
-  /// Whether the secret is in this object.
+  /// Returns false if the secret is held by an external signer.
   [[nodiscard]] bool is_here() const { return !sign_; }
-  /// The 32-byte seed, for writing to a key file. REQUIRES: is_here().
+  /// Returns the 32-byte seed, for writing to a key file. REQUIRES: holds_secret().
   [[nodiscard]] std::string seed() const;
-  /// Signature over the message bytes; deterministic.
+  /// Signs the message. The signature is deterministic.
   [[nodiscard]] Signature sign(std::string_view message) const;
-  /// Signature over tag || 0x0a || payload. The tag says what is signed.
+  /// Signs tag || 0x0a || payload. The tag names the kind of payload, so that the signature is valid for no other kind.
   [[nodiscard]] Signature sign_tagged(std::string_view tag, std::string_view payload) const;
 
  private:
   SecretKey();
   std::array<std::uint8_t, 64> secret_{};
   PublicKey public_key_;
-  Sign sign_;  ///< set: the secret is not here
+  Sign sign_;  ///< set only for an external signer
 };
 
-/// True if the signature is valid over exactly these bytes, under the strict rules above.
+/// Returns true if the signature is valid for the message, under the strict rules at the top of this file.
 bool verify_signature(const PublicKey& key, std::string_view message, const Signature& signature);
-/// The same over tag || 0x0a || payload.
+/// Like verify_signature, for the message tag || 0x0a || payload.
 bool verify_tagged(const PublicKey& key, std::string_view tag, std::string_view payload, const Signature& signature);
 
 }  // namespace kimberlite

@@ -5,11 +5,11 @@
 namespace kimberlite::curve {
 namespace {
 
-__extension__ using Wide = unsigned __int128;  // GCC and Clang have it on all 64-bit machines
+__extension__ using Wide = unsigned __int128;  // GCC and Clang support it on all 64-bit targets
 
 constexpr unsigned kDigitBits = 51;
 constexpr std::uint64_t kDigitMask = (std::uint64_t{1} << kDigitBits) - 1;
-/// 2^255 is 19 here: what leaves the top digit comes back 19 times at the bottom.
+/// 2^255 is 19 modulo p, so a carry out of the top limb is multiplied by 19 and added to the bottom limb.
 constexpr std::uint64_t kFold = 19;
 
 [[gnu::always_inline]] inline Number carried(Wide s0, Wide s1, Wide s2, Wide s3, Wide s4) {
@@ -32,7 +32,7 @@ Number squared_times(Number a, int times) {
   return a;
 }
 
-/// a^11 and a^(2^250 - 1), of which both powers below are made.
+/// a^11 and a^(2^250 - 1), the intermediate powers for inverse and root_power.
 struct Powers {
   Number eleventh, ones;
 };
@@ -52,18 +52,18 @@ Powers powers(const Number& a) {
   return {eleventh, squared_times(ones200, 50) * ones50};
 }
 
-/// a^((p - 5) / 8), with 2^252 - 3 for the exponent.
+/// Returns a^((p - 5) / 8), which is a^(2^252 - 3). It is used to compute square roots.
 Number root_power(const Number& a) {
   return squared_times(powers(a).ones, 2) * a;
 }
 
-/// -121665 / 121666
+/// Returns the curve constant d = -121665 / 121666.
 const Number& curve_d() {
   static const Number kD = (number(0) - number(121665)) * inverse(number(121666));
   return kD;
 }
 
-/// 2^((p - 1) / 4), whose square is -1.
+/// Returns 2^((p - 1) / 4), a square root of -1.
 const Number& root_of_minus_one() {
   static const Number kRoot = squared(root_power(number(2))) * number(2);
   return kRoot;
@@ -82,7 +82,7 @@ Number operator+(const Number& a, const Number& b) {
 }
 
 Number operator-(const Number& a, const Number& b) {
-  // Four times the modulus keeps each digit above 0.
+  // Add four times the modulus, so that no limb underflows.
   constexpr std::uint64_t kLow = 4 * (kDigitMask + 1 - kFold);
   constexpr std::uint64_t kOther = 4 * kDigitMask;
   Number result{{a.digits[0] + kLow - b.digits[0], 0, 0, 0, 0}};
@@ -128,7 +128,7 @@ Bytes32 to_bytes(const Number& a) {
     return over;
   };
   digits[0] += carry() * kFold;
-  // From here on it is below 2^255 + 19. With 19 more it has a 256th bit just if it is not below the modulus.
+  // The value is below 2^255 + 19 here. After adding 19, it overflows 255 bits exactly if it was not below the modulus.
   digits[0] += kFold;
   const std::uint64_t over = carry();
   if (over == 0) {
@@ -191,7 +191,7 @@ std::optional<Point> point_of(const Bytes32& bytes) {
   Number y;
   for (unsigned bit = 0; bit < 255; ++bit)
     y.digits[bit / kDigitBits] |= std::uint64_t{(bytes[bit / 8] >> (bit % 8)) & 1U} << (bit % kDigitBits);
-  // x^2 = u / v
+  // Recover x from the curve equation, which gives x^2 = u / v.
   const Number square = squared(y);
   const Number u = number(1) * (square - number(1)), v = number(1) * (square * curve_d() + number(1));
   const Number v3 = squared(v) * v;
@@ -208,7 +208,7 @@ bool is_small(const Point& point) {
 }
 
 Point base_point() {
-  Bytes32 bytes = to_bytes(number(4) * inverse(number(5)));  // its x is even
+  Bytes32 bytes = to_bytes(number(4) * inverse(number(5)));  // y = 4/5, and x is even
   return *point_of(bytes);
 }
 

@@ -30,7 +30,7 @@ Result<void> check_network(const v1::Envelope& envelope, const Digest& chain_id)
               "signed for network " + Digest::from_bytes(named)->hex() + ", this is network " + chain_id.hex());
 }
 
-// What remains of an opened envelope to be verified.
+// A parsed envelope, with the payload and signature that still have to be verified.
 struct Opened {
   EnvelopePtr envelope;
   std::string payload;

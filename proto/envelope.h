@@ -1,5 +1,5 @@
-// Signed envelopes: signing, identity, and the checks that need no ledger state.
-// Thread-safe.
+// Signs and parses envelopes, computes their ids, and runs the checks that need no ledger state. An envelope is a batch
+// of events under one signature. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -20,14 +20,15 @@ class Envelope;
 class SignedEnvelope;
 }  // namespace v1
 
-inline constexpr std::size_t kEnvelopeBytesMax = 60'000;  ///< serialised SignedEnvelope; its leaf fits a tile entry
+/// size limit of a serialised SignedEnvelope; its leaf must fit a tile entry
+inline constexpr std::size_t kEnvelopeBytesMax = 60'000;
 inline constexpr std::size_t kEnvelopeEventsMax = 256;
 inline constexpr std::size_t kNonceBytes = 16;
 inline constexpr std::int64_t kNotAfterAheadMaxMs = 7LL * 24 * 3600 * 1000;
 inline constexpr std::string_view kEnvelopeIdTag = "kimberlite/v1/envelope";
 inline constexpr std::string_view kEnvelopeSignatureTag = "kimberlite/v1/envelope-signature";
 
-/// An envelope that was parsed strictly and whose signature holds. Immutable, cheap to share.
+/// An envelope that has been parsed strictly and whose signature has been verified. Immutable and cheap to share.
 class OpenedEnvelope {
  public:
   OpenedEnvelope(std::string signed_bytes, Digest id, PublicKey key, std::unique_ptr<const v1::Envelope> envelope);
@@ -35,16 +36,17 @@ class OpenedEnvelope {
   OpenedEnvelope(const OpenedEnvelope&) = delete;
   OpenedEnvelope& operator=(const OpenedEnvelope&) = delete;
 
-  /// Tagged digest of the signed bytes. The ledger accepts each id once, ever. The digest covers the signature as well,
-  /// because a signer can sign one payload in many ways. An id must name exactly one of them.
+  /// Returns the tagged digest of the signed bytes. The ledger accepts each id only once. The digest covers the
+  /// signature too, because a signer can make many signatures for one payload, and an id must identify exactly one byte
+  /// string.
   [[nodiscard]] const Digest& id() const { return id_; }
   [[nodiscard]] const PublicKey& key() const { return key_; }
   [[nodiscard]] const v1::Envelope& envelope() const { return *envelope_; }
-  /// The lowest number of the rules under which all its events exist.
+  /// Returns the lowest rules version that supports all events in the envelope.
   [[nodiscard]] std::uint32_t rules_needed() const { return rules_needed_; }
-  /// Whether all texts of its events can be seen, as check_seen (forms.h) says.
+  /// Returns true if all text in the events passes check_fully_visible (forms.h).
   [[nodiscard]] bool is_seen() const { return is_seen_; }
-  /// The SignedEnvelope exactly as it was received.
+  /// Returns the serialised SignedEnvelope exactly as it was received.
   [[nodiscard]] const std::string& signed_bytes() const { return signed_bytes_; }
 
  private:
@@ -61,25 +63,26 @@ using EnvelopePtr = std::shared_ptr<const OpenedEnvelope>;
 /// Signs the envelope's canonical bytes. Returns the serialised SignedEnvelope.
 std::string sign_envelope(const v1::Envelope& envelope, const SecretKey& key);
 
-/// The id of a serialised SignedEnvelope.
+/// Returns the id of a serialised SignedEnvelope.
 Digest envelope_id(std::string_view signed_bytes);
 
-/// Parses, checks shape and signature. `chain_id`: WRONG_NETWORK unless the payload names it.
+/// Parses a SignedEnvelope, and checks its shape, network and signature. It costs one Ed25519 verification.
+///
 /// Errors: MALFORMED, UNKNOWN_FIELD, MISSING_FIELD, FIELD_OUT_OF_RANGE, NOT_UTF8, TEXT_TOO_LONG, ENVELOPE_TOO_LARGE,
-/// TOO_MANY_EVENTS, MALFORMED_NUMBER, NOT_YET_IN_FORCE (an event that this release does not know), WRONG_NETWORK,
-/// BAD_SIGNATURE. Costs one Ed25519 verification.
+/// TOO_MANY_EVENTS, MALFORMED_NUMBER, NOT_YET_IN_FORCE (an event that is unknown to this release), WRONG_NETWORK
+/// (signed for another chain id), BAD_SIGNATURE.
 Result<EnvelopePtr> open_envelope(std::string_view signed_bytes, const Digest& chain_id);
 
-/// The same without verifying the signature. For envelopes whose signature was verified before, as in stored block
-/// bodies.
+/// Like open_envelope, but skips the signature check. Use it only for envelopes that were verified before, such as
+/// those in stored blocks.
 Result<EnvelopePtr> open_envelope_unverified(std::string_view signed_bytes, const Digest& chain_id);
 
-/// Whether open_envelope failed on an event or field that this release does not know. A newer release may have written
-/// it.
+/// Returns true if open_envelope failed on an event or field that is unknown to this release. A newer release may have
+/// written the envelope.
 bool is_of_newer_rules(const Error& error);
 
-/// Checks the shape of every event of an envelope: required fields, number formats, code formats, text limits, digests.
-/// Amount and date *rules* belong to the ledger. Errors as open_envelope, with the field's path.
+/// Checks the shape of an envelope and its events: required fields, the formats of numbers and codes, text lengths and
+/// digest sizes. The ledger checks the rules on amounts and dates. Fails like open_envelope, with the field's path.
 Result<void> check_envelope_shape(const v1::Envelope& envelope);
 
 }  // namespace kimberlite

@@ -17,10 +17,10 @@ namespace kimberlite {
 
 namespace {
 
-/// Longest participant code in a link.
+/// The maximum length of a participant code in a link.
 constexpr std::size_t kCodeBytesMax = 64;
 
-/// One link against the set that votes in its epoch.
+/// Verifies one link against the validator set of its epoch.
 class LinkChecker {
  public:
   LinkChecker(const Digest& chain_id, const EpochSets& known, const v1::EpochLink& link)
@@ -100,7 +100,7 @@ class LinkChecker {
   }
 
   const Digest& chain_id_;
-  const ValidatorSet voters_;  // a copy: what is known grows
+  const ValidatorSet voters_;  // a copy, because extend() appends to the vector that it comes from
   const Epoch epoch_;
   const Digest began_on_;
   const v1::EpochLink& link_;

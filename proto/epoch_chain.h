@@ -1,7 +1,7 @@
-// The walk over epochs: from the set of validators that the genesis document names to the set that votes now. A link
-// has three parts: the record of the block that closed an epoch, its finalization by a quorum of that epoch's set, and
-// the next set, whose digest the record names. Where the set could make no quorum any more, root keys finalized the
-// block (rescue.h). Thread-safe.
+// Verifies the chain of epochs, from the validator set in the genesis document to the current set. Each link in the
+// chain has three parts: the record of an epoch's last block, its finalization by a quorum of that epoch's validators,
+// and the next validator set, whose digest is in the record. After a disaster recovery, root keys sign the finalization
+// instead (disaster_recovery.h). Thread-safe.
 #pragma once
 
 #include <optional>
@@ -21,15 +21,15 @@ namespace v1 {
 class EpochLink;
 }
 
-/// Most links that a reader takes: a change of the set every day for two and a half centuries.
+/// The maximum number of links in a chain. It allows a daily change of validators for 250 years.
 inline constexpr std::size_t kEpochLinksMax = 100'000;
 
-/// A disaster recovery: root keys, and not the validators, made the last block of an epoch final.
+/// A disaster recovery: root keys, rather than the validators, finalized the last block of an epoch.
 struct Recovery {
   Epoch epoch;
-  Height height;          ///< of the epoch's last block
-  LogIndex record_index;  ///< of that block's record
-  TimeMs time_ms;         ///< of that block
+  Height height;          ///< height of the epoch's last block
+  LogIndex record_index;  ///< log index of that block's record
+  TimeMs time_ms;         ///< time of that block
   Digest block;
   std::vector<Validator> signers;  ///< the participants that signed, each with its root key
   std::string certificate;         ///< their serialised QuorumCertificate
@@ -39,28 +39,29 @@ struct Recovery {
 /// link was verified.
 std::optional<Recovery> recovery_of(const v1::EpochLink& link);
 
-/// The sets that a walk proved.
+/// The validator sets that a verified epoch chain proves.
 struct EpochSets {
-  std::vector<ValidatorSet> sets;         ///< of epochs 1, 2, ...: one more than there are links
-  std::vector<LogSize> closed;            ///< size of the log that each epoch's last block closed, link by link
-  Digest last_closing;                    ///< the block that closed the newest epoch that is over; zero: none is
+  std::vector<ValidatorSet> sets;  ///< the sets of epochs 1, 2, ...; one more than there are links
+  std::vector<LogSize> closed;     ///< log size at the end of each finished epoch
+  Digest last_closing;             ///< digest of the last block of the newest finished epoch; zero if there is none
   std::vector<Recovery> recoveries = {};  ///< oldest first
 
-  /// The set of an epoch; null if the links do not lead to it.
+  /// Returns the validator set of an epoch, or null if the chain does not reach that epoch.
   [[nodiscard]] const ValidatorSet* of(Epoch epoch) const;
-  /// The set that signs a checkpoint of this size: the one that voted on the newest block in the prefix.
+  /// Returns the set that signs a checkpoint of this size, which is the set that voted on its newest block.
   [[nodiscard]] const ValidatorSet& signing(LogSize size) const;
-  /// The block on which the newest epoch began; the first begins on the network's id.
+  /// Returns the digest of the block that the newest epoch builds on. For the first epoch, that is the chain id.
   [[nodiscard]] Digest began_on(const Digest& chain_id) const;
 };
 
-/// Walks one link further. On an error `known` stays as it was; the error names the link as below. REQUIRES: `known`
-/// began with {{genesis.validators}, {}}.
+/// Verifies one more link and appends its validator set to `known`. On failure, `known` is unchanged, and the errors
+/// are those of verify_epoch_chain. REQUIRES: `known` started with only the genesis validators.
 Result<void> extend_walk(const GenesisDocument& genesis, EpochSets& known, const v1::EpochLink& link);
-/// Walks the links. Errors name the link ("epochs[2].finalization.signatures[1]"): WRONG_NETWORK, PROOF_INVALID,
-/// MALFORMED, NOT_ENOUGH_SIGNATURES, BAD_SIGNATURE, FIELD_OUT_OF_RANGE.
+/// Verifies all links, starting from the genesis validators. Fails with WRONG_NETWORK, PROOF_INVALID, MALFORMED,
+/// NOT_ENOUGH_SIGNATURES, BAD_SIGNATURE or FIELD_OUT_OF_RANGE. The error's field names the link, as in
+/// "epochs[2].finalization.signatures[1]".
 Result<EpochSets> walk_epochs(const GenesisDocument& genesis, std::span<const v1::EpochLink* const> links);
-/// The same over a serialised EpochChain, as nodes serve it. Also MALFORMED, UNKNOWN_FIELD.
+/// Verifies a serialised EpochChain, as nodes serve it. It can also fail with the errors of parse_strict.
 Result<EpochSets> walk_epochs(const GenesisDocument& genesis, std::string_view chain);
 
 }  // namespace kimberlite

@@ -17,7 +17,7 @@ using google::protobuf::Descriptor;
 using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 
-// Before the name of a packed message: what protobuf's own functions write in every language.
+// The standard prefix of the type URL in a google.protobuf.Any.
 constexpr std::string_view kTypePrefix = "type.googleapis.com/";
 
 const FieldDescriptor* field_of(const v1::Event& event) {
@@ -32,7 +32,7 @@ const EventKind* packed_kind(const google::protobuf::Any& packed) {
   const Descriptor* type =
       google::protobuf::DescriptorPool::generated_pool()->FindMessageTypeByName(url.substr(kTypePrefix.size()));
   const EventKind* kind = type == nullptr ? nullptr : event_kind_of(*type);
-  // One event has one form: those with a field of their own are not packed.
+  // Each event has exactly one encoding, so an event with its own field in v1::Event must not be packed.
   return kind == nullptr || kind->type->file() == v1::Event::descriptor()->file() ? nullptr : kind;
 }
 
@@ -46,7 +46,7 @@ std::unique_ptr<Message> new_message(const Descriptor& type) {
   return std::unique_ptr<Message>(google::protobuf::MessageFactory::generated_factory()->GetPrototype(&type)->New());
 }
 
-/// How a field stands in keys and in what motions decide on: bytes in hexadecimal digits, choices by their names.
+/// Formats a field for a state key or motion subject: bytes as hex, and enum values by name.
 std::string text_in_key(const Message& message, const FieldDescriptor& field) {
   const google::protobuf::Reflection& reflection = *message.GetReflection();
   switch (field.cpp_type()) {
@@ -63,7 +63,7 @@ std::string text_in_key(const Message& message, const FieldDescriptor& field) {
   }
 }
 
-/// The text with the event's own values in the place of the fields that stand in braces.
+/// Replaces each "{field}" in the text with the value of that field in the event.
 std::string filled(std::string text, const EventContent& event) {
   for (std::size_t open = text.find('{'); open != std::string::npos; open = text.find('{', open)) {
     const std::size_t close = text.find('}', open);

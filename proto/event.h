@@ -1,5 +1,5 @@
-// Reads an event as a message of its own kind. Events of rules number 1 have a field each in v1::Event. Later ones are
-// packed into its `other`. Thread-safe.
+// Gives uniform access to the message inside a v1::Event. Each event of rules version 1 has its own field in v1::Event.
+// Later events are packed into the field `other`. Thread-safe.
 #pragma once
 
 #include <google/protobuf/message.h>
@@ -17,35 +17,37 @@ namespace v1 {
 class Event;
 }
 
-/// What an event holds. Valid as long as the event.
+/// The kind and message of an event. It must not outlive the event.
 struct EventContent {
   const EventKind* kind{};
   const google::protobuf::Message* message{};
-  std::unique_ptr<google::protobuf::Message> unpacked;  ///< holds the message of an event that was packed
+  std::unique_ptr<google::protobuf::Message> unpacked;  ///< owns `message` if the event was packed
 };
 
-/// Errors: MISSING_FIELD (`kind`) if the event is of no kind. NOT_YET_IN_FORCE (`other`) if this release does not know
-/// its kind. For a packed event also those of parse_strict, with the field's path.
+/// Returns the kind and message of an event. Fails with MISSING_FIELD if no kind is set, and with NOT_YET_IN_FORCE if
+/// the kind is unknown to this release. A packed event can also fail with the errors of parse_strict.
 Result<EventContent> open_event(const v1::Event& event);
-/// The event that holds this message. REQUIRES: a message of event_kinds().
+/// Wraps a message in a v1::Event. REQUIRES: its type is one of event_kinds().
 v1::Event make_event(const google::protobuf::Message& content);
 
-/// Key of the record that the event needs, as its schema says: "certificate/BW-0002601"; "" if it needs none.
+/// Returns the key of the state record that the event acts on, such as "certificate/BW-0002601". Returns "" if the
+/// schema names none (option `on`).
 std::string needed_record(const EventContent& event);
-/// On what a motion decides that allows the event: "lift:M-2007-04"; "" if it takes none.
+/// Returns the subject of the motion that would authorize the event, such as "lift:M-2007-04". Returns "" if the event
+/// takes no motion.
 std::string decided_subject(const EventContent& event);
-/// The motion that the event names as the one that allows it; "" if it names none.
+/// Returns the id of the motion that the event cites as its authorization, or "".
 std::string motion_behind(const EventContent& event);
 
-/// A certificate's number in the event that has more than the usual 7 digits; "" if none has.
+/// Returns the first certificate number in the event that has more than 7 digits, or "".
 std::string_view longer_number(const EventContent& event);
 
-/// Number of the rules from which an event with these fields exists.
+/// Returns the lowest rules version that supports the event and all the fields that it sets.
 std::uint32_t rules_needed(const EventContent& event);
 
-/// Dotted name of the event; "" if it is of no kind that is known here.
+/// Returns the dotted name of the event, such as "cert.ship", or "" if its kind is unknown.
 std::string_view event_name(const v1::Event& event);
-/// The certificate number that the event is about; "" if it is about none.
+/// Returns the number of the certificate that the event concerns, or "".
 std::string event_certificate_number(const v1::Event& event);
 
 }  // namespace kimberlite

@@ -16,7 +16,7 @@ std::unexpected<Error> invalid(std::string field, std::string why) {
   return fail(Reason::PROOF_INVALID, std::move(field), std::move(why));
 }
 
-// Empty of no kind: nothing is signed under it.
+// Returns the signature tag of a vote kind. An unknown kind gets the empty tag, under which nothing is ever signed.
 std::string_view tag_of(v1::VoteKind kind) {
   switch (kind) {
     case v1::VOTE_KIND_NOTARIZE:
@@ -31,7 +31,8 @@ std::string_view tag_of(v1::VoteKind kind) {
 }
 
 bool is_signed(const v1::Vote& vote, const PublicKey& key, const Digest& chain_id) {
-  // A nullify vote signs a block of zeros. Written as such beside one without a block, it would pass for a second vote.
+  // A nullify vote signs a zero digest, but must leave `block` empty. Otherwise one vote, written once with explicit
+  // zeros, would look like two conflicting votes.
   const bool nullify = vote.kind() == v1::VOTE_KIND_NULLIFY;
   if (nullify != vote.block().empty()) return false;
   const auto block = nullify ? std::optional(Digest{}) : Digest::from_bytes(vote.block());
@@ -54,7 +55,7 @@ bool contradict(const v1::Vote& first, const v1::Vote& second) {
   return first.block() != second.block() && !(is(v1::VOTE_KIND_NULLIFY) && is(v1::VOTE_KIND_NOTARIZE));
 }
 
-// Of one log each size has one root, in whatever epoch it is signed.
+// A log has one root for each size, so the epoch in which the checkpoints were signed does not matter.
 bool contradict(const v1::CheckpointSignature& first, const v1::CheckpointSignature& second) {
   return first.size() == second.size() && first.root() != second.root();
 }

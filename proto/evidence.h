@@ -1,6 +1,6 @@
-// Evidence: two signatures by one node key that no honest node makes together. Two votes of one view (rule 19 of
-// consensus/README.md), or two checkpoints of one size with different roots. Nodes keep such pairs, the ledger records
-// them, and anybody can check them. Thread-safe: pure.
+// Verifies evidence of equivocation: two signatures by one node key that an honest node never makes together. They are
+// either conflicting votes in one view, or checkpoints with the same size and different roots. Nodes store such pairs,
+// the ledger records them, and anyone can verify them. Thread-safe: pure.
 #pragma once
 
 #include <string_view>
@@ -13,9 +13,9 @@ namespace v1 {
 class EvidencePair;
 }
 
-/// Checks that the key of the pair signed both, and that they contradict each other. Votes must be of the network of
-/// `chain_id`, checkpoints under `origin`, the network's name. PROOF_INVALID with the field at fault. Does not check
-/// whose key it is. Costs at most two Ed25519 verifications.
+/// Checks that the pair's key signed both messages, and that they conflict. Votes must be signed for `chain_id`, and
+/// checkpoints for `origin`, the network's name. Fails with PROOF_INVALID and the invalid field. It does not check who
+/// owns the key. It costs at most two Ed25519 verifications.
 Result<void> check_evidence_signatures(const v1::EvidencePair& pair, const Digest& chain_id, std::string_view origin);
 
 }  // namespace kimberlite

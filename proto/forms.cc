@@ -69,7 +69,7 @@ Fault fault(Reason reason, std::string message, std::string field = {}) {
   return Error{reason, std::move(field), std::move(message)};
 }
 
-// Fields that depend on another one, or allow a part of an enumeration. Each function sees the whole message.
+// The following checks cover fields that depend on another field, or that allow only some values of an enum.
 Fault check_key_kind(const Message& message) {
   const v1::KeyKind kind = static_cast<const v1::KeyRegister&>(message).kind();
   if (kind == v1::KEY_KIND_BODY || kind == v1::KEY_KIND_TRADER || kind == v1::KEY_KIND_DELEGATE) return {};
@@ -89,7 +89,7 @@ Fault check_new_node_address(const Message& message) {
   return fault(Reason::FIELD_OUT_OF_RANGE, quoted_excerpt(event.node_address()) + " is not host:port");
 }
 
-// The rest of a pair is for the signatures to say.
+// Checks only that the pair holds two votes or two checkpoints. check_evidence_signatures verifies the rest.
 Fault check_pair(const Message& message) {
   const v1::EvidencePair& pair = static_cast<const v1::EvidenceReport&>(message).pair();
   const bool votes = pair.has_first() && pair.has_second();
@@ -112,12 +112,12 @@ constexpr std::array kDependences{
     Dependence{"kimberlite.v1.EvidenceReport.pair", check_pair},
 };
 
-// What is checked of one field, found once.
+// The checks for one field, derived once from the schema.
 struct FieldCheck {
   const FieldDescriptor* field{};
   const v1::FieldOption* option{};
-  const WrittenForm* written{};  // null: any text
-  std::size_t bytes{};           // 0: any number
+  const WrittenForm* written{};  // required text format; null if any text is allowed
+  std::size_t bytes{};           // required size; 0 if any size is allowed
   Fault (*depends)(const Message& message){};
 };
 
@@ -138,7 +138,7 @@ std::vector<FieldCheck> make_checks(const Descriptor& type) {
 }
 
 const std::vector<FieldCheck>& checks_of(const Descriptor* type) {
-  thread_local std::unordered_map<const Descriptor*, std::vector<FieldCheck>> checks;  // at most one entry a type
+  thread_local std::unordered_map<const Descriptor*, std::vector<FieldCheck>> checks;  // one entry per message type
   const auto found = checks.find(type);
   return found != checks.end() ? found->second : checks.emplace(type, make_checks(*type)).first->second;
 }
@@ -150,7 +150,7 @@ Fault not_set() {
 Fault check_message(const Message& message);
 
 Fault check_opened(const EventContent& event) {
-  // Each would hold the next one.
+  // Motions could otherwise be nested without limit.
   if (event.kind->type == v1::MotionOpen::descriptor())
     return fault(Reason::FIELD_OUT_OF_RANGE, "a motion holds no other motion");
   Fault found = check_message(*event.message);
@@ -237,7 +237,7 @@ Fault check_value(const Message& message, const FieldCheck& check) {
       if (found) found->field.insert(0, ".");
       return found;
     }
-    default:  // a field of the type's default is not there
+    default:  // a scalar with the default value counts as not set
       return optional || reflection.HasField(message, check.field) ? Fault() : not_set();
   }
 }
@@ -251,7 +251,8 @@ bool is_missing(const Fault& found) {
   return found && found->reason == Reason::MISSING_FIELD && found->field.empty();
 }
 
-// Paths are put together on the way back from a fault only. What is missing is named all at once.
+// Returns the first error. An error for a missing field also lists the other missing fields. Field paths are built only
+// after an error is found.
 Fault check_message(const Message& message) {
   const std::vector<FieldCheck>& checks = checks_of(message.GetDescriptor());
   for (auto check = checks.begin(); check != checks.end(); ++check) {

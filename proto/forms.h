@@ -1,5 +1,6 @@
-// The forms of a message's fields: what must be set, and how codes, numbers, keys and times are written, as the schema
-// says (FieldOption). No ledger state, no rules about amounts, dates or parties. Thread-safe.
+// Checks a message's fields against the forms that the schema declares (v1::FieldOption): which fields are required,
+// and the formats of codes, numbers, keys and times. These checks need no ledger state, and include no rules on
+// amounts, dates or parties. Thread-safe.
 #pragma once
 
 #include "proto/base/error.h"
@@ -10,14 +11,15 @@ class Message;
 
 namespace kimberlite {
 
-/// The first fault, in order of the fields: MISSING_FIELD, MALFORMED (bytes of a wrong size), MALFORMED_NUMBER,
-/// FIELD_OUT_OF_RANGE or TEXT_TOO_LONG, with the field's path. Checks a nested message only if its field has a form.
+/// Returns the first error in field order, with the field's path: MISSING_FIELD, MALFORMED (bytes of the wrong size),
+/// MALFORMED_NUMBER, FIELD_OUT_OF_RANGE or TEXT_TOO_LONG. A nested message is checked only if its field declares a
+/// form.
 Result<void> check_forms(const google::protobuf::Message& message);
 
-/// FIELD_OUT_OF_RANGE, with the field's path, for a text with characters that move the cursor, hide text or begin a new
-/// line (printable.h). Looks into nested messages, too.
+/// Fails with FIELD_OUT_OF_RANGE and the field's path if any text, at any depth, has characters that move the cursor,
+/// hide text or begin a new line (printable.h).
 Result<void> check_printable(const google::protobuf::Message& message);
-/// The same for a text of which a reader does not see all (is_seen). What passes this passes check_printable.
+/// Like check_printable, but stricter: every text must pass is_fully_visible.
 Result<void> check_seen(const google::protobuf::Message& message);
 
 }  // namespace kimberlite

@@ -16,8 +16,8 @@
 namespace kimberlite {
 namespace curve {
 
-/// All that it takes to multiply one point: of each place of a number in base 2^Width, the multiples up to half the
-/// base.
+/// A table for fast multiplication of one fixed point. The scalar is split into signed windows of `Width` bits. For
+/// each window, the table holds the multiples 1 to 2^(Width - 1) of the point, scaled by the window's position.
 template <unsigned Width>
 class Multiples {
  public:
@@ -33,7 +33,7 @@ class Multiples {
       points.push_back(point);
       point = doubled(point);
     }
-    // One inverse does for all: the product of those before, and of those behind.
+    // Batch inversion: invert the product of all Z coordinates once, and derive each inverse from the partial products.
     std::vector<Number> before{number(1)};
     for (const Point& each : points) before.push_back(before.back() * each.Z);
     Number rest = inverse(before.back());
@@ -41,7 +41,7 @@ class Multiples {
       table_[at] = addend(points[at], rest * before[at]);
   }
 
-  /// `sum` and so many times the point; or less so many. `scalar`: little-endian, below 2^253.
+  /// Returns sum + [scalar]P, or sum - [scalar]P if `negative` is set. `scalar` is little-endian and below 2^253.
   Point add_to(Point sum, const Bytes32& scalar, bool negative) const {
     unsigned carry = 0;
     for (std::size_t place = 0; place < kPlaces; ++place) {
@@ -54,7 +54,7 @@ class Multiples {
   }
 
  private:
-  static constexpr unsigned kScalarBits = 254;  // one more than the group's order has, for the last carry
+  static constexpr unsigned kScalarBits = 254;  // one bit more than the group order, for the last carry
   static constexpr std::size_t kPlaces = (kScalarBits + Width - 1) / Width;
   static constexpr std::size_t kHalf = std::size_t{1} << (Width - 1);
 
@@ -75,7 +75,7 @@ using curve::Bytes32;
 using curve::Multiples;
 using curve::Point;
 
-// Wider ones need fewer additions, and more memory than processors have close by.
+// Window widths in bits. Wider windows need fewer additions, but their tables no longer fit the CPU cache.
 constexpr unsigned kBaseWidth = 8;
 constexpr unsigned kKeyWidth = 5;
 
@@ -84,7 +84,7 @@ const Multiples<kBaseWidth>& base_multiples() {
   return multiples;
 }
 
-/// Reduced by the group's order.
+/// Reduces a 64-byte little-endian integer modulo the group order.
 Bytes32 reduced(const std::array<std::uint8_t, 64>& wide) {
   Bytes32 scalar;
   crypto_core_ed25519_scalar_reduce(scalar.data(), wide.data());
@@ -165,7 +165,7 @@ void FrequentSigners::set_libsodium_only(bool only) {
 }
 
 FrequentSigners& frequent_signers() {
-  // It is never destroyed, because some threads verify signatures until the process has ended.
+  // The cache is never destroyed, because some threads verify signatures until the process has ended.
   static FrequentSigners& signers = *std::make_unique<FrequentSigners>().release();
   return signers;
 }

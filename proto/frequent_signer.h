@@ -1,6 +1,6 @@
 // The fast path of signature verification. A key that signs often gets precomputed tables, with which a check takes
 // less than half of libsodium's time. The fast path accepts exactly the signatures that libsodium accepts. If it
-// rejects one, verify_signature still asks libsodium.
+// rejects one, verify_signature still checks it with libsodium.
 #pragma once
 
 #include <cstddef>
@@ -21,7 +21,7 @@ inline constexpr std::size_t kFrequentSignersMax = 128;
 /// Signatures are counted for at most this many keys. One more key resets all counts.
 inline constexpr std::size_t kCountedSignersMax = 4'096;
 
-/// The tables of one key. Thread-safe: immutable.
+/// The precomputed tables of one key. Thread-safe: immutable.
 class FrequentSigner {
  public:
   /// Builds the tables. Returns null unless the key is the canonical encoding of a point that is not of small order.
@@ -46,7 +46,8 @@ class FrequentSigners {
  public:
   /// Returns null if the key has no tables.
   std::shared_ptr<const FrequentSigner> find(const PublicKey& key);
-  /// Counts a signature of this key. REQUIRES: libsodium accepted it.
+  /// Counts a valid signature by this key, and builds the key's tables at the threshold. REQUIRES: libsodium accepted
+  /// the signature.
   void count_good(const PublicKey& key);
   /// While set, the cache holds no tables and builds none, so that libsodium verifies every signature.
   void set_libsodium_only(bool only);

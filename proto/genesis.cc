@@ -22,8 +22,8 @@ constexpr std::int32_t kToleranceDefaultBasisPoints = 50;
 constexpr std::int32_t kConfirmationClockDefaultDays = 30;
 constexpr std::int32_t kCorrectionDefaultPercent = 10;
 
-// What the document leaves out, as the comments of genesis.proto say. The chain id is of the bytes, so defaults are for
-// ever.
+// Fills in the defaults that genesis.proto documents. The chain id covers only the file's bytes, so these defaults must
+// never change.
 void fill_defaults(v1::Genesis& genesis) {
   v1::Parameters& parameters = *genesis.mutable_parameters();
   if (genesis.heartbeat_ms() == 0) genesis.set_heartbeat_ms(kHeartbeatDefaultMs);
@@ -56,7 +56,7 @@ ValidatorSet validators_of(const v1::Genesis& genesis) {
 }  // namespace
 
 Result<GenesisDocument> parse_genesis(std::string_view json) {
-  json = without_byte_order_mark(json);  // an editor put it there; the network was made without
+  json = without_byte_order_mark(json);  // an editor may have added it, and it must not change the chain id
   if (json.size() > kGenesisBytesMax) {
     return fail(Reason::MALFORMED, "",
                 std::to_string(json.size()) + " bytes, at most " + std::to_string(kGenesisBytesMax) + " are allowed");

@@ -1,4 +1,5 @@
-// The genesis document: a JSON file whose bytes name the network. Thread-safe: immutable after reading.
+// Parses and validates the genesis document, the JSON file that defines a network's initial state. Its digest is the
+// chain id. Thread-safe: immutable after parsing.
 #pragma once
 
 #include <memory>
@@ -20,21 +21,24 @@ inline constexpr std::size_t kGenesisBytesMax = 16 * 1024 * 1024;
 
 /// A validated genesis document.
 struct GenesisDocument {
-  std::string bytes;  ///< the file, byte for byte
-  Digest chain_id;    ///< tagged digest of the bytes
+  std::string bytes;  ///< the file's content, without a byte order mark
+  Digest chain_id;    ///< tagged digest of `bytes`
   std::shared_ptr<const v1::Genesis> genesis;
-  ValidatorSet validators;  ///< of epoch 1: the participants with a node key
+  ValidatorSet validators;  ///< validators of epoch 1: the participants with a node key
 };
 
-/// Reads and validates everything at once. Errors: MALFORMED if the text is too long or does not parse as a genesis
-/// document. BAD_CONFIGURATION lists the faults, one a line, each with its path. It lists at most 100 and counts the
-/// others.
-/// Checks: format; required fields; codes and numbers well-formed; keys of 32 bytes, distinct over all kinds; prefixes
-/// and territories dated without overlap and held by participants on the roll; measures and lots on known parties; the
-/// chair on the roll; a clock key on replay networks and none on others; at least 4 validators unless `development`.
+/// Parses and validates a genesis document. Fails with MALFORMED if the text is too long or does not parse. Fails with
+/// BAD_CONFIGURATION if it breaks any of the rules below; the message lists up to 100 errors, one per line, with their
+/// paths.
+/// - The format is supported, required fields are set, and codes and numbers are well-formed.
+/// - All keys have 32 bytes and are distinct.
+/// - Prefixes and territories belong to listed participants, for periods that do not overlap.
+/// - Measures, lots and the Chair refer to known parties.
+/// - Replay networks have a clock key, and other networks have none.
+/// - There are at least 4 validators, unless `development` is set.
 Result<GenesisDocument> parse_genesis(std::string_view json);
 
-/// JSON of a genesis message for people, as `kimberlite network new` writes it.
+/// Formats a genesis message as indented JSON, as `kimberlite network new` writes it.
 std::string format_genesis(const v1::Genesis& genesis);
 
 }  // namespace kimberlite

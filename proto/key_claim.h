@@ -1,4 +1,4 @@
-// What a new key signs to show that whoever registers it holds it. Thread-safe: pure.
+// The proof of possession that a new key signs when it is registered. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -6,10 +6,11 @@
 
 namespace kimberlite {
 
-/// The tag of the signature (SecretKey::sign_tagged).
+/// The signature tag of a key claim, for SecretKey::sign_tagged.
 inline constexpr std::string_view kKeyClaimTag = "kimberlite/v1/key-claim";
 
-/// What is signed: the network's 32 bytes, the participant, a line feed, and the name of the body or trader.
+/// Returns the payload to sign: the 32-byte chain id, the participant code, a line feed, and the code of the office or
+/// trader.
 std::string key_claim(std::string_view chain_id, std::string_view participant, std::string_view holder);
 
 }  // namespace kimberlite

@@ -20,7 +20,7 @@ namespace {
 constexpr int kBase64 = sodium_base64_VARIANT_ORIGINAL;
 constexpr std::size_t kSeedBase64Bytes = sodium_base64_ENCODED_LEN(SecretKey::kSeedSize, kBase64);
 
-// A whole file, unless it is larger than `bytes`.
+// Reads the whole file into `bytes`. Returns false on an error, or if the file fills the buffer.
 bool read_all(int descriptor, std::string& bytes) {
   std::size_t done = 0;
   while (done < bytes.size()) {
@@ -51,7 +51,8 @@ SecretText format_key(const SecretKey& key) {
   sodium_memzero(seed.data(), seed.size());
   const std::string public_key = key.public_key().hex();
   std::string text;
-  text.reserve(kKeyLinePrefix.size() + base64.size() + public_key.size() + 16);  // a text that grows leaves copies
+  // reallocation would leave copies of the secret
+  text.reserve(kKeyLinePrefix.size() + base64.size() + public_key.size() + 16);
   text.append(kKeyLinePrefix).append(base64.data()).append("\n# public key ").append(public_key).append("\n");
   sodium_memzero(base64.data(), base64.size());
   return SecretText(std::move(text));
@@ -83,10 +84,11 @@ std::optional<KeyFileText> read_key_text(const std::filesystem::path& file, std:
 void leave_no_core_dump() {
   rlimit limit{};
   KIMBERLITE_ASSERT(getrlimit(RLIMIT_CORE, &limit) == 0, "a process may ask for its own limits");
-  // Dumps that the kernel pipes to a program heed no limit but that of 1 byte, which is also too small for a file.
+  // The kernel ignores RLIMIT_CORE for piped dumps, unless it is exactly 1 byte. That is also too small for a dump
+  // file.
   limit.rlim_cur = std::min<rlim_t>(limit.rlim_max, 1);
   const bool set = setrlimit(RLIMIT_CORE, &limit) == 0;
-  // Whoever allows this process no byte at all leaves the kernel no way to tell it from one that did not care.
+  // With a hard limit of 0, the soft limit cannot be 1, so mark the process as not dumpable instead.
   const bool closed = limit.rlim_max != 0 || prctl(PR_SET_DUMPABLE, 0) == 0;
   KIMBERLITE_ASSERT(set && closed, "a process may lower its own limit, and may close itself to dumps");
 }

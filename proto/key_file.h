@@ -1,6 +1,6 @@
-// Key files, which the client writes and the node reads: the line "kimberlite-key-v1 <base64 of the 32-byte seed>", or
-// one that a passphrase opens (protected_key.h), and comment lines that begin with '#'. Nothing here leaves a copy of a
-// secret in memory that is given back. Thread-safe.
+// Reads and formats key files, which the command line writes and the node reads. A key file has the line
+// "kimberlite-key-v1 <base64 of the 32-byte seed>" or an encrypted key (protected_key.h). Lines that begin with '#' are
+// comments. These functions wipe secrets before they free memory. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -16,7 +16,7 @@ namespace kimberlite {
 
 inline constexpr std::string_view kKeyLinePrefix = "kimberlite-key-v1 ";
 
-/// Text with a secret in it. Its memory is wiped when it goes. Movable, not copyable.
+/// Text that contains a secret. The destructor wipes its memory. Movable, not copyable.
 class SecretText {
  public:
   /// REQUIRES: `text` is the only copy.
@@ -33,21 +33,20 @@ class SecretText {
   std::string text_;
 };
 
-/// The text of a key's file.
+/// Returns the content of an unencrypted key file for this key.
 SecretText format_key(const SecretKey& key);
-/// The key whose seed stands behind kKeyLinePrefix; nullopt unless that is canonical base64 of 32 bytes.
+/// Decodes the text that follows kKeyLinePrefix. Returns nullopt unless it is canonical base64 of 32 bytes.
 std::optional<SecretKey> decode_key(std::string_view seed);
 
 struct KeyFileText {
   SecretText text;
-  bool open_to_all{};  ///< every account of this machine may read the file
+  bool open_to_all{};  ///< every user of this machine may read the file
 };
-/// Reads a file of at most `bytes_max` bytes; nullopt if it is larger or cannot be read.
+/// Reads a key file. Returns nullopt if it cannot be read or is larger than `bytes_max`.
 std::optional<KeyFileText> read_key_text(const std::filesystem::path& file, std::size_t bytes_max);
 
-/// From now on a crash of this process leaves no core dump, in which its keys would stand, neither as a file nor for a
-/// program that collects them. Whoever needs one can raise the limit of the running process, unless its hard limit is
-/// 0.
+/// Prevents core dumps of this process, which would contain its keys. This covers both dump files and dumps that are
+/// piped to a collector. For debugging, you can raise the limit of the running process, unless its hard limit is 0.
 void leave_no_core_dump();
 
 }  // namespace kimberlite

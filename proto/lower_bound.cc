@@ -24,7 +24,7 @@ Result<LowerBound> proof_bound(const std::string& file, const FileReader& read, 
 
 Result<LowerBound> mirror_bound(const std::string& folder, const FileReader& read, const GenesisDocument& genesis) {
   TRY_ASSIGN(const auto note, read(std::filesystem::path(folder) / "checkpoint"));
-  // A mirror of a log in its first epoch has no file of links.
+  // A mirror of a log in its first epoch has no file of epoch links.
   const auto links = read(std::filesystem::path(folder) / kEpochsFile);
   if (!links && links.error().reason != Reason::NOT_FOUND) return std::unexpected(links.error());
   const auto epochs = walk_epochs(genesis, links.value_or(""));

@@ -18,7 +18,7 @@
 
 namespace kimberlite {
 
-/// A prefix of the log that enough validators signed.
+/// A prefix of the log that is known to be final, because a weak quorum of validators signed its checkpoint.
 struct LowerBound {
   std::string source;  ///< the file or folder that it came from
   Checkpoint checkpoint;
@@ -39,7 +39,7 @@ Result<LowerBound> checkpoint_bound(const std::string& source, std::string_view 
 /// Returns a file's bytes, or NOT_FOUND if it does not exist.
 using FileReader = std::function<Result<std::string>(const std::filesystem::path&)>;
 
-/// Reads and verifies every path. Proofs and mirrors bring their own epoch links; checkpoints are verified with
+/// Reads and verifies every path. Proofs and mirrors contain their own epoch links; checkpoints are verified with
 /// `epochs`. Fails at the first path that cannot be read or verified, and names it in the error's field.
 Result<std::vector<LowerBound>> read_lower_bounds(const LowerBoundPaths& paths, const FileReader& read,
                                                   const GenesisDocument& genesis, const EpochSets& epochs);

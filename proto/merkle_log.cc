@@ -11,19 +11,20 @@
 namespace kimberlite {
 namespace {
 
-// The largest power of two below n: where RFC 6962 splits a tree of n leaves. REQUIRES: n > 1.
+// Returns the largest power of two below n, which is where RFC 6962 splits a tree of n leaves. REQUIRES: n > 1.
 std::uint64_t split_point(std::uint64_t n) {
   return std::bit_floor(n - 1);
 }
 
-// Root of perfect subtrees that lie side by side, largest first. REQUIRES: at least one.
+// Returns the root of adjacent perfect subtrees, given largest first. REQUIRES: `peaks` is not empty.
 Digest fold_peaks(const std::vector<Digest>& peaks) {
   Digest root = peaks.back();
   for (std::size_t index = peaks.size() - 1; index > 0; --index) root = node_hash(peaks[index - 1], root);
   return root;
 }
 
-// Root of the leaves [begin, begin + count). REQUIRES: count > 0, and begin a multiple of bit_floor(count).
+// Returns the root of the leaves [begin, begin + count). REQUIRES: count > 0, and begin is a multiple of
+// bit_floor(count).
 Result<Digest> range_root(std::uint64_t begin, std::uint64_t count, const NodeReader& read) {
   std::vector<Digest> peaks;
   while (count > 0) {
@@ -131,7 +132,7 @@ Result<std::vector<Digest>> consistency_proof(LogSize old_size, LogSize new_size
   std::uint64_t begin = 0;
   std::uint64_t old_count = old_size.value;
   std::uint64_t count = new_size.value;
-  bool verifier_knows_old_root = true;  // no step went right yet, so the old tree is the subtree itself
+  bool verifier_knows_old_root = true;  // while the descent only goes left, the old tree is a subtree of the new one
   while (old_count != count) {
     const std::uint64_t left = split_point(count);
     const bool go_left = old_count <= left;
@@ -201,7 +202,7 @@ Result<void> verify_consistency(LogSize old_size, const Digest& old_root, LogSiz
       return wrong_root(Reason::PROOF_INVALID, "root of no leaves", empty_log_root(), old_root);
     return {};
   }
-  const bool old_root_leads = std::has_single_bit(old_size.value);  // the proof then leaves the old root out
+  const bool old_root_leads = std::has_single_bit(old_size.value);  // the proof then omits the old root
   if (proof.empty()) return wrong_length(proof, "too few");
   std::uint64_t node = old_size.value - 1;
   std::uint64_t last = new_size.value - 1;

@@ -27,7 +27,7 @@ constexpr std::array kRanges{
     ParameterRange{"issue_date_slack_days", 0, 31},
     ParameterRange{"node_change_rest_hours", 0, kHoursMax},
     ParameterRange{"objection_days", 0, kDaysMax},
-    ParameterRange{"written_quorum", 0, 26 * 26},  // there are no more codes of participants
+    ParameterRange{"written_quorum", 0, 26 * 26},  // the number of possible participant codes
     ParameterRange{"self_objection", 0, 1},
     ParameterRange{"key_delay_days", 0, 365},
     ParameterRange{"receipt_withdrawal_hours", 0, kHoursMax},

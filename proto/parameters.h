@@ -1,4 +1,5 @@
-// The network's parameters by name: what values each may have, in a genesis document and after a change. Thread-safe.
+// Gives access to the network's parameters by name, and defines the range of each. The ranges apply both to the genesis
+// document and to later changes. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -16,20 +17,21 @@ class Parameters;
 }
 
 struct ParameterRange {
-  std::string_view name;  ///< as in genesis.proto, with its unit
+  std::string_view name;  ///< the field name in genesis.proto, which includes the unit
   std::int32_t least{};
   std::int32_t most{};
 };
 
-/// All parameters. One that is true or false counts as 1 or 0.
+/// Returns the ranges of all parameters. A boolean parameter has the range 0 to 1.
 std::span<const ParameterRange> parameter_ranges();
-/// Number of the rules from which a motion can change the parameter; 0 if there is none of this name.
+/// Returns the first rules version that has this parameter, or 0 if the name is unknown.
 std::uint32_t parameter_since(std::string_view name);
 
-/// Sets the parameter. Errors: FIELD_OUT_OF_RANGE, field "parameter" (no such one) or "value".
+/// Sets a parameter by name. Fails with FIELD_OUT_OF_RANGE, for the field "parameter" if the name is unknown and for
+/// "value" if the value is out of range.
 Result<void> set_parameter(v1::Parameters& parameters, std::string_view name, std::int64_t value);
 
-/// The value of a parameter, 0 where the message says nothing. REQUIRES: a name of parameter_ranges().
+/// Returns the value of a parameter, or 0 if it is not set. REQUIRES: `name` is in parameter_ranges().
 std::int64_t parameter(const v1::Parameters& parameters, std::string_view name);
 
 }  // namespace kimberlite

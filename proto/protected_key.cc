@@ -21,10 +21,10 @@ constexpr std::size_t kTagBytes = 16;
 constexpr std::size_t kSeedAt = kSaltBytes + kNonceBytes;
 constexpr std::size_t kTagAt = kSeedAt + SecretKey::kSeedSize;
 static_assert(kTagAt + kTagBytes == ProtectedKey::kSize);
-/// A guess takes a fast computer a good part of a second.
+/// PBKDF2 iterations. One guess at the passphrase takes a large fraction of a second on a fast computer.
 constexpr int kRounds = 1'000'000;
 
-/// Bytes that are wiped when they go.
+/// A buffer that is wiped by its destructor.
 template <std::size_t size>
 struct SecretBytes {
   SecretBytes() = default;
@@ -34,7 +34,7 @@ struct SecretBytes {
   std::array<unsigned char, size> bytes{};
 };
 
-/// The passphrase in Unicode's normal form C: keyboards write the same letter in different ways.
+/// Holds the passphrase in Unicode normalization form C, because keyboards encode the same letter in different ways.
 class NormalText {
  public:
   /// REQUIRES: `text` is UTF-8.
@@ -44,7 +44,7 @@ class NormalText {
     constexpr auto kForm = static_cast<utf8proc_option_t>(UTF8PROC_STABLE | UTF8PROC_COMPOSE);
     const utf8proc_ssize_t needed = utf8proc_decompose(bytes, size, nullptr, 0, kForm);
     KIMBERLITE_ASSERT(needed >= 0, "every UTF-8 text can be decomposed");
-    points_.resize(static_cast<std::size_t>(needed) + 1);  // the last one takes the end that reencode writes
+    points_.resize(static_cast<std::size_t>(needed) + 1);  // one extra element for the terminator that reencode writes
     const utf8proc_ssize_t points = utf8proc_decompose(bytes, size, points_.data(), needed, kForm);
     size_ = utf8proc_reencode(points_.data(), points, kForm);
     KIMBERLITE_ASSERT(size_ >= 0, "what was decomposed can be written");
@@ -58,7 +58,7 @@ class NormalText {
   }
 
  private:
-  std::vector<utf8proc_int32_t> points_;  // code points, and in their place the text made of them
+  std::vector<utf8proc_int32_t> points_;  // holds the code points, and then their UTF-8 encoding in place
   utf8proc_ssize_t size_{};
 };
 

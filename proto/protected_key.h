@@ -1,5 +1,5 @@
-// A key under a passphrase, as a key file has it: the line "kimberlite-key-passphrase-v1 <base64 of 76 bytes>". The
-// pages open the same form. Nothing here leaves a copy of a secret in memory that is given back. Thread-safe.
+// Encrypts keys with a passphrase. A key file stores the result as the line "kimberlite-key-passphrase-v1 <base64 of 76
+// bytes>", which the web console can also read. These functions wipe secrets before they free memory. Thread-safe.
 #pragma once
 
 #include <array>
@@ -16,22 +16,23 @@ namespace kimberlite {
 
 inline constexpr std::string_view kProtectedKeyLinePrefix = "kimberlite-key-passphrase-v1 ";
 
-/// salt (16 bytes), nonce (12), the key's seed under AES-256-GCM (32) and its tag (16). The key of AES is made of the
-/// passphrase by PBKDF2 with HMAC-SHA-256.
+/// An encrypted key: the salt (16 bytes), the nonce (12), the seed encrypted with AES-256-GCM (32) and the GCM tag
+/// (16). The AES key is derived from the passphrase with PBKDF2-HMAC-SHA-256.
 struct ProtectedKey {
   static constexpr std::size_t kSize = 76;
   std::array<std::uint8_t, kSize> bytes{};
   friend auto operator<=>(const ProtectedKey&, const ProtectedKey&) = default;
 };
 
-/// Puts the key under the passphrase, with a new salt and nonce. REQUIRES: the passphrase is UTF-8.
+/// Encrypts the key with the passphrase, using a new salt and nonce. REQUIRES: the passphrase is UTF-8.
 ProtectedKey protect_key(const SecretKey& key, std::string_view passphrase);
-/// Nullopt: the passphrase is another one, or not UTF-8, or the bytes were altered. Takes a good part of a second.
+/// Decrypts a key. Returns nullopt if the passphrase is wrong or not UTF-8, or if the bytes were altered. Key
+/// derivation takes a large fraction of a second.
 std::optional<SecretKey> open_protected_key(const ProtectedKey& key, std::string_view passphrase);
 
-/// The line of a key file, without its end.
+/// Returns the line for a key file, without the newline.
 std::string format_protected_key(const ProtectedKey& key);
-/// What stands behind kProtectedKeyLinePrefix; nullopt unless that is canonical base64 of 76 bytes.
+/// Decodes the text that follows kProtectedKeyLinePrefix. Returns nullopt unless it is canonical base64 of 76 bytes.
 std::optional<ProtectedKey> decode_protected_key(std::string_view base64);
 
 }  // namespace kimberlite

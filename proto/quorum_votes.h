@@ -1,5 +1,5 @@
-// Whether a quorum signed a certificate of consensus. For whoever walks the epochs; the nodes' own check of what peers
-// say is consensus/messages.h. Thread-safe: pure.
+// Verifies the signatures on a quorum certificate, for the epoch chain and disaster recovery. Nodes verify certificates
+// from their peers with consensus/messages.h instead. Thread-safe: pure.
 #pragma once
 
 #include <string_view>
@@ -16,13 +16,13 @@ namespace v1 {
 class QuorumCertificate;
 }
 
-/// Checks that a quorum of `voters` signed the certificate's epoch, view and block under `tag`, each once and in order.
-/// `keys[i]`: the key by which validator i signs. Errors name the field: MALFORMED, NOT_ENOUGH_SIGNATURES,
-/// FIELD_OUT_OF_RANGE, BAD_SIGNATURE.
+/// Checks that a quorum of `voters` signed the certificate's epoch, view and block under `tag`. Signers must be
+/// distinct and in ascending order. `keys[i]` is the signing key of validator i. Fails with MALFORMED,
+/// NOT_ENOUGH_SIGNATURES, FIELD_OUT_OF_RANGE or BAD_SIGNATURE, and the field's path.
 Result<void> check_quorum(const Digest& chain_id, const v1::QuorumCertificate& certificate, std::string_view tag,
                           const ValidatorSet& voters, const std::vector<PublicKey>& keys);
 
-/// The keys of the validators' nodes, for check_quorum.
+/// Returns the validators' node keys, in the order that check_quorum expects.
 std::vector<PublicKey> node_keys(const ValidatorSet& voters);
 
 }  // namespace kimberlite

@@ -1,5 +1,5 @@
-// A reader's pass: by it whoever asks a node shows whose key he holds. It is for one node and for a quarter of an hour:
-// whoever sees it can neither read at another node with it nor later. Thread-safe: pure.
+// Access tokens, with which a client proves to a node which key it holds. A token is valid at one node for at most 15
+// minutes, so a leaked token is useless at other nodes and soon expires. The schema is access.proto. Thread-safe: pure.
 #pragma once
 
 #include <cstdint>
@@ -13,25 +13,25 @@
 
 namespace kimberlite {
 
-/// Longest that a pass may hold.
+/// The maximum lifetime of an access token.
 inline constexpr std::int64_t kReadPassMs = 15LL * 60 * 1'000;
-/// What a pass is signed as.
+/// The signature tag of an access token.
 inline constexpr std::string_view kReadPassTag = "kimberlite/v1/read-pass";
-/// What stands before a pass in the header field "Authorization".
+/// The prefix of an access token in the "Authorization" header.
 inline constexpr std::string_view kBearer = "Bearer ";
 
 struct ReadPass {
-  PublicKey key;      ///< that signed it
-  std::string party;  ///< whose key it is, as the pass says
-  std::string node;   ///< the participant whose node is asked
+  PublicKey key;      ///< the key that signed the token
+  std::string party;  ///< the party that the key claims to belong to
+  std::string node;   ///< the participant whose node the token is for
   TimeMs until;
 };
 
-/// The pass as text, signed.
+/// Returns a signed access token as base64 text.
 std::string sign_read_pass(const SecretKey& key, const Digest& chain_id, std::string_view party, std::string_view node,
                            TimeMs until);
-/// A pass that its key signed for this network. Errors: MALFORMED, WRONG_NETWORK, BAD_SIGNATURE, and those of strict
-/// reading.
+/// Parses an access token, and verifies its signature and network. It does not check the expiry, node or party. Fails
+/// with MALFORMED, WRONG_NETWORK, BAD_SIGNATURE or an error of parse_strict.
 Result<ReadPass> open_read_pass(std::string_view text, const Digest& chain_id);
 
 }  // namespace kimberlite

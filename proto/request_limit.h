@@ -1,5 +1,5 @@
-// How large a request to a node may be. Nodes refuse a larger one unread, so clients look before they send.
-// Thread-safe: a constant.
+// The size limit of a request to a node. Nodes reject a larger request without reading it, so clients check the size
+// before they send. Thread-safe: a constant.
 #pragma once
 
 #include <cstddef>
@@ -8,7 +8,7 @@
 
 namespace kimberlite {
 
-/// Largest request over gRPC, in bytes.
+/// The maximum size of a gRPC request, in bytes.
 inline constexpr std::size_t kRequestBytesMax = 128 * 1024;
 static_assert(kRequestBytesMax > 2 * kEnvelopeBytesMax,
               "an envelope that is a little too large is told so by the node");

@@ -21,7 +21,7 @@ namespace kimberlite {
 
 namespace {
 
-/// The deepest proof in the map has as many siblings as a path has bits.
+/// A state map proof has at most 256 siblings, one for each bit of the path.
 constexpr StrictLimits kRescueLimits{.repeated_max = 256};
 
 std::string key_of_record(const PublicKey& key) {
@@ -29,7 +29,8 @@ std::string key_of_record(const PublicKey& key) {
   return std::string(kind->prefix) + key.hex();
 }
 
-/// `last`: digest of the epoch's last block, as a certificate has it.
+/// Verifies the parent of the epoch's last block. It must be the block that the epoch started on, or a quorum of the
+/// epoch's validators must have certified it or the last block. `last` is the digest of the last block.
 Result<RescuedEnd> check_ground(const EndingEpoch& ending, const v1::Rescue& rescue, std::string_view last) {
   auto header = decode_block_leaf(rescue.record_leaf());
   if (!header) return fail(header.error().reason, ".rescue.record_leaf", header.error().message);
@@ -52,7 +53,7 @@ Result<RescuedEnd> check_ground(const EndingEpoch& ending, const v1::Rescue& res
   return ground;
 }
 
-/// The key, if the state of that block has it as the participant's root key in force.
+/// Returns the key if the state of the base block proves that it is the participant's current root key.
 Result<PublicKey> check_root(const v1::ProvenRootKey& root, const std::string& participant, const BlockHeader& ground) {
   const auto key = PublicKey::from_bytes(root.public_key());
   v1::KeyRecord record;
@@ -71,8 +72,8 @@ Result<PublicKey> check_root(const v1::ProvenRootKey& root, const std::string& p
   return *key;
 }
 
-/// Checks that a node of the epoch says this, and that the block on which the last one stands is not older than what it
-/// knows.
+/// Checks that a validator of the epoch signed the statement, and that the statement's newest certificate is not from a
+/// later view than the one that the recovery builds on.
 Result<void> check_testimony(const EndingEpoch& ending, const v1::Testimony& testimony, std::uint64_t ground_view) {
   if (testimony.chain_id() != ending.chain_id.view())
     return fail(Reason::WRONG_NETWORK, "testimonies", "a testimony of another network");
@@ -97,7 +98,7 @@ Result<void> check_testimony(const EndingEpoch& ending, const v1::Testimony& tes
   return {};
 }
 
-/// Whether the indices, each of one validator, ascend.
+/// Returns true if the entries' validator indices are strictly ascending.
 template <typename List>
 bool ascends(const List& list) {
   return std::ranges::adjacent_find(list, std::ranges::greater_equal(), &List::value_type::validator) == list.end();

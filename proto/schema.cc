@@ -25,7 +25,7 @@ std::string snake_case(std::string_view name) {
   return snake;
 }
 
-// Every message of every schema: the build lists them in one file that imports all.
+// Returns every top-level message type, using the generated all.proto, which imports all schemas.
 std::vector<const Descriptor*> all_messages() {
   std::vector<const Descriptor*> messages;
   const FileDescriptor& all = *v1::AllSchemas::descriptor()->file();

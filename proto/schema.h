@@ -1,5 +1,5 @@
-// What the schemas say of events, records and fields beside their types (kimberlite/v1/options.proto), read once by
-// reflection. Whoever needs a list of events or records takes it from here. Thread-safe: constants.
+// Lists all event and record types with their options from the schemas (kimberlite/v1/options.proto). The lists are
+// built once, by reflection, and are the only source for such lists in the code. Thread-safe: constants.
 #pragma once
 
 #include <google/protobuf/descriptor.h>
@@ -22,42 +22,42 @@ class RecordOption;
 struct EventKind {
   const google::protobuf::Descriptor* type{};
   const v1::EventOption* option{};
-  std::string_view name;  ///< "cert.ship"
-  std::string path;       ///< "certificate_ship": the paths of its fields begin with it
-  std::uint32_t since{};  ///< number of the rules from which it exists
-  std::vector<const google::protobuf::FieldDescriptor*> newer_fields;  ///< that came later than the event
-  std::vector<const google::protobuf::FieldDescriptor*> numbers;       ///< fields that name certificates
+  std::string_view name;  ///< the dotted name, such as "cert.ship"
+  std::string path;       ///< prefix of its field paths in errors, such as "certificate_ship"
+  std::uint32_t since{};  ///< the rules version that introduced the event
+  std::vector<const google::protobuf::FieldDescriptor*> newer_fields;  ///< fields that a later rules version added
+  std::vector<const google::protobuf::FieldDescriptor*> numbers;       ///< fields that hold certificate numbers
 };
 
-/// All kinds: those of rules number 1 in the order of their fields in Event, then the other schemas' in turn.
+/// Returns all event kinds: first those of rules version 1, in the order of their fields in v1::Event, then the others
+/// in schema order.
 std::span<const EventKind> event_kinds();
-/// The kind of that dotted name, or of that second name; null if there is none.
+/// Returns the event kind with this dotted name or alias, or null.
 const EventKind* event_kind_named(std::string_view name);
-/// The kind whose message this is; null if it is no event.
+/// Returns the event kind of a message type, or null if the type is not an event.
 const EventKind* event_kind_of(const google::protobuf::Descriptor& type);
 
-/// One kind of records of the state map.
+/// One kind of record in the state map.
 struct RecordKind {
   const google::protobuf::Descriptor* type{};
   const v1::RecordOption* option{};
-  std::string_view prefix;  ///< of the keys: "certificate/", or the whole key where there is one record
-  std::string_view own;     ///< what stands after it in each key: "number"; empty where there is one record
+  std::string_view prefix;  ///< key prefix, such as "certificate/"; the whole key if there is only one record
+  std::string_view own;     ///< name of the rest of the key, such as "number"; empty if there is only one record
 };
 
-/// All kinds, in the order of their schemas.
+/// Returns all record kinds, in schema order.
 std::span<const RecordKind> record_kinds();
-/// The kind to which a key belongs; null if there is none.
+/// Returns the record kind that a state key belongs to, or null.
 const RecordKind* record_kind_of_key(std::string_view key);
 
-/// What the schema says of a field; everything empty if it says nothing.
+/// Returns the options that the schema declares for a field, or the defaults if it declares none.
 const v1::FieldOption& field_option(const google::protobuf::FieldDescriptor& field);
 
-/// Whether the field is the salt of a record that not everybody may read. Proofs show the digest of such a record to
-/// strangers, who could try out the little that they do not know of it. The salt is in its bytes, and in no table or
-/// JSON.
+/// Returns true if the field is the salt of a record that is not public. Proofs can reveal the digest of such a record,
+/// and without a salt an outsider could guess its content by brute force. The salt is never shown in tables or JSON.
 bool is_salt(const google::protobuf::FieldDescriptor& field);
 
-/// A value of an enumeration as people write it: "self_suspension" for MEASURE_KIND_SELF_SUSPENSION.
+/// Returns the user-facing name of an enum value: "self_suspension" for MEASURE_KIND_SELF_SUSPENSION.
 std::string value_name(const google::protobuf::EnumValueDescriptor& value);
 
 }  // namespace kimberlite

@@ -16,8 +16,9 @@ constexpr std::string_view kKey = "0f7608783489684c04726001595638e5258c2ed0bdb3d
 constexpr std::string_view kMixedKey = "c668425144eca1e8f9a8e178986f150a310e6f426cbc38a42c17a9e0c0e71982";
 constexpr bool kInvalidKey = false;
 
-// "Part of order 8": a point of that order was added to what an honest signer has. Where only the cofactor takes it
-// away, an implementation that multiplies the equation by 8 takes the signature for valid.
+// In these names, "a part of order 8" means that a point of order 8 was added to an honest key or R. If "only the
+// cofactor" removes it, the signature is invalid here, but an implementation that multiplies the equation by 8 accepts
+// it.
 constexpr std::array kExamples = {
     SignatureExample{"an ordinary signature", true, kKey, "rough diamonds",
                      "b31b20f50426242514d81b383548bd90de72fd0b8cf2382a88f9f52ce5076b23"

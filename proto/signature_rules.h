@@ -1,6 +1,6 @@
-// Which signatures are valid, by example. Implementations of Ed25519 differ on keys and points that no honest signer
-// makes, and a newer release of a library may differ from an older one. Nodes that judge one signature differently hold
-// different logs. Thread-safe.
+// Examples that define which signatures are valid, and start-up checks against them. Ed25519 implementations, and even
+// releases of one library, differ on keys and points that no honest signer produces. Nodes that disagree on one
+// signature would end up with different logs. Thread-safe.
 #pragma once
 
 #include <span>
@@ -12,16 +12,17 @@
 
 namespace kimberlite {
 
-/// Key and signature in hex.
+/// A signature with its expected verdict. The key and signature are in hex.
 struct SignatureExample {
   std::string_view name;
   bool valid{};
   std::string_view key;
   std::string_view message;
   std::string_view signature;
-  bool valid_key = true;  ///< false: no signature of this key is valid, and it must not get tables
+  bool valid_key = true;  ///< if false, no signature by this key is valid, and it must not get precomputed tables
 };
-/// One for each rule of proto/README.md. They are among the vectors of tests/data.
+/// Returns at least one example for each signature rule in proto/README.md. They are also part of the golden vectors in
+/// tests/data.
 std::span<const SignatureExample> signature_examples();
 
 using VerifySignature = bool (*)(const PublicKey&, std::string_view message, const Signature&);

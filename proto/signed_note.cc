@@ -29,7 +29,7 @@ std::string big_endian(Number value) {
   return bytes;
 }
 
-// REQUIRES: at least as many bytes as the number has.
+// REQUIRES: `bytes` has at least sizeof(Number) bytes.
 template <typename Number>
 Number from_big_endian(std::string_view bytes) {
   Number value = 0;
@@ -168,7 +168,7 @@ Cosignature cosign_note(std::string_view text, std::uint64_t time_s, const Secre
 }
 
 bool verify_cosignature(std::string_view text, const PublicKey& key, const Cosignature& cosignature) {
-  constexpr std::uint64_t kTimeMax = std::numeric_limits<std::int64_t>::max();  // the specification's
+  constexpr std::uint64_t kTimeMax = std::numeric_limits<std::int64_t>::max();  // limit from the specification
   return cosignature.time_s <= kTimeMax &&
          verify_signature(key, cosigned_text(text, cosignature.time_s), cosignature.signature);
 }
@@ -187,7 +187,7 @@ Result<std::vector<std::size_t>> verify_note(const SignedNote& note, const std::
   for (const NoteSignature& line : note.signatures) {
     bool known = false;
     bool valid = false;
-    // Anyone can find a key whose 32-bit hash is that of another: all keys of this name and hash are tried.
+    // An attacker can easily find a key with the same 32-bit hash as another, so try every key with this name and hash.
     for (std::size_t index = 0; index < verifiers.size() && !valid; ++index) {
       if (hashes[index] != line.key_hash || verifiers[index].name != line.name) continue;
       known = true;

@@ -1,6 +1,6 @@
-// C2SP signed notes (signed-note): text, a blank line, and signature lines. A signature line is
-// "— name base64(key hash || signature)". Of the algorithms only those that validators use: Ed25519 over the text, and
-// cosignatures (tlog-cosignature), which add the time. Thread-safe.
+// C2SP signed notes (c2sp.org/signed-note). A note is a text, a blank line, and signature lines of the form "— name
+// base64(key hash || signature)". Only the algorithms that validators use are supported: Ed25519 over the text, and
+// timestamped cosignatures (c2sp.org/tlog-cosignature). Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -17,26 +17,26 @@ namespace kimberlite {
 inline constexpr std::size_t kNoteBytesMax = 1'000'000;
 inline constexpr std::size_t kNoteSignaturesMax = 256;
 
-/// What a key signs of a note. The values are the specification's.
+/// The signature types of a note. The values come from the specification.
 enum class NoteAlgorithm : std::uint8_t {
-  kEd25519 = 0x01,      ///< the text
-  kCosignature = 0x04,  ///< the text and the time; the signature begins with that time
+  kEd25519 = 0x01,      ///< signs the text
+  kCosignature = 0x04,  ///< signs the text and a timestamp, which precedes the signature
 };
 
-/// A key that may sign notes, under its name.
+/// A named public key that verifies note signatures.
 struct NoteVerifier {
   std::string name;
   PublicKey key;
   NoteAlgorithm algorithm = NoteAlgorithm::kEd25519;
-  /// First 4 bytes of SHA-256(name || 0x0a || algorithm || key), big endian.
+  /// Returns the first 4 bytes of SHA-256(name || 0x0a || algorithm || key), big-endian.
   [[nodiscard]] std::uint32_t key_hash() const;
-  /// "name+hex(key hash)+base64(algorithm || key)" as in the specification.
+  /// Formats the key as in the specification: "name+hex(key hash)+base64(algorithm || key)".
   [[nodiscard]] std::string to_string() const;
-  /// Parses the same; NOTE_MALFORMED otherwise.
+  /// Parses the output of to_string, or fails with NOTE_MALFORMED.
   static Result<NoteVerifier> from_string(std::string_view text);
 };
 
-/// A validator's word that at this time it knew of no longer log than the note's.
+/// A validator's signed statement that, at this time, the checkpoint in the note was its newest.
 struct Cosignature {
   std::uint64_t time_s{};  ///< POSIX seconds
   Signature signature;
@@ -50,28 +50,29 @@ struct NoteSignature {
   std::string signature;  ///< raw bytes after the key hash
 };
 
-/// A parsed note; signatures are not yet verified.
+/// A parsed note whose signatures have not been verified.
 struct SignedNote {
   std::string text;  ///< including its final newline
   std::vector<NoteSignature> signatures;
 };
 
-/// Parses the whole note. NOTE_MALFORMED with what is wrong.
+/// Parses a note, or fails with NOTE_MALFORMED.
 Result<SignedNote> parse_note(std::string_view bytes);
-/// The note's bytes.
+/// Serialises a note.
 std::string format_note(const SignedNote& note);
-/// Signature lines, as they follow one another at a note's end.
+/// Formats the signature lines at the end of a note.
 std::string format_signatures(const std::vector<NoteSignature>& signatures);
-/// Signs the text and the time. REQUIRES: text ends in a newline.
+/// Signs the text together with a timestamp. REQUIRES: `text` ends in a newline.
 Cosignature cosign_note(std::string_view text, std::uint64_t time_s, const SecretKey& key);
-/// Whether a cosignature over the text holds.
+/// Returns true if the cosignature is valid for this text and key.
 bool verify_cosignature(std::string_view text, const PublicKey& key, const Cosignature& cosignature);
-/// Its signature line. REQUIRES: the verifier's algorithm is kCosignature.
+/// Returns the signature line for a cosignature. REQUIRES: the verifier's algorithm is kCosignature.
 NoteSignature cosignature_line(const NoteVerifier& verifier, const Cosignature& cosignature);
-/// A signature line over `text` by `key` under `name`. REQUIRES: text ends in a newline.
+/// Signs `text`, and returns a signature line with the key name `name`. REQUIRES: `text` ends in a newline.
 NoteSignature sign_note(std::string_view text, std::string_view name, const SecretKey& key);
-/// Indices of the verifiers whose valid signature the note holds, in order. If a signature line claims a known key
-/// (same name and hash) and does not verify, the whole note fails with PROOF_INVALID, as the specification demands.
+/// Returns the ascending indices of the verifiers that signed the note. Signatures by unknown keys are ignored. If a
+/// line has the name and hash of a known key but does not verify, the whole note fails with PROOF_INVALID, as the
+/// specification requires.
 Result<std::vector<std::size_t>> verify_note(const SignedNote& note, const std::vector<NoteVerifier>& verifiers);
 
 }  // namespace kimberlite

@@ -23,7 +23,7 @@ std::unexpected<Error> invalid(std::string message) {
   return fail(Reason::PROOF_INVALID, "", std::move(message));
 }
 
-// What stands where the search for `path` ended: nothing (zero), or the hash of a leaf.
+// Returns the hash at which the lookup of `path` ends: that of a leaf, or zero for an empty subtree.
 Result<Digest> found_at_the_end(const Digest& path, std::optional<std::string_view> value, const StateMapProof& proof) {
   if (value) {
     if (proof.other_leaf) return invalid("a proof of presence cannot end in another key's leaf");

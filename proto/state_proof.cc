@@ -22,7 +22,7 @@ namespace {
 constexpr std::uint32_t kFormat = 1;
 constexpr StrictLimits kProofLimits{.text_bytes_max = kNoteBytesMax, .repeated_max = kEpochLinksMax};
 
-// Puts the link and the likely cause into an error that arose in it.
+// Adds the name of the failed proof step and its likely cause to an error.
 std::unexpected<Error> broken(std::string_view link, Error error, std::string_view likely_cause) {
   error.field = error.field.empty() ? std::string(link) : std::string(link) + "." + error.field;
   error.message.append(". Likely cause: ").append(likely_cause);
@@ -33,7 +33,7 @@ std::unexpected<Error> broken(std::string_view link, std::string message, std::s
   return broken(link, Error{Reason::PROOF_INVALID, "", std::move(message)}, likely_cause);
 }
 
-// True if the bytes are the beginning of fields and stop inside one.
+// Returns true if the bytes look like a protobuf message that was truncated in the middle of a field.
 bool ends_inside_a_field(std::string_view file) {
   if (file.size() > std::numeric_limits<int>::max()) return false;
   google::protobuf::io::CodedInputStream input(reinterpret_cast<const std::uint8_t*>(file.data()),
@@ -79,7 +79,7 @@ Result<std::vector<Digest>> read_digests(std::string_view field,
   return digests;
 }
 
-/// The sets up to that of the epoch in which the checkpoint was signed.
+/// Verifies the epoch links, and returns the validator sets up to the epoch in which the checkpoint was signed.
 Result<EpochSets> check_epochs(const v1::StateProof& proof, const GenesisDocument& genesis) {
   auto known = walk_epochs(genesis, std::span<const v1::EpochLink* const>(
                                         proof.epochs().data(), static_cast<std::size_t>(proof.epochs_size())));
@@ -105,8 +105,7 @@ Result<VerifiedCheckpoint> check_checkpoint(const v1::StateProof& proof, const G
     return broken("checkpoint", std::move(verified.error()),
                   "the checkpoint was altered, or is of another network or epoch than the record");
   }
-  // Notes elsewhere may carry signatures of unknown keys. In a proof file each byte is accounted for, so that damage
-  // shows.
+  // A signed note may normally carry signatures by unknown keys. A proof file must not, so that any damage is detected.
   const Result<SignedNote> note = parse_note(proof.checkpoint());
   if (note && note->signatures.size() != verified->signers.size()) {
     return broken("checkpoint",
@@ -132,7 +131,8 @@ Result<void> check_inclusion(const v1::StateProof& proof, const Checkpoint& chec
   return {};
 }
 
-// Asked first, though nothing is proven yet: of all faults this one needs the plainest answer.
+// Runs before anything is verified, so that a proof from another network gets a clear error rather than a signature
+// failure.
 Result<void> check_network(const v1::StateProof& proof, const GenesisDocument& genesis) {
   const Result<BlockHeader> header = decode_block_leaf(proof.record_leaf());
   if (!header || header->chain_id == genesis.chain_id) return {};
@@ -196,8 +196,8 @@ Result<void> check_map(const v1::StateProof& proof, const Digest& state_root) {
 
 }  // namespace
 
-// From the signatures inwards: each link is checked against what the link before it proved, so that the first one that
-// does not hold is the one at fault.
+// Verifies from the signatures down to the value. Each step is checked against what the previous step proved, so the
+// first step that fails is the faulty one.
 Result<ProvenState> verify_state_proof(std::string_view file, const GenesisDocument& genesis) {
   v1::StateProof proof;
   TRY(read_file(file, proof));

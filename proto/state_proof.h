@@ -1,4 +1,4 @@
-// Verifies a proof file (kimberlite.v1.StateProof): the links from a value to the participants' signatures.
+// Verifies proof files (v1::StateProof), which connect a state value to the validators' signatures on a checkpoint.
 // Thread-safe.
 #pragma once
 
@@ -14,24 +14,25 @@
 
 namespace kimberlite {
 
-/// What a proof file proves once it holds.
+/// The facts that a valid proof file establishes.
 struct ProvenState {
   std::string key;
-  std::optional<std::string> value;  ///< nullopt: proven absent
+  std::optional<std::string> value;  ///< nullopt if the key is proven absent
   Height height;
   TimeMs block_time_ms;
   VerifiedCheckpoint checkpoint;
-  Epoch epoch;                       ///< in which the checkpoint was signed
-  ValidatorSet validators;           ///< of that epoch: the checkpoint's signers are indices into it
-  std::vector<Recovery> recoveries;  ///< the disaster recoveries on the way from genesis to that epoch
+  Epoch epoch;                       ///< the epoch in which the checkpoint was signed
+  ValidatorSet validators;           ///< validators of that epoch; the checkpoint's signers index into this set
+  std::vector<Recovery> recoveries;  ///< the disaster recoveries between genesis and that epoch
 };
 
-/// Reads the file (strict protobuf) and checks all links. The epochs lead from the genesis document's validators to
-/// those of the checkpoint, of whom at least f+1 must have signed. The checkpoint may carry signatures of these
-/// validators only, each once, so that every byte of the file is accounted for.
-/// Errors name the link in `field` ("epochs", "checkpoint", "inclusion", "record", "map") and give both values:
-/// PROOF_TRUNCATED, PROOF_INVALID, NOTE_MALFORMED, NOT_ENOUGH_SIGNATURES, WRONG_NETWORK, MALFORMED, UNKNOWN_FIELD, or
-/// as walk_epochs.
+/// Parses a proof file strictly and verifies every step. The epoch links must lead from the genesis validators to those
+/// of the checkpoint, and at least f + 1 of these must have signed it. The checkpoint must have no other signatures and
+/// no duplicates, so that every byte of the file is checked.
+///
+/// Fails with PROOF_TRUNCATED, PROOF_INVALID, NOTE_MALFORMED, NOT_ENOUGH_SIGNATURES, WRONG_NETWORK, MALFORMED,
+/// UNKNOWN_FIELD or an error of verify_epoch_chain. The error's field names the step ("epochs", "checkpoint",
+/// "inclusion", "record" or "map"), and its message gives both mismatching values.
 Result<ProvenState> verify_state_proof(std::string_view file, const GenesisDocument& genesis);
 
 }  // namespace kimberlite

@@ -1,4 +1,5 @@
-// The state as rules see it: a map from readable keys to canonical values. Storage implements it, rules read it by key.
+// The ledger state as the rules see it: a map from readable keys to canonical values. storage/ implements the
+// interface.
 #pragma once
 
 #include <map>
@@ -8,14 +9,15 @@
 
 namespace kimberlite {
 
-/// The writes of an envelope or a block, in key order. There are no deletions: nothing on the ledger is ever removed.
+/// The writes of an envelope or a block, in key order. There are no deletions, because the ledger never removes a
+/// record.
 using StateChanges = std::map<std::string, std::string, std::less<>>;
 
-/// Reads values. Implementations say whether they are thread-safe.
+/// Read access to the state. Each implementation documents whether it is thread-safe.
 class StateReader {
  public:
   virtual ~StateReader() = default;
-  /// The value of a key, e.g. "certificate/BW-0002601"; nullopt if there is none.
+  /// Returns the value of a key such as "certificate/BW-0002601", or nullopt if the key is absent.
   [[nodiscard]] virtual std::optional<std::string> get(std::string_view key) const = 0;
 };
 

@@ -26,7 +26,7 @@ using google::protobuf::Message;
 using google::protobuf::OneofDescriptor;
 using google::protobuf::Reflection;
 
-// Protobuf logs each text that is not UTF-8 to standard error.
+// Replaces protobuf's log handler, which would write to standard error for every string that is not UTF-8.
 void log_fatal_only(LogLevel level, const char* file, int line, const std::string& message) {
   if (level == google::protobuf::LOGLEVEL_FATAL)
     print_fatal_message(std::string(file) + ":" + std::to_string(line) + ": " + message);
@@ -42,9 +42,9 @@ bool needs_check(const FieldDescriptor& field) {
          field.cpp_type() == FieldDescriptor::CPPTYPE_ENUM || field.cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE;
 }
 
-// The fields of a message type that can break a rule, found once.
+// The fields of a message type that need a check, computed once per type.
 struct Plan {
-  std::vector<const FieldDescriptor*> fields;  // outside of oneofs
+  std::vector<const FieldDescriptor*> fields;  // those that are not in a oneof
   std::vector<const OneofDescriptor*> oneofs;
 };
 
@@ -59,7 +59,7 @@ Plan make_plan(const Descriptor& type) {
 }
 
 const Plan& plan_of(const Descriptor* type) {
-  thread_local std::unordered_map<const Descriptor*, Plan> plans;  // at most one entry a message type
+  thread_local std::unordered_map<const Descriptor*, Plan> plans;  // one entry per message type
   const auto found = plans.find(type);
   if (found != plans.end()) return found->second;
   return plans.emplace(type, make_plan(*type)).first->second;
@@ -71,7 +71,7 @@ Fault at_field(Reason reason, std::string field, std::string message) {
   return Error{reason, std::move(field), std::move(message)};
 }
 
-// Walks a parsed message. Paths are put together on the way back from a fault only.
+// Checks a parsed message recursively. Field paths are built only after an error is found.
 class Walk {
  public:
   explicit Walk(const StrictLimits& limits) : limits_(limits) {}
@@ -173,7 +173,8 @@ Result<void> parse_strict(std::string_view bytes, Message& message, const Strict
   const bool parsed = message.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
   Fault found = Walk(limits).check_message(message, 1);
   if (!parsed) {
-    // The parser stops at text that is not UTF-8 without saying so; the field is then the last one it filled.
+    // Protobuf stops at invalid UTF-8 without reporting why, but leaves that text in the field, where the check finds
+    // it.
     if (found && found->reason == Reason::NOT_UTF8) return std::unexpected(std::move(*found));
     return fail(Reason::MALFORMED, "",
                 "these " + std::to_string(bytes.size()) + " bytes are not a " + message.GetDescriptor()->name());

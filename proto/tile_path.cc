@@ -28,7 +28,7 @@ bool is_digit(char character) {
   return character >= '0' && character <= '9';
 }
 
-/// A decimal number up to `max` without leading zeros.
+/// Parses a decimal number up to `max`, without leading zeros.
 std::optional<unsigned> parse_small(std::string_view text, unsigned max) {
   if (text.empty() || text.size() > 3 || (text.size() > 1 && text.front() == '0')) return std::nullopt;
   unsigned value = 0;
@@ -40,7 +40,7 @@ std::optional<unsigned> parse_small(std::string_view text, unsigned max) {
   return value;
 }
 
-/// <N>: groups of three digits, all but the last behind an "x", the first not zero unless it is the only one.
+/// Parses <N>: groups of three digits, each but the last prefixed with "x". A leading group must not be zero.
 std::optional<std::uint64_t> parse_index(std::string_view text) {
   constexpr std::uint64_t kMax = std::numeric_limits<std::uint64_t>::max();
   std::uint64_t value = 0;

@@ -1,5 +1,5 @@
-// C2SP tlog-tiles (c2sp.org/tlog-tiles): which tiles a log of a given size has, and their paths. Every tile has exactly
-// one path: tile/<L>/<N>[.p/<W>] or tile/entries/<N>[.p/<W>]. Thread-safe: pure.
+// C2SP tlog-tiles (c2sp.org/tlog-tiles): the tiles that a log of a given size has, and their paths. Every tile has
+// exactly one path: tile/<L>/<N>[.p/<W>] or tile/entries/<N>[.p/<W>]. Thread-safe: pure.
 #pragma once
 
 #include <cstdint>
@@ -12,47 +12,49 @@
 
 namespace kimberlite {
 
-/// Hashes of a full tile, entries of a full bundle.
+/// The number of hashes in a full tile, and of entries in a full bundle.
 inline constexpr unsigned kTileWidth = 256;
-/// Levels of the log's tree in a tile.
+/// The number of Merkle tree levels that one tile spans.
 inline constexpr unsigned kTileHeight = 8;
 /// The highest level that the specification allows in a path.
 inline constexpr unsigned kTileLevelMax = 63;
 
-/// The file of a mirror, or path at a node, that holds the epoch links as a serialised EpochChain.
+/// The name of the file in a mirror, or the path on a node, that holds the epoch links as a serialised EpochChain.
 inline constexpr std::string_view kEpochsFile = "epochs";
 
-/// A hash tile, or with `entries` a bundle of leaves. `width` 1 to 256; below 256 it is partial.
+/// Identifies a hash tile or a bundle of log entries. `width` is 1 to 256, and a width below 256 means a partial tile.
 struct TileId {
-  bool entries = false;     ///< a bundle; `level` is then 0
+  bool entries = false;     ///< true for an entry bundle; `level` is then 0
   unsigned level = 0;       ///< 0 to kTileLevelMax
-  std::uint64_t index = 0;  ///< within its level
+  std::uint64_t index = 0;  ///< position within the level
   unsigned width = kTileWidth;
 
-  /// "tile/0/x001/234.p/7", "tile/entries/000", ...
+  /// Returns the tile's path, such as "tile/0/x001/234.p/7" or "tile/entries/000".
   [[nodiscard]] std::string path() const;
-  /// The path of the full tile at the same place.
+  /// Returns the path of the full tile at the same position.
   [[nodiscard]] std::string full_path() const;
 
   friend bool operator==(const TileId&, const TileId&) = default;
 };
 
-/// The tile that a path with "/" before it names; nullopt if it is not a canonical tile path. <N> is written in groups
-/// of three digits, with an "x" before all but the last: 1234067 is x001/x234/067.
+/// Parses a tile path with a leading "/". Returns nullopt unless the path is canonical. <N> is written in groups of
+/// three digits, with an "x" before all but the last: 1234067 is x001/x234/067.
 std::optional<TileId> parse_tile_path(std::string_view path);
 
-/// Whether a log of this size has all of the tile.
+/// Returns true if a log of this size contains every hash or entry of the tile.
 bool tile_exists(const TileId& tile, LogSize size);
 
-/// Number of tiles at a level (hash tiles) of a log of `size` leaves; bundles count as level 0.
+/// Returns the number of hash tiles at a level, in a log of `size` leaves. There are as many bundles as tiles at level
+/// 0.
 std::uint64_t tile_count(LogSize size, unsigned level);
-/// The tile at a place, with the width that it has in a log of `size`. REQUIRES index < tile_count.
+/// Returns the hash tile at this position, with the width that it has in a log of `size` leaves. REQUIRES: index <
+/// tile_count(size, level).
 TileId tile_at(LogSize size, unsigned level, std::uint64_t index);
-/// The same for entry bundles.
+/// Like tile_at, for an entry bundle.
 TileId bundle_at(LogSize size, std::uint64_t index);
-/// Number of levels that have at least one tile.
+/// Returns the number of levels that have at least one tile.
 unsigned tile_levels(LogSize size);
-/// Every bundle and hash tile of a log of `size`.
+/// Returns every bundle and hash tile of a log of `size` leaves.
 std::vector<TileId> all_tiles(LogSize size);
 
 }  // namespace kimberlite

@@ -13,24 +13,26 @@
 
 namespace kimberlite {
 
-/// f: the most Byzantine validators that a set of `n` tolerates.
+/// Returns f, the maximum number of Byzantine validators that a set of `n` tolerates.
 constexpr std::size_t max_faulty(std::size_t n) {
   return n == 0 ? 0 : (n - 1) / 3;
 }
-/// The number of votes in a certificate. Any two quorums share an honest validator.
+/// Returns the number of votes that a quorum certificate needs. Any two quorums share an honest validator.
 constexpr std::size_t quorum(std::size_t n) {
   return (n + max_faulty(n)) / 2 + 1;
 }
-/// The fewest validators that certainly include an honest one. A reader accepts a checkpoint with this many signatures.
+/// Returns f + 1, the fewest validators that certainly include an honest one. A reader accepts a checkpoint with this
+/// many signatures.
 constexpr std::size_t weak_quorum(std::size_t n) {
   return max_faulty(n) + 1;
 }
-/// The number of signatures with which a node publishes a checkpoint. The honest signers alone are a weak quorum.
+/// Returns 2f + 1, the number of signatures with which a node publishes a checkpoint. The honest signers among them are
+/// a weak quorum.
 constexpr std::size_t checkpoint_quorum(std::size_t n) {
   return max_faulty(n) + weak_quorum(n);
 }
-/// The fewest validators that include a member of every quorum. Disaster recovery needs statements from this many. It
-/// exceeds the weak quorum when `n` is a multiple of three. REQUIRES: n > 0.
+/// Returns the fewest validators that include a member of every quorum. Disaster recovery needs statements from this
+/// many. It exceeds the weak quorum when `n` is a multiple of three. REQUIRES: n > 0.
 constexpr std::size_t recovery_threshold(std::size_t n) {
   return n - quorum(n) + 1;
 }
@@ -46,11 +48,11 @@ struct Validator {
   friend bool operator==(const Validator&, const Validator&) = default;
 };
 
-/// Validators in order of participant code. Votes name a validator by its index here.
+/// The validators of an epoch, sorted by participant code. Votes identify a validator by its index in this set.
 class ValidatorSet {
  public:
   ValidatorSet() = default;
-  /// Sorts by participant. REQUIRES: distinct participants and keys.
+  /// Sorts the validators by participant. REQUIRES: participants and keys are distinct.
   explicit ValidatorSet(std::vector<Validator> validators);
 
   [[nodiscard]] std::size_t size() const { return validators_.size(); }
@@ -60,8 +62,8 @@ class ValidatorSet {
   [[nodiscard]] std::size_t faulty() const { return max_faulty(size()); }
   [[nodiscard]] std::size_t quorum_size() const { return quorum(size()); }
   [[nodiscard]] std::size_t weak_quorum_size() const { return weak_quorum(size()); }
-  /// Tagged digest ("kimberlite/v1/validators") of the list. For each validator: the code's length (4 bytes, big
-  /// endian), the code, the key.
+  /// Returns the tagged digest ("kimberlite/v1/validators") of the set. Each validator is encoded as the length of its
+  /// code (4 bytes, big-endian), the code and the key.
   [[nodiscard]] Digest digest() const;
 
  private:

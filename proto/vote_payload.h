@@ -1,5 +1,5 @@
-// What a vote signs. Part of the protocol: consensus casts votes, and whoever walks the epochs checks them.
-// Thread-safe: pure.
+// Defines the bytes that a consensus vote signs. It is part of the protocol, because verifiers of the epoch chain need
+// it as well as consensus. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -10,12 +10,12 @@
 
 namespace kimberlite {
 
-/// Tags under which the three votes are signed.
+/// The signature tags of the three kinds of vote.
 inline constexpr std::string_view kNotarizeTag = "kimberlite/v1/notarize";
 inline constexpr std::string_view kNullifyTag = "kimberlite/v1/nullify";
 inline constexpr std::string_view kFinalizeTag = "kimberlite/v1/finalize";
 
-/// chain_id(32) epoch(8, big endian) view(8, big endian) block(32, zero for nullify).
+/// Returns chain_id (32 bytes) || epoch (8, big-endian) || view (8, big-endian) || block (32; zero for a nullify vote).
 std::string vote_payload(const Digest& chain_id, Epoch epoch, View view, const Digest& block);
 
 }  // namespace kimberlite

@@ -1,5 +1,5 @@
-// Assertions that stay on in release. A replica that cannot trust its own memory or disk must stop at once. Never use
-// them for input from outside: that gets a std::expected. Thread-safe.
+// Assertions that stay enabled in release builds. A replica that cannot trust its own memory or disk must stop at once.
+// Never use them for external input; return an error instead. Thread-safe.
 #pragma once
 
 #include <string_view>
@@ -12,7 +12,7 @@ namespace kimberlite {
 
 }  // namespace kimberlite
 
-/// Stops the process unless `condition` holds. `expected` says in words what should have been true.
+/// Aborts the process unless `condition` is true. `expected` describes in words what should have been true.
 #define KIMBERLITE_ASSERT(condition, expected)                                  \
   do {                                                                          \
     if (!(condition)) [[unlikely]]                                              \

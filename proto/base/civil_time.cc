@@ -17,7 +17,7 @@ std::unexpected<Error> bad_dates(std::string_view text, std::string_view form) {
   return fail(Reason::BAD_DATES, "", quoted_excerpt(text).append(" is not a ").append(form));
 }
 
-// The number that `text` shows in exactly its digits; -1 if there is anything else.
+// Parses decimal digits. Returns -1 if `text` contains any other character.
 int digits(std::string_view text) {
   int value = 0;
   for (const char c : text) {
@@ -47,7 +47,8 @@ struct CivilDay {
   unsigned day{};
 };
 
-// Any 64-bit day: the calendar repeats every 400 years, and <chrono> knows only years of 16 bits.
+// Converts any 64-bit day number to a date. <chrono> has only 16-bit years, so this uses the fact that the calendar
+// repeats every 400 years.
 CivilDay civil_day(std::int64_t day) {
   const std::int64_t cycle = floor_divide(day, kDaysIn400Years);
   const auto in_cycle = static_cast<int>(floor_remainder(day, kDaysIn400Years));

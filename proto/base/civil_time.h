@@ -1,4 +1,4 @@
-// Civil dates and UTC instants without a locale, a time zone or a clock. Thread-safe.
+// Parses and formats calendar dates and UTC times, without using a locale, a time zone or a clock. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -12,17 +12,18 @@ namespace kimberlite {
 
 inline constexpr std::int64_t kDayMs = 24LL * 3600 * 1000;
 
-/// Days since 1970-01-01 of "2007-01-31". BAD_DATES for anything else, including days that do not exist.
+/// Parses a date such as "2007-01-31" into days since 1970-01-01. Fails with BAD_DATES for any other format, and for
+/// days that do not exist.
 Result<std::int32_t> parse_date(std::string_view text);
-/// "2007-01-31"
+/// Formats days since 1970-01-01 as "2007-01-31".
 std::string format_date(std::int32_t day);
-/// The UTC civil day of an instant.
+/// Returns the UTC date of a time, in days since 1970-01-01.
 std::int32_t day_of(TimeMs time);
-/// The UTC civil year of an instant: 2007.
+/// Returns the UTC year of a time, such as 2007.
 std::int32_t year_of(TimeMs time);
-/// "2007-01-31T12:00:00Z" or with milliseconds ".123Z". BAD_DATES otherwise.
+/// Parses "2007-01-31T12:00:00Z" or "2007-01-31T12:00:00.123Z". Fails with BAD_DATES for any other format.
 Result<TimeMs> parse_time(std::string_view text);
-/// "2007-01-31T12:00:00Z"; milliseconds only if not zero.
+/// Formats a time as "2007-01-31T12:00:00Z". Milliseconds are included only if they are not zero.
 std::string format_time(TimeMs time);
 
 }  // namespace kimberlite

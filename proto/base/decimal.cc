@@ -12,8 +12,8 @@ __extension__ using Int128 = __int128;
 
 constexpr std::size_t kWholeDigitsMax = 16;
 constexpr std::size_t kDecimalsMax = 2;
-constexpr std::int64_t kHundredthsMax = 999'999'999'999'999'999;  // 16 nines, a point, 2 nines
-static_assert(kHundredthsMax < INT64_MAX / 9);                    // so no step of the parser can overflow
+constexpr std::int64_t kHundredthsMax = 999'999'999'999'999'999;  // 9999999999999999.99
+static_assert(kHundredthsMax < INT64_MAX / 9);                    // the parser cannot overflow
 
 std::unexpected<Error> bad_amount(std::string_view text, std::string_view why) {
   return fail(Reason::BAD_AMOUNT, "", quoted_excerpt(text).append(" ").append(why));

@@ -1,5 +1,5 @@
-// Exact decimals with two places: text on the outside, int64 hundredths inside. Carats and dollars are written so. No
-// floating point. Thread-safe.
+// Exact decimals with two places, used for carats and dollars. They are stored as int64 hundredths, never as floating
+// point. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -11,20 +11,22 @@
 
 namespace kimberlite {
 
-/// Hundredths of "0", "1234.5" or "1234.50". BAD_AMOUNT for signs, exponents, separators, leading zeros, more than two
-/// decimals, a bare point, more than 16 digits before the point, anything above INT64_MAX hundredths.
+/// Parses "0", "1234.5" or "1234.50" into hundredths. Fails with BAD_AMOUNT for a sign, an exponent, thousands
+/// separators, leading zeros, a point without digits on both sides, more than two decimals, or more than 16 digits
+/// before the point.
 Result<std::int64_t> parse_hundredths(std::string_view text);
-/// "1234.50"; negative values with a leading minus.
+/// Formats hundredths as "1234.50", with a leading minus if negative.
 std::string format_hundredths(std::int64_t hundredths);
-/// "1,234.50" for people.
+/// Formats hundredths with thousands separators, as "1,234.50", for display.
 std::string format_hundredths_grouped(std::int64_t hundredths);
-/// a + b; nullopt on overflow.
+/// Returns a + b, or nullopt on overflow.
 std::optional<std::int64_t> checked_add(std::int64_t a, std::int64_t b);
-/// a - b; nullopt on overflow.
+/// Returns a - b, or nullopt on overflow.
 std::optional<std::int64_t> checked_subtract(std::int64_t a, std::int64_t b);
-/// True if received > declared x (1 + basis_points / 10,000), in exact 128-bit arithmetic. Both non-negative.
+/// Returns true if received > declared * (1 + basis_points / 10,000), using exact 128-bit arithmetic. REQUIRES: both
+/// amounts are non-negative.
 bool exceeds_tolerance(std::int64_t received, std::int64_t declared, std::int32_t basis_points);
-/// True if received < declared x (1 - basis_points / 10,000).
+/// Returns true if received < declared * (1 - basis_points / 10,000).
 bool below_tolerance(std::int64_t received, std::int64_t declared, std::int32_t basis_points);
 
 }  // namespace kimberlite

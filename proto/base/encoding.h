@@ -1,4 +1,4 @@
-// Hex and standard padded base64 (RFC 4648), strict on decoding. Thread-safe.
+// Hex and standard padded base64 (RFC 4648). Decoding is strict. Thread-safe.
 #pragma once
 
 #include <optional>
@@ -7,13 +7,13 @@
 
 namespace kimberlite {
 
-/// Lower-case hex of `bytes`.
+/// Encodes bytes as lower-case hex.
 std::string to_hex(std::string_view bytes);
-/// Bytes of an even number of hex characters of either case; nullopt otherwise.
+/// Decodes hex of either case. Returns nullopt for an odd length or an invalid character.
 std::optional<std::string> from_hex(std::string_view hex);
-/// Padded standard base64 of `bytes`.
+/// Encodes bytes as padded standard base64.
 std::string to_base64(std::string_view bytes);
-/// Bytes of canonical padded base64 (no white space, zero trailing bits); nullopt otherwise.
+/// Decodes canonical padded base64, which has no white space and zero trailing bits. Returns nullopt for anything else.
 std::optional<std::string> from_base64(std::string_view text);
 
 }  // namespace kimberlite

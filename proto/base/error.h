@@ -1,4 +1,4 @@
-// Expected failures as values: a stable reason, the field or file it is about, and a sentence.
+// Errors as values. An Error has a stable reason code, the field or file that it concerns, and a message.
 #pragma once
 
 #include <expected>
@@ -9,13 +9,13 @@
 
 namespace kimberlite {
 
-/// Why something was refused or failed. Thread-safe: a plain value.
+/// Describes why an operation failed or an input was rejected. Thread-safe: a plain value.
 struct Error {
   Reason reason{};
-  std::string field;    ///< path of the field, file or link at fault; may be empty
-  std::string message;  ///< what was expected and what was found; reason_remedy(reason) says what to do
+  std::string field;    ///< path of the invalid field, file or proof step; may be empty
+  std::string message;  ///< what was expected and what was found; reason_remedy() supplies the fix
 
-  /// "REASON field: message. Remedy." for people.
+  /// Formats the error for display, as "REASON field: message. Remedy."
   [[nodiscard]] std::string to_string() const;
 };
 

@@ -7,7 +7,8 @@
 
 namespace kimberlite {
 
-/// Replaces the direct write to standard error, which blocks while nobody reads it. The daemon sets this to its log.
+/// If set, replaces the direct write to standard error, which can block on a full pipe. The daemon sets it to its
+/// logger.
 inline std::atomic<void (*)(std::string_view)> fatal_message_writer{nullptr};
 
 /// Prints one or more lines. `text` has no final newline.

@@ -1,4 +1,4 @@
-// How codes and numbers are written. Thread-safe.
+// Checks the formats of participant codes, certificate numbers and other identifiers. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -7,44 +7,45 @@
 
 namespace kimberlite {
 
-/// ^[A-Z]{2}$: a participant, a territory or a prefix.
+/// Matches ^[A-Z]{2}$: the code of a participant, a territory or a number prefix.
 bool is_participant_code(std::string_view text);
-/// ^[A-Z]{2,8}$: a participant, an observer or an office such as UNSC.
+/// Matches ^[A-Z]{2,8}$: the code of a participant, an observer or another party such as UNSC.
 bool is_party_code(std::string_view text);
-/// Of a certificate's number. The register of prefixes says whose numbers have more than the usual 7.
+/// A certificate number has 7 digits, or 8 if its prefix is registered with 8.
 inline constexpr std::size_t kNumberDigits = 7;
 inline constexpr std::size_t kNumberDigitsMost = 8;
 inline constexpr std::size_t kUsualNumberBytes = 3 + kNumberDigits;
-/// ^[A-Z]{2}-[0-9]{7,8}$
+/// Matches ^[A-Z]{2}-[0-9]{7,8}$, such as BW-0002601.
 bool is_certificate_number(std::string_view text);
-/// ^[A-Z]{2}-T[0-9]{6}$
+/// Matches ^[A-Z]{2}-T[0-9]{6}$: the number of a technical certificate, under which refused goods are returned.
 bool is_technical_number(std::string_view text);
-/// ^[A-Z0-9-]{1,32}$: a body, a trader's pseudonym, an opening lot or a certificate.
+/// Matches ^[A-Z0-9-]{1,32}$: the code of an office, a trader, an opening lot or a certificate.
 bool is_holder_code(std::string_view text);
-/// ^[A-Za-z0-9-]{1,32}$: a measure or a motion.
+/// Matches ^[A-Za-z0-9-]{1,32}$: the id of a record such as a measure or a motion.
 bool is_record_id(std::string_view text);
-/// ^[0-9]{6}$: an HS subheading.
+/// Matches ^[0-9]{6}$: a Harmonised System (HS) subheading.
 bool is_hs_code(std::string_view text);
-/// "host:port" or "[IPv6 address]:port" in the one form that events have, with a port from 1 to 65535. What people
-/// type is read by parse_host_port (host_port.h).
+/// Returns true for "host:port" or "[IPv6 address]:port" in the canonical form that events require, with a port from 1
+/// to 65535. Use parse_host_port for user input.
 bool is_host_port(std::string_view text);
 
-/// What somebody typed or scanned as a certificate's number. node/console/sheets/codes.ts reads the same.
+/// The result of parsing a typed or scanned certificate number. node/console/sheets/codes.ts has the same parser.
 struct TypedNumber {
-  std::string number;  ///< "BW-0000004"; empty: the text is no number, or may mean another
-  /// What he may have meant who typed too few digits, or too many zeros. Ask him; never take it. With `number`, which
-  /// then has 8 digits: ask if there is no certificate of that number.
+  std::string number;  ///< such as "BW-0000004"; empty if the text is invalid or ambiguous
+  /// The number that the user may have meant after typing too few digits or too many zeros. Offer it, but never use it
+  /// without confirmation. If `number` is also set, it has 8 digits; offer the suggestion only if that certificate does
+  /// not exist.
   std::string meant;
 };
-/// Reads "BW-0000004", "bw 0000004", "BW0000004", letters O and l for 0 and 1, and the address that the code on a paper
-/// holds.
+/// Parses a certificate number leniently. Accepts "BW-0000004", "bw 0000004", "BW0000004", the letters O and l for 0
+/// and 1, and the URL in the QR code of a printed certificate.
 TypedNumber typed_number(std::string_view text);
-/// Why a text is no certificate's number, and which one may be meant.
+/// Returns the error message for text that is not a certificate number, with a suggestion if there is one.
 std::string number_fault(std::string_view text);
-/// That there is no such certificate, and which one may be meant.
+/// Returns the error message for a certificate that is not on the ledger, with a suggestion if there is one.
 std::string unknown_number(std::string_view number);
 
-/// What was given, for a message: in quotes, and cut short after 40 bytes.
+/// Quotes untrusted text for an error message. Escapes control characters and truncates after 40 bytes.
 std::string quoted_excerpt(std::string_view text);
 
 }  // namespace kimberlite

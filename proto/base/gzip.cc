@@ -7,11 +7,11 @@
 namespace kimberlite {
 namespace {
 
-constexpr int kGzipWindowBits = 15 + 16;  // zlib's way to ask for gzip
+constexpr int kGzipWindowBits = 15 + 16;  // adding 16 selects the gzip format in zlib
 constexpr int kMemoryLevel = 8;           // zlib's default
 constexpr std::size_t kPieceBytes = 64 * 1024;
 
-// zlib reads through pointers to non-const.
+// zlib takes a non-const input pointer, although it does not modify the input.
 void give(z_stream& stream, std::string_view bytes) {
   stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
   stream.avail_in = static_cast<uInt>(bytes.size());
@@ -41,7 +41,7 @@ Result<std::string> gunzip(std::string_view bytes, std::size_t bytes_max) {
   std::string opened;
   std::string piece(kPieceBytes, '\0');
   int state = Z_OK;
-  // Several compressed pieces may follow one another.
+  // A gzip file may consist of several concatenated members.
   while (opened.size() <= bytes_max && (state == Z_OK || (state == Z_STREAM_END && stream.avail_in > 0))) {
     if (state == Z_STREAM_END) inflateReset(&stream);
     stream.next_out = reinterpret_cast<Bytef*>(piece.data());

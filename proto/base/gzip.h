@@ -1,4 +1,4 @@
-// gzip (RFC 1952), as HTTP carries what compresses. Thread-safe: pure.
+// gzip compression (RFC 1952), for HTTP bodies. Thread-safe: pure.
 #pragma once
 
 #include <cstddef>
@@ -9,9 +9,9 @@
 
 namespace kimberlite {
 
-/// The bytes, compressed.
+/// Returns the compressed bytes.
 std::string gzip(std::string_view bytes);
-/// The bytes that were compressed. MALFORMED if it is no gzip, is cut short, or opens to more than `bytes_max`.
+/// Decompresses the bytes. Fails with MALFORMED if they are invalid or truncated, or expand to more than `bytes_max`.
 Result<std::string> gunzip(std::string_view bytes, std::size_t bytes_max);
 
 }  // namespace kimberlite

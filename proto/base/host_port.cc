@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::string_view kBlanks = " \t\r\n";
 
-/// Whether a name could be this. That there is one, nobody knows before he asks for it.
+/// Returns true if the text is syntactically a possible host. It does not resolve the name.
 bool may_be_host(std::string_view host) {
   return !host.empty() && host.find_first_of("/[]") == std::string_view::npos &&
          std::ranges::none_of(host, [](char c) { return (c >= '\0' && c <= ' ') || c == '\x7f'; });

@@ -1,4 +1,4 @@
-// "host:port", where a node listens or is reached. Thread-safe: pure.
+// Parses and formats network addresses of the form "host:port". Thread-safe: pure.
 #pragma once
 
 #include <cstdint>
@@ -10,18 +10,18 @@
 namespace kimberlite {
 
 struct HostPort {
-  std::string host;      ///< a name or a numeric address, IPv6 without its brackets
-  std::uint16_t port{};  ///< 0: to listen at any that is free
+  std::string host;      ///< a host name or IP address; IPv6 without brackets
+  std::uint16_t port{};  ///< 0 lets a listener choose any free port
   friend bool operator==(const HostPort&, const HostPort&) = default;
 
-  /// "node.example:7000", "[2001:db8::1]:7000".
+  /// Formats the address as "node.example:7000" or "[2001:db8::1]:7000".
   [[nodiscard]] std::string to_string() const;
 };
 
-/// Reads "node.example:7000", "192.0.2.1:7000" and "[2001:db8::1]:7000"; without brackets, the last group of an IPv6
-/// address is the port. BAD_CONFIGURATION about `field`: the message says what is wrong and how to write it.
+/// Parses "node.example:7000", "192.0.2.1:7000" or "[2001:db8::1]:7000". If an IPv6 address has no brackets, its last
+/// group is the port. Fails with BAD_CONFIGURATION for `field`, with a message that shows the correct format.
 Result<HostPort> parse_host_port(std::string_view text, std::string_view field);
-/// Whether this is a numeric IPv6 address, without brackets.
+/// Returns true for a numeric IPv6 address without brackets.
 bool is_ipv6(std::string_view host);
 
 }  // namespace kimberlite

@@ -9,7 +9,7 @@ namespace kimberlite {
 namespace {
 
 constexpr std::string_view kSchemeEnd = "://";
-/// Of a host's name, besides letters and digits.
+/// Characters that a host name may contain besides letters and digits.
 constexpr std::string_view kNameMarks = "-._~!$&'()*+,;=%";
 
 char lower(char c) {
@@ -20,7 +20,7 @@ bool is_visible(char c) {
   return c > ' ' && c <= '~';
 }
 
-// What RFC 3986 allows in a name, and nothing that would end one.
+// Returns true if the host has only characters that RFC 3986 allows in a registered name.
 bool is_name(std::string_view host) {
   return std::ranges::all_of(host, [](char c) {
     return (lower(c) >= 'a' && lower(c) <= 'z') || (c >= '0' && c <= '9') ||

@@ -14,7 +14,7 @@ namespace {
 
 namespace json = boost::json;
 
-// What basic_parser calls as it reads; only names matter.
+// A handler for json::basic_parser that records the first duplicate key and ignores all values.
 class NameWatch {
  public:
   static constexpr std::size_t max_object_size = static_cast<std::size_t>(-1);

@@ -1,4 +1,4 @@
-// JSON that people and other programs hand in. Thread-safe: pure.
+// Parses untrusted JSON objects. Thread-safe: pure.
 #pragma once
 
 #include <boost/json/object.hpp>
@@ -9,8 +9,8 @@
 
 namespace kimberlite {
 
-/// Reads one object. BAD_REQUEST about `field` for a syntax error, for any other value than an object, and for a name
-/// that stands twice in one object. Such a name would have two values.
+/// Parses one JSON object. Fails with BAD_REQUEST for `field` on a syntax error, on a value that is not an object, and
+/// on a duplicate key at any depth, which would be ambiguous.
 Result<boost::json::object> parse_object(std::string_view text, const std::string& field);
 
 }  // namespace kimberlite

@@ -1,2 +1,2 @@
-// The one translation unit that compiles Boost.JSON, which Debian's headers bring without a library to link.
+// The only translation unit that compiles Boost.JSON. Debian provides its headers without a library to link.
 #include <boost/json/src.hpp>

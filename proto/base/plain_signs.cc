@@ -13,7 +13,7 @@
 namespace kimberlite {
 namespace {
 
-/// nullopt: the text is not UTF-8.
+/// Applies Unicode compatibility normalization. Returns nullopt if the text is not UTF-8.
 std::optional<std::string> normalized(std::string_view text, int form) {
   utf8proc_uint8_t* bytes = nullptr;
   const utf8proc_ssize_t size =
@@ -24,7 +24,7 @@ std::optional<std::string> normalized(std::string_view text, int form) {
   return std::string(reinterpret_cast<const char*>(bytes), static_cast<std::size_t>(size));
 }
 
-/// The sign of ASCII that this one stands for; 0: it stands for itself.
+/// Returns the ASCII equivalent of a code point, or 0 if it needs no replacement.
 char plain_sign(char32_t sign) {
   constexpr char32_t kArabicZero = 0x660;
   constexpr char32_t kPersianZero = 0x6F0;
@@ -36,9 +36,9 @@ char plain_sign(char32_t sign) {
   switch (sign) {
     case 0x2018:  // quotation marks
     case 0x2019:
-    case 0x66C:  // between thousands
+    case 0x66C:  // Arabic thousands separator
       return '\'';
-    case 0x60C:  // commas of Arabic and Chinese, and the Arabic decimal sign
+    case 0x60C:  // Arabic comma, Arabic decimal separator and ideographic comma
     case 0x66B:
     case 0x3001:
       return ',';
@@ -49,7 +49,7 @@ char plain_sign(char32_t sign) {
   }
 }
 
-/// Calls `take` with each code point and its bytes. REQUIRES: UTF-8.
+/// Calls `take` with each code point and its bytes. REQUIRES: `text` is UTF-8.
 template <typename Take>
 void each_code_point(std::string_view text, Take take) {
   while (!text.empty()) {

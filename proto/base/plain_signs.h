@@ -1,5 +1,5 @@
-// Texts of many keyboards and programs in the signs of one, for whoever reads them. node/console/sheets/codes.ts does
-// the same for the pages. Thread-safe: pure.
+// Normalizes text from different keyboards and programs before it is parsed. node/console/sheets/codes.ts does the same
+// in the web console. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -7,12 +7,12 @@
 
 namespace kimberlite {
 
-/// Wide letters, Arabic digits, and each kind of dash, blank, comma and apostrophe, as ASCII has them. Without blanks
-/// at both ends, and without marks that nobody sees. A text that is not UTF-8 stays as it is.
+/// Converts full-width letters, Arabic digits, and all kinds of dashes, spaces, commas and apostrophes to ASCII.
+/// Removes invisible characters and trims spaces. Text that is not UTF-8 is returned unchanged.
 std::string plain_signs(std::string_view text);
-/// With the small letters of ASCII as capitals.
+/// Converts ASCII letters to upper case, and leaves other bytes unchanged.
 std::string capitals(std::string_view text);
-/// A name as it is compared: its letters and digits alone, small and without accents.
+/// Returns a key for comparing names: only the letters and digits, in lower case and without accents.
 std::string name_key(std::string_view name);
 
 }  // namespace kimberlite

@@ -18,7 +18,8 @@ struct Range {
 constexpr std::array kHidden{Range{0x0000, 0x001F}, Range{0x007F, 0x009F}, Range{0x061C, 0x061C}, Range{0x200E, 0x200F},
                              Range{0x2028, 0x202E}, Range{0x2066, 0x2069}, Range{0xFEFF, 0xFEFF}};
 
-/// Soft hyphen, fillers, blanks without width, the blank of Braille, tags, and what is no character at all.
+/// Invisible code points: the soft hyphen, fillers, zero-width spaces, the blank Braille pattern, tags and
+/// noncharacters.
 constexpr std::array kShapeless{
     Range{0x00AD, 0x00AD}, Range{0x034F, 0x034F}, Range{0x115F, 0x1160}, Range{0x17B4, 0x17B5},  Range{0x180B, 0x180E},
     Range{0x200B, 0x200B}, Range{0x2060, 0x2065}, Range{0x206A, 0x206F}, Range{0x2800, 0x2800},  Range{0x3164, 0x3164},
@@ -28,7 +29,8 @@ constexpr std::array kBlankRanges{Range{' ', ' '},       Range{0x00A0, 0x00A0}, 
                                   Range{0x3000, 0x3000}};
 constexpr std::array kMarks{Range{0x0300, 0x036F}, Range{0x1AB0, 0x1AFF}, Range{0x1DC0, 0x1DFF}, Range{0x20D0, 0x20FF},
                             Range{0xFE20, 0xFE2F}};
-/// On one letter: Vietnamese has two, transcriptions of African languages three.
+/// The maximum number of combining marks on one letter. Vietnamese needs two, and transcriptions of African languages
+/// three.
 constexpr int kMarksMost = 4;
 
 template <std::size_t N>
@@ -37,7 +39,7 @@ bool is_in(const std::array<Range, N>& ranges, std::uint32_t code_point) {
       ranges, [code_point](const Range& range) { return code_point >= range.first && code_point <= range.last; });
 }
 
-/// The last two of each plane.
+/// Returns true for the last two code points of each plane, which Unicode reserves as noncharacters.
 bool is_no_character(std::uint32_t code_point) {
   return (code_point & 0xFFFE) == 0xFFFE;
 }
@@ -74,7 +76,7 @@ std::string printable_lines(std::string_view text) {
 }
 
 bool is_seen(std::string_view text) {
-  // Most texts by far, and each envelope is looked at.
+  // Fast path for ASCII: this runs on every envelope, and most text is ASCII.
   if (std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; }))
     return text.empty() || text.find_first_not_of(' ') != std::string_view::npos;
   bool blank = !text.empty();

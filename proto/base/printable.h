@@ -1,6 +1,6 @@
-// Makes other people's text safe to show, on a terminal, in a log or in a message. Characters that move the cursor,
-// hide text or begin a new line are written as their code point. So no such text can pass for what this program says,
-// and every such text is UTF-8. Thread-safe: pure.
+// Makes untrusted text safe to show in a terminal, a log or a message. Characters that move the cursor, hide text or
+// begin a new line are escaped, so the text cannot imitate this program's own output. The result is always UTF-8.
+// Thread-safe: pure.
 #pragma once
 
 #include <cstddef>
@@ -9,15 +9,16 @@
 
 namespace kimberlite {
 
-/// Writes control characters (C0, DEL, C1), line and paragraph separators, marks of writing direction (Unicode UAX 9)
-/// and the byte order mark as "\u001B". Writes bytes that are not UTF-8 the same way, by their value.
+/// Escapes control characters (C0, DEL, C1), line and paragraph separators, bidirectional marks (Unicode UAX 9) and the
+/// byte order mark, in the form "\u001B". Bytes that are not UTF-8 are escaped in the same way, by their value.
 std::string printable(std::string_view text);
-/// The same for a text of several lines: line feeds stay.
+/// Like printable, but keeps line feeds.
 std::string printable_lines(std::string_view text);
-/// Whether a reader sees all of a text that is not empty: `printable` changes nothing, no character has neither width
-/// nor shape, it is not blanks alone, and no letter is buried under marks. Joiners stay: Persian and Hindi need them.
+/// Returns true if a reader can see every character. Returns false if `printable` would escape a character, if a
+/// character is invisible, if the text is only spaces, or if a letter has too many combining marks. Empty text passes.
+/// Zero-width joiners are allowed, because Persian and Hindi need them.
 bool is_seen(std::string_view text);
-/// The beginning of a text, at most `bytes_max` of it, which ends between two characters.
+/// Returns the longest prefix of at most `bytes_max` bytes that does not split a UTF-8 character.
 std::string_view beginning_of(std::string_view text, std::size_t bytes_max);
 
 }  // namespace kimberlite

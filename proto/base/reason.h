@@ -1,6 +1,5 @@
-// Every reason for which something is refused, as one stable list. The error, the gRPC reason, the log line, the metric
-// label and the documentation use these names. It is safe to add one at the end of a group. To rename one breaks users.
-// Thread-safe.
+// The list of all reason codes. Errors, gRPC statuses, logs, metric labels and the documentation use these names. It is
+// safe to add a code at the end of a group, but renaming one breaks users. Thread-safe.
 #pragma once
 
 #include <optional>
@@ -8,9 +7,8 @@
 
 namespace kimberlite {
 
-/// name: what programs see. remedy: what a person should do, one sentence.
-/// Groups: protocol (envelopes, keys), rules of the scheme, service, storage, verification (offline proofs and audits),
-/// disaster recovery.
+/// Calls X(name, remedy) for each reason. `name` is the code that programs see, and `remedy` is one sentence of advice
+/// for the user.
 #define KIMBERLITE_REASONS(X)                                                                                          \
   /* protocol */                                                                                                       \
   X(MALFORMED, "Send bytes that parse as the message; see the field named.")                                           \
@@ -147,11 +145,11 @@ enum class Reason {
 #undef KIMBERLITE_REASON_ENUM
 };
 
-/// The stable name, e.g. "DUPLICATE_NUMBER".
+/// Returns the stable name of a reason, such as "DUPLICATE_NUMBER".
 std::string_view reason_name(Reason reason);
-/// What to do about it, one sentence.
+/// Returns one sentence of advice on how to fix the error.
 std::string_view reason_remedy(Reason reason);
-/// The reason of that name, if there is one.
+/// Returns the reason with this name, or nullopt.
 std::optional<Reason> reason_from_name(std::string_view name);
 
 }  // namespace kimberlite

@@ -1,4 +1,4 @@
-// Which release this program is of, and what was built into it. Thread-safe.
+// The release version of this program. Thread-safe.
 #pragma once
 
 #include <string>
@@ -6,11 +6,12 @@
 
 namespace kimberlite {
 
-/// "0.3.0", as the top CMakeLists.txt says.
+/// Returns the version from the top-level CMakeLists.txt, such as "0.3.0".
 std::string_view release_version();
 
-/// What `program --version` says, e.g. "kimberlited 0.3.0", then Boost's version in a second line. Boost is compiled
-/// in: an update of the system's packages replaces every other library that speaks to strangers, but not this one.
+/// Returns the output of `--version`: a line such as "kimberlited 0.3.0", and a line with Boost's version. Boost is
+/// listed because it is compiled in. It is the only library that handles network input and is not replaced by a system
+/// update.
 std::string version_text(std::string_view program);
 
 }  // namespace kimberlite

@@ -1,5 +1,5 @@
-// Strong types for numbers that must never be mistaken for one another. Byte strings are std::string and
-// std::string_view everywhere, as in protobuf's `bytes`. Thread-safe: plain values.
+// Strong types for numbers that must never be confused with one another. Byte strings have no such type: they are
+// std::string and std::string_view everywhere, like protobuf's `bytes`. Thread-safe: plain values.
 #pragma once
 
 #include <compare>
@@ -7,7 +7,8 @@
 
 namespace kimberlite {
 
-/// A 64-bit count with a meaning: ordered, explicit, no arithmetic between different tags.
+/// Wraps an integer in a distinct type for each `Tag`. Values are ordered, need explicit construction and have no
+/// arithmetic.
 template <typename Tag, typename Rep>
 struct Strong {
   Rep value{};
@@ -23,11 +24,11 @@ using TimeMs = Strong<struct TimeMsTag, std::int64_t>;
 using LogIndex = Strong<struct LogIndexTag, std::uint64_t>;
 /// Number of leaves in a log prefix.
 using LogSize = Strong<struct LogSizeTag, std::uint64_t>;
-/// Number of a block. Genesis has height 0 and no record; the first block has 1.
+/// Position of a block in the chain, from 1. Genesis has height 0 and no block record.
 using Height = Strong<struct HeightTag, std::uint64_t>;
-/// Epoch of consensus, from 1: a span of views with one validator set.
+/// Number of an epoch, from 1. An epoch is a run of consensus views with one validator set.
 using Epoch = Strong<struct EpochTag, std::uint64_t>;
-/// One leader's turn, from 1 in each epoch.
+/// Number of a consensus view, which is one leader's turn. It restarts at 1 in each epoch.
 using View = Strong<struct ViewTag, std::uint64_t>;
 /// Weight in hundredths of a carat.
 using Centicarats = Strong<struct CenticaratsTag, std::int64_t>;

@@ -31,7 +31,7 @@ std::string at(std::string_view list, int index) {
   return std::string(list) + "[" + std::to_string(index) + "]";
 }
 
-// Half-open, to 0 for ever.
+// Returns true if two half-open periods overlap. An end of 0 means that the period never ends.
 bool overlap(std::int64_t from_a, std::int64_t to_a, std::int64_t from_b, std::int64_t to_b) {
   return (to_b == 0 || from_a < to_b) && (to_a == 0 || from_b < to_a);
 }
@@ -115,8 +115,8 @@ class Checker {
     if (!genesis_.sanctions_key().empty()) check_key(genesis_.sanctions_key(), "sanctions_key");
   }
 
-  // The name is the origin of checkpoints and the name of their keys, so the forms of both apply. Under a protocol tag
-  // as origin a checkpoint's text could be mistaken for a tagged message.
+  // The network name is both the origin of checkpoints and their key name, so it must be valid as both. It must not
+  // begin like a protocol tag, or a checkpoint's text could be mistaken for a tagged message.
   static bool is_network_name(std::string_view name) {
     if (name.empty() || name.size() > kNetworkNameBytesMax || name.starts_with(kProtocolTags)) return false;
     while (!name.empty()) {
@@ -212,7 +212,8 @@ class Checker {
     require_unique(measures_seen_, measure.id(), path + ".id");
     require(measure.kind() != v1::MEASURE_KIND_UNSPECIFIED && v1::MeasureKind_IsValid(measure.kind()), path + ".kind",
             "not set");
-    // Stones of a territory outside the scheme can be embargoed, and a removed participant is no longer on the roll.
+    // These two kinds may target any code: an embargo can cover a territory outside the scheme, and a removed
+    // participant is no longer a member.
     const bool anywhere =
         measure.kind() == v1::MEASURE_KIND_EMBARGO_ORIGIN || measure.kind() == v1::MEASURE_KIND_REMOVAL;
     require(anywhere ? is_participant_code(measure.target())

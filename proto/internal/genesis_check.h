@@ -1,4 +1,4 @@
-// All the faults of a genesis document at once, each with its path. Thread-safe.
+// Validates a genesis document, and reports all errors at once. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -13,16 +13,17 @@ class Genesis;
 
 namespace internal {
 
-/// Something that is wrong at a path such as "participants[3].root_key".
+/// One validation error, with a path such as "participants[3].root_key".
 struct GenesisFault {
   std::string path;
   std::string what;
 };
 
-/// Most faults that are reported; more are counted.
+/// The maximum number of errors that are listed. Further errors are only counted.
 inline constexpr std::size_t kGenesisFaultsMax = 100;
 
-/// Every fault, in order of the document. Empty: the document is sound. REQUIRES: defaults were filled in.
+/// Returns all errors in document order, or an empty list if the document is valid. REQUIRES: defaults have been filled
+/// in.
 std::vector<GenesisFault> check_genesis(const v1::Genesis& genesis);
 
 }  // namespace internal

@@ -10,12 +10,12 @@
 namespace kimberlite {
 namespace {
 
-constexpr std::string_view kCommunity = "EC";  // as the roll has had it since 2003
-constexpr std::string_view kUnion = "EU";      // as it calls itself today
+constexpr std::string_view kCommunity = "EC";  // its participant code since 2003
+constexpr std::string_view kUnion = "EU";      // its current name, accepted as a synonym
 
 struct Countries {
-  std::map<std::string, std::string> names;  ///< by their codes: the first one
-  std::map<std::string, std::string> codes;  ///< by the keys of their names
+  std::map<std::string, std::string> names;  ///< the primary name, by code
+  std::map<std::string, std::string> codes;  ///< the code, by name_key of each name
   std::set<std::string> member_states;
 };
 
@@ -33,7 +33,7 @@ const Countries& known_countries() {
   return kCountries;
 }
 
-/// The code that the text means by itself; empty if none.
+/// Returns the code of the country that the text names, without mapping member states, or "" if it is unknown.
 std::string named_code(std::string_view text, const Roll& roll) {
   const std::string key = name_key(text);
   if (key.empty()) return "";

@@ -1,5 +1,5 @@
-// Countries as people name them, and who signs for them. node/console/sheets/countries.ts reads the same for the pages.
-// Thread-safe: pure.
+// Resolves country names and codes to the participant that represents the country. node/console/sheets/countries.ts
+// does the same in the web console. Thread-safe: pure.
 #pragma once
 
 #include <map>
@@ -9,26 +9,27 @@
 
 namespace kimberlite {
 
-/// Participants by their codes: "BW" -> "Botswana".
+/// The names of the participants by code: "BW" -> "Botswana".
 using Roll = std::map<std::string, std::string>;
 
 struct Country {
-  std::string code;       ///< "IN"; of a participant, if one is meant
-  std::string signs_for;  ///< "BE", if a member state was named, and the European Community signs for it
+  std::string code;       ///< such as "IN"; for a member state, the code of the European Community
+  std::string signs_for;  ///< such as "BE", if the text named a state that the European Community signs for
   friend bool operator==(const Country&, const Country&) = default;
 };
 
-/// The country of a code of ISO 3166-1 (IN, IND or 356) in letters of any size, or of a name: one of the roll's, or a
-/// usual one in a language of countries.json. nullopt: nobody is called so. An empty roll: who signs is not known.
+/// Resolves an ISO 3166-1 code (IN, IND or 356), a participant's name, or a name from countries.json, ignoring case.
+/// Returns nullopt if the text is unknown. If `participants` is empty, member states are not mapped to the European
+/// Community.
 std::optional<Country> country_of(std::string_view text, const Roll& roll);
 
-/// Whether this is the code of a country that has a name here.
+/// Returns true if countries.json lists this code.
 bool is_known_country(std::string_view code);
 
-/// "BE: the European Community signs for Belgium"; empty if the country signs for itself.
+/// Returns a note such as "BE: the European Community signs for Belgium", or "" if the country signs for itself.
 std::string signature_notice(const Country& country, const Roll& roll);
 
-/// countries.json, as the build puts it into the program.
+/// The content of countries.json, embedded by the build.
 extern const std::string_view kCountriesFile;
 
 }  // namespace kimberlite

@@ -18,7 +18,7 @@ namespace kimberlite {
 namespace {
 
 struct Words {
-  std::map<std::string, std::string> months;  ///< numbers, by the keys of their names
+  std::map<std::string, std::string> months;  ///< the month's number, by name_key of each name
   std::set<std::string> beside;
   std::set<std::string> behind_numbers;
 };
@@ -36,9 +36,10 @@ const Words& known_words() {
   return kWords;
 }
 
-/// "0:00", "14:05:11.123", "00:00:00Z" or "12:00 AM".
+/// Returns true for a time such as "0:00", "14:05:11.123", "00:00:00Z" or "12:00 AM".
 bool is_time_of_day(std::string_view text) {
-  // Midnight of no country: databases write days so. Any other such time may be of the day before or after.
+  // Accept UTC only at midnight, which is how databases write dates. Any other UTC time may fall on a different local
+  // date.
   if (text.ends_with("Z")) return text.starts_with("00:00") && text.find_first_not_of("0:.Z") == std::string_view::npos;
   for (const std::string_view half : {" AM", " PM", "AM", "PM"})
     if (text.ends_with(half)) text.remove_suffix(half.size());
@@ -53,7 +54,7 @@ std::string_view without_time(std::string_view text) {
   return text;
 }
 
-/// The number of a month by its name, or by its first letters if they are no other's; empty if there is none.
+/// Returns the number of a month from its name or an unambiguous prefix of it, or "" if none matches.
 std::string month_named(const std::string& key) {
   constexpr std::size_t kLettersMin = 3;
   if (key.size() < kLettersMin) return "";
@@ -67,7 +68,7 @@ std::string month_named(const std::string& key) {
   return number;
 }
 
-/// Empty if these are no digits of a date.
+/// Formats the parts as an ISO date. Returns "" if a part has the wrong number of digits.
 std::string iso_date(std::string_view year, std::string_view month, std::string_view day) {
   if (year.size() != 4 || month.empty() || month.size() > 2 || day.size() > 2) return "";
   const auto two = [](std::string_view digits) { return (digits.size() < 2 ? "0" : "") + std::string(digits); };
@@ -82,11 +83,11 @@ DayReadings certain(const std::string& date) {
   return {date, date, '\0'};
 }
 
-/// What databases and spreadsheets give instead of a day: 20070131, and the days since 1899-12-30.
+/// Reads a date that is written as one number: 20070131, or a spreadsheet's count of days since 1899-12-30.
 DayReadings of_number(const std::string& digits) {
   constexpr std::int32_t kFirstOfSpreadsheets = -25'569;
-  constexpr std::string_view kFrom = "36526";  // in 2000
-  constexpr std::string_view kTo = "73050";    // in 2099
+  constexpr std::string_view kFrom = "36526";  // 2000-01-01
+  constexpr std::string_view kTo = "73050";    // 2099-12-31
   if (digits.size() == 8) return certain(iso_date(digits.substr(0, 4), digits.substr(4, 2), digits.substr(6)));
   if (digits.size() != kFrom.size() || digits < kFrom || digits > kTo) return {};
   std::int32_t day = 0;
@@ -94,7 +95,7 @@ DayReadings of_number(const std::string& digits) {
   return certain(format_date(kFirstOfSpreadsheets + day));
 }
 
-/// With a month by its name: "31 Jan 2007", "January 31st, 2007", "mercredi 31 janvier 2007", "31-Jan-07".
+/// Reads a date with a month name: "31 Jan 2007", "January 31st, 2007", "mercredi 31 janvier 2007" or "31-Jan-07".
 DayReadings with_month(const std::vector<std::string>& parts) {
   std::string month;
   std::vector<std::string> numbers;
@@ -124,7 +125,7 @@ DayReadings day_readings(std::string_view text) {
     for (std::size_t at = typed.find(sign); at != std::string::npos; at = typed.find(sign, at))
       typed.replace(at, std::string_view(sign).size(), mark);
   std::vector<std::string> parts{""};
-  std::array<std::string, 2> marks;  // between the first three parts
+  std::array<std::string, 2> marks;  // the separators between the first three parts
   for (const char c : without_time(typed)) {
     if (!std::string_view(" -/.,").contains(c)) {
       parts.back() += c;
@@ -139,7 +140,7 @@ DayReadings day_readings(std::string_view text) {
   if (parts.size() == 1) return of_number(parts[0]);
   if (parts.size() != 3 || marks[0].size() != 1 || marks[0] != marks[1] || marks[0] == ",") return {};
   if (parts[0].size() == 4) return certain(iso_date(parts[0], parts[1], parts[2]));
-  // With points between, the day comes first everywhere.
+  // Dates that are separated by points have the day first in every locale.
   const char known = marks[0] == "." || above_twelve(parts[0]) ? 'd' : above_twelve(parts[1]) ? 'm' : '\0';
   return {iso_date(parts[2], parts[1], parts[0]), iso_date(parts[2], parts[0], parts[1]), known};
 }

@@ -1,4 +1,4 @@
-// What a text can mean as a day, in the notations of many countries and programs. Thread-safe: pure.
+// Lists the dates that a text could mean, in the formats of many countries and programs. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -6,18 +6,19 @@
 
 namespace kimberlite {
 
-/// What a day means if the day of the month comes first, and if the month does: "2007-01-31". Nobody has looked into a
-/// calendar.
+/// The two readings of a date, in the form "2007-01-31": with the day first and with the month first. They have not
+/// been checked against the calendar.
 struct DayReadings {
   std::string day_first;
   std::string month_first;
-  char known{};  ///< 'd' or 'm': what the text itself tells; 0: nothing
+  char known{};  ///< 'd' or 'm' if the text itself shows which comes first; otherwise 0
 };
 
-/// Readings that are no dates, if the text is none. A time of day behind it is left out: the office's own day is meant.
+/// Returns both readings of a date. If the text is not a date, neither reading is valid. A trailing time of day is
+/// ignored, because the office's local date is meant.
 DayReadings day_readings(std::string_view text);
 
-/// months.json, as the build puts it into the program.
+/// The content of months.json, embedded by the build.
 extern const std::string_view kMonthsFile;
 
 }  // namespace kimberlite

@@ -12,7 +12,8 @@
 namespace kimberlite {
 namespace {
 
-/// Whether the field names who exports or imports, and so a participant. Others name where stones come from.
+/// Returns true for importer and exporter fields, which must hold a participant. Other country fields hold the origin
+/// of stones.
 bool names_partner(const google::protobuf::FieldDescriptor& field) {
   return field.name().ends_with("importer") || field.name().ends_with("exporter");
 }

@@ -1,4 +1,4 @@
-// Countries that an event names, as the roll has them. Thread-safe: pure.
+// Normalizes the countries in an event to participant codes. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -11,9 +11,9 @@ namespace v1 {
 class Event;
 }
 
-/// Writes the codes of countries that the event names as the roll does ("Kimberland").
-/// Where it names who exports or imports, a member state becomes the participant that signs for it. The notice of that
-/// is returned, for people; else an empty text.
+/// Replaces country names in the event, including participants' own names, with their codes. As an importer or
+/// exporter, a member state is replaced with the participant that signs for it. Returns a note for the user in that
+/// case, and "" otherwise.
 std::string state_countries(const Roll& roll, v1::Event& event);
 
 }  // namespace kimberlite

@@ -16,7 +16,7 @@ namespace {
 constexpr std::array<std::string_view, 7> kAround{"seq", "t", "actor", "action", "expect", "reason", "problem"};
 constexpr std::string_view kTraderWord = " trader ";
 
-/// The line's own fields, by the names of the schema.
+/// Returns the object without its metadata keys, and with trader names converted to pseudonyms.
 boost::json::object fields_of_line(const boost::json::object& object) {
   boost::json::object fields;
   for (const auto& [key, value] : object) {

@@ -1,4 +1,4 @@
-// A leaf of the log as JSON: a block, or an envelope with its events. Thread-safe: pure.
+// Converts a log leaf, which is a block record or an envelope with its events, to JSON. Thread-safe: pure.
 #pragma once
 
 #include <boost/json.hpp>
@@ -7,7 +7,7 @@
 
 namespace kimberlite {
 
-/// The leaf at this index of the log.
+/// Returns the leaf as JSON, including its log `index`.
 boost::json::object leaf_to_json(std::uint64_t index, std::string_view leaf);
 
 }  // namespace kimberlite

@@ -1,4 +1,3 @@
-// Protobuf <-> JSON by reflection: see message_json.h.
 #include "proto/text/message_json.h"
 
 #include <absl/strings/str_join.h>
@@ -37,7 +36,7 @@ std::string upper(std::string_view text) {
   return result;
 }
 
-/// Capitals alone, so that "Re-export" is REEXPORT.
+/// Converts to upper case and removes separators, so that "Re-export" matches REEXPORT.
 std::string letters(std::string_view text) {
   std::string result = upper(text);
   std::erase_if(result, [](char c) { return c == '_' || c == '-' || c == ' '; });
@@ -62,13 +61,13 @@ bool is_event(const FieldDescriptor& field) {
   return field_option(field).form() == v1::FieldOption::EVENT;
 }
 
-/// The type of an event's content; null if it is of no kind.
+/// Returns the message type inside an event, or null if its kind is unknown.
 const google::protobuf::Descriptor* kind_within(const v1::Event& event) {
   const EventKind* kind = event_kind_named(event_name(event));
   return kind == nullptr ? nullptr : kind->type;
 }
 
-/// One value of a field; `index` only for repeated fields.
+/// Converts one value of a field to JSON. `index` is set only for repeated fields.
 boost::json::value value_to_json(const Message& message, const FieldDescriptor& field, std::optional<int> index) {
   const Reflection& reflection = *message.GetReflection();
   const Shape shape = shape_of(field);
@@ -77,7 +76,8 @@ boost::json::value value_to_json(const Message& message, const FieldDescriptor& 
     case FieldDescriptor::CPPTYPE_STRING: {
       const std::string text =
           index ? reflection.GetRepeatedString(message, at, *index) : reflection.GetString(message, at);
-      // The ledger takes no event within one of its own kind, of which there could be thousands.
+      // Do not expand an event inside one of the same type. The ledger rejects those, and they could be nested
+      // thousands deep.
       v1::Event event;
       if (is_event(field) && event.ParseFromString(text) && kind_within(event) != message.GetDescriptor())
         return event_to_json(event);
@@ -110,8 +110,8 @@ boost::json::value value_to_json(const Message& message, const FieldDescriptor& 
   }
 }
 
-/// A JSON number in decimal digits, as it was written: up to here, 15 digits tell every hundredth, and no more than 15
-/// survive JSON's own numbers. FIELD_OUT_OF_RANGE beyond.
+/// Returns a JSON number in decimal, as it was written. A double preserves 15 digits, so hundredths are exact only
+/// below 10^13. Fails with FIELD_OUT_OF_RANGE for larger floating-point values.
 Result<std::string> number_text(const boost::json::value& value, const std::string& path) {
   constexpr int kExactDigits = 15;
   constexpr auto kExactBelow = 1e13;
@@ -126,7 +126,7 @@ Result<std::string> number_text(const boost::json::value& value, const std::stri
   return std::string(digits.data(), end.ptr);
 }
 
-/// Text or number, as an integer within [low, high].
+/// Parses a JSON string or number as an integer within [low, high].
 Result<std::int64_t> integer_of(const boost::json::value& value, const std::string& path, Notation notation,
                                 std::int64_t low, std::int64_t high) {
   std::int64_t number = 0;
@@ -191,7 +191,7 @@ Result<std::int64_t> number_from_json(const boost::json::value& value, const Fie
   }
 }
 
-/// Adds the entries that a text of a list holds.
+/// Splits the text into list entries, and appends them to the repeated field.
 Result<void> add_texts(const std::string& text, const FieldDescriptor& field, Message& message,
                        const std::string& path) {
   const auto entries = typed_list(text);
@@ -223,7 +223,7 @@ Result<void> set_text(const boost::json::value& value, const FieldDescriptor& fi
   return {};
 }
 
-/// All but the one that stands for none.
+/// Returns the names of an enum's values as a comma-separated list, without the zero value.
 std::string names_of_values(const EnumDescriptor& type) {
   std::vector<std::string> names;
   for (int index = 0; index < type.value_count(); ++index)
@@ -274,7 +274,7 @@ Result<void> set_flag(const boost::json::value& value, const FieldDescriptor& fi
   return {};
 }
 
-/// An event within another one.
+/// Sets a field that holds a serialised event, as a motion does.
 Result<void> set_event(const boost::json::object& value, const FieldDescriptor& field, Message& message,
                        const std::string& path, const Notations& notations) {
   const auto event = event_from_json(value, notations);
@@ -313,7 +313,7 @@ std::string names_of_fields(const google::protobuf::Descriptor& type) {
   return names.empty() ? "none" : absl::StrJoin(names, ", ");
 }
 
-/// What a field's value looks like, of a list what each of its values does.
+/// Describes the format of a field's value, or of one entry if the field is a list.
 std::string describe_value(const FieldDescriptor& field) {
   switch (shape_of(field)) {
     case Shape::kHundredths:
@@ -346,7 +346,7 @@ Shape shape_of(const FieldDescriptor& field) {
   const std::string_view name = field.name();
   if (name.ends_with("_centicarats") || name.ends_with("_cents")) return Shape::kHundredths;
   if (field.cpp_type() == FieldDescriptor::CPPTYPE_INT32 && name.ends_with("_day")) return Shape::kDate;
-  // Spans of time keep their unit; only instants are shown as such.
+  // Durations stay in milliseconds. Only points in time are formatted as times.
   if (name.ends_with("_ms") && name != "heartbeat_ms" && name != "view_timeout_ms") return Shape::kTime;
   return Shape::kPlain;
 }
@@ -442,7 +442,7 @@ Result<boost::json::value> entry_from_text(const FieldDescriptor& field, std::st
 bool is_list_of_codes(const FieldDescriptor& field) {
   const v1::FieldOption& option = field_option(field);
   const bool is_text = field.type() == FieldDescriptor::TYPE_STRING && option.form() != v1::FieldOption::ANY;
-  return field.is_repeated() && is_text && option.bytes_max() == 0;  // sentences say how long they may be
+  return field.is_repeated() && is_text && option.bytes_max() == 0;  // only free text declares a maximum length
 }
 
 boost::json::object message_to_json(const Message& message, std::span<const int> also) {

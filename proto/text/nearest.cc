@@ -6,10 +6,11 @@
 namespace kimberlite {
 namespace {
 
-constexpr std::size_t kBytesMax = 40;  // no name is longer
-constexpr std::size_t kLong = 8;       // two slips make many a shorter word of another
+constexpr std::size_t kBytesMax = 40;  // no known name is longer
+constexpr std::size_t kLong = 8;       // below this length, two edits often turn one word into another
 
-/// How many letters must be changed, added, dropped or exchanged with their neighbours to make one of the other.
+/// Returns the Damerau-Levenshtein distance: the number of changes, insertions, deletions and swaps of adjacent
+/// letters.
 std::size_t distance(std::string_view one, std::string_view other) {
   std::vector<std::vector<std::size_t>> steps(one.size() + 1, std::vector<std::size_t>(other.size() + 1));
   for (std::size_t i = 0; i <= one.size(); ++i) {

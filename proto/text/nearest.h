@@ -1,4 +1,4 @@
-// What somebody probably meant who mistyped a name. Thread-safe: pure.
+// Suggests the intended name for a mistyped one. Thread-safe: pure.
 #pragma once
 
 #include <set>
@@ -7,8 +7,8 @@
 
 namespace kimberlite {
 
-/// The name that one slip makes of this text, or two of a longer one; empty if none is so near. A slip changes, adds or
-/// drops a letter, or exchanges two neighbours.
+/// Returns the first name within one edit of `text`, or within two if both have at least 8 bytes. Returns "" if there
+/// is none. An edit changes, adds or drops a letter, or swaps two adjacent letters.
 std::string nearest(std::string_view text, const std::set<std::string>& names);
 
 }  // namespace kimberlite

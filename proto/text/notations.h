@@ -1,5 +1,5 @@
-// How a file writes what may mean two things: learnt for each field by itself, since a scale, a spreadsheet and a
-// person write differently into one register. Thread-safe: plain values.
+// Infers the decimal separator and date order of a file. Each field is treated separately, because scales, spreadsheets
+// and people write into one register in different formats. Thread-safe: plain values.
 #pragma once
 
 #include <boost/json.hpp>
@@ -18,15 +18,15 @@ namespace kimberlite {
 
 using Notations = std::map<const google::protobuf::FieldDescriptor*, Notation>;
 
-/// Learns them from all values of a file.
+/// Infers the notation of each field from all of its values in a file.
 class FileNotation {
  public:
   void add(const google::protobuf::FieldDescriptor& field, std::string_view text);
-  /// The texts in an object of this type. Passes over keys that are no fields.
+  /// Adds the string values of an object of this message type. Keys that are not fields are ignored.
   void add(const boost::json::object& object, const google::protobuf::Descriptor& type);
 
   [[nodiscard]] Notations learned() const;
-  /// The field's first value that may mean two things; empty if there is none.
+  /// Returns the field's first ambiguous value, or "".
   [[nodiscard]] std::string either(const google::protobuf::FieldDescriptor& field) const;
 
  private:

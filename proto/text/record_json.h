@@ -1,4 +1,4 @@
-// Values of the ledger's state as messages, by the first word of their key, and as JSON. Thread-safe: pure.
+// Parses state values, using the key's prefix to find their type, and converts them to JSON. Thread-safe: pure.
 #pragma once
 
 #include <google/protobuf/message.h>
@@ -12,11 +12,11 @@
 
 namespace kimberlite {
 
-/// The value as a message of the type that belongs to its key. BAD_REQUEST for a key of no known kind. MALFORMED if the
-/// value does not parse as that type.
+/// Parses a state value as the message type that belongs to its key. Fails with BAD_REQUEST if the key's kind is
+/// unknown, and with MALFORMED if the value does not parse.
 Result<std::unique_ptr<google::protobuf::Message>> parse_state_value(std::string_view key, std::string_view value);
 
-/// The record as message_to_json gives it. A certificate that was received also shows those figures of the receipt that
+/// Converts a record like message_to_json. For a received certificate, the receipt's amounts are included even if they
 /// are zero.
 boost::json::object record_to_json(const google::protobuf::Message& record);
 

@@ -1,5 +1,5 @@
-// The schemas of events and records as JSON, for programs that write or read them without this library: names, fields,
-// forms, help, and where each field stands on the wire. Thread-safe: pure.
+// Exports the schemas of events and records as JSON, for programs that do not use this library. The export includes
+// names, forms, help texts and protobuf field numbers. Thread-safe: pure.
 #pragma once
 
 #include <google/protobuf/repeated_field.h>
@@ -8,16 +8,16 @@
 
 namespace kimberlite {
 
-/// {"events": [{"name", "since", "signed_by", "help", "message", "field" or "type_url", "on", "from",
-///  "to"}, ...],
-///  "records": [{"prefix", "message"}, ...]: keys begin with the prefix of their kind, or are it,
-///  "states": {"issued": {"verdict": "valid", "text", "next": [{"event", "duty"}, ...]}, ...}: of certificates,
-///  "verdicts": [{"name": "valid", "colour", "title", "order", "text", "crosses"}, ...], from good to bad,
-///  "messages": {"CertificateIssue": [{"number", "name", "json", "kind", ...}, ...], ...}}. A field that says nothing
-///  of something leaves it out. "default": what is filled in before it is signed, in words.
+/// Returns an object with these keys:
+/// - "events": [{"name", "since", "signed_by", "help", "message", "field" or "type_url", "on", "from", "to"}, ...]
+/// - "records": [{"prefix", "message"}, ...]. A record's key begins with its prefix, or equals it.
+/// - "states": {"issued": {"verdict", "text", "next": [{"event", "duty"}, ...]}, ...}, for each certificate state.
+/// - "verdicts": [{"name", "colour", "title", "order", "text", "crosses"}, ...], from best to worst.
+/// - "messages": {"CertificateIssue": [{"number", "name", "json", "kind", ...}, ...], ...}. Options that a field does
+///   not set are omitted. "default" describes the value that is filled in before signing.
 boost::json::object schema_to_json();
 
-/// ["shipped", "lost"] of the states in which an event may come, or to which it leads.
+/// Converts a list of certificate states to their names, such as ["shipped", "lost"].
 boost::json::array states_to_json(const google::protobuf::RepeatedField<int>& states);
 
 }  // namespace kimberlite

@@ -23,7 +23,7 @@ constexpr std::size_t kDecimals = 2;
 constexpr std::array<std::string_view, 3> kDollarSigns{"US$", "USD", "$"};
 constexpr std::array<std::string_view, 4> kCaratSigns{"CARATS", "CARAT", "CTS", "CT"};
 
-/// Without the unit that a column of amounts may be formatted with. REQUIRES: capitals.
+/// Removes a currency or carat unit from an amount. REQUIRES: `text` is in upper case.
 std::string_view without_unit(std::string_view text, AmountUnit unit = AmountUnit::kAny) {
   const auto without_end = [&](const auto& names) {
     const auto name = std::ranges::find_if(names, [&](auto one) { return text.ends_with(one); });
@@ -36,7 +36,7 @@ std::string_view without_unit(std::string_view text, AmountUnit unit = AmountUni
   return without_end(kDollarSigns);
 }
 
-/// Groups of digits and the marks between them, one fewer.
+/// Groups of digits, and the single-character separators between them.
 struct Digits {
   std::vector<std::string> groups;
   std::string marks;
@@ -48,7 +48,8 @@ struct Digits {
   }
 };
 
-/// No groups if there is anything else in the text. REQUIRES: plain signs.
+/// Splits a number at its separators. Returns no groups if the text has other characters. REQUIRES: the text has been
+/// through normalize_characters.
 Digits digits_of(std::string_view text) {
   Digits digits{{""}, {}};
   for (const char c : text) {
@@ -64,7 +65,7 @@ Digits digits_of(std::string_view text) {
   return digits;
 }
 
-/// Whether the marks stand between thousands, as in 1,234,567, or between the lakhs and crores of India, 12,34,567.
+/// Returns true if the separators group thousands, as in 1,234,567, or Indian lakhs and crores, as in 12,34,567.
 bool are_thousands(const Digits& digits) {
   const auto& groups = digits.groups;
   if (groups.size() < 2 || groups.front().empty() || groups.front().size() > kGroup || groups.front()[0] == '0')
@@ -76,7 +77,7 @@ bool are_thousands(const Digits& digits) {
          std::all_of(groups.begin() + 1, groups.end() - 1, [&](const auto& group) { return group.size() == middle; });
 }
 
-/// The digits before the last mark, which is the decimal sign.
+/// Returns the groups before the last separator, which must be the decimal separator.
 Digits before_decimals(Digits digits) {
   digits.groups.pop_back();
   digits.marks.pop_back();
@@ -87,12 +88,13 @@ bool is_sign(char mark) {
   return mark == '.' || mark == ',';
 }
 
-/// "1,234": one sign, before three digits.
+/// Returns true for text like "1,234": a single point or comma, followed by three digits.
 bool may_be_either(const Digits& digits) {
   return digits.marks.size() == 1 && is_sign(digits.marks[0]) && are_thousands(digits);
 }
 
-/// The sign before the decimals; 0 if there are none, or if one cannot tell. `known`: the one of the other values.
+/// Returns the decimal separator, or 0 if there are no decimals or the text is ambiguous. `known` is the column's
+/// separator.
 char sign_of(const Digits& digits, char known = '\0') {
   if (digits.marks.empty()) return '\0';
   const char last = digits.marks.back();
@@ -107,7 +109,8 @@ char other_sign(char sign) {
   return sign == '.' ? ',' : '.';
 }
 
-/// "1,234,567" has its comma between thousands, so that decimals have a point. 0: the marks do not tell.
+/// Infers the decimal separator from the thousands separators: "1,234,567" implies a point. Returns 0 if they do not
+/// show it.
 char sign_beside_thousands(const Digits& digits) {
   return digits.marks.size() > 1 && is_sign(digits.marks[0]) && are_thousands(digits) ? other_sign(digits.marks[0])
                                                                                       : '\0';
@@ -139,15 +142,15 @@ std::string plain_hs_code(std::string_view text) {
   for (const char c : code)
     if (c != '.' && c != ',' && c != ' ') digits += c;
   if (!only_digits(digits)) return code;
-  // A spreadsheet takes 7102.10 for a number, and drops its last zero.
+  // A spreadsheet treats 7102.10 as a number and drops the last zero.
   if (code.size() == kHeading + 2 && is_sign(code[kHeading])) return digits + "0";
-  // National tariffs go on with subdivisions; 00 stands for none.
+  // National tariffs append further digits, where 00 means no subdivision.
   const bool subdivided =
       digits.size() > kSubheading && digits.find_first_not_of('0', kSubheading) == std::string::npos;
   return digits.substr(0, subdivided ? kSubheading : digits.size());
 }
 
-/// What a spreadsheet shows of a number that is too long for its cell: "1.23457E+11", "########".
+/// Returns true for a spreadsheet's display of a number that is too long for its cell: "1.23457E+11" or "########".
 bool is_cut_number(std::string_view text) {
   const std::size_t power = text.find("E+");
   const bool is_power =
@@ -184,7 +187,7 @@ Result<std::int64_t> typed_amount(std::string_view text, Notation notation, Amou
   std::string whole = sign == '\0' ? digits.joined() : before_decimals(digits).joined();
   std::string decimals = sign == '\0' ? "" : digits.groups.back();
   if (whole.empty() && decimals.empty()) return no_amount(text, unit);
-  // Scales print 134.520.
+  // Drop trailing zeros, because scales print three decimals, as in 134.520.
   while (decimals.size() > kDecimals && decimals.back() == '0') decimals.pop_back();
   if (decimals.size() > kDecimals)
     return fail(Reason::BAD_AMOUNT, "",
@@ -234,7 +237,7 @@ std::string plain_code(const v1::FieldOption& option, std::string_view text) {
     case v1::FieldOption::SOURCE_NUMBER: {
       const std::string code = capitals(plain_signs(text));
       const std::string number = typed_number(text).number;
-      // A lot may be called as it likes, also BW0000004.
+      // An opening lot may have any name, including BW0000004, so do not convert a valid lot name.
       const bool is_lot = option.form() == v1::FieldOption::SOURCE_NUMBER && is_holder_code(code);
       return number.empty() || is_lot ? code : number;
     }

@@ -1,6 +1,6 @@
-// Amounts, numbers, dates, codes and lists as people type them and as spreadsheets save them, in the ledger's own form.
-// What may mean two things is refused, and the message says what to write instead. node/console/sheets/ reads the same
-// for the pages; tests/data/vectors/texts.json holds both to it. Thread-safe: pure.
+// Parses amounts, counts, dates, codes and lists as people type them and spreadsheets save them. Ambiguous input is
+// rejected, with a message that shows what to write instead. node/console/sheets/ has the same parsers for the web
+// console, and both are tested against tests/data/vectors/texts.json. Thread-safe: pure.
 #pragma once
 
 #include <cstdint>
@@ -17,45 +17,44 @@ namespace v1 {
 class FieldOption;
 }
 
-/// How the other values of a column are written, for those that may mean two things. 0: not known.
+/// The notation of a column, which resolves its ambiguous values. A member is 0 if it is unknown.
 struct Notation {
   char decimal_sign{};   ///< '.' or ','
   char first_of_date{};  ///< 'd' for 31/01/2007, 'm' for 01/31/2007
 };
 
-/// In what an amount is counted.
+/// The unit that an amount is expected to have.
 enum class AmountUnit { kAny, kCarats, kDollars };
 
-/// Without white space at both ends, of any kind that Unicode has.
+/// Removes Unicode white space from both ends.
 std::string_view trimmed(std::string_view text);
 
-/// Hundredths of "1,234.50", "1.234,50", "1 234,50", "12,34,567.00" and "US$ 1234.5". BAD_AMOUNT for what may mean two
-/// amounts, such as "1,234" where nothing says which sign is the decimal one, for what is none, and for carats where
-/// dollars are wanted.
+/// Parses "1,234.50", "1.234,50", "1 234,50", "12,34,567.00" or "US$ 1234.5" into hundredths. Fails with BAD_AMOUNT if
+/// the text is not an amount, has the wrong unit, or is ambiguous, such as "1,234" with an unknown decimal separator.
 Result<std::int64_t> typed_amount(std::string_view text, Notation notation = {}, AmountUnit unit = AmountUnit::kAny);
-/// "1234" for "1,234", "1.234", "1 234" and "1234.0". BAD_AMOUNT for what may mean two numbers, such as "2.000". Other
-/// texts stay as they are.
+/// Normalizes a whole number: "1234" for "1,234", "1.234", "1 234" and "1234.0". Fails with BAD_AMOUNT if it is
+/// ambiguous, such as "2.000". Other text is passed through for the caller to reject.
 Result<std::string> plain_count(std::string_view text, Notation notation = {});
-/// The day, since 1970-01-01, of "2007/01/31", "31.01.2007", "31/1/2007 0:00:00", "31 Jan 2007" and "2007年1月31日".
-/// BAD_DATES for what may mean two days, such as "01/02/2007", and for what is none.
+/// Parses "2007/01/31", "31.01.2007", "31/1/2007 0:00:00", "31 Jan 2007" or "2007年1月31日" into days since 1970-01-01.
+/// Fails with BAD_DATES if the text is not a date or is ambiguous, such as "01/02/2007".
 Result<std::int32_t> typed_day(std::string_view text, Notation notation = {});
-/// A code or number as its form has it: "BW-0000101" for "bw 0000101", "IN" for "India", "710231" for "7102.31" and
-/// "7102 31 00". What cannot be read stays as it is, and so do other forms.
+/// Normalizes a code to the form of its field: "BW-0000101" for "bw 0000101", "IN" for "India", and "710231" for
+/// "7102.31" or "7102 31 00". It never fails: unrecognized text is passed through for the caller to reject.
 std::string plain_code(const v1::FieldOption& option, std::string_view text);
-/// The entries of "BW 10234; BW 10235": semicolons, commas or new lines stand between them. BAD_REQUEST for what a
-/// spreadsheet made of a long number, and for "101,102", which may be one.
+/// Splits a list such as "BW 10234; BW 10235" at semicolons, commas, tabs and line breaks. Fails with BAD_REQUEST for a
+/// number that a spreadsheet truncated, and for "101,102", which could be a single number.
 Result<std::vector<std::string>> typed_list(std::string_view text);
 
-/// Learns the notation of a column from those of its values that can mean one thing only.
+/// Infers the notation of a column from its unambiguous values.
 class NotationLearner {
  public:
   void add_amount(std::string_view text);
-  /// Of whole things: "1,234" are thousands there.
+  /// Adds a whole number. In a count, the comma of "1,234" must be a thousands separator.
   void add_count(std::string_view text);
   void add_date(std::string_view text);
-  /// Nothing of what the values contradict each other in.
+  /// Returns the inferred notation. A member is 0 if the values do not show it or contradict each other.
   [[nodiscard]] Notation learned() const;
-  /// The first value that may mean two things; empty if there is none.
+  /// Returns the first ambiguous value, or "".
   [[nodiscard]] const std::string& either() const { return either_; }
 
  private:
