@@ -31,9 +31,9 @@ export async function startEvent(
       const typed = given.finish ? given.finish(filled.read()) : filled.read();
       const [[completed], known] = await Promise.all([complete(ledger, [typed]), names(ledger)]);
       const {event, doubts} = completed ?? {event: typed, doubts: []};
-      const trial = await ledger.trial([event]);
+      const dryRun = await ledger.dryRun([event]);
       const table = eventTable(schema, kind, event, known);
-      showPreview(ledger, kind, event, table, trial.records, doubts, place, heading(kind), form.element, signed);
+      showPreview(ledger, kind, event, table, dryRun.records, doubts, place, heading(kind), form.element, signed);
     });
     if (!given.draft) form.element.addEventListener('input', () => typed.keep({...before, ...form.typed()}));
     replace(place, heading(kind), form.element);
@@ -84,9 +84,9 @@ export async function carryOut(
   const kind = schema.events.find((one) => one.name === name);
   if (!kind) return;
   const event = {action: name, ...values};
-  const [known, trial] = await Promise.all([names(ledger), ledger.trial([event])]);
+  const [known, dryRun] = await Promise.all([names(ledger), ledger.dryRun([event])]);
   const table = eventTable(schema, kind, event, known);
-  showPreview(ledger, kind, event, table, trial.records, [], place, h('p'), h('p'), done);
+  showPreview(ledger, kind, event, table, dryRun.records, [], place, h('p'), h('p'), done);
 }
 
 /// Asks whether to restore saved input, so that the user does not unknowingly sign values from an earlier session.

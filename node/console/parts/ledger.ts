@@ -245,7 +245,7 @@ export class Ledger {
 
   /// Dry-runs the events, and returns the records as they would be afterwards. Signs and stores nothing. Throws
   /// Refusal.
-  async trial(events: Fields[]): Promise<{accepted: boolean, records: Record<string, Fields>}> {
+  async dryRun(events: Fields[]): Promise<{accepted: boolean, records: Record<string, Fields>}> {
     const answer =
         await this.request(`/v1/trial?key=${this.key?.publicKey}`, (await this.payloads([events]))[0]) as Fields;
     if (answer['accepted'] !== true) throw refusalFrom(answer as unknown as Refused);

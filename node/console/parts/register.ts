@@ -8,7 +8,7 @@ import {Ledger} from './ledger';
 import {answered, keepCorrections, keptMap} from './register_corrections';
 import {columnPlace, FieldsByName, neededFields, questionPlace, refusedFields} from './register_questions';
 import {Answer, emptyRegister, Reading, Register, RegisterReading, Request, SavedFile} from './register_reading';
-import {judgeRows, linksOf, openRows, Row, rowTable, sumOf} from './register_rows';
+import {dryRunRows, linksOf, openRows, Row, rowTable, sumOf} from './register_rows';
 import {signRows} from './register_signing';
 import {saveFile} from './save_file';
 
@@ -69,7 +69,7 @@ class Work {
       if (reading.register && this.showColumns(reading.register, fields, columnsShown)) return replace(this.rows);
       const {lines} = reading;
       const told = showProgress(this.rows, say('register_judging', {count: count(lines.length)}), lines.length);
-      const rows = await judgeRows(this.ledger, lines, told);
+      const rows = await dryRunRows(this.ledger, lines, told);
       if (!isLast()) return;
       this.showRows(reading, rows);
       const needed = reading.register ? refusedFields(reading.register, rows) : [];

@@ -27,7 +27,7 @@ export interface Row {
 export const bytesOf = (event: Fields) => new TextEncoder().encode(JSON.stringify(event)).length;
 
 /// Completes and dry-runs the parsed lines. Calls `onProgress` with the number of rows checked so far.
-export async function judgeRows(ledger: Ledger, lines: Line[], told: (done: number) => void): Promise<Row[]> {
+export async function dryRunRows(ledger: Ledger, lines: Line[], told: (done: number) => void): Promise<Row[]> {
   const {party = '', holder = ''} = ledger.key ?? {};
   const rows = lines.map(({line, event, fault, actor}): Row => {
     const isOthers = actor !== undefined && actor !== party && actor !== holder;

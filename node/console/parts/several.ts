@@ -7,7 +7,7 @@ import {amount, count, say, sayAction, sayName, Text} from '../words/words';
 import {certificateLink, papersLink} from './certificate_link';
 import {append, Child, h, replace} from './dom';
 import {Ledger, Row as Parcel} from './ledger';
-import {judgeRows, openRows, Row} from './register_rows';
+import {dryRunRows, openRows, Row} from './register_rows';
 import {signRows} from './register_signing';
 
 export interface SeveralKind {
@@ -104,7 +104,7 @@ export class Several {
     const events = this.typed();
     const isFaulty = this.lines.some(({note}) => note.querySelector('.fault'));
     if (isFaulty || events.length === 0) return replace(this.problem, isFaulty ? '' : say('several_none'));
-    const rows = await judgeRows(this.ledger, events.map((event, line) => ({line, event})), () => undefined);
+    const rows = await dryRunRows(this.ledger, events.map((event, line) => ({line, event})), () => undefined);
     this.showNotes(rows);
     const open = openRows(rows);
     if (open.length === 0) return;
