@@ -1,6 +1,6 @@
-// Auditing a log: see audit.h. Two trails of hashes are computed side by side, one from the leaves and one from the
-// leaf hashes in the level-0 tiles. The checkpoint's root decides which of the two is right, and so whether a leaf or a
-// tile was altered; the right trail then judges the tiles of the higher levels.
+// The audit computes the log's Merkle tree twice: once from the leaves, and once from the leaf hashes in the level-0
+// tiles. If the two differ, the signed root shows which is correct, and therefore whether a leaf or a tile was altered.
+// The correct tree is then used to verify the tiles of the higher levels.
 #include "cli/audit/audit.h"
 
 #include <optional>
@@ -17,7 +17,7 @@ namespace kimberlite::cli {
 
 namespace {
 
-/// A leaf whose hash differs from the one in its level-0 tile; which of the two is wrong is known at the end.
+/// A leaf whose hash differs from the hash in its level-0 tile. Only the final root comparison shows which is wrong.
 struct Difference {
   std::uint64_t index;
   std::string by_leaf;
@@ -39,10 +39,10 @@ class Auditor {
 
  private:
   void add(Finding finding);
-  /// Whether the source gave a tile of the right length. If not, that is a finding.
+  /// Returns whether the tile exists and, for a hash tile, has the expected length. Adds a finding if not.
   Result<bool> is_whole(const TileId& tile, const Result<std::string>& bytes);
-  /// Goes on from the place that an earlier audit kept, if there is one. False: it is another log's, which is a
-  /// finding.
+  /// Restores the state that an earlier audit saved in the resume file, if the file is usable. Returns false, and adds
+  /// a finding, if the presented log is a fork of the saved one.
   Result<bool> go_on(const Sighting& shown, const EpochSets& epochs);
   Result<void> read_bundles();
   Result<void> take_bundle(const FetchedBundle& bundle, ReadAhead& ahead);
@@ -54,14 +54,14 @@ class Auditor {
   TileSource& source_;
   const AuditProgress& progress_;
   LogTaker* taker_;
-  std::filesystem::path keep_;  ///< where this audit leaves its place; empty: nowhere
+  std::filesystem::path keep_;  ///< where to save the resume point; empty to save none
   const GenesisDocument& genesis_;
   std::unique_ptr<Replay> replay_;
   AuditReport report_;
   HashTrail by_leaves_;
   HashTrail by_tiles_;
   std::vector<Difference> differences_;
-  std::vector<Finding> leaf_faults_;  ///< bundles that do not parse
+  std::vector<Finding> leaf_faults_;  ///< findings for entry bundles that do not parse
   std::optional<Finding> replay_finding_;
 };
 
@@ -116,7 +116,7 @@ Result<void> Auditor::take_bundle(const FetchedBundle& bundle, ReadAhead& ahead)
     if (at < leaves) {
       const OpenedLeaf leaf = ahead.next_leaf();
       if (have_hashes && leaf.hash != by_tile) differences_.push_back({first + at, leaf.hash.hex(), by_tile.hex()});
-      // An earlier audit may have judged the first leaves of a bundle.
+      // Skip the replay of leaves that an earlier audit verified. It may have ended in the middle of this bundle.
       if (by_leaves_.whole && first + at < report_.continued_from.value) {
         by_leaves_.append(leaf.hash);
       } else if (by_leaves_.whole) {
@@ -160,7 +160,7 @@ Result<bool> Auditor::go_on(const Sighting& shown, const EpochSets& epochs) {
            .cause = "the log was forked before the place to which an earlier audit came: its signers vouch for both"});
       return false;
     case Reason::PROOF_TRUNCATED:
-      keep_.clear();  // the log that was kept is longer, and may be needed to tell a fork
+      keep_.clear();  // Keep the file: it covers a longer log, and may be needed to detect a fork.
       [[fallthrough]];
     default:
       report_.keep_refused = std::move(error.message);
@@ -179,7 +179,8 @@ Result<void> Auditor::read_bundles() {
   return {};
 }
 
-/// Decides, once all leaves are read, who is wrong where leaves and tiles differ.
+/// Compares both computed roots with the signed root, and reports whether the leaves or the tiles were altered. Call it
+/// after all leaves are read.
 void Auditor::judge() {
   const bool leaves_hold = by_leaves_.whole && by_leaves_.range.root() == report_.log_root;
   const bool tiles_hold = by_tiles_.whole && by_tiles_.range.root() == report_.log_root;
@@ -201,7 +202,7 @@ void Auditor::judge() {
            .found = difference.by_leaf,
            .cause = tiles_hold ? "the leaf was altered: the tiles agree with the signed checkpoint"
                                : "leaf and tile differ, and neither agrees with the signed checkpoint"});
-      break;  // The leaves after an altered length all differ; the first names the place.
+      break;  // An altered length prefix shifts all later leaves, so report only the first mismatch.
     }
   }
   for (auto& fault : leaf_faults_)
@@ -221,7 +222,8 @@ void Auditor::judge() {
          .found = by_leaves_.range.root().hex(),
          .cause = "the signers vouch for another log than this copy holds: leaves and tiles were replaced together"});
   }
-  // Of leaves that nobody signed, no rule that they break is anybody's fault.
+  // Report a rule violation only for leaves that the checkpoint covers. A damaged copy does not incriminate the
+  // signers.
   if (replay_finding_ && (leaves_hold || (tiles_hold && differences_.empty()))) add(std::move(*replay_finding_));
 }
 
@@ -263,7 +265,8 @@ Result<void> Auditor::check_genesis_copy() {
   return {};
 }
 
-/// Whoever kept the keys of an epoch that is over could sign the log once more, with the links that lead on left out.
+/// Checks that the checkpoint was signed by the validators of the last block. Otherwise the holders of an old epoch's
+/// keys could sign the log again and omit the later epoch links.
 void Auditor::check_signing_set(const ValidatorSet& signing) {
   const auto& last = replay_->last_block();
   if (!last || replay_->stopped() || last->validators == signing.digest()) return;

@@ -1,5 +1,5 @@
-// The audit of a whole log from a tile source: checkpoint, every leaf, every hash tile, every signature, every rule and
-// every block record, from genesis on. Trusts nothing but the genesis document. Not thread-safe.
+// Audits a whole log from a tile source. Verifies the checkpoint, every leaf, hash tile and signature, and replays
+// every block from genesis. Trusts only the genesis document. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -19,36 +19,41 @@
 
 namespace kimberlite::cli {
 
-/// Most findings that an audit lists. It only counts the others.
+/// Maximum number of findings that a report lists. Further findings are only counted.
 inline constexpr std::size_t kFindingsMax = 20;
 
 struct AuditReport {
   LogSize size;
-  Digest log_root;                   ///< of the checkpoint
-  Digest state_root;                 ///< recomputed
-  std::vector<std::string> signers;  ///< participants whose signatures on the checkpoint hold
-  std::size_t signers_needed{};      ///< f + 1
-  Epoch epoch;                       ///< that votes on the next block, recomputed
+  Digest log_root;                   ///< root hash in the signed checkpoint
+  Digest state_root;                 ///< state root that the replay computed
+  std::vector<std::string> signers;  ///< participants with a valid signature on the checkpoint
+  std::size_t signers_needed{};      ///< signatures that a checkpoint needs: f + 1
+  Epoch epoch;                       ///< epoch of the next block, according to the replay
   std::vector<Recovery> recoveries;  ///< the disaster recoveries in the log's history
   std::uint64_t envelopes{};
   std::uint64_t blocks{};
   TimeMs last_block_time_ms;
-  std::uint64_t tiles{};                              ///< hash tiles and bundles read
-  std::map<std::string, std::uint64_t> certificates;  ///< by state
-  std::vector<Finding> findings;                      ///< empty: everything holds
+  std::uint64_t tiles{};                              ///< number of hash tiles and entry bundles read
+  std::map<std::string, std::uint64_t> certificates;  ///< number of certificates in each state
+  std::vector<Finding> findings;                      ///< empty if the log is valid
   std::uint64_t finding_count{};
-  LogSize continued_from;    ///< an earlier audit verified so many leaves; 0: this one verified all
-  std::string keep_refused;  ///< why the place that was kept is of no use; empty: it is, or there is none
+  LogSize continued_from;    ///< number of leaves that an earlier audit verified; 0 for a full audit
+  std::string keep_refused;  ///< why the resume file was ignored; empty if it was used or is absent
 };
 
-/// Called with leaves done and leaves in all.
+/// Progress callback. Receives the number of leaves verified so far, and the total.
 using AuditProgress = std::function<void(std::uint64_t done, std::uint64_t total)>;
 
-/// Audits the log. What does not hold is a finding. Errors mean that nothing could be read: UNAVAILABLE, STORE_IO.
-/// `taker`: gets the blocks in order, up to the first that does not hold; may be null.
-/// `keep`: file in which an audit that found nothing leaves its place. If there is one (kept_place.h), the audit goes
-/// on from it. Empty: none. REQUIRES: no keep with a taker, which wants the whole log. Also BAD_REQUEST: the file is
-/// somebody's who is no audit.
+/// Audits the log and reports each failed check as a finding. Fails with UNAVAILABLE or STORE_IO only if the log or a
+/// local file cannot be accessed.
+///
+/// `sink` may be null. It receives the blocks in order, up to the first invalid block.
+///
+/// `resume_file` may be empty. If the file exists, the audit continues from the point saved in it (resume_point.h). An
+/// audit without findings saves its end point there. Fails with BAD_REQUEST if the file exists but is not a resume
+/// file.
+///
+/// REQUIRES: `sink` and `resume_file` are not both set, because a sink needs the whole log.
 Result<AuditReport> audit_log(TileSource& source, const GenesisDocument& genesis, const AuditProgress& progress,
                               LogTaker* taker = nullptr, std::filesystem::path keep = {});
 

@@ -1,4 +1,3 @@
-// Checking a checkpoint: see checkpoint_check.h.
 #include "cli/audit/checkpoint_check.h"
 
 #include <utility>

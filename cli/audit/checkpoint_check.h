@@ -1,4 +1,4 @@
-// The first link of an audit: checks the checkpoint's form and its signatures. Thread-safe if the source is.
+// The first step of an audit: verifies the checkpoint's format and signatures. Thread-safe if the source is.
 #pragma once
 
 #include <string_view>
@@ -13,13 +13,14 @@
 
 namespace kimberlite::cli {
 
-/// The verified checkpoint, or what is wrong with it. At least f + 1 validators of the epoch that signs this size must
-/// have signed. Ignores signature lines of other keys, such as those of witnesses.
+/// Returns the verified checkpoint, or a finding. The checkpoint needs signatures from at least f + 1 validators of the
+/// epoch that its log size belongs to. Signatures of other keys, such as those of witnesses, are ignored.
 std::expected<VerifiedCheckpoint, Finding> check_checkpoint(std::string_view note, const GenesisDocument& genesis,
                                                             const EpochSets& epochs);
 
-/// The verified sets of validators, from the source's file kEpochsFile. A source without that file is in its first
-/// epoch. Errors: those of walk_epochs; UNAVAILABLE or STORE_IO if nothing could be read.
+/// Reads the source's kEpochsFile and returns the verified validator set of each epoch. A source without that file is
+/// in its first epoch. Fails with the errors of walk_epochs, or with UNAVAILABLE or STORE_IO if the file cannot be
+/// read.
 Result<EpochSets> read_epochs(TileSource& source, const GenesisDocument& genesis);
 
 }  // namespace kimberlite::cli

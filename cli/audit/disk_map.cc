@@ -1,4 +1,4 @@
-// A sparse Merkle map as a binary trie over pages of leaves: see disk_map.h.
+// The sparse Merkle map is stored as a binary trie whose bottom nodes are pages of leaves.
 #include "cli/audit/disk_map.h"
 
 #include <algorithm>
@@ -13,11 +13,11 @@
 namespace kimberlite::cli {
 namespace {
 
-constexpr std::uint32_t kPage = 0;      // the root is below no node
-constexpr RecordFile::Place kNone = 0;  // a record takes at least one step
-/// With more, hashing a page costs more than the nodes above it; with fewer, these take more memory.
+constexpr std::uint32_t kPage = 0;      // Index 0 is the root, which is never a child.
+constexpr RecordFile::Place kNone = 0;  // No record has this location, because it encodes size 0.
+/// Maximum leaves per page. Larger pages take longer to rehash, and smaller pages need more inner nodes in memory.
 constexpr std::size_t kPageLeavesMax = 8;
-/// How many of them, sorted by their paths, belong to the left child of a fork at this depth.
+/// Returns how many leaves belong to the left child of a node at `depth`. REQUIRES: `leaves` is sorted by path.
 template <typename Leaves>
 std::size_t count_left(const Leaves& leaves, unsigned depth) {
   return static_cast<std::size_t>(
@@ -76,7 +76,7 @@ Result<void> DiskMap::update(const ByKey<std::string>& changes) {
     const std::lock_guard lock(mutex_);
     for (std::size_t at = 0; at < leaves.size(); ++at) {
       const auto [known, is_new] = places_.try_emplace(half(leaves[at].path), places[at]);
-      // What stays here is the place that the record leaves.
+      // Replace each new location in the vector with the record's old location, which is freed below.
       if (is_new)
         places[at] = kNone;
       else
@@ -91,7 +91,7 @@ Result<void> DiskMap::update(const ByKey<std::string>& changes) {
 
 DiskMap::Page DiskMap::read_page(const Node& node) const {
   Page page;
-  // One without leaves was never written.
+  // An empty page has a zero hash and was never written to the file.
   if (!node.hash.is_zero())
     page_file_.read(node.right * sizeof page, std::span(reinterpret_cast<char*>(&page), sizeof page));
   return page;
@@ -125,7 +125,7 @@ Result<void> DiskMap::spread(std::uint32_t number, unsigned depth, Leaves leaves
     if (leaves.empty()) return {};
     return page_file_.write(node.right * sizeof page, {reinterpret_cast<const char*>(&page), sizeof page});
   }
-  // References to others stay good when a deque grows.
+  // `node` stays valid, because push_back on a deque does not invalidate references.
   const auto left = static_cast<std::uint32_t>(nodes_.size());
   nodes_.push_back({{}, kPage, node.right});
   nodes_.push_back({{}, kPage, pages_++});

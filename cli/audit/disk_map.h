@@ -1,7 +1,8 @@
-// Records in temporary files, with the root of their sparse Merkle map (proto/state_map.h). Memory holds a place for
-// each record, and the map's nodes above its pages of leaves. It shares no code with the node's storage on purpose: an
-// auditor would repeat the faults of shared code. One thread changes it. Another may look for records that do not
-// change meanwhile.
+// A key-value store in temporary files that maintains the root of a sparse Merkle map (proto/state_map.h). Only the
+// record locations and the inner tree nodes are in memory. It deliberately shares no code with the node's storage, so
+// that an audit does not repeat a bug of the node.
+//
+// Only one thread may write. Another thread may concurrently look up records that are not being changed.
 #pragma once
 
 #include <absl/container/flat_hash_map.h>
@@ -36,16 +37,16 @@ class DiskMap {
  public:
   DiskMap();
 
-  /// Writes these records and brings the root up to date. Each hash above them is computed once, however many there
-  /// are. STORE_IO.
+  /// Writes the records and updates the root. Each affected tree node is hashed once per call. Fails with STORE_IO.
   Result<void> update(const ByKey<std::string>& changes);
   [[nodiscard]] std::optional<std::string> find(std::string_view key) const;
-  /// Zero when empty.
+  /// Returns the Merkle root, which is zero for an empty map.
   [[nodiscard]] const Digest& root() const { return nodes_.front().hash; }
   using TakeRecord = std::function<void(std::string_view key, std::string_view value)>;
-  /// Calls `take` with each record, in the order of their paths, in which they are added fastest.
+  /// Calls `visit` for each record in the order of the Merkle paths, which is the fastest order for inserting them
+  /// again.
   void each(const TakeRecord& take) const;
-  /// The same by their keys. Holds all keys in memory meanwhile.
+  /// Calls `visit` for each record in key order. Holds all keys in memory during the call.
   void each_in_order(const TakeRecord& take) const;
 
  private:
@@ -53,15 +54,16 @@ class DiskMap {
     Digest path;
     Digest hash;
   };
-  /// A fork with two nodes below it, or a page of leaves: few enough to hash them anew when one changes.
+  /// A tree node: either an inner node with two children, or a page of leaves. A page is small enough to rehash
+  /// whenever one of its leaves changes.
   struct Node {
     Digest hash;
-    std::uint32_t left;   ///< kPage: this is a page
-    std::uint32_t right;  ///< the page's number
+    std::uint32_t left;   ///< index of the left child, or kPageMarker if this node is a page
+    std::uint32_t right;  ///< index of the right child, or the page number
   };
   struct Page;
   using Leaves = std::span<const Leaf>;
-  /// Half a path. Nobody finds two keys that share it.
+  /// The first 128 bits of a Merkle path. A collision between two keys is computationally infeasible.
   using Half = std::pair<std::uint64_t, std::uint64_t>;
 
   static Half half(const Digest& path);
@@ -71,10 +73,10 @@ class DiskMap {
   Result<void> update(std::uint32_t number, unsigned depth, Leaves changed);
   Result<void> spread(std::uint32_t number, unsigned depth, Leaves leaves);
 
-  mutable std::mutex mutex_;  // guards places_
+  mutable std::mutex mutex_;  // guards locations_
   absl::flat_hash_map<Half, RecordFile::Place> places_;
   RecordFile records_;
-  std::deque<Node> nodes_;  ///< the root comes first
+  std::deque<Node> nodes_;  ///< index 0 is the root
   std::uint32_t pages_{};
   ScratchFile page_file_;
 };

@@ -6,7 +6,7 @@
 namespace kimberlite::cli {
 namespace {
 
-/// What a record takes in memory besides its bytes.
+/// Estimated memory use of a cache entry in addition to its key and value.
 constexpr std::size_t kCachedBytes = 96;
 
 }  // namespace

@@ -1,6 +1,6 @@
-// The ledger's state while a log is replayed. Records lie on disk (disk_map.h), and memory holds those that were last
-// asked for. Changes are written and hashed on a thread of its own, while the rules go on with the next block. One
-// thread calls it.
+// The ledger state during a replay. Records are stored on disk (disk_map.h), with a cache of recently read records. A
+// background thread writes and hashes each block's changes while the caller executes the next block. All methods must
+// be called from one thread.
 #pragma once
 
 #include <condition_variable>
@@ -20,7 +20,7 @@
 
 namespace kimberlite::cli {
 
-/// Most bytes of records that were asked for and stay in memory. Beyond them it begins anew with none.
+/// Size limit of the record cache. The cache is cleared when it exceeds this limit.
 inline constexpr std::size_t kStateCacheBytesMax = 32UL * 1024 * 1024;
 
 class DiskState : public StateReader {
@@ -31,18 +31,18 @@ class DiskState : public StateReader {
   DiskState& operator=(const DiskState&) = delete;
 
   [[nodiscard]] std::optional<std::string> get(std::string_view key) const override;
-  /// Changes the records. They stay in memory until they are committed.
+  /// Applies the changes in memory. They reach the disk with the next commit.
   void apply(const StateChanges& changes);
 
-  /// Has what changed since the last time written and hashed. If that does not give the `expected` root, or fails, the
-  /// records stay as they are then, whatever is committed later.
+  /// Starts writing and hashing the uncommitted changes in the background. If the write fails or the root differs from
+  /// `expected`, all later commits are skipped, so that the stored state stays as this commit left it.
   void begin_commit(const std::optional<Digest>& expected);
-  /// Waits for the commit that began first, and returns its root. STORE_IO. REQUIRES: one began.
+  /// Waits for the oldest pending commit and returns its root. Fails with STORE_IO. REQUIRES: a commit is pending.
   Result<Digest> end_commit();
-  /// Both, for all that began and what changed since.
+  /// Commits the remaining changes and waits for all pending commits. Returns the first error.
   Result<void> commit();
 
-  /// The records as of the last commit. REQUIRES: each that began has ended.
+  /// Returns the records as of the last commit. REQUIRES: no commit is pending.
   [[nodiscard]] const DiskMap& committed() const { return map_; }
   [[nodiscard]] const Digest& root() const { return map_.root(); }
 
@@ -57,15 +57,15 @@ class DiskState : public StateReader {
   void work();
   void remember(std::string_view key, std::optional<std::string> value) const;
 
-  DiskMap map_;  ///< the thread's, but for looking up what no commit changes
+  DiskMap map_;  ///< Written by the background thread. The caller reads only keys that no pending commit changes.
   ByKey<std::string> changed_;
   mutable ByKey<std::optional<std::string>> cache_;
   mutable std::size_t cache_bytes_{};
 
-  std::mutex mutex_;  // guards what follows, and what a commit says of its end
+  std::mutex mutex_;  // guards the members below, and `root` and `done` of each commit
   std::condition_variable news_;
-  std::deque<std::unique_ptr<Commit>> commits_;  ///< only the calling thread adds and removes
-  std::size_t begun_{};                          ///< of them: whose turn came
+  std::deque<std::unique_ptr<Commit>> commits_;  ///< only the calling thread adds and removes commits
+  std::size_t begun_{};                          ///< how many of commits_ the background thread has started
   bool over_{};
 
   std::jthread thread_;

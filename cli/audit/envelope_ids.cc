@@ -8,7 +8,7 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Ids that are written or read at once.
+/// Number of ids per file read or write.
 constexpr std::size_t kTogether = 4'096;
 
 }  // namespace
@@ -16,7 +16,7 @@ constexpr std::size_t kTogether = 4'096;
 Result<bool> EnvelopeIds::add(const Digest& id) {
   std::uint64_t beginning = 0;
   std::memcpy(&beginning, id.bytes.data(), sizeof beginning);
-  // Two ids of one beginning are rare enough to look through all for them.
+  // Prefix collisions are rare, so a full scan is an acceptable way to resolve them.
   if (!beginnings_.insert(beginning).second && contains(id)) return false;
   unwritten_.append(id.view());
   if (unwritten_.size() == kTogether * Digest::kSize) {

@@ -1,5 +1,5 @@
-// The ids of all envelopes on a log, of which none may come twice. Memory holds eight bytes of each; the ids lie in a
-// temporary file. Not thread-safe.
+// The set of all envelope ids in a log, for detecting duplicates. Only the first eight bytes of each id are in memory,
+// and the full ids are in a temporary file. Not thread-safe.
 #pragma once
 
 #include <absl/container/flat_hash_set.h>
@@ -16,9 +16,9 @@ namespace kimberlite::cli {
 
 class EnvelopeIds {
  public:
-  /// False if it is there already. STORE_IO.
+  /// Adds the id. Returns false if the set already contains it. Fails with STORE_IO.
   Result<bool> add(const Digest& id);
-  /// In the order in which they came.
+  /// Calls `visit` for each id in insertion order.
   void each(const std::function<void(const Digest& id)>& take) const;
   [[nodiscard]] std::uint64_t count() const { return written_ + unwritten_.size() / Digest::kSize; }
 
@@ -27,8 +27,8 @@ class EnvelopeIds {
 
   absl::flat_hash_set<std::uint64_t> beginnings_;
   ScratchFile file_;
-  std::uint64_t written_{};  ///< ids in the file
-  std::string unwritten_;    ///< those after them
+  std::uint64_t written_{};  ///< number of ids in the file
+  std::string unwritten_;    ///< buffered ids that are not in the file yet
 };
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,5 @@
-// What an audit found wrong: the link that fails, where, both values, and the likely cause. Thread-safe: plain values.
+// A failed check of an audit: what was checked, where, the expected and actual values, and the likely cause.
+// Thread-safe: plain values.
 #pragma once
 
 #include <string>
@@ -9,11 +10,12 @@ namespace kimberlite::cli {
 
 struct Finding {
   Reason reason{};
-  std::string link;      ///< "checkpoint", "genesis", "entry bundle", "hash tile", "envelope", "rule", "block record"
-  std::string place;     ///< "leaf 17", "tile/1/000 hash 3", "block 4 state_root", ...
-  std::string expected;  ///< what the other links say; may be empty
-  std::string found;     ///< what this copy says
-  std::string cause;     ///< one sentence: what most likely happened, and whom it accuses
+  /// the failed check: "checkpoint", "genesis", "entry bundle", "hash tile", "envelope", "rule" or "block record"
+  std::string link;
+  std::string place;     ///< location, such as "leaf 17" or "tile/1/000 hash 3"
+  std::string expected;  ///< the value that the rest of the log implies; may be empty
+  std::string found;     ///< the value in this copy of the log
+  std::string cause;     ///< one sentence on the likely cause and the responsible party
 };
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,4 @@
-// The hashes of a log as an audit computes them, leaf by leaf. Not thread-safe.
+// The Merkle tree hashes that an audit computes incrementally, leaf by leaf. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -11,11 +11,11 @@
 
 namespace kimberlite::cli {
 
-/// With the hashes of all perfect subtrees that are entries of hash tiles above level 0.
+/// A compact range over the leaves so far, plus the subtree hashes that the hash tiles above level 0 must contain.
 struct HashTrail {
   CompactRange range;
   std::map<unsigned, std::vector<Digest>> levels;
-  bool whole = true;  ///< every leaf hash so far was known
+  bool whole = true;  ///< false once a leaf hash was missing
 
   void append(const Digest& leaf) {
     range.append(leaf, [this](unsigned level, std::uint64_t, const Digest& hash) {

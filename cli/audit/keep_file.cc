@@ -9,12 +9,12 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Raise the number when an audit writes something else.
+/// The file's first line. Increase the version number whenever the format changes.
 constexpr std::string_view kFirstLine = "kimberlite audit 1\n";
 constexpr std::string_view kAnyFirstLine = "kimberlite audit ";
-/// Bytes between two digests.
+/// The writer ends a chunk once it has this many bytes.
 constexpr std::size_t kDigestedBytes = 1024UL * 1024;
-/// With the text that begins last in it.
+/// Largest chunk that the reader accepts. A chunk can exceed the nominal size by the length of its last string.
 constexpr std::size_t kDigestedBytesMax = 2 * kDigestedBytes;
 
 std::string bytes_of(std::uint64_t number) {
@@ -60,7 +60,7 @@ void KeepWriter::write_piece() {
   piece_.clear();
 }
 
-// An empty piece is the end. A file that a crash cut short lacks it, so that nobody has to wait for the disk here.
+// An empty chunk marks the end of the file. A file truncated by a crash lacks that marker, so no fsync is needed.
 Result<void> KeepWriter::finish() {
   if (!piece_.empty()) write_piece();
   write_piece();

@@ -1,5 +1,6 @@
-// The file in which an audit leaves what it knows to the next one: texts and numbers, one after another. Digests over
-// all that came before tell whether a byte was altered, or the end is missing. Not thread-safe.
+// Reader and writer for the resume file (`audit --keep`), in which an audit saves its state for the next audit. The
+// file is a sequence of strings and integers, split into chunks. A chained digest after each chunk detects corruption
+// and truncation. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -13,12 +14,12 @@
 
 namespace kimberlite::cli {
 
-/// What a reader says of a file that is not as it was written.
+/// Error message for a resume file that fails its integrity check.
 inline constexpr std::string_view kDamaged = "the file was altered or cut, or another release wrote it";
 
 class KeepWriter {
  public:
-  /// Writes beside the file, which stays as it is until finish().
+  /// Starts writing a temporary file next to `file`. An existing `file` is unchanged until finish().
   explicit KeepWriter(std::filesystem::path file);
   ~KeepWriter();
   KeepWriter(const KeepWriter&) = delete;
@@ -26,7 +27,7 @@ class KeepWriter {
 
   void put(std::string_view text);
   void put(std::uint64_t number);
-  /// Puts the new file in the place of the old one. STORE_IO.
+  /// Replaces the old file with the new one. Fails with STORE_IO.
   Result<void> finish();
 
  private:
@@ -41,13 +42,13 @@ class KeepWriter {
 
 class KeepReader {
  public:
-  /// NOT_FOUND; BAD_REQUEST if it is a file of another kind; STORE_IO.
+  /// Opens the file. Fails with NOT_FOUND if it does not exist, and with BAD_REQUEST if it is not a resume file.
   static Result<KeepReader> open(const std::filesystem::path& file);
 
-  /// The next text or number. Once the file proves to be damaged, all are empty.
+  /// These return the next string or integer. After damage is detected they return "" or 0, and finish() fails.
   std::string text();
   std::uint64_t number();
-  /// Whether all was read, and as it was written. STORE_CORRUPT.
+  /// Fails with STORE_CORRUPT unless the file is intact and was read to its end.
   Result<void> finish();
 
  private:

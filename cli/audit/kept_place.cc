@@ -30,15 +30,14 @@ std::vector<Digest> digests(KeepReader& keep) {
   return digests;
 }
 
-/// The beginning of the trail that ends with the last full bundle: the next audit reads a bundle from its first leaf
-/// on.
+/// Returns the hashes up to the end of the last full bundle, because the next audit reads whole bundles.
 HashTrail up_to_bundle(LogSize size, std::vector<Digest> peaks, std::map<unsigned, std::vector<Digest>> levels) {
   const LogSize full{size.value / kTileWidth * kTileWidth};
   peaks.resize(static_cast<std::size_t>(std::popcount(full.value)));
   return {.range = CompactRange(full, std::move(peaks)), .levels = std::move(levels)};
 }
 
-/// That this leaf is the last of the first `size` leaves of the log that is shown.
+/// Checks with an inclusion proof that `leaf` is at index `size` - 1 of the presented log.
 Result<void> check_last_leaf(const std::string& leaf, LogSize size, const Sighting& shown) {
   const LogIndex last{size.value - 1};
   TRY_ASSIGN(const auto proof,

@@ -1,6 +1,6 @@
-// The place at which an audit ended, kept for the next one, which then reads only what has come since. The log that is
-// shown must continue the log that was kept. The kept state must be the one under the root in that log's last block.
-// So whoever alters the file can spare the next audit no more than the checks that were made before. Not thread-safe.
+// Saves and loads the point at which an audit ended, so that the next audit reads only the new leaves. On loading, the
+// presented log must extend the saved log, and the saved state must match the state root of the saved log's last block.
+// An attacker who edits the file can therefore suppress only the checks of old leaves. Not thread-safe.
 #pragma once
 
 #include <filesystem>
@@ -18,24 +18,23 @@
 namespace kimberlite::cli {
 
 struct KeptPlace {
-  LogSize size;     ///< of the log that was verified
-  HashTrail trail;  ///< up to the last full bundle
+  LogSize size;     ///< number of leaves that the earlier audit verified
+  HashTrail trail;  ///< hashes up to the end of the last full entry bundle
   std::unique_ptr<Replay> replay;
 };
 
-/// Keeps the place in a file, in the stead of an earlier one. `note`: the signed checkpoint. `trail`, `replay`: of the
-/// log under it, which holds and is not empty. STORE_IO.
+/// Saves the resume point to `file`, replacing an earlier one. `note` is the signed checkpoint. Fails with STORE_IO.
+/// REQUIRES: `log_hashes` and `replay` belong to that checkpoint's log, which is valid and not empty.
 Result<void> keep_place(const std::filesystem::path& file, const std::string& note, const HashTrail& trail,
                         const Replay& replay);
 
-/// The place that was kept in the file, for going on to the log that is `shown`. Errors:
-/// - NOT_FOUND: there is no file yet.
-/// - BAD_REQUEST: the file is somebody's who is no audit.
-/// - LOG_INCONSISTENT: the log that is shown is another than the one that was kept. Both checkpoints are beside the
-/// file
+/// Loads the resume point from `file`, and checks that the `presented` log extends the saved one. Errors:
+/// - NOT_FOUND: the file does not exist.
+/// - BAD_REQUEST: the file was not written by `audit --keep`.
+/// - LOG_INCONSISTENT: the presented log is a fork of the saved one. Both checkpoints are saved next to the file
 ///   (witness.h).
 /// - UNAVAILABLE, STORE_IO: the log or the disk cannot be read.
-/// - Any other: the file is damaged or of no use here.
+/// - Any other reason: the file is damaged or does not apply to this log.
 Result<KeptPlace> find_place(const std::filesystem::path& file, const GenesisDocument& genesis, const EpochSets& epochs,
                              const Sighting& shown);
 

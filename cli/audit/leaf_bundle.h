@@ -1,4 +1,4 @@
-// Entry bundles: leaves with 16-bit big-endian length prefixes, one after another. Thread-safe: pure.
+// Parses entry bundles, which are sequences of leaves with 16-bit big-endian length prefixes. Thread-safe: pure.
 #pragma once
 
 #include <cstdint>
@@ -8,13 +8,13 @@
 
 namespace kimberlite::cli {
 
-/// What could be read of a bundle.
+/// The leaves that could be parsed from an entry bundle.
 struct LeafBundle {
-  std::vector<std::string_view> leaves;  ///< views into the bytes given
-  std::string fault;                     ///< empty: exactly `width` leaves and nothing after them
+  std::vector<std::string_view> leaves;  ///< views into the input
+  std::string fault;                     ///< parse error; empty if the bundle has the expected leaves
 };
 
-/// Splits a bundle that should hold `width` leaves. With `may_be_longer`, leaves after them are ignored.
+/// Splits a bundle that should contain `width` leaves. If `may_be_longer` is set, trailing bytes are not an error.
 LeafBundle split_bundle(std::string_view bytes, std::uint64_t width, bool may_be_longer);
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,3 @@
-// Copying a log into a folder: see mirror.h.
 #include "cli/audit/mirror.h"
 
 #include <algorithm>
@@ -32,12 +31,13 @@ Result<VerifiedCheckpoint> checked(std::string_view note, const GenesisDocument&
   return std::move(*verified);
 }
 
-/// The folder holds nothing yet, or a log of which the shown one is a continuation: how much it holds.
+/// Checks that the presented log extends the log in the folder. Returns the size of the folder's log, or 0 if it has
+/// none.
 Result<LogSize> check_continues(const fs::path& folder, const GenesisDocument& genesis, const Sighting& shown) {
   const auto note = read_file(folder / "checkpoint");
   if (!note) return note.error().reason == Reason::NOT_FOUND ? Result<LogSize>{} : std::unexpected(note.error());
   TRY_ASSIGN(const auto copy, open_tiles(folder.string(), 0));
-  // By its own epochs: those of the source may be of the other log.
+  // Verify the folder's checkpoint with the folder's own epoch links, because the source's links may belong to a fork.
   TRY_ASSIGN(const auto epochs, read_epochs(*copy, genesis));
   TRY_ASSIGN(const auto old, checked(*note, genesis, epochs, (folder / "checkpoint").string()));
   const Sighting held{.note = *note, .checkpoint = old.checkpoint, .log = copy.get()};
@@ -50,8 +50,8 @@ Result<LogSize> check_continues(const fs::path& folder, const GenesisDocument& g
   return held.checkpoint.size;
 }
 
-/// The genesis document is that of the log, by its first leaf, and of the folder, if that has one: a copy with another
-/// would look whole and be audited in vain.
+/// Checks that the genesis document matches the log's first leaf, and the folder's copy if there is one. A mirror with
+/// the wrong genesis document would look complete but fail every audit.
 Result<void> check_genesis(TileSource& source, const GenesisDocument& genesis, LogSize size, const fs::path& folder) {
   if (const auto there = read_file(folder / "genesis.json"); there && *there != genesis.bytes) {
     return fail(Reason::BAD_REQUEST, (folder / "genesis.json").string(),
@@ -66,12 +66,11 @@ Result<void> check_genesis(TileSource& source, const GenesisDocument& genesis, L
   const auto envelope = decode_accepted_leaf(leaves.front());
   const bool others =
       header ? header->chain_id != genesis.chain_id : envelope.has_value() && is_of_other_network(*envelope, genesis);
-  if (!others) return {};  // what else may be wrong with the leaf the tiles above it tell
+  if (!others) return {};  // The tile verification detects any other damage to the leaf.
   return fail(Reason::WRONG_NETWORK, source.name(), "its first leaf is of another network than this genesis document");
 }
 
-/// Removes the partial tiles that are the beginning of this full one: "<full path>.p/<width>". Until it was there,
-/// readers of the mirror's earlier checkpoints needed them.
+/// Deletes the partial versions of a full tile ("<full path>.p/<width>"), and returns how many there were.
 std::uint64_t remove_outgrown(const fs::path& folder, const TileId& tile) {
   std::error_code status;
   const std::uintmax_t removed = fs::remove_all(folder / (tile.full_path() + ".p"), status);
@@ -92,19 +91,20 @@ Result<void> copy_tile(TileSource& source, const fs::path& folder, const TileId&
   return replace_file(path, bytes);
 }
 
-/// Checks a copy's tiles against the checkpoint's root. Every hash tile's own root is an entry of the tile above it,
-/// the uppermost tiles and the partial ones give the root, and a bundle's leaves give the tile beside it.
+/// Verifies a mirror's tiles against the checkpoint's root. The top-level and partial tiles must yield that root. Each
+/// full hash tile must hash to its entry in the parent tile, and each bundle's leaves must match their level-0 tile.
 class CopyCheck {
  public:
   CopyCheck(TileSource& copy, const Checkpoint& checkpoint) : copy_(copy), checkpoint_(checkpoint) {}
 
-  /// The first fault, and in `wrong` every tile that does not hold: all, where they do not even give the root.
+  /// Verifies `tiles`, adds the invalid ones to `wrong`, and returns the first error. If the root itself does not
+  /// match, all tiles count as invalid.
   Result<void> check(std::vector<TileId> tiles, std::vector<TileId>& wrong) const {
     if (auto held = check_root(); !held) {
       wrong = std::move(tiles);
       return held;
     }
-    // From the top down: the tile above is known to hold, or to be missing, when the one below is compared with it.
+    // Verify from the top down, so that each parent tile has been checked before a child is compared with it.
     std::ranges::sort(tiles, [](const TileId& a, const TileId& b) {
       return std::tuple(a.entries, b.level, a.index) < std::tuple(b.entries, a.level, b.index);
     });
@@ -169,15 +169,15 @@ class CopyCheck {
   const Checkpoint& checkpoint_;
 };
 
-/// Whether a log of this size has the tile already, in full: then it was checked when the folder came to that size.
+/// Returns whether a log of `size` leaves contains the full tile. An earlier mirror run has verified such a tile.
 bool is_within(const TileId& tile, LogSize size) {
   std::uint64_t leaves = (tile.index + 1) * kTileWidth;
   for (unsigned level = 0; level < tile.level; ++level) leaves *= kTileWidth;
   return leaves <= size.value;
 }
 
-/// Fetches what is missing of a folder that mirrors `held` leaves. What does not hold is removed again, for a full tile
-/// that is there is never fetched twice.
+/// Fetches and verifies the tiles that the folder lacks. Deletes invalid tiles, because a full tile that exists on disk
+/// is never fetched again.
 Result<void> copy_tiles(TileSource& source, const fs::path& folder, LogSize held, const Checkpoint& checkpoint,
                         MirrorReport& report, const std::function<void(std::uint64_t, std::uint64_t)>& progress) {
   const auto tiles = all_tiles(checkpoint.size);
@@ -201,7 +201,7 @@ Result<void> copy_tiles(TileSource& source, const fs::path& folder, LogSize held
 Result<MirrorReport> mirror_log(TileSource& source, const GenesisDocument& genesis, const fs::path& folder,
                                 const std::function<void(std::uint64_t, std::uint64_t)>& progress) {
   TRY_ASSIGN(const auto note, source.get("checkpoint"));
-  // Asked after the checkpoint, so that the links lead at least as far.
+  // Fetch the epoch links after the checkpoint, so that they reach at least the checkpoint's epoch.
   const auto chain = source.get(std::string(kEpochsFile));
   if (!chain && chain.error().reason != Reason::NOT_FOUND) return std::unexpected(chain.error());
   TRY_ASSIGN(const auto epochs, walk_epochs(genesis, chain ? *chain : std::string()));

@@ -1,6 +1,6 @@
-// Copies a log in the tlog-tiles layout into a folder: tiles first, the checkpoint last, so that the folder always
-// holds what its checkpoint promises. Full tiles never change and are not fetched twice. Partial ones stay until the
-// full one is there, for readers of earlier checkpoints. Not thread-safe.
+// Copies a log into a folder in the tlog-tiles layout. The checkpoint is written last, so the folder always contains
+// all tiles of its checkpoint. Full tiles never change and are fetched only once. Partial tiles are kept until the full
+// tile exists, because readers of earlier checkpoints need them. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -16,20 +16,20 @@ namespace kimberlite::cli {
 
 struct MirrorReport {
   LogSize size;
-  std::uint64_t fetched{};  ///< tiles and bundles
-  std::uint64_t kept{};     ///< full ones that were there already
-  std::uint64_t removed{};  ///< partial ones that a full one replaced
+  std::uint64_t fetched{};  ///< number of tiles and bundles downloaded
+  std::uint64_t kept{};     ///< number of full tiles that the folder already had
+  std::uint64_t removed{};  ///< number of partial tiles that a full tile replaced
 };
 
-/// Mirrors the log up to the source's checkpoint. Checks the checkpoint's signatures first. Checks the fetched tiles
-/// against its root before it replaces the folder's checkpoint. Errors:
-/// - PROOF_INVALID: fetched tiles do not hold. They are removed again.
-/// - LOG_INCONSISTENT: the log does not begin with what the folder holds. The mirror stays as it is, and both
-///   checkpoints are kept (witness.h).
-/// - UNAVAILABLE: the source's log is shorter than the folder's. A mirror is never set back to a smaller size.
-/// - BAD_REQUEST: the folder has another genesis document.
-/// - WRONG_NETWORK: the log is not of this genesis document.
-/// - STORE_IO, and those of the source, walk_epochs and check_checkpoint.
+/// Mirrors the log up to the source's checkpoint. Verifies the checkpoint's signatures first, and verifies the fetched
+/// tiles against its root before replacing the folder's checkpoint. Errors:
+/// - PROOF_INVALID: some fetched tiles are invalid. They are deleted again.
+/// - LOG_INCONSISTENT: the source's log does not extend the folder's log. The mirror is unchanged, and both checkpoints
+///   are saved (witness.h).
+/// - UNAVAILABLE: the source's log is shorter than the folder's. A mirror never shrinks.
+/// - BAD_REQUEST: the folder has a different genesis document.
+/// - WRONG_NETWORK: the log does not belong to this genesis document.
+/// - STORE_IO, and the errors of the source, walk_epochs and check_checkpoint.
 Result<MirrorReport> mirror_log(TileSource& source, const GenesisDocument& genesis, const std::filesystem::path& folder,
                                 const std::function<void(std::uint64_t done, std::uint64_t total)>& progress);
 

@@ -1,6 +1,6 @@
-// Reads the bundles of a log before the replay comes to them, on threads of its own: fetches them and their hash tiles,
-// hashes the leaves, opens the envelopes and checks their signatures. Gives everything in the log's order. One thread
-// asks.
+// Prefetches a log's entry bundles for the replay. Worker threads fetch the bundles and their hash tiles, hash the
+// leaves, parse the envelopes and verify their signatures. The results are returned in log order to a single consumer
+// thread.
 #pragma once
 
 #include <condition_variable>
@@ -25,50 +25,51 @@
 
 namespace kimberlite::cli {
 
-/// Most bundles that are fetched and not given out yet. One has up to 15 MB.
+/// Maximum number of fetched bundles that wait for the consumer. A bundle can be as large as 15 MB.
 inline constexpr std::size_t kBundlesAheadMax = 2;
-/// Most bytes of leaves that are opened and not given out yet, up to a piece more. Opened they take twenty times that.
+/// Limit on the encoded size of parsed leaves that wait for the consumer, exceeded by at most one batch. Parsed leaves
+/// take about twenty times their encoded size in memory.
 inline constexpr std::size_t kLeafBytesAheadMax = 2UL * 1024 * 1024;
-/// Leaves that a thread opens at once, in bytes.
+/// Size of the batch of leaves that a worker thread parses at a time.
 inline constexpr std::size_t kPieceBytes = 64UL * 1024;
 inline constexpr unsigned kReadersMax = 8;
-/// While one waits for the source, another opens envelopes.
+/// With two threads, one can parse envelopes while the other waits for the source.
 inline constexpr unsigned kReadersMin = 2;
 
-/// A bundle and its tile of leaf hashes, as the source gave them.
+/// An unverified entry bundle and its level-0 hash tile.
 struct FetchedBundle {
   TileId tile;
   Result<std::string> bytes;
   Result<std::string> hashes;
-  LeafBundle split;  ///< of the bytes
+  LeafBundle split;  ///< the leaves in `bytes`
 };
 
-/// A leaf, and what can be said of it without the log before it.
+/// A leaf with the results of all checks that do not depend on earlier leaves.
 struct OpenedLeaf {
-  std::string_view bytes;  ///< as long as its bundle
+  std::string_view bytes;  ///< valid as long as the leaf's bundle is
   Digest hash;
-  Result<void> form;                            ///< whether an honest node appends such a leaf
-  std::optional<Result<EnvelopePtr>> envelope;  ///< none: a block's record
+  Result<void> form;                            ///< error if the leaf's encoding is invalid
+  std::optional<Result<EnvelopePtr>> envelope;  ///< nullopt for a block record or a malformed leaf
 };
 
 OpenedLeaf open_leaf(std::string_view leaf, const Digest& chain_id);
 
 class ReadAhead {
  public:
-  /// Begins to read, with the bundle `begin`. REQUIRES: nobody else asks the source until this is gone.
+  /// Starts reading at bundle index `begin`. REQUIRES: no other code uses `source` while this object exists.
   ReadAhead(TileSource& source, LogSize size, std::uint64_t begin, const Digest& chain_id);
   ~ReadAhead();
   ReadAhead(const ReadAhead&) = delete;
   ReadAhead& operator=(const ReadAhead&) = delete;
 
-  /// The next bundle. It lives until the one after it is asked for. REQUIRES: there is one, and all leaves before it
-  /// were taken.
+  /// Returns the next bundle, which stays valid until the next call. REQUIRES: another bundle exists, and all leaves of
+  /// the previous bundle were consumed.
   const FetchedBundle& next_bundle();
-  /// The next leaf of this bundle. REQUIRES: there is one.
+  /// Returns the next leaf of the current bundle. REQUIRES: the bundle has another leaf.
   OpenedLeaf next_leaf();
 
  private:
-  /// Leaves that one thread opens.
+  /// A run of leaves that one worker thread parses.
   struct Piece {
     std::vector<std::string_view> leaves;
     std::size_t bytes{};
@@ -87,18 +88,18 @@ class ReadAhead {
   const LogSize size_;
   const Digest chain_id_;
 
-  std::mutex mutex_;  // guards all below, but for what a piece holds until it is done
+  std::mutex mutex_;  // guards the members below; an unfinished batch belongs to its worker
   std::condition_variable changed_;
   bool over_{};
   bool fetching_{};
-  std::uint64_t fetched_;                               ///< bundles, with those before the first
-  std::deque<std::unique_ptr<FetchedBundle>> bundles_;  ///< the one given out, and those after it
-  std::size_t cut_bundle_{};                            ///< of bundles_: whose leaves are cut into pieces
+  std::uint64_t fetched_;                               ///< index of the next bundle to fetch
+  std::deque<std::unique_ptr<FetchedBundle>> bundles_;  ///< the consumer's current bundle, then the prefetched ones
+  std::size_t cut_bundle_{};                            ///< index in bundles_ at which the next batch starts
   std::size_t cut_leaf_{};
   std::deque<std::unique_ptr<Piece>> pieces_;
-  std::size_t leaf_bytes_{};  ///< in pieces_
+  std::size_t leaf_bytes_{};  ///< total size of the leaves in batches_
 
-  // Of the thread that asks.
+  // The consumer's position. Only the consumer thread changes these members.
   bool has_bundle_{};
   std::vector<OpenedLeaf> leaves_;
   std::size_t next_leaf_{};

@@ -9,9 +9,9 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Records take whole steps, in bytes, so that what one leaves fits the next of about its size.
+/// Allocation unit. Record sizes are rounded up to it, so that freed space fits later records of similar size.
 constexpr std::uint64_t kStep = 64;
-/// A place is the number of its first step, and in so many bits how many it has.
+/// The low bits of a location hold the record's size in units. The remaining bits hold its offset in units.
 constexpr unsigned kStepsBits = 16;
 constexpr std::uint64_t kStepsMax = (std::uint64_t{1} << kStepsBits) - 1;
 
@@ -19,7 +19,7 @@ std::size_t steps_of(RecordFile::Place place) {
   return place & kStepsMax;
 }
 
-using Lengths = std::array<std::uint32_t, 2>;  // of key and value, before both
+using Lengths = std::array<std::uint32_t, 2>;  // record header: the lengths of key and value
 
 }  // namespace
 

@@ -1,5 +1,6 @@
-// Records of any size in a temporary file. The room of a record that was replaced is used again, so that the file stays
-// as large as the records are. One thread adds and removes. Another may read what is not removed meanwhile.
+// Stores variable-size records in a temporary file. The space of removed records is reused, so the file stays about as
+// large as the live records. Only one thread may add and remove. Another thread may concurrently read records that are
+// not being removed.
 #pragma once
 
 #include <cstdint>
@@ -14,23 +15,23 @@ namespace kimberlite::cli {
 
 class RecordFile {
  public:
-  /// Where a record lies, and how much room it has.
+  /// A record's offset and allocated size in the file, packed into one integer.
   using Place = std::uint64_t;
 
-  /// STORE_IO.
+  /// Writes a record and returns its location. Fails with STORE_IO.
   Result<Place> add(std::string_view key, std::string_view value);
   struct Record {
     std::string key;
     std::string value;
   };
   [[nodiscard]] Record read(Place place) const;
-  /// Others may have its room.
+  /// Frees the record's space for reuse.
   void remove(Place place);
 
  private:
   ScratchFile file_;
-  std::uint64_t end_{};                   ///< in steps
-  std::vector<std::vector<Place>> free_;  ///< by their numbers of steps
+  std::uint64_t end_{};                   ///< file size in allocation units
+  std::vector<std::vector<Place>> free_;  ///< free lists, indexed by size in allocation units
 };
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,3 @@
-// Replaying a log from genesis: see replay.h.
 #include "cli/audit/replay.h"
 
 #include <algorithm>
@@ -15,14 +14,14 @@ namespace kimberlite::cli {
 namespace {
 
 constexpr std::string_view kCertificatePrefix = "certificate/";
-/// Records of a keep that are hashed at once.
+/// Number of records per commit when loading a resume file.
 constexpr std::size_t kLoadedTogether = 4'096;
 
 std::string leaf_name(std::uint64_t index) {
   return "leaf " + std::to_string(index);
 }
 
-/// `index`: where the record stands, whatever it says of itself.
+/// Builds a finding about a block record. `index` is the record's actual log index, which its header may misstate.
 Finding block_finding(std::uint64_t index, const BlockHeader& header, std::string_view field,
                       const std::string& expected, const std::string& found, const std::string& cause) {
   return {.reason = Reason::LOG_INCONSISTENT,
@@ -45,7 +44,7 @@ Result<std::optional<Finding>> Replay::feed(const OpenedLeaf& leaf, const Compac
   if (stopped_) return std::nullopt;
   auto finding = judge(leaf, before);
   if (finding) {
-    // What an earlier block did wrong comes first.
+    // A wrong state root in an earlier block takes precedence over this leaf's finding.
     auto earlier = prove(*finding ? 0 : kUnprovenBlocksMax);
     if (!earlier || *earlier) finding = std::move(earlier);
   }

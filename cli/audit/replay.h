@@ -1,5 +1,5 @@
-// Replays a log from genesis, leaf by leaf. It applies the rules to each block's envelopes at the block's time. It
-// compares the block's record with the result. Not thread-safe.
+// Replays a log from genesis, leaf by leaf. Applies the rules to each block's envelopes at the block's time, and
+// compares the result with the block record. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -26,50 +26,53 @@
 
 namespace kimberlite::cli {
 
-/// Whoever wants what an audit has verified.
+/// Receives the data that an audit has verified, for example to write it to a database.
 class LogTaker {
  public:
   virtual ~LogTaker() = default;
-  /// The next block that holds, without its changes.
+  /// Receives the next verified block. The block's state changes are not filled in.
   virtual void take_block(tables::TableBlock block) = 0;
-  /// The disaster recoveries in the log's history. Called before take_state.
+  /// Receives the disaster recoveries in the log's history. Called before set_final_state.
   virtual void take_recoveries(std::vector<Recovery> recoveries) = 0;
-  /// The records as the last block left them. Only of a log that holds to its end.
+  /// Receives the state after the last block. Called only if the whole log is valid.
   virtual void take_state(const DiskMap& state) = 0;
 };
 
-/// Most blocks whose state root is still computed while the rules go on.
+/// Maximum number of executed blocks whose state root is still being computed in the background.
 inline constexpr std::size_t kUnprovenBlocksMax = 16;
 
 class Replay {
  public:
-  /// `taker`: gets each block after it was executed; may be null.
+  /// `sink` receives each block after it is verified, and may be null.
   Replay(const GenesisDocument& genesis, LogTaker* taker);
 
-  /// Takes the next leaf. `before`: the log up to it. Returns the first thing that does not hold. Ignores all leaves
-  /// after it, because their findings would only be its consequence. STORE_IO: there is no room for the state.
+  /// Processes the next leaf. `before` is the log up to that leaf. Returns the first finding, and ignores all later
+  /// leaves, because their findings would only be consequences of the first. Fails with STORE_IO if the state cannot be
+  /// written.
   Result<std::optional<Finding>> feed(const OpenedLeaf& leaf, const CompactRange& before);
-  /// What is wrong with a log that ends here: envelopes without their block record.
+  /// Ends the replay. Returns a finding if a remaining state root is wrong, or if the last envelopes have no block
+  /// record.
   Result<std::optional<Finding>> finish();
-  /// Leaves to load() all that the replay of later leaves needs. REQUIRES: the log holds, and ends with a block.
+  /// Writes the state that load() needs to continue the replay. REQUIRES: the log is valid and ends with a block
+  /// record.
   void save(KeepWriter& keep) const;
-  /// Goes on where another replay ended. `last_leaf`: its last block's record, under whose state root the state must
-  /// be. REQUIRES: nothing was fed yet. On an error this is of no more use: STORE_CORRUPT, STORE_IO.
+  /// Restores the state that save() wrote, and checks it against the state root in `last_leaf`, the last block record.
+  /// Fails with STORE_CORRUPT, STATE_ROOT_DIFFERS or STORE_IO, after which this object is unusable. REQUIRES: feed()
+  /// has not been called.
   Result<void> load(std::string last_leaf, KeepReader& keep);
 
-  /// Brings the state up to the last envelope that was applied, for whoever reads it. Call it before state(), save()
-  /// and certificates(). STORE_IO.
+  /// Writes all applied changes to disk. Call it before state(), save() and certificates(). Fails with STORE_IO.
   Result<void> settle() { return state_.commit(); }
 
   [[nodiscard]] const Digest& chain_id() const { return genesis_.chain_id; }
-  /// The epoch that votes on the next block.
+  /// Returns the epoch of the next block.
   [[nodiscard]] Epoch epoch() const { return voters_.epoch; }
   [[nodiscard]] bool stopped() const { return stopped_; }
   [[nodiscard]] const DiskMap& state() const { return state_.committed(); }
   [[nodiscard]] std::uint64_t blocks() const { return blocks_; }
   [[nodiscard]] std::uint64_t envelopes() const { return envelopes_; }
   [[nodiscard]] const std::optional<BlockHeader>& last_block() const { return last_; }
-  /// Certificates by state, as "confirmed" -> 93.
+  /// Returns the number of certificates in each state, such as "confirmed" -> 93.
   [[nodiscard]] std::map<std::string, std::uint64_t> certificates() const;
 
  private:
@@ -77,7 +80,7 @@ class Replay {
     std::uint64_t index;
     EnvelopePtr envelope;
   };
-  /// A block that was executed, and what to go back to if it does not give its state root.
+  /// An executed block whose state root is not verified yet, with the values to restore if the root is wrong.
   struct Unproven {
     BlockHeader header;
     std::optional<BlockHeader> last;
@@ -86,7 +89,8 @@ class Replay {
     tables::TableBlock block;
   };
   Result<std::optional<Finding>> judge(const OpenedLeaf& leaf, const CompactRange& before);
-  /// Waits for the state roots of the first blocks until at most so many are unproven, and compares them.
+  /// Waits for the state roots of the oldest blocks and compares them with the block records, until at most
+  /// `unverified_max` blocks remain.
   Result<std::optional<Finding>> prove(std::size_t unproven_max);
   Result<std::optional<Finding>> take_envelope(const Result<EnvelopePtr>& opened, std::uint64_t index);
   Result<std::optional<Finding>> take_block(const OpenedLeaf& leaf, const CompactRange& before);
@@ -100,7 +104,7 @@ class Replay {
   std::vector<Pending> pending_;
   std::deque<Unproven> unproven_;
   EnvelopeIds ids_;
-  std::string last_leaf_;  ///< the record of `last_`
+  std::string last_leaf_;  ///< the encoded form of `last_`
   std::optional<BlockHeader> last_;
   Digest last_digest_;
   std::uint64_t blocks_ = 0;

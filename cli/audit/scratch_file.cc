@@ -16,7 +16,7 @@ namespace kimberlite::cli {
 namespace {
 
 int open_scratch() {
-  // /tmp comes last: on many machines it lies in memory.
+  // Try /tmp last, because on many machines it is backed by memory.
   for (const char* folder : {const_cast<const char*>(std::getenv("TMPDIR")), "/var/tmp", "/tmp"}) {
     if (folder == nullptr) continue;
     std::string name = std::string(folder).append("/kimberlite-XXXXXX");

@@ -1,4 +1,5 @@
-// A file of this process alone, gone with it however it ends: what a long audit cannot hold in memory. Not thread-safe.
+// An unlinked temporary file for audit data that does not fit in memory. It disappears when the process ends, even
+// after a crash. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -11,15 +12,15 @@ namespace kimberlite::cli {
 
 class ScratchFile {
  public:
-  /// In $TMPDIR, /var/tmp or /tmp; in memory where none of them takes a file.
+  /// Creates the file in $TMPDIR, /var/tmp or /tmp. Falls back to an in-memory file if none of them is writable.
   ScratchFile();
   ~ScratchFile();
   ScratchFile(ScratchFile&& other) noexcept;
   ScratchFile& operator=(ScratchFile&& other) noexcept;
 
-  /// Writes the bytes to this place. STORE_IO: there is no room left.
+  /// Writes the bytes at offset `at`. Fails with STORE_IO, for example if the disk is full.
   Result<void> write(std::uint64_t at, std::string_view bytes);
-  /// REQUIRES: all these bytes were written.
+  /// Fills `bytes` from offset `at`. REQUIRES: the whole range was written before.
   void read(std::uint64_t at, std::span<char> bytes) const;
 
  private:

@@ -1,5 +1,5 @@
-// Writes what an audit has verified as a file of tables (node/tables/), which any SQLite tool opens. It does so on a
-// thread of its own: events as they come, and at the end each record once. One thread calls it.
+// Writes the data that an audit has verified to an SQLite file (node/tables/). A background thread writes the events as
+// they arrive, and the final state records at the end. All methods must be called from one thread.
 #pragma once
 
 #include <condition_variable>
@@ -19,19 +19,20 @@
 
 namespace kimberlite::cli {
 
-/// Most bytes of envelopes or records that wait to be written, up to a block more.
+/// Limit on the size of the envelopes or records queued for writing, exceeded by at most one block.
 inline constexpr std::size_t kUnwrittenBytesMax = 2UL * 1024 * 1024;
 
 class TableFile : public LogTaker {
  public:
-  /// Makes the file. BAD_REQUEST if it exists: it may be somebody's. STORE_IO.
+  /// Creates the file. Fails with BAD_REQUEST if it already exists, or with STORE_IO.
   static Result<std::unique_ptr<TableFile>> make(const std::filesystem::path& file, const GenesisDocument& genesis);
   ~TableFile() override;
 
   void take_block(tables::TableBlock block) override;
   void take_recoveries(std::vector<Recovery> recoveries) override;
   void take_state(const DiskMap& state) override;
-  /// Writes the rest. A log that did not hold to its end leaves no file. The first error of all.
+  /// Waits until everything is written, and returns the first write error. Deletes the file if writing failed or the
+  /// log was not valid to its end.
   Result<void> finish();
 
  private:
@@ -39,24 +40,24 @@ class TableFile : public LogTaker {
 
   TableFile(std::filesystem::path file, tables::LedgerTables tables);
   void write();
-  /// Waits until there is room, does this, and says so.
+  /// Waits until the queue has space, calls `add` under the lock, and wakes the writer thread.
   void put(std::size_t bytes, const std::function<void()>& add);
   void enter(Phase phase);
-  /// Waits for something in `waiting`, or the end of this phase: then what is returned is empty.
+  /// Waits for entries in `queue` and returns all of them. Returns an empty queue once `phase` has ended.
   template <typename Waiting>
   Result<Waiting> next(Waiting& waiting, Phase phase);
 
   std::filesystem::path file_;
-  tables::LedgerTables tables_;  ///< the thread's until it has ended
+  tables::LedgerTables tables_;  ///< used only by the writer thread while it runs
 
-  std::mutex mutex_;  // guards what follows
+  std::mutex mutex_;  // guards the members below
   std::condition_variable changed_;
   Phase phase_{Phase::kBlocks};
   std::vector<tables::TableBlock> blocks_;
-  std::vector<Recovery> recoveries_;  ///< not changed after the phase of blocks
+  std::vector<Recovery> recoveries_;  ///< constant after Phase::kBlocks
   StateChanges records_;
-  std::size_t bytes_{};  ///< of both
-  bool ended_{};         ///< nothing more is written
+  std::size_t bytes_{};  ///< queued bytes in blocks_ and records_
+  bool ended_{};         ///< whether the writer thread has finished
   Result<void> written_;
 
   std::jthread thread_;

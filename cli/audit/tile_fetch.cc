@@ -1,4 +1,3 @@
-// Fetching tiles: see tile_fetch.h.
 #include "cli/audit/tile_fetch.h"
 
 #include <algorithm>
@@ -10,7 +9,8 @@ namespace kimberlite::cli {
 
 namespace {
 
-/// How many bytes of a full tile or bundle belong to the partial one. All of them if the bundle is damaged before.
+/// Returns how many bytes of the full tile belong to the partial `tile`. Returns the full size if the bundle is
+/// damaged.
 std::size_t partial_bytes(const TileId& tile, std::string_view full) {
   if (!tile.entries) return std::min<std::size_t>(full.size(), tile.width * Digest::kSize);
   const LeafBundle beginning = split_bundle(full, tile.width, true);
@@ -31,7 +31,7 @@ Result<std::string> fetch_tile(TileSource& source, const TileId& tile) {
 
 NodeReader tile_nodes(TileSource& source, LogSize size) {
   return [&source, size](unsigned level, std::uint64_t index) -> Result<Digest> {
-    // Tiles hold the hashes of every eighth level; one between them covers a row of those below it.
+    // Tiles store only every eighth tree level. Compute a hash on another level from the stored hashes below it.
     const unsigned above = level % kTileHeight;
     const std::uint64_t first = index << above;
     const TileId tile = tile_at(size, level / kTileHeight, first / kTileWidth);

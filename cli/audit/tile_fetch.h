@@ -1,4 +1,4 @@
-// Fetches single tiles of a log, and single hashes from them. Thread-safe if the source is.
+// Fetches individual tiles of a log, and individual hashes from them. Thread-safe if the source is.
 #pragma once
 
 #include <string>
@@ -11,12 +11,13 @@
 
 namespace kimberlite::cli {
 
-/// The bytes of a hash tile or a bundle. The source may have filled a partial one meanwhile and keep only the full one:
-/// then its beginning, which is the partial one. Errors: the source's.
+/// Returns the bytes of a hash tile or entry bundle. If the source has already replaced a partial tile with the full
+/// one, returns the matching prefix of the full tile. Fails with the source's errors.
 Result<std::string> fetch_tile(TileSource& source, const TileId& tile);
 
-/// Reads the hashes of a log of `size` from its tiles. Fetches a tile for each hash and verifies none. Errors: the
-/// source's; PROOF_INVALID for a tile that is too short. REQUIRES: the source outlives the reader.
+/// Returns a reader for the tree hashes of a log of `size` leaves. The reader fetches one tile per hash and does not
+/// verify it. It fails with the source's errors, or with PROOF_INVALID if a tile is too short. REQUIRES: the source
+/// outlives the reader.
 NodeReader tile_nodes(TileSource& source, LogSize size);
 
 }  // namespace kimberlite::cli

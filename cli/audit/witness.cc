@@ -1,4 +1,3 @@
-// Comparing two checkpoints: see witness.h.
 #include "cli/audit/witness.h"
 
 #include <utility>
@@ -15,7 +14,7 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t kRootShown = 16;
 
-/// Where the note is kept from now on.
+/// Writes the signed note into `folder` and returns the file's path.
 Result<fs::path> keep(const Sighting& sighting, const fs::path& folder) {
   fs::path file = folder / (std::to_string(sighting.checkpoint.size.value) + "-" +
                             sighting.checkpoint.root.hex().substr(0, kRootShown));
@@ -23,7 +22,7 @@ Result<fs::path> keep(const Sighting& sighting, const fs::path& folder) {
   return file;
 }
 
-/// Keeps both, and says so.
+/// Saves both checkpoints, and returns a LOG_INCONSISTENT error that names the files.
 Result<void> split_view(const Sighting& held, const Sighting& shown, const fs::path& beside) {
   const fs::path folder = beside / kSplitViewFolder;
   TRY(make_folder(folder));
@@ -49,8 +48,8 @@ Result<void> check_same_log(const Sighting& held, const Sighting& shown, const f
                 "its hash tiles give the root " + end.hex() + ", its checkpoint says " + longer.checkpoint.root.hex());
   }
   TRY_ASSIGN(const auto begin, log_root(shorter.checkpoint.size, nodes));
-  // Both were computed from tiles that were read one by one: that they are of one log is to be proven as well, or
-  // whoever serves a false tile would accuse the signers.
+  // The two roots came from separate tile reads, so prove that they belong to one tree. Otherwise a server could frame
+  // the signers by serving a forged tile.
   TRY_ASSIGN(const auto proof, consistency_proof(shorter.checkpoint.size, longer.checkpoint.size, nodes));
   if (auto one =
           verify_consistency(shorter.checkpoint.size, begin, longer.checkpoint.size, longer.checkpoint.root, proof);

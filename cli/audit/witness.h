@@ -1,6 +1,5 @@
-// A witness of a log holds a checkpoint, is shown another, and finds out whether both are of one log. If they are not,
-// their signers showed two logs to two people. The two checkpoints prove it, so the witness keeps both. Not
-// thread-safe.
+// Checks that two signed checkpoints belong to the same log. If they do not, the signers have presented different logs
+// to different clients (a split view), and both checkpoints are saved as proof. Not thread-safe.
 #pragma once
 
 #include <filesystem>
@@ -13,20 +12,22 @@
 
 namespace kimberlite::cli {
 
-/// Folder, beside what a witness holds, for checkpoints that contradict each other: "<size>-<root's first digits>".
+/// Name of the subfolder for conflicting checkpoints. Each file in it is named "<size>-<first digits of the root>".
 inline constexpr std::string_view kSplitViewFolder = "split-view";
 
-/// A checkpoint as it was seen.
+/// A verified checkpoint and the source of its log.
 struct Sighting {
-  std::string note;       ///< byte for byte; its signatures were counted
-  Checkpoint checkpoint;  ///< what it says
-  TileSource* log{};      ///< where its log can be read; outlives this
+  std::string note;       ///< the exact bytes of the signed note
+  Checkpoint checkpoint;  ///< the parsed content of `note`
+  TileSource* log{};      ///< source of the log's tiles; not owned
 };
 
-/// Checks by the longer log's tiles that it begins with the shorter log. Errors:
-/// - LOG_INCONSISTENT: it does not. Both notes are in `folder` under kSplitViewFolder, and the message names them.
-/// - PROOF_INVALID: the longer log's tiles do not give its own root. So they say nothing of the shorter log.
-/// - STORE_IO, and those of the longer log's source.
+/// Uses the longer log's tiles to check that the shorter log is a prefix of it. Errors:
+/// - LOG_INCONSISTENT: it is not a prefix. Both notes are saved in `folder`/kSplitViewFolder, and the message names the
+///   files.
+/// - PROOF_INVALID: the longer log's tiles do not match its own checkpoint, so they prove nothing about the shorter
+///   log.
+/// - STORE_IO, and the errors of the longer log's source.
 Result<void> check_same_log(const Sighting& held, const Sighting& shown, const std::filesystem::path& folder);
 
 }  // namespace kimberlite::cli
