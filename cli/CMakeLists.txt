@@ -1,8 +1,9 @@
-# The command line: speaks gRPC and HTTP to nodes, and verifies without trusting them.
+# The command-line client. It talks gRPC and HTTP to nodes, and can verify their responses without trusting them.
 file(GLOB cli_sources CONFIGURE_DEPENDS *.cc */*.cc)
 list(FILTER cli_sources EXCLUDE REGEX "/main\\.cc$")
 add_library(kimberlite_cli STATIC ${cli_sources})
-# p11-kit: keys on tokens. libbsd: asks for a passphrase without echo, and leaves the terminal as it was, whatever signal comes.
+# p11-kit accesses keys on PKCS#11 tokens. libbsd reads a passphrase without echo, and restores the terminal on any
+# signal.
 target_link_libraries(kimberlite_cli
   PUBLIC kimberlite_proto kimberlite_registers kimberlite_ledger kimberlite_guidance kimberlite_tables kimberlite_console kimberlite_rpc Boost::headers
   PRIVATE kimberlite_warnings OpenSSL::SSL CLI11::CLI11 tomlplusplus::tomlplusplus gRPC::grpc++ PkgConfig::bsd PkgConfig::p11kit

@@ -1,4 +1,4 @@
-// What somebody who looks at a certificate should know beside its state. Thread-safe: pure.
+// Builds the notes that `kimberlite show` prints above a certificate. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -13,8 +13,8 @@ class CertificateRecord;
 
 namespace cli {
 
-/// Short remarks such as "expired on 2007-04-01" and "a second paper bears this number". `confirmation_days`: after how
-/// many a receipt is overdue.
+/// Returns short notes on anything unusual, such as an overdue receipt or a duplicate printed certificate. A receipt is
+/// overdue `confirmation_days` after shipment.
 std::vector<std::string> certificate_notes(const v1::CertificateRecord& certificate, TimeMs now, int confirmation_days);
 
 }  // namespace cli

@@ -1,5 +1,5 @@
-// audit, mirror: verify a whole log from genesis on, from a node or from a copied folder. log-keys, log-policy: what
-// other programs need to follow it.
+// The commands `audit` and `mirror`, which verify or copy a whole log from a node or a folder, and `log-keys` and
+// `log-policy`, which print what other transparency-log clients need to follow the log.
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
 
@@ -42,7 +42,7 @@ struct AuditOptions {
   bool libsodium_only{};
 };
 
-/// The HTTP side of the default node, or of the first other that answers.
+/// Returns a tile source for the default node, or for the first other node that responds over HTTP.
 Result<std::unique_ptr<TileSource>> open_any_node(const Context& context) {
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   Error problem{Reason::BAD_REQUEST, "--http", "name the node's HTTP address, or a folder with --tiles"};
@@ -57,7 +57,7 @@ Result<std::unique_ptr<TileSource>> open_any_node(const Context& context) {
   return std::unexpected(problem);
 }
 
-/// --tiles, or the HTTP side of the node that the global options choose.
+/// Returns the tile source that --tiles or --http names, or else one for a configured node.
 Result<std::unique_ptr<TileSource>> open_source(const Context& context, const AuditOptions& options) {
   if (!options.tiles.empty()) {
     std::error_code status;
@@ -74,7 +74,7 @@ Result<std::unique_ptr<TileSource>> open_source(const Context& context, const Au
                 : std::unexpected(reader.error());
 }
 
-/// The document that the log's own place holds, if it is the one that is meant.
+/// Fetches the genesis document from the tile source. Fails with WRONG_NETWORK if it does not match --fingerprint.
 Result<GenesisDocument> fingerprinted_genesis(const Context& context, const AuditOptions& options) {
   TRY_ASSIGN(const auto source, open_source(context, options));
   TRY_ASSIGN(const auto bytes, source->get("genesis.json"));
@@ -84,7 +84,8 @@ Result<GenesisDocument> fingerprinted_genesis(const Context& context, const Audi
               "its genesis document has the fingerprint " + genesis->chain_id.hex());
 }
 
-/// --genesis, or the home's; a folder's own copy only as the last resort, with a warning.
+/// Returns the genesis document to trust: the one chosen by --fingerprint or --genesis, or else the home folder's. As a
+/// last resort, uses the copy in the --tiles folder and prints a warning.
 Result<GenesisDocument> open_genesis(const Context& context, const AuditOptions& options) {
   if (!options.fingerprint.empty()) return fingerprinted_genesis(context, options);
   if (!options.genesis.empty()) return load_genesis(options.genesis);
@@ -244,7 +245,8 @@ ExitCode mirror(const Context& context, const AuditOptions& options) {
   return ExitCode::kOk;
 }
 
-/// Who signs the newest checkpoint: proven from the genesis document on, as an audit does it.
+/// Returns the validator set that signs the newest checkpoint, verified from the genesis document through the epoch
+/// links.
 Result<ValidatorSet> find_signers(const Context& context, const AuditOptions& options, const GenesisDocument& genesis) {
   TRY_ASSIGN(const auto source, open_source(context, options));
   TRY_ASSIGN(const auto note, source->get("checkpoint"));
@@ -254,7 +256,7 @@ Result<ValidatorSet> find_signers(const Context& context, const AuditOptions& op
   return epochs.signing(verified->checkpoint.size);
 }
 
-/// Prints something about those who sign the newest checkpoint of the log of this name.
+/// Prints the signers of the newest checkpoint in a command's format. `origin` is the log's name.
 using PrintSigners =
     std::function<void(const Context& context, const ValidatorSet& signers, const std::string& origin)>;
 

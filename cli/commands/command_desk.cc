@@ -1,4 +1,5 @@
-// desk: the pages for people, on this machine and with the keys of its home.
+// The command `desk`, which runs the local console: the web console, served on this machine with the home folder's
+// keys.
 #include <CLI/CLI.hpp>
 #include <cstdint>
 #include <filesystem>

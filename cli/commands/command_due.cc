@@ -1,4 +1,4 @@
-// due: what is late, of all that `kimberlite today` lists.
+// The command `due`, which lists the overdue entries of `kimberlite today`.
 #include <absl/strings/ascii.h>
 
 #include <CLI/CLI.hpp>
@@ -22,9 +22,9 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr std::size_t kDateBytes = 10;  // 2007-01-31
+constexpr std::size_t kDateBytes = 10;  // length of "2007-01-31"
 
-/// A row by its columns: of the view `today`, a duty.
+/// A query result row: the cell texts by column name.
 using Row = std::map<std::string, std::string>;
 
 std::vector<Row> rows_of(const tables::Answer& answer) {
@@ -48,7 +48,8 @@ Result<std::vector<Row>> late_duties(const Context& context, const std::string& 
   return all;
 }
 
-/// As programs know it: the event that reports, the kind of record, or whether the importer or the exporter is late.
+/// Returns a duty's "report" value for JSON output: the kind of record, the event that submits a report, "receipt" if
+/// the importer is late, or "certificate" if the exporter is.
 std::string report_of(const Row& duty) {
   if (!duty.at("record").empty()) return duty.at("record");
   const std::string& event = duty.at("event");

@@ -1,4 +1,5 @@
-// The commands that submit one event, made from the schema (event_verbs.h); and send, for any event as JSON.
+// The commands that submit one event, which are generated from the schema (event_verbs.h), and `send`, which submits
+// any event given as JSON.
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
 
@@ -23,7 +24,7 @@ namespace {
 namespace json = boost::json;
 using google::protobuf::FieldDescriptor;
 
-/// Says what became of the event.
+/// Prints whether the ledger accepted or refused the event, and returns the exit code.
 ExitCode tell(const Context& context, EventSubmission& submission, const Verdict& verdict, bool dry_run) {
   if (context.options.json) {
     json::object object{{"outcome", verdict.refusal ? "refused"
@@ -63,7 +64,8 @@ ExitCode tell(const Context& context, EventSubmission& submission, const Verdict
     if (const std::string outlook = submission.outlook(); !outlook.empty()) context.out << outlook << '\n';
   }
   if (!context.out.flush())
-    context.err << "accepted; envelope " << verdict.id.hex() << '\n';  // or nobody would know under what id
+    // Standard output failed, so report the envelope id on standard error.
+    context.err << "accepted; envelope " << verdict.id.hex() << '\n';
   return ExitCode::kOk;
 }
 
@@ -86,14 +88,14 @@ ExitCode submit_one(const Context& context, const Submit& submit, const EventArg
   }
   if (!verdict) {
     const ExitCode code = exit_code_of(verdict.error().reason);
-    // Nothing was sent unless a node could not be reached: what else fails here was found on this side.
+    // These errors come from local checks before anything was sent, so they are usage errors and not ledger refusals.
     const bool own = code == ExitCode::kRefused && verdict.error().reason != Reason::UNKNOWN_CERTIFICATE;
     return context.report(verdict.error(), own ? ExitCode::kUsage : code);
   }
   return tell(context, submission, *verdict, arguments.dry_run);
 }
 
-/// What stands after an option in its help: the choices in braces, or the kind of value.
+/// Returns the placeholder for an option's value in the help: the choices in braces, or a type such as DATE.
 std::string value_name_of(const FieldDescriptor& field) {
   const v1::FieldOption& option = field_option(field);
   std::vector<std::string> choices(option.choices().begin(), option.choices().end());
@@ -112,7 +114,7 @@ std::string value_name_of(const FieldDescriptor& field) {
   }
 }
 
-/// The option that names the motion which allows the event.
+/// Returns whether the option names the motion that authorizes the event.
 bool is_motion(const EventOption& option) {
   return option.field->name() == "motion";
 }
@@ -133,7 +135,7 @@ void add_option(CLI::App& command, const EventOption& option, EventArguments& ar
   if (field.cpp_type() != FieldDescriptor::CPPTYPE_BOOL) added->type_name(value_name_of(field));
 }
 
-/// Where "motion open" is a subcommand of "motion", which stands for its subject.
+/// Returns the command under which `verb` is registered, such as `motion` for `motion open`. Creates it on first use.
 CLI::App& parent_of(CLI::App& app, const EventVerb& verb) {
   if (verb.group.empty()) return app;
   const auto known = app.get_subcommands([&](const CLI::App* command) { return command->get_name() == verb.group; });
@@ -144,7 +146,8 @@ CLI::App& parent_of(CLI::App& app, const EventVerb& verb) {
   return *app.add_subcommand(verb.group, verb.name)->group("Governance")->require_subcommand(1);
 }
 
-/// Whether the same event can be sent for several certificates: it has no figure or number that is one's alone.
+/// Returns whether one command may apply the event to several certificates. That requires that no option, such as a
+/// weight or a second number, is specific to one certificate.
 bool takes_several(const EventVerb& verb) {
   const auto is_ones_own = [](const EventOption& option) {
     const v1::FieldOption& field = field_option(*option.field);
@@ -154,8 +157,8 @@ bool takes_several(const EventVerb& verb) {
   return is_about_certificate(verb) && std::ranges::none_of(verb.options, is_ones_own);
 }
 
-/// The event for each certificate in turn. Ends with the first failure's code, after all were tried. A rejected
-/// PIN ends it at once.
+/// Submits the event for each certificate in turn, and returns the exit code of the first failure. Continues after a
+/// failure, unless a hardware token has rejected its PIN.
 ExitCode submit_all(const Context& context, const EventVerb& verb, EventArguments arguments,
                     const std::vector<std::string>& others) {
   const Submit submit = [&verb](EventSubmission& submission, const EventArguments& typed) {
@@ -171,7 +174,7 @@ ExitCode submit_all(const Context& context, const EventVerb& verb, EventArgument
   return code;
 }
 
-/// For an event that takes a motion.
+/// Adds --propose, --closes and --meeting to the command of an event that a motion can authorize.
 void add_proposal(CLI::App& command, ProposalArguments& arguments) {
   auto* propose = command.add_option("--propose", arguments.motion,
                                      "open a motion of this id that is to allow it, and "
@@ -186,7 +189,7 @@ void add_proposal(CLI::App& command, ProposalArguments& arguments) {
       ->needs(propose);
 }
 
-/// What an offer says stands in no command line.
+/// The event whose fields can come from a signed offer (--offer). Only --decision must still be typed.
 constexpr std::string_view kWithOffer = "participant.admit";
 constexpr std::string_view kDecision = "--decision";
 
@@ -199,7 +202,7 @@ void require_without_offer(const EventVerb& verb, const EventArguments& argument
   if (!missing.empty()) throw CLI::RequiredError(absl::StrJoin(missing, ", "));
 }
 
-/// Where an event takes a motion in any case: the adopted one, or the one to open.
+/// For an event that always needs a motion, throws CLI::RequiredError unless --motion or --propose is given.
 void require_motion(const EventVerb& verb, const EventArguments& arguments) {
   const auto motion = std::ranges::find_if(verb.options, [](const EventOption& option) { return is_motion(option); });
   if (motion == verb.options.end() || !motion->required || !arguments.proposal.motion.empty()) return;
@@ -257,7 +260,7 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
   });
 }
 
-/// Beside the commands of the motions' events.
+/// Adds `motion carry-out`. REQUIRES: the `motion` command exists.
 void add_carry_out(CLI::App& app, Context& context) {
   auto* command = app.get_subcommand("motion")->add_subcommand(
       "carry-out", "Send the event that an adopted motion holds, as anybody on the roll");

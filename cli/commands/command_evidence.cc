@@ -1,5 +1,6 @@
-// evidence: who signed two votes or two checkpoints that no honest validator signs, as the nodes keep it. That they are
-// that participant's is proven here, from the genesis document on. What is proven can be put on the ledger.
+// The command `evidence`. It collects from the nodes all pairs of conflicting votes or checkpoints that one validator
+// signed, and verifies each pair against the genesis document. With --report it submits the verified pairs to the
+// ledger.
 #include <absl/strings/str_join.h>
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -35,10 +36,10 @@ namespace json = boost::json;
 
 constexpr std::size_t kDigestShown = 12;
 
-/// What the parser fills in.
+/// Command-line arguments of `kimberlite evidence`.
 struct EvidenceArguments {
-  std::string reporter;  ///< --report: empty: nothing is put on the ledger
-  std::string body;      ///< --body
+  std::string reporter;  ///< --report: the participant that reports; empty to submit nothing
+  std::string body;      ///< --body: the office that signs the report
 };
 
 std::string_view kind_name(v1::VoteKind kind) {
@@ -64,9 +65,9 @@ std::string describe(const v1::CheckpointSignature& checkpoint) {
   return "log of " + std::to_string(checkpoint.size()) + ", root " + to_hex(checkpoint.root()).substr(0, kDigestShown);
 }
 
-/// What a pair says, for people.
+/// Display texts for a pair of conflicting signatures.
 struct Words {
-  std::string epoch;  ///< empty: checkpoints, which name none
+  std::string epoch;  ///< empty for checkpoints, which have no epoch
   std::string view;
   std::string first;
   std::string second;
@@ -79,19 +80,19 @@ Words words_of(const v1::EvidencePair& pair) {
           describe(pair.second())};
 }
 
-/// A pair, the nodes that keep it, and why it proves nothing.
+/// A pair of conflicting signatures, the nodes that store it, and the result of verifying it.
 struct Kept {
   v1::EvidencePair pair;
   std::vector<std::string> nodes;
-  std::string fault;   ///< empty: proven
-  std::string ledger;  ///< with --report, of one pair a key: since when the ledger has it
+  std::string fault;   ///< why verification failed; empty if the pair is valid
+  std::string ledger;  ///< result of --report; set for only one pair per node key
 };
 
-/// What the nodes of a home keep.
+/// The evidence collected from all configured nodes.
 struct Gathered {
-  std::map<std::string, Kept> pairs;  ///< by their bytes
-  EpochSets epochs;                   ///< the longest walk that any of them proved
-  std::size_t silent = 0;             ///< nodes that did not answer
+  std::map<std::string, Kept> pairs;  ///< keyed by the serialized pair
+  EpochSets epochs;                   ///< the longest verified epoch history from any node
+  std::size_t silent = 0;             ///< number of nodes that did not respond
   std::size_t unproven = 0;
   std::vector<ReportedConflict> conflicts = {};
 };
@@ -122,7 +123,7 @@ void ask(const Context& context, const NodeAddress& address, const GenesisDocume
   }
 }
 
-/// Puts one proof against each key on the ledger: it takes no second one.
+/// Submits one verified pair for each node key. The ledger refuses further evidence against the same key.
 Result<void> report_proven(const Context& context, const ClientConfig& config, const GenesisDocument& genesis,
                            const EvidenceArguments& arguments, Gathered& all) {
   TRY_ASSIGN(const auto status,

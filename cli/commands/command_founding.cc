@@ -1,4 +1,5 @@
-// offer, network gather, network check: how participants found a network without giving anybody a secret key.
+// The commands `offer`, `network gather` and `network check`, with which participants found a network without sharing
+// secret keys.
 #include <absl/strings/str_join.h>
 
 #include <CLI/CLI.hpp>
@@ -44,13 +45,13 @@ struct OfferArguments {
   std::string out;
 };
 
-/// The public key of a file in the home, made if there is none.
+/// Returns the public key of the party's key `file` in the home folder. Generates the key if the file does not exist.
 Result<std::string> own_key(Wallet& wallet, const std::string& party, const std::string& file) {
   TRY_ASSIGN(const auto signer, wallet.find_or_make(party, file, true));
   return std::string(signer.key->public_key().view());
 }
 
-/// 64 hexadecimal digits as somebody sent them.
+/// Parses a public key of 64 hexadecimal digits. `option` names the source in the error.
 Result<std::string> typed_key(const std::string& option, const std::string& digits) {
   const auto bytes = from_hex(digits);
   const auto key = bytes ? PublicKey::from_bytes(*bytes) : std::nullopt;
@@ -60,7 +61,7 @@ Result<std::string> typed_key(const std::string& option, const std::string& digi
   return std::string(key->view());
 }
 
-/// "NAME", whose key is made here, or "NAME:KEY".
+/// Fills `entry` from "NAME:KEY", or from "NAME" with a key that is loaded from or generated in the home folder.
 Result<void> add_holder(Wallet& wallet, const std::string& party, const std::string& kind, const std::string& typed,
                         v1::GenesisKey& entry) {
   const std::size_t colon = typed.find(':');
@@ -71,7 +72,7 @@ Result<void> add_holder(Wallet& wallet, const std::string& party, const std::str
   return {};
 }
 
-/// LOT:ORIGIN:CARATS
+/// Parses "LOT:ORIGIN:CARATS" and adds the lot to `part`.
 Result<void> add_lot(const std::string& typed, const std::string& holder, v1::Genesis& part) {
   const std::size_t first = typed.find(':');
   const std::size_t second = typed.find(':', first + 1);
@@ -197,10 +198,10 @@ struct GenesisCheckArguments {
 
 /// How a genesis document compares with the offers and the template.
 struct GenesisComparison {
-  std::vector<std::string> fields;    ///< that differ, for --json
+  std::vector<std::string> fields;    ///< paths of the differing fields, for --json
   std::vector<std::string> problems;  ///< one sentence each
   std::vector<FieldDifference> from_template;
-  bool contradicts = false;  ///< false if the only problem is an absent participant, who may be joining later
+  bool contradicts = false;  ///< false if the only problem is an absent participant that may join later
 };
 
 void compare_with_offer(const GenesisCheckArguments& arguments, const v1::Genesis& document,

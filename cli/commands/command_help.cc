@@ -1,4 +1,4 @@
-// completion, help: what shells and people want to know about the program itself.
+// The commands `help` and `completion`.
 #include <absl/strings/str_join.h>
 #include <absl/strings/str_split.h>
 
@@ -41,7 +41,7 @@ void show_table(const Context& context, const Table& table, const json::array& l
     table.print(context.out);
 }
 
-/// What the columns of an import's file mean, besides the fields of its events.
+/// Help text for one column of an import file.
 struct ColumnHelp {
   std::string_view name;
   std::string_view meaning;
@@ -71,7 +71,7 @@ constexpr std::string_view kImportExample =
     "\nCSV:     event,actor,number,seals\n         cert.ship,BW,BW-0002601,S1;S2\n"
     "NDJSON:  {\"action\":\"cert.ship\",\"actor\":\"BW\",\"number\":\"BW-0002601\",\"seals\":[\"S1\",\"S2\"]}\n";
 
-/// `words`: such as "review team". Null if there is none.
+/// Returns the subcommand that `words` names, such as "review team", or null if there is none.
 const CLI::App* command_named(const CLI::App& app, const std::string& words) {
   const CLI::App* command = &app;
   for (const std::string& word : std::vector<std::string>(absl::StrSplit(words, ' '))) {
@@ -138,7 +138,7 @@ ExitCode help(const Context& context, const CLI::App& app, const std::string& to
       context.out << "\nThe certificate is " << json_text(states_to_json(event->option->from())) << " before, and "
                   << json_text(states_to_json(event->option->to())) << " after.\n";
   } else {
-    // app.help() is that of the command being carried out, which is `help`.
+    // app.help() would print the help of the running subcommand, `help`, so format the top-level help directly.
     context.out << app.get_formatter()->make_help(&app, app.get_name(), CLI::AppFormatMode::Normal);
   }
   return ExitCode::kOk;

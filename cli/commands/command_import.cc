@@ -1,4 +1,4 @@
-// import: many events from a file, resumable.
+// The command `import`, which submits the events in a file. An interrupted import can be run again.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
@@ -46,7 +46,7 @@ struct ImportArguments {
   ImportOptions options;
 };
 
-/// "A..B", "A.." or "..B".
+/// Parses the value of --lines ("A..B", "A.." or "..B") into `options`.
 Result<void> read_lines(const std::string& text, ImportOptions& options) {
   if (text.empty()) return {};
   const std::size_t dots = text.find("..");
@@ -63,7 +63,7 @@ Result<void> read_lines(const std::string& text, ImportOptions& options) {
   return {};
 }
 
-/// "a", "b"
+/// Returns the names in quotes, separated by commas: "a", "b".
 template <typename Names>
 std::string quoted_list(const Names& names) {
   std::string list;
@@ -71,7 +71,7 @@ std::string quoted_list(const Names& names) {
   return list;
 }
 
-/// Says which events are on the ledger already, and from which file.
+/// Prints how many events were already imported from earlier versions of the file.
 void tell_taken_over(const Context& context, const TakenOver& taken) {
   context.err << "An earlier version of this file was imported, as " << quoted_list(taken.files) << ": "
               << grouped(taken.events) << " of its events are on the ledger and are not sent again\n";
@@ -88,7 +88,8 @@ std::filesystem::path keys_folder(const Context& context) {
   return std::filesystem::path(context.options.home) / "keys";
 }
 
-/// The journal of the file: to go on with, or only to look into.
+/// Opens the file's journal, read-only for --check, and carries over the events accepted from earlier versions of the
+/// file.
 Result<ImportJournal> open_journal(const Context& context, const ImportArguments& arguments, const ImportFile& file,
                                    const GenesisDocument& genesis) {
   const std::string name =
@@ -104,7 +105,7 @@ Result<ImportJournal> open_journal(const Context& context, const ImportArguments
   return journal;
 }
 
-/// What the import of a file has at hand.
+/// An import file in parsed and raw form, with the options that were used to parse it.
 struct Prepared {
   ImportFile file;
   std::string bytes;
@@ -118,7 +119,7 @@ std::string failed_lines(const Prepared& prepared, const std::vector<LineResult>
   return registers::failed_rows(prepared.bytes, prepared.reading, prepared.file, problems);
 }
 
-/// Writes the lines that were not accepted, if the user wants them.
+/// Writes the failed lines to the file that --failed names. Without that option, only mentions it.
 ExitCode save_failed(const Context& context, const ImportArguments& arguments, const Prepared& prepared,
                      const std::vector<LineResult>& failed) {
   if (arguments.failed.empty()) {
@@ -147,7 +148,8 @@ ExitCode tell(const Context& context, const ImportArguments& arguments, const Pr
   return check.faults.empty() ? saved : ExitCode::kUsage;
 }
 
-/// Where the ledger's rules cannot be asked: the form of each line, and its key where the home has a genesis document.
+/// Runs --check when a dry run is impossible. Checks each line's format and, if the home folder has a genesis document,
+/// that the signing key is available.
 ExitCode check_without_ledger(const Context& context, const ImportArguments& arguments, Prepared& prepared,
                               const Result<GenesisDocument>& genesis, const std::string& why) {
   context.err << "Only the form of the lines is checked, not what the ledger says to them: " << why << '\n';
@@ -164,7 +166,8 @@ struct Outcome {
   std::optional<Error> stopped_by;
 };
 
-/// Adds callbacks that print on standard error what a line approves beyond its text, and whether it stops the network.
+/// Adds callbacks that print to standard error the records whose digests a line signs, and a warning if a line would
+/// leave the network without a quorum.
 ImportOptions with_notices(ImportOptions options, const Context& context, const ClientConfig& config) {
   options.on_filled_digest = [&context](std::uint64_t line, const v1::Event& event, const RemoteState::Ask& read) {
     const auto referenced = records_referenced_by(event, read);
@@ -184,7 +187,7 @@ ImportOptions with_notices(ImportOptions options, const Context& context, const 
   return options;
 }
 
-/// Goes through the file with the ledger, or with a rehearsal of it.
+/// Imports the file through `backend`, which is either the real ledger or a dry run.
 Outcome run_import(const Context& context, const ImportArguments& arguments, ImportFile& file,
                    const GenesisDocument& genesis, EventJudge& judge, const ClientConfig& config,
                    ImportJournal& journal, TimeMs ledger_time) {
@@ -201,7 +204,7 @@ Outcome run_import(const Context& context, const ImportArguments& arguments, Imp
   return {std::move(report), importer.stopped_by()};
 }
 
-/// Goes through all lines without sending: each is judged by the rules, with the ledger of now and the lines before.
+/// Runs --check: validates each line against the current ledger state plus the preceding lines, and sends nothing.
 ExitCode check(const Context& context, ImportArguments& arguments, Prepared& prepared) {
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return check_without_ledger(context, arguments, prepared, genesis, genesis.error().to_string());
@@ -265,14 +268,14 @@ registers::ReadingOptions reading_options(const Context& context, const ImportAr
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return options;
   options.roll = roll_of(*genesis);
-  // An office has the keys of one participant.
+  // If the home folder has keys of only one party, that party is the default signer.
   const auto parties = Wallet(keys_folder(context)).parties();
   if (options.party.empty() && parties.size() == 1) options.party = parties.front();
   return options;
 }
 
-/// Shows what was read, before anything is signed. BAD_REQUEST if it must not be sent yet: something has to be
-/// answered, or nobody has looked at these columns before.
+/// Prints how the register was interpreted, before anything is signed. Fails with BAD_REQUEST if the user must first
+/// resolve an ambiguity or review a new column layout.
 Result<void> show_register(const Context& context, const ImportArguments& arguments, const ImportFile& file,
                            HomeRegisters& known) {
   const registers::RegisterReading& reading = *file.register_read;

@@ -1,5 +1,5 @@
-// keys new, protect, unprotect, show: key files of this machine. They never leave it, and no key is ever overwritten by
-// another. whoami: whose they are.
+// The commands `keys new`, `token`, `protect`, `unprotect` and `show`, which manage local key files, and `whoami`. They
+// never transmit a secret key and never overwrite one key with another.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json.hpp>
@@ -25,11 +25,11 @@ namespace {
 
 namespace json = boost::json;
 
-/// What one who keeps it under a passphrase should know.
+/// Printed after a key is protected with a passphrase.
 constexpr std::string_view kForgotten =
     "Nobody can open it without its passphrase: whoever forgets that has lost the key.\n";
 
-/// A node starts without people, so nobody would type its passphrase.
+/// Fails if `file` is a node key. A node starts unattended, so its key cannot have a passphrase.
 Result<void> check_is_no_nodes(const std::string& file) {
   if (std::filesystem::path(file).filename() != "node.key") return {};
   return fail(
@@ -77,7 +77,7 @@ ExitCode name_token(const Context& context, const std::string& file, const std::
   return ExitCode::kOk;
 }
 
-/// Puts the key of a file under a new passphrase, or takes its passphrase away.
+/// Sets a new passphrase on a key file if `protect` is true, and removes the passphrase otherwise.
 ExitCode change_passphrase(const Context& context, const std::string& file, bool protect) {
   if (const auto fits = protect ? check_is_no_nodes(file) : Result<void>(); !fits) return context.report(fits.error());
   const auto key = load_key(file, context.err);
@@ -104,13 +104,13 @@ ExitCode change_passphrase(const Context& context, const std::string& file, bool
   return ExitCode::kOk;
 }
 
-/// All key files of the home, in order of their names.
+/// Returns the sorted paths of all key files in the home folder.
 std::vector<std::string> home_key_files(const std::string& home) {
   std::vector<std::string> files;
   std::error_code status;
   for (std::filesystem::recursive_directory_iterator at(std::filesystem::path(home) / "keys", status), end; at != end;
        at.increment(status)) {
-    if (at->path().extension() == ".key" && at->is_regular_file(status))  // the link to a node's key may lead nowhere
+    if (at->path().extension() == ".key" && at->is_regular_file(status))  // A node.key symlink may be dangling.
       files.push_back(at->path().string());
   }
   std::sort(files.begin(), files.end());
@@ -136,11 +136,11 @@ ExitCode show_keys(const Context& context, std::vector<std::string> files) {
   return ExitCode::kOk;
 }
 
-/// Whose keys the home holds, and what the ledger lets them do.
+/// Prints the owner and permissions that the ledger records for each key in the home folder.
 ExitCode who_am_i(const Context& context) {
   auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
-  for (NodeAddress& node : config->nodes) node.reader.reset();  // whoever names a key is told whose it is
+  for (NodeAddress& node : config->nodes) node.reader.reset();  // Looking up a known public key needs no access token.
   Table table({"party", "holder", "kind", "may", "file"});
   json::array list;
   for (const std::string& file : home_key_files(context.options.home)) {
@@ -150,7 +150,8 @@ ExitCode who_am_i(const Context& context) {
     const auto value = ask_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.state(name); });
     if (!value) return context.report(value.error());
     v1::KeyRecord record;
-    if (!value->found() || !record.ParseFromString(value->value())) continue;  // a sealed one, or of another network
+    // A recovery key, or a key of another network.
+    if (!value->found() || !record.ParseFromString(value->value())) continue;
     std::string may = record.revoked_ms() != 0 ? "nothing: revoked" : record.exporting() ? "export" : "";
     if (record.revoked_ms() == 0 && record.importing()) may += may.empty() ? "import" : ", import";
     const json::object shown = message_to_json(record);

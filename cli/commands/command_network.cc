@@ -1,4 +1,4 @@
-// network new: the genesis document, the keys and the configuration of a network on this machine.
+// The command `network new`, which creates the genesis document, keys and configuration of a local network.
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 #include <memory>
@@ -92,7 +92,7 @@ ExitCode make_network(const Context& context, const NewOptions& options) {
   if (!port) return context.report(port.error(), ExitCode::kUsage);
   const auto network = write_network(*wanted, options.out, *port);
   if (!network) return context.report(network.error(), ExitCode::kUsage);
-  constexpr std::uint32_t kPorts = 300;  // from the first to the last
+  constexpr std::uint32_t kPorts = 300;  // width of the port range that a network uses
   if (*port + kPorts > kOutgoingPortsFrom)
     context.err << "warning: connections that go out may take ports from " << kOutgoingPortsFrom
                 << " on before a node listens there; a lower --base-port is safe\n";

@@ -1,4 +1,5 @@
-// node replace: the whole change of a node's key, on the node's machine. If it is interrupted, run it again.
+// The command `node replace`, which rotates a node's key. It runs on the node's machine, and can be run again after an
+// interruption.
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -50,7 +51,7 @@ bool is_validator(const ledger::VotingSet& set, const Validator& node) {
   return std::ranges::find(set.validators.all(), node) != set.validators.all().end();
 }
 
-/// Returns the public half of a key that a node could run with. A key behind a passphrase or on a token is none.
+/// Returns the public key in `file`. Fails if the key has a passphrase or is on a token, because a node cannot use it.
 Result<PublicKey> plain_key_in(const Context& context, const std::filesystem::path& file) {
   TRY_ASSIGN(const auto stored, read_stored_key(file, context.err));
   if (!stored.is_closed()) return std::get<SecretKey>(stored.key).public_key();
@@ -94,7 +95,8 @@ Result<void> confirm_if_network_stops(const Context& context, const ClientConfig
   return fail(Reason::BAD_REQUEST, "node replace", "nothing was sent. Run it again when more validators are online");
 }
 
-/// An event about the key in the file. `known`: the refusal that says that an earlier run has sent it.
+/// Submits the event `action` for the key in `file`. A refusal with the reason `already_sent` counts as success,
+/// because it shows that an earlier run submitted the event.
 Result<void> send_about(const Context& context, std::string_view action, const std::string& file,
                         const std::string& party, std::optional<Reason> known = std::nullopt) {
   TRY_ASSIGN(auto config, load_client_config(context.options));
@@ -106,7 +108,8 @@ Result<void> send_about(const Context& context, std::string_view action, const s
   arguments.party = party;
   arguments.yes = true;
   arguments.quorum_checked = true;
-  for (const EventOption& option : verb->options) arguments.texts[option.flag];  // as typed: nothing
+  // Create an empty value, as the parser does for an omitted option.
+  for (const EventOption& option : verb->options) arguments.texts[option.flag];
   EventSubmission submission(context, std::move(config), std::move(genesis));
   TRY_ASSIGN(const auto verdict, submission.submit(*verb, arguments));
   if (!verdict.refusal) {
@@ -118,7 +121,7 @@ Result<void> send_about(const Context& context, std::string_view action, const s
   return fail(reason, verdict.refusal->field, verdict.refusal->message);
 }
 
-/// Until all nodes that vote know what this one knows: before that the old key's votes are needed.
+/// Waits until every online validator has reached the current final height. Until then the old key's votes are needed.
 Result<void> wait_final_everywhere(const Context& context, const ClientConfig& config) {
   std::string late;
   std::uint64_t height = 0;
@@ -172,7 +175,7 @@ Result<void> register_new_key(const Context& context, const ClientConfig& config
   return is_validator(set, fresh) ? Result<void>() : send_about(context, "node.ready", next, fresh.participant);
 }
 
-/// Returns the path of the old key's backup.
+/// Rotates the node key, and returns the path of the old key's backup.
 Result<std::string> replace_node_key(const Context& context, const NodeReplaceArguments& arguments) {
   std::error_code status;
   const std::filesystem::path file = std::filesystem::canonical(arguments.file, status);

@@ -1,4 +1,4 @@
-// prove, verify: one fact of the ledger as a file that anyone can check offline.
+// The commands `prove` and `verify`, which write and check an offline proof of one ledger record.
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 #include <filesystem>
@@ -39,14 +39,14 @@ struct VerifyOptions {
   std::string genesis;
 };
 
-/// What the proven certificate's paper was worth at that block. Nullopt for any other record.
+/// Returns the verdict on the proven certificate as of the proof's block, or nullopt if the key is not a certificate's.
 std::optional<guidance::PaperJudgement> paper_judgement(const ProvenState& proven, const GenesisDocument& genesis) {
   v1::CertificateRecord certificate;
   const RecordKind* kind = record_kind_of_key(proven.key);
   if (kind == nullptr || kind->type != v1::CertificateRecord::descriptor()) return std::nullopt;
   if (!proven.value || !certificate.ParseFromString(*proven.value))
     return guidance::judgement_on(v1::PAPER_VERDICT_NOT_ISSUED);
-  // A replay network's clock stands in no block: what happened last was then.
+  // A block record lacks a replay network's simulated time, so use the time of the certificate's last event.
   const auto& history = certificate.history();
   const bool replays = genesis.genesis->clock() == v1::CLOCK_REPLAY && !history.empty();
   return guidance::judge_record(certificate, replays ? TimeMs{history.rbegin()->at_ms()} : proven.block_time_ms);
@@ -143,7 +143,8 @@ std::string default_file(const std::string& key) {
 ExitCode prove(const Context& context, const ProveOptions& options) {
   auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
-  config->chain_id.reset();  // the proof itself says of which network it is, and no node is believed here
+  // Skip the node's network check, because the proof is verified against the genesis document.
+  config->chain_id.reset();
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
   const auto key = state_key_of(options.key);

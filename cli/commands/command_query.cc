@@ -1,4 +1,4 @@
-// show, list, tx: what the ledger holds, as one node sees it. For answers that need no trust: prove and verify.
+// The commands `show`, `list` and `tx`. They trust the node that responds; `prove` and `verify` do not.
 #include <absl/strings/ascii.h>
 
 #include <CLI/CLI.hpp>
@@ -71,7 +71,7 @@ void print_record(const Context& context, const json::object& record) {
   table.print(context.out);
 }
 
-/// What somebody who looks at it should know, by the ledger's clock and parameters.
+/// Returns certificate_notes() at the ledger's current time. Returns nothing for other records or if no node responds.
 std::vector<std::string> notes_on(const Context& context, const ClientConfig& config, const std::string& key,
                                   const std::string& value) {
   v1::CertificateRecord certificate;
@@ -84,7 +84,7 @@ std::vector<std::string> notes_on(const Context& context, const ClientConfig& co
   return certificate_notes(certificate, now, parameters->confirmation_clock_days());
 }
 
-/// What the paper with this number is worth. Nullopt where no node answers.
+/// Returns the verdict on the printed certificate with this number, or nullopt if no node responds.
 std::optional<guidance::PaperJudgement> judge_paper(const Context& context, const ClientConfig& config,
                                                     const std::string& number) {
   const auto status = ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
@@ -99,7 +99,8 @@ std::optional<guidance::PaperJudgement> judge_paper(const Context& context, cons
   return judgement ? std::optional(*judgement) : std::nullopt;
 }
 
-/// What whoever holds a paper with a number that nobody issued has to know.
+/// Returns the advice to append to the error for an unknown certificate number, including whether an incident was
+/// reported for it.
 std::string reported_as(const Context& context, const ClientConfig& config, const std::string& key) {
   if (!key.starts_with(kCertificateKey)) return {};
   const std::string incident = "incident/" + key.substr(kCertificateKey.size());
@@ -155,7 +156,7 @@ ExitCode show(const Context& context, const std::string& typed) {
   return ExitCode::kOk;
 }
 
-/// As records show them: "shipped", ...
+/// Returns the certificate states as they appear in JSON records, such as "shipped".
 std::vector<std::string> certificate_states() {
   constexpr std::string_view kPrefix = "CERTIFICATE_STATE_";
   std::vector<std::string> names;
@@ -177,7 +178,7 @@ bool is_wanted(const ListOptions& options, const json::object& record) {
   return fits(options.state, "state") && fits(options.exporter, "exporter") && fits(options.importer, "importer");
 }
 
-/// NOT_FOUND for the code of nobody: a list of nothing would read as if nothing was traded.
+/// Fails with NOT_FOUND if no participant has this code. An empty list would wrongly suggest that nothing was traded.
 Result<void> check_participant(const Context& context, const ClientConfig& config, const std::string& code) {
   if (code.empty()) return {};
   const std::string key = "participant/" + code;
@@ -187,8 +188,9 @@ Result<void> check_participant(const Context& context, const ClientConfig& confi
                        : fail(Reason::NOT_FOUND, code, "no participant has this code; `kimberlite list participants`");
 }
 
-/// Reads certificates one by one that a node's tables name, since a few among a million are found there at once.
-/// Nullopt: nobody could say which, or there may be too many for that.
+/// Finds the matching certificates with a table query and fetches them one by one, which is much faster than scanning
+/// all certificates. Returns nullopt if the caller must scan instead: there is no filter, no small limit, or the query
+/// failed.
 std::optional<Result<void>> each_named(const Context& context, const ClientConfig& config, const ListOptions& options,
                                        const std::function<bool(const std::string&, const std::string&)>& each) {
   tables::Question question{.table = std::string(kCertificates), .order = "key", .limit = options.limit};
@@ -245,12 +247,12 @@ ExitCode list(const Context& context, const ListOptions& options) {
   say_doubt(context, doubt_about_nodes(context, *config));
   if (!context.options.json) {
     Table table(std::move(headers));
-    std::ranges::sort(rows);  // keys come in the order of their digits, not of their parties
+    std::ranges::sort(rows);  // Key order is unhelpful for records that are keyed by a hex string.
     const std::uint64_t entries = rows.size();
     for (auto& row : rows) table.add(std::move(row));
     table.print(context.out);
     const bool cut = options.limit != 0 && shown == options.limit;
-    if (wanted.kind->own.empty()) shown = entries;  // one record holds them all
+    if (wanted.kind->own.empty()) shown = entries;  // A single record contains all entries.
     context.out << '\n'
                 << grouped(shown) << ' ' << (shown == 1 ? wanted.singular : wanted.plural)
                 << (cut ? "; there may be more\n" : "\n");
@@ -258,8 +260,8 @@ ExitCode list(const Context& context, const ListOptions& options) {
   return ExitCode::kOk;
 }
 
-/// What the nodes know of an envelope: only the one that refused it knows that, so each is asked until one knows it.
-/// The first error if none does, and not all answered.
+/// Queries each node until one knows the envelope, because a refusal is known only to the node that refused. If no node
+/// knows it and some node failed to respond, returns the first error.
 Result<v1::GetEnvelopeResponse> find_envelope(const ClientConfig& config, std::int64_t timeout_ms, const Digest& id) {
   Result<v1::GetEnvelopeResponse> unknown = v1::GetEnvelopeResponse();
   for (const auto& address : config.default_first()) {

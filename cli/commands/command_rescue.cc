@@ -1,5 +1,5 @@
-// network rescue: shows a disaster recovery proposal, checks it against the signer's own evidence, and signs it with a
-// root key.
+// The command `network rescue`. It shows a disaster recovery proposal, checks it against the signer's own evidence, and
+// signs it with a root key.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json.hpp>
@@ -26,13 +26,14 @@ namespace kimberlite::cli {
 
 namespace {
 
-/// A proposal holds the blocks of an epoch that never became final, with all their events.
+/// Size limit of a proposal file. It is large because a proposal contains an epoch's non-final blocks with their
+/// events.
 constexpr std::size_t kProposalBytesMax = 64UL * 1024 * 1024;
 
 struct RescueOptions {
   std::string file;
-  std::string party;       ///< empty: the proposal is only shown
-  std::string superseded;  ///< fingerprint of a proposal that the home signed earlier
+  std::string party;       ///< the signing participant; empty to only show the proposal
+  std::string superseded;  ///< fingerprint of a proposal signed earlier from this home folder
   LowerBoundPaths bounds;
   bool dry_run{};
   bool yes{};

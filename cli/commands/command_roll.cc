@@ -1,4 +1,4 @@
-// roll show: who stood where on any day, and with which powers.
+// The command `roll show`, which lists each participant's membership status and powers on a given day.
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 #include <map>
@@ -31,7 +31,7 @@ Result<void> read_all(const Context& context, const ClientConfig& config, const 
   });
 }
 
-/// The end of the day named, or now.
+/// Returns the last millisecond of `day`, or the current ledger time if `day` is empty.
 Result<TimeMs> wanted_time(const Context& context, const ClientConfig& config, const std::string& day) {
   if (!day.empty()) {
     const auto parsed = typed_day(day);

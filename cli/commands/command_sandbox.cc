@@ -1,4 +1,4 @@
-// sandbox: a ledger to try things on, its nodes and keys on this machine, for as long as the command runs.
+// The command `sandbox`, which runs a local test network until it is interrupted.
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 #include <chrono>
@@ -22,13 +22,14 @@ namespace {
 
 namespace json = boost::json;
 
-/// As few as survive one that is away.
+/// The smallest network that tolerates one offline node.
 constexpr std::size_t kSandboxNodes = 4;
 constexpr std::chrono::seconds kReadyMax{60};
 constexpr std::int64_t kAnswerMs = 1'000;
 constexpr timespec kBetweenLooks{.tv_sec = 0, .tv_nsec = 100'000'000};
 
-/// Takes the signals that end a program from its other threads and children, so that the nodes can stop in order.
+/// Blocks SIGINT, SIGTERM and SIGHUP and returns that set, so that the caller can poll for them and stop the nodes
+/// cleanly.
 sigset_t hold_signals() {
   sigset_t signals;
   sigemptyset(&signals);
@@ -41,7 +42,7 @@ bool told_to_stop(const sigset_t& signals) {
   return sigtimedwait(&signals, nullptr, &kBetweenLooks) > 0;
 }
 
-/// The nodes of the folder; where there is none yet, a new network.
+/// Returns the client configuration of the network in `folder`. Creates the network if it does not exist.
 Result<ClientConfig> open_sandbox(const std::filesystem::path& folder) {
   std::error_code status;
   if (std::filesystem::exists(folder / "genesis.json", status)) {
@@ -54,7 +55,7 @@ Result<ClientConfig> open_sandbox(const std::filesystem::path& folder) {
   return std::move(made.client);
 }
 
-/// False: told to stop.
+/// Waits until all nodes are ready. Returns false if a stop signal arrives first.
 Result<bool> wait_ready(const ClientConfig& config, NodeProcesses& processes, const sigset_t& signals) {
   const auto until = std::chrono::steady_clock::now() + kReadyMax;
   for (const NodeAddress& node : config.nodes) {
@@ -69,7 +70,7 @@ Result<bool> wait_ready(const ClientConfig& config, NodeProcesses& processes, co
   return true;
 }
 
-/// `example`: of a first event.
+/// Prints the nodes' addresses and how to use the sandbox. `example` is a sample command that submits an event.
 void print_sandbox(const Context& context, const ClientConfig& config, const std::filesystem::path& folder,
                    const std::string& example) {
   const std::string key = (folder / "keys/BW/body-BW-AUTHORITY.key").string();

@@ -1,4 +1,4 @@
-// status: how the nodes stand, side by side, and why one does not advance.
+// The command `status`, which shows the state of all configured nodes and why any of them is not making progress.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json.hpp>
@@ -30,7 +30,7 @@ constexpr std::size_t kRootDigits = 12;
 struct NodeAnswer {
   NodeAddress address;
   Result<v1::GetStatusResponse> status;
-  std::optional<guidance::Balance> balance;  ///< of the node's participant
+  std::optional<guidance::Balance> balance;  ///< write quota of the node's participant
 };
 
 json::object to_json(const NodeAnswer& answer) {
@@ -101,7 +101,7 @@ json::object to_json(const NodeAnswer& answer) {
 
 using Names = google::protobuf::RepeatedPtrField<std::string>;
 
-/// A sentence about each participant that nodes name, and which nodes do.
+/// Prints `sentence` for each participant in the status field `named`, with the nodes that report it.
 void print_named(std::ostream& out, const std::vector<NodeAnswer>& answers,
                  const Names& (v1::GetStatusResponse::*named)() const, std::string_view sentence) {
   std::map<std::string, std::string> told_by;
@@ -112,7 +112,7 @@ void print_named(std::ostream& out, const std::vector<NodeAnswer>& answers,
     out << printable(name) << " " << sentence << " (seen by" << printable(nodes) << ").\n";
 }
 
-/// Whether newer rules can begin, and for whom they wait.
+/// Prints whether a newer rules version can be activated, or which validators must upgrade first.
 void print_rules(std::ostream& out, const v1::GetStatusResponse& status) {
   if (status.rules_known() <= status.rules()) return;
   std::string behind;
@@ -125,9 +125,9 @@ void print_rules(std::ostream& out, const v1::GetStatusResponse& status) {
     out << "wait for these nodes to be upgraded:" << printable(behind) << ".\n";
 }
 
-/// All validators as this node knows them: most let nobody but their own office ask.
+/// Prints all validators as one node sees them. Most nodes accept status requests only from their own office.
 void print_validators(std::ostream& out, const v1::GetStatusResponse& status) {
-  if (status.validators().empty()) return;  // a node of an older release
+  if (status.validators().empty()) return;  // Older releases do not send this list.
   Table table({"validator", ">height", "software", ">rules", "condition"});
   for (const auto& one : status.validators()) {
     const bool is_behind = one.final_height() < status.final_height();
@@ -193,7 +193,7 @@ void print(const Context& context, const std::vector<NodeAnswer>& answers) {
   if (evidence) context.out << "A validator contradicted itself: see `kimberlite evidence`.\n";
 }
 
-/// Nullopt also where the node does not say.
+/// Returns the write quota of the node's participant, or nullopt if there is none or the node does not respond.
 std::optional<guidance::Balance> balance_of(NodeClient& node, const Result<v1::GetStatusResponse>& status) {
   if (!status || status->rules() < 3) return std::nullopt;
   RemoteState state([&](const std::string& key) { return node.value(key); });

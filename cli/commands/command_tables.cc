@@ -1,4 +1,5 @@
-// today, trace, history, trade, summary, odd, ask: questions to the tables that a node keeps, or that an audit wrote.
+// The commands `today`, `trace`, `search`, `history`, `trade`, `summary`, `odd` and `ask`. They query the tables of a
+// node, or a file written by `audit --sqlite`.
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
@@ -31,8 +32,8 @@ using tables::Question;
 
 struct TableOptions {
   std::string table;
-  std::string subject;                  ///< value of the command's own column; empty: all
-  std::vector<std::string> conditions;  ///< "column=value"
+  std::string subject;                  ///< filter value for the shortcut's column; empty for all rows
+  std::vector<std::string> conditions;  ///< each of the form "column=value"
   std::string order;
   std::optional<std::size_t> limit;
   std::optional<std::size_t> offset;
@@ -40,17 +41,17 @@ struct TableOptions {
   bool csv = false;
 };
 
-/// A question that many ask, under a name of its own.
+/// A common query that has its own command.
 struct Shortcut {
   std::string_view name;
   std::string_view about;
   std::string_view table;
-  std::string_view column;  ///< that of the argument
+  std::string_view column;  ///< the column that the positional argument filters
   std::string_view argument;
   std::string_view argument_about;
   bool required;
   std::string_view order;
-  std::string_view nothing;  ///< what it means that there is no row
+  std::string_view nothing;  ///< text to print if there are no rows
 };
 
 constexpr Shortcut kShortcuts[] = {
@@ -74,7 +75,7 @@ Result<Question> question_of(const TableOptions& options, std::string_view colum
   std::string target = options.table;
   char separator = '?';
   for (const std::string& condition : options.conditions) {
-    // As typed: what has a meaning in addresses is written so that it has none.
+    // Percent-encode the characters that are special in a URL query, so that the value is taken literally.
     std::string plain;
     for (const char c : condition) plain += c == '&' ? "%26" : c == '%' ? "%25" : c == '+' ? "%2b" : std::string(1, c);
     target.append(1, std::exchange(separator, '&')).append(plain);
@@ -110,7 +111,8 @@ void print(const Context& context, const Answer& answer, std::string_view nothin
               << (answer.more ? "; there are more: --offset, or a higher --limit" : "") << '\n';
 }
 
-/// To a reader whose it is not, a certificate looks like none. That it is genuine everybody may know.
+/// Fails with NOT_A_PARTICIPANT if the certificate exists but is outside the caller's access scope, where it would
+/// otherwise appear to be missing. Whether a certificate is genuine is public information.
 Result<void> check_is_read(const Context& context, const TableOptions& options) {
   Question question;
   question.table = tables::kCheck;
@@ -124,7 +126,7 @@ Result<void> check_is_read(const Context& context, const TableOptions& options) 
               "trader that it names (--read-as CODE)");
 }
 
-/// Whoever keeps a participant's own key in a safe learns here that somebody else has it.
+/// Prints what the participant's root key signed in the last 30 days, so that its owner notices a stolen key.
 void print_root_key_uses(const Context& context, const TableOptions& options) {
   const auto uses = ask_tables(
       context, {.table = "root_key_uses", .conditions = {{"participant", options.subject}}, .sums = "action"},
@@ -137,7 +139,7 @@ void print_root_key_uses(const Context& context, const TableOptions& options) {
               << ".\nWas it you each time? kimberlite ask root_key_uses participant=" << options.subject << '\n';
 }
 
-/// `nothing`: what to say to people where no row answers; empty: how many rows there are.
+/// Runs a table query and prints the result. Text output shows `empty_message`, if set, in place of a count of 0 rows.
 ExitCode run_question(const Context& context, const TableOptions& options, std::string_view column,
                       std::string_view nothing) {
   const auto question = question_of(options, column);
@@ -147,7 +149,7 @@ ExitCode run_question(const Context& context, const TableOptions& options, std::
     const auto known = no_party ? check_party(context, options.subject, options.file) : Result<void>();
     return context.report(known ? why : known.error());
   };
-  // Of a single certificate, little is to be said.
+  // Stream an unlimited CSV export. A query about one certificate is small, and needs the visibility check below.
   if (options.csv && !options.limit && !options.offset && column != "number") {
     const auto written = write_csv(context, *question, options.file);
     return written ? ExitCode::kOk : refused(written.error());

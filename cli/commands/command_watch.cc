@@ -1,4 +1,4 @@
-// watch: the log's leaves as they become final.
+// The command `watch`, which prints the log's leaves as they become final.
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 #include <chrono>
@@ -30,11 +30,11 @@ struct WatchOptions {
   bool alerts = false;
 };
 
-/// How often it is asked whether the node still hears the others.
+/// Interval between checks that the node is still up to date.
 constexpr std::chrono::seconds kLookEvery{10};
 
-/// A node that is cut off sends nothing, and neither does one in a quiet network: says which it is, whenever that
-/// changes. `writes`: held by whoever writes to context.err.
+/// Starts a thread that prints a note whenever the node becomes stale or recovers. Without the note, a disconnected
+/// node would look like an idle network. `output_mutex` guards context.err.
 std::jthread tell_silences_apart(const Context& context, const ClientConfig& config, std::mutex& writes) {
   return std::jthread([&context, &config, &writes](const std::stop_token& over) {
     std::mutex mutex;

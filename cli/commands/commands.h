@@ -1,5 +1,5 @@
-// The command families: each adds its subcommands to the parser. Each family has its own file command_*.cc. REQUIRES:
-// app and context outlive the parse and the action.
+// Functions that add each family of subcommands to the parser. Each family is implemented in a file command_*.cc.
+// REQUIRES: `app` and `context` outlive parsing and the chosen action.
 #pragma once
 
 namespace CLI {
@@ -10,43 +10,43 @@ namespace kimberlite::cli {
 
 struct Context;
 
-/// keys new, keys show, whoami
+/// Adds `keys` and `whoami`.
 void add_key_commands(CLI::App& app, Context& context);
-/// network new
+/// Adds `network new`.
 void add_network_commands(CLI::App& app, Context& context);
-/// offer, network gather, network check; after the network commands, whose group it joins
+/// Adds `offer`, `network gather` and `network check`. Call it after add_network_commands.
 void add_founding_commands(CLI::App& app, Context& context);
-/// network rescue; as above
+/// Adds `network rescue`. Call it after add_network_commands.
 void add_rescue_command(CLI::App& app, Context& context);
-/// sandbox
+/// Adds `sandbox`.
 void add_sandbox_command(CLI::App& app, Context& context);
-/// issue, ship, arrive, acknowledge, confirm, ... : one event each; and send for any event as JSON
+/// Adds one command for each event, such as `issue` and `ship`, and `send` for any event as JSON.
 void add_event_commands(CLI::App& app, Context& context);
-/// node replace; after the events, whose group it joins
+/// Adds `node replace`. Call it after add_event_commands, which creates the `node` group.
 void add_node_key_command(CLI::App& app, Context& context);
-/// show, list, tx
+/// Adds `show`, `list` and `tx`.
 void add_query_commands(CLI::App& app, Context& context);
-/// roll show; after the events, whose group it joins
+/// Adds `roll show`. Call it after add_event_commands, which creates the `roll` group.
 void add_roll_command(CLI::App& app, Context& context);
-/// due
+/// Adds `due`.
 void add_due_command(CLI::App& app, Context& context);
-/// today, trace, history, trade, summary, odd, ask
+/// Adds the table queries: `today`, `trace`, `search`, `history`, `trade`, `summary`, `odd` and `ask`.
 void add_table_commands(CLI::App& app, Context& context);
-/// desk
+/// Adds `desk`, which runs the local console.
 void add_desk_command(CLI::App& app, Context& context);
-/// watch
+/// Adds `watch`.
 void add_watch_command(CLI::App& app, Context& context);
-/// status
+/// Adds `status`.
 void add_status_command(CLI::App& app, Context& context);
-/// evidence
+/// Adds `evidence`.
 void add_evidence_command(CLI::App& app, Context& context);
-/// prove, verify
+/// Adds `prove` and `verify`.
 void add_proof_commands(CLI::App& app, Context& context);
-/// audit, mirror, log-keys, log-policy
+/// Adds `audit`, `mirror`, `log-keys` and `log-policy`.
 void add_audit_commands(CLI::App& app, Context& context);
-/// import
+/// Adds `import`.
 void add_import_command(CLI::App& app, Context& context);
-/// completion, help
+/// Adds `completion` and `help`.
 void add_help_commands(CLI::App& app, Context& context);
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,3 @@
-// Completion scripts: see completion.h.
 #include "cli/commands/completion.h"
 
 #include <absl/strings/str_join.h>
@@ -11,7 +10,7 @@ namespace kimberlite::cli {
 
 namespace {
 
-/// A command's path ("keys new") with the words that may follow it.
+/// A command, identified by its path such as "keys new", with its subcommands and options.
 struct Node {
   std::string path;
   std::string help;
@@ -45,8 +44,8 @@ std::string options_of(const Node& node, const Node& root) {
   return words;
 }
 
-/// The choices that stand in braces after the option: "production reexport". Empty if there are none, or if one has
-/// spaces, which shells would take for several.
+/// Returns the option's allowed values separated by spaces, such as "production reexport". Returns "" if there are
+/// none, or if a value contains a space, which the shell would split.
 std::string values_of(const CLI::Option& option) {
   const std::string form = option.get_type_name();
   const std::size_t begin = form.find('{');
@@ -57,8 +56,8 @@ std::string values_of(const CLI::Option& option) {
   return values;
 }
 
-/// Finds the command's path among the words typed, then offers its options to whoever began one, the choices after an
-/// option that has some, and commands or else files to others.
+/// Returns a bash script that finds the current command among the typed words. It completes options after a dash,
+/// allowed values after an option that has them, and otherwise subcommands or file names.
 std::string bash_script(const std::vector<Node>& nodes) {
   std::string script =
       "# bash completion for kimberlite\n"

@@ -1,4 +1,4 @@
-// Shell completion scripts, made from the parser itself so that they never lag behind it. Thread-safe: pure.
+// Generates shell completion scripts from the command-line parser, so that they are always current. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -9,7 +9,7 @@ class App;
 
 namespace kimberlite::cli {
 
-/// The script for "bash", "zsh" or "fish". REQUIRES: one of these.
+/// Returns the completion script. REQUIRES: `shell` is "bash", "zsh" or "fish".
 std::string completion_script(const CLI::App& app, const std::string& shell);
 
 }  // namespace kimberlite::cli

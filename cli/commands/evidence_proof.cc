@@ -1,4 +1,3 @@
-// Checking evidence: see evidence_proof.h.
 #include "cli/commands/evidence_proof.h"
 
 #include <algorithm>
@@ -24,7 +23,7 @@ bool is_held(const ValidatorSet& set, const PublicKey& key, const std::string& p
 
 Result<void> check_holder(const v1::EvidencePair& pair, const EpochSets& epochs) {
   const auto key = PublicKey::from_bytes(pair.node_key());
-  if (pair.has_first_checkpoint()) {  // which names no epoch
+  if (pair.has_first_checkpoint()) {  // A checkpoint does not name its epoch.
     if (!key || std::ranges::none_of(epochs.sets,
                                      [&](const ValidatorSet& set) { return is_held(set, *key, pair.participant()); }))
       return invalid("node_key", "the key is not " + pair.participant() + "'s in any epoch that a node proves");

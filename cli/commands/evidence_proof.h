@@ -1,6 +1,5 @@
-// What a pair of conflicting votes or checkpoints proves: that the participant named held the key, and that the key
-// signed both.
-// Thread-safe: pure.
+// Verifies evidence of equivocation: that the key belonged to the accused participant, and that it signed both
+// conflicting votes or checkpoints. Thread-safe: pure.
 #pragma once
 
 #include "proto/base/error.h"
@@ -14,12 +13,12 @@ class EvidencePair;
 
 namespace cli {
 
-/// Checks a pair as a node keeps it. Trusts only the epochs that were proven. PROOF_INVALID says what is wrong:
-/// - The epoch of the votes is not proven.
-/// - The key is not the participant's in that epoch. Checkpoints name no epoch, so for them any epoch counts.
-/// - The votes do not contradict each other (rule 19 of consensus/README.md).
-/// - The checkpoints do not have one size and two roots.
-/// - A signature does not hold.
+/// Verifies a pair that a node reported, trusting only the verified `epochs`. Fails with PROOF_INVALID if:
+/// - the epoch of the votes is not among `epochs`;
+/// - the key is not the participant's validator key in that epoch (for checkpoints, in any epoch);
+/// - the votes do not conflict (see "Evidence" in consensus/README.md);
+/// - the checkpoints do not have the same size and different roots; or
+/// - a signature is invalid.
 Result<void> check_evidence(const v1::EvidencePair& pair, const EpochSets& epochs, const GenesisDocument& genesis);
 
 }  // namespace cli

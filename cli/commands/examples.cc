@@ -16,7 +16,7 @@ namespace {
 
 using google::protobuf::FieldDescriptor;
 
-/// What follows the name of the program.
+/// Hand-written examples: the command's path, and the example without the program name.
 constexpr std::array<std::pair<std::string_view, std::string_view>, 46> kExamples{{
     {"network new", "network new --nodes 4 --out ledger"},
     {"sandbox", "sandbox"},
@@ -71,27 +71,29 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 46> kExample
 
 std::string value_of(const FieldDescriptor& field);
 
-/// The parts of an entry of a list: "710231:8.00:1200.00".
+/// Returns an example of a structured list entry, such as "710231:8.00:1200.00".
 std::string entry_of(const google::protobuf::Descriptor& type) {
   std::vector<std::string> entry;
   for (int index = 0; index < type.field_count(); ++index) entry.push_back(value_of(*type.field(index)));
   return absl::StrJoin(entry, ":");
 }
 
-/// What the help gives as an example: "a quarter that is over, such as 2007Q1". Empty if it gives none.
+/// Returns the value after "such as" in a help text: "2007Q1" for "a quarter, such as 2007Q1". Returns "" if there is
+/// none.
 std::string value_in(std::string_view help) {
   constexpr std::string_view kBefore = "such as ";
   const std::size_t at = help.find(kBefore);
   if (at == std::string_view::npos) return "";
   help.remove_prefix(at + kBefore.size());
   const std::size_t end = help.find_first_of(" ,;");
-  // More words are no value, but a description.
+  // A phrase of several words is a description, not a usable value.
   return end != std::string_view::npos && help[end] == ' ' && !help.substr(end).starts_with(" or ")
              ? ""
              : std::string(help.substr(0, end));
 }
 
-/// A record as the event that makes it names it: "RV-BW-2007" for the field `id` of reviews. Empty if none does.
+/// Returns the example id from the help of an event in `group` whose first field is `field`, such as "RV-BW-2007" for
+/// the `id` of a review. Returns "" if there is none.
 std::string record_of(std::string_view group, std::string_view field) {
   for (const EventVerb& verb : event_verbs()) {
     if (verb.group != group || verb.first->name() != field) continue;
@@ -100,7 +102,7 @@ std::string record_of(std::string_view group, std::string_view field) {
   return "";
 }
 
-/// Something that the field takes.
+/// Returns a valid example value for the field.
 std::string value_of(const FieldDescriptor& field) {
   const v1::FieldOption& option = field_option(field);
   if (std::string value = value_in(option.help()); !value.empty()) return value;
@@ -151,7 +153,7 @@ std::string example_of(const EventVerb& verb) {
   if (example.empty()) example = value_of(*verb.first);
   if (verb.event->option->signed_by() == v1::EventOption::OWN_KEY || verb.about_no_certificate) example += " --as BW";
   for (const EventOption& option : verb.options) {
-    // Where a few words are allowed, most events need one of them.
+    // Also include optional fields with fixed choices, because most events need one of the choices.
     if (!option.required && field_option(*option.field).choices().empty()) continue;
     example += " " + option.flag;
     if (option.field->cpp_type() != FieldDescriptor::CPPTYPE_BOOL) example += " " + value_of(*option.field);

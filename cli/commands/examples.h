@@ -1,4 +1,4 @@
-// An example of each command, for its help. Those of events follow from their schema. Thread-safe: constants.
+// Provides an example for each command's help. Examples of event commands are generated from the schema. Thread-safe.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -6,7 +6,7 @@
 
 namespace kimberlite::cli {
 
-/// "kimberlite ship BW-0002601"; empty for a command that only holds others.
+/// Returns an example such as "kimberlite ship BW-0002601", or "" if the command has none.
 std::string example_of(const CLI::App& command);
 
 }  // namespace kimberlite::cli

@@ -10,11 +10,11 @@ namespace {
 
 constexpr std::size_t kWidth = 80;
 constexpr std::size_t kNameColumn = 2;
-constexpr std::size_t kNameIndent = 6;  ///< of a name's further lines
+constexpr std::size_t kNameIndent = 6;  ///< indent of a name's continuation lines
 constexpr std::size_t kMeaningColumn = 30;
 
-/// The text from that column on, in lines that are indented from the second on. They end after a space, or after a
-/// comma within a list.
+/// Wraps `text`, which starts at `column`, and indents the continuation lines by `indent`. Lines break after a space or
+/// a comma.
 std::string folded(std::string_view text, std::size_t column, std::size_t indent) {
   std::string lines;
   while (!text.empty()) {

@@ -1,4 +1,4 @@
-// How the help of a command looks: 80 columns, and an example to start from. Thread-safe.
+// Formats a command's help: wraps it at 80 columns and adds an example. Thread-safe.
 #pragma once
 
 #include <CLI/CLI.hpp>

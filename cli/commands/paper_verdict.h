@@ -1,4 +1,4 @@
-// The verdict on a certificate's paper, as commands tell it to people and programs. Thread-safe: pure.
+// Formats the verdict on a printed certificate as text or JSON. Thread-safe: pure.
 #pragma once
 
 #include <boost/json/object.hpp>
@@ -8,10 +8,10 @@
 
 namespace kimberlite::cli {
 
-/// "ALREADY USED: Goods came in on this paper on 2007-01-05, to EC-BE-ANTWERP. Hold these goods, and report them."
+/// Prints one line with the verdict's title, its explanation and the instruction for the officer.
 void say_verdict(std::ostream& out, const guidance::PaperJudgement& judgement);
 
-/// {"verdict": "used", "title", "text", "order"}, as /v1/check has them.
+/// Returns an object with the keys "verdict", "title", "text" and "order", with the same values as /v1/check.
 boost::json::object to_json(const guidance::PaperJudgement& judgement);
 
 }  // namespace kimberlite::cli

@@ -20,11 +20,12 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-/// Pause between two rounds of questions. On a large ledger it is longer: the node works a tenth of the time for them.
+/// Minimum pause between polling rounds. After a slow round the pause is longer, so that the polling uses at most a
+/// tenth of the node's time.
 constexpr std::chrono::seconds kPause{2};
 constexpr int kPauseRounds = 9;
-/// What makes a line another one. A figure that goes on changing is no news; gaps of one series and trips of one
-/// participant differ in nothing but their detail.
+/// Returns a key that identifies an alert across polls. It omits the value and detail, which keep changing, except that
+/// the alerts of indicators A10 and A20 can be told apart only by their detail.
 std::string identity(const tables::Answer& answer, std::size_t row, const std::string& indicator) {
   const bool by_detail = indicator == "A10" || indicator == "A20";
   std::string all;
@@ -45,13 +46,14 @@ std::string line_of(const Context& context, const tables::Answer& answer, std::s
   return line;
 }
 
-/// What to look for again and again.
+/// A query that is polled for alerts.
 struct Look {
   std::string name;
   tables::Question question;
 };
 
-/// Each indicator, and what the root keys sign of those whose keys the home has: whoever stole one is seen at once.
+/// Returns one query per anomaly indicator, and one for the root key uses of each participant with keys in the home
+/// folder. The latter reveal a stolen root key.
 std::vector<Look> looks_of(const Context& context, const tables::Answer& indicators) {
   std::vector<Look> looks;
   for (const auto& indicator : indicators.rows) {
@@ -68,7 +70,7 @@ std::vector<Look> looks_of(const Context& context, const tables::Answer& indicat
 
 ExitCode watch_alerts(const Context& context, std::uint64_t count) {
   auto indicators = ask_tables(context, {.table = "indicators"});
-  // Nodes that have just started make their tables first.
+  // A node that has just started builds its tables before it can serve queries.
   while (!indicators && are_being_made(indicators.error())) {
     context.err << "interrupted: " << printable(indicators.error().to_string()) << '\n';
     std::this_thread::sleep_for(kPause);
@@ -76,8 +78,8 @@ ExitCode watch_alerts(const Context& context, std::uint64_t count) {
   }
   if (!indicators) return context.report(indicators.error());
   const std::vector<Look> looks = looks_of(context, *indicators);
-  std::set<std::string> seen;       // identities of lines
-  std::set<std::string> looked_at;  // what an indicator has at the first look is no news
+  std::set<std::string> seen;       // identities of the alerts seen so far
+  std::set<std::string> looked_at;  // queries polled at least once; the first poll raises no alerts
   std::string doubt;
   for (std::uint64_t told = 0;;) {
     const auto begin = Clock::now();

@@ -1,4 +1,4 @@
-// watch --alerts: what looks odd, or is signed with a root key, as it happens.
+// Implements `watch --alerts`, which prints new anomalies and new uses of root keys.
 #pragma once
 
 #include <cstdint>
@@ -7,8 +7,8 @@
 
 namespace kimberlite::cli {
 
-/// Asks a node's tables again and again, and prints each anomaly that was not there before, and each use of the root
-/// keys of parties whose keys the home has. Ends after `count` of them; 0: never.
+/// Polls a node's tables. Prints each new anomaly, and each new use of the root key of a participant with keys in the
+/// home folder. Returns after `count` alerts, or never if `count` is 0.
 ExitCode watch_alerts(const Context& context, std::uint64_t count);
 
 }  // namespace kimberlite::cli
