@@ -19,7 +19,7 @@ using boost::system::error_code;
 namespace {
 
 constexpr std::size_t kRequestHeadBytesMax = 16 * 1024;
-/// For a request, and for each piece of an answer. Browsers also connect in advance and then say nothing.
+/// Timeout for reading a request and for writing each chunk. Browsers also open speculative connections that stay idle.
 constexpr std::chrono::seconds kPatience{30};
 
 constexpr std::size_t kDrainedPieceBytes = 64 * 1024;
@@ -27,7 +27,7 @@ constexpr int kDrainedPiecesMax = 256;
 
 }  // namespace
 
-// Runs one asynchronous operation to its end: Beast's deadlines do not apply to others.
+// Runs one asynchronous operation to completion, because Beast's timeouts do not apply to synchronous operations.
 template <typename Start>
 error_code BrowserConnection::finish(const Start& start) {
   error_code outcome;
@@ -47,7 +47,8 @@ const DeskRequest& BrowserConnection::read_head(error_code& error) {
 }
 
 DeskRequest BrowserConnection::read_body(std::size_t bytes_max, error_code& error) {
-  parser_.body_limit(bytes_max);  // Beast holds a length that was announced to the limit of before
+  // Beast checked Content-Length only against the earlier limit, so check it again below.
+  parser_.body_limit(bytes_max);
   if (parser_.content_length().value_or(0) > bytes_max)
     error = http::error::body_limit;
   else

@@ -1,5 +1,5 @@
-// One connection of a browser to the desk: it asks once and is answered once. Whoever sends or takes too slowly is
-// given up, so that nobody holds a place for ever. Not thread-safe.
+// One browser connection to the local console, carrying a single request and response. Every operation has a timeout,
+// so that a slow client cannot hold a connection slot forever. Not thread-safe.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -16,38 +16,39 @@
 
 namespace kimberlite::cli {
 
-/// As a node takes it, but for registers.
+/// Size limit of a request body, the same as a node's. Register uploads have a separate limit.
 inline constexpr std::size_t kDeskPostBytesMax = 128 * 1024;
 
 using DeskRequest = boost::beast::http::request<boost::beast::http::string_body>;
 using DeskAnswer = boost::beast::http::response<boost::beast::http::string_body>;
-/// Of an answer whose bytes follow one after another, to an end that nobody knows yet.
+/// The status line and headers of a streamed response, whose length is not known in advance.
 using DeskHead = boost::beast::http::response<boost::beast::http::empty_body>;
 
 class BrowserConnection {
  public:
-  /// Where the browser is accepted.
+  /// Returns the socket into which the server accepts the connection.
   boost::asio::ip::tcp::socket& socket() { return stream_.socket(); }
 
-  /// What it asks, but for the body. An error of Beast for what is no request.
+  /// Reads the request line and headers. Sets `error` if the input is not an HTTP request.
   const DeskRequest& read_head(boost::system::error_code& error);
-  /// The whole request. http::error::body_limit for a body of more bytes. REQUIRES: read_head() had no error.
+  /// Reads the body and returns the whole request. Sets `error` to http::error::body_limit if the body exceeds
+  /// `bytes_max`. REQUIRES: read_head() succeeded.
   DeskRequest read_body(std::size_t bytes_max, boost::system::error_code& error);
 
-  // Each of these is false once the browser is gone.
+  // The following methods send a response. Each returns false if the browser has disconnected or timed out.
   bool write(DeskAnswer answer);
   bool begin(DeskHead head);
   bool write_piece(std::string_view bytes);
-  /// Without it, the browser knows that something is missing.
+  /// Sends the final chunk. If this is not called, the browser treats the response as truncated.
   bool end();
-  /// Throws away what the browser is still sending: it reads no answer before.
+  /// Discards the rest of the request. A browser does not read the response until it has finished sending.
   void drain();
 
  private:
   template <typename Start>
   boost::system::error_code finish(const Start& start);
 
-  bool sends_body_ = true;  ///< HEAD asks for none
+  bool sends_body_ = true;  ///< false for a HEAD request
   boost::beast::flat_buffer buffer_;
   boost::beast::http::request_parser<boost::beast::http::string_body> parser_;
   boost::asio::io_context io_;

@@ -23,12 +23,13 @@ namespace {
 
 constexpr std::string_view kDraftsTag = "kimberlite/v1/drafts";
 
-/// Such a key can register others in the party's name.
+/// Returns whether the file holds a root key, which can register other keys for its party.
 bool is_root(const std::string& file) {
   return file == "root.key" || file == "sanctions.key";
 }
 
-/// Whose key a file of a party's is: "" its own, a body or a trader; nullopt for keys that no person signs with.
+/// Returns the office or trader that a key file belongs to, or "" for the party's own key. Returns nullopt for keys
+/// that the console does not use.
 std::optional<std::string> holder_of(const std::string& file) {
   if (is_root(file) || file == "observer.key") return "";
   for (const std::string_view prefix : {"body-", "trader-"})
@@ -45,7 +46,7 @@ std::vector<std::filesystem::path> sorted(const std::filesystem::path& folder) {
   return entries;
 }
 
-/// "receipt.confirm BW-0002601".
+/// Returns a summary of the envelope's events for the log, such as "receipt.confirm BW-0002601".
 Result<std::string> words_of(std::string_view payload, const std::optional<Digest>& chain_id) {
   const auto unknown = [] {
     return fail(Reason::BAD_REQUEST, "envelope", "it holds something that this release cannot name");
@@ -53,7 +54,7 @@ Result<std::string> words_of(std::string_view payload, const std::optional<Diges
   v1::Envelope envelope;
   if (!envelope.ParseFromArray(payload.data(), static_cast<int>(payload.size())) || envelope.events().empty())
     return unknown();
-  // The page has the chain id from its node.
+  // The browser got the chain id from a node, which may serve a different network.
   if (chain_id && envelope.chain_id() != chain_id->view())
     return fail(Reason::WRONG_NETWORK, "envelope", "this node serves another network than the home is for");
   std::vector<std::string> words;
@@ -111,7 +112,7 @@ Result<const DeskKeys::Entry*> DeskKeys::find(std::string_view public_key) const
 
 Result<Digest> DeskKeys::draft_secret(std::string_view public_key) const {
   TRY_ASSIGN(const auto found, find(public_key));
-  // A token gives no secret away, but signs the same text always in the same way.
+  // A hardware token does not reveal its seed, so use its deterministic signature of the tag as the HMAC key.
   const SecretKey& key = found->key;
   const SecretText seed(key.is_here() ? key.seed() : std::string(key.sign_tagged(kDraftsTag, "").view()));
   Digest secret;

@@ -1,5 +1,5 @@
-// The keys of a home, for the pages of this machine: they see whose keys there are, and have events signed. A key never
-// leaves this process. Not thread-safe.
+// The home folder's keys, as the local console uses them. The browser can list the keys and request signatures, but a
+// secret key never leaves this process. Not thread-safe.
 #pragma once
 
 #include <boost/json/fwd.hpp>
@@ -18,33 +18,34 @@ namespace kimberlite::cli {
 
 class DeskKeys {
  public:
-  /// Reads the keys of offices, traders and observers, and with `root_keys` those by which participants and the
-  /// Security Council register all others. Never those of nodes, nor sealed ones. `chain_id`: of the network that they
-  /// sign for; nullopt: the home does not say. BAD_REQUEST if there are none; the errors of load_key.
+  /// Loads the keys of offices, traders and observers. With `root_keys`, also loads the root keys of participants and
+  /// the Security Council. Never loads node keys or recovery keys. If `chain_id` is set, only envelopes for that
+  /// network are signed. Fails with BAD_REQUEST if there is no usable key, or with the errors of load_key.
   static Result<DeskKeys> open(const std::filesystem::path& keys, bool root_keys, std::optional<Digest> chain_id,
                                std::ostream& warnings);
 
-  /// [{"public_key": hex, "party": "EC", "holder": "EC-BE-ANTWERP"}, ...], in the order of the files. A root key that
-  /// stayed closed has no "public_key".
+  /// Returns the keys in file order, as [{"public_key": hex, "party": "EC", "holder": "EC-BE-ANTWERP"}, ...]. Root keys
+  /// that were not loaded come last and have no "public_key".
   [[nodiscard]] boost::json::array list() const;
-  /// Signs what a page may have signed: an envelope, or a pass to read. `message` begins with the tag that says which.
-  /// Tells `log` what it was. BAD_REQUEST for another message, WRONG_NETWORK, UNKNOWN_KEY.
+  /// Signs an envelope or an access token; `message` begins with the signature tag that identifies which. Prints a
+  /// summary of each signed envelope to `log`. Fails with BAD_REQUEST for any other message, WRONG_NETWORK or
+  /// UNKNOWN_KEY.
   [[nodiscard]] Result<Signature> sign(std::string_view public_key, std::string_view message, std::ostream& log) const;
-  /// What the pages encrypt this key's unsigned forms with: HMAC-SHA-256 of "kimberlite/v1/drafts" by its seed, so that
-  /// whoever opens the key elsewhere finds the same. UNKNOWN_KEY.
+  /// Returns the secret with which the web console encrypts this key's drafts: HMAC-SHA-256 of "kimberlite/v1/drafts",
+  /// keyed with the seed. The same key yields the same secret on any machine. Fails with UNKNOWN_KEY.
   [[nodiscard]] Result<Digest> draft_secret(std::string_view public_key) const;
 
  private:
   struct Entry {
     std::string party;
-    std::string holder;  ///< body or trader; empty for the party's own key
+    std::string holder;  ///< the office or trader; empty for the party's own key
     SecretKey key;
   };
   [[nodiscard]] Result<const Entry*> find(std::string_view public_key) const;
 
   std::optional<Digest> chain_id_;
   std::vector<Entry> entries_;
-  std::vector<std::string> closed_;  ///< whose root keys lie in the home and were not asked for
+  std::vector<std::string> closed_;  ///< parties whose root key file was found but not loaded
 };
 
 }  // namespace kimberlite::cli

@@ -38,9 +38,9 @@ namespace http = boost::beast::http;
 using boost::asio::ip::tcp;
 using boost::system::error_code;
 
-/// The system has no descriptor to spare, say.
+/// Pause after accept() fails, for example because the process is out of file descriptors.
 constexpr std::chrono::milliseconds kAcceptAgainAfter{100};
-/// Browsers that start with the desk need seconds.
+/// Lifetime of the launch page and its login code. It allows for a browser that takes some time to start.
 constexpr std::chrono::minutes kEntryPageLasts{1};
 constexpr std::string_view kDeskPath = "/desk/";
 
@@ -65,7 +65,7 @@ DeskAnswer answer_of(http::status status, std::string_view type, std::string bod
 DeskAnswer json_answer(http::status status, const boost::json::value& value) {
   return answer_of(status, "application/json", boost::json::serialize(value));
 }
-/// For people a sentence, for pages its parts.
+/// Builds an error response: plain text if the request accepts HTML, and JSON otherwise.
 DeskAnswer refusal(const DeskRequest& request, http::status status, const Error& error) {
   if (request[http::field::accept].find("text/html") != boost::beast::string_view::npos)
     return answer_of(status, "text/plain; charset=utf-8", printable(error.message) + "\n");
@@ -74,7 +74,7 @@ DeskAnswer refusal(const DeskRequest& request, http::status status, const Error&
                               {"message", printable(error.message)}});
 }
 
-/// Of a browser without the secret, or with that of an earlier desk.
+/// Builds the response to a request whose session secret is missing or belongs to an earlier run.
 DeskAnswer refusal_of_stranger(const DeskRequest& request) {
   return refusal(request, http::status::forbidden,
                  {Reason::BAD_REQUEST, "X-Kimberlite-Desk", "this desk was started anew, and asks for its code"});
@@ -132,7 +132,8 @@ class Desk {
     page_timer_.async_wait([this](const error_code&) { page_.reset(); });
   }
 
-  /// Signals end the process as ever, but leave no page behind. Those that whoever started it ignores stay ignored.
+  /// Deletes the launch page on SIGINT, SIGTERM or SIGHUP, and then exits by that signal. Signals that the parent
+  /// process set to be ignored stay ignored.
   void wait_for_end() {
     for (const int signal : {SIGINT, SIGTERM, SIGHUP}) {
       struct sigaction before{};
@@ -185,7 +186,7 @@ class Desk {
     if (follows) streams_.leave(socket);
   }
 
-  /// Registers name an office's customers: they are read here, and sent to no node.
+  /// Parses an uploaded register locally. It is never relayed to a node, because it names the office's customers.
   void answer_register(BrowserConnection& browser, const DeskRequest& head) {
     if (auto refused = refusal_of_host(head)) return refuse_body(browser, *std::move(refused));
     if (!knows_secret(head)) return refuse_body(browser, refusal_of_stranger(head));
@@ -206,19 +207,20 @@ class Desk {
     browser.write(answer_of(status, "application/json", *std::move(answer)));
   }
 
-  /// Answers before the whole request is there.
+  /// Sends an error response before the request body has been read, and then discards the body.
   static void refuse_body(BrowserConnection& browser, DeskAnswer answer) {
     browser.write(std::move(answer));
     browser.drain();
   }
 
-  /// Nullopt for what a node has to answer.
+  /// Returns the response if the local console handles the request itself, or nullopt if it must be relayed to a node.
   std::optional<DeskAnswer> own_answer(const DeskRequest& request) {
     const std::string path = path_of(request);
     if (auto refused = refusal_of_host(request)) return refused;
     if (path.starts_with(kDeskPath)) return desk_answer(request, path.substr(kDeskPath.size()));
     if (!is_read(request)) return std::nullopt;
-    // What a page signs, it writes by the schema. A node's could call a loss a shipment.
+    // Serve the schema locally. The browser encodes events with it, so a malicious node's schema could mislabel what is
+    // signed.
     if (path == "/v1/schema") return json_answer(http::status::ok, schema_to_json());
     auto page = console::page_at(path, "<p>These pages need JavaScript.</p>");
     if (!page) return std::nullopt;
@@ -229,8 +231,9 @@ class Desk {
     return answer;
   }
 
-  /// Another site's page may send a browser here under a name of its own. And "localhost" can be another program's
-  /// port, over IPv6: the pages and what the browser keeps for them have one address.
+  /// Returns nullopt if the Host header is the console's own address, and otherwise an error, which prevents DNS
+  /// rebinding. Redirects reads from "localhost", because that name can reach another program over IPv6, and browser
+  /// storage must have a single origin.
   [[nodiscard]] std::optional<DeskAnswer> refusal_of_host(const DeskRequest& request) const {
     if (request[http::field::host] == host_) return std::nullopt;
     if (!is_read(request) || request[http::field::host] != "localhost" + host_.substr(host_.find(':')))
@@ -266,7 +269,7 @@ class Desk {
     return given.size() == secret_.size() && CRYPTO_memcmp(given.data(), secret_.data(), secret_.size()) == 0;
   }
 
-  /// Gives a browser the secret for a code.
+  /// Exchanges a valid login code for the session secret.
   DeskAnswer enter(const DeskRequest& request) {
     if (page_code_ && page_code_->take(request.body())) {
       boost::asio::post(io_, [this] { page_.reset(); });
@@ -290,14 +293,14 @@ class Desk {
   StreamPlaces streams_;
   NodeSelector selector_{options_.nodes};
 
-  // The thread that serves.
+  // These members are used only by the thread that runs serve().
   boost::asio::io_context io_;
   tcp::acceptor acceptor_{io_};
   boost::asio::signal_set signals_{io_};
   boost::asio::steady_timer page_timer_{io_};
   std::optional<EntryPage> page_;
 
-  std::mutex mutex_;  // of all below, and of the keys
+  std::mutex mutex_;  // guards the members below, and all use of keys_
   std::ostream& log_;
   EntryCode code_;
   std::optional<EntryCode> page_code_;

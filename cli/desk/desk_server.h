@@ -1,7 +1,8 @@
-// The pages of the nodes, served on this machine alone: with the keys of its home, and with what a node answers.
+// The local console's HTTP server. It serves the web console on the loopback interface, signs with the home folder's
+// keys, and relays all other requests to a node.
 //
-// Every account of the machine can connect. So whatever the keys are needed for takes a secret, which a browser gets
-// for an entry code and keeps for as long as this process runs.
+// Any local user can connect, so every request that uses a key must carry a session secret. A browser obtains the
+// secret in exchange for a login code. The secret is valid until this process exits.
 #pragma once
 
 #include <cstddef>
@@ -15,18 +16,18 @@
 
 namespace kimberlite::cli {
 
-/// Most connections of browsers at once; a further one is closed.
+/// Maximum number of concurrent browser connections. Further connections are closed immediately.
 inline constexpr std::size_t kDeskConnectionsMax = 64;
 
 struct DeskOptions {
-  std::uint16_t port{};        ///< 0: any that is free
-  DeskNodes nodes;             ///< what pages ask
-  std::filesystem::path home;  ///< where the page lies that opens a browser
+  std::uint16_t port{};        ///< 0 selects any free port
+  DeskNodes nodes;             ///< the nodes to which requests are relayed
+  std::filesystem::path home;  ///< folder in which the launch page is written
   bool opens_browser{};
 };
 
-/// Serves until the process ends. Tells `log` the address, entry codes, and what was signed. BAD_REQUEST if the port is
-/// taken.
+/// Serves until the process exits. Prints the address, the login codes and each signed envelope to `log`. Fails with
+/// BAD_REQUEST if the port is in use.
 Result<void> serve_desk(const DeskOptions& options, const DeskKeys& keys, std::ostream& log);
 
 }  // namespace kimberlite::cli

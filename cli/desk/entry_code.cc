@@ -10,7 +10,7 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Without letters that look like a digit or like one another (Crockford's base 32).
+/// Crockford's base 32 alphabet, which omits letters that are easily confused.
 constexpr std::string_view kLetters = "0123456789abcdefghjkmnpqrstvwxyz";
 constexpr std::size_t kCodeLetters = 12;
 constexpr std::size_t kGroupLetters = 4;
@@ -25,7 +25,8 @@ std::string random_code() {
   return code;
 }
 
-/// The letters alone, as they were meant.
+/// Converts to lower case, maps the look-alikes o, i and l to digits, and drops all other characters outside the
+/// alphabet.
 std::string letters_of(std::string_view typed) {
   std::string letters;
   for (char letter : typed) {

@@ -1,5 +1,5 @@
-// What lets a browser in to the desk: a code that is good once. People copy it from their terminal, where addresses and
-// the arguments of programs would show it to every account of the machine. Not thread-safe.
+// A single-use code with which a browser logs in to the local console. The user copies it from the terminal, because a
+// URL or a program argument would be visible to other local users. Not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -10,16 +10,16 @@ namespace kimberlite::cli {
 
 class EntryCode {
  public:
-  /// A new one of 60 random bits, such as "4k7m-92xw-tq3e", that ends by itself after this time.
+  /// Generates a code with 60 random bits, such as "4k7m-92xw-tq3e", that expires after `lifetime`.
   explicit EntryCode(std::chrono::steady_clock::duration good_for = std::chrono::steady_clock::duration::max());
 
   [[nodiscard]] const std::string& text() const { return text_; }
-  /// Whether this is the code, as people type it: with or without its dashes, in letters of either case. Then it is
-  /// used up.
+  /// Returns whether `typed` matches the code and the code has not expired. Ignores case and dashes. A match consumes
+  /// the code.
   bool take(std::string_view typed);
 
  private:
-  std::string text_;  ///< empty once it is used up
+  std::string text_;  ///< empty once the code is consumed
   std::chrono::steady_clock::time_point made_;
   std::chrono::steady_clock::duration good_for_;
 };

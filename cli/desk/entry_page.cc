@@ -29,7 +29,7 @@ std::string page_to(const std::string& address) {
 Result<EntryPage> EntryPage::write(const std::filesystem::path& home, const std::string& address) {
   std::error_code status;
   std::string folder = std::filesystem::absolute(home, status).lexically_normal() / "desk-XXXXXX";
-  if (::mkdtemp(folder.data()) == nullptr)  // mode 0700
+  if (::mkdtemp(folder.data()) == nullptr)  // mkdtemp uses mode 0700.
     return fail(Reason::STORE_IO, folder, std::string("cannot create the folder: ") + std::strerror(errno));
   EntryPage page{std::filesystem::path(folder)};
   TRY(write_new_file(page.folder_ / kFile, page_to(address), kSecretMode));
@@ -57,7 +57,7 @@ Result<void> EntryPage::open() const {
   posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDWR, 0);
   posix_spawn_file_actions_adddup2(&files, STDIN_FILENO, STDOUT_FILENO);
   posix_spawn_file_actions_adddup2(&files, STDIN_FILENO, STDERR_FILENO);
-  // The browser outlives the desk. It must neither keep the desk's port, nor end with Ctrl-C.
+  // The browser outlives this process, so it must not inherit the listening socket or receive the terminal's Ctrl-C.
   posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
   posix_spawnattr_t attributes;
   posix_spawnattr_init(&attributes);

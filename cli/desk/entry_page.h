@@ -1,5 +1,5 @@
-// Opens a browser at the desk. Every account of the machine sees the arguments of its programs, so the browser gets no
-// address with a code in it but a file, which only this account can read and which leads there. Not thread-safe.
+// Opens the local console in a browser. A URL with a login code cannot be a program argument, because other local users
+// can read those. The browser instead opens a private HTML file that redirects to the URL. Not thread-safe.
 #pragma once
 
 #include <filesystem>
@@ -11,8 +11,8 @@ namespace kimberlite::cli {
 
 class EntryPage {
  public:
-  /// Writes the file into a new folder below `home`: browsers that see only a part of the disk see what lies there.
-  /// `address` is where it leads. STORE_IO.
+  /// Writes a page that redirects to `address`. The page is in a new subfolder of `home`, because sandboxed browsers
+  /// can read only some parts of the disk. Fails with STORE_IO.
   static Result<EntryPage> write(const std::filesystem::path& home, const std::string& address);
 
   EntryPage(EntryPage&& other) noexcept;
@@ -22,13 +22,13 @@ class EntryPage {
   /// Removes the file and its folder.
   ~EntryPage();
 
-  /// Opens it with the program that this machine has for pages. UNAVAILABLE if there is none.
+  /// Opens the page with xdg-open. Fails with UNAVAILABLE if that program cannot be started.
   [[nodiscard]] Result<void> open() const;
 
  private:
   explicit EntryPage(std::filesystem::path folder) : folder_(std::move(folder)) {}
 
-  std::filesystem::path folder_;  ///< empty: it was moved from
+  std::filesystem::path folder_;  ///< empty in a moved-from object
 };
 
 }  // namespace kimberlite::cli

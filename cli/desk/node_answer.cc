@@ -13,19 +13,20 @@ namespace {
 
 namespace http = boost::beast::http;
 
-/// Opened by itself, such an answer is a text in an empty world: without scripts, forms, or this address's storage.
+/// Default Content-Security-Policy. A response that is opened directly gets no scripts, forms or access to this
+/// origin's storage.
 constexpr std::string_view kAlone = "sandbox; default-src 'none'; frame-ancestors 'none'";
-/// A page to read and to print. It has a style, links to others like it, and one to a file for spreadsheets.
+/// Content-Security-Policy for printable HTML pages. It also allows inline styles, links to other pages, and downloads.
 constexpr std::string_view kPrintable =
     "sandbox allow-downloads allow-popups allow-popups-to-escape-sandbox; default-src 'none'; script-src 'none'; "
     "style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-/// What nodes send, and how the desk serves it.
+/// An allowed content type, and how it is served to the browser.
 struct Kind {
-  std::string_view named;  ///< by the node, without parameters
+  std::string_view named;  ///< the node's media type, without parameters
   std::string_view served;
   std::string_view policy = kAlone;
-  bool is_file = false;  ///< to be saved, never shown
+  bool is_file = false;  ///< whether to send it as an attachment
 };
 constexpr Kind kAnswerKinds[] = {
     {"application/json", "application/json"},
@@ -33,12 +34,12 @@ constexpr Kind kAnswerKinds[] = {
     {"text/csv", "text/csv; charset=utf-8"},
     {"text/event-stream", "text/event-stream"},
     {"text/html", "text/html; charset=utf-8", kPrintable},
-    {"image/svg+xml", "image/svg+xml"},  // the code on a paper
+    {"image/svg+xml", "image/svg+xml"},  // the QR code on a printed certificate
     {"application/octet-stream", "application/octet-stream", kAlone, true},
 };
 
 constexpr std::size_t kShownBytesMax = 80;
-/// Of a number of seconds in Retry-After.
+/// Maximum number of digits in a Retry-After value that is passed on.
 constexpr std::size_t kWaitDigitsMax = 4;
 
 std::string_view field_of(const http::response_header<>& answer, http::field name) {

@@ -1,6 +1,6 @@
-// What a browser gets of a node's answer: a head of the desk's own, with the few fields that pages need. Pages here can
-// sign. So nothing that a node sends may run, show itself inside another page, or lead the browser elsewhere, whatever
-// the node says it is. Thread-safe: pure.
+// Sanitizes a node's response headers before they are relayed to the browser. Pages from the local console's origin can
+// request signatures, so relayed content must never run scripts, be framed or redirect the browser. Only the few
+// headers that the web console needs are passed on. Thread-safe: pure.
 #pragma once
 
 #include <boost/beast/http/message.hpp>
@@ -10,7 +10,8 @@
 
 namespace kimberlite::cli {
 
-/// UNAVAILABLE for an answer that the desk does not pass on: a redirect, or a kind of content that no node has.
+/// Returns the headers to send to the browser. Fails with UNAVAILABLE for a redirect or another unexpected status,
+/// content type or encoding.
 Result<DeskHead> head_for_browser(const boost::beast::http::response_header<>& answer);
 
 }  // namespace kimberlite::cli

@@ -25,12 +25,12 @@ using AnswerParser = http::response_parser<http::buffer_body>;
 
 constexpr std::uint32_t kHeadBytesMax = 16 * 1024;
 constexpr std::size_t kPieceBytes = 64 * 1024;
-/// From the question to the end of the answer's head. A node thinks for 10 seconds at most.
+/// Timeout for receiving the response headers. A node processes a request for at most 10 seconds.
 constexpr std::int64_t kHeadMaxMs = 30'000;
-/// A node that streams says something every 15 seconds.
+/// Timeout for each read of the body. A node's event stream sends data at least every 15 seconds.
 constexpr std::int64_t kSilenceMaxMs = 60'000;
 
-/// The browser's question, with what a node has to know of it.
+/// Returns the request to send to the node: the browser's method, target and body, with only the necessary headers.
 DeskRequest question_to(const HttpAuthority& node, const DeskRequest& request) {
   DeskRequest question(request.method(), request.target(), 11);
   question.set(http::field::host, node.to_string());
@@ -52,14 +52,14 @@ std::unexpected<Error> unreadable(const std::string& why) {
       "the node gave no answer that can be read (" + why + "). Tell whoever runs it; --node chooses another one");
 }
 
-/// Reads up to the end of the head that counts.
+/// Reads the headers of the final response, skipping interim (1xx) responses.
 Result<void> read_head(NodeConnection& node, boost::beast::flat_buffer& buffer, std::optional<AnswerParser>& parser,
                        bool has_body) {
   node.expires_after(kHeadMaxMs);
   for (int interim = 0; interim <= kHttpInterimAnswersMax; ++interim) {
     parser.emplace();
     parser->header_limit(kHeadBytesMax);
-    parser->body_limit(boost::none);  // it goes on at once
+    parser->body_limit(boost::none);  // The body is streamed, not buffered.
     parser->skip(!has_body);
     error_code error;
     http::read_header(node, buffer, *parser, error);
@@ -80,14 +80,15 @@ void pass_on_body(NodeConnection& node, boost::beast::flat_buffer& buffer, Answe
     http::read_some(node, buffer, parser, error);
     const std::size_t bytes = piece.size() - parser.get().body().size;
     if (bytes > 0 && !browser.write_piece(std::string_view(piece).substr(0, bytes))) return;
-    // Under TLS, nodes end a stream without a farewell.
+    // Nodes close a TLS stream without sending close_notify.
     if (error == boost::asio::ssl::error::stream_truncated && parser.need_eof()) break;
     if (error && error != http::error::need_buffer) return;
   }
   browser.end();
 }
 
-/// Returns false, and sends the browser nothing, if the node responds with 503 and `may_retry` returns true.
+/// Relays the request to one node. Returns false, and sends the browser nothing, if the node responds with 503 and
+/// `may_retry` returns true.
 Result<bool> ask(NodeConnection& node, const HttpAuthority& name, const DeskRequest& request,
                  BrowserConnection& browser, const std::function<bool()>& may_retry,
                  const std::function<bool()>& superseded) {
@@ -105,7 +106,7 @@ Result<bool> ask(NodeConnection& node, const HttpAuthority& name, const DeskRequ
   return true;
 }
 
-/// As ask(), at the first node from `first` on that can be reached.
+/// Calls relay_to_node() for the first reachable node, starting at index `first`.
 Result<bool> ask_from(const DeskNodes& nodes, std::size_t first, const DeskRequest& request, BrowserConnection& browser,
                       const std::function<bool()>& may_retry, const std::function<bool()>& superseded) {
   Error why{Reason::UNAVAILABLE, "node", "no node is known"};

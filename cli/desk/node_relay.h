@@ -1,5 +1,4 @@
-// Asks a node what a page of the desk wants to know, and gives the browser the answer, piece by piece as it comes.
-// Thread-safe.
+// Relays a browser's request from the local console to a node, and streams the response back. Thread-safe.
 #pragma once
 
 #include "cli/desk/browser_connection.h"

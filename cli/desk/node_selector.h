@@ -15,7 +15,7 @@ namespace kimberlite::cli {
 
 struct DeskNodes {
   std::vector<NodeAddress> addresses;  ///< in order of preference
-  std::int64_t timeout_ms{};           ///< until one is connected
+  std::int64_t timeout_ms{};           ///< timeout for connecting to one node
 };
 
 class NodeSelector {

@@ -8,7 +8,7 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Whoever streams to a browser notices only with the next event that it is gone.
+/// Returns whether the peer is still connected. The relaying thread would notice a disconnect only at its next write.
 bool is_there(int socket) {
   char byte{};
   const auto got = ::recv(socket, &byte, sizeof byte, MSG_PEEK | MSG_DONTWAIT);

@@ -1,5 +1,5 @@
-// How many tabs follow the log at once. Browsers open six connections to one address, and a tab that follows holds one
-// for as long as it is open: with six such tabs, the seventh would wait for ever. Thread-safe.
+// Limits how many browser tabs stream the log at once. A browser opens at most six connections to one address, and each
+// stream occupies one. With six streams, all other requests would wait forever. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -8,12 +8,13 @@
 
 namespace kimberlite::cli {
 
-/// The other connections stay free for what all tabs ask.
+/// Maximum number of concurrent log streams. It leaves two of the browser's six connections for other requests.
 inline constexpr std::size_t kDeskStreamsMax = 4;
 
 class StreamPlaces {
  public:
-  /// False if all are taken by browsers that are still there. `socket`: the browser's, open until it leaves.
+  /// Reserves a slot for the browser on `socket`. Returns false if connected browsers occupy all slots. REQUIRES: the
+  /// socket stays open until release().
   bool take(int socket);
   void leave(int socket);
 

@@ -1,5 +1,5 @@
-// `participant admit --offer FILE`: the fields of an admission from the letter by which the participant offers its keys
-// (cli/network/founding.h), so that nobody copies them by hand. Thread-safe: no state.
+// Implements `participant admit --offer FILE`, which takes the admission's fields from the applicant's signed offer
+// (cli/network/founding.h). Thread-safe: no state.
 #pragma once
 
 #include <string>
@@ -9,7 +9,8 @@
 
 namespace kimberlite::cli {
 
-/// Fills in what was not typed. BAD_REQUEST if the offer is another participant's, and the errors of read_offer.
+/// Fills the arguments that were not typed from the offer in `file`. Fails with BAD_REQUEST if the offer belongs to a
+/// different participant, or with the errors of read_offer.
 Result<void> take_offer(const std::string& file, EventArguments& arguments);
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,4 @@
-// What the signer sees before an event is sent, and the confirmation prompt. Programs and scripts are never prompted.
+// Shows an event to the signer before it is sent, and prompts for confirmation. Scripts are never prompted.
 #pragma once
 
 #include <string>
@@ -14,7 +14,7 @@ class Event;
 
 namespace cli {
 
-/// Whether standard input, output and error are all a terminal, so that the user can be prompted.
+/// Returns whether standard input, output and error are all terminals, so that the user can be prompted.
 bool on_terminal();
 
 /// Prints the records that the event refers to, and then every field of the event, on standard error.

@@ -41,7 +41,7 @@ TimeMs wall_clock_now() {
   return TimeMs{std::chrono::duration_cast<std::chrono::milliseconds>(since_epoch).count()};
 }
 
-/// What was typed, by JSON names.
+/// Converts the command-line arguments to the event's JSON form.
 Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arguments) {
   json::object fields{{"action", verb.event->name}};
   const auto put = [&](const FieldDescriptor& field, const std::string& text) -> Result<void> {
@@ -95,7 +95,8 @@ Result<std::string> EventSubmission::chair() {
   return record.chair();
 }
 
-/// The participant to which the ledger gives the number's prefix; the genesis document knows only the first ones.
+/// Returns the participant that owns the certificate number's prefix, or "". Queries the ledger for prefixes that were
+/// assigned after genesis.
 std::string EventSubmission::exporter(const std::string& number) {
   if (std::string known = exporter_of(genesis_, number); !known.empty()) return known;
   const std::string key = "prefix/" + number.substr(0, number.find('-'));
@@ -105,7 +106,7 @@ std::string EventSubmission::exporter(const std::string& number) {
   return dated.holders().rbegin()->participant();
 }
 
-/// Whom the event itself tells, where nobody is named.
+/// Returns the party that signs: the value of --as, or else the party that the event implies.
 Result<std::string> EventSubmission::party_for(const EventVerb& verb, const EventArguments& arguments) {
   using Option = v1::EventOption;
   if (!arguments.proposal.motion.empty() && arguments.party.empty())
@@ -129,7 +130,7 @@ Result<std::string> EventSubmission::party_for(const EventVerb& verb, const Even
 
 Result<void> EventSubmission::learn_ledger_time() {
   const auto status = ask_any_node(config_, context_.timeout_ms(), [](NodeClient& node) { return node.status(); });
-  // What others send may be signed where no node can be asked. Then this machine's clock has to do.
+  // With --save, an event may be signed offline. In that case the local clock substitutes for the ledger's time.
   const bool alone = !status && !save_.empty() && genesis_.genesis->clock() != v1::CLOCK_REPLAY;
   if (!status && !alone) return std::unexpected(status.error());
   if (status) status_ = *status;
@@ -138,7 +139,8 @@ Result<void> EventSubmission::learn_ledger_time() {
   return {};
 }
 
-/// Who lacks a key mostly holds those of another party.
+/// Extends a missing-key error with the parties whose keys the home folder has, because the user has probably chosen
+/// the wrong party.
 Error EventSubmission::whose_key(const std::string& party, Error missing) const {
   const std::string held = absl::StrJoin(wallet_.parties(), ", ");
   if (!held.empty() && !wallet_.holds(party))
@@ -190,7 +192,8 @@ void EventSubmission::warn_about_quorum(const std::string& party, const SignedBy
   if (quorum_checked_ || !status_) return;
   const auto change = predict_validator_change(envelope, genesis_.chain_id, ledger_time_,
                                                [&](const std::string& key) { return submitter_.record(key, party); });
-  // Observers and applicants may not read all that a dry run needs, and their events change no validator.
+  // Observers and applicants cannot read all records that a dry run needs, and their events never change the
+  // validators.
   if (!change && change.error().reason != Reason::NOT_A_PARTICIPANT)
     warn("could not check whether this event stops the network: " + change.error().to_string());
   if (!change || !*change) return;
@@ -216,7 +219,8 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
   if (verdict && !verdict->refusal) completion_.taken(event);
   if (!trouble.empty() && verdict) {
     if (!verdict->refusal)
-      context_.err << "warning: " << trouble << '\n';  // networks that began with number 1 of the rules take anybody
+      // Networks founded with rules version 1 accept unregistered traders.
+      context_.err << "warning: " << trouble << '\n';
     else if (verdict->refusal->reason == reason_name(Reason::UNKNOWN_TRADER))
       verdict->refusal->message = trouble;
   }
@@ -244,7 +248,8 @@ Result<Verdict> EventSubmission::submit_once(const SignedBytes& envelope, const 
     auto verdict = submit_patiently(*before, party);
     if (!verdict) return verdict;
     unanswered_.forget(envelope);
-    // What is too old was never taken: the ledger knows its own envelopes at any age.
+    // An expired envelope was never accepted, because the ledger recognizes accepted envelopes of any age. Send the new
+    // one.
     if (!verdict->refusal || verdict->refusal->reason != reason_name(Reason::ENVELOPE_EXPIRED)) return verdict;
   }
   if (const auto kept = unanswered_.keep(envelope); !kept)
@@ -271,7 +276,7 @@ std::string EventSubmission::outlook() {
   return certificate ? next_step(*certificate) : std::string();
 }
 
-/// What is wrong with the traders that a new certificate names.
+/// Returns a message if a new certificate names an unregistered trader, and "" otherwise.
 std::string EventSubmission::trader_trouble(const std::string& party, const v1::Event& event) const {
   if (!event.has_certificate_issue()) return {};
   const v1::CertificateIssue& issue = event.certificate_issue();
@@ -280,7 +285,8 @@ std::string EventSubmission::trader_trouble(const std::string& party, const v1::
                           : exporter;
 }
 
-/// Whoever registers a key by its file holds it, and can show that. The ledger takes it from number 2 of the rules on.
+/// Adds a proof of possession to a key registration if the key was given as a file. The ledger accepts the proof from
+/// rules version 2 on.
 Result<void> EventSubmission::claim_key(const std::string& party, v1::Event& event) {
   if (rules_ < 2 || !event.has_key_register() || key_file_.empty()) return {};
   TRY_ASSIGN(const auto key, load_key(key_file_));

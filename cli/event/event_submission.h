@@ -1,4 +1,4 @@
-// One event from the command line to the ledger: completes what was typed, finds who signs, signs and submits. Not
+// Takes one event from the command line to the ledger: fills in defaults, chooses the key, signs and submits. Not
 // thread-safe.
 #pragma once
 
@@ -23,47 +23,47 @@
 
 namespace kimberlite::cli {
 
-/// What was typed for one event.
+/// The command-line arguments of an event command.
 struct EventArguments {
-  std::string first;                                      ///< the event's first field
+  std::string first;                                      ///< the positional argument: the event's first field
   std::string party;                                      ///< --as
-  std::string body;                                       ///< --body
-  std::map<std::string, std::string> texts;               ///< by flag
-  std::map<std::string, std::vector<std::string>> lists;  ///< by flag
-  std::map<std::string, bool> switches;                   ///< by flag
-  std::string raw;                                        ///< `send`: the whole event as JSON
+  std::string body;                                       ///< --body: the office or trader that signs
+  std::map<std::string, std::string> texts;               ///< single-valued options, by flag
+  std::map<std::string, std::vector<std::string>> lists;  ///< repeated options, by flag
+  std::map<std::string, bool> switches;                   ///< boolean options, by flag
+  std::string raw;                                        ///< for `send`: the whole event as JSON
   bool yes = false;                                       ///< --yes
   bool dry_run = false;                                   ///< --dry-run
-  bool quorum_checked = false;  ///< the caller has already warned if the change stops the network
-  ProposalArguments proposal;   ///< --propose, --closes
-  std::string offer;            ///< --offer: file from which an admission is filled in
-  std::string save;             ///< --save: file for the signed envelope, which is not sent
+  bool quorum_checked = false;  ///< whether the caller has already warned about a loss of quorum
+  ProposalArguments proposal;   ///< --propose, --closes and --meeting
+  std::string offer;            ///< --offer: signed offer from which an admission is filled in
+  std::string save;             ///< --save: file to write the signed envelope to, instead of sending it
 };
 
 class EventSubmission {
  public:
-  /// `context` outlives this object.
+  /// REQUIRES: `context` outlives this object.
   EventSubmission(const Context& context, ClientConfig config, GenesisDocument genesis);
 
   Result<Verdict> submit(const EventVerb& verb, EventArguments arguments);
   Result<Verdict> submit_raw(const EventArguments& arguments);
-  /// Sends the event that an adopted motion holds; `first` names the motion.
+  /// Submits the event that an adopted motion contains. `arguments.first` is the motion's id.
   Result<Verdict> carry_out(EventArguments arguments);
-  /// How the certificate stands after the event, and who does what next; empty for other events.
+  /// Returns a hint on the next step and who takes it, with the certificate's new state if there is one. May be empty.
   [[nodiscard]] std::string outlook();
-  /// Dotted name of the event that was submitted.
+  /// Returns the name of the submitted event, such as "cert.ship".
   [[nodiscard]] const std::string& action() const { return action_; }
-  /// The certificate's number; empty for other events.
+  /// Returns the event's certificate number, or "" if it is not about a certificate.
   [[nodiscard]] const std::string& number() const { return number_; }
-  /// The event as it was signed, with what was filled in.
+  /// Returns the event as it was signed, including the defaults that were filled in.
   [[nodiscard]] const v1::Event& event() const { return event_; }
-  /// What looked odd about it.
+  /// Returns the warnings about unusual values in the event.
   [[nodiscard]] const std::vector<guidance::Doubt>& doubts() const { return doubts_; }
-  /// The warnings that were printed before sending, such as that the event stops the network.
+  /// Returns the other warnings that were printed before sending, such as that the event stops the network.
   [[nodiscard]] const std::vector<std::string>& warnings() const { return warnings_; }
-  /// Whether the person was asked and said no.
+  /// Returns whether the user declined at the confirmation prompt.
   [[nodiscard]] bool declined() const { return declined_; }
-  /// Whether the envelope was written to a file in place of being sent.
+  /// Returns whether the envelope was written to a file instead of being sent.
   [[nodiscard]] bool saved() const { return saved_; }
 
  private:
@@ -75,18 +75,19 @@ class EventSubmission {
   void take_manners(const EventArguments& arguments);
   Result<void> claim_key(const std::string& party, v1::Event& event);
   Result<void> learn_ledger_time();
-  /// Completes the event first. `typed`: the object from which it was read.
+  /// Fills in the defaults of `event` and signs it. `typed` is the JSON from which the event was parsed.
   Result<SignedBytes> sign(const std::string& party, v1::Event& event, const boost::json::object& typed,
                            std::string holder);
-  /// Prints the event and the records that it refers to, if the signer is prompted or did not type all that it
-  /// approves.
+  /// Prints the event and the records that it refers to, if the signer will be prompted or is approving content that
+  /// was not typed.
   void show_to_signer(const std::string& party, const v1::Event& event);
   /// Prints a warning if the envelope would leave fewer than a quorum of validators online.
   void warn_about_quorum(const std::string& party, const SignedBytes& envelope);
   void warn(std::string text);
   Result<Verdict> submit_signed(const std::string& party, const v1::Event& event, const SignedBytes& envelope);
   Result<Verdict> submit_patiently(const SignedBytes& envelope, const std::string& party);
-  /// Sends what says the same and was not answered, if there is any, and the envelope otherwise.
+  /// Submits the envelope. If an equivalent earlier envelope has no known outcome, resends that one instead, so that
+  /// the event takes effect only once.
   Result<Verdict> submit_once(const SignedBytes& envelope, const std::string& party);
   Result<Verdict> rehearse(const SignedBytes& envelope);
 
@@ -103,17 +104,17 @@ class EventSubmission {
   v1::Event event_;
   std::vector<guidance::Doubt> doubts_;
   std::vector<std::string> warnings_;
-  std::optional<v1::GetStatusResponse> status_;  ///< nullopt: the event is signed offline, for --save
+  std::optional<v1::GetStatusResponse> status_;  ///< nullopt if the event is signed offline, for --save
   TimeMs ledger_time_;
-  std::uint32_t rules_{1};  ///< newest number of the network's
-  bool asks_{};             ///< a person is shown the event before it is sent
-  bool dry_run_{};          ///< nothing is sent
+  std::uint32_t rules_{1};  ///< the network's current rules version
+  bool asks_{};             ///< whether the user must confirm before sending
+  bool dry_run_{};
   bool declined_{};
   bool quorum_checked_{};
-  bool untyped_{};    ///< the event comes from a motion or an offer, not from the command line
-  std::string save_;  ///< file to write in place of sending
+  bool untyped_{};    ///< whether the event's fields came from a motion or an offer
+  std::string save_;  ///< file to write instead of sending
   bool saved_{};
-  std::string key_file_;  ///< by which the event names the key that it is about
+  std::string key_file_;  ///< the key file given as the event's first argument, if any
 };
 
 }  // namespace kimberlite::cli

@@ -41,12 +41,13 @@ EventVerb verb_of(const EventKind& event, std::string group, std::string name) {
   EventVerb verb{.event = &event, .group = std::move(group), .name = std::move(name), .first = event.type->field(0)};
   for (int index = 1; index < event.type->field_count(); ++index) {
     const auto* field = event.type->field(index);
-    // The body that signs is what --body names.
+    // The signing office (`body` in the schema) is set by the common --body option.
     if (field->name() == "body") continue;
     const v1::FieldOption& option = field_option(*field);
     const std::string flag = "--" + with_hyphens(option.entry().empty() ? json_name(*field) : option.entry());
     const bool needed = option.form() != v1::FieldOption::ANY && !option.optional();
-    const bool is_flag = field->cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_BOOL;  // left out: no
+    // An omitted flag means false.
+    const bool is_flag = field->cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_BOOL;
     const bool filled_in = option.default_() != v1::FieldOption::NOTHING;
     verb.options.push_back(
         {.field = field, .flag = flag, .required = !filled_in && !is_flag && (needed || option.asked())});

@@ -1,6 +1,5 @@
-// The commands that submit one event. Each follows from the event's schema: "motion.open" becomes `kimberlite motion
-// open`. The first field is a positional argument, every other field has an option. Events of certificates have shorter
-// names. Thread-safe.
+// Derives a command from each event's schema: "motion.open" becomes `kimberlite motion open`. The first field is a
+// positional argument, and every other field is an option. Certificate events have shorter names. Thread-safe.
 #pragma once
 
 #include <string>
@@ -11,31 +10,31 @@
 
 namespace kimberlite::cli {
 
-/// An option of such a command, from a field.
+/// A command-line option that sets one field of an event.
 struct EventOption {
   const google::protobuf::FieldDescriptor* field{};
-  std::string flag;  ///< "--issue-date"
+  std::string flag;  ///< such as "--issue-date"
   bool required = false;
 };
 
 struct EventVerb {
   const EventKind* event{};
-  std::string group;  ///< "motion"; empty: a command of its own
-  std::string name;   ///< "open"
+  std::string group;  ///< such as "motion"; empty for a top-level command
+  std::string name;   ///< such as "open"
   const google::protobuf::FieldDescriptor* first{};
   std::vector<EventOption> options;
-  bool about_no_certificate = false;  ///< the certificate's number that it names is not on the ledger
+  bool about_no_certificate = false;  ///< whether the certificate number may be unknown to the ledger
 };
 
-/// Whether its first argument is the number of a certificate on the ledger.
+/// Returns whether the command's first argument is the number of a certificate on the ledger.
 bool is_about_certificate(const EventVerb& verb);
-/// Who may sign an event, in words: "organ that imposed it".
+/// Returns a description of who may sign the event, such as "organ that imposed it".
 std::string signer_words(const EventKind& event);
-/// The kind of key that signs it: "exporting body".
+/// Returns the kind of key that signs the event, such as "exporting body".
 std::string signing_key(const EventKind& event);
 
-/// All of them: first those of certificates in the order of a certificate's life, then the others. evidence.report has
-/// none, because `kimberlite evidence --report` finds the proof itself.
+/// Returns all event commands: first the certificate events in lifecycle order, then the others. evidence.report has no
+/// command, because `kimberlite evidence --report` submits it.
 const std::vector<EventVerb>& event_verbs();
 
 }  // namespace kimberlite::cli

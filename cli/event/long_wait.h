@@ -1,5 +1,5 @@
-// Tells a person who waits for an answer that it takes long, and why that may be. Not thread-safe; while one lives,
-// nobody else writes to its stream.
+// Prints a notice when a response takes unusually long. Not thread-safe: no other code may write to the stream while a
+// SlowResponseNotice exists.
 #pragma once
 
 #include <chrono>
@@ -9,12 +9,12 @@
 
 namespace kimberlite::cli {
 
-/// An answer that takes longer is unusual: most come within a tenth of a second.
+/// Delay before the notice is printed. Most responses arrive within a tenth of a second.
 inline constexpr std::chrono::seconds kUsualWaitMax{3};
 
 class LongWait {
  public:
-  /// Writes the sentence, unless this is gone within kUsualWaitMax.
+  /// Prints `message` to `err` after kSlowResponseThreshold, unless this object is destroyed first.
   LongWait(std::ostream& err, std::string sentence);
 
  private:

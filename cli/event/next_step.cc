@@ -14,13 +14,13 @@
 namespace kimberlite::cli {
 namespace {
 
-/// "kimberlite arrive"
+/// Returns the command that submits the event, such as "kimberlite arrive".
 std::string command_of(const EventKind& event) {
   const auto& verb = *std::ranges::find(event_verbs(), &event, &EventVerb::event);
   return "kimberlite " + verb.group + (verb.group.empty() ? "" : " ") + verb.name;
 }
 
-/// For events of which no certificate tells who acts next.
+/// The next step after each event that is not about a certificate.
 constexpr std::pair<std::string_view, std::string_view> kAfterEvents[] = {
     {"review.invite", "the Chair names the team (kimberlite review team)"},
     {"review.call", "the participant consents or declines (kimberlite review answer)"},

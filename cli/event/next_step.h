@@ -1,5 +1,4 @@
-// What follows an event: how its certificate stands, in the words of whoever works with it, and who does what next.
-// Thread-safe: pure.
+// Builds the hint printed after an accepted event: the certificate's state, and who acts next. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -12,10 +11,11 @@ class CertificateRecord;
 
 namespace cli {
 
-/// "BW-0002606: BW-AUTHORITY sent the goods on 2007-03-01. Next: IN, kimberlite arrive (Record that the shipment has
-/// arrived)."
+/// Returns the certificate's state and next steps, such as "BW-0002606: BW-AUTHORITY sent the goods on 2007-03-01.
+/// Next: IN, kimberlite arrive (Record that the shipment has arrived)."
 std::string next_step(const v1::CertificateRecord& certificate);
-/// For an event that is about no certificate, such as "review.invite"; empty if nobody has to act on it.
+/// Returns the next step after an event that is not about a certificate, such as "review.invite", or "" if there is
+/// none.
 std::string next_step(std::string_view event);
 
 }  // namespace cli

@@ -1,4 +1,4 @@
-// The network's parameters as they are in force, by any node that answers. Thread-safe.
+// Reads the network parameters that are in force from any reachable node. Thread-safe.
 #pragma once
 
 #include "cli/home/home.h"
@@ -9,7 +9,7 @@
 
 namespace kimberlite::cli {
 
-/// At this time of the ledger's clock. Errors: those of the nodes.
+/// Returns the parameters in force at ledger time `now`. Fails with the errors of the nodes.
 Result<v1::Parameters> parameters_now(const Context& context, const ClientConfig& config, TimeMs now);
 
 }  // namespace kimberlite::cli

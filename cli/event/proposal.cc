@@ -14,9 +14,9 @@
 namespace kimberlite::cli {
 namespace {
 
-/// The envelope becomes final a little later than it is signed.
+/// Margin added to the default deadline, because the envelope becomes final some time after it is signed.
 constexpr std::int64_t kOnItsWayMs = 3'600'000;
-/// In a meeting ten minutes are enough.
+/// Default objection period in a meeting: the minimum of ten minutes, plus a margin.
 constexpr std::int64_t kInTheRoomMs = 11 * 60'000;
 
 Result<std::string> earliest_close(const ProposalArguments& arguments, const Context& context,

@@ -1,4 +1,4 @@
-// From an event that takes a motion to the motion that is to allow it, and back. Thread-safe.
+// Wraps an event in a motion that proposes it, and extracts the event from a motion. Thread-safe.
 #pragma once
 
 #include <boost/json/object.hpp>
@@ -12,21 +12,21 @@
 
 namespace kimberlite::cli {
 
-/// What was typed for a motion on an event.
+/// The command-line arguments for proposing an event in a motion.
 struct ProposalArguments {
-  std::string motion;   ///< its id; empty: the event itself is sent
-  std::string closes;   ///< until when others can object; empty: as soon as the network allows
-  std::string meeting;  ///< that decides while it sits; empty: all decide in writing
+  std::string motion;   ///< the motion's id; empty to submit the event directly
+  std::string closes;   ///< deadline for objections; empty for the earliest allowed
+  std::string meeting;  ///< id of the deciding meeting; empty for the written procedure
 };
 
-/// The motion.open of a motion that is to allow this event. Under number 2 of the rules it names what is decided, from
-/// number 3 on it holds the event. `event`: as event_from_json() reads it. Errors: of the event, and those of the
-/// nodes.
+/// Returns the motion.open event that proposes `event`. Both are in the JSON form that event_from_json() reads. Under
+/// rules version 2 the motion names only its subject, and from version 3 on it contains the event. Fails if the event
+/// is invalid or no node responds.
 Result<boost::json::object> motion_on(boost::json::object event, const ProposalArguments& arguments,
                                       const Context& context, const ClientConfig& config, std::uint32_t rules,
                                       TimeMs ledger_time);
 
-/// The event that a motion holds. NOT_FOUND if it holds none.
+/// Returns the event that a motion contains, as JSON. Fails with NOT_FOUND if there is none.
 Result<boost::json::object> event_of_motion(const std::string& motion, const Context& context,
                                             const ClientConfig& config);
 

@@ -36,8 +36,8 @@ std::string record_of_proposed_event(const std::string& event_bytes) {
   return content ? needed_record(*content) : std::string();
 }
 
-/// Fails if the event signs a digest that is taken from the record, and the record now has another. Showing that record
-/// would let its author swap the content between the signing and the display.
+/// Fails if a digest that the event copied from the record no longer matches the record. Otherwise the record's author
+/// could change it between signing and display, and the signer would see different content.
 Result<void> check_signed_digests(const EventContent& event, const ReferencedRecord& referenced) {
   const boost::json::object signed_fields = message_to_json(*event.message);
   const boost::json::object record = message_to_json(*referenced.record);

@@ -25,10 +25,10 @@ struct ReferencedRecord {
   std::unique_ptr<google::protobuf::Message> record;
 };
 
-/// Returns the record that the event acts on (the schema's `on`), followed by its records_behind(). For an event that
-/// opens a motion, returns the record that the proposed event acts on. Records that do not exist are omitted. Fails
-/// with the errors of `read`, with MALFORMED, or with WRONG_STATE if the event signs a digest of another version of
-/// the record.
+/// Returns the record that the event acts on (the schema's `on`), followed by its records_behind_motion(). For an event
+/// that opens a motion, returns the record that the proposed event acts on. Omits records that do not exist. Fails with
+/// the errors of `read`, with MALFORMED, or with WRONG_STATE if the event signs a digest of another version of the
+/// record.
 Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& event, const RemoteState::Ask& read);
 
 /// For the key of a motion, returns its proposal and the record that the proposed event acts on. Returns nothing for

@@ -9,7 +9,8 @@
 namespace kimberlite::cli {
 namespace {
 
-/// By their own records, or by their keys on networks that keep none.
+/// Returns the participant's active traders. Uses the trader records, or the key records on networks without trader
+/// records.
 std::set<std::string> traders_of(const ClientConfig& config, std::int64_t timeout_ms, const std::string& participant) {
   std::set<std::string> names;
   (void)each_record(config, timeout_ms, "trader/" + participant + "-",

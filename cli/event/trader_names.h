@@ -1,4 +1,5 @@
-// Traders by name: whom a certificate names should be registered, or the importer can never acknowledge. Thread-safe.
+// Checks that a trader named on a certificate is registered. An unregistered trader could never acknowledge receipt.
+// Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -8,8 +9,8 @@
 
 namespace kimberlite::cli {
 
-/// Empty if the participant has registered the trader, or if no node answers. Otherwise a sentence that says so, with
-/// the name that was probably meant.
+/// Returns a message that the trader is not registered, with the closest registered name. Returns "" if the trader is
+/// registered, or if no traders of the participant can be listed.
 std::string unknown_trader(const ClientConfig& config, std::int64_t timeout_ms, const std::string& participant,
                            const std::string& trader);
 

@@ -1,5 +1,4 @@
-// Keys and documents may be named by their files: what an event gets is the public key, or the digest of either.
-// Thread-safe.
+// Lets the user give a file name for a field that takes a public key or a digest. Thread-safe.
 #pragma once
 
 #include <string>
@@ -12,8 +11,9 @@ class FieldDescriptor;
 
 namespace kimberlite::cli {
 
-/// The field's value as typed, or in hex if the text names a file and the field is a key or a digest. BAD_REQUEST if
-/// such a text is neither a file nor hex. Otherwise the errors of load_key and read_file.
+/// For a key or digest field, converts a file name to the hex public key or digest. Returns hex text and the values of
+/// other fields unchanged. Fails with BAD_REQUEST if the text is neither a file nor hex, or with the errors of load_key
+/// and read_file.
 Result<std::string> typed_value(const google::protobuf::FieldDescriptor& field, const std::string& text);
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,3 @@
-// Whole files: see files.h.
 #include "cli/home/files.h"
 #include "cli/home/stored_key.h"
 
@@ -76,7 +75,7 @@ Result<void> write_new_file(const std::filesystem::path& path, std::string_view 
   auto written = write_all(descriptor, path, bytes);
   if (written && ::fsync(descriptor) != 0) written = io_failure(path, "cannot sync", errno);
   ::close(descriptor);
-  if (!written) ::unlink(path.c_str());  // or a half of it would be in the way of the next try
+  if (!written) ::unlink(path.c_str());  // A partial file would block the next attempt.
   return written;
 }
 

@@ -1,4 +1,3 @@
-// The client's configuration: see home.h.
 #include "cli/home/home.h"
 
 #include <absl/strings/str_join.h>
@@ -17,7 +16,7 @@ namespace kimberlite::cli {
 
 namespace {
 
-/// Collects every fault of the file before giving up.
+/// Collects all errors in client.toml, so that they can be reported together.
 class Faults {
  public:
   void add(const std::string& key, const std::string& what) { messages_.push_back(key + " " + what); }
@@ -30,7 +29,7 @@ class Faults {
   std::vector<std::string> messages_;
 };
 
-/// HOST:PORT in its one form; gRPC takes other kinds of addresses as well.
+/// Returns HOST:PORT in canonical form. Other text is unchanged, because gRPC accepts further address formats.
 std::string address_of(std::string text) {
   const auto address = parse_host_port(text, {});
   return address ? address->to_string() : std::move(text);
@@ -136,7 +135,7 @@ std::filesystem::path home_genesis(const GlobalOptions& options) {
   return std::filesystem::path(options.home) / "genesis.json";
 }
 
-/// The configuration but for the network that the nodes must serve.
+/// Loads the node addresses, leaving the chain id and the access key unset.
 Result<ClientConfig> chosen_nodes(const GlobalOptions& options) {
   const std::filesystem::path file = std::filesystem::path(options.home) / "client.toml";
   std::error_code status;
@@ -146,7 +145,7 @@ Result<ClientConfig> chosen_nodes(const GlobalOptions& options) {
       return fail(Reason::BAD_CONFIGURATION, file.string(),
                   "the home has no client.toml: give --home DIR of a network, or --node HOST:PORT");
     }
-    // This machine's own node, where the package lets it listen.
+    // Default to the local node, on the ports that the Debian package configures.
     const std::string grpc = options.node.empty() ? "127.0.0.1:7200" : options.node;
     const std::string http = options.node.empty() && options.http.empty() ? "127.0.0.1:7300" : options.http;
     return ClientConfig{
@@ -164,7 +163,7 @@ Result<ClientConfig> chosen_nodes(const GlobalOptions& options) {
   for (NodeAddress& node : config->nodes) {
     if (!options.tls.empty())
       node.tls = options.tls;
-    else if (!node.tls.empty() && node.tls != kSystemTrust)  // as client.toml names it: beside itself
+    else if (!node.tls.empty() && node.tls != kSystemTrust)  // The path is relative to client.toml.
       node.tls = std::filesystem::path(options.home) / node.tls;
     if (!options.http.empty() && node.name == config->default_node) node.http = options.http;
   }

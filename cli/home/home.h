@@ -1,5 +1,5 @@
-// The client's configuration: a home folder with genesis.json, keys/ and client.toml, which lists the nodes and says
-// through which of them each participant submits. Thread-safe: plain values.
+// The client's configuration. A home folder contains genesis.json, keys/ and client.toml, which lists the nodes and the
+// node through which each participant submits. Thread-safe: plain values.
 #pragma once
 
 #include <filesystem>
@@ -19,48 +19,50 @@ namespace kimberlite::cli {
 
 class ReaderKey;
 
-/// Instead of a file with certificates: those that this machine trusts anyway.
+/// The `tls` setting that selects the system's CA certificates instead of a file.
 inline constexpr std::string_view kSystemTrust = "system";
 
-/// Where a node answers.
+/// How to connect to one node.
 struct NodeAddress {
-  std::string name;      ///< its participant's code
-  std::string grpc;      ///< host:port
-  std::string http;      ///< host:port
-  std::string tls = {};  ///< file with the certificates to trust, or kSystemTrust; empty: in the clear
-  std::shared_ptr<const ReaderKey> reader = {};  ///< whom it is shown; null: nobody
+  std::string name;                              ///< the code of the node's participant
+  std::string grpc;                              ///< host:port
+  std::string http;                              ///< host:port
+  std::string tls = {};                          ///< CA certificate file, or kSystemTrust; empty for plaintext
+  std::shared_ptr<const ReaderKey> reader = {};  ///< signs access tokens; null for anonymous requests
   friend bool operator==(const NodeAddress&, const NodeAddress&) = default;
 };
 
-/// client.toml.
+/// The content of client.toml.
 struct ClientConfig {
   std::string default_node;                   ///< name of one of `nodes`
   std::vector<NodeAddress> nodes;             ///< never empty
   std::map<std::string, std::string> submit;  ///< participant -> name of the node through which it submits
-  std::optional<Digest> chain_id;             ///< from the home's genesis.json, if it has one; nodes must serve it
+  std::optional<Digest> chain_id;             ///< the network that nodes must serve; from genesis.json, if present
   friend bool operator==(const ClientConfig&, const ClientConfig&) = default;
 
   [[nodiscard]] const NodeAddress* find(std::string_view name) const;
-  /// The nodes in the order in which to try them.
+  /// Returns all nodes, with the default node first.
   [[nodiscard]] std::vector<NodeAddress> default_first() const;
-  /// The node for a party: its own entry under [submit], a node of its name, or the default.
+  /// Returns the node through which a party submits: its entry under [submit], the node with its name, or the default.
   [[nodiscard]] const NodeAddress& node_for(std::string_view party) const;
 };
 
-/// Reads client.toml's text. BAD_CONFIGURATION lists every fault with its key.
+/// Parses the text of client.toml. Fails with a BAD_CONFIGURATION error that lists every invalid key.
 Result<ClientConfig> parse_client_config(std::string_view toml, const std::string& file);
-/// Writes it.
+/// Returns the configuration as the text of client.toml.
 std::string format_client_config(const ClientConfig& config);
-/// The configuration that the global options choose. With --node it has that node alone, otherwise the nodes of the
-/// home's client.toml. A home with a genesis document and no client.toml asks the node of this machine, on the ports
-/// that the package gives it. --http replaces the HTTP address of the default node. The chain id is that of the home's
-/// genesis document. Errors: BAD_CONFIGURATION, also if there is neither --node nor client.toml, or if genesis.json
-/// cannot be read; those of read_file for client.toml. `shows_key`: false for who only passes the questions of others
-/// on. Then no key is opened, and no node has a reader.
+/// Loads the configuration that the global options select. With --node it contains only that node, and otherwise the
+/// nodes in the home folder's client.toml. A home folder with genesis.json but no client.toml uses the local node on
+/// the package's default ports. --http overrides the default node's HTTP address.
+///
+/// Set `with_access_key` to false if the caller only relays requests or reads public data. No access key is then
+/// selected.
+///
+/// Fails with BAD_CONFIGURATION if no node is configured or a file is invalid, or with the errors of read_file.
 Result<ClientConfig> load_client_config(const GlobalOptions& options, bool shows_key = true);
 /// Reads and validates a genesis document.
 Result<GenesisDocument> load_genesis(const std::filesystem::path& file);
-/// genesis.json of the home.
+/// Loads genesis.json from the home folder. Fails with BAD_CONFIGURATION if it is missing.
 Result<GenesisDocument> load_home_genesis(const GlobalOptions& options);
 
 }  // namespace kimberlite::cli

@@ -17,7 +17,7 @@ namespace kimberlite::cli {
 
 namespace {
 
-/// Two lines, each with its end.
+/// Size limit of the passphrase file: two lines with CRLF endings.
 constexpr std::size_t kSourceBytesMax = 2 * (kPassphraseBytesMax + 2);
 
 std::size_t characters_of(std::string_view text) {
@@ -26,7 +26,7 @@ std::size_t characters_of(std::string_view text) {
   return count;
 }
 
-/// Why nobody should have this as his new passphrase; empty: he may.
+/// Returns why the text is unacceptable as a new passphrase, or "" if it is acceptable.
 std::string fault_of(std::string_view passphrase) {
   if (!is_utf8(passphrase)) return "it is not UTF-8, so no other machine would open the key";
   if (characters_of(passphrase) < kPassphraseCharactersMin)
@@ -47,7 +47,7 @@ Result<SecretText> ask(const std::string& question, const std::string& file) {
   return text;
 }
 
-/// A process has one terminal, and one set of keys that were opened at it.
+/// The process-wide passphrase source and cache of decrypted keys.
 class Passphrases {
  public:
   void take_from(const std::string& file) {
@@ -91,7 +91,7 @@ class Passphrases {
 
   static SecretText copy_of(std::string_view text) {
     std::string copy;
-    copy.reserve(kPassphraseBytesMax);  // a short one would stand in the object itself, which moves
+    copy.reserve(kPassphraseBytesMax);  // Force a heap buffer, because moving a short string leaves a copy behind.
     return SecretText(std::move(copy.append(text)));
   }
 
@@ -128,7 +128,7 @@ class Passphrases {
     return fail(Reason::BAD_REQUEST, file, "no new passphrase was chosen, and nothing was changed");
   }
 
-  /// What the source holds, without the end of its last line. It may be a pipe, which can be read once.
+  /// Returns the passphrase file's content without the final newline. Caches it, because a pipe can be read only once.
   Result<std::string_view> lines() {
     if (!lines_) {
       auto read = read_key_text(source_, kSourceBytesMax);
@@ -144,7 +144,7 @@ class Passphrases {
     return lines_->view();
   }
 
-  /// As another system may have saved them: without a byte order mark, and with the ends that lines have here.
+  /// Removes a byte order mark, carriage returns and the final newline.
   static SecretText plain_lines(std::string_view text) {
     std::string plain;
     plain.reserve(kSourceBytesMax);
@@ -154,8 +154,8 @@ class Passphrases {
   }
 
   std::mutex mutex_;
-  std::string source_;               // empty: the terminal
-  std::optional<SecretText> lines_;  // of the source, once it was read
+  std::string source_;               // path of the passphrase file; empty for the terminal
+  std::optional<SecretText> lines_;  // cached content of the passphrase file
   std::map<ProtectedKey, SecretKey> opened_;
 };
 

@@ -1,5 +1,5 @@
-// Passphrases of key files: people type them on the terminal, without echo; for programs they stand in the file that
-// --passphrase-file names. Each key is opened once a run, however many parts of a command want it. Thread-safe.
+// Obtains passphrases and PINs for key files, either from the terminal without echo or from --passphrase-file. Each key
+// is decrypted at most once per process. Thread-safe.
 #pragma once
 
 #include <string>
@@ -11,23 +11,24 @@
 
 namespace kimberlite::cli {
 
-/// Of a new one. The pages ask for as many.
+/// Minimum length of a new passphrase. The web console has the same limit.
 inline constexpr std::size_t kPassphraseCharactersMin = 10;
-/// As many as a terminal takes in a line.
+/// Maximum length of a passphrase, which is the longest line that a terminal accepts.
 inline constexpr std::size_t kPassphraseBytesMax = 4095;
-/// How often somebody may mistype before the command ends.
+/// Number of attempts to type a passphrase before the command fails.
 inline constexpr int kPassphraseTriesMax = 3;
 
-/// Where the process finds passphrases from now on: a file, or a descriptor such as /dev/fd/3. Its first line opens
-/// keys, its last line is what a new passphrase is to be. Empty: the terminal.
+/// Sets the process-wide source of passphrases: a file or a descriptor such as /dev/fd/3, or "" for the terminal. The
+/// file's first line decrypts existing keys, and its last line is used as a new passphrase.
 void take_passphrases_from(const std::string& file);
-/// The key in `file`. BAD_REQUEST: the passphrase is wrong, or there is neither a terminal nor a file that has it.
+/// Decrypts the key that was read from `file`. Fails with BAD_REQUEST if the passphrase is wrong, or if there is
+/// neither a terminal nor a passphrase file.
 Result<SecretKey> open_by_passphrase(const ProtectedKey& key, const std::string& file);
-/// Returns the PIN of the token that `file` names, from the terminal or the passphrase file. `last_try`: one more wrong
-/// PIN locks the token. The prompt then warns of that, and the passphrase file is not used (BAD_REQUEST).
+/// Returns the PIN of the token that `file` names, from the terminal or the passphrase file. Set `last_try` if one more
+/// wrong PIN locks the token. The prompt then includes a warning, and using the passphrase file fails with BAD_REQUEST.
 Result<SecretText> pin_of(const std::string& file, bool last_try);
-/// The passphrase that the key in `file` is to have, which a person types twice. BAD_REQUEST: it is too short, or as
-/// above.
+/// Returns a new passphrase for the key in `file`. On a terminal the user types it twice. Fails with BAD_REQUEST if it
+/// is too short, or if there is neither a terminal nor a passphrase file.
 Result<SecretText> new_passphrase(const std::string& file);
 
 }  // namespace kimberlite::cli

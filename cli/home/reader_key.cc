@@ -15,9 +15,10 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Shorter than nodes allow, for clocks that differ.
+/// Lifetime of an access token. It is below the nodes' limit, to tolerate clock skew.
 constexpr std::int64_t kHoldsMs = kReadPassMs * 2 / 3;
-/// A node that reports a false time obtains no token that is valid further in the future than this.
+/// Limit on the clock correction, so that a node that reports a false time cannot obtain a token for the distant
+/// future.
 constexpr std::int64_t kClockCorrectionMaxMs = kDayMs;
 
 struct KeyPlace {
@@ -30,7 +31,7 @@ TimeMs wall_time() {
   return TimeMs{std::chrono::duration_cast<std::chrono::milliseconds>(time).count()};
 }
 
-/// Of "BW", "EC/EC-BE-ANTWERP", "IN/IN-T-0007".
+/// Finds the key file for a --read-as value such as "BW", "EC/EC-BE-ANTWERP" or "IN/IN-T-0007".
 Result<KeyPlace> place_named(const std::filesystem::path& keys, const std::string& text) {
   const std::size_t slash = text.find('/');
   const std::string party = text.substr(0, slash);
@@ -44,8 +45,9 @@ Result<KeyPlace> place_named(const std::filesystem::path& keys, const std::strin
   return KeyPlace{party, file};
 }
 
-/// How soon a key is chosen: one that opens by itself before one with a passphrase, and of those the one with which an
-/// office works before the root key. Nullopt for the keys of nodes, and sealed ones.
+/// Ranks a key file for signing access tokens; lower is better. Keys without a passphrase come first. Among keys that
+/// need unlocking, an office key comes before the root key. Returns nullopt for other keys, such as node and recovery
+/// keys.
 std::optional<int> rank(const std::filesystem::path& file) {
   const std::string name = file.filename().string();
   const bool own = name == "root.key" || name == "observer.key";
@@ -63,7 +65,8 @@ bool is_founder(const v1::Genesis& genesis, const std::string& party) {
   });
 }
 
-/// Among keys of equal rank a founder's comes first, because another party may not be admitted yet.
+/// Returns the best key in the home folder for signing access tokens. Among keys of equal rank a founder's key wins,
+/// because another party may not be admitted yet.
 std::optional<KeyPlace> first_of_home(const std::filesystem::path& keys, const v1::Genesis& genesis) {
   std::set<std::tuple<int, bool, std::string, std::filesystem::path>> places;
   std::error_code status;

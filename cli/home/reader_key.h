@@ -1,4 +1,4 @@
-// Whose key this machine shows to nodes whose log is for members. Thread-safe.
+// Selects the key that signs access tokens, which are needed on networks whose log only members may read. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -25,13 +25,13 @@ std::int64_t node_clock_ahead_ms(TimeMs node_time);
 
 class ReaderKey {
  public:
-  /// `file`: the key. It is opened when a question needs it, since it may have a passphrase.
+  /// The key in `file` is loaded on first use, because loading may prompt for a passphrase.
   ReaderKey(std::string party, std::filesystem::path file, Digest chain_id)
       : party_(std::move(party)), file_(std::move(file)), chain_id_(chain_id) {}
 
-  /// Returns the "authorization" header for a request to the node of this participant: a new access token, signed by
-  /// the key. The token is dated by a clock that is `clock_ahead_ms` ahead of this machine's. Errors: those of
-  /// load_key.
+  /// Returns the "authorization" header for a request to the node of participant `node`: a new signed access token. The
+  /// token's expiry allows for the node's clock being `clock_ahead_ms` ahead of this machine's. Fails with the errors
+  /// of load_key.
   [[nodiscard]] Result<std::string> authorization(std::string_view node, std::int64_t clock_ahead_ms = 0) const;
 
  private:
@@ -42,8 +42,8 @@ class ReaderKey {
   mutable std::optional<Result<SecretKey>> key_;
 };
 
-/// The key that --read-as names. Without it, and where the log is for members: the first that the home has, one without
-/// a passphrase if possible. Null if there is none, or where everybody reads. BAD_REQUEST for a missing key.
+/// Returns the key that --read-as names, and fails with BAD_REQUEST if it is missing. Without --read-as, picks a key
+/// from the home folder, preferring one without a passphrase. Returns null if the log is public or there is no key.
 Result<std::shared_ptr<const ReaderKey>> load_reader(const GlobalOptions& options, const GenesisDocument& genesis);
 
 }  // namespace kimberlite::cli

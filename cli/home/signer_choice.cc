@@ -1,4 +1,3 @@
-// Choosing the key for an event: see signer_choice.h.
 #include "cli/home/signer_choice.h"
 
 #include <algorithm>
@@ -14,7 +13,7 @@ namespace kimberlite::cli {
 
 namespace {
 
-/// The party's first body with the role, by the genesis document; before others one whose key the home holds.
+/// Returns the party's first office with the role in the genesis document, preferring one whose key is in the wallet.
 Result<std::string> first_body(const GenesisDocument& genesis, const Wallet& wallet, const std::string& party,
                                BodyRole role) {
   std::string first;
@@ -39,7 +38,7 @@ Result<std::string> first_body(const GenesisDocument& genesis, const Wallet& wal
               "the genesis document gives " + party + " no body that may sign this event; name the one that signs");
 }
 
-/// Whether a participant's delegate may sign it: he speaks to motions, and carries out what was adopted.
+/// Returns whether a participant's delegate may sign the event. Delegates act on motions and carry out adopted ones.
 bool takes_delegate(const EventKind& kind, const v1::Event& event) {
   const auto& also = kind.option->also_signed_by();
   const auto content = open_event(event);
@@ -71,7 +70,7 @@ Result<Signer> SignerChoice::body_with_role(const std::string& party, BodyRole r
   }
   const auto& participants = genesis_.genesis->participants();
   const bool in_genesis = std::ranges::find(participants, party, &v1::GenesisParticipant::code) != participants.end();
-  if (!in_genesis && wallet_.holds(party)) return wallet_.only(party, "body");  // it was admitted later
+  if (!in_genesis && wallet_.holds(party)) return wallet_.only(party, "body");  // The party joined after genesis.
   const auto body = first_body(genesis_, wallet_, party, role);
   return body ? wallet_.body(party, *body) : std::unexpected(body.error());
 }
@@ -79,7 +78,7 @@ Result<Signer> SignerChoice::body_with_role(const std::string& party, BodyRole r
 Result<Signer> SignerChoice::choose(const std::string& party, const v1::Event& event, const std::string& body) {
   TRY(check_no_pin_rejected());
   auto signer = find_key(party, event, body);
-  TRY(check_no_pin_rejected());  // find_key may have fallen back to another key
+  TRY(check_no_pin_rejected());  // find_key may have fallen back to another key after a rejected PIN.
   return signer;
 }
 
@@ -95,7 +94,7 @@ Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event&
       return wallet_.clock();
     case v1::EventOption::OWN_KEY:
     case v1::EventOption::CHAIR: {
-      // A root key lies in a safe. Where all decide, a delegate has one of his own.
+      // The root key is usually stored offline, so fall back to a delegate's key where the event allows it.
       auto own = wallet_.own(party);
       if (own || !takes_delegate(*kind, event)) return own;
       auto delegate = wallet_.only(party, "delegate");

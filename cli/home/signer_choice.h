@@ -1,5 +1,5 @@
-// Which key signs an event: by the event's kind, the acting party and the genesis document's bodies.
-// Not thread-safe: remembers who issued what.
+// Chooses the key that signs an event, from the event's kind, the acting party and the offices in the genesis document.
+// Not thread-safe.
 #pragma once
 
 #include <map>
@@ -19,23 +19,25 @@ namespace cli {
 
 enum class BodyRole { kExporting, kImporting, kAny };
 
-/// The participant to which the register gives the prefix of a certificate's number; empty if it gives it to none.
+/// Returns the participant that owns the certificate number's prefix in the genesis document, or "" if there is none.
 std::string exporter_of(const GenesisDocument& genesis, std::string_view number);
 
-/// Whether the event is the daily work of an office, a trader or the replay clock. Such events approve no other party's
-/// text and never change the validator set.
+/// Returns whether the event is the daily work of an office, a trader or the replay clock. Such events approve no other
+/// party's text and never change the validator set.
 bool is_routine_event(const v1::Event& event);
 
 class SignerChoice {
  public:
-  /// Both must outlive this object.
+  /// REQUIRES: `wallet` and `genesis` outlive this object.
   SignerChoice(Wallet& wallet, const GenesisDocument& genesis) : wallet_(wallet), genesis_(genesis) {}
 
-  /// The key with which `party` signs the event. `body` names the signing body, the trader of an acknowledgement, or
-  /// the file of a node's key. If it is empty, the body is the first of these that exists: the one that the event
-  /// names; the one that issued the certificate, unless an importing body must sign; the party's first with the role
-  /// that the event asks for. BAD_REQUEST if the home lacks the key or the party has no such body, and after a token
-  /// has rejected a PIN, whichever key would sign.
+  /// Returns the key with which `party` signs the event. Depending on the event, `holder` names the office, the trader
+  /// or the node's key file. If it is empty, the office is the first of these that applies:
+  /// - the office that the event names;
+  /// - the office that issued the certificate, unless an importing office must sign;
+  /// - the party's first office with the required role.
+  ///
+  /// Fails with BAD_REQUEST if the key or the office does not exist, or if any hardware token has rejected a PIN.
   Result<Signer> choose(const std::string& party, const v1::Event& event, const std::string& body = {});
 
  private:
@@ -44,7 +46,7 @@ class SignerChoice {
 
   Wallet& wallet_;
   const GenesisDocument& genesis_;
-  std::map<std::string, std::string> issuing_body_;  ///< certificate number -> body, of issues signed here
+  std::map<std::string, std::string> issuing_body_;  ///< certificate number -> office chosen here to issue it
 };
 
 }  // namespace cli

@@ -1,4 +1,3 @@
-// Signed envelopes: see signing.h.
 #include "cli/home/signing.h"
 
 #include <sys/random.h>

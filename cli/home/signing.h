@@ -16,23 +16,23 @@ class Event;
 
 namespace cli {
 
-/// How long after the ledger's time an envelope of ours may still be accepted.
+/// Validity period of the envelopes that this client signs, counted from the ledger's current time.
 inline constexpr std::int64_t kNotAfterMs = 24LL * 3600 * 1000;
 
-/// An envelope ready to be sent, and sent again.
+/// A signed envelope and its id. Sending it more than once is safe.
 struct SignedBytes {
-  std::string bytes;  ///< serialised SignedEnvelope
+  std::string bytes;  ///< serialized SignedEnvelope
   Digest id;
 };
 
-/// Signs one event. `nonce` has 16 bytes.
+/// Wraps one event in an envelope and signs it. REQUIRES: `nonce` has 16 bytes.
 SignedBytes sign_event(const Digest& chain_id, const Signer& signer, const v1::Event& event, TimeMs not_after,
                        const std::string& nonce);
-/// The civil day on this machine, where the signer sits, in days since 1970-01-01.
+/// Returns today's date in the local time zone, as days since 1970-01-01.
 std::int32_t civil_day_here();
-/// 16 bytes from the operating system's randomness.
+/// Returns 16 random bytes from the operating system.
 std::string random_nonce();
-/// Id of a serialised SignedEnvelope; zero if it does not parse.
+/// Returns the id of a serialized SignedEnvelope, or zero if the bytes do not parse.
 Digest id_of_signed_bytes(const std::string& bytes);
 
 }  // namespace cli

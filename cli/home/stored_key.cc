@@ -21,7 +21,7 @@ namespace {
 
 constexpr std::string_view kPublicKeyComment = "# public key ";
 
-/// The next line without white space around it; `text` goes on behind it.
+/// Removes the first line from `text` and returns it without surrounding white space.
 std::string_view take_line(std::string_view& text) {
   const std::size_t end = text.find('\n');
   const std::string_view line = trimmed(text.substr(0, end));
@@ -33,7 +33,7 @@ bool is_remark(std::string_view line) {
   return line.empty() || line.starts_with('#');
 }
 
-/// The key of a line that is no remark.
+/// Parses the line of a key file that holds the key.
 Result<StoredKey> key_of_line(std::string_view line, const std::string& name) {
   if (line.starts_with(kKeyLinePrefix)) {
     auto key = decode_key(line.substr(kKeyLinePrefix.size()));
@@ -51,14 +51,14 @@ Result<StoredKey> key_of_line(std::string_view line, const std::string& name) {
               "\"kimberlite-key-token-v1 URI\"");
 }
 
-/// The key's line and its public key.
+/// Returns the key line and the public key comment of a key file. Encrypts the key if `passphrase` is not null.
 SecretText key_lines(const SecretKey& key, const SecretText* passphrase) {
   if (passphrase == nullptr) return format_key(key);
   std::string text = format_protected_key(protect_key(key, passphrase->view()));
   return SecretText(text.append("\n").append(kPublicKeyComment).append(key.public_key().hex()).append("\n"));
 }
 
-/// What people wrote into the file beside its key.
+/// Returns the comment lines of a key file, except for the generated public key comment.
 std::string remarks_in(std::string_view text) {
   std::string remarks;
   for (text = without_byte_order_mark(text); !text.empty();) {
@@ -95,7 +95,7 @@ Result<StoredKey> parse_key_file(std::string_view text, const std::string& name)
 
 Result<StoredKey> read_stored_key(const std::filesystem::path& path, std::ostream& warnings) {
   if (auto readable = check_file(path, kKeyFileBytesMax); !readable) {
-    // NOT_FOUND is the ledger's word; what is missing here is a file of this machine.
+    // Report a missing file as BAD_REQUEST, because NOT_FOUND means that the ledger lacks a record.
     const bool missing = readable.error().reason == Reason::NOT_FOUND;
     return missing ? fail(Reason::BAD_REQUEST, readable.error().field, "there is no such key file here")
                    : std::unexpected(readable.error());
@@ -145,26 +145,26 @@ Result<void> save_token_key(const std::filesystem::path& path, const std::string
 
 Result<void> rewrite_key(const std::filesystem::path& path, const SecretKey& key, const SecretText* passphrase) {
   std::error_code status;
-  const auto file = std::filesystem::canonical(path, status);  // the link to a node's key stays one
+  const auto file = std::filesystem::canonical(path, status);  // Rewrite a symlink's target, not the link.
   struct stat old{};
   if (status || ::stat(file.c_str(), &old) != 0)
     return cannot(path, "cannot be found", status ? status.value() : errno);
-  // While somebody thought of a passphrase, another command may have put the sealed key here, of which there is no
-  // copy.
+  // While the user typed the passphrase, another command may have moved the recovery key into this file. That would be
+  // its only copy, so it must not be overwritten.
   TRY_ASSIGN(const auto there, load_key(file));
   if (there.public_key() != key.public_key())
     return fail(Reason::BAD_REQUEST, path.string(), "the file holds another key by now, and stays as it is");
   const auto before = read_key_text(file, kKeyFileBytesMax);
   if (!before) return fail(Reason::STORE_IO, path.string(), "the file cannot be read");
   const std::filesystem::path beside = file.string() + ".rewritten";
-  std::filesystem::remove(beside, status);  // an earlier try was interrupted
+  std::filesystem::remove(beside, status);  // An interrupted attempt may have left this file.
   const SecretText lines = key_lines(key, passphrase);
   const std::string remarks = remarks_in(before->text.view());
   std::string text;
-  text.reserve(lines.view().size() + remarks.size());  // a text that grows leaves copies
+  text.reserve(lines.view().size() + remarks.size());  // Reallocation would leave copies of the secret in memory.
   const SecretText whole(std::move(text.append(lines.view()).append(remarks)));
   TRY(write_new_file(beside, whole.view(), kSecretMode));
-  // Who changes another account's file, as root may, leaves it to that account.
+  // Preserve the owner when root rewrites another user's file.
   const bool others = old.st_uid != ::geteuid();
   if ((others && ::chown(beside.c_str(), old.st_uid, old.st_gid) != 0) || ::rename(beside.c_str(), file.c_str()) != 0) {
     const int error = errno;

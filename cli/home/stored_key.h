@@ -1,5 +1,5 @@
-// One key file (proto/key_file.h): reading and writing it, with or without a passphrase. Key files have mode 0600 and
-// are never overwritten but by the same key. Thread-safe.
+// Reads and writes key files (proto/key_file.h), with or without a passphrase. Key files are written with mode 0600,
+// and are never overwritten with a different key. Thread-safe.
 #pragma once
 
 #include <filesystem>
@@ -18,34 +18,36 @@ namespace kimberlite::cli {
 
 inline constexpr std::size_t kKeyFileBytesMax = 4096;
 
-/// What a key file holds.
+/// The parsed content of a key file.
 struct StoredKey {
-  std::variant<SecretKey, ProtectedKey, std::string> key;  ///< a text: the URI of a key on a token (token_key.h)
-  /// As the comment "# public key HEX" has it. Anybody can write a comment: believe it for showing alone.
+  /// a string is the URI of a key on a hardware token (token_key.h)
+  std::variant<SecretKey, ProtectedKey, std::string> key;
+  /// The key in the file's "# public key HEX" comment. It is not authenticated, so use it only for display.
   std::optional<PublicKey> noted;
 
-  /// Somebody has to type something before it signs.
+  /// Returns whether signing requires a passphrase or a PIN.
   [[nodiscard]] bool is_closed() const { return !std::holds_alternative<SecretKey>(key); }
 };
 
-/// Reads the text. BAD_REQUEST with what is wrong; `name` says which file in the error.
+/// Parses the text of a key file. Fails with BAD_REQUEST; `name` identifies the file in the error.
 Result<StoredKey> parse_key_file(std::string_view text, const std::string& name);
-/// Reads a key file, and warns if every account of this machine can. BAD_REQUEST if there is none or it holds no valid
-/// key; STORE_IO.
+/// Reads a key file, and warns if it is world-readable. Fails with BAD_REQUEST if the file is missing or invalid, or
+/// with STORE_IO.
 Result<StoredKey> read_stored_key(const std::filesystem::path& path, std::ostream& warnings = std::cerr);
-/// The same, opened. A key with a passphrase is opened as passphrase.h says, with its errors. Warns if the file notes
-/// another public key than it holds.
+/// Reads a key file and unlocks the key, prompting for a passphrase or PIN if necessary (passphrase.h). Warns if the
+/// file's public key comment does not match the key. Fails as read_stored_key does, or if the key cannot be unlocked.
 Result<SecretKey> load_key(const std::filesystem::path& path, std::ostream& warnings = std::cerr);
-/// The public key to show for a file, without asking for a passphrase where the file notes it.
+/// Returns the file's public key for display. For a locked key, uses the file's comment if possible, to avoid a prompt.
 Result<PublicKey> shown_key(const std::filesystem::path& path, std::ostream& warnings = std::cerr);
 
-/// Writes a new key file with mode 0600, and its folder; BAD_REQUEST if the file exists. `passphrase`: null for none.
+/// Writes a new key file with mode 0600, and creates its folder. `passphrase` may be null. Fails with BAD_REQUEST if
+/// the file exists.
 Result<void> save_new_key(const std::filesystem::path& path, const SecretKey& key,
                           const SecretText* passphrase = nullptr);
-/// Writes a new file that names a key on a token. Errors as above.
+/// Writes a new key file that refers to a key on a hardware token. Fails with BAD_REQUEST if the file exists.
 Result<void> save_token_key(const std::filesystem::path& path, const std::string& uri, const PublicKey& public_key);
-/// Writes the key of this file anew, with a passphrase or without one. Whatever interrupts it, the file is the old or
-/// the new one. Its owner and its comments stay. BAD_REQUEST if the file holds another key by now.
+/// Atomically rewrites a key file with a new passphrase, or with none if `passphrase` is null. Preserves the file's
+/// owner and comments. Fails with BAD_REQUEST if the file no longer holds `key`.
 Result<void> rewrite_key(const std::filesystem::path& path, const SecretKey& key, const SecretText* passphrase);
 
 }  // namespace kimberlite::cli

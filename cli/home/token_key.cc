@@ -25,7 +25,7 @@ std::unexpected<Error> refused(const std::string& uri, std::string why) {
   return fail(Reason::BAD_REQUEST, uri, std::move(why));
 }
 
-/// All modules of this machine, for as long as the process runs.
+/// Returns the null-terminated list of PKCS#11 modules. They stay loaded until the process exits.
 CK_FUNCTION_LIST** modules() {
   static CK_FUNCTION_LIST** const loaded = p11_kit_modules_load_and_initialize(0);
   return loaded;
@@ -36,13 +36,13 @@ CK_ATTRIBUTE attribute(CK_ATTRIBUTE_TYPE type, T& value) {
   return {type, &value, sizeof value};
 }
 
-/// A key on a token: its module with a session, and by what its two halves are found.
+/// An open PKCS#11 session with the token that holds a key, and the key's identifiers.
 struct TokenKey {
   CK_FUNCTION_LIST* module{};
   CK_SLOT_ID slot{};
   CK_SESSION_HANDLE session{};
   PublicKey public_key;
-  std::string id;  ///< CKA_ID, which both halves have
+  std::string id;  ///< CKA_ID, shared by the public and private key objects
 
   TokenKey() = default;
   TokenKey(const TokenKey&) = delete;
@@ -62,7 +62,7 @@ std::string value_of(const TokenKey& token, CK_OBJECT_HANDLE object, CK_ATTRIBUT
   return token.module->C_GetAttributeValue(token.session, object, &wanted, 1) == CKR_OK ? value : std::string();
 }
 
-/// The point as it is, or within a DER octet string, as most modules have it.
+/// Parses a CKA_EC_POINT value: either the raw point or, as most modules return it, a DER octet string.
 std::optional<PublicKey> key_of_point(std::string_view point) {
   constexpr std::string_view kOctetsOf32 = "\x04\x20";
   if (point.size() == kOctetsOf32.size() + PublicKey::kSize && point.starts_with(kOctetsOf32))
@@ -72,7 +72,7 @@ std::optional<PublicKey> key_of_point(std::string_view point) {
 
 using Uri = std::unique_ptr<P11KitUri, decltype(&p11_kit_uri_free)>;
 
-/// Adds the Ed25519 keys of this token that the URI names.
+/// Appends an entry to `found` for each Ed25519 key in `slot` that matches the URI, up to two.
 void find_on(CK_FUNCTION_LIST* module, CK_SLOT_ID slot, P11KitUri* uri, std::vector<std::shared_ptr<TokenKey>>& found) {
   CK_OBJECT_CLASS kind = CKO_PUBLIC_KEY;
   CK_KEY_TYPE type = CKK_EC_EDWARDS;
@@ -81,7 +81,7 @@ void find_on(CK_FUNCTION_LIST* module, CK_SLOT_ID slot, P11KitUri* uri, std::vec
   const CK_ATTRIBUTE* names = p11_kit_uri_get_attributes(uri, &named);
   std::copy_if(names, names + named, std::back_inserter(wanted),
                [](const CK_ATTRIBUTE& one) { return one.type != CKA_CLASS; });
-  constexpr CK_ULONG kKeysMax = 2;  // a second one is one too many
+  constexpr CK_ULONG kKeysMax = 2;  // Two matches are enough to detect an ambiguous URI.
   std::array<CK_OBJECT_HANDLE, kKeysMax> objects{};
   CK_ULONG count = 0;
   auto token = std::make_shared<TokenKey>();
@@ -123,8 +123,8 @@ Result<std::shared_ptr<TokenKey>> find(const std::string& uri) {
 /// The logins of this process. `mutex` guards the other members.
 struct TokenLogins {
   std::mutex mutex;
-  std::map<std::string, std::pair<std::shared_ptr<TokenKey>, CK_OBJECT_HANDLE>> opened;  ///< by URI
-  std::map<std::pair<CK_FUNCTION_LIST*, CK_SLOT_ID>, Error> without_pin;  ///< tokens whose prompt gave no PIN
+  std::map<std::string, std::pair<std::shared_ptr<TokenKey>, CK_OBJECT_HANDLE>> opened;  ///< keyed by URI
+  std::map<std::pair<CK_FUNCTION_LIST*, CK_SLOT_ID>, Error> without_pin;  ///< tokens for which no PIN was obtained
   std::optional<Error> rejection;
 };
 
@@ -134,7 +134,7 @@ TokenLogins& token_logins() {
   return logins;
 }
 
-/// A login covers all sessions of this process with the token, so a second key on it needs no PIN.
+/// Returns whether the process is logged in to the token. A login covers all sessions, so a second key needs no PIN.
 bool is_logged_in(const TokenKey& token) {
   CK_SESSION_INFO session{};
   return token.module->C_GetSessionInfo(token.session, &session) == CKR_OK && session.state == CKS_RO_USER_FUNCTIONS;
@@ -218,7 +218,7 @@ Result<SecretKey> open_token_key(const std::string& uri, const std::string& file
   }
   const auto& [token, secret] = known->second;
   return SecretKey::elsewhere(token->public_key, [token, secret](std::string_view message) {
-    static std::mutex signing;  // a session does one thing at a time
+    static std::mutex signing;  // A PKCS#11 session supports only one operation at a time.
     const std::lock_guard one(signing);
     return sign(*token, secret, message);
   });

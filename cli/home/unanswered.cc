@@ -8,7 +8,8 @@
 
 namespace kimberlite::cli {
 
-/// Named by what the envelope says, without what makes each one another.
+/// Returns a path derived from the envelope's content and signer. The nonce and expiry are excluded, because they
+/// differ on every attempt.
 std::filesystem::path Unanswered::file_of(const SignedBytes& envelope) const {
   v1::SignedEnvelope signed_envelope;
   v1::Envelope said;

@@ -1,5 +1,5 @@
-// Envelopes that were sent, and of which no node has said yet what became of them: each a file in unanswered/ of the
-// home. Who types the same event again sends the same envelope, which counts once. Not thread-safe.
+// Stores envelopes that were sent but whose outcome is unknown, as files in the home folder's unanswered/. If the user
+// repeats the command, the stored envelope is sent again, so that the event takes effect only once. Not thread-safe.
 #pragma once
 
 #include <filesystem>
@@ -14,11 +14,11 @@ class Unanswered {
  public:
   explicit Unanswered(std::filesystem::path folder) : folder_(std::move(folder)) {}
 
-  /// What was sent before with the same events for the same party, signed by the same key.
+  /// Returns the stored envelope with the same events, party and signing key as `envelope`, if there is one.
   [[nodiscard]] std::optional<SignedBytes> same_as(const SignedBytes& envelope) const;
-  /// Before it is sent. STORE_IO.
+  /// Stores the envelope. Call it before sending. Fails with STORE_IO.
   Result<void> keep(const SignedBytes& envelope) const;
-  /// Once its outcome is known.
+  /// Deletes the stored envelope. Call it once the outcome is known.
   void forget(const SignedBytes& envelope) const;
 
  private:

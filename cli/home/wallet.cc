@@ -7,10 +7,10 @@ namespace kimberlite::cli {
 
 namespace {
 
-/// Own keys that a party can have had.
+/// Maximum number of replaced-<N>.key files per party.
 constexpr int kReplacedMax = 1000;
 
-/// "BW-AUTHORITY" of "body-BW-AUTHORITY.key".
+/// Returns the holder in a key file's name, such as "BW-AUTHORITY" for "body-BW-AUTHORITY.key", or "" if there is none.
 std::string holder_in(std::string_view file) {
   for (const std::string_view kind : {"body-", "trader-"})
     if (file.starts_with(kind)) return std::string(file.substr(kind.size(), file.rfind('.') - kind.size()));

@@ -1,6 +1,9 @@
-// Where a home keeps its keys: keys/<PARTY>/root.key, body-<BODY>.key, trader-<PSEUDONYM>.key, node.key;
-// keys/<OBSERVER>/observer.key; keys/CLOCK/clock.key; keys/UNSC/sanctions.key; beside each of these next.key, the
-// sealed one that can take its place. Not thread-safe: keys are cached on first use.
+// Finds and loads the keys in a home folder. The layout under keys/ is:
+// - <PARTICIPANT>/root.key, body-<OFFICE>.key, trader-<PSEUDONYM>.key and node.key
+// - <OBSERVER>/observer.key, CLOCK/clock.key and UNSC/sanctions.key
+// - <PARTY>/next.key, the recovery key that can replace the party's top-level key
+//
+// Not thread-safe, because keys are cached on first use.
 #pragma once
 
 #include <filesystem>
@@ -15,20 +18,20 @@
 
 namespace kimberlite::cli {
 
-/// A signing key with the party on whose behalf it signs (the envelope's `participant`).
+/// A signing key and the party on whose behalf it signs (the envelope's `participant`).
 struct Signer {
   std::string party;
   const SecretKey* key = nullptr;  ///< owned by the wallet
-  std::string holder;              ///< the body or trader whose key it is; empty: another key of the party
+  std::string holder;              ///< the office or trader that owns the key; empty for other keys
 };
 
-/// The keys of a home.
+/// Loads and caches the keys in a home folder's keys/.
 class Wallet {
  public:
   explicit Wallet(std::filesystem::path keys, std::ostream& warnings = std::cerr)
       : keys_(std::move(keys)), warnings_(warnings) {}
 
-  /// Each fails with BAD_REQUEST naming the missing file.
+  /// These methods return one specific key. Each fails with BAD_REQUEST, naming the file, if the key is missing.
   Result<Signer> root(const std::string& participant) { return signer(participant, "root.key"); }
   Result<Signer> body(const std::string& participant, const std::string& body) {
     return signer(participant, "body-" + body + ".key");
@@ -39,24 +42,27 @@ class Wallet {
   Result<Signer> observer(const std::string& code) { return signer(code, "observer.key"); }
   Result<Signer> clock() { return signer("CLOCK", "clock.key"); }
   Result<Signer> sanctions() { return signer("UNSC", "sanctions.key"); }
-  /// The key that no other key registers: of a participant, an observer, the clock or the Security Council.
+  /// Returns the key at the top of the party's key hierarchy: a root, observer, clock or sanctions key.
   Result<Signer> own(const std::string& party) { return signer(party, own_file(party)); }
-  /// Name of its file.
+  /// Returns the file name of the party's top-level key.
   [[nodiscard]] std::string own_file(const std::string& party) const;
-  /// The sealed key that can take its place.
+  /// Returns the recovery key, which can replace the party's top-level key.
   Result<Signer> sealed(const std::string& party) { return signer(party, "next.key"); }
-  /// The sealed key took the place of the other one: so do the files. The old one keeps the name replaced.key.
+  /// Renames the recovery key's file to that of the top-level key, after the ledger has accepted the replacement. The
+  /// old key is kept as replaced-<N>.key.
   Result<void> put_sealed_in_place(const std::string& party);
-  /// The party's "body" or "trader" that the home has a key of; BAD_REQUEST if there are none or several.
+  /// Returns the party's only key of `kind`: "body", "trader" or "delegate". Fails with BAD_REQUEST if there are none
+  /// or several.
   Result<Signer> only(const std::string& party, const std::string& kind);
-  /// The key in any file, for this party.
+  /// Loads a key from an arbitrary path, to sign for `party`.
   Result<Signer> in_file(const std::string& party, const std::string& file);
-  /// The key in this file of the party's, made if there is none; `keep`: and written.
+  /// Returns the key in the party's `file`, or generates one if the file is missing. Writes a new key only if `save` is
+  /// set.
   Result<Signer> find_or_make(const std::string& party, const std::string& file, bool keep);
-  /// Whether the home holds any key of this party, or that of this body of it.
+  /// These return whether the wallet has any key of the party, or the key of one of its offices.
   [[nodiscard]] bool holds(const std::string& party) const;
   [[nodiscard]] bool holds(const std::string& party, const std::string& body) const;
-  /// Whose keys the home holds, in order.
+  /// Returns the sorted codes of the parties that have a key folder.
   [[nodiscard]] std::vector<std::string> parties() const;
 
  private:
