@@ -1,4 +1,4 @@
-// Entry point of `kimberlite`: hands the arguments to run() and its answer to the shell.
+// Entry point of `kimberlite`. Passes the arguments to run() and returns its exit code.
 #include <iostream>
 #include <string>
 #include <vector>
@@ -16,7 +16,7 @@ int main(int argc, char** argv) {
   const ExitCode code = kimberlite::cli::run(arguments, std::cout, std::cerr);
   std::cout.flush();
   if (!std::cout) {
-    // What was done is done, and said so by the status of whatever failed; a success that nobody can read is none.
+    // A command that could not write its output must not report success. A command that failed keeps its own exit code.
     std::cerr << "error: STORE_IO standard output: what was to be said could not be written\n";
     return static_cast<int>(code == ExitCode::kOk ? ExitCode::kUsage : code);
   }

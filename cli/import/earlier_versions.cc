@@ -12,15 +12,15 @@
 namespace kimberlite::cli {
 namespace {
 
-/// The newest journals of files with other names that are compared with a file. Offices keep them for years.
+/// Maximum number of journals of differently named files to compare, newest first. Offices keep journals for years.
 constexpr std::size_t kOtherNamesMax = 100;
 
-/// Whether a line could stand for an event that is on the ledger.
+/// Returns whether the line is a well-formed event that is expected to be accepted.
 bool wants_acceptance(const registers::ImportLine& line) {
   return line.event && !line.fault && line.expect != "refused";
 }
 
-/// The same for a line and the event that an import made of it.
+/// Returns a digest that ignores defaulted fields, so that a line matches the event that an import built from it.
 Digest identity_of(const std::string& party, const v1::Event& event) {
   return event_identity(party, without_defaults(event));
 }
@@ -29,7 +29,7 @@ Digest identity_of(const registers::ImportLine& line, const std::string& default
   return identity_of(line.actor.empty() ? default_actor : line.actor, *line.event);
 }
 
-/// An event that a journal says was accepted.
+/// An event that a journal records as accepted.
 struct AcceptedEvent {
   ImportJournal::Entry entry;
   std::string file;  ///< name of the file from which it was sent
@@ -50,7 +50,8 @@ std::vector<AcceptedEvent> events_of(const std::vector<ImportJournal::Entry>& en
   return events;
 }
 
-/// Files of one office often say a few things alike; those of which most stands here are versions of this one.
+/// Returns whether more than half of `events` occur in the current file. A smaller overlap is common between unrelated
+/// files of one office.
 bool mostly_among(const std::vector<AcceptedEvent>& events, std::map<Digest, std::uint64_t> said) {
   std::size_t found = 0;
   for (const auto& event : events) {
@@ -62,15 +63,15 @@ bool mostly_among(const std::vector<AcceptedEvent>& events, std::map<Digest, std
   return 2 * found > events.size();
 }
 
-/// What other versions got accepted, by what a line may say.
+/// The accepted events of earlier file versions, indexed by identity. Each event can be matched with one line.
 class Accepted {
  public:
   void add(const AcceptedEvent& event) {
     if (known_.insert(event.entry.verdict->id).second) by_identity_.emplace(event.identity, event);
   }
-  /// It stands for a line already.
+  /// Excludes an envelope that is already matched with a line.
   void forget(const Digest& envelope) { known_.erase(envelope); }
-  /// One that says what the line does; nullopt if there is none left.
+  /// Returns an unused event that matches the line and marks it as used, or returns nullopt.
   std::optional<AcceptedEvent> take(const registers::ImportLine& line, const Digest& identity) {
     const auto [first, last] = by_identity_.equal_range(identity);
     for (auto found = first; found != last; ++found)
@@ -80,7 +81,7 @@ class Accepted {
   }
 
  private:
-  std::set<Digest> known_;  // envelopes that were not taken yet
+  std::set<Digest> known_;  // ids of the envelopes that are not matched yet
   std::multimap<Digest, AcceptedEvent> by_identity_;
 };
 

@@ -1,6 +1,6 @@
-// A file that was corrected after its import, or saved again under another name, gets a new journal. That journal takes
-// over the accepted events from the journals of earlier versions. Otherwise the import would send them again, and an
-// event such as receipt.supplement takes effect each time. Not thread-safe.
+// Avoids importing an event twice from different versions of a file. A corrected or re-saved file gets a new journal,
+// so the accepted events are carried over from the journals of earlier versions. Otherwise an event such as
+// receipt.supplement would take effect again. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -14,17 +14,20 @@
 
 namespace kimberlite::cli {
 
-/// What a journal took over.
+/// Summary of the events that were carried over from earlier versions of a file.
 struct TakenOver {
   std::uint64_t events{};
-  std::set<std::string> files;  ///< names of the versions that they come from
+  std::set<std::string> files;  ///< file names of those versions
   friend bool operator==(const TakenOver&, const TakenOver&) = default;
 };
 
-/// Notes a line as accepted in `journal` if an earlier version of the file got the same event accepted for the same
-/// party. An earlier version has the same name, or most of its accepted events stand in this file, too. Skips lines
-/// that `journal` knows and lines that expect a refusal. Each accepted event counts for one line. BAD_REQUEST if a
-/// journal cannot be read; STORE_IO. REQUIRES: complete_lines() was called for the file, and state_ids() was not.
+/// Marks a line as accepted in `journal` if the same party's event was accepted from an earlier version of the file. A
+/// file counts as an earlier version if it has the same name, or if most of its accepted events are also in this file.
+/// Each accepted event matches at most one line. Skips lines that `journal` already has and lines that expect a
+/// refusal.
+///
+/// Fails with BAD_REQUEST if a journal is corrupt, or with STORE_IO. REQUIRES: complete_lines() was called on the file,
+/// and assign_ids() was not.
 Result<TakenOver> take_over_accepted(ImportJournal& journal, const ImportFile& file, const std::string& default_actor,
                                      const Digest& chain_id);
 

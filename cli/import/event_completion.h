@@ -1,5 +1,5 @@
-// Guidance (node/guidance/) for whoever signs here, by what nodes know: fills in what an event leaves open, and says
-// what looks odd about it. Not thread-safe.
+// Fills in an event's defaults and finds warnings about it before it is signed. Runs the functions of node/guidance/ on
+// records that it fetches from the nodes. Not thread-safe.
 #pragma once
 
 #include <boost/json.hpp>
@@ -21,31 +21,33 @@
 
 namespace kimberlite::cli {
 
-/// How long a certificate is taken to be as it was read.
+/// How long fetched certificates are cached.
 inline constexpr std::chrono::seconds kCertificatesKept{5};
 
 class EventCompletion {
  public:
-  /// `judge` must outlive this object.
+  /// REQUIRES: `backend` outlives this object.
   EventCompletion(EventJudge& judge, UsualOf usual_of);
   EventCompletion(const EventCompletion&) = delete;
   EventCompletion& operator=(const EventCompletion&) = delete;
 
-  /// The event as `signer` signs it. `typed`, `written`: as guidance::complete has them. Errors: those of the nodes.
+  /// Returns the event with its defaults filled in for `signer`. `typed` and `written` are passed to
+  /// `guidance::complete`. Fails with the errors of the nodes.
   Result<v1::Event> complete(const Signer& signer, TimeMs ledger_time, const v1::Event& event,
                              const boost::json::object& typed, std::optional<std::int32_t> written = {});
-  /// What looks odd about a complete event; nothing where no node tells what it is compared with.
+  /// Returns warnings about unusual values in a completed event. Returns none if the necessary records cannot be read.
   std::vector<guidance::Doubt> doubts(const Signer& signer, const v1::Event& event);
-  /// Who confirms what the party receives. Errors: those of the nodes.
+  /// Returns the policy that determines who confirms the party's receipts. Fails with the errors of the nodes.
   Result<v1::ReceiptPolicy> receipt_policy(const std::string& party, TimeMs ledger_time);
-  /// A certificate as it is now. UNKNOWN_CERTIFICATE if there is none of this number, or UNAVAILABLE if only a node
-  /// that is not ready reports that; errors of the nodes.
+  /// Returns the certificate's record. Fails with the errors of the nodes, or with UNKNOWN_CERTIFICATE if it does not
+  /// exist. Fails with UNAVAILABLE instead if the node that lacks it is not ready.
   Result<v1::CertificateRecord> certificate(const std::string& party, const std::string& number);
-  /// Whether somebody entered the event before, as guidance::is_on_ledger has it. Errors: those of the nodes.
+  /// Returns whether the ledger already reflects the event (`guidance::is_on_ledger`). Fails with the errors of the
+  /// nodes.
   Result<bool> is_on_ledger(const std::string& party, const v1::Event& event);
-  /// The ledger took this event: what was read before may be outdated.
+  /// Drops the cached records that an accepted event may have changed.
   void taken(const v1::Event& event);
-  /// The next question about a certificate asks a node, for others go on meanwhile.
+  /// Drops all cached certificates, because other clients may have changed them.
   void forget_certificates();
 
  private:
@@ -56,11 +58,11 @@ class EventCompletion {
     return state_.read(read);
   }
   const EventJudge& judge_;
-  std::string party_;                                     ///< whose node is asked
-  std::chrono::steady_clock::time_point forgotten_ = {};  ///< when no certificate was known
+  std::string party_;                                     ///< the party whose node serves the current read
+  std::chrono::steady_clock::time_point forgotten_ = {};  ///< when the certificate cache was last cleared
   RemoteState state_;
   UsualOf usual_of_;
-  std::map<std::string, std::optional<tables::UsualFigures>> usual_;  ///< by exporter
+  std::map<std::string, std::optional<tables::UsualFigures>> usual_;  ///< cached figures, by exporter
 };
 
 }  // namespace kimberlite::cli

@@ -17,9 +17,10 @@ namespace {
 using google::protobuf::FieldDescriptor;
 
 constexpr std::string_view kIdPrefix = "import-";
-constexpr std::size_t kIdDigits = 24;  // with the prefix an id of at most 32 characters
+constexpr std::size_t kIdDigits = 24;  // With the prefix, the id fits the limit of 32 characters.
 
-/// The field that makes sending the event twice harmless; null if it has none, or must have it.
+/// Returns the event's optional `id` field, which makes resubmission idempotent. Returns null if the id is absent or
+/// required.
 const google::protobuf::FieldDescriptor* optional_id(const EventContent& event) {
   const auto* field = event.kind->type->FindFieldByName("id");
   if (field == nullptr) return nullptr;
@@ -41,7 +42,7 @@ v1::Event with_id(const v1::Event& event, const std::string& id) {
   return make_event(*message);
 }
 
-/// Clears fields with a default, as far as `is_left_out` says.
+/// Returns a copy of the event without the fields that have a default and for which `is_left_out` returns true.
 template <typename IsLeftOut>
 v1::Event without(const v1::Event& event, const IsLeftOut& is_left_out) {
   const auto content = open_event(event);
@@ -79,7 +80,7 @@ bool is_said_by(const v1::Event& taken, const v1::Event& line) {
 }
 
 void state_ids(ImportFile& file, const std::string& default_actor, std::uint32_t rules) {
-  std::map<Digest, std::uint64_t> said;  // how many lines have said the same so far
+  std::map<Digest, std::uint64_t> said;  // number of lines so far with each identity
   for (registers::ImportLine& line : file.lines) {
     if (!line.event || line.fault) continue;
     const auto content = open_event(*line.event);

@@ -1,5 +1,4 @@
-// By what an import knows an event again, in another version of a file, at another desk, or on the ledger.
-// Thread-safe: pure.
+// Recognizes the same event across versions of a file, across machines, and on the ledger. Thread-safe: pure.
 #pragma once
 
 #include <cstdint>
@@ -10,17 +9,17 @@
 
 namespace kimberlite::cli {
 
-/// An event of a party, the same for all files and lines that say it.
+/// Returns a digest of the party and the event, which is independent of the file and line that the event came from.
 Digest event_identity(const std::string& party, const v1::Event& event);
-/// The event without what the import fills in where a line leaves it out: fields with a default, and ids.
+/// Returns the event without the fields that an import can fill in: fields with a default, and assigned ids.
 v1::Event without_defaults(const v1::Event& event);
-/// Whether the ledger has what a line says: `taken` is its event, with what was filled in.
+/// Returns whether `accepted` equals the event of `line`, ignoring the fields that the import filled in.
 bool is_said_by(const v1::Event& taken, const v1::Event& line);
-/// Gives an id to each event that may have one and has none, such as receipt.supplement, if these rules know the id.
-/// The ledger then takes the event once, whatever the name of the file and whoever imports it. Events of a file that
-/// say the same get ids of their own. `default_actor`: the party of lines that name none.
+/// Assigns a deterministic id to each event whose optional id is unset, such as receipt.supplement, if the rules
+/// version supports that id. The ledger then accepts the event only once, however often the file is imported. Identical
+/// lines in one file get different ids. `default_actor` is the party for lines without one.
 void state_ids(ImportFile& file, const std::string& default_actor, std::uint32_t rules);
-/// Whether state_ids gave the event its id.
+/// Returns whether the event's id was set by assign_ids.
 bool has_stated_id(const v1::Event& event);
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,3 @@
-// Comparing scenario lines with the genesis document: see genesis_line.h.
 #include "cli/import/genesis_line.h"
 
 #include <algorithm>
@@ -14,7 +13,7 @@ namespace json = boost::json;
 
 constexpr std::string_view kLotAction = "lot.open";
 
-/// The document's entry as JSON, or what is missing.
+/// The result of looking up an entry in the genesis document, with its fields as JSON.
 struct Entry {
   json::object fields;
   bool found = false;
@@ -31,7 +30,7 @@ std::string words_at(const json::object& object, std::string_view key) {
   return value == nullptr ? std::string() : json_text(*value);
 }
 
-/// Lines name a few things otherwise than the document.
+/// Maps a line's field name to the name that the genesis document uses.
 std::string_view document_key(std::string_view line_key) {
   return line_key == "vice" ? "vice_chair" : line_key;
 }

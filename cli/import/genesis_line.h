@@ -1,5 +1,5 @@
-// Lines of a scenario that describe the state before the first block. They are compared with the genesis document, not
-// sent. Thread-safe: pure.
+// Handles the lines of a scenario file that describe the initial state. They are compared with the genesis document
+// instead of being submitted. Thread-safe: pure.
 #pragma once
 
 #include <optional>
@@ -14,9 +14,9 @@ class Genesis;
 
 namespace cli {
 
-/// Whether the line speaks of the state before the first block: actor GENESIS, or an opening lot.
+/// Returns whether the line describes the initial state: its actor is GENESIS, or it opens a lot.
 bool is_genesis_line(const registers::ImportLine& line);
-/// How the genesis document differs from the line; nullopt: it says the same.
+/// Returns a description of how the genesis document differs from the line, or nullopt if they agree.
 std::optional<std::string> genesis_difference(const registers::ImportLine& line, const v1::Genesis& genesis);
 
 }  // namespace cli

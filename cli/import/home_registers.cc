@@ -15,10 +15,10 @@ namespace {
 
 using registers::RegisterMap;
 
-/// Layouts that are looked through for a column's name. Offices change them now and then, for years.
+/// Maximum number of stored layouts to search for a column. Offices accumulate layouts over the years.
 constexpr std::size_t kLayoutsMax = 100;
 
-/// The newest first.
+/// Returns the layout files in `folder`, newest first.
 std::vector<std::filesystem::path> layouts_in(const std::filesystem::path& folder) {
   std::multimap<std::filesystem::file_time_type, std::filesystem::path, std::greater<>> by_time;
   std::error_code status;
@@ -38,7 +38,7 @@ Result<RegisterMap> read_layout(const std::filesystem::path& path) {
   return text ? registers::parse_register_map(*text, path.string()) : std::unexpected(text.error());
 }
 
-/// What was said of these columns in other layouts.
+/// Returns a mapping for `labels` that is assembled from the other stored layouts. Newer layouts take precedence.
 RegisterMap gathered(const std::vector<std::string>& labels, const std::vector<std::filesystem::path>& layouts,
                      const std::string& event) {
   RegisterMap all;

@@ -1,5 +1,5 @@
-// Registers as a home remembers them: what their columns are, and what people answered. Each layout of columns has a
-// file of its own; a column that is known from one of them is known in all. Not thread-safe.
+// Stores in the home folder how the columns of an office's registers are read, including the user's corrections. Each
+// column layout has its own file. A column that one layout defines is reused in new layouts. Not thread-safe.
 #pragma once
 
 #include <filesystem>
@@ -13,25 +13,26 @@
 
 namespace kimberlite::cli {
 
-/// In the place of a file's name.
+/// The file name that selects standard input or output.
 inline constexpr std::string_view kStandardInput = "-";
 
-/// Where the home keeps what imports have to remember.
+/// Returns the folder for import journals and column layouts.
 std::filesystem::path imports_folder(const Context& context);
 
 class HomeRegisters {
  public:
-  /// `event`: which event each row is, if the user named one. `context` must outlive this object.
+  /// `event` is the value of --event, and may be empty. REQUIRES: `context` outlives this object.
   HomeRegisters(const Context& context, std::string event) : context_(context), event_(std::move(event)) {}
 
-  /// For the reader of files. Errors: those of a file that people corrected wrongly.
+  /// Returns the stored mapping for these column labels, or one merged from other layouts. Fails if the layout's file
+  /// is invalid.
   Result<registers::RegisterMap> known(const std::vector<std::string>& labels);
-  /// Keeps how a register was read, if this layout of columns is new. Errors: STORE_IO.
+  /// Saves the register's column mapping, unless this layout already has a file. Fails with STORE_IO.
   Result<void> remember(const registers::RegisterReading& reading);
 
-  /// Whether people have had all columns before them: in this layout, or each in another one.
+  /// Returns whether the user has reviewed every column before, in this layout or in another.
   [[nodiscard]] bool are_known() const { return known_; }
-  /// Where this layout is kept; empty: the home is none.
+  /// Returns the path of this layout's file. It is empty if the home folder has no valid genesis document.
   [[nodiscard]] const std::filesystem::path& file() const { return file_; }
 
  private:

@@ -1,4 +1,4 @@
-// What `kimberlite import --check` finds, with the ledger's rules or without. Thread-safe: plain values.
+// The result of `kimberlite import --check`, from a dry run or from offline checks. Thread-safe: plain values.
 #pragma once
 
 #include <boost/json.hpp>
@@ -16,18 +16,19 @@ namespace kimberlite::cli {
 
 struct ImportCheck {
   std::uint64_t can_be_sent = 0;
-  std::uint64_t left_out = 0;     ///< lines that say what they expect and that the import itself leaves out
-  std::uint64_t other_times = 0;  ///< as in ImportReport
+  std::uint64_t left_out = 0;     ///< skipped lines; see ImportReport::left_out
+  std::uint64_t other_times = 0;  ///< see ImportReport::time_mismatches
   std::vector<LineResult> faults;
-  std::vector<LineResult> doubtful;  ///< as in ImportReport
+  std::vector<LineResult> doubtful;  ///< valid lines with unusual values
 
   [[nodiscard]] boost::json::object to_json() const;
   void print(std::ostream& out) const;
 };
 
-/// What a rehearsed import would do.
+/// Converts the report of a dry-run import to the result of --check.
 ImportCheck check_of(ImportReport report);
-/// Checks the form of each line, and with `choice` that its key is here. Asks no ledger.
+/// Checks each line's format without contacting a node. If `choice` is not null, also checks that the signing key
+/// exists.
 ImportCheck check_forms(const ImportFile& file, const ImportOptions& options, SignerChoice* choice);
 
 }  // namespace kimberlite::cli

@@ -10,7 +10,7 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Stands for a ledger that has whatever an event is about, so that what is filled in has its form.
+/// A fake state in which every certificate exists, so that defaults can be filled in with well-formed values.
 class AnyLedger : public StateReader {
  public:
   [[nodiscard]] std::optional<std::string> get(std::string_view key) const override {

@@ -1,4 +1,4 @@
-// What an import does with the lines of a file before it asks a ledger. Thread-safe: pure.
+// Offline validation of the lines of an import file. Thread-safe: pure.
 #pragma once
 
 #include <optional>
@@ -11,8 +11,8 @@ namespace kimberlite::cli {
 
 using registers::ImportFile;
 
-/// Checks the event's shape as the node would, without sending it: number formats, text lengths, required fields.
-/// `default_actor`: the party of a line that names none.
+/// Validates the line's event as a node would, without sending it: number formats, text lengths and required fields.
+/// Returns the error, if any. `default_actor` is the party for a line without one.
 std::optional<Error> shape_fault(const registers::ImportLine& line, const std::string& default_actor);
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,3 @@
-// The import's summary: see import_report.h.
 #include "cli/import/import_report.h"
 
 #include <ranges>

@@ -1,4 +1,5 @@
-// What an import did: counts, and every line whose verdict differs from the expected one. Thread-safe: plain values.
+// The result of an import: counts, and every line whose verdict differs from the expected one. Thread-safe: plain
+// values.
 #pragma once
 
 #include <boost/json.hpp>
@@ -15,59 +16,59 @@
 
 namespace kimberlite::cli {
 
-/// How a line ended.
+/// The outcome of importing one line.
 enum class LineOutcome { kAccepted, kRefused, kInGenesis, kNotUnderstood, kNoKey };
 
 struct LineResult {
   std::uint64_t line{};
   std::string action;
-  std::string party;    ///< that signs
+  std::string party;    ///< the party that signs
   std::string subject;  ///< certificate number, or empty
   LineOutcome outcome{};
-  std::string reason;  ///< of a refusal
-  std::string field;   ///< at fault, as people type it
+  std::string reason;  ///< reason code, if the line was refused
+  std::string field;   ///< the invalid field, by its name in the import file
   std::string message;
-  bool resumed = false;    ///< known from an earlier run
-  bool on_ledger = false;  ///< refused, for somebody else had entered the same
+  bool resumed = false;    ///< whether the verdict comes from an earlier run's journal
+  bool on_ledger = false;  ///< whether it was refused only because it was already on the ledger
   std::string expected;    ///< "accepted", "refused" or "refused REASON"
-  bool differs = false;    ///< from what was expected
+  bool differs = false;    ///< whether the outcome differs from `expected`
   std::vector<guidance::Doubt> doubts;
 
-  /// "field: message"
+  /// Returns "field: message", or only the message if there is no field.
   [[nodiscard]] std::string text() const { return (field.empty() ? "" : field + ": ") + message; }
 };
 
-/// What looks odd about events that the ledger took, or would take: [{"line", "action", "number", "doubt", "values",
-/// "text"}, ...].
+/// Returns one JSON object per warning, with the keys "line", "action", "number", "doubt", "values" and "text".
 boost::json::array doubts_to_json(const std::vector<LineResult>& doubtful);
-/// The same for people, after an empty line; nothing if there is none.
+/// Prints an empty line and a table of the warnings. Prints nothing if there are none.
 void print_doubts(const std::vector<LineResult>& doubtful, std::ostream& out);
 
-/// Tells that the ledger records its own time of so many lines.
+/// Returns a notice that this many lines state a time other than the one that the ledger records.
 std::string other_times_notice(std::uint64_t lines);
 
 struct ImportReport {
   std::uint64_t accepted{};
   std::uint64_t refused{};
   std::uint64_t in_genesis{};
-  std::uint64_t resumed{};           ///< of all these, known from an earlier run
-  std::uint64_t on_ledger{};         ///< of those accepted, entered by somebody else before
-  std::uint64_t acknowledgements{};  ///< accepted, submitted beside the file's lines
+  std::uint64_t resumed{};           ///< lines whose verdict comes from an earlier run
+  std::uint64_t on_ledger{};         ///< accepted lines that another client had already submitted
+  std::uint64_t acknowledgements{};  ///< accepted acknowledgements that the import added
   std::uint64_t clock_advances{};
-  std::uint64_t other_times{};  ///< lines sent whose time t was not the ledger's, which is what the ledger records
-  std::uint64_t detours{};      ///< submissions that another node had to take
-  std::map<std::string, std::uint64_t> not_understood;  ///< by action
-  std::map<std::string, std::uint64_t> without_key;     ///< by party
-  std::uint64_t left_out{};  ///< lines of these two kinds that do not differ: they state what they expect
+  std::uint64_t other_times{};  ///< lines whose time `t` differed from the ledger's time
+  std::uint64_t detours{};      ///< envelopes that went through a node other than the party's own
+  std::map<std::string, std::uint64_t> not_understood;  ///< number of lines with an unknown event, by action
+  std::map<std::string, std::uint64_t> without_key;     ///< number of lines without a signing key, by party
+  /// lines with an unknown event or no key that are skipped without error, because they have an `expect` value
+  std::uint64_t left_out{};
   std::vector<LineResult> differing;
-  std::vector<LineResult> doubtful;  ///< accepted, and odd
+  std::vector<LineResult> doubtful;  ///< accepted lines with unusual values
   std::uint64_t lines{};
   double seconds{};
-  bool finished = false;  ///< false: stopped before the last line
+  bool finished = false;  ///< false if the import stopped before the last line
 
   void add(LineResult result);
   [[nodiscard]] std::uint64_t done() const { return accepted + refused + in_genesis; }
-  /// `stopped_by`: the error that stopped the import before its end, if there was one.
+  /// Returns the command's exit code. `stopped_by` is the error that ended the import early, if any.
   [[nodiscard]] ExitCode exit_code(const std::optional<Error>& stopped_by) const;
   [[nodiscard]] boost::json::object to_json() const;
   void print(std::ostream& out) const;

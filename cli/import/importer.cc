@@ -1,4 +1,3 @@
-// Importing many events: see importer.h.
 #include "cli/import/importer.h"
 
 #include <algorithm>
@@ -25,19 +24,19 @@ namespace {
 constexpr std::string_view kNonceTag = "kimberlite/v1/import-nonce";
 constexpr std::string_view kNotAskedCause = "refused before the importer was asked";
 
-/// Whoever says nothing wants the event on the ledger.
+/// Returns the line's expected outcome as text. The default is "accepted".
 std::string expectation(const registers::ImportLine& line) {
   if (line.expect.empty()) return "accepted";
   return line.expect == "refused" && !line.reason.empty() ? "refused " + line.reason : line.expect;
 }
 
-/// A refusal that nobody expected: what it lacked may be there by now.
+/// Returns whether an earlier refusal was unexpected and is worth retrying, because its cause may have been fixed.
 bool may_be_accepted_now(const registers::ImportLine& line, const Verdict& verdict) {
   return verdict.refusal.has_value() && line.expect != "refused";
 }
 
-/// Whether a result is not what was expected. A file that says of each line what it expects may hold lines for other
-/// programs and parties; otherwise a line that could not be sent is as good as refused.
+/// Returns whether the result differs from the line's expectation. A line that could not be sent is a failure unless it
+/// has an `expect` value, because such files may contain lines for other parties or releases.
 bool differs(const registers::ImportLine& line, const LineResult& result) {
   if (result.outcome == LineOutcome::kNotUnderstood || result.outcome == LineOutcome::kNoKey)
     return line.expect.empty();
@@ -45,7 +44,7 @@ bool differs(const registers::ImportLine& line, const LineResult& result) {
   return refused != (line.expect == "refused") || (refused && !line.reason.empty() && line.reason != result.reason);
 }
 
-/// By what two lines say that the same happened to one certificate.
+/// Returns a key that is equal for lines with the same action on the same certificate.
 std::string said(const LineResult& result) {
   return result.action + " " + result.subject;
 }
@@ -70,7 +69,7 @@ Importer::Importer(const GenesisDocument& genesis, Wallet& wallet, EventJudge& j
       options_(std::move(options)) {}
 
 TimeMs Importer::ledger_now() const {
-  // On a replay network the ledger's time stands still between lines, so that a line's envelope is always the same.
+  // On a replay network the time does not advance between lines, so a line's envelope is deterministic.
   const bool wall = genesis_.genesis->clock() == v1::CLOCK_WALL;
   const auto elapsed = std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - start_);
   return TimeMs{ledger_time_.value + (wall ? elapsed.count() : 0)};
@@ -95,7 +94,7 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
       stop_at_error(begin_lines(file));
     }
     stop_at_error(send_signed());
-    // What was begun is brought to its end in any case.
+    // Collect the verdicts of in-flight envelopes even after an error.
     if (under_way_.empty()) continue;
     for (Judged& judged : judge_.next()) stop_at_error(take(std::move(judged)));
   } while (!under_way_.empty() || (!stopped_by_ && (order_.size() > 0 || next < file.lines.size())));
@@ -159,14 +158,14 @@ Result<void> Importer::begin_lines(ImportFile& file) {
   const std::size_t room = options_.pace > 0 ? 1 : kUnderWayMax;
   for (auto next = order_.next(); next && under_way_.size() < room; next = order_.next()) {
     registers::ImportLine& line = file.lines[*next];
-    if (moves_clock(line) && !under_way_.empty()) return {};  // they belong to the time before
+    if (moves_clock(line) && !under_way_.empty()) return {};  // In-flight lines must finish before the clock moves.
     order_.begin(*next);
     TRY(begin(*next, line));
   }
   return {};
 }
 
-/// An acknowledgement names its trader nowhere: it is the one that the certificate names.
+/// Returns the key that signs the event. For an acknowledgement, that is the key of the certificate's importing trader.
 Result<Signer> Importer::signer_of(const v1::Event& event, const std::string& party) {
   if (!event.has_receipt_acknowledge()) return choice_.choose(party, event);
   const auto certificate = completion_.certificate(party, event.receipt_acknowledge().number());
@@ -188,7 +187,7 @@ Result<void> Importer::begin(LineOrder::Line index, registers::ImportLine& line)
   if (!signer) {
     const Error& why = signer.error();
     if (why.reason == Reason::UNAVAILABLE || why.reason == Reason::OVERLOADED) return std::unexpected(why);
-    const bool unknown = why.reason == Reason::UNKNOWN_CERTIFICATE;  // so that nobody could acknowledge it
+    const bool unknown = why.reason == Reason::UNKNOWN_CERTIFICATE;  // The line acknowledges a missing certificate.
     result.outcome = unknown ? LineOutcome::kRefused : LineOutcome::kNoKey;
     result.reason = unknown ? reason_name(why.reason) : "";
     result.field = why.field;
@@ -200,7 +199,7 @@ Result<void> Importer::begin(LineOrder::Line index, registers::ImportLine& line)
     if (moves_clock(line)) TRY(advance_clock(*line.time, result.party));
     report_.other_times += *line.time == ledger_time_ ? 0 : 1;
   }
-  // A certificate without a day of issue is dated by its line.
+  // The line's time is the default for a certificate's issue date.
   const auto written = line.time.transform(day_of);
   TRY_ASSIGN(auto event, completion_.complete(*signer, ledger_now(), *line.event, *line.typed, written));
   result.doubts = completion_.doubts(*signer, event);
@@ -243,7 +242,8 @@ void Importer::announce_validator_change(const SignedBytes& envelope, const Begu
   const auto change = predict_validator_change(envelope, genesis_.chain_id, ledger_now(), [&](const std::string& key) {
     return judge_.record(key, begun.now.signer.party);
   });
-  // A failed prediction must not fail the line: the signer may lack read access, and sending reports a dead node.
+  // A failed prediction must not fail the line. The signer may lack read access, and sending will report an offline
+  // node.
   if (change && *change) options_.on_validator_change(begun.line->number, **change);
 }
 
@@ -269,8 +269,8 @@ Result<void> Importer::take(Judged judged) {
   if (!judged.verdict) return std::unexpected(judged.verdict.error());
   const Verdict& verdict = *judged.verdict;
   const bool expired = verdict.refusal && verdict.refusal->reason == reason_name(Reason::ENVELOPE_EXPIRED);
-  // Signed by an earlier run: too long ago, so that nobody can accept it any more; or refused, which nodes remember by
-  // the envelope's id, though what it lacked may be there by now.
+  // Sign again if an earlier run's envelope has expired, or was refused. Nodes remember refusals by envelope id, so
+  // only a new envelope is validated against the current state.
   const std::string replaced = begun.refused_before ? judged.id.hex() : "";
   if (verdict.refusal && (begun.refused_before || (begun.signed_before && expired)))
     return sign_anew(std::move(begun), replaced);
@@ -321,7 +321,7 @@ void Importer::add_refused() {
   completion_.forget_certificates();
   bool nodes_tell = !stopped_by_;
   for (auto& [line, result] : refused_) {
-    // What stands twice in one file is a mistake in the file, and no colleague's work.
+    // A line that repeats an accepted line of the same file is a mistake, so it stays refused.
     if (nodes_tell && !accepted_.contains(said(result))) {
       const auto known = completion_.is_on_ledger(result.party, *line->event);
       nodes_tell = known.has_value();
@@ -343,10 +343,11 @@ Result<void> Importer::advance_clock(TimeMs to, const std::string& party) {
   TRY_ASSIGN(const auto clock, wallet_.clock());
   v1::Event event;
   event.mutable_advance_clock()->set_to_ms(to.value);
-  // Deterministic in what it says, so that a run after a crash sends the same envelope; the nonce names the time.
+  // Derive the nonce from the target time, so that a run after a crash sends the same envelope.
   const auto envelope = sign_event(genesis_.chain_id, clock, event, TimeMs{ledger_now().value + kNotAfterMs},
                                    nonce(static_cast<std::uint64_t>(to.value), "clock"));
-  // Through the node that takes the event next: when the clock's block is final there, everything before it is too.
+  // Use the node that will receive the party's event, so that this node has seen the clock change and all earlier
+  // blocks.
   TRY_ASSIGN(const auto verdict, judge_.submit(envelope, party));
   if (verdict.refusal && verdict.refusal->reason != reason_name(Reason::CLOCK_GOES_BACK)) {
     return fail(reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST), "clock",
@@ -365,7 +366,8 @@ Result<std::optional<Importer::Submission>> Importer::acknowledgement_before(con
   if (policy != v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY) return std::nullopt;
   auto& confirm = *event.mutable_receipt_confirm();
   if (line.expect == "refused") {
-    // The authority stops such a receipt itself; an acknowledgement would only put the goods on hold.
+    // Skip the acknowledgement for a receipt that is expected to be refused, because it would only put the goods on
+    // hold.
     if (line.reason != reason_name(Reason::ACKNOWLEDGEMENT_MISSING)) confirm.set_cause(std::string(kNotAskedCause));
     return std::nullopt;
   }
@@ -374,7 +376,7 @@ Result<std::optional<Importer::Submission>> Importer::acknowledgement_before(con
     return std::unexpected(certificate.error());
   if (!certificate || !can_be_acknowledged(*certificate)) return std::nullopt;
   const auto trader = wallet_.trader(party, certificate->importer_trader());
-  // Without a key the confirmation is refused with ACKNOWLEDGEMENT_MISSING, which names the trader.
+  // Without the trader's key, let the ledger refuse with ACKNOWLEDGEMENT_MISSING, whose message names the trader.
   if (!trader) return std::nullopt;
   v1::Event acknowledgement;
   auto& receipt = *acknowledgement.mutable_receipt_acknowledge();

@@ -1,6 +1,6 @@
-// Submits a file's lines and waits for their final verdicts, many at a time: line_order.h says which. Compares the
-// verdicts with what the file expects. Before a line, it moves a replay network's clock to the line's time. Before an
-// authority confirms, it has the importer acknowledge if the receipt policy asks for it. Not thread-safe.
+// Submits the lines of a file concurrently, in the order that line_order.h allows, and compares each final verdict with
+// the line's expectation. On a replay network it first advances the clock to each line's time. If the receipt policy
+// requires it, it submits the importing trader's acknowledgement before a confirmation. Not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -27,67 +27,67 @@
 
 namespace kimberlite::cli {
 
-/// Lines that are looked at before the first of them has ended.
+/// Maximum number of unfinished lines that are considered for scheduling.
 inline constexpr std::size_t kLinesAheadMax = 4'096;
 
 struct ImportOptions {
-  std::string default_actor;     ///< for lines without one
-  std::uint64_t first_line = 1;  ///< lines outside [first, last] are left out
+  std::string default_actor;     ///< the party for lines without an actor
+  std::uint64_t first_line = 1;  ///< lines outside [first_line, last_line] are skipped
   std::uint64_t last_line = UINT64_MAX;
-  std::uint64_t pace = 0;  ///< lines a second at most, one after another; 0: as fast as they become final
-  /// Called before a line is signed into which the import has filled the digest of a record, such as a review's
-  /// findings. The last argument reads the ledger. Optional.
+  std::uint64_t pace = 0;  ///< maximum lines per second, sent one at a time; 0 for no limit
+  /// Optional. Called before signing a line into which the import has filled the digest of a record, such as a review's
+  /// findings. The last argument reads the ledger.
   std::function<void(std::uint64_t line, const v1::Event&, const RemoteState::Ask&)> on_filled_digest = {};
-  /// Called before a line is sent that changes the validator set. Optional.
+  /// Optional. Called before sending a line that changes the validator set.
   std::function<void(std::uint64_t line, const ValidatorChange&)> on_validator_change = {};
 };
 
 class Importer {
  public:
-  /// All references must outlive this object. `ledger_time`: the clock that rules see, now.
+  /// `ledger_time` is the ledger's current time. REQUIRES: all references outlive this object.
   Importer(const GenesisDocument& genesis, Wallet& wallet, EventJudge& judge, UsualOf usual_of, ImportJournal& journal,
            TimeMs ledger_time, ImportOptions options);
 
-  /// Works through the file and tells `progress` how many lines are done. The report says whether it got to the end.
-  /// stopped_by() returns the error that stopped it. Lines lose their events once these are on the ledger, for a file
-  /// may have a million.
+  /// Imports the file, and calls `progress` with the number of finished lines. If an error ends the import early,
+  /// stopped_by() returns it. Frees the events of finished lines in `file`, because a file may have a million lines.
   ImportReport run(ImportFile& file, const std::function<void(std::uint64_t)>& progress);
   [[nodiscard]] const std::optional<Error>& stopped_by() const { return stopped_by_; }
 
  private:
-  /// What is signed for a line.
+  /// An event to sign for a line: the line's own event, or the acknowledgement that precedes it.
   struct Submission {
     ImportStep step{};
     Signer signer;
     v1::Event event;
   };
-  /// A line whose event is on its way.
+  /// The state of a line that has been started and has no final result yet.
   struct Begun {
     LineOrder::Line index{};
     registers::ImportLine* line{};
     LineResult result;
     Submission now;
-    std::optional<Submission> then = {};  ///< follows `now`
-    bool signed_before = false;           ///< `now`, by an earlier run
-    bool refused_before = false;          ///< likewise
+    std::optional<Submission> then = {};  ///< submitted after `current` has a verdict
+    bool signed_before = false;           ///< whether an earlier run signed `current`
+    bool refused_before = false;          ///< whether `current` was refused in an earlier run
   };
 
-  /// Adds lines to the order, and reports those that are no events to send.
+  /// Adds lines from `next` on to the schedule. Lines with nothing to send are reported immediately.
   void look_ahead(const ImportFile& file, LineOrder::Line& next);
   [[nodiscard]] LineResult result_of(const registers::ImportLine& line) const;
   [[nodiscard]] LineResult result_without_sending(const registers::ImportLine& line) const;
 
-  // Errors of these stop the import.
+  // An error from any of the following methods stops the import.
   Result<void> begin_lines(ImportFile& file);
   Result<void> begin(LineOrder::Line index, registers::ImportLine& line);
-  /// Signs what is next for the line, unless an earlier run did.
+  /// Queues the line's current submission. Reuses the envelope or the acceptance from an earlier run if the journal has
+  /// one.
   Result<void> sign(Begun begun);
-  /// `refused`: id of the refused envelope that this one replaces, or empty.
+  /// Signs and queues a new envelope. `refused` is the id of the refused envelope that it replaces, or empty.
   Result<void> sign_anew(Begun begun, const std::string& refused = {});
-  /// Sends envelopes only once the journal has them.
+  /// Flushes the journal and then sends the queued envelopes, so that no envelope is sent without being recorded.
   Result<void> send_signed();
   Result<void> take(Judged judged);
-  /// `now` has its verdict: signs what follows, or ends the line.
+  /// Handles the verdict on the line's current submission: signs the following submission, or finishes the line.
   Result<void> go_on(Begun begun, const Verdict& verdict);
 
   /// Calls on_validator_change if the envelope changes the validator set.
@@ -96,16 +96,17 @@ class Importer {
   void end(Begun& begun, const Verdict& verdict);
   void end(Begun& begun);
   void add(const registers::ImportLine& line, LineResult result);
-  /// At the end, when few questions tell which refused lines the ledger knew already.
+  /// Reports the unexpectedly refused lines, counting those already on the ledger as accepted. Runs at the end, when
+  /// the lookups can be batched.
   void add_refused();
 
   Result<Signer> signer_of(const v1::Event& event, const std::string& party);
   [[nodiscard]] bool moves_clock(const registers::ImportLine& line) const;
   Result<void> advance_clock(TimeMs to, const std::string& party);
-  /// What the importer has to say before the authority confirms; nullopt: nothing.
+  /// Returns the trader's acknowledgement that must precede a receipt confirmation, or nullopt if none is submitted.
   Result<std::optional<Submission>> acknowledgement_before(const registers::ImportLine& line, const std::string& party,
                                                            v1::Event& event);
-  /// The clock that rules see, by now.
+  /// Returns an estimate of the ledger's current time.
   [[nodiscard]] TimeMs ledger_now() const;
   [[nodiscard]] std::string nonce(std::uint64_t line, std::string_view step) const;
 
@@ -120,12 +121,13 @@ class Importer {
   Digest file_;
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
   LineOrder order_;
-  std::vector<std::pair<SignedBytes, std::string>> signed_;  ///< not sent yet; with the party
-  std::map<Digest, Begun> under_way_;                        ///< by envelope, with those that are signed
-  std::uint64_t sent_ = 0;                                   ///< lines
-  std::uint64_t ended_ = 0;                                  ///< lines
-  std::set<std::string> accepted_;                           ///< event and certificate of this file's lines
-  std::vector<std::pair<const registers::ImportLine*, LineResult>> refused_;  ///< though they were to be accepted
+  /// signed envelopes that are not sent yet, each with its party
+  std::vector<std::pair<SignedBytes, std::string>> signed_;
+  std::map<Digest, Begun> under_way_;  ///< lines awaiting a verdict, by envelope id, including unsent ones
+  std::uint64_t sent_ = 0;             ///< number of lines started, for pacing
+  std::uint64_t ended_ = 0;            ///< number of lines finished
+  std::set<std::string> accepted_;     ///< duplicate_key() of each accepted line
+  std::vector<std::pair<const registers::ImportLine*, LineResult>> refused_;  ///< lines that were refused unexpectedly
   std::function<void(std::uint64_t)> progress_;
   ImportReport report_;
   std::optional<Error> stopped_by_;

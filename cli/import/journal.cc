@@ -1,4 +1,3 @@
-// The import's journal: see journal.h.
 #include "cli/import/journal.h"
 
 #include <fcntl.h>
@@ -38,7 +37,7 @@ std::string header(const Digest& file, const Digest& chain_id) {
   return json::serialize(json::object{{"format", 1}, {"file", file.hex()}, {"chain_id", chain_id.hex()}});
 }
 
-/// FILE-DIGEST.kimberlite-import: what follows the file's name.
+/// Returns the part of a journal's name that follows the import file's name: "-DIGEST.kimberlite-import".
 std::string ending_of(const Digest& file) {
   return "-" + file.hex().substr(0, kFileDigestShown) + std::string(kEnding);
 }
@@ -102,7 +101,7 @@ Result<ImportJournal> ImportJournal::open(const std::filesystem::path& path, con
   TRY(make_folder(path.parent_path()));
   TRY(journal.lock());
   TRY_ASSIGN(const auto text, read_file(path));
-  // A disk that was full may have left a file without its first record.
+  // A full disk may have left a journal without a complete header line.
   const bool fresh = text.find('\n') == std::string::npos;
   if (!fresh) TRY(journal.read(text, file, chain_id));
   journal.out_.open(path, (fresh ? std::ios::trunc : std::ios::app) | std::ios::out | std::ios::binary);
@@ -127,7 +126,8 @@ void ImportJournal::CloseDescriptor::operator()(const int* descriptor) const {
   delete descriptor;
 }
 
-// Of two imports of one file at once each would sign what the other has not noted yet. Ends with the process.
+// Takes an exclusive lock, which the system releases when the process exits. Two concurrent imports of one file would
+// each sign the lines that the other has not recorded yet.
 Result<void> ImportJournal::lock() {
   constexpr mode_t kMode = 0644;
   const int descriptor = ::open(path_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, kMode);
@@ -150,7 +150,7 @@ Result<void> ImportJournal::read(const std::string& text, const Digest& file, co
     const std::size_t end = rest.find('\n');
     if (end == std::string_view::npos) {
       if (!keeps_) return {};
-      // A torn last record: the process died while writing it. The envelope it speaks of can be submitted again.
+      // Truncate a last record that a crash left incomplete. Its envelope can safely be submitted again.
       std::error_code status;
       std::filesystem::resize_file(path_, text.size() - rest.size(), status);
       return status ? fail(Reason::STORE_IO, path_.string(), status.message()) : Result<void>{};

@@ -1,6 +1,6 @@
-// What an import has signed and what became of it. A second run therefore submits only what is missing. The journal is
-// NDJSON, one record a line. An envelope is sent only after flush(). A journal belongs to one file and one network.
-// Not thread-safe.
+// The import journal records each signed envelope and its verdict, so that a second run submits only what is missing.
+// It is an NDJSON file that belongs to one import file and one network. Callers must flush() before they send an
+// envelope. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -20,44 +20,44 @@
 
 namespace kimberlite::cli {
 
-/// One submission of a line: the event itself, or the importer's acknowledgement that goes before it.
+/// Which of a line's submissions is meant: the line's own event, or the trader's acknowledgement that precedes it.
 enum class ImportStep { kAcknowledgement, kEvent };
 
 class ImportJournal {
  public:
   struct Entry {
-    std::string envelope;            ///< serialised SignedEnvelope
-    std::optional<Verdict> verdict;  ///< empty: signed, but the verdict is not known
+    std::string envelope;            ///< serialized SignedEnvelope
+    std::optional<Verdict> verdict;  ///< nullopt until the verdict is known
   };
 
-  /// Opens or creates the journal, for this process alone. BAD_REQUEST if it belongs to another file or network, cannot
-  /// be read, or another process has it; STORE_IO.
+  /// Opens or creates the journal and locks it exclusively. Fails with BAD_REQUEST if it is corrupt, locked by another
+  /// process, or belongs to another file or network. Other failures are STORE_IO.
   static Result<ImportJournal> open(const std::filesystem::path& path, const Digest& file, const Digest& chain_id);
 
-  /// What open() would find, without writing anything: notes are forgotten with this object.
+  /// Loads the journal if it exists, without locking it. Later changes are kept in memory only.
   static Result<ImportJournal> look(const std::filesystem::path& path, const Digest& file, const Digest& chain_id);
 
-  /// Where the journal of a file lies in `folder`. A file is known by its contents: the journal of the same contents
-  /// under another name is taken, if there is one.
+  /// Returns the path of a file's journal in `folder`. Files are identified by content, so this returns the journal of
+  /// an identical file with another name if there is one.
   static std::filesystem::path path_of(const std::filesystem::path& folder, const std::string& file_name,
                                        const Digest& file, const Digest& chain_id);
-  /// The name of the file that a journal at this path is of.
+  /// Returns the name of the import file to which the journal at this path belongs.
   static std::string file_name_of(const std::filesystem::path& journal);
-  /// All journals in the folder of this one, but for itself, the newest first.
+  /// Returns the paths of the other journals in the same folder, newest first.
   [[nodiscard]] std::vector<std::filesystem::path> others() const;
 
-  /// The accepted events of a journal, in the order of their lines. Empty if the journal is of another network. Leaves
-  /// out a record that is still being written. BAD_REQUEST, STORE_IO.
+  /// Returns a journal's accepted events in line order, or none if it belongs to another network. Ignores an incomplete
+  /// last record. Fails with BAD_REQUEST if the journal is corrupt, or with STORE_IO.
   static Result<std::vector<Entry>> accepted_events(const std::filesystem::path& path, const Digest& chain_id);
 
-  /// What is known of a step; nullptr: nothing.
+  /// Returns the entry for a line's step, or nullptr if there is none.
   [[nodiscard]] const Entry* find(std::uint64_t line, ImportStep step) const;
-  /// Notes a new envelope for the step. This clears the verdict on an earlier one.
+  /// Records a new envelope for the step, and clears the verdict on any earlier envelope.
   Result<void> signed_envelope(std::uint64_t line, ImportStep step, const std::string& envelope);
   Result<void> finished(std::uint64_t line, ImportStep step, const Verdict& verdict);
-  /// Hands all notes over to the system, so that they outlive this process. STORE_IO.
+  /// Flushes all records to the operating system, so that they survive a crash of this process. Fails with STORE_IO.
   Result<void> flush();
-  /// The line has ended: nobody asks for it again. Its records stay in the file.
+  /// Drops a finished line's entries from memory. Its records stay in the file.
   void forget(std::uint64_t line);
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
 
@@ -77,7 +77,7 @@ class ImportJournal {
   std::filesystem::path path_;
   std::unique_ptr<int, CloseDescriptor> lock_;
   std::ofstream out_;
-  bool keeps_ = true;  ///< false: writes no file
+  bool keeps_ = true;  ///< false for a journal from open_read_only()
   Entries entries_;
 };
 

@@ -1,4 +1,4 @@
-// What the lines of a file leave to the genesis document. Thread-safe: pure.
+// Completes import lines with data from the genesis document. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -9,11 +9,11 @@
 
 namespace kimberlite::cli {
 
-/// The participants of the genesis document.
+/// Returns the names of the genesis document's participants, by code.
 Roll roll_of(const GenesisDocument& genesis);
 
-/// Fills in the party of an exporter's event that names none: it is that of the certificate's number. `default_actor`:
-/// the party of lines that name none.
+/// Sets the actor of each exporter's event that has none to the owner of the certificate number's prefix. Does nothing
+/// if `default_actor` is set.
 void complete_lines(ImportFile& file, const GenesisDocument& genesis, const std::string& default_actor);
 
 }  // namespace kimberlite::cli

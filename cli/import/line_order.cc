@@ -19,7 +19,7 @@ bool names_record(v1::FieldOption::Form form) {
          form == v1::FieldOption::TECHNICAL_NUMBER || form == v1::FieldOption::RECORD_ID;
 }
 
-/// All numbers and ids in the message and its parts.
+/// Appends all certificate numbers and record ids in the message and its repeated submessages to `records`.
 void add_records(const Message& message, std::vector<std::string>& records) {
   const auto& reflection = *message.GetReflection();
   std::vector<const FieldDescriptor*> fields;

@@ -1,6 +1,6 @@
-// Which lines of a file may be under way together. Lines that concern one certificate keep their order, for each needs
-// what the one before left on the ledger. A line that is not about certificates may change what any other one needs: it
-// waits for all before it, and all behind it wait. The others overtake one another. Not thread-safe.
+// Decides which lines of an import may be in flight together. Lines about the same certificate run in file order,
+// because each depends on the previous one. A line that is not about certificates can affect any other line, so it is a
+// barrier and runs alone. All other lines may be reordered. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -18,31 +18,31 @@ class Event;
 
 namespace cli {
 
-/// The numbers and ids in an event, each once: of certificates, lots and whatever else it concerns. Empty if it is not
-/// about certificates.
+/// Returns the distinct certificate numbers, lot ids and other record ids in an event. Returns none if the event is not
+/// about a certificate.
 std::vector<std::string> records_concerned(const v1::Event& event);
 
 class LineOrder {
  public:
   using Line = std::size_t;
 
-  /// The next line that sends this event. REQUIRES: lines come in the order of the file.
+  /// Adds a line to the schedule. REQUIRES: lines are added in file order.
   void add(Line line, const v1::Event& event);
-  /// The first line that may begin now; nullopt if there is none.
+  /// Returns the first line that may start now, or nullopt if there is none.
   [[nodiscard]] std::optional<Line> next() const;
   void begin(Line line);
-  /// REQUIRES: the line was begun.
+  /// Marks the line as finished, which may unblock later lines. REQUIRES: begin() was called for it.
   void end(Line line);
-  /// Lines that were added and have not ended.
+  /// Returns the number of lines that were added and have not finished.
   [[nodiscard]] std::size_t size() const { return lines_.size(); }
 
  private:
   [[nodiscard]] bool stands_alone(Line line) const { return lines_.at(line).empty(); }
   [[nodiscard]] bool is_first(Line line) const;
 
-  std::map<Line, std::vector<std::string>> lines_;     ///< the records that they concern; none: it stands alone
-  std::map<std::string, std::deque<Line>> by_record_;  ///< the same lines
-  std::set<Line> ready_;                               ///< the first of each of their records, and not begun
+  std::map<Line, std::vector<std::string>> lines_;     ///< record ids of each unfinished line; none for a barrier
+  std::map<std::string, std::deque<Line>> by_record_;  ///< queue of unfinished lines for each record id
+  std::set<Line> ready_;                               ///< unstarted lines that are first in all their queues
   std::set<Line> begun_;
 };
 

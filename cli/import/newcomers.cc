@@ -25,7 +25,7 @@ struct Newcomer {
 };
 using Newcomers = std::map<std::string, Newcomer>;
 
-/// The motion that the event opens, if it holds an admission, and this.
+/// A motion that proposes an admission, and the parsed admission event.
 struct AdmittingMotion {
   v1::MotionOpen motion;
   v1::Event admission;
@@ -39,7 +39,8 @@ std::optional<AdmittingMotion> admitting_motion(const v1::Event& event) {
   return found;
 }
 
-/// The code of the participant that the line admits, or opens a motion on, without its keys; empty: none.
+/// Returns the code of the participant that the line admits, or proposes to admit, without a root key. Otherwise
+/// returns "".
 std::string admitted_without_keys(const registers::ImportLine& line) {
   if (!line.event) return "";
   const auto motion = admitting_motion(*line.event);
@@ -59,7 +60,7 @@ void give_keys(v1::Event& event, const v1::ParticipantAdmit& keys) {
   event = make_event(motion->motion);
 }
 
-/// Those that a line of the selection speaks for, or admits.
+/// Returns the participants that the file admits without keys, and that a selected line admits or has as its actor.
 Newcomers newcomers_in(const ImportFile& file, const ImportOptions& options) {
   std::set<std::string> admitted;
   for (const registers::ImportLine& line : file.lines)
@@ -79,7 +80,8 @@ void add(Newcomers& newcomers, const std::string& code, std::set<std::string> Ne
   if (found != newcomers.end() && !name.empty()) (found->second.*names).insert(name);
 }
 
-/// Who signs and trades for them anywhere in the file.
+/// Collects the offices and traders that the file names for each new participant, and adds default names if there are
+/// none.
 void read_names(const ImportFile& file, Newcomers& newcomers) {
   for (const registers::ImportLine& line : file.lines) {
     if (!line.event) continue;

@@ -1,5 +1,5 @@
-// Files of events admit participants without their keys, for nobody writes keys into a register. An import makes them,
-// as `network new` does for the first participants. Not thread-safe.
+// Generates keys for the participants that an import file admits, because such files contain no keys. `network new`
+// does the same for the founders. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -11,10 +11,12 @@
 
 namespace kimberlite::cli {
 
-/// Completes the admissions that bring no root key, also within motions on them. Each newcomer gets a root key, the
-/// bodies and traders that the file names for it, or <CODE>-AUTHORITY and three traders, and receipts that its
-/// authority confirms alone. Keys that the home holds already are taken. `keep`: write new ones to the home; otherwise
-/// only the wallet has them. Returns how many participants got keys. STORE_IO.
+/// Adds keys to each admission that has no root key, including admissions inside motions. Each new participant gets a
+/// root key, a recovery key, and keys for the offices and traders that the file names, by default <CODE>-AUTHORITY and
+/// three traders. Its receipt policy is set to authority only.
+///
+/// Reuses existing keys, and writes new ones to the home folder only if `save` is set. Returns the number of
+/// participants that got keys. Fails with STORE_IO.
 Result<std::size_t> equip_newcomers(ImportFile& file, const ImportOptions& options, Wallet& wallet, bool keep);
 
 }  // namespace kimberlite::cli

@@ -22,7 +22,7 @@ namespace {
 
 constexpr std::size_t kRowsShown = 5;
 
-/// Stands for a ledger that is not asked.
+/// An empty state, for finding the warnings that need no ledger data.
 class NoLedger : public StateReader {
  public:
   [[nodiscard]] std::optional<std::string> get(std::string_view /*key*/) const override { return std::nullopt; }
@@ -43,7 +43,7 @@ void print_odd(const std::vector<registers::ImportLine>& lines, std::ostream& ou
   if (odd > kRowsShown) out << "  and " << odd - kRowsShown << " more\n";
 }
 
-/// "2 cancelled (lines 5, 9)"
+/// Prints the skipped rows grouped by reason, such as "2 cancelled (line 5, 9)".
 void print_left_out(const std::vector<registers::LeftOut>& left_out, std::ostream& out) {
   const std::map<std::string_view, std::string_view> words{{"cancelled", "cancelled"},
                                                            {"total", "sums"},

@@ -1,4 +1,4 @@
-// What was read in a register, as a person looks it over before anything is signed. Thread-safe: pure.
+// Prints how a register was interpreted, for the user to review before anything is signed. Thread-safe: pure.
 #pragma once
 
 #include <filesystem>
@@ -8,11 +8,11 @@
 
 namespace kimberlite::cli {
 
-/// How each column is read, with a cell of it.
+/// Prints the field to which each column is mapped, with an example cell.
 void print_columns(const registers::RegisterReading& reading, std::ostream& out);
-/// Certificates and their sums, rows that are left out, and what costs far more or less a carat than the others.
+/// Prints the certificate count and totals, the skipped rows, and warnings such as an unusual price per carat.
 void print_totals(const ImportFile& file, std::ostream& out);
-/// What has to be answered, and where.
+/// Prints the ambiguities that the user must resolve in the layout `file`.
 void print_questions(const registers::RegisterReading& reading, const std::filesystem::path& file, std::ostream& out);
 
 }  // namespace kimberlite::cli

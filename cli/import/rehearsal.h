@@ -1,5 +1,5 @@
-// Says what the ledger would say to events, without sending them. It applies the rules to the records of a node, and
-// each accepted event's changes to the records that the next one sees. Not thread-safe.
+// Predicts the ledger's verdicts without sending anything. It applies the rules locally to records fetched from a node.
+// Each accepted event's changes are visible to later events. Not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -20,12 +20,12 @@ namespace kimberlite::cli {
 
 class Rehearsal : public EventJudge {
  public:
-  /// `node` must outlive this object. `status`: what it has just said of itself.
+  /// `status` is the node's current status. REQUIRES: `node` outlives this object.
   Rehearsal(NodeClient& node, const Digest& chain_id, const v1::GetStatusResponse& status);
 
   void send(SignedBytes envelope, std::string_view party) override;
-  /// The verdict that the ledger would give now. UNAVAILABLE and other errors of the node if it does not answer;
-  /// MALFORMED if it answers with a record that is none. UNAVAILABLE instead of a rejection if the node is not ready.
+  /// Returns the predicted verdicts. A result is an error if the node does not respond, or MALFORMED if it returns an
+  /// invalid record. If the node is not ready, a refusal is reported as UNAVAILABLE, because its state may be stale.
   std::vector<Judged> next() override;
   Result<std::optional<std::string>> record(const std::string& key, std::string_view party) override;
   [[nodiscard]] Result<void> check_records_current() const override { return records_current_; }

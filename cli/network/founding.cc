@@ -20,7 +20,7 @@ std::unexpected<Error> no_offer(const std::string& file, std::string message) {
   return fail(Reason::BAD_REQUEST, file, std::move(message));
 }
 
-/// One participant, and beside it only what is its own.
+/// Checks that the offer contains exactly one participant, and otherwise only that participant's prefixes and lots.
 Result<void> check_part(const v1::Genesis& part, const std::string& file) {
   if (part.participants_size() != 1) return no_offer(file, "an offer is of one participant");
   const std::string& code = part.participants(0).code();
@@ -35,7 +35,7 @@ Result<void> check_part(const v1::Genesis& part, const std::string& file) {
   return {};
 }
 
-/// Of one party, in the document's order.
+/// Returns pointers to the entries for which `own` returns true, in their original order.
 template <typename Entries, typename Own>
 auto of_party(const Entries& entries, const Own& own) {
   std::vector<const typename Entries::value_type*> found;

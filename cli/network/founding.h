@@ -1,6 +1,6 @@
-// Founding a network by letters, so that nobody ever holds another's secret key. Each participant offers its public
-// keys, the address of its node, its offices and its stock, signed by its root key. Whoever gathers the letters makes
-// the genesis document of them. The same letters and the same template give the same bytes. Thread-safe: no state.
+// Founds a network from signed offers, so that no participant ever holds another's secret key. An offer contains a
+// participant's public keys, node address, offices and opening stock, signed with its root key. The same offers and
+// template always produce the same genesis document. Thread-safe: no state.
 #pragma once
 
 #include <string>
@@ -15,19 +15,21 @@
 
 namespace kimberlite::cli {
 
-/// An offer: the participant's part of a genesis document (one participant, with its prefixes and lots), as a C2SP
-/// signed note. REQUIRES: `root` is the key that the part names.
+/// Returns a signed offer as a C2SP signed note. `part` is a partial genesis document with one participant and its
+/// prefixes and lots. REQUIRES: `root` is that participant's root key.
 std::string format_offer(const v1::Genesis& part, const SecretKey& root);
 
-/// The part of a genesis document that an offer holds. `file` names it in errors: BAD_REQUEST if it is none, or offers
-/// what is not a participant's own; PROOF_INVALID if it is not as its root key signed it.
+/// Verifies an offer and returns its part of the genesis document. `file` names the offer in errors. Fails with
+/// BAD_REQUEST if the text is not an offer or contains more than the participant's own data, and with PROOF_INVALID if
+/// the signature is invalid.
 Result<v1::Genesis> read_offer(std::string_view text, const std::string& file);
 
-/// Appends an offer's participant, prefixes and lots to `genesis`. A participant that then has no prefix gets its code.
+/// Appends an offer's participant, prefixes and lots to `genesis`. A participant without a prefix gets its code as
+/// prefix.
 void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer);
 
-/// The genesis document of a template and the offers, in whatever order they come. BAD_REQUEST if a participant has two
-/// of them, BAD_CONFIGURATION for what the document lacks.
+/// Builds the genesis document from a template and the offers, whose order does not matter. Fails with BAD_REQUEST if a
+/// participant has two offers, and with BAD_CONFIGURATION if the document is incomplete.
 Result<GenesisDocument> gather(const NetworkTemplate& wanted, const std::vector<v1::Genesis>& offers);
 
 /// Returns the names of the fields in which the document differs from the offer, for the offer's participant. Its lots

@@ -40,7 +40,7 @@ boost::json::object effective_fields(v1::Genesis genesis) {
   return all_fields(genesis);
 }
 
-/// Returns the document that has the defaults wherever `document` could have left a field out.
+/// Returns a copy of `document` in which every optional field has its default value.
 v1::Genesis genesis_with_defaults(const v1::Genesis& document) {
   // parse_genesis fills in the timers and some of the parameters.
   v1::Genesis bare = document;
@@ -68,7 +68,8 @@ v1::Genesis genesis_with_defaults(const v1::Genesis& document) {
   return defaults;
 }
 
-/// Returns the offer that `participant` is presumed to have made: itself, and its lots that are not the template's.
+/// Returns the offer that `participant` is presumed to have made: its own entry, and its lots that are not in the
+/// template.
 v1::Genesis presumed_offer(const v1::GenesisParticipant& participant, const v1::Genesis& document,
                            const v1::Genesis& network_template) {
   v1::Genesis offer;

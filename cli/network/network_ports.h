@@ -1,4 +1,4 @@
-// The ports of a new network on this machine: which are free, and stay so until the nodes listen. Thread-safe.
+// Finds free ports for a new network on this machine. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -8,14 +8,15 @@
 
 namespace kimberlite::cli {
 
-/// From here on Linux takes ports for connections that go out. One of these may stand where a node wants to listen.
+/// Start of Linux's ephemeral port range. An outgoing connection could take such a port before a node listens on it.
 inline constexpr std::uint16_t kOutgoingPortsFrom = 32'768;
 
-/// Whether so many nodes could listen now. BAD_REQUEST names the port that is taken or does not exist.
+/// Checks that all ports for this many nodes are free. Fails with BAD_REQUEST, naming a port that is in use or out of
+/// range.
 Result<void> check_ports(std::size_t nodes, std::uint16_t base_port);
 
-/// The first base port from 7100 on that check_ports takes, with all ports below kOutgoingPortsFrom. BAD_REQUEST if
-/// there is none.
+/// Returns the first base port from 7100 on whose ports are all free and below kOutgoingPortsFrom. Fails with
+/// BAD_REQUEST if there is none.
 Result<std::uint16_t> free_base_port(std::size_t nodes);
 
 }  // namespace kimberlite::cli

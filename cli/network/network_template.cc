@@ -1,4 +1,3 @@
-// Templates of networks: see network_template.h.
 #include "cli/network/network_template.h"
 
 #include <toml++/toml.h>
@@ -26,7 +25,7 @@ constexpr std::size_t kSimpleTraders = 3;
 constexpr std::int64_t kSimpleLotCenticarats = 100'000'000;
 constexpr std::string_view kMidnight = "T00:00:00Z";
 
-/// TOML's values as JSON: dates become instants at midnight UTC, numbers and text stay.
+/// Converts a TOML value to JSON. A date becomes a timestamp at midnight UTC.
 json::value to_json(const toml::node& node) {
   if (const auto* table = node.as_table()) {
     json::object object;
@@ -58,7 +57,7 @@ json::object holder(const std::string& name) {
   return json::object{{"holder", name}};
 }
 
-/// Takes a shortcut key out of a participant's table.
+/// Removes `key` from the table and returns its value, or nullopt if it is absent.
 std::optional<json::value> take(json::object& table, std::string_view key) {
   const auto found = table.find(key);
   if (found == table.end()) return std::nullopt;
@@ -67,7 +66,7 @@ std::optional<json::value> take(json::object& table, std::string_view key) {
   return value;
 }
 
-/// A participant's table with the shortcuts replaced by what the genesis document has.
+/// Expands the shortcuts in a template's participant table, and adds the participant to the genesis document.
 class ParticipantReader {
  public:
   ParticipantReader(json::object table, std::string path) : table_(std::move(table)), path_(std::move(path)) {}
@@ -135,8 +134,8 @@ TimeMs now() {
           .count()};
 }
 
-/// Where the template says nothing. Genesis documents keep the meaning of 0, so these are written out: an office's own
-/// day counts, and no participant ends an epoch in every block.
+/// Sets two parameters if the template omits them, because an unset value means 0 in a genesis document. The slack lets
+/// an office use its local date, and the rest period stops a participant from ending an epoch in every block.
 void state_parameters(const json::value* stated, v1::Parameters& parameters) {
   constexpr std::int32_t kSlackDays = 1;
   constexpr std::int32_t kRestHours = 24;
@@ -240,7 +239,7 @@ Result<json::object> read_tables(std::string_view toml_text, const std::string& 
   }
 }
 
-/// What a template says of the network as a whole.
+/// Parses the network-wide fields of a template, which is everything except the participants.
 Result<NetworkTemplate> read_network(const json::object& document) {
   NetworkTemplate result{.genesis = std::make_shared<v1::Genesis>(), .validators = {}};
   TRY(message_from_json(document, *result.genesis));
@@ -251,7 +250,7 @@ Result<NetworkTemplate> read_network(const json::object& document) {
     return fail(Reason::FIELD_OUT_OF_RANGE, "rules",
                 "this release knows rules up to number " + std::to_string(ledger::rules_known()));
   } else if (result.genesis->rules() == 1) {
-    result.genesis->clear_rules();  // as releases write it that know no numbers
+    result.genesis->clear_rules();  // Version 1 is written as unset, like releases without rules versions did.
   }
   state_parameters(document.if_contains("parameters"), *result.genesis->mutable_parameters());
   if (result.genesis->genesis_time_ms() == 0) result.genesis->set_genesis_time_ms(now().value);
@@ -316,7 +315,7 @@ NetworkTemplate simple_network(std::size_t nodes, const std::string& clock, std:
     add_simple_participant(genesis, kKnown.at(index));
     result.validators.insert(std::string(kKnown.at(index).code));
   }
-  // Of both kinds, as the team of a review needs them.
+  // A review team needs one industry observer and one civil society observer.
   add_observer(genesis, "WDC", "World Diamond Council", "industry");
   add_observer(genesis, "CSC", "KP Civil Society Coalition", "civil_society");
   state_parameters(nullptr, *genesis.mutable_parameters());

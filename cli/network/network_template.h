@@ -1,7 +1,7 @@
-// The plan of a new network: a genesis document without keys, and who votes. It comes from a TOML template or from a
-// number of nodes. Template keys are the JSON names of the genesis document's fields (message_json.h). Participants
-// also have these shortcuts: bodies = [{code, exporting, importing}], traders = N or [names], validator,
-// receipt_policy, prefix. Thread-safe: plain values.
+// The template of a new network: a genesis document without keys, and the set of validators. It is parsed from TOML or
+// generated for a number of nodes. TOML keys are the JSON names of the genesis document's fields (message_json.h).
+// Participants also have these shortcuts: bodies = [{code, exporting, importing}], traders = N or [names], validator,
+// receipt_policy and prefix. Thread-safe: plain values.
 #pragma once
 
 #include <cstddef>
@@ -21,30 +21,32 @@ class Genesis;
 
 namespace cli {
 
-/// Most nodes that `--nodes` can ask for: the participants of the built-in list.
+/// Maximum value of `--nodes`, which is the length of the built-in list of participants.
 inline constexpr std::size_t kSimpleNodesMax = 46;
-/// Most traders that a count in a template can ask for.
+/// Maximum N in a template's `traders = N`.
 inline constexpr std::int64_t kTradersMax = 99;
 
 struct NetworkTemplate {
-  std::shared_ptr<v1::Genesis> genesis;  ///< keys and node addresses still empty
+  std::shared_ptr<v1::Genesis> genesis;  ///< without generated keys and node addresses
   std::set<std::string> validators;      ///< codes of participants that run a voting node
 };
 
-/// Reads a template. BAD_CONFIGURATION, UNKNOWN_FIELD, BAD_AMOUNT, BAD_DATES with the key's path.
+/// Parses a TOML template. Fails with BAD_CONFIGURATION, UNKNOWN_FIELD, BAD_AMOUNT or BAD_DATES, naming the key's path.
 Result<NetworkTemplate> parse_network_template(std::string_view toml, const std::string& file);
 
-/// A template without participants, who come by their offers (founding.h). It names the time of genesis, so that the
-/// same offers give the same document. The same errors, and MISSING_FIELD.
+/// Parses a template without participants, which come from signed offers (founding.h). It must set the genesis time, so
+/// that the same offers produce the same document. Fails as parse_network_template does, or with MISSING_FIELD.
 Result<NetworkTemplate> parse_founding_template(std::string_view toml, const std::string& file);
 
 /// Returns the fields that parse_founding_template() sets when a template does not mention them.
 v1::Genesis founding_defaults();
 
-/// A network for development and tests: `nodes` participants (BW, EC, IN, AE first), each with a voting node, a body
-/// <CODE>-AUTHORITY, three traders and an opening lot; one observer, WDC. `clock` is "wall" or "replay".
-/// Fewer than four nodes make a development network. `begin`: time of genesis, at which a replay network's clock starts
-/// (default: now). REQUIRES: 1 <= nodes <= kSimpleNodesMax.
+/// Returns a template for development and tests. It has two observers and `nodes` participants (BW, EC, IN and AE
+/// first), each with a validator, an office <CODE>-AUTHORITY, three traders and an opening lot. With fewer than four
+/// nodes it is marked as a development network.
+///
+/// `clock` is "wall" or "replay". `begin` is the genesis time, at which a replay clock starts, and defaults to now.
+/// REQUIRES: 1 <= nodes <= kSimpleNodesMax.
 NetworkTemplate simple_network(std::size_t nodes, const std::string& clock, std::optional<TimeMs> begin = std::nullopt);
 
 }  // namespace cli

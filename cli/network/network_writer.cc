@@ -1,4 +1,3 @@
-// Writing a network's folder: see network_writer.h.
 #include "cli/network/network_writer.h"
 
 #include <absl/strings/ascii.h>
@@ -19,11 +18,11 @@ namespace {
 constexpr std::string_view kHost = "127.0.0.1";
 constexpr std::string_view kNodeKeyFile = "node.key";
 
-/// Key files to be, by their path under keys/.
+/// Generated keys that are not written yet, by their path under keys/.
 using NewKeys = std::map<std::string, SecretKey>;
 
-/// The public key that the template names stays: its owner has the other half. Without one, makes a key and remembers
-/// its file.
+/// Returns `named` if the template supplies a public key. Otherwise generates a key, adds it to `keys` and returns its
+/// public key.
 std::string make_key(NewKeys& keys, const std::string& file, const std::string& named = "") {
   if (!named.empty()) return named;
   SecretKey key = SecretKey::generate();
@@ -62,12 +61,13 @@ NewKeys fill_keys(v1::Genesis& genesis, const std::set<std::string>& validators,
   return keys;
 }
 
-/// Whether the participant's node is made here.
+/// Returns whether a node key was generated for the participant, so that its node runs on this machine.
 bool has_node(const NewKeys& keys, const std::string& code) {
   return keys.contains(code + "/" + std::string(kNodeKeyFile));
 }
 
-/// The nodes made here, in order of the roll; participants without one are spread over them evenly.
+/// Returns a client configuration with the local nodes in participant order. Participants without a node are assigned
+/// to the nodes round-robin.
 ClientConfig client_config(const v1::Genesis& genesis, const NewKeys& keys, std::uint16_t base_port) {
   ClientConfig config;
   for (const auto& participant : genesis.participants()) {
@@ -88,7 +88,7 @@ ClientConfig client_config(const v1::Genesis& genesis, const NewKeys& keys, std:
   return config;
 }
 
-/// The name under which browsers of this machine find the node, and no others.
+/// Returns "<code>.localhost:<port>", a host name for the node that resolves only on this machine.
 std::string here(const std::string& code, const std::string& http) {
   return absl::AsciiStrToLower(code) + ".localhost" + http.substr(http.rfind(':'));
 }
@@ -122,7 +122,7 @@ Result<void> write_nodes(const NewNetwork& network, const NewKeys& keys, const s
     TRY(make_folder(node_folder / "data"));
     const std::string file = participant.code() + "/" + std::string(kNodeKeyFile);
     TRY(save_new_key(folder / "nodes" / file, keys.at(file)));
-    // A link, not a copy: none stays here when the node's folder goes to its machine.
+    // Use a symlink, so that no copy of the key remains when the node's folder is moved to another machine.
     std::error_code status;
     std::filesystem::create_symlink("../../nodes/" + file, folder / "keys" / file, status);
     if (status)
@@ -137,7 +137,7 @@ Result<void> write_nodes(const NewNetwork& network, const NewKeys& keys, const s
 Result<void> write_all(const NewNetwork& network, const NewKeys& keys, const std::filesystem::path& folder) {
   TRY(make_folder(folder));
   for (const auto& [file, key] : keys) {
-    if (file.ends_with(kNodeKeyFile)) continue;  // write_nodes
+    if (file.ends_with(kNodeKeyFile)) continue;  // write_nodes saves the node keys.
     TRY(save_new_key(folder / "keys" / file, key));
   }
   TRY(write_new_file(folder / "genesis.json", network.genesis.bytes));

@@ -16,7 +16,7 @@ namespace {
 
 constexpr const char* kProgram = "kimberlited";
 
-/// In the child: becomes the node. Between fork and exec nothing may be allocated.
+/// Runs in the forked child and executes the node. It must not allocate memory before exec.
 [[noreturn]] void become_node(const char* configuration, int log, pid_t parent) {
   constexpr int kNotStarted = 127;
   constexpr std::string_view kMissing = "kimberlited cannot be started: is its folder in PATH?\n";
@@ -24,7 +24,7 @@ constexpr const char* kProgram = "kimberlited";
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
   prctl(PR_SET_PDEATHSIG, SIGTERM);
-  if (getppid() != parent) _exit(kNotStarted);  // it has ended meanwhile
+  if (getppid() != parent) _exit(kNotStarted);  // The parent exited before prctl took effect.
   dup2(log, STDOUT_FILENO);
   dup2(log, STDERR_FILENO);
   execlp(kProgram, kProgram, "run", "--config", configuration, nullptr);

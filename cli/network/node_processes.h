@@ -1,4 +1,5 @@
-// The nodes of a network as children of this process. They end with it, however it ends. Linux only. Not thread-safe.
+// Runs a network's nodes as child processes. They terminate when this process exits, even after a crash. Linux only.
+// Not thread-safe.
 #pragma once
 
 #include <sys/types.h>
@@ -12,22 +13,22 @@
 
 namespace kimberlite::cli {
 
-/// A node that has not stopped so many seconds after it was asked to is killed.
+/// Time between SIGTERM and SIGKILL when the nodes are stopped.
 inline constexpr int kNodeStopSeconds = 15;
 
 class NodeProcesses {
  public:
   NodeProcesses() = default;
-  /// Asks all of them to stop, and waits for their ends.
+  /// Sends SIGTERM to all nodes and waits for them to exit.
   ~NodeProcesses();
   NodeProcesses(const NodeProcesses&) = delete;
   NodeProcesses& operator=(const NodeProcesses&) = delete;
 
-  /// Starts `kimberlited`, found as a shell finds it, with `folder`/kimberlited.toml. What it says goes to
-  /// kimberlited.log beside it. UNAVAILABLE if there can be no process. REQUIRES: called by the thread that lives as
-  /// long as this process.
+  /// Starts `kimberlited` from PATH with `folder`/kimberlited.toml, and appends its output to `folder`/kimberlited.log.
+  /// Fails with UNAVAILABLE if fork fails. REQUIRES: the calling thread lives as long as the process, because the child
+  /// receives SIGTERM when that thread exits.
   Result<void> start(const std::string& node, const std::filesystem::path& folder);
-  /// UNAVAILABLE with the last words of a node that has ended by itself.
+  /// Fails with UNAVAILABLE if a node has exited. The message includes the last line of the node's log.
   Result<void> check();
 
  private:
