@@ -1,4 +1,4 @@
-// Builds the parser from the command families, parses, and carries the chosen command out.
+// Builds the command-line parser, reports usage errors, and runs the selected command.
 #include "cli/run.h"
 
 #include <absl/strings/str_join.h>
@@ -74,14 +74,14 @@ void add_all_commands(CLI::App& app, Context& context) {
   add_help_commands(app, context);
 }
 
-/// The command that was typed, as deep as it was understood.
+/// Returns the most deeply nested subcommand that the parser recognized.
 const CLI::App& command_of(const CLI::App& app) {
   const CLI::App* deepest = &app;
   while (!deepest->get_subcommands().empty()) deepest = deepest->get_subcommands().front();
   return *deepest;
 }
 
-/// Everything that the command asks for and was not given, where the parser names one of them.
+/// Returns a list of all required options that are missing. The parser's own error names only the first.
 std::string missing_of(const CLI::App& command) {
   std::vector<std::string> missing;
   for (const CLI::Option* option : command.get_options())
@@ -89,7 +89,7 @@ std::string missing_of(const CLI::App& command) {
   return absl::StrJoin(missing, ", ");
 }
 
-/// Of a word that the command does not know: what it is not, and what was probably meant.
+/// Returns the error message for an unknown option or subcommand, with the closest valid name as a suggestion.
 std::string unknown_word(const CLI::App& command, const std::string& word) {
   const bool is_option = word.starts_with('-');
   const std::string typed = is_option ? word.substr(0, word.find('=')) : word;
@@ -107,7 +107,7 @@ std::string unknown_word(const CLI::App& command, const std::string& word) {
          (meant.empty() ? "" : ": did you mean " + meant + "?");
 }
 
-/// What is wrong with the arguments, and where to read more.
+/// Returns the message for a parse error, with a pointer to the relevant --help.
 std::string usage_fault(const CLI::App& app, const CLI::ParseError& problem) {
   const CLI::App& command = command_of(app);
   const auto unknown = app.remaining(true);

@@ -1,4 +1,4 @@
-// The whole program as a function, so that tests can call it. Not thread-safe with regard to its streams.
+// The whole program as a function, so that tests can call it. Concurrent calls must not share streams.
 #pragma once
 
 #include <ostream>
@@ -9,7 +9,7 @@
 
 namespace kimberlite::cli {
 
-/// Parses the arguments (without the program's name), carries the command out and returns its exit status.
+/// Parses the arguments, which exclude the program name, runs the command and returns its exit code.
 ExitCode run(const std::vector<std::string>& arguments, std::ostream& out, std::ostream& err);
 
 }  // namespace kimberlite::cli

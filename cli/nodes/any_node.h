@@ -1,4 +1,4 @@
-// Asking whichever node answers: the default node first, then the others. Thread-safe.
+// Sends a request to the default node, and fails over to the other configured nodes. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -14,24 +14,24 @@
 
 namespace kimberlite::cli {
 
-/// Whether an error says something of the node alone, so that another one may answer: it is away, overloaded, or does
-/// not let this machine read.
+/// Returns whether the error is specific to one node: the node is offline, overloaded or denies read access.
 inline bool another_may_answer(Reason reason) {
   return reason == Reason::UNAVAILABLE || reason == Reason::OVERLOADED || reason == Reason::NOT_A_PARTICIPANT;
 }
 
-/// Returns whether the node reports that it is not ready, so that its state may be stale. Errors: as
-/// NodeClient::serves.
+/// Returns whether the node reports that it is not ready, so that its state may be stale. Fails as
+/// NodeClient::check_network does.
 inline Result<bool> reports_not_ready(NodeClient& node, const ClientConfig& config) {
-  if (!config.chain_id && config.nodes.size() == 1) return false;  // there is nothing to check or to choose
+  // There is no network to verify and no other node to prefer.
+  if (!config.chain_id && config.nodes.size() == 1) return false;
   const auto status = node.checked_status(config.chain_id);
   if (!status && config.chain_id) return std::unexpected(status.error());
   return status && !status->progressing();
 }
 
-/// Calls `ask(NodeClient&)` on the default node. If another may answer, asks the others in turn, until one answers or
-/// says why there is no answer. Nodes that are not ready are asked last. If no node answers, returns the first error. A
-/// node of another network than the home's is not asked and counts as failed with WRONG_NETWORK.
+/// Runs `call(NodeClient&)` on the default node, and then on each other node until one returns a result or an error
+/// that is not specific to that node. Nodes that are not ready are tried last. If all nodes fail, returns the first
+/// error. Fails with WRONG_NETWORK, without running `call`, on reaching a node of another network.
 template <typename Ask>
 auto ask_any_node(const ClientConfig& config, std::int64_t timeout_ms, const Ask& ask) {
   using Answer = std::invoke_result_t<Ask, NodeClient&>;

@@ -1,4 +1,3 @@
-// Three layers can end a call, the node, a proxy and gRPC: see call_error.h.
 #include "cli/nodes/call_error.h"
 
 #include <grpcpp/support/status.h>
@@ -23,8 +22,8 @@ std::optional<v1::RefusalDetail> refusal_in(const std::string& details) {
   return std::nullopt;
 }
 
-/// gRPC has one code for "too large", which never passes, and for "overloaded", which does. These are its words for the
-/// first, in all of its libraries.
+/// Text that all gRPC libraries use for an oversized message. gRPC has one status code for that permanent error and for
+/// a temporary overload, so only the text distinguishes them.
 constexpr std::string_view kTooLarge = "larger than max";
 
 Reason reason_of(const grpc::Status& status) {
@@ -33,7 +32,7 @@ Reason reason_of(const grpc::Status& status) {
     case grpc::StatusCode::NOT_FOUND:
       return Reason::NOT_FOUND;
     case grpc::StatusCode::RESOURCE_EXHAUSTED:
-    case grpc::StatusCode::CANCELLED:  // never by us: the node gave our place to another caller
+    case grpc::StatusCode::CANCELLED:  // The node cancelled the call to free a slot for another client.
       return Reason::OVERLOADED;
     case grpc::StatusCode::INVALID_ARGUMENT:
     case grpc::StatusCode::OUT_OF_RANGE:

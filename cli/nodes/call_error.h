@@ -1,4 +1,4 @@
-// What a failed gRPC call says, as our error. Thread-safe: pure.
+// Converts the status of a failed gRPC call to an Error. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -11,10 +11,9 @@ class Status;
 
 namespace kimberlite::cli {
 
-/// The error that the node explains in the status' details. It stands there as service.proto says, or as releases
-/// before 0.2.0 sent it: a bare RefusalDetail. Without either, the reason follows from the status code: something else
-/// than a node of ours answered, or gRPC itself. `address`, of the node, is the error's field if the node names none.
-/// REQUIRES: the call failed.
+/// Returns the error in the status details, which are encoded as service.proto specifies or, by releases before 0.2.0,
+/// as a bare RefusalDetail. Without details the failure came from a proxy or from gRPC, and the reason is derived from
+/// the status code. The error's field defaults to the node's `address`. REQUIRES: the call failed.
 Error error_of_call(const grpc::Status& status, const std::string& address);
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,3 @@
-// One node over gRPC: see client.h.
 #include "cli/nodes/client.h"
 
 #include <grpcpp/grpcpp.h>
@@ -23,9 +22,10 @@ namespace {
 
 constexpr int kReconnectMinMs = 50;
 constexpr int kReconnectMaxMs = 500;
-/// gRPC takes GRPC_ARG_MIN_RECONNECT_BACKOFF_MS as how long one attempt to connect may last.
+/// Timeout of one connection attempt. Despite its name, GRPC_ARG_MIN_RECONNECT_BACKOFF_MS sets this value.
 constexpr int kConnectTimeoutMs = 5'000;
-/// A stream that waits for leaves notices so that its line is dead. Nodes take more than one a minute for abuse.
+/// Keepalive interval, which lets an idle stream detect a dead connection. Nodes treat more than one ping a minute as
+/// abuse.
 constexpr int kPingEveryMs = 90'000;
 constexpr int kPongWithinMs = 20'000;
 
@@ -33,7 +33,7 @@ void set_deadline(grpc::ClientContext& context, std::int64_t timeout_ms) {
   context.set_deadline(std::chrono::system_clock::now() + std::chrono::milliseconds(timeout_ms));
 }
 
-/// A file that cannot be read is no certificate: nothing is trusted then.
+/// Returns the channel credentials for a NodeAddress::tls value. If the CA file is unreadable, no server is trusted.
 std::shared_ptr<grpc::ChannelCredentials> credentials_of(const std::string& tls) {
   if (tls.empty()) return grpc::InsecureChannelCredentials();
   constexpr const char* kOfThisMachine = "/etc/ssl/certs/ca-certificates.crt";
@@ -51,7 +51,7 @@ std::shared_ptr<grpc::Channel> connect(const NodeAddress& address) {
   arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
   arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, kPingEveryMs);
   arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kPongWithinMs);
-  arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);  // as many as it takes
+  arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);  // 0 means unlimited.
   return grpc::CreateCustomChannel(address.grpc, credentials_of(address.tls), arguments);
 }
 
@@ -65,7 +65,7 @@ struct NodeClient::Stubs {
   std::unique_ptr<v1::Ledger::Stub> ledger;
   std::unique_ptr<v1::Node::Stub> node;
   std::once_flag asked_for_name;
-  std::string name;               ///< whose node it is, by its own word; empty if it did not say
+  std::string name;               ///< the participant code that the node reports; empty if unknown
   std::int64_t clock_ahead_ms{};  ///< how far the node's clock is ahead of this machine's
 
   /// Attaches an access token to the call. Fails if the key cannot sign.
@@ -85,7 +85,7 @@ struct NodeClient::Stubs {
     return {};
   }
 
-  /// One call: `method` is a pointer to the stub's method.
+  /// Makes one synchronous call. `method` is a pointer to the stub's member function.
   template <typename Response, typename Stub, typename Request, typename Method>
   Result<Response> call(Stub& stub, Method method, const Request& request, std::int64_t timeout_ms,
                         const NodeAddress& address) {
@@ -106,12 +106,12 @@ struct NodeClient::Stubs {
 
 namespace {
 
-/// Begins a call to which no reader is shown: start(context, request, response, done).
+/// Starts an asynchronous call without an access token, by calling start(context, request, response, done).
 template <typename Response, typename Request, typename Start>
 void begin_call(const std::shared_ptr<grpc::Channel>& channel, Request request, std::int64_t timeout_ms,
                 const std::string& address, const Start& start, std::function<void(Result<Response>)> answered) {
-  // gRPC has one queue for all such calls. It frees the queue with the last channel, which may be while its own threads
-  // still use it. So one channel for each kind of call stays until the process ends.
+  // gRPC shares one completion queue among all callback calls, and frees it with the last channel even if its threads
+  // still use it. Avoid that race by leaking one channel per template instance.
   static const auto* const kStays = new std::shared_ptr<grpc::Channel>(channel);
   static_cast<void>(kStays);
 

@@ -1,6 +1,6 @@
-// One node over gRPC: calls with a deadline, errors as values. Most wait for the answer. An error carries the reason
-// that the node gave. Its `field` is the one that the node named, or else the node's address. What no node would take
-// is not sent. Thread-safe, as gRPC stubs are.
+// A gRPC client for one node. Calls have a deadline and are synchronous unless they take a callback. An error carries
+// the node's reason, and the field that the node named or else the node's address. Oversized requests fail without
+// being sent. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +23,7 @@ inline constexpr int kResponseBytesMax = 64 * 1024 * 1024;
 
 class NodeClient {
  public:
-  /// Connects lazily. `timeout_ms`: for each answer.
+  /// Connects on first use. `timeout_ms` is the deadline for each call.
   NodeClient(const NodeAddress& address, std::int64_t timeout_ms);
   ~NodeClient();
   NodeClient(const NodeClient&) = delete;
@@ -31,37 +31,39 @@ class NodeClient {
 
   [[nodiscard]] const NodeAddress& address() const { return address_; }
 
-  /// Submits a serialised SignedEnvelope and waits for finality, at most `timeout_ms`. ENVELOPE_TOO_LARGE: not sent.
+  /// Submits a serialized SignedEnvelope, and waits up to `timeout_ms` for it to become final. Fails with
+  /// ENVELOPE_TOO_LARGE without sending an oversized envelope.
   Result<v1::SubmitResponse> submit(const std::string& signed_bytes, std::int64_t timeout_ms);
-  /// The same without waiting. Calls `answered` once, here or on a thread of gRPC's, also if this object is gone.
+  /// Submits asynchronously. Calls `completion` exactly once, on this thread or a gRPC thread, even if this object is
+  /// destroyed first.
   void submit(const std::string& signed_bytes, std::int64_t timeout_ms,
               std::function<void(Result<v1::SubmitResponse>)> answered);
   Result<v1::GetEnvelopeResponse> envelope(const Digest& id);
   Result<v1::GetStateResponse> state(const std::string& key);
-  /// The same as its bytes; nullopt if the ledger has none.
+  /// Returns the serialized record for `key`, or nullopt if the ledger has none.
   Result<std::optional<std::string>> value(const std::string& key);
-  /// All records whose keys begin so, as their bytes.
+  /// Returns all serialized records whose keys start with `prefix`.
   Result<StateChanges> values(const std::string& prefix);
   Result<v1::ListStateResponse> list(const std::string& prefix, const std::string& page_token, std::uint32_t page_size);
   Result<v1::StateProof> prove(const std::string& key);
   Result<v1::GetStatusResponse> status();
-  /// The same without waiting: as submit() with `answered`.
+  /// Requests the status asynchronously. Calls `completion` as the asynchronous submit() does.
   void status(std::function<void(Result<v1::GetStatusResponse>)> answered);
-  /// Checks that the node serves the network with this chain id. Without a `chain_id` it asks nothing. Errors:
-  /// WRONG_NETWORK, and those of status().
+  /// Checks that the node serves the network with this chain id, and does nothing if `chain_id` is unset. Fails with
+  /// WRONG_NETWORK or the errors of status().
   Result<void> serves(const std::optional<Digest>& chain_id);
-  /// Returns the status after the same check. Unlike serves(), it calls the node even without a `chain_id`.
+  /// Returns the node's status. Fails with WRONG_NETWORK if `chain_id` is set and the node serves another network.
   Result<v1::GetStatusResponse> checked_status(const std::optional<Digest>& chain_id);
-  /// All evidence of equivocation that the node keeps.
+  /// Returns all evidence of equivocation that the node stores, unverified.
   Result<std::vector<v1::EvidencePair>> evidence();
-  /// All recovery conflicts that the node keeps. They are not verified.
+  /// Returns all recovery conflicts that the node stores, unverified.
   Result<std::vector<v1::RecoveryConflict>> recovery_conflicts();
-  /// How the epochs ended, as the node says. walk_epochs verifies it.
+  /// Returns the node's chain of epoch links. The caller must verify it with walk_epochs.
   Result<v1::EpochChain> epochs();
-  /// The genesis document's bytes.
+  /// Returns the bytes of the node's genesis document.
   Result<std::string> genesis();
-  /// Calls `each` for every leaf from `from_index` on until it answers false or the stream ends. Another thread can
-  /// cancel the stream through `cancel`; the call then returns an error.
+  /// Calls `each` for every leaf from `from_index` on, until it returns false or the stream ends. Another thread can
+  /// cancel the stream through `cancel`, and the call then returns an error.
   Result<void> watch(std::uint64_t from_index, const std::function<bool(const v1::WatchResponse&)>& each,
                      const std::stop_token& cancel = {});
 

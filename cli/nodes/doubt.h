@@ -1,5 +1,5 @@
-// What people are told of an answer that may be old. It goes to standard error, and leaves the answer to programs as it
-// is. Thread-safe as the streams are.
+// Warns the user that a node's response may be stale. The warning goes to standard error, so that scripts can still
+// parse the output. As thread-safe as the streams are.
 #pragma once
 
 #include <string>
@@ -10,9 +10,10 @@
 
 namespace kimberlite::cli {
 
-/// Says why, and what to do; nothing if `why` is empty.
+/// Prints the warning with the reason `why`. Does nothing if `why` is empty.
 void say_doubt(const Context& context, std::string_view why);
-/// Why what a node says now may be old, by its own word. Empty if nothing speaks against it, or no node answers.
+/// Returns the reason that the responding node gives for not being up to date. Returns "" if it is current or no node
+/// responds.
 std::string doubt_about_nodes(const Context& context, const ClientConfig& config);
 
 }  // namespace kimberlite::cli

@@ -12,7 +12,7 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Returns the first ready node from `from` on, wrapping around.
+/// Returns the index of the first ready node, starting at `from` and wrapping around.
 std::optional<std::size_t> first_ready_node(const ClientConfig& config, std::int64_t timeout_ms, std::size_t from,
                                             const std::stop_token& stop) {
   const auto nodes = config.default_first();
@@ -51,7 +51,7 @@ Result<void> follow_log(const ClientConfig& config, std::int64_t timeout_ms, std
   std::uint64_t next = from.value_or(status.log_size());
   const auto nodes = config.default_first();
   std::size_t at = 0;
-  std::vector<Error> in_vain;  // since a node gave something, one error each
+  std::vector<Error> in_vain;  // errors since the last successful stream, one per node
   while (true) {
     const auto each = [&](const v1::WatchResponse& response) {
       in_vain.clear();
@@ -76,7 +76,7 @@ Result<void> follow_log(const ClientConfig& config, std::int64_t timeout_ms, std
     }
     const Reason why = watched.error().reason;
     if (!another_may_answer(why)) return watched;
-    // A node ends the stream when the reader's pass does, and gives a new one to a new pass.
+    // A node ends the stream when the access token expires. Reconnect to the same node with a new token.
     if (why == Reason::UNAVAILABLE && std::chrono::steady_clock::now() - begun >= kFollowAgain) {
       in_vain.clear();
       continue;
@@ -84,7 +84,7 @@ Result<void> follow_log(const ClientConfig& config, std::int64_t timeout_ms, std
     in_vain.push_back(watched.error());
     at = (at + 1) % nodes.size();
     if (in_vain.size() < nodes.size()) continue;
-    // Time changes nothing about who may read.
+    // Retrying cannot help if every node denies access.
     if (std::ranges::all_of(in_vain, [](const Error& one) { return one.reason == Reason::NOT_A_PARTICIPANT; }))
       return std::unexpected(in_vain.front());
     follower.interrupted(in_vain.back(), next);

@@ -1,5 +1,5 @@
-// Follows the log without end. If a node goes away, hangs or stops being ready, continues at another one from the next
-// leaf on. Thread-safe if the caller's functions are.
+// Streams the log indefinitely. If a node goes offline, hangs or stops being ready, continues from the next leaf at
+// another node. Thread-safe if the callbacks are.
 #pragma once
 
 #include <chrono>
@@ -13,24 +13,27 @@
 
 namespace kimberlite::cli {
 
-/// Pause before all nodes are asked once more. A stream that stood for longer did not fail: its node is asked again
-/// first.
+/// Pause before retrying after all nodes have failed. A stream that lasted at least this long is not counted as a
+/// failure, and is reopened at the same node.
 inline constexpr std::chrono::seconds kFollowAgain{2};
-/// A node that is cut off or hung sends nothing, like a node of an idle network. Its status is checked this often.
+/// Interval between status checks of the streaming node. Without them, a disconnected or hung node would look like an
+/// idle network.
 inline constexpr std::chrono::seconds kFollowCheckEvery{3};
 
 struct Follower {
   /// Called once with each leaf, in the order of the log. Returns false to stop.
   std::function<bool(const v1::WatchResponse&)> each;
-  /// Called when all nodes failed one after another. `why` is the last node's error, `next` the leaf at which it goes
-  /// on.
+  /// Called each time all nodes have failed in a row. `why` is the last node's error, and `next` is the index at which
+  /// streaming will resume.
   std::function<void(const Error& why, std::uint64_t next)> interrupted;
 };
 
-/// Follows the log from leaf `from` on; nullopt: from the next new one. Stays with a node until it fails, or until
-/// it is not ready while another node is. Returns when `each` returns false. Errors: UNAVAILABLE or OVERLOADED only if
-/// no node answers at the start; NOT_A_PARTICIPANT if each node says so; any other error of a node at once.
-/// `timeout_ms` limits a node's status answers, not the wait for new leaves.
+/// Streams the log from leaf `from`, or from the next new leaf if it is nullopt, until `on_leaf` returns false. Stays
+/// with a node until it fails, or until it is not ready while another node is. `timeout_ms` applies to status requests,
+/// not to the wait for new leaves.
+///
+/// Fails with UNAVAILABLE or OVERLOADED only if no node responds at the start, with NOT_A_PARTICIPANT if every node
+/// denies access, and immediately with any other error from a node.
 Result<void> follow_log(const ClientConfig& config, std::int64_t timeout_ms, std::optional<std::uint64_t> from,
                         const Follower& follower);
 

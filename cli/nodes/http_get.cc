@@ -1,4 +1,3 @@
-// HTTP GET with Boost.Beast: see http_get.h.
 #include "cli/nodes/http_get.h"
 
 #include <boost/beast/core.hpp>
@@ -26,7 +25,7 @@ namespace {
 
 constexpr std::size_t kPieceBytes = 64UL * 1024;
 
-/// What a node says in JSON when it refuses; nullopt for any other text.
+/// Parses a node's JSON error response. Returns nullopt for any other body.
 std::optional<Error> refusal_of_page(const std::string& body) {
   boost::system::error_code no_json;
   const auto value = boost::json::parse(body, no_json);
@@ -50,7 +49,7 @@ HttpGet::~HttpGet() = default;
 
 void HttpGet::ask_whose_node() {
   if (!reader_ || node_) return;
-  node_.emplace();  // this question is asked without the pass that waits for its answer
+  node_.emplace();  // Prevents recursion: the status request below is sent without an access token.
   boost::system::error_code no_json;
   const auto status = boost::json::parse(get("/v1/status").value_or("{}"), no_json);
   if (no_json || !status.is_object()) return;
@@ -65,13 +64,13 @@ Result<std::string> HttpGet::get(const std::string& target) {
   const bool fresh = !connection_;
   auto body = get_once(target, {});
   if (!body && body.error().reason == Reason::UNAVAILABLE && !fresh) {
-    // The server may have closed the idle connection: once more on a new one.
+    // The server may have closed the idle connection, so retry once on a new connection.
     body = get_once(target, {});
   }
   return body;
 }
 
-// What was given cannot be taken back, so this is asked once, on a connection of its own.
+// Uses a new connection and never retries, because chunks that were already delivered cannot be withdrawn.
 Result<void> HttpGet::read(const std::string& target, const Take& take) {
   ask_whose_node();
   connection_.reset();
@@ -130,7 +129,7 @@ Result<std::string> HttpGet::get_once(const std::string& target, const Take& tak
   if (!response.keep_alive()) connection_.reset();
   const auto doubt = response.find(std::string(tables::kDoubtField));
   doubt_ = doubt == response.end() ? std::string() : std::string(doubt->value());
-  // Some servers compress what nobody asked them to (C2SP tlog-tiles allows it).
+  // Some servers compress responses even if the client did not request it, which C2SP tlog-tiles allows.
   if (beast::iequals(response[http::field::content_encoding], "gzip")) {
     auto opened = gunzip(response.body(), kHttpBodyBytesMax);
     if (!opened) return fail(Reason::UNAVAILABLE, url, opened.error().to_string());
@@ -140,7 +139,7 @@ Result<std::string> HttpGet::get_once(const std::string& target, const Take& tak
   if (auto refusal = refusal_of_page(response.body())) return std::unexpected(*std::move(refusal));
   if (response.result() == http::status::not_found || response.result() == http::status::gone)
     return fail(Reason::NOT_FOUND, url, "the node has nothing there");
-  // Its sentence, where it has one: that the log is for members, say.
+  // Quote the start of the body, which may explain the failure, for example that only members may read the log.
   constexpr std::size_t kSentenceBytesMax = 200;
   std::string answered = "the node answered " + std::to_string(response.result_int());
   std::string_view sentence = beginning_of(response.body(), kSentenceBytesMax);

@@ -1,4 +1,4 @@
-// HTTP GET over one kept-alive connection, with a deadline. Opens what was compressed on the way. Not thread-safe.
+// An HTTP GET client with one keep-alive connection and a timeout. It decompresses gzip responses. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +14,7 @@
 namespace kimberlite::cli {
 
 inline constexpr std::uint64_t kHttpBodyBytesMax = 64UL * 1024 * 1024;
-/// Most interim answers (1xx) before the one that counts.
+/// Maximum number of interim (1xx) responses before the final response.
 inline constexpr int kHttpInterimAnswersMax = 16;
 
 class NodeConnection;
@@ -22,35 +22,36 @@ class ReaderKey;
 
 class HttpGet {
  public:
-  /// `host_port`: "127.0.0.1:7301", "[::1]:7301"; without a port, 80. `reader`: whom the node is shown; may be null.
-  /// `tls`: as in a NodeAddress. Connects on first use.
+  /// Connects on first use. `host_port` is, for example, "127.0.0.1:7301" or "[::1]:7301"; the port defaults to 80, or
+  /// 443 with TLS. `access_key` signs access tokens and may be null. `tls` has the meaning of NodeAddress::tls.
   HttpGet(const std::string& host_port, std::int64_t timeout_ms, std::shared_ptr<const ReaderKey> reader = {},
           std::string tls = {});
   ~HttpGet();
   HttpGet(const HttpGet&) = delete;
   HttpGet& operator=(const HttpGet&) = delete;
 
-  /// The body of a 200. A node's refusal has the reason that it gave. Otherwise NOT_FOUND for 404 and 410, BAD_REQUEST
-  /// for other refusals (4xx), UNAVAILABLE for everything else, and if `host_port` is neither. Then the error's `field`
-  /// is the URL, and its message repeats the server's sentence, if there is one.
+  /// Returns the body of a 200 response. If the response is a node's JSON error, fails with that error. Otherwise fails
+  /// with NOT_FOUND for 404 and 410, BAD_REQUEST for other 4xx, and UNAVAILABLE for everything else, including an
+  /// invalid `host_port`. These errors have the URL as their `field`, and may quote the start of the response.
   Result<std::string> get(const std::string& target);
-  /// Why the node said that its last answer may be old; empty: nothing speaks against it.
+  /// Returns the node's reason why its last response may be stale, or "" if it gave none.
   [[nodiscard]] const std::string& doubt() const { return doubt_; }
-  /// Gives the body of a 200 away as it comes, of any length. The same errors, also after a part was given.
+  /// read() passes the body of a 200 response to such a handler as it arrives, without a size limit. It fails as get()
+  /// does, possibly after part of the body was delivered.
   using Take = std::function<void(std::string_view piece)>;
   Result<void> read(const std::string& target, const Take& take);
 
  private:
-  /// The body, unless `take` got it.
+  /// Makes one request without retrying. Passes the body to `on_chunk` if that is set, and returns it otherwise.
   Result<std::string> get_once(const std::string& target, const Take& take);
   void ask_whose_node();
 
   std::string authority_;
-  std::optional<HttpAuthority> server_;  ///< nullopt: the text is none
+  std::optional<HttpAuthority> server_;  ///< nullopt if authority_ is not a valid address
   std::int64_t timeout_ms_;
   std::shared_ptr<const ReaderKey> reader_;
   std::string tls_;
-  std::optional<std::string> node_;  ///< whose node it is, by its own word; empty if it did not say
+  std::optional<std::string> node_;  ///< the participant code that the node reports; empty if unknown
   std::int64_t node_clock_ahead_ms_{};
   std::unique_ptr<NodeConnection> connection_;
   std::string doubt_;

@@ -13,8 +13,8 @@ using boost::system::error_code;
 
 namespace {
 
-// Runs one asynchronous operation to its end: Beast's deadlines do not apply to others. Returns the bytes that it
-// moved.
+// Runs one asynchronous operation to completion, because Beast's timeouts do not apply to synchronous operations.
+// Returns the number of bytes transferred.
 template <typename Start>
 std::size_t finish(boost::asio::io_context& io, error_code& error, const Start& start) {
   std::size_t moved = 0;
@@ -63,7 +63,7 @@ std::size_t NodeConnection::write(const std::vector<boost::asio::const_buffer>& 
   });
 }
 
-// Checks that the server's certificate is this host's, and signed by somebody whom `tls` trusts.
+// Performs the TLS handshake, and verifies that the certificate matches `host` and is signed by a CA that `tls` trusts.
 error_code NodeConnection::encrypt(const std::string& host, const std::string& tls) {
   error_code error;
   if (tls == kSystemTrust)
@@ -74,7 +74,7 @@ error_code NodeConnection::encrypt(const std::string& host, const std::string& t
   encrypted_.emplace(stream_, trusted_);
   encrypted_->set_verify_mode(ssl::verify_peer, error);
   encrypted_->set_verify_callback(ssl::host_name_verification(host), error);
-  std::string asked = host;  // which certificate we want, of a server with several
+  std::string asked = host;  // Server Name Indication (SNI)
   SSL_ctrl(encrypted_->native_handle(), SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, asked.data());
   finish(io_, error, [&](auto done) {
     encrypted_->async_handshake(ssl::stream_base::client, [done](const error_code& outcome) { done(outcome, 0); });

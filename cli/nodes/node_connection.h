@@ -1,5 +1,5 @@
-// A connection to a node's HTTP side, in the clear or under TLS, that gives up at a deadline. Asio and Beast read from
-// it and write to it as to any synchronous stream. Not thread-safe.
+// A plaintext or TLS connection to a node's HTTP port. It is a synchronous stream for Asio and Beast, but with a
+// deadline. Not thread-safe.
 #pragma once
 
 #include <boost/asio/buffer.hpp>
@@ -21,9 +21,10 @@ namespace kimberlite::cli {
 
 class NodeConnection {
  public:
-  /// `tls`: as in a NodeAddress. UNAVAILABLE if nobody answers in time, or whoever does is not trusted.
+  /// Connects to the server. `tls` has the meaning of NodeAddress::tls. Fails with UNAVAILABLE if the connection fails
+  /// or times out, or if the server's certificate is not trusted.
   Result<void> open(const HttpAuthority& server, const std::string& tls, std::int64_t timeout_ms);
-  /// Sets the deadline of all that follows.
+  /// Sets one deadline for all following operations.
   void expires_after(std::int64_t timeout_ms);
 
   template <typename Buffers>
@@ -34,7 +35,7 @@ class NodeConnection {
   std::size_t write_some(const Buffers& buffers, boost::system::error_code& error) {
     return write({boost::asio::buffer_sequence_begin(buffers), boost::asio::buffer_sequence_end(buffers)}, error);
   }
-  // Beast asks whether there are these, too, and calls neither.
+  // Beast's stream concepts require these overloads, but never call them.
   template <typename Buffers>
   std::size_t read_some(const Buffers& buffers);
   template <typename Buffers>
@@ -42,7 +43,7 @@ class NodeConnection {
 
  private:
   std::size_t read(const std::vector<boost::asio::mutable_buffer>& buffers, boost::system::error_code& error);
-  // All together: of small pieces TCP holds back the second until the first is acknowledged.
+  // Writes all buffers in one operation. With separate small writes, Nagle's algorithm would delay the second.
   std::size_t write(const std::vector<boost::asio::const_buffer>& buffers, boost::system::error_code& error);
   boost::system::error_code encrypt(const std::string& host, const std::string& tls);
 

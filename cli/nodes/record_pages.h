@@ -1,4 +1,4 @@
-// All records of a kind, page by page from whichever node answers. Thread-safe.
+// Lists all state records with a key prefix, fetching each page from any reachable node. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,8 @@ namespace kimberlite::cli {
 
 struct ClientConfig;
 
-/// Calls `each` for every record under the prefix, in order of the keys, until it answers false. Errors: the node's.
+/// Calls `visit` for every record under `prefix` in key order, until it returns false. Fails with the errors of the
+/// nodes.
 Result<void> each_record(const ClientConfig& config, std::int64_t timeout_ms, const std::string& prefix,
                          const std::function<bool(const std::string& key, const std::string& value)>& each);
 

@@ -20,7 +20,7 @@ std::optional<std::string> RemoteState::Records::get(std::string_view key) const
   if (const auto known = known_.find(key); known != known_.end()) return known->second;
   auto value = ask_(name);
   if (!value) throw NoAnswer{value.error()};
-  // Whoever reads takes it for granted that a value is the record that its key says.
+  // Validate the value here, because the rules assume that every stored value parses as its key's type.
   if (*value)
     if (const auto record = parse_state_value(name, **value); !record) throw NoAnswer{record.error()};
   if (known_.size() >= kRecordsKeptMax) known_.clear();

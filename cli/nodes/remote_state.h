@@ -1,6 +1,6 @@
-// The ledger's state as nodes tell it, for functions that read records as if all were at hand: the rules, and what
-// people are told before they sign. Each record is asked for once, and kept. Certificates are numbered one after
-// another, in an office's file as on the ledger: after some of a series, all of it is asked for. Not thread-safe.
+// A StateReader that fetches records from nodes on demand and caches them, so that the rules and the guidance functions
+// can run on the client. Certificate numbers tend to be consecutive, so after several reads from one series it
+// prefetches the whole series. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -16,25 +16,26 @@
 
 namespace kimberlite::cli {
 
-/// Most records that are kept. With one more, all are forgotten.
+/// Maximum number of cached records. The cache is cleared when it is full.
 inline constexpr std::size_t kRecordsKeptMax = 20'000;
-/// The numbers of a series are alike but for so many digits at their end.
+/// A series is the set of certificate numbers that differ only in this many final digits.
 inline constexpr std::size_t kSeriesDigits = 3;
-/// Certificates of a series that are asked for one by one before all of it is.
+/// Number of certificates of one series that are fetched individually before the whole series is prefetched.
 inline constexpr std::size_t kAskedSinglyMax = 16;
 
 class RemoteState {
  public:
-  /// The value of a key, nullopt if the ledger has none, or why no node told it.
+  /// Fetches the value of a key. Returns nullopt if the ledger has no such record, or an error if no node responds.
   using Ask = std::function<Result<std::optional<std::string>>(const std::string& key)>;
-  /// All records whose keys begin so; nullopt if no node tells.
+  /// Fetches all records whose keys start with `prefix`. Returns nullopt on failure.
   using List = std::function<std::optional<StateChanges>(const std::string& prefix)>;
 
-  /// Without `list` each record is asked for by itself.
+  /// If `list` is empty, every record is fetched individually.
   explicit RemoteState(Ask ask, List list = {}) : records_(std::move(ask), std::move(list)) {}
 
-  /// What `read` makes of the state: read(const StateReader&). Errors: those of the nodes, so that one that does not
-  /// answer is no record that is not there; MALFORMED for a value that is no record of its key.
+  /// Calls `read(const StateReader&)` and returns its result. If a fetch fails, aborts `read` and returns that error,
+  /// so that an offline node is not mistaken for a missing record. Fails with MALFORMED if a value does not parse as
+  /// its key's type.
   template <typename Read>
   auto read(const Read& read) -> Result<std::invoke_result_t<Read, const StateReader&>> {
     try {
@@ -44,13 +45,13 @@ class RemoteState {
     }
   }
 
-  /// From now on records are as these changes leave them, whatever nodes say.
+  /// Applies local changes, which from then on take precedence over the nodes' records.
   void apply(const StateChanges& changes);
-  /// The next reading asks anew for records whose keys begin so.
+  /// Drops the cached records whose keys start with `prefix`, so that the next read fetches them again.
   void forget(std::string_view prefix);
 
  private:
-  /// Leaves a function that cannot go on without the record.
+  /// Exception that aborts the caller's function when a record cannot be fetched. read() catches it.
   struct NoAnswer {
     Error error;
   };
@@ -68,7 +69,7 @@ class RemoteState {
     List list_;
     StateChanges changes_;
     mutable std::map<std::string, std::optional<std::string>, std::less<>> known_;
-    mutable std::map<std::string, std::size_t> asked_singly_;  ///< by series
+    mutable std::map<std::string, std::size_t> asked_singly_;  ///< number of individual fetches, by series
   };
 
   Records records_;

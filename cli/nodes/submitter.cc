@@ -1,4 +1,3 @@
-// Submitting with detours: see submitter.h.
 #include "cli/nodes/submitter.h"
 
 #include <algorithm>
@@ -22,7 +21,8 @@ std::int64_t milliseconds_until(std::chrono::steady_clock::time_point deadline) 
   return std::chrono::duration_cast<std::chrono::milliseconds>(deadline - std::chrono::steady_clock::now()).count();
 }
 
-/// Reasons that say something about the node at this moment, not about the envelope.
+/// Returns whether the error describes the node's current condition rather than the envelope, so that a retry may
+/// succeed.
 bool is_transient(Reason reason) {
   return reason == Reason::UNAVAILABLE || reason == Reason::OVERLOADED;
 }
@@ -124,7 +124,7 @@ void Submitter::try_next(const SentPtr& sent) {
   for (Node* node : order_for(sent->party))
     if (sent->asked.insert(node).second) return ask(*node, sent);
   sent->asked.clear();
-  sent->must_be_ready = false;  // a node of a stalled network keeps the envelope until the network resumes
+  sent->must_be_ready = false;  // A node of a stalled network keeps the envelope until the network resumes.
   const auto left = std::chrono::ceil<std::chrono::milliseconds>(sent->deadline - now);
   after(std::min(sent->back_off, left), [this, sent] { try_next(sent); });
   sent->back_off = std::min(sent->back_off * 2, kBackOffMax);

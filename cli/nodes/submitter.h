@@ -1,7 +1,9 @@
-// Submits envelopes through the right node, and through another when that one does not answer. Submitting is idempotent
-// by the envelope's id, so trying again elsewhere is safe. Before it asks a node, it waits until that node has reached
-// the height of the last final result. Otherwise a node could judge an event without knowing the ones before it.
-// It uses a node that is not ready only after it has tried all others. Not thread-safe.
+// Submits envelopes through each party's own node, and fails over to other nodes. Retrying is safe, because submission
+// is idempotent by envelope id.
+//
+// Before it uses a node, the submitter waits until that node has reached the height of the last final result. Otherwise
+// the node could validate an event without the events before it. Nodes that are not ready are tried last. Not
+// thread-safe.
 #pragma once
 
 #include <boost/asio/executor_work_guard.hpp>
@@ -26,70 +28,73 @@
 
 namespace kimberlite::cli {
 
-/// Time for one envelope over all nodes, as a multiple of the timeout for one answer.
+/// Total timeout for submitting one envelope through all nodes, as a multiple of the timeout for one call.
 inline constexpr std::int64_t kPatienceFactor = 6;
-/// Most envelopes that may be under way at once. A node takes twice as many calls on one connection.
+/// Maximum number of envelopes in flight. A node allows twice as many concurrent calls on one connection.
 inline constexpr std::size_t kUnderWayMax = 512;
 
 /// Returns UNAVAILABLE if the status is that of a node that is not ready, whose state may be stale.
 Result<void> check_ready(const v1::GetStatusResponse& status);
 
-/// Why the ledger said no.
+/// The ledger's refusal of an envelope, as text.
 struct RefusalText {
   std::string reason;
   std::string field;
   std::string message;
 };
 
-/// What became of an envelope.
+/// The ledger's decision on an envelope: its position in the log, or a refusal.
 struct Verdict {
   Digest id;
-  std::string node;  ///< name of the node that answered
+  std::string node;  ///< name of the node that responded
   std::uint64_t height{};
   std::uint64_t log_index{};
-  std::optional<RefusalText> refusal;  ///< empty: accepted and final
+  std::optional<RefusalText> refusal;  ///< nullopt if the envelope is accepted and final
 };
 
-/// The end of an envelope that was sent.
+/// The result of one LedgerBackend::send().
 struct Judged {
   Digest id;
-  Result<Verdict> verdict;  ///< an error means that there is none
+  Result<Verdict> verdict;  ///< an error if no verdict could be obtained
 };
 
-/// What says yes or no to events: the ledger, or a rehearsal of it.
+/// Interface for submitting envelopes and reading records. Submitter implements it with the real network, and
+/// DryRunLedger with a local simulation.
 class EventJudge {
  public:
   virtual ~EventJudge() = default;
-  /// Sends the envelope and returns at once. REQUIRES: fewer than kUnderWayMax are under way, and not this one.
+  /// Starts submitting the envelope and returns without waiting for finality. REQUIRES: fewer than kInFlightMax
+  /// envelopes are in flight, and this one is not among them.
   virtual void send(SignedBytes envelope, std::string_view party) = 0;
-  /// Waits for verdicts, and returns all that are there, one at least. They come in any order. REQUIRES: something is
-  /// under way.
+  /// Waits for at least one result, and returns all available results in any order. REQUIRES: an envelope is in flight.
   virtual std::vector<Judged> next() = 0;
-  /// Sends one envelope and waits for its verdict. REQUIRES: nothing is under way.
+  /// Sends one envelope and waits for its verdict. REQUIRES: no other envelope is in flight.
   Result<Verdict> submit(SignedBytes envelope, std::string_view party) {
     send(std::move(envelope), party);
     return std::move(next().front().verdict);
   }
-  /// A record after all events so far, as the node for `party` sees it; nullopt if there is none of this key.
+  /// Returns the record for `key`, or nullopt if there is none. Prefers the node of `party`. The record reflects all
+  /// envelopes accepted through this object.
   virtual Result<std::optional<std::string>> record(const std::string& key, std::string_view party) = 0;
-  /// All records whose keys begin so; nullopt: ask for them one by one.
+  /// Returns all records whose keys start with `prefix`, or nullopt if the caller must read them individually.
   virtual std::optional<StateChanges> records(const std::string& /*prefix*/, std::string_view /*party*/) {
     return std::nullopt;
   }
   /// Returns UNAVAILABLE if the latest records came from a node that is not ready. A missing record then proves
   /// nothing.
   [[nodiscard]] virtual Result<void> check_records_current() const = 0;
-  /// How often another node than the party's own had to be asked.
+  /// Returns how many verdicts came from a node other than the party's own.
   [[nodiscard]] virtual std::uint64_t detours() const { return 0; }
 };
 
 class Submitter : public EventJudge {
  public:
-  /// `timeout_ms`: for one answer; `patience_ms`: for one envelope over all nodes.
+  /// `timeout_ms` limits one call. `submit_timeout_ms` limits all attempts to submit one envelope.
   Submitter(ClientConfig config, std::int64_t timeout_ms, std::int64_t patience_ms);
 
   void send(SignedBytes envelope, std::string_view party) override;
-  /// UNAVAILABLE if the envelope has no final verdict after `patience_ms`, with its id in the message.
+  /// A result is UNAVAILABLE, with the envelope id in the message, if there is no final verdict within
+  /// `submit_timeout_ms`.
   std::vector<Judged> next() override;
   Result<std::optional<std::string>> record(const std::string& key, std::string_view party) override;
   std::optional<StateChanges> records(const std::string& prefix, std::string_view party) override;
@@ -100,7 +105,7 @@ class Submitter : public EventJudge {
   using Clock = std::chrono::steady_clock;
   using Then = std::function<void(const Result<void>&)>;
 
-  /// Who waits until a node has reached a height.
+  /// A continuation that waits for a node to reach `height`.
   struct Waiting {
     std::uint64_t height{};
     Clock::time_point deadline;
@@ -109,38 +114,40 @@ class Submitter : public EventJudge {
   };
   struct Node {
     std::unique_ptr<NodeClient> client;
-    std::uint64_t height = 0;  ///< highest final height seen on it
+    std::uint64_t height = 0;  ///< highest final height that this node has reported
     Clock::time_point avoid_until;
-    Result<void> ready;                ///< according to its latest status
+    Result<void> ready;                ///< readiness according to the node's latest status
     Clock::time_point status_expires;  ///< when `ready` must be requested again
     std::vector<Waiting> waiting;
   };
-  /// An envelope under way.
+  /// An envelope in flight, with its retry state.
   struct Sent {
     SignedBytes envelope;
     std::string party;
     Clock::time_point deadline;
-    std::chrono::milliseconds back_off;  ///< before the next round over all nodes
+    std::chrono::milliseconds back_off;  ///< pause before the next round of attempts on all nodes
     bool must_be_ready{};                ///< true in the first round, if there are several nodes
-    std::set<const Node*> asked = {};    ///< in this round
-    Error last = {};                     ///< why the last one gave no verdict
+    std::set<const Node*> asked = {};    ///< nodes tried in the current round
+    Error last = {};                     ///< why the last attempt yielded no verdict
   };
   using SentPtr = std::shared_ptr<Sent>;
 
-  /// Nodes in the order to try for a party: its own, then the others. Nodes that failed lately come last.
+  /// Returns the nodes in the order to try for a party: its own node first, and recently failed nodes last.
   std::vector<Node*> order_for(std::string_view party);
-  /// Calls `then` once the node has the height of the last final result, or with the error if it does not tell or is
-  /// behind until the deadline. With `must_be_ready`, a node that is not ready fails at once.
+  /// Calls `continuation` once the node has reached the height of the last final result. Passes an error if the node
+  /// does not respond or is still behind at the deadline. With `must_be_ready`, a node that is not ready fails
+  /// immediately.
   void when_level(Node& node, Clock::time_point deadline, bool must_be_ready, Then then);
   void ask_height(Node& node);
   void height_known(Node& node, const Result<v1::GetStatusResponse>& status);
-  /// Asks the next node, or ends the envelope's patience.
+  /// Tries the next node, or backs off after a full round. Reports UNAVAILABLE once the envelope's deadline has passed.
   void try_next(const SentPtr& sent);
   void ask(Node& node, const SentPtr& sent);
   void answered(Node& node, const SentPtr& sent, const Result<v1::SubmitResponse>& response);
   void failed(Node& node, const SentPtr& sent, const Error& error);
   void after(std::chrono::milliseconds delay, std::function<void()> then);
-  /// Reads from the first node in order that has the height of the last final result.
+  /// Runs `read` on the nodes in order of preference until it succeeds. Each node must first reach the last final
+  /// height.
   template <typename Read>
   auto read(std::string_view party, const Read& read) -> std::invoke_result_t<Read, NodeClient&>;
 
@@ -152,7 +159,8 @@ class Submitter : public EventJudge {
   std::uint64_t detours_ = 0;
   Result<void> records_current_;
   std::vector<Judged> judged_;
-  /// Runs everything above in the thread of whoever waits. Calls that are still open at the end share it.
+  /// Event loop that runs all callbacks on the thread that waits for results. It is shared with pending gRPC calls,
+  /// which may outlive this object.
   std::shared_ptr<boost::asio::io_context> events_ = std::make_shared<boost::asio::io_context>();
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> work_{events_->get_executor()};
 };

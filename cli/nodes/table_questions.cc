@@ -34,8 +34,8 @@ Result<void> write_csv_of_file(std::ostream& out, const tables::Question& questi
   return piece ? Result<void>() : std::unexpected(piece.error());
 }
 
-/// What `ask` gets from the default node, or from the first other that answers. A response for which `is_stale`
-/// holds is returned only if no node has a better one.
+/// Runs `request` on the default node, with failover to the others. A response for which `is_stale` returns true is
+/// used only if no node has a current one.
 template <typename Answer, typename Ask>
 Result<Answer> ask_nodes(const Context& context, const Ask& ask,
                          const std::function<bool(const Answer&)>& is_stale = {}) {
@@ -78,7 +78,8 @@ Result<void> write_csv(const Context& context, tables::Question question, const 
   question.format = tables::Format::kCsv;
   question.limit = tables::kAllRows;
   if (!file.empty()) return write_csv_of_file(context.out, question, file);
-  // Once a node has begun, no other can go on.
+  // Fail over only before the first chunk, because another node cannot continue a partial output. The inner Result
+  // carries later errors.
   const auto written = ask_nodes<Result<void>>(context, [&](HttpGet& http) -> Result<Result<void>> {
     bool begun = false;
     const Result<void> read = http.read("/v1/" + tables::to_target(question), [&](std::string_view piece) {
@@ -95,7 +96,7 @@ Result<tables::Answer> ask_for_all(const Context& context, tables::Question ques
   question.limit = tables::kRowsMax;
   auto all = ask_tables(context, question, file);
   for (std::size_t page = 1; all && all->more && page < kPagesMax; ++page) {
-    question.offset += tables::kRowsMax;  // as nodes of older releases want it
+    question.offset += tables::kRowsMax;  // Nodes of older releases page by offset and send no `next`.
     if (!all->next.empty()) {
       TRY_ASSIGN(auto behind, tables::parse_question(all->next));
       question = std::move(behind);

@@ -1,5 +1,5 @@
-// Questions to the tables of the ledger (node/tables/): to those that nodes keep, over HTTP, or to a file that
-// `kimberlite audit --sqlite` wrote. Thread-safe.
+// Queries the ledger's tables (node/tables/), either on a node over HTTP or in a file written by `kimberlite audit
+// --sqlite`. Thread-safe.
 #pragma once
 
 #include <string>
@@ -11,17 +11,17 @@
 
 namespace kimberlite::cli {
 
-/// The answer of the file, or without one of the default node, or of the first other that gives one. Errors: those of
-/// the answer; BAD_REQUEST if no HTTP address is known; UNAVAILABLE if no node answers.
+/// Runs the query on `file`, or if that is empty, on the default node with failover to the others. Fails with the
+/// query's errors, with BAD_REQUEST if no HTTP address is configured, or with UNAVAILABLE if no node responds.
 Result<tables::Answer> ask_tables(const Context& context, const tables::Question& question,
                                   const std::string& file = "");
-/// The same with all rows, up to 100,000, however many fit into one answer.
+/// Like query_tables, but fetches all pages of the result, up to 100,000 rows.
 Result<tables::Answer> ask_for_all(const Context& context, tables::Question question, const std::string& file = "");
-/// Writes all rows as CSV, as they come: of one state of the ledger, however many there are.
+/// Streams all rows of the result to standard output as CSV. The rows come from a single state of the ledger.
 Result<void> write_csv(const Context& context, tables::Question question, const std::string& file);
-/// NOT_FOUND unless the code is that of a participant or an observer: nothing is to be said of whom nobody knows.
+/// Fails with NOT_FOUND unless `code` belongs to a participant or an observer.
 Result<void> check_party(const Context& context, const std::string& code, const std::string& file = "");
-/// Whether a node refused because it is still making its tables.
+/// Returns whether the error means that the node is still building its tables.
 bool are_being_made(const Error& refusal);
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,3 @@
-// Tiles over HTTP or from a folder: see tile_source.h.
 #include "cli/nodes/tile_source.h"
 
 #include <filesystem>
@@ -37,7 +36,7 @@ class HttpTiles : public TileSource {
   Result<std::string> get(const std::string& path) override {
     auto bytes = http_.get(prefix_ + "/" + path);
     if (!bytes && bytes.error().reason == Reason::NOT_FOUND && path == kGenesisFile) {
-      // A node serves the document under this name; a folder put on a web server keeps the file's.
+      // A node serves the genesis document at /genesis, whereas a mirror on a web server has genesis.json.
       bytes = http_.get(prefix_ + "/genesis");
     }
     return bytes;

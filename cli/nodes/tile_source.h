@@ -1,5 +1,5 @@
-// Where an audit reads a log from: a node's HTTP side or a folder, both laid out as C2SP tlog-tiles.
-// Not thread-safe.
+// The source from which an audit reads a log: an HTTP server or a local folder in the C2SP tlog-tiles layout. Not
+// thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -16,16 +16,16 @@ class ReaderKey;
 class TileSource {
  public:
   virtual ~TileSource() = default;
-  /// The resource at a relative path: "checkpoint", "tile/0/000", "genesis.json", "epochs". NOT_FOUND, UNAVAILABLE,
-  /// STORE_IO.
+  /// Returns the resource at a relative path, such as "checkpoint", "tile/0/000", "genesis.json" or "epochs". Fails
+  /// with NOT_FOUND, UNAVAILABLE or STORE_IO.
   virtual Result<std::string> get(const std::string& path) = 0;
-  /// URL or folder, for people.
+  /// Returns the URL or folder, for use in messages.
   [[nodiscard]] virtual std::string name() const = 0;
 };
 
-/// A folder if `url_or_folder` is one; otherwise "http://HOST:PORT[/PREFIX]", the same with https, or "HOST:PORT".
-/// BAD_REQUEST for other schemes. `reader`: whom a node is shown; may be null. `tls`: as in a NodeAddress; empty with
-/// https: this machine's trust.
+/// Opens an existing folder, or an address of the form "http[s]://HOST:PORT[/PREFIX]" or "HOST:PORT". Fails with
+/// BAD_REQUEST for anything else. `access_key` signs access tokens and may be null. `tls` has the meaning of
+/// NodeAddress::tls, and defaults to the system's CA certificates for https.
 Result<std::unique_ptr<TileSource>> open_tiles(const std::string& url_or_folder, std::int64_t timeout_ms,
                                                std::shared_ptr<const ReaderKey> reader = {}, std::string tls = {});
 

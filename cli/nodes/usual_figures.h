@@ -1,4 +1,5 @@
-// What the certificates of an exporter are usually like, by the tables of the default node. Not thread-safe.
+// Fetches an exporter's typical certificate weight and price from the default node's tables, for warnings about unusual
+// values. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +12,11 @@
 
 namespace kimberlite::cli {
 
-/// Longest that an answer is waited for: nobody waits for advice.
+/// Timeout of the query. It is short, because the figures are only advisory.
 inline constexpr std::int64_t kUsualMs = 2'000;
 
-/// Nullopt if the node does not tell. Then it is not asked again.
+/// Returns an exporter's typical figures, or nullopt if they are unavailable. After a failure the node is not queried
+/// again.
 using UsualOf = std::function<std::optional<tables::UsualFigures>(const std::string& exporter)>;
 UsualOf usual_by_tables(const ClientConfig& config);
 

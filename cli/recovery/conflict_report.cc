@@ -14,7 +14,7 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Verifies a certificate of validators or of root keys, with the links that lead to its epoch.
+/// Verifies a finalization certificate signed by validators or root keys, and the epoch links that lead to it.
 Result<void> verify_finalization(const v1::QuorumCertificate& certificate, const GenesisDocument& genesis,
                                  const v1::EpochChain& epochs) {
   const auto& links = epochs.links();

@@ -1,4 +1,4 @@
-// Verifies and shows the recovery conflicts that nodes keep. Thread-safe: pure.
+// Verifies and prints the recovery conflicts that nodes report. Thread-safe: pure.
 #pragma once
 
 #include <boost/json.hpp>
@@ -15,9 +15,9 @@ namespace kimberlite::cli {
 
 struct ReportedConflict {
   v1::RecoveryConflict conflict;
-  std::string node;                  ///< the node that keeps it
+  std::string node;                  ///< the node that reported the conflict
   std::vector<std::string> signers;  ///< the participants that signed the recovery; empty if `fault` is set
-  std::string fault;                 ///< why a signature does not hold; empty if those of both sides do
+  std::string fault;                 ///< why verification failed; empty if both sides are validly signed
 };
 
 /// Verifies the signatures of both sides. `epochs` are those of the node that reports the conflict. Only the two logs
@@ -26,7 +26,7 @@ ReportedConflict verify_conflict(v1::RecoveryConflict conflict, std::string node
                                  const v1::EpochChain& epochs);
 
 void print_conflicts(std::ostream& out, std::span<const ReportedConflict> conflicts);
-/// The object has the keys of the other entries of `kimberlite evidence --json`, with the kind "recovery".
+/// Returns the conflict with the same keys as other entries of `kimberlite evidence --json`, and the kind "recovery".
 boost::json::object conflict_to_json(const ReportedConflict& reported);
 
 }  // namespace kimberlite::cli

@@ -33,7 +33,7 @@ bool begins_with(const fs::path& file, std::string_view beginning) {
   return bytes == beginning;
 }
 
-/// Searches a home for lower bounds of one network.
+/// Searches a home folder for the proofs, checkpoints and mirrors of one network.
 class HomeSearch {
  public:
   HomeSearch(const GenesisDocument& genesis, LowerBoundPaths& paths)
@@ -64,7 +64,7 @@ class HomeSearch {
     return {};
   }
 
-  /// The signed checkpoints of the `audit --keep` files, by file.
+  /// The path and signed checkpoint of each `audit --keep` file found.
   std::vector<std::pair<std::string, std::string>> audit_checkpoints;
 
  private:
@@ -74,7 +74,8 @@ class HomeSearch {
     return note && claimed_log_size(*note).value > 0;
   }
 
-  /// A file that is named like a proof counts even if it is damaged, so that the signer hears of the damage.
+  /// Returns whether the file is a proof for this network. A damaged file with the proof extension also counts, so that
+  /// the damage is reported.
   [[nodiscard]] bool is_proof(const fs::path& file) const {
     const bool named = file.extension() == kProofExtension;
     if (!named && !begins_with(file, kProofBeginning)) return false;
@@ -105,7 +106,7 @@ class HomeSearch {
   std::size_t entries_seen_{};
 };
 
-/// The mirrors and nodes that can supply old hashes.
+/// The mirrors and nodes from which old log hashes can be fetched.
 class HashSources {
  public:
   HashSources(const Context& context, const std::vector<std::string>& mirrors) {

@@ -1,4 +1,5 @@
-// Checks a recovery proposal against everything that the signer holds of the log. Not thread-safe.
+// Checks that a recovery proposal preserves every log entry for which the signer has a proof, checkpoint or mirror.
+// Each such file is a lower bound on the recovered log. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -9,16 +10,18 @@
 
 namespace kimberlite::cli {
 
-/// The search of a home descends through this many levels of folders.
+/// Maximum folder depth when searching the home folder for lower bounds.
 inline constexpr int kHomeSearchDepthMax = 3;
-/// The search of a home looks at this many files and folders at most.
+/// Maximum number of files and folders to examine when searching the home folder.
 inline constexpr std::size_t kHomeSearchEntriesMax = 200'000;
 
-/// Reads the bounds in `named`, and the proofs, checkpoints, mirrors and `audit --keep` files of this network in the
-/// home. It recognises them by content, and does not enter hidden folders or `keys`. Returns the bounds if the plan
-/// keeps every one. For a bound that is older than the proposal's hashes it reads hash tiles from the mirrors, and then
-/// from the home's nodes; it trusts neither. Errors: those of read_lower_bounds and check_lower_bound, and BAD_REQUEST
-/// if the home is too large to search.
+/// Collects the lower bounds in `named` and in the home folder, and returns them if the plan preserves all of them. The
+/// search recognizes this network's proofs, checkpoints, mirrors and `audit --keep` files by content, and skips hidden
+/// folders and `keys`.
+///
+/// For a bound that is older than the hashes in the proposal, it fetches untrusted hash tiles from the mirrors and then
+/// from the nodes. Fails with the errors of read_lower_bounds and check_lower_bound, or with BAD_REQUEST if the home
+/// folder is too large.
 Result<std::vector<LowerBound>> check_lower_bounds(const Context& context, const GenesisDocument& genesis,
                                                    const RescuePlan& plan, LowerBoundPaths named);
 

@@ -20,7 +20,7 @@ namespace {
 
 namespace json = boost::json;
 
-/// The text lists this many of the longest lower bounds, and counts the others.
+/// Maximum number of lower bounds in the text output. The longest are listed, and the others are only counted.
 constexpr std::size_t kBoundsListedMax = 10;
 
 std::string time_or_unknown(TimeMs time) {
@@ -31,7 +31,7 @@ json::value time_or_null(TimeMs time) {
   return time == TimeMs{} ? json::value() : json::value(format_time(time));
 }
 
-/// The envelopes of the recovery block. Without the recent hashes they are not verified, so none are returned.
+/// Returns the envelopes of the recovery block. Returns none if the proposal lacks the recent hashes that verify them.
 std::vector<Result<EnvelopePtr>> verified_envelopes(const v1::RescueProposal& proposal, const RescuePlan& plan) {
   std::vector<Result<EnvelopePtr>> envelopes;
   if (plan.recent_leaves.empty()) return envelopes;

@@ -1,4 +1,4 @@
-// Shows recovery proposals and past recoveries, as text for people and as JSON. Thread-safe: pure.
+// Formats recovery proposals and past recoveries as text and as JSON. Thread-safe: pure.
 #pragma once
 
 #include <boost/json.hpp>
@@ -17,11 +17,12 @@ namespace kimberlite::cli {
 void print_proposal(std::ostream& out, const v1::RescueProposal& proposal, const RescuePlan& plan);
 /// Prints the lower bounds that the proposal keeps, or a warning if there are none.
 void print_bounds(std::ostream& out, std::span<const LowerBound> bounds);
-/// The content of both as one object.
+/// Returns the content of print_proposal and print_bounds as one JSON object.
 boost::json::object proposal_to_json(const v1::RescueProposal& proposal, const RescuePlan& plan,
                                      std::span<const LowerBound> bounds);
 
-/// One sentence: "epoch 1 ended by disaster recovery at block 4 of TIME, signed by the root keys of AE, BW, IN".
+/// Returns a sentence such as "epoch 1 ended by disaster recovery at block 4 of TIME, signed by the root keys of AE,
+/// BW, IN".
 std::string describe_recovery(const Recovery& recovery);
 boost::json::array recoveries_to_json(std::span<const Recovery> recoveries);
 

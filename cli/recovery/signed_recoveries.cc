@@ -20,7 +20,8 @@ std::filesystem::path record_file(const std::filesystem::path& home, const Rescu
   return home / kRecordFolder / (plan.last.chain_id.hex() + "-epoch-" + std::to_string(plan.last.epoch.value));
 }
 
-/// Returns the record's text, which is empty if the home has signed nothing for this epoch.
+/// Returns the text of the epoch's record, or "" if there is none. Fails if its last entry is for another proposal that
+/// is not `superseded`.
 Result<std::string> read_checked(const std::filesystem::path& file, const RescuePlan& plan,
                                  std::string_view superseded) {
   auto text = read_file(file);

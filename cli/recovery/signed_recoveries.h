@@ -1,6 +1,6 @@
-// The home's record of the recovery proposals that it signed. Two signed proposals for one epoch can fork the log, so a
-// home signs a second one only if the user names the first. The record is one text file for each epoch in
-// `signed-recoveries`, with a line for each signature. Several processes may use one home at a time.
+// Records which recovery proposals were signed from a home folder. Two signed proposals for one epoch can fork the log,
+// so a second signature requires the user to name the first proposal. The folder `signed-recoveries` has one text file
+// per epoch, with one line per signature. Safe for concurrent processes.
 #pragma once
 
 #include <filesystem>
@@ -12,13 +12,13 @@
 
 namespace kimberlite::cli {
 
-/// Checks that the home may sign the plan: it has signed no other proposal for that epoch, or `superseded` is the
-/// fingerprint of the one that it signed last. Errors: RECOVERY_ALREADY_SIGNED, STORE_IO.
+/// Checks that no other proposal for the plan's epoch was signed from this home folder, unless `superseded` is the
+/// fingerprint of the last one. Fails with RECOVERY_ALREADY_SIGNED or STORE_IO.
 Result<void> check_first_signature(const std::filesystem::path& home, const RescuePlan& plan,
                                    std::string_view superseded);
 
-/// Makes the same check under a lock, and then records durably that `party` signs the plan. Call it before the
-/// signature is written anywhere. Errors: as above.
+/// Repeats check_first_signature under a lock, and then durably records that `party` signs the plan. Call it before the
+/// signature is written anywhere. Fails with RECOVERY_ALREADY_SIGNED or STORE_IO.
 Result<void> record_signature(const std::filesystem::path& home, const RescuePlan& plan, const std::string& party,
                               std::string_view superseded);
 

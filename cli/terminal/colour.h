@@ -1,5 +1,5 @@
-// Words that stand out on a terminal. Elsewhere, and where NO_COLOR is set, they are plain text. Thread-safe while
-// nobody changes the environment.
+// Colours words in terminal output. Output is plain if it is not a terminal or NO_COLOR is set. Thread-safe as long as
+// the environment is not modified.
 #pragma once
 
 #include <ostream>
@@ -10,7 +10,7 @@ namespace kimberlite::cli {
 
 enum class Colour { kGood, kBad };
 
-/// The word as it is to be written to `out`.
+/// Returns `word` with ANSI colour codes if `out` should be coloured, and unchanged otherwise.
 std::string coloured(std::string_view word, Colour colour, const std::ostream& out);
 
 }  // namespace kimberlite::cli

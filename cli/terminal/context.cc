@@ -1,4 +1,4 @@
-// How errors reach people: one line on standard error with reason, place, sentence and remedy.
+// Prints errors to standard error, with the reason, field, message and remedy.
 #include "cli/terminal/context.h"
 
 #include "cli/terminal/colour.h"
@@ -11,7 +11,8 @@ ExitCode Context::report(const Error& error) const {
 }
 
 ExitCode Context::report(const Error& error, ExitCode code) const {
-  // A file that is wrong in many places is told so on as many lines; what others say has one.
+  // A configuration error may list one problem per line. Other messages can quote untrusted text, so escape their
+  // newlines.
   const bool lines = error.reason == Reason::BAD_CONFIGURATION;
   err << coloured("error:", Colour::kBad, err) << ' '
       << (lines ? printable_lines(error.to_string()) : printable(error.to_string())) << '\n';

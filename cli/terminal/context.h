@@ -1,4 +1,4 @@
-// What every command gets: the global options and where to write. Owned by run(); one thread at a time.
+// The context that every command receives: the global options and the output streams. Owned by run(). Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -15,30 +15,30 @@ class App;
 
 namespace kimberlite::cli {
 
-/// Options that stand before or after any command.
+/// Options that apply to every command, and may appear before or after it.
 struct GlobalOptions {
-  std::string node;             ///< HOST:PORT of a node's gRPC; empty: the home's default node
-  std::string http;             ///< HOST:PORT of a node's HTTP; empty: that of the node
+  std::string node;             ///< gRPC HOST:PORT; empty for the nodes in client.toml
+  std::string http;             ///< HTTP HOST:PORT; empty for the node's configured address
   std::string home = ".";       ///< folder with genesis.json, client.toml and keys/
-  std::string tls;              ///< how nodes are reached (home.h); empty: as client.toml says
-  std::string read_as;          ///< whose key to show to nodes: "BW", "IN/TRADER"; empty: as load_reader says
-  std::string passphrase_file;  ///< where passphrases of key files stand; empty: people are asked
-  bool json = false;            ///< JSON on standard output instead of tables
-  std::int64_t timeout_s = 10;  ///< for one answer of a node
+  std::string tls;              ///< overrides NodeAddress::tls; empty to use client.toml
+  std::string read_as;          ///< key for access tokens, such as "BW" or "IN/TRADER"; empty for the default
+  std::string passphrase_file;  ///< file with passphrases; empty to prompt on the terminal
+  bool json = false;            ///< whether to print JSON instead of tables
+  std::int64_t timeout_s = 10;  ///< timeout for one request to a node
 };
 
-/// A command sets `action` when the parser has chosen it; run() carries it out after parsing.
+/// Shared state of one invocation. The selected command sets `action` during parsing, and run() calls it afterwards.
 struct Context {
   GlobalOptions options;
   std::ostream& out;
   std::ostream& err;
   std::function<ExitCode()> action;
 
-  /// Milliseconds to wait for one answer.
+  /// Returns the timeout for one request to a node.
   [[nodiscard]] std::int64_t timeout_ms() const { return options.timeout_s * 1000; }
-  /// Writes "error: REASON field: message. remedy" and returns the exit status that fits.
+  /// Prints "error: REASON field: message. remedy" to `err`, and returns the exit code for the error's reason.
   ExitCode report(const Error& error) const;
-  /// The same with a status of the caller's choice.
+  /// Prints the error and returns `code`.
   ExitCode report(const Error& error, ExitCode code) const;
 };
 

@@ -1,4 +1,3 @@
-// Which exit status a reason leads to: by the reason's group, see exit_code.h.
 #include "cli/terminal/exit_code.h"
 
 namespace kimberlite::cli {

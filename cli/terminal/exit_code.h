@@ -1,4 +1,4 @@
-// What the program's exit status means: the one table that code, help text and tests use. Thread-safe: constants.
+// The program's exit codes and their meanings, shared by the code, the help and the tests. Thread-safe: constants.
 #pragma once
 
 #include <array>
@@ -44,7 +44,7 @@ inline constexpr std::array kExitCodes{
                 "All nodes answer, and nothing can become final: `kimberlite status` names whom they wait for."},
 };
 
-/// The exit status that fits a failure with this reason.
+/// Returns the exit code for a failure with this reason.
 ExitCode exit_code_of(Reason reason);
 
 }  // namespace kimberlite::cli

@@ -33,14 +33,15 @@ json::object all_event_fields(const v1::Event& event) {
   return fields;
 }
 
-/// Whether the zero of a field is a value, such as a count or a flag, and does not stand for "not set".
+/// Returns whether zero is a real value of the field, as for a count or a flag, and does not mean "not set".
 bool zero_is_a_value(const FieldDescriptor& field) {
   const Shape shape = shape_of(field);
   return !field.has_presence() && shape != Shape::kDate && shape != Shape::kTime &&
          field.cpp_type() != FieldDescriptor::CPPTYPE_STRING && field.cpp_type() != FieldDescriptor::CPPTYPE_ENUM;
 }
 
-/// `formatted` is the field as message_to_json returns it, which omits what is not set in nested messages.
+/// Returns the field's JSON value including unset nested fields. `formatted` is the value from message_to_json, which
+/// omits them.
 json::value complete_field(const Message& message, const FieldDescriptor& field, const json::value& formatted) {
   const google::protobuf::Reflection& reflection = *message.GetReflection();
   if (field.is_repeated()) {
@@ -95,7 +96,7 @@ void flatten_into(const json::value& value, const std::string& path, const std::
   }
 }
 
-/// Returns what a list entry sets, on one line: "prefix=IN, participant=BW".
+/// Returns the non-default fields of a list entry on one line, such as "prefix=IN, participant=BW".
 std::string entry_summary(const json::value& entry) {
   std::vector<FlatField> fields;
   flatten_into(entry, "", "", fields);

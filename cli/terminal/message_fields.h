@@ -14,22 +14,22 @@ class Message;
 
 namespace kimberlite::cli {
 
-/// Returns every field of the message, named and formatted as message_to_json does. A field that is not set is null,
-/// but a number or flag whose zero is a value is 0 or false. An event is its "action" followed by its fields. Data that
-/// this release cannot decode is reported under "unreadable".
+/// Returns every field of the message, named and formatted as message_to_json does. An unset field is null, except that
+/// numbers and flags without presence tracking are 0 or false. An event becomes its "action" followed by its fields.
+/// Data that this release cannot decode is reported under "unreadable".
 boost::json::object all_fields(const google::protobuf::Message& message);
 
-/// One value of a message, at any depth.
+/// One scalar value of a message, at any nesting depth.
 struct FlatField {
-  std::string path;   ///< as templates and error messages name it: "stock[0].lot"
-  std::string label;  ///< for people: "stock 1: lot"
+  std::string path;   ///< the name in templates and errors, such as "stock[0].lot"
+  std::string label;  ///< the name for display, such as "stock 1: lot"
   std::string value;  ///< never empty, and not yet escaped for a terminal
 };
 
 /// Returns the values of a message's JSON form in order. A list of plain values is one field.
 std::vector<FlatField> flatten_fields(const boost::json::object& fields);
 
-/// Returns the same values under their labels, ready to print.
+/// Returns the result of flatten_fields() as a printable list of labels and values.
 FieldList labelled_fields(const boost::json::object& fields);
 
 /// A field or list entry in which two messages differ.

@@ -14,7 +14,7 @@
 namespace kimberlite::cli {
 namespace {
 
-// Decimal digits alone: no sign, no other base, nothing that wraps.
+// Parses an unsigned decimal number. Rejects signs, leading zeros, other bases and overflow.
 std::optional<std::uint64_t> decimal(std::string_view text) {
   std::uint64_t value = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);

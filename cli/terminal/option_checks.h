@@ -1,4 +1,4 @@
-// What the values of options must look like before any command sees them. Thread-safe: pure.
+// Validators for the values of command-line options. Thread-safe: pure.
 #pragma once
 
 #include <cstdint>
@@ -10,13 +10,13 @@ class App;
 
 namespace kimberlite::cli {
 
-/// Makes every option of the program and its commands refuse values that are empty or not UTF-8. Otherwise an unset
-/// variable in a script would pass for an option that was not given.
+/// Makes every option of every command reject values that are empty or not UTF-8. Otherwise an unset shell variable
+/// would be treated as an omitted option.
 void check_all_values(CLI::App& app);
 
-/// For CLI11's check(): a decimal number of `least` or more. Returns what is wrong, or "".
+/// CLI11 validator for a decimal integer of at least `least`. Returns an error message, or "" if the text is valid.
 std::string whole_number(const std::string& text, std::uint64_t least);
-/// For CLI11's transform(): where a node answers, HOST:PORT. Returns what is wrong, or "" and the text in its one form.
+/// CLI11 transformer for HOST:PORT. Rewrites `text` to canonical form and returns "", or returns an error message.
 std::string host_port(std::string& text);
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,3 @@
-// The progress bar: see progress.h.
 #include "cli/terminal/progress.h"
 
 #include <unistd.h>

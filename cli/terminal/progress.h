@@ -1,4 +1,4 @@
-// A progress bar with rate and remaining time on standard error; silent unless that is a terminal. Not thread-safe.
+// A progress bar with rate and remaining time, for standard error. Not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -10,22 +10,23 @@ namespace kimberlite::cli {
 
 class Progress {
  public:
-  /// Whether standard error is a terminal that a bar can be drawn on.
+  /// Returns whether standard error is a terminal, on which a bar can be drawn.
   static bool terminal();
 
-  /// `unit`: what is counted, plural ("leaves"). `shown`: draw at all, usually terminal().
+  /// `unit` is a plural noun such as "leaves". Nothing is drawn unless `shown` is true; callers usually pass
+  /// stderr_is_terminal().
   Progress(std::ostream& err, std::string unit, std::uint64_t total, bool shown);
   ~Progress();
   Progress(const Progress&) = delete;
   Progress& operator=(const Progress&) = delete;
 
-  /// Tells how many are done; draws at most ten times a second.
+  /// Sets the number of completed units. Redraws the bar at most ten times a second.
   void update(std::uint64_t done);
-  /// Ends the bar's line, once.
+  /// Draws the final state and ends the line. Further calls do nothing.
   void finish();
   [[nodiscard]] std::uint64_t total() const { return total_; }
   [[nodiscard]] double seconds() const;
-  /// Units a second so far.
+  /// Returns the average number of units per second so far.
   [[nodiscard]] double rate() const;
 
  private:

@@ -1,4 +1,3 @@
-// Records as rows: see record_table.h.
 #include "cli/terminal/record_table.h"
 
 #include <algorithm>
@@ -14,7 +13,7 @@ namespace {
 
 namespace json = boost::json;
 
-/// "1234567.50" as "1,234,567.50"; what is no amount stays.
+/// Formats "1234567.50" as "1,234,567.50". Returns other text unchanged.
 std::string amount(const std::string& text) {
   const auto hundredths = parse_hundredths(text);
   return hundredths ? format_hundredths_grouped(*hundredths) : text;
@@ -31,13 +30,14 @@ std::string cell(const RecordColumn& column, std::string_view id, const json::ob
   return column.header.starts_with('>') && value->is_string() ? amount(text) : text;
 }
 
-/// Numbers stand to the right.
+/// Returns the Table header for a column, right-aligned if the field is an amount.
 std::string header_of(std::string_view field, std::string_view heading) {
   const bool amount = field.ends_with("carats") || field.ends_with("usd");
   return (amount ? ">" : "") + std::string(heading);
 }
 
-/// From "exporter: from, carats"; a field in braces is the record's own part of its key.
+/// Parses a column list such as "exporter: from, carats", whose items are "field" or "field: heading". A field in
+/// braces selects the id in the record's key.
 std::vector<RecordColumn> columns_of(std::string_view text) {
   constexpr std::string_view kNext = ", ";
   constexpr std::string_view kHeading = ": ";

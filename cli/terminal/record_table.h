@@ -1,4 +1,4 @@
-// Shows records to people: many as the rows of `list`, or one field by field. The schema of each kind names the
+// Formats state records for display, as table rows for `list` or field by field. Each record kind's schema defines its
 // columns. Thread-safe: pure.
 #pragma once
 
@@ -15,30 +15,30 @@ namespace kimberlite::cli {
 
 /// A column of a table of records.
 struct RecordColumn {
-  std::string header;  ///< as Table takes it
-  std::string field;   ///< JSON name (message_json.h); empty: the record's own part of its key
+  std::string header;  ///< heading for Table; a leading '>' aligns the column right
+  std::string field;   ///< the field's JSON name; empty for the id in the record's key
 };
 
-/// A kind of records that can be listed.
+/// The table layout of a record kind that `kimberlite list` can show.
 struct RecordList {
   const RecordKind* kind{};
-  std::string_view plural;  ///< what people type after `list`
+  std::string_view plural;  ///< the argument of `list` that selects this kind
   std::string_view singular;
-  std::string_view rows;  ///< repeated field with a row for each entry; empty: one row for the record
+  std::string_view rows;  ///< repeated field that gets one row per entry; empty for one row per record
   std::vector<RecordColumn> columns;
 };
 
-/// All of them, in alphabetical order of `plural`.
+/// Returns all listable record kinds, sorted by `plural`.
 std::span<const RecordList> record_lists();
 
-/// The rows of one record, with a cell for each column. `record` is message_to_json of the value under `key`. A cell
-/// shows the field of the entry, or else that of the record. Amounts are grouped by thousands. A flag that is set shows
-/// the column's header, any other an empty cell.
+/// Returns the table rows for one record. `record` is the message_to_json form of the value under `key`. Each cell
+/// takes its field from the repeated entry, or else from the record. Amounts get thousands separators. A boolean field
+/// shows the column's header if it is true, and is empty otherwise.
 std::vector<std::vector<std::string>> rows_of(const RecordList& list, std::string_view key,
                                               const boost::json::object& record);
 
-/// Returns the labelled fields of one record (message_fields.h), without a list named "history", which has a table of
-/// its own.
+/// Returns the labelled fields of one record (message_fields.h). Omits a list named "history", which is printed as a
+/// separate table.
 FieldList record_fields(boost::json::object record);
 
 }  // namespace kimberlite::cli

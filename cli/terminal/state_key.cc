@@ -11,7 +11,7 @@ namespace kimberlite::cli {
 
 namespace {
 
-/// The kind whose keys begin with this word; null if none does.
+/// Returns the record kind whose keys start with `word`, or null if there is none.
 const RecordKind* kind_called(std::string_view word) {
   const auto found = std::ranges::find_if(
       record_kinds(), [word](const RecordKind& kind) { return kind.prefix.substr(0, kind.prefix.find('/')) == word; });
@@ -34,7 +34,7 @@ Result<std::string> state_key_of(std::string_view typed) {
   if (!of_certificate && is_technical_number(number)) return std::string(kOfTechnical).append(number);
   const std::string_view kind = typed.substr(0, typed.find('/'));
   const RecordKind* known = kind_called(kind);
-  // A proof that nothing stands under a key that cannot exist would read as one about the party that was meant.
+  // Reject lower-case codes. A proof that "participant/bw" is absent could be mistaken for a proof about BW.
   const bool of_party = known != nullptr && known->own == "code";
   if (of_party && typed.find_first_of("abcdefghijklmnopqrstuvwxyz", kind.size()) != std::string_view::npos)
     return fail(Reason::BAD_REQUEST, std::string(typed), "codes are capital letters, such as participant/BW");

@@ -1,4 +1,4 @@
-// What people type for a record of the ledger. Thread-safe: pure.
+// Converts a command-line argument to a state key. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -8,10 +8,9 @@
 
 namespace kimberlite::cli {
 
-/// The state key that a person means. A certificate's number becomes "certificate/NUMBER", a technical certificate's
-/// "technical/NUMBER". Other keys stay. BAD_REQUEST for a key of no known kind, or with a party's code in small
-/// letters. MALFORMED_NUMBER for any other text. Without these errors the answer would be that the ledger holds
-/// nothing.
+/// Converts a certificate number to "certificate/NUMBER" and a technical certificate number to "technical/NUMBER".
+/// Returns other valid keys unchanged. Fails with BAD_REQUEST for an unknown record kind or a lower-case party code,
+/// and with MALFORMED_NUMBER for other text, so that a typing error is not reported as a missing record.
 Result<std::string> state_key_of(std::string_view typed);
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,3 @@
-// Aligned columns: see table.h.
 #include "cli/terminal/table.h"
 
 #include <algorithm>

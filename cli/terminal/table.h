@@ -1,5 +1,4 @@
-// Tables for people: aligned columns of UTF-8 text, made printable (printable.h), one header line. Not thread-safe; a
-// plain value.
+// Prints aligned columns of UTF-8 text, with control characters escaped (printable.h). Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -10,17 +9,17 @@
 
 namespace kimberlite::cli {
 
-/// Columns visible on a terminal for a UTF-8 text: one a code point (no wide scripts in our data).
+/// Returns the terminal width of UTF-8 text. Counts one column per code point, so wide characters are not supported.
 std::size_t display_width(std::string_view text);
 
-/// Rows under headers. A header that starts with '>' is right-aligned and shown without it.
+/// A text table with a header line. A leading '>' in a header aligns the column right, and is not printed.
 class Table {
  public:
   explicit Table(std::vector<std::string> headers);
-  /// REQUIRES: as many cells as headers.
+  /// Appends a row. REQUIRES: one cell per header.
   void add(std::vector<std::string> cells);
   [[nodiscard]] bool empty() const { return rows_.empty(); }
-  /// Headers, then rows; columns two spaces apart, no trailing spaces.
+  /// Prints the headers and rows, with two spaces between columns and no trailing spaces.
   void print(std::ostream& out) const;
 
  private:
@@ -29,7 +28,7 @@ class Table {
   std::vector<std::vector<std::string>> rows_;
 };
 
-/// Two columns without headers: names and values. Leaves out empty values.
+/// A two-column list of names and values, without headers. Entries with an empty value are omitted.
 class FieldList {
  public:
   void add(std::string_view name, std::string_view value);
@@ -39,7 +38,7 @@ class FieldList {
   std::vector<std::pair<std::string, std::string>> fields_;
 };
 
-/// 1234567 as "1,234,567".
+/// Formats a number with thousands separators, such as "1,234,567".
 std::string grouped(std::uint64_t number);
 
 }  // namespace kimberlite::cli
