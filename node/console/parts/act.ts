@@ -30,10 +30,10 @@ export async function startEvent(
     const form = eventForm(ledger, schema, kind, {...given, values}, async (filled) => {
       const typed = given.finish ? given.finish(filled.read()) : filled.read();
       const [[completed], known] = await Promise.all([complete(ledger, [typed]), names(ledger)]);
-      const {event, doubts} = completed ?? {event: typed, doubts: []};
+      const {event, warnings} = completed ?? {event: typed, warnings: []};
       const dryRun = await ledger.dryRun([event]);
       const table = eventTable(schema, kind, event, known);
-      showPreview(ledger, kind, event, table, dryRun.records, doubts, place, heading(kind), form.element, signed);
+      showPreview(ledger, kind, event, table, dryRun.records, warnings, place, heading(kind), form.element, signed);
     });
     if (!given.draft) form.element.addEventListener('input', () => typed.keep({...before, ...form.typed()}));
     replace(place, heading(kind), form.element);
@@ -127,7 +127,8 @@ function finalQuestion(name: string, button: HTMLButtonElement): HTMLElement|nul
 
 function showPreview(
     ledger: Ledger, kind: EventKind, event: Fields, table: HTMLElement, records: Record<string, Fields>,
-    doubts: string[], place: HTMLElement, title: HTMLElement, form: HTMLElement, done: (event: Fields) => void): void {
+    warnings: string[], place: HTMLElement, title: HTMLElement, form: HTMLElement,
+    done: (event: Fields) => void): void {
   const problem = h('p', {class: 'fault', role: 'alert'});
   const after = records[`certificate/${event['number']}`]?.['state'];
   const step = sayAction(kind.name, kind.help);
@@ -163,7 +164,7 @@ function showPreview(
       place,
       h('section', {class: 'preview', 'aria-live': 'polite', 'data-mark': say('draft_mark')}, read,
         h('p', {}, after ? say('becomes', {step, state: sayName(String(after))}) : step), table,
-        doubts.map((doubt) => h('p', {class: 'doubt'}, doubt)), signedBefore,
+        warnings.map((warning) => h('p', {class: 'doubt'}, warning)), signedBefore,
         h('p', {class: 'help'}, say('preview_accepted'), ' ', say('preview_text')), problem,
         finalQuestion(kind.name, sign),
         h('p', {class: 'buttons noprint'}, sign,

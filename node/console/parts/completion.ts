@@ -5,16 +5,16 @@ import {amount, sayKnown} from '../words/words';
 import {nowMs} from './clock';
 import {Ledger, Refused} from './ledger';
 
-interface Doubt {
+interface Warning {
   doubt: string;
   values: Record<string, string>;  ///< amounts for the text's placeholders, in carats or dollars
   text: string;
 }
 
 export interface Completed {
-  event: Fields;     ///< the event, including the fields that the node filled in
-  filled: string[];  ///< JSON names of the filled-in fields
-  doubts: string[];  ///< localised warnings
+  event: Fields;       ///< the event, including the fields that the node filled in
+  filled: string[];    ///< JSON names of the filled-in fields
+  warnings: string[];  ///< localised warnings
   /// Set by a dry run if the ledger would refuse the event. If the ledger already has the event, `onLedger` is set
   /// instead.
   refusal?: Refused|undefined;
@@ -24,14 +24,14 @@ export interface Completed {
 interface Answer {
   event?: Fields;
   filled?: string[];
-  doubts?: Doubt[];
+  doubts?: Warning[];
   refusal?: Refused;
   on_ledger?: boolean;
 }
 
-function forPeople({doubt, values, text}: Doubt, who: string): string {
+function localizeWarning({doubt: code, values, text}: Warning, who: string): string {
   const amounts = Object.entries(values).map(([name, value]) => [name, amount(Number(value) * 100)]);
-  return sayKnown('doubt', doubt, text, {...Object.fromEntries(amounts), who});
+  return sayKnown('doubt', code, text, {...Object.fromEntries(amounts), who});
 }
 
 /// Returns today's date in the user's time zone, as YYYY-MM-DD.
@@ -46,10 +46,10 @@ export async function complete(ledger: Ledger, typed: Fields[], also?: 'try'): P
   const question = {key: ledger.key?.publicKey ?? '', day: today(), events: typed, ...also ? {[also]: true} : {}};
   const answer = await ledger.request('/v1/complete', new TextEncoder().encode(JSON.stringify(question)));
   const {events} = answer as unknown as {events: Answer[]};
-  return events.map(({event = {}, filled = [], doubts = [], refusal, on_ledger: onLedger = false}, at) => ({
+  return events.map(({event = {}, filled = [], doubts: warnings = [], refusal, on_ledger: onLedger = false}, at) => ({
                       event: {...typed[at], ...Object.fromEntries(filled.map((name) => [name, event[name] ?? null]))},
                       filled,
-                      doubts: doubts.map((doubt) => forPeople(doubt, ledger.key?.party ?? '')),
+                      warnings: warnings.map((warning) => localizeWarning(warning, ledger.key?.party ?? '')),
                       refusal,
                       onLedger,
                     }));

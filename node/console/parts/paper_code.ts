@@ -83,22 +83,22 @@ export async function judgeCode(
 
 /// Checks a QR code's signature offline, against the keys in the offline cache.
 export function judgeCodeAlone(memory: Memory|undefined, number: string, seal: string): HTMLElement {
-  const doubt = (why: string) => h('div', {class: 'verdict grey', role: 'alert'}, why);
-  if (!memory?.schema.verdicts) return doubt(say('code_first_visit'));
-  if (!seal) return doubt(say('code_number_alone'));
+  const warning = (why: string) => h('div', {class: 'verdict grey', role: 'alert'}, why);
+  if (!memory?.schema.verdicts) return warning(say('code_first_visit'));
+  if (!seal) return warning(say('code_number_alone'));
   const {schema} = memory;
   const sealed = opened(schema, number, seal, memory);
-  if (!sealed) return doubt(say('code_unreadable'));
+  if (!sealed) return warning(say('code_unreadable'));
   if (!('event' in sealed)) return showVerdict(sealed);
   const time = moment(memory.time);
   const key = memory.keys.find(
       ({publicKey, participant}) => publicKey === sealed.publicKey && participant === sealed.participant);
-  if (!key) return doubt(say('code_key_unknown', {time}));
+  if (!key) return warning(say('code_key_unknown', {time}));
   const known = new Map(memory.roll.map(([code, name]) => [code, sayParticipant(code, name)]));
   const who = known.get(key.participant) ?? key.participant;
   // A stolen key can sign with any date, so a revoked key is rejected regardless of the issue date.
   if (key.until && (key.revoked || String(sealed.event['issue_date']) >= key.until))
-    return doubt(say('code_key_ended', {who, day: day(key.until)}));
+    return warning(say('code_key_ended', {who, day: day(key.until)}));
   const today = memory.replays ? memory.time : new Date(nowMs()).toISOString();
   const until = String(sealed.event['expiry_date'] ?? '');
   const expired = until !== '' && until < today.slice(0, 10);

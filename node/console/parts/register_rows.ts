@@ -17,9 +17,9 @@ const shownMax = 100;
 export interface Row {
   line: number;  ///< line number in the file
   event: Fields;
-  fault: string;     ///< why the row cannot be signed; empty if it is valid
-  field: string;     ///< the field that caused the error
-  doubts: string[];  ///< localised warnings
+  fault: string;       ///< why the row cannot be signed; empty if it is valid
+  field: string;       ///< the field that caused the error
+  warnings: string[];  ///< localised warnings
   onLedger: boolean;
   signed?: Uint8Array;  ///< the signed envelope, which may already have been sent
 }
@@ -36,7 +36,7 @@ export async function dryRunRows(ledger: Ledger, lines: Line[], told: (done: num
       event,
       fault: faultIn(fault) || (isOthers ? say('register_actor', {who: actor}) : ''),
       field: fault?.field ?? '',
-      doubts: [],
+      warnings: [],
       onLedger: false
     };
   });
@@ -45,8 +45,8 @@ export async function dryRunRows(ledger: Ledger, lines: Line[], told: (done: num
   await fewAtOnce(batches(open, ({event}) => bytesOf(event), questionBytesMax, questionRowsMax), async (some) => {
     const completed = await complete(ledger, some.map(({event}) => event), 'try');
     completed.forEach(
-        ({event, doubts, refusal, onLedger}, at) => Object.assign(
-            some[at] as Row, {event, doubts, fault: faultIn(refusal), field: refusal?.field ?? '', onLedger}));
+        ({event, warnings, refusal, onLedger}, at) => Object.assign(
+            some[at] as Row, {event, warnings, fault: faultIn(refusal), field: refusal?.field ?? '', onLedger}));
     told(done += some.length);
   });
   return rows;
@@ -76,8 +76,8 @@ export function sumOf(rows: Row[]): HTMLElement {
 }
 
 /// Returns a row's sort rank: errors, then warnings, then valid rows, then rows that are already on the ledger.
-function rankOf({fault, doubts, onLedger}: Row): number {
-  return fault ? 0 : onLedger ? 3 : doubts.length > 0 ? 1 : 2;
+function rankOf({fault, warnings, onLedger}: Row): number {
+  return fault ? 0 : onLedger ? 3 : warnings.length > 0 ? 1 : 2;
 }
 
 /// Renders a row's cells. Values that are not valid amounts or dates are shown as they are in the file.
@@ -95,10 +95,10 @@ function cellsOf({event}: Row): HTMLElement[] {
 }
 
 function rowOf(row: Row): HTMLElement[] {
-  const {fault, doubts, onLedger, line} = row;
+  const {fault, warnings, onLedger, line} = row;
   const notes = fault ? [h('p', {class: 'fault'}, say('register_line', {line}), ' ', h('bdi', {}, fault))] :
       onLedger        ? [h('p', {class: 'help'}, say('register_on_ledger'))] :
-                        doubts.map((doubt) => h('p', {class: 'doubt'}, doubt));
+                        warnings.map((warning) => h('p', {class: 'doubt'}, warning));
   const cells = cellsOf(row);
   const note = notes.length > 0 ? [h('tr', {class: 'note'}, h('td', {colspan: cells.length}, notes))] : [];
   return [h('tr', {class: notes.length > 0 ? 'noted' : ''}, cells), ...note];

@@ -124,8 +124,8 @@ export class Several {
     for (const {parcel, usd, note} of this.lines) {
       const row = found.get(String(parcel['number']));
       const notes: Child = row?.fault ? h('p', {class: 'fault'}, row.fault) :
-                                        row?.doubts.map((doubt) => h('p', {class: 'doubt'}, doubt));
-      const isAnother = this.kind.field === 'carats' && row !== undefined && row.doubts.length > 0;
+                                        row?.warnings.map((warning) => h('p', {class: 'doubt'}, warning));
+      const isAnother = this.kind.field === 'carats' && row !== undefined && row.warnings.length > 0;
       replace(note, notes, valueField(usd, isAnother));
     }
   }
