@@ -1,4 +1,4 @@
-// Which of several nodes' answers counts. The nodes are names here: what is asked needs no connection.
+// Tests which node's result is returned after failover. The callback fakes each response, so no connection is made.
 #include "cli/nodes/any_node.h"
 
 #include <gtest/gtest.h>
@@ -9,7 +9,7 @@
 namespace kimberlite::cli {
 namespace {
 
-/// The reason that a client of AE, BW and EC is given where these nodes fail; "" for an answer.
+/// Calls the nodes AE, BW and EC, which fail as given. Returns the resulting "REASON node", or "" on success.
 std::string told(const std::map<std::string, Reason>& failures) {
   constexpr std::int64_t kTimeoutMs = 1;
   ClientConfig config;
@@ -28,7 +28,7 @@ TEST(AnyNode, TheFirstThatAnswersIsEnough) {
   EXPECT_EQ(told({{"AE", Reason::UNAVAILABLE}, {"BW", Reason::NOT_A_PARTICIPANT}}), "");
 }
 
-// "UNAVAILABLE" sent people to look after a node, though another one had told them that there is no such certificate.
+// Reporting UNAVAILABLE would suggest an outage, although another node has replied that the record does not exist.
 TEST(AnyNode, ADefiniteErrorCountsMoreThanANodeThatIsAway) {
   EXPECT_EQ(told({{"AE", Reason::UNAVAILABLE}, {"BW", Reason::NOT_FOUND}}), "NOT_FOUND BW");
   EXPECT_EQ(told({{"AE", Reason::UNAVAILABLE}, {"BW", Reason::OVERLOADED}, {"EC", Reason::BAD_REQUEST}}),

@@ -1,5 +1,5 @@
-// The audit on a hand-built log: a good one passes, and one flipped byte anywhere is found and named. Also that each
-// check of the replay fails on a log that breaks just that rule. Does not cover HTTP; cluster tests do.
+// Tests the audit and the mirror on hand-built logs. A valid log passes, any flipped byte is located, and each replay
+// check fails on a log that violates only that rule. The cluster tests cover HTTP.
 #include "cli/audit/audit.h"
 
 #include <gmock/gmock.h>
@@ -21,7 +21,7 @@ using ::testing::HasSubstr;
 using ::testing::StartsWith;
 using ::testing::UnorderedElementsAre;
 
-/// A log's files in memory: fast to alter and audit again.
+/// A tile source that holds a log's files in memory, so that tests can quickly alter them.
 class MemoryTiles : public TileSource {
  public:
   explicit MemoryTiles(const std::filesystem::path& folder) {
@@ -50,7 +50,7 @@ AuditReport audit(TileSource& tiles, const GenesisDocument& genesis) {
   return std::move(*report);
 }
 
-/// Three blocks: the clock moves, a certificate is issued and shipped, nothing happens.
+/// Returns a log of four blocks: a clock advance, an issue, a shipment and an empty block.
 TestLog small_log() {
   TestLog log(test_genesis());
   log.add_block({log.advance_clock(1'167'700'000'000)});
@@ -60,7 +60,7 @@ TestLog small_log() {
   return log;
 }
 
-/// More than one tile a level: 300 leaves and a bit.
+/// Returns a log of 330 leaves, which needs two level-0 tiles.
 TestLog long_log() {
   TestLog log(test_genesis());
   std::int64_t time_ms = 1'167'620'000'000;
@@ -86,7 +86,7 @@ TEST(Audit, GoodLogHolds) {
   EXPECT_EQ(report.certificates, (std::map<std::string, std::uint64_t>{{"shipped", 1}}));
 }
 
-/// Which leaf the byte at `offset` of the first bundle belongs to, its length prefix included.
+/// Returns the index of the leaf that contains byte `offset` of the first bundle, counting its length prefix.
 std::size_t leaf_at(const TestLog& log, std::size_t offset) {
   std::size_t leaf = 0;
   for (std::size_t begin = 0; leaf < log.leaves().size(); ++leaf) {
@@ -99,11 +99,11 @@ std::size_t leaf_at(const TestLog& log, std::size_t offset) {
 TEST(Audit, EveryFlippedByteIsFoundAndNamed) {
   const TestLog log = small_log();
   MemoryTiles tiles = tiles_of(log);
-  // With as many signatures as are needed: a line that was altered is a stranger's, and one validator's less.
+  // Use the minimum number of signatures. An altered signature line is ignored as unknown, so it must leave too few.
   tiles.files["checkpoint"] = log.checkpoint({"BW", "EC"});
   std::size_t flipped = 0;
   for (auto& [path, bytes] : tiles.files) {
-    // The genesis document is compared as a whole: a sample of its thousands of bytes is enough.
+    // The genesis document is compared as a whole, so a sample of its bytes is enough.
     const std::size_t step = path == "genesis.json" ? 97 : 1;
     for (std::size_t offset = 0; offset < bytes.size(); offset += step) {
       const char kept = bytes[offset];
@@ -182,8 +182,8 @@ TEST(Audit, TooFewSignersAreNotBelieved) {
   EXPECT_EQ(audit(tiles, log.genesis()).finding_count, 0U);
 }
 
-/// As witnesses and log keys of any kind add them: of one name with the validators, of an algorithm that nobody here
-/// knows, and far longer than any of ours.
+/// Adds signatures from unknown keys to a checkpoint: a witness's, one with the validators' key name, and a very long
+/// one of an unknown algorithm.
 std::string with_strangers(const std::string& note, const std::string& origin) {
   const SecretKey stranger = SecretKey::generate();
   SignedNote all = *parse_note(note);
@@ -225,7 +225,7 @@ TEST(Audit, LeavesAndTilesReplacedTogetherContradictTheCheckpoint) {
   EXPECT_EQ(finding.link, "checkpoint");
 }
 
-/// A log whose second block's record was altered; the signers vouch for it all the same.
+/// Returns the finding for a validly signed log whose second block record was modified by `alter`.
 Finding finding_of_header(const std::function<void(BlockHeader&)>& alter) {
   TestLog log(test_genesis());
   log.add_block({log.advance_clock(1'167'700'000'000)});
@@ -293,7 +293,7 @@ TEST(Audit, ReplayedEnvelopesAndWrongSignaturesAreFound) {
   EXPECT_EQ(finding.place, "leaf 0");
 }
 
-/// Who has a damaged copy has no proof against anybody.
+/// A damaged copy is no evidence against the signers.
 TEST(Audit, ADamagedCopyAccusesNobody) {
   TestLog log = small_log();
   MemoryTiles tiles = tiles_of(log);
@@ -354,7 +354,7 @@ TEST(Mirror, BeginsWithAnEmptyLogAndGrows) {
   }
 }
 
-/// Whoever read the mirror's checkpoint before it grew still finds the tiles that it promises.
+/// A client that read an earlier checkpoint from the mirror must still find that checkpoint's tiles.
 TEST(Mirror, KeepsPartialTilesUntilTheFullOneIsThere) {
   const TemporaryFolder folder;
   const auto silent = [](std::uint64_t, std::uint64_t) {};
@@ -380,7 +380,7 @@ TEST(Mirror, KeepsPartialTilesUntilTheFullOneIsThere) {
   EXPECT_EQ(MemoryTiles(folder.path()).files, full.files);
 }
 
-/// A source that outgrew its checkpoint may have only the full tiles and bundles left.
+/// A source whose log has grown past the checkpoint may have only the full tiles and bundles left.
 TEST(Mirror, TakesTheBeginningOfAFullTileForAPartialOne) {
   TestLog log = small_log();
   const MemoryTiles begun = tiles_of(log);
@@ -393,9 +393,8 @@ TEST(Mirror, TakesTheBeginningOfAFullTileForAPartialOne) {
   EXPECT_EQ(audit(outgrown, log.genesis()).finding_count, 0U);
 }
 
-/// Each file of a source altered or cut in turn: the folder never comes to hold it under a checkpoint, and the next run
-/// from an honest source makes it whole.
-// A copy with the document of another network looks whole, and is audited in vain.
+// Expects that mirroring fails if the genesis document does not match the log or the folder. Such a mirror would look
+// complete but fail every audit.
 void expect_genesis_checked(TestLog& log) {
   const TemporaryFolder served;
   log.write(served.path());
@@ -458,7 +457,7 @@ TEST(Mirror, WhatWasAlteredIsNotKept) {
   }
 }
 
-/// Another log of small_log's network, by the same signers, that shares no leaf with it.
+/// Returns a fork of small_log(): the same network and signers, but no leaf in common.
 TestLog other_log(int more_blocks) {
   TestLog log(test_genesis());
   log.add_block({log.advance_clock(1'167'800'000'000)});

@@ -1,4 +1,4 @@
-// What our client makes of calls that failed: by nodes of this release and of older ones, by proxies, by gRPC itself.
+// Tests how the client interprets failed gRPC calls from current nodes, older nodes, proxies and gRPC itself.
 #include "cli/nodes/call_error.h"
 
 #include <grpcpp/support/status.h>

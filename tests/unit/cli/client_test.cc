@@ -1,4 +1,4 @@
-// What our client does not even send. Needs no node: one that answers is in tests/cluster.
+// Tests that the client rejects oversized requests locally. The tests with a real node are in tests/cluster.
 #include "cli/nodes/client.h"
 
 #include <gmock/gmock.h>

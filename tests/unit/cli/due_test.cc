@@ -1,5 +1,4 @@
-// `kimberlite due`, asked of the tables of a log that was just audited: what is late, and in which words programs have
-// it.
+// Tests the text and JSON output of `kimberlite due`, using the tables that an audit wrote.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -20,8 +19,8 @@ namespace {
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-/// A parcel of BW that nobody confirmed, a certificate of BW that never left, and the first quarter without reports, on
-/// 10 June 2007.
+/// A ledger on 10 June 2007 with an unconfirmed shipment from BW, an unshipped certificate of BW, and no reports for
+/// the first quarter.
 class DueTest : public testing::Test {
  protected:
   DueTest() {
@@ -40,7 +39,7 @@ class DueTest : public testing::Test {
     err_.str("");
     return run(arguments, out_, err_);
   }
-  /// "participant report period due days_late next" of each line.
+  /// Runs the command with --json, and returns "participant report period due days_late next" for each output line.
   std::vector<std::string> lines(std::vector<std::string> arguments) {
     arguments.insert(arguments.begin(), "--json");
     EXPECT_EQ(asked(arguments), ExitCode::kOk) << err_.str();

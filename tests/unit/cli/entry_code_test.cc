@@ -1,4 +1,4 @@
-// The codes that let browsers in to a desk. Their way to a browser is tried by tests/browser/desk_secret.test.mjs.
+// Tests the local console's login codes. The browser tests in tests/browser cover the login itself.
 #include "cli/desk/entry_code.h"
 
 #include <gtest/gtest.h>
@@ -23,7 +23,7 @@ TEST(EntryCode, IsGoodOnce) {
 }
 
 TEST(EntryCode, IsTakenAsPeopleTypeIt) {
-  // Some hundred codes have every letter.
+  // A few hundred random codes cover the whole alphabet.
   for (int tries = 0; tries < 500; ++tries) {
     EntryCode code;
     std::string typed = " ";

@@ -1,6 +1,6 @@
-// Against whom a pair of votes or checkpoints proves something: the participant that held the key, by the epochs that
-// nodes prove. What the two signatures must say: tests/unit/proto/evidence_test.cc. Pairs that nodes really keep:
-// tests/cluster/hostile_peers_test.cc.
+// Tests that evidence incriminates only the participant that held the key in a verified epoch.
+// tests/unit/proto/evidence_test.cc covers the signatures, and tests/cluster/hostile_peers_test.cc covers evidence from
+// real nodes.
 #include "cli/commands/evidence_proof.h"
 
 #include <gmock/gmock.h>
@@ -17,7 +17,7 @@ using ::testing::HasSubstr;
 
 class EvidenceProof : public ::testing::Test {
  protected:
-  /// Two notarize votes in one view by this key, said to be this participant's.
+  /// Returns two conflicting notarize votes that are signed by the key `signer` and attributed to `participant`.
   v1::EvidencePair votes(const std::string& participant, const std::string& signer) const {
     const SecretKey& key = test::key_named(signer);
     return test::evidence_pair(participant, key.public_key(),
@@ -30,7 +30,7 @@ class EvidenceProof : public ::testing::Test {
     return test::evidence_pair(participant, key.public_key(), test::signed_checkpoint(key, origin, 5, 'a'),
                                test::signed_checkpoint(key, origin, 5, 'b'));
   }
-  /// Why the pair proves nothing; empty if it does.
+  /// Returns the verification error for the pair, or "" if it is valid evidence.
   std::string fault(const v1::EvidencePair& pair) const {
     const auto held = check_evidence(pair, epochs_, genesis_);
     return held ? "" : held.error().message;
@@ -53,7 +53,7 @@ TEST_F(EvidenceProof, SignaturesThatDoNotHoldProveNothing) {
   EXPECT_EQ(fault(altered), "the first signature does not hold");
 }
 
-/// A node that invents a key and names somebody else as its owner accuses nobody.
+/// A Byzantine node must not be able to frame a participant with a key that it generated itself.
 TEST_F(EvidenceProof, AnInventedKeyFramesNobody) {
   EXPECT_EQ(fault(votes("BW", "mallory")), "the key is not BW's in epoch 1");
   EXPECT_EQ(fault(checkpoints("BW", "mallory")), "the key is not BW's in any epoch that a node proves");

@@ -1,4 +1,4 @@
-// Values of events that are named by their files: every field of every command.
+// Tests passing a file name for a digest field, for every such field of every event command.
 #include "cli/home/file_values.h"
 
 #include <gtest/gtest.h>
@@ -14,7 +14,7 @@
 namespace kimberlite::cli {
 namespace {
 
-// Where a sealed key's file was hashed instead of its public key, the ledger took a digest that no key ever has.
+// Hashing a recovery key's file instead of its public key would register a digest that no key can match.
 TEST(FileValues, ADigestOfAKeyIsThatOfThePublicKey) {
   const test::TemporaryFolder folder;
   const std::string file = (folder.path() / "next.key").string();
@@ -27,7 +27,8 @@ TEST(FileValues, ADigestOfAKeyIsThatOfThePublicKey) {
   const auto look_at = [&](const google::protobuf::FieldDescriptor& field) {
     const v1::FieldOption& option = field_option(field);
     if (option.form() != v1::FieldOption::DIGEST || field.is_repeated()) return;
-    const bool is_key = option.help().find("sealed") != std::string::npos;  // the only keys that hide behind a digest
+    // Only recovery keys are registered by digest.
+    const bool is_key = option.help().find("sealed") != std::string::npos;
     ++(is_key ? keys : documents);
     EXPECT_EQ(typed_value(field, file), is_key ? of_key : of_file) << field.full_name();
   };

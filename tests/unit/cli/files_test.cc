@@ -1,4 +1,4 @@
-// Whole files: what is replaced, and what never is.
+// Tests which files replace_file replaces, and which it leaves untouched.
 #include "cli/home/files.h"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-// Following a log whose nodes end streams and refuse readers. The nodes are stand-ins over real connections; how real
-// ones go away and come back is in tests/cluster.
+// Tests follow_log against fake gRPC nodes that end streams or deny access. The tests in tests/cluster cover real nodes
+// that go offline.
 #include "cli/nodes/follow.h"
 
 #include <gmock/gmock.h>
@@ -22,7 +22,7 @@ using ::testing::ElementsAre;
 
 constexpr std::int64_t kAnswerMs = 60'000;
 
-/// As nodes say it (node/api/grpc_status.cc).
+/// Returns an error status encoded as a node encodes it (node/api/grpc_status.cc).
 grpc::Status refusal(grpc::StatusCode code, Reason reason, const std::string& message) {
   v1::RefusalDetail detail;
   detail.set_reason(std::string(reason_name(reason)));
@@ -39,7 +39,8 @@ grpc::Status not_for_strangers() {
 class StandIn {
  public:
   using Stream = grpc::ServerWriter<v1::WatchResponse>;
-  /// `watch` is called with the number of the stream, from 0 on, and the leaf at which it begins.
+  /// Starts a gRPC server. `watch` handles each stream, and receives the stream's number, counted from 0, and its first
+  /// leaf index.
   explicit StandIn(std::function<grpc::Status(int, std::uint64_t, Stream&)> watch) : ledger_(std::move(watch)) {
     grpc::ServerBuilder builder;
     builder.AddListeningPort("127.0.0.1:0", grpc::InsecureServerCredentials(), &port_);
@@ -76,7 +77,7 @@ void send_leaf(StandIn::Stream& stream, std::uint64_t index) {
   stream.Write(leaf);
 }
 
-/// Follows as far as it goes; what it saw and heard.
+/// Runs follow_log until it fails, and records the leaves, the interruptions and the final error.
 struct Followed {
   explicit Followed(const std::vector<NodeAddress>& nodes) {
     const ClientConfig config{.default_node = nodes.front().name, .nodes = nodes, .submit = {}, .chain_id = {}};
@@ -92,10 +93,10 @@ struct Followed {
   Result<void> end;
 };
 
-// A reader's pass holds for minutes. Each time it ended, people were told that the node was away.
+// An access token expires after a few minutes. That must not be reported to the user as an outage.
 TEST(FollowLog, ComesBackWithANewPassWithoutAWord) {
   const StandIn node([](int stream, std::uint64_t from, StandIn::Stream& out) {
-    if (stream != 1) send_leaf(out, from);  // the second stream is quiet, as logs mostly are
+    if (stream != 1) send_leaf(out, from);  // The second stream is idle.
     if (stream == 2) return refusal(grpc::StatusCode::UNAUTHENTICATED, Reason::PASS_REFUSED, "the key was revoked");
     std::this_thread::sleep_for(kFollowAgain);
     return refusal(grpc::StatusCode::UNAVAILABLE, Reason::UNAVAILABLE, "the pass has ended");
@@ -108,7 +109,7 @@ TEST(FollowLog, ComesBackWithANewPassWithoutAWord) {
   EXPECT_EQ(followed.end.error().message, "the key was revoked");
 }
 
-// Without a key it asked again for ever.
+// A client without an authorized key must not retry forever.
 TEST(FollowLog, EndsWhereNoNodeLetsItRead) {
   const StandIn one([](int, std::uint64_t, StandIn::Stream&) { return not_for_strangers(); });
   const StandIn other([](int, std::uint64_t, StandIn::Stream&) { return not_for_strangers(); });

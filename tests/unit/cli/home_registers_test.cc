@@ -1,4 +1,4 @@
-// What a home remembers of registers: nobody's first look is skipped, and no column is explained twice.
+// Tests the stored column layouts of registers: the user reviews every new column, and never has to define one twice.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -30,7 +30,8 @@ class HomeRegistersTest : public ::testing::Test {
   }
   [[nodiscard]] std::string home() const { return (folder_.path() / "home").string(); }
 
-  /// What the import says of a register with these columns, whose last one is a country by the office's own code.
+  /// Imports a register with these column names and returns the error output. The last column holds an office's own
+  /// country code.
   std::string import(const std::string& names) {
     const auto file = folder_.path() / "register.csv";
     const auto columns = static_cast<std::size_t>(std::ranges::count(names, ','));
@@ -39,7 +40,7 @@ class HomeRegistersTest : public ::testing::Test {
     run({"--home", home(), "--timeout", "1", "import", file.string()}, out_, said);
     return said.str();
   }
-  /// The layouts that are kept, the newest last.
+  /// Returns the stored layout files, oldest first.
   [[nodiscard]] std::vector<std::filesystem::path> layouts() const {
     std::vector<std::filesystem::path> files;
     for (const auto& entry : std::filesystem::directory_iterator(home() + "/imports"))
@@ -62,11 +63,11 @@ TEST_F(HomeRegistersTest, AColumnIsExplainedOnce) {
   ASSERT_TRUE(replace_file(layouts().front(), text));
   EXPECT_THAT(import("Certificate,Carats,Ort"), Not(HasSubstr("nothing was sent yet"))) << "somebody has looked at it";
 
-  // One more column is looked at; the others are known.
+  // A new column needs another review, but the known columns keep their mapping.
   EXPECT_THAT(import("Certificate,Carats,Visa,Ort"), HasSubstr("nothing was sent yet"));
   ASSERT_EQ(layouts().size(), 2U);
   EXPECT_THAT(*test::must(read_file(layouts().back())), HasSubstr("\"Ort\" = \"importer\""));
-  // All columns of a third layout are known from the others.
+  // A third layout needs no review, because the other layouts define all its columns.
   EXPECT_THAT(import("Certificate,Carats,Visa"), Not(HasSubstr("nothing was sent yet")));
 }
 

@@ -1,5 +1,5 @@
-// The client's HTTP against servers of every habit that the specifications allow: a listener of the test answers word
-// for word. Does not cover a node's answers; cluster tests do.
+// Tests the HTTP client against canned responses that cover the server behaviours that the specifications allow. The
+// cluster tests cover real nodes.
 #include "cli/nodes/http_get.h"
 
 #include <gmock/gmock.h>
@@ -24,7 +24,7 @@ using ::testing::HasSubstr;
 
 constexpr std::int64_t kPatienceMs = 30'000;
 
-/// Answers one request, and ends the connection.
+/// A server that sends a fixed response to one request and then closes the connection.
 class OneAnswer {
  public:
   OneAnswer(const std::string& address, std::string answer)
@@ -38,12 +38,12 @@ class OneAnswer {
         }) {}
 
   [[nodiscard]] std::string port() const { return std::to_string(acceptor_.local_endpoint().port()); }
-  /// Once it was answered.
+  /// Waits until the response is sent, and returns the request.
   const std::string& request() {
     if (thread_.joinable()) thread_.join();
     return request_;
   }
-  /// How often it had to be read from, once it was answered.
+  /// Returns the number of socket reads that the request took. Call request() first.
   [[nodiscard]] int pieces() const { return pieces_; }
 
  private:
@@ -68,8 +68,8 @@ TEST(HttpGet, NamesHostProgramAndWhatItReads) {
   EXPECT_THAT(server.request(), HasSubstr("\r\nUser-Agent: kimberlite/"));
 }
 
-// TCP holds back a second small piece until the first is acknowledged, which takes 40 ms. Several times, for pieces may
-// happen to arrive together.
+// Nagle's algorithm delays a second small write by about 40 ms. The test repeats, because separate writes can arrive
+// together by chance.
 TEST(HttpGet, ARequestLeavesInOnePiece) {
   for (int time = 0; time < 10; ++time) {
     OneAnswer server("127.0.0.1", ok("", "body"));
@@ -100,7 +100,6 @@ TEST(HttpGet, WhatIsNoAddressIsNamedBeforeAnybodyIsAsked) {
     EXPECT_EQ(test::error_of(open_tiles(text, kPatienceMs)).reason, Reason::BAD_REQUEST) << text;
 }
 
-/// C2SP tlog-tiles: a log may serve bundles compressed whatever the client says.
 TEST(HttpGet, WhatBreaksOffIsNotTakenForTheWhole) {
   const std::string head = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n";
   for (const bool whole : {true, false}) {
@@ -123,7 +122,7 @@ TEST(HttpGet, CompressedAnswersAreOpened) {
             Reason::UNAVAILABLE);
 }
 
-/// RFC 9110, 15.2: a client reads on, whether or not it expected any.
+/// RFC 9110, section 15.2: a client must skip interim responses, even unexpected ones.
 TEST(HttpGet, InterimAnswersArePassedOver) {
   const std::string hint = "HTTP/1.1 103 Early Hints\r\nLink: </style.css>\r\n\r\n";
   OneAnswer server("127.0.0.1", "HTTP/1.1 100 Continue\r\n\r\n" + hint + ok("", "body"));

@@ -1,5 +1,5 @@
-// Imports: lines about the beginning against the genesis document, and the journals that make an import resumable, also
-// by a corrected file. How files are read: tests/unit/registers.
+// Tests imports: genesis lines, event identities, and the journals that let an import resume, even from a corrected
+// file. tests/unit/registers covers file parsing.
 #include "cli/import/import_file.h"
 
 #include <gmock/gmock.h>
@@ -76,7 +76,7 @@ TEST(ImportJournal, RemembersAndBelongsToOneFile) {
     ASSERT_TRUE(journal->finished(3, ImportStep::kEvent, refused).has_value());
     ASSERT_TRUE(journal->signed_envelope(4, ImportStep::kAcknowledgement, envelope).has_value());
   }
-  std::ofstream(path, std::ios::app) << "{\"line\":5,\"st";  // torn by a crash
+  std::ofstream(path, std::ios::app) << "{\"line\":5,\"st";  // a record truncated by a crash
   {
     const auto journal = test::must(ImportJournal::open(path, file, chain));
     ASSERT_NE(journal->find(3, ImportStep::kEvent), nullptr);
@@ -90,7 +90,7 @@ TEST(ImportJournal, RemembersAndBelongsToOneFile) {
   EXPECT_EQ(ImportJournal::open(path, file, sha256("other")).error().reason, Reason::BAD_REQUEST);
 }
 
-// The disk was full when it was made.
+// Simulates a journal that was created while the disk was full.
 TEST(ImportJournal, AFileWithoutItsFirstRecordIsBegunAnew) {
   const TemporaryFolder folder;
   const auto path = folder.path() / "some.kimberlite-import";
@@ -145,7 +145,8 @@ TEST(ImportJournal, IsOneProcessAtATime) {
   EXPECT_TRUE(ImportJournal::open(path, sha256("file"), sha256("chain")));
 }
 
-// Else a run that ends between the two would take the new envelope for refused, and send a third.
+// Otherwise, after a crash before the new verdict, the next run would treat the new envelope as refused and sign a
+// third.
 TEST(ImportJournal, ANewEnvelopeHasNoVerdictYet) {
   const TemporaryFolder folder;
   const auto path = folder.path() / "a.kimberlite-import";
@@ -169,7 +170,7 @@ constexpr std::string_view kSupplements =
     "receipt.supplement,EC,BW-0000801,20.00,200.00,1\n"
     "receipt.supplement,EC,BW-0000802,5.00,50.00,1\n";
 
-/// What a first version of a file got accepted, but for its last line, is in its journal.
+/// A journal of a file's first version, in which all lines but the last were accepted.
 class EarlierVersions : public ::testing::Test {
  protected:
   EarlierVersions() {
@@ -231,7 +232,7 @@ TEST_F(EarlierVersions, OtherPartiesAndNetworksAreNone) {
   EXPECT_EQ(take_over_accepted(journal, same, "", sha256("another chain")), TakenOver{});
 }
 
-// Letter by letter what the first release wrote: people have such journals, and go on with them.
+// The journal below has the exact format of the first release, which users must be able to resume.
 TEST(ImportJournal, ThoseOfTheFirstReleaseAreRead) {
   const TemporaryFolder folder;
   const Digest file = sha256("file");
@@ -290,7 +291,7 @@ TEST(EventIdentity, EachSupplementGetsAnIdOfItsOwn) {
       << "the ledger knows them again, wherever they come from";
 }
 
-// An import fills in what a receipt leaves out. A later version of the file leaves out the same.
+// The accepted receipt has defaults filled in, but must still match a line that omits those fields.
 TEST(EventIdentity, AReceiptIsKnownByWhatItsLineSays) {
   const auto event = [](const std::string& fields) {
     const std::string text = R"({"action":"receipt.confirm","number":"BW-0000001")" + fields + "}";

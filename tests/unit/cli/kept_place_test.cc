@@ -1,5 +1,5 @@
-// An audit that goes on where an earlier one ended: it says the same as one of the whole log, finds a log that was
-// forked meanwhile, and trusts no file that was altered. Does not cover HTTP.
+// Tests resumed audits (`audit --keep`): they report the same as a full audit, detect forks, and ignore a damaged
+// resume file. HTTP is not covered.
 #include "cli/audit/kept_place.h"
 
 #include <gmock/gmock.h>
@@ -61,7 +61,7 @@ TEST_F(KeptPlaces, TheNextAuditGoesOnAndSaysTheSame) {
   TestLog log = begun();
   EXPECT_EQ(audit(log).continued_from, LogSize{});
   std::size_t verified = log.leaves().size();
-  // Within a bundle, nothing new, to the end of a bundle, and over several.
+  // Grow the log within a bundle, not at all, to the end of a bundle, and by several bundles.
   for (const std::size_t leaves : {10U, 10U, 256U, 700U}) {
     if (leaves == 10U && verified < leaves) log.add_block({log.sign(test::body("BW"), test::ship("BW-0000001"))});
     while (log.leaves().size() < leaves) log.add_block({});

@@ -1,4 +1,4 @@
-// What an audit reads of a bundle, and an audit's state map against its definition.
+// Tests the parsing of entry bundles, and the audit's state root against a reference implementation.
 #include "cli/audit/leaf_bundle.h"
 
 #include <gtest/gtest.h>
@@ -21,7 +21,7 @@ TEST(LeafBundle, SaysWhatIsWrong) {
   EXPECT_NE(split_bundle(two.substr(0, 6), 2, false).fault.find("runs beyond"), std::string::npos);
 }
 
-/// The definition, over all leaves at once.
+/// Reference implementation: computes the sparse Merkle root recursively from all leaves.
 Digest by_definition(const std::map<Digest, Digest>& leaves, unsigned depth) {
   if (leaves.empty()) return {};
   if (leaves.size() == 1) return map_leaf_hash(leaves.begin()->first, leaves.begin()->second);
@@ -48,7 +48,7 @@ TEST(DiskState, RootFollowsTheDefinition) {
   EXPECT_EQ(state.get("key/absent"), std::nullopt);
 }
 
-/// Records that grow and shrink take each other's room, and are more than stay in memory.
+/// The records change size, so that freed space is reused, and together they exceed the cache.
 TEST(DiskState, ManyRecordsChangeAtOnce) {
   constexpr std::size_t kKeys = 3'000;
   constexpr std::size_t kLargest = 40'000;

@@ -1,4 +1,4 @@
-// Which lines may overtake which. That real nodes take them so: tests/cluster/import_test.cc.
+// Tests which import lines may run concurrently. tests/cluster/import_test.cc covers imports on real nodes.
 #include "cli/import/line_order.h"
 
 #include <absl/strings/str_join.h>
@@ -9,7 +9,7 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Begins all lines that can be; returns them with blanks between.
+/// Starts every line that may start, and returns their numbers separated by spaces.
 std::string begin_all(LineOrder& order) {
   std::vector<std::string> begun;
   for (auto line = order.next(); line; line = order.next()) {

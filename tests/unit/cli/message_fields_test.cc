@@ -1,4 +1,4 @@
-// The printer that signers rely on omits no field, whatever the schema holds.
+// Tests that the printer on which signers rely shows every field, including fields that are added to the schema later.
 #include "cli/terminal/message_fields.h"
 
 #include <gmock/gmock.h>

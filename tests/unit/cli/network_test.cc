@@ -1,5 +1,5 @@
-// network new: what it writes can be read by the node and the client, and what stands in its way is named before the
-// first file is written.
+// Tests `network new`, offers, templates and client.toml. The generated files must be readable, and errors must be
+// reported before any file is written.
 #include "cli/network/network_writer.h"
 
 #include <gmock/gmock.h>
@@ -22,7 +22,7 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Writes a network at the first base port of a few that is free on this machine.
+/// Writes a network, trying different base ports until one is free.
 Result<NewNetwork> write_somewhere(const NetworkTemplate& wanted, const std::filesystem::path& folder) {
   Result<NewNetwork> network = fail(Reason::BAD_REQUEST, "", "");
   for (int attempt = 0; attempt < 50 && !network; ++attempt) {
@@ -79,7 +79,7 @@ TEST(NetworkNew, AReplayNetworkCanBeginInThePast) {
   EXPECT_THAT(refusal_of({"--clock", "replay", "--begin", "2007"}), ::testing::HasSubstr("BAD_DATES --begin"));
 }
 
-// Whoever hands a node's folder to its operator keeps no copy of its key.
+// After a node's folder is handed to its operator, no copy of the node key may remain.
 TEST(NetworkNew, ANodesKeyIsThereOnce) {
   const TemporaryFolder folder;
   const auto out = folder.path() / "net";
@@ -101,7 +101,7 @@ TEST(NetworkNew, ParticipantsWithoutANodeAreSpreadOverTheOthers) {
   EXPECT_EQ(used.size(), 4U);
 }
 
-// Its owner has the other half: a key made here would give his participant to whoever makes the network.
+// Replacing a public key from the template would give the network's creator control of that participant.
 TEST(NetworkNew, KeysThatTheTemplateNamesStay) {
   const TemporaryFolder folder;
   const std::string named(test::key_named("BW").public_key().view());

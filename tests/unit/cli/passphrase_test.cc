@@ -1,4 +1,4 @@
-// Key files with a passphrase: how people and programs give it, and that no key is lost on the way.
+// Tests passphrase-protected key files: entry on a terminal or from a file, and that no operation loses a key.
 #include "cli/home/passphrase.h"
 
 #include <fcntl.h>
@@ -32,7 +32,7 @@ using ::testing::Not;
 constexpr int kOk = static_cast<int>(ExitCode::kOk);
 constexpr int kUsage = static_cast<int>(ExitCode::kUsage);
 
-/// The command as a program of its own.
+/// Returns a function that runs the command on the standard streams, for use in a child process.
 std::function<int()> command(std::vector<std::string> arguments) {
   return [arguments = std::move(arguments)] { return static_cast<int>(run(arguments, std::cout, std::cerr)); };
 }
@@ -137,7 +137,7 @@ TEST_F(Passphrase, ADescriptorServesAsWell) {
   EXPECT_EQ(load_key(file_)->public_key(), key_.public_key());
 }
 
-// The key of an office is on no other disk: whatever goes wrong, the file holds it.
+// The file may be the only copy of the key, so it must survive every failure.
 TEST_F(Passphrase, ProtectsAFileInItsPlace) {
   ASSERT_TRUE(save_new_key(file_, key_));
   std::ofstream(file_, std::ios::app) << "# of the office in Gaborone\n";
@@ -171,7 +171,7 @@ TEST_F(Passphrase, ProtectsAFileInItsPlace) {
   EXPECT_EQ(load_key(file_)->public_key(), key_.public_key());
 }
 
-// Somebody thinks of a passphrase, and meanwhile the sealed key takes the place of the root key.
+// Simulates the recovery key replacing the root key while the user is typing a new passphrase.
 TEST_F(Passphrase, IsNotPutOnAnotherKeyThanItWasChosenFor) {
   ASSERT_TRUE(save_new_key(file_, test::key_named("two")));
   const SecretText passphrase{std::string("correct horse")};
@@ -215,7 +215,7 @@ TEST_F(Passphrase, ACommentThatNamesAnotherKeyIsNoticed) {
               HasSubstr("notes another public key than it holds, which is " + opened->public_key().hex()));
 }
 
-// Else each question to the ledger would ask for the passphrase of the root key.
+// Otherwise every query would prompt for the root key's passphrase.
 TEST_F(Passphrase, ReadingTakesAKeyWithoutOneFirst) {
   GenesisDocument document = test_genesis();
   v1::Genesis members = *document.genesis;
@@ -242,7 +242,7 @@ TEST_F(Passphrase, ReadingTakesAKeyWithoutOneFirst) {
 
 TEST_F(Passphrase, LeavesNoCopyInMemory) {
   protected_file(key_, "correct horse");
-  const int file = ::open(source("").c_str(), O_WRONLY | O_CLOEXEC);  // without a buffer, which would keep a copy
+  const int file = ::open(source("").c_str(), O_WRONLY | O_CLOEXEC);  // A buffered stream would keep a copy.
   constexpr std::string_view kLine = "a passphrase that stands nowhere else in this process";
   ASSERT_EQ(::write(file, kLine.data(), kLine.size()), static_cast<ssize_t>(kLine.size()));
   ::close(file);

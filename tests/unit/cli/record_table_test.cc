@@ -1,4 +1,4 @@
-// Records for people: every column is of a field that its records have, and what the cells say.
+// Tests how records are displayed, that every column refers to an existing field, and how arguments become state keys.
 #include "cli/terminal/record_table.h"
 #include "cli/terminal/state_key.h"
 

@@ -1,4 +1,4 @@
-// Records of nodes as a state: faults of the network stay faults, and nothing is asked for twice.
+// Tests that RemoteState caches records, and never reports a network error as a missing record.
 #include "cli/nodes/remote_state.h"
 
 #include <gtest/gtest.h>
@@ -44,7 +44,7 @@ TEST_F(RemoteStateTest, EachRecordIsAskedForOnce) {
   EXPECT_EQ(*get("certificate/BW-0000001"), "as changed here");
 }
 
-// A register of a thousand certificates is a few questions.
+// Reading a thousand consecutive certificates must take only a few requests.
 TEST(RemoteSeries, IsAskedForOnceSomeOfItWere) {
   v1::CertificateRecord certificate;
   certificate.set_number("BW-0007500");

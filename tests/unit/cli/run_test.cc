@@ -1,5 +1,5 @@
-// The program as a whole: exit codes, errors on the error stream with reason and remedy, help, completion, and verify
-// and audit on files, every byte of a proof file altered and every length cut. Needs no node.
+// Tests the whole program without a node: exit codes, error messages, help, completion, and `verify` and `audit` on
+// files, including corrupted and truncated proofs.
 #include "cli/run.h"
 
 #include <gmock/gmock.h>
@@ -140,7 +140,7 @@ TEST(Run, ExamplesNameWhatTheEventIsAbout) {
   EXPECT_THAT(run_with({"issue", "--help"}).out, HasSubstr("--origin BW"));
 }
 
-// To write it anew, put what the commands print into the blocks.
+// If this test fails, paste the output of `kimberlite help events` and `kimberlite help reasons` into proto/EVENTS.md.
 TEST(Run, TheDocumentOfEventsSaysWhatTheProgramSays) {
   std::ostringstream document;
   document << std::ifstream(KIMBERLITE_SOURCE_DIR "/proto/EVENTS.md").rdbuf();
@@ -200,7 +200,7 @@ TEST(Run, HomesWithoutConfigurationAreNamed) {
   EXPECT_EQ(run_with({"tx", "12"}).code, ExitCode::kUsage);
 }
 
-// A script's unset variable is not the same as an option that is left out: `confirm --carats ''` would confirm it all.
+// An unset shell variable must not count as an omitted option: `confirm --carats ''` would confirm the full weight.
 TEST(Run, EmptyValuesAreRefused) {
   for (const std::vector<std::string>& arguments :
        std::vector<std::vector<std::string>>{{"confirm", "BW-0000001", "--carats", ""},
@@ -282,7 +282,7 @@ TEST(Run, AFolderThatIsNoCopyOfALogIsAWrongArgument) {
   }
 }
 
-// Or the ledger would be said to hold nothing under a number that nobody meant.
+// Otherwise a mistyped number would be reported as a certificate that does not exist.
 TEST(Run, NumbersThatAreNoneAreRefusedBeforeAnybodyIsAsked) {
   const TemporaryFolder folder;
   std::ofstream(folder.path() / "genesis.json") << test_genesis().bytes;

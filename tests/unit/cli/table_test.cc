@@ -1,4 +1,4 @@
-// Tables as people see them.
+// Tests the text layout of Table and FieldList.
 #include "cli/terminal/table.h"
 
 #include <gtest/gtest.h>
@@ -30,7 +30,7 @@ TEST(Table, FieldListLeavesOutWhatIsEmpty) {
   EXPECT_EQ(out.str(), "number  BW-0000001\nto      EC\n");
 }
 
-// Or a seal's text could say that its certificate is confirmed.
+// Otherwise a seal's text could forge a line that shows the certificate as confirmed.
 TEST(Table, TextOfOthersBeginsNoLine) {
   FieldList fields;
   fields.add("seals", "S1\nstate  confirmed\x1b[2J");

@@ -13,7 +13,7 @@
 namespace kimberlite::cli {
 namespace {
 
-/// What takes longer does not come.
+/// How long to wait for terminal output before giving up.
 constexpr int kTerminalWaitMs = 60'000;
 
 [[noreturn]] void carry_out(const std::function<int()>& work) {
@@ -50,7 +50,7 @@ bool Terminal::read_more() {
   std::array<char, 1024> bytes{};
   if (poll(&ready, 1, kTerminalWaitMs) != 1) return false;
   const ssize_t got = ::read(screen_, bytes.data(), bytes.size());
-  if (got <= 0) return false;  // the other side is closed
+  if (got <= 0) return false;  // The child has closed the terminal.
   shown_.append(bytes.data(), static_cast<std::size_t>(got));
   return true;
 }

@@ -1,4 +1,5 @@
-// A person at a terminal of his own: a process whose questions he reads and answers. One thread.
+// Runs code in a child process on a pseudo-terminal, so that a test can read its prompts and type replies. Not
+// thread-safe.
 #pragma once
 
 #include <sys/types.h>
@@ -11,18 +12,18 @@ namespace kimberlite::cli {
 
 class Terminal {
  public:
-  /// Runs `work` in a process that has a terminal; what it returns is the exit status.
+  /// Runs `work` in a child process with a terminal. Its return value becomes the exit status.
   explicit Terminal(const std::function<int()>& work);
   ~Terminal();
   Terminal(const Terminal&) = delete;
   Terminal& operator=(const Terminal&) = delete;
 
-  /// Waits for this text behind what was read so far, then types the answer and Enter. The test fails if it never
-  /// comes.
+  /// Waits until `prompt` appears in the new output, and then types `typed` and Enter. Fails the test if it does not
+  /// appear.
   void answer(std::string_view question, std::string_view typed);
-  /// Waits for the end. Returns the exit status, or -1 if a signal ended it.
+  /// Waits for the child to exit. Returns its exit status, or -1 if a signal killed it.
   int end();
-  /// All that the terminal showed.
+  /// Returns all terminal output so far.
   [[nodiscard]] const std::string& shown() const { return shown_; }
 
  private:
@@ -31,10 +32,11 @@ class Terminal {
   int screen_ = -1;
   pid_t process_ = -1;
   std::string shown_;
-  std::size_t read_ = 0;  // behind the last question that was answered
+  std::size_t read_ = 0;  // offset in shown_ just after the last matched prompt
 };
 
-/// The exit status of `work` in a process without a terminal, whose standard error goes into `said`.
+/// Runs `work` in a child process without a terminal, and returns its exit status. Appends its standard error to
+/// `error_output`.
 int without_terminal(const std::function<int()>& work, std::string& said);
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,3 @@
-// The hand-built log: see test_log.h.
 #include "tests/unit/cli/test_log.h"
 
 #include <gtest/gtest.h>

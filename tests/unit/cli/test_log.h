@@ -1,5 +1,5 @@
-// A small network with known keys and a log built by hand, block by block, with the protocol library and the rules:
-// what the audit and proof tests alter. One thread.
+// Builds a log block by block for a small network with known keys, using the protocol library and the rules. The audit
+// and proof tests tamper with such logs. Not thread-safe.
 #pragma once
 
 #include <filesystem>
@@ -21,34 +21,35 @@ namespace kimberlite::cli {
 
 using test::TemporaryFolder;
 
-/// Four participants, AE, BW, EC and IN, and the observer WDC, on a replay clock.
+/// Returns a genesis document with the participants AE, BW, EC and IN, the observer WDC and a replay clock.
 GenesisDocument test_genesis();
 
 class TestLog {
  public:
   explicit TestLog(GenesisDocument genesis);
 
-  /// Closes a block over these envelopes; they must be accepted unless `force`, which logs refused ones too.
+  /// Appends a block with these envelopes. Fails the test if the rules refuse one, unless `force` is set, which logs it
+  /// anyway.
   void add_block(const std::vector<std::string>& signed_envelopes, bool force = false);
-  /// Puts a leaf in the log as it is.
+  /// Appends a raw leaf without validating it.
   void add_leaf(const std::string& leaf);
-  /// An envelope by the clock key.
+  /// Returns a signed envelope that advances the replay clock.
   std::string advance_clock(std::int64_t to_ms);
   std::string sign(const test::Signer& signer, const v1::Event& event);
-  /// A production certificate of BW for EC, dated by the ledger's clock.
+  /// Returns a signed envelope in which BW issues a production certificate for EC, dated by the ledger's clock.
   std::string issue(const std::string& number);
 
-  /// What the next block's record says, to be changed before add_block; zero-initialised fields are computed.
+  /// If set, add_block calls this to modify each computed block header before it is appended.
   std::function<void(BlockHeader&)> alter_header;
 
   [[nodiscard]] const GenesisDocument& genesis() const { return genesis_; }
   [[nodiscard]] const std::vector<std::string>& leaves() const { return leaves_; }
   [[nodiscard]] const DiskState& state() const { return *state_; }
-  /// The signed note of the log as it stands, by these validators.
+  /// Returns a checkpoint of the current log, signed by these validators.
   [[nodiscard]] std::string checkpoint(const std::vector<std::string>& signers = {"AE", "BW", "EC", "IN"}) const;
-  /// Writes checkpoint, genesis.json, bundles and tiles.
+  /// Writes the checkpoint, genesis.json, the entry bundles and the hash tiles into `folder`.
   void write(const std::filesystem::path& folder) const;
-  /// A proof file of a key's value, or of its absence, under the newest block.
+  /// Returns a proof of a key's value, or of its absence, at the newest block.
   [[nodiscard]] v1::StateProof prove(const std::string& key) const;
 
  private:

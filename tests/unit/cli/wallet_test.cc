@@ -1,4 +1,4 @@
-// Key files: what is written is read back, nothing is overwritten, other text is refused; and which key signs what.
+// Tests reading and writing key files, and the choice of the key that signs each event.
 #include "cli/home/wallet.h"
 
 #include <gtest/gtest.h>
@@ -34,7 +34,7 @@ TEST(KeyFile, RoundTripWithModeAndWithoutOverwriting) {
   EXPECT_EQ(load_key(file)->public_key(), key.public_key());
 }
 
-// The text of a key file stayed in memory that was given back, and in every core dump.
+// A secret left in freed memory would appear in core dumps.
 TEST(KeyFile, LeavesNoCopyInMemory) {
   const TemporaryFolder folder;
   const auto file = folder.path() / "root.key";
