@@ -18,9 +18,9 @@ import {append, h, replace} from './parts/dom';
 import {searchBox} from './parts/find';
 import {showFront} from './parts/front';
 import {addHead, beginPage, markDuties} from './parts/head';
-import {keyPlace} from './parts/key_place';
 import {Ledger, openLedger, Refusal} from './parts/ledger';
 import {follow, pause} from './parts/news';
+import {signInControls} from './parts/sign_in';
 import {tidyTyped} from './parts/typed';
 import {beginVisits, followLinks, redraw, visitEnds} from './parts/visit';
 import {loadRemedies, say, Text, useEnglish} from './words/words';
@@ -69,7 +69,7 @@ async function start(): Promise<void> {
   const title = h('h1', {}, chosen?.title ? say(chosen.title) : subject);
   try {
     const ledger = await openLedger();
-    const {key, place} = await keyPlace(ledger);
+    const {key, place} = await signInControls(ledger);
     ledger.use(key);
     if (key) void loadRemedies().catch(() => undefined);  // on failure, errors show only the node's own message
     addHead(ledger, page, here, place, searchBox(ledger));

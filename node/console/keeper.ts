@@ -1,16 +1,16 @@
 // A shared worker that holds the signed-in key for all tabs of this browser, so that the key survives page loads.
-import {lookEveryMs, OpenedKey, Question} from './keys/opened_key';
+import {expiryCheckIntervalMs, KeySession, WorkerRequest} from './keys/key_session';
 
 const pages = new Set<MessagePort>();
-const key = new OpenedKey(() => pages.forEach((page) => page.postMessage({})));
+const key = new KeySession(() => pages.forEach((page) => page.postMessage({})));
 
-async function answer(page: MessagePort, {id, name, values}: Question): Promise<void> {
+async function handleRequest(page: MessagePort, {id, name, values}: WorkerRequest): Promise<void> {
   if (name === 'leave') {
     pages.delete(page);
-    return pages.size === 0 ? key.alone(Number(values[0])) : undefined;
+    return pages.size === 0 ? key.setNoPagesSince(Number(values[0])) : undefined;
   }
   // Register the page on every request: a page restored by the Back button has already sent "leave".
-  key.alone(undefined);
+  key.setNoPagesSince(undefined);
   pages.add(page);
   try {
     const value = await (key[name] as (...all: unknown[]) => unknown).apply(key, values);
@@ -22,6 +22,6 @@ async function answer(page: MessagePort, {id, name, values}: Question): Promise<
 
 addEventListener('connect', (event) => {
   const [page] = (event as MessageEvent).ports;
-  if (page) page.onmessage = ({data}) => void answer(page, data as Question);
+  if (page) page.onmessage = ({data}) => void handleRequest(page, data as WorkerRequest);
 });
-setInterval(() => key.look(), lookEveryMs);
+setInterval(() => key.checkExpiry(), expiryCheckIntervalMs);

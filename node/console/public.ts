@@ -1,7 +1,7 @@
 // Entry point of the public page. It is a separate, small bundle for slow connections, and also works offline (see
 // parts/offline_cache.ts).
-import {isKeyMarked} from './keys/key_mark';
 import {canSign} from './keys/keys';
+import {hasSignInMarker} from './keys/sign_in_marker';
 import {h} from './parts/dom';
 import {showFront} from './parts/front';
 import {addHead, beginPage} from './parts/head';
@@ -28,7 +28,7 @@ function begin(): void {
 
 // For a signed-in user or on the local console, load the full console script instead, because only it handles keys.
 const offices = document.querySelector<HTMLMetaElement>('meta[name=offices]')?.content;
-if (offices && (isKeyMarked() || isLocalConsole()))
+if (offices && (hasSignInMarker() || isLocalConsole()))
   document.head.append(h('script', {src: offices, error: begin}));
 else
   begin();

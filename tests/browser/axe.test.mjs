@@ -85,7 +85,7 @@ test('public pages have no violations', {skip: leftOut}, async () => {
 });
 
 test('office pages have no violations', {skip: leftOut}, async () => {
-  await browser.openKey(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
+  await browser.signIn(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
   await check(nodes.IN, ofOffices);
 });
 
@@ -107,6 +107,6 @@ test('forms that open within a page have no violations', {skip: leftOut}, async 
 });
 
 test('trader pages have no violations', {skip: leftOut}, async () => {
-  await browser.openKey(nodes.EC, keyFile('EC', 'trader-EC-TRADER-01'));
+  await browser.signIn(nodes.EC, keyFile('EC', 'trader-EC-TRADER-01'));
   await check(nodes.EC, ofTraders);
 });

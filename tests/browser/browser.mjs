@@ -129,7 +129,7 @@ export class Browser {
     });
   }
   /// Signs in at `node` with a key file, signing out first if necessary.
-  async openKey(node, file) {
+  async signIn(node, file) {
     await this.go(`http://${node}/today`);
     await this.find('.key');
     if ((await this.text()).includes('You sign as')) await this.press('Close the key');

@@ -25,7 +25,7 @@ const setClock = (aheadMinutes) => first(`{
 for (const aheadMinutes of [20, -20]) {
   test(`pages work with a clock that is ${aheadMinutes} minutes ahead, and report it`, async () => {
     await setClock(aheadMinutes);
-    await browser.openKey(nodes.EC, office);
+    await browser.signIn(nodes.EC, office);
     await browser.see('To do: European Community');
     await browser.see('differs from the node’s by 20 min');
     assert.ok(!(await browser.text()).includes('That did not work'));
@@ -46,14 +46,14 @@ test('the local console works with a clock that is an hour ahead', async (contex
 
 test('the clock correction is limited to one day', async () => {
   await setClock(3 * 24 * 60);
-  await browser.openKey(nodes.EC, office);
+  await browser.signIn(nodes.EC, office);
   await browser.see('differs from the node’s by 3 days');
   await browser.see('look at this machine\'s clock');
 });
 
 test('forms take local time and show it in UTC', async () => {
   await browser.command('Emulation.setTimezoneOverride', {timezoneId: 'Asia/Tokyo'});
-  await browser.openKey(nodes.EC, keyFile('EC', 'root'));
+  await browser.signIn(nodes.EC, keyFile('EC', 'root'));
   await browser.go(`http://${nodes.EC}/events/key.register`);
   await browser.find('[name=from_ms]');
   await browser.choose('from_ms', '2027-01-05T08:30');
@@ -74,7 +74,7 @@ test('a browser without Ed25519 gets a list of supported browsers', async () => 
 
 test('saving a key in a private window shows an error', async () => {
   await first(`IDBFactory.prototype.open = () => { throw new DOMException('A mutation operation was attempted'); };`);
-  await browser.openKey(nodes.EC, office);
+  await browser.signIn(nodes.EC, office);
   await browser.press('Keep it under a passphrase');
   await browser.type('#passphrase', 'ten letters and more');
   await browser.type('#passphrase-again', 'ten letters and more');

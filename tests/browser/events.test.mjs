@@ -21,7 +21,7 @@ test('every event that a person signs has a page', async () => {
   const offered = new Set(['cert.issue']);  // offered on /new
   // The European Community is in the Chair.
   for (const key of ['root', 'body-EC-AUTHORITY']) {
-    await browser.openKey(nodes.EC, keyFile('EC', key));
+    await browser.signIn(nodes.EC, keyFile('EC', key));
     await browser.press('Decide and report');
     await browser.see('Choose what you want to sign');
     for (const name of await browser.run(
@@ -38,12 +38,12 @@ test('every event that a person signs has a page', async () => {
 
 test('an expert can deny an export, and a motion can be supported on its page', async () => {
   issue('GH-0000061', 'EC');
-  await browser.openKey(nodes.EC, keyFile('WDC', 'observer'));
+  await browser.signIn(nodes.EC, keyFile('WDC', 'observer'));
   await browser.go(`http://${nodes.EC}/certificate/GH-0000061`);
   await browser.press('Deny the export');
   const closes = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 19) + 'Z';
   send('IN', {action: 'motion.open', id: 'MO-61', subject: 'the laws of Liberia', closes});
-  await browser.openKey(nodes.EC, keyFile('EC', 'root'));
+  await browser.signIn(nodes.EC, keyFile('EC', 'root'));
   await browser.go(`http://${nodes.EC}/record/motion/MO-61`);
   await browser.press('Support a motion');
   await browser.press('Go on');
@@ -56,7 +56,7 @@ test('a mistyped receipt can be withdrawn', async () => {
   issue(number, 'EC');
   send('IN', {action: 'cert.ship', number});
   send('EC', {action: 'receipt.confirm', number, carats: '150.00', cause: 'AT THE COUNTER'});
-  await browser.openKey(nodes.EC, keyFile('EC', 'body-EC-AUTHORITY'));
+  await browser.signIn(nodes.EC, keyFile('EC', 'body-EC-AUTHORITY'));
   await browser.go(`http://${nodes.EC}/certificate/${number}`);
   await browser.press('Withdraw the confirmation');
   await browser.type('[name=cause]', 'A ZERO TOO FEW');

@@ -17,7 +17,7 @@ before(async () => {
   office = await import('./office.mjs');
   browser = await Browser.open();
   line = await Line.open(network.nodes.IN);
-  await browser.openKey(line.address.slice('http://'.length), office.keyFile('IN', 'body-IN-AUTHORITY'));
+  await browser.signIn(line.address.slice('http://'.length), office.keyFile('IN', 'body-IN-AUTHORITY'));
 });
 afterEach(() => {
   line.intercept = () => false;

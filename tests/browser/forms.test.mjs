@@ -9,7 +9,7 @@ let browser;
 
 before(async () => {
   browser = await Browser.open();
-  await browser.openKey(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
+  await browser.signIn(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
   await browser.go(`http://${nodes.IN}/new`);
 });
 after(async () => browser?.close());

@@ -25,7 +25,7 @@ before(async () => {
   send('IN', {action: 'cert.ship', number: received, seals: ['S-803']});
   send('EC', {action: 'receipt.confirm', number: received, carats: '1400.00', cause: 'AT THE COUNTER'});
   browser = await Browser.open();
-  await browser.openKey(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
+  await browser.signIn(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
 });
 after(async () => browser?.close());
 
@@ -139,7 +139,7 @@ test('a layout file works in another browser and omits the printer offset', asyn
   try {
     const mine = browser;
     browser = other;
-    await browser.openKey(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
+    await browser.signIn(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
     await openSetting();
     await browser.type('#form-file', savedForm);
     await browser.until('the positions are there', async () => (await place('number'))[0] === 101.5);
@@ -237,7 +237,7 @@ test('the officer’s name is printed on the office’s documents, which fit one
 });
 
 test('the importing authority prints its confirmation with the officer’s name', async () => {
-  await browser.openKey(nodes.EC, keyFile('EC', 'body-EC-AUTHORITY'));
+  await browser.signIn(nodes.EC, keyFile('EC', 'body-EC-AUTHORITY'));
   await browser.go(`http://${nodes.EC}/paper/${received}`);
   assert.equal(await browser.run('return document.querySelector("[name=officer]")'), null, 'India signs this one');
   await browser.press('The importing authority’s part');
@@ -252,7 +252,7 @@ test('the importing authority prints its confirmation with the officer’s name'
       assert.ok(at(text), `${text} is printed`);
     assert.ok(at('Duarte').top > words.find(({word}) => word.startsWith('____')).top);
   }
-  await browser.openKey(nodes.EC, keyFile('EC', 'trader-EC-TRADER-01'));
+  await browser.signIn(nodes.EC, keyFile('EC', 'trader-EC-TRADER-01'));
   await browser.go(`http://${nodes.EC}/paper/${received}?receipt`);
   await browser.see('Stamp');
   assert.ok(!(await browser.text()).includes('Your name'), 'a trader signs for no authority');

@@ -55,7 +55,7 @@ async function unlock(typed) {
 const isClosed = () => browser.until('the key is closed', async () => !(await browser.text()).includes('You sign as'));
 
 test('a passphrase must be long enough and entered twice', async () => {
-  await browser.openKey(nodes.IN, file);
+  await browser.signIn(nodes.IN, file);
   await browser.click('.key summary');
   await browser.type('#passphrase', 'parrot');
   await browser.type('#passphrase-again', 'parrot');
@@ -128,7 +128,7 @@ test('signing out applies to all tabs, including suspended ones', async () => {
   await browser.toWindow(second);
   await browser.press('Close the key');
   await browser.find('#passphrase');
-  await browser.openKey(nodes.IN, keyFile('IN', 'trader-IN-TRADER-01'));
+  await browser.signIn(nodes.IN, keyFile('IN', 'trader-IN-TRADER-01'));
   await browser.toWindow(first);
   await browser.command('Page.setWebLifecycleState', {state: 'active'});
   await browser.see('You sign as: IN · IN-TRADER-01');
@@ -156,7 +156,7 @@ test('the session expires after 30 idle minutes, and soon after the last tab clo
   }${content}` :
                                                            undefined;
   const passes = (seconds) => browser.run('new BroadcastChannel("clock").postMessage(arguments[0] * 1000)', seconds);
-  await browser.openKey(line.address.slice('http://'.length), file);
+  await browser.signIn(line.address.slice('http://'.length), file);
   await passes(29 * 60);
   await browser.click('h1');
   await browser.press('Figures');
@@ -168,7 +168,7 @@ test('the session expires after 30 idle minutes, and soon after the last tab clo
   await browser.see('It does so after 30 minutes without work');
   await isClosed();
 
-  await browser.openKey(line.address.slice('http://'.length), file);
+  await browser.signIn(line.address.slice('http://'.length), file);
   await browser.go(`${line.address}/v1/status`);  // not a console page, so the worker has no pages left
   await passes(20);
   await browser.go(`${line.address}/today`);
@@ -179,7 +179,7 @@ test('the session expires after 30 idle minutes, and soon after the last tab clo
 test('without shared workers, a reload signs out', async () => {
   const {identifier} =
       await browser.command('Page.addScriptToEvaluateOnNewDocument', {source: 'delete window.SharedWorker'});
-  await browser.openKey(nodes.IN, file);
+  await browser.signIn(nodes.IN, file);
   await browser.press('New certificate');
   await browser.see('Issue a certificate');
   await browser.reload();

@@ -12,7 +12,7 @@ let line;
 before(async () => {
   browser = await Browser.open();
   line = await Line.open(nodes.EC);
-  await browser.openKey(line.address.slice('http://'.length), keyFile('EC', 'body-EC-AUTHORITY'));
+  await browser.signIn(line.address.slice('http://'.length), keyFile('EC', 'body-EC-AUTHORITY'));
 });
 after(async () => {
   await browser?.close();

@@ -95,7 +95,7 @@ test('an anonymous user reads public data, and gets an explanation for the rest'
 });
 
 test('with the key of an office every link works, and lists are saved in carats and dollars', async () => {
-  await browser.openKey(nodes.BW, office.keyFile('BW', 'body-BW-AUTHORITY'));
+  await browser.signIn(nodes.BW, office.keyFile('BW', 'body-BW-AUTHORITY'));
   const seen = await walk('BW-0000001');
   assert.deepEqual(saying(seen, 'does not read this'), []);
   assert.deepEqual(saying(seen, 'for members'), []);
@@ -121,7 +121,7 @@ test('an open page resumes after its node restarts', async () => {
 });
 
 test('a trader reads only the certificates that name the trader', async () => {
-  await browser.openKey(nodes.BW, office.keyFile('BW', 'trader-BW-TRADER-01'));
+  await browser.signIn(nodes.BW, office.keyFile('BW', 'trader-BW-TRADER-01'));
   const seen = await walk('BW-0000001');
   assert.match(seen.my, /BW-0000001/);
   assert.match(seen.paper, /1,500\.00/);
@@ -131,7 +131,7 @@ test('a trader reads only the certificates that name the trader', async () => {
 });
 
 test('an observer reads everything but the dollars of a certificate', async () => {
-  await browser.openKey(nodes.BW, office.keyFile('WDC', 'observer'));
+  await browser.signIn(nodes.BW, office.keyFile('WDC', 'observer'));
   const seen = await walk('BW-0000001');
   assert.deepEqual(saying(seen, 'for members'), []);
   assert.match(seen['table/certificates'], /1,500\.00/);
@@ -163,7 +163,7 @@ test('an applicant opens its duties and its review', async () => {
   assert.ok((await fetch(`http://${nodes.BW}/v1/applications?wait_for=${height}`)).ok);
   const own = await Browser.open();
   try {
-    await own.openKey(nodes.BW, key);
+    await own.signIn(nodes.BW, key);
     await own.see('To do: ');
     assert.doesNotMatch(await own.text(), forPrograms);
     await own.go(`http://${nodes.BW}/record/review/RM-KE`);

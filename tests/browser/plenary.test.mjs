@@ -25,7 +25,7 @@ after(async () => {
   bash?.('stop_network "$1"');
 });
 
-const openKey = (code) => browser.openKey(node, office.keyFile(code, 'root'));
+const signIn = (code) => browser.signIn(node, office.keyFile(code, 'root'));
 async function fill(fields) {
   for (const [name, value] of Object.entries(fields)) await browser.type(`[name="${name}"]`, value);
 }
@@ -36,7 +36,7 @@ async function sign() {
 }
 
 test('a participant proposes a measure to the meeting', async () => {
-  await openKey('BW');
+  await signIn('BW');
   await browser.press('Decide and report');
   await browser.see('Propose to all participants');
   await browser.run(`
@@ -56,7 +56,7 @@ test('a participant proposes a measure to the meeting', async () => {
 });
 
 test('other participants see the motion’s support and its event', async () => {
-  await openKey('IN');
+  await signIn('IN');
   await browser.go(`http://${node}/scheme`);
   await browser.see('supported by 0, needed: 2');
   await browser.see('PLENARY-2006');

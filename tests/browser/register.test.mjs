@@ -19,7 +19,7 @@ let browser;
 
 before(async () => {
   browser = await Browser.open();
-  await browser.openKey(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
+  await browser.signIn(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
 });
 after(async () => browser?.close());
 
@@ -204,7 +204,7 @@ test('an office that only imports confirms its arrivals from its own list', asyn
   send('IN', {action: 'cert.ship', number, seals: ['S-1']});
   const port = await Browser.open();
   try {
-    await port.openKey(nodes.AE, keyFile('AE', 'body-AE-PORT'));
+    await port.signIn(nodes.AE, keyFile('AE', 'body-AE-PORT'));
     writeFileSync(path('arrivals.csv'), `Certificate,Exporting country,Carats received\n${number},India,1499.50\n`);
     await port.type('#register', path('arrivals.csv'));
     await port.press('Sign the certificates (1)');

@@ -27,7 +27,7 @@ before(async () => {
 after(() => browser?.close());
 
 test('ten arrivals take a weight each and three clicks', async () => {
-  await browser.openKey(nodes.AE, keyFile('AE', 'body-AE-AUTHORITY'));
+  await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-AUTHORITY'));
   clicks = 0;
   await press('Confirm receipt: several at once');
   for (const number of arrivals) await browser.type(`input[name="${number}"]`, '1500');
@@ -71,7 +71,7 @@ test('one click adds an import as the source of a re-export', async () => {
 });
 
 test('a certificate like the last one takes three fields', async () => {
-  await browser.openKey(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
+  await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   issue('BW-0009120', 'IN', {hs: [{hs: '710231', carats: '1500.00', usd: '88000.00'}]});
   await browser.go(`http://${nodes.BW}/new`);
   clicks = 0;
@@ -132,7 +132,7 @@ test('an irreversible event needs an extra confirmation', async () => {
 });
 
 test('an office stores notes and photographs, and sees its signers’ names', async () => {
-  await browser.openKey(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
+  await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   const photograph = `${process.env.HOME_FOLDER}/seal.png`;
   await browser.picture(photograph);
   await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
@@ -152,14 +152,14 @@ test('an office stores notes and photographs, and sees its signers’ names', as
   await browser.press('Remove');
   await browser.until('the note is gone', async () => !(await browser.text()).includes('folder 7'));
   // An office of another participant cannot see or write notes on this node.
-  await browser.openKey(nodes.BW, keyFile('AE', 'body-AE-AUTHORITY'));
+  await browser.signIn(nodes.BW, keyFile('AE', 'body-AE-AUTHORITY'));
   await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
   await browser.see('What happened');
   assert.doesNotMatch(await browser.text(), /Write a note|Naledi/);
 });
 
 test('a colleague finds a draft on Today and signs it', async () => {
-  await browser.openKey(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
+  await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
   await browser.press('Ship the goods');
   await browser.type('[name=seals]', 'S-9120');

@@ -14,7 +14,7 @@ let line;
 before(async () => {
   browser = await Browser.open();
   line = await Line.open(nodes.IN);
-  await browser.openKey(line.address.slice('http://'.length), keyFile('IN', 'body-IN-AUTHORITY'));
+  await browser.signIn(line.address.slice('http://'.length), keyFile('IN', 'body-IN-AUTHORITY'));
 });
 after(async () => {
   await browser?.close();
@@ -87,11 +87,11 @@ test('saved input is deleted after signing', async () => {
 
 test('saved input belongs to one key, and can be discarded', async () => {
   await browser.type('[name=importer]', 'AE');
-  await browser.openKey(line.address.slice('http://'.length), keyFile('BW', 'body-BW-AUTHORITY'));
+  await browser.signIn(line.address.slice('http://'.length), keyFile('BW', 'body-BW-AUTHORITY'));
   await openForm();
   await browser.find('[name=importer]');
   assert.equal(await value('importer'), '');
-  await browser.openKey(line.address.slice('http://'.length), keyFile('IN', 'body-IN-AUTHORITY'));
+  await browser.signIn(line.address.slice('http://'.length), keyFile('IN', 'body-IN-AUTHORITY'));
   await openForm();
   await browser.press('Begin anew');
   await browser.find('[name=importer]');
@@ -112,7 +112,7 @@ test('plain-text input from an earlier release is encrypted when its owner signs
   await openForm();
   await browser.find('[name=importer]');
   assert.deepEqual((await stored()).length, 1, 'what is too old is dropped, whoever comes');
-  await browser.openKey(line.address.slice('http://'.length), keyFile('BW', 'body-BW-AUTHORITY'));
+  await browser.signIn(line.address.slice('http://'.length), keyFile('BW', 'body-BW-AUTHORITY'));
   await browser.until('it is encrypted', async () => !(await stored())[0][1].includes('importer'));
   await openForm();
   await browser.press('Go on with it');

@@ -29,7 +29,7 @@ before(async () => {
 after(async () => browser?.close());
 
 test('Today shows complete counts of duties and issued certificates', async () => {
-  await browser.openKey(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
+  await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   const {rows} = await sums('today', 'participant=BW&duty=to%20ship');
   assert.ok(rows >= issued - 1, `${rows} rows`);
   await browser.see(`to ship ${shown(rows)}`);
@@ -40,7 +40,7 @@ test('Today shows complete counts of duties and issued certificates', async () =
 });
 
 test('a trader sees the complete count of sent shipments', async () => {
-  await browser.openKey(nodes.BW, keyFile('BW', 'trader-BW-TRADER-01'));
+  await browser.signIn(nodes.BW, keyFile('BW', 'trader-BW-TRADER-01'));
   await browser.press('My shipments');
   const {rows} = await sums('certificates', 'exporter=BW&exporter_trader=BW-TRADER-01');
   await browser.see(`Sent by you ${shown(rows)}`);

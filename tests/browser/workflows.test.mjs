@@ -16,7 +16,7 @@ let browser;
 before(async () => browser = await Browser.open());
 after(async () => browser?.close());
 
-const openKey = (participant, key) => browser.openKey(nodes[participant], keyFile(participant, key));
+const signIn = (participant, key) => browser.signIn(nodes[participant], keyFile(participant, key));
 
 async function fill(fields) {
   for (const [name, value] of Object.entries(fields)) await browser.type(`[name="${name}"]`, value);
@@ -31,7 +31,7 @@ async function sign(seen) {
 }
 
 test('an officer in Gaborone issues a certificate and ships the goods', async () => {
-  await openKey('BW', 'body-BW-AUTHORITY');
+  await signIn('BW', 'body-BW-AUTHORITY');
   await browser.press('New certificate');
   await browser.find('[name=importer]');
   number = await browser.run('return document.querySelector("[name=number]").value');
@@ -101,7 +101,7 @@ test('a register shows its errors, and its valid rows are signed', async () => {
 });
 
 test('an importing trader acknowledges a shipment', async () => {
-  await openKey('IN', 'trader-IN-TRADER-01');
+  await signIn('IN', 'trader-IN-TRADER-01');
   await browser.press('My shipments');
   await browser.press(number);
   await browser.press('Confirm that I received it');
@@ -123,7 +123,7 @@ test('a buyer signs a purchase note', async () => {
   noted('purchase', 'note', 'AE-B-2', '--licence', 'AE-L-2', '--from', 'AE-P-1:20');
   const resold = () => noted('purchase', 'note', 'AE-B-3', '--licence', 'AE-L-2', '--from', 'AE-B-1:60');
   assert.throws(resold, /has not signed the note AE-B-1/);
-  await openKey('AE', 'trader-AE-TRADER-01');
+  await signIn('AE', 'trader-AE-TRADER-01');
   await browser.press('My shipments');
   await browser.see('your signature is missing');
   await browser.press('Confirm that I bought this');
@@ -136,7 +136,7 @@ test('a buyer signs a purchase note', async () => {
 });
 
 test('an officer in Mumbai finds it among today’s work, weighs it and confirms less than declared', async () => {
-  await openKey('IN', 'body-IN-AUTHORITY');
+  await signIn('IN', 'body-IN-AUTHORITY');
   await browser.press('Today');
   await browser.see('to arrive');
   await browser.press(number);
@@ -165,7 +165,7 @@ test('an anonymous user sees the verdicts for a used and an unknown certificate'
 });
 
 test('the QR code shows the signed values, and a modified code is reported as forged', async () => {
-  await openKey('BW', 'body-BW-AUTHORITY');
+  await signIn('BW', 'body-BW-AUTHORITY');
   const codeOf = async (certificate) => {
     await browser.go(`http://${nodes.BW}/paper/${certificate}`);
     await browser.find('.code');
@@ -220,7 +220,7 @@ test('a page warns when the node’s data differs from the proof', async (contex
 });
 
 test('a participant opens a motion, and another objects to it', async () => {
-  await openKey('BW', 'root');
+  await signIn('BW', 'root');
   await browser.press('Decide and report');
   await browser.press('Put a motion to all participants');
   await fill({id: 'M-1', subject: 'the laws of Liberia'});
@@ -228,7 +228,7 @@ test('a participant opens a motion, and another objects to it', async () => {
   await browser.run('document.querySelector("[name=closes_ms]").value = arguments[0]', inAMonth);
   await sign('M-1');
   await browser.see('Signed and on the ledger');
-  await openKey('EC', 'root');
+  await signIn('EC', 'root');
   await browser.go(`http://${nodes.EC}/today`);
   await browser.see('motions');
   await browser.press('M-1');
@@ -244,7 +244,7 @@ test('a participant opens a motion, and another objects to it', async () => {
 });
 
 test('a report that is due leads to its form', async () => {
-  await openKey('EC', 'root');
+  await signIn('EC', 'root');
   await browser.go(`http://${nodes.EC}/events/stats.trade/2007Q1`);
   await browser.until(
       'the period in the form',

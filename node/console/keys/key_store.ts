@@ -3,13 +3,13 @@
 import {say} from '../words/words';
 
 import {Locked, unlock} from './encrypted';
-import {askKey, hasLine} from './key_line';
-import {isKeyMarked, markKey, unmarkKey} from './key_mark';
+import {callKeySession, isConnected} from './key_session_client';
 import {Holder, Key, KeyPair} from './keys';
+import {clearSignInMarker, hasSignInMarker, setSignInMarker} from './sign_in_marker';
 
 export const passphraseCharactersMin = 10;
 
-export interface Kept extends Holder, Locked {
+export interface SavedKey extends Holder, Locked {
   publicKey: string;
 }
 /// A key that an earlier release stored without a passphrase. It can sign, but cannot be exported.
@@ -46,32 +46,32 @@ export async function dropOldSessions(): Promise<void> {
 export class KeyStore {
   constructor(private readonly chainId: string) {}
 
-  private keptPlace(publicKey: string): string {
+  private savedKeyId(publicKey: string): string {
     return `kept ${this.chainId} ${publicKey}`;
   }
 
-  async open(holder: Holder, {publicKey, secret}: KeyPair): Promise<void> {
-    await askKey('open', {...holder, publicKey, secret, chainId: this.chainId});
-    markKey(this.chainId);
+  async signIn(holder: Holder, {publicKey, secret}: KeyPair): Promise<void> {
+    await callKeySession('open', {...holder, publicKey, secret, chainId: this.chainId});
+    setSignInMarker(this.chainId);
     // Ignore storage errors: some browsers, for example in private windows, store nothing.
     await inStore('readwrite', (keys) => keys.delete(this.chainId)).catch(() => undefined);
   }
 
   private keyOf({party, holder, kind, exporting, importing, publicKey}: Holder&{publicKey: string}): Key {
-    const sign: Key['sign'] = (message) => askKey('sign', publicKey, message);
-    const draftSecret: Key['draftSecret'] = () => askKey('draftSecret', publicKey);
+    const sign: Key['sign'] = (message) => callKeySession('sign', publicKey, message);
+    const draftSecret: Key['draftSecret'] = () => callKeySession('draftSecret', publicKey);
     return {party, holder, kind, exporting, importing, publicKey, sign, draftSecret};
   }
 
   /// Returns the signed-in key, "ended" if the session has expired, or undefined if the user is signed out.
   async current(): Promise<Key|'ended'|undefined> {
-    const marked = isKeyMarked(this.chainId);
-    const opened = marked || hasLine() ? await askKey('current', this.chainId) : undefined;
+    const marked = hasSignInMarker(this.chainId);
+    const opened = marked || isConnected() ? await callKeySession('current', this.chainId) : undefined;
     if (typeof opened === 'object') return this.keyOf(opened);
     const old = await this.unprotected();
     if (old) {
-      await askKey('open', {...old, chainId: this.chainId});
-      markKey(this.chainId);
+      await callKeySession('open', {...old, chainId: this.chainId});
+      setSignInMarker(this.chainId);
       return this.keyOf(old);
     }
     return marked ? 'ended' : opened;
@@ -81,34 +81,34 @@ export class KeyStore {
     return inStore('readonly', (keys) => keys.get(this.chainId)).catch(() => undefined);
   }
 
-  async close(): Promise<void> {
-    unmarkKey();
+  async signOut(): Promise<void> {
+    clearSignInMarker();
     await inStore('readwrite', (keys) => keys.delete(this.chainId)).catch(() => undefined);
-    await askKey('close');
+    await callKeySession('close');
   }
 
   /// Saves the signed-in key in this browser, encrypted with a passphrase.
-  async keep({publicKey, party, holder, kind, exporting, importing}: Key, passphrase: string): Promise<void> {
-    const locked = await askKey('lock', publicKey, passphrase);
-    const kept: Kept = {publicKey, party, holder, kind, exporting, importing, ...locked};
-    await inStore('readwrite', (keys) => keys.put(kept, this.keptPlace(publicKey))).catch(() => {
+  async save({publicKey, party, holder, kind, exporting, importing}: Key, passphrase: string): Promise<void> {
+    const locked = await callKeySession('lock', publicKey, passphrase);
+    const saved: SavedKey = {publicKey, party, holder, kind, exporting, importing, ...locked};
+    await inStore('readwrite', (keys) => keys.put(saved, this.savedKeyId(publicKey))).catch(() => {
       throw new Error(say('key_not_kept'));
     });
   }
 
-  kept(): Promise<Kept[]> {
-    const prefix = this.keptPlace('');
+  savedKeys(): Promise<SavedKey[]> {
+    const prefix = this.savedKeyId('');
     return inStore('readonly', (keys) => keys.getAll(IDBKeyRange.bound(prefix, `${prefix}g`)));
   }
 
   /// Decrypts a saved key. Returns undefined if the passphrase is wrong.
-  async unlock(kept: Kept, passphrase: string): Promise<KeyPair|undefined> {
-    const secret = await unlock(kept, passphrase);
-    return secret && {publicKey: kept.publicKey, secret};
+  async unlock(saved: SavedKey, passphrase: string): Promise<KeyPair|undefined> {
+    const secret = await unlock(saved, passphrase);
+    return secret && {publicKey: saved.publicKey, secret};
   }
 
-  async forget({publicKey}: Kept): Promise<void> {
-    unmarkKey();
-    await inStore('readwrite', (keys) => keys.delete(this.keptPlace(publicKey)));
+  async forget({publicKey}: SavedKey): Promise<void> {
+    clearSignInMarker();
+    await inStore('readwrite', (keys) => keys.delete(this.savedKeyId(publicKey)));
   }
 }

@@ -36,7 +36,7 @@ export function canSign(): boolean {
 }
 
 /// Returns true if this browser supports Ed25519, which older versions of all browsers do not.
-export async function knowsSignatures(): Promise<boolean> {
+export async function supportsEd25519(): Promise<boolean> {
   return pairOf(new Uint8Array(seedBytes)).then(() => true, () => false);
 }
 

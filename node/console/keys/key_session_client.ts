@@ -2,53 +2,53 @@
 // workers, each page holds the key itself.
 import {say} from '../words/words';
 
-import {Answer, lookEveryMs, OpenedKey, Question} from './opened_key';
+import {expiryCheckIntervalMs, KeySession, WorkerRequest, WorkerResponse} from './key_session';
 
 /// Timeout for a worker request. The worker responds at once unless the browser has terminated it.
 const workerTimeoutMs = 15_000;
 
-type Asked = Pick<OpenedKey, 'open'|'close'|'current'|'use'|'sign'|'draftSecret'|'lock'>;
-type Ask = <Name extends keyof Asked>(name: Name, ...values: Parameters<Asked[Name]>) =>
-    Promise<Awaited<ReturnType<Asked[Name]>>>;
+type SessionMethods = Pick<KeySession, 'open'|'close'|'current'|'use'|'sign'|'draftSecret'|'lock'>;
+type SessionCall = <Name extends keyof SessionMethods>(name: Name, ...values: Parameters<SessionMethods[Name]>) =>
+    Promise<Awaited<ReturnType<SessionMethods[Name]>>>;
 
-let line: Ask|undefined;
-let closed = () => {};
+let connection: SessionCall|undefined;
+let closedCallback = () => {};
 
 /// Sets the callback that runs when the user is signed out, in this tab or another.
-export function onKeyClosed(tell: () => void): void {
-  closed = tell;
+export function onKeyClosed(callback: () => void): void {
+  closedCallback = callback;
 }
 
-function ownKey(): Ask {
-  const key = new OpenedKey(() => closed());
-  setInterval(() => key.look(), lookEveryMs);
+function inPageSession(): SessionCall {
+  const key = new KeySession(() => closedCallback());
+  setInterval(() => key.checkExpiry(), expiryCheckIntervalMs);
   return async (name, ...values) => (key[name] as (...all: unknown[]) => never).apply(key, values);
 }
 
-function sharedKey(): Ask {
+function workerSession(): SessionCall {
   // Without extendedLifetime, Chromium terminates the worker when its only page reloads. A worker from an earlier
   // release may still be running, so change `name` whenever the message format changes.
   const options = {name: 'kimberlite', extendedLifetime: true};
   const worker = new SharedWorker('/keeper.js', options as WorkerOptions);
-  const waiting = new Map<number, (answer: Answer) => void>();
-  let asked = 0;
-  worker.port.onmessage = ({data}: MessageEvent<Answer>) => {
-    if (data.id === undefined) return closed();
+  const waiting = new Map<number, (response: WorkerResponse) => void>();
+  let lastId = 0;
+  worker.port.onmessage = ({data}: MessageEvent<WorkerResponse>) => {
+    if (data.id === undefined) return closedCallback();
     waiting.get(data.id)?.(data);
     waiting.delete(data.id);
   };
-  const post = (name: Question['name'], values: unknown[]) =>
-      worker.port.postMessage({id: ++asked, name, values} as Question);
+  const post = (name: WorkerRequest['name'], values: unknown[]) =>
+      worker.port.postMessage({id: ++lastId, name, values} as WorkerRequest);
   addEventListener('pagehide', () => post('leave', [Date.now()]));
   return (name, ...values) => new Promise((resolve, reject) => {
            const fail = () => reject(new Error(say('key_lost')));
-           const late = setTimeout(() => {
-             line = undefined;
+           const timer = setTimeout(() => {
+             connection = undefined;
              fail();
            }, workerTimeoutMs);
            post(name, values);
-           waiting.set(asked, ({value, fault}) => {
-             clearTimeout(late);
+           waiting.set(lastId, ({value, fault}) => {
+             clearTimeout(timer);
              if (fault === undefined)
                resolve(value as never);
              else
@@ -58,20 +58,20 @@ function sharedKey(): Ask {
 }
 
 /// Returns true if this page has already connected to the key's holder. Pages that need no key start no worker.
-export function hasLine(): boolean {
-  return line !== undefined;
+export function isConnected(): boolean {
+  return connection !== undefined;
 }
 
-function connect(): Ask {
+function connect(): SessionCall {
   try {
-    return sharedKey();
+    return workerSession();
   } catch {
-    return ownKey();
+    return inPageSession();
   }
 }
 
 /// Calls a method of the key session, connecting on first use. Throws if the request names a key that is not signed in.
-export const askKey: Ask = (name, ...values) => {
-  line ??= connect();
-  return line(name, ...values);
+export const callKeySession: SessionCall = (name, ...values) => {
+  connection ??= connect();
+  return connection(name, ...values);
 };

@@ -1,11 +1,11 @@
 // The sign-in and sign-out controls in the header of every page.
 import {Locked} from '../keys/encrypted';
 import {readKeyFile, unlockKeyFile} from '../keys/key_file';
-import {askKey, onKeyClosed} from '../keys/key_line';
-import {isKeyMarked} from '../keys/key_mark';
-import {dropOldSessions, Kept, KeyStore, passphraseCharactersMin} from '../keys/key_store';
-import {canSign, Holder, Key, KeyPair, knowsSignatures} from '../keys/keys';
-import {idleMinutesMax, lookEveryMs} from '../keys/opened_key';
+import {expiryCheckIntervalMs, idleMinutesMax} from '../keys/key_session';
+import {callKeySession, onKeyClosed} from '../keys/key_session_client';
+import {dropOldSessions, KeyStore, passphraseCharactersMin, SavedKey} from '../keys/key_store';
+import {canSign, Holder, Key, KeyPair, supportsEd25519} from '../keys/keys';
+import {hasSignInMarker} from '../keys/sign_in_marker';
 import {say, Text} from '../words/words';
 
 import {Child, h, replace} from './dom';
@@ -56,13 +56,13 @@ function labelled(text: Text, input: HTMLElement): HTMLElement {
   return h('label', {}, say(text), ' ', input);
 }
 
-function keepForm(store: KeyStore, key: Key): HTMLElement {
+function saveKeyForm(store: KeyStore, key: Key): HTMLElement {
   const [first, again] = [passphraseInput('passphrase'), passphraseInput('passphrase-again')];
   const keep = async () => {
     if (first.value.length < passphraseCharactersMin)
       throw new Error(say('passphrase_short', {count: passphraseCharactersMin}));
     if (first.value !== again.value) throw new Error(say('passphrase_differs'));
-    await store.keep(key, first.value);
+    await store.save(key, first.value);
   };
   const inputs = [labelled('passphrase', first), labelled('passphrase_again', again)];
   const form = passphraseForm(say('key_keep'), inputs, keep);
@@ -70,9 +70,9 @@ function keepForm(store: KeyStore, key: Key): HTMLElement {
 }
 
 /// Renders the button that signs in with a key file, and prompts for the file's passphrase if needed.
-function filePlace(ledger: Ledger, store: KeyStore, text: Text): HTMLElement {
+function keyFileControls(ledger: Ledger, store: KeyStore, text: Text): HTMLElement {
   const problem = h('p', {class: 'fault', role: 'alert'});
-  const open = async (pair: KeyPair) => store.open(await holderOf(ledger, pair.publicKey), pair);
+  const open = async (pair: KeyPair) => store.signIn(await holderOf(ledger, pair.publicKey), pair);
   const askPassphrase = (name: string, locked: Locked) => {
     const passphrase = passphraseInput('file-passphrase');
     const unlock = async () => {
@@ -84,7 +84,7 @@ function filePlace(ledger: Ledger, store: KeyStore, text: Text): HTMLElement {
     if (place.parentElement)
       replace(
           place.parentElement, passphraseForm(say('key_unlock'), [label], unlock),
-          filePlace(ledger, store, 'key_file'));
+          keyFileControls(ledger, store, 'key_file'));
     passphrase.focus();
   };
   const read = async (file: File) => {
@@ -110,14 +110,14 @@ function filePlace(ledger: Ledger, store: KeyStore, text: Text): HTMLElement {
 }
 
 /// Renders the form that signs in with a key that is saved in this browser under a passphrase.
-function unlockForm(ledger: Ledger, store: KeyStore, kept: Kept[]): Child {
-  const choice = h('select', {}, kept.map((one, at) => h('option', {value: at}, nameOf(one))));
+function unlockForm(ledger: Ledger, store: KeyStore, saved: SavedKey[]): Child {
+  const choice = h('select', {}, saved.map((one, at) => h('option', {value: at}, nameOf(one))));
   const passphrase = passphraseInput('passphrase');
-  const chosen = () => kept[Number(choice.value)] as Kept;
+  const chosen = () => saved[Number(choice.value)] as SavedKey;
   const unlock = async () => {
     const pair = await store.unlock(chosen(), passphrase.value);
     if (!pair) throw new Error(say('passphrase_wrong'));
-    await store.open(await holderOf(ledger, pair.publicKey), pair);
+    await store.signIn(await holderOf(ledger, pair.publicKey), pair);
   };
   const forget = () => void store.forget(chosen()).then(redraw);
   const inputs = [labelled('key_whose', choice), labelled('passphrase', passphrase)];
@@ -128,54 +128,56 @@ function unlockForm(ledger: Ledger, store: KeyStore, kept: Kept[]): Child {
 }
 
 /// The key that this page displays as signed in.
-let shown: {chainId: string, publicKey: string}|undefined;
+let displayedKey: {chainId: string, publicKey: string}|undefined;
 
 /// Redraws the page as signed out, which removes any data that needed the key.
-function drop(): void {
-  if (!shown) return;
-  shown = undefined;
+function redrawSignedOut(): void {
+  if (!displayedKey) return;
+  displayedKey = undefined;
   redraw();
 }
 
 /// Checks that the displayed key is still signed in. Another tab may have signed out while this one was suspended.
-async function look(): Promise<void> {
-  if (!shown) return;
-  const {chainId, publicKey} = shown;
-  const current = await askKey('current', chainId).catch(() => undefined);
-  if (shown?.publicKey === publicKey && (typeof current !== 'object' || current.publicKey !== publicKey)) drop();
+async function checkStillSignedIn(): Promise<void> {
+  if (!displayedKey) return;
+  const {chainId, publicKey} = displayedKey;
+  const current = await callKeySession('current', chainId).catch(() => undefined);
+  if (displayedKey?.publicKey === publicKey && (typeof current !== 'object' || current.publicKey !== publicKey))
+    redrawSignedOut();
 }
 
-onKeyClosed(drop);
+onKeyClosed(redrawSignedOut);
 // Contact the key worker at once. It holds the key only briefly between pages, and the node may be slow to respond.
-if (isKeyMarked()) void askKey('current', '').catch(() => undefined);
-const use = () => shown && void askKey('use').catch(() => undefined);
+if (hasSignInMarker()) void callKeySession('current', '').catch(() => undefined);
+const use = () => displayedKey && void callKeySession('use').catch(() => undefined);
 for (const work of ['pointerdown', 'keydown']) addEventListener(work, use);
 // Do not contact the worker from a hidden page: the browser would evict that page from its back/forward cache.
-const wake = () => document.visibilityState === 'visible' && void look();
+const wake = () => document.visibilityState === 'visible' && void checkStillSignedIn();
 for (const waking of ['pageshow', 'focus', 'visibilitychange']) addEventListener(waking, wake, true);
-setInterval(() => void look(), lookEveryMs);
+setInterval(() => void checkStillSignedIn(), expiryCheckIntervalMs);
 
-function openPlace(ledger: Ledger, store: KeyStore, key: Key, kept: boolean, old: boolean): HTMLElement {
+function signedInControls(ledger: Ledger, store: KeyStore, key: Key, saved: boolean, old: boolean): HTMLElement {
   return h(
       'div', {class: 'key'}, say('key_yours', {who: nameOf(key)}), ' ',
-      h('button', {type: 'button', class: 'quiet', click: () => void store.close()}, say('key_close')),
+      h('button', {type: 'button', class: 'quiet', click: () => void store.signOut()}, say('key_close')),
       h('small', {}, say('key_shared')),
-      old ? [h('p', {class: 'doubt', role: 'status'}, say('key_old')), filePlace(ledger, store, 'key_file')] : null,
-      old || kept ? null : keepForm(store, key));
+      old ? [h('p', {class: 'doubt', role: 'status'}, say('key_old')), keyFileControls(ledger, store, 'key_file')] :
+            null,
+      old || saved ? null : saveKeyForm(store, key));
 }
 
-function closedPlace(ledger: Ledger, store: KeyStore, kept: Kept[], ended: boolean): HTMLElement {
-  const told = h('p', {class: 'doubt', role: 'status'}, say('key_ended', {minutes: idleMinutesMax}));
+function signedOutControls(ledger: Ledger, store: KeyStore, saved: SavedKey[], ended: boolean): HTMLElement {
+  const notice = h('p', {class: 'doubt', role: 'status'}, say('key_ended', {minutes: idleMinutesMax}));
   return h(
-      'div', {class: 'key'}, ended ? told : null, kept.length > 0 ? unlockForm(ledger, store, kept) : null,
-      filePlace(ledger, store, kept.length > 0 ? 'key_file' : 'key_open'));
+      'div', {class: 'key'}, ended ? notice : null, saved.length > 0 ? unlockForm(ledger, store, saved) : null,
+      keyFileControls(ledger, store, saved.length > 0 ? 'key_file' : 'key_open'));
 }
 
 /// Renders the key selector of the local console, whose keys are already unlocked, and returns the selected key.
 async function localConsoleControls(ledger: Ledger): Promise<{key: Key | undefined, place: HTMLElement}> {
   const problem = h('p', {class: 'fault', role: 'alert'});
-  const said = (error: unknown) => replace(problem, error instanceof Error ? error.message : String(error));
-  const keys = await localConsoleKeys().catch((error: unknown): LocalConsoleKey[] => (said(error), []));
+  const showError = (error: unknown) => replace(problem, error instanceof Error ? error.message : String(error));
+  const keys = await localConsoleKeys().catch((error: unknown): LocalConsoleKey[] => (showError(error), []));
   const entry = codeForm();
   if (entry) return {key: undefined, place: entry};
   const chosen = keys.find((one) => one.public_key === chosenKey()) ?? (keys.length === 1 ? keys[0] : undefined);
@@ -195,28 +197,31 @@ async function localConsoleControls(ledger: Ledger): Promise<{key: Key | undefin
                   }, say('desk_key')), choice, problem);
   if (!chosen) return {key: undefined, place};
   const {public_key: publicKey} = chosen;
-  const holder = await holderOf(ledger, publicKey).catch((error: unknown) => (said(error), undefined));
+  const holder = await holderOf(ledger, publicKey).catch((error: unknown) => (showError(error), undefined));
   const sign: Key['sign'] = (message) => signWithLocalConsole(publicKey, message);
   return {key: holder && {...holder, publicKey, sign, draftSecret: () => draftSecret(publicKey)}, place};
 }
 
 /// Returns the signed-in key, if any, and the matching controls for the page header.
-export async function keyPlace(ledger: Ledger): Promise<{key: Key | undefined, place: HTMLElement}> {
+export async function signInControls(ledger: Ledger): Promise<{key: Key | undefined, place: HTMLElement}> {
   if (isLocalConsole()) return localConsoleControls(ledger);
   if (!canSign()) return {key: undefined, place: h('div', {class: 'key'}, h('small', {}, say('key_insecure')))};
-  if (!await knowsSignatures())
+  if (!await supportsEd25519())
     return {key: undefined, place: h('div', {class: 'key'}, h('small', {}, say('key_browser')))};
   const {chain_id: chainId} = ledger.status;
   const store = new KeyStore(chainId);
   // Ignore storage errors: some browsers, for example in private windows, store nothing.
   await dropOldSessions().catch(() => undefined);
   const current = await store.current().catch(() => undefined);
-  const kept = await store.kept().catch(() => []);
+  const saved = await store.savedKeys().catch(() => []);
   if (typeof current !== 'object') {
-    shown = undefined;
-    return {key: undefined, place: closedPlace(ledger, store, kept, current === 'ended')};
+    displayedKey = undefined;
+    return {key: undefined, place: signedOutControls(ledger, store, saved, current === 'ended')};
   }
-  shown = {chainId, publicKey: current.publicKey};
-  const isKept = kept.some(({publicKey}) => publicKey === current.publicKey);
-  return {key: current, place: openPlace(ledger, store, current, isKept, await store.unprotected() !== undefined)};
+  displayedKey = {chainId, publicKey: current.publicKey};
+  const isKept = saved.some(({publicKey}) => publicKey === current.publicKey);
+  return {
+    key: current,
+    place: signedInControls(ledger, store, current, isKept, await store.unprotected() !== undefined)
+  };
 }
