@@ -19,10 +19,10 @@ import {searchBox} from './parts/find';
 import {showFront} from './parts/front';
 import {addHead, beginPage, markDuties} from './parts/head';
 import {Ledger, openLedger, Refusal} from './parts/ledger';
-import {follow, pause} from './parts/news';
+import {followLog, pause} from './parts/log_stream';
+import {followLinks, navigationSignal, redraw, startRouter} from './parts/router';
 import {signInControls} from './parts/sign_in';
 import {tidyTyped} from './parts/typed';
-import {beginVisits, followLinks, redraw, visitEnds} from './parts/visit';
 import {loadRemedies, say, Text, useEnglish} from './words/words';
 import {english} from './words/words_en';
 
@@ -30,16 +30,16 @@ type Page = (ledger: Ledger, page: HTMLElement, subject: string) => Promise<void
 
 /// The pages, by the first segment of the URL path. A `live` page is redrawn when the ledger changes. A page without a
 /// `title` is headed by the rest of its path.
-const pages: Record<string, {show: Page, title?: Text, news?: boolean, needsKey?: boolean}> = {
+const pages: Record<string, {show: Page, title?: Text, live?: boolean, needsKey?: boolean}> = {
   '': {show: (ledger, page) => showFront(Promise.resolve(ledger), page)},
-  today: {show: showToday, title: 'nav_today', news: true},
+  today: {show: showToday, title: 'nav_today', live: true},
   new: {show: showNew, title: 'nav_new', needsKey: true},
-  my: {show: showParcels, title: 'nav_my', news: true, needsKey: true},
+  my: {show: showParcels, title: 'nav_my', live: true, needsKey: true},
   events: {show: showEvents, title: 'nav_events', needsKey: true},
-  scheme: {show: showScheme, title: 'nav_scheme', news: true},
+  scheme: {show: showScheme, title: 'nav_scheme', live: true},
   figures: {show: showFigures, title: 'nav_figures'},
   node: {show: showNode, title: 'nav_node'},
-  certificate: {show: showCertificate, news: true},
+  certificate: {show: showCertificate, live: true},
   participant: {show: showParticipant},
   paper: {show: showPaper},
   several: {show: showSeveral, needsKey: true},
@@ -49,7 +49,7 @@ const pages: Record<string, {show: Page, title?: Text, news?: boolean, needsKey?
 };
 
 /// Delay before a page is loaded again after the node did not respond.
-const againMs = 5_000;
+const retryDelayMs = 5_000;
 
 function pageOf(path: string): {here: string, subject: string} {
   if (path.startsWith('/%23')) return {here: '', subject: ''};
@@ -62,7 +62,7 @@ async function showDuties(ledger: Ledger): Promise<void> {
 }
 
 async function start(): Promise<void> {
-  const left = visitEnds();
+  const signal = navigationSignal();
   const page = await beginPage();
   const {here, subject} = pageOf(location.pathname);
   const chosen = pages[here];
@@ -81,22 +81,23 @@ async function start(): Promise<void> {
       if (ledger.key?.kind !== 'trader') void showDuties(ledger).catch(() => undefined);
     };
     await draw();
-    if (!chosen?.news) return;
+    if (!chosen?.live) return;
     // Skip the redraw while a form or preview is open, so that the user's input is not lost.
     const again = async () => page.querySelector('form,.preview') ? undefined : draw();
     const ended = () => page.prepend(h('p', {class: 'doubt', role: 'status'}, say('news_ended')));
-    await follow(ledger, subject, left, again, ended);
+    await followLog(ledger, subject, signal, again, ended);
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
-    const notHis = error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT';
-    const problem = h('p', {class: notHis ? 'doubt' : 'fault', role: 'alert'}, notHis ? why : say('failed', {why}));
+    const forbidden = error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT';
+    const problem =
+        h('p', {class: forbidden ? 'doubt' : 'fault', role: 'alert'}, forbidden ? why : say('failed', {why}));
     if (page.querySelector('h1'))
       append(page, problem);
     else
       replace(page, title, problem);
     if (!(error instanceof Refusal) || error.reason !== 'UNAVAILABLE') return;
-    await pause(againMs, left);
-    if (!left.aborted) redraw();
+    await pause(retryDelayMs, signal);
+    if (!signal.aborted) redraw();
   }
 }
 
@@ -113,4 +114,4 @@ function showUnhandled(event: PromiseRejectionEvent): void {
 addEventListener('unhandledrejection', showUnhandled);
 useEnglish(english);
 followLinks(({pathname}) => pageOf(pathname).here in pages);
-beginVisits(start);
+startRouter(start);

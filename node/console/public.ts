@@ -7,8 +7,8 @@ import {showFront} from './parts/front';
 import {addHead, beginPage} from './parts/head';
 import {openLedger} from './parts/ledger';
 import {isLocalConsole} from './parts/local_console';
-import {remember} from './parts/memory';
-import {beginVisits, redraw} from './parts/visit';
+import {updateOfflineCache} from './parts/offline_cache';
+import {redraw, startRouter} from './parts/router';
 import {say} from './words/words';
 
 async function start(): Promise<void> {
@@ -18,12 +18,12 @@ async function start(): Promise<void> {
                           h('small', {}, say('key_insecure'));
   await showFront(opening, page, (ledger) => addHead(ledger, page, '', h('div', {class: 'key'}, key)));
   // Ignore errors of the offline cache: some browsers, for example in private windows, store nothing.
-  await opening.then(remember).catch(() => undefined);
+  await opening.then(updateOfflineCache).catch(() => undefined);
 }
 
 function begin(): void {
   addEventListener('online', redraw);
-  beginVisits(start);
+  startRouter(start);
 }
 
 // For a signed-in user or on the local console, load the full console script instead, because only it handles keys.

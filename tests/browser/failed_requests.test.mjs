@@ -5,53 +5,53 @@ import assert from 'node:assert/strict';
 import {after, afterEach, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {Line} from './line.mjs';
+import {FaultProxy} from './fault_proxy.mjs';
 import {LocalConsole} from './local_console.mjs';
 import {startNetwork} from './own_network.mjs';
 
-let browser, line, network, office;
+let browser, proxy, network, office;
 let certificates = 0;
 
 before(async () => {
   network = startNetwork((template) => template.replace('rules = 3', 'rules = 2'));
   office = await import('./office.mjs');
   browser = await Browser.open();
-  line = await Line.open(network.nodes.IN);
-  await browser.signIn(line.address.slice('http://'.length), office.keyFile('IN', 'body-IN-AUTHORITY'));
+  proxy = await FaultProxy.open(network.nodes.IN);
+  await browser.signIn(proxy.address.slice('http://'.length), office.keyFile('IN', 'body-IN-AUTHORITY'));
 });
 afterEach(() => {
-  line.intercept = () => false;
+  proxy.intercept = () => false;
 });
 after(async () => {
   await browser?.close();
-  await line?.cut().catch(() => undefined);
+  await proxy?.stop().catch(() => undefined);
   network?.bash('stop_network "$1"');
 });
 
 const unknown = 'the ledger may or may not have this';
 const noResponse = 'The node does not answer';
-const gatewayTimeout = (answer) => answer.writeHead(504, {'Content-Type': 'text/html'}).end('<h1>Timeout</h1>');
-const cutShort = (answer, content) => answer.writeHead(200).end(content.subarray(0, content.length / 2));
+const gatewayTimeout = (response) => response.writeHead(504, {'Content-Type': 'text/html'}).end('<h1>Timeout</h1>');
+const cutShort = (response, content) => response.writeHead(200).end(content.subarray(0, content.length / 2));
 const receivedCarats = (number) =>
     JSON.parse(office.kimberlite('--node', network.grpc.IN, '--json', 'show', number)).record.received_carats;
 
 /// Replaces the responses to all paths that start with `prefix`, using `fault`.
 function fail(prefix, fault) {
-  line.intercept = (path, _, content, answer) => path.startsWith(prefix) && (fault(answer, content), true);
+  proxy.intercept = (path, _, content, response) => path.startsWith(prefix) && (fault(response, content), true);
 }
 
 /// Lets `fault` replace the response to the first envelope, which the node has accepted. Returns the envelopes sent.
 function loseFirstResponse(fault) {
   const envelopes = [];
-  line.intercept = (path, body, content, answer) =>
-      path === '/v1/envelope' && envelopes.push(body.toString('hex')) === 1 && (fault(answer, content), true);
+  proxy.intercept = (path, body, content, response) =>
+      path === '/v1/envelope' && envelopes.push(body.toString('hex')) === 1 && (fault(response, content), true);
   return envelopes;
 }
 
 /// Runs `work` with a second proxy. Its address is another origin, where the browser is not signed in.
-async function withSecondLine(work) {
-  const second = await Line.open(network.nodes.IN);
-  await work(second).finally(() => second.cut());
+async function withSecondProxy(work) {
+  const second = await FaultProxy.open(network.nodes.IN);
+  await work(second).finally(() => second.stop());
 }
 
 /// Returns the number of a new certificate, of whose 1,500 carats 60 have arrived.
@@ -88,7 +88,7 @@ function assertSentTwiceAndCountedOnce(envelopes, number) {
 for (const [name, fault] of Object.entries({'a gateway timeout': gatewayTimeout, 'a truncated response': cutShort})) {
   test(`after ${name}, Sign sends the same bytes again`, async () => {
     const number = partlyReceived();
-    await previewSupplement(line.address, number);
+    await previewSupplement(proxy.address, number);
     const envelopes = loseFirstResponse(fault);
     await browser.press('Sign');
     await browser.see(unknown);
@@ -99,27 +99,27 @@ for (const [name, fault] of Object.entries({'a gateway timeout': gatewayTimeout,
 
 test('an envelope without an outcome is stored encrypted, sent again after a reload, and then forgotten', async () => {
   const number = partlyReceived();
-  await previewSupplement(line.address, number);
+  await previewSupplement(proxy.address, number);
   const envelopes = loseFirstResponse(gatewayTimeout);
   await browser.press('Sign');
   await browser.see(unknown);
   const stored = await browser.run('return JSON.stringify(Object.entries(localStorage))');
   assert.ok(stored.includes('unanswered') && !stored.includes(envelopes[0]) && !stored.includes('500.00'), stored);
 
-  await previewSupplement(line.address, number, {hasDraft: true});
+  await previewSupplement(proxy.address, number, {hasDraft: true});
   await browser.see('You signed this before');
   await signAndWait();
   assertSentTwiceAndCountedOnce(envelopes, number);
 
-  await previewSupplement(line.address, number);
+  await previewSupplement(proxy.address, number);
   await signAndWait();
   assert.equal(receivedCarats(number), '80.00', 'after an outcome, the same form is a new event');
 });
 
 test('a failed request after finality does not offer Sign again', async () => {
   const number = partlyReceived();
-  await previewSupplement(line.address, number);
-  line.intercept = (path) => {
+  await previewSupplement(proxy.address, number);
+  proxy.intercept = (path) => {
     if (path === '/v1/envelope') fail('/v1/', gatewayTimeout);
     return false;
   };
@@ -132,7 +132,7 @@ test('a failed request after finality does not offer Sign again', async () => {
 
 test('the local console sends the same bytes again', async () => {
   const number = partlyReceived();
-  const localConsole = await LocalConsole.start(browser, {global: ['--http', line.address.slice('http://'.length)]});
+  const localConsole = await LocalConsole.start(browser, {global: ['--http', proxy.address.slice('http://'.length)]});
   try {
     await localConsole.enter(browser);
     await browser.choose(
@@ -151,9 +151,9 @@ test('the local console sends the same bytes again', async () => {
 });
 
 test('a truncated record is reported as a failure, not as an unknown key', async () => {
-  await withSecondLine(async (second) => {
-    second.intercept = (path, _, content, answer) =>
-        path.startsWith('/v1/record/') && (cutShort(answer, content), true);
+  await withSecondProxy(async (second) => {
+    second.intercept = (path, _, content, response) =>
+        path.startsWith('/v1/record/') && (cutShort(response, content), true);
     await browser.go(`${second.address}/today`);
     await browser.type('#key-file', office.keyFile('IN', 'body-IN-AUTHORITY'));
     await browser.see(noResponse);
@@ -161,7 +161,7 @@ test('a truncated record is reported as a failure, not as an unknown key', async
 });
 
 test('a response that stalls after its headers times out', async () => {
-  await browser.go(`${line.address}/today`);
+  await browser.go(`${proxy.address}/today`);
   await browser.see('You sign as');
   // Only the timer of a request is shortened, and only once the headers have come.
   await browser.run(`const [setTimer, fetchReally] = [setTimeout, fetch];
@@ -173,7 +173,7 @@ test('a response that stalls after its headers times out', async () => {
         if (path === '/v1/status' && response.headers.has('X-Stalled')) setTimer(expireThis, 0);
         return response;
       };`);
-  fail('/v1/status', (answer) => answer.writeHead(200, {'X-Stalled': 'yes'}).write('{"network_name":'));
+  fail('/v1/status', (response) => response.writeHead(200, {'X-Stalled': 'yes'}).write('{"network_name":'));
   await browser.press('Figures');
   await browser.see(noResponse);
 });
@@ -182,8 +182,8 @@ for (const path of ['/v1/schema', '/genesis']) {
   test(`a failed request for ${path} is repeated when the page needs it again`, async () => {
     const number = partlyReceived();
     // Without a key, only the check of the proof needs the file.
-    await withSecondLine(async (second) => {
-      second.intercept = (asked, _, content, answer) => asked === path && (gatewayTimeout(answer), true);
+    await withSecondProxy(async (second) => {
+      second.intercept = (asked, _, content, response) => asked === path && (gatewayTimeout(response), true);
       await browser.go(`${second.address}/certificate/${number}`);
       await browser.see(noResponse);
       second.intercept = () => false;
@@ -194,14 +194,15 @@ for (const path of ['/v1/schema', '/genesis']) {
 }
 
 test('a page is redrawn while changes keep coming', async () => {
-  const streams = line.news.length;
-  await browser.go(`${line.address}/today`);
+  const streams = proxy.logRequests.length;
+  await browser.go(`${proxy.address}/today`);
   await browser.until(
-      'the page follows the log', () => line.news.length > streams && line.news.at(-1).answer.headersSent);
+      'the page follows the log',
+      () => proxy.logRequests.length > streams && proxy.logRequests.at(-1).response.headersSent);
   // The wait for a gap between changes is made endless, so that a pause of this machine cannot pass for such a gap.
   await browser.run(`const setTimer = setTimeout;
       window.setTimeout = (work, ms) => setTimer(work, ms === 300 ? 3600000 : ms);`);
-  const changes = setInterval(() => line.news.at(-1).answer.write('data: {}\n\n'), 50);
+  const changes = setInterval(() => proxy.logRequests.at(-1).response.write('data: {}\n\n'), 50);
   try {
     office.issue('IN-0000077', 'EC');
     await browser.see('IN-0000077');

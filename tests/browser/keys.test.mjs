@@ -6,7 +6,7 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {Line} from './line.mjs';
+import {FaultProxy} from './fault_proxy.mjs';
 import {keyFile, nodes} from './office.mjs';
 
 const file = keyFile('IN', 'body-IN-AUTHORITY');
@@ -19,15 +19,15 @@ const settings = {
 };
 const home = `http://${nodes.IN}/today`;
 let browser;
-let line;
+let proxy;
 
 before(async () => {
   browser = await Browser.open({folder, settings});
-  line = await Line.open(nodes.IN);
+  proxy = await FaultProxy.open(nodes.IN);
 });
 after(async () => {
   await browser?.close();
-  await line?.cut().catch(() => undefined);
+  await proxy?.stop().catch(() => undefined);
 });
 
 /// Runs a script against the IndexedDB key store. The script uses `keys` and passes its result to `done`.
@@ -148,15 +148,15 @@ test('signing out applies to all tabs, including suspended ones', async () => {
 
 test('the session expires after 30 idle minutes, and soon after the last tab closes', async () => {
   // Patch the key worker, so that a broadcast message advances its clock.
-  line.change = (path, content) => path === '/keeper.js' ? `{
+  proxy.change = (path, content) => path === '/keeper.js' ? `{
     const now = Date.now;
     let ahead = 0;
     Date.now = () => now() + ahead;
     new BroadcastChannel('clock').onmessage = ({data}) => ahead += data;
   }${content}` :
-                                                           undefined;
+                                                            undefined;
   const passes = (seconds) => browser.run('new BroadcastChannel("clock").postMessage(arguments[0] * 1000)', seconds);
-  await browser.signIn(line.address.slice('http://'.length), file);
+  await browser.signIn(proxy.address.slice('http://'.length), file);
   await passes(29 * 60);
   await browser.click('h1');
   await browser.press('Figures');
@@ -168,10 +168,10 @@ test('the session expires after 30 idle minutes, and soon after the last tab clo
   await browser.see('It does so after 30 minutes without work');
   await isClosed();
 
-  await browser.signIn(line.address.slice('http://'.length), file);
-  await browser.go(`${line.address}/v1/status`);  // not a console page, so the worker has no pages left
+  await browser.signIn(proxy.address.slice('http://'.length), file);
+  await browser.go(`${proxy.address}/v1/status`);  // not a console page, so the worker has no pages left
   await passes(20);
-  await browser.go(`${line.address}/today`);
+  await browser.go(`${proxy.address}/today`);
   await browser.see('Your key closed by itself');
   await isClosed();
 });

@@ -5,7 +5,7 @@ import {readFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {Line} from './line.mjs';
+import {FaultProxy} from './fault_proxy.mjs';
 import {issue, keyFile, nodes, send} from './office.mjs';
 
 const number = 'IN-0000021';
@@ -16,17 +16,17 @@ const slow = {
   kilobitsEachSecond: 400
 };
 let browser;
-let line;
+let proxy;
 let sealed;
 
 before(async () => {
   issue(number, 'EC');
   browser = await Browser.open();
-  line = await Line.open(nodes.IN);
+  proxy = await FaultProxy.open(nodes.IN);
 });
 after(async () => {
   await browser?.close();
-  await line?.cut().catch(() => undefined);
+  await proxy?.stop().catch(() => undefined);
 });
 
 const rawPublicKey = (key) => createPublicKey(key).export({format: 'der', type: 'spki'}).subarray(-32);
@@ -62,7 +62,7 @@ function newOffice(name) {
 /// Opens the public page, and waits until the offline cache is ready.
 async function visit(seen) {
   await browser.go('about:blank');
-  await browser.go(`${line.address}/`);
+  await browser.go(`${proxy.address}/`);
   await browser.see(seen);
   await browser.until('the page is kept', () => browser.runAsync(`
     const done = arguments[0];
@@ -77,7 +77,7 @@ const kept = () => browser.runAsync(`
 
 async function scan(seal, code = number) {
   await browser.go('about:blank');
-  await browser.go(`${line.address}/#${code}${seal ? `.${seal}` : ''}`);
+  await browser.go(`${proxy.address}/#${code}${seal ? `.${seal}` : ''}`);
 }
 
 test('the first visit takes two small responses, and two seconds on a slow connection', async () => {
@@ -99,12 +99,12 @@ test('offline, the page verifies who signed a QR code', async () => {
   const newcomer = newOffice('IN-SURAT');
   const revoked = newOffice('IN-DELHI');
   send('IN', {action: 'key.revoke', public_key: revoked.publicKey});
-  await browser.go(`${line.address}/paper/${number}`);
+  await browser.go(`${proxy.address}/paper/${number}`);
   await browser.find('.code');
   const code = await browser.run('return new URL(document.querySelector(".code").src).searchParams.get("text")');
   [, sealed] = code.split(`#${number}.`);
   await visit('Who takes part');
-  await line.cut();
+  await proxy.stop();
 
   await scan(sealed);
   await browser.see('there is no connection to the ledger');
@@ -163,7 +163,7 @@ test('offline, the page verifies who signed a QR code', async () => {
 });
 
 test('back online, the ledger’s verdict replaces the offline result', async () => {
-  await line.mend();
+  await proxy.start();
   await scan(sealed);
   await browser.see('GENUINE');
   await browser.see('What the paper must say');
@@ -174,31 +174,31 @@ test('offline, the page uses the selected language', async () => {
   await browser.run('localStorage.setItem("kimberlite-language", "fr")');
   await visit('Qui participe');
   await browser.until('the French texts are kept', async () => (await kept()).includes('/words/fr.json'));
-  await line.cut();
+  await proxy.stop();
   await scan(sealed);
   await browser.see('SIGNÉ');
   await browser.see('Inde');
-  await line.mend();
+  await proxy.start();
   await browser.run('localStorage.removeItem("kimberlite-language")');
 });
 
 test('gateway errors count as being offline', async () => {
   await visit('Who takes part');
-  for (line.away of [502, 503, 504]) {
+  for (proxy.gatewayStatus of [502, 503, 504]) {
     await scan(sealed);
     await browser.see('there is no connection to the ledger');
     await browser.see('SIGNED');
   }
-  line.away = 0;
+  proxy.gatewayStatus = 0;
 });
 
 test('a new release replaces the cached files', async () => {
   const script = (await kept()).find((file) => file.startsWith('/public.js'));
-  line.change = (path, content) => path === '/' ? content.toString().replace(script, '/public.js?next') : undefined;
+  proxy.change = (path, content) => path === '/' ? content.toString().replace(script, '/public.js?next') : undefined;
   await visit('Who takes part');
   await browser.until('the new script is kept', async () => (await kept()).includes('/public.js?next'));
   await browser.until('the old one is gone', async () => !(await kept()).includes(script));
-  await line.cut();
+  await proxy.stop();
   await scan(sealed);
   await browser.see('SIGNED');
 });

@@ -5,23 +5,23 @@ import {readFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {Line} from './line.mjs';
+import {FaultProxy} from './fault_proxy.mjs';
 import {keyFile, nodes} from './office.mjs';
 
 let browser;
-let line;
+let proxy;
 
 before(async () => {
   browser = await Browser.open();
-  line = await Line.open(nodes.IN);
-  await browser.signIn(line.address.slice('http://'.length), keyFile('IN', 'body-IN-AUTHORITY'));
+  proxy = await FaultProxy.open(nodes.IN);
+  await browser.signIn(proxy.address.slice('http://'.length), keyFile('IN', 'body-IN-AUTHORITY'));
 });
 after(async () => {
   await browser?.close();
-  await line?.cut().catch(() => undefined);
+  await proxy?.stop().catch(() => undefined);
 });
 
-const openForm = () => browser.go(`${line.address}/new`);
+const openForm = () => browser.go(`${proxy.address}/new`);
 const value = (name) => browser.run('return document.querySelector(`[name="${arguments[0]}"]`).value', name);
 
 test('unsigned input is restored, even after a lost connection', async () => {
@@ -36,10 +36,10 @@ test('unsigned input is restored, even after a lost connection', async () => {
   await browser.choose('basis', 'production');
   await browser.choose('hs_lines[0].code', '710231');
   await browser.type('[name="hs_lines[0].weight_centicarats"]', '12.50');
-  await line.cut();
+  await proxy.stop();
   await browser.press('Go on');
   await browser.see('The node does not answer. Nothing was lost');
-  await line.mend();
+  await proxy.start();
 
   await openForm();
   await browser.see('You began this on');
@@ -87,11 +87,11 @@ test('saved input is deleted after signing', async () => {
 
 test('saved input belongs to one key, and can be discarded', async () => {
   await browser.type('[name=importer]', 'AE');
-  await browser.signIn(line.address.slice('http://'.length), keyFile('BW', 'body-BW-AUTHORITY'));
+  await browser.signIn(proxy.address.slice('http://'.length), keyFile('BW', 'body-BW-AUTHORITY'));
   await openForm();
   await browser.find('[name=importer]');
   assert.equal(await value('importer'), '');
-  await browser.signIn(line.address.slice('http://'.length), keyFile('IN', 'body-IN-AUTHORITY'));
+  await browser.signIn(proxy.address.slice('http://'.length), keyFile('IN', 'body-IN-AUTHORITY'));
   await openForm();
   await browser.press('Begin anew');
   await browser.find('[name=importer]');
@@ -102,7 +102,7 @@ test('saved input belongs to one key, and can be discarded', async () => {
 });
 
 test('plain-text input from an earlier release is encrypted when its owner signs in', async () => {
-  const {chain_id: chainId} = await (await fetch(`${line.address}/v1/status`)).json();
+  const {chain_id: chainId} = await (await fetch(`${proxy.address}/v1/status`)).json();
   const [owner] = /[0-9a-f]{64}/.exec(readFileSync(keyFile('BW', 'body-BW-AUTHORITY'), 'utf8'));
   const keep = (time, about) => browser.run(
       'localStorage.setItem(arguments[0], JSON.stringify({time: arguments[1], fields: {importer: "AE"}}))',
@@ -112,7 +112,7 @@ test('plain-text input from an earlier release is encrypted when its owner signs
   await openForm();
   await browser.find('[name=importer]');
   assert.deepEqual((await stored()).length, 1, 'what is too old is dropped, whoever comes');
-  await browser.signIn(line.address.slice('http://'.length), keyFile('BW', 'body-BW-AUTHORITY'));
+  await browser.signIn(proxy.address.slice('http://'.length), keyFile('BW', 'body-BW-AUTHORITY'));
   await browser.until('it is encrypted', async () => !(await stored())[0][1].includes('importer'));
   await openForm();
   await browser.press('Go on with it');

@@ -5,7 +5,7 @@ import {writeFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {Line} from './line.mjs';
+import {FaultProxy} from './fault_proxy.mjs';
 import {keyFile, kimberlite, nodes} from './office.mjs';
 
 const home = process.env.HOME_FOLDER;
@@ -208,11 +208,11 @@ test('the browser logged no errors or policy violations', async () => {
 });
 
 test('a page warns when the node’s data differs from the proof', async (context) => {
-  const liar = await Line.open(nodes.EC);
+  const liar = await FaultProxy.open(nodes.EC);
   liar.change = (path, content) => path.startsWith('/v1/certificates?') ?
       content.toString().replace('"received_centicarats":100035', '"received_centicarats":125050') :
       undefined;
-  context.after(() => liar.cut());
+  context.after(() => liar.stop());
   await browser.go(`http://${nodes.EC}/certificate/${number}`);
   await browser.see('Checked in this browser');
   await browser.go(`${liar.address}/certificate/${number}`);

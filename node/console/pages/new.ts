@@ -5,7 +5,7 @@ import {complete} from '../parts/completion';
 import {h, replace} from '../parts/dom';
 import {Ledger, Row, tablePage} from '../parts/ledger';
 import {registerPlace} from '../parts/register';
-import {visit} from '../parts/visit';
+import {navigate} from '../parts/router';
 import {Fields} from '../proof/wire';
 import {say} from '../words/words';
 
@@ -50,7 +50,7 @@ export async function showNew(ledger: Ledger, page: HTMLElement): Promise<void> 
     const [begun] = await complete(ledger, [{action: 'cert.issue', number, ...values}]);
     await startEvent(
         ledger, place, 'cert.issue', {values: begun?.event ?? {}, hidden: ['body', 'private_digest']},
-        (event) => visit(`/certificate/${event['number']}`));
+        (event) => navigate(`/certificate/${event['number']}`));
   };
   /// Opens the form as a copy of `row`. The user still enters the carats, value and parcels.
   const beginLike = async (row: Row) => {

@@ -4,13 +4,13 @@ import {say, sayName, sayParticipant} from '../words/words';
 
 import {h} from './dom';
 import {Ledger, Query, tablePage} from './ledger';
-import {visit} from './visit';
+import {navigate} from './router';
 
 /// Searches by number, trailing digits, seal or trader. Opens the certificate directly if exactly one matches.
 async function find(ledger: Ledger, text: string): Promise<void> {
   const rows = await ledger.ask('search', {text}).catch(() => []);
   const [only] = rows;
-  visit(only && rows.length === 1 ? `/certificate/${only['number']}` : tablePage('search', {text}));
+  navigate(only && rows.length === 1 ? `/certificate/${only['number']}` : tablePage('search', {text}));
 }
 
 export function searchBox(ledger: Ledger): HTMLElement {
@@ -52,7 +52,7 @@ export async function certificateFilter(ledger: Ledger, asked: Query): Promise<H
           const {month, ...chosen} = Object.fromEntries([...new FormData(form)].filter(([, value]) => value !== ''));
           const [first, last] = month ? daysOf(String(month)) : [];
           const days: Query = first && last ? {'issued.from': first, 'issued.to': last} : {};
-          visit(tablePage('parcels', {...chosen as Query, ...days, order: '-issued'}));
+          navigate(tablePage('parcels', {...chosen as Query, ...days, order: '-issued'}));
         }
       },
       choice('exporter', parties), choice('importer', parties),

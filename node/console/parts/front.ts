@@ -5,7 +5,7 @@ import {day, say, sayName, sayParticipant} from '../words/words';
 import {showChecked} from './check';
 import {Child, h, link, replace} from './dom';
 import {Ledger, Refusal, Row, tablePage} from './ledger';
-import {recall} from './memory';
+import {loadOfflineCache} from './offline_cache';
 import {judgeCodeAlone} from './paper_code';
 
 /// Parses the URL from a scanned QR code. Tolerates "%23" for "#" and trailing characters, which some apps add.
@@ -46,20 +46,19 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
     const {number, meant} = certificateNumber(input.value);
     if (!number) return replace(verdict, notANumber(meant));
     const its = number === scanned ? seal : '';
-    const memory = recall();
-    replace(
-        verdict, h('p', {class: 'help'}, say('asking')), memory && its ? judgeCodeAlone(memory, number, its) : null);
+    const cache = loadOfflineCache();
+    replace(verdict, h('p', {class: 'help'}, say('asking')), cache && its ? judgeCodeAlone(cache, number, its) : null);
     try {
       const ledger = await opening;
       const isIssued = async () => (await ledger.ask('check', {number}))[0]?.['genuine'] === 'yes';
       if (meant && !await isIssued()) return replace(verdict, notANumber(meant));
       await showChecked(ledger, verdict, number, its);
     } catch (error) {
-      const lineless = error instanceof Refusal && error.reason === 'UNAVAILABLE';
+      const offline = error instanceof Refusal && error.reason === 'UNAVAILABLE';
       const why = error instanceof Error ? error.message : String(error);
       replace(
-          verdict, h('p', {class: 'doubt', role: 'status'}, lineless ? say('no_line') : say('failed', {why})),
-          lineless ? judgeCodeAlone(memory, number, its) : null);
+          verdict, h('p', {class: 'doubt', role: 'status'}, offline ? say('no_line') : say('failed', {why})),
+          offline ? judgeCodeAlone(cache, number, its) : null);
     }
   };
   const form =

@@ -5,7 +5,7 @@ import {choices, choose, count, day, language, loadWords, say, Text} from '../wo
 import {clocksApart} from './clock';
 import {h, link, replace} from './dom';
 import {Ledger} from './ledger';
-import {redraw} from './visit';
+import {redraw} from './router';
 
 /// Replaces the page with an empty one, and loads the user's language. The old header stays until addHeader() replaces
 /// it.

@@ -363,10 +363,10 @@ function refusalOf(status: number, content: Json|undefined, headers: HeadersInit
   // A proxy responds with 502, 503 or 504 when it cannot reach the node.
   const reason = String(said['reason'] ?? (status > 501 ? 'UNAVAILABLE' : status));
   // Replace the node's message for this error, because it gives advice for the command line.
-  const notHis = status === 403 && reason === 'NOT_A_PARTICIPANT';
-  const message = notHis ? say('Authorization' in headers ? 'members_other' : 'members_only') :
-      said['message']    ? sayRefusal(reason, String(said['message'])) :
-                           say('no_answer');
+  const forbidden = status === 403 && reason === 'NOT_A_PARTICIPANT';
+  const message = forbidden ? say('Authorization' in headers ? 'members_other' : 'members_only') :
+      said['message']       ? sayRefusal(reason, String(said['message'])) :
+                              say('no_answer');
   return new Refusal(reason, String(said['field'] ?? ''), message);
 }
 

@@ -6,7 +6,7 @@ import {nowMs} from './clock';
 import {Child, h} from './dom';
 import {eventTable} from './event_table';
 import {Ledger, Refusal, Row} from './ledger';
-import {Memory} from './memory';
+import {OfflineCache} from './offline_cache';
 import {NotSigned, openSeal, Sealed} from './seal';
 import {foundVerdict, showVerdict, Verdict} from './verdict';
 
@@ -29,13 +29,12 @@ function mustSay(schema: Schema, sealed: Sealed, event: Fields, known: Map<strin
 }
 
 /// Decodes and verifies a QR code's envelope. Returns a verdict if it is forged, or undefined if it is unreadable.
-function opened(schema: Schema, number: string, seal: string, memory: {network: string, chainId: string}): Sealed|
+function opened(schema: Schema, number: string, seal: string, cache: {network: string, chainId: string}): Sealed|
     Verdict|undefined {
   try {
     const sealed = openSeal(schema, seal);
-    const {network} = memory;
-    if (sealed.chainId !== memory.chainId)
-      return foundVerdict(schema, 'forged', {text: say('code_network', {network})});
+    const {network} = cache;
+    if (sealed.chainId !== cache.chainId) return foundVerdict(schema, 'forged', {text: say('code_network', {network})});
     const other = String(sealed.event['number']);
     return other === number ? sealed : foundVerdict(schema, 'forged', {text: say('code_other', {number: other})});
   } catch (error) {
@@ -82,24 +81,24 @@ export async function judgeCode(
 }
 
 /// Checks a QR code's signature offline, against the keys in the offline cache.
-export function judgeCodeAlone(memory: Memory|undefined, number: string, seal: string): HTMLElement {
+export function judgeCodeAlone(cache: OfflineCache|undefined, number: string, seal: string): HTMLElement {
   const warning = (why: string) => h('div', {class: 'verdict grey', role: 'alert'}, why);
-  if (!memory?.schema.verdicts) return warning(say('code_first_visit'));
+  if (!cache?.schema.verdicts) return warning(say('code_first_visit'));
   if (!seal) return warning(say('code_number_alone'));
-  const {schema} = memory;
-  const sealed = opened(schema, number, seal, memory);
+  const {schema} = cache;
+  const sealed = opened(schema, number, seal, cache);
   if (!sealed) return warning(say('code_unreadable'));
   if (!('event' in sealed)) return showVerdict(sealed);
-  const time = moment(memory.time);
-  const key = memory.keys.find(
+  const time = moment(cache.time);
+  const key = cache.keys.find(
       ({publicKey, participant}) => publicKey === sealed.publicKey && participant === sealed.participant);
   if (!key) return warning(say('code_key_unknown', {time}));
-  const known = new Map(memory.roll.map(([code, name]) => [code, sayParticipant(code, name)]));
+  const known = new Map(cache.roll.map(([code, name]) => [code, sayParticipant(code, name)]));
   const who = known.get(key.participant) ?? key.participant;
   // A stolen key can sign with any date, so a revoked key is rejected regardless of the issue date.
   if (key.until && (key.revoked || String(sealed.event['issue_date']) >= key.until))
     return warning(say('code_key_ended', {who, day: day(key.until)}));
-  const today = memory.replays ? memory.time : new Date(nowMs()).toISOString();
+  const today = cache.replays ? cache.time : new Date(nowMs()).toISOString();
   const until = String(sealed.event['expiry_date'] ?? '');
   const expired = until !== '' && until < today.slice(0, 10);
   return h(

@@ -11,7 +11,7 @@ import {say, Text} from '../words/words';
 import {Child, h, replace} from './dom';
 import {Ledger} from './ledger';
 import {chooseKey, chosenKey, closedKeysOption, codeForm, draftSecret, isLocalConsole, LocalConsoleKey, localConsoleKeys, signWithLocalConsole} from './local_console';
-import {redraw} from './visit';
+import {redraw} from './router';
 
 function nameOf({party, holder}: Holder): string {
   return [party, holder].filter(Boolean).join(' · ');

@@ -3,74 +3,75 @@ import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {Line} from './line.mjs';
+import {FaultProxy} from './fault_proxy.mjs';
 import {issue, keyFile, nodes, send} from './office.mjs';
 
 let browser;
-let line;
+let proxy;
 
 before(async () => {
   browser = await Browser.open();
-  line = await Line.open(nodes.EC);
-  await browser.signIn(line.address.slice('http://'.length), keyFile('EC', 'body-EC-AUTHORITY'));
+  proxy = await FaultProxy.open(nodes.EC);
+  await browser.signIn(proxy.address.slice('http://'.length), keyFile('EC', 'body-EC-AUTHORITY'));
 });
 after(async () => {
   await browser?.close();
-  await line?.cut().catch(() => undefined);
+  await proxy?.stop().catch(() => undefined);
 });
 
-const asked = (times) => browser.until(`news are asked for ${times} times`, () => line.news.length >= times);
+const waitForLogRequests = (times) =>
+    browser.until(`the log is requested ${times} times`, () => proxy.logRequests.length >= times);
 /// Ends the current stream with an "ended" event, as a node does.
-const end = (reason) => line.news.at(-1).answer.end(
+const end = (reason) => proxy.logRequests.at(-1).response.end(
     `: still here\nevent: ended\ndata: ${JSON.stringify({reason, field: 'pass', message: 'for programs'})}\n\n`);
 
 test('a certificate page updates even if its number is split across chunks', async () => {
   issue('EC-0000801', 'IN');
-  await browser.go(`${line.address}/certificate/EC-0000801`);
-  const before = line.news.length;
-  await asked(before + 1);
+  await browser.go(`${proxy.address}/certificate/EC-0000801`);
+  const before = proxy.logRequests.length;
+  await waitForLogRequests(before + 1);
   await browser.see('Checked in this browser');
-  line.cutWithin = 'EC-0000801';
+  proxy.splitWithin = 'EC-0000801';
   send('EC', {action: 'cert.ship', number: 'EC-0000801', seals: ['S-1']});
   await browser.see('under way');
-  line.cutWithin = '';
+  proxy.splitWithin = '';
 });
 
 test('after a disconnect the page shows the missed changes', async () => {
-  const before = line.news.length;
+  const before = proxy.logRequests.length;
   await browser.press('Today');
-  await asked(before + 1);
+  await waitForLogRequests(before + 1);
   issue('EC-0000802', 'IN');
   await browser.see('EC-0000802');
-  await line.cut();
+  await proxy.stop();
   issue('EC-0000803', 'IN');
-  await line.mend();
+  await proxy.start();
   await browser.see('EC-0000803');
-  assert.equal(line.news.length, before + 2);
-  assert.match(line.news.at(-1).fields['last-event-id'], /^\d+$/);
+  assert.equal(proxy.logRequests.length, before + 2);
+  assert.match(proxy.logRequests.at(-1).fields['last-event-id'], /^\d+$/);
 });
 
 test('a page recovers when the node restarts behind a proxy', async () => {
-  const before = line.news.length;
-  line.away = 502;
-  line.news.at(-1).answer.destroy();
+  const before = proxy.logRequests.length;
+  proxy.gatewayStatus = 502;
+  proxy.logRequests.at(-1).response.destroy();
   issue('EC-0000807', 'IN');
   await new Promise((resolve) => setTimeout(resolve, 1_500));  // the page's reconnection attempts fail meanwhile
-  line.away = 0;
+  proxy.gatewayStatus = 0;
   await browser.see('EC-0000807');
-  assert.equal(line.news.length, before + 1);
+  assert.equal(proxy.logRequests.length, before + 1);
 });
 
 test('when the node ends the stream the page reconnects with a new token, unless access was revoked', async () => {
-  const {fields: {authorization: token}} = line.news.at(-1);
-  const before = line.news.length;
+  const {fields: {authorization: token}} = proxy.logRequests.at(-1);
+  const before = proxy.logRequests.length;
   end('UNAVAILABLE');
-  await asked(before + 1);
-  assert.notEqual(line.news.at(-1).fields.authorization, token);
+  await waitForLogRequests(before + 1);
+  assert.notEqual(proxy.logRequests.at(-1).fields.authorization, token);
   issue('EC-0000804', 'IN');
   await browser.see('EC-0000804');
   end('PASS_REFUSED');
-  await asked(before + 2);
+  await waitForLogRequests(before + 2);
   issue('EC-0000806', 'IN');
   await browser.see('EC-0000806');
   end('NOT_A_PARTICIPANT');
@@ -79,11 +80,11 @@ test('when the node ends the stream the page reconnects with a new token, unless
 
 test('a hidden tab releases its connection', async () => {
   await browser.reload();
-  const before = line.news.length;
-  await asked(before + 1);
-  const {answer} = line.news.at(-1);
+  const before = proxy.logRequests.length;
+  await waitForLogRequests(before + 1);
+  const {response} = proxy.logRequests.at(-1);
   const first = await browser.openWindow();
-  await browser.until('the line is free', () => answer.destroyed);
+  await browser.until('the connection is released', () => response.destroyed);
   issue('EC-0000805', 'IN');
   await browser.toWindow(first);
   await browser.see('EC-0000805');
@@ -91,7 +92,7 @@ test('a hidden tab releases its connection', async () => {
 
 test('all windows update, even if they outnumber the browser’s connections', async () => {
   issue('EC-0000808', 'IN');
-  const page = `${line.address}/certificate/EC-0000808`;
+  const page = `${proxy.address}/certificate/EC-0000808`;
   const others = [];
   for (let count = 0; count < 8; count++) {
     if (count > 0) others.push(await browser.openWindow('window'));

@@ -2,31 +2,31 @@
 
 let show: () => Promise<void> = async () => {};
 /// Aborted on navigation, to stop the previous page's event stream and timers.
-let left = new AbortController();
+let navigation = new AbortController();
 
 /// Starts the router. Calls `begin` to render the current URL, now and after every change of the URL.
-export function beginVisits(begin: () => Promise<void>): void {
+export function startRouter(begin: () => Promise<void>): void {
   show = begin;
   addEventListener('popstate', redraw);
   // Browsers restore pages from the back/forward cache. Redraw such a page, because its data may be stale.
-  addEventListener('pagehide', () => left.abort());
+  addEventListener('pagehide', () => navigation.abort());
   addEventListener('pageshow', (event) => event.persisted && redraw());
   redraw();
 }
 
 /// Renders the current page again, for example after a change of language or key.
 export function redraw(): void {
-  left.abort();
-  left = new AbortController();
+  navigation.abort();
+  navigation = new AbortController();
   void show();
 }
 
 /// Returns a signal that aborts when the user leaves the current page.
-export function visitEnds(): AbortSignal {
-  return left.signal;
+export function navigationSignal(): AbortSignal {
+  return navigation.signal;
 }
 
-export function visit(address: string): void {
+export function navigate(address: string): void {
   if (address !== location.href) history.pushState(null, '', address);
   redraw();
   scrollTo(0, 0);
@@ -43,8 +43,8 @@ export function followLinks(isHere: (address: URL) => boolean): void {
     const address = new URL(link.href);
     if (address.origin !== location.origin) return;
     // open requests would keep this page, and its key, out of the back/forward cache
-    if (!isHere(address)) return left.abort();
+    if (!isHere(address)) return navigation.abort();
     event.preventDefault();
-    visit(address.href);
+    navigate(address.href);
   });
 }

@@ -8,31 +8,31 @@ const pauseMsMax = 30_000;
 /// A stream is considered dead after this long without data. The node sends a heartbeat every 15 seconds.
 const silenceMsMax = 45_000;
 /// Changes that arrive within `debounceMs` of each other cause one redraw, at most `redrawDelayMsMax` after the first.
-const togetherMs = 300;
+const debounceMs = 300;
 const redrawDelayMsMax = 2_000;
 /// At most this many tabs keep an event stream open, because browsers allow six connections per host. The other tabs
 /// poll.
-const heldMax = 3;
-const glanceMs = 1_000;
-const glancePauseMs = 4_000;
+const streamSlotsMax = 3;
+const pollDurationMs = 1_000;
+const pollIntervalMs = 4_000;
 
 /// One server-sent event.
-interface News {
+interface ServerEvent {
   id: string;
   name: string;
   data: string;
 }
 
 /// Parses server-sent events from chunks that may be split at any byte. Ignores comment lines.
-class NewsReader {
+class ServerEventParser {
   private rest = '';
-  private next: News = {id: '', name: '', data: ''};
+  private next: ServerEvent = {id: '', name: '', data: ''};
   private readonly text = new TextDecoder();
 
-  read(part: Uint8Array): News[] {
+  read(part: Uint8Array): ServerEvent[] {
     const lines = (this.rest + this.text.decode(part, {stream: true})).split(/\r?\n/);
     this.rest = lines.pop() ?? '';
-    const found: News[] = [];
+    const found: ServerEvent[] = [];
     for (const line of lines) {
       const [, field = '', value = ''] = /^([^:]*):? ?(.*)$/s.exec(line) ?? [];
       if (field === 'id') this.next.id = value;
@@ -46,88 +46,89 @@ class NewsReader {
   }
 }
 
-class Stream {
+class LogStream {
   private last = '';
   private readonly first: number;
 
   /// The stream starts at the current end of the log, and passes each entry's JSON text to `onEntry`.
-  constructor(private readonly ledger: Ledger, private readonly told: (data: string) => void) {
+  constructor(private readonly ledger: Ledger, private readonly onEntry: (data: string) => void) {
     this.first = ledger.status.log_size;
   }
 
   /// Connects and reads from the last position, until the connection closes or `longestMs` has passed. Throws Refusal
   /// if the node rejects the request or ends the stream with an error.
-  async read(left: AbortSignal, begun: () => void, longestMs?: number): Promise<void> {
+  async read(signal: AbortSignal, onConnected: () => void, longestMs?: number): Promise<void> {
     const ended = new AbortController();
     const end = () => ended.abort();
     if (longestMs !== undefined) setTimeout(end, longestMs);
     let silence = setTimeout(end, silenceMsMax);
-    left.addEventListener('abort', end);
+    signal.addEventListener('abort', end);
     // Disconnect when the tab is hidden, to free one of the browser's few connections to the node.
     document.addEventListener('visibilitychange', end, {signal: ended.signal});
     try {
       const last: Record<string, string> = this.last ? {'Last-Event-ID': this.last} : {};
       const {body} = await this.ledger.open(`/v1/log?from=${this.first}`, last, ended.signal);
-      begun();
+      onConnected();
       const parts = body?.getReader();
-      const reader = new NewsReader();
+      const reader = new ServerEventParser();
       for (let part = await parts?.read(); part && !part.done; part = await parts?.read()) {
         clearTimeout(silence);
         silence = setTimeout(end, silenceMsMax);
-        for (const news of reader.read(part.value)) this.take(news);
+        for (const event of reader.read(part.value)) this.handleEvent(event);
       }
     } finally {
       clearTimeout(silence);
-      left.removeEventListener('abort', end);
+      signal.removeEventListener('abort', end);
       end();
     }
   }
 
-  private take({id, name, data}: News): void {
+  private handleEvent({id, name, data}: ServerEvent): void {
     if (name === 'ended') {
       const {reason, field, message} = JSON.parse(data) as Record<string, string>;
       throw new Refusal(reason ?? '', field ?? '', message ?? '');
     }
     if (name) return;  // the opening "log" event is not a log entry
     if (id) this.last = id;
-    this.told(data);
+    this.onEntry(data);
   }
 }
 
 /// Waits for `ms`, and for as long as the tab is hidden. Returns early if the tab becomes visible, the browser comes
 /// online, or `signal` aborts.
-export async function pause(ms: number, left: AbortSignal): Promise<void> {
-  if (left.aborted) return;
+export async function pause(ms: number, signal: AbortSignal): Promise<void> {
+  if (signal.aborted) return;
   const over = new AbortController();
-  const {signal} = over;
+  const {signal: finished} = over;
   await new Promise<void>((resolve) => {
     const wake = () => document.visibilityState === 'visible' && resolve();
     setTimeout(wake, ms);
-    document.addEventListener('visibilitychange', wake, {signal});
-    addEventListener('online', wake, {signal});
-    left.addEventListener('abort', () => resolve(), {signal});
+    document.addEventListener('visibilitychange', wake, {signal: finished});
+    addEventListener('online', wake, {signal: finished});
+    signal.addEventListener('abort', () => resolve(), {signal: finished});
   });
   over.abort();
 }
 
 /// Reads the stream while holding one of the browser's stream slots. Returns false if all slots are taken.
-async function readHeld(stream: Stream, left: AbortSignal, begun: () => void): Promise<boolean> {
+async function readWithSlot(stream: LogStream, signal: AbortSignal, onConnected: () => void): Promise<boolean> {
   const {locks} = navigator as Partial<Navigator>;  // Web Locks exist only over TLS and on localhost
-  for (let place = 0; locks && place < heldMax; place++) {
-    const held = await locks.request(`news ${place}`, {ifAvailable: true}, async (lock) => {
-      if (lock) await stream.read(left, begun);
+  for (let slot = 0; locks && slot < streamSlotsMax; slot++) {
+    const held = await locks.request(`news ${slot}`, {ifAvailable: true}, async (lock) => {
+      if (lock) await stream.read(signal, onConnected);
       return lock !== null;
     });
     if (held) return true;
   }
-  if (!locks) await stream.read(left, begun);
+  if (!locks) await stream.read(signal, onConnected);
   return !locks;
 }
 
 /// Calls `changed` shortly after each log entry that contains the text `about`, until `signal` aborts. Reconnects
 /// automatically. Calls `ended` if the user loses the right to read the log.
-export async function follow(
-    ledger: Ledger, about: string, left: AbortSignal, changed: () => Promise<void>, ended: () => void): Promise<void> {
+export async function followLog(
+    ledger: Ledger, about: string, signal: AbortSignal, changed: () => Promise<void>,
+    ended: () => void): Promise<void> {
   let pauseMs = pauseMsMin;
   let timer: ReturnType<typeof setTimeout>|undefined;
   let drawByMs: number|undefined;
@@ -135,43 +136,43 @@ export async function follow(
     drawByMs = undefined;
     try {
       await ledger.catchUp();
-      if (!left.aborted) await changed();
+      if (!signal.aborted) await changed();
     } catch (error) {
       // No further change may come, so a page whose node did not respond tries again by itself.
       if (!(error instanceof Refusal) || error.reason !== 'UNAVAILABLE') return;
-      await pause(redrawDelayMsMax, left);
-      if (!left.aborted) soon();
+      await pause(redrawDelayMsMax, signal);
+      if (!signal.aborted) scheduleRedraw();
     }
   };
-  const soon = () => {
+  const scheduleRedraw = () => {
     clearTimeout(timer);
     drawByMs ??= performance.now() + redrawDelayMsMax;
-    timer = setTimeout(() => void draw(), Math.min(togetherMs, drawByMs - performance.now()));
+    timer = setTimeout(() => void draw(), Math.min(debounceMs, drawByMs - performance.now()));
   };
-  const stream = new Stream(ledger, (data) => data.includes(about) && soon());
-  if (ledger.wasBehind) soon();
-  for (let begins = 0; !left.aborted; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
-    const before = begins;
-    const begun = () => {
+  const stream = new LogStream(ledger, (data) => data.includes(about) && scheduleRedraw());
+  if (ledger.wasBehind) scheduleRedraw();
+  for (let connections = 0; !signal.aborted; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
+    const before = connections;
+    const onConnected = () => {
       pauseMs = pauseMsMin;
-      if (begins++ > 0) soon();
+      if (connections++ > 0) scheduleRedraw();
     };
-    const glanced = () => {
-      pauseMs = glancePauseMs;
-      begins++;
+    const onPolled = () => {
+      pauseMs = pollIntervalMs;
+      connections++;
     };
     try {
-      if (!await readHeld(stream, left, begun)) await stream.read(left, glanced, glanceMs);
+      if (!await readWithSlot(stream, signal, onConnected)) await stream.read(signal, onPolled, pollDurationMs);
     } catch (error) {
       const reason = error instanceof Refusal ? error.reason : '';
       // If the stream had started, a refused access token has probably just expired. Give up only if a new token is
       // refused too.
-      const final = reason === 'NOT_A_PARTICIPANT' || (reason === 'PASS_REFUSED' && begins === before);
+      const final = reason === 'NOT_A_PARTICIPANT' || (reason === 'PASS_REFUSED' && connections === before);
       // Show no notice to users who never had access to the log, such as traders and anonymous users of a members-only
       // network.
-      if (final && !left.aborted) return begins > 0 ? ended() : undefined;
+      if (final && !signal.aborted) return connections > 0 ? ended() : undefined;
     }
     ledger.discardAccessToken();
-    await pause(pauseMs, left);
+    await pause(pauseMs, signal);
   }
 }

@@ -14,7 +14,7 @@ export interface IssuingKey {
   revoked: boolean;
 }
 
-export interface Memory {
+export interface OfflineCache {
   network: string;
   chainId: string;
   time: string;              ///< the ledger's time when the cache was written
@@ -25,21 +25,21 @@ export interface Memory {
   schema: Schema;  ///< only the part of the schema that QR codes need
 }
 
-const kept = 'kimberlite-memory';
+const storageKey = 'kimberlite-memory';
 const files = 'kimberlite-pages';
 /// Maximum number of key proofs to fetch per visit, because proofs are large. Further keys are added on later visits.
 const proofsMax = 10;
 
-export function recall(): Memory|undefined {
+export function loadOfflineCache(): OfflineCache|undefined {
   try {
-    return JSON.parse(localStorage.getItem(kept) ?? '') as Memory;
+    return JSON.parse(localStorage.getItem(storageKey) ?? '') as OfflineCache;
   } catch {
     return undefined;
   }
 }
 
 /// Returns the part of the schema that offline checks need: the events in QR codes, their messages, and the verdicts.
-function partOf(schema: Schema): Schema {
+function offlineSchema(schema: Schema): Schema {
   const events = sealedKinds(schema);
   const messages: Schema['messages'] = {};
   const add = (name: string) => {
@@ -52,11 +52,11 @@ function partOf(schema: Schema): Schema {
 }
 
 /// Verifies an office's key against the genesis document or a state proof, so that the node need not be trusted.
-class Vouching {
+class KeyVerifier {
   private proofs = 0;
   constructor(private readonly ledger: Ledger) {}
 
-  async holds({participant, publicKey}: IssuingKey): Promise<boolean> {
+  async verify({participant, publicKey}: IssuingKey): Promise<boolean> {
     const {chainId, exporters} = await genesisOf(this.ledger);
     if (toHex(chainId) !== this.ledger.status.chain_id) return false;
     if (exporters.some((one) => one.participant === participant && toHex(one.key) === publicKey)) return true;
@@ -68,7 +68,7 @@ class Vouching {
 
 /// Returns the issuing keys that the node lists and that can be verified. Keys in `before` were verified earlier.
 async function issuingKeys(ledger: Ledger, before: IssuingKey[]): Promise<IssuingKey[]> {
-  const vouching = new Vouching(ledger);
+  const verifier = new KeyVerifier(ledger);
   const keys: IssuingKey[] = [];
   for (const row of await ledger.ask('issuing_keys')) {
     const key = {
@@ -79,13 +79,13 @@ async function issuingKeys(ledger: Ledger, before: IssuingKey[]): Promise<Issuin
     };
     const known =
         before.some(({participant, publicKey}) => participant === key.participant && publicKey === key.publicKey);
-    if (known || await vouching.holds(key).catch(() => false)) keys.push(key);
+    if (known || await verifier.verify(key).catch(() => false)) keys.push(key);
   }
   return keys;
 }
 
 /// Stores the public page's files in the browser's cache, and deletes those of earlier releases.
-async function keepFiles(): Promise<void> {
+async function cacheFiles(): Promise<void> {
   const store = await caches.open(files);
   const frame = await fetch('/');
   if (!frame.ok) return;
@@ -101,17 +101,17 @@ async function keepFiles(): Promise<void> {
 
 /// Updates the offline cache. Does nothing without service workers, which browsers offer only over TLS and on
 /// localhost.
-export async function remember(ledger: Ledger): Promise<void> {
+export async function updateOfflineCache(ledger: Ledger): Promise<void> {
   if (!navigator.serviceWorker) return;
   const {network_name: network, chain_id: chainId, ledger_time: time, software, clock} = ledger.status;
-  const last = recall();
+  const last = loadOfflineCache();
   const before = last?.chainId === chainId ? last : undefined;
-  const schema = before?.software === software ? before.schema : partOf(await ledger.schema());
+  const schema = before?.software === software ? before.schema : offlineSchema(await ledger.schema());
   const keys = await issuingKeys(ledger, before?.keys ?? []);
   const rows = await ledger.ask('participants');
   const roll = rows.map((row): [string, string] => [String(row['code']), String(row['name'])]);
-  const memory: Memory = {network, chainId, time, replays: clock === 'replay', software, roll, keys, schema};
-  localStorage.setItem(kept, JSON.stringify(memory));
-  await keepFiles();
+  const cache: OfflineCache = {network, chainId, time, replays: clock === 'replay', software, roll, keys, schema};
+  localStorage.setItem(storageKey, JSON.stringify(cache));
+  await cacheFiles();
   await navigator.serviceWorker.register('/worker.js');
 }
