@@ -23,19 +23,19 @@ std::string told(const std::map<std::string, Reason>& failures) {
   return answer ? "" : std::string(reason_name(answer.error().reason)) + " " + answer.error().field;
 }
 
-TEST(AnyNode, TheFirstThatAnswersIsEnough) {
+TEST(AnyNode, SucceedsIfAnyNodeResponds) {
   EXPECT_EQ(told({}), "");
   EXPECT_EQ(told({{"AE", Reason::UNAVAILABLE}, {"BW", Reason::NOT_A_PARTICIPANT}}), "");
 }
 
 // Reporting UNAVAILABLE would suggest an outage, although another node has replied that the record does not exist.
-TEST(AnyNode, ADefiniteErrorCountsMoreThanANodeThatIsAway) {
+TEST(AnyNode, PrefersDefiniteErrorToOfflineNode) {
   EXPECT_EQ(told({{"AE", Reason::UNAVAILABLE}, {"BW", Reason::NOT_FOUND}}), "NOT_FOUND BW");
   EXPECT_EQ(told({{"AE", Reason::UNAVAILABLE}, {"BW", Reason::OVERLOADED}, {"EC", Reason::BAD_REQUEST}}),
             "BAD_REQUEST EC");
 }
 
-TEST(AnyNode, IfAllAreAwayTheFirstIsNamed) {
+TEST(AnyNode, ReturnsFirstErrorIfAllNodesAreOffline) {
   EXPECT_EQ(told({{"AE", Reason::UNAVAILABLE}, {"BW", Reason::OVERLOADED}, {"EC", Reason::UNAVAILABLE}}),
             "UNAVAILABLE AE");
 }

@@ -72,7 +72,7 @@ TestLog long_log() {
   return log;
 }
 
-TEST(Audit, GoodLogHolds) {
+TEST(Audit, AcceptsValidLog) {
   const TestLog log = small_log();
   MemoryTiles tiles = tiles_of(log);
   const AuditReport report = audit(tiles, log.genesis());
@@ -96,7 +96,7 @@ std::size_t leaf_at(const TestLog& log, std::size_t offset) {
   return leaf;
 }
 
-TEST(Audit, EveryFlippedByteIsFoundAndNamed) {
+TEST(Audit, LocatesEveryFlippedByte) {
   const TestLog log = small_log();
   MemoryTiles tiles = tiles_of(log);
   // Use the minimum number of signatures. An altered signature line is ignored as unknown, so it must leave too few.
@@ -132,7 +132,7 @@ TEST(Audit, EveryFlippedByteIsFoundAndNamed) {
   EXPECT_GT(flipped, 1500U);
 }
 
-TEST(Audit, LongLogHoldsAndNamesAltersOnEveryLevel) {
+TEST(Audit, LocatesAlterationsOnEveryTileLevel) {
   const TestLog log = long_log();
   ASSERT_EQ(tile_levels(LogSize{log.leaves().size()}), 2U);
   MemoryTiles tiles = tiles_of(log);
@@ -154,7 +154,7 @@ TEST(Audit, LongLogHoldsAndNamesAltersOnEveryLevel) {
   EXPECT_THAT(report.findings.front().place, HasSubstr("in tile/entries/001.p/74"));
 }
 
-TEST(Audit, MissingAndCutFilesAreNamed) {
+TEST(Audit, ReportsMissingAndTruncatedFiles) {
   const TestLog log = small_log();
   const std::string bundle = bundle_at(LogSize{log.leaves().size()}, 0).path();
   const std::string tile = tile_at(LogSize{log.leaves().size()}, 0, 0).path();
@@ -173,7 +173,7 @@ TEST(Audit, MissingAndCutFilesAreNamed) {
   EXPECT_THAT(audit(longer, log.genesis()).findings.at(0).found, HasSubstr("follow the last leaf"));
 }
 
-TEST(Audit, TooFewSignersAreNotBelieved) {
+TEST(Audit, RejectsCheckpointWithTooFewSigners) {
   const TestLog log = small_log();
   MemoryTiles tiles = tiles_of(log);
   tiles.files["checkpoint"] = log.checkpoint({"IN"});
@@ -197,7 +197,7 @@ std::string with_strangers(const std::string& note, const std::string& origin) {
   return format_note(all);
 }
 
-TEST(Audit, SignaturesOfStrangersAreIgnored) {
+TEST(Audit, IgnoresSignaturesOfUnknownKeys) {
   const TestLog log = small_log();
   const std::string& origin = log.genesis().genesis->network_name();
   MemoryTiles tiles = tiles_of(log);
@@ -264,7 +264,7 @@ TEST(Audit, EveryFieldOfABlockRecordIsChecked) {
   }
 }
 
-TEST(Audit, AnAcceptedEnvelopeThatTheRulesRefuseIsFound) {
+TEST(Audit, DetectsLoggedEnvelopeThatBreaksTheRules) {
   TestLog log(test_genesis());
   log.add_block({log.advance_clock(1'167'700'000'000)});
   log.add_block({log.sign(test::body("BW"), test::ship("BW-0000009"))}, true);
@@ -294,7 +294,7 @@ TEST(Audit, ReplayedEnvelopesAndWrongSignaturesAreFound) {
 }
 
 /// A damaged copy is no evidence against the signers.
-TEST(Audit, ADamagedCopyAccusesNobody) {
+TEST(Audit, DoesNotBlameSignersForDamagedCopy) {
   TestLog log = small_log();
   MemoryTiles tiles = tiles_of(log);
   for (auto& [path, bytes] : tiles.files) {
@@ -317,7 +317,7 @@ TEST(Audit, ALogMustEndWithItsBlockRecord) {
   EXPECT_EQ(audit(tiles, log.genesis()).findings.at(0).place, "end of the log");
 }
 
-TEST(Mirror, CopiesGrowsAndIsNeverSetBack) {
+TEST(Mirror, GrowsButNeverShrinks) {
   const TemporaryFolder folder;
   TestLog log = small_log();
   MemoryTiles small = tiles_of(log);
@@ -355,7 +355,7 @@ TEST(Mirror, BeginsWithAnEmptyLogAndGrows) {
 }
 
 /// A client that read an earlier checkpoint from the mirror must still find that checkpoint's tiles.
-TEST(Mirror, KeepsPartialTilesUntilTheFullOneIsThere) {
+TEST(Mirror, KeepsPartialTilesUntilFullTileExists) {
   const TemporaryFolder folder;
   const auto silent = [](std::uint64_t, std::uint64_t) {};
   TestLog log = small_log();
@@ -381,7 +381,7 @@ TEST(Mirror, KeepsPartialTilesUntilTheFullOneIsThere) {
 }
 
 /// A source whose log has grown past the checkpoint may have only the full tiles and bundles left.
-TEST(Mirror, TakesTheBeginningOfAFullTileForAPartialOne) {
+TEST(Mirror, DerivesPartialTileFromFullTile) {
   TestLog log = small_log();
   const MemoryTiles begun = tiles_of(log);
   while (log.leaves().size() < kTileWidth) log.add_block({});
@@ -414,7 +414,7 @@ void expect_genesis_checked(TestLog& log) {
   EXPECT_EQ(*read_file(folder.path() / "mine" / "genesis.json"), other_bytes);
 }
 
-TEST(Mirror, TakesTheGenesisDocumentOfItsLogAlone) {
+TEST(Mirror, RejectsMismatchedGenesisDocument) {
   TestLog with_event_first(test_genesis());
   with_event_first.add_block({with_event_first.issue("BW-0000001")});
   expect_genesis_checked(with_event_first);
@@ -423,7 +423,7 @@ TEST(Mirror, TakesTheGenesisDocumentOfItsLogAlone) {
   expect_genesis_checked(with_heartbeat_first);
 }
 
-TEST(Mirror, WhatWasAlteredIsNotKept) {
+TEST(Mirror, DiscardsAlteredTiles) {
   TestLog log = small_log();
   const MemoryTiles begun = tiles_of(log);
   for (int block = 0; block < 300; ++block) log.add_block({});
@@ -465,7 +465,7 @@ TestLog other_log(int more_blocks) {
   return log;
 }
 
-TEST(Mirror, AnotherLogIsRefusedAndBothCheckpointsAreKept) {
+TEST(Mirror, RejectsForkAndSavesBothCheckpoints) {
   const TestLog held = small_log();
   MemoryTiles honest = tiles_of(held);
   const auto silent = [](std::uint64_t, std::uint64_t) {};
@@ -489,7 +489,7 @@ TEST(Mirror, AnotherLogIsRefusedAndBothCheckpointsAreKept) {
   }
 }
 
-TEST(Mirror, TilesThatDoNotGiveTheirOwnRootAccuseNobody) {
+TEST(Mirror, DoesNotReportInvalidTilesAsFork) {
   const TestLog held = small_log();
   MemoryTiles honest = tiles_of(held);
   const auto silent = [](std::uint64_t, std::uint64_t) {};

@@ -27,7 +27,7 @@ std::string packed(const v1::RefusalDetail& refusal) {
   return status.SerializeAsString();
 }
 
-TEST(CallError, NodesOfTwoReleasesSayTheSame) {
+TEST(CallError, DecodesCurrentAndLegacyDetails) {
   for (const std::string& details : {packed(wrong_network()), wrong_network().SerializeAsString()}) {
     const Error error = error_of_call({grpc::StatusCode::FAILED_PRECONDITION, "text", details}, kNode);
     EXPECT_EQ(error.reason, Reason::WRONG_NETWORK);
@@ -36,7 +36,7 @@ TEST(CallError, NodesOfTwoReleasesSayTheSame) {
   }
 }
 
-TEST(CallError, WithoutAReasonThatWeKnowTheCodeCounts) {
+TEST(CallError, FallsBackToStatusCodeForUnknownReason) {
   v1::RefusalDetail newer = wrong_network();
   newer.set_reason("REASON_OF_ANOTHER_YEAR");
   for (const std::string& details : {std::string(), std::string("\xff\xff"), packed(newer)}) {

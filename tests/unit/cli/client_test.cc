@@ -13,7 +13,7 @@ namespace {
 
 using ::testing::HasSubstr;
 
-TEST(Client, WhatNoNodeTakesIsNotSentAndNamesTheLimit) {
+TEST(Client, RejectsOversizedRequestsWithoutSending) {
   constexpr std::int64_t kTimeoutMs = 1'000;
   NodeClient nobody({.name = "nobody", .grpc = "127.0.0.1:1", .http = ""}, kTimeoutMs);
   const Error submitted = test::error_of(nobody.submit(std::string(kEnvelopeBytesMax + 1, 'x'), kTimeoutMs));

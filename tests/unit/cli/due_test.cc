@@ -62,7 +62,7 @@ class DueTest : public testing::Test {
   std::ostringstream err_;
 };
 
-TEST_F(DueTest, NamesWhatIsLateTheOldestFirst) {
+TEST_F(DueTest, ListsOverdueDutiesOldestFirst) {
   const std::string trade = " stats.trade 2007Q1 2007-05-31 10 reminder";
   EXPECT_THAT(lines({"due", "--tables", file_}),
               ElementsAre("EC receipt BW-0000001 2007-01-31 130 Record that the shipment has arrived",
@@ -71,7 +71,7 @@ TEST_F(DueTest, NamesWhatIsLateTheOldestFirst) {
   EXPECT_THAT(lines({"due", "ae", "--tables", file_}), ElementsAre("AE" + trade));
 }
 
-TEST_F(DueTest, SaysToPeopleHowMuchItIs) {
+TEST_F(DueTest, PrintsOverdueCountAsText) {
   EXPECT_EQ(asked({"due", "EC", "--tables", file_}), ExitCode::kOk);
   EXPECT_THAT(out_.str(), HasSubstr("to arrive"));
   EXPECT_THAT(out_.str(), HasSubstr("\n\n2 things are overdue on 2007-06-10\n"));

@@ -10,7 +10,7 @@
 namespace kimberlite::cli {
 namespace {
 
-TEST(EntryCode, IsGoodOnce) {
+TEST(LoginCode, IsSingleUse) {
   EntryCode code;
   const std::string text = code.text();
   EXPECT_EQ(text.size(), std::string("4k7m-92xw-tq3e").size());
@@ -22,7 +22,7 @@ TEST(EntryCode, IsGoodOnce) {
   EXPECT_FALSE(code.take(""));
 }
 
-TEST(EntryCode, IsTakenAsPeopleTypeIt) {
+TEST(LoginCode, ToleratesCaseSeparatorsAndLookAlikes) {
   // A few hundred random codes cover the whole alphabet.
   for (int tries = 0; tries < 500; ++tries) {
     EntryCode code;
@@ -36,7 +36,7 @@ TEST(EntryCode, IsTakenAsPeopleTypeIt) {
   }
 }
 
-TEST(EntryCode, EndsByItself) {
+TEST(LoginCode, Expires) {
   EntryCode code(std::chrono::seconds(-1));
   EXPECT_FALSE(code.take(std::string(code.text())));
 }

@@ -40,12 +40,12 @@ class EvidenceProof : public ::testing::Test {
   EpochSets epochs_ = *walk_epochs(genesis_, std::string_view());
 };
 
-TEST_F(EvidenceProof, ContradictionsOfAValidatorsKeyProve) {
+TEST_F(EvidenceProof, AcceptsConflictingSignaturesOfValidator) {
   EXPECT_EQ(fault(votes("BW", "BW/node")), "");
   EXPECT_EQ(fault(checkpoints("BW", "BW/node")), "");
 }
 
-TEST_F(EvidenceProof, SignaturesThatDoNotHoldProveNothing) {
+TEST_F(EvidenceProof, RejectsAlteredVotes) {
   auto altered = votes("BW", "BW/node");
   altered.mutable_second()->set_view(8);
   EXPECT_EQ(fault(altered), "the votes do not contradict each other");
@@ -54,7 +54,7 @@ TEST_F(EvidenceProof, SignaturesThatDoNotHoldProveNothing) {
 }
 
 /// A Byzantine node must not be able to frame a participant with a key that it generated itself.
-TEST_F(EvidenceProof, AnInventedKeyFramesNobody) {
+TEST_F(EvidenceProof, RejectsKeyThatIsNotTheParticipants) {
   EXPECT_EQ(fault(votes("BW", "mallory")), "the key is not BW's in epoch 1");
   EXPECT_EQ(fault(checkpoints("BW", "mallory")), "the key is not BW's in any epoch that a node proves");
   EXPECT_EQ(fault(votes("BW", "EC/node")), "the key is not BW's in epoch 1");
@@ -64,7 +64,7 @@ TEST_F(EvidenceProof, AnInventedKeyFramesNobody) {
   EXPECT_THAT(fault(of_another), HasSubstr("the key is not EC's"));
 }
 
-TEST_F(EvidenceProof, AnEpochThatNobodyProvesProvesNothing) {
+TEST_F(EvidenceProof, RejectsUnverifiedEpoch) {
   auto later = votes("BW", "BW/node");
   later.mutable_first()->set_epoch(2);
   later.mutable_second()->set_epoch(2);

@@ -15,7 +15,7 @@ namespace kimberlite::cli {
 namespace {
 
 // Hashing a recovery key's file instead of its public key would register a digest that no key can match.
-TEST(FileValues, ADigestOfAKeyIsThatOfThePublicKey) {
+TEST(FileValues, KeyDigestHashesPublicKeyNotFile) {
   const test::TemporaryFolder folder;
   const std::string file = (folder.path() / "next.key").string();
   const SecretKey& key = test::key_named("next");

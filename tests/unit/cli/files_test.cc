@@ -12,7 +12,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-TEST(Files, ReplacedAsAWhole) {
+TEST(Files, ReplacesWholeFile) {
   const TemporaryFolder folder;
   const fs::path file = folder.path() / "a.proof";
   ASSERT_TRUE(replace_file(file, "old"));
@@ -20,7 +20,7 @@ TEST(Files, ReplacedAsAWhole) {
   EXPECT_EQ(*read_file(file), "new");
 }
 
-TEST(Files, ThroughALinkAndNotInItsPlace) {
+TEST(Files, ReplacesSymlinkTarget) {
   const TemporaryFolder folder;
   const fs::path file = folder.path() / "a.proof";
   const fs::path link = folder.path() / "link";
@@ -34,7 +34,7 @@ TEST(Files, ThroughALinkAndNotInItsPlace) {
   EXPECT_TRUE(fs::is_symlink(link));
 }
 
-TEST(Files, WhatIsNoFileStays) {
+TEST(Files, ReplacesOnlyRegularFiles) {
   const TemporaryFolder folder;
   const fs::path pipe = folder.path() / "pipe";
   ASSERT_EQ(::mkfifo(pipe.c_str(), kSecretMode), 0);

@@ -94,7 +94,7 @@ struct Followed {
 };
 
 // An access token expires after a few minutes. That must not be reported to the user as an outage.
-TEST(FollowLog, ComesBackWithANewPassWithoutAWord) {
+TEST(FollowLog, ReconnectsSilentlyWhenAccessTokenExpires) {
   const StandIn node([](int stream, std::uint64_t from, StandIn::Stream& out) {
     if (stream != 1) send_leaf(out, from);  // The second stream is idle.
     if (stream == 2) return refusal(grpc::StatusCode::UNAUTHENTICATED, Reason::PASS_REFUSED, "the key was revoked");
@@ -110,7 +110,7 @@ TEST(FollowLog, ComesBackWithANewPassWithoutAWord) {
 }
 
 // A client without an authorized key must not retry forever.
-TEST(FollowLog, EndsWhereNoNodeLetsItRead) {
+TEST(FollowLog, FailsIfEveryNodeDeniesAccess) {
   const StandIn one([](int, std::uint64_t, StandIn::Stream&) { return not_for_strangers(); });
   const StandIn other([](int, std::uint64_t, StandIn::Stream&) { return not_for_strangers(); });
   const Followed followed({one.address(), other.address()});
@@ -119,7 +119,7 @@ TEST(FollowLog, EndsWhereNoNodeLetsItRead) {
   EXPECT_EQ(followed.end.error().reason, Reason::NOT_A_PARTICIPANT);
 }
 
-TEST(FollowLog, GoesOnWhileANodeThatIsAwayMayLetItRead) {
+TEST(FollowLog, RetriesWhileOfflineNodeMightGrantAccess) {
   const StandIn one([](int, std::uint64_t, StandIn::Stream&) { return not_for_strangers(); });
   const StandIn other([](int stream, std::uint64_t from, StandIn::Stream& out) {
     if (stream == 0) return refusal(grpc::StatusCode::UNAVAILABLE, Reason::UNAVAILABLE, "it starts");

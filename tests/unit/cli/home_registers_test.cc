@@ -54,7 +54,7 @@ class HomeRegistersTest : public ::testing::Test {
   std::ostringstream out_;
 };
 
-TEST_F(HomeRegistersTest, AColumnIsExplainedOnce) {
+TEST_F(HomeRegistersTest, ReusesColumnMappingsAcrossLayouts) {
   EXPECT_THAT(import("Certificate,Carats,Ort"), HasSubstr("nothing was sent yet"));
   ASSERT_EQ(layouts().size(), 1U);
   std::string text = *test::must(read_file(layouts().front()));

@@ -59,7 +59,7 @@ std::string ok(const std::string& headers, const std::string& body) {
   return "HTTP/1.1 200 OK\r\nContent-Length: " + std::to_string(body.size()) + "\r\n" + headers + "\r\n" + body;
 }
 
-TEST(HttpGet, NamesHostProgramAndWhatItReads) {
+TEST(HttpGet, SendsHostUserAgentAndAcceptEncoding) {
   OneAnswer server("127.0.0.1", ok("", "body"));
   EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kPatienceMs).get("/checkpoint"), "body");
   EXPECT_THAT(server.request(), HasSubstr("GET /checkpoint HTTP/1.1\r\n"));
@@ -70,7 +70,7 @@ TEST(HttpGet, NamesHostProgramAndWhatItReads) {
 
 // Nagle's algorithm delays a second small write by about 40 ms. The test repeats, because separate writes can arrive
 // together by chance.
-TEST(HttpGet, ARequestLeavesInOnePiece) {
+TEST(HttpGet, SendsRequestInOneWrite) {
   for (int time = 0; time < 10; ++time) {
     OneAnswer server("127.0.0.1", ok("", "body"));
     EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kPatienceMs).get("/checkpoint"), "body");
@@ -79,7 +79,7 @@ TEST(HttpGet, ARequestLeavesInOnePiece) {
   }
 }
 
-TEST(HttpGet, Ipv6AddressesStandInBrackets) {
+TEST(HttpGet, AcceptsBracketedIpv6Addresses) {
   for (const std::string scheme : {"http://", "HTTP://", ""}) {
     OneAnswer server("::1", ok("", "body"));
     const auto tiles =
@@ -89,18 +89,18 @@ TEST(HttpGet, Ipv6AddressesStandInBrackets) {
   }
 }
 
-TEST(HttpGet, ReleasedClientsTookThemWithout) {
+TEST(HttpGet, AcceptsLegacyIpv6AddressesWithoutBrackets) {
   OneAnswer server("::1", ok("", "body"));
   const auto tiles = test::must(open_tiles("::1:" + server.port(), kPatienceMs));
   EXPECT_EQ((*tiles)->get("checkpoint"), "body");
 }
 
-TEST(HttpGet, WhatIsNoAddressIsNamedBeforeAnybodyIsAsked) {
+TEST(HttpGet, RejectsInvalidAddressesWithoutConnecting) {
   for (const char* text : {"ws://node.example", "ftp://node.example", "node.example", "http://", "nothing/here"})
     EXPECT_EQ(test::error_of(open_tiles(text, kPatienceMs)).reason, Reason::BAD_REQUEST) << text;
 }
 
-TEST(HttpGet, WhatBreaksOffIsNotTakenForTheWhole) {
+TEST(HttpGet, ReportsTruncatedStream) {
   const std::string head = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n";
   for (const bool whole : {true, false}) {
     OneAnswer server("127.0.0.1", head + (whole ? "0\r\n\r\n" : ""));
@@ -113,7 +113,7 @@ TEST(HttpGet, WhatBreaksOffIsNotTakenForTheWhole) {
   }
 }
 
-TEST(HttpGet, CompressedAnswersAreOpened) {
+TEST(HttpGet, DecompressesGzipResponses) {
   const std::string body(100'000, 'x');
   OneAnswer server("127.0.0.1", ok("Content-Encoding: gzip\r\n", gzip(body)));
   EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kPatienceMs).get("/tile/entries/000"), body);
@@ -123,7 +123,7 @@ TEST(HttpGet, CompressedAnswersAreOpened) {
 }
 
 /// RFC 9110, section 15.2: a client must skip interim responses, even unexpected ones.
-TEST(HttpGet, InterimAnswersArePassedOver) {
+TEST(HttpGet, SkipsInterimResponses) {
   const std::string hint = "HTTP/1.1 103 Early Hints\r\nLink: </style.css>\r\n\r\n";
   OneAnswer server("127.0.0.1", "HTTP/1.1 100 Continue\r\n\r\n" + hint + ok("", "body"));
   EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kPatienceMs).get("/checkpoint"), "body");
@@ -134,7 +134,7 @@ TEST(HttpGet, InterimAnswersArePassedOver) {
   EXPECT_THAT(error.message, HasSubstr("interim"));
 }
 
-TEST(HttpGet, BodiesOfAnyFraming) {
+TEST(HttpGet, ReadsChunkedAndCloseDelimitedBodies) {
   OneAnswer chunked("127.0.0.1",
                     "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nbo\r\n2\r\ndy\r\n0\r\n\r\n");
   EXPECT_EQ(HttpGet("127.0.0.1:" + chunked.port(), kPatienceMs).get("/checkpoint"), "body");

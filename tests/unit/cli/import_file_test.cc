@@ -33,7 +33,7 @@ TEST(ImportFile, ShapesAreCheckedWithoutSending) {
   EXPECT_EQ(shape_fault(file->lines[1], "")->reason, Reason::MALFORMED_NUMBER);
 }
 
-TEST(GenesisLine, TheScenarioBeginsAsTheTemplateOf2007Says) {
+TEST(GenesisLine, ScenarioOf2007MatchesItsTemplate) {
   const auto wanted =
       parse_network_template(*read_file(KIMBERLITE_SOURCE_DIR "/deploy/quickstart/network-2007.toml"), "t");
   ASSERT_TRUE(wanted.has_value()) << wanted.error().to_string();
@@ -61,7 +61,7 @@ TEST(GenesisLine, TheScenarioBeginsAsTheTemplateOf2007Says) {
   EXPECT_EQ(different, 3U);
 }
 
-TEST(ImportJournal, RemembersAndBelongsToOneFile) {
+TEST(ImportJournal, PersistsEntriesForOneFileAndNetwork) {
   const TemporaryFolder folder;
   const auto path = folder.path() / "imports" / "a";
   const Digest file = sha256("file");
@@ -91,7 +91,7 @@ TEST(ImportJournal, RemembersAndBelongsToOneFile) {
 }
 
 // Simulates a journal that was created while the disk was full.
-TEST(ImportJournal, AFileWithoutItsFirstRecordIsBegunAnew) {
+TEST(ImportJournal, RecreatesJournalWithIncompleteHeader) {
   const TemporaryFolder folder;
   const auto path = folder.path() / "some.kimberlite-import";
   for (const std::string left : {"", "{\"format\":1,\"fi"}) {
@@ -105,7 +105,7 @@ TEST(ImportJournal, AFileWithoutItsFirstRecordIsBegunAnew) {
   }
 }
 
-TEST(ImportReport, ExitCodesTellHowItEnded) {
+TEST(ImportReport, ExitCodeReflectsOutcome) {
   ImportReport report;
   const Error away{Reason::UNAVAILABLE, "127.0.0.1:1", "cannot connect"};
   const Error no_key{Reason::BAD_REQUEST, "keys/clock.key", "there is no such file"};
@@ -126,7 +126,7 @@ TEST(ImportReport, ExitCodesTellHowItEnded) {
   EXPECT_EQ(report.to_json().at("differing").get_array().size(), 1U);
 }
 
-TEST(ImportJournal, ALookWritesNothing) {
+TEST(ImportJournal, ReadOnlyJournalWritesNothing) {
   const TemporaryFolder folder;
   const auto path = folder.path() / "a.kimberlite-import";
   auto looked = test::must(ImportJournal::look(path, sha256("file"), sha256("chain")));
@@ -135,7 +135,7 @@ TEST(ImportJournal, ALookWritesNothing) {
   EXPECT_FALSE(std::filesystem::exists(path));
 }
 
-TEST(ImportJournal, IsOneProcessAtATime) {
+TEST(ImportJournal, IsLockedWhileOpen) {
   const TemporaryFolder folder;
   const auto path = folder.path() / "a.kimberlite-import";
   {
@@ -147,7 +147,7 @@ TEST(ImportJournal, IsOneProcessAtATime) {
 
 // Otherwise, after a crash before the new verdict, the next run would treat the new envelope as refused and sign a
 // third.
-TEST(ImportJournal, ANewEnvelopeHasNoVerdictYet) {
+TEST(ImportJournal, NewEnvelopeClearsEarlierVerdict) {
   const TemporaryFolder folder;
   const auto path = folder.path() / "a.kimberlite-import";
   {
@@ -195,7 +195,7 @@ class EarlierVersions : public ::testing::Test {
   const TemporaryFolder folder_;
 };
 
-TEST_F(EarlierVersions, WhatTheyGotAcceptedIsNotSentAgain) {
+TEST_F(EarlierVersions, AcceptedEventsAreCarriedOver) {
   const ImportFile corrected =
       *registers::read_import(std::string(kSupplements) + "receipt.supplement,EC,BW-0000801,20.00,200.00,1\n", {});
   auto journal = open("bbbbbbbbbbbbbbbb");
@@ -211,7 +211,7 @@ TEST_F(EarlierVersions, WhatTheyGotAcceptedIsNotSentAgain) {
       << "two journals speak of the same two events";
 }
 
-TEST_F(EarlierVersions, AreKnownByTheirContentsUnderAnotherName) {
+TEST_F(EarlierVersions, AreRecognizedByContentUnderAnotherName) {
   auto saved_again = open("bbbbbbbbbbbbbbbb", "r (1).csv");
   const ImportFile same = *registers::read_import(kSupplements, {});
   EXPECT_EQ(take_over_accepted(saved_again, same, "", kChain), (TakenOver{2, {"r.csv"}}));
@@ -223,7 +223,7 @@ TEST_F(EarlierVersions, AreKnownByTheirContentsUnderAnotherName) {
       << "one line of two says the same as before";
 }
 
-TEST_F(EarlierVersions, OtherPartiesAndNetworksAreNone) {
+TEST_F(EarlierVersions, IgnoresOtherPartiesAndNetworks) {
   const ImportFile same = *registers::read_import(kSupplements, {});
   std::string of_others(kSupplements);
   for (std::size_t at = 0; (at = of_others.find(",EC,", at)) != std::string::npos;) of_others.replace(at, 4, ",IN,");
@@ -233,7 +233,7 @@ TEST_F(EarlierVersions, OtherPartiesAndNetworksAreNone) {
 }
 
 // The journal below has the exact format of the first release, which users must be able to resume.
-TEST(ImportJournal, ThoseOfTheFirstReleaseAreRead) {
+TEST(ImportJournal, ReadsFormatOfFirstRelease) {
   const TemporaryFolder folder;
   const Digest file = sha256("file");
   const Digest chain = sha256("chain");
@@ -271,7 +271,7 @@ TEST(ImportJournal, IsFoundByTheContentsOfItsFile) {
   EXPECT_EQ(ImportJournal::file_name_of(late), "late parcels.csv");
 }
 
-TEST(EventIdentity, EachSupplementGetsAnIdOfItsOwn) {
+TEST(EventIdentity, AssignsDistinctDeterministicIdsToSupplements) {
   ImportFile file = *registers::read_import(kSupplements, {});
   const ImportFile untouched = *registers::read_import(kSupplements, {});
   state_ids(file, "", 1);
@@ -292,7 +292,7 @@ TEST(EventIdentity, EachSupplementGetsAnIdOfItsOwn) {
 }
 
 // The accepted receipt has defaults filled in, but must still match a line that omits those fields.
-TEST(EventIdentity, AReceiptIsKnownByWhatItsLineSays) {
+TEST(EventIdentity, CompletedReceiptMatchesItsLine) {
   const auto event = [](const std::string& fields) {
     const std::string text = R"({"action":"receipt.confirm","number":"BW-0000001")" + fields + "}";
     return *registers::read_import(text + "\n", {.format = registers::ImportFormat::kNdjson})->lines[0].event;

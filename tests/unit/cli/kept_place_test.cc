@@ -57,7 +57,7 @@ void expect_same(const AuditReport& report, const AuditReport& whole) {
   EXPECT_EQ(report.finding_count, whole.finding_count);
 }
 
-TEST_F(KeptPlaces, TheNextAuditGoesOnAndSaysTheSame) {
+TEST_F(KeptPlaces, ResumedAuditMatchesFullAudit) {
   TestLog log = begun();
   EXPECT_EQ(audit(log).continued_from, LogSize{});
   std::size_t verified = log.leaves().size();
@@ -73,7 +73,7 @@ TEST_F(KeptPlaces, TheNextAuditGoesOnAndSaysTheSame) {
   }
 }
 
-TEST_F(KeptPlaces, AnEnvelopeOfAnEarlierAuditIsStillKnown) {
+TEST_F(KeptPlaces, DetectsReplayOfPreviouslyAuditedEnvelope) {
   TestLog log(test_genesis());
   const std::string envelope = log.advance_clock(1'167'700'000'000);
   log.add_block({envelope});
@@ -87,7 +87,7 @@ TEST_F(KeptPlaces, AnEnvelopeOfAnEarlierAuditIsStillKnown) {
   EXPECT_EQ(kept(), before) << "an audit that finds something leaves no place";
 }
 
-TEST_F(KeptPlaces, ALogThatWasForkedBehindThemIsFound) {
+TEST_F(KeptPlaces, DetectsForkBeforeResumePoint) {
   audit(begun());
   const std::string before = kept();
   for (const int more_blocks : {3, 300}) {
@@ -102,7 +102,7 @@ TEST_F(KeptPlaces, ALogThatWasForkedBehindThemIsFound) {
   }
 }
 
-TEST_F(KeptPlaces, AFileThatWasAlteredIsOfNoUse) {
+TEST_F(KeptPlaces, IgnoresDamagedFile) {
   const TestLog log = begun();
   audit(log);
   const std::string good = kept();
@@ -122,7 +122,7 @@ TEST_F(KeptPlaces, AFileThatWasAlteredIsOfNoUse) {
   }
 }
 
-TEST_F(KeptPlaces, OfAnotherNetworkOrALongerLogAreOfNoUse) {
+TEST_F(KeptPlaces, IgnoresFileOfAnotherNetworkOrLongerLog) {
   TestLog log = begun();
   const TestLog shorter = begun();
   log.add_block({});
@@ -137,7 +137,7 @@ TEST_F(KeptPlaces, OfAnotherNetworkOrALongerLogAreOfNoUse) {
   EXPECT_THAT(audit(foreign).keep_refused, HasSubstr("chain id"));
 }
 
-TEST_F(KeptPlaces, AStrangersFileIsLeftAlone) {
+TEST_F(KeptPlaces, DoesNotOverwriteUnrelatedFile) {
   ASSERT_TRUE(replace_file(keep_, "Dear diary"));
   EXPECT_EQ(test::error_of(try_audit(begun(), keep_)).reason, Reason::BAD_REQUEST);
   EXPECT_EQ(kept(), "Dear diary");

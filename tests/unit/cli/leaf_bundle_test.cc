@@ -11,7 +11,7 @@
 namespace kimberlite::cli {
 namespace {
 
-TEST(LeafBundle, SaysWhatIsWrong) {
+TEST(LeafBundle, DescribesParseErrors) {
   const std::string two("\0\1a\0\2bc", 7);
   EXPECT_EQ(split_bundle(two, 2, false).leaves, (std::vector<std::string_view>{"a", "bc"}));
   EXPECT_TRUE(split_bundle(two, 2, false).fault.empty());
@@ -31,7 +31,7 @@ Digest by_definition(const std::map<Digest, Digest>& leaves, unsigned depth) {
   return map_node_hash(by_definition(left, depth + 1), by_definition(right, depth + 1));
 }
 
-TEST(DiskState, RootFollowsTheDefinition) {
+TEST(DiskState, RootMatchesReferenceImplementation) {
   DiskState state;
   EXPECT_TRUE(state.root().is_zero());
   std::map<Digest, Digest> leaves;

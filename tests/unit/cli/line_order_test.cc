@@ -19,7 +19,7 @@ std::string begin_all(LineOrder& order) {
   return absl::StrJoin(begun, " ");
 }
 
-TEST(LineOrder, LinesOfOneCertificateFollowOneAnother) {
+TEST(LineOrder, LinesOfOneCertificateRunInOrder) {
   LineOrder order;
   order.add(0, test::ship("BW-0000001"));
   order.add(1, test::arrive("BW-0000001"));
@@ -42,7 +42,7 @@ TEST(LineOrder, LinesOfOneCertificateFollowOneAnother) {
   EXPECT_EQ(order.size(), 0U);
 }
 
-TEST(LineOrder, WhatIsNotAboutCertificatesStandsAlone) {
+TEST(LineOrder, NonCertificateLineIsBarrier) {
   LineOrder order;
   order.add(0, test::ship("BW-0000001"));
   order.add(1, test::lift("M-1"));

@@ -80,7 +80,7 @@ TEST(NetworkNew, AReplayNetworkCanBeginInThePast) {
 }
 
 // After a node's folder is handed to its operator, no copy of the node key may remain.
-TEST(NetworkNew, ANodesKeyIsThereOnce) {
+TEST(NetworkNew, StoresOnlyOneCopyOfNodeKey) {
   const TemporaryFolder folder;
   const auto out = folder.path() / "net";
   ASSERT_TRUE(write_somewhere(simple_network(4, "replay"), out));
@@ -102,7 +102,7 @@ TEST(NetworkNew, ParticipantsWithoutANodeAreSpreadOverTheOthers) {
 }
 
 // Replacing a public key from the template would give the network's creator control of that participant.
-TEST(NetworkNew, KeysThatTheTemplateNamesStay) {
+TEST(NetworkNew, KeepsPublicKeysFromTemplate) {
   const TemporaryFolder folder;
   const std::string named(test::key_named("BW").public_key().view());
   NetworkTemplate wanted = simple_network(4, "wall");
@@ -130,7 +130,7 @@ TEST(Founding, AnOfferHoldsOneParticipantAndNothingElse) {
   EXPECT_EQ(test::error_of(read_offer("{}", "f")).reason, Reason::BAD_REQUEST);
 }
 
-TEST(NetworkNew, FaultyNetworksWriteNothing) {
+TEST(NetworkNew, WritesNothingForInvalidNetwork) {
   const TemporaryFolder folder;
   NetworkTemplate wanted = simple_network(4, "wall");
   wanted.genesis->mutable_lots(0)->set_holder("ZZ");
@@ -139,7 +139,7 @@ TEST(NetworkNew, FaultyNetworksWriteNothing) {
   EXPECT_EQ(write_network(simple_network(4, "wall"), folder.path() / "net", 65'500).error().field, "--base-port");
 }
 
-TEST(NetworkTemplate, BadTemplatesAreNamed) {
+TEST(NetworkTemplate, ErrorsNameTheInvalidField) {
   const auto error_of = [](std::string_view text) {
     const auto read = parse_network_template(text, "t.toml");
     return read ? Error{} : read.error();
@@ -154,7 +154,7 @@ TEST(NetworkTemplate, BadTemplatesAreNamed) {
   EXPECT_EQ(error_of("clock = \"sun\"\n[[participants]]\ncode = \"BW\"").field, "clock");
 }
 
-TEST(ClientConfig, AllFaultsAtOnce) {
+TEST(ClientConfig, ReportsAllErrorsTogether) {
   const Error error = test::error_of(
       parse_client_config("colour = 1\ndefault_node = \"X\"\n[nodes.BW]\ngprc = \"h:1\"\n[submit]\nIN = \"Y\"\n", "c"));
   EXPECT_EQ(error.reason, Reason::BAD_CONFIGURATION);

@@ -63,7 +63,7 @@ class Passphrase : public ::testing::Test {
   const SecretKey& key_ = test::key_named("one");
 };
 
-TEST_F(Passphrase, IsAskedForTwiceAndNeverShown) {
+TEST_F(Passphrase, IsPromptedTwiceAndNeverEchoed) {
   Terminal person(command({"keys", "new", file_, "--passphrase"}));
   person.answer("New passphrase of " + file_ + ", at least 10 characters: ", "too short");
   person.answer("fewer than 10 characters. New passphrase of", "correct horse");
@@ -77,7 +77,7 @@ TEST_F(Passphrase, IsAskedForTwiceAndNeverShown) {
   EXPECT_TRUE(open_with("correct horse\n"));
 }
 
-TEST_F(Passphrase, OpensEachKeyOnceARun) {
+TEST_F(Passphrase, IsPromptedOncePerKey) {
   protected_file(key_, "correct horse");
   Terminal person([&] {
     const bool opened = load_key(file_) && load_key(file_)->public_key() == key_.public_key();
@@ -88,7 +88,7 @@ TEST_F(Passphrase, OpensEachKeyOnceARun) {
   EXPECT_EQ(person.end(), 0) << person.shown();
 }
 
-TEST_F(Passphrase, AfterThreeWrongOnesTheCommandEnds) {
+TEST_F(Passphrase, CommandFailsAfterThreeWrongAttempts) {
   protected_file(key_, "correct horse");
   Terminal person(command({"keys", "unprotect", file_}));
   for (int tries = 0; tries < kPassphraseTriesMax; ++tries) person.answer("Passphrase of " + file_ + ": ", "wrong");
@@ -96,7 +96,7 @@ TEST_F(Passphrase, AfterThreeWrongOnesTheCommandEnds) {
   EXPECT_THAT(person.shown(), HasSubstr("none of these passphrases opens the key"));
 }
 
-TEST_F(Passphrase, WithoutATerminalItIsSaidWhatToDo) {
+TEST_F(Passphrase, SuggestsPassphraseFileWithoutTerminal) {
   protected_file(key_, "correct horse");
   std::string said;
   EXPECT_EQ(without_terminal(command({"keys", "protect", file_}), said), kUsage);
@@ -104,7 +104,7 @@ TEST_F(Passphrase, WithoutATerminalItIsSaidWhatToDo) {
   EXPECT_THAT(said, HasSubstr("--passphrase-file"));
 }
 
-TEST_F(Passphrase, ProgramsGiveItInAFile) {
+TEST_F(Passphrase, IsReadFromFile) {
   protected_file(key_, "correct horse");
   for (const char* lines : {"correct horse", "correct horse\n",
                             "\xEF\xBB\xBF"
@@ -122,7 +122,7 @@ TEST_F(Passphrase, ProgramsGiveItInAFile) {
   EXPECT_EQ(load_key(file_).error().field, "--passphrase-file");
 }
 
-TEST_F(Passphrase, ADescriptorServesAsWell) {
+TEST_F(Passphrase, IsReadFromFileDescriptor) {
   protected_file(key_, "correct horse");
   int ends[2];
   ASSERT_EQ(pipe(ends), 0);
@@ -138,7 +138,7 @@ TEST_F(Passphrase, ADescriptorServesAsWell) {
 }
 
 // The file may be the only copy of the key, so it must survive every failure.
-TEST_F(Passphrase, ProtectsAFileInItsPlace) {
+TEST_F(Passphrase, ProtectsKeyFileInPlace) {
   ASSERT_TRUE(save_new_key(file_, key_));
   std::ofstream(file_, std::ios::app) << "# of the office in Gaborone\n";
   const std::filesystem::path link = folder_.path() / "link.key";
@@ -172,14 +172,14 @@ TEST_F(Passphrase, ProtectsAFileInItsPlace) {
 }
 
 // Simulates the recovery key replacing the root key while the user is typing a new passphrase.
-TEST_F(Passphrase, IsNotPutOnAnotherKeyThanItWasChosenFor) {
+TEST_F(Passphrase, RewriteFailsIfFileHoldsAnotherKey) {
   ASSERT_TRUE(save_new_key(file_, test::key_named("two")));
   const SecretText passphrase{std::string("correct horse")};
   ASSERT_FALSE(rewrite_key(file_, key_, &passphrase));
   EXPECT_EQ(load_key(file_)->public_key(), test::key_named("two").public_key());
 }
 
-TEST_F(Passphrase, ANodesKeyHasNone) {
+TEST_F(Passphrase, IsRejectedForNodeKey) {
   const std::string file = (folder_.path() / "node.key").string();
   std::ostringstream out;
   std::ostringstream err;
@@ -191,7 +191,7 @@ TEST_F(Passphrase, ANodesKeyHasNone) {
   EXPECT_TRUE(load_key(file));
 }
 
-TEST_F(Passphrase, APublicKeyIsShownWithoutIt) {
+TEST_F(Passphrase, IsNotNeededToShowPublicKey) {
   protected_file(key_, "correct horse");
   std::ostringstream out;
   std::ostringstream err;
@@ -199,7 +199,7 @@ TEST_F(Passphrase, APublicKeyIsShownWithoutIt) {
   EXPECT_THAT(out.str(), HasSubstr(key_.public_key().hex()));
 }
 
-TEST_F(Passphrase, ACommentThatNamesAnotherKeyIsNoticed) {
+TEST_F(Passphrase, WarnsAboutMismatchedPublicKeyComment) {
   protected_file(key_, "correct horse");
   std::string text = *read_file(file_);
   const std::string other = test::key_named("two").public_key().hex();
@@ -216,7 +216,7 @@ TEST_F(Passphrase, ACommentThatNamesAnotherKeyIsNoticed) {
 }
 
 // Otherwise every query would prompt for the root key's passphrase.
-TEST_F(Passphrase, ReadingTakesAKeyWithoutOneFirst) {
+TEST_F(Passphrase, AccessTokenPrefersUnprotectedKey) {
   GenesisDocument document = test_genesis();
   v1::Genesis members = *document.genesis;
   members.set_log_readers(v1::LOG_READERS_MEMBERS);

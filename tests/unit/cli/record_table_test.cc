@@ -41,7 +41,7 @@ TEST(RecordTable, EveryColumnIsAFieldOfItsRecords) {
   }
 }
 
-TEST(RecordTable, ACertificateInARow) {
+TEST(RecordTable, FormatsCertificateRow) {
   v1::CertificateRecord record;
   record.set_number("BW-0000001");
   record.set_state(v1::CERTIFICATE_STATE_CONFIRMED);
@@ -57,7 +57,7 @@ TEST(RecordTable, ACertificateInARow) {
       << "nothing received is something";
 }
 
-TEST(RecordTable, EntriesHaveARowEachWithTheNameFromTheKey) {
+TEST(RecordTable, FormatsOneRowPerRepeatedEntry) {
   v1::DatedRegister prefix;
   auto& first = *prefix.add_holders();
   first.set_participant("YU");
@@ -72,7 +72,7 @@ TEST(RecordTable, EntriesHaveARowEachWithTheNameFromTheKey) {
             (Rows{{"BW-0000009", "", "EC", "", "", "", "", "", ""}}));
 }
 
-TEST(RecordTable, AFlagIsItsHeader) {
+TEST(RecordTable, ShowsHeaderForTrueFlag) {
   v1::KeyRecord key;
   key.set_party("BW");
   key.set_kind(v1::KEY_KIND_BODY);
@@ -82,13 +82,13 @@ TEST(RecordTable, AFlagIsItsHeader) {
             (Rows{{"BW", "body", "BW-AUTHORITY", "", "importing", "", "", "", ""}}));
 }
 
-TEST(RecordTable, OneRecordFieldByField) {
+TEST(RecordTable, ListsRecordFieldsWithoutHistory) {
   std::ostringstream out;
   record_fields(json::object{{"issuing_body", "A"}, {"history", json::array{1}}}).print(out);
   EXPECT_EQ(out.str(), "issuing body  A\n");
 }
 
-TEST(StateRecord, EveryKindIsRead) {
+TEST(StateRecord, ParsesEveryRecordKind) {
   for (const RecordKind& kind : record_kinds()) {
     const auto record = parse_state_value(std::string(kind.prefix) + (kind.own.empty() ? "" : "BW"), "");
     ASSERT_TRUE(record) << kind.prefix;
@@ -97,7 +97,7 @@ TEST(StateRecord, EveryKindIsRead) {
   EXPECT_FALSE(parse_state_value("nothing/BW", ""));
 }
 
-TEST(StateRecord, ReceiptsAreShownThoughZero) {
+TEST(StateRecord, ShowsZeroAmountsOfReceipt) {
   v1::CertificateRecord record;
   EXPECT_FALSE(record_to_json(record).contains("received_parcels"));
   record.set_received_ms(1);
@@ -107,7 +107,7 @@ TEST(StateRecord, ReceiptsAreShownThoughZero) {
   EXPECT_EQ(shown.at("received_parcels").to_number<int>(), 0);
 }
 
-TEST(StateRecord, NumbersAreKeys) {
+TEST(StateRecord, ConvertsNumbersToStateKeys) {
   EXPECT_EQ(state_key_of("BW-0000001"), "certificate/BW-0000001");
   EXPECT_EQ(state_key_of("certificate/BW-0000001"), "certificate/BW-0000001");
   EXPECT_EQ(state_key_of("IN-T000017"), "technical/IN-T000017");

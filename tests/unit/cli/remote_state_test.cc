@@ -25,7 +25,7 @@ class RemoteStateTest : public testing::Test {
   }};
 };
 
-TEST_F(RemoteStateTest, EachRecordIsAskedForOnce) {
+TEST_F(RemoteStateTest, FetchesEachRecordOnce) {
   v1::ChairRecord chair;
   chair.set_chair("EC");
   answer_ = chair.SerializeAsString();
@@ -45,7 +45,7 @@ TEST_F(RemoteStateTest, EachRecordIsAskedForOnce) {
 }
 
 // Reading a thousand consecutive certificates must take only a few requests.
-TEST(RemoteSeries, IsAskedForOnceSomeOfItWere) {
+TEST(RemoteSeries, IsPrefetchedAfterSeveralSingleFetches) {
   v1::CertificateRecord certificate;
   certificate.set_number("BW-0007500");
   const std::string key = "certificate/BW-0007500";
@@ -74,7 +74,7 @@ TEST(RemoteSeries, IsAskedForOnceSomeOfItWere) {
   EXPECT_EQ(asked, kAskedSinglyMax + 1);
 }
 
-TEST_F(RemoteStateTest, ANodeThatDoesNotAnswerIsNoMissingRecord) {
+TEST_F(RemoteStateTest, DistinguishesFetchErrorFromMissingRecord) {
   answer_ = fail(Reason::UNAVAILABLE, "node", "away");
   EXPECT_EQ(get("chair").error().reason, Reason::UNAVAILABLE);
   answer_ = "\xff";

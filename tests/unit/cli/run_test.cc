@@ -41,7 +41,7 @@ Outcome run_with(const std::vector<std::string>& arguments) {
   return {code, out.str(), err.str()};
 }
 
-TEST(Run, UsageErrorsSayWhatToDo) {
+TEST(Run, UsageErrorsPointToHelp) {
   for (const auto& arguments : std::vector<std::vector<std::string>>{{},
                                                                      {"bogus"},
                                                                      {"show"},
@@ -60,7 +60,7 @@ TEST(Run, UsageErrorsSayWhatToDo) {
   EXPECT_THAT(run_with({"keys", "new"}).err, HasSubstr("(see `kimberlite keys new --help`)"));
 }
 
-TEST(Run, MistypedOptionsAndEventsAreToldWhatWasMeant) {
+TEST(Run, SuggestsCorrectionsForMistypedNames) {
   EXPECT_THAT(run_with({"ship", "BW-0000001", "--seals=7"}).err,
               HasSubstr("there is no option \"--seals\": did you mean --seal? (see `kimberlite ship --help`)"));
   EXPECT_THAT(run_with({"ship", "BW-0000001", "--hme", "ledger"}).err, HasSubstr("did you mean --home?"));
@@ -68,7 +68,7 @@ TEST(Run, MistypedOptionsAndEventsAreToldWhatWasMeant) {
               HasSubstr("there is no command \"invit\": did you mean invite? (see `kimberlite review --help`)"));
 }
 
-TEST(Run, EverythingThatIsMissingIsNamedAtOnce) {
+TEST(Run, ListsAllMissingOptions) {
   const Outcome outcome = run_with({"issue", "BW-0000001", "--carats", "1.00", "--origin", "BW"});
   EXPECT_EQ(outcome.code, ExitCode::kUsage);
   for (const std::string flag : {"--importer", "--basis", "--usd", "--parcels"})
@@ -116,7 +116,7 @@ std::vector<std::string> words_of(std::string_view line) {
   return words;
 }
 
-TEST(Run, EveryHelpIsEightyColumnsWideAndHasAnExampleThatIsUnderstood) {
+TEST(Run, EventHelpFitsEightyColumnsAndHasValidExample) {
   const std::string empty_home = ::testing::TempDir() + "no-home";
   for (const EventVerb& verb : event_verbs()) {
     const std::string command = verb.group.empty() ? verb.name : verb.group + " " + verb.name;
@@ -133,7 +133,7 @@ TEST(Run, EveryHelpIsEightyColumnsWideAndHasAnExampleThatIsUnderstood) {
   }
 }
 
-TEST(Run, ExamplesNameWhatTheEventIsAbout) {
+TEST(Run, ExamplesUseMatchingRecordIds) {
   EXPECT_THAT(run_with({"area", "open", "--help"}).out, HasSubstr("kimberlite area open ZW-MARANGE --as BW"));
   EXPECT_THAT(run_with({"review", "publish", "--help"}).out, HasSubstr("kimberlite review publish RV-BW-2007 --as BW"));
   EXPECT_THAT(run_with({"stats", "answer", "--help"}).out, HasSubstr("kimberlite stats answer SQ-2007-03 --as BW"));
@@ -141,7 +141,7 @@ TEST(Run, ExamplesNameWhatTheEventIsAbout) {
 }
 
 // If this test fails, paste the output of `kimberlite help events` and `kimberlite help reasons` into proto/EVENTS.md.
-TEST(Run, TheDocumentOfEventsSaysWhatTheProgramSays) {
+TEST(Run, EventsDocumentMatchesHelpOutput) {
   std::ostringstream document;
   document << std::ifstream(KIMBERLITE_SOURCE_DIR "/proto/EVENTS.md").rdbuf();
   for (const std::string topic : {"events", "reasons"})
@@ -178,7 +178,7 @@ TEST(Run, NextStepsAreCommands) {
   }
 }
 
-TEST(Run, CompletionKnowsEveryCommand) {
+TEST(Run, CompletionIncludesEveryEventCommand) {
   for (const std::string shell : {"bash", "zsh", "fish"}) {
     const Outcome outcome = run_with({"completion", shell});
     EXPECT_EQ(outcome.code, ExitCode::kOk);
@@ -188,7 +188,7 @@ TEST(Run, CompletionKnowsEveryCommand) {
   }
 }
 
-TEST(Run, HomesWithoutConfigurationAreNamed) {
+TEST(Run, ReportsMissingClientConfiguration) {
   const TemporaryFolder folder;
   for (const std::string command : {"status", "list", "watch"}) {
     const Outcome outcome = run_with({"--home", folder.path().string(), command});
@@ -219,7 +219,7 @@ TEST(Run, EmptyValuesAreRefused) {
   }
 }
 
-TEST(Run, ValuesThatAreNoTextAreRefused) {
+TEST(Run, InvalidUtf8ValuesAreRefused) {
   const Outcome outcome = run_with({"show", "\xff"});
   EXPECT_EQ(outcome.code, ExitCode::kUsage);
   EXPECT_THAT(outcome.err, HasSubstr("not UTF-8"));
@@ -261,7 +261,7 @@ TEST(Run, FiltersThatCannotMatchAreRefused) {
   }
 }
 
-TEST(Run, EvidenceOfNobodyIsNoAllClear) {
+TEST(Run, EvidenceFailsIfNoNodeResponds) {
   const TemporaryFolder folder;
   std::ofstream(folder.path() / "genesis.json") << test_genesis().bytes;
   for (const bool json : {false, true}) {
@@ -273,7 +273,7 @@ TEST(Run, EvidenceOfNobodyIsNoAllClear) {
   }
 }
 
-TEST(Run, AFolderThatIsNoCopyOfALogIsAWrongArgument) {
+TEST(Run, TileFolderWithoutCheckpointIsUsageError) {
   const TemporaryFolder folder;
   std::ofstream(folder.path() / "genesis.json") << test_genesis().bytes;
   for (const std::string command : {"audit", "mirror"}) {
@@ -283,7 +283,7 @@ TEST(Run, AFolderThatIsNoCopyOfALogIsAWrongArgument) {
 }
 
 // Otherwise a mistyped number would be reported as a certificate that does not exist.
-TEST(Run, NumbersThatAreNoneAreRefusedBeforeAnybodyIsAsked) {
+TEST(Run, RejectsMalformedNumbersBeforeConnecting) {
   const TemporaryFolder folder;
   std::ofstream(folder.path() / "genesis.json") << test_genesis().bytes;
   for (const std::string number : {"BW-00000X1", "BW-000001", "BW", "certificate/bw-1"}) {
@@ -295,7 +295,7 @@ TEST(Run, NumbersThatAreNoneAreRefusedBeforeAnybodyIsAsked) {
   }
 }
 
-TEST(Run, AGenesisDocumentThatCannotBeReadIsNamedBeforeAnybodyIsAsked) {
+TEST(Run, ReportsInvalidGenesisBeforeConnecting) {
   const TemporaryFolder folder;
   std::ofstream(folder.path() / "genesis.json") << "{";
   for (const std::vector<std::string>& command : std::vector<std::vector<std::string>>{
@@ -308,7 +308,7 @@ TEST(Run, AGenesisDocumentThatCannotBeReadIsNamedBeforeAnybodyIsAsked) {
   }
 }
 
-TEST(Run, NodesThatDoNotAnswerAreUnreachable) {
+TEST(Run, OfflineNodeExitsAsUnreachable) {
   // Port 1 of the loopback interface refuses connections on any machine that does not serve tcpmux.
   for (const std::vector<std::string>& command : std::vector<std::vector<std::string>>{
            {"status"}, {"show", "BW-0000001"}, {"list"}, {"watch"}, {"tx", std::string(64, 'a')}}) {
@@ -370,7 +370,7 @@ class FilesOfALog : public ::testing::Test {
   TestLog log_;
 };
 
-TEST_F(FilesOfALog, ProofsOfPresenceAndAbsenceHold) {
+TEST_F(FilesOfALog, VerifiesProofsOfPresenceAndAbsence) {
   const Outcome present = verify(serialize_canonical(log_.prove("certificate/BW-0000001")));
   ASSERT_EQ(present.code, ExitCode::kOk) << present.err;
   const auto proven = boost::json::parse(present.out);
@@ -384,7 +384,7 @@ TEST_F(FilesOfALog, ProofsOfPresenceAndAbsenceHold) {
   EXPECT_THAT(text.out, HasSubstr("held nothing under certificate/BW-0000002"));
 }
 
-TEST_F(FilesOfALog, EveryFlippedByteAndEveryCutOfAProofIsFoundAndNamed) {
+TEST_F(FilesOfALog, DetectsEveryFlippedByteAndTruncationOfProof) {
   const std::string good = serialize_canonical(log_.prove("certificate/BW-0000001"));
   std::set<std::string> links;
   for (std::size_t offset = 0; offset < good.size(); ++offset) {
@@ -400,7 +400,7 @@ TEST_F(FilesOfALog, EveryFlippedByteAndEveryCutOfAProofIsFoundAndNamed) {
     ASSERT_FALSE(verify_state_proof(good.substr(0, size), log_.genesis()).has_value()) << size;
 }
 
-TEST_F(FilesOfALog, AProofThatDoesNotHoldEndsWithItsOwnExitCode) {
+TEST_F(FilesOfALog, InvalidProofExitsAsVerificationFailed) {
   std::string bytes = serialize_canonical(log_.prove("certificate/BW-0000001"));
   const Outcome cut = verify(bytes.substr(0, bytes.size() / 2));
   EXPECT_EQ(cut.code, ExitCode::kVerificationFailed);
@@ -440,7 +440,7 @@ TEST_F(FilesOfALog, AuditOfAFolder) {
   EXPECT_EQ(run_with({"--home", home, "audit", "--tiles", "ftp://x"}).code, ExitCode::kUsage);
 }
 
-TEST_F(FilesOfALog, QuestionsWithoutAnAnswerSaySoInWords) {
+TEST_F(FilesOfALog, EmptyQueryResultPrintsMessage) {
   const std::string tables = (folder_.path() / "ledger.sqlite").string();
   const Outcome audit = run_with(
       {"--home", folder_.path().string(), "audit", "--tiles", (folder_.path() / "tiles").string(), "--sqlite", tables});

@@ -8,7 +8,7 @@
 namespace kimberlite::cli {
 namespace {
 
-TEST(Table, AlignsColumnsByWhatIsSeen) {
+TEST(Table, AlignsColumnsByDisplayWidth) {
   Table table({"name", ">carats", "note"});
   table.add({"Côte", "1.00", "a"});
   table.add({"BW", "1,250.00", ""});
@@ -20,7 +20,7 @@ TEST(Table, AlignsColumnsByWhatIsSeen) {
             "BW    1,250.00\n");
 }
 
-TEST(Table, FieldListLeavesOutWhatIsEmpty) {
+TEST(Table, FieldListOmitsEmptyValues) {
   FieldList fields;
   fields.add("number", "BW-0000001");
   fields.add("origin", "");
@@ -31,7 +31,7 @@ TEST(Table, FieldListLeavesOutWhatIsEmpty) {
 }
 
 // Otherwise a seal's text could forge a line that shows the certificate as confirmed.
-TEST(Table, TextOfOthersBeginsNoLine) {
+TEST(Table, EscapesControlCharacters) {
   FieldList fields;
   fields.add("seals", "S1\nstate  confirmed\x1b[2J");
   Table table({"cause"});
@@ -42,7 +42,7 @@ TEST(Table, TextOfOthersBeginsNoLine) {
   EXPECT_EQ(out.str(), "seals  S1\\u000Astate  confirmed\\u001B[2J\ncause\na\\u000Ab\n");
 }
 
-TEST(Table, Grouped) {
+TEST(Table, FormatsCountsWithThousandsSeparators) {
   EXPECT_EQ(grouped(0), "0");
   EXPECT_EQ(grouped(999), "999");
   EXPECT_EQ(grouped(1000), "1,000");

@@ -47,7 +47,7 @@ TEST(KeyFile, LeavesNoCopyInMemory) {
   EXPECT_GT(seed.copies_in_memory(), 0U) << "as with other files: the search is not blind";
 }
 
-TEST(KeyFile, OneThatEveryAccountCanReadIsTakenWithAWarning) {
+TEST(KeyFile, WarnsIfWorldReadable) {
   const TemporaryFolder folder;
   const auto file = folder.path() / "root.key";
   ASSERT_TRUE(save_new_key(file, test::key_named("one")));
@@ -60,7 +60,7 @@ TEST(KeyFile, OneThatEveryAccountCanReadIsTakenWithAWarning) {
                                 "; take that away with chmod 600\n");
 }
 
-TEST(KeyFile, OtherTextIsRefused) {
+TEST(KeyFile, RejectsMalformedText) {
   const std::string seed = to_base64(std::string(32, 's'));
   const std::string line = "kimberlite-key-v1 " + seed + "\n";
   EXPECT_TRUE(parse_key_file(line, "k").has_value());
@@ -112,7 +112,7 @@ class SignerChoiceTest : public ::testing::Test {
   SignerChoice choice_{wallet_, genesis_};
 };
 
-TEST_F(SignerChoiceTest, ByEventAndParty) {
+TEST_F(SignerChoiceTest, ChoosesKeyByEventAndParty) {
   v1::Event event;
   event.mutable_advance_clock();
   EXPECT_EQ(signer_of("CLOCK", event), "CLOCK/clock.key");
@@ -130,7 +130,7 @@ TEST_F(SignerChoiceTest, ByEventAndParty) {
   EXPECT_EQ(signer_of("BW", event), "BW/body-OTHER.key");
 }
 
-TEST_F(SignerChoiceTest, ADelegateSpeaksWhereTheHomeHasNoRootKey) {
+TEST_F(SignerChoiceTest, FallsBackToDelegateWithoutRootKey) {
   EXPECT_TRUE(save_new_key(folder_.path() / "EC/delegate-EC-AMBASSADOR.key", test::key_named("delegate")).has_value());
   EXPECT_TRUE(save_new_key(folder_.path() / "BW/delegate-BW-AMBASSADOR.key", test::key_named("other")).has_value());
   const v1::Event support = test::Said(R"({"action":"motion.support","id":"MO-1"})").event;
@@ -143,7 +143,7 @@ TEST_F(SignerChoiceTest, ADelegateSpeaksWhereTheHomeHasNoRootKey) {
   EXPECT_EQ(signer_of("EC", lift), "EC/delegate-EC-AMBASSADOR.key");
 }
 
-TEST_F(SignerChoiceTest, WithoutABodyTheOneWithTheRoleSigns) {
+TEST_F(SignerChoiceTest, DefaultsToOfficeWithRequiredRole) {
   v1::Event issue;
   issue.mutable_certificate_issue();
   EXPECT_EQ(test::must(choice_.choose("BW", issue))->holder, "BW-AUTHORITY");
@@ -156,7 +156,7 @@ TEST_F(SignerChoiceTest, WithoutABodyTheOneWithTheRoleSigns) {
   EXPECT_NE(error.message.find("\"ZZ\""), std::string::npos) << error.message;
 }
 
-TEST_F(SignerChoiceTest, OfSeveralBodiesTheOneWhoseKeyIsThereSigns) {
+TEST_F(SignerChoiceTest, PrefersOfficeWhoseKeyIsPresent) {
   v1::Genesis genesis = *genesis_.genesis;
   auto& participant = *std::ranges::find(*genesis.mutable_participants(), "BW", &v1::GenesisParticipant::code);
   v1::GenesisKey& second = *participant.add_bodies();
@@ -172,7 +172,7 @@ TEST_F(SignerChoiceTest, OfSeveralBodiesTheOneWhoseKeyIsThereSigns) {
   EXPECT_EQ(test::must(SignerChoice(wallet, document).choose("BW", issue))->holder, "BW-SECOND");
 }
 
-TEST_F(SignerChoiceTest, TheIssuingBodyShipsWhatItIssued) {
+TEST_F(SignerChoiceTest, IssuingOfficeSignsShipment) {
   v1::Event ship;
   ship.mutable_certificate_ship()->set_number("BW-0000001");
   EXPECT_EQ(signer_of("BW", ship), "BW/body-BW-AUTHORITY.key");
