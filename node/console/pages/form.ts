@@ -31,7 +31,7 @@ function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>
     certificate,
     kinds: [goods('710210', 1_200), goods('710221', 10_000), goods('710231', 12_500)],
     mark: say('draft_mark'),
-    sealed: certificate.number,
+    qrFragment: certificate.number,
     officer: officerName(ledger) || say('form_officer'),
     who: namesOnPaper(roll)
   };

@@ -2,12 +2,12 @@
 // language, with a QR code that opens the public page. An invalid certificate is watermarked.
 import {keptForm, OwnForm} from '../papers/own_form';
 import {drawForm} from '../papers/own_form_sheet';
-import {both, codePicture, dayOnly, figure, namesOnPaper, sayBoth, Sheet} from '../papers/paper_sheet';
+import {both, dayOnly, figure, namesOnPaper, qrCodeImage, sayBoth, Sheet} from '../papers/paper_sheet';
 import {fewAtOnce} from '../parts/batches';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
 import {officerField, officerName, signsFor} from '../parts/officer';
-import {SealedName, sealedNumber} from '../parts/seal';
+import {QrEventName, qrFragmentOf} from '../parts/qr_payload';
 import {count, say, sayName, saySchema, Text} from '../words/words';
 
 function field(name: Text, ...value: Child[]): HTMLElement {
@@ -18,7 +18,7 @@ function headOf(sheet: Sheet, title: Text): HTMLElement {
   return h(
       'header', {},
       h('div', {}, h('h1', {}, sayBoth(title)), h('p', {class: 'number-large'}, String(sheet.certificate['number']))),
-      codePicture(sheet) ?? h('p', {class: 'code doubt'}, sayBoth('paper_no_address')));
+      qrCodeImage(sheet) ?? h('p', {class: 'code doubt'}, sayBoth('paper_no_address')));
 }
 
 /// Renders the signature line and the footer. If `stamp` is given, it labels a space for a stamp beside the signature.
@@ -123,7 +123,7 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
   // A certificate cannot be printed without its value, which this user may not read.
   if (certificate['value_cents'] === undefined) return none(h('p', {class: 'doubt'}, say('members_other')));
   const receipt = location.search === '?receipt' && certificate['received'] !== undefined;
-  const action: SealedName = receipt ? 'receipt.confirm' : 'cert.issue';
+  const action: QrEventName = receipt ? 'receipt.confirm' : 'cert.issue';
   const verdict = schema.verdicts.find(({name}) => name === checked?.['verdict']);
   const signs = signsFor(ledger, certificate[receipt ? 'importer' : 'exporter']);
   const sheet: Sheet = {
@@ -131,7 +131,7 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
     certificate,
     kinds,
     mark: verdict?.crosses && !receipt ? saySchema(verdict.title) : '',
-    sealed: ledger.status.public_address ? await sealedNumber(ledger, number, action) : '',
+    qrFragment: ledger.status.public_address ? await qrFragmentOf(ledger, number, action) : '',
     officer: signs ? officerName(ledger) : '',
     who: namesOnPaper(roll)
   };

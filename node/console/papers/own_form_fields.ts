@@ -2,7 +2,7 @@
 import {Child, h} from '../parts/dom';
 import {count, inEnglish, say, sayName} from '../words/words';
 
-import {codePicture, dayOnly, figure, sayBoth, Sheet} from './paper_sheet';
+import {dayOnly, figure, qrCodeImage, sayBoth, Sheet} from './paper_sheet';
 
 export interface Place {
   left: number;  ///< distance from the sheet's left edge; all lengths are in millimetres
@@ -66,6 +66,6 @@ export const formFields: FormField[] = [
   field(
       'usd', () => `${say('paper_total')}: ${say('usd')}`, [110, 155, 40],
       ({certificate}) => figure(certificate['value_cents'])),
-  field('code', () => say('form_code'), [140, 175, 50], codePicture),
+  field('code', () => say('form_code'), [140, 175, 50], qrCodeImage),
   field('officer', () => say('form_officer'), [20, 240, 80], ({officer}) => h('span', {class: 'officer'}, officer)),
 ];

@@ -6,10 +6,10 @@ import {amount, inEnglish, say, sayParticipant, Text} from '../words/words';
 export interface Sheet {
   ledger: Ledger;
   certificate: Row;
-  kinds: Row[];     ///< one row per kind of goods
-  mark: string;     ///< the watermark text; empty for none
-  sealed: string;   ///< the fragment (after "#") of the URL in the QR code
-  officer: string;  ///< the name printed below the signature line; may be empty
+  kinds: Row[];        ///< one row per kind of goods
+  mark: string;        ///< the watermark text; empty for none
+  qrFragment: string;  ///< the fragment (after "#") of the URL in the QR code
+  officer: string;     ///< the name printed below the signature line; may be empty
   who: (code: Row[string]) => Child;
 }
 
@@ -32,12 +32,12 @@ export function namesOnPaper(roll: Row[]): Sheet['who'] {
 
 /// Renders the QR code. Returns undefined if the node has no public address, because a local URL would be useless on
 /// paper.
-export function codePicture({ledger, certificate, sealed}: Sheet): HTMLElement|undefined {
+export function qrCodeImage({ledger, certificate, qrFragment}: Sheet): HTMLElement|undefined {
   const site = ledger.status.public_address;
   if (!site) return undefined;
   const address = (behind: string) => `${site}/#${behind}`;
   return h('img', {
-    src: `/v1/code?text=${encodeURIComponent(address(sealed))}`,
+    src: `/v1/code?text=${encodeURIComponent(address(qrFragment))}`,
     alt: address(String(certificate['number'])),
     class: 'code'
   });

@@ -3,7 +3,7 @@ import {say, sayParticipant, Text} from '../words/words';
 
 import {Child, h, replace} from './dom';
 import {Ledger, Row} from './ledger';
-import {CodeReading, judgeCode} from './paper_code';
+import {checkQrCode, QrCheckResult} from './qr_check';
 import {foundVerdict, showVerdict, verdictOf, worst} from './verdict';
 
 /// Returns the participants' localised names, by code.
@@ -34,12 +34,13 @@ function weightForm(compare: (carats: string) => Promise<void>): HTMLElement {
 
 /// Checks a certificate and shows the verdict in `place`. `encodedEnvelope` comes from the QR code, and is empty if the
 /// number was typed.
-export async function showChecked(ledger: Ledger, place: Element, number: string, seal = ''): Promise<void> {
+export async function showChecked(ledger: Ledger, place: Element, number: string, encodedEnvelope = ''): Promise<void> {
   const [[row], known] = await Promise.all([ledger.ask('check', {number}), names(ledger)]);
   if (!row) throw new Error(say('no_answer'));
-  const code: CodeReading = seal ? await judgeCode(ledger, number, seal, row, known) : {asksWeight: true, below: []};
-  const draw = async(judged: Row, ...more: Child[]): Promise<void> => {
-    let verdict = verdictOf(judged, known);
+  const code: QrCheckResult =
+      encodedEnvelope ? await checkQrCode(ledger, number, encodedEnvelope, row, known) : {asksWeight: true, below: []};
+  const draw = async(result: Row, ...more: Child[]): Promise<void> => {
+    let verdict = verdictOf(result, known);
     if (code.verdict) verdict = worst(await ledger.schema(), verdict, code.verdict);
     // The verdict "used" is expected when the scanned document is a receipt, so show the verdict for receipts instead.
     if (code.receipt && verdict.name === 'used') {
@@ -50,7 +51,7 @@ export async function showChecked(ledger: Ledger, place: Element, number: string
       const [again] = await ledger.ask('check', {number, carats});
       if (again) await draw(again, h('p', {}, say(weights[String(again['weight'])] ?? 'weight_altered')));
     };
-    const found = judged['genuine'] === 'yes';
+    const found = result['genuine'] === 'yes';
     replace(
         place, showVerdict(verdict, ...more), found && code.asksWeight ? weightForm(compare) : null, code.below,
         found ? h('p', {}, h('a', {href: `/certificate/${number}`}, say('history'))) : null);

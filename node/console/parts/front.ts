@@ -6,19 +6,22 @@ import {showChecked} from './check';
 import {Child, h, link, replace} from './dom';
 import {Ledger, Refusal, Row, tablePage} from './ledger';
 import {loadOfflineCache} from './offline_cache';
-import {judgeCodeAlone} from './paper_code';
+import {checkQrCodeOffline} from './qr_check';
 
 /// Parses the URL from a scanned QR code. Tolerates "%23" for "#" and trailing characters, which some apps add.
-function scannedCode(): {number: string, seal: string} {
+function scannedCode(): {number: string, encodedEnvelope: string} {
   const text = decodeURIComponent(location.hash || location.pathname.slice(1)).replace(/^#/, '');
-  const [number = '', seal = ''] = text.split('.');
-  return {number: certificateNumber(number).number ?? number.trim(), seal: /^[\w-]*/.exec(seal)?.[0] ?? ''};
+  const [number = '', encodedEnvelope = ''] = text.split('.');
+  return {
+    number: certificateNumber(number).number ?? number.trim(),
+    encodedEnvelope: /^[\w-]*/.exec(encodedEnvelope)?.[0] ?? ''
+  };
 }
 
 /// Renders the check form, and runs the check at once if a QR code was scanned. The form works before the node has
 /// responded, and shows the offline result in the meantime.
 function checkForm(opening: Promise<Ledger>): HTMLElement {
-  const {number: scanned, seal} = scannedCode();
+  const {number: scanned, encodedEnvelope} = scannedCode();
   const input = h('input', {
     id: 'number',
     name: 'number',
@@ -45,9 +48,10 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
   const check = async(): Promise<void> => {
     const {number, meant} = certificateNumber(input.value);
     if (!number) return replace(verdict, notANumber(meant));
-    const its = number === scanned ? seal : '';
+    const its = number === scanned ? encodedEnvelope : '';
     const cache = loadOfflineCache();
-    replace(verdict, h('p', {class: 'help'}, say('asking')), cache && its ? judgeCodeAlone(cache, number, its) : null);
+    replace(
+        verdict, h('p', {class: 'help'}, say('asking')), cache && its ? checkQrCodeOffline(cache, number, its) : null);
     try {
       const ledger = await opening;
       const isIssued = async () => (await ledger.ask('check', {number}))[0]?.['genuine'] === 'yes';
@@ -58,7 +62,7 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
       const why = error instanceof Error ? error.message : String(error);
       replace(
           verdict, h('p', {class: 'doubt', role: 'status'}, offline ? say('no_line') : say('failed', {why})),
-          offline ? judgeCodeAlone(cache, number, its) : null);
+          offline ? checkQrCodeOffline(cache, number, its) : null);
     }
   };
   const form =

@@ -4,7 +4,7 @@ import {Schema, toHex} from '../proof/wire';
 import {language} from '../words/words';
 
 import {Ledger} from './ledger';
-import {sealedKinds} from './seal';
+import {qrEventKinds} from './qr_payload';
 import {genesisOf, prove} from './trust';
 
 export interface IssuingKey {
@@ -40,7 +40,7 @@ export function loadOfflineCache(): OfflineCache|undefined {
 
 /// Returns the part of the schema that offline checks need: the events in QR codes, their messages, and the verdicts.
 function offlineSchema(schema: Schema): Schema {
-  const events = sealedKinds(schema);
+  const events = qrEventKinds(schema);
   const messages: Schema['messages'] = {};
   const add = (name: string) => {
     messages[name] = (schema.messages[name] ?? []).map(({help, ...field}) => field);

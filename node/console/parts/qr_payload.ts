@@ -49,7 +49,7 @@ async function entry(ledger: Ledger, index: number): Promise<Uint8Array> {
 
 /// Returns the certificate's latest envelope with the event `action`. Returns undefined if the envelope has other
 /// events, is too large for a QR code, or the user may not read the log.
-async function ownEnvelope(ledger: Ledger, number: string, action: SealedName): Promise<Uint8Array|undefined> {
+async function ownEnvelope(ledger: Ledger, number: string, action: QrEventName): Promise<Uint8Array|undefined> {
   const [issue] = await ledger.ask('events', {number, action, order: '-log_index', limit: 1});
   if (!issue) return undefined;
   const leaf = await entry(ledger, Number(issue['log_index'])).catch((error: unknown) => {
@@ -65,13 +65,13 @@ async function ownEnvelope(ledger: Ledger, number: string, action: SealedName): 
 
 /// Returns the fragment of the QR code's URL: the certificate number, followed by "." and the envelope if it is
 /// available.
-export async function sealedNumber(ledger: Ledger, number: string, action: SealedName): Promise<string> {
+export async function qrFragmentOf(ledger: Ledger, number: string, action: QrEventName): Promise<string> {
   const signed = await ownEnvelope(ledger, number, action);
   return signed ? `${number}.${toText(signed)}` : number;
 }
 
 /// The verified contents of a QR code: a signed certificate or receipt.
-export interface Sealed {
+export interface QrPayload {
   kind: EventKind;
   participant: string;
   event: Fields;
@@ -81,8 +81,8 @@ export interface Sealed {
 }
 
 /// The events that QR codes contain, on certificates and on receipts.
-export type SealedName = 'cert.issue'|'receipt.confirm';
-const sealedNames: string[] = ['cert.issue', 'receipt.confirm'];
+export type QrEventName = 'cert.issue'|'receipt.confirm';
+const qrEventNames: string[] = ['cert.issue', 'receipt.confirm'];
 
 export function issueKind(schema: Schema): EventKind {
   const kind = schema.events.find(({name}) => name === 'cert.issue');
@@ -90,24 +90,24 @@ export function issueKind(schema: Schema): EventKind {
   return kind;
 }
 
-export function sealedKinds(schema: Schema): EventKind[] {
-  return schema.events.filter(({name}) => sealedNames.includes(name));
+export function qrEventKinds(schema: Schema): EventKind[] {
+  return schema.events.filter(({name}) => qrEventNames.includes(name));
 }
 
 /// Thrown if a QR code's signature is invalid. Any other decoding error means that the code is incomplete.
-export class NotSigned extends Error {}
+export class BadSignature extends Error {}
 
 const signatureBytes = 64;
 
 /// Decodes the base64url envelope from a QR code. Throws unless it is signed by the key that it contains.
-export function openSeal(schema: Schema, seal: string): Sealed {
-  const signed = fromText(seal);
+export function decodeQrPayload(schema: Schema, encodedEnvelope: string): QrPayload {
+  const signed = fromText(encodedEnvelope);
   const {payload, key, signature} = read(signed, signedShape);
   const envelope = read(payload, envelopeShape);
   if (signature.length !== signatureBytes) throw new Error('it ends early');
   if (!verifySignature(key, join(new TextEncoder().encode(`${envelopeTag}\n`), payload), signature))
-    throw new NotSigned();
-  const kinds = sealedKinds(schema);
+    throw new BadSignature();
+  const kinds = qrEventKinds(schema);
   const shape: Shape = {};
   for (const {field, name, message} of kinds) shape[field ?? 0] = [name, shapeOf(schema, message)];
   const event = read(envelope['events'][0], shape);

@@ -7,11 +7,11 @@ import {Child, h} from './dom';
 import {eventTable} from './event_table';
 import {Ledger, Refusal, Row} from './ledger';
 import {OfflineCache} from './offline_cache';
-import {NotSigned, openSeal, Sealed} from './seal';
+import {BadSignature, decodeQrPayload, QrPayload} from './qr_payload';
 import {foundVerdict, showVerdict, Verdict} from './verdict';
 
 /// The result of checking a QR code: a verdict if the check failed, and details to show below the verdict.
-export interface CodeReading {
+export interface QrCheckResult {
   verdict?: Verdict;
   receipt?: boolean;     ///< true if the code is from a receipt and not a certificate
   asksWeight?: boolean;  ///< true if the user must type the printed weight to compare it
@@ -21,39 +21,41 @@ export interface CodeReading {
 const unreadable = () => ({asksWeight: true, below: [h('p', {class: 'doubt'}, say('code_unreadable'))]});
 
 /// Renders the signed values that the printed certificate must match. `known` maps participant codes to names.
-function mustSay(schema: Schema, sealed: Sealed, event: Fields, known: Map<string, string>): HTMLElement {
-  const who = known.get(sealed.participant) ?? sealed.participant;
+function signedValues(schema: Schema, payload: QrPayload, event: Fields, known: Map<string, string>): HTMLElement {
+  const who = known.get(payload.participant) ?? payload.participant;
   return h(
       'section', {}, h('h2', {}, say('seal_title')), h('p', {}, say('seal_text', {who})),
-      eventTable(schema, sealed.kind, event, known));
+      eventTable(schema, payload.kind, event, known));
 }
 
 /// Decodes and verifies a QR code's envelope. Returns a verdict if it is forged, or undefined if it is unreadable.
-function opened(schema: Schema, number: string, seal: string, cache: {network: string, chainId: string}): Sealed|
+function verifyPayload(
+    schema: Schema, number: string, encodedEnvelope: string, cache: {network: string, chainId: string}): QrPayload|
     Verdict|undefined {
   try {
-    const sealed = openSeal(schema, seal);
+    const payload = decodeQrPayload(schema, encodedEnvelope);
     const {network} = cache;
-    if (sealed.chainId !== cache.chainId) return foundVerdict(schema, 'forged', {text: say('code_network', {network})});
-    const other = String(sealed.event['number']);
-    return other === number ? sealed : foundVerdict(schema, 'forged', {text: say('code_other', {number: other})});
+    if (payload.chainId !== cache.chainId)
+      return foundVerdict(schema, 'forged', {text: say('code_network', {network})});
+    const other = String(payload.event['number']);
+    return other === number ? payload : foundVerdict(schema, 'forged', {text: say('code_other', {number: other})});
   } catch (error) {
-    return error instanceof NotSigned ? foundVerdict(schema, 'forged') : undefined;
+    return error instanceof BadSignature ? foundVerdict(schema, 'forged') : undefined;
   }
 }
 
 /// Returns the signed event with its correctable fields taken from the current record. Omits fields that the user may
 /// not read.
-async function corrected(ledger: Ledger, schema: Schema, sealed: Sealed): Promise<{event: Fields, whole: boolean}> {
+async function corrected(ledger: Ledger, schema: Schema, payload: QrPayload): Promise<{event: Fields, whole: boolean}> {
   const kind = schema.events.find(({name}) => name === 'cert.correct');
   const changed =
       (schema.messages[kind?.message ?? ''] ?? []).map(({json}) => json).filter((name) => name !== 'number');
-  const record = await ledger.record(`certificate/${sealed.event['number']}`).catch((error: unknown) => {
+  const record = await ledger.record(`certificate/${payload.event['number']}`).catch((error: unknown) => {
     if (error instanceof Refusal) return undefined;
     throw error;
   });
   const event: Fields = {};
-  for (const [name, value] of Object.entries(sealed.event))
+  for (const [name, value] of Object.entries(payload.event))
     if (!changed.includes(name))
       event[name] = value;
     else if (record?.[name] !== undefined)
@@ -63,48 +65,50 @@ async function corrected(ledger: Ledger, schema: Schema, sealed: Sealed): Promis
 
 /// Checks a QR code against the ledger, which must have accepted its envelope. `checked` is the node's /v1/check
 /// result.
-export async function judgeCode(
-    ledger: Ledger, number: string, seal: string, checked: Row, known: Map<string, string>): Promise<CodeReading> {
+export async function checkQrCode(
+    ledger: Ledger, number: string, encodedEnvelope: string, checked: Row,
+    known: Map<string, string>): Promise<QrCheckResult> {
   const {network_name: network, chain_id: chainId} = ledger.status;
   const schema = await ledger.schema();
-  const sealed = opened(schema, number, seal, {network, chainId});
-  if (!sealed) return unreadable();
-  if (!('event' in sealed)) return {verdict: sealed, below: []};
+  const payload = verifyPayload(schema, number, encodedEnvelope, {network, chainId});
+  if (!payload) return unreadable();
+  if (!('event' in payload)) return {verdict: payload, below: []};
   // Skip the lookup if the node is out of date ("unknown"), because it would not have the envelope either.
-  if (checked['genuine'] !== 'unknown' && await ledger.envelopeOutcome(sealed.envelopeId) !== 'final')
+  if (checked['genuine'] !== 'unknown' && await ledger.envelopeOutcome(payload.envelopeId) !== 'final')
     return {verdict: foundVerdict(schema, 'forged', {text: say('code_not_taken')}), below: []};
-  const receipt = sealed.kind.name === 'receipt.confirm';
-  if (receipt || !checked['corrected']) return {receipt, below: [mustSay(schema, sealed, sealed.event, known)]};
-  const {event, whole} = await corrected(ledger, schema, sealed);
+  const receipt = payload.kind.name === 'receipt.confirm';
+  if (receipt || !checked['corrected']) return {receipt, below: [signedValues(schema, payload, payload.event, known)]};
+  const {event, whole} = await corrected(ledger, schema, payload);
   const since = h('p', {class: 'doubt'}, say('code_corrected', {day: day(checked['corrected'])}));
-  return {asksWeight: !whole, below: [since, mustSay(schema, sealed, event, known)]};
+  return {asksWeight: !whole, below: [since, signedValues(schema, payload, event, known)]};
 }
 
 /// Checks a QR code's signature offline, against the keys in the offline cache.
-export function judgeCodeAlone(cache: OfflineCache|undefined, number: string, seal: string): HTMLElement {
+export function checkQrCodeOffline(
+    cache: OfflineCache|undefined, number: string, encodedEnvelope: string): HTMLElement {
   const warning = (why: string) => h('div', {class: 'verdict grey', role: 'alert'}, why);
   if (!cache?.schema.verdicts) return warning(say('code_first_visit'));
-  if (!seal) return warning(say('code_number_alone'));
+  if (!encodedEnvelope) return warning(say('code_number_alone'));
   const {schema} = cache;
-  const sealed = opened(schema, number, seal, cache);
-  if (!sealed) return warning(say('code_unreadable'));
-  if (!('event' in sealed)) return showVerdict(sealed);
+  const payload = verifyPayload(schema, number, encodedEnvelope, cache);
+  if (!payload) return warning(say('code_unreadable'));
+  if (!('event' in payload)) return showVerdict(payload);
   const time = moment(cache.time);
   const key = cache.keys.find(
-      ({publicKey, participant}) => publicKey === sealed.publicKey && participant === sealed.participant);
+      ({publicKey, participant}) => publicKey === payload.publicKey && participant === payload.participant);
   if (!key) return warning(say('code_key_unknown', {time}));
   const known = new Map(cache.roll.map(([code, name]) => [code, sayParticipant(code, name)]));
   const who = known.get(key.participant) ?? key.participant;
   // A stolen key can sign with any date, so a revoked key is rejected regardless of the issue date.
-  if (key.until && (key.revoked || String(sealed.event['issue_date']) >= key.until))
+  if (key.until && (key.revoked || String(payload.event['issue_date']) >= key.until))
     return warning(say('code_key_ended', {who, day: day(key.until)}));
   const today = cache.replays ? cache.time : new Date(nowMs()).toISOString();
-  const until = String(sealed.event['expiry_date'] ?? '');
+  const until = String(payload.event['expiry_date'] ?? '');
   const expired = until !== '' && until < today.slice(0, 10);
   return h(
       'div', {},
       showVerdict(
           foundVerdict(schema, expired ? 'expired' : 'signed', {who, day: day(until)}),
           h('p', {}, say(expired ? 'code_left_in_time' : 'code_signed_text', {time}))),
-      mustSay(schema, sealed, sealed.event, known));
+      signedValues(schema, payload, payload.event, known));
 }
