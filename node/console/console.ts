@@ -3,7 +3,7 @@
 import {showCertificate} from './pages/certificate';
 import {showEvents} from './pages/events';
 import {showFigures} from './pages/figures';
-import {showOwnForm} from './pages/form';
+import {showLayoutEditor} from './pages/form';
 import {showParcels} from './pages/my';
 import {showNew} from './pages/new';
 import {showNode} from './pages/node';
@@ -43,7 +43,7 @@ const pages: Record<string, {show: Page, title?: Text, live?: boolean, needsKey?
   participant: {show: showParticipant},
   paper: {show: showPaper},
   several: {show: showSeveral, needsKey: true},
-  form: {show: showOwnForm, title: 'form_title', needsKey: true},
+  form: {show: showLayoutEditor, title: 'form_title', needsKey: true},
   record: {show: showRecord},
   table: {show: showTable},
 };

@@ -1,5 +1,5 @@
 // Tests the console's input parsers against the vectors that tests/unit/proto/texts_test.cc uses for the C++ parsers.
-// FORMATS is the folder of the bundled parser modules.
+// MODULES is the folder of the bundled parser modules.
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
@@ -11,7 +11,7 @@ globalThis.localStorage ??= {
 globalThis.navigator ??= {
   languages: ['en']
 };
-const load = (module) => import(`${process.env.SHEETS}/${module}.mjs`);
+const load = (module) => import(`${process.env.MODULES}/${module}.mjs`);
 const {certificateNumber, plainGoods, typedList} = await load('codes');
 const {countryOf} = await load('countries');
 const {plainAmount, plainCount} = await load('values');

@@ -10,7 +10,7 @@ const fromHex = (text) => Uint8Array.from(Buffer.from(text, 'hex'));
 test('both verifiers agree on each proof', () => {
   const proofs = 1_000;
   const lines =
-      execFileSync(process.env.JUDGED_PROOFS, [String(proofs)], {maxBuffer: 1 << 28}).toString().trim().split('\n');
+      execFileSync(process.env.PROOF_ORACLE, [String(proofs)], {maxBuffer: 1 << 28}).toString().trim().split('\n');
   const genesis = readGenesis(fromHex(lines[0]));
   const counts = {sound: 0, refused: 0};
   for (const line of lines.slice(1)) {

@@ -1,10 +1,10 @@
 // The page on which an officer positions the certificate's fields on the participant's preprinted form, at real size.
 // The layout can be shared with colleagues as a file.
-import {FormSetting} from '../papers/own_form_setting';
-import {dayOnly, namesOnPaper, Sheet} from '../papers/paper_sheet';
 import {h, replace} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
 import {officerName} from '../parts/officer';
+import {LayoutEditor} from '../printing/layout_editor';
+import {dayOnly, namesOnPaper, Sheet} from '../printing/sheet';
 import {say} from '../words/words';
 
 /// Returns a sample certificate with every field filled in. It uses the longest participant name, to show whether the
@@ -37,10 +37,10 @@ function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>
   };
 }
 
-export async function showOwnForm(ledger: Ledger, page: HTMLElement): Promise<void> {
+export async function showLayoutEditor(ledger: Ledger, page: HTMLElement): Promise<void> {
   const {key} = ledger;
   if (!key?.exporting) return replace(page, h('h1', {}, say('form_title')), h('p', {}, say('key_wanted')));
-  const setting = new FormSetting(key.party, sampleSheet(ledger, key, await ledger.ask('participants')));
+  const setting = new LayoutEditor(key.party, sampleSheet(ledger, key, await ledger.ask('participants')));
   page.classList.add('form-page');
   replace(page, h('h1', {class: 'noprint'}, say('form_title')), setting.element);
 }

@@ -1,13 +1,13 @@
 // Printable certificates and receipts. They show the fields that the scheme requires, in English and in the user's
 // language, with a QR code that opens the public page. An invalid certificate is watermarked.
-import {keptForm, OwnForm} from '../papers/own_form';
-import {drawForm} from '../papers/own_form_sheet';
-import {both, dayOnly, figure, namesOnPaper, qrCodeImage, sayBoth, Sheet} from '../papers/paper_sheet';
 import {fewAtOnce} from '../parts/batches';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
 import {officerField, officerName, signsFor} from '../parts/officer';
 import {QrEventName, qrFragmentOf} from '../parts/qr_payload';
+import {FormLayout, loadLayout} from '../printing/form_layout';
+import {drawForm} from '../printing/preprinted_sheet';
+import {both, dayOnly, figure, namesOnPaper, qrCodeImage, sayBoth, Sheet} from '../printing/sheet';
 import {count, say, sayName, saySchema, Text} from '../words/words';
 
 function field(name: Text, ...value: Child[]): HTMLElement {
@@ -78,7 +78,7 @@ function receiptSheet(sheet: Sheet): HTMLElement {
 }
 
 /// Renders only the certificate's fields, for printing on the exporter's preprinted form.
-function ownFormSheet(sheet: Sheet, form: OwnForm): HTMLElement {
+function preprintedFormSheet(sheet: Sheet, form: FormLayout): HTMLElement {
   const {ledger, certificate} = sheet;
   return h(
       'div', {}, h('h1', {class: 'noprint'}, certificate['number']),
@@ -98,7 +98,7 @@ function otherPapers({ledger, certificate}: Sheet): Child {
   const issuer = isIssuer(ledger, certificate);
   const papers: [string, Text, boolean][] = [
     [`/paper/${number}`, 'paper', true], [`/paper/${number}?receipt`, 'paper_part', received !== undefined],
-    [`/paper/${number}?form`, 'form_paper', issuer && keptForm(String(exporter)) !== undefined],
+    [`/paper/${number}?form`, 'form_paper', issuer && loadLayout(String(exporter)) !== undefined],
     ['/form', 'form_title', issuer]
   ];
   const here = location.pathname + location.search;
@@ -136,8 +136,8 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
     who: namesOnPaper(roll)
   };
   const onForm = location.search === '?form';
-  const form = onForm && isIssuer(ledger, certificate) ? keptForm(String(certificate['exporter'])) : undefined;
-  const paper = receipt ? receiptSheet(sheet) : form ? ownFormSheet(sheet, form) : certificateSheet(sheet);
+  const form = onForm && isIssuer(ledger, certificate) ? loadLayout(String(certificate['exporter'])) : undefined;
+  const paper = receipt ? receiptSheet(sheet) : form ? preprintedFormSheet(sheet, form) : certificateSheet(sheet);
   const unset = onForm && !form ? h('p', {class: 'doubt noprint', role: 'status'}, say('form_unset')) : null;
   return {sheet, element: h('div', {}, unset, paper), signs};
 }

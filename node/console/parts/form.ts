@@ -1,8 +1,8 @@
 // Generates event forms from the schema, with help texts, choices and an error message beside each field.
+import {plainCode, typedList} from '../formats/codes';
+import {countryField, countryName} from '../formats/countries';
+import {plainAmount, plainCount} from '../formats/values';
 import {EventKind, Field, Fields, hundredths, Json, Schema} from '../proof/wire';
-import {plainCode, typedList} from '../sheets/codes';
-import {countryField, countryName} from '../sheets/countries';
-import {plainAmount, plainCount} from '../sheets/values';
 import {amount, moment, say, sayName, sayParticipant, saySchema} from '../words/words';
 
 import {append, h, replace} from './dom';

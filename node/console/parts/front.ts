@@ -1,5 +1,5 @@
 // The public front page: the certificate check, and an overview of participants, decisions and measures.
-import {certificateNumber} from '../sheets/codes';
+import {certificateNumber} from '../formats/codes';
 import {day, say, sayName, sayParticipant} from '../words/words';
 
 import {showChecked} from './check';

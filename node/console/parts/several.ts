@@ -1,7 +1,7 @@
 // The batch form that records one event for several certificates: the weights of arrivals, or the seals of shipments.
+import {typedList} from '../formats/codes';
+import {plainAmount} from '../formats/values';
 import {Fields, Json} from '../proof/wire';
-import {typedList} from '../sheets/codes';
-import {plainAmount} from '../sheets/values';
 import {amount, count, say, sayAction, sayName, Text} from '../words/words';
 
 import {certificateLink, papersLink} from './certificate_link';

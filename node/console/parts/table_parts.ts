@@ -1,5 +1,5 @@
 // Renders table query results as HTML and CSV, with readable column headings and units.
-import {csvText} from '../sheets/csv';
+import {csvText} from '../formats/csv';
 import {amount, day, moment, say, sayDuty, sayName, sayParticipant} from '../words/words';
 
 import {certificateLink} from './certificate_link';

@@ -4,11 +4,11 @@ import {Child, h, replace} from '../parts/dom';
 import {saveFile} from '../parts/save_file';
 import {say, Text} from '../words/words';
 
-import {fitPlace, keepForm, keptForm, newForm, OwnForm, placeRanges, Range, readForm, sheetRanges, typedNumber, writeForm} from './own_form';
-import {dragBox, Move, ruler, steerBox} from './own_form_boxes';
-import {FormField, formFields} from './own_form_fields';
-import {drawForm, keepShift, printerShift, putBox, Shift, shiftRange} from './own_form_sheet';
-import {Sheet} from './paper_sheet';
+import {defaultLayout, fitPlace, FormLayout, loadLayout, placeRanges, Range, readForm, sheetRanges, storeLayout, typedNumber, writeForm} from './form_layout';
+import {dragBox, Move, ruler, steerBox} from './layout_boxes';
+import {FormField, formFields} from './layout_fields';
+import {drawForm, printerShift, putBox, Shift, shiftRange, storePrinterShift} from './preprinted_sheet';
+import {Sheet} from './sheet';
 
 /// Renders a button that opens a file picker.
 function fileButton(id: string, accept: string, text: string, open: (file: File) => void): Child {
@@ -37,16 +37,16 @@ async function canvasOf(file: File): Promise<HTMLCanvasElement> {
   return canvas;
 }
 
-export class FormSetting {
+export class LayoutEditor {
   readonly element = h('div');
   private readonly workspace = h('div', {class: 'form-desk'});
   private readonly problem = h('p', {class: 'fault noprint', role: 'alert'});
-  private form: OwnForm;
+  private form: FormLayout;
   private scan: HTMLCanvasElement|undefined;
 
   /// `sample` is the certificate whose values fill the boxes.
   constructor(private readonly participant: string, private readonly sample: Sheet) {
-    this.form = keptForm(participant) ?? newForm();
+    this.form = loadLayout(participant) ?? defaultLayout();
     this.draw();
   }
 
@@ -68,11 +68,11 @@ export class FormSetting {
 
   /// Changes the sheet size or font size. Redraws only the workspace, so that the size inputs keep their text and
   /// focus.
-  private resize(change: Partial<OwnForm>): void {
+  private resize(change: Partial<FormLayout>): void {
     const form = {...this.form, ...change};
     const places = Object.entries(form.places).map(([name, place]) => [name, fitPlace(name, place, form)]);
     this.form = {...form, places: Object.fromEntries(places)};
-    keepForm(this.participant, this.form);
+    storeLayout(this.participant, this.form);
     this.drawWorkspace();
   }
 
@@ -83,7 +83,7 @@ export class FormSetting {
 
   private async openForm(file: File): Promise<void> {
     this.form = readForm(await file.text());
-    keepForm(this.participant, this.form);
+    storeLayout(this.participant, this.form);
     this.draw();
   }
 
@@ -98,7 +98,7 @@ export class FormSetting {
     const size = (name: keyof typeof sheetRanges, text: Text) =>
         labelled(text, this.form[name], sheetRanges[name], (value) => this.resize({[name]: value}));
     const shift = (name: keyof Shift, text: Text) => labelled(text, printerShift()[name], shiftRange, (value) => {
-      keepShift({...printerShift(), [name]: value});
+      storePrinterShift({...printerShift(), [name]: value});
       this.drawWorkspace();
     });
     return h(
@@ -154,7 +154,7 @@ export class FormSetting {
       this.form.places[name] = next;
       putBox(box, next);
       for (const of of ['left', 'top', 'width'] as const) inputs[of].value = String(next[of]);
-      keepForm(this.participant, this.form);
+      storeLayout(this.participant, this.form);
     };
     const label = [title, box.textContent].filter(Boolean).join(': ');
     const attributes = {tabindex: '0', role: 'button', 'aria-label': label, title};

@@ -1,15 +1,15 @@
 // The layout of a participant's preprinted, numbered certificate form: the sheet size and the position of each field.
 // The browser stores one layout per participant, and a file can copy it to other computers.
-import {plainSigns} from '../sheets/codes';
+import {plainSigns} from '../formats/codes';
 import {say} from '../words/words';
 
-import {formFields, Place} from './own_form_fields';
+import {formFields, Place} from './layout_fields';
 
 interface Size {
   width: number;  ///< width and height are in millimetres
   height: number;
 }
-export interface OwnForm extends Size {
+export interface FormLayout extends Size {
   points: number;  ///< font size, in points
   places: Record<string, Place>;
 }
@@ -17,7 +17,7 @@ export type Range = [min: number, max: number];
 type Unread = Record<string, unknown>;
 
 const format = 'kimberlite-form-v1';
-const kept = 'kimberlite-form ';
+const storageKeyPrefix = 'kimberlite-form ';
 
 /// Allowed ranges of the sheet size (mm) and the font size (points).
 export const sheetRanges = {
@@ -51,12 +51,12 @@ export function typedNumber(text: string, what: string, range: Range): number {
 }
 
 /// Returns the default layout: an A4 sheet with all fields.
-export function newForm(): OwnForm {
+export function defaultLayout(): FormLayout {
   const places = Object.fromEntries(formFields.map(({name, place}) => [name, {...place}]));
   return {width: 210, height: 297, points: 11, places};
 }
 
-export function writeForm({places, ...sheet}: OwnForm): string {
+export function writeForm({places, ...sheet}: FormLayout): string {
   return JSON.stringify({format, ...sheet, places}, null, 1);
 }
 
@@ -75,12 +75,12 @@ function parsed(text: string): Unread {
 }
 
 /// Parses the output of writeForm(), and throws if it is invalid. Fields that the file lacks are not printed.
-export function readForm(text: string): OwnForm {
+export function readForm(text: string): FormLayout {
   const read = parsed(text);
   if (read['format'] !== format || !read['places']) throw new Error(say('form_file_other'));
   const given = read['places'] as Record<string, Unread|null>;
-  const stranger = Object.keys(given).find((name) => !formFields.some((field) => field.name === name));
-  if (stranger) throw new Error(say('form_file_field', {field: stranger}));
+  const unknownField = Object.keys(given).find((name) => !formFields.some((field) => field.name === name));
+  if (unknownField) throw new Error(say('form_file_field', {field: unknownField}));
   const number = (name: keyof typeof sheetRanges) => numberWithin(read[name], name, sheetRanges[name]);
   const sheet = {width: number('width'), height: number('height'), points: number('points')};
   const places = formFields.map(({name, place}): [string, Place] => {
@@ -91,13 +91,13 @@ export function readForm(text: string): OwnForm {
 }
 
 /// Returns the participant's stored layout, or undefined if this browser has none that this release can parse.
-export function keptForm(participant: string): OwnForm|undefined {
+export function loadLayout(participant: string): FormLayout|undefined {
   try {
-    return readForm(localStorage.getItem(kept + participant) ?? '');
+    return readForm(localStorage.getItem(storageKeyPrefix + participant) ?? '');
   } catch {
     return undefined;
   }
 }
-export function keepForm(participant: string, form: OwnForm): void {
-  localStorage.setItem(kept + participant, writeForm(form));
+export function storeLayout(participant: string, form: FormLayout): void {
+  localStorage.setItem(storageKeyPrefix + participant, writeForm(form));
 }

@@ -2,7 +2,7 @@
 import {Child, h} from '../parts/dom';
 import {count, inEnglish, say, sayName} from '../words/words';
 
-import {dayOnly, figure, qrCodeImage, sayBoth, Sheet} from './paper_sheet';
+import {dayOnly, figure, qrCodeImage, sayBoth, Sheet} from './sheet';
 
 export interface Place {
   left: number;  ///< distance from the sheet's left edge; all lengths are in millimetres

@@ -1,7 +1,7 @@
 // Pointer and keyboard handling for the boxes in the form layout editor, and the editor's rulers.
 import {svg} from '../parts/dom';
 
-import {Place} from './own_form_fields';
+import {Place} from './layout_fields';
 
 const dotsPerMm = 96 / 25.4;  // CSS pixels, which are the same on every screen
 const rulerMm = 6;

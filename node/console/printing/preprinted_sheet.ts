@@ -1,9 +1,9 @@
 // Renders a preprinted form's layout at real size. Only the fields' values are printed.
 import {h} from '../parts/dom';
 
-import {OwnForm, Range} from './own_form';
-import {formFields, Place} from './own_form_fields';
-import {Sheet} from './paper_sheet';
+import {FormLayout, Range} from './form_layout';
+import {formFields, Place} from './layout_fields';
+import {Sheet} from './sheet';
 
 /// The offset in millimetres that corrects this computer's printer. It is not included in layout files.
 export interface Shift {
@@ -11,13 +11,13 @@ export interface Shift {
   down: number;
 }
 export const shiftRange: Range = [-30, 30];
-const kept = 'kimberlite-printer';
+const storageKey = 'kimberlite-printer';
 
 export function printerShift(): Shift {
-  return JSON.parse(localStorage.getItem(kept) ?? '{"right":0,"down":0}') as Shift;
+  return JSON.parse(localStorage.getItem(storageKey) ?? '{"right":0,"down":0}') as Shift;
 }
-export function keepShift(shift: Shift): void {
-  localStorage.setItem(kept, JSON.stringify(shift));
+export function storePrinterShift(shift: Shift): void {
+  localStorage.setItem(storageKey, JSON.stringify(shift));
 }
 
 export function putBox(box: HTMLElement, {left, top, width, printed}: Place): void {
@@ -28,14 +28,14 @@ export function putBox(box: HTMLElement, {left, top, width, printed}: Place): vo
 }
 
 /// Sets the printed page size to the form's size, without margins.
-function usePaper({width, height}: OwnForm): void {
+function usePaper({width, height}: FormLayout): void {
   const paper = new CSSStyleSheet();
   paper.replaceSync(`@page own-form { size: ${width}mm ${height}mm; margin: 0; }`);
   document.adoptedStyleSheets = [paper];
 }
 
 /// Renders the sheet with one box per field. Each box has its field's name in `data-field`.
-export function drawForm(form: OwnForm, sheet: Sheet): HTMLElement {
+export function drawForm(form: FormLayout, sheet: Sheet): HTMLElement {
   usePaper(form);
   const boxes = formFields.map(({name, text}) => {
     const box = h('div', {class: 'place', 'data-field': name}, text(sheet));
