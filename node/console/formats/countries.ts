@@ -20,22 +20,22 @@ function nameKey(name: string): string {
 
 let codes: Map<string, string>|undefined;
 
-function codeOf(text: string, roll: Map<string, string>): string|undefined {
+function codeOf(text: string, participants: Map<string, string>): string|undefined {
   codes ??= new Map(Object.entries(countries.names as Record<string, string[]>)
                         .flatMap(([code, names]) => names.map((name): [string, string] => [nameKey(name), code])));
   const key = nameKey(text);
   const known = codes.get(key);
   if (known) return known === union ? community : known;
   if (/^[a-z]{2}$/.test(key)) return capitals(key);
-  return [...roll].find(([, name]) => key !== '' && nameKey(name) === key)?.[0];
+  return [...participants].find(([, name]) => key !== '' && nameKey(name) === key)?.[0];
 }
 
 /// Resolves a code in any letter case, a name from `participants` (names by code), or a common name in one of the
 /// console's languages. Returns undefined if nothing matches.
-export function countryOf(text: string, roll: Map<string, string>): Country|undefined {
-  const code = codeOf(text, roll);
-  const europe = roll.has(union) ? union : community;
-  if (!code || roll.has(code) || !roll.has(europe)) return code ? {code} : undefined;
+export function countryOf(text: string, participants: Map<string, string>): Country|undefined {
+  const code = codeOf(text, participants);
+  const europe = participants.has(union) ? union : community;
+  if (!code || participants.has(code) || !participants.has(europe)) return code ? {code} : undefined;
   if (code === union || code === community) return {code: europe};
   return countries.member_states.includes(code) ? {code: europe, signsFor: code} : {code};
 }
@@ -47,8 +47,8 @@ export function countryName(code: string): string {
 
 /// Resolves a country that was typed into `field`, and throws if it is unknown. A member state maps to the European
 /// Community only as exporter or importer; as an origin it keeps its own code.
-export function countryField(field: string, text: string, roll: Map<string, string>): Country {
-  const country = countryOf(text, roll);
+export function countryField(field: string, text: string, participants: Map<string, string>): Country {
+  const country = countryOf(text, participants);
   if (!country) throw new Error(say('country_unknown', {text}));
   return /(ex|im)porter$/.test(field) ? country : {code: country.signsFor ?? country.code};
 }

@@ -142,10 +142,10 @@ function choiceForm(names: Map<string, string>, years: string[], draw: () => Pro
 }
 
 export async function showFigures(ledger: Ledger, page: HTMLElement): Promise<void> {
-  const [roll, rows] =
+  const [participants, rows] =
       await Promise.all([ledger.ask('participants'), ledger.ask('flows', {sums: 'year', order: '-year'})]);
   const years = rows.map((row) => String(row['year']));
-  const names = new Map(roll.map((row) => {
+  const names = new Map(participants.map((row) => {
     const code = String(row['code']);
     return [code, sayParticipant(code, String(row['name']))];
   }));

@@ -9,8 +9,9 @@ import {say} from '../words/words';
 
 /// Returns a sample certificate with every field filled in. It uses the longest participant name, to show whether the
 /// boxes are wide enough.
-function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>, roll: Row[]): Sheet {
-  const longest = roll.reduce((one, other) => String(other['name']).length > String(one['name']).length ? other : one);
+function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>, participants: Row[]): Sheet {
+  const longest =
+      participants.reduce((one, other) => String(other['name']).length > String(one['name']).length ? other : one);
   const today = dayOnly(ledger.status.ledger_time);
   const goods = (hs: string, carats: number) => ({hs, weight_centicarats: carats * 100, value_cents: carats * 10_000});
   const certificate = {
@@ -33,7 +34,7 @@ function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>
     mark: say('draft_mark'),
     qrFragment: certificate.number,
     officer: officerName(ledger) || say('form_officer'),
-    who: namesOnPaper(roll)
+    who: namesOnPaper(participants)
   };
 }
 

@@ -114,7 +114,7 @@ interface Paper {
 
 /// Renders the document that the URL selects: the certificate, the receipt, or the fields for a preprinted form.
 async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
-  const [[certificate], kinds, roll, [checked], schema] = await Promise.all([
+  const [[certificate], kinds, participants, [checked], schema] = await Promise.all([
     ledger.ask('certificates', {number}), ledger.ask('certificates_hs', {key: number}), ledger.ask('participants'),
     ledger.ask('check', {number}), ledger.schema()
   ]);
@@ -133,7 +133,7 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
     mark: verdict?.crosses && !receipt ? saySchema(verdict.title) : '',
     qrFragment: ledger.status.public_address ? await qrFragmentOf(ledger, number, action) : '',
     officer: signs ? officerName(ledger) : '',
-    who: namesOnPaper(roll)
+    who: namesOnPaper(participants)
   };
   const onForm = location.search === '?form';
   const form = onForm && isIssuer(ledger, certificate) ? loadLayout(String(certificate['exporter'])) : undefined;

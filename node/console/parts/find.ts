@@ -37,13 +37,13 @@ function daysOf(month: string): [string, string] {
 
 /// Renders the filter controls of the certificate list. `current` holds the active conditions.
 export async function certificateFilter(ledger: Ledger, asked: Query): Promise<HTMLElement> {
-  const [schema, roll] = await Promise.all([ledger.schema(), ledger.ask('participants')]);
+  const [schema, participants] = await Promise.all([ledger.schema(), ledger.ask('participants')]);
   const states = schema.messages['CertificateRecord']?.find(({json}) => json === 'state')?.choices ?? [];
   const choice = (name: string, values: [string, string][]) =>
       h('label', {}, sayName(name),
         h('select', {name}, h('option', {value: ''}, say('find_all')),
           values.map(([value, text]) => h('option', {value, selected: asked[name] === value}, text))));
-  const parties = roll.map(
+  const parties = participants.map(
       (row): [string, string] => [String(row['code']), sayParticipant(String(row['code']), String(row['name']))]);
   const form = h(
       'form', {

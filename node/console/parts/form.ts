@@ -24,11 +24,11 @@ interface Input {
 }
 
 /// Participant names by code, cached for each client once they are loaded.
-const rolls = new WeakMap<Ledger, Map<string, string>>();
+const participantNames = new WeakMap<Ledger, Map<string, string>>();
 
-async function learnRoll(ledger: Ledger): Promise<void> {
+async function loadParticipantNames(ledger: Ledger): Promise<void> {
   const rows = await ledger.ask('participants');
-  rolls.set(ledger, new Map(rows.map((row) => [String(row['code']), String(row['name'])])));
+  participantNames.set(ledger, new Map(rows.map((row) => [String(row['code']), String(row['name'])])));
 }
 
 /// Returns a field's autocomplete suggestions as [value, label]: participants, traders, or source certificates and
@@ -56,7 +56,7 @@ function valueOf(ledger: Ledger, field: Field, typed: string): Json {
   if (field.kind === 'hundredths') return plainAmount(typed, field.name);
   if (field.kind === 'count') return plainCount(typed);
   if (field.kind === 'time') return new Date(typed).toISOString();
-  if (field.form === 'code') return countryField(field.name, typed, rolls.get(ledger) ?? new Map()).code;
+  if (field.form === 'code') return countryField(field.name, typed, participantNames.get(ledger) ?? new Map()).code;
   return field.kind === 'text' ? plainCode(field.form, typed) : typed;
 }
 
@@ -68,11 +68,11 @@ function localTime(time: string): string {
 
 /// If `typed` is a member state, returns a notice that names the participant that signs for it. Otherwise returns "".
 function signatureNotice(ledger: Ledger, field: Field, typed: string): string {
-  const roll = rolls.get(ledger);
-  if (!roll || typed.trim() === '') return '';
+  const participants = participantNames.get(ledger);
+  if (!participants || typed.trim() === '') return '';
   try {
-    const {code, signsFor} = countryField(field.name, typed, roll);
-    const who = sayParticipant(code, roll.get(code) ?? code);
+    const {code, signsFor} = countryField(field.name, typed, participants);
+    const who = sayParticipant(code, participants.get(code) ?? code);
     return signsFor ? say('country_signs', {who, country: sayParticipant(signsFor, countryName(signsFor))}) : '';
   } catch {
     return '';  // the error is shown when the form is submitted
@@ -297,7 +297,7 @@ export function eventForm(
     }
     return fields;
   };
-  void learnRoll(ledger).catch(() => undefined);  // country codes can be parsed without the list
+  void loadParticipantNames(ledger).catch(() => undefined);  // country codes can be parsed without the list
   const summary = h('p', {class: 'fault', role: 'alert'});
   const element = h('form', {novalidate: true, class: 'event'});
   for (const field of schema.messages[kind.message] ?? []) {

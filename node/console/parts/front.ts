@@ -88,9 +88,9 @@ function lines(rows: Row[], line: (row: Row) => Child): HTMLElement {
 
 /// Shows the participants, the latest decisions, and the measures in force.
 async function showLedger(ledger: Ledger, place: HTMLElement): Promise<void> {
-  const [roll, decided, measures] = await Promise.all(
+  const [participants, decided, measures] = await Promise.all(
       [ledger.ask('participants'), ledger.ask('decisions', {order: '-decided', limit: 5}), ledger.ask('measures')]);
-  const here = roll.filter((row) => !row['withdrawn']);
+  const here = participants.filter((row) => !row['withdrawn']);
   replace(
       place,
       section(

@@ -109,8 +109,9 @@ export async function updateOfflineCache(ledger: Ledger): Promise<void> {
   const schema = before?.software === software ? before.schema : offlineSchema(await ledger.schema());
   const keys = await issuingKeys(ledger, before?.keys ?? []);
   const rows = await ledger.ask('participants');
-  const roll = rows.map((row): [string, string] => [String(row['code']), String(row['name'])]);
-  const cache: OfflineCache = {network, chainId, time, replays: clock === 'replay', software, roll, keys, schema};
+  const participants = rows.map((row): [string, string] => [String(row['code']), String(row['name'])]);
+  const cache:
+      OfflineCache = {network, chainId, time, replays: clock === 'replay', software, roll: participants, keys, schema};
   localStorage.setItem(storageKey, JSON.stringify(cache));
   await cacheFiles();
   await navigator.serviceWorker.register('/worker.js');

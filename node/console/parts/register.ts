@@ -50,7 +50,7 @@ class Work {
   /// `participants` lists the participants' names, for autocompletion.
   constructor(
       private readonly ledger: Ledger, private readonly place: HTMLElement, private readonly register: Register,
-      private readonly roll: string[]) {
+      private readonly participants: string[]) {
     replace(place, this.rows);
   }
 
@@ -73,7 +73,7 @@ class Work {
       if (!isLast()) return;
       this.showRows(reading, rows);
       const needed = reading.register ? refusedFields(reading.register, rows) : [];
-      const questions = questionPlace([], needed, fields, this.roll, (answers) => this.correct(answers));
+      const questions = questionPlace([], needed, fields, this.participants, (answers) => this.correct(answers));
       if (questions) this.rows.prepend(questions);
     } catch (error) {
       if (isLast()) replace(this.rows, faultOf(error));
@@ -104,9 +104,10 @@ class Work {
   private showColumns(register: RegisterReading, fields: FieldsByName, shown: boolean): boolean {
     this.request = {...this.request, map: register.map};
     const needed = neededFields(register, fields);
-    const questions = questionPlace(register.questions, needed, fields, this.roll, (answers) => this.correct(answers));
+    const questions =
+        questionPlace(register.questions, needed, fields, this.participants, (answers) => this.correct(answers));
     if (questions) this.rows.before(questions);
-    this.rows.before(columnPlace(register, fields, this.roll, shown, (answers) => this.correct(answers, true)));
+    this.rows.before(columnPlace(register, fields, this.participants, shown, (answers) => this.correct(answers, true)));
     return needed.length > 0 || register.questions.some(({must}) => must);
   }
 

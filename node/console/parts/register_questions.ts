@@ -30,7 +30,7 @@ function pickList(choices: string[], required: boolean, chosen = ''): Control {
 let lists = 0;
 
 /// Creates the control for a field's value, in the format of a spreadsheet cell. `participants` lists names to suggest.
-function valuePlace(field: Field|undefined, roll: string[], required: boolean, value = ''): Control {
+function valuePlace(field: Field|undefined, participants: string[], required: boolean, value = ''): Control {
   const choices = (field?.choices ?? []).map((one) => Array.isArray(one) ? one[1] : one);
   if (choices.length > 0) return pickList(choices, required, value);
   const isCountry = field?.form === 'code';
@@ -42,7 +42,7 @@ function valuePlace(field: Field|undefined, roll: string[], required: boolean, v
     autocomplete: 'off',
     list: isCountry ? list : undefined
   });
-  const options = isCountry ? h('datalist', {id: list}, roll.map((name) => h('option', {value: name}))) : null;
+  const options = isCountry ? h('datalist', {id: list}, participants.map((name) => h('option', {value: name}))) : null;
   return {element: h('span', {class: 'input'}, input, options), read: () => input.value.trim() || undefined};
 }
 
@@ -60,9 +60,9 @@ function asked(part: string, name: string, text: string, {element, read}: Contro
 }
 
 function questionOf(
-    {part, name, why, values, text, choices, must}: Question, fields: FieldsByName, roll: string[]): Asked {
+    {part, name, why, values, text, choices, must}: Question, fields: FieldsByName, participants: string[]): Asked {
   const {field = ''} = values;
-  const control = choices.length > 0 ? pickList(choices, must) : valuePlace(fields.get(field), roll, must);
+  const control = choices.length > 0 ? pickList(choices, must) : valuePlace(fields.get(field), participants, must);
   return asked(part, name, sayKnown('why', why, text, {...values, name, field: sayName(field)}), control);
 }
 
@@ -86,14 +86,14 @@ export function refusedFields({columns, fields, map}: RegisterReading, rows: {fi
 /// Renders the form with the parser's questions, or returns null if there are none. It also prompts for each field in
 /// `needed`, whose value then applies to all rows. Passes the answers to `done`.
 export function questionPlace(
-    questions: Question[], needed: string[], fields: FieldsByName, roll: string[],
+    questions: Question[], needed: string[], fields: FieldsByName, participants: string[],
     done: (answers: Answer[]) => void): HTMLElement|null {
   const all = [
-    ...questions.map((question) => questionOf(question, fields, roll)),
+    ...questions.map((question) => questionOf(question, fields, participants)),
     ...needed.map(
         (name) => asked(
             'default', name, say('register_missing', {field: sayName(name)}),
-            valuePlace(fields.get(name), roll, true, keptDefault(name))))
+            valuePlace(fields.get(name), participants, true, keptDefault(name))))
   ];
   if (all.length === 0) return null;
   const submit = (event: Event) => {
@@ -108,7 +108,7 @@ export function questionPlace(
 /// Renders the editable column mapping, with an example per column, and the default values. `shown` expands the
 /// section.
 export function columnPlace(
-    register: RegisterReading, fields: FieldsByName, roll: string[], shown: boolean,
+    register: RegisterReading, fields: FieldsByName, participants: string[], shown: boolean,
     done: (answers: Answer[]) => void): HTMLElement {
   const {columns, fields: known, map} = register;
   const columnRow = ({name, field, example}: RegisterReading['columns'][0]) => {
@@ -124,7 +124,8 @@ export function columnPlace(
     return h('tr', {}, h('th', {scope: 'row'}, name), h('td', {}, example), h('td', {}, select));
   };
   const defaultRow = ([name, value]: [string, string]) => {
-    const {element, answers} = asked('default', name, sayName(name), valuePlace(fields.get(name), roll, false, value));
+    const {element, answers} =
+        asked('default', name, sayName(name), valuePlace(fields.get(name), participants, false, value));
     element.addEventListener('change', () => done(answers()));
     return element;
   };

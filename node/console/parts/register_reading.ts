@@ -67,11 +67,11 @@ export interface Request {
 export class Register {
   private constructor(
       private readonly ledger: Ledger, readonly name: string, private readonly bytes: ArrayBuffer,
-      private readonly roll: Record<string, string>) {}
+      private readonly participants: Record<string, string>) {}
 
   /// Reads `file` into memory. `participants` maps participant codes to names.
-  static async open(ledger: Ledger, file: File, roll: Map<string, string>): Promise<Register> {
-    return new Register(ledger, file.name, await file.arrayBuffer(), Object.fromEntries(roll));
+  static async open(ledger: Ledger, file: File, participants: Map<string, string>): Promise<Register> {
+    return new Register(ledger, file.name, await file.arrayBuffer(), Object.fromEntries(participants));
   }
 
   /// Parses the register. Throws Refusal if the file as a whole is unreadable.
@@ -87,7 +87,7 @@ export class Register {
 
   private ask(question: Record<string, unknown>): Promise<unknown> {
     const party = this.ledger.key?.party;
-    return askReader(this.ledger, {file: this.name, party, roll: this.roll, ...question}, this.bytes);
+    return askReader(this.ledger, {file: this.name, party, roll: this.participants, ...question}, this.bytes);
   }
 }
 

@@ -25,8 +25,8 @@ export const figure = (hundredths: Row[string]) => inEnglish(() => amount(hundre
 export const dayOnly = (time: Row[string]) => String(time ?? '').slice(0, 10);
 
 /// Returns a function that renders a participant's bilingual name from its code.
-export function namesOnPaper(roll: Row[]): Sheet['who'] {
-  const names = new Map(roll.map((row) => [String(row['code']), String(row['name'])]));
+export function namesOnPaper(participants: Row[]): Sheet['who'] {
+  const names = new Map(participants.map((row) => [String(row['code']), String(row['name'])]));
   return (code) => both(() => sayParticipant(String(code), names.get(String(code)) ?? String(code)));
 }
 
