@@ -70,7 +70,7 @@ async function start(): Promise<void> {
   try {
     const ledger = await openLedger();
     const {key, place} = await signInControls(ledger);
-    ledger.use(key);
+    ledger.setKey(key);
     if (key) void loadRemedies().catch(() => undefined);  // on failure, errors show only the node's own message
     addHead(ledger, page, here, place, searchBox(ledger));
     await tidyTyped(ledger.key).catch(() => undefined);

@@ -101,7 +101,7 @@ export async function showEvents(ledger: Ledger, page: HTMLElement, subject: str
       h('div', {class: 'columns'}, grouped(offered, (kind) => line(kind)), toAll));
 
   const [name = '', about = ''] = subject.split('/');
-  const asked = offered.find((kind) => kind.name === name);
-  const field = asked && schema.messages[asked.message]?.[0]?.json;
-  if (asked && field) await begin(asked.name, {[field]: about});
+  const requested = offered.find((kind) => kind.name === name);
+  const field = requested && schema.messages[requested.message]?.[0]?.json;
+  if (requested && field) await begin(requested.name, {[field]: about});
 }

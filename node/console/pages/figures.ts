@@ -20,8 +20,8 @@ const sumOf = (rows: Row[]) => rows.reduce((sum, row) => sum + caratsOf(row), 0)
 
 /// Returns the participant and year in a URL's query string, as table conditions.
 function choiceOf(address: string): Query {
-  const asked = [...new URLSearchParams(address)];
-  return Object.fromEntries(asked.filter(([name, value]) => ['participant', 'year'].includes(name) && value));
+  const parameters = [...new URLSearchParams(address)];
+  return Object.fromEntries(parameters.filter(([name, value]) => ['participant', 'year'].includes(name) && value));
 }
 function figuresPage(choice: Query): string {
   const conditions = new URLSearchParams(Object.entries(choice).map(([name, value]) => [name, String(value)]));

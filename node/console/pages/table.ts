@@ -33,23 +33,23 @@ function conditions(query: Query): string[] {
 }
 
 export async function showTable(ledger: Ledger, page: HTMLElement, name: string): Promise<void> {
-  const {order, limit = '100', offset = '0', ...asked} = Object.fromEntries(new URLSearchParams(location.search));
-  const sorted: Query = {...asked, ...order ? {order} : {}};
+  const {order, limit = '100', offset = '0', ...filters} = Object.fromEntries(new URLSearchParams(location.search));
+  const sorted: Query = {...filters, ...order ? {order} : {}};
   const table = await ledger.table(name, {...sorted, limit, offset});
   const isPart = table.more || Number(offset) > 0;
   const isFound = name === 'parcels';
-  const all = isPart || isFound ? await ledger.sums(name, asked) : {};
+  const all = isPart || isFound ? await ledger.sums(name, filters) : {};
   const at = (first: number) => tablePage(name, {...sorted, limit, offset: Math.max(first, 0)});
   const title = titles[name];
   // Hide the columns that the query filters by equality, because they are the same in all rows.
-  const columns = shownColumns(table, table.rows).filter((column) => !(column in asked));
+  const columns = shownColumns(table, table.rows).filter((column) => !(column in filters));
   const isBook = table.columns.includes('section');
-  const signs = isBook && signsFor(ledger, asked['participant']);
+  const signs = isBook && signsFor(ledger, filters['participant']);
   if (!isBook) page.classList.add('broad');
   replace(
       page, h('h1', {}, title ? say(title) : sayName(name)),
       h('p', {class: 'help'},
-        [ledger.status.network_name, moment(ledger.status.ledger_time), ...conditions(asked)].map(
+        [ledger.status.network_name, moment(ledger.status.ledger_time), ...conditions(filters)].map(
             (part, at) => [at > 0 ? ' · ' : '', h('bdi', {}, part)]),
         isPart ? ` · ${say('table_part', {
           first: count(Number(offset) + 1),

@@ -19,8 +19,8 @@ export interface Actions {
 }
 
 export async function actionsOn(ledger: Ledger, record: string): Promise<Actions> {
-  const question = new URLSearchParams({record, key: ledger.key?.publicKey ?? ''});
-  return await ledger.request(`/v1/actions?${question}`) as unknown as Actions;
+  const query = new URLSearchParams({record, key: ledger.key?.publicKey ?? ''});
+  return await ledger.request(`/v1/actions?${query}`) as unknown as Actions;
 }
 
 /// Returns the initial values of an event's form. Hides the fields that identify the record, which `on` names in

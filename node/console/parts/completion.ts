@@ -3,7 +3,7 @@ import {Fields} from '../proof/wire';
 import {amount, sayKnown} from '../words/words';
 
 import {nowMs} from './clock';
-import {Ledger, Refused} from './ledger';
+import {Ledger, RefusalJson} from './ledger';
 
 interface Warning {
   doubt: string;
@@ -17,15 +17,15 @@ export interface Completed {
   warnings: string[];  ///< localised warnings
   /// Set by a dry run if the ledger would refuse the event. If the ledger already has the event, `onLedger` is set
   /// instead.
-  refusal?: Refused|undefined;
+  refusal?: RefusalJson|undefined;
   onLedger: boolean;
 }
 /// One event in the node's JSON response.
-interface Answer {
+interface CompletedJson {
   event?: Fields;
   filled?: string[];
   doubts?: Warning[];
-  refusal?: Refused;
+  refusal?: RefusalJson;
   on_ledger?: boolean;
 }
 
@@ -43,9 +43,9 @@ function today(): string {
 /// Returns the events as they would be signed. Typed values are kept unchanged. With "try", the node also dry-runs the
 /// events in order. Throws Refusal.
 export async function complete(ledger: Ledger, typed: Fields[], also?: 'try'): Promise<Completed[]> {
-  const question = {key: ledger.key?.publicKey ?? '', day: today(), events: typed, ...also ? {[also]: true} : {}};
-  const answer = await ledger.request('/v1/complete', new TextEncoder().encode(JSON.stringify(question)));
-  const {events} = answer as unknown as {events: Answer[]};
+  const request = {key: ledger.key?.publicKey ?? '', day: today(), events: typed, ...also ? {[also]: true} : {}};
+  const response = await ledger.request('/v1/complete', new TextEncoder().encode(JSON.stringify(request)));
+  const {events} = response as unknown as {events: CompletedJson[]};
   return events.map(({event = {}, filled = [], doubts: warnings = [], refusal, on_ledger: onLedger = false}, at) => ({
                       event: {...typed[at], ...Object.fromEntries(filled.map((name) => [name, event[name] ?? null]))},
                       filled,

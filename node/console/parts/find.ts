@@ -36,13 +36,13 @@ function daysOf(month: string): [string, string] {
 }
 
 /// Renders the filter controls of the certificate list. `current` holds the active conditions.
-export async function certificateFilter(ledger: Ledger, asked: Query): Promise<HTMLElement> {
+export async function certificateFilter(ledger: Ledger, current: Query): Promise<HTMLElement> {
   const [schema, participants] = await Promise.all([ledger.schema(), ledger.ask('participants')]);
   const states = schema.messages['CertificateRecord']?.find(({json}) => json === 'state')?.choices ?? [];
   const choice = (name: string, values: [string, string][]) =>
       h('label', {}, sayName(name),
         h('select', {name}, h('option', {value: ''}, say('find_all')),
-          values.map(([value, text]) => h('option', {value, selected: asked[name] === value}, text))));
+          values.map(([value, text]) => h('option', {value, selected: current[name] === value}, text))));
   const parties = participants.map(
       (row): [string, string] => [String(row['code']), sayParticipant(String(row['code']), String(row['name']))]);
   const form = h(
@@ -60,6 +60,6 @@ export async function certificateFilter(ledger: Ledger, asked: Query): Promise<H
           'state',
           states.map((state) => String(Array.isArray(state) ? state[1] : state)).map((name) => [name, sayName(name)])),
       h('label', {}, say('find_month'),
-        h('input', {type: 'month', name: 'month', value: String(asked['issued.from'] ?? '').slice(0, 7)})));
+        h('input', {type: 'month', name: 'month', value: String(current['issued.from'] ?? '').slice(0, 7)})));
   return form;
 }

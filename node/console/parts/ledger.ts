@@ -23,17 +23,17 @@ export class Refusal extends Error {
 }
 
 /// A refusal in the node's JSON format.
-export interface Refused {
+export interface RefusalJson {
   reason: string;
   field: string;
   message: string;
 }
 /// Returns the localised message for a refusal, or an empty string if there is none.
-export function faultIn(refused: Refused|undefined): string {
+export function refusalMessage(refused: RefusalJson|undefined): string {
   return refused ? sayRefusal(refused.reason, refused.message) : '';
 }
-export function refusalFrom(refused: Refused): Refusal {
-  return new Refusal(refused.reason, refused.field, faultIn(refused));
+export function refusalFrom(refused: RefusalJson): Refusal {
+  return new Refusal(refused.reason, refused.field, refusalMessage(refused));
 }
 
 export interface Status {
@@ -63,7 +63,7 @@ export interface Status {
 
 const dayMs = 86_400_000;
 /// Maximum number of rows in one response from a node.
-const answerRowsMax = 1_000;
+const responseRowsMax = 1_000;
 /// Maximum number of rows that a page loads, because the browser holds them all in memory.
 const rowsMax = 100_000;
 /// Default timeout: a request fails after this long without receiving a byte.
@@ -75,7 +75,7 @@ const sendsMax = 12;
 export interface Outcome {
   outcome: 'final'|'refused'|'pending';
   log_index?: number;
-  refusal?: Refused;
+  refusal?: RefusalJson;
 }
 
 export class Ledger {
@@ -91,7 +91,7 @@ export class Ledger {
   constructor(public status: Status) {}
 
   /// Sets the key that authenticates requests and signs events.
-  use(key: Key|undefined): void {
+  setKey(key: Key|undefined): void {
     this.key = key;
     this.accessToken = undefined;
   }
@@ -136,7 +136,7 @@ export class Ledger {
   } = {}): Promise<Json> {
     return this.authorized((token) => {
       const all = {...headers, ...token};
-      return answerOf(path, body ? {method: 'POST', body, headers: all} : {headers: all}, timeoutMs);
+      return fetchJson(path, body ? {method: 'POST', body, headers: all} : {headers: all}, timeoutMs);
     });
   }
 
@@ -154,13 +154,13 @@ export class Ledger {
 
   /// Returns one page of a table. `query` holds the URL's query parameters.
   async table(table: string, query: Query = {}): Promise<Table> {
-    const answer = await this.request(withQuery(`/v1/${table}`, query)) as unknown as Table;
-    this.heightMin = Math.min(this.heightMin, answer.height ?? Infinity);
-    return answer;
+    const response = await this.request(withQuery(`/v1/${table}`, query)) as unknown as Table;
+    this.heightMin = Math.min(this.heightMin, response.height ?? Infinity);
+    return response;
   }
   /// Returns all rows of a table, following the pagination. Throws if there are more than `rowsMax`.
-  async whole(table: string, query: Query = {}): Promise<Table> {
-    const all = await this.table(table, {...query, limit: answerRowsMax});
+  async fullTable(table: string, query: Query = {}): Promise<Table> {
+    const all = await this.table(table, {...query, limit: responseRowsMax});
     for (let last = all; last.more;) {
       if (!last.next || all.rows.length >= rowsMax) throw new Error(say('table_long', {count: all.rows.length}));
       last = await this.request(`/v1/${last.next}`) as unknown as Table;
@@ -170,7 +170,7 @@ export class Ledger {
   }
   /// Returns a table's rows: one page if `query` has a limit, and otherwise all rows.
   async ask(table: string, query: Query = {}): Promise<Row[]> {
-    return ('limit' in query ? await this.table(table, query) : await this.whole(table, query)).rows;
+    return ('limit' in query ? await this.table(table, query) : await this.fullTable(table, query)).rows;
   }
   /// Returns the number of matching rows and the totals of their amounts.
   async sums(table: string, query: Query = {}): Promise<Row> {
@@ -227,7 +227,7 @@ export class Ledger {
   /// Waits until the tables include everything that is on the ledger now.
   async catchUp(): Promise<void> {
     await this.refresh();
-    await this.showing(this.status.log_size - 1);
+    await this.waitForTables(this.status.log_size - 1);
   }
 
   /// Returns the unsigned payload of one envelope per list of events.
@@ -246,14 +246,14 @@ export class Ledger {
   /// Dry-runs the events, and returns the records as they would be afterwards. Signs and stores nothing. Throws
   /// Refusal.
   async dryRun(events: Fields[]): Promise<{accepted: boolean, records: Record<string, Fields>}> {
-    const answer =
+    const response =
         await this.request(`/v1/trial?key=${this.key?.publicKey}`, (await this.payloads([events]))[0]) as Fields;
-    if (answer['accepted'] !== true) throw refusalFrom(answer as unknown as Refused);
-    return answer as unknown as {accepted: boolean, records: Record<string, Fields>};
+    if (response['accepted'] !== true) throw refusalFrom(response as unknown as RefusalJson);
+    return response as unknown as {accepted: boolean, records: Record<string, Fields>};
   }
 
   /// Waits until the tables include the log entry at `logIndex`. Gives up silently after about five seconds.
-  async showing(logIndex: number): Promise<void> {
+  async waitForTables(logIndex: number): Promise<void> {
     for (let tries = 1; tries < triesMax; ++tries) {
       if (Number((await this.ask('tables'))[0]?.['log_size']) > logIndex) return;
       await new Promise((resolve) => setTimeout(resolve, pauseMs));
@@ -261,8 +261,8 @@ export class Ledger {
   }
 
   /// Like waitForTables(), but ignores failed requests, which must not make a final event look as if it had failed.
-  async showingIfReachable(logIndex: number): Promise<void> {
-    await this.showing(logIndex).catch(() => undefined);
+  async waitForTablesIfReachable(logIndex: number): Promise<void> {
+    await this.waitForTables(logIndex).catch(() => undefined);
   }
 
   /// Signs an envelope for each list of events.
@@ -359,27 +359,27 @@ async function fetchWhole(path: string, request: RequestInit, silenceMsMax: numb
 }
 
 function refusalOf(status: number, content: Json|undefined, headers: HeadersInit = {}): Refusal {
-  const said = (content ?? {}) as Fields;
+  const error = (content ?? {}) as Fields;
   // A proxy responds with 502, 503 or 504 when it cannot reach the node.
-  const reason = String(said['reason'] ?? (status > 501 ? 'UNAVAILABLE' : status));
+  const reason = String(error['reason'] ?? (status > 501 ? 'UNAVAILABLE' : status));
   // Replace the node's message for this error, because it gives advice for the command line.
   const forbidden = status === 403 && reason === 'NOT_A_PARTICIPANT';
   const message = forbidden ? say('Authorization' in headers ? 'members_other' : 'members_only') :
-      said['message']       ? sayRefusal(reason, String(said['message'])) :
+      error['message']      ? sayRefusal(reason, String(error['message'])) :
                               say('no_answer');
-  return new Refusal(reason, String(said['field'] ?? ''), message);
+  return new Refusal(reason, String(error['field'] ?? ''), message);
 }
 
 /// A GET that returns 503 after this long has timed out on the node and would do so again, so it is not retried.
 const nodeTimeoutMs = 5_000;
-async function answerOf(
+async function fetchJson(
     path: string, request: RequestInit = {}, timeoutMs = defaultTimeoutMs, tries = 1): Promise<Json> {
   const begun = Date.now();
   const {ok, status, body} = await fetchWhole(path, request, timeoutMs);
   const timedOut = request.method !== 'POST' && Date.now() - begun > nodeTimeoutMs;
   if (status === 503 && !timedOut && tries < triesMax) {
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
-    return answerOf(path, request, timeoutMs, tries + 1);
+    return fetchJson(path, request, timeoutMs, tries + 1);
   }
   const content = jsonIn(body);
   if (!ok) throw refusalOf(status, content, request.headers);
@@ -388,7 +388,7 @@ async function answerOf(
 }
 
 async function statusOf(): Promise<Status> {
-  const status = await answerOf('/v1/status') as unknown as Status;
+  const status = await fetchJson('/v1/status') as unknown as Status;
   if (status.clock === 'wall') heedClock(status.ledger_time);
   return status;
 }

@@ -76,27 +76,27 @@ export class Register {
 
   /// Parses the register. Throws Refusal if the file as a whole is unreadable.
   async read(request: Request): Promise<Reading> {
-    const answer = await this.ask({...request}) as Reading & RegisterReading;
-    return answer.event ? {...answer, register: answer} : answer;
+    const response = await this.post({...request}) as Reading & RegisterReading;
+    return response.event ? {...response, register: response} : response;
   }
 
   /// Returns the given rows, with their errors, as a CSV file to correct.
   async problems(request: Request, problems: {line: number, text: string}[]): Promise<SavedFile> {
-    return await this.ask({...request, problems}) as SavedFile;
+    return await this.post({...request, problems}) as SavedFile;
   }
 
-  private ask(question: Record<string, unknown>): Promise<unknown> {
+  private post(request: Record<string, unknown>): Promise<unknown> {
     const party = this.ledger.key?.party;
-    return askReader(this.ledger, {file: this.name, party, roll: this.participants, ...question}, this.bytes);
+    return postRegister(this.ledger, {file: this.name, party, roll: this.participants, ...request}, this.bytes);
   }
 }
 
-function askReader(ledger: Ledger, question: Record<string, unknown>, file: BlobPart): Promise<unknown> {
-  const body = new Blob([JSON.stringify(question), '\n', file]);
+function postRegister(ledger: Ledger, request: Record<string, unknown>, file: BlobPart): Promise<unknown> {
+  const body = new Blob([JSON.stringify(request), '\n', file]);
   return ledger.request('/v1/register', body, {headers: localConsoleHeaders(), timeoutMs: parseTimeoutMs});
 }
 
 /// Returns an empty register template.
 export async function emptyRegister(ledger: Ledger): Promise<SavedFile> {
-  return await askReader(ledger, {template: true}, '') as SavedFile;
+  return await postRegister(ledger, {template: true}, '') as SavedFile;
 }

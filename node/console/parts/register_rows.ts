@@ -6,12 +6,12 @@ import {batches, fewAtOnce} from './batches';
 import {certificateLink, papersLink} from './certificate_link';
 import {complete} from './completion';
 import {append, h} from './dom';
-import {faultIn, Ledger} from './ledger';
+import {Ledger, refusalMessage} from './ledger';
 import {Line} from './register_reading';
 
 /// Batch limits for /v1/complete. A node accepts 128 KiB and 1,000 events, but smaller batches show progress.
-const questionBytesMax = 100 * 1024;
-const questionRowsMax = 250;
+const requestBytesMax = 100 * 1024;
+const requestRowsMax = 250;
 const shownMax = 100;
 
 export interface Row {
@@ -34,7 +34,7 @@ export async function dryRunRows(ledger: Ledger, lines: Line[], told: (done: num
     return {
       line,
       event,
-      fault: faultIn(fault) || (isOthers ? say('register_actor', {who: actor}) : ''),
+      fault: refusalMessage(fault) || (isOthers ? say('register_actor', {who: actor}) : ''),
       field: fault?.field ?? '',
       warnings: [],
       onLedger: false
@@ -42,11 +42,11 @@ export async function dryRunRows(ledger: Ledger, lines: Line[], told: (done: num
   });
   const open = rows.filter(({fault}) => !fault);
   let done = 0;
-  await fewAtOnce(batches(open, ({event}) => bytesOf(event), questionBytesMax, questionRowsMax), async (some) => {
+  await fewAtOnce(batches(open, ({event}) => bytesOf(event), requestBytesMax, requestRowsMax), async (some) => {
     const completed = await complete(ledger, some.map(({event}) => event), 'try');
     completed.forEach(
         ({event, warnings, refusal, onLedger}, at) => Object.assign(
-            some[at] as Row, {event, warnings, fault: faultIn(refusal), field: refusal?.field ?? '', onLedger}));
+            some[at] as Row, {event, warnings, fault: refusalMessage(refusal), field: refusal?.field ?? '', onLedger}));
     told(done += some.length);
   });
   return rows;

@@ -1,7 +1,7 @@
 // Signs and submits the rows of a register. Each certificate gets its own envelope, because its QR code contains that
 // envelope. A refused row therefore does not affect the others.
 import {batches, fewAtOnce} from './batches';
-import {faultIn, Ledger} from './ledger';
+import {Ledger, refusalMessage} from './ledger';
 import {bytesOf, Row} from './register_rows';
 
 /// Batch limits for /v1/envelopes, whose request body may be at most 128 KiB.
@@ -26,10 +26,10 @@ export async function signRows(ledger: Ledger, rows: Row[], told: (done: number)
     outcomes.forEach(({outcome, log_index: logIndex = 0, refusal}, at) => {
       const row = some[at] as Row;
       row.onLedger = outcome === 'final';
-      row.fault = faultIn(refusal);
+      row.fault = refusalMessage(refusal);
       last = Math.max(last, logIndex);
     });
     told(done += some.length);
   });
-  await ledger.showingIfReachable(last);
+  await ledger.waitForTablesIfReachable(last);
 }

@@ -31,7 +31,7 @@ export class Submission {
     if (!outcome || outcome.refusal?.reason === 'ENVELOPE_EXPIRED')
       outcome = await this.sendAndRemember((await this.ledger.sign([[this.event]]))[0] as Uint8Array);
     if (outcome.refusal) throw refusalFrom(outcome.refusal);
-    await this.ledger.showingIfReachable(outcome.log_index ?? 0);
+    await this.ledger.waitForTablesIfReachable(outcome.log_index ?? 0);
   }
 
   private async sendAndRemember(envelope: Uint8Array) {

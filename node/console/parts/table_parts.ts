@@ -79,7 +79,7 @@ function csvCell(value: string|number|undefined, column: string): string {
 
 /// Downloads all rows of a query as CSV.
 async function saveTable(ledger: Ledger, name: string, query: Query): Promise<void> {
-  const all = await ledger.whole(name, query);
+  const all = await ledger.fullTable(name, query);
   const columns = shownColumns(all, all.rows);
   const lines = [
     columns.map((column) => csvCell(nameOf(column), '')),
