@@ -1,8 +1,8 @@
-# libFuzzer targets, one program a file; each asserts what must hold of whatever it is given. Build with the preset "fuzz".
-# ctest runs each for KIMBERLITE_FUZZ_SECONDS on its corpus; what it finds is kept in the build folder.
+# libFuzzer targets, one program per file. Each asserts invariants that must hold for any input. Build them with the
+# preset "fuzz". ctest runs each on its corpus for KIMBERLITE_FUZZ_SECONDS, and keeps new inputs in the build folder.
 set(KIMBERLITE_FUZZ_SECONDS 10 CACHE STRING "How long ctest runs each fuzz target")
 
-# Coverage guides the fuzzer only where the code is instrumented.
+# Instrument the libraries under test, because coverage guides the fuzzer only in instrumented code.
 foreach(library kimberlite_schema kimberlite_proto kimberlite_consensus kimberlite_storage kimberlite_ledger kimberlite_guidance kimberlite_net
         kimberlite_registers kimberlite_runtime kimberlite_api kimberlite_cli)
   if(TARGET ${library})

@@ -1,10 +1,12 @@
-// Fuzzes the execution of blocks: a leader builds them on one another from envelopes of every kind of event, by every
-// kind of signer, edited before they are signed; a replica gets each block's record edited and its envelopes spoilt,
-// then as it is. Whatever it is given, it refuses with a reason and has changed nothing, or reaches the very block that
-// the leader makes of the same envelopes. Input: blocks, each a byte (number of envelopes, edits of the record, what
-// befalls the envelopes, whether the record is made to fit) and the edits (edits.h); then its envelopes, each an event,
-// a signer with the number of edits, and those. Not covered: limits of a block (execution_test.cc), bodies from peers
-// (peer_frame_fuzz.cc).
+// Fuzzes block execution. A leader builds a chain of blocks from envelopes with every kind of event and signer, edited
+// before they are signed. A replica first receives each block with an edited record and tampered envelopes, and then
+// the original. It must either reject a block with a reason and change nothing, or reach exactly the block that the
+// leader builds from the same envelopes.
+//
+// Input, for each block: a control byte (see LLVMFuzzerTestOneInput), the edits to the record (edits.h), and the
+// envelopes. Each envelope is a byte for the event, a byte for the signer and the number of edits, and those edits.
+//
+// Not covered: block limits (execution_test.cc), and block bodies from peers (peer_frame_fuzz.cc).
 #include <algorithm>
 #include <array>
 #include <cstddef>
@@ -34,7 +36,7 @@ using runtime::Execution;
 constexpr std::size_t kBlocksMax = 4;
 constexpr std::size_t kEditBytes = 3;
 
-/// The sample network on the wall clock, with an empty log, in a folder of its own.
+/// The sample network on the wall clock, with an empty log in a temporary folder.
 class Ledger {
  public:
   Ledger() {
@@ -66,7 +68,7 @@ const Ledger& ledger_of_all() {
   return ledger;
 }
 
-/// Every kind of event; the issue is one that the rules accept, of production.
+/// Returns one event of every kind. The issue is changed to a production certificate, so that the rules accept it.
 const std::vector<v1::Event>& events() {
   static const std::vector<v1::Event> all = [] {
     std::vector<v1::Event> made = test::sample_events();
@@ -82,7 +84,7 @@ const std::vector<v1::Event>& events() {
 
 struct Signer {
   std::string party;
-  unsigned char key;  // samples.h
+  unsigned char key;  // the key's number in samples.h
 };
 const std::vector<Signer>& signers() {
   static const std::vector<Signer> all = [] {
@@ -112,7 +114,7 @@ std::string take_edits(const std::string& text, std::size_t count, Bytes& left) 
   return out;
 }
 
-/// Null if no node would let it in.
+/// Builds a signed envelope from the input. Returns null if a node would reject it before execution.
 EnvelopePtr take_envelope(Bytes& left, std::uint64_t number) {
   const v1::Event& event = events()[take(left) % events().size()];
   const std::uint8_t how = take(left);
@@ -139,7 +141,7 @@ void spoil(std::vector<EnvelopePtr>& envelopes, unsigned how) {
   if (how == 3) std::ranges::reverse(envelopes);
 }
 
-/// The record with the number and the digest of these envelopes: what is wrong with them is for the rules to find.
+/// Returns a record whose count and events root match these envelopes, so that only the rules can reject them.
 std::string fitted(BlockHeader header, CompactRange log, const std::vector<EnvelopePtr>& envelopes) {
   for (const auto& each : envelopes) log.append(leaf_hash(encode_accepted_leaf(each->signed_bytes())));
   header.count = envelopes.size();
@@ -147,10 +149,10 @@ std::string fitted(BlockHeader header, CompactRange log, const std::vector<Envel
   return encode_block_leaf(header);
 }
 
-/// What the replica makes of a record and envelopes that may not belong together.
+/// Executes a record and envelopes that may not belong together, and checks the replica's result against the leader's.
 void execute(Execution& replica, Execution& leader, const std::string& leaf, const std::vector<EnvelopePtr>& given) {
   const auto header = decode_block_leaf(leaf);
-  if (!header || !replica.has(header->parent)) return;  // asked for by nobody
+  if (!header || !replica.has(header->parent)) return;  // consensus never executes such a block
   const std::size_t before = replica.undecided();
   const auto executed = replica.execute(leaf, given);
   if (!executed) {
@@ -171,10 +173,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   Execution leader = ledger_of_all().execution();
   Execution replica = ledger_of_all().execution();
   Digest parent = leader.newest();
-  CompactRange log;  // that ends with it
+  CompactRange log;  // the log up to and including `parent`
   std::uint64_t number = 0;
   for (std::size_t height = 1; height <= kBlocksMax && !left.empty(); ++height) {
-    // 3 bits envelopes, 2 edits of the record, 2 what befalls the envelopes, 1 whether the record is made to fit.
+    // From the lowest bit: 3 bits for the number of envelopes, 2 for the number of edits to the record, 2 for how the
+    // envelopes are tampered with, and 1 for whether the record is made to match them.
     const std::uint8_t how = take(left);
     const Bytes edits = left.first(std::min<std::size_t>((how >> 3U) % 4 * kEditBytes, left.size()));
     left = left.subspan(edits.size());

@@ -1,4 +1,4 @@
-// Leaves of the log: a leaf is an envelope, a block record, or refused; what decodes encodes back to the same bytes.
+// Fuzzes log leaves. A leaf is an envelope, a block record, or invalid. A decoded leaf must encode to the same bytes.
 #include "edits.h"
 #include "proto/base/assert.h"
 #include "proto/block.h"

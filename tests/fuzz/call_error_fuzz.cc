@@ -1,4 +1,5 @@
-// Details of a failed call, from whatever answers at a node's address: there is always an error, and it names a place.
+// Fuzzes the details of a failed gRPC call, which come from an untrusted server. They must always yield an error with a
+// field.
 #include "cli/nodes/call_error.h"
 
 #include <grpcpp/support/status.h>

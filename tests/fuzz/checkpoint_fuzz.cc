@@ -1,4 +1,4 @@
-// Checkpoints: of a note that two validators signed, edited at will, nothing verifies but the text that they signed.
+// Fuzzes checkpoints by editing a note that two validators signed. Only the text that they signed may verify.
 #include "edits.h"
 #include "proto/base/assert.h"
 #include "proto/checkpoint.h"

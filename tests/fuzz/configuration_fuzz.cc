@@ -1,5 +1,5 @@
-// The daemon's configuration: whatever is taken keeps to the documented limits, whatever is refused names a line or
-// key. The input is tried as a whole file and as edits of a sound one.
+// Fuzzes the daemon's configuration parser. An accepted file must respect the documented limits, and an error must name
+// a line or key. The input is used both as a whole file and as edits to a valid one.
 #include "node/runtime/daemon/configuration.h"
 
 #include "edits.h"

@@ -1,5 +1,4 @@
-// Spoils a sound value by edits that the fuzzer chooses: far more of its inputs then reach the checks behind the
-// parser.
+// Applies fuzzer-chosen edits to a valid value. Far more inputs then get past the parser and reach the later checks.
 #pragma once
 
 #include <cstddef>
@@ -8,8 +7,8 @@
 
 namespace kimberlite::fuzz {
 
-/// Applies triples (offset high byte, offset low byte, byte to xor) to `bytes`; offsets wrap around. What is left over
-/// of the input is ignored.
+/// Reads the input as triples (offset high byte, offset low byte, value to xor) and applies them to `bytes`. Offsets
+/// wrap around, and leftover input is ignored.
 inline std::string edited(std::string bytes, const std::uint8_t* data, std::size_t size) {
   for (; size >= 3 && !bytes.empty(); data += 3, size -= 3) {
     char& target = bytes[(std::size_t{data[0]} << 8 | data[1]) % bytes.size()];
@@ -18,7 +17,7 @@ inline std::string edited(std::string bytes, const std::uint8_t* data, std::size
   return bytes;
 }
 
-/// The input as a byte string.
+/// Returns the input as a string.
 inline std::string text_of(const std::uint8_t* data, std::size_t size) {
   return {reinterpret_cast<const char*>(data), size};
 }

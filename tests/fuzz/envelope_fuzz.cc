@@ -1,5 +1,5 @@
-// Envelopes: whatever opens is canonical, keeps its bytes and its id, and opens with verification exactly if its
-// signature holds. The input is tried as a signed envelope and, signed by us, as a payload.
+// Fuzzes envelopes. An envelope that parses must be canonical, keep its bytes and id, and fail verification only for a
+// bad signature. The input is used both as a signed envelope and as a payload that the target signs.
 #include "edits.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "proto/base/assert.h"

@@ -1,6 +1,5 @@
-// Chains of epochs as a node or a mirror serves them: whatever comes, either it is refused with a place, or it leads
-// from the genesis document's set to sets that quorums of the ones before them finalized. Nobody signed one here: none
-// leads on.
+// Fuzzes epoch chains, as a node or mirror serves them. No link here has valid signatures, so every chain must either
+// be rejected with a message or end at the genesis validators.
 #include <cstdint>
 #include <string>
 

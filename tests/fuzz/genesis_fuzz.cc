@@ -1,4 +1,4 @@
-// Genesis documents: whatever is taken is sound enough to be written and taken again with the same meaning.
+// Fuzzes genesis documents. An accepted document must keep its meaning when it is formatted and parsed again.
 #include "edits.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/assert.h"

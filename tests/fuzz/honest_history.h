@@ -1,6 +1,6 @@
-// What three of four validators said to one another over some views while the first was away: every message, soundly
-// signed. Validators 1 and 2 are honest; the keys of 3 are the fuzzer's, so that no input breaks what consensus
-// assumes. The sample network's nodes. Immutable.
+// A recorded run of consensus in the sample network: all validly signed messages of validators 1 to 3 while validator 0
+// was offline. Validators 1 and 2 are honest. The fuzzer may sign as validator 3 only, so that no input exceeds the one
+// Byzantine node that consensus tolerates. Immutable.
 #pragma once
 
 #include <algorithm>
@@ -22,7 +22,7 @@ namespace kimberlite::fuzz {
 
 inline constexpr consensus::ValidatorIndex kSelf = 0;
 inline constexpr consensus::ValidatorIndex kLiar = 3;
-/// More than 16 final blocks: who hears of the last one first must catch up.
+/// Enough views for more than 16 final blocks, so that a replica that sees the last block first must catch up.
 inline constexpr std::uint64_t kViews = 26;
 
 class HonestHistory {
@@ -31,12 +31,12 @@ class HonestHistory {
     for (std::uint64_t view = 1; view <= kViews; ++view) play(View{view});
   }
 
-  /// Serialised v1::PeerMessage each, in the order in which they were said.
+  /// Returns the serialised v1::PeerMessages in the order in which they were sent.
   [[nodiscard]] const std::vector<std::string>& messages() const { return messages_; }
-  /// The only blocks that can ever be final, from height 1 on.
+  /// Returns the only blocks that can become final, from height 1 on.
   [[nodiscard]] const std::vector<consensus::BlockRef>& chain() const { return chain_; }
 
-  /// The empty block that this leader makes.
+  /// Returns the record of the empty block that this leader proposes.
   static std::string record(const consensus::BlockRef& parent, View view, consensus::ValidatorIndex leader) {
     BlockHeader header = test::sample_header();
     header.chain_id = test::sample_network().chain_id;
@@ -51,7 +51,7 @@ class HonestHistory {
     header.next_validators = {};
     return encode_block_leaf(header);
   }
-  /// Signs with the key of any validator.
+  /// Signs the vote with the key of the validator that it names.
   static void sign(consensus::Vote& vote) {
     static const std::array kKeys = {test::sample_key(1), test::sample_key(2), test::sample_key(3),
                                      test::sample_key(4)};
@@ -61,8 +61,8 @@ class HonestHistory {
  private:
   static constexpr std::uint64_t kTornEvery = 7;
 
-  // While nobody hears the first validator its views are lost. In some others a block is certified, too late to be
-  // final by itself: everybody had given up the view.
+  // Records one view. Views led by the offline validator are nullified. In every seventh view, the block is notarized
+  // after all validators have voted to nullify, so it becomes final only through a later block.
   void play(View view) {
     const auto leader = order_.leader(view);
     const bool torn = view.value % kTornEvery == 0;

@@ -1,5 +1,5 @@
-// What HTTP brings from outside: requests to a node, questions, readers' passes, addresses, and compressed bodies. A
-// request is refused with a status or asks for a path; what opens is within its limit.
+// Fuzzes untrusted HTTP input: requests, queries, access tokens, URLs and compressed bodies. A request must either be
+// rejected with an error status or have a path. Decompressed data must stay within its limit.
 #include <boost/beast/http/parser.hpp>
 
 #include "edits.h"

@@ -1,6 +1,6 @@
-// Files of many events, NDJSON, CSV and registers: every line is either an event of the shape that nodes take, a fault
-// with a reason, or an action that the ledger does not know; line numbers only grow; reading is the same twice. All
-// lines can be written as failed ones. The map of a register reads as it was written.
+// Fuzzes import files: NDJSON, event sheets and registers. Every line must be a well-formed event, an error with a
+// message, or an unknown action. Line numbers must increase, every line must be writable as a failed row, and a
+// register's map must survive a round trip.
 #include "cli/import/import_file.h"
 
 #include "edits.h"

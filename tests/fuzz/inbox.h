@@ -1,5 +1,5 @@
-// What a node does with a peer's frame before its core sees it, on one thread: parsed, checked and verified by the
-// inbox of the runtime, against the sample network's validators.
+// Runs a peer's frame through the runtime's inbox on one thread. The inbox parses the frame and verifies it against the
+// sample network's validators, as it does before a node's core sees the frame.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -15,11 +15,11 @@
 
 namespace kimberlite::fuzz {
 
-/// One owner.
+/// Not thread-safe.
 class Inbox {
  public:
-  /// What the core gets of a frame: nothing if it was refused (but for the envelopes before a bad one), or where
-  /// nothing in it is for the core.
+  /// Returns the inputs that the core would receive from a frame. A rejected frame yields none, except for the
+  /// envelopes that precede an invalid one.
   std::vector<runtime::PeerInput> open(std::size_t peer, std::string payload) {
     delivered_.clear();
     refused_ = false;

@@ -1,5 +1,5 @@
-// Key files, as people copy, mail and edit them: a file holds one key, which reads back from what is written of it, or
-// it is refused for the request that it is.
+// Fuzzes key files, which users copy, mail and edit. A file must either hold one key that survives a round trip, or be
+// rejected with BAD_REQUEST.
 #include <string>
 
 #include "cli/home/stored_key.h"

@@ -1,4 +1,5 @@
-// Fuzzes the answer to a request for a range of the log, spoilt from a sound one: whatever passes has the true leaves.
+// Fuzzes the response to a log range request by editing a valid one. A response that verifies must have the true
+// leaves.
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -23,7 +24,7 @@ constexpr std::uint64_t kCount = 5;
 struct Sample {
   std::vector<std::string> leaves;
   Digest root;
-  std::string answer;  // a v1.LogRange
+  std::string answer;  // a serialised v1::LogRange
 };
 
 Sample make_sample() {

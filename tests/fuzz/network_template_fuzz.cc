@@ -1,5 +1,5 @@
-// Templates of networks: whatever is taken has a genesis document and names only its own participants as validators;
-// whatever is refused says why.
+// Fuzzes network templates. An accepted template must have a genesis document and only its own participants as
+// validators. A rejected one must have an error message.
 #include "cli/network/network_template.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
-// Fuzzes what a peer's bytes meet first: the frame decoder, fed in pieces, then the Hello and the node's own inbox. The
-// first input byte chooses the size of the pieces; the rest is the stream inside TLS. Not covered: TLS itself; what a
-// replica makes of a message (peer_message_fuzz.cc).
+// Fuzzes the first code that a peer's bytes reach: the frame decoder, fed in pieces, then the Hello parser and the
+// inbox. The first input byte selects the size of the pieces, and the rest is the stream inside TLS. Not covered: TLS
+// itself, and the replica's handling of messages (peer_message_fuzz.cc).
 #include <cstddef>
 #include <cstdint>
 #include <string>

@@ -1,10 +1,12 @@
-// Fuzzes a replica by what its peers say: sound messages of three validators, one of which lies, in any order, edited,
-// signed again with the liar's key, with any time between; through the node's own inbox into a replica whose duties are
-// done here. Whatever comes, its observer has nothing to object, what is refused goes no further, no other block than
-// the honest ones' becomes final, and nobody but the liar is accused. Input: the first byte says whether there is work;
-// then, for each message, a byte that names it, one byte of who sends it, how many edits, whether it is signed again
-// and how much time passes, and the edits (edits.h). Not covered: messages that carry envelopes (block_fuzz.cc),
-// later epochs, restarts.
+// Fuzzes a consensus replica with messages from three peers, one of which is Byzantine. Valid messages are reordered,
+// delayed, edited, and signed again with the Byzantine key, and then pass through the node's inbox into the replica.
+// The replica's invariants must hold, rejected messages must not reach it, only the honest blocks may become final, and
+// only the Byzantine node may be accused.
+//
+// Input: the first byte sets whether the replica has pending work. Each message is then a byte that selects it, a
+// control byte (see LLVMFuzzerTestOneInput), and the edits (edits.h).
+//
+// Not covered: messages that carry envelopes (block_fuzz.cc), later epochs, and restarts.
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -35,7 +37,7 @@ const HonestHistory& history() {
   return all;
 }
 
-/// A replica, and a runtime that does at once whatever it asks for.
+/// A replica with a fake runtime that carries out each of its actions immediately.
 class Node {
  public:
   explicit Node(bool has_work) : replica_(configuration(), {{chain_id(), {}, {}, {}}, {}, {}, {}, {}}) {
@@ -47,7 +49,7 @@ class Node {
 
   void take(ValidatorIndex from, runtime::PeerInput& input) {
     if (auto* proposal = std::get_if<runtime::ProposalFrame>(&input)) {
-      // Envelopes that nobody has are asked for without end.
+      // No node has these envelopes, so the block's verification never finishes.
       if (!proposal->envelope_ids.empty()) withheld_.insert(proposal->proposal.block.digest);
       step(Received{from, proposal->proposal});
     }
@@ -157,7 +159,8 @@ void sign_again(v1::Vote& message) {
   runtime::encode(*vote, message);
 }
 
-/// The message with the liar's signatures made anew over what it says by now, and a proposal's vote on its record.
+/// Signs the edited message again with the Byzantine node's key. A proposal's vote is first updated to match its
+/// record.
 std::string signed_again(const std::string& bytes) {
   v1::PeerMessage message;
   if (!message.ParseFromString(bytes)) return bytes;
@@ -196,7 +199,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   fuzz::Inbox inbox;
   for (std::size_t count = 0; left.size() >= 2 && count < kMessagesMax; ++count) {
     std::string message = history().messages()[left[0] % history().messages().size()];
-    const std::uint8_t how = left[1];  // 2 bits sender, 2 edits, 1 signature, 3 time
+    const std::uint8_t how = left[1];  // 2 bits sender, 2 number of edits, 1 sign again, 3 delay
     const ValidatorIndex from = 1 + how % 4 % kLiar;
     const std::size_t edits = std::min<std::size_t>((how >> 2U) % 4 * kEditBytes, left.size() - 2);
     message = fuzz::edited(message, left.data() + 2, edits);

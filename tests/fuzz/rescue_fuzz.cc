@@ -1,5 +1,5 @@
-// Proposals of a rescue as they come by mail: whatever is in the file, it is refused with a reason unless enough nodes
-// testified, and nobody did here. What holds of a link that root keys signed stays true of all that is made of it.
+// Fuzzes recovery proposals, which arrive as untrusted files. No input has a valid recovery statement, so each must be
+// rejected with a message. It also edits epoch links that root keys signed, which must never lead to other validators.
 #include <cstdint>
 #include <string>
 

@@ -1,5 +1,6 @@
-// The fast signature path and libsodium give the same verdict on every key, message and signature. An input holds a
-// recipe for a signature that satisfies the equation or nearly does, a message, and then edits of key and signature.
+// Checks that the fast signature path and libsodium give the same verdict on every key, message and signature. An input
+// holds a recipe for a signature that satisfies the equation or nearly does, a message, and edits to the key and
+// signature.
 #include <algorithm>
 
 #include "crafted_signature.h"
@@ -18,7 +19,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       .key_torsion = data[0] % test::kCofactor, .r_torsion = data[1] % test::kCofactor, .orders_added = data[2] % 16U};
   const std::string message = fuzz::text_of(data + kChoiceBytes, kMessageBytes);
   const std::uint8_t* scalars = data + kChoiceBytes + kMessageBytes;
-  // A fuzzer rarely clears 32 bytes at once, so one bit each leaves a scalar at zero.
+  // A fuzzer rarely zeroes 32 bytes at once, so one control bit per scalar leaves it at zero.
   if ((data[3] & 1U) == 0) std::copy_n(scalars, kScalarBytes, recipe.secret.begin());
   if ((data[3] & 2U) == 0) std::copy_n(scalars + kScalarBytes, kScalarBytes, recipe.nonce.begin());
 

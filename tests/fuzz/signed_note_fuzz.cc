@@ -1,5 +1,5 @@
-// Signed notes, checkpoint texts and verifier keys: what parses is written back byte for byte, and a signature is never
-// made up.
+// Fuzzes signed notes, checkpoint texts and verifier keys. Parsed input must format back to the same bytes, and a
+// verifier must count at most once.
 #include "edits.h"
 #include "proto/base/assert.h"
 #include "proto/checkpoint.h"

@@ -1,5 +1,5 @@
-// Fuzzes what a node that joins by a snapshot takes from strangers: the manifest and the items of a chunk, as bytes and
-// spoilt from sound ones. Nothing but the true items of a chunk may pass.
+// Fuzzes the untrusted data that a node receives when it joins from a snapshot: the manifest, the top pages and the
+// items of a chunk. The input is used both as raw bytes and as edits to valid data. Only a chunk's true items may pass.
 #include <algorithm>
 #include <array>
 #include <cstddef>
@@ -31,7 +31,7 @@ class Nothing final : public StateSource {
 struct Sample {
   Digest root;
   std::vector<std::string> top;
-  std::vector<StateItem> items;  // of the chunk below
+  std::vector<StateItem> items;  // the items of `chunk`
   std::uint32_t chunk{};
 };
 

@@ -1,5 +1,5 @@
-// Proof files: the input as a file, and as edits of sound proofs of presence and of absence. Whatever verifies is true
-// of the state whose root was signed.
+// Fuzzes proof files. The input is used both as a whole file and as edits to valid proofs of presence and absence. A
+// proof that verifies must be true of the state whose root was signed.
 #include "edits.h"
 #include "proto/base/assert.h"
 #include "proto/state_proof.h"

@@ -1,5 +1,5 @@
-// Texts of people: decimals, dates, instants, hex, base64, and what they type instead. What parses formats back to what
-// was written, any number formats, and any text can be shown.
+// Fuzzes the text parsers: decimals, dates, times, hex, base64 and typed values. Parsed values must survive a round
+// trip, every number must format, and every text must be made printable.
 #include <cstring>
 
 #include "edits.h"
@@ -37,7 +37,7 @@ void check_time(const std::string& text) {
   }
 }
 
-/// What was typed has one form, which means the same.
+/// Checks that normalizing a typed value preserves its meaning, and that normalizing it again changes nothing.
 void check_typed(const std::string& text) {
   const auto amount = typed_amount(text);
   KIMBERLITE_ASSERT(!amount || typed_amount(format_hundredths(*amount)) == *amount, "a typed amount reads back");

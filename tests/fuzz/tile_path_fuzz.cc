@@ -1,4 +1,4 @@
-// Paths of tiles as a node takes them: every tile has one path, the one that an audit asks for. Bundles too.
+// Fuzzes tile paths and entry bundles. Every tile must have exactly one path, and a valid bundle exactly one encoding.
 #include "proto/tile_path.h"
 
 #include "cli/audit/leaf_bundle.h"

@@ -1,5 +1,5 @@
-// Workbooks, whole ones and parts in a sound archive: whatever is read has rows in order, none blank, and exact cells
-// that are a number or a day; whatever is not says why. So with any number format.
+// Fuzzes workbooks, as whole files and as XML parts in a valid archive, and number formats. Parsed rows must be in
+// order and not blank, and exact cells must be numbers or dates. Every error must have a message.
 #include <string>
 #include <string_view>
 

@@ -69,7 +69,7 @@ TEST(Checkpoint, TextInAnyOtherFormIsRefused) {
   }
 }
 
-/// By the specification's words: which keys a policy has, and how many of which it asks for.
+/// Parses the policy as the specification describes, and checks its keys and its threshold.
 TEST(Checkpoint, ThePolicyAsksForOneHonestValidator) {
   const std::string policy = log_policy(four(), kOrigin);
   std::istringstream lines(policy);

@@ -87,7 +87,7 @@ inline CraftedSignature craft_signature(const SignatureRecipe& recipe, std::stri
   return made;
 }
 
-/// The verdict of the fast path, without libsodium behind it.
+/// Returns the verdict of the fast path, without the fallback to libsodium.
 inline bool fast_path_accepts(const PublicKey& key, std::string_view message, const Signature& signature) {
   const auto signer = FrequentSigner::for_key(key);
   return signer && signer->accepts(message, signature);

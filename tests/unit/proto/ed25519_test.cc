@@ -89,7 +89,7 @@ TEST(Ed25519, SmallOrderPublicKeyIsRefused) {
   }
 }
 
-// R = the identity, S = k a mod L: the holder of the key can make it, and the equation holds.
+// With R = the identity and S = k a mod L, the key's holder can make a signature that satisfies the equation.
 TEST(Ed25519, SmallOrderRIsRefused) {
   const SecretKey key = test::sample_key(7);
   const std::string message = "message";
@@ -128,7 +128,8 @@ TEST(Ed25519, EveryExampleIsJudgedAsTheNetworkDoes) {
   EXPECT_TRUE(check_signature_library());
 }
 
-// Later releases of libsodium multiply the equation by the cofactor. A node with one would accept what others refuse.
+// Later releases of libsodium multiply the equation by the cofactor. A node that used one would accept signatures that
+// other nodes reject.
 TEST(Ed25519, ALibraryThatJudgesOtherwiseIsRefused) {
   std::size_t accepted_with_cofactor = 0;
   for (const SignatureExample& example : signature_examples()) {

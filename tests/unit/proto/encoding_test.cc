@@ -49,7 +49,7 @@ TEST(Encoding, WhatDecodesIsCanonical) {
   EXPECT_TRUE(rc::check("a text that decodes is the encoding of its bytes", [] {
     const auto text = *rc::gen::container<std::string>(rc::gen::elementOf(std::string("AQgwZ048+/=")));
     const std::optional<std::string> bytes = from_base64(text);
-    RC_ASSERT((!bytes || to_base64(*bytes) == text));  // in one piece: RapidCheck's own "or" evaluates both sides
+    RC_ASSERT((!bytes || to_base64(*bytes) == text));  // parenthesized, because RapidCheck's || does not short-circuit
   }));
 }
 

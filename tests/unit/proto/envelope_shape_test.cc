@@ -1,4 +1,4 @@
-// The shape of envelopes and events: each kind of wrong field has its reason and its path.
+// Tests the shape checks of envelopes and events: each kind of invalid field gets the right reason and path.
 #include <google/protobuf/text_format.h>
 #include <gtest/gtest.h>
 
@@ -14,11 +14,11 @@
 namespace kimberlite {
 namespace {
 
-/// What makes a sound event wrong: fields as protobuf's text format has them, or the name of a field to clear.
+/// A change that makes a valid event invalid: either fields in protobuf's text format, or the name of a field to clear.
 struct Wrong {
   std::string change;
   Reason reason;
-  std::string field;  ///< that the refusal names, within the event's content
+  std::string field;  ///< the expected path in the error, relative to the event's message
 };
 
 Result<void> shape_of(const v1::Event& event) {
@@ -34,7 +34,7 @@ v1::Event sample_of(v1::Event::KindCase kind) {
   return {};
 }
 
-/// The content of an event, whatever its kind.
+/// Returns the message inside an event of any kind.
 google::protobuf::Message& content_of(v1::Event& event) {
   const auto& reflection = *event.GetReflection();
   return *reflection.MutableMessage(
@@ -48,7 +48,7 @@ void expect_wrong(const v1::Event& event, Reason reason, const std::string& fiel
   EXPECT_EQ(shape.error().field, "events[0]." + field);
 }
 
-/// Applies each case to the sound sample of its kind.
+/// Applies each change to the valid sample of this kind, and checks the resulting error.
 void expect_each(v1::Event::KindCase kind, const std::vector<Wrong>& cases) {
   const v1::Event sound = sample_of(kind);
   ASSERT_TRUE(shape_of(sound).has_value());
@@ -147,7 +147,7 @@ TEST(EnvelopeShape, WhatIsOptionalMayBeAbsent) {
   EXPECT_TRUE(shape_of(event).has_value());
 }
 
-// BAD_AMOUNT, HS_NOT_ROUGH, BAD_DATES and the like are the ledger's answers, in the scheme's order of guards.
+// The ledger reports BAD_AMOUNT, HS_NOT_ROUGH, BAD_DATES and similar errors itself, in the order that its rules define.
 TEST(EnvelopeShape, AmountsDatesAndRoughnessAreNotShape) {
   v1::Event event = test::sample_issue();
   v1::CertificateIssue& issue = *event.mutable_certificate_issue();

@@ -10,7 +10,7 @@
 namespace kimberlite {
 namespace {
 
-// Signs any payload, however wrong.
+// Signs any payload, even an invalid one.
 std::string sign_payload(const std::string& payload, const SecretKey& key = test::sample_key(1)) {
   v1::SignedEnvelope outside;
   outside.set_payload(payload);

@@ -1,4 +1,5 @@
-// The walk over epochs: each link of a sound chain is taken, and each alteration of one is refused with its place.
+// Tests the verification of epoch chains: a valid chain is accepted, and each alteration is rejected with the right
+// path.
 #include "proto/epoch_chain.h"
 
 #include <gmock/gmock.h>
@@ -22,7 +23,8 @@ using ::testing::StartsWith;
 
 const Digest kChainId = sha256("network");
 
-// Participant number `index` with the key that it has in this epoch: in each epoch another one has a new key.
+// Returns the number of the sample key that participant `index` uses in an epoch. In each epoch, one more participant
+// has a new key.
 unsigned char key_number(std::size_t index, std::uint64_t epoch) {
   return static_cast<unsigned char>(10 * index + (epoch > index + 1 ? 2 : 1));
 }
@@ -130,7 +132,7 @@ struct Spoiled {
   std::string field;
 };
 
-// The record is altered, and signed again by those who voted for it: what is wrong is what it says.
+// Returns a change that alters the record and signs it again, so that only the record's content is invalid.
 std::function<void(v1::EpochLink&)> record(const std::function<void(BlockHeader&)>& alter) {
   return [alter](v1::EpochLink& link) {
     BlockHeader header = header_of(2);

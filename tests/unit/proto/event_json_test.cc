@@ -1,4 +1,5 @@
-// Events <-> JSON: the scenario's lines survive the round trip, and each kind of bad input gets its own reason.
+// Tests the conversion between events and JSON: scenario lines survive a round trip, and each kind of bad input gets
+// its own reason.
 #include "proto/text/event_json.h"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-// What two signatures of one key prove, and all that keeps them from proving anything: votes that agree, one vote
-// written in two ways, signatures that do not hold. Whose key it is: tests/unit/cli/evidence_proof_test.cc and
+// Tests which pairs of signatures prove equivocation, and which do not: votes that agree, one vote encoded in two ways,
+// and invalid signatures. The ownership of the key is tested in tests/unit/cli/evidence_proof_test.cc and
 // tests/unit/ledger/evidence_test.cc.
 #include "proto/evidence.h"
 
@@ -23,7 +23,7 @@ v1::CheckpointSignature checkpoint(std::uint64_t size, char root, unsigned char 
   return test::signed_checkpoint(test::sample_key(signer), kEvidenceOrigin, size, root);
 }
 
-/// Why the pair proves nothing against the key of signer 1: "field: reason"; empty if it does.
+/// Returns "field: message" if the pair is not valid evidence against signer 1, and "" if it is.
 template <typename Signed>
 std::string fault(const Signed& first, const Signed& second) {
   const auto pair = test::evidence_pair("BW", test::sample_key(1).public_key(), first, second);
@@ -49,7 +49,7 @@ TEST(Evidence, VotesThatAgreeProveNothing) {
   EXPECT_EQ(fault(vote(VOTE_KIND_NOTARIZE, 'a'), other_view), agree);
 }
 
-/// A nullify vote signs zeros in place of a block. Who writes them out has no second vote.
+/// A nullify vote signs a zero digest. Writing those zeros out explicitly must not create a second vote.
 TEST(Evidence, OneVoteWrittenInTwoWaysFramesNobody) {
   auto written_out = vote(VOTE_KIND_NULLIFY, 0);
   written_out.set_block(std::string(Digest::kSize, '\0'));

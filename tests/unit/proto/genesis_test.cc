@@ -13,7 +13,7 @@ namespace {
 
 using ::testing::HasSubstr;
 
-// The message of the refusal of a genesis document spoilt in one way.
+// Corrupts the sample genesis document, and returns the resulting error message.
 std::string faults_after(const std::function<void(v1::Genesis&)>& spoil) {
   v1::Genesis genesis = test::sample_genesis();
   spoil(genesis);
@@ -54,7 +54,7 @@ TEST(Genesis, EveryByteOfTheFileCounts) {
   EXPECT_NE(one->chain_id, other->chain_id);
 }
 
-// Notepad puts it there, and the network was made without.
+// Notepad adds a byte order mark, which must not change the chain id.
 TEST(Genesis, AByteOrderMarkDoesNotCount) {
   const std::string json = format_genesis(test::sample_genesis());
   const Result<GenesisDocument> document = parse_genesis("\xEF\xBB\xBF" + json);

@@ -40,10 +40,10 @@ using google::protobuf::Message;
 using google::protobuf::OneofDescriptor;
 using google::protobuf::Reflection;
 
-constexpr int kEntries = 2;          // of each repeated field
-constexpr std::uint32_t kRules = 1;  // number of the rules whose formats are on file
+constexpr int kEntries = 2;          // entries in each repeated field
+constexpr std::uint32_t kRules = 1;  // the vectors cover the fields of this rules version
 
-// The last value with which the enumeration was released: what came later leaves the vectors as they are.
+// Returns the last value that the enum had when it was first released, so that later values do not change the vectors.
 int last_value(const google::protobuf::EnumDescriptor& type) {
   static const std::map<std::string_view, int> kGrown{{"KeyKind", v1::KEY_KIND_SANCTIONS},
                                                       {"MeasureKind", v1::MEASURE_KIND_MONITORED_EXPORT},
@@ -82,11 +82,11 @@ void set_scalar(Message& message, const FieldDescriptor& field, std::uint64_t se
     case FieldDescriptor::CPPTYPE_DOUBLE:
     case FieldDescriptor::CPPTYPE_FLOAT:
     case FieldDescriptor::CPPTYPE_MESSAGE:
-      break;  // there is no floating point in the protocol; messages are filled by their own fields
+      break;  // the protocol has no floating point, and fill() handles messages
   }
 }
 
-// Sets every field to a value that follows from its number; of a oneof the given alternative.
+// Sets every field to a value that is derived from its number. In a oneof, sets only the given alternative.
 void fill(Message& message, int alternative, std::uint64_t seed) {
   const Descriptor& type = *message.GetDescriptor();
   for (int i = 0; i < type.field_count(); ++i) {
@@ -111,13 +111,13 @@ std::string line(const std::vector<std::string>& fields) {
   return absl::StrJoin(fields, "|") + "\n";
 }
 
-// Vectors keep the name under which they were written: it is part of what is hashed.
+// Returns the type's original name. The name is part of the hashed bytes, so it must not follow later renames.
 std::string vector_name(const Descriptor& type) {
   constexpr std::string_view kQuorum = "Quorum";
   return type.name().starts_with(kQuorum) ? type.name().substr(kQuorum.size()) : type.name();
 }
 
-// Those whose messages are of the protocol; events of later rules are packed into one of another package.
+// Counts the alternatives whose types belong to this package. This excludes the Any into which later events are packed.
 int own_alternatives(const OneofDescriptor& oneof) {
   int count = 0;
   for (int index = 0; index < oneof.field_count(); ++index)
@@ -125,7 +125,7 @@ int own_alternatives(const OneofDescriptor& oneof) {
   return count;
 }
 
-// Every message type of a schema, and of a oneof each alternative.
+// Returns a vector for every message type in a schema file, and for each alternative of a oneof.
 std::string messages_of(const FileDescriptor& file) {
   std::string lines;
   for (int i = 0; i < file.message_type_count(); ++i) {

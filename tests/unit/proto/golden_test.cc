@@ -1,4 +1,5 @@
-// The formats do not change by accident: what this build computes is what tests/data/vectors/golden.txt says.
+// Guards against accidental format changes: the vectors that this build computes must equal
+// tests/data/vectors/golden.txt.
 #include "golden.h"
 
 #include <gtest/gtest.h>
@@ -38,7 +39,7 @@ TEST(Golden, CoversEveryRule) {
   }
 }
 
-// proto/README.md shows whole digests, keys and roots: each is on file as a vector.
+// Every digest, key and root that proto/README.md shows must be in the golden vectors.
 TEST(Golden, ExamplesOfTheReadmeAreVectors) {
   const std::string vectors = test::read_vector_file("golden.txt");
   const std::string readme = test::read_vector_file("../../../proto/README.md");
@@ -55,7 +56,7 @@ TEST(Golden, ExamplesOfTheReadmeAreVectors) {
   EXPECT_GE(shown, 10U);
 }
 
-/// The lines that it finds wrong are written to a file.
+/// Runs check.py on `file`, and returns its status. The lines that it rejects are written to the file `wrong`.
 int run_check(const std::string& file, const std::string& wrong) {
   const std::string command =
       "python3 '" + test::vector_path("check.py") + "' '" + file + "' >/dev/null 2>'" + wrong + "'";

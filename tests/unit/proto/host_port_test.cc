@@ -1,4 +1,4 @@
-// "host:port" as people write it, and in the one form that events have.
+// Tests "host:port" parsing, both for user input and for the canonical form in events.
 #include "proto/base/host_port.h"
 
 #include <gmock/gmock.h>
@@ -48,7 +48,7 @@ TEST(HostPort, RefusesAllElseNamingTheFieldAndTheRemedy) {
   }
 }
 
-// Rules decide by it, so it never changes.
+// The ledger's rules depend on this function, so its results must never change.
 TEST(HostPort, EventsHaveOneForm) {
   for (const char* text : {"node.example:7000", "1.2.3.4:1", "[2001:db8::1]:65535", "[a]:7", "x!:7"})
     EXPECT_TRUE(is_host_port(text)) << text;

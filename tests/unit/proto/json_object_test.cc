@@ -1,4 +1,4 @@
-// Objects that people hand in: a name that stands twice is refused, wherever it stands.
+// Tests the parsing of untrusted JSON objects. A duplicate key is rejected at any depth.
 #include "proto/base/json_object.h"
 
 #include <gtest/gtest.h>

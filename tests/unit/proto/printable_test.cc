@@ -1,4 +1,4 @@
-// Text of others cannot move the cursor, hide or begin a line.
+// Tests that untrusted text cannot move the cursor, hide other text or begin a new line.
 #include "proto/base/printable.h"
 
 #include <gtest/gtest.h>
@@ -40,7 +40,7 @@ TEST(Printable, AReaderSeesAllOfAText) {
     EXPECT_FALSE(is_seen(text)) << printable(text);
 }
 
-// An excerpt that ended within a character reached nobody: protobuf takes no text that is not UTF-8.
+// Protobuf rejects text that is not UTF-8, so an error whose excerpt split a character would not reach the client.
 TEST(Printable, AnExcerptEndsBetweenTwoCharacters) {
   EXPECT_EQ(beginning_of("Côte", 2), "C");
   EXPECT_EQ(beginning_of("Côte", 3), "Cô");

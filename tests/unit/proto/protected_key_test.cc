@@ -1,4 +1,5 @@
-// Keys under a passphrase: the vectors on file, which another program checks, and what must not open.
+// Tests passphrase-protected keys: the stored vectors, which an independent program also checks, and inputs that must
+// fail.
 #include "proto/protected_key.h"
 
 #include <gtest/gtest.h>
@@ -52,7 +53,7 @@ TEST(ProtectedKey, AnotherProgramAgrees) {
 TEST(ProtectedKey, OpensWithItsPassphraseAlone) {
   const SecretKey& key = test::key_named("one");
   const ProtectedKey closed = protect_key(key, "caf\u00e9 cr\u00e8me 10");
-  const auto opened = open_protected_key(closed, "cafe\u0301 cre\u0300me 10");  // as another keyboard writes it
+  const auto opened = open_protected_key(closed, "cafe\u0301 cre\u0300me 10");  // the same text, with combining accents
   ASSERT_TRUE(opened);
   EXPECT_EQ(opened->public_key(), key.public_key());
   for (const std::string_view wrong : {"cafe creme 10", "", "caf\xe9 cr\xe8me 10"})

@@ -1,4 +1,4 @@
-// An epoch that root keys end: whoever walks the epochs takes it if it is sound, and says what is wrong if it is not.
+// Tests epoch links that a disaster recovery produced: a valid link is accepted, and each defect gets the right error.
 #include "proto/rescue.h"
 
 #include <gmock/gmock.h>
@@ -20,7 +20,7 @@ namespace {
 
 using ::testing::StartsWith;
 
-/// The sample network's nodes; the last `changed` have other keys.
+/// Returns the sample network's validators, with new keys for the last `changed` of them.
 ValidatorSet nodes_with(std::size_t changed) {
   std::vector<Validator> validators = test::sample_network().validators.all();
   for (std::size_t i = 1; i <= changed; ++i)
@@ -41,17 +41,17 @@ TEST(Rescue, RootKeysOfAQuorumLeadToTheNextSet) {
   EXPECT_EQ(known->sets.back().digest(), nodes_with(2).digest());
 }
 
-// Of an epoch in which nothing was ever certified, the last block stands on the one before.
+// If an epoch never certified a block, its last block builds directly on the last block of the previous epoch.
 TEST(Rescue, AnotherOneCanFollowAtOnce) {
   const v1::EpochLink first = test::make_rescue_link(kSoundRescue);
   test::SampleRescue second{
       .voters = nodes_with(2), .next = nodes_with(3), .epoch = Epoch{2}, .ground = first.record_leaf()};
   EXPECT_EQ(test::must(walk_links({first, test::make_rescue_link(second)}))->sets.size(), 3U);
-  second.ground.clear();  // one that the nodes of the epoch before signed
+  second.ground.clear();  // use a base block that is signed with the previous epoch's keys
   EXPECT_FALSE(walk_links({first, test::make_rescue_link(second)}));
 }
 
-// They were lost between their votes for it and its being final.
+// The validators were lost after they certified the block and before they finalized it.
 TEST(Rescue, RootKeysMakeABlockFinalThatTheNodesHadCertified) {
   test::SampleRescue sample = kSoundRescue;
   sample.made_by_nodes = true;
@@ -71,7 +71,7 @@ struct SpoiledRescue {
   std::string name;
   test::SampleRescue sample;
   Reason reason;
-  std::string field;  ///< below the finalization
+  std::string field;  ///< the expected path, relative to the finalization
 };
 
 std::vector<SpoiledRescue> spoiled_rescues() {

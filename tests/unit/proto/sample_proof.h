@@ -1,4 +1,4 @@
-// A whole proof file of a small log and a small state, in the sample network: for tests and fuzz targets.
+// Builds complete proof files for a small log and state in the sample network, for tests and fuzz targets.
 #pragma once
 
 #include <cstddef>
@@ -16,16 +16,16 @@ namespace kimberlite::test {
 inline constexpr std::size_t kSampleLogSize = 11;
 inline constexpr std::size_t kSampleRecordIndex = 6;
 
-/// The sample genesis document, read once.
+/// Returns the sample genesis document, which is parsed once.
 const GenesisDocument& sample_network();
-/// Thirty certificates.
+/// Returns a state with thirty certificates.
 StateValues sample_state();
-/// The record at kSampleRecordIndex, with the root of sample_state().
+/// Returns the block record at kSampleRecordIndex, which has the root of sample_state().
 BlockHeader sample_header();
-/// The checkpoint of the log whose record is `header`.
+/// Returns the checkpoint of the sample log with `header` as its block record.
 Checkpoint sample_log_checkpoint(const BlockHeader& header, const std::string& origin);
 
-/// What to prove, and how.
+/// The key to prove, and the block record and checkpoint signers to use.
 struct SampleProof {
   std::string key = "certificate/BW-2601";
   BlockHeader header = sample_header();
@@ -33,7 +33,7 @@ struct SampleProof {
   std::string origin = "kimberlite.example/test";
 };
 
-/// The proof; `key` may be absent from the state.
+/// Builds the proof. If the key is not in the state, it is a proof of absence.
 v1::StateProof make_proof(const SampleProof& sample = {});
 
 }  // namespace kimberlite::test

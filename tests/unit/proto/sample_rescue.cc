@@ -19,7 +19,7 @@ std::string state_key(std::uint32_t validator) {
   return "key/" + root_key(validator).public_key().hex();
 }
 
-/// The root keys of all, and much else.
+/// Returns the sample state plus the root key records of all validators' participants.
 StateValues state_with_roots(const ValidatorSet& voters) {
   StateValues values = sample_state();
   for (std::uint32_t validator = 0; validator < voters.size(); ++validator) {

@@ -1,5 +1,5 @@
-// How root keys end an epoch of the sample network: sound links, and links in which one thing is wrong. Each
-// participant's root key is its node's first key plus ten.
+// Builds epoch links for a disaster recovery in the sample network, either valid or with one defect. The number of each
+// participant's root key is that of its first node key plus ten.
 #pragma once
 
 #include <cstdint>
@@ -18,11 +18,12 @@ struct SampleRescue {
   ValidatorSet voters;
   ValidatorSet next;
   Epoch epoch{1};
-  std::string ground;    ///< record on which the last block stands; empty: one that the epoch's nodes certified
-  bool made_by_nodes{};  ///< the last block: they certified that one, and not the one before
+  std::string ground;    ///< record of the last block's parent; empty: a block that the epoch's validators certified
+  bool made_by_nodes{};  ///< the validators certified the last block itself, rather than its parent
   std::vector<std::uint32_t> signers = {0, 1, 3};
-  std::function<void(v1::Rescue&)> alter = [](v1::Rescue&) {};   ///< before it is put into the certificate
-  std::function<void(BlockHeader&)> last = [](BlockHeader&) {};  ///< before root keys sign it
+  /// applied before the proof is put into the certificate
+  std::function<void(v1::Rescue&)> alter = [](v1::Rescue&) {};
+  std::function<void(BlockHeader&)> last = [](BlockHeader&) {};  ///< applied before the root keys sign the block
 };
 
 v1::EpochLink make_rescue_link(const SampleRescue& sample);

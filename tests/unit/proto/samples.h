@@ -1,5 +1,5 @@
-// A genesis document, an envelope and events of every kind whose bytes never change: golden vectors, the corpora of the
-// fuzz targets and proto/README.md stand on them.
+// A sample genesis document, envelope and events. Their bytes must never change, because the golden vectors, the fuzz
+// corpora and proto/README.md depend on them.
 #pragma once
 
 #include <string>
@@ -14,22 +14,21 @@
 
 namespace kimberlite::test {
 
-/// 32 bytes of 0xc1: a chain id.
+/// Returns a chain id of 32 bytes of 0xc1.
 Digest sample_chain_id();
 
-/// A sound network of four participants (AE, BW, EC, IN), each with a node (keys 1 to 4, in this order), on a replay
-/// clock.
+/// Returns a valid replay network of four participants (AE, BW, EC, IN), whose nodes have the sample keys 1 to 4.
 v1::Genesis sample_genesis();
-/// The same, read as a document.
+/// Returns sample_genesis() as a parsed document.
 GenesisDocument sample_genesis_document();
-/// The checkpoint signed by the nodes with these key bytes.
+/// Returns the checkpoint as a note signed by the sample keys with these numbers.
 std::string sample_checkpoint_note(const Checkpoint& checkpoint, const std::vector<unsigned char>& signers);
 
-/// One well-formed event of every kind, in order of field number.
+/// Returns one well-formed event of every kind in rules version 1, in order of field number.
 std::vector<v1::Event> sample_events();
-/// A well-formed certificate issue.
+/// Returns a well-formed cert.issue event.
 v1::Event sample_issue();
-/// A well-formed envelope with one issue.
+/// Returns a well-formed envelope that contains sample_issue().
 v1::Envelope sample_envelope();
 
 }  // namespace kimberlite::test

@@ -1,4 +1,5 @@
-// What the schemas say of events, records and fields: that everything is said, and that whoever reads it gets it.
+// Tests that the schemas declare all required options for events, records and fields, and that the code reads them
+// correctly.
 #include "proto/schema.h"
 
 #include <google/protobuf/message.h>
@@ -23,7 +24,7 @@ using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 using Form = v1::FieldOption;
 
-// Released names and their order: programs and files use them.
+// These names and their order are released, and programs and files depend on them.
 TEST(Schema, EventsOfRulesNumberOne) {
   const std::vector<std::string> expected = {
       "clock.advance",     "key.register",         "key.revoke",          "node.register",   "node.retire",
@@ -130,7 +131,7 @@ TEST(Event, NeedsTheRulesOfItsNewestField) {
   EXPECT_EQ(needed(v1::MotionSupport()), 2U);
 }
 
-// A value that no form takes, but the one that asks for anything.
+// Sets the field to a value that is invalid for every form except SET.
 void spoil(Message& message, const FieldDescriptor& field) {
   const auto& reflection = *message.GetReflection();
   const std::string text = "no form: /";
@@ -147,7 +148,7 @@ std::string fault_of(const Message& message) {
   return forms ? "" : forms.error().field;
 }
 
-// Grows by itself: of every event each field with a form is emptied and spoilt.
+// Clears and corrupts every field with a form in every sample event. New fields are covered automatically.
 TEST(Forms, EveryFieldWithAFormIsHeldToIt) {
   int checked = 0;
   for (const v1::Event& event : test::sample_events()) {

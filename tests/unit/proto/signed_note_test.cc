@@ -145,7 +145,7 @@ TEST(SignedNote, MalformedNotes) {
            "text\n\n\xe2\x80\x94 na+me " + std::string(kSignature) + "\n",         // plus in the name
            "text\n\n\xe2\x80\x94 na\xc2\xa0me " + std::string(kSignature) + "\n",  // no-break space in the name
            "text\n\n\xe2\x80\x94 name " + std::string(kSignature) + " \n",         // trailing space
-           std::string("text\n\n\xe2\x80\x94 name AAAAAA==\n"),                    // a key hash alone
+           std::string("text\n\n\xe2\x80\x94 name AAAAAA==\n"),                    // only a key hash
            std::string("text\n\n\xe2\x80\x94 name AAAAAAA\n"),                     // base64 without padding
            "te\rxt\n\n" + line,
            "te\txt\n\n" + line,
@@ -199,8 +199,8 @@ TEST(SignedNote, AKnownKeysWrongSignatureFailsTheNote) {
   EXPECT_FALSE(verify_note(altered, {verifier(1)}).has_value());
 }
 
-// Two keys whose 32-bit hashes under one name are the same, found by trying seeds: an attacker can do the same to a
-// victim's key.
+// These two keys have the same 32-bit hash under one name, and were found by trying seeds. An attacker can find such a
+// collision for any victim's key.
 TEST(SignedNote, KeysWithOneHashAreTriedInTurn) {
   const auto seed_of = [](std::string_view number) {
     std::string seed(number);

@@ -48,7 +48,7 @@ TEST(StateProof, ProvesAValue) {
   EXPECT_EQ(proven->checkpoint.signers, (std::vector<std::size_t>{0, 1}));
 }
 
-// These files were put together by another program, from the vectors and the formats as the readme gives them.
+// An independent program built these files from the vectors and the formats in proto/README.md.
 TEST(StateProof, AProofMadeByAnotherProgramIsTheSame) {
   Sample absent;
   absent.key = "certificate/XX-1";
@@ -87,8 +87,8 @@ TEST(StateProof, EveryFlippedBitIsRefused) {
       flipped[bit / 8] = static_cast<char>(flipped[bit / 8] ^ (1 << (bit % 8)));
       const auto proven = verify_state_proof(flipped, genesis());
       if (!proven) continue;
-      // What proves the absence of one key proves that of its neighbours in the map: the file then says so of the other
-      // key.
+      // A proof of absence is also valid for neighbouring keys in the map. The altered file then proves that another
+      // key is absent.
       EXPECT_FALSE(presence) << "bit " << bit;
       EXPECT_FALSE(proven->value.has_value()) << "bit " << bit;
       EXPECT_NE(proven->key, proof.key()) << "bit " << bit;
@@ -128,7 +128,7 @@ TEST(StateProof, FormatAndKeyAreRequired) {
   EXPECT_EQ(refusal(proof).field, "record_leaf");
 }
 
-// Each link that does not hold is the one that is named, with both values and a likely cause.
+// A way to corrupt a proof, with the reason and the proof step that the error must name.
 struct BrokenLink {
   std::function<void(v1::StateProof&)> spoil;
   Reason reason;

@@ -10,7 +10,7 @@
 namespace kimberlite {
 namespace {
 
-// The reason and the path of the refusal; fails the test if the bytes are taken.
+// Returns the reason and path of the parse error. Fails the test if the bytes parse.
 template <typename Message>
 std::pair<std::string, std::string> refusal(const std::string& bytes, const StrictLimits& limits = {}) {
   Message message;
@@ -23,7 +23,7 @@ std::pair<std::string, std::string> refusal(const std::string& bytes, const Stri
 
 using Refusal = std::pair<std::string, std::string>;
 
-// A field of wire type 2.
+// Encodes a short length-delimited field (wire type 2).
 std::string field(int number, std::string_view bytes) {
   std::string encoded(1, static_cast<char>(number << 3 | 2));
   encoded.push_back(static_cast<char>(bytes.size()));

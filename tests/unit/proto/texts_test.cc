@@ -1,5 +1,5 @@
-// Texts that people type mean the same to all programs as to the pages, whose tests read the same cases
-// (tests/browser/texts.test.mjs).
+// Tests that the C++ parsers read typed text exactly as the web console does. tests/browser/texts.test.mjs runs the
+// same cases.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -41,7 +41,7 @@ json::value goods_meaning(const std::string& text) {
   return is_hs_code(code) ? json::value(code) : json::value();
 }
 
-/// A refusal says what it is about, and how to write it.
+/// Returns the formatted value, or null after checking that the error explains how to write the value.
 template <typename Value, typename Format>
 json::value meaning(const Result<Value>& read, Format format) {
   if (read) return json::value(format(*read));

@@ -1,5 +1,5 @@
-// Tile paths: the specification's examples, the canonical form and nothing else, and what exists in a log of a given
-// size.
+// Tests tile paths: the specification's examples, the rejection of non-canonical paths, and which tiles exist in a log
+// of a given size.
 #include "proto/tile_path.h"
 
 #include <gtest/gtest.h>
@@ -13,7 +13,8 @@ namespace {
 
 constexpr std::uint64_t kIndexMax = std::numeric_limits<std::uint64_t>::max();
 
-/// The specification's encoding, written from its text: zero-padded groups of three, all but the last behind an "x".
+/// An independent implementation of the specification's encoding: zero-padded groups of three digits, each but the last
+/// prefixed with "x".
 std::string encode(std::uint64_t index) {
   std::string digits = std::to_string(index);
   while (digits.size() % 3 != 0) digits.insert(0, "0");
@@ -82,7 +83,7 @@ INSTANTIATE_TEST_SUITE_P(
                     "/tile/0/000.p/01", "/tile/0/000.p/-1", "/tile/0/000.p/1/", "/tile/0/000.p/1.p/1",
                     "/tile/0/000.p/1x", "/tile/0/000.P/1", "/tile/0/000.q/1", "/tile/0/.p/1", "/tile/0.p/1",
                     "/tile/0/x001.p/1/234", "/tile/0/000.p/99999999999999999999",
-                    // elsewhere
+                    // path traversal, escapes and suffixes
                     "/tile/0/../0/000", "/tile/%30/000", "/tile/0/000?", "/tile/0/000#x", "/tile/0/000 "));
 
 TEST(TilePath, GroupsOfThreeDigits) {

@@ -1,4 +1,4 @@
-// Values as people type them: what is said of those that may mean two things. What each text means: texts_test.cc.
+// Tests the error messages and the notation inference for typed values. texts_test.cc tests the parsed values.
 #include "proto/text/typed_value.h"
 
 #include <gmock/gmock.h>

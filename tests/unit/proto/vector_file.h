@@ -1,4 +1,4 @@
-// Reads the test vectors under tests/data/vectors: lines of fields parted by '|', '#' starts a comment line.
+// Reads the test vectors in tests/data/vectors. Fields are separated by '|', and '#' starts a comment line.
 #pragma once
 
 #include <string>
@@ -9,19 +9,19 @@
 
 namespace kimberlite::test {
 
-/// Path of a vector file.
+/// Returns the path of a vector file.
 std::string vector_path(std::string_view name);
-/// The bytes of a vector file; fails the test if it cannot be read.
+/// Returns the bytes of a vector file. Fails the test if it cannot be read.
 std::string read_vector_file(std::string_view name);
-/// Its lines without comments, split at `separator`.
+/// Returns the lines of a vector file without comments, each split into fields.
 std::vector<std::vector<std::string>> read_vector_lines(std::string_view name);
-/// `text` split at `separator`; no parts if it is empty.
+/// Splits `text` at `separator`. Empty text has no parts.
 std::vector<std::string> split(std::string_view text, char separator);
-/// Bytes of hex; fails the test if it is not hex.
+/// Decodes hex. Fails the test if it is invalid.
 std::string unhex(std::string_view hex);
-/// Digest of 64 hex characters; fails the test otherwise.
+/// Parses a digest of 64 hex characters. Fails the test if it is invalid.
 Digest digest_of_hex(std::string_view hex);
-/// Digests of a comma-separated list of hex.
+/// Parses a comma-separated list of hex digests.
 std::vector<Digest> digests_of_hex(std::string_view list);
 
 }  // namespace kimberlite::test

@@ -1,5 +1,5 @@
-// Files that are no table are told by what they are, and ends of lines are those that spreadsheets see. Encodings are
-// tested with whole registers, in unit/cli/spreadsheet_test.cc.
+// Tests that unsupported file types are recognized, and that line endings are read as spreadsheets read them. Encodings
+// are tested in spreadsheet_test.cc and register_test.cc.
 #include "node/registers/file_text.h"
 
 #include <gmock/gmock.h>
@@ -20,7 +20,7 @@ std::string kind_of(std::string_view bytes, std::string_view name = {}) {
   return fault ? fault->message : "a table";
 }
 
-/// As the containers of old documents have names of their parts.
+/// Returns the start of an OLE compound file with this stream name in UTF-16.
 std::string old_container(std::string_view part) {
   std::string bytes = "\xD0\xCF\x11\xE0";
   for (const char letter : part) bytes.append({letter, '\0'});

@@ -1,4 +1,4 @@
-// Files of events, CSV and NDJSON: good rows, and each kind of bad row. Registers: register_test.cc.
+// Tests event sheets and NDJSON files, with valid rows and each kind of invalid row. register_test.cc tests registers.
 #include "node/registers/import_file.h"
 
 #include <gmock/gmock.h>
@@ -28,7 +28,7 @@ TEST(Csv, BrokenQuotesAreNamedByLine) {
   EXPECT_EQ(parse_csv("a\n\"x\"y\n").error().field, "line 2");
 }
 
-// Only CR LF and LF end a row: a CR elsewhere is text, and must not make two rows of one line.
+// Only CR LF and LF end a row. A lone CR is text, and must not split a line into two rows.
 TEST(Csv, ALoneCarriageReturnIsText) {
   const auto rows = test::must(parse_csv("a\rb,c\r\nd\r"));
   ASSERT_EQ(rows->size(), 2U);

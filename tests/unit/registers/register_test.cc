@@ -1,5 +1,5 @@
-// Registers of offices: what is read, what is asked, and what is refused. Each case is a sound register with one thing
-// changed that is ordinary somewhere.
+// Tests which registers are read, which raise questions and which are rejected. Each case is a valid register with one
+// variation that is common in some office.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -22,7 +22,7 @@ using ::testing::HasSubstr;
 
 const Roll kRoll{{"AO", "Angola"}, {"BW", "Botswana"}, {"EC", "European Community"}, {"IN", "India"}};
 
-/// What is typed between the cells of a register whose names are those of an empty one.
+/// The header row for most cases. It uses headings like those of the template.
 constexpr std::string_view kNames = "Certificate number,Destination,Country of origin,Carats,Value,Parcels,HS code\n";
 
 std::string words(const v1::CertificateIssue& issue) {
@@ -37,8 +37,8 @@ std::string words(const v1::CertificateIssue& issue) {
   return text;
 }
 
-/// One line for each certificate, fault, question ("?", or "??" if nothing is signed without an answer) and row that is
-/// left out.
+/// Imports a register, and returns one line for each certificate, error ("!"), question ("?", or "??" if it blocks
+/// signing) and skipped row ("-").
 std::string read(std::string_view text, ReadingOptions options = {}) {
   options.roll = kRoll;
   const auto file = read_import(text, options);
@@ -68,17 +68,17 @@ TEST(Register, HasARowForEachCertificate) {
 TEST(Register, EachColumnHasANotationOfItsOwn) {
   const std::string names =
       "Certificate number;Date of issue;Date of expiry;Destination;Carats;Value;Parcels;HS code\n";
-  // A scale prints points, the spreadsheet commas; nothing tells what 134.520 means.
+  // A scale prints decimal points and the spreadsheet decimal commas, so 134.520 is ambiguous.
   EXPECT_THAT(read(names + "BW-0000001;;;IN;134.520;10 508,82;1;710231\n"),
               testing::AllOf(HasSubstr("! 2 carats"), HasSubstr("? notation Carats: either_amount")));
   EXPECT_THAT(read(names + "BW-0000001;;;IN;134.520;10 508,82;1;710231\nBW-0000002;;;IN;12.50;10,5;1;710231\n"),
               HasSubstr("BW-0000001 IN 134.52ct $10508.82"));
   EXPECT_THAT(read(names + "BW-0000001;23/12/2026;02/01/2027;IN;1,5;9;1;710231\n"),
               testing::AllOf(HasSubstr("! 2 expiry_date"), HasSubstr("? notation Date of expiry: either_day")));
-  // The million tells how the column writes thousands.
+  // The value in the millions reveals the column's thousands separator.
   EXPECT_THAT(read_rows("BW-0000001,IN,BW,12.5,\"1,124\",1,710231\nBW-0000002,IN,BW,12.5,\"1,234,567\",1,710231\n"),
               HasSubstr("$1124.00"));
-  // Parcels come whole.
+  // Parcels are whole numbers.
   EXPECT_THAT(read_rows("BW-0000001,IN,BW,12.5,9,\"3,000\",710231\n"), HasSubstr("? notation Parcels: either_amount"));
   EXPECT_THAT(read_rows("BW-0000001,IN,BW,12.5,9,\"3,000\",710231\nBW-0000002,IN,BW,12.5,9,\"1,250\",710231\n"),
               HasSubstr("$9.00 3000 "));
@@ -104,7 +104,7 @@ TEST(Register, OtherUnitsAndEqualColumnsAreAskedAbout) {
     EXPECT_THAT(with_value(name), HasSubstr("?? columns " + name + ": other_unit")) << name;
   EXPECT_THAT(read("Certificate,Destination,Weight (%),Value,Parcels\nBW-0000001,IN,12.5,9,1\n"),
               HasSubstr("other_unit"));
-  // The name that states the unit goes first, and so does the field's own.
+  // A heading that includes the unit, or is the field's own name, takes precedence.
   EXPECT_THAT(read("Certificate,Destination,Weight,Carats,Value (€),Value (US$)\nBW-0000001,IN,24.90,124.52,9,10\n"),
               HasSubstr("124.52ct $10.00"));
   const std::string declared_and_found = "Certificate,Destination,Carats,Value,Carats\n";
@@ -222,7 +222,7 @@ TEST(Register, TheTemplateIsOne) {
             "BW-0000001 IN 12.50ct $500.00 1 710231:12.50 of 2026-12-22 from BW-TRADER-01 to IN-TRADER-01\n");
 }
 
-// Of fifteen kinds of offices, each over the same certificate.
+// The same certificate under the headings of many offices and languages.
 TEST(Register, IsReadInTheWordsOfManyOffices) {
   const std::string cells =
       "BW-0000001|2026-12-01|2027-01-20|EC|BW|124.52|10508.82|2|710231|BW-TRADER-01|EC-TRADER-01\n";
@@ -248,7 +248,7 @@ TEST(Register, IsReadInTheWordsOfManyOffices) {
   }
 }
 
-// As spreadsheets of France and Russia save CSV, which say nowhere in what it is written.
+// Spreadsheets in France and Russia save CSV in a legacy encoding without declaring it.
 TEST(Register, IsReadInTheEncodingOfItsWords) {
   EXPECT_THAT(read("Num\xE9ro du certificat;Pays de destination;Poids;Valeur;Colis;Code SH\n"
                    "BW-0000001;C\xF4te d'Ivoire;10;9;1;710231\n"),
@@ -260,7 +260,7 @@ TEST(Register, IsReadInTheEncodingOfItsWords) {
       << "nobody reads the remark";
 }
 
-// An American spreadsheet took 01/12/2026 for a day in January, and left 23/12/2026 as it was.
+// A spreadsheet with a US locale stored 01/12/2026 as 12 January, and left 23/12/2026 as text.
 TEST(Register, DaysThatASpreadsheetTurnedRoundAreAskedAbout) {
   const Table table{.sheets = {"2026"},
                     .names = {"Certificate", "Date of issue"},
@@ -278,7 +278,7 @@ TEST(Register, DaysThatASpreadsheetTurnedRoundAreAskedAbout) {
   EXPECT_EQ(first_day(), "2026-12-01");
 }
 
-// In a workbook, what belongs to both rows of a certificate stands in one cell beside them.
+// In a workbook, a value that applies to both rows of a certificate is in one merged cell.
 TEST(Register, MergedCellsAreSaidOnce) {
   Table table{.sheets = {"2026"},
               .names = {"Certificate", "Parcels", "Carats", "HS code"},

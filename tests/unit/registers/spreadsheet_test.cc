@@ -1,5 +1,5 @@
-// Sheets of events as spreadsheets and people save them: separators, titles, encodings, lists and amounts; and the rows
-// that failed, written as a file again. What each value may look like: texts_test.cc.
+// Tests event sheets as spreadsheets and people save them (separators, titles, encodings, lists and amounts), and the
+// file of failed rows. texts_test.cc tests the formats of single values.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -14,7 +14,7 @@
 namespace kimberlite::registers {
 namespace {
 
-/// One certificate of 12.50 carats, however the file was saved.
+/// Expects the file to contain one certificate of 12.50 carats.
 void expect_issue(std::string_view bytes, const std::string& encoding = {}) {
   const auto file = read_import(bytes, {.source = {.encoding = encoding}});
   ASSERT_TRUE(file) << file.error().to_string() << "\n" << bytes;
@@ -99,7 +99,7 @@ TEST(Spreadsheet, WhatMayMeanTwoThingsIsToldByTheOtherRows) {
   EXPECT_EQ(both->lines[0].event->receipt_supplement().weight_centicarats(), 123'400);
 }
 
-/// The lines of a text that failed, as a file.
+/// Returns the file of failed rows for this import.
 std::string rest_of(const std::string& text, ImportFormat format, const std::vector<Problem>& problems) {
   const ReadingOptions options{.format = format};
   return failed_rows(text, options, *test::must(read_import(text, options)), problems);

@@ -18,7 +18,7 @@ std::string archive_of(const Parts& parts) {
   for (const auto& [name, text] : parts) {
     const zip_int64_t part =
         zip_file_add(archive, name.c_str(), zip_source_buffer(archive, text.data(), text.size(), 0), ZIP_FL_ENC_UTF_8);
-    // Compressing takes longer than all else that a fuzz target does with a small part.
+    // Store small parts uncompressed, because compression would dominate a fuzz target's running time.
     if (text.size() < kCompressedBytes)
       zip_set_file_compression(archive, static_cast<zip_uint64_t>(part), ZIP_CM_STORE, 0);
   }

@@ -1,4 +1,4 @@
-// Makes workbooks for tests, as small as programs may write them. Thread-safe: pure.
+// Builds minimal workbooks for tests. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -11,27 +11,28 @@ namespace kimberlite::registers::test {
 
 using Parts = std::vector<std::pair<std::string, std::string>>;
 
-/// A .zip with these files, by their names.
+/// Returns a ZIP archive with these file names and contents.
 std::string archive_of(const Parts& parts);
 
 /// An .xlsx with one sheet.
 struct Xlsx {
-  std::string rows;           ///< within sheetData
-  std::string after_rows{};   ///< such as mergeCells
-  std::string formats{};      ///< codes of number formats, one a line; cells name them as their styles, from 1
+  std::string rows;           ///< XML content of sheetData
+  std::string after_rows{};   ///< XML after sheetData, such as mergeCells
+  std::string formats{};      ///< number format codes, one per line; they become the cell styles 1, 2, ...
   std::string texts{};        ///< the items of sharedStrings
-  std::string book{};         ///< what stands in the workbook before its sheets
-  std::string sheet_state{};  ///< " state=\"hidden\""
+  std::string book{};         ///< XML in workbook.xml before the list of sheets
+  std::string sheet_state{};  ///< extra attributes of the sheet, such as " state=\"hidden\""
 
   [[nodiscard]] Parts parts() const;
 };
 
-/// An .ods: its styles, and its tables.
+/// Returns an .ods file with this XML for its tables and styles.
 std::string ods_of(const std::string& tables, const std::string& styles = {});
 
-/// The sheets as text: cells between |, an exact one with a ! behind it, each row behind its number.
+/// Formats sheets as text. Each row starts with its line number, cells are separated by "|", and exact cells end in
+/// "!".
 std::string shown_grids(const std::vector<Grid>& grids);
-/// What read_workbook makes of it: the sheets, or the message of its error.
+/// Runs read_workbook, and returns the formatted sheets or the error message.
 std::string read(const std::string& workbook);
 std::string read(const Xlsx& workbook);
 

@@ -1,5 +1,4 @@
-// What a number format makes of a number. Expected texts are what Excel and LibreOffice show, without the marks between
-// thousands.
+// Tests number formats. The expected texts are what Excel and LibreOffice display, without thousands separators.
 #include "node/registers/workbook/number.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// Workbooks as LibreOffice and other programs write .ods.
+// Tests the reading of .ods workbooks, as LibreOffice and other programs write them.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@ namespace {
 
 using ::testing::HasSubstr;
 
-/// A sheet with these rows.
+/// Returns the XML of a sheet with these rows.
 std::string table(const std::string& rows, const std::string& name = "2026", const std::string& style = "ta1") {
   return "<table:table table:name=\"" + name + "\" table:style-name=\"" + style + "\">" + rows + "</table:table>";
 }

@@ -1,5 +1,5 @@
-// Workbooks as Excel and other programs write .xlsx, and what must not be read from them. How numbers look is tested in
-// workbook_number_test.cc.
+// Tests the reading of .xlsx workbooks, including damaged and oversized ones. workbook_number_test.cc tests number
+// formats.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
-# Each program lacks one guard of the fast signature path. The check that runs at start-up and in unit_proto must then
-# fail on the example for that guard. The programs need no precompiled header, and compile in about a second each.
+# Each program here lacks one guard of the fast signature path. The check that runs at start-up and in unit_proto must
+# then fail on the example for that guard. The programs need no precompiled header, and compile in about a second each.
 add_library(signature_self_check OBJECT self_check_main.cc)
 target_link_libraries(signature_self_check PRIVATE kimberlite_warnings PUBLIC kimberlite_proto PkgConfig::sodium)
 
