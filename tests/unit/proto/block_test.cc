@@ -57,7 +57,7 @@ TEST(Block, DigestIsTheLeafHash) {
   EXPECT_EQ(block_digest(leaf), leaf_hash(leaf));
 }
 
-TEST(Block, EachFaultOfARecordIsNamed) {
+TEST(Block, ReportsEachInvalidRecordField) {
   struct Case {
     std::function<void(v1::BlockRecord&)> spoil;
     Reason reason;
@@ -126,7 +126,7 @@ TEST(AcceptedLeaf, HoldsTheEnvelopeByteForByte) {
   EXPECT_EQ(serialize_canonical(entry.accepted()), envelope);
 }
 
-TEST(AcceptedLeaf, EnvelopesOfEveryLengthOfVarint) {
+TEST(AcceptedLeaf, RoundTripsEveryVarintLength) {
   for (const std::size_t size : {1U, 127U, 128U, 16'383U, 16'384U, 60'000U}) {
     const std::string envelope(size, 'x');
     EXPECT_EQ(decode_accepted_leaf(encode_accepted_leaf(envelope)), envelope) << size;
@@ -134,7 +134,7 @@ TEST(AcceptedLeaf, EnvelopesOfEveryLengthOfVarint) {
   EXPECT_LE(encode_accepted_leaf(std::string(kEnvelopeBytesMax, 'x')).size(), 0xffffU) << "a leaf fits a tile entry";
 }
 
-TEST(AcceptedLeaf, BlockRecordIsTold) {
+TEST(AcceptedLeaf, DecodesBlockRecordAsEmpty) {
   EXPECT_EQ(decode_accepted_leaf(encode_block_leaf(block_header())), "");
 }
 

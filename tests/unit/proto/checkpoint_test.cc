@@ -36,7 +36,7 @@ TEST(Checkpoint, ExampleOfTheSpecification) {
   EXPECT_EQ(checkpoint->text(), note->text);
 }
 
-TEST(Checkpoint, ACheckpointOfALogInTheWorldVerifies) {
+TEST(Checkpoint, VerifiesGoChecksumDatabaseCheckpoint) {
   const Result<SignedNote> note = parse_note(test::read_vector_file("checkpoint-sumdb.txt"));
   const Result<NoteVerifier> key =
       NoteVerifier::from_string("sum.golang.org+033de0ae+Ac4zctda0e5eza+HJyk9SxEdh+s3Ux18htTTAD8OuAn8");
@@ -70,7 +70,7 @@ TEST(Checkpoint, TextInAnyOtherFormIsRefused) {
 }
 
 /// Parses the policy as the specification describes, and checks its keys and its threshold.
-TEST(Checkpoint, ThePolicyAsksForOneHonestValidator) {
+TEST(Checkpoint, PolicyRequiresAWeakQuorumOfWitnesses) {
   const std::string policy = log_policy(four(), kOrigin);
   std::istringstream lines(policy);
   std::vector<std::string> logs;
@@ -120,7 +120,7 @@ TEST(Checkpoint, SignaturesAreCheckedOneByOneAndTogether) {
   EXPECT_EQ(verified->signers, (std::vector<std::size_t>{0, 2, 3}));
 }
 
-TEST(Checkpoint, TheSignatureIsThatOfANote) {
+TEST(Checkpoint, SignatureMatchesSignedNoteSignature) {
   const Checkpoint checkpoint = sample_checkpoint();
   const SecretKey key = test::sample_key(1);
   const NoteSignature line = sign_note(checkpoint.text(), kOrigin, key);
@@ -128,7 +128,7 @@ TEST(Checkpoint, TheSignatureIsThatOfANote) {
   EXPECT_EQ(test::sample_checkpoint_note(checkpoint, {1}), format_note({checkpoint.text(), {line}}));
 }
 
-TEST(Checkpoint, TooFewSignaturesSayWhoseAreMissing) {
+TEST(Checkpoint, ErrorListsMissingSigners) {
   const auto verified = verify_checkpoint(test::sample_checkpoint_note(sample_checkpoint(), {2}), kOrigin, four(), 2);
   ASSERT_FALSE(verified.has_value());
   EXPECT_EQ(verified.error().reason, Reason::NOT_ENOUGH_SIGNATURES);
@@ -149,7 +149,7 @@ TEST(Checkpoint, KeysThatAreNotInTheSetDoNotCount) {
   EXPECT_TRUE(verify_checkpoint(test::sample_checkpoint_note(sample_checkpoint(), {1, 7, 2}), kOrigin, four(), 2));
 }
 
-TEST(Checkpoint, OtherOriginShowsBoth) {
+TEST(Checkpoint, WrongOriginErrorShowsBothOrigins) {
   const auto verified =
       verify_checkpoint(test::sample_checkpoint_note(sample_checkpoint(), {1, 2}), "other", four(), 2);
   ASSERT_FALSE(verified.has_value());

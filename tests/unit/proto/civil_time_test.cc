@@ -18,7 +18,7 @@ TEST(CivilTime, KnownDays) {
   EXPECT_EQ(format_date(-1), "1969-12-31");
 }
 
-TEST(CivilTime, DatesThatAreNoneAreRefused) {
+TEST(CivilTime, RejectsInvalidDates) {
   for (const char* text : {"", "2007", "2007-1-2", "2007-02-29", "1900-02-29", "2007-13-01", "2007-00-01", "2007-01-00",
                            "2007-01-32", "2007-04-31", "2007/01/02", "20070102", "02-01-2007", "2007-01-02 ",
                            " 2007-01-02", "2007-01-0x", "-007-01-02", "+2007-1-02", "2007-01-02T00:00:00Z"}) {
@@ -40,7 +40,7 @@ TEST(CivilTime, EveryDayOfFourCenturiesRoundTripsInOrder) {
   }
 }
 
-TEST(CivilTime, DaysBeyondFourDigitYearsHaveAText) {
+TEST(CivilTime, FormatsYearsBeyondFourDigits) {
   EXPECT_EQ(format_date(std::numeric_limits<std::int32_t>::max()), "5881580-07-11");
   EXPECT_EQ(format_date(std::numeric_limits<std::int32_t>::min()), "-5877641-06-23");
 }
@@ -64,7 +64,7 @@ TEST(CivilTime, Instants) {
   EXPECT_EQ(format_time(TimeMs{-1}), "1969-12-31T23:59:59.999Z");
 }
 
-TEST(CivilTime, InstantsThatAreNoneAreRefused) {
+TEST(CivilTime, RejectsInvalidTimes) {
   for (const char* text :
        {"", "2007-01-31", "2007-01-31T12:00:00", "2007-01-31 12:00:00Z", "2007-01-31T24:00:00Z", "2007-01-31T12:60:00Z",
         "2007-01-31T12:00:60Z", "2007-01-31T12:00:00.1Z", "2007-01-31T12:00:00.1234Z", "2007-01-31T12:00:00,123Z",

@@ -64,7 +64,7 @@ TEST(Decimal, EverythingElseIsRefusedWithBadAmount) {
   EXPECT_FALSE(parse_hundredths(std::string_view("1\0", 2)).has_value());
 }
 
-TEST(Decimal, ALongTextIsQuotedInPartOnly) {
+TEST(Decimal, ErrorTruncatesLongInput) {
   const Result<std::int64_t> parsed = parse_hundredths(std::string(100'000, '9'));
   ASSERT_FALSE(parsed.has_value());
   EXPECT_LT(parsed.error().message.size(), 200U);
@@ -83,14 +83,14 @@ TEST(Decimal, Formats) {
   EXPECT_EQ(format_hundredths_grouped(-100'000), "-1,000.00");
 }
 
-TEST(Decimal, WhatIsFormattedParsesBack) {
+TEST(Decimal, FormattedValuesRoundTrip) {
   EXPECT_TRUE(rc::check("round trip", [] {
     const auto value = *rc::gen::inRange<std::int64_t>(0, kParsedMax);
     RC_ASSERT(parse_hundredths(format_hundredths(value)).value() == value);
   }));
 }
 
-TEST(Decimal, WhatParsesIsTheNumberWritten) {
+TEST(Decimal, ParsedTextRoundTrips) {
   EXPECT_TRUE(rc::check("a text is refused, or formats back to itself with zeros added", [] {
     const auto text = *rc::gen::container<std::string>(rc::gen::elementOf(std::string("0123456789.5-+, e")));
     const Result<std::int64_t> parsed = parse_hundredths(text);

@@ -23,7 +23,7 @@ TEST(Digest, PartsAreConcatenated) {
   EXPECT_EQ(sha256("ab", "", "c"), sha256("abc"));
 }
 
-TEST(Digest, TagIsPartedByANewline) {
+TEST(Digest, TagIsSeparatedByANewline) {
   EXPECT_EQ(tagged_digest("kimberlite/v1/envelope", "payload"), sha256("kimberlite/v1/envelope\npayload"));
   EXPECT_NE(tagged_digest("kimberlite/v1/envelope", "payload"), tagged_digest("kimberlite/v1/envelopep", "ayload"));
 }
@@ -49,7 +49,7 @@ TEST(Digest, OnlyTheZeroDigestIsZero) {
   EXPECT_FALSE(sha256("").is_zero());
 }
 
-TEST(Digest, OrderIsThatOfTheBytes) {
+TEST(Digest, OrdersByBytes) {
   Digest low;
   Digest high;
   low.bytes[31] = 255;
@@ -57,7 +57,7 @@ TEST(Digest, OrderIsThatOfTheBytes) {
   EXPECT_LT(low, high);
 }
 
-TEST(Digest, ThreadsDoNotDisturbOneAnother) {
+TEST(Digest, IsThreadSafe) {
   std::vector<int> right(4);
   std::vector<std::thread> threads;
   for (std::size_t thread = 0; thread < right.size(); ++thread) {

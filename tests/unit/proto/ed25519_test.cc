@@ -119,7 +119,7 @@ TEST(Ed25519, SmallOrderRIsRefused) {
   EXPECT_FALSE(verified_on_both_paths(key.public_key(), message, signature));
 }
 
-TEST(Ed25519, EveryExampleIsJudgedAsTheNetworkDoes) {
+TEST(Ed25519, EveryExampleGetsItsExpectedVerdict) {
   for (const SignatureExample& example : signature_examples()) {
     EXPECT_EQ(verify_signature(key_of_hex(example.key), example.message, signature_of_hex(example.signature)),
               example.valid)
@@ -130,7 +130,7 @@ TEST(Ed25519, EveryExampleIsJudgedAsTheNetworkDoes) {
 
 // Later releases of libsodium multiply the equation by the cofactor. A node that used one would accept signatures that
 // other nodes reject.
-TEST(Ed25519, ALibraryThatJudgesOtherwiseIsRefused) {
+TEST(Ed25519, SelfCheckRejectsALibraryWithOtherVerdicts) {
   std::size_t accepted_with_cofactor = 0;
   for (const SignatureExample& example : signature_examples()) {
     if (example.name.find("only the cofactor") == std::string_view::npos) continue;
@@ -165,7 +165,7 @@ TEST(Ed25519, WrongLengthsAreRefused) {
   EXPECT_FALSE(SecretKey::from_seed(std::string(64, 'x')).has_value());
 }
 
-TEST(Ed25519, FreshKeysDifferAndComeBackFromTheirSeeds) {
+TEST(Ed25519, GeneratedKeysDifferAndRoundTripThroughSeeds) {
   const SecretKey first = SecretKey::generate();
   const SecretKey second = SecretKey::generate();
   EXPECT_NE(first.public_key(), second.public_key());

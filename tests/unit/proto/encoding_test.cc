@@ -45,7 +45,7 @@ TEST(Encoding, EveryByteStringRoundTrips) {
   }));
 }
 
-TEST(Encoding, WhatDecodesIsCanonical) {
+TEST(Encoding, DecodesOnlyCanonicalBase64) {
   EXPECT_TRUE(rc::check("a text that decodes is the encoding of its bytes", [] {
     const auto text = *rc::gen::container<std::string>(rc::gen::elementOf(std::string("AQgwZ048+/=")));
     const std::optional<std::string> bytes = from_base64(text);

@@ -86,7 +86,7 @@ TEST(EnvelopeShape, FieldsOfTheEnvelope) {
   EXPECT_EQ(refusal([](auto& e) { e.add_events(); }), "MISSING_FIELD events[1].kind");
 }
 
-TEST(EnvelopeShape, ObserversAndOfficesSignToo) {
+TEST(EnvelopeShape, AcceptsObserverAndOtherPartyCodes) {
   v1::Envelope envelope = test::sample_envelope();
   for (const char* code : {"WDC", "UNSC", "CLOCK", "ABCDEFGH"}) {
     envelope.set_participant(code);
@@ -136,7 +136,7 @@ TEST(EnvelopeShape, CertificateIssue) {
   expect_wrong(event, Reason::MALFORMED_NUMBER, "certificate_issue.sources[0].number");
 }
 
-TEST(EnvelopeShape, WhatIsOptionalMayBeAbsent) {
+TEST(EnvelopeShape, OptionalFieldsMayBeAbsent) {
   v1::Event event = test::sample_issue();
   v1::CertificateIssue& issue = *event.mutable_certificate_issue();
   issue.clear_origin();
@@ -148,7 +148,7 @@ TEST(EnvelopeShape, WhatIsOptionalMayBeAbsent) {
 }
 
 // The ledger reports BAD_AMOUNT, HS_NOT_ROUGH, BAD_DATES and similar errors itself, in the order that its rules define.
-TEST(EnvelopeShape, AmountsDatesAndRoughnessAreNotShape) {
+TEST(EnvelopeShape, LeavesAmountsDatesAndHsRulesToTheLedger) {
   v1::Event event = test::sample_issue();
   v1::CertificateIssue& issue = *event.mutable_certificate_issue();
   issue.set_weight_centicarats(-5);
@@ -161,7 +161,7 @@ TEST(EnvelopeShape, AmountsDatesAndRoughnessAreNotShape) {
   EXPECT_TRUE(shape_of(event).has_value());
 }
 
-TEST(EnvelopeShape, ParticipantsComeAndGo) {
+TEST(EnvelopeShape, MembershipEvents) {
   expect_each(v1::Event::kParticipantAdmit, {{R"(code: "na")", Reason::FIELD_OUT_OF_RANGE, "code"},
                                              {"name", Reason::MISSING_FIELD, "name"},
                                              {R"(role: "polisher")", Reason::FIELD_OUT_OF_RANGE, "role"},
@@ -203,7 +203,7 @@ TEST(EnvelopeShape, Measures) {
   expect_each(v1::Event::kMeasureLift, {{"id", Reason::MISSING_FIELD, "id"}});
 }
 
-TEST(EnvelopeShape, CausesThatTheSchemeAsksFor) {
+TEST(EnvelopeShape, RequiredCauses) {
   for (const auto kind : {v1::Event::kReceiptHold, v1::Event::kReceiptRefuse, v1::Event::kCertificateSeize,
                           v1::Event::kCertificateCorrect})
     expect_each(kind, {{"cause", Reason::MISSING_FIELD, "cause"}});

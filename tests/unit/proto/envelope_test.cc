@@ -32,7 +32,7 @@ void expect_refused(const std::string& bytes, Reason reason, const std::string& 
   EXPECT_FALSE(error.message.empty());
 }
 
-TEST(Envelope, OpensWhatWasSigned) {
+TEST(Envelope, SignedEnvelopeRoundTrips) {
   const v1::Envelope envelope = test::sample_envelope();
   const SecretKey key = test::sample_key(1);
   const std::string bytes = sign_envelope(envelope, key);
@@ -44,7 +44,7 @@ TEST(Envelope, OpensWhatWasSigned) {
   EXPECT_EQ((*opened)->envelope().ShortDebugString(), envelope.ShortDebugString());
 }
 
-TEST(Envelope, EveryKindOfEventIsTaken) {
+TEST(Envelope, AcceptsEveryKindOfEvent) {
   v1::Envelope envelope = test::sample_envelope();
   for (const v1::Event& event : test::sample_events()) *envelope.add_events() = event;
   EXPECT_TRUE(open_envelope(sign_envelope(envelope, test::sample_key(1)), test::sample_chain_id()).has_value());
@@ -101,7 +101,7 @@ TEST(Envelope, SignatureOverOtherBytesOrByAnotherKey) {
   expect_refused(serialize_canonical(outside), Reason::BAD_SIGNATURE, "signature");
 }
 
-TEST(Envelope, OutsideFieldsOfWrongLength) {
+TEST(Envelope, RejectsSignedEnvelopeFieldsOfWrongLength) {
   v1::SignedEnvelope outside = sample_outside();
   outside.clear_payload();
   expect_refused(serialize_canonical(outside), Reason::MISSING_FIELD, "payload");
@@ -117,7 +117,7 @@ TEST(Envelope, OutsideFieldsOfWrongLength) {
   expect_refused(serialize_canonical(outside), Reason::MALFORMED, "signature");
 }
 
-TEST(Envelope, OtherNetwork) {
+TEST(Envelope, RejectsOtherNetwork) {
   const std::string bytes = sign_envelope(test::sample_envelope(), test::sample_key(1));
   const Error error = test::error_of(open_envelope(bytes, sha256("another network")));
   EXPECT_EQ(error.reason, Reason::WRONG_NETWORK);
@@ -125,7 +125,7 @@ TEST(Envelope, OtherNetwork) {
   EXPECT_NE(error.message.find(sha256("another network").hex()), std::string::npos);
 }
 
-TEST(Envelope, UnknownFieldsInsideAndOutside) {
+TEST(Envelope, RejectsUnknownFieldsAtEveryLevel) {
   expect_refused(sign_payload("\x7a\x01x"), Reason::UNKNOWN_FIELD, "15");
   v1::SignedEnvelope outside = sample_outside();
   outside.GetReflection()->MutableUnknownFields(&outside)->AddVarint(4, 1);
@@ -136,7 +136,7 @@ TEST(Envelope, UnknownFieldsInsideAndOutside) {
   expect_refused(sign_envelope(envelope, test::sample_key(1)), Reason::UNKNOWN_FIELD, "events[0].certificate_issue.99");
 }
 
-TEST(Envelope, PayloadThatIsNoEnvelope) {
+TEST(Envelope, RejectsMalformedPayload) {
   expect_refused(sign_payload("\xff\xff"), Reason::MALFORMED, "");
   expect_refused("not an envelope", Reason::MALFORMED, "");
 }

@@ -98,7 +98,7 @@ Result<EpochSets> walk(const v1::EpochChain& chain) {
   return walk_epochs(document(), serialize_canonical(chain));
 }
 
-TEST(EpochChain, NoLinksLeadNowhere) {
+TEST(EpochChain, EmptyChainYieldsOnlyTheGenesisSet) {
   const auto known = test::must(walk({}));
   EXPECT_EQ(known->sets.size(), 1U);
   EXPECT_EQ(known->of(Epoch{2}), nullptr);
@@ -184,7 +184,7 @@ TEST(EpochChain, EveryAlterationOfALinkIsRefused) {
   }
 }
 
-TEST(EpochChain, AMissingLinkIsNoticedByTheNext) {
+TEST(EpochChain, RejectsChainWithMissingLink) {
   v1::EpochChain chain = chain_of(3);
   chain.mutable_links()->DeleteSubrange(1, 1);
   const Error error = test::error_of(walk(chain));

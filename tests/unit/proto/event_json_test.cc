@@ -67,7 +67,7 @@ TEST(EventJson, ScenarioLinesSurviveTheRoundTrip) {
   EXPECT_GE(seen.size(), 18U);
 }
 
-TEST(EventJson, BadInputIsNamed) {
+TEST(EventJson, ErrorsNameTheInvalidField) {
   const std::vector<std::tuple<std::string, Reason, std::string>> cases{
       {R"({"number":"BW-0000001"})", Reason::BAD_REQUEST, "action"},
       {R"({"action":"motion.vote"})", Reason::BAD_REQUEST, "action"},
@@ -95,19 +95,19 @@ TEST(EventJson, BadInputIsNamed) {
   }
 }
 
-TEST(EventJson, AFieldThatIsUnknownIsAnsweredWithThoseThatAreNot) {
+TEST(EventJson, UnknownFieldErrorListsValidFields) {
   const Error error = error_of(R"({"action":"key.revoke","key":"aa"})");
   EXPECT_EQ(error.reason, Reason::UNKNOWN_FIELD);
   EXPECT_EQ(error.field, "key");
   EXPECT_NE(error.message.find("there are public_key"), std::string::npos) << error.message;
 }
 
-TEST(EventJson, AValueThatIsNoneIsAnsweredWithThoseThatAre) {
+TEST(EventJson, UnknownEnumValueErrorListsValidValues) {
   const Error error = error_of(R"({"action":"cert.issue","basis":"gift"})");
   EXPECT_EQ(error.message, "\"gift\" is none of production, reexport");
 }
 
-TEST(MessageJson, RecordsReadWell) {
+TEST(MessageJson, FormatsRecords) {
   v1::CertificateRecord record;
   record.set_number("BW-0000001");
   record.set_state(v1::CERTIFICATE_STATE_CONFIRMED_SHORT);

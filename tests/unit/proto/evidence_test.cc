@@ -31,7 +31,7 @@ std::string fault(const Signed& first, const Signed& second) {
   return held ? "" : held.error().field + ": " + held.error().message;
 }
 
-TEST(Evidence, ContradictingVotesOfOneKeyProve) {
+TEST(Evidence, AcceptsConflictingVotesOfOneKey) {
   EXPECT_EQ(fault(vote(VOTE_KIND_NOTARIZE, 'a'), vote(VOTE_KIND_NOTARIZE, 'b')), "");
   EXPECT_EQ(fault(vote(VOTE_KIND_FINALIZE, 'a'), vote(VOTE_KIND_FINALIZE, 'b')), "");
   EXPECT_EQ(fault(vote(VOTE_KIND_FINALIZE, 'a'), vote(VOTE_KIND_NULLIFY, 0)), "");
@@ -50,7 +50,7 @@ TEST(Evidence, VotesThatAgreeProveNothing) {
 }
 
 /// A nullify vote signs a zero digest. Writing those zeros out explicitly must not create a second vote.
-TEST(Evidence, OneVoteWrittenInTwoWaysFramesNobody) {
+TEST(Evidence, RejectsOneVoteEncodedInTwoWays) {
   auto written_out = vote(VOTE_KIND_NULLIFY, 0);
   written_out.set_block(std::string(Digest::kSize, '\0'));
   EXPECT_EQ(fault(vote(VOTE_KIND_NULLIFY, 0), written_out), "second: the second signature does not hold");
@@ -60,7 +60,7 @@ TEST(Evidence, OneVoteWrittenInTwoWaysFramesNobody) {
   EXPECT_EQ(fault(vote(VOTE_KIND_NOTARIZE, 'b'), of_no_kind), "second: the second signature does not hold");
 }
 
-TEST(Evidence, ASignatureThatDoesNotHoldProvesNothing) {
+TEST(Evidence, RejectsInvalidVoteSignatures) {
   EXPECT_EQ(fault(vote(VOTE_KIND_NOTARIZE, 'a', 2), vote(VOTE_KIND_NOTARIZE, 'b')),
             "first: the first signature does not hold");
   auto altered = vote(VOTE_KIND_NOTARIZE, 'b');
@@ -77,14 +77,14 @@ TEST(Evidence, VotesOfAnotherNetworkProveNothing) {
   EXPECT_FALSE(check_evidence_signatures(pair, Digest{}, kEvidenceOrigin));
 }
 
-TEST(Evidence, CheckpointsOfOneSizeWithTwoRootsProve) {
+TEST(Evidence, AcceptsCheckpointsOfOneSizeWithTwoRoots) {
   EXPECT_EQ(fault(checkpoint(5, 'a'), checkpoint(5, 'b')), "");
   const std::string agree = "second_checkpoint: the checkpoints do not contradict each other";
   EXPECT_EQ(fault(checkpoint(5, 'a'), checkpoint(5, 'a')), agree);
   EXPECT_EQ(fault(checkpoint(5, 'a'), checkpoint(6, 'b')), agree);
 }
 
-TEST(Evidence, CheckpointsFrameNobody) {
+TEST(Evidence, RejectsInvalidCheckpointSignatures) {
   EXPECT_EQ(fault(checkpoint(5, 'a', 2), checkpoint(5, 'b')), "first_checkpoint: the first signature does not hold");
   auto altered = checkpoint(5, 'b');
   altered.set_root(std::string(Digest::kSize, 'c'));

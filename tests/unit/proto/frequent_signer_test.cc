@@ -42,7 +42,7 @@ TEST(FrequentSigner, EveryExampleGetsItsVerdictOnBothPaths) {
   EXPECT_TRUE(check_fast_verification());
 }
 
-TEST(FrequentSigner, JudgesSoundAndSpoiltSignaturesAsLibsodium) {
+TEST(FrequentSigner, AgreesWithLibsodiumOnValidAndCorruptedSignatures) {
   Random random(20'261'224);
   constexpr int kKeys = 12;
   constexpr int kSignatures = 400;
@@ -108,7 +108,7 @@ TEST(FrequentSigner, LibsodiumOnlyDropsTheTablesAndBuildsNone) {
   EXPECT_TRUE(has_tables_after_many_signatures());
 }
 
-TEST(FrequentSigner, HasTablesAfterManyGoodSignaturesAndMakesRoom) {
+TEST(FrequentSigner, BuildsTablesAtThresholdAndEvictsLeastRecentlyUsed) {
   FrequentSigners signers;
   Random random(1);
   const auto make_frequent = [&] {
@@ -129,7 +129,7 @@ TEST(FrequentSigner, HasTablesAfterManyGoodSignaturesAndMakesRoom) {
   EXPECT_EQ(signers.find(second), nullptr);
 }
 
-TEST(Edwards25519, PointsAreWrittenAsTheyWereRead) {
+TEST(Edwards25519, PointEncodingRoundTrips) {
   Random random(2);
   int points = 0;
   for (int i = 0; i < 200; ++i) {

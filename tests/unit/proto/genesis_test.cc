@@ -34,7 +34,7 @@ void add_prefix(v1::Genesis& genesis, const std::string& prefix, const std::stri
   entry.set_to_ms(to);
 }
 
-TEST(Genesis, ReadsWhatItWrites) {
+TEST(Genesis, RoundTrips) {
   const std::string json = format_genesis(test::sample_genesis());
   const Result<GenesisDocument> document = parse_genesis(json);
   ASSERT_TRUE(document.has_value()) << document.error().to_string();
@@ -46,7 +46,7 @@ TEST(Genesis, ReadsWhatItWrites) {
   EXPECT_EQ(document->validators[3].key, test::sample_key(4).public_key());
 }
 
-TEST(Genesis, EveryByteOfTheFileCounts) {
+TEST(Genesis, ChainIdCoversEveryByte) {
   const std::string json = format_genesis(test::sample_genesis());
   const Result<GenesisDocument> one = parse_genesis(json);
   const Result<GenesisDocument> other = parse_genesis(json + "\n");
@@ -55,7 +55,7 @@ TEST(Genesis, EveryByteOfTheFileCounts) {
 }
 
 // Notepad adds a byte order mark, which must not change the chain id.
-TEST(Genesis, AByteOrderMarkDoesNotCount) {
+TEST(Genesis, ChainIdIgnoresByteOrderMark) {
   const std::string json = format_genesis(test::sample_genesis());
   const Result<GenesisDocument> document = parse_genesis("\xEF\xBB\xBF" + json);
   ASSERT_TRUE(document.has_value()) << document.error().to_string();
@@ -63,7 +63,7 @@ TEST(Genesis, AByteOrderMarkDoesNotCount) {
   EXPECT_EQ(document->bytes, json);
 }
 
-TEST(Genesis, WhatIsLeftOutHasItsDefault) {
+TEST(Genesis, FillsInDefaults) {
   const GenesisDocument document = test::sample_genesis_document();
   EXPECT_EQ(document.genesis->heartbeat_ms(), 600'000);
   EXPECT_EQ(document.genesis->view_timeout_ms(), 1'000);
@@ -74,7 +74,7 @@ TEST(Genesis, WhatIsLeftOutHasItsDefault) {
   EXPECT_EQ(document.genesis->parameters().issue_date_slack_days(), 0);
 }
 
-TEST(Genesis, WhatIsGivenStays) {
+TEST(Genesis, KeepsExplicitValues) {
   v1::Genesis genesis = test::sample_genesis();
   genesis.set_heartbeat_ms(5'000);
   genesis.mutable_parameters()->set_validity_days(30);
@@ -84,7 +84,7 @@ TEST(Genesis, WhatIsGivenStays) {
   EXPECT_EQ(document->genesis->parameters().validity_days(), 30);
 }
 
-TEST(Genesis, JsonThatIsNoGenesisDocument) {
+TEST(Genesis, RejectsMalformedJson) {
   const std::string good = format_genesis(test::sample_genesis());
   for (const std::string& json :
        {std::string(), std::string("[]"), std::string("nonsense"), good.substr(0, good.size() / 2), good + good,
@@ -101,7 +101,7 @@ TEST(Genesis, UnknownFieldIsNamed) {
   EXPECT_THAT(parse_genesis(R"({"format": 1, "unknown_setting": true})").error().message, HasSubstr("unknown_setting"));
 }
 
-TEST(Genesis, AllFaultsAtOnce) {
+TEST(Genesis, ReportsAllErrorsAtOnce) {
   const std::string faults = faults_after([](v1::Genesis& genesis) {
     genesis.set_format(2);
     genesis.clear_network_name();
@@ -116,7 +116,7 @@ TEST(Genesis, AllFaultsAtOnce) {
   EXPECT_THAT(faults, HasSubstr("\nlots[0].weight_centicarats: "));
 }
 
-TEST(Genesis, ManyFaultsAreCounted) {
+TEST(Genesis, TruncatesLongErrorLists) {
   const std::string faults = faults_after([](v1::Genesis& genesis) {
     for (int i = 0; i < 500; ++i) genesis.add_lots();
   });
@@ -141,7 +141,7 @@ TEST(Genesis, NetworkFields) {
               HasSubstr("parameters.validity_days"));
 }
 
-TEST(Genesis, ClockKeyGoesWithTheReplayClock) {
+TEST(Genesis, OnlyReplayNetworksHaveAClockKey) {
   EXPECT_THAT(faults_after([](auto& g) { g.clear_clock_key(); }), HasSubstr("clock_key"));
   EXPECT_THAT(faults_after([](auto& g) { g.set_clock(v1::CLOCK_WALL); }), HasSubstr("clock_key"));
   v1::Genesis genesis = test::sample_genesis();

@@ -16,7 +16,7 @@
 namespace kimberlite {
 namespace {
 
-TEST(Golden, ThisBuildGivesTheBytesOnFile) {
+TEST(Golden, ComputedVectorsMatchTheFile) {
   const std::string computed = test::golden_vectors();
   if (std::getenv("KIMBERLITE_WRITE_VECTORS") != nullptr)
     std::ofstream(test::vector_path("golden.txt"), std::ios::binary) << computed;
@@ -67,7 +67,7 @@ TEST(Golden, AnotherProgramAgrees) {
   EXPECT_EQ(run_check(test::vector_path("golden.txt"), "/dev/null"), 0);
 }
 
-TEST(Golden, TheOtherProgramSeesAlteredLines) {
+TEST(Golden, TheOtherProgramDetectsAlteredLines) {
   std::string text = test::read_vector_file("golden.txt");
   const std::vector<std::string> kinds{"tagged|", "signature|", "map-root|", "checkpoint|"};
   for (const std::string& kind : kinds) {

@@ -9,7 +9,7 @@
 namespace kimberlite {
 namespace {
 
-TEST(HostPort, TakesNamesAndAddresses) {
+TEST(HostPort, ParsesNamesAndAddresses) {
   EXPECT_EQ(parse_host_port("node.example:7000", "listen"), (HostPort{"node.example", 7000}));
   EXPECT_EQ(parse_host_port(" node.example:7000\n", "listen"), (HostPort{"node.example", 7000}));
   EXPECT_EQ(parse_host_port("127.0.0.1:0", "listen"), (HostPort{"127.0.0.1", 0}));
@@ -19,7 +19,7 @@ TEST(HostPort, TakesNamesAndAddresses) {
   EXPECT_EQ(parse_host_port("2001:db8::1:7000", "listen")->to_string(), "[2001:db8::1]:7000");
 }
 
-TEST(HostPort, RefusesAllElseNamingTheFieldAndTheRemedy) {
+TEST(HostPort, ErrorNamesTheFieldAndTheFormat) {
   for (const char* text : {"",
                            ":",
                            "host",
@@ -49,7 +49,7 @@ TEST(HostPort, RefusesAllElseNamingTheFieldAndTheRemedy) {
 }
 
 // The ledger's rules depend on this function, so its results must never change.
-TEST(HostPort, EventsHaveOneForm) {
+TEST(HostPort, EventsRequireTheCanonicalForm) {
   for (const char* text : {"node.example:7000", "1.2.3.4:1", "[2001:db8::1]:65535", "[a]:7", "x!:7"})
     EXPECT_TRUE(is_host_port(text)) << text;
   for (const char* text : {"host:0", "host:07", "::1:7", " host:7", "host:7 ", "h\u00F6st:7", "[]:7", "[a:7", "a]:7",

@@ -16,7 +16,7 @@ TEST(HttpUrl, Authorities) {
   }
 }
 
-TEST(HttpUrl, AuthoritiesReadBack) {
+TEST(HttpUrl, AuthoritiesRoundTrip) {
   for (const char* text : {"node.example:7300", "192.0.2.7", "[2001:db8::1]:7300", "[::1]"})
     EXPECT_EQ(parse_http_authority(text)->to_string(), text);
 }

@@ -187,7 +187,7 @@ TEST(MerkleLog, EveryFlippedBitOfAProofIsRefused) {
   }
 }
 
-TEST(MerkleLog, ShortAndLongProofsAreTruncated) {
+TEST(MerkleLog, RejectsProofsOfWrongLength) {
   const Leaves leaves = test::numbered_leaves(13);
   const KeptNodes nodes(leaves);
   const Digest root = test::naive_root(leaves, 0, 13);
@@ -235,7 +235,7 @@ TEST(MerkleLog, IndexOutsideTheLogIsRefused) {
             Reason::PROOF_INVALID);
 }
 
-TEST(MerkleLog, AReaderThatFailsIsPassedOn) {
+TEST(MerkleLog, PropagatesReaderErrors) {
   const NodeReader broken = [](unsigned, std::uint64_t) -> Result<Digest> {
     return fail(Reason::STORE_IO, "", "disk");
   };
@@ -278,7 +278,7 @@ TEST(MerkleLog, RandomProofsOfALargerLog) {
   }));
 }
 
-TEST(MerkleLogDeathTest, MisuseStops) {
+TEST(MerkleLogDeathTest, MisuseAborts) {
   const NodeReader reader = [](unsigned, std::uint64_t) -> Result<Digest> { return Digest{}; };
   EXPECT_DEATH((void)inclusion_proof(LogIndex{3}, LogSize{3}, reader), "inside the tree");
   EXPECT_DEATH((void)consistency_proof(LogSize{4}, LogSize{3}, reader), "to a later one");

@@ -9,12 +9,12 @@
 namespace kimberlite {
 namespace {
 
-TEST(Printable, KeepsWhatIsText) {
+TEST(Printable, KeepsOrdinaryText) {
   for (const char* text : {"", "BW-0000001", "Côte d'Ivoire", "Ботсвана", "钻石", "a b"})
     EXPECT_EQ(printable(text), text);
 }
 
-TEST(Printable, WritesWhatIsNotSeenAsItsCodePoint) {
+TEST(Printable, EscapesControlCharacters) {
   EXPECT_EQ(printable("S1\nstate  confirmed"), "S1\\u000Astate  confirmed");
   EXPECT_EQ(printable("\x1b[2J"), "\\u001B[2J");
   EXPECT_EQ(printable(std::string_view("a\0b", 3)), "a\\u0000b");
@@ -25,13 +25,13 @@ TEST(Printable, WritesWhatIsNotSeenAsItsCodePoint) {
   EXPECT_EQ(printable("\xe2\x80\xa8\xe2\x81\xa6"), "\\u2028\\u2066");
 }
 
-TEST(Printable, BytesThatAreNoText) {
+TEST(Printable, EscapesInvalidUtf8) {
   EXPECT_EQ(printable("\xff"
                       "a\xc3"),
             "\\u00FFa\\u00C3");
 }
 
-TEST(Printable, AReaderSeesAllOfAText) {
+TEST(Printable, DetectsInvisibleCharacters) {
   for (const char* text :
        {"", "BW-0000001", "Việt Nam", "Ботсвана", "钻石", "می\u200cخواهم", "क्\u200dष", "a b", "☂\uFE0F"})
     EXPECT_TRUE(is_seen(text)) << text;
@@ -51,7 +51,7 @@ TEST(Printable, AnExcerptEndsBetweenTwoCharacters) {
   EXPECT_EQ(quoted_excerpt("\x1b[2J"), "'\\u001B[2J'");
 }
 
-TEST(Printable, LinesOfOurOwnStay) {
+TEST(Printable, PrintableLinesKeepsLineFeeds) {
   EXPECT_EQ(printable_lines("first\nsecond\r"), "first\nsecond\\u000D");
 }
 

@@ -24,7 +24,7 @@ ProtectedKey key_of_line(std::string_view line) {
   return key.value_or(ProtectedKey{});
 }
 
-TEST(ProtectedKey, ThoseOnFileOpen) {
+TEST(ProtectedKey, DecryptsStoredVectors) {
   const auto vectors = test::read_vector_lines(kVectors);
   ASSERT_GE(vectors.size(), 3U);
   for (const auto& vector : vectors) {
@@ -50,7 +50,7 @@ TEST(ProtectedKey, AnotherProgramAgrees) {
   EXPECT_NE(check_keys(altered), 0) << "it sees a wrong seed";
 }
 
-TEST(ProtectedKey, OpensWithItsPassphraseAlone) {
+TEST(ProtectedKey, OpensWithOnlyTheRightPassphrase) {
   const SecretKey& key = test::key_named("one");
   const ProtectedKey closed = protect_key(key, "caf\u00e9 cr\u00e8me 10");
   const auto opened = open_protected_key(closed, "cafe\u0301 cre\u0300me 10");  // the same text, with combining accents
@@ -66,7 +66,7 @@ TEST(ProtectedKey, OpensWithItsPassphraseAlone) {
   EXPECT_NE(protect_key(key, "caf\u00e9 cr\u00e8me 10"), closed) << "salt and nonce are new each time";
 }
 
-TEST(ProtectedKey, OnlyWholeLinesAreRead) {
+TEST(ProtectedKey, RejectsMalformedBase64) {
   const std::string line = format_protected_key(protect_key(test::key_named("one"), "ten letters"));
   const std::string text = line.substr(kProtectedKeyLinePrefix.size());
   EXPECT_TRUE(decode_protected_key(text));

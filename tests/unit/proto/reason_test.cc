@@ -35,23 +35,23 @@ TEST(Reason, UnknownNames) {
   EXPECT_EQ(reason_from_name("DUPLICATE_NUMBER "), std::nullopt);
 }
 
-TEST(ReasonDeathTest, AReasonOutsideTheListStops) {
+TEST(ReasonDeathTest, InvalidReasonAborts) {
   EXPECT_DEATH((void)reason_name(static_cast<Reason>(kReasonCount)), "proto/base/reason.h");
 }
 
-TEST(Error, TextForPeople) {
+TEST(Error, FormatsForDisplay) {
   EXPECT_EQ((Error{Reason::MISSING_FIELD, "nonce", "not set"}.to_string()),
             "MISSING_FIELD nonce: not set. Set the required field.");
   EXPECT_EQ((Error{Reason::MISSING_FIELD, "", "not set."}.to_string()),
             "MISSING_FIELD: not set. Set the required field.");
 }
 
-TEST(AssertDeathTest, SaysWhatFailedWhereAndWhatWasExpected) {
+TEST(AssertDeathTest, PrintsLocationConditionAndExpectation) {
   EXPECT_DEATH(KIMBERLITE_ASSERT(1 + 1 == 3, "arithmetic holds"),
                "reason_test.cc:[0-9]+: assertion failed: 1 \\+ 1 == 3\nexpected: arithmetic holds");
 }
 
-TEST(Assert, HoldsQuietly) {
+TEST(Assert, EvaluatesConditionOnce) {
   int evaluated = 0;
   KIMBERLITE_ASSERT(++evaluated == 1, "evaluated once");
   EXPECT_EQ(evaluated, 1);

@@ -36,13 +36,13 @@ Result<EpochSets> walk_links(const std::vector<v1::EpochLink>& links) {
 
 const test::SampleRescue kSoundRescue{.voters = nodes_with(0), .next = nodes_with(2)};
 
-TEST(Rescue, RootKeysOfAQuorumLeadToTheNextSet) {
+TEST(DisasterRecovery, RootKeysOfAQuorumLeadToTheNextSet) {
   const auto known = test::must(walk_links({test::make_rescue_link(kSoundRescue)}));
   EXPECT_EQ(known->sets.back().digest(), nodes_with(2).digest());
 }
 
 // If an epoch never certified a block, its last block builds directly on the last block of the previous epoch.
-TEST(Rescue, AnotherOneCanFollowAtOnce) {
+TEST(DisasterRecovery, SecondRecoveryCanFollowImmediately) {
   const v1::EpochLink first = test::make_rescue_link(kSoundRescue);
   test::SampleRescue second{
       .voters = nodes_with(2), .next = nodes_with(3), .epoch = Epoch{2}, .ground = first.record_leaf()};
@@ -52,7 +52,7 @@ TEST(Rescue, AnotherOneCanFollowAtOnce) {
 }
 
 // The validators were lost after they certified the block and before they finalized it.
-TEST(Rescue, RootKeysMakeABlockFinalThatTheNodesHadCertified) {
+TEST(DisasterRecovery, RootKeysFinalizeABlockThatValidatorsCertified) {
   test::SampleRescue sample = kSoundRescue;
   sample.made_by_nodes = true;
   const v1::EpochLink first = test::make_rescue_link(sample);
@@ -124,7 +124,7 @@ std::vector<SpoiledRescue> spoiled_rescues() {
   };
 }
 
-TEST(Rescue, EachFaultIsNamed) {
+TEST(DisasterRecovery, ReportsEachDefect) {
   for (const SpoiledRescue& each : spoiled_rescues()) {
     const Error error = test::error_of(walk_links({test::make_rescue_link(each.sample)}));
     EXPECT_EQ(error.reason, each.reason) << each.name << ": " << error.to_string();
@@ -132,7 +132,7 @@ TEST(Rescue, EachFaultIsNamed) {
   }
 }
 
-TEST(Rescue, AKeyThatEndedOrIsStillToComeIsNoRootKey) {
+TEST(DisasterRecovery, RootKeyMustBeCurrentlyValid) {
   v1::KeyRecord record;
   record.set_kind(v1::KEY_KIND_ROOT);
   record.set_party("BW");
@@ -146,7 +146,7 @@ TEST(Rescue, AKeyThatEndedOrIsStillToComeIsNoRootKey) {
   EXPECT_FALSE(is_root_key(record, "BW", TimeMs{100}));
 }
 
-TEST(Rescue, AVoteIsNoRootKeysSignature) {
+TEST(DisasterRecovery, RecoveryBlockRequiresRootKeyProof) {
   v1::EpochLink link = test::make_rescue_link(kSoundRescue);
   link.mutable_finalization()->clear_rescue();
   EXPECT_THAT(test::error_of(walk_links({link})).field, StartsWith("epochs[0].finalization.rescue"));

@@ -25,7 +25,7 @@ using google::protobuf::Message;
 using Form = v1::FieldOption;
 
 // These names and their order are released, and programs and files depend on them.
-TEST(Schema, EventsOfRulesNumberOne) {
+TEST(Schema, EventsOfRulesVersionOne) {
   const std::vector<std::string> expected = {
       "clock.advance",     "key.register",         "key.revoke",          "node.register",   "node.retire",
       "participant.admit", "participant.withdraw", "evidence.report",     "measure.impose",  "measure.lift",
@@ -55,7 +55,7 @@ TEST(Schema, EveryEventHasANameASignerAndHelp) {
   EXPECT_EQ(event_kind_named("cert.shipped"), nullptr);
 }
 
-TEST(Schema, EveryRecordHasAKeyOfItsOwn) {
+TEST(Schema, EveryRecordHasAUniqueKeyPrefix) {
   std::set<std::string_view> prefixes;
   for (const RecordKind& kind : record_kinds()) {
     EXPECT_TRUE(prefixes.insert(kind.prefix).second) << kind.prefix;
@@ -65,7 +65,7 @@ TEST(Schema, EveryRecordHasAKeyOfItsOwn) {
   EXPECT_EQ(record_kind_of_key("networks"), nullptr);
 }
 
-TEST(Schema, EventsNeedRecordsThatThereAre) {
+TEST(Schema, EventsReferToKnownRecordKinds) {
   for (const EventKind& kind : event_kinds()) {
     const Message& empty = *google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind.type);
     const std::string key = needed_record({.kind = &kind, .message = &empty, .unpacked = nullptr});
@@ -75,13 +75,13 @@ TEST(Schema, EventsNeedRecordsThatThereAre) {
   EXPECT_EQ(needed_record(*open_event(test::sample_events()[14])), "certificate/BW-0002601");
 }
 
-TEST(Schema, ValuesOfEnumerationsAsPeopleWriteThem) {
+TEST(Schema, EnumValueNames) {
   EXPECT_EQ(value_name(*v1::MeasureKind_descriptor()->FindValueByNumber(v1::MEASURE_KIND_SELF_SUSPENSION)),
             "self_suspension");
   EXPECT_EQ(value_name(*v1::EventOption::Signer_descriptor()->FindValueByNumber(v1::EventOption::OWN_KEY)), "own_key");
 }
 
-TEST(Event, NumberOfTheCertificateItIsAbout) {
+TEST(Event, ExtractsCertificateNumber) {
   for (const v1::Event& event : test::sample_events()) {
     const std::string name(event_name(event));
     const bool about_one = name.starts_with("cert.") || name.starts_with("seizure.") || name.starts_with("receipt.") ||
@@ -92,7 +92,7 @@ TEST(Event, NumberOfTheCertificateItIsAbout) {
   EXPECT_EQ(event_certificate_number(v1::Event()), "");
 }
 
-TEST(Event, HoldsItsMessageInOneForm) {
+TEST(Event, HasExactlyOneEncoding) {
   for (const v1::Event& event : test::sample_events()) {
     const auto content = open_event(event);
     ASSERT_TRUE(content);
@@ -121,7 +121,7 @@ TEST(Event, HoldsItsMessageInOneForm) {
   EXPECT_EQ(refused(v1::Event()), "MISSING_FIELD kind");
 }
 
-TEST(Event, NeedsTheRulesOfItsNewestField) {
+TEST(Event, RequiresRulesVersionOfItsNewestField) {
   v1::ReceiptSupplement supplement;
   supplement.set_number("BW-0000001");
   const auto needed = [](const Message& message) { return rules_needed(*open_event(make_event(message))); };
@@ -149,7 +149,7 @@ std::string fault_of(const Message& message) {
 }
 
 // Clears and corrupts every field with a form in every sample event. New fields are covered automatically.
-TEST(Forms, EveryFieldWithAFormIsHeldToIt) {
+TEST(Forms, EveryDeclaredFormIsEnforced) {
   int checked = 0;
   for (const v1::Event& event : test::sample_events()) {
     const auto content = open_event(event);
@@ -171,7 +171,7 @@ TEST(Forms, EveryFieldWithAFormIsHeldToIt) {
   EXPECT_GT(checked, 50);
 }
 
-TEST(Schema, WhatNotEverybodyMayReadHasASalt) {
+TEST(Schema, NonPublicRecordsHaveASalt) {
   for (const RecordKind& kind : record_kinds()) {
     const auto* salt = kind.type->FindFieldByName("salt");
     EXPECT_EQ(salt == nullptr, kind.option->open()) << kind.type->name();

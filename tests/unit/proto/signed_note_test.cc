@@ -80,7 +80,7 @@ TEST(SignedNote, ManglingsOfAVerifierKeyAreRefused) {
   }
 }
 
-TEST(SignedNote, EveryKeyHasItsString) {
+TEST(SignedNote, VerifierKeysRoundTrip) {
   for (unsigned char key = 0; key < 40; ++key) {
     NoteVerifier made = verifier(key, "kimberlite.example/2007");
     if (key % 2 == 1) made.algorithm = NoteAlgorithm::kCosignature;
@@ -92,7 +92,7 @@ TEST(SignedNote, EveryKeyHasItsString) {
   }
 }
 
-TEST(Cosignature, IsOverTheTimeAndTheTextAndUnderAKeyOfItsOwn) {
+TEST(Cosignature, CoversTimeAndTextAndHasItsOwnKeyHash) {
   const SecretKey key = test::sample_key(1);
   const Cosignature made = cosign_note("text\n", 1'679'315'147, key);
   EXPECT_TRUE(verify_cosignature("text\n", key.public_key(), made));
@@ -114,7 +114,7 @@ TEST(Cosignature, IsOverTheTimeAndTheTextAndUnderAKeyOfItsOwn) {
   EXPECT_EQ(verify_note(later, {log, witness}).error().reason, Reason::PROOF_INVALID);
 }
 
-TEST(Cosignature, OfATimeBeyondTheSpecificationIsNone) {
+TEST(Cosignature, RejectsTimeBeyondTheSpecification) {
   const SecretKey key = test::sample_key(1);
   constexpr std::uint64_t kTimeMax = INT64_MAX;
   EXPECT_TRUE(verify_cosignature("text\n", key.public_key(), cosign_note("text\n", kTimeMax, key)));
@@ -167,7 +167,7 @@ TEST(SignedNote, NumberOfSignaturesAtAndOverTheLimit) {
   EXPECT_FALSE(parse_note(note + line).has_value());
 }
 
-TEST(SignedNote, VerifiersThatSignedAreGivenInOrder) {
+TEST(SignedNote, ReturnsSignersInVerifierOrder) {
   const std::vector<NoteVerifier> verifiers = {verifier(1), verifier(2), verifier(3)};
   EXPECT_EQ(verify_note(*parse_note(sample_note("text\n", {3, 1})), verifiers), (std::vector<std::size_t>{0, 2}));
   EXPECT_EQ(verify_note(*parse_note(sample_note("text\n", {2, 2, 2})), verifiers), (std::vector<std::size_t>{1}));
@@ -201,7 +201,7 @@ TEST(SignedNote, AKnownKeysWrongSignatureFailsTheNote) {
 
 // These two keys have the same 32-bit hash under one name, and were found by trying seeds. An attacker can find such a
 // collision for any victim's key.
-TEST(SignedNote, KeysWithOneHashAreTriedInTurn) {
+TEST(SignedNote, TriesEveryKeyWithACollidingHash) {
   const auto seed_of = [](std::string_view number) {
     std::string seed(number);
     seed.resize(SecretKey::kSeedSize, '\0');
@@ -220,7 +220,7 @@ TEST(SignedNote, KeysWithOneHashAreTriedInTurn) {
   EXPECT_EQ(verify_note(by_both, {first, second}), (std::vector<std::size_t>{0, 1}));
 }
 
-TEST(SignedNote, WhatParsesFormatsBack) {
+TEST(SignedNote, RoundTrips) {
   EXPECT_TRUE(rc::check("round trip", [] {
     const auto text = *rc::gen::container<std::string>(rc::gen::elementOf(std::string("ab \n\xc3\xa9"))) + "\n";
     const Result<SignedNote> parsed = parse_note(sample_note(text, {1, 2}));
@@ -230,7 +230,7 @@ TEST(SignedNote, WhatParsesFormatsBack) {
   }));
 }
 
-TEST(SignedNoteDeathTest, TextWithoutANewlineStops) {
+TEST(SignedNoteDeathTest, TextWithoutANewlineAborts) {
   EXPECT_DEATH((void)sign_note("text", "origin", test::sample_key(1)), "ends in a newline");
 }
 

@@ -25,7 +25,7 @@ Digest flipped(Digest digest, std::size_t bit) {
   return digest;
 }
 
-TEST(StateMap, HashesAreThoseOfTheDefinition) {
+TEST(StateMap, HashesMatchTheDefinition) {
   const Digest path = map_path("key");
   const Digest value = map_value_digest("value");
   EXPECT_EQ(path, sha256("key"));
@@ -48,7 +48,7 @@ TEST(StateMap, PathBitsRunFromTheMostSignificant) {
   EXPECT_FALSE(map_path_bit(path, 255));
 }
 
-TEST(StateMapDeathTest, BitBeyondThePathStops) {
+TEST(StateMapDeathTest, BitBeyondThePathAborts) {
   EXPECT_DEATH((void)map_path_bit(Digest{}, 256), "256 bits");
 }
 
@@ -154,7 +154,7 @@ TEST(StateMap, AnotherLeafProvesNoAbsenceBeyondItsSubtree) {
   }
 }
 
-TEST(StateMap, APresentKeyIsNotAbsentByAnyCutOfItsProof) {
+TEST(StateMap, TruncatedPresenceProofDoesNotProveAbsence) {
   const StateValues values = numbered_values(40);
   const Digest root = test::naive_map_root(values);
   const auto& [key, value] = *values.begin();

@@ -59,7 +59,7 @@ TEST(StateProof, AProofMadeByAnotherProgramIsTheSame) {
   }
 }
 
-TEST(StateProof, ProvesAbsenceByNothingAndByAnotherLeaf) {
+TEST(StateProof, ProvesAbsenceByEmptySubtreeAndByAnotherLeaf) {
   bool seen[2] = {};
   for (int i = 0; i < 60; ++i) {
     Sample sample;
@@ -97,7 +97,7 @@ TEST(StateProof, EveryFlippedBitIsRefused) {
   }
 }
 
-TEST(StateProof, EveryTruncationIsToldAsSuch) {
+TEST(StateProof, EveryTruncationIsReportedAsTruncated) {
   const std::string file = serialize_canonical(make_proof());
   for (std::size_t size = 0; size < file.size(); ++size) {
     const Error error = test::error_of(verify_state_proof(file.substr(0, size), genesis()));
@@ -105,7 +105,7 @@ TEST(StateProof, EveryTruncationIsToldAsSuch) {
   }
 }
 
-TEST(StateProof, GarbageIsNotTakenForATruncatedProof) {
+TEST(StateProof, GarbageIsNotReportedAsAnInvalidProof) {
   for (const std::string& file :
        {std::string("\xff\xff\xff"), std::string("not a proof"), serialize_canonical(make_proof()) + "\x7b"}) {
     const Error error = test::error_of(verify_state_proof(file, genesis()));
@@ -135,7 +135,7 @@ struct BrokenLink {
   std::string link;
 };
 
-TEST(StateProof, TheBrokenLinkIsNamed) {
+TEST(StateProof, ErrorNamesTheFailedStep) {
   const BrokenLink cases[] = {
       {[](auto& p) { p.set_value("record 2"); }, Reason::PROOF_INVALID, "map"},
       {[](auto& p) { p.clear_value(); }, Reason::PROOF_INVALID, "map"},
@@ -161,7 +161,7 @@ TEST(StateProof, TheBrokenLinkIsNamed) {
   }
 }
 
-TEST(StateProof, BothValuesAreShown) {
+TEST(StateProof, ErrorShowsTheExpectedRoot) {
   v1::StateProof proof = make_proof();
   proof.set_value("record 2");
   const Error error = refusal(proof);
@@ -191,7 +191,7 @@ TEST(StateProof, TooFewSignatures) {
   EXPECT_THAT(error.message, HasSubstr("AE, BW, IN"));
 }
 
-TEST(StateProof, SignaturesOfOthersAndRepeatedOnesAreRefused) {
+TEST(StateProof, RejectsUnknownAndDuplicateSignatures) {
   Sample sample;
   sample.signers = {1, 2, 9};
   EXPECT_EQ(refusal(make_proof(sample)).reason, Reason::PROOF_INVALID);
@@ -211,7 +211,7 @@ TEST(StateProof, OtherNetworkShowsBothChainIds) {
   EXPECT_EQ(refusal(make_proof(sample)).field, "checkpoint.origin");
 }
 
-TEST(StateProof, RecordOfOtherValidatorsOrPlace) {
+TEST(StateProof, RejectsRecordWithWrongValidatorsOrIndex) {
   Sample sample;
   sample.header.validators = sha256("others");
   EXPECT_EQ(refusal(make_proof(sample)).field, "record");
@@ -223,7 +223,7 @@ TEST(StateProof, RecordOfOtherValidatorsOrPlace) {
   EXPECT_THAT(error.message, HasSubstr("stands at 6"));
 }
 
-TEST(StateProof, ALeafThatIsNoRecordProvesNothing) {
+TEST(StateProof, RejectsLeafThatIsNotABlockRecord) {
   v1::StateProof proof = make_proof();
   test::Leaves leaves = test::numbered_leaves(kLogSize);
   proof.set_record_leaf(leaves[kRecordIndex]);

@@ -30,7 +30,7 @@ std::string field(int number, std::string_view bytes) {
   return encoded.append(bytes);
 }
 
-TEST(Strict, WhatWasSerialisedCanonicallyParsesBack) {
+TEST(Strict, CanonicalBytesRoundTrip) {
   for (const v1::Event& event : test::sample_events()) {
     v1::Event again;
     const std::string bytes = serialize_canonical(event);
@@ -43,7 +43,7 @@ TEST(Strict, WhatWasSerialisedCanonicallyParsesBack) {
   EXPECT_EQ(again.ShortDebugString(), envelope.ShortDebugString());
 }
 
-TEST(Strict, NoBytesAreAMessageOfDefaults) {
+TEST(Strict, EmptyInputParsesAsDefaults) {
   v1::Event event;
   EXPECT_TRUE(parse_strict("", event));
 }
@@ -121,7 +121,7 @@ TEST(Strict, EntriesAtAndOverTheirLimit) {
   EXPECT_TRUE(parse_strict(serialize_canonical(proof), again, {.repeated_max = kRepeatedMax + 1}));
 }
 
-TEST(Strict, EnumValuesThatNoOneDefined) {
+TEST(Strict, RejectsUndefinedEnumValues) {
   v1::KeyRegister key;
   key.set_kind(static_cast<v1::KeyKind>(99));
   EXPECT_EQ(refusal<v1::KeyRegister>(serialize_canonical(key)), Refusal("FIELD_OUT_OF_RANGE", "kind"));
@@ -165,7 +165,7 @@ TEST(Strict, TwoKindsOfAOneofAreRefused) {
   EXPECT_EQ(refusal<v1::Event>(serialize_canonical(first) + serialize_canonical(second)), Refusal("MALFORMED", ""));
 }
 
-TEST(Strict, AMessageIsNotMergedWithWhatWasThere) {
+TEST(Strict, ClearsTheMessageBeforeParsing) {
   v1::Source source;
   source.set_number("OLD");
   ASSERT_TRUE(parse_strict("\x10\x05", source));

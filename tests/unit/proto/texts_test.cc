@@ -76,7 +76,7 @@ json::value meaning_of(const std::string& kind, const std::string& text, const s
   return nullptr;
 }
 
-TEST(Texts, MeanTheSameToAllPrograms) {
+TEST(Texts, MatchTheSharedVectors) {
   std::ostringstream file;
   file << std::ifstream(KIMBERLITE_SOURCE_DIR "/tests/data/vectors/texts.json").rdbuf();
   const json::value cases = json::parse(file.str());

@@ -60,7 +60,7 @@ TEST(TilePath, OneAboveTheLargestIndexIsRefused) {
 
 class RefusedTilePath : public testing::TestWithParam<const char*> {};
 
-TEST_P(RefusedTilePath, IsNoTile) {
+TEST_P(RefusedTilePath, DoesNotParse) {
   EXPECT_FALSE(parse_tile_path(GetParam())) << GetParam();
 }
 
@@ -103,7 +103,7 @@ TEST(TilePath, TilesOfALog) {
   EXPECT_EQ(all_tiles(LogSize{300}).size(), 2U + 2U + 1U);
 }
 
-TEST(TilePath, BytesThatAreNoTextAreRefused) {
+TEST(TilePath, RejectsNulAndNonAsciiBytes) {
   EXPECT_FALSE(parse_tile_path(std::string_view("/tile/0/000\0", 12)));
   EXPECT_FALSE(parse_tile_path(std::string_view("/tile/\0/000", 11)));
   EXPECT_FALSE(parse_tile_path("/tile/0/\xff\xff\xff"));

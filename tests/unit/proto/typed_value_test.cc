@@ -14,7 +14,7 @@
 namespace kimberlite {
 namespace {
 
-TEST(TypedValue, ARefusalNamesTheFaultAndTheRemedy) {
+TEST(TypedValue, ErrorNamesTheProblemAndTheFix) {
   const auto says = [](const auto& read, std::string_view why) {
     ASSERT_FALSE(read);
     EXPECT_THAT(read.error().message, ::testing::HasSubstr(why));
@@ -29,7 +29,7 @@ TEST(TypedValue, ARefusalNamesTheFaultAndTheRemedy) {
   says(typed_list("1.23457E+11"), "format its column as text");
 }
 
-TEST(TypedValue, CodesHaveTheFormOfTheirField) {
+TEST(TypedValue, NormalizesCodesByFieldForm) {
   v1::FieldOption form;
   form.set_form(v1::FieldOption::CERTIFICATE_NUMBER);
   EXPECT_EQ(plain_code(form, " bw 0000101"), "BW-0000101");
@@ -44,7 +44,7 @@ TEST(TypedValue, CodesHaveTheFormOfTheirField) {
   EXPECT_EQ(plain_code(form, "m-1"), "m-1");
 }
 
-TEST(TypedValue, AFileThatContradictsItselfTellsNothing) {
+TEST(TypedValue, ContradictoryValuesLeaveNotationUnknown) {
   NotationLearner learner;
   learner.add_amount("1,234");
   EXPECT_EQ(learner.learned().decimal_sign, '\0');
@@ -58,7 +58,7 @@ TEST(TypedValue, AFileThatContradictsItselfTellsNothing) {
   EXPECT_EQ(learner.learned().first_of_date, '\0');
 }
 
-TEST(MessageJson, NumbersNullAndWordsOfPrograms) {
+TEST(MessageJson, AcceptsJsonNumbersNullAndEnumSpellings) {
   const auto read = [](std::string_view json) {
     v1::CertificateIssue issue;
     const auto set = message_from_json(boost::json::parse(json).get_object(), issue);

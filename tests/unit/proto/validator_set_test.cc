@@ -89,7 +89,7 @@ TEST(ValidatorSet, DigestIsOfPrefixedCodesAndKeys) {
   EXPECT_EQ(ValidatorSet().digest(), sha256("kimberlite/v1/validators\n"));
 }
 
-TEST(ValidatorSetDeathTest, DoublesStop) {
+TEST(ValidatorSetDeathTest, DuplicatesAbort) {
   const PublicKey key = test::sample_key(1).public_key();
   EXPECT_DEATH(ValidatorSet({{"AE", key}, {"AE", test::sample_key(2).public_key()}}), "one validator");
   EXPECT_DEATH(ValidatorSet({{"AE", key}, {"BW", key}}), "key of its own");

@@ -27,7 +27,7 @@ std::string old_container(std::string_view part) {
   return bytes;
 }
 
-TEST(FileKind, IsToldByTheBytes) {
+TEST(FileKind, DetectsUnsupportedTypesByContent) {
   EXPECT_THAT(kind_of(old_container("Workbook")), HasSubstr("(.xls)"));
   EXPECT_THAT(kind_of(old_container("EncryptedPackage")), HasSubstr("password"));
   EXPECT_THAT(kind_of(old_container("WordDocument")), HasSubstr("(.doc)"));
@@ -42,19 +42,19 @@ TEST(FileKind, IsToldByTheBytes) {
   EXPECT_THAT(kind_of("<html xmlns:x=\"urn:schemas-microsoft-com:office:excel\">"), HasSubstr("web page"));
 }
 
-TEST(FileKind, OfLockFilesIsToldByTheirName) {
+TEST(FileKind, DetectsLockFilesByName) {
   EXPECT_THAT(kind_of("\tOffice PC", "C:\\Registers\\~$register.xlsx"), HasSubstr("lock file"));
   EXPECT_THAT(kind_of(",anna,desk,24.12.2026 10:10,file:///home/anna;", "/home/anna/.~lock.register.ods#"),
               HasSubstr("lock file"));
   EXPECT_EQ(kind_of("event,number\n", "~$folder/register.csv"), "a table");
 }
 
-TEST(FileKind, OfATableIsLeftAlone) {
+TEST(FileKind, AcceptsSupportedFiles) {
   for (const std::string_view text : {"", "event,number\n", "PK\x03\x04", "{\"action\":\"cert.ship\"}", "<5 ct,BW\n"})
     EXPECT_EQ(kind_of(text), "a table") << text;
 }
 
-TEST(FileText, LinesEndAsSpreadsheetsSeeIt) {
+TEST(FileText, NormalizesLoneCarriageReturns) {
   EXPECT_EQ(text_of_file("a,b\r\"c\nd\",e\r", ""), "a,b\n\"c\nd\",e\n");
   EXPECT_EQ(text_of_file("a\r\nb\rc\n", ""), "a\r\nb\nc\n");
   EXPECT_THAT(text_of_file("\tOffice PC", "", "~$register.xlsx").error().message, HasSubstr("lock file"));

@@ -23,7 +23,7 @@ TEST(Csv, QuotesAndLineBreaks) {
   EXPECT_EQ((*rows)[2].line, 5U);
 }
 
-TEST(Csv, BrokenQuotesAreNamedByLine) {
+TEST(Csv, ReportsLineOfBrokenQuote) {
   EXPECT_EQ(parse_csv("a\n\"never ends").error().field, "line 2");
   EXPECT_EQ(parse_csv("a\n\"x\"y\n").error().field, "line 2");
 }
@@ -38,7 +38,7 @@ TEST(Csv, ALoneCarriageReturnIsText) {
   EXPECT_EQ(parse_csv("a\n\"x\"\ry\n").error().field, "line 2");
 }
 
-TEST(ImportFile, CsvThatIsNotUtf8IsNamed) {
+TEST(ImportFile, ReportsCsvThatIsNotUtf8) {
   const auto file = test::must(read_import("event,number\ncert.ship,BW\xff\ncert.ship,BW-0000001\n", {}));
   ASSERT_TRUE(file->lines[0].fault.has_value());
   EXPECT_EQ(file->lines[0].fault->reason, Reason::NOT_UTF8);
@@ -78,7 +78,7 @@ TEST(ImportFile, CsvRowsBecomeEvents) {
   EXPECT_EQ(file->lines[2].event->certificate_issue().sources(0).number(), "OPEN-EC");
 }
 
-TEST(ImportFile, BadCsvRowsAreNamedAndDoNotStopTheOthers) {
+TEST(ImportFile, ReportsBadCsvRowsAndContinues) {
   const auto file =
       test::must(read_import("event,actor,number,carats,hs\n"
                              "cert.arrive,EC\n"
@@ -97,7 +97,7 @@ TEST(ImportFile, BadCsvRowsAreNamedAndDoNotStopTheOthers) {
   EXPECT_FALSE(read_import("", {}).has_value());
 }
 
-TEST(ImportFile, BadNdjsonLinesAreNamed) {
+TEST(ImportFile, ReportsBadNdjsonLines) {
   const auto file =
       test::must(read_import("{\"action\":\"cert.arrive\",\"number\":\"BW-0000001\",\"actor\":\"EC\"}\n"
                              "\n"
@@ -119,7 +119,7 @@ TEST(ImportFile, BadNdjsonLinesAreNamed) {
   EXPECT_EQ(format_of("a.ndjson"), ImportFormat::kNdjson);
 }
 
-TEST(ImportFile, NoColumnAndNoNameStandsTwice) {
+TEST(ImportFile, RejectsDuplicateColumnsAndKeys) {
   EXPECT_EQ(test::error_of(read_import("event,number,event\ncert.ship,BW-0000001,cert.void\n", {})).message,
             "the column \"action\" stands twice");
   EXPECT_TRUE(read_import("event,number,,\ncert.ship,BW-0000001,,\n", {})) << "columns without a name";
@@ -130,7 +130,7 @@ TEST(ImportFile, NoColumnAndNoNameStandsTwice) {
   EXPECT_EQ(ndjson->lines.front().fault->message, "\"number\" stands twice");
 }
 
-TEST(ImportFile, WhatIsNoNdjsonIsToldOnce) {
+TEST(ImportFile, ReportsOneErrorForAFileThatIsNotNdjson) {
   const auto told = [](std::string_view text) {
     const auto file = read_import(text, {.format = ImportFormat::kNdjson});
     return file ? std::string("read") : file.error().message;
@@ -140,7 +140,7 @@ TEST(ImportFile, WhatIsNoNdjsonIsToldOnce) {
   EXPECT_THAT(told(""), ::testing::HasSubstr("no event"));
 }
 
-TEST(ImportFile, ColumnsAreNamedAsPeopleTypeThem) {
+TEST(ImportFile, HeadingsIgnoreCaseAndSpaces) {
   const auto file = test::must(read_import("Event , ACTOR,number\ncert.arrive,EC,BW-0000001\n", {}));
   EXPECT_TRUE(file->lines.front().event);
   EXPECT_EQ(file->lines.front().actor, "EC");

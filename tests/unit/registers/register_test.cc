@@ -65,7 +65,7 @@ TEST(Register, HasARowForEachCertificate) {
             "BW-0000001 IN 1250.50ct $88000.00 2 710231:1250.50\nBW-0000002 EC 3.00ct $90.00 1 710221:3.00\n");
 }
 
-TEST(Register, EachColumnHasANotationOfItsOwn) {
+TEST(Register, InfersNotationPerColumn) {
   const std::string names =
       "Certificate number;Date of issue;Date of expiry;Destination;Carats;Value;Parcels;HS code\n";
   // A scale prints decimal points and the spreadsheet decimal commas, so 134.520 is ambiguous.
@@ -84,7 +84,7 @@ TEST(Register, EachColumnHasANotationOfItsOwn) {
               HasSubstr("$9.00 3000 "));
 }
 
-TEST(Register, AnAnswerIsTakenOnceAndForAll) {
+TEST(Register, AppliesSavedAnswers) {
   const std::string rows = "BW-0000001,ANTW,BW,134.520,10508.82,1,710231\n";
   EXPECT_THAT(read_rows(rows),
               testing::AllOf(HasSubstr("? notation Carats"), HasSubstr("? values ANTW: unknown_country")));
@@ -114,7 +114,7 @@ TEST(Register, OtherUnitsAndEqualColumnsAreAskedAbout) {
       << "they say the same";
 }
 
-TEST(Register, CellsSayWhatColumnsAre) {
+TEST(Register, InfersFieldsFromCells) {
   const std::string reads =
       "BW-0000001 IN 124.52ct $9000.00 2 710231:124.52 of 2026-12-01 till 2027-01-20 from BW-TRADER-01 to "
       "IN-TRADER-02\n";
@@ -143,7 +143,7 @@ TEST(Register, GoodsOfSeveralKindsTakeSeveralRows) {
             "! 2 number\nBW-0000002 IN 1.00ct $5.00 1 710221:1.00\n! 4 number\n");
 }
 
-TEST(Register, RowsThatAreNoCertificatesAreLeftOut) {
+TEST(Register, SkipsHeadingsNotesAndCancelledRows) {
   const std::string first = "BW-0000001,IN,BW,100,5000,2,710231\n";
   EXPECT_EQ(read("Ministry of Minerals\nExports of 2026,,,\n\n" + std::string(kNames) + "1,2,3,4,5,6,7\n" + first +
                  std::string(kNames) + "BW-0000003,,,,,,\n* corrected on 5 January\n"),
@@ -157,7 +157,7 @@ TEST(Register, RowsThatAreNoCertificatesAreLeftOut) {
             "BW-0000001 IN 1.00ct $5.00 1 710231:1.00\n- 3 cancelled\n");
 }
 
-TEST(Register, ItsOwnSumsAreCompared) {
+TEST(Register, ComparesTotalsWithRows) {
   const std::string rows = "BW-0000001,IN,BW,100,5000,2,710231\nBW-0000002,IN,BW,20.5,500,1,710231\n";
   const std::string reads =
       "BW-0000001 IN 100.00ct $5000.00 2 710231:100.00\nBW-0000002 IN 20.50ct $500.00 1 710231:20.50\n";
@@ -182,14 +182,14 @@ TEST(Register, EmptyCellsBelowFullOnesAreAskedAbout) {
               HasSubstr("BW-0000002 IN 2.00ct $9.00 1 710231:2.00 of 2026-12-01"));
 }
 
-TEST(Register, OfOthersCertificatesIsOneOfArrivals) {
+TEST(Register, ReadsForeignCertificatesAsArrivals) {
   const std::string text = "Certificate,Exporting country,Carats,HS code\nBW-0000001,BW,12.5,710231\n";
   const auto file = test::must(read_import(text, {.party = "IN", .roll = kRoll}));
   EXPECT_EQ(file->register_read->map.event, "receipt.confirm");
   EXPECT_EQ(test::must(read_import(text, {.party = "BW", .roll = kRoll}))->register_read->map.event, "cert.issue");
 }
 
-TEST(Register, HoldsAllEventsOfItsCertificates) {
+TEST(Register, CanBeReadAsDifferentEvents) {
   const std::string text =
       "Certificate;Destination;Carats;Seals\nBW-0000001;India;10;S-1, S-2\nBW-0000002;India;20;\nBW-0000003;;;\n";
   const auto issues = test::must(read_import(text, {}));
@@ -201,7 +201,7 @@ TEST(Register, HoldsAllEventsOfItsCertificates) {
   EXPECT_NE(issues->digest, shipments->digest) << "each has a journal of its own";
 }
 
-TEST(Register, AllRowsOfARefusedCertificateAreToCorrect) {
+TEST(Register, FailedRowsIncludeAllRowsOfACertificate) {
   const std::string text =
       std::string(kNames) + "BW-0000001,IN,BW,1,5,1,710231\nBW-0000002,IN,BW,100,5000,2,710231\n,,,20,500,,710221\n";
   const ReadingOptions options;
@@ -211,7 +211,7 @@ TEST(Register, AllRowsOfARefusedCertificateAreToCorrect) {
   EXPECT_EQ(read(rest), "BW-0000002 IN 120.00ct $5500.00 2 710231:100.00 710221:20.00\n");
 }
 
-TEST(Register, TheTemplateIsOne) {
+TEST(Register, ReadsTheTemplate) {
   const std::string text =
       template_text() +
       "BW-0000001,2026-12-22,,India,production,BW,12.50,500,1,7102.31,,BW-TRADER-01,IN-TRADER-01,\r\n";
@@ -223,7 +223,7 @@ TEST(Register, TheTemplateIsOne) {
 }
 
 // The same certificate under the headings of many offices and languages.
-TEST(Register, IsReadInTheWordsOfManyOffices) {
+TEST(Register, RecognizesHeadingsInManyLanguages) {
   const std::string cells =
       "BW-0000001|2026-12-01|2027-01-20|EC|BW|124.52|10508.82|2|710231|BW-TRADER-01|EC-TRADER-01\n";
   for (const std::string names :
@@ -249,7 +249,7 @@ TEST(Register, IsReadInTheWordsOfManyOffices) {
 }
 
 // Spreadsheets in France and Russia save CSV in a legacy encoding without declaring it.
-TEST(Register, IsReadInTheEncodingOfItsWords) {
+TEST(Register, DetectsLegacyEncodings) {
   EXPECT_THAT(read("Num\xE9ro du certificat;Pays de destination;Poids;Valeur;Colis;Code SH\n"
                    "BW-0000001;C\xF4te d'Ivoire;10;9;1;710231\n"),
               HasSubstr("BW-0000001 CI 10.00ct"));
@@ -261,7 +261,7 @@ TEST(Register, IsReadInTheEncodingOfItsWords) {
 }
 
 // A spreadsheet with a US locale stored 01/12/2026 as 12 January, and left 23/12/2026 as text.
-TEST(Register, DaysThatASpreadsheetTurnedRoundAreAskedAbout) {
+TEST(Register, AsksAboutSwappedDayAndMonth) {
   const Table table{.sheets = {"2026"},
                     .names = {"Certificate", "Date of issue"},
                     .rows = {{2, {"BW-0000001", "2026-01-12"}, {false, true}}, {3, {"BW-0000002", "23/12/2026"}}}};
@@ -279,7 +279,7 @@ TEST(Register, DaysThatASpreadsheetTurnedRoundAreAskedAbout) {
 }
 
 // In a workbook, a value that applies to both rows of a certificate is in one merged cell.
-TEST(Register, MergedCellsAreSaidOnce) {
+TEST(Register, MergedCellsCountOnce) {
   Table table{.sheets = {"2026"},
               .names = {"Certificate", "Parcels", "Carats", "HS code"},
               .rows = {{2, {"BW-0000001", "2", "100", "710231"}}, {3, {"BW-0000001", "2", "20", "710221"}}}};
@@ -299,13 +299,13 @@ TEST(Register, MergedCellsAreSaidOnce) {
   for (const ImportLine& line : shared.lines) EXPECT_EQ(line.fault->field, "parcels") << "two parcels of whom?";
 }
 
-TEST(Register, KnowsANameWithItsNotation) {
+TEST(Register, RecognizesHeadingsWithUnitOrDateFormat) {
   const std::string names = "Certificate,Date of issue (dd/mm/yyyy),Expiry (dd/mm/yyyy),Carats (ct),Value (US$)\n";
   EXPECT_EQ(read(names + "BW-0000001,23/12/2026,31/01/2027,1,5\n"),
             "BW-0000001  1.00ct $5.00 0 of 2026-12-23 till 2027-01-31\n");
 }
 
-TEST(RegisterMap, ReadsAsItWasWritten) {
+TEST(RegisterMap, RoundTrips) {
   RegisterMap map{.event = "cert.issue",
                   .columns = {{"KPC \"No.\"", "number"}, {"Status", "cancelled"}, {"Value (€)", "?"}}};
   map.defaults["basis"] = "production";
@@ -317,7 +317,7 @@ TEST(RegisterMap, ReadsAsItWasWritten) {
   EXPECT_EQ(*test::must(register_map_from_json(register_map_to_json(map))), map);
 }
 
-TEST(RegisterMap, FaultsAreNamed) {
+TEST(RegisterMap, ReportsErrors) {
   const auto told = [](const std::string& toml) {
     const auto map = parse_register_map(toml, "c.toml");
     return map ? std::string("read") : map.error().field + " " + map.error().message;

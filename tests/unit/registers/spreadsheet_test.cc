@@ -30,7 +30,7 @@ void expect_issue(std::string_view bytes, const std::string& encoding = {}) {
   EXPECT_EQ(issue.hs_lines(0).value_cents(), 50025);
 }
 
-TEST(Spreadsheet, IsReadAsItWasSaved) {
+TEST(Spreadsheet, AcceptsCommonSeparatorsAndEncodings) {
   const std::string row =
       "event,actor,number,carats,usd,hs\ncert.issue,BW,BW-0000099,12.50,500.25,710231:12.50:500.25\n";
   expect_issue(row);
@@ -49,7 +49,7 @@ TEST(Spreadsheet, IsReadAsItWasSaved) {
   expect_issue(utf16.substr(2));
 }
 
-TEST(Spreadsheet, OtherEncodingsAreNamedOrConverted) {
+TEST(Spreadsheet, ReportsOrConvertsOtherEncodings) {
   const std::string row = "event,actor,number,cause\ncert.void,BW,BW-0000099,papier ab\xEEm\xE9\n";
   const auto file = read_import(row, {});
   ASSERT_TRUE(file && file->lines[0].fault);
@@ -66,7 +66,7 @@ TEST(Spreadsheet, OtherEncodingsAreNamedOrConverted) {
   EXPECT_EQ(json->lines[0].fault->reason, Reason::NOT_UTF8);
 }
 
-TEST(Spreadsheet, ListsAreSeparatedAsPeopleDo) {
+TEST(Spreadsheet, AcceptsCommonListSeparators) {
   for (const std::string seals : {"S-1;S-2", "S-1; S-2", "S-1, S-2", " S-1 ,S-2;", "S-1\nS-2"}) {
     const auto file = read_import("event,number,seals\ncert.ship,BW-0000001,\"" + seals + "\"\n", {});
     ASSERT_TRUE(file && file->lines[0].event) << seals;
@@ -80,7 +80,7 @@ TEST(Spreadsheet, ListsAreSeparatedAsPeopleDo) {
   EXPECT_EQ(two->lines[0].event->certificate_issue().hs_lines(1).weight_centicarats(), 250);
 }
 
-TEST(Spreadsheet, WhatItLeavesOutIsNamed) {
+TEST(Spreadsheet, ReportsIgnoredColumnsAndRows) {
   const auto file = read_import("event,number,Remarks,,Office\ncert.arrive,BW-0000001,late,x,y\n", {});
   ASSERT_TRUE(file && file->lines[0].event);
   EXPECT_EQ(file->unread, (std::vector<std::string>{"Remarks", "Office"}));
@@ -89,7 +89,7 @@ TEST(Spreadsheet, WhatItLeavesOutIsNamed) {
   EXPECT_EQ(test::error_of(read_import("cert.arrive,BW-0000001,EC\nevent,number,actor\n", {})).field, "line 1");
 }
 
-TEST(Spreadsheet, WhatMayMeanTwoThingsIsToldByTheOtherRows) {
+TEST(Spreadsheet, OtherRowsResolveAmbiguousAmounts) {
   const std::string one = "event;number;carats\nreceipt.supplement;BW-0000001;1.234\n";
   const auto alone = read_import(one, {});
   ASSERT_TRUE(alone && alone->lines[0].fault);
@@ -105,7 +105,7 @@ std::string rest_of(const std::string& text, ImportFormat format, const std::vec
   return failed_rows(text, options, *test::must(read_import(text, options)), problems);
 }
 
-TEST(FailedRows, AreAFileToCorrect) {
+TEST(FailedRows, CanBeImportedAgain) {
   const std::string text = "Week 51;;\nevent;number;cause\ncert.void;BW-0000001;x\ncert.void;BW-0000002;=SUM(A1)\n";
   const std::string rows = rest_of(text, ImportFormat::kSheet, {{4, "WRONG_STATE number: no; \"held\""}});
   EXPECT_EQ(rows,

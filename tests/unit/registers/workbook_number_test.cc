@@ -11,7 +11,7 @@ std::string in_format(std::string_view number, std::string_view code, bool from_
   return value.text + (value.exact ? "!" : "");
 }
 
-TEST(WorkbookNumber, IsStoredLessExactlyThanItLooks) {
+TEST(WorkbookNumber, RoundsToFifteenDigits) {
   EXPECT_EQ(in_format("134.52000000000001", "General"), "134.52!");
   EXPECT_EQ(in_format("0.1", "General"), "0.1!");
   EXPECT_EQ(in_format("123456789012", "General"), "123456789012!");
@@ -40,7 +40,7 @@ TEST(WorkbookNumber, HasTheDecimalsOfItsFormat) {
             "12345678.50!");
 }
 
-TEST(WorkbookNumber, KeepsUnitsAndOtherSigns) {
+TEST(WorkbookNumber, KeepsUnitsAndLiterals) {
   EXPECT_EQ(in_format("10508.82", "#,##0.00 [$\u20AC-407]"), "10508.82 \u20AC");
   EXPECT_EQ(in_format("10508.82", "[$\u20AC-2]\\ #,##0.00"), "\u20AC 10508.82");
   EXPECT_EQ(in_format("10508.82", "_(\"$\"* #,##0.00_);_(\"$\"* \\(#,##0.00\\);_(\"$\"* \"-\"??_);_(@_)"),
@@ -59,13 +59,13 @@ TEST(WorkbookNumber, KeepsUnitsAndOtherSigns) {
   EXPECT_EQ(in_format("134.52", "@"), "134.52!");
 }
 
-TEST(WorkbookNumber, InThousandsSaysSoOrIsWhole) {
+TEST(WorkbookNumber, ScalesByThousandsOnlyWithASuffix) {
   EXPECT_EQ(in_format("10508820", "#,##0,"), "10508820!");
   EXPECT_EQ(in_format("10508820", "$#,##0,"), "$10508820");
   EXPECT_EQ(in_format("10508820", "0.0,\"K\""), "10508.8K");
 }
 
-TEST(WorkbookNumber, IsADayWhereItsFormatSaysSo) {
+TEST(WorkbookNumber, DateFormatsYieldIsoDates) {
   EXPECT_EQ(in_format("46379", "dd/mm/yyyy"), "2026-12-23!");
   EXPECT_EQ(in_format("46379.999999", "[$-419]d mmmm yyyy;@"), "2026-12-24!") << "within half a second of midnight";
   EXPECT_EQ(in_format("46379.65", "m/d/yy h:mm"), "2026-12-23!");
@@ -81,7 +81,7 @@ TEST(WorkbookNumber, IsADayWhereItsFormatSaysSo) {
   for (const int id : {0, 4, 13, 23, 37, 44, 49, 59}) EXPECT_FALSE(number_format(built_in_format(id)).is_day) << id;
 }
 
-TEST(WorkbookNumber, OfAnyFormatIsShort) {
+TEST(WorkbookNumber, HandlesOversizedAndMalformedFormats) {
   EXPECT_LT(in_format("1", std::string(60'000, '0')).size(), 2000U);
   for (const std::string_view code : {"", "\"", "[", "\\", "_", "*", "0.", ";", "E+", ",", "\xFF", "[$"})
     EXPECT_EQ(in_format("5", code), "5!") << code;

@@ -19,7 +19,7 @@ std::string text_cell(const std::string& text, const std::string& attributes = {
          "</text:p></table:table-cell>";
 }
 
-TEST(Ods, GivesCellsAsPeopleSeeThem) {
+TEST(Ods, ReadsCellsAsDisplayed) {
   EXPECT_EQ(read(ods_of(table(R"(<table:table-row table:number-rows-repeated="2"><table:table-cell/></table:table-row>
                            <table:table-row>)" +
                               text_cell("BW<text:s text:c=\"2\"/><text:span>1</text:span><text:line-break/>x") +
@@ -32,7 +32,7 @@ TEST(Ods, GivesCellsAsPeopleSeeThem) {
             "[2026]\n3: BW  1\nx|2026-12-23!|134.52!|TRUE\n");
 }
 
-TEST(Ods, RowsAndCellsStandForManyOfTheSame) {
+TEST(Ods, ExpandsRepeatedRowsAndCells) {
   EXPECT_EQ(read(ods_of(table("<table:table-row table:number-rows-repeated=\"2\">" +
                               text_cell("a", "table:number-columns-repeated=\"2\"") +
                               "</table:table-row><table:table-row>" + text_cell("b") + "</table:table-row>"))),
@@ -81,7 +81,7 @@ TEST(Ods, NumbersHaveTheFormatOfCellRowOrColumn) {
             "[2026]\n1: 5.00 ct|€ 5.00|5.00 ct|F 5|24.5%|7102.31|24.9 g\n2: € 5.00\n");
 }
 
-TEST(Ods, FormulasStandByTheirValueOrAsTheyAre) {
+TEST(Ods, FormulasYieldTheirResultOrTheirText) {
   EXPECT_EQ(read(ods_of(table(R"(<table:table-row>
       <table:table-cell table:formula="of:=[.A2]*2" office:value-type="float" office:value="5"><text:p>5</text:p></table:table-cell>
       <table:table-cell table:formula="of:=[.A2]*2"/>
@@ -92,7 +92,7 @@ TEST(Ods, FormulasStandByTheirValueOrAsTheyAre) {
             "[2026]\n1: 5!|=[.A2]*2|#DIV/0!|#DIV/0!\n");
 }
 
-TEST(Ods, NotesAndHiddenSheetsAreLeftOut) {
+TEST(Ods, SkipsNotesAndHiddenSheets) {
   EXPECT_EQ(
       read(ods_of(table("<table:table-row><table:table-cell office:value-type=\"string\"><office:annotation><text:p>a "
                         "note</text:p></office:annotation><text:p>seen</text:p><text:p>twice</text:p>"
@@ -110,7 +110,7 @@ TEST(Ods, MergedCellsAllHaveTheValue) {
             "[2026]\n1: a|b\n2: a|c\n");
 }
 
-TEST(Ods, PasswordsAndTextsAreTold) {
+TEST(Ods, RejectsEncryptedFilesAndTextDocuments) {
   EXPECT_THAT(read(archive_of({{"META-INF/manifest.xml", "<m:manifest xmlns:m=\"m\"><m:encryption-data/></m:manifest>"},
                                {"content.xml", "x"}})),
               HasSubstr("password"));

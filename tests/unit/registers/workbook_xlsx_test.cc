@@ -13,7 +13,7 @@ namespace {
 
 using ::testing::HasSubstr;
 
-TEST(Xlsx, GivesCellsAsPeopleSeeThem) {
+TEST(Xlsx, ReadsCellsAsDisplayed) {
   EXPECT_EQ(read(Xlsx{.rows = R"(<row r="3"><c r="A3" t="s"><v>0</v></c><c r="C3" s="1"><v>46379</v></c></row>
                                  <row r="5"><c r="A5"><v>134.52000000000001</v></c><c r="B5" t="b"><v>1</v></c>
                                             <c r="C5" t="e"><v>#REF!</v></c><c r="XFD5" s="1"/></row>
@@ -23,7 +23,7 @@ TEST(Xlsx, GivesCellsAsPeopleSeeThem) {
             "[2026]\n3: BW-0002601||2026-12-23!\n5: 134.52!|TRUE|#REF!\n");
 }
 
-TEST(Xlsx, TextsMayHavePiecesAndSoundsAndEscapes) {
+TEST(Xlsx, ReadsRichTextPhoneticRunsAndEscapes) {
   EXPECT_EQ(read(Xlsx{.rows = R"(<row><c t="s"><v>0</v></c><c t="s"><v>1</v></c><c t="s"><v>2</v></c>
                                       <c t="inlineStr"><is><r><t>a</t></r><r><t>b</t></r></is></c></row>)",
                       .texts = R"(<si><r><t>BW-</t></r><r><t xml:space="preserve">26 </t></r><r><t>01</t></r></si>
@@ -41,7 +41,7 @@ TEST(Xlsx, ElementsMayHavePrefixes) {
   EXPECT_EQ(read(archive_of(parts)), "[2026]\n1: |5!\n");
 }
 
-TEST(Xlsx, FormulasStandByTheirValueOrAsTheyAre) {
+TEST(Xlsx, FormulasYieldTheirResultOrTheirText) {
   const std::string rows = R"(<row><c><f>A2*2</f><v>5</v></c><c><f>A2*2</f><v></v></c><c><f>A2*2</f></c>
                               <c><f>A2*2</f><v>0</v></c><c t="str"><f>IF(A2,"","x")</f><v></v></c><c><v>0</v></c></row>)";
   EXPECT_EQ(read(Xlsx{.rows = rows}), "[2026]\n1: 5!|=A2*2|=A2*2|0!||0!\n");
@@ -66,7 +66,7 @@ TEST(Xlsx, DaysMayCountFrom1904) {
             "[2026]\n1: 2026-12-23!\n");
 }
 
-TEST(Xlsx, HiddenSheetsAreLeftOutAndHiddenRowsAreNot) {
+TEST(Xlsx, SkipsHiddenSheetsButNotHiddenRows) {
   const std::string rows = R"(<row hidden="1"><c><v>5</v></c></row>)";
   EXPECT_EQ(read(Xlsx{.rows = rows}), "[2026]\n1: 5!\n");
   EXPECT_THAT(read(Xlsx{.rows = rows, .sheet_state = R"( state="hidden")"}), HasSubstr("hidden"));
@@ -82,7 +82,7 @@ TEST(Xlsx, DocumentTypesAreRefused) {
   EXPECT_THAT(read(archive_of(parts)), HasSubstr("document type"));
 }
 
-TEST(Xlsx, DamageIsTold) {
+TEST(Xlsx, ReportsDamage) {
   const std::string sound = archive_of(Xlsx{.rows = R"(<row><c t="s"><v>7</v></c></row>)"}.parts());
   EXPECT_THAT(read(sound), HasSubstr("damaged")) << "there is no text 7";
   EXPECT_THAT(read(sound.substr(0, sound.size() / 2)), HasSubstr("damaged"));
@@ -96,7 +96,7 @@ TEST(Xlsx, DamageIsTold) {
   EXPECT_THAT(read(archive_of(parts)), HasSubstr("damaged")) << "the sheet is missing";
 }
 
-TEST(Workbook, TakesNoMoreThanItMay) {
+TEST(Workbook, EnforcesSizeLimits) {
   EXPECT_THAT(read(std::string(kFileBytesMax + 1, 'x')), HasSubstr("64 megabytes"));
   EXPECT_THAT(read(Xlsx{.rows = "<row><c t=\"str\"><v>" + std::string(kCellBytesMax + 1, 'x') + "</v></c></row>"}),
               HasSubstr("a cell"));
@@ -113,7 +113,7 @@ TEST(Workbook, TakesNoMoreThanItMay) {
   EXPECT_THAT(read(entries), HasSubstr("more than 20000 files"));
 }
 
-TEST(Workbook, TakesNoMoreCellsOrTextThanThereIsRoomFor) {
+TEST(Workbook, EnforcesTheGridBudget) {
   const auto fill = [](GridRoom room) -> Result<Grid> {
     GridBuilder builder("", room);
     TRY(builder.put(1, 2, {.text = "abcd"}));
@@ -128,7 +128,7 @@ TEST(Workbook, TakesNoMoreCellsOrTextThanThereIsRoomFor) {
   EXPECT_FALSE(fill({.rows = 3, .cells = 9, .merged_areas = 1, .text_bytes = 19}));
 }
 
-TEST(Workbook, OtherArchivesAreNamed) {
+TEST(Workbook, IdentifiesOtherArchives) {
   EXPECT_TRUE(is_archive(archive_of({{"a", "b"}})));
   EXPECT_FALSE(is_archive("event,number\n"));
   EXPECT_THAT(read(archive_of({{"xl/workbook.bin", ""}})), HasSubstr(".xlsb"));
