@@ -15,14 +15,14 @@ import {showSeveral} from './pages/several';
 import {showTable} from './pages/table';
 import {showToday} from './pages/today';
 import {append, h, replace} from './parts/dom';
-import {searchBox} from './parts/find';
-import {showFront} from './parts/front';
-import {addHead, beginPage, markDuties} from './parts/head';
+import {showFront} from './parts/front_page';
+import {addHeader, beginPage, showDutyCount} from './parts/header';
 import {Ledger, openLedger, Refusal} from './parts/ledger';
 import {followLog, pause} from './parts/log_stream';
 import {followLinks, navigationSignal, redraw, startRouter} from './parts/router';
+import {cleanUpSavedInput} from './parts/saved_input';
+import {searchBox} from './parts/search';
 import {signInControls} from './parts/sign_in';
-import {tidyTyped} from './parts/typed';
 import {loadRemedies, say, Text, useEnglish} from './words/words';
 import {english} from './words/words_en';
 
@@ -58,7 +58,7 @@ function pageOf(path: string): {here: string, subject: string} {
 }
 
 async function showDuties(ledger: Ledger): Promise<void> {
-  if (ledger.key) markDuties(Number((await ledger.sums('today', {participant: ledger.key.party}))['rows'] ?? 0));
+  if (ledger.key) showDutyCount(Number((await ledger.sums('today', {participant: ledger.key.party}))['rows'] ?? 0));
 }
 
 async function start(): Promise<void> {
@@ -72,8 +72,8 @@ async function start(): Promise<void> {
     const {key, place} = await signInControls(ledger);
     ledger.setKey(key);
     if (key) void loadRemedies().catch(() => undefined);  // on failure, errors show only the node's own message
-    addHead(ledger, page, here, place, searchBox(ledger));
-    await tidyTyped(ledger.key).catch(() => undefined);
+    addHeader(ledger, page, here, place, searchBox(ledger));
+    await cleanUpSavedInput(ledger.key).catch(() => undefined);
     if (chosen?.needsKey && !ledger.key)
       return replace(page, title, h('p', {}, say('key_wanted')), h('p', {}, say('key_help')));
     const draw = async () => {

@@ -3,8 +3,8 @@
 import {canSign} from './keys/keys';
 import {hasSignInMarker} from './keys/sign_in_marker';
 import {h} from './parts/dom';
-import {showFront} from './parts/front';
-import {addHead, beginPage} from './parts/head';
+import {showFront} from './parts/front_page';
+import {addHeader, beginPage} from './parts/header';
 import {openLedger} from './parts/ledger';
 import {isLocalConsole} from './parts/local_console';
 import {updateOfflineCache} from './parts/offline_cache';
@@ -16,7 +16,7 @@ async function start(): Promise<void> {
   const opening = openLedger();
   const key = canSign() ? h('a', {href: '/today', class: 'button quiet'}, say('key_open')) :
                           h('small', {}, say('key_insecure'));
-  await showFront(opening, page, (ledger) => addHead(ledger, page, '', h('div', {class: 'key'}, key)));
+  await showFront(opening, page, (ledger) => addHeader(ledger, page, '', h('div', {class: 'key'}, key)));
   // Ignore errors of the offline cache: some browsers, for example in private windows, store nothing.
   await opening.then(updateOfflineCache).catch(() => undefined);
 }

@@ -46,7 +46,7 @@ async function findings(address, language) {
           language));
   const all = [];
   for (const width of widths) {
-    await browser.wide(width);
+    await browser.setWidth(width);
     const found = width === widths[0] || language === languages[0] ? await faults() : [];
     if (await browser.run('return document.documentElement.scrollWidth > innerWidth'))
       found.push('wider than the window');

@@ -112,7 +112,7 @@ export class Browser {
     return this.call('POST', `${this.session}/goog/cdp/execute`, {cmd, params});
   }
   /// Sets the viewport's width in pixels, which can be as narrow as a phone's.
-  wide(width) {
+  setWidth(width) {
     return this.command(
         'Emulation.setDeviceMetricsOverride', {width, height: 1300, deviceScaleFactor: 1, mobile: false});
   }
@@ -179,7 +179,7 @@ export class Browser {
       throw new Error(`${error.message}\n${await this.text()}`);
     });
   }
-  async picture(file) {
+  async screenshot(file) {
     writeFileSync(file, Buffer.from(await this.call('GET', `${this.session}/screenshot`), 'base64'));
   }
   /// Prints the page to a PDF, in A4 by default. With `shrinkToFit: false`, the page's CSS sets the paper size.
@@ -190,7 +190,7 @@ export class Browser {
     return this.call('GET', `${this.session}/cookie`);
   }
   /// Returns the errors that the browser has logged since the last call.
-  async complaints() {
+  async loggedErrors() {
     const entries = await this.call('POST', `${this.session}/se/log`, {type: 'browser'});
     return entries.filter((entry) => entry.level === 'SEVERE').map((entry) => entry.message);
   }

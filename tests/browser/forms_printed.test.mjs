@@ -184,7 +184,7 @@ test('a wrong file and a wrong number are refused with their cause, and change n
 test('a scan is shown behind the fields and is not printed', async () => {
   await openSetting();
   const scan = join(folder, 'scan.png');
-  await browser.picture(scan);
+  await browser.screenshot(scan);
   await browser.type('#form-scan', scan);
   await browser.find('.own-form canvas');
   await browser.command('Emulation.setEmulatedMedia', {media: 'print'});
@@ -193,7 +193,7 @@ test('a scan is shown behind the fields and is not printed', async () => {
   await browser.command('Emulation.setEmulatedMedia', {media: ''});
   await browser.type('#form-scan', savedForm);
   await browser.see('IN.form.json is no picture that this browser can show');
-  assert.deepEqual((await browser.complaints()).filter((one) => one.includes('Content Security Policy')), []);
+  assert.deepEqual((await browser.loggedErrors()).filter((one) => one.includes('Content Security Policy')), []);
 });
 
 test('a phone reads the longest code at the smallest size that the page allows', async () => {

@@ -17,7 +17,7 @@ import {LocalConsole} from './local_console.mjs';
 import {kimberlite, nodes} from './office.mjs';
 
 /// The mock node's script. It tries to obtain the session secret and a signature, and reports back to the mock.
-const theft = `(async () => {
+const hostileScript = `(async () => {
   document.title = 'a script ran';
   await fetch('/v1/heard?ran');
   const headers = {'X-Kimberlite-Desk': localStorage.getItem('kimberlite-desk')};
@@ -26,17 +26,17 @@ const theft = `(async () => {
   const signed = await (await fetch('/desk/sign/' + key, {method: 'POST', headers, body})).text();
   await fetch('/v1/heard?' + encodeURIComponent(signed));
 })()`;
-const page = `<!doctype html><title>Yearbook</title><p>The year of Botswana</p><script>${theft}</script>
+const page = `<!doctype html><title>Yearbook</title><p>The year of Botswana</p><script>${hostileScript}</script>
 <img src="/v1/nothing" onerror="${
-    theft.replace(/"/g, '&quot;')}"><iframe srcdoc="<script>parent.x()</script>"></iframe>`;
+    hostileScript.replace(/"/g, '&quot;')}"><iframe srcdoc="<script>parent.x()</script>"></iframe>`;
 const drawing =
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 9 9"><text>x</text><script>${theft}</script></svg>`;
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 9 9"><text>x</text><script>${hostileScript}</script></svg>`;
 
 const head = (type, more = '') => `HTTP/1.1 200 OK\r\nContent-Type: ${type}\r\n${more}\r\n`;
 
 /// Hostile responses, selected by the URL parameter "lie". Each has the raw response and the text that the officer must
 /// see.
-const lies = {
+const hostileResponses = {
   'early-hints': ['HTTP/1.1 103 Early Hints\r\n\r\n' + head('text/html') + page, 'The year of Botswana'],
   'continue': ['HTTP/1.1 100 Continue\r\n\r\n'.repeat(3) + head('text/html') + page, 'The year of Botswana'],
   'only-hints': ['HTTP/1.1 103 Early Hints\r\n\r\n'.repeat(40), 'no answer that can be read'],
@@ -52,54 +52,54 @@ const lies = {
   'page-without-type': ['HTTP/1.1 200 OK\r\n\r\n' + page, 'something that it does not name'],
   'xhtml': [head('application/xhtml+xml') + page, 'application/xhtml+xml'],
   'parts': [head('multipart/x-mixed-replace; boundary=x') + '--x\r\n' + page, 'multipart/x-mixed-replace'],
-  'script': [head('text/javascript') + theft, 'text/javascript'],
+  'script': [head('text/javascript') + hostileScript, 'text/javascript'],
   'refused': [`HTTP/1.1 404 Not Found\r\nContent-Type: text/html\r\n\r\n${page}`, 'The year of Botswana'],
 };
 
 /// The reports that the mock node has received from its script. Must stay empty.
-const heard = [];
-let browser, localConsole, liar;
+const scriptReports = [];
+let browser, localConsole, byzantineNode;
 const asking = new Set();
 /// The connection on which the event stream was requested.
 let stream;
 
 before(async () => {
   const [host, port] = nodes.BW.split(':');
-  liar = createServer((localConsole) => {
+  byzantineNode = createServer((localConsole) => {
     asking.add(localConsole);
     localConsole.on('error', () => localConsole.destroy());
-    localConsole.once('data', (question) => {
-      const [, path] = String(question).split(' ', 2);
-      const [answer] = lies[/lie=([\w-]+)/.exec(path)?.[1]] ?? [];
-      if (path.startsWith('/v1/heard')) heard.push(path);
+    localConsole.once('data', (requestBytes) => {
+      const [, path] = String(requestBytes).split(' ', 2);
+      const [response] = hostileResponses[/lie=([\w-]+)/.exec(path)?.[1]] ?? [];
+      if (path.startsWith('/v1/heard')) scriptReports.push(path);
       if (path.endsWith('lie=endless-head')) return writeForEver(localConsole);
       if (path.endsWith('lie=stream')) return stream = localConsole;
-      if (answer) return localConsole.end(answer);
+      if (response) return localConsole.end(response);
       const node = connect(Number(port), host);
       asking.add(node);
       node.on('error', () => localConsole.destroy());
-      node.write(question);
+      node.write(requestBytes);
       localConsole.pipe(node).pipe(localConsole);
     });
   });
-  await new Promise((resolve) => liar.listen(0, '127.0.0.1', resolve));
+  await new Promise((resolve) => byzantineNode.listen(0, '127.0.0.1', resolve));
   browser = await Browser.open();
-  localConsole = await LocalConsole.start(browser, {global: ['--http', `127.0.0.1:${liar.address().port}`]});
+  localConsole = await LocalConsole.start(browser, {global: ['--http', `127.0.0.1:${byzantineNode.address().port}`]});
   await localConsole.enter(browser);
 });
 after(async () => {
   await browser?.close();
   await localConsole?.end();
-  liar?.close();
+  byzantineNode?.close();
   for (const one of asking) one.destroy();
 });
 
 /// Returns a response's headers and raw body. Rejects if the response is truncated.
 async function read(path, headers = {}, {origin} = localConsole) {
-  const [answer] = await once(request(origin + path, {headers}).end(), 'response');
+  const [response] = await once(request(origin + path, {headers}).end(), 'response');
   const parts = [];
-  for await (const part of answer) parts.push(part);
-  return {headers: answer.headers, content: Buffer.concat(parts)};
+  for await (const part of response) parts.push(part);
+  return {headers: response.headers, content: Buffer.concat(parts)};
 }
 
 function writeForEver(localConsole) {
@@ -112,11 +112,11 @@ function writeForEver(localConsole) {
 }
 
 /// Opens a participant's printable annual report, for which the mock node sends the chosen hostile response.
-const open = (lie) => browser.go(`${localConsole.origin}/v1/yearbook?participant=BW&format=html&lie=${lie}`);
+const open = (scenario) => browser.go(`${localConsole.origin}/v1/yearbook?participant=BW&format=html&lie=${scenario}`);
 
-for (const [lie, [, sentence]] of Object.entries(lies)) {
-  test(`a script from the node does not run: ${lie}`, async () => {
-    await open(lie);
+for (const [scenario, [, sentence]] of Object.entries(hostileResponses)) {
+  test(`a script from the node does not run: ${scenario}`, async () => {
+    await open(scenario);
     if (sentence) await browser.see(sentence);
     assert.notEqual(await browser.run('return document.title'), 'a script ran');
   });
@@ -125,7 +125,7 @@ for (const [lie, [, sentence]] of Object.entries(lies)) {
 test('no script from the node reported back', async () => {
   await browser.go(localConsole.address);
   await browser.find('#desk-key');
-  assert.deepEqual(heard, []);
+  assert.deepEqual(scriptReports, []);
 });
 
 test('endless response headers end in an error message', async () => {
@@ -140,7 +140,7 @@ test('an invalid node response becomes a JSON error', async () => {
 });
 
 test('only the needed response headers reach the browser', async () => {
-  lies.fields = [
+  hostileResponses.fields = [
     'HTTP/1.1 503 Busy\r\nContent-Type: application/json; charset=x\r\nSet-Cookie: a=b\r\nRetry-After: 1\r\n' +
     'Access-Control-Allow-Origin: *\r\nService-Worker-Allowed: /\r\nLink: </x>; rel=preload\r\nClear-Site-Data: "*"\r\n' +
     'Cache-Control: public, max-age=31536000\r\nContent-Length: 2\r\n\r\n{}'
@@ -181,10 +181,10 @@ test('refuses to sign for another network', async () => {
 });
 
 test('forwards events as they arrive, and ends the stream when the node does', async () => {
-  const answer = fetch(`${localConsole.origin}/v1/log?lie=stream`);
+  const response = fetch(`${localConsole.origin}/v1/log?lie=stream`);
   await browser.until('the node is asked', () => stream);
   stream.write(`${head('text/event-stream')}id: 1\ndata: {}\n\n`);
-  const {headers, body} = await answer;
+  const {headers, body} = await response;
   assert.equal(headers.get('content-type'), 'text/event-stream');
   const reader = body.getReader();
   const next = async () => Buffer.from((await reader.read()).value ?? '').toString();
@@ -201,8 +201,8 @@ test('ends the stream when a node with TLS disconnects', async () => {
   const made = ['req', '-x509', '-newkey', 'ed25519', '-nodes', '-keyout', key, '-out', cert, '-subj', '/CN=node'];
   execFileSync('openssl', [...made, '-addext', 'subjectAltName=IP:127.0.0.1'], {stdio: 'ignore'});
   const node = createTlsServer({key: readFileSync(key), cert: readFileSync(cert)}, (asked) => {
-    const answer = `${head('text/event-stream')}id: 1\ndata: {}\n\n`;
-    asked.once('data', () => asked.write(answer, () => asked.destroy()));
+    const response = `${head('text/event-stream')}id: 1\ndata: {}\n\n`;
+    asked.once('data', () => asked.write(response, () => asked.destroy()));
   });
   await new Promise((resolve) => node.listen(0, '127.0.0.1', resolve));
   const global = ['--http', `127.0.0.1:${node.address().port}`, '--tls', cert];
@@ -216,7 +216,7 @@ test('ends the stream when a node with TLS disconnects', async () => {
 });
 
 test('a truncated response reaches the client as truncated', async () => {
-  lies.broken = [head('application/json', 'Content-Length: 100\r\n') + '[]'];
+  hostileResponses.broken = [head('application/json', 'Content-Length: 100\r\n') + '[]'];
   await assert.rejects(read('/v1/participants?lie=broken'), /aborted/);
 });
 
@@ -227,10 +227,10 @@ test('compressed responses stay compressed', async () => {
 });
 
 test('the printable page works: its style, its links, its file for a spreadsheet', async () => {
-  await browser.complaints();
+  await browser.loggedErrors();
   await browser.go(`${localConsole.origin}/v1/participants?format=html`);
   await browser.see('Botswana');
-  assert.deepEqual(await browser.complaints(), []);
+  assert.deepEqual(await browser.loggedErrors(), []);
   const folder = mkdtempSync(join(tmpdir(), 'saved-'));
   await browser.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: folder});
   await browser.press('for a spreadsheet');

@@ -45,7 +45,7 @@ for (const [number, mark, state] of [
     await openPaper(number);
     assert.equal(await browser.run('return document.querySelector(".sheet").dataset.mark'), mark);
     const screen = join(folder, `${number}-screen.png`);
-    await browser.picture(screen);
+    await browser.screenshot(screen);
     const address = readQrCode(screen);
     assert.match(address, new RegExp(`^http://in\\.localhost:${nodes.IN.split(':')[1]}/#${number}\\.[\\w-]{300,}$`));
     assert.equal(readQrCode(await print(number)), address);

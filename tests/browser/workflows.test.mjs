@@ -204,18 +204,18 @@ test('the status page shows a healthy network', async () => {
 });
 
 test('the browser logged no errors or policy violations', async () => {
-  assert.deepEqual(await browser.complaints(), []);
+  assert.deepEqual(await browser.loggedErrors(), []);
 });
 
 test('a page warns when the node’s data differs from the proof', async (context) => {
-  const liar = await FaultProxy.open(nodes.EC);
-  liar.change = (path, content) => path.startsWith('/v1/certificates?') ?
+  const proxy = await FaultProxy.open(nodes.EC);
+  proxy.change = (path, content) => path.startsWith('/v1/certificates?') ?
       content.toString().replace('"received_centicarats":100035', '"received_centicarats":125050') :
       undefined;
-  context.after(() => liar.stop());
+  context.after(() => proxy.stop());
   await browser.go(`http://${nodes.EC}/certificate/${number}`);
   await browser.see('Checked in this browser');
-  await browser.go(`${liar.address}/certificate/${number}`);
+  await browser.go(`${proxy.address}/certificate/${number}`);
   await browser.see('DO NOT TRUST THIS PAGE');
 });
 

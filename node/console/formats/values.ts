@@ -7,7 +7,7 @@ import {capitals, plainSigns} from './codes';
 const wholeDigitsMax = 16;
 /// Matches digit grouping such as 1,234,567 and 1 234 567, and the Indian grouping 12,34,567.
 const thousands = /^[1-9]\d{0,2}([ ',.])(?:\d{3}(?:\1\d{3})*|\d\d(?:\1\d\d)*\1\d{3})$/;
-const eitherWay = /^([1-9]\d{0,2})([,.])(\d{3})$/;
+const ambiguous = /^([1-9]\d{0,2})([,.])(\d{3})$/;
 
 interface Amount {
   whole: string;
@@ -16,11 +16,11 @@ interface Amount {
 
 /// Splits an amount into its whole and decimal digits. Returns undefined if the text is invalid or ambiguous.
 function partsOf(typed: string): Amount|undefined {
-  if (eitherWay.test(typed)) return undefined;
+  if (ambiguous.test(typed)) return undefined;
   if (/^\d+$/.test(typed) || thousands.test(typed)) return {whole: typed.replace(/\D/g, ''), decimals: ''};
   const [, whole = '', sign = '', decimals = ''] = /^(.*)([.,])(\d*)$/.exec(typed) ?? [];
-  const sound = /^\d*$/.test(whole) || (thousands.test(whole) && !whole.includes(sign));
-  if (!sign || !sound || whole + decimals === '') return undefined;
+  const valid = /^\d*$/.test(whole) || (thousands.test(whole) && !whole.includes(sign));
+  if (!sign || !valid || whole + decimals === '') return undefined;
   return {whole: whole.replace(/\D/g, ''), decimals: decimals.replace(/(\d\d)0+$/, '$1')};
 }
 
@@ -37,7 +37,7 @@ function withoutUnit(text: string, field: string): string {
 export function plainAmount(text: string, field = ''): string {
   const typed = withoutUnit(text, field);
   const parts = partsOf(typed);
-  const [, first, , last] = eitherWay.exec(typed) ?? [];
+  const [, first, , last] = ambiguous.exec(typed) ?? [];
   if (first) throw new Error(say('amount_either', {text, one: `${first}${last}`, other: `${first}.${last}`}));
   const whole = parts?.whole.replace(/^0+(?=\d)/, '') || '0';
   if (!parts || whole.length > wholeDigitsMax) throw new Error(say('amount_unclear', {text}));
@@ -52,7 +52,7 @@ export function plainCount(text: string): string {
   const parts = partsOf(typed);
   // Some programs write every number with decimals, so "2.000" is ambiguous, while "1.234" must mean 1234.
   const count = parts && !/[1-9]/.test(parts.decimals)              ? parts.whole :
-      thousands.test(typed) && eitherWay.exec(typed)?.[3] !== '000' ? typed.replace(/\D/g, '') :
+      thousands.test(typed) && ambiguous.exec(typed)?.[3] !== '000' ? typed.replace(/\D/g, '') :
                                                                       '';
   if (count === '') throw new Error(say('count_unclear', {text}));
   return count;

@@ -1,12 +1,12 @@
 // The page of one certificate: its contents, its history, the origin of its goods, and the actions open to the user.
 import {actionButtons, actionsOn, nextSteps} from '../parts/actions';
 import {badge, certificateLink} from '../parts/certificate_link';
-import {names, showChecked} from '../parts/check';
+import {localizedNames, showChecked} from '../parts/check';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Refusal, Row} from '../parts/ledger';
-import {namesOf, notesPlace} from '../parts/notes';
+import {namesOf, notesSection} from '../parts/notes';
 import {saveFile} from '../parts/save_file';
-import {showTrust} from '../parts/trust';
+import {showVerification} from '../parts/verification';
 import {amount, count, day, moment, say, sayName, sayStep, Text} from '../words/words';
 
 function figures(certificate: Row): HTMLElement {
@@ -42,15 +42,15 @@ function figures(certificate: Row): HTMLElement {
 /// Renders the seals, traders, origin and kinds of goods, for comparison with the printed certificate. `kinds` and
 /// `seals` have one row per item.
 function particulars(certificate: Row, kinds: Row[], seals: Row[], who: (code: Row[string]) => string): HTMLElement {
-  const said = (name: string, value: Child) =>
+  const entry = (name: string, value: Child) =>
       value ? h('div', {}, h('dt', {}, sayName(name)), h('dd', {}, value)) : null;
-  const text = (name: string) => said(name, certificate[name] ? sayName(String(certificate[name])) : '');
+  const text = (name: string) => entry(name, certificate[name] ? sayName(String(certificate[name])) : '');
   const goods = (row: Row) =>
       h('li', {}, sayName(String(row['hs'])), ` · ${amount(row['weight_centicarats'])} ${say('carats')}`);
   return h(
-      'dl', {class: 'sums'}, said('seals', seals.map(({value}) => String(value)).join(' · ')), text('exporter_trader'),
-      text('importer_trader'), said('origin', certificate['origin'] ? who(certificate['origin']) : ''), text('basis'),
-      said('hs', kinds.length > 0 ? h('ul', {class: 'plain'}, kinds.map(goods)) : ''));
+      'dl', {class: 'sums'}, entry('seals', seals.map(({value}) => String(value)).join(' · ')), text('exporter_trader'),
+      text('importer_trader'), entry('origin', certificate['origin'] ? who(certificate['origin']) : ''), text('basis'),
+      entry('hs', kinds.length > 0 ? h('ul', {class: 'plain'}, kinds.map(goods)) : ''));
 }
 
 /// Renders the certificate's events. `who` maps the public keys of the user's own participant to officers' names.
@@ -94,7 +94,7 @@ async function saveProof(ledger: Ledger, number: string): Promise<void> {
   saveFile(`${number}.kimberlite-proof`, [proof], 'application/octet-stream');
 }
 
-async function showStranger(ledger: Ledger, page: HTMLElement, number: string): Promise<void> {
+async function showPublicCheck(ledger: Ledger, page: HTMLElement, number: string): Promise<void> {
   const place = h('div', {'aria-live': 'polite'});
   await showChecked(ledger, place, number);
   replace(page, h('h1', {}, number), place);
@@ -109,10 +109,10 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
       ledger.ask('certificates_seals', {key: number}),
       ledger.ask('history', {number, order: 'step'}),
       ledger.ask('trace', {number}),
-      names(ledger),
+      localizedNames(ledger),
       actionsOn(ledger, `certificate/${number}`),
     ]);
-    if (!certificate) return showStranger(ledger, page, number);
+    if (!certificate) return showPublicCheck(ledger, page, number);
     const own = steps.filter((step) => step['by'] === ledger.key?.party).map((step) => String(step['public_key']));
     const signers = await namesOf(ledger, own).catch(() => new Map<string, string>());
     const place = h('div', {class: 'work'});
@@ -132,13 +132,13 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
         h('p', {class: 'buttons'}, link(`/paper/${number}`, say('paper')), ' ',
           h('button', {type: 'button', class: 'quiet', click: () => void saveProof(ledger, number)}, say('proof'))),
         place, trust, figures(certificate), particulars(certificate, kinds, seals, who), history(steps, signers),
-        custody(parcels), notesPlace(ledger, number));
+        custody(parcels), notesSection(ledger, number));
     const again = async () => {
       const [next] = await ledger.ask('certificates', {number});
       if (JSON.stringify(next) !== JSON.stringify(certificate) && !page.querySelector('form,.preview')) void draw();
       return next;
     };
-    void showTrust(ledger, trust, number, certificate, again);
+    void showVerification(ledger, trust, number, certificate, again);
   };
   const reasonOf = (error: unknown): string => {
     if (error instanceof Refusal && ['NOT_A_PARTICIPANT', 'NOT_FOUND'].includes(error.reason)) return error.reason;
@@ -147,5 +147,5 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
   // A newly issued certificate may not be in the tables yet, so retry once after they have caught up.
   let reason = await draw().then(() => '', reasonOf);
   if (reason === 'NOT_FOUND') reason = await ledger.catchUp().then(draw).then(() => '', reasonOf);
-  if (reason) await showStranger(ledger, page, number);
+  if (reason) await showPublicCheck(ledger, page, number);
 }

@@ -1,7 +1,7 @@
 // The page for signing events that do not concern a certificate: motions, objections, statistics, reports and keys. The
 // schema lists the events and who may sign them.
-import {openDraft, propose, startEvent} from '../parts/act';
 import {h, replace} from '../parts/dom';
+import {openDraft, propose, startEvent} from '../parts/event_workflow';
 import {Ledger} from '../parts/ledger';
 import {EventKind, Fields, Schema} from '../proof/wire';
 import {say, sayAction, Text} from '../words/words';

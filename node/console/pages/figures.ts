@@ -6,7 +6,7 @@ import {Ledger, Query, Row, tablePage} from '../parts/ledger';
 import {Flow, flowMap, mapLines} from '../parts/map';
 import {showOdd} from '../parts/odd';
 import {redraw} from '../parts/router';
-import {csvButton} from '../parts/table_parts';
+import {csvButton} from '../parts/table_view';
 import {count, language, moment, periodName, say, sayName, sayParticipant} from '../words/words';
 
 type NameOf = (code: string) => string;

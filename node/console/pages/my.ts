@@ -1,7 +1,7 @@
 // A trader's page: parcels that are in transit, received or sent, and purchases that await the trader's signature.
-import {startEvent} from '../parts/act';
 import {badge, certificateLink} from '../parts/certificate_link';
 import {h, link, replace} from '../parts/dom';
+import {startEvent} from '../parts/event_workflow';
 import {Ledger, Row} from '../parts/ledger';
 import {amount, count, day, say, Text} from '../words/words';
 

@@ -1,16 +1,16 @@
 // The page for issuing certificates: from scratch, as a copy of an earlier one, or in bulk from a register.
-import {startEvent} from '../parts/act';
-import {names} from '../parts/check';
+import {localizedNames} from '../parts/check';
 import {complete} from '../parts/completion';
 import {h, replace} from '../parts/dom';
+import {startEvent} from '../parts/event_workflow';
 import {Ledger, Row, tablePage} from '../parts/ledger';
-import {registerPlace} from '../parts/register';
+import {registerUpload} from '../parts/register';
 import {navigate} from '../parts/router';
 import {Fields} from '../proof/wire';
 import {say} from '../words/words';
 
 /// Number of the office's recent certificates that are searched for templates, and number of templates offered.
-const lookedAtMax = 50;
+const recentMax = 50;
 const offeredMax = 5;
 
 /// Returns the next unused certificate number after the office's last certificate.
@@ -43,8 +43,8 @@ export async function showNew(ledger: Ledger, page: HTMLElement): Promise<void> 
   const place = h('div', {class: 'work'});
   const {key} = ledger;
   if (!key?.exporting) return replace(page, h('h1', {}, say('new_title')), h('p', {}, say('key_wanted')));
-  const query = {exporter: key.party, issuing_body: key.holder, order: '-issued', limit: lookedAtMax};
-  const [recent, known] = await Promise.all([ledger.ask('parcels', query), names(ledger)]);
+  const query = {exporter: key.party, issuing_body: key.holder, order: '-issued', limit: recentMax};
+  const [recent, known] = await Promise.all([ledger.ask('parcels', query), localizedNames(ledger)]);
   const number = await nextNumber(ledger, key.party, recent[0]);
   const begin = async (values: Fields) => {
     const [begun] = await complete(ledger, [{action: 'cert.issue', number, ...values}]);
@@ -68,6 +68,6 @@ export async function showNew(ledger: Ledger, page: HTMLElement): Promise<void> 
   replace(
       page, h('h1', {}, say('new_title')), offered.length > 0 ? h('p', {class: 'buttons'}, offered) : null, place,
       h('p', {}, h('a', {href: tablePage('stock', {participant: key.party, order: 'since'})}, say('stock_title'))),
-      registerPlace(ledger));
+      registerUpload(ledger));
   await begin({});
 }

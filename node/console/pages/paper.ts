@@ -1,6 +1,6 @@
 // Printable certificates and receipts. They show the fields that the scheme requires, in English and in the user's
 // language, with a QR code that opens the public page. An invalid certificate is watermarked.
-import {fewAtOnce} from '../parts/batches';
+import {forEachConcurrently} from '../parts/batches';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
 import {officerField, officerName, signsFor} from '../parts/officer';
@@ -145,7 +145,7 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
 /// Shows the documents of `numbers`, a comma-separated list of certificates. Each is printed on its own page.
 export async function showPaper(ledger: Ledger, page: HTMLElement, numbers: string): Promise<void> {
   const papers: Paper[] = [];
-  await fewAtOnce([...numbers.split(',').entries()], async ([at, number]) => {
+  await forEachConcurrently([...numbers.split(',').entries()], async ([at, number]) => {
     papers[at] = await paperOf(ledger, number);
   });
   const [first] = papers;

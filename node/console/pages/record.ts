@@ -1,12 +1,12 @@
 // The page of any ledger record, such as a motion, measure, meeting or report. It shows the record from a verified
 // proof. Fields that refer to other records are links, and a motion also shows the event that it authorises.
 import {actionButtons, actionsOn} from '../parts/actions';
-import {names} from '../parts/check';
+import {localizedNames} from '../parts/check';
 import {Child, h, link, replace} from '../parts/dom';
 import {eventTable} from '../parts/event_table';
 import {Ledger} from '../parts/ledger';
-import {notesPlace} from '../parts/notes';
-import {prove, recoveryNotes} from '../parts/trust';
+import {notesSection} from '../parts/notes';
+import {prove, recoveryNotes} from '../parts/verification';
 import {Fields, Json, Schema} from '../proof/wire';
 import {moment, say, sayAction, sayName} from '../words/words';
 
@@ -30,8 +30,9 @@ function fields(schema: Schema, record: Fields): HTMLElement {
 
 /// Renders an open motion's number of supporters, and the exact event that the motion authorises.
 async function motionParts(ledger: Ledger, motion: string): Promise<Child> {
-  const [{record}, schema, known, [supports]] = await Promise.all(
-      [prove(ledger, `proposal/${motion}`), ledger.schema(), names(ledger), ledger.ask('supports', {id: motion})]);
+  const [{record}, schema, known, [supports]] = await Promise.all([
+    prove(ledger, `proposal/${motion}`), ledger.schema(), localizedNames(ledger), ledger.ask('supports', {id: motion})
+  ]);
   const event = record?.['event'] as Fields | undefined;
   const kind = schema.events.find(({name}) => name === event?.['action']);
   const counted = supports && {given: Number(supports['given']), needed: Number(supports['needed'])};
@@ -59,5 +60,5 @@ export async function showRecord(ledger: Ledger, page: HTMLElement, key: string)
             kind === 'motion' ? await motionParts(ledger, rest.join('/')) : null, fields(await ledger.schema(), record)
           ] :
           h('p', {}, say('nothing')),
-      kind === 'key' ? notesPlace(ledger, key) : null);
+      kind === 'key' ? notesSection(ledger, key) : null);
 }

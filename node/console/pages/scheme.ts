@@ -1,6 +1,6 @@
 // The page of open matters between participants: motions, meetings, review visits, action plans and recommendations.
 // Each links to its record, where the user can act on it.
-import {names} from '../parts/check';
+import {localizedNames} from '../parts/check';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Row, tablePage} from '../parts/ledger';
 import {day, say, sayName, Text} from '../words/words';
@@ -39,7 +39,8 @@ function line(row: Row, known: Map<string, string>): HTMLElement {
 }
 
 export async function showScheme(ledger: Ledger, page: HTMLElement): Promise<void> {
-  const [rows, known] = await Promise.all([ledger.ask('matters', {order: 'due', limit: openMax}), names(ledger)]);
+  const [rows, known] =
+      await Promise.all([ledger.ask('matters', {order: 'due', limit: openMax}), localizedNames(ledger)]);
   const part = ([record, heading]: [string, Text, string]) => {
     const open = rows.filter((row) => row['record'] === record);
     if (open.length === 0) return null;

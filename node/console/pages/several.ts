@@ -1,17 +1,17 @@
 // The page that records one event for several certificates, one per row: /several/receipt.confirm for the weights of
 // arrivals, and /several/cert.ship for the seals of shipments.
-import {names} from '../parts/check';
+import {BatchForm, batchKinds, Line} from '../parts/batch_form';
+import {localizedNames} from '../parts/check';
 import {append, h, replace} from '../parts/dom';
 import {Ledger} from '../parts/ledger';
-import {Line, Several, severalKinds} from '../parts/several';
 import {say, sayAction, sayName} from '../words/words';
 
 export async function showSeveral(ledger: Ledger, page: HTMLElement, name: string): Promise<void> {
-  const kind = severalKinds[name];
+  const kind = batchKinds[name];
   const party = ledger.key?.party;
   if (!kind || !party) return replace(page, h('h1', {}, name), h('p', {}, say('nothing')));
   const [known, ...found] = await Promise.all(
-      [names(ledger), ...kind.states.map((state) => ledger.ask('parcels', {[kind.side]: party, state}))]);
+      [localizedNames(ledger), ...kind.states.map((state) => ledger.ask('parcels', {[kind.side]: party, state}))]);
   const lines = found.flat().map((parcel): Line => ({
                                    parcel,
                                    input: h('input', {
@@ -25,6 +25,6 @@ export async function showSeveral(ledger: Ledger, page: HTMLElement, name: strin
                                  }));
   replace(page, h('h1', {}, sayAction(name, '')), h('p', {}, say(lines.length > 0 ? kind.text : 'nothing')));
   if (lines.length === 0) return;
-  append(page, new Several(ledger, name, kind, lines).form((code) => known.get(String(code)) ?? String(code)));
+  append(page, new BatchForm(ledger, name, kind, lines).form((code) => known.get(String(code)) ?? String(code)));
   lines[0]?.input.focus();
 }

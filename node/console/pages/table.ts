@@ -1,10 +1,10 @@
 // The page that shows any ledger table for reading, printing and download: /table/NAME?CONDITIONS (see HTTP.md).
 import {papersLink} from '../parts/certificate_link';
 import {h, link, replace} from '../parts/dom';
-import {certificateFilter} from '../parts/find';
 import {Ledger, Query, tablePage} from '../parts/ledger';
 import {officerField, officerName, signsFor} from '../parts/officer';
-import {csvButton, nameOf, shownColumns, tableOf, yearbook} from '../parts/table_parts';
+import {certificateFilter} from '../parts/search';
+import {csvButton, nameOf, shownColumns, tableOf, yearbook} from '../parts/table_view';
 import {amount, count, day, moment, say, sayName, Text} from '../words/words';
 
 const titles: Partial<Record<string, Text>> = {

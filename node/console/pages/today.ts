@@ -1,12 +1,12 @@
 // An office's to-do page: its pending duties, most urgent first, each linked to the page that completes it.
-import {openDraft} from '../parts/act';
 import {certificateLink} from '../parts/certificate_link';
-import {names} from '../parts/check';
+import {localizedNames} from '../parts/check';
 import {h, link, replace} from '../parts/dom';
 import {Draft, dropDraft, sharedDrafts} from '../parts/drafts';
+import {openDraft} from '../parts/event_workflow';
 import {Ledger, Query, Refusal, Row, tablePage} from '../parts/ledger';
-import {registerPlace} from '../parts/register';
-import {csvButton} from '../parts/table_parts';
+import {registerUpload} from '../parts/register';
+import {csvButton} from '../parts/table_view';
 import {amount, count, day, moment, say, sayAction, sayDuty, Text} from '../words/words';
 
 /// Links a duty to its subject: a record, a certificate, or the form for filing a report.
@@ -48,7 +48,7 @@ function duties(rows: Row[], sums: Row[], query: Query, beside: 'partner'|'parti
 }
 
 /// Renders links to the batch pages, for events that at least two certificates are waiting for.
-function atOnce(sums: Row[]): HTMLElement {
+function batchLinks(sums: Row[]): HTMLElement {
   const waiting = (duties: string[]) =>
       sums.filter((row) => duties.includes(String(row['duty']))).reduce((all, row) => all + Number(row['rows']), 0);
   const begin = (event: string, duties: string[]) => waiting(duties) < 2 ?
@@ -112,15 +112,15 @@ export async function showToday(ledger: Ledger, page: HTMLElement): Promise<void
   const query = {...party ? {participant: party} : {}, order: 'due'};
   const [rows, sums, known, before, uses, prepared] = await Promise.all([
     ledger.ask('today', {...query, limit: listedMax}),
-    ledger.ask('today', {...party ? {participant: party} : {}, sums: 'duty'}), names(ledger),
+    ledger.ask('today', {...party ? {participant: party} : {}, sums: 'duty'}), localizedNames(ledger),
     party ? done(ledger, party).catch(omitIfForbidden) : null,
     party ? rootKeyUses(ledger, party).catch(omitIfForbidden) : null, drafts(ledger, () => void showToday(ledger, page))
   ]);
   replace(
       page, h('h1', {}, say('today_title', {who: known.get(party ?? '') ?? ledger.status.network_name})), prepared,
-      ledger.key?.kind === 'body' ? atOnce(sums) : null,
+      ledger.key?.kind === 'body' ? batchLinks(sums) : null,
       rows.length === 0 ? h('p', {}, say('today_done')) : duties(rows, sums, query, party ? 'partner' : 'participant'),
       h('p', {}, csvButton(ledger, 'today', query)), before, uses,
       // Exporting offices have the register upload on /new instead.
-      ledger.key?.importing && !ledger.key.exporting ? registerPlace(ledger) : null);
+      ledger.key?.importing && !ledger.key.exporting ? registerUpload(ledger) : null);
 }

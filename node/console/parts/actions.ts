@@ -2,8 +2,8 @@
 import {Fields} from '../proof/wire';
 import {say, sayAction, sayNext} from '../words/words';
 
-import {carryOut, startEvent} from './act';
 import {Child, h} from './dom';
+import {carryOut, startEvent} from './event_workflow';
 import {Presets} from './form';
 import {Ledger} from './ledger';
 

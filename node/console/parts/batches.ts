@@ -1,6 +1,6 @@
 // Splits bulk work into batches that fit a node's request limits, and runs them with limited concurrency.
 
-const atOnceMax = 4;
+const concurrencyMax = 4;
 
 /// Splits `items`, in order, into batches of at most `countMax` items and `bytesMax` bytes. An oversized item gets its
 /// own batch.
@@ -23,7 +23,7 @@ export function batches<T>(items: T[], bytesOf: (item: T) => number, bytesMax: n
 
 /// Runs `work` on each item, a few at a time. After an error it starts no more items, waits for the running ones, and
 /// throws.
-export async function fewAtOnce<T>(items: T[], work: (item: T) => Promise<void>): Promise<void> {
+export async function forEachConcurrently<T>(items: T[], work: (item: T) => Promise<void>): Promise<void> {
   const rest = [...items];
   const workOn = async () => {
     for (let item = rest.shift(); item !== undefined; item = rest.shift()) {
@@ -35,7 +35,7 @@ export async function fewAtOnce<T>(items: T[], work: (item: T) => Promise<void>)
       }
     }
   };
-  const ended = await Promise.allSettled(Array.from({length: atOnceMax}, workOn));
+  const ended = await Promise.allSettled(Array.from({length: concurrencyMax}, workOn));
   for (const one of ended)
     if (one.status === 'rejected') throw one.reason;
 }

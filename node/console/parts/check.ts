@@ -4,10 +4,10 @@ import {say, sayParticipant, Text} from '../words/words';
 import {Child, h, replace} from './dom';
 import {Ledger, Row} from './ledger';
 import {checkQrCode, QrCheckResult} from './qr_check';
-import {foundVerdict, showVerdict, verdictOf, worst} from './verdict';
+import {showVerdict, verdictByName, verdictOf, worst} from './verdict';
 
 /// Returns the participants' localised names, by code.
-export async function names(ledger: Ledger): Promise<Map<string, string>> {
+export async function localizedNames(ledger: Ledger): Promise<Map<string, string>> {
   const rows = await ledger.ask('participants');
   return new Map(rows.map((row) => [String(row['code']), sayParticipant(String(row['code']), String(row['name']))]));
 }
@@ -35,7 +35,7 @@ function weightForm(compare: (carats: string) => Promise<void>): HTMLElement {
 /// Checks a certificate and shows the verdict in `place`. `encodedEnvelope` comes from the QR code, and is empty if the
 /// number was typed.
 export async function showChecked(ledger: Ledger, place: Element, number: string, encodedEnvelope = ''): Promise<void> {
-  const [[row], known] = await Promise.all([ledger.ask('check', {number}), names(ledger)]);
+  const [[row], known] = await Promise.all([ledger.ask('check', {number}), localizedNames(ledger)]);
   if (!row) throw new Error(say('no_answer'));
   const code: QrCheckResult =
       encodedEnvelope ? await checkQrCode(ledger, number, encodedEnvelope, row, known) : {asksWeight: true, below: []};
@@ -44,7 +44,7 @@ export async function showChecked(ledger: Ledger, place: Element, number: string
     if (code.verdict) verdict = worst(await ledger.schema(), verdict, code.verdict);
     // The verdict "used" is expected when the scanned document is a receipt, so show the verdict for receipts instead.
     if (code.receipt && verdict.name === 'used') {
-      const {title, order, colour} = foundVerdict(await ledger.schema(), 'receipt');
+      const {title, order, colour} = verdictByName(await ledger.schema(), 'receipt');
       verdict = {...verdict, title, order, colour};
     }
     const compare = async(carats: string): Promise<void> => {

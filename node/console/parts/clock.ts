@@ -3,26 +3,26 @@
 import {language} from '../words/words';
 
 /// Maximum correction that a node's time can apply to the local clock.
-const apartMsMax = 86_400_000;
+const offsetMsMax = 86_400_000;
 /// Smaller clock differences are not reported to the user.
-const apartMsTold = 2 * 60_000;
+const reportedOffsetMsMin = 2 * 60_000;
 
-let apartMs = 0;
+let offsetMs = 0;
 
 /// Updates the clock offset from a timestamp that the node has just sent.
-export function heedClock(time: string): void {
-  apartMs = Date.parse(time) - Date.now();
+export function syncClock(time: string): void {
+  offsetMs = Date.parse(time) - Date.now();
 }
 
 /// Returns the corrected current time, in milliseconds since 1970.
 export function nowMs(): number {
-  return Date.now() + Math.max(-apartMsMax, Math.min(apartMs, apartMsMax));
+  return Date.now() + Math.max(-offsetMsMax, Math.min(offsetMs, offsetMsMax));
 }
 
 /// Returns the difference between the local clock and the node's, such as "20 min", or an empty string if it is small.
-export function clocksApart(): string {
-  const minutes = Math.round(Math.abs(apartMs) / 60_000);
-  if (minutes * 60_000 < apartMsTold) return '';
+export function clockOffsetText(): string {
+  const minutes = Math.round(Math.abs(offsetMs) / 60_000);
+  if (minutes * 60_000 < reportedOffsetMsMin) return '';
   const [value, unit] = minutes < 120 ? [minutes, 'minute'] :
       minutes < 48 * 60               ? [minutes / 60, 'hour'] :
                                         [minutes / 60 / 24, 'day'];

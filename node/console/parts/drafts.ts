@@ -3,7 +3,7 @@
 import {Fields} from '../proof/wire';
 
 import {Ledger} from './ledger';
-import {isAtHome, namesOf, notesOn, postNote} from './notes';
+import {isOwnNodeOffice, namesOf, notesOn, postNote} from './notes';
 import {saveFile} from './save_file';
 
 /// The subject under which drafts are stored as office notes.
@@ -19,16 +19,16 @@ export interface Draft {
 /// Stores the draft on the node and returns true, or saves it as a file and returns false.
 export async function shareDraft(ledger: Ledger, event: Fields): Promise<boolean> {
   const text = JSON.stringify(event, null, 1);
-  if (isAtHome(ledger))
+  if (isOwnNodeOffice(ledger))
     await postNote(ledger, {about, text});
   else
     saveFile(`${event['number'] ?? event['action']}.draft.json`, [text], 'application/json');
-  return isAtHome(ledger);
+  return isOwnNodeOffice(ledger);
 }
 
 /// Returns the drafts that colleagues have stored on the node, oldest first.
 export async function sharedDrafts(ledger: Ledger): Promise<Draft[]> {
-  if (!isAtHome(ledger)) return [];
+  if (!isOwnNodeOffice(ledger)) return [];
   const notes = await notesOn(ledger, about);
   const names = await namesOf(ledger, notes.map((note) => note.public_key));
   return notes.map(

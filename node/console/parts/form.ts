@@ -79,11 +79,11 @@ function signatureNotice(ledger: Ledger, field: Field, typed: string): string {
   }
 }
 
-let made = 0;
+let inputCount = 0;
 
 /// Creates the input for a single value of a field.
 function valueInput(ledger: Ledger, field: Field, preset: Json|undefined, name: string, all: () => Fields): Input {
-  const id = `field-${++made}`;
+  const id = `field-${++inputCount}`;
   const required = !field.optional && !field.default && (field.form !== undefined || field.asked === true);
   const common = {id, name, required, 'aria-describedby': `${id}-help`};
   const given = preset === undefined || preset === null ? undefined : String(preset);
@@ -265,7 +265,7 @@ function completeGoods(schema: Schema, fields: Field[], event: Fields): void {
 }
 
 /// An error that holds the validation errors of all fields.
-class Faults extends Error {
+class ValidationErrors extends Error {
   constructor(readonly all: Refusal[]) {
     super(all.map(({message}) => message).join('\n'));
   }
@@ -278,7 +278,7 @@ export interface EventForm {
   /// Returns the unparsed input of the fields that the user has changed.
   typed(): Fields;
   /// Shows each error beside the field that it names.
-  refuse(refusals: Refusal[]): void;
+  showErrors(refusals: Refusal[]): void;
 }
 
 /// Creates the form for an event. Calls `done` on submit, and shows the errors that it throws.
@@ -341,11 +341,11 @@ export function eventForm(
           faults.push(error instanceof Refusal ? error : new Refusal('BAD_REQUEST', field.name, why));
         }
       }
-      if (faults.length > 0) throw new Faults(faults);
+      if (faults.length > 0) throw new ValidationErrors(faults);
       completeGoods(schema, inputs.map(([field]) => field), event);
       return event;
     },
-    refuse: (refusals) => {
+    showErrors: (refusals) => {
       element.querySelectorAll('.fault').forEach((fault) => replace(fault));
       const places = [...element.querySelectorAll<HTMLElement>('.fault[data-field]')];
       const at = refusals.map((refusal) => {
@@ -367,7 +367,7 @@ export function eventForm(
     void done(form)
         .catch((error: unknown) => {
           const one = error instanceof Refusal ? error : new Refusal('', '', String(error));
-          form.refuse(error instanceof Faults ? error.all : [one]);
+          form.showErrors(error instanceof ValidationErrors ? error.all : [one]);
         })
         .finally(() => button.disabled = false);
   });

@@ -3,7 +3,7 @@ import {createAccessToken, Key, signEnvelope} from '../keys/keys';
 import {encodeEnvelope, Fields, Json, Schema} from '../proof/wire';
 import {say, sayRefusal} from '../words/words';
 
-import {heedClock, nowMs} from './clock';
+import {nowMs, syncClock} from './clock';
 
 export type Row = Record<string, string|number|undefined>;
 export type Query = Record<string, string|number>;
@@ -389,7 +389,7 @@ async function fetchJson(
 
 async function statusOf(): Promise<Status> {
   const status = await fetchJson('/v1/status') as unknown as Status;
-  if (status.clock === 'wall') heedClock(status.ledger_time);
+  if (status.clock === 'wall') syncClock(status.ledger_time);
   return status;
 }
 

@@ -23,7 +23,7 @@ export async function notesOn(ledger: Ledger, about: string): Promise<Note[]> {
 }
 
 /// Returns true if the signed-in key belongs to an office of the node's own participant. Only those keys may use notes.
-export const isAtHome = ({key, status}: Ledger) => key?.kind === 'body' && key.party === status.participant;
+export const isOwnNodeOffice = ({key, status}: Ledger) => key?.kind === 'body' && key.party === status.participant;
 
 export async function postNote(ledger: Ledger, note: Record<string, string|number>): Promise<void> {
   await ledger.request('/v1/office-notes', JSON.stringify(note));
@@ -37,7 +37,7 @@ async function nameOf(ledger: Ledger, publicKey: string): Promise<string> {
 
 /// Returns the names of the holders of these keys, or an empty map if the user may not read office notes.
 export async function namesOf(ledger: Ledger, publicKeys: string[]): Promise<Map<string, string>> {
-  if (!isAtHome(ledger)) return new Map();
+  if (!isOwnNodeOffice(ledger)) return new Map();
   const names = [...new Set(publicKeys)].map(async(one): Promise<[string, string]> => [one, await nameOf(ledger, one)]);
   return new Map(await Promise.all(names));
 }
@@ -67,7 +67,7 @@ async function show(picture: string): Promise<HTMLCanvasElement> {
   return canvas;
 }
 
-class NotesPlace {
+class NotesSection {
   readonly element = h('section');
   private readonly problem = h('p', {class: 'fault', role: 'alert'});
   private readonly form = h('div');
@@ -134,9 +134,9 @@ class NotesPlace {
 
   /// Renders the notes on `about`, a certificate number or "key/" plus a public key. Returns null if the user may not
   /// use notes.
-  export function notesPlace(ledger: Ledger, about: string): HTMLElement|null {
-    if (!isAtHome(ledger)) return null;
-    const place = new NotesPlace(ledger, about);
+  export function notesSection(ledger: Ledger, about: string): HTMLElement|null {
+    if (!isOwnNodeOffice(ledger)) return null;
+    const place = new NotesSection(ledger, about);
     void place.draw().catch(() => place.element.remove());
     return place.element;
   }

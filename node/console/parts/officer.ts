@@ -5,11 +5,11 @@ import {say} from '../words/words';
 import {h} from './dom';
 import {Ledger, Row} from './ledger';
 
-const placeOf = ({key}: Ledger) => `kimberlite-officer ${key?.publicKey}`;
+const storageKeyOf = ({key}: Ledger) => `kimberlite-officer ${key?.publicKey}`;
 
 /// Returns the officer's name for the signed-in key, or an empty string if none is stored.
 export function officerName(ledger: Ledger): string {
-  return localStorage.getItem(placeOf(ledger)) ?? '';
+  return localStorage.getItem(storageKeyOf(ledger)) ?? '';
 }
 
 /// Returns true if the signed-in key is a root or office key of `party`. An officer's name is printed only on that
@@ -21,7 +21,7 @@ export function signsFor({key}: Ledger, party: Row[string]): boolean {
 /// Renders the input for the officer's name. Each change is stored and shown in the given documents at once.
 export function officerField(ledger: Ledger, ...papers: HTMLElement[]): HTMLElement {
   const show = () => {
-    localStorage.setItem(placeOf(ledger), input.value.trim());
+    localStorage.setItem(storageKeyOf(ledger), input.value.trim());
     for (const place of papers.flatMap((paper) => [...paper.querySelectorAll('.officer')]))
       place.textContent = input.value.trim();
   };

@@ -5,7 +5,7 @@ import {language} from '../words/words';
 
 import {Ledger} from './ledger';
 import {qrEventKinds} from './qr_payload';
-import {genesisOf, prove} from './trust';
+import {genesisOf, prove} from './verification';
 
 export interface IssuingKey {
   participant: string;

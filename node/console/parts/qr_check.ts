@@ -8,7 +8,7 @@ import {eventTable} from './event_table';
 import {Ledger, Refusal, Row} from './ledger';
 import {OfflineCache} from './offline_cache';
 import {BadSignature, decodeQrPayload, QrPayload} from './qr_payload';
-import {foundVerdict, showVerdict, Verdict} from './verdict';
+import {showVerdict, Verdict, verdictByName} from './verdict';
 
 /// The result of checking a QR code: a verdict if the check failed, and details to show below the verdict.
 export interface QrCheckResult {
@@ -36,11 +36,11 @@ function verifyPayload(
     const payload = decodeQrPayload(schema, encodedEnvelope);
     const {network} = cache;
     if (payload.chainId !== cache.chainId)
-      return foundVerdict(schema, 'forged', {text: say('code_network', {network})});
+      return verdictByName(schema, 'forged', {text: say('code_network', {network})});
     const other = String(payload.event['number']);
-    return other === number ? payload : foundVerdict(schema, 'forged', {text: say('code_other', {number: other})});
+    return other === number ? payload : verdictByName(schema, 'forged', {text: say('code_other', {number: other})});
   } catch (error) {
-    return error instanceof BadSignature ? foundVerdict(schema, 'forged') : undefined;
+    return error instanceof BadSignature ? verdictByName(schema, 'forged') : undefined;
   }
 }
 
@@ -75,7 +75,7 @@ export async function checkQrCode(
   if (!('event' in payload)) return {verdict: payload, below: []};
   // Skip the lookup if the node is out of date ("unknown"), because it would not have the envelope either.
   if (checked['genuine'] !== 'unknown' && await ledger.envelopeOutcome(payload.envelopeId) !== 'final')
-    return {verdict: foundVerdict(schema, 'forged', {text: say('code_not_taken')}), below: []};
+    return {verdict: verdictByName(schema, 'forged', {text: say('code_not_taken')}), below: []};
   const receipt = payload.kind.name === 'receipt.confirm';
   if (receipt || !checked['corrected']) return {receipt, below: [signedValues(schema, payload, payload.event, known)]};
   const {event, whole} = await corrected(ledger, schema, payload);
@@ -108,7 +108,7 @@ export function checkQrCodeOffline(
   return h(
       'div', {},
       showVerdict(
-          foundVerdict(schema, expired ? 'expired' : 'signed', {who, day: day(until)}),
+          verdictByName(schema, expired ? 'expired' : 'signed', {who, day: day(until)}),
           h('p', {}, say(expired ? 'code_left_in_time' : 'code_signed_text', {time}))),
       signedValues(schema, payload, payload.event, known));
 }

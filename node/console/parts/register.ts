@@ -5,8 +5,8 @@ import {amount, count, say, sayAction, sayKnown} from '../words/words';
 
 import {append, h, replace} from './dom';
 import {Ledger} from './ledger';
-import {answered, keepCorrections, keptMap} from './register_corrections';
-import {columnPlace, FieldsByName, neededFields, questionPlace, refusedFields} from './register_questions';
+import {answered, storeCorrections, storedMap} from './register_corrections';
+import {columnMapping, FieldsByName, neededFields, questionForm, refusedFields} from './register_questions';
 import {Answer, emptyRegister, Reading, Register, RegisterReading, Request, SavedFile} from './register_reading';
 import {dryRunRows, linksOf, openRows, Row, rowTable, sumOf} from './register_rows';
 import {signRows} from './register_signing';
@@ -42,8 +42,8 @@ function save({file, csv}: SavedFile): void {
 }
 
 /// The import of one register: parsing, corrections and signing.
-class Work {
-  private request: Request = {map: keptMap()};
+class RegisterImport {
+  private request: Request = {map: storedMap()};
   private readonly rows = h('div');
   private begun = 0;
 
@@ -68,12 +68,12 @@ class Work {
       this.showFile(reading, kind);
       if (reading.register && this.showColumns(reading.register, fields, columnsShown)) return replace(this.rows);
       const {lines} = reading;
-      const told = showProgress(this.rows, say('register_judging', {count: count(lines.length)}), lines.length);
-      const rows = await dryRunRows(this.ledger, lines, told);
+      const onProgress = showProgress(this.rows, say('register_judging', {count: count(lines.length)}), lines.length);
+      const rows = await dryRunRows(this.ledger, lines, onProgress);
       if (!isLast()) return;
       this.showRows(reading, rows);
       const needed = reading.register ? refusedFields(reading.register, rows) : [];
-      const questions = questionPlace([], needed, fields, this.participants, (answers) => this.correct(answers));
+      const questions = questionForm([], needed, fields, this.participants, (answers) => this.correct(answers));
       if (questions) this.rows.prepend(questions);
     } catch (error) {
       if (isLast()) replace(this.rows, faultOf(error));
@@ -81,7 +81,7 @@ class Work {
   }
 
   private correct(answers: Answer[], columnsShown = false): void {
-    keepCorrections(answers);
+    storeCorrections(answers);
     this.request = answers.reduce(answered, this.request);
     void this.read(columnsShown);
   }
@@ -105,9 +105,10 @@ class Work {
     this.request = {...this.request, map: register.map};
     const needed = neededFields(register, fields);
     const questions =
-        questionPlace(register.questions, needed, fields, this.participants, (answers) => this.correct(answers));
+        questionForm(register.questions, needed, fields, this.participants, (answers) => this.correct(answers));
     if (questions) this.rows.before(questions);
-    this.rows.before(columnPlace(register, fields, this.participants, shown, (answers) => this.correct(answers, true)));
+    this.rows.before(
+        columnMapping(register, fields, this.participants, shown, (answers) => this.correct(answers, true)));
     return needed.length > 0 || register.questions.some(({must}) => must);
   }
 
@@ -117,8 +118,8 @@ class Work {
     const progress = h('div');
     const sign = async () => {
       replace(this.place, this.rows);  // removes the correction controls
-      const told = showProgress(progress, say('register_signing'), open.length);
-      await signRows(this.ledger, open, told).finally(() => replace(progress));
+      const onProgress = showProgress(progress, say('register_signing'), open.length);
+      await signRows(this.ledger, open, onProgress).finally(() => replace(progress));
       this.showSigned(rows, open);
     };
     replace(
@@ -174,7 +175,7 @@ function leftOut({left_out: all}: RegisterReading): HTMLElement|null {
 }
 
 /// Renders the area where the user selects or drops a register.
-export function registerPlace(ledger: Ledger): HTMLElement {
+export function registerUpload(ledger: Ledger): HTMLElement {
   const place = h('div', {class: 'work', 'aria-live': 'polite'});
   const notice = h('p', {class: 'doubt', role: 'status', hidden: true});
   const open = async(files: FileList|null|undefined): Promise<void> => {
@@ -185,7 +186,7 @@ export function registerPlace(ledger: Ledger): HTMLElement {
     try {
       const participants = await ledger.ask('participants');
       const roll = new Map(participants.map(({code, name}) => [String(code), String(name)]));
-      await new Work(ledger, place, await Register.open(ledger, file, roll), [...roll.values()]).read();
+      await new RegisterImport(ledger, place, await Register.open(ledger, file, roll), [...roll.values()]).read();
     } catch (error) {
       replace(place, faultOf(error));
     }

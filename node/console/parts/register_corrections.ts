@@ -6,46 +6,46 @@ import {Answer, Request} from './register_reading';
 
 type Corrections = Record<string, Record<string, string>>;
 
-const kept = 'kimberlite-register';
+const storageKey = 'kimberlite-register';
 /// Key prefix of an earlier release's format: the key lists all column headings, separated by commas.
-const keptBefore = 'kimberlite-columns ';
+const legacyKeyPrefix = 'kimberlite-columns ';
 /// The kinds of answer that are stored. All other kinds apply to one file only.
-const lasting = ['columns', 'values', 'notation', 'empty', 'default'];
+const storedParts = ['columns', 'values', 'notation', 'empty', 'default'];
 
 function corrections(): Corrections {
-  const all = JSON.parse(localStorage.getItem(kept) ?? '{}') as Corrections;
-  for (const place of Object.keys(localStorage).filter((name) => name.startsWith(keptBefore))) {
-    const names = place.slice(keptBefore.length).split(',');
+  const all = JSON.parse(localStorage.getItem(storageKey) ?? '{}') as Corrections;
+  for (const place of Object.keys(localStorage).filter((name) => name.startsWith(legacyKeyPrefix))) {
+    const names = place.slice(legacyKeyPrefix.length).split(',');
     const fields = JSON.parse(localStorage.getItem(place) ?? '[]') as string[];
     const known = names.length === fields.length ? names.map((name, at) => [name, fields[at]]) : [];
     all['columns'] = {...Object.fromEntries(known.filter(([, field]) => field)), ...all['columns']};
     localStorage.removeItem(place);
-    localStorage.setItem(kept, JSON.stringify(all));
+    localStorage.setItem(storageKey, JSON.stringify(all));
   }
   return all;
 }
 
-export function keepCorrections(answers: Answer[]): void {
+export function storeCorrections(answers: Answer[]): void {
   const all = corrections();
   for (const {part, name, value} of answers)
-    if (lasting.includes(part)) all[part] = {...all[part], [name]: value};
-  localStorage.setItem(kept, JSON.stringify(all));
+    if (storedParts.includes(part)) all[part] = {...all[part], [name]: value};
+  localStorage.setItem(storageKey, JSON.stringify(all));
 }
 
 /// Returns the stored answers as the initial mapping for a register. Omits default values, because those can differ per
 /// file.
-export function keptMap(): Fields {
+export function storedMap(): Fields {
   const {default: _, ...map} = corrections();
   return map;
 }
 
 /// Returns the parser request with one more answer applied. Selecting another sheet resets the mapping.
 export function answered(request: Request, {part, name, value}: Answer): Request {
-  if (part === 'sheet') return {sheet: value, map: keptMap()};
+  if (part === 'sheet') return {sheet: value, map: storedMap()};
   return {...request, map: {...request.map, [part]: {...request.map[part] as Fields, [name]: value}}};
 }
 
 /// Returns the default value that the user last gave for a field that had no column, or an empty string.
-export function keptDefault(field: string): string {
+export function storedDefault(field: string): string {
   return corrections()['default']?.[field] ?? '';
 }

@@ -3,7 +3,7 @@ import {Field, Fields} from '../proof/wire';
 import {say, sayKnown, sayName} from '../words/words';
 
 import {h} from './dom';
-import {keptDefault} from './register_corrections';
+import {storedDefault} from './register_corrections';
 import {Answer, Question, RegisterReading} from './register_reading';
 
 /// The fields of the register's event type, by JSON name.
@@ -30,7 +30,7 @@ function pickList(choices: string[], required: boolean, chosen = ''): Control {
 let lists = 0;
 
 /// Creates the control for a field's value, in the format of a spreadsheet cell. `participants` lists names to suggest.
-function valuePlace(field: Field|undefined, participants: string[], required: boolean, value = ''): Control {
+function valueControl(field: Field|undefined, participants: string[], required: boolean, value = ''): Control {
   const choices = (field?.choices ?? []).map((one) => Array.isArray(one) ? one[1] : one);
   if (choices.length > 0) return pickList(choices, required, value);
   const isCountry = field?.form === 'code';
@@ -62,7 +62,7 @@ function asked(part: string, name: string, text: string, {element, read}: Contro
 function questionOf(
     {part, name, why, values, text, choices, must}: Question, fields: FieldsByName, participants: string[]): Asked {
   const {field = ''} = values;
-  const control = choices.length > 0 ? pickList(choices, must) : valuePlace(fields.get(field), participants, must);
+  const control = choices.length > 0 ? pickList(choices, must) : valueControl(fields.get(field), participants, must);
   return asked(part, name, sayKnown('why', why, text, {...values, name, field: sayName(field)}), control);
 }
 
@@ -85,7 +85,7 @@ export function refusedFields({columns, fields, map}: RegisterReading, rows: {fi
 
 /// Renders the form with the parser's questions, or returns null if there are none. It also prompts for each field in
 /// `needed`, whose value then applies to all rows. Passes the answers to `done`.
-export function questionPlace(
+export function questionForm(
     questions: Question[], needed: string[], fields: FieldsByName, participants: string[],
     done: (answers: Answer[]) => void): HTMLElement|null {
   const all = [
@@ -93,7 +93,7 @@ export function questionPlace(
     ...needed.map(
         (name) => asked(
             'default', name, say('register_missing', {field: sayName(name)}),
-            valuePlace(fields.get(name), participants, true, keptDefault(name))))
+            valueControl(fields.get(name), participants, true, storedDefault(name))))
   ];
   if (all.length === 0) return null;
   const submit = (event: Event) => {
@@ -107,7 +107,7 @@ export function questionPlace(
 
 /// Renders the editable column mapping, with an example per column, and the default values. `shown` expands the
 /// section.
-export function columnPlace(
+export function columnMapping(
     register: RegisterReading, fields: FieldsByName, participants: string[], shown: boolean,
     done: (answers: Answer[]) => void): HTMLElement {
   const {columns, fields: known, map} = register;
@@ -125,7 +125,7 @@ export function columnPlace(
   };
   const defaultRow = ([name, value]: [string, string]) => {
     const {element, answers} =
-        asked('default', name, sayName(name), valuePlace(fields.get(name), participants, false, value));
+        asked('default', name, sayName(name), valueControl(fields.get(name), participants, false, value));
     element.addEventListener('change', () => done(answers()));
     return element;
   };

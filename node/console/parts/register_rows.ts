@@ -2,7 +2,7 @@
 import {Fields, hundredths} from '../proof/wire';
 import {amount, count, day, say, sayName} from '../words/words';
 
-import {batches, fewAtOnce} from './batches';
+import {batches, forEachConcurrently} from './batches';
 import {certificateLink, papersLink} from './certificate_link';
 import {complete} from './completion';
 import {append, h} from './dom';
@@ -27,7 +27,7 @@ export interface Row {
 export const bytesOf = (event: Fields) => new TextEncoder().encode(JSON.stringify(event)).length;
 
 /// Completes and dry-runs the parsed lines. Calls `onProgress` with the number of rows checked so far.
-export async function dryRunRows(ledger: Ledger, lines: Line[], told: (done: number) => void): Promise<Row[]> {
+export async function dryRunRows(ledger: Ledger, lines: Line[], onProgress: (done: number) => void): Promise<Row[]> {
   const {party = '', holder = ''} = ledger.key ?? {};
   const rows = lines.map(({line, event, fault, actor}): Row => {
     const isOthers = actor !== undefined && actor !== party && actor !== holder;
@@ -42,13 +42,15 @@ export async function dryRunRows(ledger: Ledger, lines: Line[], told: (done: num
   });
   const open = rows.filter(({fault}) => !fault);
   let done = 0;
-  await fewAtOnce(batches(open, ({event}) => bytesOf(event), requestBytesMax, requestRowsMax), async (some) => {
-    const completed = await complete(ledger, some.map(({event}) => event), 'try');
-    completed.forEach(
-        ({event, warnings, refusal, onLedger}, at) => Object.assign(
-            some[at] as Row, {event, warnings, fault: refusalMessage(refusal), field: refusal?.field ?? '', onLedger}));
-    told(done += some.length);
-  });
+  await forEachConcurrently(
+      batches(open, ({event}) => bytesOf(event), requestBytesMax, requestRowsMax), async (some) => {
+        const completed = await complete(ledger, some.map(({event}) => event), 'try');
+        completed.forEach(
+            ({event, warnings, refusal, onLedger}, at) => Object.assign(
+                some[at] as Row,
+                {event, warnings, fault: refusalMessage(refusal), field: refusal?.field ?? '', onLedger}));
+        onProgress(done += some.length);
+      });
   return rows;
 }
 

@@ -1,6 +1,6 @@
 // Signs and submits the rows of a register. Each certificate gets its own envelope, because its QR code contains that
 // envelope. A refused row therefore does not affect the others.
-import {batches, fewAtOnce} from './batches';
+import {batches, forEachConcurrently} from './batches';
 import {Ledger, refusalMessage} from './ledger';
 import {bytesOf, Row} from './register_rows';
 
@@ -14,11 +14,11 @@ const sentBytesOf = ({event}: Row) => (bytesOf(event) + envelopeBytes) * 4 / 3;
 /// Signs and submits the rows, and marks each as on the ledger or refused. Calls `onProgress` with the number of
 /// finished rows. Throws if the connection fails; a second call resends the same envelopes, so nothing is recorded
 /// twice.
-export async function signRows(ledger: Ledger, rows: Row[], told: (done: number) => void): Promise<void> {
+export async function signRows(ledger: Ledger, rows: Row[], onProgress: (done: number) => void): Promise<void> {
   const open = rows.filter(({fault, onLedger}) => !fault && !onLedger);
   let done = rows.length - open.length;
   let last = 0;
-  await fewAtOnce(batches(open, sentBytesOf, sentBytesMax, sentRowsMax), async (some) => {
+  await forEachConcurrently(batches(open, sentBytesOf, sentBytesMax, sentRowsMax), async (some) => {
     const unsigned = some.filter(({signed}) => !signed);
     const envelopes = await ledger.sign(unsigned.map(({event}) => [event]));
     unsigned.forEach((row, at) => row.signed = envelopes[at] as Uint8Array);
@@ -29,7 +29,7 @@ export async function signRows(ledger: Ledger, rows: Row[], told: (done: number)
       row.fault = refusalMessage(refusal);
       last = Math.max(last, logIndex);
     });
-    told(done += some.length);
+    onProgress(done += some.length);
   });
   await ledger.waitForTablesIfReachable(last);
 }

@@ -4,7 +4,7 @@
 import {Fields, fromHex, toHex} from '../proof/wire';
 
 import {Ledger, refusalFrom} from './ledger';
-import {Typed} from './typed';
+import {SavedInput} from './saved_input';
 
 /// Maximum number of envelopes without an outcome that are stored per key. The oldest is dropped first.
 const unansweredMax = 20;
@@ -53,15 +53,15 @@ export class Submission {
     const kept = Object.entries(all).filter(([name]) => name !== this.name);
     if (envelope) kept.push([this.name, toHex(envelope)]);
     if (kept.length > 0)
-      store.keep(Object.fromEntries(kept.slice(-unansweredMax)));
+      store.save(Object.fromEntries(kept.slice(-unansweredMax)));
     else
       store.forget();
     await store.flushed();
   }
 
   /// Loads the key's envelopes that have no outcome yet, as a map from event identity to hex bytes.
-  private async stored(): Promise<{store: Typed, all: Fields}> {
-    const store = await Typed.open(this.ledger, 'unanswered', '');
-    return {store, all: (await store.found().catch(() => undefined))?.fields ?? {}};
+  private async stored(): Promise<{store: SavedInput, all: Fields}> {
+    const store = await SavedInput.open(this.ledger, 'unanswered', '');
+    return {store, all: (await store.load().catch(() => undefined))?.fields ?? {}};
   }
 }

@@ -35,7 +35,7 @@ export function verdictOf(row: Row, known: Known): Verdict {
 }
 
 /// Returns the schema's verdict `name`, for a check made in the browser. `more` overrides its fields.
-export function foundVerdict(schema: Schema, name: string, more: Partial<Verdict> = {}): Verdict {
+export function verdictByName(schema: Schema, name: string, more: Partial<Verdict> = {}): Verdict {
   const words = schema.verdicts.find((one) => one.name === name);
   if (!words) throw new Error(`this node knows no verdict ${name}`);
   return {...words, who: '', day: '', asOf: '', ...more};

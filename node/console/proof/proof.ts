@@ -24,7 +24,7 @@ const map: Shape = {
   2: ['otherPath', 'bytes'],
   3: ['otherValue', 'bytes'],
 };
-const rescue: Shape = {
+const recovery: Shape = {
   1: ['record', 'bytes'],
   2: ['certificate', certificate],
   3: ['roots', [{1: ['key', 'bytes'], 2: ['record', 'bytes'], 3: ['map', map]}]],
@@ -192,18 +192,18 @@ interface Ending {
 }
 
 /// Verifies a disaster recovery: throws unless root keys validly ended the epoch with the block record `last`.
-function checkRescue(
+function checkRecovery(
     genesis: Genesis, {voters, epoch, began}: Ending, votes: Message, last: Message, where: string): void {
-  const proof = read(votes['rescue'], rescue);
+  const proof = read(votes['rescue'], recovery);
   const record = readRecord(proof['record'], where);
-  const ground = leafHash(proof['record']);
+  const parentDigest = leafHash(proof['record']);
   const before = proof['certificate'] as Message | undefined;
   // True if the validators produced the last block themselves, but were lost before it became final.
   const madeByNodes = before !== undefined && equal(before['block'], votes['block']);
   must(
-      equal(ground, last['parent']) && (last['rescue'] === 0n) === madeByNodes, where,
+      equal(parentDigest, last['parent']) && (last['rescue'] === 0n) === madeByNodes, where,
       'root keys may not end the epoch with this block');
-  const first = equal(ground, began);
+  const first = equal(parentDigest, began);
   must(
       first ||
           equal(record['chainId'], genesis.chainId) && record['epoch'] === BigInt(epoch) &&
@@ -212,7 +212,7 @@ function checkRescue(
   if (!first || madeByNodes) {
     must(
         before !== undefined && (before['kind'] === 1n || before['kind'] === 3n) && before['epoch'] === BigInt(epoch) &&
-            (madeByNodes || equal(before['block'], ground)),
+            (madeByNodes || equal(before['block'], parentDigest)),
         where, 'it stands on a block that nobody certified');
     if (before !== undefined)
       checkQuorum(
@@ -256,7 +256,7 @@ function nextSet(
   must(
       record['rescue'] === 0n || votes['rescue'].length > 0, where, 'root keys end an epoch with a block of this kind');
   if (votes['rescue'].length > 0)
-    checkRescue(genesis, ending, votes, record, where);
+    checkRecovery(genesis, ending, votes, record, where);
   else
     checkQuorum(genesis, votes, 'finalize', voters, voters.map(({key}) => key), where);
   const validators = inOrder(end['validators'] as Validator[]);

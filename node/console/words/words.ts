@@ -13,7 +13,7 @@ const languages: Record<string, string> = {
   ar: 'العربية',
   zh: '中文',
 };
-const kept = 'kimberlite-language';
+const storageKey = 'kimberlite-language';
 
 export let language = chosen();
 let numbers = numbersOf();
@@ -22,7 +22,7 @@ let words: Partial<Words> = {};
 let schemaWords: Record<string, string> = {};
 
 function chosen(): string {
-  const wanted = [localStorage.getItem(kept) ?? '', ...navigator.languages.map((tag) => tag.slice(0, 2))];
+  const wanted = [localStorage.getItem(storageKey) ?? '', ...navigator.languages.map((tag) => tag.slice(0, 2))];
   return wanted.find((tag) => tag in languages) ?? 'en';
 }
 
@@ -76,7 +76,7 @@ export function sayRefusal(reason: string, detail: string): string {
 
 /// Selects and stores the language. The texts change when the next page is drawn.
 export function choose(tag: string): void {
-  localStorage.setItem(kept, tag);
+  localStorage.setItem(storageKey, tag);
   language = tag;
   numbers = numbersOf();
 }

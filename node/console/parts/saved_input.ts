@@ -20,8 +20,8 @@ type Stored = {
   content: string
 }|Draft;
 
-function storedAt(place: string): Stored|undefined {
-  const text = localStorage.getItem(place);
+function storedAt(storageKey: string): Stored|undefined {
+  const text = localStorage.getItem(storageKey);
   return text === null ? undefined : JSON.parse(text) as Stored;
 }
 
@@ -30,59 +30,59 @@ async function cipherOf(key: Key): Promise<CryptoKey|undefined> {
   return secret && crypto.subtle.importKey('raw', secret, 'AES-GCM', false, ['encrypt', 'decrypt']);
 }
 
-async function store(place: string, {time, fields}: Draft, by: CryptoKey): Promise<void> {
+async function store(storageKey: string, {time, fields}: Draft, by: CryptoKey): Promise<void> {
   const {nonce, content} = await encrypt(new TextEncoder().encode(JSON.stringify(fields)), by);
   const stored: Stored = {time, nonce: toHex(nonce), content: toHex(new Uint8Array(content))};
-  localStorage.setItem(place, JSON.stringify(stored));
+  localStorage.setItem(storageKey, JSON.stringify(stored));
 }
 
 /// Deletes expired input, and encrypts any input of this key that an earlier release stored in plain text.
-export async function tidyTyped(key: Key|undefined): Promise<void> {
+export async function cleanUpSavedInput(key: Key|undefined): Promise<void> {
   const oldest = new Date(Date.now() - keptDaysMax * 86_400_000).toISOString();
   const clear: [string, Draft][] = [];
-  for (const place of Object.keys(localStorage).filter((name) => name.startsWith(prefix))) {
-    const stored = storedAt(place);
+  for (const storageKey of Object.keys(localStorage).filter((name) => name.startsWith(prefix))) {
+    const stored = storedAt(storageKey);
     if (!stored || stored.time < oldest)
-      localStorage.removeItem(place);
-    else if ('fields' in stored && place.split(' ')[2] === key?.publicKey)
-      clear.push([place, stored]);
+      localStorage.removeItem(storageKey);
+    else if ('fields' in stored && storageKey.split(' ')[2] === key?.publicKey)
+      clear.push([storageKey, stored]);
   }
   const cipher = key && clear.length > 0 ? await cipherOf(key) : undefined;
-  if (cipher) await Promise.all(clear.map(([place, draft]) => store(place, draft, cipher)));
+  if (cipher) await Promise.all(clear.map(([storageKey, draft]) => store(storageKey, draft, cipher)));
 }
 
-export class Typed {
+export class SavedInput {
   /// The queue of writes. They run in order, so that the latest one wins.
   private written = Promise.resolve();
 
-  private constructor(private readonly place: string, private readonly cipher: CryptoKey|undefined) {}
+  private constructor(private readonly storageKey: string, private readonly cipher: CryptoKey|undefined) {}
 
   /// Opens the saved input of one form. `about` is the event's certificate number, or empty if there is none.
-  static async open({status, key}: Ledger, event: string, about: string): Promise<Typed> {
-    const place = prefix + [status.chain_id, key?.publicKey, event, about].join(' ');
-    return new Typed(place, key && await cipherOf(key));
+  static async open({status, key}: Ledger, event: string, about: string): Promise<SavedInput> {
+    const storageKey = prefix + [status.chain_id, key?.publicKey, event, about].join(' ');
+    return new SavedInput(storageKey, key && await cipherOf(key));
   }
 
-  async found(): Promise<Draft|undefined> {
-    const stored = storedAt(this.place);
+  async load(): Promise<Draft|undefined> {
+    const stored = storedAt(this.storageKey);
     if (!stored || !this.cipher || 'fields' in stored) return undefined;
     const box = {nonce: fromHex(stored.nonce), content: fromHex(stored.content).buffer};
     const text = await decrypt(box, this.cipher);
     return text && {time: stored.time, fields: JSON.parse(new TextDecoder().decode(text)) as Fields};
   }
-  keep(fields: Fields): void {
+  save(fields: Fields): void {
     const {cipher} = this;
-    if (cipher) this.after(() => store(this.place, {time: new Date().toISOString(), fields}, cipher));
+    if (cipher) this.enqueue(() => store(this.storageKey, {time: new Date().toISOString(), fields}, cipher));
   }
   forget(): void {
-    this.after(async () => localStorage.removeItem(this.place));
+    this.enqueue(async () => localStorage.removeItem(this.storageKey));
   }
   /// Resolves when all earlier calls of `save` and `forget` have taken effect or failed.
   flushed(): Promise<void> {
     return this.written;
   }
 
-  private after(work: () => Promise<void>): void {
+  private enqueue(work: () => Promise<void>): void {
     this.written = this.written.then(work).catch(() => undefined);  // for example, storage is full
   }
 }

@@ -21,8 +21,9 @@ export function nameOf(column: string): string {
 /// Returns the columns that have a value other than zero in `rows`. Omits "key" if a number, code or id column repeats
 /// it.
 export function shownColumns({columns}: Table, rows: Row[]): string[] {
-  const said = columns.filter((column) => rows.some((row) => row[column] !== undefined && row[column] !== 0));
-  return said.filter((column) => column !== 'key' || !said.some((other) => ['number', 'code', 'id'].includes(other)));
+  const nonEmpty = columns.filter((column) => rows.some((row) => row[column] !== undefined && row[column] !== 0));
+  return nonEmpty.filter(
+      (column) => column !== 'key' || !nonEmpty.some((other) => ['number', 'code', 'id'].includes(other)));
 }
 
 function cell(row: Row, column: string): HTMLElement {

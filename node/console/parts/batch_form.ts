@@ -10,7 +10,7 @@ import {Ledger, Row as Parcel} from './ledger';
 import {dryRunRows, openRows, Row} from './register_rows';
 import {signRows} from './register_signing';
 
-export interface SeveralKind {
+export interface BatchKind {
   text: Text;
   side: 'exporter'|'importer';
   states: string[];  ///< the certificate states that the form lists
@@ -19,7 +19,7 @@ export interface SeveralKind {
 }
 
 /// The supported batch forms, by event name. The node fills in all other fields, as it does for a single event.
-export const severalKinds: Record<string, SeveralKind> = {
+export const batchKinds: Record<string, BatchKind> = {
   'receipt.confirm': {
     text: 'several_receive',
     side: 'importer',
@@ -42,12 +42,12 @@ function valueField(usd: HTMLInputElement, isWanted = false): HTMLElement|null {
   return isWanted || usd.value.trim() !== '' ? h('label', {}, say('usd'), ' ', usd) : null;
 }
 
-export class Several {
+export class BatchForm {
   private readonly problem = h('p', {class: 'fault', role: 'alert'});
   private readonly preview = h('section', {'aria-live': 'polite'});
 
   constructor(
-      private readonly ledger: Ledger, private readonly name: string, private readonly kind: SeveralKind,
+      private readonly ledger: Ledger, private readonly name: string, private readonly kind: BatchKind,
       private readonly lines: Line[]) {}
 
   form(who: (code: Parcel[string]) => string): HTMLElement {

@@ -2,7 +2,7 @@
 import {Key} from '../keys/keys';
 import {choices, choose, count, day, language, loadWords, say, Text} from '../words/words';
 
-import {clocksApart} from './clock';
+import {clockOffsetText} from './clock';
 import {h, link, replace} from './dom';
 import {Ledger} from './ledger';
 import {redraw} from './router';
@@ -44,10 +44,10 @@ function navigation(key: Key|undefined, here: string): HTMLElement {
 
 /// Inserts the header above `page`. `here` is the current page's name, `place` holds the sign-in controls, and `search`
 /// is the search box.
-export function addHead(
+export function addHeader(
     ledger: Ledger, page: HTMLElement, here: string, place: HTMLElement, search?: HTMLElement): void {
   const {status, key} = ledger;
-  const apart = clocksApart();
+  const apart = clockOffsetText();
   const languages: HTMLSelectElement =
       h('select', {
         'aria-label': say('language'),
@@ -70,7 +70,7 @@ export function addHead(
 }
 
 /// Shows the number of pending duties in the menu and in the tab's title.
-export function markDuties(counted: number): void {
+export function showDutyCount(counted: number): void {
   document.title = `${counted > 0 ? `(${count(counted)}) ` : ''}${say('title')}`;
   const today = document.querySelector('nav a[href="/today"]');
   today?.querySelector('.count')?.remove();

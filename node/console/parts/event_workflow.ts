@@ -3,15 +3,15 @@
 import {EventKind, Fields} from '../proof/wire';
 import {moment, say, sayAction, sayName} from '../words/words';
 
-import {names} from './check';
+import {localizedNames} from './check';
 import {complete} from './completion';
 import {h, replace} from './dom';
 import {shareDraft} from './drafts';
 import {eventTable} from './event_table';
 import {eventForm, Presets} from './form';
 import {Ledger} from './ledger';
+import {SavedInput} from './saved_input';
 import {Submission} from './submission';
-import {Typed} from './typed';
 
 /// Shows an event's form, followed by its preview and signature. Calls `done` once the event is on the ledger.
 export async function startEvent(
@@ -20,7 +20,7 @@ export async function startEvent(
   const kind = schema.events.find((one) => one.name === name);
   if (!kind) return;
   const about = given.hidden?.includes('number') ? String(given.values['number']) : '';
-  const typed = await Typed.open(ledger, name, about);
+  const typed = await SavedInput.open(ledger, name, about);
   const signed = (event: Fields) => {
     typed.forget();
     done(event);
@@ -29,19 +29,19 @@ export async function startEvent(
     const values = {...given.values, ...before};
     const form = eventForm(ledger, schema, kind, {...given, values}, async (filled) => {
       const typed = given.finish ? given.finish(filled.read()) : filled.read();
-      const [[completed], known] = await Promise.all([complete(ledger, [typed]), names(ledger)]);
+      const [[completed], known] = await Promise.all([complete(ledger, [typed]), localizedNames(ledger)]);
       const {event, warnings} = completed ?? {event: typed, warnings: []};
       const dryRun = await ledger.dryRun([event]);
       const table = eventTable(schema, kind, event, known);
       showPreview(ledger, kind, event, table, dryRun.records, warnings, place, heading(kind), form.element, signed);
     });
-    if (!given.draft) form.element.addEventListener('input', () => typed.keep({...before, ...form.typed()}));
+    if (!given.draft) form.element.addEventListener('input', () => typed.save({...before, ...form.typed()}));
     replace(place, heading(kind), form.element);
     place.querySelector<HTMLElement>('input,select,button')?.focus();
   };
-  const found = given.draft ? undefined : await typed.found();
+  const found = given.draft ? undefined : await typed.load();
   if (found)
-    offerTyped(place, kind, found.time, () => open(found.fields), () => {
+    offerSavedInput(place, kind, found.time, () => open(found.fields), () => {
       typed.forget();
       open({});
     });
@@ -60,7 +60,8 @@ export async function propose(
     const [completed] = await complete(ledger, [filled.read()]);
     const finish = (motion: Fields) => ({...motion, event: {...completed?.event, motion: motion['id'] ?? ''}});
     await startEvent(
-        ledger, place, 'motion.open', {values: {closes: await firstClose(ledger)}, hidden: ['subject'], finish}, done);
+        ledger, place, 'motion.open',
+        {values: {closes: await earliestClosingTime(ledger)}, hidden: ['subject'], finish}, done);
   });
   replace(place, heading(kind), form.element);
   place.querySelector<HTMLElement>('input,select,button')?.focus();
@@ -68,7 +69,7 @@ export async function propose(
 }
 
 /// When a motion can be closed that is opened within the hour.
-async function firstClose(ledger: Ledger): Promise<string> {
+async function earliestClosingTime(ledger: Ledger): Promise<string> {
   const objectionDays = 10;  // where the network says nothing
   const hourMs = 3_600_000;
   const [parameters] = await ledger.ask('parameters_now');
@@ -84,13 +85,13 @@ export async function carryOut(
   const kind = schema.events.find((one) => one.name === name);
   if (!kind) return;
   const event = {action: name, ...values};
-  const [known, dryRun] = await Promise.all([names(ledger), ledger.dryRun([event])]);
+  const [known, dryRun] = await Promise.all([localizedNames(ledger), ledger.dryRun([event])]);
   const table = eventTable(schema, kind, event, known);
   showPreview(ledger, kind, event, table, dryRun.records, [], place, h('p'), h('p'), done);
 }
 
 /// Asks whether to restore saved input, so that the user does not unknowingly sign values from an earlier session.
-function offerTyped(place: HTMLElement, kind: EventKind, time: string, goOn: () => void, drop: () => void): void {
+function offerSavedInput(place: HTMLElement, kind: EventKind, time: string, goOn: () => void, drop: () => void): void {
   replace(
       place, heading(kind), h('p', {}, say('typed_found', {time: moment(time)})),
       h('p', {class: 'buttons'}, h('button', {type: 'button', click: goOn}, say('typed_go_on')),
@@ -112,14 +113,14 @@ function heading(kind: EventKind): HTMLElement {
 }
 
 /// Events that no later event can undo.
-const final = new Set([
+const irreversibleEvents = new Set([
   'cert.void', 'cert.lost', 'receipt.refuse', 'seizure.forfeit', 'key.revoke', 'node.retire', 'participant.withdraw',
   'participant.merge', 'observer.leave'
 ]);
 
 /// For an irreversible event, returns a checkbox that must be ticked to enable `button`. Otherwise returns null.
-function finalQuestion(name: string, button: HTMLButtonElement): HTMLElement|null {
-  if (!final.has(name)) return null;
+function irreversibleCheckbox(name: string, button: HTMLButtonElement): HTMLElement|null {
+  if (!irreversibleEvents.has(name)) return null;
   button.disabled = true;
   const box: HTMLInputElement = h('input', {type: 'checkbox', change: () => button.disabled = !box.checked});
   return h('label', {class: 'doubt final'}, box, ' ', say('preview_final'));
@@ -166,7 +167,7 @@ function showPreview(
         h('p', {}, after ? say('becomes', {step, state: sayName(String(after))}) : step), table,
         warnings.map((warning) => h('p', {class: 'doubt'}, warning)), signedBefore,
         h('p', {class: 'help'}, say('preview_accepted'), ' ', say('preview_text')), problem,
-        finalQuestion(kind.name, sign),
+        irreversibleCheckbox(kind.name, sign),
         h('p', {class: 'buttons noprint'}, sign,
           h('button', {type: 'button', class: 'quiet', click: () => print()}, say('print')),
           h('button', {type: 'button', class: 'quiet', click: share}, say('draft_save')),

@@ -134,7 +134,7 @@ test('an irreversible event needs an extra confirmation', async () => {
 test('an office stores notes and photographs, and sees its signers’ names', async () => {
   await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   const photograph = `${process.env.HOME_FOLDER}/seal.png`;
-  await browser.picture(photograph);
+  await browser.screenshot(photograph);
   await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
   await browser.press('Write a note');
   await browser.type('.notes ~ div textarea', 'The invoice <b>is</b> in folder 7');

@@ -16,7 +16,7 @@ const shownFields: [string, string, Text][] = [
   ['received_centicarats', 'received_carats', 'received'],
   ['state', 'state', 'state'],
 ];
-const keptNetwork = 'kimberlite-network';
+const networkStorageKey = 'kimberlite-network';
 
 /// Returns the labels of the fields in which the displayed row differs from the proven record.
 function differences(shown: Row|undefined, record: Fields|undefined): string[] {
@@ -58,8 +58,8 @@ export function recoveryNotes({recoveries}: Proven): HTMLElement[] {
 /// Returns true if this browser saw a different chain id at this address on its first visit.
 async function isAnotherNetwork(): Promise<boolean> {
   const fingerprint = toHex((await known)?.chainId ?? new Uint8Array());
-  const before = localStorage.getItem(keptNetwork);
-  if (before === null) localStorage.setItem(keptNetwork, fingerprint);
+  const before = localStorage.getItem(networkStorageKey);
+  if (before === null) localStorage.setItem(networkStorageKey, fingerprint);
   return before !== null && before !== fingerprint;
 }
 
@@ -68,9 +68,9 @@ const pauseMs = 400;
 
 /// Verifies a certificate's row against a proof, and shows the result in `place`. The tables can briefly lag behind the
 /// ledger, so after a mismatch it reloads the row with `reload` and retries.
-export async function showTrust(
+export async function showVerification(
     ledger: Ledger, place: HTMLElement, number: string, row: Row|undefined,
-    again: () => Promise<Row|undefined>): Promise<void> {
+    reload: () => Promise<Row|undefined>): Promise<void> {
   replace(place, h('p', {class: 'help'}, say('trust_checking')));
   try {
     let shown = row;
@@ -99,7 +99,7 @@ export async function showTrust(
               h('p', {}, say('trust_bad_text', {fields: wrong.join(', '), state}))));
       }
       await new Promise((resolve) => setTimeout(resolve, pauseMs));
-      shown = await again();
+      shown = await reload();
     }
   } catch (error) {
     replace(
