@@ -1,6 +1,7 @@
 # Real daemons: processes, sockets, TLS, RocksDB on disk, gRPC.
 add_compile_options(${KIMBERLITE_QUICKLY_BUILT})
-add_library(cluster_network STATIC daemon_network.cc load.cc new_rules.cc process.cc)
+add_library(cluster_network STATIC
+  daemon_network.cc load.cc new_rules.cc process.cc)
 target_link_libraries(cluster_network PUBLIC kimberlite_cli test_world PRIVATE kimberlite_warnings)
 target_compile_definitions(cluster_network PRIVATE
   KIMBERLITED_PATH="$<TARGET_FILE:kimberlited>" KIMBERLITE_CLI_PATH="$<TARGET_FILE:kimberlite>")
@@ -12,13 +13,19 @@ add_executable(kimberlited_next $<TARGET_OBJECTS:kimberlited> rules_of_next_rele
 target_link_libraries(kimberlited_next PRIVATE kimberlite_warnings kimberlite_api CLI11::CLI11 absl::synchronization)
 
 add_executable(cluster_tests
-  client_tls_test.cc chaos/node_clock.cc doubt_test.cc faults_test.cc follow_test.cc guidance_test.cc health_test.cc hostile_clients_test.cc hostile_peers_test.cc http_document_test.cc import_test.cc liar.cc
+  client_tls_test.cc chaos/node_clock.cc doubt_test.cc
+  faults_test.cc follow_test.cc guidance_test.cc
+  health_test.cc hostile_clients_test.cc hostile_peers_test.cc
+  http_document_test.cc import_test.cc liar.cc
   health/doctor_test.cc health/partial_failure_test.cc health/stale_node_test.cc
-  keys/epochs_test.cc keys/lost_keys_test.cc members_test.cc readers_test.cc registers_test.cc
-  old_network_test.cc operator_test.cc plenary_test.cc second_signature.cc secrets_test.cc snapshot_join_test.cc streams_test.cc submission_stream_test.cc tables_test.cc
-  tampering_test.cc too_old_node_test.cc raw_call.cc raw_http2.cc
-  ../unit/api/http_client.cc ../unit/net/raw_peer.cc
-  reading/applicant_test.cc reading/download_test.cc reading/reader_clock_test.cc)
+  keys/epochs_test.cc keys/lost_keys_test.cc members_test.cc
+  readers_test.cc registers_test.cc old_network_test.cc
+  operator_test.cc plenary_test.cc second_signature.cc
+  secrets_test.cc snapshot_join_test.cc streams_test.cc
+  submission_stream_test.cc tables_test.cc tampering_test.cc
+  too_old_node_test.cc raw_call.cc raw_http2.cc
+  ../unit/api/http_client.cc ../unit/net/raw_peer.cc reading/applicant_test.cc
+  reading/download_test.cc reading/reader_clock_test.cc)
 target_link_libraries(cluster_tests PRIVATE
   kimberlite_warnings cluster_network kimberlite_net gRPC::grpc++ OpenSSL::SSL PkgConfig::sodium GTest::gtest_main)
 target_compile_definitions(cluster_tests PRIVATE

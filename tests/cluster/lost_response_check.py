@@ -1,6 +1,6 @@
 """Runs an example client behind a proxy that fails, and checks that the client sends the same signed bytes each time.
 
-    lost_response_check.py NODE COMMAND...      NODES among the command's words stands for the proxy's two addresses
+    lost_response_check.py NODE COMMAND...      the word NODES in COMMAND is replaced by the proxy's two addresses
 
 The node accepts the first envelope, but the proxy drops the connection. It then responds with 503, and with "pending".
 """

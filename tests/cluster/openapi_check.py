@@ -1,6 +1,6 @@
-"""The OpenAPI document holds against a node: it has every path that the sources name, and real answers have its form.
+"""Checks a node's OpenAPI document: it must list every path in the sources, and real responses must match its schemas.
 
-    openapi_check.py NODE SOURCES ENVELOPE_ID     ENVELOPE_ID: of the first leaf; BW-0000001 is on the ledger
+    openapi_check.py NODE SOURCES ENVELOPE_ID     ENVELOPE_ID: the id of the first log leaf. BW-0000001 must exist.
 """
 import json
 import pathlib
@@ -10,7 +10,7 @@ import urllib.error
 import urllib.request
 
 node, sources, envelope_id = sys.argv[1:]
-IS = {"object": dict, "array": list, "string": str, "integer": int, "boolean": bool}
+PYTHON_TYPES = {"object": dict, "array": list, "string": str, "integer": int, "boolean": bool}
 
 
 def get(path):
@@ -20,24 +20,24 @@ def get(path):
 document = get("/v1/openapi")
 
 
-def faults(value, schema, path):
-    """What of a value the schema does not know."""
+def violations(value, schema, path):
+    """Returns a message for each way in which the value violates the schema."""
     if "$ref" in schema:
-        return faults(value, document["components"]["schemas"][schema["$ref"].rsplit("/", 1)[1]], path)
+        return violations(value, document["components"]["schemas"][schema["$ref"].rsplit("/", 1)[1]], path)
     if "anyOf" in schema:
-        return min((faults(value, each, path) for each in schema["anyOf"]), key=len)
-    if not isinstance(value, IS[schema["type"]]):
+        return min((violations(value, each, path) for each in schema["anyOf"]), key=len)
+    if not isinstance(value, PYTHON_TYPES[schema["type"]]):
         return [f"{path} is no {schema['type']}: {value}"]
     found = []
     if "pattern" in schema and not re.match(schema["pattern"], value) or value not in schema.get("enum", [value]):
         found.append(f"{path} has another form: {value}")
     if isinstance(value, list):
         for index, each in enumerate(value):
-            found += faults(each, schema["items"], f"{path}[{index}]")
+            found += violations(each, schema["items"], f"{path}[{index}]")
     if isinstance(value, dict) and "properties" in schema:
         for name, each in value.items():
             known = schema["properties"].get(name)
-            found += faults(each, known, f"{path}.{name}") if known else [f"{path}.{name} is unknown"]
+            found += violations(each, known, f"{path}.{name}") if known else [f"{path}.{name} is unknown"]
     return found
 
 
@@ -53,10 +53,10 @@ for path, example in {
         "/v1/": "/v1/", "/v1/{table}": "/v1/certificates", "/v1/check": "/v1/check?number=BW-0000001",
         "/v1/status": "/v1/status", "/v1/record/{kind}/{id}": "/v1/record/certificate/BW-0000001",
         "/v1/envelope/{id}": "/v1/envelope/" + envelope_id}.items():
-    answer = document["paths"][path]["get"]["responses"]["200"]["content"]["application/json"]["schema"]
-    found += faults(get(example), answer, example)
+    expected = document["paths"][path]["get"]["responses"]["200"]["content"]["application/json"]["schema"]
+    found += violations(get(example), expected, example)
 try:
     get("/v1/record/certificate/BW-9999999")
 except urllib.error.HTTPError as refused:
-    found += faults(json.load(refused), {"$ref": "#/components/schemas/Refusal"}, "refusal")
+    found += violations(json.load(refused), {"$ref": "#/components/schemas/Refusal"}, "refusal")
 sys.exit("\n".join(found) or 0)
