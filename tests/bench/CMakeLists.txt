@@ -1,4 +1,5 @@
-# The benchmark: a program, never a test; its judge of what grows has tests. Its load serves tests/cluster/bounds as well.
+# The benchmark program, which ctest does not run. Only its soak checker has tests. tests/cluster/bounds reuses its load
+# generator.
 add_library(bench_load STATIC load.cc)
 target_link_libraries(bench_load PUBLIC cluster_network PRIVATE kimberlite_warnings gRPC::grpc++)
 
@@ -7,7 +8,7 @@ add_executable(kimberlite-bench
   tables_study.cc years_study.cc)
 target_link_libraries(kimberlite-bench PRIVATE
   kimberlite_warnings bench_load RocksDB::rocksdb-shared OpenSSL::SSL CLI11::CLI11 absl::synchronization)
-# As the nodes: the clients' share of the machine is theirs.
+# Use the same allocator as the nodes, because the clients compete with them for the machine.
 if(NOT KIMBERLITE_SANITIZE)
   target_link_libraries(kimberlite-bench PRIVATE PkgConfig::jemalloc)
 endif()

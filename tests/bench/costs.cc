@@ -1,4 +1,3 @@
-// Reading the metrics pages: see costs.h.
 #include "tests/bench/costs.h"
 
 #include <unistd.h>
@@ -28,10 +27,10 @@ double written_bytes(pid_t process) {
   return 0;
 }
 
-// Of a process or one of its threads, by its folder under /proc.
+// Returns the CPU time of the process or thread with this /proc folder, in microseconds.
 double processor_us(const std::filesystem::path& folder) {
   std::ifstream stat(folder / "stat");
-  // The program's name stands in parentheses; the times in user and kernel mode are the 12th and 13th fields after it.
+  // The command name is in parentheses. User and kernel time are the 12th and 13th fields after it.
   stat.ignore(std::numeric_limits<std::streamsize>::max(), ')');
   std::string other;
   for (int field = 1; field < 12; ++field) stat >> other;
@@ -41,7 +40,7 @@ double processor_us(const std::filesystem::path& folder) {
   return (user + kernel) * 1e6 / static_cast<double>(sysconf(_SC_CLK_TCK));
 }
 
-// The node names its own threads; of the libraries', those of gRPC have many names.
+// Maps a thread name to its role. gRPC's threads have many names, so any unknown name counts as gRPC.
 std::string purpose(const std::string& thread) {
   static constexpr std::string_view kOurs = "kimberlite-";
   static constexpr std::string_view kStore = "rocksdb";

@@ -1,5 +1,5 @@
-// What a network has spent so far, read from its nodes: their metrics and the system's accounts. Costs of a stretch of
-// time are differences. Not thread-safe.
+// Reads the resources that a network has consumed from its nodes' metrics and from /proc. Subtract two readings to get
+// the cost of an interval. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -10,17 +10,17 @@
 
 namespace kimberlite::bench {
 
-/// Sums over the running nodes, since their starts.
+/// Totals over all running nodes, since each node started.
 struct Costs {
   double synced_writes{};
   double disk_bytes{};
-  double processor_us{};                       ///< of all threads, in the kernel too
-  std::map<std::string, double> by_thread_us;  ///< the same by what a thread is for
-  double messages{};                           ///< between nodes, counted where they arrive
+  double processor_us{};                       ///< User and kernel CPU time of all threads.
+  std::map<std::string, double> by_thread_us;  ///< CPU time by thread role.
+  double messages{};                           ///< Peer messages, counted at the receiver.
   double peer_bytes{};
-  double signatures_made{};      ///< votes and checkpoints
-  double signatures_verified{};  ///< of what came from peers
-  double views{};                ///< of the node that is furthest
+  double signatures_made{};      ///< Signatures on votes and checkpoints.
+  double signatures_verified{};  ///< Signatures verified in peer messages.
+  double views{};                ///< The highest view of any node.
 
   friend Costs operator-(const Costs& after, const Costs& before);
 };

@@ -27,7 +27,7 @@ double percentile(std::vector<double>& sorted, double share) {
   return sorted[index];
 }
 
-// Collects the answers to what is under way.
+// Collects the responses and latencies of one run. add() is thread-safe.
 struct Answers {
   std::mutex mutex;
   std::vector<double> latencies_ms;
@@ -61,16 +61,16 @@ struct Answers {
   }
 };
 
-// A connection with one stream of submissions.
+// One gRPC connection with a single SubmitMany stream.
 class Client final : public grpc::ClientBidiReactor<v1::SubmitRequest, v1::SubmitResponse> {
  public:
   Client(const std::string& address, std::chrono::seconds patience, Answers& answers) : answers_(answers) {
     grpc::ChannelArguments arguments;
-    arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);  // a connection a client
+    arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);  // Gives each client its own connection.
     stub_ = v1::Ledger::NewStub(grpc::CreateCustomChannel(address, grpc::InsecureChannelCredentials(), arguments));
     context_.set_deadline(std::chrono::system_clock::now() + patience);
     stub_->async()->SubmitMany(&context_, this);
-    AddHold();  // the load writes from a thread of its own
+    AddHold();  // Required because writes start on the load's thread, outside gRPC's callbacks.
     StartRead(&response_);
     StartCall();
   }
@@ -81,7 +81,7 @@ class Client final : public grpc::ClientBidiReactor<v1::SubmitRequest, v1::Submi
     requests_.push_back(std::move(request));
     if (requests_.size() == 1) write_next();
   }
-  /// Waits for what is left.
+  /// Closes the stream and waits for outstanding responses. Envelopes without a response count as not final.
   void end() {
     std::unique_lock lock(mutex_);
     all_given_ = true;
@@ -135,7 +135,7 @@ class Client final : public grpc::ClientBidiReactor<v1::SubmitRequest, v1::Submi
   v1::SubmitResponse response_;
   std::mutex mutex_;
   std::condition_variable changed_;
-  std::deque<v1::SubmitRequest> requests_;  // the first is being written
+  std::deque<v1::SubmitRequest> requests_;  // The front request is being written.
   std::unordered_map<Digest, Clock::time_point, DigestHash> due_;
   bool all_given_{};
   bool failed_{};

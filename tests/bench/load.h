@@ -1,6 +1,6 @@
-// Open-loop load: envelopes signed beforehand, sent at fixed times whatever the answers; latency counts from the time
-// at which an envelope should have been sent, so a stalled network cannot hide behind a waiting client. Also the load
-// of tests/cluster/bounds. Not thread-safe; the runs of two loads may go on side by side.
+// An open-loop load generator, also used by tests/cluster/bounds. It sends pre-signed envelopes on a fixed schedule,
+// regardless of responses. Latency is measured from the scheduled send time, which avoids coordinated omission when the
+// network stalls. Not thread-safe, but separate instances may run concurrently.
 #pragma once
 
 #include <chrono>
@@ -14,36 +14,36 @@
 
 namespace kimberlite::bench {
 
-/// Who submits what, and where.
+/// Options of a load generator.
 struct LoadShape {
-  std::vector<std::string> codes;     ///< nodes that take submissions; empty: all of the network
-  std::size_t clients = 8;            ///< connections, spread over these nodes
-  std::uint64_t first_number = 1;     ///< of the certificates issued
-  std::size_t events = 1;             ///< in each envelope
-  std::chrono::seconds patience{30};  ///< for an answer; later ones count as none
+  std::vector<std::string> codes;     ///< The nodes that receive submissions. Empty means all nodes.
+  std::size_t clients = 8;            ///< Number of connections, spread over those nodes.
+  std::uint64_t first_number = 1;     ///< Serial number of the first certificate to issue.
+  std::size_t events = 1;             ///< Events per envelope.
+  std::chrono::seconds patience{30};  ///< Later responses count as missing.
 };
 
 struct LoadResult {
-  double offered_per_second{};  ///< envelopes
-  double final_per_second{};    ///< envelopes answered FINAL, over the time to the last answer
+  double offered_per_second{};  ///< Envelopes sent per second.
+  double final_per_second{};    ///< FINAL responses per second, from the start to the last response.
   double p50_ms{};
   double p99_ms{};
   std::size_t final_count{};
-  std::size_t other{};                       ///< refused, pending, failed
-  std::vector<cluster::FinalAnswer> finals;  ///< of open_loop: what was answered FINAL, and where it stands
+  std::size_t other{};                       ///< Envelopes that were refused, stayed pending or failed.
+  std::vector<cluster::FinalAnswer> finals;  ///< The id and log position of every finalized envelope.
 };
 
 class Load {
  public:
   Load(cluster::DaemonNetwork& network, LoadShape shape);
 
-  /// Signs the next envelopes; each event has a certificate number of its own.
+  /// Signs the next `count` envelopes. Each event uses a new certificate number.
   std::vector<std::string> sign(std::size_t count);
-  /// One envelope after the other, each waited for.
+  /// Submits `count` envelopes in sequence, waiting for each response.
   LoadResult one_by_one(std::size_t count);
-  /// These envelopes at `rate` a second.
+  /// Submits the envelopes at `rate` per second.
   [[nodiscard]] LoadResult open_loop(const std::vector<std::string>& envelopes, double rate) const;
-  /// `rate` envelopes a second for `seconds`.
+  /// Signs and submits `rate` envelopes per second for `seconds`.
   LoadResult open_loop(double rate, double seconds);
 
  private:

@@ -1,4 +1,4 @@
-// A node that goes away under load: see studies.h.
+// Measures client latency when a node is killed or stopped under load.
 #include <csignal>
 
 #include "tests/bench/load.h"

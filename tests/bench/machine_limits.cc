@@ -59,7 +59,7 @@ double synced_write_ms(const std::filesystem::path& folder) {
   return median(times);
 }
 
-// A throw-away certificate, as a node makes one.
+// Installs a throwaway self-signed certificate, like the one a node creates.
 void give_identity(asio::ssl::context& context) {
   const std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)> key(EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519"),
                                                                 EVP_PKEY_free);

@@ -1,6 +1,6 @@
-// kimberlite-bench: local networks of real nodes, and beside their figures the machine's own limits, measured in the
-// same run, as ratios. Prints tables; asserts nothing of performance, which is never a test. Does not cover: networks
-// with real distances (all nodes share this machine's cores and disk; tests/simulation/results/wan.md has distances).
+// kimberlite-bench: benchmarks local networks of real nodes, and prints each result next to its ratio to the machine's
+// limits, measured in the same run. It asserts nothing about performance. All nodes share this machine's cores and
+// disk; for wide-area latency, see tests/simulation/results/wan.md.
 #include <absl/synchronization/mutex.h>
 #include <unistd.h>
 
@@ -36,7 +36,7 @@ constexpr const char* kTitle =
     "file.\n"
     "All nodes and clients share one machine, whose own limits stand first in each part, measured in the same run.\n";
 
-/// On the disk that the nodes use.
+/// Measures the machine's limits in the temporary folder, which is on the disk that the nodes use.
 MachineLimits limits_now() {
   const auto folder = std::filesystem::temp_directory_path() / ("kimberlite-limits-" + std::to_string(getpid()));
   const auto limits = measure_limits(folder);
@@ -153,20 +153,20 @@ bool run(const Options& options, Text& text) {
   return study_network(options.network, limits, text);
 }
 
-/// The words of this run, without the folder of the program.
+/// Returns this run's command line, without the program's path.
 std::string command(int argc, char** argv) {
   std::string text = "kimberlite-bench";
   for (int i = 1; i < argc; ++i) text += std::string(" ") + argv[i];
   return text;
 }
 
-/// Adds a run to a results file, which may be new.
+/// Appends a run to a Markdown results file, creating the file if necessary.
 void keep(const std::string& path, const std::string& command, const std::string& text) {
   const bool begun = std::filesystem::exists(path);
   std::ofstream file(path, std::ios::app);
   if (!begun) file << kTitle;
   file << "\n## `" << command << "`\n\n";
-  // Lines that are no table keep their places in a block of their own.
+  // Indent lines outside tables as a code block, to preserve their alignment.
   std::istringstream lines(text);
   bool table = true;
   for (std::string line; std::getline(lines, line);) {
@@ -183,7 +183,7 @@ int main_with(int argc, char** argv) {
   Options options;
   add_options(app, options);
   CLI11_PARSE(app, argc, argv);
-  absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);  // as the nodes do
+  absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);  // Matches the nodes' setting.
   try {
     Text text;
     const bool good = run(options, text);

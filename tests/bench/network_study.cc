@@ -1,4 +1,4 @@
-// One network under load: see studies.h.
+// Measures latency, throughput and cost per event on one network.
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -19,12 +19,12 @@
 namespace kimberlite::bench {
 namespace {
 
-// A step counts as sustained if this share of what was offered became final in time.
+// A load step counts as sustained if final throughput reaches this fraction of the offered rate.
 constexpr double kSustained = 0.95;
-constexpr double kFirstStep = 0.12;  // of the ceiling
+constexpr double kFirstStep = 0.12;  // The first step's rate, as a fraction of the throughput ceiling.
 constexpr double kStepFactor = 1.3;
 constexpr int kStepsMax = 10;
-/// Share of the best rate at which the latency under load is looked at.
+/// Latency under load is measured at this fraction of the best rate.
 constexpr double kLatencyShare = 0.8;
 constexpr std::size_t kWarmUpEvents = 20;
 constexpr std::size_t kIdleEvents = 200;
@@ -43,9 +43,9 @@ void print_costs(const Costs& spent, double events, Text& text) {
   text.line("                              by threads: %s", absl::StrJoin(shares, ", ").c_str());
 }
 
-/// What an event may cost four nodes together when more is offered than they can do, in Ed25519 verifications of one
-/// core. Of these "work" holds three, for the peers, and "gRPC" one. A tenth above what was measured when they were
-/// set.
+/// The CPU budget per event for one thread role, summed over four overloaded nodes, in single-core Ed25519
+/// verifications. The signature checks themselves account for three in "work" (one per peer) and one in "gRPC". Each
+/// budget was set 10% above a measurement.
 struct Budget {
   std::string_view thread;
   double verifications;
@@ -87,7 +87,7 @@ struct LoadStep {
   Costs spent;
 };
 
-/// Prints a row; envelopes final a second.
+/// Runs one load step at `rate` envelopes per second and prints its row.
 LoadStep load_step(cluster::DaemonNetwork& network, Load& load, double rate, double seconds, double ceiling,
                    std::size_t events, Text& text) {
   const auto before = costs_of(network);

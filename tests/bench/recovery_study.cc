@@ -1,4 +1,4 @@
-// A node that comes back: see studies.h.
+// Measures how fast a node catches up after being offline.
 #include <algorithm>
 #include <chrono>
 #include <csignal>
@@ -13,17 +13,17 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr std::size_t kEnvelopesAtOnce = 10'000;  // signed before they are sent
+constexpr std::size_t kEnvelopesAtOnce = 10'000;  // Envelopes are signed and sent in batches of this size.
 constexpr std::uint64_t kSnapshotEveryBlocks = 100;
 constexpr std::int64_t kReadyMs = 60'000;
-constexpr std::chrono::seconds kRest{5};  // after the load: tables are still being merged
+constexpr std::chrono::seconds kRest{5};  // Pause after the load, while RocksDB is still compacting.
 constexpr std::int64_t kRecoveryMs = 3'600'000;
 
 double seconds_since(Clock::time_point start) {
   return std::chrono::duration<double>(Clock::now() - start).count();
 }
 
-/// Lets so many events become final without `away`. False if not all of them did.
+/// Finalizes `study.behind` events without the `offline` node. Returns false if any does not become final.
 bool fill(cluster::DaemonNetwork& network, const std::string& away, const RecoveryStudy& study) {
   auto serving = network.codes();
   std::erase(serving, away);
@@ -37,7 +37,8 @@ bool fill(cluster::DaemonNetwork& network, const std::string& away, const Recove
   return true;
 }
 
-/// Starts the nodes but `away`, which goes after it was ready, or never was there if it is to join by a snapshot.
+/// Leaves all nodes running except `offline`, which is killed once it is ready, or never started if it is to join from
+/// a snapshot.
 bool start_without(cluster::DaemonNetwork& network, const std::string& away, bool by_snapshot) {
   if (!by_snapshot) {
     network.start_all();
@@ -55,7 +56,7 @@ bool start_without(cluster::DaemonNetwork& network, const std::string& away, boo
                              [&](const auto& code) { return code == away || network.wait_ready(code, kReadyMs); });
 }
 
-/// Kills the node, which lacks nothing, and starts it again. False if it does not come to vote.
+/// Kills and restarts a node that is up to date, and prints its startup times. Returns false if it does not vote again.
 bool come_back(cluster::DaemonNetwork& network, const std::string& code, Text& text) {
   network.signal(code, SIGKILL);
   const auto start = Clock::now();

@@ -1,4 +1,4 @@
-// The rules alone: see studies.h.
+// Measures the throughput of the ledger rules in isolation.
 #include <chrono>
 #include <memory>
 #include <string>
@@ -27,7 +27,7 @@ using Clock = std::chrono::steady_clock;
 constexpr TimeMs kNow{test::kGenesisTime.value + 30 * kDayMs};
 constexpr std::size_t kTimedEvents = 200'000;
 
-/// The state in memory, found by its key.
+/// An in-memory state backed by a hash map.
 class HashedState : public StateReader {
  public:
   [[nodiscard]] std::optional<std::string> get(std::string_view key) const override {
@@ -58,7 +58,8 @@ EnvelopePtr envelope_of(const Digest& chain_id, const test::Signer& signer, std:
   return *std::move(opened);
 }
 
-/// A quarter of each: issued, shipped, arrived, confirmed, in envelopes of one kind.
+/// Returns envelopes that issue, ship, arrive and confirm certificates in equal numbers. Each envelope has one kind of
+/// event.
 std::vector<EnvelopePtr> work(const Digest& chain_id, std::size_t first, std::size_t events_each) {
   const std::int32_t today = day_of(kNow);
   std::vector<EnvelopePtr> envelopes;
@@ -90,7 +91,7 @@ double events_per_second(HashedState& state, const std::vector<EnvelopePtr>& env
   return static_cast<double>(kTimedEvents) / std::chrono::duration<double>(spent).count();
 }
 
-/// Certificates that were confirmed long ago.
+/// Adds `count` confirmed certificates to the state.
 void fill(HashedState& state, std::size_t count) {
   v1::CertificateRecord certificate;
   certificate.set_state(v1::CERTIFICATE_STATE_CONFIRMED);

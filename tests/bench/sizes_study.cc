@@ -1,4 +1,4 @@
-// Networks of several sizes: see studies.h.
+// Measures how latency, throughput and the cost of a view scale with network size.
 #include <algorithm>
 #include <csignal>
 
@@ -10,14 +10,14 @@ namespace kimberlite::bench {
 namespace {
 
 constexpr double kKeptUp = 0.95;
-constexpr double kFirstShare = 0.1;  // of verifications per second / nodes
+constexpr double kFirstShare = 0.1;  // The first rate, as a fraction of verifications per second / nodes.
 constexpr double kRateFactor = 1.5;
 constexpr int kRatesMax = 5;
-constexpr std::size_t kWarmUpEach = 2;  // for each node: leaders learn who is silent
+constexpr std::size_t kWarmUpEach = 2;  // Warm-up events per node, so that leaders detect a dead node.
 constexpr std::size_t kSingleEvents = 60;
 constexpr std::int64_t kAllReadyMs = 120'000;
 
-/// One row: a network of this size that is all there, or has one node killed.
+/// Measures a network of `nodes` nodes, with one killed if `silent`, and prints one row.
 bool study_size(std::size_t nodes, bool silent, double seconds, const MachineLimits& limits, Text& text) {
   cluster::DaemonNetwork network({.nodes = nodes});
   network.start_all();

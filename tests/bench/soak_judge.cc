@@ -1,4 +1,3 @@
-// The rules: see soak_judge.h.
 #include "tests/bench/soak_judge.h"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
-// Whether nodes under a load that goes on hold more and more. Caches and write buffers fill first: only the second half
-// of a run is looked at, and only of one that was long enough to fill them. Thread-safe: pure.
+// Detects resource leaks in a soak run. Caches and write buffers fill up first, so only the second half of a
+// sufficiently long run is examined. All functions are pure.
 #pragma once
 
 #include <cstddef>
@@ -9,35 +9,36 @@
 
 namespace kimberlite::bench {
 
-/// Shorter runs are not judged. At 60 envelopes a second the caches of a node (storage/internal/database.h,
-/// storage/internal/page_cache.h, node/runtime/blocks/final_state.h) are full after less than an hour.
+/// Shorter runs are not checked. At 60 envelopes per second, a node's caches (storage/internal/database.h,
+/// storage/internal/page_cache.h, node/runtime/blocks/final_state.h) fill up in less than an hour.
 inline constexpr double kJudgedMinutesMin = 120;
-/// By which a node's memory may grow in a day, in percent.
+/// Allowed memory growth of a node, in percent per day.
 inline constexpr double kMemoryPercentADayMax = 1;
-/// By which descriptors that are not the store's tables may grow in the second half: connections that come and go.
+/// Allowed growth in open file descriptors (excluding the store's files) between the two halves of a run. It covers
+/// transient connections.
 inline constexpr std::uint64_t kDescriptorsGrowthMax = 8;
 
-/// Fewer rows, one a minute, make no line.
+/// Minimum number of samples, one per minute, needed to fit a trend line.
 inline constexpr std::size_t kSoakRowsMin = 8;
 
-/// What the nodes hold at one time.
+/// The nodes' resource usage at one point in time.
 struct Holdings {
   double minute{};
-  double resident_mib{};        ///< mean of the nodes
-  double folder_mib{};          ///< mean of the nodes
-  std::uint64_t descriptors{};  ///< of the node with the most, those of its data folder aside
+  double resident_mib{};        ///< Mean over the nodes.
+  double folder_mib{};          ///< Mean over the nodes.
+  std::uint64_t descriptors{};  ///< Maximum over the nodes, excluding files in the node's folder.
 };
 
-/// The line of least squares through the memory of the second half of the rows.
+/// The slope of a least-squares fit of memory usage over the second half of a run.
 struct MemoryTrend {
   double percent_a_day{};
-  double uncertainty{};  ///< two standard errors, in percent a day
+  double uncertainty{};  ///< Two standard errors, in percent per day.
 };
-/// REQUIRES: at least kSoakRowsMin rows.
+/// Fits the memory trend. REQUIRES: at least kSoakRowsMin rows.
 MemoryTrend memory_trend(const std::vector<Holdings>& rows);
 
-/// One sentence for each thing that certainly grows; none for a run that was too short to tell. A slow growth that
-/// hides in the noise takes a longer run: the uncertainty says which.
+/// Returns one message for each resource that grows beyond its allowance and the measurement noise. Returns nothing for
+/// a run that is too short. Detecting a slower leak needs a longer run, which lowers MemoryTrend::uncertainty.
 std::vector<std::string> judge_soak(const std::vector<Holdings>& rows);
 
 }  // namespace kimberlite::bench

@@ -1,4 +1,4 @@
-// Each rule of the soak's judge, on made-up rows. Does not cover the measuring itself.
+// Tests each rule of the soak checker on synthetic samples. Does not cover how the samples are measured.
 #include "tests/bench/soak_judge.h"
 
 #include <gtest/gtest.h>
@@ -8,7 +8,7 @@ namespace {
 
 constexpr double kRunMinutes = 24 * 60;
 
-/// A row a minute: memory that fills for an hour to 160 MiB, then swings by 10 MiB as write buffers do.
+/// Returns one row per minute. Memory rises to 160 MiB in an hour, then fluctuates by 10 MiB like write buffers do.
 std::vector<Holdings> rows(double minutes) {
   std::vector<Holdings> made;
   for (double minute = 1; minute <= minutes; ++minute) {

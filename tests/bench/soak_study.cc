@@ -1,4 +1,4 @@
-// A load that goes on: see studies.h.
+// Runs a sustained load and checks the nodes for resource leaks.
 #include <algorithm>
 #include <cstdint>
 #include <vector>

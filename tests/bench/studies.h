@@ -1,6 +1,6 @@
-// The studies of the benchmark. Each starts networks of its own, prints its lines as they come and asserts nothing:
-// performance is never a test. False: a network did not become ready, its nodes did not end with one log, or they hold
-// more and more (soak_judge.h).
+// The benchmark's studies. Each sets up its own network or data, prints results as it goes, and asserts nothing about
+// performance. A study returns false if its network did not become ready, the nodes ended with different logs, or they
+// leaked resources (soak_checker.h).
 #pragma once
 
 #include <cstddef>
@@ -14,66 +14,65 @@ namespace kimberlite::bench {
 struct NetworkStudy {
   std::size_t nodes = 4;
   std::size_t clients = 8;
-  std::size_t events = 1;  ///< in an envelope
-  double seconds = 5;      ///< of a load step
-  double rate = 0;         ///< one step at this rate; 0: a search
+  std::size_t events = 1;  ///< Events per envelope.
+  double seconds = 5;      ///< Duration of a load step.
+  double rate = 0;         ///< Run one step at this many envelopes per second. 0 searches for the maximum.
 };
-/// One network: an event at a time, quiet, then more and more load.
+/// Measures one network: first one event at a time, then idle, then under increasing load.
 bool study_network(const NetworkStudy& study, const MachineLimits& limits, Text& text);
 
 struct SizesStudy {
   std::vector<std::size_t> sizes{4, 7, 10, 16};
   double seconds = 5;
 };
-/// Networks of several sizes, each whole and with a silent leader: latency, throughput, and the cost of a view.
+/// Measures latency, throughput and the cost of a view at several network sizes, each with and without a dead leader.
 bool study_sizes(const SizesStudy& study, const MachineLimits& limits, Text& text);
 
 struct RecoveryStudy {
-  std::size_t behind = 20'000;  ///< events that a node missed
-  std::size_t events = 1;       ///< in an envelope
-  double rate = 500;            ///< envelopes a second while it is away
-  bool by_snapshot = false;     ///< it never ran before, and joins by a snapshot of the state
+  std::size_t behind = 20'000;  ///< Number of events that the node misses.
+  std::size_t events = 1;       ///< Events per envelope.
+  double rate = 500;            ///< Envelopes per second while the node is offline.
+  bool by_snapshot = false;     ///< The node has never run, and joins from a state snapshot.
 };
-/// Four nodes, one of which comes back after so many events, and once more when it has all of them. Verifications a
-/// second are measured right before and right after, and their mean is what the ratio refers to.
+/// Measures how fast one of four nodes catches up on `behind` events, and how fast it restarts afterwards. The reported
+/// ratio uses the mean of the signature verification rates measured just before and just after.
 bool study_recovery(const RecoveryStudy& study, Text& text);
 
 struct LossStudy {
-  double rate = 800;    ///< envelopes a second
-  double seconds = 10;  ///< after the loss
+  double rate = 800;    ///< Envelopes per second.
+  double seconds = 10;  ///< Duration of the load after the node is lost.
 };
-/// Four nodes under a steady load, one of which is killed, and once more one that is stopped: what clients of the
-/// others notice.
+/// Measures client latency under steady load when one of four nodes is killed, and again when one is stopped cleanly.
 bool study_losses(const LossStudy& study, Text& text);
 
 struct SoakStudy {
   std::size_t minutes = 60;
-  std::size_t events = 1;  ///< in an envelope
-  double rate = 100;       ///< envelopes a second
+  std::size_t events = 1;  ///< Events per envelope.
+  double rate = 100;       ///< Envelopes per second.
 };
-/// Four nodes under a steady load: what their memory, descriptors and folders do with time.
+/// Tracks the memory, file descriptors and disk usage of four nodes under steady load.
 bool study_soak(const SoakStudy& study, Text& text);
 
 struct RulesStudy {
-  std::vector<std::size_t> certificates{10'000, 1'000'000};  ///< on the ledger before
+  std::vector<std::size_t> certificates{10'000, 1'000'000};  ///< Initial ledger sizes to measure.
 };
-/// The rules without signatures, network and disk, on a state in memory.
+/// Measures the ledger rules on an in-memory state, without signatures, network or disk.
 bool study_rules(const RulesStudy& study, Text& text);
 
 struct TablesStudy {
-  std::vector<std::size_t> certificates{100'000, 1'000'000};  ///< in a file each
+  std::vector<std::size_t> certificates{100'000, 1'000'000};  ///< Database sizes to measure.
 };
-/// Questions to the tables of node/tables/, with few and many certificates.
+/// Measures query times on the SQL tables (node/tables/) at several sizes.
 bool study_tables(const TablesStudy& study, Text& text);
 
 struct YearsStudy {
-  std::size_t certificates = 1'000'000;  ///< issued, shipped and nearly all received by 45 participants in ten years
-  bool alone = false;                    ///< each event is signed by itself and has a block of its own, as in life
+  std::size_t certificates = 1'000'000;  ///< Certificates that 45 participants trade over ten years.
+  bool alone = false;                    ///< Sign each event separately and give it its own block, as in real use.
 };
-/// One node with a long past: what it answers over HTTP, and how fast it gives all rows away.
+/// Measures the HTTP query times and full-table download speed of one node with ten years of history.
 bool study_years(const YearsStudy& study, Text& text);
 
-/// What the ratios of all studies refer to.
+/// Prints the machine's limits, to which the ratios in all studies refer.
 void print_limits(const MachineLimits& limits, Text& text);
 
 }  // namespace kimberlite::bench

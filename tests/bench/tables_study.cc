@@ -1,4 +1,4 @@
-// The tables for questions, with few and many certificates: see studies.h.
+// Measures query times on the SQL tables at several sizes.
 #include <algorithm>
 #include <chrono>
 #include <string>
@@ -15,7 +15,7 @@ namespace {
 
 constexpr int kRepeats = 5;
 
-/// What people ask and what the pages ask, and as what the result names it.
+/// Typical queries of users and of the web console, as {report label, query}.
 constexpr const char* kQuestions[][2] = {
     {"what a participant has to do", "today?participant=AH&order=due"},
     {"what it received since yesterday", "certificates?importer=AH&received.from=2007-12-26&limit=1000"},
@@ -33,7 +33,7 @@ constexpr const char* kQuestions[][2] = {
     {"what looks odd, of two participants", "anomalies?subject=AH/AE"},
 };
 
-/// What triggers keep is counted when all rows are there.
+/// Drops the triggers before a bulk load. The aggregates that they maintain are recomputed afterwards.
 void drop_triggers(tables::Database& database) {
   auto names = database.prepare("SELECT name FROM sqlite_schema WHERE type = 'trigger'");
   std::string statements;
@@ -43,7 +43,8 @@ void drop_triggers(tables::Database& database) {
   KIMBERLITE_ASSERT(database.run(statements), "triggers can be dropped");
 }
 
-/// Certificates of 45 participants over a year. One in a hundred is under way; every other draws on an earlier one.
+/// Inserts a year of certificates of 45 participants. One in a hundred is in transit, and every second one re-exports
+/// from an earlier certificate.
 void fill(tables::Database& database, std::size_t certificates) {
   const std::string numbers = "WITH RECURSIVE n(i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i + 1 < " +
                               std::to_string(certificates) + ") ";
@@ -76,7 +77,7 @@ void fill(tables::Database& database, std::size_t certificates) {
   KIMBERLITE_ASSERT(filled, filled ? "" : filled.error().to_string());
 }
 
-/// Milliseconds until the answer is there; the middle of several.
+/// Returns the median time to open the database and run the query, in milliseconds.
 double time_of(const std::filesystem::path& file, const std::string& target) {
   std::vector<double> times;
   for (int i = 0; i < kRepeats; ++i) {

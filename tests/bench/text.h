@@ -1,4 +1,4 @@
-// Lines of a benchmark's report: printed at once, and kept for a results file. One owner.
+// The text of a benchmark report. Lines are printed immediately and also kept for the results file. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -9,7 +9,7 @@ namespace kimberlite::bench {
 
 class Text {
  public:
-  /// As printf does it, without the end of the line.
+  /// Formats a line like printf, and appends a newline.
   template <typename... Values>
     requires(sizeof...(Values) > 0)
   void line(const char* format, Values... values) {

@@ -1,4 +1,4 @@
-// A ledger of many certificates and its node: see studies.h.
+// Builds a ledger with ten years of trade, and measures how its node serves it.
 #include <signal.h>
 
 #include <algorithm>
@@ -25,28 +25,28 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 constexpr const char* kBegin = "2007-01-01T00:00:00Z";
-constexpr int kRounds = 365;  ///< of ten days each: ten years
+constexpr int kRounds = 365;  ///< Each round is ten days, so this is ten years.
 constexpr std::int64_t kRoundMs = 10 * kDayMs;
 constexpr std::size_t kParticipants = 45;
-constexpr std::size_t kParcelsTogether = 100;  ///< certificates that one office signs at once, if not each event alone
-constexpr double kEventsOfACertificate = 3;    ///< issued, shipped, received
-constexpr std::size_t kNeverReceived = 1'001;  ///< of so many consignments one stays under way
+constexpr std::size_t kParcelsTogether = 100;  ///< Certificates per consignment, signed in one envelope unless --alone.
+constexpr double kEventsOfACertificate = 3;    ///< Issue, shipment and receipt.
+constexpr std::size_t kNeverReceived = 1'001;  ///< One in this many consignments is never received.
 constexpr std::size_t kConsignmentsBeforeKill = 50;
-constexpr double kAtOnce = 100'000;  ///< envelopes a second: as fast as the node takes them
+constexpr double kAtOnce = 100'000;  ///< Envelopes per second; high enough to saturate the node.
 constexpr std::int64_t kBeginsMs = 60'000;
 constexpr std::int64_t kTablesMs = 3'600'000;
 constexpr std::int64_t kAnswerMs = 600'000;
 constexpr int kTimesAsked = 9;
 constexpr double kMebibytes = 1024 * 1024;
 
-/// Certificates of one exporter for one importer.
+/// A batch of certificates from one exporter to one importer.
 struct Consignment {
   std::string exporter;
   std::string importer;
   std::uint64_t first_number{};
 };
 
-/// Trade between all participants: each issues and ships, and confirms what came.
+/// Generates trade between all participants: each one issues and ships certificates, and confirms its arrivals.
 class Trade {
  public:
   Trade(cluster::DaemonNetwork& network, bool alone)
@@ -54,7 +54,8 @@ class Trade {
     for (const auto& participant : network.genesis().genesis->participants()) codes_.push_back(participant.code());
   }
 
-  /// False if the ledger did not take everything.
+  /// Advances the clock to `now`, sends new consignments and receives those that are due. Returns false if any envelope
+  /// does not become final.
   bool pass_round(TimeMs now, std::size_t consignments) {
     if (!advance_clock(now)) return false;
     std::vector<std::string> envelopes;
@@ -92,7 +93,7 @@ class Trade {
     return load_.open_loop({sign(network_.wallet().clock().value(), {event}, before)}, kAtOnce).final_count == 1;
   }
 
-  /// Signs them together, or each alone.
+  /// Signs the events in one envelope, or one envelope each with --alone, and appends to `envelopes`.
   void add(const cli::Signer& signer, const std::vector<v1::Event>& events, TimeMs now,
            std::vector<std::string>& envelopes) const {
     if (!alone_) return envelopes.push_back(sign(signer, events, now));
@@ -128,7 +129,7 @@ class Trade {
   Load load_;
   bool alone_;
   std::vector<std::string> codes_;
-  std::size_t sent_ = 0;  ///< consignments
+  std::size_t sent_ = 0;  ///< Consignments sent so far.
   std::deque<OnTheWay> on_the_way_;
 };
 
@@ -136,7 +137,7 @@ double milliseconds_since(Clock::time_point start) {
   return std::chrono::duration<double, std::milli>(Clock::now() - start).count();
 }
 
-/// The middle of several answers' times. Below 0: there was no answer.
+/// Returns the median response time in milliseconds, or a negative value if a request fails.
 double answer_ms(cli::HttpGet& http, const std::string& target) {
   std::array<double, kTimesAsked> times{};
   for (double& time : times) {
@@ -148,7 +149,7 @@ double answer_ms(cli::HttpGet& http, const std::string& target) {
   return times[kTimesAsked / 2];
 }
 
-/// What the public, an office and a page ask, and as what the result names it.
+/// Typical queries of the public, an office and the web console, as {report label, HTTP target}.
 constexpr const char* kAsked[][2] = {
     {"the public check of a paper", "/v1/check?number=BW-0000007"},
     {"what a participant has to do", "/v1/today?participant=BW&order=due"},
@@ -174,7 +175,7 @@ bool read_all(cluster::DaemonNetwork& network, const std::string& code, const ch
   return true;
 }
 
-/// Until they have all that is final.
+/// Waits until the node's tables include its latest final block.
 bool wait_for_tables(cluster::DaemonNetwork& network, const std::string& code, cli::HttpGet& http) {
   const auto newest =
       "/v1/participants?limit=1&wait_for=" + std::to_string(network.client(code).status()->final_height());
