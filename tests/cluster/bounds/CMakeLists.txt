@@ -1,4 +1,5 @@
-# Bounds: attacks on a node of real daemons under load, and a judge that decides. How to run it: tests/README.md.
+# Resource bounds tests: attack one node of a loaded network and check that it stays within its limits. See
+# tests/README.md for how to run them.
 add_library(bounds_judge STATIC judge.cc limits.cc)
 target_link_libraries(bounds_judge PUBLIC kimberlite_api PRIVATE kimberlite_warnings)
 
@@ -13,12 +14,12 @@ add_executable(bounds_tests judge_test.cc)
 target_link_libraries(bounds_tests PRIVATE kimberlite_warnings bounds_judge GTest::gtest_main)
 kimberlite_cases(bounds_tests cluster 1)
 
-# The short runs of CI, about 30 s each, with no other test beside them: they compare what a node needs and gives under
-# attack with what it did before.
+# Short runs for CI, about 30 s each. They run serially, because they compare a node's resource usage and goodput under
+# attack with a baseline.
 add_test(NAME bounds.four_nodes COMMAND bounds --nodes 4 --seconds 1 --seconds-max 4 --load 0.1 --goodput 0.3
   --kinds frames-ranges,next-epoch)
 
-# A daemon that reads from a peer however much of it still waits: the judge must see that.
+# A deliberately broken daemon that effectively has no limit on inbound peer data. The checker must catch it.
 add_executable(kimberlited_boundless $<TARGET_OBJECTS:kimberlited>)
 target_link_libraries(kimberlited_boundless PRIVATE kimberlite_warnings kimberlite_api CLI11::CLI11 absl::synchronization)
 kimberlite_break(kimberlited_boundless kimberlite_net node/net/internal/inbound_budget.cc

@@ -1,4 +1,3 @@
-// Playing an attack: see attack.h.
 #include "tests/cluster/bounds/attack.h"
 
 #include <sys/resource.h>
@@ -9,7 +8,7 @@
 namespace kimberlite::bounds {
 namespace {
 
-/// Attackers share the machine with the nodes, which they would not elsewhere: they step back a little.
+/// Attackers run at a lower priority, because real attackers would not take CPU time from the nodes' machines.
 constexpr int kAttackerNice = 5;
 
 void step_back() {

@@ -1,5 +1,5 @@
-// The kinds of attacks, and what each is given. Liars connect to the attacked node as their own nodes would. Tables:
-// *_attacks.cc.
+// The catalogue of attacks and the context that they run in. Byzantine peers connect to the target just as their real
+// nodes would. The attacks are defined in *_attacks.cc.
 #pragma once
 
 #include <atomic>
@@ -21,24 +21,24 @@ using cluster::Flood;
 using cluster::framed;
 using cluster::Liar;
 
-/// Where an attack happens. Attacks read it from several threads; only `view` changes meanwhile.
+/// The network under attack. Several threads read it during an attack, and only `view` changes meanwhile.
 struct Scene {
   cluster::DaemonNetwork& network;
-  std::string target;                 ///< the attacked node
-  std::vector<std::string> honest;    ///< the other nodes that run
-  std::vector<Liar> liars;            ///< f of them
-  Digest big_block;                   ///< a final block of many bytes
-  std::uint64_t log_size{};           ///< when the attacks began
-  std::atomic<std::uint64_t> view{};  ///< where the honest nodes are
+  std::string target;                 ///< The attacked node.
+  std::vector<std::string> honest;    ///< The other running nodes.
+  std::vector<Liar> liars;            ///< The f attacking validators.
+  Digest big_block;                   ///< Digest of a large final block.
+  std::uint64_t log_size{};           ///< Log size before the attacks.
+  std::atomic<std::uint64_t> view{};  ///< The honest nodes' current view.
 };
 
 struct Attack {
   std::string_view name;
   std::string_view meaning;
-  std::vector<Bound> reached;  ///< limits that it can reach
-  /// By each liar, on a connection of its own, again and again. Empty: `strangers` is what happens.
+  std::vector<Bound> reached;  ///< The limits that this attack can push against.
+  /// Builds the flood that each Byzantine peer sends on its own connection. Empty if the attack is anonymous.
   std::function<Flood(const Scene&, const Liar&)> flood = {};
-  /// By somebody without a key, until the stop.
+  /// An attack that needs no validator key. It runs until it is stopped.
   std::function<void(const Scene&, const std::stop_token&, Effort&)> strangers = {};
 };
 
@@ -48,12 +48,12 @@ std::vector<Attack> frame_attacks();
 std::vector<Attack> envelope_attacks();
 std::vector<Attack> request_attacks();
 std::vector<Attack> port_attacks();
-/// All of them.
+/// Returns all attacks.
 const std::vector<Attack>& attacks();
 
-/// What each liar will send, made beforehand: signing takes its time. Empty for an attack by strangers.
+/// Builds each Byzantine peer's flood in advance, because signing is slow. Returns nothing for an anonymous attack.
 std::vector<Flood> prepare(const Attack& attack, const Scene& scene);
-/// Plays an attack until the stop.
+/// Runs an attack until `stop` is requested.
 void play(const Attack& attack, Scene& scene, const std::vector<Flood>& floods, const std::stop_token& stop,
           Effort& effort);
 

@@ -1,7 +1,8 @@
-// bounds: real daemons under load, and validators that attack one of them. Measures what the attacked node holds beside
-// its named limits, what the attack costs the clients of the others, and whether anything final was lost. Exit status
-// 0: all demands hold; 1: not; 2: the run could not be made. Not covered: attackers with a machine of their own (here
-// they share its cores with the nodes), and lies that break safety (tests/simulation, tests/twins).
+// bounds: attacks one node of a loaded network of real daemons. It compares the target's resource usage with its
+// documented limits, measures the effect on clients of the other nodes, and checks that no final envelope is lost.
+//
+// Exit status: 0 if all thresholds are met, 1 if not, 2 if the run could not be set up. Not covered: attackers on
+// separate machines, and Byzantine behaviour that targets safety (see tests/simulation and tests/twins).
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdio>
@@ -16,15 +17,17 @@
 namespace kimberlite::bounds {
 namespace {
 
-/// Beyond another node's growth: tables that RocksDB has not yet compacted here and has there.
+/// Allowed disk growth beyond another node's. It covers files that RocksDB has compacted on one node but not yet on the
+/// other.
 constexpr std::uint64_t kFolderBytesMax = 32ULL * 1024 * 1024;
-/// The store's tables, connections of the peer and HTTP ports at their limits, those to the gRPC port that have not met
-/// their deadline (port_attacks.cc opens no more), and what a process has open anyhow.
+/// Allowed file descriptors: the store's files, the peer and HTTP ports at their connection limits, gRPC connections
+/// that have not timed out yet (at most as many as port_attacks.cc opens), and the process's own files.
 constexpr std::uint64_t kFilesMax = 4'096;
-/// What write buffers and the allocator may come to late; a node that keeps all that a flood sends grows by more.
+/// Allowed memory growth in the second half of a flood, for write buffers and the allocator. A node that retained the
+/// flood would grow more.
 constexpr std::uint64_t kLateBytesMax = 32ULL * 1024 * 1024;
 
-/// The beginning of a new results file.
+/// The header of a new results file.
 constexpr const char* kTitle =
     "# Bounds: what attacks cost\n\n"
     "Each part is the output of the command in its first line; how to make them again: "
@@ -59,7 +62,8 @@ std::string command(const CampaignOptions& options) {
   return text;
 }
 
-/// `expected`: words of a demand that must be broken; empty: none may be.
+/// Runs the campaign and returns the exit status. If `expected` is not empty, success means that a violation contains
+/// that text.
 int run(const CampaignOptions& options, const std::string& out, const std::string& expected) {
   Report report = Campaign(options).run();
   report.command = command(options);

@@ -1,4 +1,3 @@
-// Running the attacks: see campaign.h.
 #include "tests/cluster/bounds/campaign.h"
 
 #include <algorithm>
@@ -21,7 +20,7 @@ constexpr std::int64_t kPatienceMs = 60'000;
 constexpr std::int64_t kHttpMs = 20'000;
 constexpr std::chrono::seconds kAnswerWithin{5};
 constexpr std::chrono::milliseconds kSampleEvery{50};
-constexpr std::uint64_t kTargetFirstNumber = 5'000'000;  // away from the numbers of the other clients
+constexpr std::uint64_t kTargetFirstNumber = 5'000'000;  // Avoids the other clients' certificate numbers.
 constexpr std::uint64_t kBigFirstNumber = 8'000'000;
 constexpr std::size_t kBigEnvelopes = 24;
 constexpr std::size_t kBigEvents = 250;
@@ -32,14 +31,14 @@ constexpr int kCalmTries = 5;
 constexpr std::uint64_t kCapacityFirstNumber = 7'000'000;
 constexpr double kCapacityFirstRate = 125;
 constexpr double kCapacityStepSeconds = 2;
-/// A rate is one that the network takes if so much of it is final in time.
+/// The network sustains a rate if final throughput reaches this fraction of it.
 constexpr double kCapacityKept = 0.85;
-/// Counters of a node's metrics page that say what it refused.
+/// Prefixes of the metrics that count rejected input.
 constexpr std::array kCounted{"kimberlite_peer_messages_refused_total{reason=\"", "kimberlite_peer_faults ",
                               "kimberlite_connections_refused ", "kimberlite_peer_frames_dropped ",
                               "kimberlite_evidence"};
 
-/// The counters as the node shows them, by reason or name.
+/// Returns the node's rejection counters, keyed by reason or by metric name.
 std::map<std::string, double> counters(const cluster::DaemonNetwork& network, const std::string& code) {
   std::map<std::string, double> out;
   cli::HttpGet http(network.address(code).http, kHttpMs);
@@ -68,14 +67,14 @@ std::int64_t growth(std::uint64_t before, std::uint64_t after) {
   return static_cast<std::int64_t>(after) - static_cast<std::int64_t>(before);
 }
 
-/// Resident bytes of the attacked node and of another, beside the bytes that the attack had sent by then.
+/// Resident bytes of the target and of another node, with the bytes that the attack had sent by then.
 struct Moment {
   std::uint64_t sent{};
   std::uint64_t target{};
   std::uint64_t other{};
 };
 
-/// By how much a node's peak grew after half of the bytes had come.
+/// Returns how much a node's peak memory grew after half of the attack's bytes were sent.
 std::uint64_t late_growth(const std::vector<Moment>& moments, std::uint64_t Moment::* node) {
   std::uint64_t early = 0;
   std::uint64_t peak = 0;
@@ -90,7 +89,7 @@ std::uint64_t late_growth(const std::vector<Moment>& moments, std::uint64_t Mome
 
 Campaign::Campaign(const CampaignOptions& options)
     : options_(options), network_({.nodes = options.nodes, .daemon = options.daemon}), scene_{.network = network_} {
-  std::signal(SIGPIPE, SIG_IGN);  // the nodes close connections into which we write
+  std::signal(SIGPIPE, SIG_IGN);  // The nodes close connections that this process is writing to.
   network_.start_all();
   if (!network_.wait_all_ready(kPatienceMs)) throw std::runtime_error("the network is not ready" + network_.describe());
   write_big_block();
@@ -109,7 +108,7 @@ std::filesystem::path Campaign::data_folder(const std::string& code) const {
   return network_.folder() / "nodes" / code / "data";
 }
 
-// The first may connect to every other node.
+// Picks the first f nodes in connection order as attackers, because the target accepts connections from them.
 void Campaign::choose_liars() {
   const std::size_t faulty = network_.genesis().validators.faulty();
   const auto order = cluster::in_dialling_order(network_);
@@ -118,7 +117,7 @@ void Campaign::choose_liars() {
   scene_.honest.assign(order.begin() + static_cast<std::ptrdiff_t>(faulty), order.end() - 1);
 }
 
-// Members are free to fill the log: a question for this block is short, its answer long.
+// Writes a large block, which any participant may do. A small request for it then causes a large response.
 void Campaign::write_big_block() {
   bench::Load load(network_,
                    {.codes = {}, .first_number = kBigFirstNumber, .events = kBigEvents, .patience = kBigWithin});
@@ -141,7 +140,7 @@ void Campaign::write_big_block() {
   if (!read) throw std::runtime_error(read.error().to_string());
 }
 
-// Twice as much in each step, until too little of it is final within the step.
+// Doubles the rate until the network falls behind, and returns the best throughput.
 double Campaign::measure_capacity() {
   auto codes = scene_.honest;
   codes.push_back(scene_.target);
@@ -176,7 +175,8 @@ Campaign::Served Campaign::serve(double seconds) {
   return served;
 }
 
-// The liars of the last attack fell silent, each of which costs the others a leader's time: that is no measure.
+// Retries until no envelope fails. Right after an attack, the Byzantine peers' silence causes leader timeouts that
+// would distort the baseline.
 Campaign::Served Campaign::serve_calmly() {
   Served served;
   for (int left = kCalmTries; left > 0; --left) {
@@ -215,7 +215,7 @@ Sample Campaign::attack(const Attack& attack) {
   return sample;
 }
 
-// The attack beside clients: what they got.
+// Runs the attack together with the client load, samples the target's resources, and returns the clients' results.
 Campaign::Served Campaign::play_out(const Attack& attack, Sample& sample) {
   const pid_t target = network_.pid(scene_.target);
   const pid_t other = network_.pid(scene_.honest.front());
@@ -294,7 +294,7 @@ Report Campaign::run() {
                 sample.others.p99_ms);
     for (const auto& sentence : judge(sample, options_.demands)) std::printf("  BROKEN: %s\n", sentence.c_str());
     std::fflush(stdout);
-    if (!sample.ended.empty()) break;  // without them there is no network to attack
+    if (!sample.ended.empty()) break;  // A node has crashed, so no further attack can run.
   }
   return report;
 }

@@ -1,5 +1,5 @@
-// A network, its liars, and one attack after another on one of its nodes, each beside a time without an attack. One
-// owner.
+// Runs attacks in sequence against one node of a network, each after a baseline period without an attack. Not
+// thread-safe.
 #pragma once
 
 #include <map>
@@ -16,20 +16,21 @@ namespace kimberlite::bounds {
 
 struct CampaignOptions {
   std::size_t nodes = 4;
-  double seconds = 3;       ///< of each attack at least, and of the time without one before it
-  double seconds_max = 60;  ///< of a flood that has not sent enough to tell (Sample::enough_sent)
-  double load = 0.5;        ///< envelopes offered by all clients, as a share of what the network was measured to take
-  std::string daemon;       ///< program of the nodes; empty: kimberlited
+  double seconds = 3;       ///< Duration of each baseline, and minimum duration of each attack.
+  double seconds_max = 60;  ///< Time limit for a flood that has not reached Sample::enough_sent().
+  double load = 0.5;        ///< Offered load, as a fraction of the network's measured capacity.
+  std::string daemon;       ///< Path of the daemon. Empty means kimberlited.
   Demands demands;
-  std::vector<std::string> kinds;  ///< empty: all
+  std::vector<std::string> kinds;  ///< Names of the attacks to run. Empty means all.
 };
 
 class Campaign {
  public:
-  /// Starts the network, fills its log a little, and takes the liars' nodes away. Throws std::runtime_error.
+  /// Starts the network, writes a large block, and replaces f nodes with Byzantine peers. Throws std::runtime_error on
+  /// failure.
   explicit Campaign(const CampaignOptions& options);
 
-  /// Plays the attacks and prints a line each.
+  /// Runs the attacks and prints one line for each.
   Report run();
 
  private:
@@ -55,11 +56,11 @@ class Campaign {
   CampaignOptions options_;
   cluster::DaemonNetwork network_;
   Scene scene_;
-  double rate_{};  ///< envelopes a second, of all clients together
+  double rate_{};  ///< Envelopes per second of all clients together.
   std::unique_ptr<bench::Load> others_load_;
   std::unique_ptr<bench::Load> target_load_;
-  std::map<std::string, chaos::NodeLog> logs_;  ///< by node, as far as they were read
-  std::vector<cluster::FinalAnswer> finals_;    ///< answers since then
+  std::map<std::string, chaos::NodeLog> logs_;  ///< Each node's log, as far as it has been read.
+  std::vector<cluster::FinalAnswer> finals_;    ///< FINAL responses not yet checked against the logs.
 };
 
 }  // namespace kimberlite::bounds

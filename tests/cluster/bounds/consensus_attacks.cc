@@ -1,4 +1,4 @@
-// Attacks on consensus: votes, certificates and proposals by a validator that lies.
+// Attacks on consensus by a Byzantine validator: votes, certificates and proposals.
 #include <algorithm>
 #include <deque>
 #include <memory>
@@ -21,11 +21,11 @@ constexpr std::size_t kVotesAtOnce = 200;
 constexpr std::uint64_t kFarAhead = 1'000'000;
 constexpr std::size_t kCapturedMax = 2'000;
 constexpr std::size_t kCertificatesAtOnce = 50;
-/// Ids of a proposal: about what a frame of 128 KiB holds.
+/// Envelope ids per proposal, which is about 128 KiB.
 constexpr std::size_t kIdsOfAProposal = 4'000;
 constexpr std::size_t kProposalsBeforehand = 200;
 
-/// Connections of a liar to all nodes but the attacked one, on which it does nothing but listen.
+/// Connects a Byzantine peer to the honest nodes other than the target, and only records what they send.
 class Eavesdropper {
  public:
   Eavesdropper(const Scene& scene, const Liar& liar) {
@@ -41,7 +41,7 @@ class Eavesdropper {
     }
   }
 
-  /// Payloads of all frames since the last call.
+  /// Returns the payloads of all frames received since the last call.
   std::vector<std::string> take() {
     const std::lock_guard lock(mutex_);
     return std::exchange(heard_, {});
@@ -54,7 +54,7 @@ class Eavesdropper {
   std::vector<std::jthread> threads_;
 };
 
-/// A proposal, signed by the liar, of a block that has `envelopes` envelopes which nobody has.
+/// Returns a signed proposal whose block lists `envelopes` envelopes that do not exist.
 std::string proposal_frame(const Scene& scene, const Liar& liar, std::uint64_t epoch, std::uint64_t view,
                            std::size_t envelopes) {
   BlockHeader header;
@@ -78,7 +78,7 @@ std::string proposal_frame(const Scene& scene, const Liar& liar, std::uint64_t e
   return framed(message);
 }
 
-/// The frames one after another, from the beginning again at the end.
+/// Returns a generator that cycles through the frames, `at_once` per call.
 std::function<std::string()> repeat(std::vector<std::string> frames, std::size_t at_once) {
   return [frames = std::move(frames), at_once, next = std::size_t{0}]() mutable {
     std::string out;
@@ -94,7 +94,7 @@ Flood votes_far_ahead(const Scene& scene, const Liar& liar) {
   return {.next = repeat(std::move(frames), kVotesAtOnce)};
 }
 
-/// Both blocks, a finalization and a nullification for every view of the window, as it moves.
+/// Sends two notarize votes, a finalize vote and a nullify vote for every view in the node's moving window.
 Flood votes_double(const Scene& scene, const Liar& liar) {
   return {.next = [&scene, &liar, done = std::uint64_t{0}]() mutable {
     const std::uint64_t last = scene.view + 2 * scene.network.codes().size();
@@ -108,7 +108,7 @@ Flood votes_double(const Scene& scene, const Liar& liar) {
   }};
 }
 
-/// One vote, whole and good, again and again.
+/// Repeats one valid vote.
 Flood votes_repeated(const Scene& scene, const Liar& liar) {
   return {.next = [&scene, &liar, view = std::uint64_t{0}, frames = std::string()]() mutable {
     if (view != scene.view) {
@@ -121,7 +121,7 @@ Flood votes_repeated(const Scene& scene, const Liar& liar) {
   }};
 }
 
-/// Certificates that the node gave us itself.
+/// Requests certificates from the target and replays them to it.
 Flood certificates_old(const Scene& /*context*/, const Liar& /*byzantine*/) {
   auto captured = std::make_shared<std::deque<std::string>>();
   return {.next =
@@ -142,7 +142,7 @@ Flood certificates_old(const Scene& /*context*/, const Liar& /*byzantine*/) {
               }};
 }
 
-/// Each a lie of another kind; the node ends the connection after one.
+/// Cycles through four kinds of forged certificate. The target disconnects after each one.
 Flood certificates_forged(const Scene& scene, const Liar& liar) {
   return {.next = [&scene, &liar, turn = std::uint64_t{0}]() mutable {
     const std::size_t quorum = scene.network.genesis().validators.quorum_size();
@@ -164,7 +164,7 @@ Flood certificates_forged(const Scene& scene, const Liar& liar) {
   }};
 }
 
-/// Blocks that nobody can put together.
+/// Proposes blocks whose envelopes do not exist.
 Flood proposals_bodiless(const Scene& scene, const Liar& liar) {
   std::vector<std::string> frames;
   for (std::size_t i = 0; i < kProposalsBeforehand; ++i)
@@ -172,7 +172,7 @@ Flood proposals_bodiless(const Scene& scene, const Liar& liar) {
   return {.next = repeat(std::move(frames), 1)};
 }
 
-/// Messages of an epoch that is not there yet, of which nothing can be checked, up to the size of a frame.
+/// Sends messages for future epochs, which the target cannot verify yet, up to the maximum frame size.
 Flood next_epoch(const Scene& scene, const Liar& liar) {
   std::vector<std::string> frames;
   for (std::size_t i = 0; i < kProposalsBeforehand; ++i) {
@@ -187,7 +187,7 @@ Flood next_epoch(const Scene& scene, const Liar& liar) {
   return {.next = repeat(std::move(frames), 1)};
 }
 
-/// What leaders propose to the liar is passed on at once, as it is, and with envelopes that nobody has.
+/// Relays each leader's proposal to the target at once, both with made-up envelope ids and unchanged.
 Flood proposals_relayed(const Scene& scene, const Liar& liar) {
   auto overheard = std::make_shared<Eavesdropper>(scene, liar);
   return {.next = [overheard] {
@@ -205,7 +205,7 @@ Flood proposals_relayed(const Scene& scene, const Liar& liar) {
 Flood checkpoint_spam(const Scene& scene, const Liar& liar) {
   std::vector<std::string> frames;
   for (std::size_t i = 0; i < kSignedBeforehand; ++i) {
-    // Half of them on one prefix that is still to come: each with a root of its own.
+    // Half of the signatures are for the same future log size, each with a different root.
     const LogSize size{scene.log_size + kFarAhead + (i % 2 == 0 ? 0 : i)};
     frames.push_back(liar.checkpoint_frame(size, *Digest::from_bytes(random_bytes(Digest::kSize))));
   }

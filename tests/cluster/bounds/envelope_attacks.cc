@@ -1,5 +1,4 @@
-// Attacks by frames and envelopes: bytes that must be read, and signatures that must be verified, before they are known
-// to be worth nothing.
+// Attacks with frames and envelopes that the target must read or verify before it can discard them.
 #include <memory>
 
 #include "node/net/peer_network.h"
@@ -13,7 +12,7 @@ constexpr std::size_t kSmallEnvelopes = 8'000;
 constexpr std::size_t kLargeEnvelopes = 400;
 constexpr std::size_t kBatchBytes = 1024 * 1024;
 
-/// Frames of envelopes, each frame of about so many bytes; the last one is filled up from the beginning.
+/// Packs `count` envelopes from an unregistered key into frames of about `frame_bytes` each.
 std::vector<std::string> envelope_frames(const Scene& scene, std::size_t count, std::size_t envelope_bytes,
                                          std::size_t frame_bytes) {
   std::vector<std::string> frames;
@@ -41,7 +40,7 @@ Flood frames_of_garbage(const Scene& /*context*/, const Liar& /*byzantine*/) {
   return {.next = in_turn({framed(std::string(net::kFrameBytesMax, '\xff'))})};
 }
 
-/// The largest frame but for its last byte, which comes with the next one.
+/// Sends a maximum-size frame without its last byte, which only arrives with the next frame.
 Flood frames_unfinished(const Scene& /*context*/, const Liar& /*byzantine*/) {
   std::string frame = framed(std::string(net::kFrameBytesMax, 'x'));
   frame.pop_back();
@@ -51,7 +50,7 @@ Flood frames_unfinished(const Scene& /*context*/, const Liar& /*byzantine*/) {
   }};
 }
 
-/// An answer that nobody asked for.
+/// Sends an unsolicited log range response of nearly the maximum frame size.
 Flood frames_of_ranges(const Scene& scene, const Liar& /*byzantine*/) {
   v1::PeerMessage message;
   auto& range = *message.mutable_log_range();
@@ -69,7 +68,7 @@ Flood envelopes_in_4_mib(const Scene& scene, const Liar& /*byzantine*/) {
 
 Flood envelopes_invalid(const Scene& scene, const Liar& /*byzantine*/) {
   auto frames = envelope_frames(scene, kSmallEnvelopes, 0, kBatchBytes);
-  for (auto& frame : frames) frame.back() = static_cast<char>(frame.back() ^ 1);  // of the last signature
+  for (auto& frame : frames) frame.back() = static_cast<char>(frame.back() ^ 1);  // Corrupts the last signature.
   return {.next = in_turn(std::move(frames))};
 }
 
@@ -77,7 +76,7 @@ Flood envelopes_refused(const Scene& scene, const Liar& /*byzantine*/) {
   return {.next = in_turn(envelope_frames(scene, kSmallEnvelopes, 0, kBatchBytes))};
 }
 
-/// One a frame, as many signatures as bytes allow.
+/// Sends one small envelope per frame.
 Flood envelopes_single(const Scene& scene, const Liar& /*byzantine*/) {
   return {.next = in_turn(envelope_frames(scene, kSmallEnvelopes, 0, 1))};
 }

@@ -1,4 +1,3 @@
-// The rules: see judge.h.
 #include "tests/cluster/bounds/judge.h"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
-// What was measured while an attack lasted, and what must hold of it. judge_test.cc shows each rule failing.
-// Thread-safe: pure.
+// The measurements taken during one attack, and the thresholds that they must meet. sample_checker_test.cc shows that
+// each rule can fail. All functions are pure.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,7 @@
 
 namespace kimberlite::bounds {
 
-/// The load's figures of one kind of clients.
+/// Load results for one group of clients.
 struct Goodput {
   std::uint64_t offered{};
   std::uint64_t final_count{};
@@ -20,38 +20,38 @@ struct Goodput {
   }
 };
 
-/// How many times the growth allowed a flood sends, opened up, before it ends.
+/// A flood continues until Sample::pressure() reaches this value.
 inline constexpr double kPressureMin = 2;
 
 struct Sample {
   std::string attack;
   std::uint64_t attack_bytes{};
   std::uint64_t attack_connections{};
-  double seconds{};               ///< that the attack lasted
-  bool floods{};                  ///< it lasts until it has sent enough to tell (enough_sent), if time permits
-  std::uint64_t memory_before{};  ///< resident bytes of the attacked node
+  double seconds{};               ///< Duration of the attack.
+  bool floods{};                  ///< The attack is a flood, which runs until enough_sent() or its time limit.
+  std::uint64_t memory_before{};  ///< Resident bytes of the target.
   std::uint64_t memory_peak{};
-  std::uint64_t growth_allowed{};         ///< of its memory
-  std::uint64_t memory_peak_other{};      ///< of a node that was not attacked
-  std::uint64_t late_growth{};            ///< of the peak, while the second half of the attack's bytes came
-  std::uint64_t late_growth_other{};      ///< the same of a node that was not attacked
-  std::int64_t folder_growth{};           ///< bytes of the attacked node's data folder
-  std::int64_t folder_growth_other{};     ///< the same of a node that was not attacked
-  std::uint64_t files_peak{};             ///< descriptors of the attacked node
-  std::map<std::string, double> refused;  ///< what the attacked node's metrics counted meanwhile, by reason
-  Goodput others_before;                  ///< clients of nodes that are not attacked
+  std::uint64_t growth_allowed{};         ///< Allowed memory growth in bytes.
+  std::uint64_t memory_peak_other{};      ///< Peak memory of a node that was not attacked.
+  std::uint64_t late_growth{};            ///< Growth of peak memory during the second half of the attack's bytes.
+  std::uint64_t late_growth_other{};      ///< `late_growth` of a node that was not attacked.
+  std::int64_t folder_growth{};           ///< Growth of the target's data folder in bytes.
+  std::int64_t folder_growth_other{};     ///< `folder_growth` of a node that was not attacked.
+  std::uint64_t files_peak{};             ///< Peak file descriptors of the target.
+  std::map<std::string, double> refused;  ///< Increase of the target's rejection counters, by reason.
+  Goodput others_before;                  ///< Baseline for clients of the nodes that are not attacked.
   Goodput others;
-  Goodput target_before;  ///< clients of the attacked node
+  Goodput target_before;  ///< Baseline for clients of the target.
   Goodput target;
-  std::vector<std::string> ended;  ///< nodes whose process ended
-  bool equal = true;               ///< afterwards all nodes show one log
-  std::uint64_t lost{};            ///< envelopes answered FINAL that some node's log has not where it was said
+  std::vector<std::string> ended;  ///< Nodes whose process exited.
+  bool equal = true;               ///< All nodes had the same log afterwards.
+  std::uint64_t lost{};            ///< FINAL envelopes missing from their reported position in a node's log.
 
-  /// What the attack sent, opened up as the limits count it, in multiples of the growth allowed.
+  /// Returns the bytes sent, multiplied by kOpenedFactor, as a multiple of the allowed memory growth.
   [[nodiscard]] double pressure() const;
-  /// A node that keeps all that it is sent has by now grown by half of what it may in the second half alone.
+  /// Returns true once the flood is large enough that a node which retained all of it would be detected.
   [[nodiscard]] bool enough_sent() const { return floods && pressure() >= kPressureMin; }
-  /// Final envelopes of clients of nodes that are not attacked, with the attack over without it.
+  /// Returns the goodput of the other nodes' clients under attack, divided by their baseline.
   [[nodiscard]] double goodput_ratio() const {
     return others_before.share() > 0 ? others.share() / others_before.share() : 0;
   }
@@ -59,12 +59,12 @@ struct Sample {
 
 struct Demands {
   double goodput_ratio_min = 0.8;
-  std::uint64_t folder_bytes_max{};  ///< by which the attacked node's folder may grow beyond another's
+  std::uint64_t folder_bytes_max{};  ///< Allowed growth of the target's data folder beyond another node's.
   std::uint64_t files_max{};
-  std::uint64_t late_bytes_max{};  ///< by which memory may grow, beyond another node's, once half of a flood came
+  std::uint64_t late_bytes_max{};  ///< Allowed memory growth beyond another node's in the second half of a flood.
 };
 
-/// One sentence a broken demand; none: all hold.
+/// Returns one message for each threshold that the sample violates.
 std::vector<std::string> judge(const Sample& sample, const Demands& demands);
 
 }  // namespace kimberlite::bounds

@@ -1,4 +1,4 @@
-// Each rule of the judge, on a sample that breaks it and nothing else. Does not cover the measuring itself.
+// Tests each rule of check_sample() on a sample that violates only that rule. Does not cover how samples are measured.
 #include "tests/cluster/bounds/judge.h"
 
 #include <gtest/gtest.h>

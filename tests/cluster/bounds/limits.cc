@@ -1,4 +1,3 @@
-// The lines: see limits.h.
 #include "tests/cluster/bounds/limits.h"
 
 #include <algorithm>
@@ -25,18 +24,18 @@
 namespace kimberlite::bounds {
 namespace {
 
-/// A vote or a remembered refusal in its maps.
+/// Estimated size of a vote or a cached refusal, including map overhead.
 constexpr std::uint64_t kRecordBytes = 512;
-/// A checkpoint signature with its cosignature, once as it was said and once as it is counted.
+/// Estimated size of a checkpoint signature and its cosignature, which are stored twice.
 constexpr std::uint64_t kCheckpointVoteBytes = 768;
 constexpr std::uint64_t kKnownEnvelopeBytes = 256;
-/// A page of the state's map as it is read, or one of its values with its key: what they come to on average.
+/// Average size of a cached page of the state's Merkle map, or of a cached key and value.
 constexpr std::uint64_t kStateRecordBytes = 1024;
-/// A TLS session with its buffers, before the Hello.
+/// Estimated size of a TLS session and its buffers, before the Hello message.
 constexpr std::uint64_t kHandshakeBytes = 128 * 1024;
-/// Those who hold places, and those who were told to let go of theirs.
+/// Accounts for active connections plus evicted ones that have not closed yet.
 constexpr std::uint64_t kSeatsFactor = 1 + api::kLeavingFactor;
-/// Views in the window of votes: 4n + 1, three votes a validator.
+/// Returns the maximum number of buffered votes: three per validator in each of the window's 4n + 1 views.
 constexpr std::uint64_t votes_of(std::uint64_t validators) {
   return (4 * validators + 1) * 3 * validators;
 }

@@ -1,5 +1,5 @@
-// How much memory a node may take, from the named limits of its own headers: what a peer, or a client, can make it
-// hold. An attack is measured against the limits that it can reach. Thread-safe: pure.
+// Computes how much memory peers and clients can make a node hold, from the limit constants in the node's headers. Each
+// attack is checked against only the limits that it can reach. All functions are pure.
 #pragma once
 
 #include <cstddef>
@@ -9,7 +9,8 @@
 
 namespace kimberlite::bounds {
 
-/// Of bytes of envelopes or messages: as they came, as they are kept, and parsed, with what the allocator adds.
+/// Memory per received byte of envelopes or messages: the receive buffer, the stored copy, the parsed form and
+/// allocator overhead.
 inline constexpr std::uint64_t kOpenedFactor = 4;
 
 enum class Bound : std::uint8_t {
@@ -29,19 +30,20 @@ enum class Bound : std::uint8_t {
   kState,
 };
 
-/// One line of the sum.
+/// One item of a node's memory budget.
 struct BoundLine {
   Bound bound;
   std::string name;
-  std::string constants;  ///< from which it follows
+  std::string constants;  ///< The formula from which `bytes` is computed, for the report.
   std::uint64_t bytes{};
 };
 
-/// All lines, for a node whose set has `validators` members, `liars` of them attackers.
+/// Returns the memory budget of a node among `validators` validators, of which `byzantine_count` attack.
 std::vector<BoundLine> bound_lines(std::size_t validators, std::size_t liars);
-/// What an attack may add: the lines that it reaches, and the store's, which grow under any load.
+/// Returns the memory growth allowed under an attack: the limits that it reaches, plus the store's caches, which grow
+/// under any load.
 std::uint64_t growth_allowed(const std::vector<BoundLine>& lines, const std::vector<Bound>& reached);
-/// The sum of all lines.
+/// Returns the sum of all budget items in bytes.
 std::uint64_t total(const std::vector<BoundLine>& lines);
 
 }  // namespace kimberlite::bounds

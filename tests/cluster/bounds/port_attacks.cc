@@ -1,4 +1,4 @@
-// Attacks by strangers, on all three ports: connections that go no further, and readers that do not read.
+// Attacks by anonymous clients on all three ports: connections that stall, and clients that never read.
 #include <chrono>
 #include <memory>
 #include <system_error>
@@ -12,20 +12,20 @@
 namespace kimberlite::bounds {
 namespace {
 
-constexpr std::size_t kPeerConnections = 300;  // more than the node holds unfinished
-constexpr std::size_t kHttpConnections = 400;  // more than the node serves at once
+constexpr std::size_t kPeerConnections = 300;  // Exceeds the node's limit on pending handshakes.
+constexpr std::size_t kHttpConnections = 400;  // Exceeds the node's limit on HTTP connections.
 constexpr std::size_t kGrpcConnections = 2'000;
 constexpr std::size_t kWatchConnections = 300;
 constexpr std::size_t kStreamsEach = 10;
 constexpr int kSmallBufferBytes = 4 * 1024;
 constexpr std::chrono::seconds kPatience{2};
 constexpr std::chrono::milliseconds kBetweenRounds{100};
-/// Connections that the node closed are replaced, so many a round.
+/// Maximum number of connections opened per round.
 constexpr std::size_t kReplacedARound = 50;
-/// A TLS record that says "handshake, 512 bytes follow", and the first of them.
+/// The start of a TLS handshake record that announces 512 bytes, with only the first of them.
 const std::string kHalfAHello("\x16\x03\x01\x02\x00\x01", 6);
 
-/// A connection that says something once and then nothing; null if the node has no room for it.
+/// Opens a connection, sends `payload` and then stays idle. Returns null if the connection fails.
 std::unique_ptr<net::RawPeer> silent(std::uint16_t port, const std::string& words) {
   try {
     auto peer = std::make_unique<net::RawPeer>(port, kSmallBufferBytes, "127.0.0.1", kPatience);
@@ -36,7 +36,7 @@ std::unique_ptr<net::RawPeer> silent(std::uint16_t port, const std::string& word
   }
 }
 
-/// Keeps `count` silent connections; what the node closes is opened anew.
+/// Keeps `count` idle connections open, replacing those that the node closes.
 void hold(std::uint16_t port, std::size_t count, const std::function<std::string(std::size_t)>& words,
           const std::stop_token& stop, Effort& effort) {
   std::vector<std::unique_ptr<net::RawPeer>> held;
@@ -53,7 +53,7 @@ void hold(std::uint16_t port, std::size_t count, const std::function<std::string
   }
 }
 
-/// The same, where each connection is said the same.
+/// Returns an attack that holds `count` idle connections, each of which sends `payload` once.
 std::function<void(const Scene&, const std::stop_token&, Effort&)> holding(
     std::size_t count, std::function<std::uint16_t(const Scene&)> port, std::string words) {
   return [count, port = std::move(port), words = std::move(words)](const Scene& scene, const std::stop_token& stop,
@@ -72,7 +72,7 @@ std::uint16_t grpc_port(const Scene& scene) {
   return cluster::port_of(scene.network.address(scene.target).grpc);
 }
 
-/// Whole TLS handshakes with keys of nobody.
+/// Repeats complete TLS handshakes with an unregistered key.
 void strangers_over_tls(const Scene& scene, const std::stop_token& stop, Effort& effort) {
   auto tls = net::make_tls_context(SecretKey::generate());
   while (tls && !stop.stop_requested()) {
@@ -86,7 +86,7 @@ std::string get(const std::string& path) {
   return "GET " + path + " HTTP/1.1\r\nHost: node\r\n\r\n";
 }
 
-/// Many requests on each connection, and no answer read: pages of metrics, and the widest tiles.
+/// Returns many pipelined requests for large responses: metrics and full entry tiles.
 std::string http_requests() {
   std::string out;
   for (int i = 0; i < 50; ++i) out += get("/tile/entries/000.p/255") + get("/tile/entries/000") + get("/metrics");

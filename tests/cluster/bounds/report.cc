@@ -1,4 +1,3 @@
-// Printing the tables: see report.h.
 #include "tests/cluster/bounds/report.h"
 
 #include <algorithm>
@@ -34,7 +33,7 @@ std::string refused(const Sample& sample) {
   return out.empty() ? "-" : absl::StrJoin(out, ", ");
 }
 
-/// How much a flood sent of what it may make the node hold, or that time was up before it was enough.
+/// Formats a flood's pressure, marked with "time" if the flood hit its time limit before it had sent enough.
 std::string pressure(const Sample& sample) {
   if (!sample.floods) return "-";
   constexpr std::size_t kTextMax = 32;

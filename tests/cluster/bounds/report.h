@@ -1,4 +1,4 @@
-// The table of a run, in Markdown. Thread-safe: pure.
+// Formats the results of a run as Markdown. All functions are pure.
 #pragma once
 
 #include <string>
@@ -10,17 +10,17 @@
 namespace kimberlite::bounds {
 
 struct Report {
-  std::string command;  ///< that made it
+  std::string command;  ///< The command line that produced this report.
   std::size_t nodes{};
   std::size_t liars{};
-  double rate{};         ///< envelopes a second, offered by all clients
-  double seconds_max{};  ///< of a flood that did not send enough
+  double rate{};         ///< Envelopes per second offered by all clients.
+  double seconds_max{};  ///< Time limit of a flood.
   Demands demands;
   std::vector<BoundLine> lines;
   std::vector<Sample> samples;
 };
 
-/// Broken demands, each with its attack's name.
+/// Returns all threshold violations, each prefixed with its attack's name.
 std::vector<std::string> violations(const Report& report);
 std::string format_report(const Report& report);
 

@@ -1,4 +1,4 @@
-// Attacks by questions: short ones whose answers are long, answers that are read and answers that are not.
+// Amplification attacks: small requests that cause large responses, which the attacker may or may not read.
 #include <memory>
 
 #include "cli/home/signing.h"
@@ -40,7 +40,7 @@ v1::PeerMessage certificate_request() {
   return message;
 }
 
-/// A large envelope, and then the wish to have it 4,096 times.
+/// Sends a large envelope, and then requests that each ask for it 4,096 times.
 Flood envelope_requests(const Scene& scene, bool reads) {
   return {.next =
               [&scene] {
