@@ -1,17 +1,18 @@
-# Chaos: real faults on real daemons under load, and a checker that decides. How to run it: tests/README.md.
+# Chaos tests: inject real faults into loaded daemons and check the recorded history. See tests/README.md for how to run
+# them.
 add_library(chaos_checker STATIC history.cc checker.cc)
 target_link_libraries(chaos_checker PUBLIC kimberlite_proto PRIVATE kimberlite_warnings)
 
 add_library(chaos_links STATIC links/packet_switch.cc links/tcp_relay.cc links/tun_device.cc)
 target_link_libraries(chaos_links PUBLIC kimberlite_proto Boost::headers PRIVATE kimberlite_warnings)
 
-# Their private state has types of unnamed namespaces, at which GCC balks in a file that is included.
+# The private state of these classes uses types from anonymous namespaces, which GCC rejects in a unity build.
 set_target_properties(chaos_links PROPERTIES UNITY_BUILD OFF)
 
 add_executable(fault-relay links/relay_main.cc)
 target_link_libraries(fault-relay PRIVATE kimberlite_warnings chaos_links)
 
-# Preloaded into daemons; it links nothing.
+# A library that is preloaded into daemons, so it has no dependencies.
 add_library(shifted_clock MODULE shifted_clock.cc)
 target_link_libraries(shifted_clock PRIVATE kimberlite_warnings)
 set_target_properties(shifted_clock PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
@@ -39,7 +40,8 @@ else()
   set_tests_properties(packet_switch_tests PROPERTIES LABELS cluster SKIP_REGULAR_EXPRESSION "no network namespaces")
 endif()
 
-# The short runs of CI, about 70 s and 15 s; the long ones are in tests/README.md. The longest of all tests begins first.
+# Short runs for CI, about 70 s and 15 s; tests/README.md describes long runs. The high COST makes ctest start them
+# first.
 add_test(NAME chaos.four_nodes COMMAND chaos --nodes 4 --seed 1 --cycles 12
   --kinds
   kill-loop,kill-all,isolate,bridge,cut-pair,lose,disk-full,power-cut,store-rot,disk-lost,old-backup,clock-jumps)

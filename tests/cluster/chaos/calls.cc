@@ -1,4 +1,3 @@
-// Recorded calls: see calls.h.
 #include "tests/cluster/chaos/calls.h"
 
 #include <utility>
@@ -23,7 +22,7 @@ Answer answer_of(v1::Outcome outcome) {
   }
 }
 
-/// What a node said about an envelope, by either call.
+/// Copies the outcome from a Submit or GetEnvelope response into `call`.
 template <typename Response>
 void take(EnvelopeCall& call, const Result<Response>& response) {
   call.answer = response ? answer_of(response->outcome()) : Answer::kFailed;
@@ -31,7 +30,7 @@ void take(EnvelopeCall& call, const Result<Response>& response) {
   call.height = response->height();
   call.log_index = response->log_index();
   call.reason = response->refusal().reason();
-  // A full queue is no verdict on the envelope: the client is told to try again.
+  // OVERLOADED is not a verdict on the envelope; it asks the client to retry.
   if (call.answer == Answer::kRefused && call.reason == "OVERLOADED") call.answer = Answer::kFailed;
 }
 

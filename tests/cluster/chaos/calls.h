@@ -1,5 +1,5 @@
-// Single calls to nodes, recorded for the checker with the times between which they took effect: what is asked by the
-// load, and by faults and the campaign itself. Thread-safe, as the stage's recorder and lives are.
+// Makes single calls to nodes and records each one, with its start and end time, for the checker. The load, the faults
+// and the campaign all use these functions. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -13,17 +13,17 @@
 
 namespace kimberlite::chaos {
 
-/// Submits a signed envelope to the node that `client` speaks to, and waits for finality, at most `timeout_ms`.
+/// Submits a signed envelope through `client` and waits up to `timeout_ms` for finality.
 EnvelopeCall submit(Stage& stage, std::size_t node, cli::NodeClient& client, const std::string& envelope,
                     std::int64_t timeout_ms);
-/// Asks what became of an envelope.
+/// Queries the outcome of an envelope.
 void find(Stage& stage, std::size_t node, cli::NodeClient& client, const Digest& id);
-/// Asks whether the state holds the certificate of this number, which the envelope wrote.
+/// Queries whether the state contains certificate `number`, which envelope `id` issued.
 void find_state(Stage& stage, std::size_t node, cli::NodeClient& client, const Digest& id, const std::string& number);
-/// Asks where the node stands and whom it accuses; returns whether it answered.
+/// Queries the node's status and its evidence of equivocation. Returns whether the node responded.
 bool look(Stage& stage, std::size_t node, cli::NodeClient& client);
-/// The same of a second process with the node's key. What it says must be true; it need not follow from what the node
-/// said.
+/// Like record_status(), for a second process that runs with the node's key. Its responses must be correct, but need
+/// not be consistent with the first process's progress.
 bool look_at_double(Stage& stage, std::size_t node, cli::NodeClient& client);
 
 }  // namespace kimberlite::chaos

@@ -1,4 +1,3 @@
-// The course of a run: see campaign.h.
 #include "tests/cluster/chaos/campaign.h"
 
 #include <algorithm>
@@ -22,7 +21,7 @@ constexpr std::int64_t kHoldMsMax = 5'000;
 constexpr std::int64_t kUsAMs = 1'000;
 constexpr std::int64_t kMsASecond = 1'000;
 
-/// Empty if the machine has what the kind needs.
+/// Returns why the testbed cannot inject this kind of fault, or an empty string if it can.
 std::string missing(const FaultKind& kind, Stage& stage) {
   switch (kind.need) {
     case Need::kPackets:
@@ -50,7 +49,8 @@ void Campaign::choose_kinds() {
     const bool wanted = options_.kinds.empty() || std::ranges::find(options_.kinds, kind.name) != options_.kinds.end();
     if (!wanted) continue;
     if (const auto why = missing(kind, stage_); !why.empty()) {
-      // No machine has streams and packets at once, and an earlier build is given, not found: all kinds take more runs.
+      // --require exempts these two: a run uses either the relay or the packet switch, and an earlier build must be
+      // supplied.
       if (options_.require && kind.need != Need::kRelay && kind.need != Need::kPrevious)
         throw std::runtime_error(std::string(kind.name) + " is required, but " + why);
       report_.skipped.emplace(kind.name, why);
@@ -95,7 +95,7 @@ bool Campaign::time_is_left(std::uint64_t cycle) const {
 }
 
 bool Campaign::run_cycle(std::uint64_t cycle, const FaultKind& kind) {
-  // Each cycle has a chance of its own: how often a fault asks it while it holds depends on time.
+  // Seed each cycle separately, because the number of values that an active fault draws depends on timing.
   Chance chance(options_.seed * 1'000'003 + cycle);
   const std::string name(kind.name);
   auto& figures = report_.kinds[name];
@@ -162,8 +162,8 @@ bool Campaign::healthy_run(const std::set<std::size_t>& affected) {
   return true;
 }
 
-// Every node is there again when its clients are told "final" by it, it votes, and it reaches all others: the next
-// fault must not meet what the last one left.
+// Waits until every node finalizes client requests, votes and is connected to all peers, so that the next fault starts
+// from a healthy network.
 bool Campaign::recovered(std::int64_t since_us) {
   bool alive = true;
   const bool back = cluster::wait_until(kRecoveryMsMax, [&] {
@@ -178,7 +178,7 @@ bool Campaign::recovered(std::int64_t since_us) {
 bool Campaign::all_back() {
   return std::ranges::all_of(stage_.network().codes(), [&](const std::string& code) {
     const auto status = stage_.network().client(code).status();
-    // Of a participant whose key was replaced both keys may be listed; only the new one answers.
+    // After a key replacement, a participant may be listed with both keys, but only the new one is connected.
     return status && status->validator() && status->progressing() &&
            std::ranges::all_of(stage_.network().codes(), [&](const std::string& other) {
              return other == code || std::ranges::any_of(status->peers(), [&](const auto& peer) {
@@ -191,7 +191,7 @@ bool Campaign::all_back() {
 std::int64_t Campaign::longest_wait_ms(const std::set<std::size_t>& affected, std::int64_t from_us,
                                        std::int64_t to_us) const {
   auto finals = stage_.recorder().finals_between(from_us, to_us);
-  // Where the fault spares nobody, it counts that anybody is served.
+  // If the fault affects every node, treat all clients as one: any final response counts as availability.
   std::vector<std::vector<std::int64_t>> clients;
   if (affected.size() == stage_.nodes()) {
     clients.emplace_back();

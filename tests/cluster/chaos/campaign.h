@@ -1,5 +1,5 @@
-// One chaos run: starts the network and its clients, breaks and repairs one thing a cycle, brings everything to rest,
-// and has the checker and the audit judge. Stops at the first cycle after which the network does not come back. Not
+// One chaos run. It starts the network and its clients, injects and repairs one fault per cycle, lets the network
+// quiesce, and then runs the checker and an audit. It stops early if the network fails to recover from a fault. Not
 // thread-safe.
 #pragma once
 
@@ -14,30 +14,31 @@
 
 namespace kimberlite::chaos {
 
-/// The longest time that clients of healthy nodes may wait for a final answer while a quorum is there. Far above what a
-/// network needs, so that it does not depend on how fast the machine is; what was measured is in the report.
+/// The longest that clients of healthy nodes may wait for finality while a quorum exists. The limit is generous so that
+/// it does not depend on the machine's speed. The report shows the measured times.
 inline constexpr std::int64_t kUnavailableMsMax = 30'000;
-/// The longest time from a repair until every node serves its clients again.
+/// The longest allowed time from a repair until every node serves clients again.
 inline constexpr std::int64_t kRecoveryMsMax = 90'000;
 
-/// How long a campaign lets a fault hold that would last for minutes, unless told otherwise.
+/// Default cap on the duration of a fault.
 inline constexpr std::int64_t kHoldSecondsMaxDefault = 60;
 
 struct CampaignOptions {
   std::uint64_t seed = 1;
-  std::uint64_t cycles = 0;                                ///< 0: as many as fit the seconds
-  std::int64_t seconds = 0;                                ///< no cycle begins later; 0: no such end
-  std::vector<std::string> kinds;                          ///< empty: all
-  std::int64_t hold_seconds_max = kHoldSecondsMaxDefault;  ///< no fault holds longer
-  bool require = false;                                    ///< a kind that this machine does not permit ends the run
+  std::uint64_t cycles = 0;                                ///< 0 means as many as fit into `seconds`.
+  std::int64_t seconds = 0;                                ///< No cycle starts after this time. 0 means no limit.
+  std::vector<std::string> kinds;                          ///< Names of the faults to inject. Empty means all.
+  std::int64_t hold_seconds_max = kHoldSecondsMaxDefault;  ///< Maximum duration of a fault.
+  bool require = false;  ///< Fail rather than skip a fault that this machine cannot inject.
 };
 
 class Campaign {
  public:
-  /// REQUIRES: every kind named exists. Throws std::runtime_error for a kind that is required and cannot be had.
+  /// Throws std::runtime_error if `options.require` is set and this machine cannot inject a selected fault. REQUIRES:
+  /// every name in `options.kinds` exists.
   Campaign(Stage& stage, CampaignOptions options);
 
-  /// Runs to the end, printing one line a cycle.
+  /// Runs all cycles, printing one line for each.
   Report run();
 
  private:

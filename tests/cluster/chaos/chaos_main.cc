@@ -1,6 +1,7 @@
-// chaos: real daemons under load, one fault after another, and a checker that decides. Exit status 0: every promise was
-// kept; 1: not, with what was found; 2: the run could not be made.
-// Not covered: validators that lie (tests/simulation), and machines that differ: all daemons are on one host.
+// chaos: injects one fault after another into a loaded network of real daemons, and checks the recorded history.
+//
+// Exit status: 0 if no violation was found, 1 if one was, 2 if the run could not be set up. Not covered: Byzantine
+// validators (see tests/simulation) and multiple hosts.
 #include <CLI/CLI.hpp>
 #include <cstdio>
 #include <exception>
@@ -31,7 +32,7 @@ const char* name_of(NetworkKind kind) {
   return kind == NetworkKind::kAuto ? "auto" : kind == NetworkKind::kRelay ? "relay" : "namespaces";
 }
 
-/// The command that makes the same choices again.
+/// Returns the command line that reproduces this run's random choices.
 std::string command(const Arguments& arguments) {
   std::string text = "chaos --nodes " + std::to_string(arguments.stage.nodes) + " --seed " +
                      std::to_string(arguments.stage.seed) + " --network " + name_of(arguments.stage.network);

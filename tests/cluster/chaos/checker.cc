@@ -1,4 +1,3 @@
-// The promises, one function each: see checker.h.
 #include "tests/cluster/chaos/checker.h"
 
 #include <algorithm>
@@ -112,7 +111,7 @@ class Judge {
     }
   }
 
-  // A node answers from what is final there. What it has shown once it may not deny in the same life.
+  // Once a node has reported an envelope as final, it must keep doing so within the same incarnation.
   void reads_are_not_stale() {
     std::map<std::pair<std::size_t, Life>, std::unordered_map<Digest, std::int64_t, DigestHash>> shown;
     for (const auto& call : history_.envelopes) {
@@ -132,10 +131,10 @@ class Judge {
     }
   }
 
-  // Who submits after an answer "final" stands behind what was answered: the log is one linear history.
+  // Checks linearizability: an envelope submitted after another was reported final must follow it in the log.
   void order_follows_time() {
     std::unordered_map<Digest, std::int64_t, DigestHash> first_invoked;
-    std::vector<std::pair<std::int64_t, std::uint64_t>> answered;  // time, index in the log
+    std::vector<std::pair<std::int64_t, std::uint64_t>> answered;  // Pairs of response time and log index.
     for (const auto& call : history_.envelopes) {
       if (call.question == Question::kState) continue;
       if (call.question == Question::kSubmit) {
@@ -152,7 +151,7 @@ class Judge {
       if (places_.contains(id)) invoked.emplace_back(time, id);
     std::ranges::sort(invoked);
     std::size_t next = 0;
-    std::uint64_t behind = 0;  // indices below this were known before
+    std::uint64_t behind = 0;  // Log indices below this were final before `time`.
     for (const auto& [time, id] : invoked) {
       for (; next < answered.size() && answered[next].first < time; ++next)
         behind = std::max(behind, answered[next].second + 1);

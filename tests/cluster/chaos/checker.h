@@ -1,5 +1,5 @@
-// Decides from the logs of all nodes and from what clients were told whether the network kept its promises. Pure: no
-// node, no clock, no file. Every promise has a test in checker_test.cc that breaks it. Thread-safe.
+// Checks the clients' recorded history against the logs of all nodes. The functions are pure. checker_test.cc triggers
+// every kind of violation.
 #pragma once
 
 #include <cstddef>
@@ -15,31 +15,31 @@
 
 namespace kimberlite::chaos {
 
-/// Sentences that a verdict lists; the counts go on.
+/// Maximum number of messages in a verdict. Violations beyond it are only counted.
 inline constexpr std::size_t kSentencesMax = 20;
 
-/// What can be found.
+/// The kinds of safety violation.
 enum class Violation : std::uint8_t {
-  kLostEvent,      ///< reported final, and on no log
-  kDoubledEvent,   ///< twice on one log
-  kInventedEvent,  ///< on the log, and never submitted
-  kFork,           ///< two logs of which neither is a prefix of the other
-  kFalseFinality,  ///< reported final at a place where the log has something else
-  kFalseRoot,      ///< a log root that is not the log's at that size
-  kStaleRead,      ///< a node denies what it has shown
-  kBackwards,      ///< a node's final height sinks
-  kOutOfOrder,     ///< submitted after another was final, and stands before it
-  kRefused,        ///< a valid envelope was refused
-  kEvidence,       ///< a node holds evidence against a key that nothing made vote twice
+  kLostEvent,      ///< An envelope was reported final but is in no log.
+  kDoubledEvent,   ///< An envelope appears twice in one log.
+  kInventedEvent,  ///< An envelope is in the log but was never submitted.
+  kFork,           ///< Neither of two logs is a prefix of the other.
+  kFalseFinality,  ///< An envelope was reported final at the wrong log position.
+  kFalseRoot,      ///< A reported log root does not match the log at that size.
+  kStaleRead,      ///< A node does not find an envelope that it earlier reported as final.
+  kBackwards,      ///< A node's final height decreased.
+  kOutOfOrder,     ///< An envelope precedes one that was final before it was submitted.
+  kRefused,        ///< A valid envelope was refused.
+  kEvidence,       ///< A node has evidence against a key that no fault caused to vote twice.
 };
 std::string_view violation_name(Violation violation);
 
 /// One leaf of a node's log.
 struct LogLeaf {
-  Digest hash;                     ///< RFC 6962 leaf hash
-  std::optional<Digest> envelope;  ///< id of the accepted envelope; empty: a block's record
-  std::uint64_t height{};          ///< of the block that it belongs to
-  bool by_node{};                  ///< a node's own event, which no client submits
+  Digest hash;                     ///< RFC 6962 leaf hash.
+  std::optional<Digest> envelope;  ///< Id of the envelope. Empty for a block record.
+  std::uint64_t height{};          ///< Height of the leaf's block.
+  bool by_node{};                  ///< A node submitted this event itself, so no client recorded it.
 };
 
 struct NodeLog {
@@ -48,13 +48,14 @@ struct NodeLog {
 };
 
 struct Verdict {
-  std::map<Violation, std::uint64_t> counts;  ///< empty: every promise was kept
-  std::vector<std::string> sentences;         ///< the first kSentencesMax, "lost_event: ..."
+  std::map<Violation, std::uint64_t> counts;  ///< Empty if there is no violation.
+  std::vector<std::string> sentences;         ///< The first kViolationMessagesMax violations, as "lost_event: ...".
 
   [[nodiscard]] std::uint64_t total() const;
 };
 
-/// Judges. `logs` are read after the network has come to rest; the longest one is what calls are compared with.
+/// Returns the violations in the history. `logs` must be read after the network has quiesced. Calls are compared with
+/// the longest log.
 Verdict check(const History& history, const std::vector<NodeLog>& logs);
 
 }  // namespace kimberlite::chaos

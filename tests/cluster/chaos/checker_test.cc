@@ -1,5 +1,5 @@
-// The checker of chaos runs: a sound run passes, and each promise, broken on purpose and alone, is found by its name.
-// Not covered: whether real nodes keep the promises (chaos_main.cc asks them).
+// Tests the chaos checker: a correct history passes, and each deliberate violation is reported as exactly that kind.
+// Whether real nodes behave correctly is tested by chaos_main.cc.
 #include "tests/cluster/chaos/checker.h"
 
 #include <gtest/gtest.h>
@@ -15,8 +15,8 @@ Digest id_of(std::uint64_t number) {
   return sha256("envelope", std::to_string(number));
 }
 
-/// Three nodes with a log of six blocks, one envelope each, and two clients that were told the truth: envelope n is
-/// submitted at n * 100, final at n * 100 + 50, read at n * 100 + 60.
+/// A correct history of three nodes and two clients, with six blocks of one envelope each. Envelope n is submitted at
+/// time n * 100, final at n * 100 + 50, and read at n * 100 + 60.
 class Checker : public testing::Test {
  protected:
   static constexpr std::uint64_t kBlocks = 6;
@@ -35,7 +35,7 @@ class Checker : public testing::Test {
       add(Question::kState, node, begin + 55, begin + 60, height, Answer::kFinal);
       look(node, begin + 70, height);
     }
-    logs_.back().leaves.resize(2 * kBlocks - 2);  // one node is a block behind
+    logs_.back().leaves.resize(2 * kBlocks - 2);  // One node is a block behind.
   }
 
   void add(Question question, std::size_t node, std::int64_t invoked, std::int64_t answered, std::uint64_t number,
@@ -69,8 +69,8 @@ class Checker : public testing::Test {
 };
 
 TEST_F(Checker, CorrectRunPasses) {
-  add(Question::kFind, 2, 310, 320, 3, Answer::kUnknown);   // another node has not got it yet
-  add(Question::kSubmit, 0, 700, 750, 7, Answer::kFailed);  // never ordered, and never reported
+  add(Question::kFind, 2, 310, 320, 3, Answer::kUnknown);   // A different node may lag.
+  add(Question::kSubmit, 0, 700, 750, 7, Answer::kFailed);  // Never finalized, and never reported as final.
   const Verdict verdict = check(history_, logs_);
   EXPECT_EQ(verdict.total(), 0U) << verdict.sentences.front();
 }
@@ -85,7 +85,7 @@ TEST_F(Checker, DuplicatedEvent) {
     log.leaves.resize(2 * kBlocks);
     log.leaves.back() = {leaf_hash("envelope 4 again"), id_of(4), kBlocks};
   }
-  history_.statuses.pop_back();  // its root would be false too
+  history_.statuses.pop_back();  // Avoids an additional false root violation.
   logs_.resize(1);
   expect_only(Violation::kDoubledEvent);
 }

@@ -1,4 +1,3 @@
-// The load: see clients.h.
 #include "tests/cluster/chaos/clients.h"
 
 #include <chrono>
@@ -16,7 +15,7 @@ namespace {
 constexpr std::int64_t kSubmitMs = 3'000;
 constexpr std::int64_t kReadMs = 1'000;
 constexpr std::size_t kReaders = 2;
-// Chaos looks for wrong answers, not for the most of them: the daemons and everybody else share this machine.
+// Pace the clients: chaos runs test correctness rather than throughput, and share the machine with the daemons.
 constexpr std::chrono::milliseconds kBetweenCertificates{30};
 constexpr std::chrono::milliseconds kBetweenTries{20};
 constexpr std::chrono::milliseconds kBetweenReads{15};

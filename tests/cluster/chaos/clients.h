@@ -1,6 +1,6 @@
-// The load of a chaos run. Each node has a client that issues certificates through it, one after another; one that gets
-// no final answer is sent again, byte for byte, to the next node, until it has one. Readers ask any node what became of
-// certificates that were reported final, and where it stands. Every call is recorded.
+// The client load of a chaos run. One writer per node issues certificates in sequence, and resends the same bytes to
+// the next node until it gets a final response. Readers query random nodes for their status and for certificates that
+// were reported final. Every call is recorded.
 #pragma once
 
 #include <array>
@@ -16,24 +16,24 @@
 
 namespace kimberlite::chaos {
 
-/// Certificates that readers choose from: the newest.
+/// Readers choose among this many of the most recent certificates.
 inline constexpr std::size_t kRememberedMax = 1'000;
 
 class Clients {
  public:
-  /// Starts the threads. `stage` outlives them; what readers ask is drawn from `seed`.
+  /// Starts the client threads. `testbed` must outlive them. `seed` determines the readers' queries.
   Clients(Stage& stage, std::uint64_t seed);
   ~Clients();
   Clients(const Clients&) = delete;
   Clients& operator=(const Clients&) = delete;
 
-  /// Ends the threads after their current call.
+  /// Stops the threads after their current calls, and joins them.
   void stop();
 
  private:
   struct Certificate {
     std::string number;
-    std::string envelope;  ///< signed
+    std::string envelope;  ///< The signed bytes.
     Digest id;
   };
   void write(std::size_t home, const cli::Signer& signer);
@@ -46,8 +46,8 @@ class Clients {
   std::vector<cli::NodeAddress> addresses_;
   std::atomic<bool> stopping_{false};
   std::mutex mutex_;
-  std::vector<Certificate> final_;  // guarded by mutex_; a ring
-  std::size_t next_final_ = 0;      // guarded by mutex_
+  std::vector<Certificate> final_;  // A ring buffer, guarded by mutex_.
+  std::size_t next_final_ = 0;      // Guarded by mutex_.
   std::vector<std::thread> threads_;
 };
 

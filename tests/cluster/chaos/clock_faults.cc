@@ -1,4 +1,4 @@
-// Wall clocks that are wrong, in running nodes.
+// Faults that shift the wall clocks of running nodes.
 #include "tests/cluster/chaos/fault.h"
 
 namespace kimberlite::chaos {

@@ -1,5 +1,5 @@
-// Disks that are full, stall, turn read-only, and lose their power. A node whose disk fails must stop with a named
-// reason, and start cleanly when the disk is good again.
+// Disk faults: full, stalled, read-only and power loss. A node whose disk fails must stop with a reason code, and start
+// cleanly once the disk is repaired.
 #include <signal.h>
 
 #include "tests/cluster/chaos/fault.h"
@@ -10,7 +10,8 @@ namespace {
 
 constexpr std::int64_t kEndMs = 20'000;
 
-/// The fault of one disk. A node that found nothing to write may still run when the disk is made good again.
+/// Applies `harm` to one node's disk and returns a fault that `repair` heals. A node that had nothing to write may
+/// still be running at that point.
 Result<ActiveFault> on_disk(Stage& stage, Chance& chance, const std::string& what,
                             Result<void> (*harm)(Stage& stage, std::size_t node),
                             Result<void> (*make_good)(Stage& stage, std::size_t node)) {
@@ -45,7 +46,7 @@ Result<ActiveFault> stall(Stage& stage, Chance& chance) {
   return on_disk(stage, chance, "disk stalls:", freeze, go_on);
 }
 
-/// Waits until the node has ended by itself, with a reason.
+/// Waits until the node exits by itself with a reason code. Fails if it keeps running.
 Result<void> must_end(Stage& stage, std::size_t node, const LastWords& words) {
   Result<void> named;
   const bool ended = cluster::wait_until(kEndMs, [&] {
@@ -87,7 +88,7 @@ Result<void> turn_read_only(Stage& stage, std::size_t node) {
   return must_end(stage, node, words);
 }
 
-/// Ends the node if it still runs, and mounts its disk anew.
+/// Kills the node if it is still running, and remounts its disk.
 Result<void> remount(Stage& stage, std::size_t node) {
   const std::string& code = stage.code(node);
   if (stage.network().runs(code)) stage.network().signal(code, SIGKILL);
@@ -101,7 +102,7 @@ Result<ActiveFault> read_only(Stage& stage, Chance& chance) {
 Result<void> pull_the_plug(Stage& stage, std::size_t node) {
   TRY(stage.disk(node).cut_power());
   const std::string& code = stage.code(node);
-  stage.network().collect_end(code);  // it may have met the error already
+  stage.network().collect_end(code);  // The node may already have exited on the I/O error.
   if (stage.network().runs(code)) stage.network().signal(code, SIGKILL);
   return {};
 }

@@ -1,4 +1,3 @@
-// What all families share: see fault.h.
 #include "tests/cluster/chaos/fault.h"
 
 #include <numeric>

@@ -1,6 +1,6 @@
-// The kinds of faults: what each needs, breaks, and how it is made good again. One file a family: process_faults.cc,
-// pause_faults.cc, network_faults.cc, disk_faults.cc, store_faults.cc, key_faults.cc, clock_faults.cc. Not thread-safe;
-// called from the main thread, because a daemon dies with the thread that started it.
+// The catalogue of faults: what each one needs, how it is injected, and how it is healed. Each family is in its own
+// *_faults.cc file. Not thread-safe. Call these functions from the main thread, because a daemon is killed when the
+// thread that started it exits.
 #pragma once
 
 #include <cstddef>
@@ -17,13 +17,13 @@
 
 namespace kimberlite::chaos {
 
-/// Chance by seed: the same seed makes the same choices in the same order.
+/// A deterministic random generator: the same seed gives the same sequence.
 class Chance {
  public:
   explicit Chance(std::uint64_t seed) : engine_(seed) {}
-  /// From `low` to `high`, both included.
+  /// Returns a value in [low, high].
   std::int64_t between(std::int64_t low, std::int64_t high);
-  /// `count` different nodes of `nodes`, in any order.
+  /// Returns `count` distinct indices below `nodes`, in random order.
   std::vector<std::size_t> some(std::size_t count, std::size_t nodes);
   template <typename Item>
   void shuffle(std::vector<Item>& items) {
@@ -34,33 +34,33 @@ class Chance {
   std::mt19937_64 engine_;
 };
 
-/// A fault that holds.
+/// A fault that has been injected and not healed yet.
 struct ActiveFault {
-  std::string what;                ///< for people: "kill -9 BW"
-  std::set<std::size_t> affected;  ///< nodes that may stand still, or end by themselves
-  bool quorum = true;              ///< whether the others can go on
-  /// Since when they can, where breaking it took the quorum for a while: microseconds of the steady clock.
+  std::string what;                ///< Description for the output, such as "kill -9 BW".
+  std::set<std::size_t> affected;  ///< Nodes that are allowed to stall or exit.
+  bool quorum = true;              ///< Whether the remaining nodes form a quorum.
+  /// If injecting the fault briefly broke the quorum, the time at which it was restored, in steady-clock microseconds.
   std::int64_t quorum_since_us = 0;
-  /// How long it lasts, as far as the campaign permits; 0: as long as the campaign draws.
+  /// Duration of the fault, capped by the campaign. 0 lets the campaign choose at random.
   std::int64_t hold_ms = 0;
-  /// Called every 100 ms while the fault holds; may be empty.
+  /// Called every 100 ms while the fault is active. Optional.
   std::function<Result<void>()> tick;
-  /// Makes it good again; every node runs afterwards.
+  /// Repairs the fault. Every node is running afterwards.
   std::function<Result<void>()> heal;
 };
 
-/// What a kind cannot do without.
+/// The testbed feature that a kind of fault requires.
 enum class Need : std::uint8_t { kNothing, kRelay, kPackets, kDisk, kPrevious };
 
 struct FaultKind {
   std::string_view name;
   Need need{};
   std::string_view meaning;
-  /// Breaks something now. An error: it could not be broken, or did not behave as it must.
+  /// Injects the fault. Fails if that is impossible, or if a node reacts incorrectly.
   Result<ActiveFault> (*inject)(Stage& stage, Chance& chance);
 };
 
-/// All kinds, by family.
+/// Returns all kinds of fault, grouped by family.
 std::vector<FaultKind> fault_kinds();
 std::vector<FaultKind> process_fault_kinds();
 std::vector<FaultKind> pause_fault_kinds();
@@ -70,19 +70,18 @@ std::vector<FaultKind> store_fault_kinds();
 std::vector<FaultKind> key_fault_kinds();
 std::vector<FaultKind> clock_fault_kinds();
 
-/// How many nodes may fail at once.
+/// Returns f, the number of nodes that may fail at once.
 std::size_t tolerated(std::size_t nodes);
-/// How many must vote for the same.
+/// Returns the quorum size.
 std::size_t quorum(std::size_t nodes);
-/// One to tolerated() nodes.
+/// Picks between 1 and tolerated() random nodes.
 std::vector<std::size_t> draw_victims(Stage& stage, Chance& chance);
-/// "kill -9" and {0, 2} as "kill -9 BW IN".
+/// Appends the nodes' codes to `what`: "kill -9" and {0, 2} give "kill -9 BW IN".
 std::string describe(const std::string& what, Stage& stage, const std::vector<std::size_t>& nodes);
-/// A set of the nodes of a list.
 std::set<std::size_t> as_set(const std::vector<std::size_t>& nodes);
-/// All nodes.
+/// Returns the indices of all nodes.
 std::set<std::size_t> everybody(Stage& stage);
-/// Starts those of the nodes that do not run.
+/// Starts each of `nodes` that is not running.
 void start_ended(Stage& stage, const std::vector<std::size_t>& nodes);
 
 }  // namespace kimberlite::chaos

@@ -1,4 +1,3 @@
-// Recording calls: see history.h.
 #include "tests/cluster/chaos/history.h"
 
 #include <algorithm>

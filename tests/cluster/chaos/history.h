@@ -1,5 +1,5 @@
-// What the clients of a chaos run asked and were told, each call with the times between which it took effect. The
-// checker judges it against the logs; it says nothing about how faults were made.
+// The history of a chaos run: every client call with its outcome, start time and end time. The checker compares it with
+// the nodes' logs.
 #pragma once
 
 #include <cstddef>
@@ -16,13 +16,13 @@
 
 namespace kimberlite::chaos {
 
-/// A node keeps what it has shown for as long as it has the same disk. A disk that was damaged, set back or emptied on
-/// purpose begins another life; what two lives say need not follow from one another.
+/// Counts how often a node's disk was deliberately damaged, rolled back or wiped. A node must remember what it reported
+/// within one incarnation, but not across incarnations.
 using Life = std::uint32_t;
-/// The disk was exchanged while the call ran, so it belongs to no life.
+/// Marks a call that belongs to no single incarnation, for example because the disk was replaced during the call.
 inline constexpr Life kBetweenLives = std::numeric_limits<Life>::max();
 
-/// Where and when a call was made. Times are microseconds of the steady clock.
+/// The node and time of a call. Times are steady-clock microseconds.
 struct Call {
   std::size_t node{};
   Life life{};
@@ -31,20 +31,20 @@ struct Call {
 };
 
 enum class Question : std::uint8_t {
-  kSubmit,  ///< appends an envelope
-  kFind,    ///< what became of an envelope
-  kState,   ///< whether the state holds what the envelope wrote
+  kSubmit,  ///< Submits an envelope.
+  kFind,    ///< Queries an envelope's outcome.
+  kState,   ///< Queries whether the state contains the envelope's certificate.
 };
 
 enum class Answer : std::uint8_t {
-  kFinal,    ///< with a place in the log, except for kState
-  kRefused,  ///< with a reason
-  kPending,  ///< known, not final
-  kUnknown,  ///< not known, or not in the state
-  kFailed,   ///< no answer: the call may have taken effect or not
+  kFinal,    ///< Final. The call has a log position, except for kState.
+  kRefused,  ///< Refused. The call has a reason.
+  kPending,  ///< Known but not final.
+  kUnknown,  ///< Unknown to the node, or absent from the state.
+  kFailed,   ///< No response. The call may or may not have taken effect.
 };
 
-/// One question about one envelope.
+/// A call that concerns one envelope.
 struct EnvelopeCall {
   Call call;
   Question question{};
@@ -52,38 +52,38 @@ struct EnvelopeCall {
   Answer answer{};
   std::uint64_t height{};
   std::uint64_t log_index{};
-  std::string reason;  ///< kRefused
+  std::string reason;  ///< The reason code, for kRefused.
 };
 
-/// One look at where a node stands; only answered ones are kept.
+/// A status query. Only those with a response are recorded.
 struct StatusCall {
   Call call;
   std::uint64_t final_height{};
   std::uint64_t log_size{};
   Digest log_root;
-  std::set<PublicKey> accused;  ///< against whom the node keeps evidence of equivocation
+  std::set<PublicKey> accused;  ///< Keys against which the node has evidence of equivocation.
 };
 
-/// Everything that was asked and told.
+/// All calls of a run.
 struct History {
   std::vector<EnvelopeCall> envelopes;
   std::vector<StatusCall> statuses;
-  /// Keys that a fault may have made vote twice, each with the time from which evidence against it is due.
+  /// Keys that a fault may have caused to vote twice, each with the time from which evidence against it is acceptable.
   std::map<PublicKey, std::int64_t> excused;
 };
 
-/// A history that several clients write at once. Thread-safe.
+/// Records the calls of concurrent clients. Thread-safe.
 class Recorder {
  public:
   void add(EnvelopeCall call);
   void add(StatusCall call);
-  /// From now on this key may vote against itself. Called before the fault that makes it so.
+  /// Allows evidence against `key` from this moment. Call it before injecting a fault that can make the key vote twice.
   void excuse(const PublicKey& key);
-  /// A copy of everything so far.
+  /// Returns a copy of the history so far.
   [[nodiscard]] History copy() const;
-  /// Calls recorded so far.
+  /// Returns the number of recorded calls.
   [[nodiscard]] std::size_t size() const;
-  /// The answers "final" to submissions that a node gave in [from_us, to_us]: their times, by node, in order.
+  /// Returns, for each node, the sorted times of its final responses to submissions in [from_us, to_us].
   [[nodiscard]] std::map<std::size_t, std::vector<std::int64_t>> finals_between(std::int64_t from_us,
                                                                                 std::int64_t to_us) const;
 
@@ -92,7 +92,7 @@ class Recorder {
   History history_;
 };
 
-/// Microseconds of the steady clock.
+/// Returns the steady clock in microseconds.
 std::int64_t now_us();
 
 }  // namespace kimberlite::chaos

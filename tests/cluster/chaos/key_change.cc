@@ -1,4 +1,3 @@
-// A new key for a node: see key_change.h.
 #include "tests/cluster/chaos/key_change.h"
 
 #include <signal.h>
@@ -13,7 +12,7 @@ constexpr std::int64_t kRegisterMs = 60'000;
 constexpr std::int64_t kRegisterAnswerMs = 3'000;
 constexpr std::int64_t kVotesMs = 60'000;
 
-/// Final on the log; asked through one other node after another.
+/// Submits the key's registration to the other nodes in turn, until it is final or refused.
 Result<void> register_key(Stage& stage, std::size_t node, const PublicKey& key) {
   auto& network = stage.network();
   const std::string& code = stage.code(node);

@@ -1,5 +1,5 @@
-// What heals a node whose key must not vote again: its participant registers another one, as deploy/OPERATE.md says.
-// Not thread-safe.
+// Heals a node whose key must never vote again by registering a new key, as deploy/OPERATE.md describes. Not
+// thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -10,13 +10,13 @@
 
 namespace kimberlite::chaos {
 
-/// How long a node is given for a single answer; it may be down.
+/// A short timeout for calls to a node that may be down.
 inline constexpr std::int64_t kQuickAnswerMs = 1'000;
 
-/// Kills the node if it runs, without a word about how it ended.
+/// Kills the node if it is running, and ignores its exit status.
 void stop(Stage& stage, std::size_t node);
-/// Registers a new key for the node through the others, starts it with that key, and waits until it votes in the epoch
-/// that began with it. An error: the registration was refused, or this did not happen in time.
+/// Registers a new key for the node through the other nodes, restarts it with that key, and waits until it votes in the
+/// new epoch. Fails if the registration is refused or a step times out.
 Result<void> replace_key(Stage& stage, std::size_t node);
 
 }  // namespace kimberlite::chaos

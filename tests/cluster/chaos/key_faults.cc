@@ -1,6 +1,6 @@
-// Keys whose node no longer knows all that they have voted: the disk is gone, an old backup of it came back, or another
-// machine votes with the same key. Such a key must not vote again, and no two logs may come of it; what heals it is a
-// new key.
+// Faults after which a node no longer knows every vote of its key: a lost disk, a restored old backup, or a second
+// machine with the same key. The key must never vote again and the log must not fork. Each fault is healed with a new
+// key.
 #include <fcntl.h>
 #include <signal.h>
 #include <unistd.h>
@@ -20,21 +20,21 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::int64_t kKeyPatienceMs = 60'000;
-/// Heights that a node votes for after its backup was made.
+/// Number of blocks that a node votes for after its backup is taken.
 constexpr std::uint64_t kBlocksForgotten = 5;
 
 Result<v1::GetStatusResponse> status_of(Stage& stage, std::size_t node) {
   return cli::NodeClient(stage.network().address(stage.code(node)), kQuickAnswerMs).status();
 }
 
-/// A node that does not answer does not vote either, as far as is known.
+/// Fails if the node reports that it is a validator. A node that does not respond passes.
 Result<void> must_not_vote(Stage& stage, std::size_t node) {
   const auto status = status_of(stage, node);
   if (!status || !status->validator()) return {};
   return fail(Reason::JOURNAL_ROLLED_BACK, stage.code(node), "votes with a key whose votes it has lost");
 }
 
-/// Waits until the node says that its key is retired; `meanwhile` must hold all the time.
+/// Waits until the node reports that its key is retired. Fails as soon as `meanwhile` fails.
 Result<void> wait_retired(Stage& stage, std::size_t node, const std::function<Result<void>()>& meanwhile) {
   Result<void> held;
   std::string why;
@@ -48,17 +48,17 @@ Result<void> wait_retired(Stage& stage, std::size_t node, const std::function<Re
   return fail(Reason::JOURNAL_ROLLED_BACK, stage.code(node), "does not say that its key is retired: " + why);
 }
 
-/// The node says that its key is retired, and has not voted since it started.
+/// Waits until the node reports that its key is retired. Fails if it reports being a validator first.
 Result<void> must_retire(Stage& stage, std::size_t node) {
   return wait_retired(stage, node, [&] { return must_not_vote(stage, node); });
 }
 
-/// The same of a node that may take itself for a validator until its peers tell it what it has forgotten.
+/// Like must_retire(), but the node may act as a validator until its peers reveal the votes that it has forgotten.
 Result<void> must_notice(Stage& stage, std::size_t node) {
   return wait_retired(stage, node, []() -> Result<void> { return {}; });
 }
 
-/// A retired node reads what the others have decided.
+/// Checks that a node with a retired key still follows the log.
 Result<void> must_follow(Stage& stage, std::size_t node) {
   TRY_ASSIGN(const auto others, status_of(stage, (node + 1) % stage.nodes()));
   const bool follows = cluster::wait_until(kKeyPatienceMs, [&] {
@@ -70,7 +70,7 @@ Result<void> must_follow(Stage& stage, std::size_t node) {
               "does not reach height " + std::to_string(others.final_height()) + " as a follower");
 }
 
-/// The key is retired for ever, also after another start; then the participant registers a new one.
+/// Checks that the key stays retired across a restart, and then replaces it.
 Result<void> heal_retired(Stage& stage, std::size_t node) {
   TRY(must_retire(stage, node));
   stop(stage, node);
@@ -80,7 +80,7 @@ Result<void> heal_retired(Stage& stage, std::size_t node) {
   return replace_key(stage, node);
 }
 
-/// Waits until a block that the node proposes from now on is final: by it the log shows that its key has voted.
+/// Waits until a new block proposed by the node is final. The log then proves that its key has voted.
 Result<void> wait_for_own_block(Stage& stage, std::size_t node) {
   const std::string& code = stage.code(node);
   auto& client = stage.network().client(code);
@@ -104,7 +104,7 @@ void remove_contents(const fs::path& folder) {
   for (const auto& item : fs::directory_iterator(folder)) fs::remove_all(item.path());
 }
 
-// The log names the key as one that has proposed, and the node finds that out before it votes.
+// The log shows that the key has proposed a block, so the wiped node detects the loss before it votes.
 Result<ActiveFault> lose_disk(Stage& stage, Chance& chance) {
   const auto node = chance.some(1, stage.nodes()).front();
   TRY(wait_for_own_block(stage, node));
@@ -118,7 +118,7 @@ Result<ActiveFault> lose_disk(Stage& stage, Chance& chance) {
                      .heal = [&stage, node] { return heal_retired(stage, node); }};
 }
 
-/// Copies the node's data as it is between two starts.
+/// Stops the node, copies its data folder and restarts it. Returns the copy's path.
 fs::path back_up(Stage& stage, std::size_t node) {
   const auto backup = stage.network().node_folder(stage.code(node)) / "backup";
   stop(stage, node);
@@ -127,8 +127,8 @@ fs::path back_up(Stage& stage, std::size_t node) {
   return backup;
 }
 
-/// Puts files on the disk for good, as whoever restores a backup must: a later power cut may take what only the system
-/// remembers, and the store does not write its old files again.
+/// Syncs the file system, as an operator must after restoring a backup. Otherwise a later power cut could lose the
+/// restored files, which the store never rewrites.
 void sync_disk(const fs::path& folder) {
   const int opened = open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   const bool synced = opened >= 0 && syncfs(opened) == 0;
@@ -136,7 +136,7 @@ void sync_disk(const fs::path& folder) {
   if (!synced) throw std::system_error(errno, std::generic_category(), folder.string());
 }
 
-/// How far those are who are not paused.
+/// Returns the highest final height among the nodes that are not paused.
 std::uint64_t height_without(Stage& stage, const std::vector<std::size_t>& paused) {
   std::uint64_t highest = 0;
   for (std::size_t node = 0; node < stage.nodes(); ++node) {
@@ -146,8 +146,8 @@ std::uint64_t height_without(Stage& stage, const std::vector<std::size_t>& pause
   return highest;
 }
 
-/// Lets the node vote, and puts the backup back in the place of what it wrote. REQUIRES: without its vote nothing can
-/// be decided above `height`, so its signature is in all that its peers can tell it of what comes after.
+/// Lets the node vote for a few blocks, and then restores its backup. REQUIRES: no block above `height` can be final
+/// without this node's vote, so that every later certificate contains its signature.
 Result<void> roll_back(Stage& stage, std::size_t node, std::uint64_t height, const fs::path& backup) {
   const bool voted = cluster::wait_until(kKeyPatienceMs, [&] {
     const auto status = status_of(stage, node);
@@ -165,9 +165,8 @@ Result<void> roll_back(Stage& stage, std::size_t node, std::uint64_t height, con
   return {};
 }
 
-// All others that a quorum can do without are paused meanwhile. With them the network would go on without the node, and
-// all that it is told later might be of views in which it has not voted: it would notice only by a later block of its
-// own in the log, and there need not be one.
+// Pauses just enough other nodes that every quorum needs the victim. Otherwise the certificates that it later receives
+// might all lack its vote. It could then detect the rollback only from a later block of its own, which need not exist.
 Result<ActiveFault> put_backup_back(Stage& stage, Chance& chance) {
   auto drawn = chance.some(stage.nodes() - quorum(stage.nodes()) + 1, stage.nodes());
   const auto node = drawn.back();
@@ -187,7 +186,8 @@ Result<ActiveFault> put_backup_back(Stage& stage, Chance& chance) {
                      .heal = [&stage, node] { return heal_retired(stage, node); }};
 }
 
-/// The node with the smallest key: it dials all others, so a second process that dials them too is let in.
+/// Returns the node with the smallest key. That node initiates all its connections, so peers also accept a second
+/// process with its key.
 std::size_t who_dials_all(Stage& stage) {
   std::vector<std::pair<PublicKey, std::size_t>> keys;
   for (std::size_t node = 0; node < stage.nodes(); ++node)
@@ -201,8 +201,8 @@ Result<void> must_run(Stage& stage, const std::string& name) {
   return fail(Reason::UNAVAILABLE, name, "ended by itself with wait status " + std::to_string(*ended));
 }
 
-// Each peer has one connection to a key, the newest, so both processes are heard, one after the other. Mostly one of
-// them soon meets a vote of the other and retires; evidence appears if both vote in one view before that.
+// A peer keeps only the newest connection per key, so the two processes take turns. Usually one soon sees a vote of the
+// other and retires the key. If both vote in the same view before that, peers record evidence.
 Result<ActiveFault> run_twice(Stage& stage, Chance& /*random*/) {
   auto& network = stage.network();
   const auto node = who_dials_all(stage);

@@ -1,4 +1,3 @@
-// Reading a node's output: see last_words.h.
 #include "tests/cluster/chaos/last_words.h"
 
 #include <signal.h>
@@ -23,7 +22,7 @@ Result<void> LastWords::ended_with_reason() const {
   std::ostringstream text;
   text << file.rdbuf();
   const std::string words = text.str();
-  // A failed assertion aborts: that is how a read without a way to report stops the process.
+  // SIGABRT counts as a deliberate stop: a read that cannot return an error fails an assertion instead.
   const bool stopped = WIFEXITED(*status) || (WIFSIGNALED(*status) && WTERMSIG(*status) == SIGABRT);
   const bool named = words.find("STORE_") != std::string::npos || words.find("JOURNAL_") != std::string::npos;
   if (stopped && named) return {};

@@ -1,4 +1,4 @@
-// What a node prints from one moment on, and whether it said why it ended. Not thread-safe.
+// Checks that a node which exits has logged the reason. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -13,10 +13,10 @@ namespace kimberlite::chaos {
 
 class LastWords {
  public:
-  /// From now on.
+  /// Starts monitoring at the current end of the node's log file.
   LastWords(Stage& stage, std::size_t node);
-  /// Collects the node if it has ended by itself: it must have named a fault of its store or journal, and not have
-  /// crashed. STORE_IO with its wait status and its words otherwise. A node that runs is fine.
+  /// Reaps the node if it has exited. Succeeds if it is still running, or if it stopped after logging a store or
+  /// journal error. Otherwise fails with STORE_IO, the wait status and the node's output.
   [[nodiscard]] Result<void> ended_with_reason() const;
 
  private:

@@ -1,4 +1,4 @@
-// Links that are cut in every shape, slow, thin, lossy, garbled.
+// Network faults: partitions, delay, low bandwidth, packet loss and corruption.
 #include <algorithm>
 
 #include "tests/cluster/chaos/fault.h"
@@ -6,7 +6,7 @@
 namespace kimberlite::chaos {
 namespace {
 
-/// Which ways between two nodes; true where the rule applies.
+/// Returns true for each direction to which a rule applies.
 using Ways = std::function<bool(std::size_t from, std::size_t to)>;
 
 void set_links(Stage& stage, const Ways& ways, const LinkRule& rule) {
@@ -20,7 +20,7 @@ bool everywhere(std::size_t /*from*/, std::size_t /*to*/) {
   return true;
 }
 
-/// The rule on these ways until all links are good again.
+/// Applies `rule` to the directions that `filter` selects. Healing the fault resets all links.
 ActiveFault on_links(Stage& stage, std::string what, std::set<std::size_t> affected, const Ways& ways,
                      const LinkRule& rule) {
   set_links(stage, ways, rule);
@@ -68,7 +68,8 @@ Result<ActiveFault> split(Stage& stage, Chance& chance) {
   return fault;
 }
 
-// Two sides that hear each other only through one node between them. The larger side and the bridge are a quorum.
+// Splits the network into two sides that are both connected only to one bridge node. The larger side and the bridge
+// form a quorum.
 Result<ActiveFault> bridge(Stage& stage, Chance& chance) {
   const std::size_t small = tolerated(stage.nodes());
   const auto drawn = chance.some(small + 1, stage.nodes());
@@ -103,7 +104,7 @@ Result<ActiveFault> delay(Stage& stage, Chance& chance) {
   return on_links(stage, "every link slow by " + std::to_string(rule.delay_ms) + " ms", {}, everywhere, rule);
 }
 
-// Slower than a view may last.
+// Delays the victims' links by more than a view timeout.
 Result<ActiveFault> late(Stage& stage, Chance& chance) {
   const auto victims = draw(stage, chance);
   const LinkRule rule{.delay_ms = chance.between(1'500, 3'000), .jitter_ms = 500};

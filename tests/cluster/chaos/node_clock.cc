@@ -1,4 +1,3 @@
-// Sharing a clock's offset with a node: see node_clock.h.
 #include "tests/cluster/chaos/node_clock.h"
 
 #include <fcntl.h>

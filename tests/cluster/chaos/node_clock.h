@@ -1,5 +1,4 @@
-// Sets the wall clock of one node off, while it runs, through a library that is preloaded into it (shifted_clock.cc).
-// Not thread-safe.
+// Shifts the wall clock of a running node through a preloaded library (shifted_clock.cc). Not thread-safe.
 #pragma once
 
 #include <atomic>
@@ -14,21 +13,21 @@ namespace kimberlite::chaos {
 
 class NodeClock {
  public:
-  /// Keeps the offset in `file`. BAD_CONFIGURATION: it cannot be made.
+  /// Creates `file` to share the offset with the node. Fails with BAD_CONFIGURATION if it cannot be created.
   static Result<NodeClock> make(const std::filesystem::path& file);
   ~NodeClock();
   NodeClock(NodeClock&&) noexcept;
   NodeClock& operator=(NodeClock&&) = delete;
 
-  /// What the node's environment needs.
+  /// Returns the environment variables with which the node must be started.
   [[nodiscard]] std::vector<std::string> environment() const;
-  /// From now on the clock is ahead by so much; negative: behind.
+  /// Sets the clock `ms` ahead of real time, or behind if negative.
   void set_ahead(std::int64_t ms) { offset_->store(ms); }
 
  private:
   NodeClock(std::filesystem::path file, std::atomic<std::int64_t>* offset);
   std::filesystem::path file_;
-  std::atomic<std::int64_t>* offset_;  // in memory that is shared with the node
+  std::atomic<std::int64_t>* offset_;  // Points into memory that is shared with the node.
 };
 
 }  // namespace kimberlite::chaos

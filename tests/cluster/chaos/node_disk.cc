@@ -1,4 +1,3 @@
-// Breaking disks: see node_disk.h.
 #include "tests/cluster/chaos/node_disk.h"
 
 #include <fcntl.h>
@@ -24,7 +23,7 @@ namespace kimberlite::chaos {
 namespace {
 
 constexpr std::string_view kBallast = "ballast";
-/// ext4's own: fs/ext4/ext4.h, EXT4_IOC_SHUTDOWN and EXT4_GOING_FLAGS_NOLOGFLUSH.
+/// EXT4_IOC_SHUTDOWN and EXT4_GOING_FLAGS_NOLOGFLUSH from the kernel's fs/ext4/ext4.h.
 constexpr unsigned long kShutdown = _IOR('X', 125, std::uint32_t);
 constexpr std::uint32_t kLoseTheLog = 2;
 
@@ -32,7 +31,7 @@ std::unexpected<Error> disk_error(const std::filesystem::path& path, const std::
   return fail(Reason::BAD_CONFIGURATION, path.string(), step + ": " + std::strerror(errno));
 }
 
-/// Runs a tool of the system; its exit status, or -1.
+/// Runs a shell command. Returns its exit status, or -1 if it did not exit normally.
 int run_tool(const std::string& command) {
   const int status = std::system((command + " >/dev/null 2>&1").c_str());
   return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
@@ -42,9 +41,10 @@ std::string quoted(const std::filesystem::path& path) {
   return "'" + path.string() + "'";
 }
 
-/// The child's part of a stall: freezes, says so, waits for the order to thaw.
+/// Runs in the child process: freezes the disk, reports the result on `done`, and thaws when `order` is closed.
 [[noreturn]] void hold_frozen(int disk, int order, int done) {
-  // Only these three stay open: what the parent closes must not live on here, the other end of `order` least of all.
+  // Close all inherited descriptors except these three. A copy of the write end of `order` would hide the parent's
+  // close.
   constexpr int kFirst = 1'000;
   const int kept_disk = fcntl(disk, F_DUPFD, kFirst);
   const int kept_order = fcntl(order, F_DUPFD, kFirst);
@@ -61,10 +61,11 @@ std::string quoted(const std::filesystem::path& path) {
 
 }  // namespace
 
-/// A child process that freezes the file system, and thaws it when told, when this process ends, or after kStallMsMax.
+/// A child process that keeps the file system frozen until this object is destroyed, this process exits, or kStallMsMax
+/// passes.
 struct NodeDisk::Stall {
   pid_t child = -1;
-  int end = -1;  // closing it is the order to thaw
+  int end = -1;  // Closing this pipe makes the child thaw the disk.
 
   ~Stall() {
     close(end);
@@ -105,7 +106,7 @@ Result<NodeDisk> NodeDisk::make(const std::filesystem::path& image, const std::f
 }
 
 Result<void> NodeDisk::mount() const {
-  // The loop device is given back by itself when the last mount of it ends.
+  // The loop device is released automatically with its last mount.
   if (run_tool("mount -o loop,errors=remount-ro " + quoted(image_) + " " + quoted(mount_point_)) != 0)
     return fail(Reason::BAD_CONFIGURATION, image_.string(), "cannot be mounted through a loop device");
   return {};
@@ -117,13 +118,13 @@ Result<void> NodeDisk::unmount() const {
 
 Result<void> NodeDisk::fill() {
   for (const auto& item : std::filesystem::recursive_directory_iterator(mount_point_)) {
-    // Cutting a file at its end gives back what was reserved after it.
+    // Truncating a file to its own size releases the space preallocated after its end.
     if (item.is_regular_file()) std::filesystem::resize_file(item.path(), item.file_size());
   }
   const auto file = mount_point_ / kBallast;
   const int ballast = open(file.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
   if (ballast < 0) return disk_error(file, "cannot be made");
-  // Ever smaller pieces, until not even a block is free.
+  // Allocate ever smaller pieces until no block is free.
   off_t at = 0;
   for (off_t piece = off_t{1} << 26; piece >= 512;)
     if (posix_fallocate(ballast, at, piece) == 0)

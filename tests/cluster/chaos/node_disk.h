@@ -1,6 +1,6 @@
-// A disk of a node's own: an ext4 file system in a file, mounted where the node keeps its data, that can be filled,
-// made to stall, made to fail, and cut from its power. Needs the right to mount; the caller's mounts should be a
-// namespace of its own, so that they end with it. Not thread-safe.
+// A private disk for one node: a loop-mounted ext4 image that can be filled, stalled, turned read-only or powered off.
+// Requires permission to mount. Call enter_mount_namespace() first, so that the mounts disappear with the process. Not
+// thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -12,34 +12,36 @@
 
 namespace kimberlite::chaos {
 
-/// Size of a disk; the file that it is in is sparse.
+/// Size of a disk. Its image file is sparse.
 inline constexpr std::uint64_t kDiskBytes = 512ULL * 1024 * 1024;
-/// The longest stall: a thaw comes then even if nobody asks for it, for what waits for a frozen disk cannot be killed.
+/// A stalled disk thaws by itself after this time, because a process that is blocked on a frozen file system cannot be
+/// killed.
 inline constexpr std::int64_t kStallMsMax = 30'000;
 
-/// Takes this process into a mount namespace of its own. BAD_CONFIGURATION: the machine does not permit it.
+/// Moves this process into a private mount namespace. Fails with BAD_CONFIGURATION if the machine does not permit it.
 Result<void> enter_mount_namespace();
 
 class NodeDisk {
  public:
-  /// Makes the file system in `image` and mounts it at the existing folder `mount_point`. BAD_CONFIGURATION: the
-  /// machine has no loop devices, or no mkfs.ext4, or does not permit mounts.
+  /// Creates the file system in `image` and mounts it on the existing folder `mount_point`. Fails with
+  /// BAD_CONFIGURATION if the machine lacks loop devices or mkfs.ext4, or does not permit mounts.
   static Result<NodeDisk> make(const std::filesystem::path& image, const std::filesystem::path& mount_point);
   ~NodeDisk();
   NodeDisk(NodeDisk&&) noexcept;
   NodeDisk& operator=(NodeDisk&&) = delete;
 
-  /// No byte is free from now on, nor reserved beyond the ends of files. REQUIRES: the node is paused or does not run.
+  /// Uses up all free space, including space preallocated beyond the ends of files. REQUIRES: the node is paused or
+  /// stopped.
   Result<void> fill();
   void empty();
-  /// Every write waits from now on, without an error. Returns once it is so.
+  /// Freezes the file system, so that writes block without an error. Returns once it is frozen.
   Result<void> stall();
   void go_on();
-  /// The file system finds itself damaged and turns read-only under the running node.
+  /// Triggers a file system error, which remounts it read-only under the running node.
   Result<void> fail_read_only();
-  /// What was not synced is gone, and every access fails. REQUIRES: repair() before the next use.
+  /// Discards all unsynced data and makes every access fail. Call repair() before using the disk again.
   Result<void> cut_power();
-  /// Unmounts, checks and mounts again, as a machine does at its next start. REQUIRES: the node does not run.
+  /// Unmounts, checks and remounts the file system, as a reboot would. REQUIRES: the node is not running.
   Result<void> repair();
 
  private:

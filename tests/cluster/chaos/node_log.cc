@@ -1,4 +1,3 @@
-// Reading a log: see node_log.h.
 #include "tests/cluster/chaos/node_log.h"
 
 #include "cli/home/signing.h"
@@ -11,7 +10,7 @@
 namespace kimberlite::chaos {
 namespace {
 
-/// Whether a node took its seat by it.
+/// Returns whether the envelope is a `node.ready` event, which a node submits itself to take its validator slot.
 bool is_of_node(const std::string& signed_bytes) {
   v1::SignedEnvelope outer;
   v1::Envelope envelope;
@@ -19,7 +18,7 @@ bool is_of_node(const std::string& signed_bytes) {
          envelope.events_size() == 1 && event_name(envelope.events(0)) == "node.ready";
 }
 
-/// Adds one leaf; a block's record gives its height to the leaves since the last one.
+/// Appends one leaf. A block record also sets the height of the envelopes since the previous record.
 Result<void> add_leaf(NodeLog& log, const std::string& bytes) {
   LogLeaf leaf{.hash = leaf_hash(bytes)};
   TRY_ASSIGN(const auto envelope, decode_accepted_leaf(bytes));

@@ -1,5 +1,4 @@
-// Reads a node's log through its public interface into what the checker compares. Thread-safe: pure but for the
-// calls.
+// Reads a node's log through its public API, in the form that the checker uses. Thread-safe.
 #pragma once
 
 #include <string>
@@ -10,8 +9,8 @@
 
 namespace kimberlite::chaos {
 
-/// Adds what the node calls final when it is asked and `log` does not have yet. UNAVAILABLE, or MALFORMED for a leaf
-/// that is no entry.
+/// Appends the node's final leaves that `log` does not have yet. Fails with UNAVAILABLE, or with MALFORMED if a leaf
+/// cannot be decoded.
 Result<void> read_on(cli::NodeClient& client, NodeLog& log);
 
 }  // namespace kimberlite::chaos

@@ -1,5 +1,5 @@
-// Processes that are paused, for milliseconds to minutes, as by a machine that swaps, migrates or sleeps. A node that
-// goes on must not decide anything by what it knew before.
+// Faults that pause processes for milliseconds to minutes, like a machine that swaps, migrates or sleeps. A resumed
+// node must not act on stale knowledge.
 #include <signal.h>
 
 #include <chrono>
@@ -10,7 +10,7 @@
 namespace kimberlite::chaos {
 namespace {
 
-/// Five minutes, if the campaign permits.
+/// Five minutes. The campaign may cap it.
 constexpr std::int64_t kLongPauseMs = 300'000;
 constexpr std::int64_t kShortPauseMsMin = 1;
 constexpr std::int64_t kShortPauseMsMax = 50;
@@ -32,7 +32,7 @@ Result<ActiveFault> pause_long(Stage& stage, Chance& chance) {
   return fault;
 }
 
-// Each node in turn, so that all of them have to serve their clients meanwhile.
+// Briefly pauses each node in turn. No node counts as affected, so all must keep serving their clients.
 Result<ActiveFault> pause_short(Stage& stage, Chance& chance) {
   const auto order = chance.some(stage.nodes(), stage.nodes());
   return ActiveFault{

@@ -1,4 +1,4 @@
-// Processes that are killed, stopped in turn, and started twice.
+// Process faults: kills, rolling restarts, upgrades and duplicate processes.
 #include <signal.h>
 
 #include "tests/cluster/chaos/calls.h"
@@ -22,7 +22,7 @@ Result<ActiveFault> kill_nodes(Stage& stage, Chance& chance) {
                      }};
 }
 
-// Killed again and again, at any moment of its start.
+// Repeatedly kills and restarts one node, including during its startup.
 Result<ActiveFault> kill_loop(Stage& stage, Chance& chance) {
   const auto victims = chance.some(1, stage.nodes());
   return ActiveFault{.what = describe("kill -9 again and again", stage, victims),
@@ -52,7 +52,7 @@ Result<ActiveFault> kill_all(Stage& stage, Chance& /*random*/) {
                      }};
 }
 
-// As an operator does it: stopped cleanly, and waited for.
+// Restarts a node as an operator would: stops it cleanly, starts it, and waits until it is ready.
 Result<void> restart(Stage& stage, std::size_t node) {
   const std::string& code = stage.code(node);
   const int status = stage.network().signal(code, SIGTERM);
@@ -71,7 +71,7 @@ Result<ActiveFault> rolling_restart(Stage& stage, Chance& chance) {
                      .heal = []() -> Result<void> { return {}; }};
 }
 
-/// An event of the next rules version must be refused until that version begins.
+/// Checks that an event of the next rules version is refused before that version begins.
 Result<void> expect_too_early(Stage& stage, std::size_t node) {
   const std::string& code = stage.code(node);
   const auto verdict =
@@ -80,7 +80,7 @@ Result<void> expect_too_early(Stage& stage, std::size_t node) {
   return fail(Reason::NOT_YET_IN_FORCE, code, "an event before its rules got this answer: " + verdict);
 }
 
-/// Every node is upgraded: the new rules begin, and a new event counts.
+/// Activates the next rules version once every node is upgraded, and checks that one of its events is accepted.
 Result<void> begin_new_rules(Stage& stage, std::size_t node) {
   auto& network = stage.network();
   const std::string& code = stage.code(node);
@@ -94,7 +94,7 @@ Result<void> begin_new_rules(Stage& stage, std::size_t node) {
   return {};
 }
 
-// One node a cycle, so that the faults between meet every mixture of the two builds.
+// Upgrades one node per cycle, so that the faults in between hit every mix of the two builds.
 Result<ActiveFault> upgrade(Stage& stage, Chance& chance) {
   std::vector<std::size_t> nodes = stage.outdated();
   const auto nothing = []() -> Result<void> { return {}; };
@@ -114,7 +114,7 @@ Result<ActiveFault> upgrade(Stage& stage, Chance& chance) {
   return fault;
 }
 
-// A second process with the same files: it must see that, and leave the first one alone.
+// Starts a second process on a running node's files. It must refuse to start, without disturbing the first.
 Result<ActiveFault> second_process(Stage& stage, Chance& chance) {
   const auto victims = chance.some(1, stage.nodes());
   const std::string& code = stage.code(victims.front());

@@ -1,4 +1,3 @@
-// Printing the table: see report.h.
 #include "tests/cluster/chaos/report.h"
 
 #include <cstdio>

@@ -1,4 +1,4 @@
-// What a chaos run counted, as a table for people. Thread-safe: plain values.
+// The statistics of a chaos run, and their formatting as a table.
 #pragma once
 
 #include <cstddef>
@@ -11,27 +11,27 @@
 
 namespace kimberlite::chaos {
 
-/// One kind of fault, over all its cycles.
+/// Statistics of one kind of fault over all its cycles.
 struct KindFigures {
   std::uint64_t cycles{};
-  bool quorum = true;                   ///< false: nobody could go on while the fault held
-  std::int64_t worst_unavailable_ms{};  ///< longest time without a final answer that a client of a healthy node saw
-  std::int64_t worst_recovery_ms{};     ///< from the repair until every node is there again
-  std::uint64_t calls{};                ///< of clients, in its cycles
-  std::uint64_t violations{};           ///< of liveness: something stood still, ended, or did not come back
+  bool quorum = true;                   ///< False if the fault broke the quorum.
+  std::int64_t worst_unavailable_ms{};  ///< Longest gap between final responses at a healthy node.
+  std::int64_t worst_recovery_ms{};     ///< Longest time from repair until all nodes had recovered.
+  std::uint64_t calls{};                ///< Client calls during these cycles.
+  std::uint64_t violations{};           ///< Liveness violations: stalls, exits and failed recoveries.
 };
 
 struct Report {
   std::map<std::string, KindFigures> kinds;
-  std::map<std::string, std::string> skipped;  ///< kind -> why this machine does not permit it
-  std::vector<std::string> liveness;           ///< one sentence a violation
+  std::map<std::string, std::string> skipped;  ///< Skipped kinds of fault, each with the reason.
+  std::vector<std::string> liveness;           ///< One message per liveness violation.
   Verdict verdict;
   std::uint64_t calls{};
-  std::uint64_t finals{};   ///< submissions answered "final"
-  std::uint64_t leaves{};   ///< of the log at the end
-  std::uint64_t audited{};  ///< nodes whose log `kimberlite audit` verified
-  std::uint64_t excused{};  ///< keys that a fault may have made vote twice
-  std::uint64_t accused{};  ///< keys against which some node kept evidence
+  std::uint64_t finals{};   ///< Submissions with a final response.
+  std::uint64_t leaves{};   ///< Log size at the end.
+  std::uint64_t audited{};  ///< Nodes whose log `kimberlite audit` verified.
+  std::uint64_t excused{};  ///< Keys that a fault may have caused to vote twice.
+  std::uint64_t accused{};  ///< Keys against which some node has evidence.
 
   [[nodiscard]] std::uint64_t violations() const { return liveness.size() + verdict.total(); }
 };

@@ -1,6 +1,6 @@
-// A library to be preloaded into a daemon: its wall clock is off by as many milliseconds as the eight bytes of the file
-// named by KIMBERLITE_CLOCK_FILE say, which may change while it runs. The steady clock stays right, as on a machine
-// whose date was set wrongly. Thread-safe.
+// An LD_PRELOAD library that shifts a process's wall clock. The file named by KIMBERLITE_CLOCK_FILE holds the offset in
+// milliseconds as a 64-bit integer, and may change while the process runs. The steady clock is unaffected, as on a
+// machine with the wrong date. Thread-safe.
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <sys/mman.h>

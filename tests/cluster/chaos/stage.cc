@@ -1,4 +1,3 @@
-// Setting the stage: see stage.h.
 #include "tests/cluster/chaos/stage.h"
 
 #include <stdexcept>
@@ -10,7 +9,7 @@
 namespace kimberlite::chaos {
 
 Stage::Stage(const StageOptions& options) : lives_(options.nodes) {
-  // Namespaces first: from the first thread on they could not be made.
+  // Create the namespaces first, because that is impossible once the process has a second thread.
   const auto mounts = enter_mount_namespace();
   std::unique_ptr<PacketSwitch> packets;
   if (options.network == NetworkKind::kRelay) {
@@ -32,7 +31,8 @@ Stage::Stage(const StageOptions& options) : lives_(options.nodes) {
 }
 
 Stage::~Stage() {
-  // A frozen disk holds its node; a mounted one would be removed with the network's folder.
+  // Thaw first, because a node that is blocked on a frozen disk cannot be killed. Unmount before the network's folder
+  // is removed.
   for (auto& disk : disks_) disk.go_on();
   network_->kill_all();
   disks_.clear();

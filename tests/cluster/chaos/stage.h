@@ -1,5 +1,6 @@
-// Where a chaos run plays: a network of daemons, the links between them, and a disk and a clock for each, as far as
-// this machine permits. What it does not permit is known by its reason. Not thread-safe, but for lives and recorder.
+// The environment of a chaos run: a network of daemons, the links between them, and a disk and clock for each node. If
+// the machine does not permit a feature, the testbed records why. Not thread-safe, except for incarnation() and
+// recorder().
 #pragma once
 
 #include <atomic>
@@ -25,15 +26,15 @@ struct StageOptions {
   std::size_t nodes = 4;
   NetworkKind network = NetworkKind::kAuto;
   std::uint64_t seed = 1;
-  std::string previous;  ///< a kimberlited of an earlier build, as which all nodes begin; empty: this build's
+  std::string previous;  ///< Path of an earlier kimberlited that all nodes run first. Empty means this build.
 };
 
 class Stage {
  public:
-  /// Makes everything; starts no daemon. Throws std::runtime_error if even the least cannot be had, or if namespaces
-  /// were asked for and cannot be. REQUIRES: the process has a single thread.
+  /// Sets up the testbed without starting any daemon. Throws std::runtime_error if the basic setup fails, or if
+  /// namespaces were requested and are unavailable. REQUIRES: the process has a single thread.
   explicit Stage(const StageOptions& options);
-  /// Kills the daemons, and takes everything away again.
+  /// Kills the daemons and removes their disks and files.
   ~Stage();
   Stage(const Stage&) = delete;
   Stage& operator=(const Stage&) = delete;
@@ -44,21 +45,21 @@ class Stage {
   [[nodiscard]] std::filesystem::path data(std::size_t node) const;
   [[nodiscard]] Links& links() { return *links_; }
   [[nodiscard]] NodeClock& clock(std::size_t node) { return clocks_.at(node); }
-  /// REQUIRES: no_disks() is empty.
+  /// REQUIRES: why_no_disks() is empty.
   [[nodiscard]] NodeDisk& disk(std::size_t node) { return disks_.at(node); }
-  /// Why nodes have no namespaces, or no disks of their own; empty if they have.
+  /// These return why the nodes have no namespaces or no private disks, or an empty string if they have them.
   [[nodiscard]] const std::string& no_namespaces() const { return no_namespaces_; }
   [[nodiscard]] const std::string& no_disks() const { return no_disks_; }
 
-  /// Nodes that run as an earlier build.
+  /// Returns the nodes that still run the earlier build.
   [[nodiscard]] const std::vector<std::size_t>& outdated() const { return outdated_; }
-  /// This node goes on as this build from its next start on.
+  /// Makes the node run this build from its next start.
   void upgrade(std::size_t node);
 
-  /// What is asked and told. Thread-safe.
+  /// Returns the recorder of client calls. Thread-safe.
   [[nodiscard]] Recorder& recorder() { return recorder_; }
 
-  /// Which life of its disk the node is in. Thread-safe.
+  /// Returns the node's current incarnation. Thread-safe.
   [[nodiscard]] Life life(std::size_t node) const { return lives_[node]; }
   void begin_life(std::size_t node) { ++lives_[node]; }
 

@@ -1,5 +1,4 @@
-// Stores and journals that rot, are cut short, or are lost. What deploy/OPERATE.md tells the operator to do is then
-// done.
+// Faults that corrupt, truncate or delete stores and journals. Each is healed as deploy/OPERATE.md instructs.
 #include <signal.h>
 
 #include <algorithm>
@@ -13,11 +12,11 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// The files of a store that are not empty, in order of their names.
+/// Returns the store's non-empty files, sorted by name.
 std::vector<fs::path> store_files(const fs::path& store) {
   std::vector<fs::path> files;
   for (const auto& item : fs::directory_iterator(store)) {
-    // RocksDB's own text log is read by nobody.
+    // Skip RocksDB's text log, which the node never reads.
     const bool text = item.path().filename().string().starts_with("LOG");
     if (item.is_regular_file() && item.file_size() > 0 && !text) files.push_back(item.path());
   }
@@ -43,8 +42,8 @@ void cut_short(const fs::path& file, Chance& chance) {
                   static_cast<std::uintmax_t>(chance.between(0, static_cast<std::int64_t>(fs::file_size(file)) - 1)));
 }
 
-/// Ends the node and starts it with an empty store: it fetches the log from its peers and checks every leaf. Its
-/// journal stays, so it may go on voting.
+/// Restarts the node with an empty store, so that it fetches and verifies the log from its peers. It keeps its vote
+/// journal, so it may continue to vote.
 Result<void> rebuild_store(Stage& stage, std::size_t node) {
   const std::string& code = stage.code(node);
   if (stage.network().runs(code)) stage.network().signal(code, SIGKILL);
@@ -64,8 +63,8 @@ Result<ActiveFault> damage(Stage& stage, Chance& chance, const std::string& how,
   stage.begin_life(node);
   const LastWords words(stage, node);
   harm(file, chance);
-  // It refuses to start, stops when it meets the damage, or never needs what was damaged. It may not lie: the checker
-  // compares what it says as long as it runs.
+  // The node may refuse to start, stop when it hits the damage, or never read the damaged part. It must not return
+  // wrong data, which the checker would detect.
   stage.network().start(code);
   return ActiveFault{.what = describe(file.filename().string() + " " + how + ":", stage, {node}),
                      .affected = {node},
@@ -90,8 +89,8 @@ Result<ActiveFault> lose_store(Stage& stage, Chance& chance) {
       .what = describe("store lost:", stage, {node}), .affected = {node}, .heal = []() -> Result<void> { return {}; }};
 }
 
-// Without its journal a node must not vote. The journal comes back afterwards: nothing was voted meanwhile, so it is
-// still true.
+// A node without its journal must not vote. The journal is restored afterwards, and is still complete because the node
+// cast no vote in between.
 Result<ActiveFault> lose_journal(Stage& stage, Chance& chance) {
   constexpr std::int64_t kAnswerMs = 30'000;
   const auto node = chance.some(1, stage.nodes()).front();

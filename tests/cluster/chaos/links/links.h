@@ -1,6 +1,6 @@
-// Faults of the links between nodes, told apart by direction: what a partition, a slow or a lossy line is made of. Two
-// implementations: a TCP relay on loopback (tcp_relay.h), which anybody may run, and a switch of IP packets between
-// network namespaces (packet_switch.h).
+// The interface for injecting faults into each direction of a link between nodes: partitions, delay, loss and
+// corruption. It has two implementations: an unprivileged TCP relay on loopback (tcp_relay.h), and an IP packet switch
+// between network namespaces (packet_switch.h).
 #pragma once
 
 #include <cstddef>
@@ -8,25 +8,27 @@
 
 namespace kimberlite::chaos {
 
-/// What happens to what one node sends to another. The default is a good line.
+/// The faults applied to traffic from one node to another. The default is a healthy link.
 struct LinkRule {
-  bool cut{};                      ///< nothing arrives
-  std::int64_t delay_ms{};         ///< before it arrives
-  std::int64_t jitter_ms{};        ///< at most so much more, drawn anew each time; packets overtake one another by it
-  std::int64_t bytes_per_s{};      ///< 0: as fast as it goes
-  std::uint32_t loss_percent{};    ///< packets only
-  std::uint32_t twice_percent{};   ///< packets only: delivered twice
-  std::uint32_t garble_percent{};  ///< one bit of a packet, or of a chunk of the stream, is flipped
+  bool cut{};                      ///< Deliver nothing.
+  std::int64_t delay_ms{};         ///< Fixed delay.
+  std::int64_t jitter_ms{};        ///< Maximum random extra delay. It can reorder packets.
+  std::int64_t bytes_per_s{};      ///< Bandwidth limit. 0 means unlimited.
+  std::uint32_t loss_percent{};    ///< Probability of dropping a packet. Packet switch only.
+  std::uint32_t twice_percent{};   ///< Probability of duplicating a packet. Packet switch only.
+  std::uint32_t garble_percent{};  ///< Probability of flipping one bit in a packet or stream chunk.
 };
 
 class Links {
  public:
   virtual ~Links() = default;
-  /// From now on. Thread-safe. REQUIRES: two different nodes of the network.
+  /// Sets the rule for one direction. Thread-safe. REQUIRES: `from` and `to` are different nodes of the network.
   virtual void set(std::size_t from, std::size_t to, const LinkRule& rule) = 0;
-  /// Whether single packets can be lost, doubled and overtaken; a stream can only be slow, cut or garbled.
+  /// Returns whether single packets can be dropped, duplicated and reordered. A stream can only be slowed, cut or
+  /// corrupted.
   [[nodiscard]] virtual bool has_packets() const = 0;
-  /// Ends every connection between the two, as a firewall does that forgets. Without has_packets() only. Thread-safe.
+  /// Closes every connection between two nodes, like a firewall that loses its state. Thread-safe. REQUIRES:
+  /// !has_packets().
   virtual void reset(std::size_t one, std::size_t other) = 0;
 };
 

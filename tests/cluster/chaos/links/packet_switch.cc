@@ -1,4 +1,3 @@
-// The switch of packets: see packet_switch.h.
 #include "tests/cluster/chaos/links/packet_switch.h"
 
 #include <fcntl.h>
@@ -27,12 +26,12 @@ namespace {
 using Clock = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
-constexpr std::size_t kPacketBytesMax = 2'048;  // above the devices' MTU
+constexpr std::size_t kPacketBytesMax = 2'048;  // Larger than the devices' MTU.
 constexpr std::uint8_t kFirstNodeAddress = 11;
 constexpr std::uint8_t kClientsAddress = 1;
 constexpr std::size_t kIpv4HeaderBytes = 20;
 constexpr std::size_t kDestinationAt = 16;
-constexpr milliseconds kLookAgain{20};  // when nothing waits
+constexpr milliseconds kLookAgain{20};  // The longest wait in poll().
 
 std::string address(std::uint8_t last) {
   return "192.0.2." + std::to_string(last);
@@ -50,14 +49,14 @@ struct Later {
   }
 };
 
-/// A namespace of its own for one node.
+/// File descriptors of one node's namespace and TUN device.
 struct NodeNamespace {
   int file = -1;
   int device = -1;
 };
 Result<NodeNamespace> make_namespace(std::size_t node) {
   Result<NodeNamespace> made;
-  // unshare() moves only the calling thread; the namespace lives on in its file when the thread is gone.
+  // unshare() moves only the calling thread. The open descriptor keeps the namespace alive after the thread exits.
   std::thread([&made, node] {
     if (unshare(CLONE_NEWNET) != 0) {
       made = fail(Reason::BAD_CONFIGURATION, "namespaces",
@@ -74,7 +73,8 @@ Result<NodeNamespace> make_namespace(std::size_t node) {
   return made;
 }
 
-/// Takes this thread into the clients' namespace; returns its device. After an error it is where it was.
+/// Moves this thread into a new namespace for the clients and returns its TUN device. On failure the thread stays in
+/// its original namespace.
 Result<int> leave_machine() {
   const int machine = open("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC);
   Result<int> device = fail(Reason::BAD_CONFIGURATION, "namespaces", "a network namespace cannot be made");
@@ -96,7 +96,7 @@ struct PacketSwitch::State {
     for (const int file : namespaces) close(file);
   }
 
-  // Devices by port: the nodes', then the clients'.
+  // Returns the switch port for the packet's destination. The nodes have the first ports, and the clients the last.
   [[nodiscard]] std::optional<std::size_t> port_of(const std::string& packet) const {
     if (packet.size() < kIpv4HeaderBytes || (static_cast<unsigned char>(packet[0]) >> 4) != 4) return std::nullopt;
     const auto last = static_cast<std::uint8_t>(packet[kDestinationAt + 3]);
@@ -141,7 +141,7 @@ struct PacketSwitch::State {
     const auto now = Clock::now();
     while (!waiting.empty() && waiting.top().due <= now) {
       const auto& packet = waiting.top();
-      // A full device loses the packet, as a full line does.
+      // If the device's queue is full, the packet is dropped, as on a congested link.
       [[maybe_unused]] const auto written = write(devices[packet.port], packet.bytes.data(), packet.bytes.size());
       waiting.pop();
     }
@@ -173,8 +173,8 @@ struct PacketSwitch::State {
   std::vector<int> devices;
   std::vector<int> namespaces;
   std::mutex mutex;
-  std::map<std::pair<std::size_t, std::size_t>, LinkRule> rules;  // guarded by mutex
-  // The rest belongs to the thread.
+  std::map<std::pair<std::size_t, std::size_t>, LinkRule> rules;  // Guarded by mutex.
+  // The next four members are used only by the switch's thread.
   std::map<std::pair<std::size_t, std::size_t>, Clock::time_point> line_free;
   std::priority_queue<Packet, std::vector<Packet>, Later> waiting;
   std::uint64_t order = 0;

@@ -1,7 +1,7 @@
-// A network of network namespaces: each node has one of its own with an address of 192.0.2.0/24, and every IP packet
-// between them passes through this switch, which loses, delays, doubles, overtakes and garbles them as told. It is made
-// of TUN devices, so it needs neither a bridge nor netem nor a firewall in the kernel, only the right to make
-// namespaces. Everything it makes ends with the process. Owns its thread; thread-safe.
+// A user-space IP switch between network namespaces. Each node gets a namespace with an address in 192.0.2.0/24, and
+// the switch drops, delays, duplicates, reorders and corrupts the packets between them. It uses TUN devices, so it
+// needs permission to create namespaces but no bridge, netem or firewall support. Its devices and namespaces disappear
+// with the process. Runs its own thread; thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -14,24 +14,24 @@
 
 namespace kimberlite::chaos {
 
-/// Packets that wait in the switch; one more is lost, as in a real one.
+/// Capacity of the switch's queue. Further packets are dropped.
 inline constexpr std::size_t kSwitchPacketsMax = 20'000;
-/// Nodes that the addresses have room for.
+/// Maximum number of nodes that fit in the address range.
 inline constexpr std::size_t kSwitchNodesMax = 200;
 
 class PacketSwitch : public Links {
  public:
-  /// Takes this process out of the machine's network into a namespace of its own, as 192.0.2.1, and makes one for each
-  /// node. REQUIRES: the process has a single thread, and no sockets that it still needs.
-  /// BAD_CONFIGURATION: what the machine does not permit.
+  /// Creates a namespace for each node, and moves this process into another one as 192.0.2.1. Fails with
+  /// BAD_CONFIGURATION if the machine does not permit that. REQUIRES: the process has a single thread, and no sockets
+  /// that it still needs.
   static Result<std::unique_ptr<PacketSwitch>> make(std::size_t nodes, std::uint64_t seed);
   ~PacketSwitch() override;
   PacketSwitch(const PacketSwitch&) = delete;
   PacketSwitch& operator=(const PacketSwitch&) = delete;
 
-  /// The node's address, such as "192.0.2.11".
+  /// Returns the node's address, such as "192.0.2.11".
   [[nodiscard]] static std::string host(std::size_t node);
-  /// An open file that stands for the node's namespace, for setns().
+  /// Returns a file descriptor of the node's namespace, for setns().
   [[nodiscard]] int network_namespace(std::size_t node) const;
 
   void set(std::size_t from, std::size_t to, const LinkRule& rule) override;

@@ -1,5 +1,5 @@
-// The switch of packets between namespaces, with datagrams from one node to another: each rule does what it says, in
-// its own direction only. Skipped, with the reason, where this machine does not permit namespaces.
+// Tests the packet switch with UDP datagrams between two namespaces: each rule takes effect, and only in its own
+// direction. Skipped if the machine does not permit namespaces.
 #include "tests/cluster/chaos/links/packet_switch.h"
 
 #include <arpa/inet.h>
@@ -31,7 +31,7 @@ sockaddr_in address_of(std::size_t node) {
   return address;
 }
 
-/// Two nodes with a datagram socket each.
+/// Two nodes with one UDP socket each.
 class Packets : public testing::Test {
  protected:
   void SetUp() override {
@@ -46,7 +46,7 @@ class Packets : public testing::Test {
       if (socket >= 0) close(socket);
   }
 
-  /// A socket belongs to the namespace in which it was made.
+  /// Opens the node's socket on a temporary thread, because a socket belongs to the namespace in which it is created.
   int open_socket(std::size_t node) const {
     int made = -1;
     std::thread([&] {
@@ -65,7 +65,7 @@ class Packets : public testing::Test {
               static_cast<ssize_t>(text.size()));
   }
 
-  /// The next datagram; "(nothing)" if none comes.
+  /// Returns the next datagram, or "(nothing)" on timeout.
   [[nodiscard]] std::string hear(std::size_t node, int patience_ms = kPatienceMs) const {
     pollfd wait{sockets_[node], POLLIN, 0};
     if (poll(&wait, 1, patience_ms) != 1) return "(nothing)";
@@ -109,7 +109,7 @@ TEST_F(Packets, Duplicated) {
   EXPECT_EQ(hear(1), "twice");
 }
 
-// The receiver's checksum finds the flipped bit.
+// The receiver drops the datagram because its checksum is wrong.
 TEST_F(Packets, GarbledIsThrownAway) {
   switch_->set(0, 1, {.garble_percent = 100});
   say(0, 1, "garbled");
@@ -128,7 +128,7 @@ TEST_F(Packets, Reordered) {
   switch_->set(0, 1, {.delay_ms = 300});
   say(0, 1, "first");
   say(1, 0, "read");
-  EXPECT_EQ(hear(0), "read");  // so the switch, which looks at the lines in order, has read the first
+  EXPECT_EQ(hear(0), "read");  // The switch polls its ports in order, so it has now queued "first".
   switch_->set(0, 1, {});
   say(0, 1, "second");
   EXPECT_EQ(hear(1), "second");
@@ -136,7 +136,7 @@ TEST_F(Packets, Reordered) {
 }
 
 TEST_F(Packets, BandwidthIsLimited) {
-  switch_->set(0, 1, {.bytes_per_s = 500});  // a datagram has 28 bytes of headers
+  switch_->set(0, 1, {.bytes_per_s = 500});  // Each datagram is 50 bytes with its 28 bytes of headers.
   const auto begin = Clock::now();
   for (int i = 0; i < 4; ++i) say(0, 1, "twenty-two bytes more.");
   for (int i = 0; i < 4; ++i) EXPECT_EQ(hear(1), "twenty-two bytes more.");

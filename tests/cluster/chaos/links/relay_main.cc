@@ -1,6 +1,6 @@
-// fault-relay: the TCP relay of the chaos runs as a program, for trying faults by hand on a network of your own. It
-// listens on loopback and takes orders, one a line, from standard input; `help` lists them. Ends with its input.
-// Not covered: loss, doubling and reordering of packets, which need namespaces (see chaos --network).
+// fault-relay: the chaos tests' TCP relay as a standalone program, for injecting faults into your own network by hand.
+// It listens on loopback, reads one command per line from standard input (`help` lists them), and exits at the end of
+// input. Packet loss, duplication and reordering need namespaces; see `chaos --network`.
 #include <cstdio>
 #include <iostream>
 #include <map>
@@ -21,7 +21,7 @@ constexpr const char* kHelp =
     "heal A B                     a good line again\n"
     "reset A B                    end every connection between the two\n";
 
-/// One order; an error as a sentence, empty if it was carried out.
+/// Executes one command. Returns an error message, or an empty string on success.
 std::string obey(TcpRelay& relay, std::map<std::pair<std::size_t, std::size_t>, LinkRule>& rules,
                  const std::string& line) {
   std::istringstream words(line);

@@ -1,5 +1,5 @@
-// The TCP relay against an echo server on loopback: each rule does what it says, in its own direction only. Lower
-// bounds of time only: nothing here depends on how fast the machine is.
+// Tests the TCP relay on loopback: each rule takes effect, and only in its own direction. The tests assert only lower
+// bounds on time, so they do not depend on the machine's speed.
 #include <gtest/gtest.h>
 
 #include <array>
@@ -20,7 +20,7 @@ using Clock = std::chrono::steady_clock;
 
 constexpr std::chrono::milliseconds kQuiet{300};
 
-/// Node 0 dials node 1 through the relay; the test is both of them.
+/// A connection from node 0 to node 1 through the relay. The test owns both ends.
 class Relay : public testing::Test {
  protected:
   Relay() : listener_(context_, {boost::asio::ip::address_v4::loopback(), 0}), caller_(context_), called_(context_) {
@@ -34,7 +34,7 @@ class Relay : public testing::Test {
     boost::asio::write(socket, boost::asio::buffer(text));
   }
 
-  /// What arrives next; "(end)" if the connection ended.
+  /// Returns the next bytes received, or "(end)" if the connection is closed.
   static std::string hear(tcp::socket& socket) {
     std::array<char, 64> buffer{};
     boost::system::error_code error;

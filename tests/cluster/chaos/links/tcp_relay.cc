@@ -1,4 +1,4 @@
-// The relay: see tcp_relay.h. Everything below runs on one thread; the public functions post to it.
+// The relay's state is used by one thread. The public functions post their work to that thread.
 #include "tests/cluster/chaos/links/tcp_relay.h"
 
 #include <algorithm>
@@ -29,7 +29,7 @@ using std::chrono::milliseconds;
 
 constexpr std::size_t kChunkBytes = 16 * 1024;
 
-/// The rules of all directions, and the chance behind them.
+/// The rule for each direction, and the random generator that applies them.
 struct Rules {
   std::map<std::pair<std::size_t, std::size_t>, LinkRule> by_direction;
   std::mt19937_64 random;
@@ -37,7 +37,7 @@ struct Rules {
   bool happens(std::uint32_t percent) { return percent > 0 && random() % 100 < percent; }
 };
 
-/// One direction of one connection: chunks that wait for their time.
+/// One direction of a connection, with its queue of delayed chunks.
 class Direction : public std::enable_shared_from_this<Direction> {
  public:
   Direction(Rules& rules, std::pair<std::size_t, std::size_t> way, std::shared_ptr<tcp::socket> in,
@@ -46,7 +46,7 @@ class Direction : public std::enable_shared_from_this<Direction> {
 
   void start() { read(); }
 
-  /// The rule changed, or a chunk's time may have come.
+  /// Forwards the next chunk if it is due, or sets a timer for it. Call this whenever the rule or the queue changes.
   void look() {
     if (closed_ || writing_ || waiting_.empty()) return;
     const auto& rule = rules_.by_direction[way_];
@@ -135,7 +135,7 @@ class Direction : public std::enable_shared_from_this<Direction> {
 
 using Directions = std::array<std::shared_ptr<Direction>, 2>;
 
-/// What one node dials at another.
+/// The listener and connections for traffic that one node initiates to another.
 struct Link {
   Link(asio::io_context& context, std::size_t from_node, std::size_t to_node, const tcp::endpoint& real)
       : from(from_node), to(to_node), target(real), acceptor(context) {}

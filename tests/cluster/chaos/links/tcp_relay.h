@@ -1,6 +1,6 @@
-// A TCP relay that breaks things: for each pair of nodes it listens on a port of loopback, forwards to the real one,
-// and treats each direction as told. It needs no privileges. A stream cannot lose, double or reorder bytes without
-// ending the TLS in it, so those rules are ignored here; a garbled bit does end it. Owns its thread; thread-safe.
+// An unprivileged TCP relay that injects faults. For each pair of nodes it listens on a loopback port, forwards to the
+// real address, and applies a rule per direction. It ignores the rules for loss and duplication and never reorders,
+// because those would only break the TLS session. A corrupted bit does break it. Runs its own thread; thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -12,9 +12,9 @@
 
 namespace kimberlite::chaos {
 
-/// Bytes of one direction of one connection that wait in the relay; above it the sender has to wait.
+/// Maximum bytes buffered per direction of a connection. Beyond it the relay stops reading.
 inline constexpr std::size_t kRelayBytesMax = 256 * 1024;
-/// Connections of one link at once; with one more the oldest ends.
+/// Maximum connections per link. A further connection closes the oldest.
 inline constexpr std::size_t kRelayConnectionsMax = 8;
 
 class TcpRelay : public Links {
@@ -24,8 +24,9 @@ class TcpRelay : public Links {
   TcpRelay(const TcpRelay&) = delete;
   TcpRelay& operator=(const TcpRelay&) = delete;
 
-  /// Listens on loopback, at `port` or, if 0, at a free one, for what `from` dials at `to`, and forwards it to
-  /// `target` ("127.0.0.1:7001"). Returns the port. BAD_CONFIGURATION: not an address, or the port is taken.
+  /// Listens on loopback for connections from node `from` to node `to`, and forwards them to `target`, such as
+  /// "127.0.0.1:7001". A `port` of 0 picks a free port. Returns the port. Fails with BAD_CONFIGURATION if `target` is
+  /// invalid or the port is in use.
   Result<std::uint16_t> add(std::size_t from, std::size_t to, const std::string& target, std::uint16_t port = 0);
 
   void set(std::size_t from, std::size_t to, const LinkRule& rule) override;

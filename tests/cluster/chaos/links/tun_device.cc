@@ -1,4 +1,3 @@
-// Making a TUN device: see tun_device.h.
 #include "tests/cluster/chaos/links/tun_device.h"
 
 #include <arpa/inet.h>
@@ -21,7 +20,7 @@ namespace {
 constexpr std::string_view kDevice = "chaos0";
 constexpr std::string_view kNetmask = "255.255.255.0";
 
-/// Closes a file at the end of its scope.
+/// Closes a file descriptor at the end of its scope.
 class File {
  public:
   explicit File(int number) : number_(number) {}

@@ -1,5 +1,5 @@
-// A TUN device in the calling thread's network namespace: what programs of that namespace send to other addresses can
-// be read from the returned file, and what is written to it reaches them. Thread-safe.
+// Creates a TUN device in the calling thread's network namespace. Reading its file descriptor yields the namespace's
+// outgoing packets, and writing injects packets into the namespace. Thread-safe.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace kimberlite::chaos {
 
-/// Makes the device with an address of a /24 network, puts it and the loopback device up. Returns its file, which does
-/// not block. BAD_CONFIGURATION with the step that the machine does not permit.
+/// Creates the device with `address` in a /24 network, and brings it and the loopback device up. Returns a non-blocking
+/// file descriptor. Fails with BAD_CONFIGURATION, naming the step that the machine does not permit.
 Result<int> open_tun_device(const std::string& address);
 
 }  // namespace kimberlite::chaos
