@@ -1,4 +1,4 @@
-# Real daemons: processes, sockets, TLS, RocksDB on disk, gRPC.
+# Tests with real daemons: processes, sockets, TLS, RocksDB on disk and gRPC.
 add_compile_options(${KIMBERLITE_QUICKLY_BUILT})
 add_library(cluster_network STATIC
   daemon_network.cc load.cc new_rules.cc process.cc)
@@ -7,7 +7,7 @@ target_compile_definitions(cluster_network PRIVATE
   KIMBERLITED_PATH="$<TARGET_FILE:kimberlited>" KIMBERLITE_CLI_PATH="$<TARGET_FILE:kimberlite>")
 add_dependencies(cluster_network kimberlited kimberlite)
 
-# The next release, as far as rules go.
+# A daemon that stands in for the next release by supporting one more rules version.
 kimberlite_replaceable(kimberlite_ledger node/ledger/rules_number/rules_known.cc)
 add_executable(kimberlited_next $<TARGET_OBJECTS:kimberlited> rules_of_next_release.cc)
 target_link_libraries(kimberlited_next PRIVATE kimberlite_warnings kimberlite_api CLI11::CLI11 absl::synchronization)
@@ -32,7 +32,7 @@ target_compile_definitions(cluster_tests PRIVATE
   KIMBERLITE_SOURCE_DIR="${CMAKE_SOURCE_DIR}" KIMBERLITED_NEXT_PATH="$<TARGET_FILE:kimberlited_next>"
   KIMBERLITE_CLI_PATH="$<TARGET_FILE:kimberlite>" SHIFTED_CLOCK_PATH="$<TARGET_FILE:shifted_clock>")
 add_dependencies(cluster_tests kimberlited_next shifted_clock)
-# Each network has ports and a folder of its own, and no test asks how fast it is: they run beside one another.
+# The tests can run in parallel: each network has its own ports and folder, and no test asserts on speed.
 kimberlite_cases(cluster_tests cluster 8)
 
 add_test(NAME localnet COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/localnet_test" "${CMAKE_BINARY_DIR}")
@@ -45,7 +45,7 @@ add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_
 set_tests_properties(localnet peers founding alerts token PROPERTIES LABELS cluster TIMEOUT 120)
 set_tests_properties(connect safeguards PROPERTIES LABELS cluster TIMEOUT 300)
 
-# Proofs with the verdicts of this side, for the pages' own verifier.
+# Generates proofs with the C++ verifier's verdicts, for comparison with the web console's verifier.
 set(samples "${CMAKE_SOURCE_DIR}/tests/unit/proto")
 add_executable(judged_proofs ../browser/judged_proofs.cc "${samples}/sample_proof.cc" "${samples}/sample_rescue.cc"
                "${samples}/samples.cc")
@@ -54,13 +54,13 @@ target_link_libraries(judged_proofs PRIVATE kimberlite_warnings test_world)
 add_test(NAME browser COMMAND "${CMAKE_SOURCE_DIR}/tests/browser/run" "${CMAKE_BINARY_DIR}")
 set_tests_properties(browser PROPERTIES LABELS cluster TIMEOUT 1200)
 
-# Not of ctest: it needs the last release, which CI builds from the history.
+# Not registered with ctest, because it needs the previous release, which CI builds from the git history.
 add_executable(upgrade_tests upgrade_test.cc)
 target_link_libraries(upgrade_tests PRIVATE kimberlite_warnings cluster_network GTest::gtest_main)
 
 kimberlite_share_headers()
 
-# The token test preloads it into the command line.
+# token_test preloads this library into the command-line client.
 add_library(token_spy MODULE keys/token_spy.cc)
 target_link_libraries(token_spy PRIVATE kimberlite_warnings PkgConfig::p11kit ${CMAKE_DL_LIBS})
 add_dependencies(cluster_tests token_spy)

@@ -1,4 +1,4 @@
-// Clients reach a node under TLS with the operator's own certificate, over both ports, also after it was renewed.
+// Tests TLS on the gRPC and HTTP ports with an operator's certificate, including its renewal.
 #include <gtest/gtest.h>
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
@@ -23,7 +23,7 @@ struct Release {
   }
 };
 
-/// A certificate for this machine, signed by its own key, and the key: both files in PEM.
+/// Writes a self-signed certificate for 127.0.0.1 and its key as PEM files.
 void make_certificate(const std::filesystem::path& certificate_file, const std::filesystem::path& key_file) {
   const std::unique_ptr<EVP_PKEY, Release<EVP_PKEY_free>> key(EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256"));
   const std::unique_ptr<X509, Release<X509_free>> certificate(X509_new());
@@ -58,7 +58,7 @@ TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
   };
   ASSERT_TRUE(wait_until(kPatienceMs, [&] { return answers(address.tls); }));
   EXPECT_FALSE(cli::HttpGet(address.http, kHttpMs).get("/livez")) << "in the clear";
-  // It ends tomorrow.
+  // The certificate expires tomorrow, so the node must warn.
   constexpr const char* kEnds = "the certificate that clients are shown ends on ";
   EXPECT_TRUE(wait_until(kPatienceMs, [&] {
     return cli::HttpGet(address.http, kHttpMs, nullptr, address.tls).get("/readyz").value_or("").find(kEnds) !=

@@ -1,4 +1,4 @@
-// What the cluster tests share: how long they wait, whole files in and out, and a network.
+// Shared helpers of the cluster tests: timeouts, file access and network fixtures.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -19,17 +19,17 @@
 
 namespace kimberlite::cluster {
 
-/// What takes longer than this does not come.
+/// Timeout for anything that a test expects to happen eventually.
 inline constexpr std::int64_t kPatienceMs = 90'000;
 inline constexpr std::int64_t kHttpMs = 30'000;
 
-/// Starts the nodes that do not run, and waits until all are ready. Throws what they say if they are not.
+/// Starts all nodes and waits until they are ready. On timeout, throws std::runtime_error with their status.
 inline void start_ready(DaemonNetwork& network) {
   network.start_all();
   if (!network.wait_all_ready(kPatienceMs)) throw std::runtime_error("not ready: " + network.describe());
 }
 
-/// A network of which all nodes are ready, and have tables to answer from.
+/// A network whose nodes are all started, ready, and able to serve table queries.
 class ReadyNetwork : public DaemonNetwork {
  public:
   explicit ReadyNetwork(const NetworkOptions& options = {}) : DaemonNetwork(options) {
@@ -42,7 +42,7 @@ class ReadyNetwork : public DaemonNetwork {
   }
 };
 
-/// The command line that issues BW-0000001, 10 carats for IN.
+/// Returns the arguments of a command that issues BW-0000001 for 10 carats to IN.
 inline std::vector<std::string> issue_command() {
   std::istringstream words(
       "issue BW-0000001 --importer IN --basis production --origin BW --carats 10.00 --usd 100.00 --parcels 1 "
@@ -50,7 +50,7 @@ inline std::vector<std::string> issue_command() {
   return {std::istream_iterator<std::string>(words), {}};
 }
 
-/// What the command line said, which has to end with this exit code. Throws otherwise.
+/// Runs `kimberlite` and returns its result. Throws std::runtime_error if the exit status is not `exit_code`.
 inline DaemonNetwork::Printed done(const DaemonNetwork& network, const std::vector<std::string>& command,
                                    int exit_code = 0) {
   auto printed = network.run_cli(command);
@@ -60,7 +60,7 @@ inline DaemonNetwork::Printed done(const DaemonNetwork& network, const std::vect
   throw std::runtime_error(words + "ended with " + std::to_string(printed.exit_code) + ": " + printed.output);
 }
 
-/// All bytes of a file; empty if it cannot be read.
+/// Returns a file's contents, or an empty string if it cannot be read.
 inline std::string read(const std::filesystem::path& file) {
   std::ifstream stream(file, std::ios::binary);
   std::stringstream bytes;
@@ -68,25 +68,25 @@ inline std::string read(const std::filesystem::path& file) {
   return bytes.str();
 }
 
-/// Replaces a file's bytes.
+/// Replaces a file's contents.
 inline void write(const std::filesystem::path& file, const std::string& bytes) {
   std::ofstream(file, std::ios::binary | std::ios::trunc) << bytes;
 }
 
-/// Issues a certificate of BW for IN through this node; it becomes final.
+/// Issues a certificate from BW to IN through `node`, and asserts that it becomes final.
 inline void commit(DaemonNetwork& network, const std::string& node, std::uint64_t number) {
   const auto answer = network.client(node).submit(network.issue("BW", "IN", number), kPatienceMs);
   ASSERT_TRUE(answer) << answer.error().to_string();
   ASSERT_EQ(answer->outcome(), v1::OUTCOME_FINAL) << answer->refusal().reason();
 }
 
-/// Tests that leave a running network as they found it, but for more events: a suite has one for all.
+/// A fixture whose tests share one running network. Tests may add events, but must otherwise leave it unchanged.
 class OneNetwork : public testing::Test {
  protected:
   static void SetUpTestSuite() { shared_ = std::make_unique<ReadyNetwork>(); }
   static void TearDownTestSuite() { shared_.reset(); }
 
-  /// Of a certificate that no other test of the suite issues. Numbers up to 100 are free.
+  /// Returns a certificate number that no other test has used. It is above 100, so tests may hard-code lower numbers.
   static std::uint64_t next_number() { return ++last_number_; }
 
   DaemonNetwork& network_ = *shared_;

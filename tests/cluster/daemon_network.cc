@@ -33,15 +33,15 @@ namespace kimberlite::cluster {
 namespace {
 
 constexpr std::int64_t kAnswerMs = 30'000;
-constexpr std::size_t kByzantineMin = 4;  // with fewer voters a genesis document must say that it is for development
-constexpr int kCopyPortOffset = 50;       // above the nodes', below the next kind of ports
+constexpr std::size_t kByzantineMin = 4;  // With fewer validators, genesis must set `development`.
+constexpr int kCopyPortOffset = 50;       // Falls between the nodes' ports and the next port range.
 constexpr std::string_view kPeerKeys = "\n[peer_keys]\n";
 
 [[noreturn]] void give_up(const std::string& what) {
   throw std::runtime_error(what);
 }
 
-/// Size of the log under the checkpoint that readers get; nullopt: none.
+/// Returns the log size of the node's published checkpoint, or nullopt if there is none.
 std::optional<LogSize> shown_size(const std::string& http) {
   const auto bytes = cli::HttpGet(http, kAnswerMs).get("/checkpoint");
   const auto note = bytes ? parse_note(*bytes) : std::unexpected(bytes.error());
@@ -70,7 +70,7 @@ std::string host_of(const std::string& address) {
   return address.substr(0, address.rfind(':'));
 }
 
-/// ":7001"
+/// Returns the port with its colon, such as ":7001".
 std::string port_of(const std::string& address) {
   return address.substr(address.rfind(':'));
 }
@@ -99,14 +99,14 @@ cli::NewNetwork make(const NetworkOptions& options, const std::filesystem::path&
   if (options.heartbeat_ms > 0) wanted.genesis->set_heartbeat_ms(options.heartbeat_ms);
   if (options.members_only) wanted.genesis->set_log_readers(v1::LOG_READERS_MEMBERS);
   if (options.rules > 0) wanted.genesis->set_rules(options.rules);
-  if (options.rules == 1) wanted.genesis->clear_rules();                // as releases write it that know no numbers
-  wanted.genesis->mutable_parameters()->set_node_change_rest_hours(0);  // tests change them as often as they like
+  if (options.rules == 1) wanted.genesis->clear_rules();                // Matches releases that predate rules versions.
+  wanted.genesis->mutable_parameters()->set_node_change_rest_hours(0);  // Lets tests change node keys without waiting.
   auto made = cli::write_network(wanted, folder, first_port);
   if (!made) give_up(made.error().to_string());
   return *std::move(made);
 }
 
-/// `errors`: where standard error goes.
+/// Returns a shell command line. `errors` is the target of the standard error redirection.
 std::string shell_words(const std::string& program, const std::vector<std::string>& arguments,
                         const std::string& errors = "&1") {
   std::string command = "'" + program + "'";
@@ -126,7 +126,7 @@ DaemonNetwork::Printed run(const std::string& command) {
   return printed;
 }
 
-// Output goes to the end of `log`.
+// Starts a process whose output is appended to `log`.
 pid_t spawn(const std::string& program, const std::vector<std::string>& arguments, const std::string& log,
             const Launch& launch) {
   std::vector<char*> words{const_cast<char*>(program.c_str())};
@@ -139,12 +139,12 @@ pid_t spawn(const std::string& program, const std::vector<std::string>& argument
   const pid_t child = fork();
   if (child < 0) give_up("fork failed");
   if (child == 0) {
-    prctl(PR_SET_PDEATHSIG, SIGKILL);  // a test that is killed leaves no nodes behind
+    prctl(PR_SET_PDEATHSIG, SIGKILL);  // If the test is killed, its nodes die too.
     const int file = open(log.c_str(), O_WRONLY | O_CREAT | O_APPEND, 0600);
     dup2(file, STDOUT_FILENO);
     dup2(file, STDERR_FILENO);
     if (launch.network_namespace >= 0 && setns(launch.network_namespace, CLONE_NEWNET) != 0) _exit(126);
-    close_range(STDERR_FILENO + 1, ~0U, 0);  // sockets of this process would stay open in the child's hands
+    close_range(STDERR_FILENO + 1, ~0U, 0);  // Do not leak this process's sockets into the child.
     execve(program.c_str(), words.data(), variables.data());
     _exit(127);
   }

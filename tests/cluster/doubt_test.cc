@@ -1,5 +1,5 @@
-// Nodes that cannot know, or that need a hand, say so: cut off, by a wrong clock, behind a closed port. What it does
-// not cover: tables that another program holds (table_writer_test has what they are made of).
+// Tests that nodes warn when their data may be stale or they need an operator: when cut off, with a wrong clock, or
+// with an unreachable port. Not covered: tables locked by another program (see table_writer_test.cc).
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <signal.h>
@@ -18,7 +18,7 @@ namespace {
 using testing::HasSubstr;
 using testing::Not;
 
-/// What the path says, or why it is refused.
+/// Returns the response body for `path`, or the error message if the request fails.
 std::string told(const DaemonNetwork& network, const std::string& code, const std::string& path) {
   cli::HttpGet http(network.address(code).http, kHttpMs);
   const auto answer = http.get(path);
@@ -36,7 +36,7 @@ TEST(Warnings, IsolatedNodeReportsUnknownRatherThanNotIssued) {
 
   const std::string& node = network.address("EC").grpc;
   const std::string& http = network.address("EC").http;
-  // A node without a block makes its tables anew when it starts.
+  // A node without any block rebuilds its tables at startup, so retry until they are ready.
   const auto asked = [&](const std::vector<std::string>& question) {
     std::vector<std::string> command{"--node", node, "--http", http};
     command.insert(command.end(), question.begin(), question.end());
@@ -67,7 +67,7 @@ TEST(Warnings, WrongClockIsReportedByItsNodeAndByPeers) {
   EXPECT_TRUE(wait_until(kPatienceMs, [&] {
     return told(network, "AE", "/readyz").find("this node's clock is 60 min ahead") != std::string::npos;
   })) << told(network, "AE", "/readyz");
-  // The others hear of it with the next block.
+  // The other nodes detect the offset with the next block.
   std::uint64_t number = 1;
   EXPECT_TRUE(wait_until(kPatienceMs, [&] {
     commit(network, "BW", ++number);
@@ -83,7 +83,8 @@ TEST(Warnings, WrongClockIsReportedByItsNodeAndByPeers) {
 
 TEST(Warnings, UnreachablePeerPortIsReported) {
   DaemonNetwork network({});
-  // The smaller key of a pair calls: this one is called by all.
+  // In each pair, the node with the smaller key connects, so the node with the largest key has only inbound
+  // connections.
   const std::string called =
       *std::ranges::max_element(network.codes(), {}, [&](const std::string& code) { return network.node_key(code); });
   const std::string address = network.peer_address(called);

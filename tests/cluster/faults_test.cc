@@ -1,6 +1,6 @@
-// What a network of real daemons must survive: nodes killed, paused, half of them gone, all of them gone. After each
-// story: what a client was told is final is there on every node, where it was told, once; logs and states are equal;
-// and an audit that trusts only the genesis document confirms it.
+// Tests that a network survives killed and paused nodes, the loss of its quorum, and a crash of all nodes. After each
+// scenario, every envelope that was reported final must be on every node, exactly once and at its reported position.
+// Logs and states must be equal, and an audit from genesis must pass.
 #include <gtest/gtest.h>
 #include <signal.h>
 
@@ -17,9 +17,9 @@
 namespace kimberlite::cluster {
 namespace {
 
-constexpr std::size_t kPlenty = 4'000;  // envelopes: more than a story uses up
+constexpr std::size_t kPlenty = 4'000;  // More envelopes than any scenario uses.
 
-/// How many of the ids are final on a node.
+/// Returns how many of the envelopes are final on the node.
 std::size_t count_final(cli::NodeClient& node, const std::vector<Digest>& ids) {
   std::size_t count = 0;
   for (const auto& id : ids) {
@@ -29,7 +29,7 @@ std::size_t count_final(cli::NodeClient& node, const std::vector<Digest>& ids) {
   return count;
 }
 
-/// Every answer "final" holds on every node.
+/// Checks that every node has each finalized envelope at its reported position.
 void expect_kept(DaemonNetwork& network, const std::vector<FinalAnswer>& answers) {
   std::set<std::uint64_t> places;
   for (const auto& answer : answers)
@@ -45,7 +45,7 @@ void expect_kept(DaemonNetwork& network, const std::vector<FinalAnswer>& answers
   }
 }
 
-/// Audits every node's tiles; each log holds exactly `envelopes`.
+/// Audits every node's log, and checks that it contains exactly `envelopes` envelopes.
 void expect_audit(DaemonNetwork& network, std::size_t envelopes) {
   for (const auto& code : network.codes()) {
     const auto printed = done(network, {"--json", "audit", "--tiles", "http://" + network.address(code).http,
@@ -57,12 +57,12 @@ void expect_audit(DaemonNetwork& network, std::size_t envelopes) {
   }
 }
 
-/// The end of every story. All nodes run.
+/// Stops the load and runs all final checks. REQUIRES: all nodes are running.
 void expect_whole(DaemonNetwork& network, Load& load) {
   load.stop();
   EXPECT_TRUE(load.refusals().empty()) << load.refusals().front();
   ASSERT_FALSE(load.final_answers().empty());
-  // What was submitted and not answered becomes final too, so the pools run empty.
+  // Envelopes that got no response also become final, so the pools must drain.
   ASSERT_TRUE(wait_until(kPatienceMs, [&] {
     for (const auto& code : network.codes()) {
       const auto status = network.client(code).status();

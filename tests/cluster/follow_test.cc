@@ -1,4 +1,4 @@
-// Following the log while the nodes that show it die: no leaf is missed, none comes twice.
+// Tests following the log while nodes die: no leaf may be missed or repeated.
 #include "cli/nodes/follow.h"
 
 #include <gtest/gtest.h>
@@ -30,7 +30,7 @@ class Follow : public testing::Test {
 
   std::string other() const { return network_.codes()[network_.codes().front() == config_.default_node ? 1 : 0]; }
 
-  /// False when so many envelopes were seen.
+  /// Checks the leaf's index and counts it. Returns false once `envelopes_wanted` envelopes have arrived.
   bool take(const v1::WatchResponse& response, std::uint64_t envelopes_wanted) {
     EXPECT_EQ(response.index(), leaves_++);
     if (!decode_block_leaf(response.leaf())) ++envelopes_;

@@ -1,5 +1,5 @@
-// What people are told before they sign, by every way in: commands, `send`, `import` and programs that ask a node. The
-// events and parameters come from the schema, so that the next one is tried by itself.
+// Tests the defaults and warnings that users get before signing, through every interface: event commands, `send`,
+// `import` and the HTTP API. Events and parameters are taken from the schema, so new ones are covered automatically.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -28,7 +28,7 @@ namespace {
 namespace json = boost::json;
 using google::protobuf::FieldDescriptor;
 
-/// What a program gets that asks BW's node to complete events.
+/// Posts events to /v1/complete on BW's node, and returns the completed events.
 json::array completed(const DaemonNetwork& network, const std::string& key, json::array events) {
   const std::string& http = network.address("BW").http;
   api::HttpClient client(static_cast<std::uint16_t>(std::stoi(http.substr(http.rfind(':') + 1))));
@@ -45,7 +45,7 @@ class Guidance : public OneNetwork {
  protected:
   static std::string number_of_next() { return test::certificate_number("BW", next_number()); }
 
-  /// A certificate of 100 carats that BW sent to IN.
+  /// Issues and ships a 100-carat certificate from BW to IN, and returns its number.
   std::string shipped() {
     const std::string number = number_of_next();
     send("BW",
@@ -62,7 +62,7 @@ class Guidance : public OneNetwork {
     done(network_, {"send", json::serialize(fields), "--as", party});
   }
 
-  /// What the command line says to an event that is only tried.
+  /// Runs the command with --dry-run, and returns its JSON output.
   json::object tried(std::vector<std::string> command, const std::string& party) {
     command.insert(command.begin(), "--json");
     command.insert(command.end(), {"--as", party, "--dry-run"});
@@ -72,7 +72,7 @@ class Guidance : public OneNetwork {
     return json::parse(answer).as_object();
   }
 
-  /// The file with this event alone.
+  /// Writes an import file that contains only this event, and returns its path.
   std::filesystem::path file_of(json::object event, const std::string& party) {
     event["actor"] = party;
     const auto file = network_.folder() / ("one-" + std::to_string(next_number()) + ".ndjson");
@@ -81,7 +81,7 @@ class Guidance : public OneNetwork {
   }
 };
 
-/// What a person types into a field that has no default. Whoever adds a field that must be there says it here.
+/// Returns a sample value for a field that has no default. Add an entry here for each new required field.
 json::value typed(const FieldDescriptor& field, const std::string& about, const std::string& next, bool is_new) {
   static const std::map<std::string, json::value, std::less<>> kTyped{
       {"importer", "IN"},
@@ -98,13 +98,13 @@ json::value typed(const FieldDescriptor& field, const std::string& about, const 
   const std::string name = json_name(field);
   if (field_option(field).form() == v1::FieldOption::CERTIFICATE_NUMBER)
     return json::value(name == "number" && is_new ? next : about);
-  if (name == "number") return json::value(99);  // of the rules
+  if (name == "number") return json::value(99);  // A rules version.
   const auto found = kTyped.find(name);
   EXPECT_NE(found, kTyped.end()) << "what does a person type into " << field.full_name() << "?";
   return found == kTyped.end() ? json::value() : found->second;
 }
 
-/// Number of the network's rules.
+/// The test network's rules version.
 constexpr std::uint32_t kRules = 2;
 
 bool has_default(const FieldDescriptor& field) {
@@ -133,7 +133,7 @@ json::object as_typed(const EventKind& kind, const std::string& about, const std
   return event;
 }
 
-/// The command with its options, as a person types them.
+/// Returns the command-line arguments that submit the event.
 std::vector<std::string> command_of(const EventKind& kind, const json::object& event) {
   const auto& verbs = cli::event_verbs();
   const auto verb = std::ranges::find(verbs, kind.name, [](const cli::EventVerb& one) { return one.event->name; });
@@ -211,7 +211,7 @@ TEST_F(Guidance, OmittedReceiptFiguresDefaultToTheFullShipment) {
   done(network_, {"import", "--check", file.string()});
   done(network_, {"import", file.string()});
   EXPECT_EQ(state(imported), "confirmed");
-  // A later version of the file is the same receipt.
+  // When the file is extended and imported again, the first receipt is recognized as already submitted.
   write(file, "event,actor,number,carats\nreceipt.confirm,IN," + imported + ",100\nreceipt.confirm,IN," + shipped() +
                   ",100\n");
   const auto again = done(network_, {"--json", "import", file.string()});
@@ -328,7 +328,7 @@ TEST(Guidance2007, ChangedParametersApplyInEveryInterface) {
   EXPECT_EQ(validity(), 60);
   EXPECT_EQ(issue().exit_code, 0);
   done(network, {"clock", "advance", day(121)});
-  // The rules refuse more than 30 days, and whoever leaves the dates out gets so many.
+  // The rules now reject a validity above 30 days, and omitted dates default to 30 days.
   const auto accepted = issue();
   EXPECT_EQ(accepted.exit_code, 0) << accepted.output;
   std::vector<std::string> longer = issue_command();
@@ -345,7 +345,7 @@ TEST(Guidance2007, ChangedParametersApplyInEveryInterface) {
   })) << now;
 }
 
-// The clock of a replay network stands in the past. Its rules begin by the time of blocks, which does not.
+// A replay network's clock is in the past, but rules versions are activated by block time, which is current.
 TEST(GuidanceOfRules, UsesTheActiveRulesVersionOnAReplayNetwork) {
   ReadyNetwork network({.clock = "replay", .begin = parse_time("2007-01-01T00:00:00Z").value(), .rules = 1});
   ASSERT_TRUE(wait_rules_known(network, "BW", 2, kPatienceMs));

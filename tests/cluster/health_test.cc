@@ -1,4 +1,4 @@
-// What supervisors, monitoring and operators are told of a node's health, over HTTP, over gRPC and by the command line.
+// Tests how a node reports its health over HTTP, over gRPC and through the command-line client.
 #include <gtest/gtest.h>
 #include <signal.h>
 
@@ -16,7 +16,7 @@ namespace {
 
 using RunningNetwork = OneNetwork;
 
-/// What a node's gRPC health says of a service; "" is the server as a whole.
+/// Returns the raw gRPC health response for a service. "" means the whole server.
 std::string health_of(const std::string& node, const std::string& service) {
   std::string request;
   if (!service.empty()) request = "\x0a" + std::string(1, static_cast<char>(service.size())) + service;
@@ -30,7 +30,7 @@ TEST_F(RunningNetwork, HealthAndReflection) {
   const std::string& node = network_.address("BW").grpc;
   for (const char* service : {"", "kimberlite.v1.Ledger", "kimberlite.v1.Node"})
     EXPECT_EQ(health_of(node, service), kServing) << service;
-  // list_services = ""
+  // The request bytes encode list_services = "".
   const auto services =
       raw_call(network_.address("BW").grpc, "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo",
                std::string("\x3a\x00", 2));
@@ -52,7 +52,7 @@ TEST(Operator, HttpEndpointsServeLogMetricsAndHealth) {
   const auto hashes = test::must(http.get("/tile/0/000.p/" + width));
   EXPECT_EQ(hashes->size(), status->log_size() * 32);
   EXPECT_TRUE(http.get("/tile/entries/000.p/" + width));
-  // What other programs need to follow the log: the same from the node and, proven from genesis on, from the client.
+  // The log policy and keys that the node serves must match those that the client derives from genesis.
   EXPECT_EQ(http.get("/log-policy").value_or(""), network.run_cli({"log-policy"}).output);
   std::istringstream keys(http.get("/log-keys").value_or(""));
   const std::string listed = network.run_cli({"log-keys"}).output;
@@ -93,8 +93,7 @@ TEST(Operator, StalledNetworkIsReportedAlthoughAllNodesRespond) {
     network.start(code);
     ASSERT_TRUE(network.wait_ready(code, kPatienceMs, false));
   }
-  // A node that has just connected counts as a voter until it says that it is none, so all four have to have heard
-  // both.
+  // A newly connected peer counts as voting until it reports otherwise, so wait until all four nodes have both reports.
   const auto knows_both = [&](const char* code) {
     const auto status = network.client(code).status();
     return status && std::ranges::count_if(status->validators(), [](const v1::ValidatorStatus& one) {

@@ -1,5 +1,5 @@
-// What strangers and careless clients may send to a node's gRPC port: each kind of bad input is refused with a reason
-// of its own, the same each time, and changes nothing on any node.
+// Tests bad input on a node's gRPC port. Each kind must be refused consistently with its own reason code, and must
+// change nothing on any node.
 #include <gtest/gtest.h>
 
 #include <chrono>
@@ -34,19 +34,19 @@ constexpr std::int64_t kHourMs = 3'600'000;
 constexpr const char* kSubmit = "/kimberlite.v1.Ledger/Submit";
 constexpr const char* kGetGenesis = "/kimberlite.v1.Node/GetGenesis";
 constexpr const char* kWatch = "/kimberlite.v1.Ledger/Watch";
-/// To a node another party than this test's own clients.
+/// A source address that the node treats as a different client from the test's own connections.
 constexpr const char* kCrowdsAddress = "127.0.0.2";
-/// A field that no message has: number 99, varint 1.
+/// An encoded field that no message defines: number 99, varint 1.
 constexpr std::string_view kUnknownField = "\x98\x06\x01";
-constexpr std::uint64_t kKnownNumber = 1;    // on the ledger, shipped to IN
-constexpr std::uint64_t kUnusedNumber = 77;  // never accepted
+constexpr std::uint64_t kKnownNumber = 1;    // On the ledger, shipped to IN.
+constexpr std::uint64_t kUnusedNumber = 77;  // Never accepted.
 
 std::int64_t now_ms() {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   return std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
 }
 
-/// A SubmitRequest around these bytes, whatever they are.
+/// Wraps arbitrary bytes in a SubmitRequest.
 std::string request_of(const std::string& envelope) {
   std::string request = "\x0a";
   std::size_t size = envelope.size();
@@ -63,7 +63,7 @@ std::string signed_bytes(const std::string& payload, const SecretKey& key, const
   return serialize_canonical(envelope);
 }
 
-/// The network with what the rows build on: certificate BW-0000001 shipped to IN, and a key of BW that is revoked.
+/// A network on which BW-0000001 has been shipped to IN, and one key of BW has been revoked.
 class HostileClients : public OneNetwork {
  protected:
   void SetUp() override {
@@ -97,7 +97,7 @@ class HostileClients : public OneNetwork {
     return envelope;
   }
 
-  /// What would be accepted if it were not spoilt.
+  /// Returns a valid envelope, for tests to corrupt.
   v1::Envelope good() const { return draft("BW", DaemonNetwork::issue_event("BW", "IN", kUnusedNumber)); }
 
   std::string sealed(const v1::Envelope& envelope, const SecretKey& key) const {
@@ -108,7 +108,7 @@ class HostileClients : public OneNetwork {
   std::string sealed_payload(const std::string& payload) {
     return request_of(signed_bytes(payload, *body("BW").key, payload));
   }
-  /// An issue with something changed.
+  /// Returns a signed request for a valid certificate issue that `modify` has changed.
   std::string spoilt(const std::function<void(v1::CertificateIssue&)>& spoil) {
     v1::Envelope envelope = good();
     spoil(*envelope.mutable_events(0)->mutable_certificate_issue());
@@ -118,7 +118,7 @@ class HostileClients : public OneNetwork {
     return sealed(draft(code, test::confirm(number, code)), *body(code).key);
   }
 
-  /// Sends the request to a node twice: refused twice, for this reason.
+  /// Sends the request twice, and expects a refusal with `reason` both times.
   void expect_refused(const std::string& code, const std::string& request, const std::string& reason) {
     for (int attempt = 0; attempt < 2; ++attempt) {
       const auto answer = raw_call(network_.address(code).grpc, kSubmit, request);
@@ -136,7 +136,8 @@ class HostileClients : public OneNetwork {
     std::string request;
   };
 
-  /// Each row is refused by a node, in turn, and at the end nothing has changed and the network still works.
+  /// Sends each row's request to a different node in turn and expects its refusal. Then checks that nothing has changed
+  /// and that the network still works.
   void expect_all_refused(const std::vector<Row>& rows) {
     const auto before = test::must(network_.client("BW").status());
     std::size_t turn = 0;
@@ -265,8 +266,8 @@ TEST_F(HostileClients, ReplayedEnvelopeGetsTheFirstResult) {
   EXPECT_EQ(after->log_root(), before->log_root());
 }
 
-// Under one name two nodes held one of them, two the other, and no leader's block with it was ever voted for by all:
-// one client halted the network until the envelopes expired.
+// Regression test. If both envelopes had the same id, half of the nodes would hold each one, and no block with that id
+// could reach a quorum. One client could then halt the network until the envelopes expired.
 TEST_F(HostileClients, OnePayloadSignedTwiceIsTwoEnvelopes) {
   const std::string first = network_.issue("EC", "IN", next_number());
   const auto signer = test::must(network_.wallet().body("EC", "EC-AUTHORITY"));
@@ -322,7 +323,7 @@ TEST_F(HostileClients, EvictedStreamEndsWithOverloaded) {
   std::uint64_t leaves = 0;
   const auto read = network_.client("IN").watch(0, [&](const v1::WatchResponse&) {
     if (++leaves < all) return true;
-    // From here on this stream is the one of its party that has been idle longest.
+    // This stream is now the longest-idle one from its address, so it is evicted first.
     neighbours.emplace("127.0.0.1", node, Silence::kWindows, kWatch, api::kStreamsMax - 1);
     EXPECT_TRUE(neighbours->wait_begun(api::kStreamsMax - 1));
     newcomers.emplace(kCrowdsAddress, node, Silence::kWindows, kWatch, api::kStreamsMax / 4);

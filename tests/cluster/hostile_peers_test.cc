@@ -1,5 +1,5 @@
-// What strangers, and a validator that went bad, may send to a node's peer port. The node goes on serving, counts what
-// it refused, and the others notice nothing.
+// Tests bad input on a node's peer port, from anonymous clients and from a Byzantine validator. The node must keep
+// serving and count what it rejects, and the other nodes must be unaffected.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -16,7 +16,7 @@
 namespace kimberlite::cluster {
 namespace {
 
-/// The value of a sample, labels included; 0 if there is none.
+/// Returns the value of a metric, named with its labels, or 0 if it is absent.
 double metric(const DaemonNetwork& network, const std::string& code, const std::string& sample) {
   cli::HttpGet http(network.address(code).http, kHttpMs);
   const auto page = http.get("/metrics");
@@ -31,30 +31,30 @@ class HostilePeers : public testing::Test {
 
   std::uint16_t target_port() const { return port_of(network_.peer_address(target_)); }
 
-  /// Connected to the target as the attacker, both Hellos exchanged. Tries again while the target backs off.
+  /// Connects to the target as the attacker and exchanges Hello messages. Retries while the target backs off.
   std::unique_ptr<net::RawPeer> establish(const Liar& liar) {
     std::unique_ptr<net::RawPeer> peer;
     wait_until(kPatienceMs, [&] { return (peer = liar.connect(target_, std::chrono::seconds(30))) != nullptr; });
     return peer;
   }
 
-  /// Two blocks in one view, by the attacker.
+  /// Sends notarize votes for two different blocks in one view.
   static void vote_twice(net::RawPeer& peer, const Liar& liar, std::uint64_t view) {
     for (const char* block : {"one", "another"})
       EXPECT_TRUE(
           peer.write(liar.vote_frame(v1::VOTE_KIND_NOTARIZE, kFirstEpoch, view, std::string(sha256(block).view()))));
   }
 
-  /// Two roots for the first leaf of the log.
+  /// Sends checkpoint signatures for two different roots at log size 1.
   static void sign_twice(net::RawPeer& peer, const Liar& liar) {
     for (const char* root : {"one", "another"})
       EXPECT_TRUE(peer.write(liar.checkpoint_frame(LogSize{1}, sha256(root))));
   }
 
-  /// Waits until the target has this many pairs on disk, and looks where an operator does: metric, status, command
-  /// line.
+  /// Waits until the target has stored `pairs` pairs of evidence. Then checks that the metric, `kimberlite evidence`
+  /// and `kimberlite status` report them.
   void expect_evidence(std::size_t pairs) {
-    EXPECT_TRUE(wait_until(kPatienceMs, [&] {  // counted before it is on disk
+    EXPECT_TRUE(wait_until(kPatienceMs, [&] {  // The metric rises before the evidence is stored.
       const auto kept = network_.client(target_).evidence();
       return kept && kept->size() == pairs;
     }));
@@ -75,7 +75,7 @@ class HostilePeers : public testing::Test {
   }
 
   ReadyNetwork network_;
-  const std::string attacker_ = in_dialling_order(network_).front();  // may connect to any other node
+  const std::string attacker_ = in_dialling_order(network_).front();  // Every other node accepts connections from it.
   const std::string target_ = in_dialling_order(network_).back();
 };
 
@@ -99,14 +99,14 @@ TEST_F(HostilePeers, RejectsUnauthenticatedConnections) {
 }
 
 TEST_F(HostilePeers, HalfOpenConnections) {
-  constexpr int kFlood = 100;  // more than the node holds unfinished
+  constexpr int kFlood = 100;  // Exceeds the node's limit on pending handshakes.
   std::vector<std::unique_ptr<net::RawPeer>> flood;
   for (int i = 0; i < kFlood; ++i) {
     flood.push_back(std::make_unique<net::RawPeer>(target_port()));
     if (i % 2 == 0) flood.back()->write_plain(std::string("\x16\x03\x01\x02\x00\x01", 6));
   }
   for (std::uint64_t number = 1; number <= 5; ++number) expect_serving(number);
-  // A node is ready with a quorum: the third peer may have to get in through the flood.
+  // Readiness needs only a quorum, so the third peer may still have to connect during the flood.
   EXPECT_TRUE(wait_until(kPatienceMs, [&] { return metric(network_, target_, "kimberlite_peers_connected") == 3; }));
   EXPECT_TRUE(
       wait_until(kPatienceMs, [&] { return metric(network_, target_, "kimberlite_connections_refused") >= 1; }));
@@ -129,7 +129,7 @@ TEST_F(HostilePeers, ValidatorThatBreaksTheProtocol) {
   short_checkpoint.mutable_checkpoint_signature()->set_root("short");
   struct Row {
     std::string name;
-    std::string bytes;  // as they follow the Hello, lengths included
+    std::string bytes;  // Sent after the Hello, including length prefixes.
   };
   const std::vector<Row> rows{
       {"a frame of more than 4 MiB", std::string("\x00\x40\x00\x01", 4)},
@@ -150,7 +150,7 @@ TEST_F(HostilePeers, ValidatorThatBreaksTheProtocol) {
     EXPECT_TRUE(peer->closed());
     expect_serving(++number);
   }
-  // A frame that never ends.
+  // Send an incomplete frame.
   {
     const auto peer = establish(liar);
     ASSERT_NE(peer, nullptr);
@@ -166,7 +166,7 @@ TEST_F(HostilePeers, ValidatorThatBreaksTheProtocol) {
   EXPECT_TRUE(network_.wait_equal(number, kPatienceMs)) << network_.describe();
 }
 
-/// Who is ahead of a node may be honest, and the node behind: it counts what it cannot use, and stays connected.
+/// A peer that is far ahead may be honest, so the node counts the votes that it cannot use but stays connected.
 TEST_F(HostilePeers, VotesForDistantViewsAreIgnoredWithoutPenalty) {
   const Liar liar(network_, attacker_);
   expect_serving(1);
@@ -182,7 +182,7 @@ TEST_F(HostilePeers, VotesForDistantViewsAreIgnoredWithoutPenalty) {
   expect_serving(2);
 }
 
-/// Evidence is kept for ever and shown, also after a restart.
+/// Evidence is persisted and still reported after a restart.
 TEST_F(HostilePeers, DoubleVoteProducesEvidence) {
   const Liar liar(network_, attacker_);
   expect_serving(1);
@@ -204,7 +204,7 @@ TEST_F(HostilePeers, DoubleVoteProducesEvidence) {
   expect_serving(2);
 }
 
-/// A view of the log for each observer: the signatures are kept as votes are, once, though they come again.
+/// Conflicting checkpoint signatures are stored as evidence like conflicting votes, and only once if they are resent.
 TEST_F(HostilePeers, ConflictingCheckpointsProduceEvidence) {
   for (int start = 0; start < 2; ++start) {
     const Liar liar(network_, attacker_);
@@ -218,16 +218,16 @@ TEST_F(HostilePeers, ConflictingCheckpointsProduceEvidence) {
   expect_serving(1);
 }
 
-/// Who votes twice in every view fills no disk: sixteen pairs are kept, over a restart as well.
+/// A validator that votes twice in every view cannot fill the disk: 16 pairs per key are kept, also after a restart.
 TEST_F(HostilePeers, EvidenceOfOneKeyIsBounded) {
   constexpr std::uint64_t kKept = 16;
-  constexpr std::uint64_t kWindow = 8;  // views ahead that are listened to
+  constexpr std::uint64_t kWindow = 8;  // Number of future views for which a node accepts votes.
   constexpr std::int64_t kHeardMs = 1'000;
   constexpr int kRoundsMax = 30;
   const Liar liar(network_, attacker_);
   std::uint64_t number = 1;
   std::uint64_t voted = 0;
-  // The network goes on meanwhile: of some views it has no use for votes any more.
+  // The network advances meanwhile and ignores votes for some of these views, so several rounds may be needed.
   const auto vote_twice_in_all = [&] {
     expect_serving(number++);
     const auto status = test::must(network_.client(target_).status());

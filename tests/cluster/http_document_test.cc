@@ -1,4 +1,4 @@
-// The page about HTTP: each of its lines does on a real network what the page says.
+// Runs every example command in node/api/HTTP.md against a real network.
 #include <gtest/gtest.h>
 
 #include <cstdlib>
@@ -17,7 +17,7 @@ void replace_all(std::string& text, const std::string& from, const std::string& 
     text.replace(at, from.size(), to);
 }
 
-/// The commands of the page, in order.
+/// Returns the document's example commands, in order.
 std::vector<std::string> commands() {
   std::ifstream page(KIMBERLITE_SOURCE_DIR "/node/api/HTTP.md");
   std::vector<std::string> all;

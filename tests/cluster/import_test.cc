@@ -1,5 +1,5 @@
-// Imports with many lines under way: dependent lines keep their order, a cut at any point sends nothing twice, and one
-// line's trouble stays its own.
+// Tests pipelined imports: dependent lines keep their order, an interrupted import sends nothing twice, and one failed
+// line does not affect the others.
 #include <gtest/gtest.h>
 #include <signal.h>
 #include <sys/wait.h>
@@ -17,7 +17,7 @@
 namespace kimberlite::cluster {
 namespace {
 
-/// A sheet of events; empty cells at the end of a row are left out.
+/// Builds a CSV file of events. Callers may omit a row's trailing empty cells.
 class Sheet {
  public:
   Sheet& row(std::string cells) {
@@ -25,7 +25,7 @@ class Sheet {
     text_ += cells + "\n";
     return *this;
   }
-  /// 100 carats of BW for IN.
+  /// Adds a row that issues 100 carats from BW to IN.
   Sheet& issue(const std::string& number, const std::string& usd = "5000") {
     return row("cert.issue,BW," + number + ",IN,production,BW,100," + usd + ",1,710231:100:" + usd +
                ",BW-TRADER-01,IN-TRADER-01");
@@ -41,7 +41,7 @@ class Sheet {
 class Imports : public OneNetwork {
  protected:
   static std::string number(const std::string& party = "BW") { return test::certificate_number(party, next_number()); }
-  /// What `import` reports of this sheet.
+  /// Imports the sheet and returns the JSON report.
   boost::json::object report(const Sheet& sheet, int exit_code = 0) {
     const auto file = network_.folder() / "events.csv";
     write(file, sheet.text());
@@ -64,7 +64,7 @@ TEST_F(Imports, DependentLinesKeepTheirOrder) {
   EXPECT_EQ(imported.at("accepted").to_number<int>(), 5 * kParcels) << imported;
 }
 
-// Nobody sees from outside whether an event that has no number of its own was sent twice: the log does.
+// Returns incident reports. The rules do not reject a repeated report, so a duplicate submission would show in the log.
 std::string incidents(int count) {
   std::string lines;
   for (int line = 0; line < count; ++line)
@@ -90,7 +90,7 @@ TEST(Import, SendsNoDuplicatesAfterClientOrNodeCrash) {
   const std::uint64_t before = on_ledger("AE");
   const pid_t second = network.start_cli({"import", file.string()});
   EXPECT_TRUE(wait_until(kPatienceMs, [&] { return on_ledger("AE") > before + 200; }));
-  network.signal("IN", SIGKILL);  // the node through which all of them go
+  network.signal("IN", SIGKILL);  // The import submits all lines through this node.
   int status = 0;
   waitpid(second, &status, 0);
   EXPECT_EQ(status, 0) << read(network.log_file("kimberlite"));
@@ -100,7 +100,8 @@ TEST(Import, SendsNoDuplicatesAfterClientOrNodeCrash) {
   EXPECT_EQ(boost::json::parse(audit.output).at("envelopes").to_number<int>(), kLines);
 }
 
-// Nobody writes keys into a register: the import makes them, and the motion holds the same ones as the admission.
+// An import file contains no keys. The import generates them, and must use the same ones in the motion and the
+// admission.
 TEST(Import, AdmitsByAMotionThatContainsTheAdmission) {
   ReadyNetwork network({.clock = "replay", .begin = parse_time("2007-01-01T00:00:00Z").value(), .rules = 3});
   const std::string admission =
@@ -118,7 +119,7 @@ TEST(Import, AdmitsByAMotionThatContainsTheAdmission) {
   EXPECT_EQ(report.at("accepted").to_number<int>(), 6) << report;
 }
 
-// The files have what many participants mined, and who was visited. Here are the keys of four.
+// The files cover production and review visits of many participants, but this network has keys for only four.
 TEST(Import, AcceptsStatisticsPublishedBeforeGenesis) {
   ReadyNetwork network({.rules = 3});
   const std::string data = KIMBERLITE_SOURCE_DIR "/deploy/quickstart/data/";
@@ -148,7 +149,7 @@ TEST_F(Imports, RowsAlreadyOnTheLedgerCountAsAccepted) {
   EXPECT_EQ(known.at("accepted").to_number<int>(), 5) << known;
   EXPECT_EQ(known.at("on_ledger").to_number<int>(), 3) << known;
 
-  // Other figures under a number that was used are a fault, and so is a row that stands twice.
+  // Different figures under a used number are an error, and so is a duplicate row.
   Sheet other;
   const std::string twice = number();
   other.issue(numbers[0]).issue(numbers[1], "7000").issue(twice).issue(twice).issue(number());

@@ -88,7 +88,7 @@ std::unique_ptr<net::RawPeer> Liar::connect(const std::string& node, std::chrono
     const bool greeted = peer->handshake(tls_.native_handle()) && peer->greet(network_.genesis().chain_id);
     return greeted ? std::move(peer) : nullptr;
   } catch (const std::system_error&) {
-    return nullptr;  // the node has no room for another connection
+    return nullptr;  // The node did not accept the connection.
   }
 }
 

@@ -1,5 +1,5 @@
-// A validator that a test plays: its node is gone, and its key says what the test wants. Here are its connection, its
-// messages and its floods. Thread-safe but for the constructor.
+// A Byzantine validator controlled by a test. It replaces a node, and uses that node's key to connect to peers, sign
+// messages and send floods. Thread-safe, except for the constructor.
 #pragma once
 
 #include <atomic>
@@ -21,25 +21,25 @@ namespace kimberlite::cluster {
 
 inline constexpr std::uint64_t kFirstEpoch = 1;
 
-/// A payload, or a message, with its length before it.
+/// framed() prefixes a payload or a message with its length.
 using net::framed;
 std::string framed(const v1::PeerMessage& message);
 std::string random_bytes(std::size_t bytes);
-/// A whole envelope of about this size: its signature holds, but nobody registered the key.
+/// Returns a correctly signed envelope of about `bytes` bytes from a key that is not registered.
 std::string strangers_envelope(const DaemonNetwork& network, std::size_t bytes);
-/// Of "host:port".
+/// Returns the port of "host:port".
 std::uint16_t port_of(const std::string& address);
-/// The participants in the order of their nodes' keys: each node dials those after it.
+/// Returns the participants sorted by node key. Each node initiates the connections to the nodes after it.
 std::vector<std::string> in_dialling_order(const DaemonNetwork& network);
 
-/// A stream of bytes to a node.
+/// A source of bytes to send to a node.
 struct Flood {
-  std::function<std::string()> next;  ///< the next frames; none: wait a little
-  net::RawPeer::Heard heard = {};     ///< takes the node's frames
-  bool reads = true;                  ///< false: what the node sends stays unread
+  std::function<std::string()> next;  ///< Returns the next frames, or nothing to pause briefly.
+  net::RawPeer::Heard heard = {};     ///< Called with each frame from the node.
+  bool reads = true;                  ///< If false, the node's frames are never read.
 };
 
-/// What an attack did, added up over its threads.
+/// The traffic of an attack, summed over its threads.
 struct Effort {
   std::atomic<std::uint64_t> bytes{};
   std::atomic<std::uint64_t> connections{};
@@ -47,21 +47,22 @@ struct Effort {
 
 class Liar {
  public:
-  /// Kills the participant's node if it runs. The network outlives the liar.
+  /// Kills the participant's node if it is running. `network` must outlive this object.
   Liar(DaemonNetwork& network, std::string code);
 
   [[nodiscard]] const std::string& code() const { return code_; }
   [[nodiscard]] const SecretKey& key() const { return key_; }
-  [[nodiscard]] std::uint32_t place() const { return place_; }  ///< in the set
+  [[nodiscard]] std::uint32_t place() const { return place_; }  ///< Index in the validator set.
 
-  /// Both Hellos exchanged with the node; null if it refuses, as it does for a while after a fault.
+  /// Connects to `node` and exchanges Hello messages. Returns null if the node refuses, as it does for a while after a
+  /// protocol violation.
   [[nodiscard]] std::unique_ptr<net::RawPeer> connect(const std::string& node, std::chrono::seconds patience) const;
-  /// Floods the node until the stop, on one connection after another.
+  /// Floods `node` until `stop` is requested, reconnecting as necessary.
   void flood(const std::string& node, const Flood& flood, const std::stop_token& stop, Effort& effort) const;
 
   [[nodiscard]] v1::Vote vote(v1::VoteKind kind, std::uint64_t epoch, std::uint64_t view,
                               const std::string& block = {}) const;
-  /// Frames of its votes and of its signatures on the log.
+  /// These return a framed vote and a framed checkpoint signature.
   [[nodiscard]] std::string vote_frame(v1::VoteKind kind, std::uint64_t epoch, std::uint64_t view,
                                        const std::string& block = {}) const;
   [[nodiscard]] std::string checkpoint_frame(LogSize size, const Digest& root) const;

@@ -1,6 +1,6 @@
-// Clients that submit certificates without a pause, through all nodes in turn, and remember what they were answered.
-// An envelope that got no final answer is submitted again, byte for byte, to the next node until it gets one.
-// start, stop and the figures may be used from the test's thread.
+// A closed-loop load: client threads submit certificates continuously through all nodes in turn, and record the
+// responses. An envelope without a final response is resent unchanged to the next node. Call the methods from the
+// test's thread.
 #pragma once
 
 #include <atomic>
@@ -15,7 +15,7 @@
 
 namespace kimberlite::cluster {
 
-/// What a client was told: this envelope is final, here.
+/// A node's report that an envelope is final at a log position.
 struct FinalAnswer {
   Digest id;
   std::uint64_t height{};
@@ -24,21 +24,21 @@ struct FinalAnswer {
 
 class Load {
  public:
-  /// Signs `envelopes` certificates with numbers from `first_number` on and starts submitting with `clients` threads.
+  /// Signs `envelopes` certificates, numbered from `first_number`, and starts `clients` threads that submit them.
   Load(DaemonNetwork& network, std::uint64_t first_number, std::size_t envelopes, std::size_t clients = 3);
   ~Load();
   Load(const Load&) = delete;
   Load& operator=(const Load&) = delete;
 
-  /// Waits until `count` more envelopes were answered final, or all were.
+  /// Waits until `count` more envelopes, or all remaining ones, are final or refused. Returns false on timeout.
   bool wait_more(std::size_t count, std::int64_t timeout_ms = 120'000) const;
-  /// Ends the clients after their current submission.
+  /// Stops the clients after their current submissions.
   void stop();
-  /// After stop: every answer "final".
+  /// Returns all final responses. REQUIRES: stop() was called.
   [[nodiscard]] const std::vector<FinalAnswer>& final_answers() const { return final_; }
-  /// After stop: answers "refused", with their reasons; there should be none.
+  /// Returns the reasons of all refusals, which should be none. REQUIRES: stop() was called.
   [[nodiscard]] const std::vector<std::string>& refusals() const { return refusals_; }
-  /// Ids of all envelopes, submitted or not.
+  /// Returns the ids of all envelopes, including those not yet submitted.
   [[nodiscard]] const std::vector<Digest>& ids() const { return ids_; }
 
  private:

@@ -1,4 +1,5 @@
-// The command line on a network whose log is for its members. What each node tells whom: readers_test.cc.
+// Tests the command-line client on a members-only network. access_control_test.cc covers the node's access rules in
+// full.
 #include <gtest/gtest.h>
 #include <signal.h>
 
@@ -28,7 +29,7 @@ TEST(Members, OnlyAuthorizedReadersGetEntriesAndState) {
   const auto metrics = test::must(http.get("/metrics"));
   EXPECT_NE(metrics->find("\nkimberlite_reads_refused_total 1\n"), std::string::npos) << *metrics;
 
-  // Whoever holds a registered key reads from anywhere, as much as is his.
+  // A registered key can read from any address, within its access scope.
   const std::string bw = network.address("BW").grpc;
   const std::string bw_http = network.address("BW").http;
   const auto as = [&](const std::string& who, std::vector<std::string> command) {

@@ -14,7 +14,7 @@
 namespace kimberlite::cluster {
 namespace {
 
-constexpr std::int64_t kOpenMs = 11LL * 24 * 3600 * 1000;  // a day more than the least
+constexpr std::int64_t kOpenMs = 11LL * 24 * 3600 * 1000;  // One day more than a motion's minimum duration.
 constexpr std::int64_t kMeetingMs = 24LL * 3600 * 1000;
 
 std::string signed_by_root(DaemonNetwork& network, const std::string& code, const google::protobuf::Message& content) {

@@ -1,4 +1,4 @@
-// What it takes to begin new rules in a network whose builds differ. Not thread-safe, as the network is not.
+// Helpers for activating a new rules version on a network with mixed builds. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -8,21 +8,22 @@
 
 namespace kimberlite::cluster {
 
-/// The rules version under which the upgrade tests start a network of the last release, and the one that they begin.
+/// The upgrade tests start a network of the previous release under kRulesBeforeUpgrade, and then activate
+/// kRulesAfterUpgrade.
 inline constexpr std::uint32_t kRulesBeforeUpgrade = 2;
 inline constexpr std::uint32_t kRulesAfterUpgrade = 3;
 
-/// Returns an envelope that needs kRulesAfterUpgrade: the Chair convenes the meeting `id`. Asks the node of `code` for
-/// the time.
+/// Returns an envelope in which the Chair convenes the meeting `id`, which requires kRulesAfterUpgrade. Gets the ledger
+/// time from the node of `code`.
 std::string meeting_convened(DaemonNetwork& network, const std::string& code, const std::string& id);
-/// Signed by the root key of `code`: a motion, which rules number 1 do not know.
+/// Returns an envelope in which the root key of `code` opens the motion `id`. Rules version 1 has no motions.
 std::string motion(DaemonNetwork& network, const std::string& code, const std::string& id);
-/// Signed by the Chair: rules number `number` begin.
+/// Returns an envelope in which the Chair activates rules version `version`.
 std::string rules_begin(DaemonNetwork& network, std::uint32_t number);
-/// Submits an envelope to the node of `code`, again while that node is unavailable. Returns "final", the reason of the
-/// refusal, or the last error.
+/// Submits an envelope to the node of `code`, retrying while that node is unavailable. Returns "final", the refusal's
+/// reason code, or the last error.
 std::string verdict(DaemonNetwork& network, const std::string& code, const std::string& envelope);
-/// Waits until the node of `code` was told by all voting nodes that they know the number.
+/// Waits until the node of `code` reports that every validator supports rules version `version`.
 bool wait_rules_known(DaemonNetwork& network, const std::string& code, std::uint32_t number, std::int64_t timeout_ms);
 
 }  // namespace kimberlite::cluster

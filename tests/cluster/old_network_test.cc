@@ -59,7 +59,7 @@ TEST_P(OldNetworkTest, IsOpenedAuditedAndContinued) {
   done(network_, {"audit"});
 }
 
-// A motion is open, and the team of a visit is named.
+// The archived network has an open motion and a review visit with an appointed team.
 TEST(OldNetwork, ActivatesTheNextRulesVersionWithOpenMotionAndReview) {
   DaemonNetwork network({.archive = KIMBERLITE_SOURCE_DIR "/tests/data/networks/rules-2.tgz"});
   network.start_all();

@@ -1,5 +1,5 @@
-// What an operator meets: starts that are refused and why, clean stops, a lost vote journal, wrong settings, and an
-// import that was interrupted.
+// Tests what operators encounter: refused starts, clean stops, a lost vote journal, invalid settings, failover and
+// imports.
 #include <gtest/gtest.h>
 #include <signal.h>
 #include <sys/wait.h>
@@ -30,7 +30,7 @@ namespace {
 constexpr int kExitUsage = 2;
 constexpr int kExitRefused = 3;
 
-/// Starts a node that must end by itself, with this reason.
+/// Starts a node and expects it to exit with `reason`.
 void expect_start_refused(const std::filesystem::path& configuration, const std::string& reason) {
   const auto printed = DaemonNetwork::run_daemon({"run", "--config", configuration.string()});
   EXPECT_EQ(printed.exit_code, kExitRefused) << printed.output;
@@ -90,7 +90,7 @@ TEST(Operator, UnderAServiceManagerANodeWaitsForItsPort) {
   EXPECT_TRUE(network.wait_ready("BW", kPatienceMs));
 }
 
-// It may be registered further on in the log than this node has seen.
+// The node must start anyway, because the key may be registered in blocks that it has not seen yet.
 TEST(Operator, NodeWithUnregisteredKeyFollowsAndReportsIt) {
   DaemonNetwork network({});
   write(network.folder() / "nodes" / "BW" / "node.key", std::string(format_key(SecretKey::generate()).view()));
@@ -144,12 +144,12 @@ TEST(Operator, LostJournalMakesAFollower) {
   EXPECT_FALSE(status->validator());
   EXPECT_NE(status->why().find("JOURNAL_MISSING"), std::string::npos) << status->why();
   EXPECT_NE(read(network.log_file("IN")).find("JOURNAL_MISSING"), std::string::npos);
-  // Where an operator looks: it is not "progressing" like the others, though it answers and has all that they have.
+  // The status and the metrics must show the problem, although the node responds and is up to date.
   const auto shown = network.run_cli({"status"});
   EXPECT_NE(shown.output.find("JOURNAL_MISSING"), std::string::npos) << shown.output;
   const auto metrics = test::must(cli::HttpGet(network.address("IN").http, kPatienceMs).get("/metrics"));
   EXPECT_NE(metrics->find("kimberlite_votes 0"), std::string::npos);
-  // It still takes submissions and follows the others.
+  // The node still accepts submissions and follows the log.
   commit(network, "IN", 2);
   EXPECT_TRUE(network.wait_equal(2, kPatienceMs)) << network.describe();
 }
@@ -174,13 +174,14 @@ TEST(Operator, ReportsAllConfigurationErrorsAtOnce) {
 }
 
 TEST(Operator, FirstEventOfANetworkByTheCommandLine) {
-  // Before the first block there is no block time: date and expiry must come from the clock that the block will have.
+  // There is no block time before the first block, so the default dates must come from the clock that the block will
+  // use.
   ReadyNetwork network;
   done(network, issue_command());
   done(network, {"show", "BW-0000001"});
 }
 
-// Whoever gets no answer types the same again. What he signed first may have been taken meanwhile.
+// A user who gets no response repeats the command, although the first envelope may have been accepted meanwhile.
 TEST(Operator, CommandRepeatedAfterATimeoutCountsOnce) {
   constexpr int kExitUnreachable = 3;
   ReadyNetwork network;
@@ -233,7 +234,7 @@ TEST(Operator, InterruptedImportResumes) {
   EXPECT_EQ(boost::json::parse(audit.output).at("envelopes").to_number<int>(), kLines);
 }
 
-// A certificate of 100 carats, of which 60 have arrived.
+// Returns CSV that issues and ships 100 carats, and confirms the receipt of 60.
 std::string short_receipt(const std::string& number) {
   return "event,actor,number,importer,basis,origin,carats,usd,parcels,hs,exporter_trader,importer_trader\n"
          "cert.issue,BW," +
@@ -241,7 +242,7 @@ std::string short_receipt(const std::string& number) {
          ",,,,,,,,,\nreceipt.confirm,IN," + number + ",,,,60,3000,1,,,\n";
 }
 
-// The same file is downloaded again under another name, saved again by a spreadsheet, and imported at another desk.
+// The same file is imported under another name, after a spreadsheet has saved it again, and from another home.
 TEST_F(RunningNetwork, ImportRecognizesAFileByItsContents) {
   const std::string number = test::certificate_number("BW", next_number());
   const auto folder = network_.folder();
@@ -266,7 +267,7 @@ TEST_F(RunningNetwork, ImportRecognizesAFileByItsContents) {
   EXPECT_EQ(received(), "80.00");
 }
 
-// This network's clock shows today: a line of another day is either dated so and refused, or the user is told.
+// On a wall-clock network, the import must warn about a line dated another day rather than ignore its timestamp.
 TEST_F(RunningNetwork, ImportWarnsAboutTimestampsOfAnotherDay) {
   const std::string number = test::certificate_number("BW", next_number());
   const auto file = network_.folder() / "november.csv";
@@ -300,7 +301,8 @@ TEST(Operator, ImportsAPastYearOnAReplayNetwork) {
   EXPECT_EQ(boost::json::parse(shown.output).at("record").at("issue_date").as_string(), "2007-03-05") << shown.output;
 }
 
-// What an interrupted import had signed is too old by the time that it goes on: nobody can have accepted it since.
+// The envelope that an interrupted import signed has expired, so it can no longer be accepted and is safe to sign
+// again.
 TEST_F(RunningNetwork, ImportResumesAfterItsEnvelopeExpired) {
   const v1::Event event = DaemonNetwork::issue_event("BW", "IN", next_number());
   auto line = event_to_json(event);
@@ -321,7 +323,7 @@ TEST_F(RunningNetwork, ImportResumesAfterItsEnvelopeExpired) {
   EXPECT_EQ(boost::json::parse(resumed.output).at("accepted").to_number<int>(), 1) << resumed.output;
 }
 
-// A file that says nothing of what it expects means each line; what was left undone is named.
+// Lines without an `expect` field are expected to be accepted, and the report lists those that were not.
 TEST_F(RunningNetwork, ImportReportsLinesThatWereNotAccepted) {
   constexpr int kExitDiffers = 6;
   const auto file = network_.folder() / "events.ndjson";
@@ -343,7 +345,7 @@ TEST_F(RunningNetwork, ImportReportsLinesThatWereNotAccepted) {
   EXPECT_EQ(faults.at(2).at("line").to_number<int>(), 3) << "the import would find no key for it";
 }
 
-// What stands in the rows or the file itself is found before half of it is final; and the rows that failed can be had.
+// --check finds the errors before any row is submitted, and --failed writes the failed rows to a file.
 TEST_F(RunningNetwork, ImportCheckPredictsRefusals) {
   constexpr int kExitDiffers = 6;
   const std::string good = test::certificate_number("BW", next_number());
@@ -383,7 +385,8 @@ TEST_F(RunningNetwork, ImportCheckPredictsRefusals) {
   EXPECT_EQ(boost::json::parse(again.output).at("faults").as_array().size(), reasons.size()) << again.output;
 }
 
-// A row a certificate and an office's own names of columns: what is proposed is seen before anything is sent.
+// The register has one row per certificate and the office's own column names. The proposed mapping is shown before
+// anything is sent.
 TEST_F(RunningNetwork, ImportMapsTheColumnsOfAnOfficesRegister) {
   const std::string number = test::certificate_number("BW", next_number());
   const auto file = network_.folder() / "register.csv";
@@ -403,7 +406,7 @@ TEST_F(RunningNetwork, ImportMapsTheColumnsOfAnOfficesRegister) {
   EXPECT_EQ(record.at("origin").as_string(), "BW") << shown.output;
 }
 
-// It can never be sent. It is no reason to wait, nor to leave the lines behind it undone.
+// An oversized event can never be sent, so the import must neither retry it nor skip the following lines.
 TEST_F(RunningNetwork, ImportContinuesAfterAnOversizedEvent) {
   constexpr int kExitDiffers = 6;
   const std::uint64_t number = next_number();
@@ -422,7 +425,7 @@ TEST_F(RunningNetwork, ImportContinuesAfterAnOversizedEvent) {
   EXPECT_EQ(report.at("accepted").to_number<int>(), 1) << imported.output;
 }
 
-// What a line lacked may be there by now.
+// A refused line may succeed later, once the certificate that it refers to exists.
 TEST_F(RunningNetwork, ImportRetriesUnexpectedRefusals) {
   constexpr int kExitDiffers = 6;
   const auto file = network_.folder() / "events.ndjson";
@@ -437,7 +440,7 @@ TEST_F(RunningNetwork, ImportRetriesUnexpectedRefusals) {
   }
 }
 
-// What a home says it is, its nodes must be: an officer would look at another network's certificates.
+// A node must belong to the home's network. Otherwise an officer would see another network's certificates.
 TEST(Operator, CommandsRejectANodeOfAnotherNetwork) {
   DaemonNetwork theirs({});
   const std::string node = theirs.codes().front();
@@ -473,7 +476,7 @@ TEST_F(RunningNetwork, TxFindsARefusalOnAnotherNode) {
   EXPECT_EQ(boost::json::parse(told.output).at("reason").as_string(), "UNKNOWN_CERTIFICATE") << told.output;
 }
 
-// What the command line fills in for a person it fills in for a program, too.
+// JSON events get the same defaults as command-line options, including the office (`body` in the schema).
 TEST_F(RunningNetwork, JsonEventsMayOmitTheOffice) {
   v1::Event event = DaemonNetwork::issue_event("BW", "IN", next_number());
   event.mutable_certificate_issue()->clear_body();
@@ -505,7 +508,7 @@ TEST_F(RunningNetwork, JsonEventsMayOmitTheOffice) {
       << shown.output;
 }
 
-// The proof is checked before it is written, so that a good one is not lost to one that does not hold.
+// The client verifies a proof before writing it, so an invalid proof never overwrites a valid one.
 TEST_F(RunningNetwork, InvalidProofIsNotWritten) {
   constexpr int kExitNotVerified = 4;
   const std::uint64_t number = next_number();

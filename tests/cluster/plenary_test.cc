@@ -1,4 +1,4 @@
-// Number 3 of the rules as its users have it: a Plenary decides while it sits, typed on real nodes.
+// Tests rules version 3 through the command-line client on real nodes: decisions during a Plenary, and the write quota.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -25,7 +25,7 @@ TEST(Plenary, AdoptsMotionsDuringAMeetingAndAnyParticipantCarriesThemOut) {
   for (const char* code : {"BW", "EC", "IN"}) type({"meeting", "sign-in", "PLENARY-2006", "--as", code});
   type({"measure", "impose", "M-AE", "--target", "AE", "--kind", "monitored_export", "--imposed-by", "PLENARY",
         "--approver", "WDC", "--propose", "MO-2006-01", "--meeting", "PLENARY-2006", "--as", "BW"});
-  const auto is_asked = [&] {  // once the tables are made
+  const auto is_asked = [&] {  // True once the tables have caught up.
     return network.run_cli({"today", "IN"}).output.find("0 of 2 supports") != std::string::npos;
   };
   EXPECT_TRUE(wait_until(kPatienceMs, is_asked));
@@ -44,7 +44,7 @@ TEST(Plenary, AdoptsMotionsDuringAMeetingAndAnyParticipantCarriesThemOut) {
     type({"motion", "close", id, "--result", "adopted", "--as", "BW"});
     type({"motion", "carry-out", id, "--as", "BW"});
   };
-  // Liberia comes with its stock.
+  // Admit Liberia with an opening stock.
   decide("MO-2006-02",
          {"participant", "admit", "LR", "--name", "Liberia", "--member-states", "1", "--role", "producer", "--root-key",
           test::key_named("LR root").public_key().hex(), "--decision", "adopted", "--stock", "OPEN-LR:LR:1000.00"});
@@ -52,13 +52,13 @@ TEST(Plenary, AdoptsMotionsDuringAMeetingAndAnyParticipantCarriesThemOut) {
     const std::string stock = network.run_cli({"ask", "stock", "participant=LR"}).output;
     return stock.find("2006-11-06T10:00:00Z  1,000.00") != std::string::npos;
   }));
-  // Once its year is over, a Chair that says nothing is succeeded.
+  // After the Chair's term ends, the Vice-Chair can take over without the Chair's signature.
   decide("MO-2006-03", {"chair", "select-vice", "IN"});
   type({"clock", "advance", "2008-01-01T00:00:01Z"});
   type({"chair", "handover", "IN", "--as", "IN"});
 }
 
-// A network that is no play has a limit by itself.
+// A wall-clock network has a write quota by default.
 TEST(Plenary, StatusShowsTheWriteQuota) {
   ReadyNetwork network;
   EXPECT_EQ(network.run_cli({"status"}).output.find("may write"), std::string::npos);

@@ -1,4 +1,3 @@
-// Reads /proc: see process.h.
 #include "tests/cluster/process.h"
 
 #include <fstream>
@@ -9,7 +8,7 @@ namespace kimberlite::cluster {
 namespace {
 
 constexpr std::uint64_t kKibibyte = 1024;
-/// What clear_refs takes for "the peak is what is resident now".
+/// Writing this value to /proc/PID/clear_refs resets the peak resident size.
 constexpr const char* kForgetPeak = "5";
 
 std::string proc(pid_t process, const char* file) {
@@ -48,7 +47,7 @@ std::uint64_t open_files(pid_t process, const std::filesystem::path& without) {
 
 std::uint64_t folder_bytes(const std::filesystem::path& folder) {
   std::uint64_t bytes = 0;
-  std::error_code gone;  // RocksDB removes files while we look
+  std::error_code gone;  // RocksDB may delete files during the scan.
   for (auto it = std::filesystem::recursive_directory_iterator(folder, gone);
        !gone && it != std::filesystem::recursive_directory_iterator(); it.increment(gone)) {
     std::error_code of_file;

@@ -1,4 +1,4 @@
-// What the system says of a running node: memory and files. Linux only. Thread-safe.
+// Reads the memory, file descriptor and disk usage of a running node. Linux only. Thread-safe.
 #pragma once
 
 #include <sys/types.h>
@@ -10,16 +10,17 @@ namespace kimberlite::cluster {
 
 struct ProcessMemory {
   std::uint64_t resident_bytes{};       ///< VmRSS
-  std::uint64_t resident_peak_bytes{};  ///< VmHWM, since the last forget_peak
+  std::uint64_t resident_peak_bytes{};  ///< VmHWM, since the last reset_memory_peak().
 };
 
-/// Of a process of ours. Throws std::runtime_error if it is gone.
+/// Returns a child process's memory usage. Throws std::runtime_error if the process has exited.
 ProcessMemory memory_of(pid_t process);
-/// Starts a new peak. Throws std::runtime_error if the system does not permit it: then no peak is an attack's own.
+/// Resets the process's peak memory to its current usage. Throws std::runtime_error if the system does not permit it,
+/// because a peak could then not be attributed to one attack.
 void forget_peak(pid_t process);
-/// Descriptors that it holds open, but for files below `without` (empty: all).
+/// Returns the number of open file descriptors, excluding files under `without` if that is not empty.
 std::uint64_t open_files(pid_t process, const std::filesystem::path& without = {});
-/// Bytes of all files below.
+/// Returns the total size of all files under `folder`.
 std::uint64_t folder_bytes(const std::filesystem::path& folder);
 
 }  // namespace kimberlite::cluster

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::chrono::seconds kPatience{60};
 
-/// Waits for the one operation under way.
+/// Waits for the pending operation, and returns whether it succeeded.
 bool done(grpc::CompletionQueue& queue) {
   void* tag = nullptr;
   bool ok = false;

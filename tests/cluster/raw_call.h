@@ -1,19 +1,19 @@
-// One gRPC call with bytes as they come: what a client can send that no generated stub would. Thread-safe.
+// Makes a gRPC call with arbitrary request bytes, including ones that no generated stub would send. Thread-safe.
 #pragma once
 
 #include <string>
 
 namespace kimberlite::cluster {
 
-/// How a call ended.
+/// The result of a raw call.
 struct RawAnswer {
-  int status{};        ///< grpc::StatusCode
-  std::string reason;  ///< trailing metadata "kimberlite-reason"; may be empty
-  std::string bytes;   ///< the first message of the answer; may be empty
+  int status{};        ///< A grpc::StatusCode.
+  std::string reason;  ///< The "kimberlite-reason" trailer, if any.
+  std::string bytes;   ///< The first response message, if any.
 };
 
-/// Calls `method`, such as "/kimberlite.v1.Ledger/Submit", with one message. Of a stream it reads the first answer.
-/// `pass`: a reader's; empty: none is shown.
+/// Calls `method`, such as "/kimberlite.v1.Ledger/Submit", with one message, and reads the first response. Attaches
+/// `access_token` unless it is empty.
 RawAnswer raw_call(const std::string& address, const std::string& method, const std::string& request,
                    const std::string& pass = "");
 

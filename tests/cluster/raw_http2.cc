@@ -35,7 +35,7 @@ std::string frame(char type, char flags, std::uint32_t stream, std::string_view 
   return (out += {type, flags}) + big_endian(stream, 4) + std::string(payload);
 }
 
-// A header that no table remembers: RFC 7541, section 6.2.2.
+// Encodes a literal header without indexing (RFC 7541, section 6.2.2).
 std::string literal(std::string_view name, std::string_view value) {
   std::string out(1, '\0');
   out += static_cast<char>(name.size());
@@ -54,7 +54,7 @@ std::string settings(Silence silence) {
          frame(kWindowUpdate, 0, 0, big_endian(kAllRoom, 4));
 }
 
-// On streams 1, 3, 5 and so on.
+// Encodes `count` calls, on streams 1, 3, 5 and so on.
 std::string calls(std::string_view method, std::size_t count) {
   const std::string headers = literal(":method", "POST") + literal(":scheme", "http") + literal(":path", method) +
                               literal(":authority", "node") + literal("content-type", "application/grpc") +
@@ -100,7 +100,7 @@ bool SilentCaller::wait_begun(std::size_t count) {
   return true;
 }
 
-// Who is cut off by a system that waited for him in vain is not told before he says something.
+// When the server's kernel times out a connection, the client only finds out by writing, so send a frame every second.
 bool SilentCaller::wait_ended(std::chrono::milliseconds time) {
   constexpr std::chrono::seconds kBetween{1};
   const auto until = std::chrono::steady_clock::now() + time;

@@ -1,4 +1,4 @@
-// HTTP/2 by hand, for clients that ask and do not read what they asked for: no library lets one do that.
+// Hand-written HTTP/2 for clients that send requests but never read the responses, which no library allows.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -12,27 +12,27 @@
 
 namespace kimberlite::cluster {
 
-/// What a connection begins with that makes `count` gRPC calls of `method`, such as "/kimberlite.v1.Ledger/Watch" (less
-/// than 100 bytes), with an empty message each, and gives no more room for answers than it must.
+/// Returns the opening bytes of a connection that makes `count` gRPC calls with empty messages, and keeps the default
+/// flow-control window. `method`, such as "/kimberlite.v1.Ledger/Watch", must be shorter than 100 bytes.
 std::string http2_calls(std::string_view method, std::size_t count);
 
-/// How a caller takes no answers.
+/// How a client avoids receiving responses.
 enum class Silence {
-  kWindows,  ///< gives the other side no more room to send than the 65,535 bytes a connection begins with
-  kSocket,   ///< gives it all room, and reads nothing
+  kWindows,  ///< Never extends the initial 65,535-byte flow-control window.
+  kSocket,   ///< Grants a huge window, but never reads from the socket.
 };
 
-/// One connection. Not thread-safe.
+/// One connection that makes gRPC calls and does not consume the responses. Not thread-safe.
 class SilentCaller {
  public:
-  /// Connects from an address of this machine, for a node a party of its own, to host:port and makes the calls. Throws
-  /// boost::system::system_error if it cannot.
+  /// Connects from the local address `from` to `address` (host:port), and makes `count` calls. A node treats each
+  /// source address as a separate client. Throws boost::system::system_error on failure.
   SilentCaller(const char* from, const std::string& address, Silence silence, std::string_view method,
                std::size_t count);
-  /// Reads until so many of the calls were answered or cancelled, as far as an answer's headers. False: the connection
-  /// ended before, or nothing came for a minute.
+  /// Reads until `count` calls have received response headers or a reset. Returns false if the connection closes first,
+  /// or nothing arrives for a minute.
   bool wait_begun(std::size_t count);
-  /// Waits for the other side to have ended the connection, without reading. False: it did not.
+  /// Waits, without reading, until the server closes the connection. Returns false on timeout.
   bool wait_ended(std::chrono::milliseconds time);
 
  private:
@@ -40,7 +40,7 @@ class SilentCaller {
 
   boost::asio::io_context context_;
   boost::asio::ip::tcp::socket socket_{context_};
-  std::set<std::uint32_t> begun_;  ///< streams
+  std::set<std::uint32_t> begun_;  ///< Streams that have received headers or a reset.
 };
 
 }  // namespace kimberlite::cluster

@@ -1,6 +1,6 @@
-// What each sees of a log that is for its members: every table, view, record, proof, stream, path and call, as the
-// schema and the node list them. Whatever is new fails here until somebody has said who reads it. Who a caller is,
-// node/access/ decides, and shows in its own tests.
+// Tests what each kind of requester can read on a members-only network. It enumerates every table, view, record, proof,
+// stream, path and gRPC method from the schema and the node, so a new one fails here until its audience is declared.
+// The unit tests of node/access/ cover authentication.
 #include <google/protobuf/descriptor.h>
 #include <gtest/gtest.h>
 
@@ -28,7 +28,7 @@
 namespace kimberlite::cluster {
 namespace {
 
-/// The certificate that BW-TRADER-01 sends to IN-TRADER-01, and its price: as text, and as messages hold it.
+/// The certificate from BW-TRADER-01 to IN-TRADER-01, and its price in cents, in dollars and as a protobuf varint.
 constexpr const char* kNumber = "BW-0000001";
 constexpr std::int64_t kPriceCents = 12'345'678;
 constexpr std::array<const char*, 3> kPrices{"12345678", "123456.78", "\xce\xc2\xf1\x05"};
@@ -39,21 +39,21 @@ std::ostream& operator<<(std::ostream& out, Told told) {
   return out << kNames.at(static_cast<std::size_t>(told));
 }
 
-/// Who asks a node that knows nobody by his address.
+/// The kinds of requester. The tests send them to a node that trusts no address.
 enum Asker : std::size_t { kNobody, kEnded, kObserver, kNamedTrader, kOtherTrader, kOffice, kAskers };
 constexpr std::array<const char*, kAskers> kAskerNames{"nobody",         "a pass that has ended",
                                                        "an observer",    "the trader whom it names",
                                                        "another trader", "another government's office"};
 
-/// For whom something is. In what is for several, each sees his part.
+/// The requesters that may read a resource. Each sees only the rows and columns in its access scope.
 enum class For {
   kEverybody,
   kAnyKey,
-  kCertificates,  ///< observers without dollars, traders what names them
-  kMembers,       ///< participants and observers
+  kCertificates,  ///< Any key. Observers see no prices, and traders only certificates that name them.
+  kMembers,       ///< Participants and observers.
 };
 
-/// Tables and views that no schema tells of. A new one takes its place here.
+/// Returns the audiences of the tables and views that are not generated from the schema. Add new ones here.
 const std::map<std::string, For>& named_tables() {
   static const std::map<std::string, For> kTables = [] {
     std::map<std::string, For> all{{"tables", For::kAnyKey}};
@@ -87,7 +87,7 @@ For readers_of(const RecordKind& kind) {
   return of_traders ? For::kCertificates : For::kMembers;
 }
 
-/// Nullopt: nobody has said it yet.
+/// Returns the table's audience, or nullopt if none is declared.
 std::optional<For> readers_of(const std::string& table) {
   if (const auto named = named_tables().find(table); named != named_tables().end()) return named->second;
   if (table.starts_with("event_")) return For::kCertificates;
@@ -97,7 +97,7 @@ std::optional<For> readers_of(const std::string& table) {
   return std::nullopt;
 }
 
-/// What an asker is told at most, if the office is told this much; and whether he is refused.
+/// Returns the most that the requester may see of a resource, given what an office sees.
 Told told_at_most(For readers, Asker asker, Told office) {
   if (asker == kEnded) return Told::kRefused;
   if (readers == For::kEverybody) return office;
@@ -118,8 +118,8 @@ using Fields = std::vector<std::pair<std::string, std::string>>;
 
 class Readers : public testing::Test {
  protected:
-  // BW's node knows nobody by his address, EC's the programs of this machine. Before IN's stands a proxy, and its
-  // operator said so; before AE's stands one of which he said nothing.
+  // BW's node trusts no address, and EC's trusts local clients. IN's node is configured as being behind a proxy. AE's
+  // node is put behind a proxy without being configured for it.
   static void SetUpTestSuite() {
     network_ = std::make_unique<DaemonNetwork>(NetworkOptions{.members_only = true});
     const auto configure = [](const std::string& code, const std::string& section, const std::string& setting) {
@@ -169,7 +169,7 @@ class Readers : public testing::Test {
     return {"Authorization", asker == kNobody ? "" : std::string(kBearer) + pass(asker, node)};
   }
 
-  /// `body`: of what is posted; nullptr: it is a question.
+  /// Sends a POST with `body`, or a GET if `body` is null.
   static std::optional<api::HttpReply> ask_port(std::uint16_t port, const std::string& target, const Fields& fields,
                                                 const std::string* body = nullptr) {
     api::HttpClient client(port);
@@ -190,7 +190,7 @@ class Readers : public testing::Test {
     return ask_port(http_port(code), target, fields);
   }
 
-  /// All tables and views, as questions.
+  /// Returns a query target for every table and view, by name.
   static std::map<std::string, std::string> tables() {
     const auto list = ask("BW", "/v1/", {authorization(kOffice, "BW")});
     const boost::json::value answer = boost::json::parse(list->body);
@@ -204,7 +204,7 @@ class Readers : public testing::Test {
     return all;
   }
 
-  /// Each asker is told no more than his part, and refused only what is not for him. Returns what the office is told.
+  /// Checks that no requester sees more than it may, or is refused what it may read. Returns what the office sees.
   static Told expect_told(const std::string& what, For readers, const std::function<Told(Asker)>& tell) {
     const Told office = tell(kOffice);
     EXPECT_NE(office, Told::kRefused) << what;
@@ -238,14 +238,14 @@ TEST_F(Readers, EveryRecordAndProofIsLimitedToItsAudience) {
     const auto listed = test::must(network_->client("EC").list(std::string(kind.prefix), "", 3));
     for (const auto& item : listed->items()) {
       ++records;
-      // Whoever asks for a key has seen it, and wants to know whose it is.
+      // Key records are public: a requester that names a key has already seen it, and only learns its owner.
       const bool is_key = kind.type == v1::KeyRecord::descriptor();
       const For readers = is_key ? For::kEverybody : readers_of(kind);
       const auto tell = [&](const std::string& path) {
         return [&, path](Asker asker) {
           const Told told = told_by(ask("BW", path + item.key(), {authorization(asker, "BW")}));
           const bool not_his = asker == kOtherTrader && readers == For::kCertificates && told == Told::kRefused;
-          return not_his ? Told::kNothing : told;  // one record is his or not: there is no part of it
+          return not_his ? Told::kNothing : told;  // A single record cannot be filtered, so it is refused instead.
         };
       };
       expect_told(item.key(), readers, tell("/v1/record/"));
@@ -276,7 +276,7 @@ TEST_F(Readers, AnonymousClientsGetOnlyPublicPaths) {
   EXPECT_EQ(told_by(ask("BW", "/tile/entries/000.p/1", {authorization(kOffice, "BW")})), Told::kPrice);
 }
 
-/// Every call that a node serves, and whether it gives away entries or state. A new one takes its place here.
+/// Every gRPC method, and whether it reveals log entries or state. Add new methods here.
 const std::map<std::string, bool> kCalls{
     {"/kimberlite.v1.Ledger/Submit", false},      {"/kimberlite.v1.Ledger/SubmitMany", false},
     {"/kimberlite.v1.Ledger/GetEnvelope", false}, {"/kimberlite.v1.Ledger/GetState", true},
@@ -303,7 +303,7 @@ TEST_F(Readers, EveryGrpcMethodEnforcesAccess) {
         EXPECT_TRUE(!row->second || answer.bytes.empty()) << call;
       }
       EXPECT_EQ(raw_call(grpc, call, "", pass(kEnded, "BW")).reason == "PASS_REFUSED", row->second) << call;
-      if (row->first.ends_with("/Watch")) continue;  // it would never end
+      if (row->first.ends_with("/Watch")) continue;  // An authorized Watch never returns.
       EXPECT_NE(raw_call(grpc, call, "", pass(kOffice, "BW")).status, kPermissionDenied) << call;
     }
   }
@@ -327,7 +327,7 @@ TEST_F(Readers, DryRunIsLimitedToTheAccessTokensScope) {
           boost::json::parse(R"({"action":"cert.second_paper","number":"BW-0000001","found":"at the airport"})")
               .as_object())
           .value();
-  // Any key may say this of any certificate.
+  // Any key may sign this event for any certificate.
   const auto accepted = [](const auto& reply) { return reply->body.find("\"accepted\":true") != std::string::npos; };
   for (const Asker own : {kObserver, kNamedTrader, kOtherTrader, kOffice}) {
     const auto reply = try_as(own, own, seen_twice);
@@ -410,7 +410,7 @@ TEST_F(Readers, ProxiedClientsAreNotTrustedAsLocal) {
   std::filesystem::create_directories(folder);
   const std::string first = std::to_string(ports.first());
   const std::string second = std::to_string(ports.first() + 1);
-  // With the one line that everybody writes, and with the usual three.
+  // The first server has only proxy_pass. The second also sets the three usual forwarding headers.
   write(folder / "nginx.conf",
         "daemon off; pid nginx.pid; error_log stderr; events {}\nhttp {\n access_log off; client_body_temp_path body; "
         "proxy_temp_path proxy; fastcgi_temp_path fastcgi; uwsgi_temp_path uwsgi; scgi_temp_path scgi;\n"

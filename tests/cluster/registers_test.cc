@@ -1,4 +1,5 @@
-// An office's register on its way to the ledger, as pages send it: read by a process of its own, judged, and signed.
+// Tests importing an office's register as the web console does: parsing in a child process, a dry run, and batch
+// submission.
 #include <fcntl.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -27,7 +28,7 @@ namespace json = boost::json;
 using registers::ask_reader;
 using testing::HasSubstr;
 
-/// What takes the place of a reader.
+/// Runs a shell script in place of the register reader process.
 class RegisterReader : public testing::Test {
  protected:
   Result<std::string> ask(const std::string& script, std::chrono::seconds time = std::chrono::minutes(2)) {
@@ -92,7 +93,8 @@ class Registers : public OneNetwork {
   }
 };
 
-/// Of each event: what the ledger would say.
+/// Returns each event's predicted outcome: its refusal reason and field, "on the ledger", or "" if it would be
+/// accepted.
 std::vector<std::string> told(const json::array& events) {
   std::vector<std::string> all;
   for (const json::value& event : events) {
@@ -133,7 +135,7 @@ TEST_F(Registers, RefusedOrMalformedRowDoesNotAffectOtherRows) {
 }
 
 TEST_F(Registers, BatchResponsesKeepTheRequestOrder) {
-  constexpr std::size_t kCertificates = 300;  // as the page about HTTP says
+  constexpr std::size_t kCertificates = 300;  // The batch size documented in node/api/HTTP.md.
   constexpr std::size_t kAltered = 150;
   json::array envelopes;
   for (std::size_t at = 0; at < kCertificates; ++at) {

@@ -1,4 +1,4 @@
-// Linked into kimberlited_next in place of the product's own: a release that knows one number more.
+// Replaces `rules_known` in kimberlited_next, to simulate a release that supports one more rules version.
 #include "node/ledger/rules_number/rules_number.h"
 
 namespace kimberlite::ledger {

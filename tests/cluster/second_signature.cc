@@ -31,7 +31,7 @@ Scalar reduced(const Hash& hash) {
   return scalar;
 }
 
-// RFC 8032, 5.1.5: the lower half of the seed's hash, with five bits fixed.
+// Returns the secret scalar: the clamped lower half of the seed's hash (RFC 8032, section 5.1.5).
 Scalar secret_scalar(const SecretKey& key) {
   Hash hash = hash_of(key.seed());
   hash[0] &= 248;

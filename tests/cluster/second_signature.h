@@ -1,5 +1,5 @@
-// One payload, signed twice by the same key: two envelopes, both valid, as only the key's owner can make them. Ed25519
-// lets a signer choose another nonce than RFC 8032 derives. Thread-safe: pure but for randomness.
+// Creates a second valid signature for the same payload and key. Only the key's owner can do this: Ed25519 lets a
+// signer use a different nonce from the one that RFC 8032 derives. Thread-safe.
 #pragma once
 
 #include <string>
@@ -8,7 +8,7 @@
 
 namespace kimberlite::cluster {
 
-/// The signed envelope once more, with another valid signature over the same payload. REQUIRES: `key` signed it.
+/// Returns the envelope with a different valid signature over the same payload. REQUIRES: `key` signed it.
 std::string sign_again(const std::string& signed_envelope, const SecretKey& key);
 
 }  // namespace kimberlite::cluster

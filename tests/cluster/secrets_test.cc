@@ -1,5 +1,5 @@
-// What others on a node's machine can get of its secrets. Does not cover: memory that is given back (unit tests of key
-// files), and whoever may read the memory of a running process.
+// Tests that a node's secrets do not leak through core dumps. Not covered: freed memory (see the unit tests of key
+// files), and users that may read a running process's memory.
 #include <gtest/gtest.h>
 #include <signal.h>
 #include <sys/prctl.h>
@@ -14,11 +14,11 @@
 namespace kimberlite::cluster {
 namespace {
 
-// The node's key would stand in it.
+// A core dump would contain the node's key.
 TEST(Secrets, ACrashLeavesNoCoreDump) {
   rlimit before{};
   ASSERT_EQ(getrlimit(RLIMIT_CORE, &before), 0);
-  const rlimit whole{before.rlim_max, before.rlim_max};  // as where the operator's shell asks for dumps
+  const rlimit whole{before.rlim_max, before.rlim_max};  // As if the operator's shell had enabled core dumps.
   ASSERT_EQ(setrlimit(RLIMIT_CORE, &whole), 0);
   DaemonNetwork network({});
   network.start("BW");

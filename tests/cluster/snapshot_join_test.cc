@@ -1,4 +1,4 @@
-// A node that never ran joins by a snapshot: a real daemon, killed again and again on the way.
+// Tests that a new node joins from a snapshot although it is repeatedly killed while doing so.
 #include <gtest/gtest.h>
 #include <signal.h>
 
@@ -19,8 +19,9 @@ namespace {
 constexpr int kEveryBlocks = 5;
 constexpr int kBlocks = 23;
 
-// The height of a node's store when it was first opened, of the node's log: from genesis, a store begins at 0. The line
-// that says that a snapshot is whole may be missing, for the node may be killed between the deed and the word.
+// Returns the store's height at the first "started" line in the node's log, which is 0 for a sync from genesis. The
+// test cannot rely on the line that reports a completed snapshot, because the node may be killed just before it logs
+// that.
 std::uint64_t first_height(const std::string& log) {
   constexpr std::string_view kField = " height=";
   const auto started = log.find(" started ");
@@ -50,7 +51,7 @@ TEST(SnapshotJoin, ResumesAfterKillsAndEventuallyVotes) {
   ASSERT_NE(other, joiner);
   for (int i = 0; i < kBlocks; ++i) commit(other);
 
-  // Killed a little later each time, so that some moment of every stage is met.
+  // Kill the node a little later each time, to interrupt every stage.
   for (int delay_ms = 100; delay_ms <= 1'900; delay_ms += 200) {
     network.start(joiner);
     std::this_thread::sleep_for(std::chrono::milliseconds(delay_ms));
@@ -61,7 +62,7 @@ TEST(SnapshotJoin, ResumesAfterKillsAndEventuallyVotes) {
   EXPECT_GE(first_height(read(network.log_file(joiner))), std::uint64_t{kEveryBlocks}) << "it began from genesis";
   ASSERT_TRUE(network.wait_equal(kBlocks, kPatienceMs)) << network.describe();
   network.signal(other, SIGTERM);
-  commit(joiner);  // three of four are left: its vote is needed
+  commit(joiner);  // Only three of four nodes run, so this needs the joiner's vote.
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
-// Streams of a log that is for its members end with the pass and with the key, and a client that comes back misses
-// nothing.
+// Tests that a stream of a members-only log ends when its access token expires or its key is revoked, and that a client
+// can resume without missing anything.
 #include <gtest/gtest.h>
 
 #include <chrono>
@@ -32,8 +32,8 @@ class Streams : public testing::Test {
   [[nodiscard]] std::filesystem::path told_from(int leaf) const {
     return network_.folder() / ("told-from-" + std::to_string(leaf));
   }
-  /// Everything that the stream tells until the node ends it, from the leaf `from` on. Comes back once it told a leaf,
-  /// or the reason why it tells none.
+  /// Streams the log from index `from`, and returns once the first leaf or an error has arrived. The future yields the
+  /// whole output after the node ends the stream.
   std::future<std::string> follow(const std::string& pass, int from) const {
     const std::filesystem::path told = told_from(from);
     const std::string command =
@@ -69,7 +69,7 @@ TEST_F(Streams, EndWhenTheTokenExpiresAndResumeWithANewOne) {
   commit(network_, "BW", 1);
   std::future<std::string> told;
   TimeMs until;
-  // A pass that lasts just long enough for this machine to begin with it.
+  // Double the token's lifetime until the stream can start before it expires, even on a slow machine.
   for (std::int64_t holds_ms = 1'000; read(told_from(0)).find("\nid: ") == std::string::npos; holds_ms *= 2) {
     until = TimeMs{wall_now().value + holds_ms};
     told = follow(pass(until), 0);

@@ -1,4 +1,4 @@
-// Many envelopes over one SubmitMany stream.
+// Tests submitting many envelopes over one SubmitMany stream.
 #include <grpcpp/grpcpp.h>
 #include <gtest/gtest.h>
 
@@ -19,11 +19,11 @@ namespace {
 using SubmissionStreams = OneNetwork;
 
 struct StreamResult {
-  std::multimap<Digest, v1::SubmitResponse> answers;  ///< by envelope id
+  std::multimap<Digest, v1::SubmitResponse> answers;  ///< Keyed by envelope id.
   grpc::Status status;
 };
 
-/// Writes all, and reads meanwhile; leaves after `answers_wanted`.
+/// Writes all envelopes while reading responses, and cancels the stream early if `responses_wanted` is fewer.
 StreamResult submit_many(const std::string& address, const std::vector<std::string>& envelopes,
                          std::size_t answers_wanted) {
   const auto stub = v1::Ledger::NewStub(grpc::CreateChannel(address, grpc::InsecureChannelCredentials()));

@@ -1,4 +1,4 @@
-// The tables that a node keeps beside its log: they are the auditor's, row by row, whatever became of the file before.
+// Tests a node's SQL tables: they must equal the audit's tables row by row, even after the file was lost or damaged.
 #include <gtest/gtest.h>
 #include <signal.h>
 
@@ -19,7 +19,7 @@
 namespace kimberlite::cluster {
 namespace {
 
-/// All rows of all tables and views, in order.
+/// Returns all rows of all tables and views, sorted.
 std::vector<std::string> rows_of(const std::filesystem::path& file) {
   auto database = tables::Database::open(file, tables::Database::Mode::kRead);
   if (!database) return {database.error().to_string()};
@@ -42,7 +42,7 @@ std::vector<std::string> rows_of(const std::filesystem::path& file) {
 
 class Tables : public testing::Test {
  protected:
-  /// Compares the node's tables with those of a log that was just verified.
+  /// Checks that the node's tables equal those that a fresh audit builds.
   void expect_equal_to_audit(const std::string& when) {
     ASSERT_TRUE(network_.wait_equal(1, kPatienceMs)) << network_.describe();
     const auto file = network_.folder() / ("audited " + when + ".sqlite");
@@ -132,7 +132,7 @@ TEST_F(Tables, AlertOnNewAnomalies) {
     alert = network_.run_cli({"watch", "--alerts", "--count", "1", "--json"}).output;
     told = true;
   });
-  // Each of them leaves out a number.
+  // Each certificate skips a number, which is an anomaly.
   std::uint64_t number = 1;
   wait_until(kPatienceMs, [&] {
     if (!told) commit(network_, "BW", number += 2);

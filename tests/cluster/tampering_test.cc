@@ -1,6 +1,5 @@
-// What was copied from a node and then changed, by one bit anywhere: an audit of the copy finds and names it, and the
-// proof file is refused. What was copied and is then contradicted by its own signers: the mirror refuses, with proof.
-// The log comes from real nodes, the checks are the command line's.
+// Tests that the command-line client detects tampering with data from real nodes. An audit must locate a flipped bit in
+// a mirror, and `verify` must reject an altered proof. A mirror must reject a forked log and keep the evidence.
 #include <gtest/gtest.h>
 #include <signal.h>
 
@@ -21,9 +20,9 @@ namespace kimberlite::cluster {
 namespace {
 
 constexpr int kVerificationFailed = 4;
-constexpr std::size_t kPositions = 6;  // of each file, first and last byte among them
+constexpr std::size_t kPositions = 6;  // Bytes to alter per file, including the first and the last.
 
-/// The note with its first f + 1 signatures alone, so that each of its bytes matters.
+/// Returns the note with only its first f + 1 signatures, so that altering any byte invalidates it.
 std::string barely_signed(const std::string& note, const GenesisDocument& genesis) {
   SignedNote all = *parse_note(note);
   all.signatures.resize(genesis.validators.faulty() + 1);
@@ -35,7 +34,7 @@ std::string flipped(std::string bytes, std::size_t position) {
   return bytes;
 }
 
-/// A few certificates on four nodes, and all nodes stopped after `collect` took what it needs from them.
+/// A four-node network with twelve certificates.
 class Tampering : public testing::Test {
  protected:
   void SetUp() override {
@@ -48,7 +47,7 @@ class Tampering : public testing::Test {
         {"audit", "--tiles", copy.string(), "--genesis", (network_.folder() / "genesis.json").string()});
   }
 
-  /// The newest checkpoint of `code`, once every validator has signed it: it then changes only if the log grows.
+  /// Returns the node's newest checkpoint once every validator has signed it. It then changes only if the log grows.
   std::string complete_checkpoint(const std::string& code) const {
     const std::string line = "\n\u2014 " + network_.genesis().genesis->network_name() + " ";
     std::string note;
@@ -98,7 +97,7 @@ TEST_F(Tampering, AuditDetectsAFlippedBitInAMirror) {
   EXPECT_EQ(audit(copy).exit_code, 0);
 }
 
-// The same validators vote twice, from genesis on: once for what the mirror holds, and once for what it is shown later.
+// The validators are wiped and restarted from genesis, so they sign a second log that conflicts with the mirrored one.
 TEST_F(Tampering, MirrorKeepsBothCheckpointsOfAFork) {
   const auto copy = network_.folder() / "copy";
   const auto mirror = [&] {
@@ -114,7 +113,7 @@ TEST_F(Tampering, MirrorKeepsBothCheckpointsOfAFork) {
     std::filesystem::create_directory(data);
   }
   start_ready(network_);
-  // First a shorter log than the one held, then a longer one.
+  // Present a shorter log than the mirrored one first, then a longer one.
   std::uint64_t number = 100;
   for (const int envelopes : {3, 20}) {
     SCOPED_TRACE(std::to_string(envelopes) + " more");

@@ -1,5 +1,5 @@
-// New rules begin while one node still runs a release that does not know them: it must end with a sentence, lose
-// nothing, and go on after its upgrade. The next release is played by kimberlited_next.
+// Tests activating a rules version that one node's release does not support. That node must exit with a clear error,
+// lose nothing, and resume after its upgrade. kimberlited_next stands in for the next release.
 #include <gtest/gtest.h>
 #include <signal.h>
 #include <sys/wait.h>
@@ -21,7 +21,7 @@ TEST(TooOldNode, BlocksActivationOfNewRulesWhileConnected) {
   DaemonNetwork network({.daemon = KIMBERLITED_NEXT_PATH});
   const std::string& late = network.codes().front();
   const std::string& through = network.codes().back();
-  network.upgrade(late);  // this build, which knows one rules version less than the others
+  network.upgrade(late);  // This build supports one rules version fewer than the others.
   start_ready(network);
   ASSERT_TRUE(wait_rules_known(network, through, 3, kPatienceMs));
   EXPECT_EQ(verdict(network, through, rules_begin(network, 4)), "NODES_NOT_READY");
@@ -36,7 +36,7 @@ TEST(TooOldNode, ExitsWithAReasonAndResumesAfterUpgrade) {
   ASSERT_EQ(verdict(network, through, rules_begin(network, 4)), "final");
   ASSERT_EQ(verdict(network, through, network.issue("BW", "EC", 1)), "final");
 
-  // It learns of the new rules from the blocks that it missed.
+  // The node discovers the new rules version in the blocks that it missed.
   network.upgrade(late);
   const auto ends = [&] {
     network.start(late);

@@ -20,7 +20,7 @@
 namespace kimberlite::cluster {
 namespace {
 
-/// Peers that the node cut off because they broke the protocol.
+/// Returns the node's metric line that counts peers disconnected for protocol violations.
 std::string peer_faults(DaemonNetwork& network, const std::string& code) {
   const auto metrics = cli::HttpGet(network.address(code).http, kHttpMs).get("/metrics");
   if (!metrics) return metrics.error().to_string();
@@ -32,7 +32,7 @@ TEST(Upgrade, BothBuildsAgreeUnderBothRulesVersions) {
   const char* previous = std::getenv("KIMBERLITE_PREVIOUS");
   ASSERT_NE(previous, nullptr) << "set KIMBERLITE_PREVIOUS to what tests/cluster/previous-daemon prints";
   constexpr std::size_t kFirstNumber = 1;
-  constexpr std::size_t kEnvelopes = 20'000;  // more than the test waits for
+  constexpr std::size_t kEnvelopes = 20'000;  // More than the test consumes.
   constexpr std::size_t kBetweenSteps = 50;
   ReadyNetwork network({.rules = kRulesBeforeUpgrade, .daemon = previous});
   Load load(network, kFirstNumber, kEnvelopes);
@@ -56,7 +56,7 @@ TEST(Upgrade, BothBuildsAgreeUnderBothRulesVersions) {
       expected = "final";
       EXPECT_EQ(verdict(network, last, meeting_convened(network, last, "AT-OLD-NODE")), expected);
     }
-    // Also of those that are still of the last release: they cut off who sends them what they do not know.
+    // Check the nodes of the previous release too, because they disconnect a peer that sends an unknown message.
     for (const auto& each : network.codes()) EXPECT_EQ(peer_faults(network, each), "kimberlite_peer_faults 0") << each;
   }
 

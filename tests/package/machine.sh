@@ -1,10 +1,10 @@
 # shellcheck shell=bash
-# A bare Debian 12 with the package and nothing of the source. Sourced after common.sh.
+# Creates a minimal Debian 12 root file system with the package installed. Source this file after common.sh.
 
 # make_machine FOLDER FILE.deb
 make_machine() {
   local sources
-  # The lists of this machine's own system say where packages come from.
+  # Use the host's apt sources.
   mapfile -t sources < <(find /etc/apt/sources.list /etc/apt/sources.list.d -type f -size +0 2>/dev/null)
   mmdebstrap --quiet --variant=minbase --include=systemd-sysv \
     --customize-hook="cp '$2' \"\$1/kimberlite.deb\"" \

@@ -1,5 +1,5 @@
-// The validators change over real daemons: a key is replaced as the operator's guide says, a lost journal is healed by
-// a new key, and whoever audits the log or checks a proof afterwards walks the epochs.
+// Tests validator changes on real daemons: replacing a node key as deploy/OPERATE.md describes, recovering from a lost
+// journal with a new key, and auditing and proving across epochs.
 #include <gtest/gtest.h>
 #include <signal.h>
 
@@ -22,7 +22,8 @@ class EpochsTest : public ::testing::Test {
 
   void commit(const std::string& through) { cluster::commit(network_, through, ++number_); }
 
-  /// As the operator's guide says: a new key, node.register, node.ready, restart with it.
+  /// Follows deploy/OPERATE.md: creates a key, submits `node.register` and `node.ready`, and restarts the node with the
+  /// key.
   void replace_key(const std::string& code, int stop_signal) {
     const auto new_key = network_.folder() / "new.key";
     std::filesystem::remove(new_key);
@@ -48,7 +49,7 @@ class EpochsTest : public ::testing::Test {
 TEST_F(EpochsTest, OneCommandReplacesAKey) {
   commit("AE");
   const std::string before = read(key_file("BW"));
-  // An earlier run was cut after it had registered the key.
+  // Simulate an earlier run that was interrupted after it registered the key.
   const std::string next = key_file("BW").string() + ".next";
   done(network_, {"keys", "new", next});
   done(network_, {"node", "register", next, "--as", "BW"});
@@ -94,7 +95,7 @@ TEST_F(EpochsTest, KeysAreReplacedAndTheLogIsAuditedAcrossEpochs) {
   EXPECT_NE(without.exit_code, 0) << "a log of the third epoch is not signed by the first one's validators";
 }
 
-// The node's log begins with the genesis document, which names no key that anybody has today.
+// The wiped node knows only the genesis keys, none of which is still in use.
 TEST_F(EpochsTest, AnEmptyNodeFindsOthersAfterAllChangedTheirKeys) {
   for (const std::string& code : network_.codes()) replace_key(code, SIGTERM);
   commit("AE");

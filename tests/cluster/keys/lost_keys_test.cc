@@ -1,5 +1,5 @@
-// What a participant does when a key is gone, as deploy/KEY_IS_GONE.md says it. Does not cover the two weeks in which
-// the participants give a new root key: the rules' own tests live through them.
+// Tests the procedures in deploy/KEY_IS_GONE.md. The two-week procedure in which the participants grant a new root key
+// is covered by the ledger's unit tests instead.
 #include <gmock/gmock.h>
 
 #include <filesystem>
@@ -23,7 +23,7 @@ class LostKeys : public ::testing::Test {
 
   std::string file(const std::string& name) const { return (keys_ / name).string(); }
   std::string public_key(const std::string& name) const { return cli::shown_key(keys_ / name)->hex(); }
-  /// What the command said, which has to succeed.
+  /// Runs the command, expects success, and returns its output.
   std::string done(std::vector<std::string> command) const {
     const auto printed = said(std::move(command));
     EXPECT_EQ(printed.exit_code, 0) << printed.output;
@@ -34,7 +34,8 @@ class LostKeys : public ::testing::Test {
     return network_.run_cli(command);
   }
 
-  /// Waits for the tables, which follow the log, to tell or no longer to tell this.
+  /// Repeats the query until its output contains `text`, or no longer contains it if `present` is false. The tables lag
+  /// behind the log.
   bool comes_to_tell(const std::vector<std::string>& question, const std::string& text, bool told = true) const {
     return wait_until(kPatienceMs, [&] {
       const auto printed = said(question);

@@ -9,7 +9,7 @@ namespace {
 using ::testing::AllOf;
 using ::testing::HasSubstr;
 
-/// Every node has a backup of block 1, and runs on.
+/// A running network in which every node has a backup taken at block 1.
 class RecoveryConflict : public RecoveryFixture {
  protected:
   void SetUp() override {
@@ -29,7 +29,8 @@ class RecoveryConflict : public RecoveryFixture {
         boost::json::parse(cli({"--json", "network", "rescue", file("proposal")})).at("block").as_string());
   }
 
-  /// Certificate 2 is final at EC, which is stopped. The others have recovered without it, and run.
+  /// Creates a fork: certificate 2 is final at EC, which stays stopped, and the other nodes recover without it. Returns
+  /// the recovery's fingerprint.
   std::string fork() {
     finalize("BW", 2);
     stop(network_.codes());
@@ -83,12 +84,12 @@ TEST_F(RecoveryConflict, ANodeWithADiscardedBlockHaltsAndBothSidesKeepEvidence) 
   EXPECT_EQ(listed.at("kind").as_string(), "recovery");
   EXPECT_TRUE(listed.at("proven").as_bool());
 
-  // It needs no peer to halt again.
+  // The node halts again after a restart, even without peers.
   stop(network_.codes());
   start({"EC"});
   expect_halted("EC");
 
-  // Its operator accepts the recovery, and rebuilds the store. The evidence stays.
+  // The operator accepts the recovery and rebuilds the store. The evidence is kept.
   stop({"EC"});
   std::filesystem::rename(data("EC") / "store", file("discarded store"));
   std::filesystem::remove_all(data("EC") / "tables");
@@ -100,7 +101,8 @@ TEST_F(RecoveryConflict, ANodeWithADiscardedBlockHaltsAndBothSidesKeepEvidence) 
   EXPECT_THAT(warnings("EC"), HasSubstr("discarded the final block"));
 }
 
-// The others do not connect to a key that the recovery retired. Whichever way the node reaches them, it must halt.
+// The other nodes do not connect to a key that the recovery retired, but the node must still detect the conflict and
+// halt.
 TEST_F(RecoveryConflict, ANodeThatTheRecoveryReplacedHaltsWhenItReturns) {
   finalize("BW", 2);
   stop(network_.codes());
@@ -131,7 +133,7 @@ TEST_F(RecoveryConflict, AnOperatorCanDecideForTheNodesOwnLog) {
   EXPECT_TRUE(test::must(network_.client("EC").value("certificate/BW-0000002"))->has_value());
 }
 
-// The heights do not reveal this conflict: the recovery stands on block 4, and EC's log ends with another block 2.
+// The heights do not reveal this conflict: the recovery builds on block 4, and EC's log ends with a different block 2.
 TEST_F(RecoveryConflict, ANodeHaltsIfTheRecoveryContinuesALongerBranch) {
   finalize("BW", 2);
   stop(network_.codes());

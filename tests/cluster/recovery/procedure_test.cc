@@ -55,7 +55,7 @@ TEST_F(Rescue, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
               AllOf(ContainsRegex("BW +3 +20[0-9T:.-]+Z +20[0-9T:.-]+Z"), ContainsRegex("EC +3 +20"),
                     HasSubstr("this event of AE"), HasSubstr(public_key)));
 
-  // Each signs a copy of its own; the last one signs the copy of another.
+  // AE and BW sign separate copies, and IN later adds its signature to BW's copy.
   for (const std::string copy : {"by-AE", "by-BW"}) std::filesystem::copy_file(file("proposal"), file(copy));
   sign("by-AE", {"AE"});
   sign("by-BW", {"BW"});
@@ -132,7 +132,7 @@ TEST_F(Rescue, SignersSeeTheDeclarationThatAKeyNeverVoted) {
   EXPECT_THAT(cli({"network", "rescue", file("proposal")}), ContainsRegex("IN +0 +unknown .*its key never voted"));
 }
 
-// Three of four run again, which was a quorum.
+// Three of the four nodes run again, which would otherwise be a quorum.
 TEST_F(Rescue, ANodeDoesNotVoteAfterItsStatement) {
   statements({"BW", "EC"});
   start({"BW", "EC", "IN"});
@@ -178,7 +178,7 @@ TEST_F(Rescue, StatementsAndSignaturesAskForConfirmationOnATerminal) {
   EXPECT_THAT(on_terminal("y", signing), HasSubstr("signed for BW"));
 }
 
-/// The figures are those of the manual's table, and not computed.
+/// The expected thresholds at one network size, copied from the manual's table rather than computed.
 struct RecoverySize {
   std::size_t validators;
   std::size_t statements;

@@ -1,4 +1,5 @@
-// The steps of disaster recovery on a network of real daemons, as deploy/manual/rescue.md gives them. Not thread-safe.
+// A fixture with the steps of disaster recovery (deploy/manual/rescue.md) on a network of real daemons. Not
+// thread-safe.
 #pragma once
 
 #include <gmock/gmock.h>
@@ -23,7 +24,7 @@ class RecoveryFixture : public ::testing::Test {
     std::filesystem::create_directory(network_.folder() / ".files");
   }
 
-  /// A path in a hidden folder, where the signer's search of the home does not look.
+  /// Returns a path in a hidden folder, which the signer's search for lower bounds skips.
   std::string file(const std::string& name) const { return (network_.folder() / ".files" / name).string(); }
   std::filesystem::path data(const std::string& code) const { return network_.node_folder(code) / "data"; }
 
