@@ -1,10 +1,10 @@
-# Whole nodes (node/runtime and all below it) in one process, one thread and virtual time.
+# Simulates whole nodes (node/runtime and everything below it) in one process, on one thread, in virtual time.
 file(GLOB whole_node_sources CONFIGURE_DEPENDS *.cc liars/*.cc)
 add_executable(node_simulation ${whole_node_sources})
 target_link_libraries(node_simulation PRIVATE kimberlite_warnings kimberlite_runtime simulated_cluster test_world
   RocksDB::rocksdb-shared PkgConfig::sodium)
-# Answers about signatures and envelopes are remembered, and broken nodes believe anything (signatures.cc, envelopes.cc,
-# ranges.cc, rules.cc); snapshots are cut finer (snapshots.cc); timers are not the kernel's (timer_descriptor.cc).
+# The linker replaces these functions with the versions in wrappers/. Those cache signature and envelope checks, let
+# deliberately broken nodes skip checks, use smaller snapshot chunks, and avoid kernel timers.
 set(open_envelope _ZN10kimberlite13open_envelopeESt17basic_string_viewIcSt11char_traitsIcEERKNS_6DigestE)
 set(verify_consistency _ZN10kimberlite18verify_consistencyENS_6StrongINS_10LogSizeTagEmEERKNS_6DigestES2_S5_RKSt6vectorIS3_SaIS3_EE)
 set(apply_envelope _ZN10kimberlite6ledger14apply_envelopeERKNS_11StateReaderERKNS0_10BlockPlaceERKNS_14OpenedEnvelopeE)
@@ -18,9 +18,9 @@ add_test(NAME node_simulation.archive COMMAND node_simulation --archive ${CMAKE_
 foreach(check determinism canary evidence judge recovery words)
   add_test(NAME node_simulation.${check} COMMAND node_simulation --check ${check})
 endforeach()
-# The search for a lie that hurts begins shortly before the first one, as runs go today.
+# Start the search shortly before the first seed that is known to trigger the failure.
 add_test(NAME node_simulation.credulous COMMAND node_simulation --check credulous --seed 3000)
-# Here a block became final just as the log before it was due to be signed.
+# With this seed, a block became final just as the previous checkpoint was due to be signed.
 add_test(NAME node_simulation.quiet COMMAND node_simulation --check quiet --seed 6)
 get_property(whole_node_tests DIRECTORY PROPERTY TESTS)
 set_tests_properties(${whole_node_tests} PROPERTIES LABELS simulation TIMEOUT 2400)

@@ -16,7 +16,7 @@ constexpr std::int64_t kEnvelopeValidMs = 6LL * 24 * 3'600'000;
 constexpr std::size_t kFoundersWithoutDevelopment = 4;
 constexpr std::int64_t kIssueValidDays = 30;
 
-// "AA", "AB", ... in order.
+// Returns "AA" for index 0, "AB" for 1, and so on.
 std::string code_of(std::size_t index) {
   return {static_cast<char>('A' + index / 26), static_cast<char>('A' + index % 26)};
 }

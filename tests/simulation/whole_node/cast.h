@@ -1,5 +1,5 @@
-// Who plays: participants with their keys, the genesis document of their network, and the envelopes that they sign. All
-// keys follow from the seed. Not thread-safe.
+// The simulated participants: their keys, their network's genesis document, and the envelopes that they sign. All keys
+// are derived from the seed. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -24,11 +24,11 @@ namespace kimberlite::whole_node {
 
 using simulation::NodeId;
 
-/// The network that a run plays on.
+/// Parameters of the simulated network.
 struct CastOptions {
   std::uint64_t seed{};
-  std::size_t founders{};  ///< participants of genesis, each with a voting node
-  std::size_t guests{};    ///< participants that genesis does not know, and that may be admitted
+  std::size_t founders{};  ///< Participants in the genesis document, each with a validator.
+  std::size_t guests{};    ///< Participants that may be admitted later.
   std::int64_t delta_ms{};
   std::int64_t heartbeat_ms{};
   TimeMs genesis_time_ms;
@@ -39,34 +39,36 @@ class Cast {
   explicit Cast(const CastOptions& options);
 
   [[nodiscard]] const GenesisDocument& genesis() const { return genesis_; }
-  /// Founders and guests.
+  /// Returns the number of founders and applicants.
   [[nodiscard]] std::size_t size() const { return players_.size(); }
   [[nodiscard]] std::size_t founders() const { return options_.founders; }
   [[nodiscard]] const std::string& code(NodeId id) const { return players_[id].code; }
-  /// The player with this code. REQUIRES: there is one.
+  /// Returns the id of the participant with this code. REQUIRES: it exists.
   [[nodiscard]] NodeId id_of(const std::string& code) const;
 
-  /// The key that a player's node has at first.
+  /// Returns the participant's initial node key.
   [[nodiscard]] const PublicKey& first_key(NodeId id) const { return players_[id].node_key; }
-  /// A node key that was never used, of this player.
+  /// Generates a new node key for the participant.
   PublicKey new_key(NodeId id);
-  /// REQUIRES: a node key made here.
+  /// Returns the secret key. REQUIRES: this object generated `key`.
   [[nodiscard]] const SecretKey& secret(const PublicKey& key) const { return node_keys_.at(key).secret; }
-  /// Whose node key it is or was. REQUIRES: as above.
+  /// Returns the participant that a current or former node key belongs to. REQUIRES: this object generated `key`.
   [[nodiscard]] NodeId owner(const PublicKey& key) const { return node_keys_.at(key).owner; }
 
-  // Signed envelopes as the wire has them, valid for an hour from `now`, each with an id of its own.
-  /// A production certificate. REQUIRES: both founders.
+  // The following functions return serialized signed envelopes, each with a unique id and valid for six days from
+  // `now`.
+  /// Issues a production certificate. REQUIRES: both participants are founders.
   std::string issue(NodeId exporter, NodeId importer, TimeMs now);
-  /// Two of one number, of which the log may hold one. REQUIRES: as above.
+  /// Issues the same certificate number in two envelopes, of which at most one can be accepted. REQUIRES: both
+  /// participants are founders.
   std::pair<std::string, std::string> issue_twice(NodeId exporter, NodeId importer, TimeMs now);
-  /// node.register of this key for the player's node, by its root key.
+  /// Returns a `node.register` for `key`, signed by the participant's root key.
   std::string register_node(NodeId id, const PublicKey& key, TimeMs now);
-  /// participant.admit of a guest with this node key, by the Chair (player 0).
+  /// Returns a `participant.admit` for an applicant with this node key, signed by the Chair (participant 0).
   std::string admit(NodeId guest, const PublicKey& key, TimeMs now);
-  /// participant.withdraw, by the player's own root key.
+  /// Returns a `participant.withdraw`, signed by the participant's root key.
   std::string withdraw(NodeId id, TimeMs now);
-  /// The player's root key signs the block that ends an epoch.
+  /// Signs a disaster recovery block with the participant's root key.
   [[nodiscard]] Signature sign_rescue(NodeId id, const RescuePlan& plan) const;
 
  private:

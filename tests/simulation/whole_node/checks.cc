@@ -74,8 +74,9 @@ bool canary(std::uint64_t first_seed) {
   return good;
 }
 
-/// A node that believes what a liar tells it of the log stops itself at the latest when it executes that. In a process
-/// of its own: it ends there. REQUIRES: nothing was run yet, as a store has threads.
+/// Checks that a node which accepts a forged log range halts, at the latest when it executes that range. The runs
+/// happen in a child process, because halting ends the process. REQUIRES: no simulation has run yet, since forking is
+/// unsafe once a store has started threads.
 bool credulous(std::uint64_t first_seed) {
   constexpr std::uint64_t kSeedsMax = 300;
   std::fflush(nullptr);
@@ -92,7 +93,8 @@ bool credulous(std::uint64_t first_seed) {
                                  : "nothing in " + std::to_string(kSeedsMax) + " seeds");
 }
 
-/// Both votes of a pair must come to one node, or one of them within a certificate, for that node to see it.
+/// Requires evidence in only half of the runs, because a node can detect a double vote only if it receives both votes,
+/// directly or in a certificate.
 bool evidence(std::uint64_t first_seed) {
   using simulation::Fault;
   constexpr std::uint64_t kSeeds = 60;
@@ -147,7 +149,7 @@ bool quiet(std::uint64_t first_seed) {
   return good;
 }
 
-// Whatever liars send can be told in a trace: rubbish, and votes of no kind.
+// Checks that the trace can describe anything a Byzantine node sends, including garbage and votes of an invalid kind.
 bool words(std::uint64_t /*first_seed*/) {
   v1::PeerMessage vote;
   vote.mutable_vote()->mutable_vote()->set_kind(static_cast<v1::VoteKind>(9));

@@ -1,4 +1,4 @@
-// Checks of the simulation itself and of properties that need runs of their own. Not thread-safe.
+// Self-checks of the simulation, and checks of properties that need dedicated runs. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -7,15 +7,18 @@
 
 namespace kimberlite::whole_node {
 
-/// determinism: one seed twice gives one trace, two seeds give two.
-/// canary: every deliberately broken network is caught, by the property that it breaks.
-/// credulous: nodes that believe any stretch of the log stop themselves.
-/// evidence: members that vote twice are named by what honest nodes keep.
-/// judge: each sentence that the judge may say is provoked.
-/// quiet: a calm network is silent but for the events, and each node signs its whole log after them.
+/// Returns the checks that --check can select:
+/// - determinism: the same seed gives the same trace, and different seeds give different traces.
+/// - canary: every deliberately broken network is caught violating the expected property.
+/// - credulous: a node that skips verifying log ranges halts itself.
+/// - evidence: honest nodes keep evidence against validators that vote twice.
+/// - judge: the oracle reports each violation that it can detect.
+/// - quiet: a fault-free network is idle between events, and each node signs its whole log.
+/// - recovery: disaster recovery works at each size, and loses a block with too few statements.
+/// - words: the trace can describe any malformed frame.
 const simulation::Checks& checks();
 
-/// The check of that name (judge_check.cc).
+/// Runs the "judge" check (oracle_check.cc).
 bool judge(std::uint64_t first_seed);
 
 }  // namespace kimberlite::whole_node

@@ -15,13 +15,14 @@ using simulation::Random;
 namespace {
 
 constexpr std::int64_t kFastClockMs = 3'600'000;
-// What an operator takes to give a node its key, in deltas.
+// The longest that an operator takes to install a key, in multiples of delta_ms.
 constexpr std::int64_t kOperatorDeltas = 4;
 constexpr std::int64_t kLeavingDeltas = 20;
-// How often a client looks whether its envelope got lost.
+// How often a client checks whether its envelope was lost, in multiples of delta_ms.
 constexpr std::int64_t kInsistDeltas = 20;
 constexpr std::int64_t kRestlessMs = 60'000;
-// Chance of a thousand that a node without a store begins with a snapshot, and how long its operator waits for one.
+// Joining from a snapshot: the random stream's salt, the probability per node, and how long the operator waits for an
+// offer.
 constexpr std::uint64_t kSnapshotSyncsDraw = 1869;
 constexpr std::uint64_t kSnapshotSyncPerMille = 700;
 constexpr std::int64_t kPatienceMs = 30'000;
@@ -37,7 +38,7 @@ Cast make_cast(const DeploymentOptions& options) {
                .genesis_time_ms = TimeMs{kWorldBeginMs - 1'000}});
 }
 
-/// The block that decided the set of this epoch: the last of the epoch before.
+/// Returns the height of the block that decided this epoch's validators, which is the previous epoch's last block.
 Height decided_at(const Replay& log, Epoch epoch) {
   Height height = log.height();
   while (decode_block_leaf(log.record_leaf(height))->epoch >= epoch) --height.value;
@@ -110,7 +111,8 @@ void Deployment::corrupt(std::size_t liars) {
   }
 }
 
-// Drawn apart: what a node does with an empty disk, if it ever has one.
+// Chooses which nodes join from a snapshot when they have no store. It uses a separate random stream, so other choices
+// are unaffected.
 void Deployment::draw_snapshot_syncs() {
   if (options_.snapshot_every == 0) return;
   Random random(simulation::mix(options_.seed, kSnapshotSyncsDraw));
@@ -130,8 +132,8 @@ bool Deployment::is_offered(NodeId to) const {
   });
 }
 
-// Whoever reaches nobody with a snapshot that helps is told today's keys of the others, and begins with genesis if that
-// does not change it (deploy/OPERATE.md).
+// Simulates deploy/OPERATE.md: if a joining node is offered no useful snapshot, its operator gives it the other nodes'
+// current keys. If that does not help either, the node syncs from genesis.
 void Deployment::look_after(NodeId id) {
   world.after(kPatienceMs, [this, id, life = nodes_[id]->life()] {
     Node& one = *nodes_[id];
@@ -228,7 +230,7 @@ void Deployment::rot_store(NodeId id, Random& random) {
 
 void Deployment::damage_journal(NodeId id, Random& random) {
   Node& one = *nodes_[id];
-  if (!one.up() || one.joining()) return;  // each start heals one copy: nobody loses the other before
+  if (!one.up() || one.joining()) return;  // Each start repairs the damaged copy, so both are never damaged at once.
   one.crash();
   world.faults.add(Fault::kJournalDamaged);
   world.note(id, 0, [] { return std::string("JOURNAL is damaged in one copy"); });
@@ -272,13 +274,13 @@ void Deployment::connect(NodeId a, NodeId b) {
 
 void Deployment::run_for(std::int64_t ms) {
   const std::int64_t end_ms = world.now_ms() + ms;
-  world.after(ms, [] {});  // with nobody up the queue may run dry: time goes on nevertheless
+  world.after(ms, [] {});  // Advances time even if no node is up and the event queue is empty.
   world.run_until(end_ms);
 }
 
-// ---- operators ----------------------------------------------------------------------------------------------------
+// ---- Operators ----
 
-// Called in the middle of a node's step: whatever follows from it comes later.
+// Called in the middle of a node's step, so all reactions are scheduled for later.
 void Deployment::voters_changed(const ledger::VotingSet& voters) {
   const Height closed = decided_at(oracle.log(), voters.epoch);
   std::set<NodeId> named;
@@ -311,11 +313,11 @@ bool Deployment::is_over_without(NodeId id, Height closed) const {
 
 void Deployment::give_key(NodeId id, const PublicKey& key, Height closed) {
   const auto& newest = oracle.log().newest_voters().validators;
-  if (!newest.index_of(key) || burned_keys_.contains(key)) {  // it has another already, or will have
+  if (!newest.index_of(key) || burned_keys_.contains(key)) {  // The key has been or will be replaced.
     next_keys_.erase(id);
     return;
   }
-  // Until then the votes of the key that it has are needed (deploy/OPERATE.md).
+  // The old key's votes are needed until enough nodes know that the epoch has ended (deploy/OPERATE.md).
   if (!is_over_without(id, closed)) {
     world.after(kOperatorDeltas * options_.delta_ms, [this, id, key, closed] { give_key(id, key, closed); });
     return;
@@ -369,7 +371,7 @@ void Deployment::help_left_alone() {
   }
 }
 
-// ---- clients ------------------------------------------------------------------------------------------------------
+// ---- Clients ----
 
 std::optional<NodeId> Deployment::any_open() {
   std::vector<NodeId> open;
@@ -442,11 +444,11 @@ void Deployment::submit_change() {
   const auto id = static_cast<NodeId>(world.random().below(size()));
   const bool guest = id >= cast.founders();
   if (!guest || (members_.contains(id) && world.random().chance(300))) {
-    // Nobody asks for one more key before his node has the last one.
+    // Reuse the pending key until the node has installed it.
     if (!next_keys_.contains(id)) next_keys_.emplace(id, cast.new_key(id));
     return hand_in(*at, cast.register_node(id, next_keys_.at(id), now), ignore);
   }
-  // Whoever withdrew never comes back.
+  // A participant that has withdrawn is never readmitted.
   if (members_.contains(id)) {
     leaving_.insert(id);
     return hand_in(*at, cast.withdraw(id, now), ignore);
@@ -458,7 +460,7 @@ void Deployment::demand_what_is_held() {
   std::erase_if(demanded_, [this](const auto& demand) { return !is_held(demand.first); });
 }
 
-// ---- what is to be ------------------------------------------------------------------------------------------------
+// ---- Progress checks ----
 
 bool Deployment::active(NodeId id) const {
   return nodes_[id]->up() && !nodes_[id]->joining() && votes(id);

@@ -1,5 +1,5 @@
-// A whole network of whole nodes: world, wires, cast, judge and a machine for each participant, and the operators who
-// look after the machines: who gives a node its new key, starts one that was admitted, stops one that withdrew.
+// A simulated network of whole nodes: the world, connections, participants, oracle and one machine per participant. It
+// also simulates the clients, and the operators, who install new keys, start admitted nodes and stop withdrawn ones.
 // Not thread-safe.
 #pragma once
 
@@ -18,17 +18,17 @@
 
 namespace kimberlite::whole_node {
 
-/// How a run is set up.
+/// The configuration of a run.
 struct DeploymentOptions {
   std::uint64_t seed{};
   std::size_t founders{4};
-  std::size_t guests{};               ///< may be admitted
-  std::size_t liars{};                ///< of the founders
-  bool idle_liars{};                  ///< they propose nothing
-  std::uint64_t changes_per_mille{};  ///< of events handed in, those that change the validators
+  std::size_t guests{};               ///< Participants that may be admitted later.
+  std::size_t liars{};                ///< Number of Byzantine founders.
+  bool idle_liars{};                  ///< Byzantine nodes never propose.
+  std::uint64_t changes_per_mille{};  ///< Share of submitted events that change the validators.
   std::int64_t delta_ms{1'000};
   std::int64_t heartbeat_ms{3'600'000};
-  std::uint64_t snapshot_every{};  ///< blocks; 0: nobody takes snapshots, nor joins by one
+  std::uint64_t snapshot_every{};  ///< Blocks between snapshots. 0 disables snapshots.
   std::size_t undecided_blocks_max{runtime::kTreeBlocksMax};
   std::uint64_t undecided_bytes_max{runtime::kUndecidedBytesMax};
   Broken broken{Broken::kNothing};
@@ -56,27 +56,28 @@ class Deployment final : public simulation::Target {
   [[nodiscard]] std::int64_t delta_ms() const override { return options_.delta_ms; }
   [[nodiscard]] bool up(NodeId id) const override { return nodes_[id]->up(); }
   [[nodiscard]] NodeId leader_seen_by(NodeId id) const override;
-  /// Nothing for a machine of somebody who is no member.
+  /// Starts the node. Does nothing if it is running or dead, or if its participant is not a member.
   void start(NodeId id) override;
   void start_all();
   void crash(NodeId id) override { nodes_[id]->crash(); }
   void pause(NodeId id, std::int64_t ms) override { nodes_[id]->pause(ms); }
-  /// The wall clock goes along at machines whose clock may be wrong, in either direction.
+  /// Advances the steady clock. On a machine that may have a wrong clock, also offsets the wall clock by that much, in
+  /// either direction.
   void jump_clock(NodeId id, std::int64_t ahead_ms) override;
   void set_clock_rate(NodeId id, std::int64_t per_mille) override { nodes_[id]->set_clock_rate(per_mille); }
   void stall_disk(NodeId id, std::int64_t ms) override { nodes_[id]->stall_disk(ms); }
-  /// Of the journals alone, or of everything. Its operator asks for a new key.
+  /// Loses the node's vote journals or its whole disk, at random. Its operator then registers a new key.
   void lose_disk(NodeId id) override;
-  /// Of everything, when nobody counts on it any more. Returns the key that the machine has from now on.
+  /// Wipes the whole disk, and gives the machine a new node key, which it returns.
   PublicKey burn(NodeId id);
-  /// Of the store, the journals being elsewhere: the key goes on once the log is back. Until pardon() no other node may
-  /// lose what it promised to keep.
+  /// Loses the store but keeps the vote journals, so the key can vote again after the node catches up. The node counts
+  /// as impaired until clear_store_impairments().
   void lose_store(NodeId id);
-  /// Of the newest writes to the store, with the same consequences at worst.
+  /// Corrupts the store's newest writes. At worst this has the same effect as lose_store().
   void rot_store(NodeId id, simulation::Random& random);
-  /// Of one copy of its vote journal, which changes nothing for anybody.
+  /// Damages one of the two copies in the node's vote journal, which must have no visible effect.
   void damage_journal(NodeId id, simulation::Random& random);
-  /// Who lost the store alone counts as whole again.
+  /// Stops counting nodes that lost only their store as impaired.
   void pardon();
   void back_up(NodeId id) override;
   [[nodiscard]] bool has_backup(NodeId id) const override;
@@ -87,80 +88,81 @@ class Deployment final : public simulation::Target {
   void run_for(std::int64_t ms) override;
   void submit_somewhere() override;
 
-  /// Whether a node is what its operator takes it for.
+  /// Returns whether the node is not Byzantine.
   [[nodiscard]] bool honest(NodeId id) const { return !conspiracy.has(id); }
-  /// Hands in a certificate that is demanded from now on; nothing if no node runs. Its client hands it in again
-  /// elsewhere, now and then, while no voter's pool has it.
+  /// Submits a certificate that must eventually become final. Does nothing if no node is running. The client
+  /// periodically resubmits it while it is in no validator's pool.
   void submit_certificate();
-  /// Hands in an event that changes the validators.
+  /// Submits an event that changes the validators.
   void submit_change();
-  /// Of what was handed in before, only what lies in the pool of a voter is demanded from now on.
+  /// Stops requiring finality for earlier submissions that are in no validator's pool.
   void demand_what_is_held();
-  /// Keys whose registration was lost are registered again.
+  /// Resubmits the key registrations that have not taken effect.
   void repeat_registrations();
-  /// Whoever is connected to nobody that could bring its log up to date is started again by its operator, with today's
-  /// keys of the others (deploy/OPERATE.md).
+  /// Restarts each node that is an epoch behind and has no up-to-date honest peer, with the other nodes' current keys,
+  /// as deploy/OPERATE.md instructs.
   void help_left_alone();
-  /// These never come back.
+  /// Marks nodes that never start again.
   void mourn(const std::set<NodeId>& dead) { dead_ = dead; }
-  /// Everybody's wall clock is right again.
+  /// Corrects the wall clocks that faults have offset.
   void correct_clocks();
 
-  /// Whether everything demanded is final, at every member's node that runs.
+  /// Returns whether every required envelope is final, and every running honest validator has the whole log.
   [[nodiscard]] bool everything_final() const;
-  /// Whether the node is one of the newest set, with the key that the set names, and runs on a
-  /// store.
+  /// Returns whether votes() is true and the node has a store, rather than still joining from a snapshot.
   [[nodiscard]] bool active(NodeId id) const;
-  /// Whether the newest set names the key with which the node runs.
+  /// Returns whether the node is running with a key in the newest validator set.
   [[nodiscard]] bool votes(NodeId id) const;
-  /// Where each node stands, a line a node.
+  /// Returns one status line per node.
   [[nodiscard]] std::string standing() const;
   [[nodiscard]] std::uint64_t batches_written() const;
-  /// Keys of nodes that were rolled back, noticed it and let the key vote no more.
+  /// Returns the number of keys that a node retired after it detected a rollback.
   [[nodiscard]] std::uint64_t rollbacks_noticed() const;
   [[nodiscard]] std::uint64_t epochs_ended() const { return oracle.log().newest_voters().epoch.value - 1; }
 
  private:
-  /// What its store promised to keep is gone, in whole or in part.
+  /// Marks the node as impaired, and allows its log to restart, because its store has lost data.
   void excuse_store(NodeId id);
-  /// So many founders lie from now on. REQUIRES: nobody is impaired yet.
+  /// Makes `byzantine_count` founders Byzantine. REQUIRES: no node is impaired yet.
   void corrupt(std::size_t liars);
   void draw_snapshot_syncs();
-  /// Whether anybody ever took a snapshot.
+  /// Returns whether any node has a snapshot on its disk.
   [[nodiscard]] bool is_taken() const;
-  /// Whether an honest voter that this node reaches offers a snapshot with at least as much of the log as it has.
+  /// Returns whether a connected honest validator offers a snapshot that covers at least as much of the log as this
+  /// node has imported.
   [[nodiscard]] bool is_offered(NodeId to) const;
   void look_after(NodeId id);
   void never_rest();
   void voters_changed(const ledger::VotingSet& voters);
-  /// `closed`: the block with which the epoch before this key ended.
+  /// Restarts the node with `key` once that is safe. `closed` is the last block of the epoch before the key takes
+  /// effect.
   void give_key(NodeId id, const PublicKey& key, Height closed);
-  /// Whether the epoch that this block closed is over everywhere, as far as anybody can wait for it: also without this
-  /// node and what else may be lost, somebody will know.
+  /// Returns whether enough other nodes have stored block `closed` that the end of its epoch stays known without this
+  /// node, even after further tolerated failures.
   [[nodiscard]] bool is_over_without(NodeId id, Height closed) const;
   void withdraw(NodeId id);
   void register_key(NodeId id);
   [[nodiscard]] std::optional<NodeId> any_open();
-  /// Whether a node that votes and runs has it in its pool.
+  /// Returns whether the envelope is in the pool of an active, unimpaired validator.
   [[nodiscard]] bool is_held(const Digest& envelope) const;
   void insist(const Digest& envelope);
-  /// Hands an envelope in at a node; the judge hears the answer, then `answered`.
+  /// Submits an envelope to a node. The result goes to the oracle first, and then to `on_result`.
   void hand_in(NodeId at, const std::string& envelope, std::function<void(const runtime::SubmitResult&)> answered);
 
   DeploymentOptions options_;
   std::vector<std::unique_ptr<Node>> nodes_;
   std::set<NodeId> members_;
   std::set<NodeId> impaired_;
-  std::set<NodeId> storeless_;               ///< of these, who lost the store alone
-  std::set<NodeId> wrong_clocks_;            ///< machines whose wall clock may be wrong, at most f
-  std::map<NodeId, PublicKey> wanted_keys_;  ///< not registered yet
-  std::map<NodeId, PublicKey> next_keys_;    ///< asked for, and not given to the node yet
-  std::map<PublicKey, NodeId> rolled_back_;  ///< with which key each node ran that was put back to its backup
-  std::set<PublicKey> burned_keys_;          ///< used before the disk was lost: never again
+  std::set<NodeId> storeless_;               ///< The impaired nodes that lost only their store.
+  std::set<NodeId> wrong_clocks_;            ///< At most f machines whose wall clock may be wrong.
+  std::map<NodeId, PublicKey> wanted_keys_;  ///< Replacement keys that are not registered yet.
+  std::map<NodeId, PublicKey> next_keys_;    ///< Requested keys that are not installed on their node yet.
+  std::map<PublicKey, NodeId> rolled_back_;  ///< Keys whose node was restored from a backup.
+  std::set<PublicKey> burned_keys_;          ///< Keys used before a disk loss, which must never be reused.
   std::set<NodeId> leaving_;
-  std::set<NodeId> by_snapshot_;  ///< without a store they begin with a snapshot, if there is one
+  std::set<NodeId> by_snapshot_;  ///< Nodes that join from a snapshot, if one exists, when they have no store.
   std::set<NodeId> dead_;
-  std::map<Digest, std::string> demanded_;  ///< certificates, signed
+  std::map<Digest, std::string> demanded_;  ///< Signed certificates that must become final, by id.
 };
 
 }  // namespace kimberlite::whole_node

@@ -20,14 +20,14 @@ constexpr std::uint64_t kFallBehindDraw = 2302;
 constexpr std::uint64_t kFallBehindPerMille = 500;
 /// Certificates that are submitted while the survivors are stopped.
 constexpr int kCertificatesMissed = 3;
-/// Chance of a thousand that a disk which is given up is burnt indeed, and that its participant names another node also
-/// if it is not.
+/// The probability that a lost node's disk is really destroyed, and the probability that its participant registers a
+/// new node even if it is not.
 constexpr std::uint64_t kBurntPerMille = 600;
 constexpr std::uint64_t kGivenUpPerMille = 300;
-/// Longest that somebody takes for anything, in deltas.
+/// The longest that an operator takes for one step, in multiples of delta_ms.
 constexpr std::int64_t kStepDeltas = 20;
-/// How often operators try before all lines and clocks are mended, for a node may be behind the others, and before a
-/// rescue counts as impossible.
+/// Attempts before all links and clocks are repaired (a survivor may need to catch up), and attempts before the
+/// recovery counts as impossible.
 constexpr int kAttemptsInBadTimes = 10;
 constexpr int kAttemptsMax = 60;
 
@@ -47,7 +47,7 @@ void Disaster::strike() {
   deployment_.world.faults.add(Fault::kVotersGone);
   if (survivors_fall_behind_) let_survivors_fall_behind();
   lose_others();
-  // Once more if the nodes had made the epoch's last block themselves: it names none of the new ones.
+  // Repeat if the nodes had already certified the epoch's last block themselves, because that block names no new node.
   while (!end_epoch()) {
   }
 }
@@ -60,14 +60,14 @@ bool Disaster::end_epoch() {
   const BlockHeader last = carry_out(copies);
   for (const NodeId id : left_)
     if (id != proposer_) install_key(id);
-  // Until the others know of it, the one node that does may not be lost.
+  // The proposer must not be lost until the other survivors have the recovery block.
   why_ = {};
   wait_until([&] {
     if (last.rescue) deployment_.start_all();
     return std::ranges::all_of(
         left_, [&](NodeId id) { return !has_seat(id) || deployment_.oracle.reported_by(id) >= last.height; });
   });
-  install_key(proposer_);  // with a key that nobody knew it would have reached nobody
+  install_key(proposer_);  // Done last, because no peer would have accepted a key that it did not know yet.
   return last.rescue;
 }
 
@@ -101,7 +101,8 @@ bool Disaster::choose() {
                        deployment_.oracle.reported_by(id).value > 0;
     (whole ? left_ : lost_).push_back(id);
   }
-  // The product's own threshold sets up the worst case that it accepts. The oracle judges the outcome without it.
+  // The product's threshold is used only to set up the worst case that it accepts. The oracle checks the outcome
+  // independently.
   const std::size_t least = recovery_threshold(voters.size());
   if (left_.size() < least || voters.size() < 2 * least) return false;
   for (std::size_t i = left_.size(); i > 1; --i) std::swap(left_[i - 1], left_[random_.below(i)]);
@@ -190,7 +191,7 @@ std::optional<std::string> Disaster::propose() {
   if (deployment_.setting.broken == Broken::kTooFewStatements) files.push_back(empty_statement());
   Height longest;
   for (const NodeId id : left_) {
-    if (!has_seat(id)) continue;  // it withdrew when nobody was lost yet
+    if (!has_seat(id)) continue;  // This participant withdrew before the disaster.
     testify(id, files);
     const Height own = while_stopped(id, [](const auto& node) { return node.store.snapshot()->tip().height; });
     if (own >= longest) proposer_ = id;
@@ -206,7 +207,7 @@ std::optional<std::string> Disaster::propose() {
   return std::nullopt;
 }
 
-// As many as must sign, in any order, each a copy of its own.
+// Has a random quorum of participants sign the proposal, and returns one signed copy from each.
 std::vector<std::string> Disaster::sign(const std::string& proposal) {
   v1::RescueProposal unsigned_copy;
   KIMBERLITE_ASSERT(parse_strict(proposal, unsigned_copy, kRescueFileLimits), "a proposal parses");
@@ -241,7 +242,8 @@ BlockHeader Disaster::carry_out(const std::vector<std::string>& signed_copies) {
   return done->last;
 }
 
-// The end of the epoch may be what registered it: nobody needs the votes of the old one any more.
+// Restarts the node with its key in the newest validator set. Ending the epoch may have registered that key, and the
+// old key's votes are no longer needed.
 void Disaster::install_key(NodeId id) {
   const auto& voters = deployment_.oracle.log().newest_voters().validators.all();
   const auto seat = std::ranges::find(voters, deployment_.cast.code(id), &Validator::participant);

@@ -1,5 +1,6 @@
-// More than f voters are gone at once, for good as it seems. The operators of the others end the epoch with root keys,
-// as deploy/manual/rescue.md says. Who was taken for lost may come back at any moment. Not thread-safe.
+// Simulates disaster recovery. More than f validators are lost at once, and the surviving operators end the epoch with
+// root keys, as deploy/manual/rescue.md describes. A node that was presumed lost may return at any time. Not
+// thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -18,38 +19,40 @@ namespace kimberlite::whole_node {
 
 class Disaster {
  public:
-  /// `deployment` outlives it.
+  /// `deployment` must outlive this object.
   Disaster(Deployment& deployment, std::uint64_t seed);
 
-  /// Whether the seed has one.
+  /// Draws whether this run has a disaster.
   [[nodiscard]] bool is_drawn();
-  /// Does nothing if too few nodes could make a statement: no recovery is promised then. Violation L1 if operators
-  /// who do as the manual says do not get the network going. REQUIRES: no more disks are lost from now on.
+  /// Loses the validators and runs the recovery. Does nothing if too few nodes could make a statement, because no
+  /// recovery is promised then. Throws Violation L1 if the manual's procedure fails. REQUIRES: no further disks are
+  /// lost.
   void strike();
 
  private:
-  /// Draws who is left of the newest set; false if that is nobody whose word would do.
+  /// Draws the survivors from the newest validator set. Returns false if too few nodes could make a statement.
   bool choose();
   /// Stops the survivors while all others run undisturbed. If those are a quorum, they finalize blocks that no
   /// statement shows, and the oracle reports their loss.
   void let_survivors_fall_behind();
   void lose_others();
-  /// A statement, signed with a lost node's key, that shows no block at all.
+  /// Returns a statement that shows no block, signed with a lost node's key.
   [[nodiscard]] std::string empty_statement() const;
-  /// Whether the last block names the new nodes.
+  /// Runs one recovery. Returns whether the epoch's last block is a recovery block, which names the new nodes.
   bool end_epoch();
-  /// Whether the newest set names a node of this participant.
+  /// Returns whether the participant has a slot in the newest validator set.
   [[nodiscard]] bool has_seat(NodeId id) const;
-  /// Nothing, with `why_`, until the nodes that are left know enough.
+  /// Collects statements and returns a proposal. Returns nullopt and sets `last_error_` if the survivors cannot propose
+  /// yet.
   std::optional<std::string> propose();
-  /// Calls `what` with the node, which does not run.
+  /// Stops the node if it is running, and calls `what` with its opened store and journal.
   template <typename What>
   auto while_stopped(NodeId id, const What& what);
   void testify(NodeId id, std::vector<std::string>& files);
   [[nodiscard]] std::vector<std::string> sign(const std::string& proposal);
   /// Returns the block that ended the epoch.
   BlockHeader carry_out(const std::vector<std::string>& signed_copies);
-  /// Operators try, and go on trying while time passes.
+  /// Advances time until `done` returns true. Throws Violation L1 after too many attempts.
   void wait_until(const std::function<bool()>& done);
   void install_key(NodeId id);
   void wait();
@@ -57,9 +60,9 @@ class Disaster {
   Deployment& deployment_;
   simulation::Random random_;
   bool survivors_fall_behind_;
-  std::vector<NodeId> left_;  ///< their disks are whole
+  std::vector<NodeId> left_;  ///< Nodes whose disks are intact.
   std::vector<NodeId> lost_;
-  std::map<NodeId, std::string> letters_;  ///< signed, each names a new node
+  std::map<NodeId, std::string> letters_;  ///< Signed registrations of the replacement node keys.
   NodeId proposer_{};
   Error why_;
 };

@@ -20,15 +20,15 @@ namespace {
 const std::string kFolder = "/store";
 constexpr std::uint64_t kJournalBlockBytes = 4'096;
 const std::string kImportFolder = kFolder + ".import";
-/// What goes astray at once: a page, or a whole block of the store's log.
+/// Sizes of a misdirected write: a page, or a block of the store's write-ahead log.
 constexpr std::array<std::size_t, 2> kStrayBytes{4'096, 32'768};
 
 std::string path_of(const std::string& name, const std::string& folder = kFolder) {
   return folder + "/" + name;
 }
 
-// Of this process alone, in memory where that is to be had; it appears when the first file does. A process of the same
-// number, killed, may have left one.
+// Returns an unused folder path for this process, in /dev/shm if possible. Removes leftovers from a killed process that
+// had the same PID.
 std::filesystem::path new_folder() {
   static std::uint64_t made = 0;
   const std::filesystem::path memory = "/dev/shm";
@@ -38,8 +38,8 @@ std::filesystem::path new_folder() {
   return folder;
 }
 
-// A write that went astray: what belongs at one place stands at another, where something else is lost; or it never came
-// and what was there is read. False if the file has one place only.
+// Simulates a misdirected write by copying one block of the file over another. Returns false if the file has fewer than
+// two blocks.
 bool misdirect(std::string& bytes, simulation::Random& random) {
   const std::size_t size = kStrayBytes[random.below(kStrayBytes.size())];
   const std::size_t places = bytes.size() / size;
@@ -101,7 +101,7 @@ Result<std::unique_ptr<storage::Store>> Disk::open_store() {
   return storage::open_store({kFolder, chain_id_, genesis_state_}, *files_);
 }
 
-// As the start of a node goes about it (node/runtime/daemon/startup.cc), with files in memory.
+// Mirrors node startup (node/runtime/daemon/startup.cc), with in-memory files.
 DiskContents Disk::open(const PublicKey& key) {
   if (!store_) {
     const bool rotten = std::exchange(store_rotten_, false);
@@ -144,7 +144,8 @@ JournalImage* Disk::journal(const PublicKey& key) {
 bool Disk::notarized_first(const PublicKey& key, Epoch epoch, View view) {
   const JournalImage* const image = journal(key);
   if (image == nullptr) return false;
-  const auto copy = std::make_shared<JournalImage>(JournalImage{.bytes = image->bytes});  // reading may heal it
+  // Use a copy, because opening a journal may repair it.
+  const auto copy = std::make_shared<JournalImage>(JournalImage{.bytes = image->bytes});
   const auto votes = storage::VoteJournal::open(std::make_unique<ImageFile>(copy), key);
   if (!votes) return false;
   bool notarized = false;
@@ -199,9 +200,10 @@ void Disk::damage_journal(const PublicKey& key, simulation::Random& random, bool
   std::string& bytes = image->bytes;
   const std::uint64_t half = bytes.size() / 2;
   const std::uint64_t newest = image->newest_write % half / kJournalBlockBytes;
-  // Where nothing was written yet nothing is healed: that a journal has something there is for its unit tests.
+  // Damage only written blocks, because the journal does not repair unwritten ones. Its unit tests cover that case.
   const std::uint64_t block = (random.chance(500) ? newest : random.below(newest + 1)) * kJournalBlockBytes;
-  // Where a power cut tore one copy, a write that went astray over the other is refused, as it shall be.
+  // Misdirect a write only if both copies agree. If a power cut has torn one copy, the journal rightly rejects damage
+  // to the other.
   const bool alike = bytes.compare(block, kJournalBlockBytes, bytes, half + block, kJournalBlockBytes) == 0;
   const std::uint64_t damage = random.below(alike ? 3 : 2);
   const std::uint64_t place = random.below(kJournalBlockBytes);
@@ -230,8 +232,8 @@ void Disk::rot_store(simulation::Random& random) {
   store_rotten_ = true;
 }
 
-// RocksDB's own threads may be putting tables together: a copy of files from before and after that is none. So nothing
-// changed between the last two looks.
+// RocksDB may be compacting in the background, which would make a copy inconsistent. Read the files until two passes
+// agree.
 void Disk::back_up() {
   auto files = read_files();
   for (auto again = read_files(); again != files; again = read_files()) files = std::move(again);

@@ -1,6 +1,5 @@
-// The disk of one simulated machine: a real store on a file system in memory, and a vote journal for each key that the
-// node ever had. It outlives processes; what a crash leaves of writes under way, and what a backup holds, is decided
-// here. Not thread-safe.
+// The disk of one simulated machine: a real store on an in-memory file system, and a vote journal for each key that the
+// node has had. It outlives the node's processes, and models torn writes, corruption and backups. Not thread-safe.
 #pragma once
 
 #include <rocksdb/env.h>
@@ -22,64 +21,66 @@
 
 namespace kimberlite::whole_node {
 
-/// The bytes of a journal.
+/// The contents of a vote journal file.
 struct JournalImage {
   static constexpr std::uint64_t kNoCut = std::numeric_limits<std::uint64_t>::max();
   std::string bytes;
-  std::uint64_t bytes_until_power_cut{kNoCut};  ///< what is written after them is lost, though nobody is told
-  std::uint64_t newest_write{};                 ///< where the last write began, in whichever half
+  std::uint64_t bytes_until_power_cut{kNoCut};  ///< Writes beyond this many bytes are silently lost.
+  std::uint64_t newest_write{};                 ///< Offset of the last write, in either copy.
 };
 
-/// What a node may start with.
+/// The opened store and journal with which a node starts.
 struct DiskContents {
   storage::Store* store{};
-  std::unique_ptr<storage::VoteJournal> journal;  ///< null: this key may not vote
-  std::string follower_reason;                    ///< why, if so
+  std::unique_ptr<storage::VoteJournal> journal;  ///< Null if the key must not vote.
+  std::string follower_reason;                    ///< Why `journal` is null.
 };
 
 class Disk {
  public:
-  /// `genesis_state`: of a new store.
+  /// `genesis_state` initializes a new store.
   Disk(const Digest& chain_id, StateChanges genesis_state, std::uint64_t journal_bytes);
   ~Disk();
   Disk(const Disk&) = delete;
   Disk& operator=(const Disk&) = delete;
 
-  /// Opens what is there, or makes it new, as the start of a node does. Violation S4 if it cannot be opened.
+  /// Opens or creates the store and the key's journal, as node startup does. Throws Violation S4 if the store cannot be
+  /// opened, and S3 if the journal cannot.
   DiskContents open(const PublicKey& key);
-  /// REQUIRES: it was opened.
+  /// REQUIRES: open() was called.
   [[nodiscard]] storage::Store& store() { return *store_; }
-  /// The journal of a key; null if there is none.
+  /// Returns the key's journal, or null if there is none.
   [[nodiscard]] JournalImage* journal(const PublicKey& key);
-  /// Whether the journal of a key has a notarize vote of this view and after it the one that gives it up. Not if it has
-  /// the first alone: it may have forgotten the other.
+  /// Returns whether the key's journal has a notarize vote for this view, followed by a nullify vote. A notarize vote
+  /// by itself is not enough, because the journal may have lost an earlier nullify vote.
   [[nodiscard]] bool notarized_first(const PublicKey& key, Epoch epoch, View view);
 
   [[nodiscard]] bool has_store() const;
-  /// What was begun of a store, or the beginning of one. REQUIRES: !has_store().
+  /// Starts or resumes importing a store from a snapshot. REQUIRES: !has_store().
   std::unique_ptr<storage::StoreImport> open_import();
-  /// Whether the store says that this key must not vote again. False while the store is closed.
+  /// Returns whether the store marks the key as retired. Returns false while the store is closed.
   [[nodiscard]] bool key_retired(const PublicKey& key) const { return store_ && store_->key_retired(key); }
   [[nodiscard]] bool has_snapshot() const { return std::filesystem::exists(snapshots_folder_); }
-  /// Where snapshots of the state lie: in real files, of which only whole ones ever appear.
+  /// Returns the folder of state snapshots. These are real files, and only complete ones ever appear.
   [[nodiscard]] const std::filesystem::path& snapshots_folder() const { return snapshots_folder_; }
 
-  /// The process is gone: the store is closed, so that the next start reads it back from the files.
+  /// Closes the store, so that the next start reads it back from its files.
   void close() { store_.reset(); }
   void lose_all();
   void lose_store();
   void lose_journals() { journals_.clear(); }
-  /// Damage that the journal of a key must heal by itself, as only one of its two copies has it: a flipped bit, a write
-  /// that never came, or one that went astray. `both`: both copies have it. Nothing if there is no such journal.
-  /// REQUIRES: no process.
+  /// Damages one of the journal's two copies with a flipped bit, a lost write or a misdirected write, which the journal
+  /// must repair by itself. With `both`, damages both copies alike. Does nothing if the key has no journal. REQUIRES:
+  /// the node is not running.
   void damage_journal(const PublicKey& key, simulation::Random& random, bool both);
-  /// A bit of the newest writes to the store is flipped, or a part of them stands in the place of another. Where that
-  /// is noticed the operator deletes the store (deploy/OPERATE.md), otherwise it ends earlier. REQUIRES: no process.
+  /// Flips a bit in the store's write-ahead log, or misdirects a write within it. If the next open() detects the
+  /// damage, the store is deleted, as deploy/OPERATE.md instructs. Otherwise its log ends earlier. REQUIRES: the node
+  /// is not running.
   void rot_store(simulation::Random& random);
-  /// Remembers everything. REQUIRES: it was opened.
+  /// Takes a backup of the store and all journals. REQUIRES: open() was called.
   void back_up();
   [[nodiscard]] bool has_backup() const { return backup_.has_value(); }
-  /// Everything is as it was at the backup. REQUIRES: has_backup(), and no process.
+  /// Restores the backup. REQUIRES: has_backup(), and the node is not running.
   void restore();
 
  private:

@@ -1,6 +1,6 @@
-// Each envelope is opened once a process: n nodes in one process open the same ones, at every connection the whole pool
-// of the peer, and reading them took a quarter of a large network's time. What is opened never changes. The linker puts
-// this in the place of open_envelope (CMakeLists.txt, --wrap).
+// Caches the results of `open_envelope` for the whole process. All simulated nodes open the same envelopes, including a
+// peer's whole pool on each connection, which took a quarter of the time on large networks. Opened envelopes are
+// immutable, so they can be shared. The linker substitutes this wrapper (see --wrap in CMakeLists.txt).
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -19,7 +19,7 @@ Result<EnvelopePtr> wrapped_open_envelope(std::string_view signed_bytes,
 
 namespace {
 
-/// Answers remembered; when there are more, all are forgotten.
+/// The cache is cleared when it reaches this size.
 constexpr std::size_t kEnvelopesMax = 20'000;
 
 }  // namespace

@@ -1,5 +1,5 @@
-// The process of a whole node that makes its store from a snapshot: the real SnapshotSync over a store import in
-// memory, wired as node/runtime/daemon/snapshot_start.cc does, with simulated wires. Not thread-safe.
+// The process of a simulated node that is joining from a snapshot. It runs the real `SnapshotSync` on an in-memory
+// store import, wired as in node/runtime/daemon/snapshot_start.cc, over simulated connections. Not thread-safe.
 #pragma once
 
 #include <boost/asio/executor_work_guard.hpp>
@@ -23,10 +23,10 @@ class Joining {
     ProcessNetwork::Send send;
     ProcessNetwork::Punish punish;
     std::function<void()> named;
-    /// The store is in its place, or cannot be made.
+    /// Called when the store is complete, or with an error if it cannot be built.
     std::function<void(const Result<void>&)> done;
   };
-  /// `options` as for a node that runs; what they refer to outlives this.
+  /// The objects that `options` refers to must outlive this object.
   Joining(const ProcessOptions& options, std::unique_ptr<storage::StoreImport> import, Hooks hooks);
   Joining(const Joining&) = delete;
   Joining& operator=(const Joining&) = delete;
@@ -37,7 +37,7 @@ class Joining {
   void disconnected(const PublicKey& peer);
   void receive(const PublicKey& peer, const std::string& bytes);
   [[nodiscard]] const ProcessNetwork& network() const { return network_; }
-  /// How much of the log it has.
+  /// Returns how much of the log has been imported.
   [[nodiscard]] LogSize log_size() const { return import_->log_size(); }
 
  private:

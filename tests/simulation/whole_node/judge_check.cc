@@ -1,5 +1,5 @@
-// The judge before a court of its own: for each thing that it may say of a log, an answer, a vote or a pair of votes, a
-// made-up one that lets it say just that. What canaries provoke (checks.cc) is not repeated.
+// Tests the oracle itself. For each violation that it can report about a log, response, vote or piece of evidence, a
+// fabricated input triggers exactly that report. Violations that the canaries in checks.cc trigger are not repeated.
 #include <functional>
 #include <string>
 #include <vector>
@@ -19,7 +19,7 @@ using simulation::Violation;
 constexpr std::int64_t kCalmMs = 20'000;
 constexpr int kCertificates = 3;
 
-/// Whether `act` ends in a violation that says these words.
+/// Checks that `act` throws a violation whose message contains `expected_text`.
 bool says(const std::string& words, const std::function<void()>& act) {
   std::string seen = "nothing";
   try {
@@ -49,7 +49,7 @@ std::vector<FinalBlock> log_of(const storage::Snapshot& state) {
   return blocks;
 }
 
-/// The last block of a log with a record that was altered, or other leaves.
+/// Replays a log after applying `alter` to its last block.
 void replay_altered(const GenesisDocument& genesis, std::vector<FinalBlock> log,
                     const std::function<void(BlockHeader& header, std::vector<std::string>& leaves)>& alter) {
   Replay replay(genesis);
@@ -106,8 +106,8 @@ bool judges_words(Deployment& calm) {
          good;
 }
 
-/// A judge who heard nothing yet is told that the proposer of a final block gave its view up before: its journal, which
-/// has the notarize vote alone, excuses nothing, for it may have forgotten the other.
+/// Shows a fresh oracle a nullify vote from the proposer of a final block, and then its notarize vote. The journal has
+/// only the notarize vote, which must not excuse that order, because the journal may have lost the nullify vote.
 bool judges_order(Deployment& calm, const FinalBlock& final) {
   const BlockHeader header = *decode_block_leaf(final.record);
   const NodeId proposer = calm.cast.id_of(header.proposer);

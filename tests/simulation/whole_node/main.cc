@@ -1,6 +1,6 @@
-// node_simulation: runs seeds through whole nodes in one process, one thread and virtual time; a failing one is printed
-// with the command that plays it again. A table of the faults closes every series. Not covered here: TLS and sockets,
-// the API, races between threads (tests/unit, tests/cluster), disks that report errors.
+// node_simulation: runs seeded simulations of whole nodes in one process, on one thread, in virtual time. It prints the
+// command that reproduces a failing seed, and ends with a table of the injected faults. Not covered: TLS, sockets, the
+// API, races between threads (see tests/unit and tests/cluster), and disks that return errors.
 #include "node/runtime/machine/log.h"
 #include "tests/simulation/program.h"
 #include "tests/simulation/whole_node/checks.h"

@@ -4,24 +4,24 @@ namespace kimberlite::whole_node {
 namespace {
 
 constexpr std::uint64_t kDraw = 1725;
-/// Chance of a thousand that stores are lost in a run, how often at most, and until when.
+/// Store losses: their probability per run, their maximum number, and the period in which they occur.
 constexpr std::uint64_t kStoresPerMille = 250;
 constexpr std::uint64_t kStoresPerMilleWithSnapshots = 600;
 constexpr std::int64_t kStoresMax = 4;
 constexpr std::int64_t kStoresCertainly = 20;
 constexpr std::int64_t kUntilDeltas = 120;
-/// Chance of a thousand that the same node is hit again, and that it is started soon.
+/// The probability that the same node is hit again, and the probability that a hit node is restarted soon.
 constexpr std::uint64_t kAgainPerMille = 500;
 constexpr std::uint64_t kSoonPerMille = 500;
 constexpr std::int64_t kSoonDeltas = 5;
-/// Chance of a thousand that nodes are killed while they make their store, and how often that is tried.
+/// The probability that joining nodes are killed in a run, and the interval between attempts.
 constexpr std::uint64_t kKillsPerMille = 500;
 constexpr std::int64_t kKillMsMin = 500;
 constexpr std::int64_t kKillMsMax = 10'000;
-/// And that a store is lost when everything else gets well.
+/// The probability that a store is lost just as all other faults end.
 constexpr std::uint64_t kLastPerMille = 400;
 
-/// Chance of a thousand that disks are damaged in a run, how often at most, and that it is a store.
+/// Disk damage: the random stream's salt, its probability per run, its maximum number, and the share that hits stores.
 constexpr std::uint64_t kDamageDraw = 2110;
 constexpr std::uint64_t kDamagePerMille = 300;
 constexpr std::int64_t kDamageMax = 20;
@@ -100,7 +100,7 @@ void Misfortunes::lose_store() {
 }
 
 void Misfortunes::start_soon(NodeId id, simulation::Random& random) {
-  if (!random.chance(kSoonPerMille)) return;  // as chaos starts whoever is down
+  if (!random.chance(kSoonPerMille)) return;  // Otherwise the regular fault schedule restarts the node.
   deployment_.world.after(random.between(0, kSoonDeltas * deployment_.delta_ms()), [this, id] {
     if (active_) deployment_.start(id);
   });

@@ -1,6 +1,6 @@
-// Faults that joined the simulation after those of chaos.h. They are drawn apart from everything else: a seed that does
-// not meet them plays as it did before. They keep to what chaos keeps to: at most f nodes are impaired at any time.
-// Not thread-safe.
+// Injects lost stores, damaged disks and crashes during snapshot joins, in addition to the faults of
+// tests/simulation/chaos.h. It uses separate random streams, so it does not change the runs of seeds that draw none of
+// these faults. At most f nodes are impaired at any time. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -13,26 +13,27 @@ namespace kimberlite::whole_node {
 
 class Misfortunes {
  public:
-  /// `deployment` outlives it, and it outlives the world's events.
+  /// `deployment` must outlive this object, and this object must outlive the world's events.
   Misfortunes(Deployment& deployment, std::uint64_t seed);
-  /// In some runs, as the seed says, they come from now on.
+  /// Schedules faults, if the seed selects any.
   void begin();
-  /// In this run stores are lost from now on, and often.
+  /// Schedules frequent store losses, regardless of the seed.
   void begin_certainly();
-  /// In this run disks are damaged from now on, and often.
+  /// Schedules frequent disk damage, regardless of the seed.
   void begin_damage();
-  /// No more of them but a last one.
+  /// Stops injecting faults, possibly after one last store loss.
   void end();
 
  private:
   void lose_stores(std::int64_t times);
   void lose_store();
   void kill_joining();
-  /// Journals of anybody, stores of at most f.
+  /// Schedules damage to the journal of any node, or to the stores of at most f nodes.
   void damage_disks(std::int64_t times);
   void damage_disk();
   void start_soon(NodeId id, simulation::Random& random);
-  /// Whoever may lose its store: within f, and nobody who is impaired for another reason.
+  /// Picks a node that may lose its store without exceeding f impaired nodes. Skips nodes that are impaired for another
+  /// reason.
   [[nodiscard]] std::optional<NodeId> victim();
 
   Deployment& deployment_;

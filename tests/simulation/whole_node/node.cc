@@ -22,7 +22,7 @@ constexpr std::uint64_t kSlowStartPerMille = 100;
 constexpr std::int64_t kSlowStartMs = 500;
 constexpr std::int64_t kClockStartMsMax = 1'000'000'000;
 
-// Other rules show in the state; the simplest other rule is another beginning.
+// Returns the genesis state. kOtherRules simulates different rules in the simplest way, with a different initial state.
 StateChanges first_state(const Setting& setting) {
   StateChanges state = ledger::genesis_state(setting.cast.genesis());
   if (setting.broken == Broken::kOtherRules) state["other"] = "rules";
@@ -52,7 +52,7 @@ void Node::note(const char* words) {
   setting_.world.note(id_, life_, [&] { return std::string(words); });
 }
 
-// ---- the process --------------------------------------------------------------------------------------------------
+// ---- Process lifecycle ----
 
 void Node::start() {
   if (up()) return;
@@ -85,7 +85,7 @@ void Node::start() {
   }
   ++life_;
   note("STARTS");
-  // Peers may be there before the core is: what they say waits behind its start.
+  // Peers may connect before the core starts. Their messages are queued until then.
   const std::int64_t starts_in_ms = setting_.world.random().chance(kSlowStartPerMille) ? kSlowStartMs : 0;
   starting_ = true;
   deferred_.emplace_back([this] { process_->start(); });
@@ -109,7 +109,7 @@ ProcessOptions Node::process_options() const {
           .undecided_bytes_max = setting_.undecided_bytes_max};
 }
 
-// As a node whose sync.from is "snapshot" begins.
+// Starts the node as if sync.from were "snapshot".
 void Node::join() {
   setting_.world.faults.add(Fault::kSnapshotBegun);
   setting_.time.enter(clocks_);
@@ -133,7 +133,7 @@ void Node::join() {
   setting_.wires.review(id_);
 }
 
-// The node's own network begins anew.
+// Restarts the node on its imported store, which also resets its connections.
 void Node::joined(const Result<void>& result) {
   if (!result) throw simulation::Violation("L1", "node " + std::to_string(id_) + ": " + result.error().to_string());
   setting_.world.faults.add(Fault::kSnapshotDone);
@@ -149,7 +149,7 @@ Epoch Node::own_epoch() const {
 bool Node::is_cut_off() const {
   const Replay& log = setting_.oracle.log();
   const Epoch own = own_epoch();
-  // Where nobody can be spared, whoever has a new key may be the only one who knows how the epoch before it ended.
+  // With f = 0, a peer with a new key may be the only one that knows how the previous epoch ended.
   const ValidatorSet* voters = log.voters(own);
   const std::uint64_t behind_max = voters != nullptr && voters->faulty() == 0 ? 0 : 1;
   return log.newest_voters().epoch.value > own.value + behind_max;
@@ -159,7 +159,8 @@ bool Node::is_behind() const {
   return setting_.oracle.log().newest_voters().epoch > own_epoch();
 }
 
-// What the operator of a node whose log names the keys of long ago learns from the others (deploy/OPERATE.md).
+// Returns the current peer keys that the operator configures for a node whose log has only outdated ones
+// (deploy/OPERATE.md).
 std::map<std::string, PublicKey> Node::known_keys() const {
   std::map<std::string, PublicKey> keys;
   if (!is_cut_off() && !keys_learned_) return keys;
@@ -187,7 +188,7 @@ void Node::stop() {
   forget_process();
 }
 
-// What was being written may have reached the disk, the journal's in part.
+// Decides which in-flight writes reach the disk in a crash. A journal write may be torn.
 void Node::leave_writes() {
   simulation::Random& random = setting_.world.random();
   const bool writing = !journal_writer_.waiting.empty() || !store_writer_.waiting.empty();
@@ -212,13 +213,14 @@ void Node::forget_process() {
   store_writer_ = {};
   deferred_.clear();
   starting_ = false;
-  at_work_.clear();  // before the disk: a task may hold a state of the store, and so its files open
+  // Clear these before closing the disk: a task may hold a store snapshot, which keeps its files open.
+  at_work_.clear();
   armed_for_.reset();
   paused_until_ms_ = disk_stalled_until_ms_ = 0;
   if (!up()) return;
   process_.reset();
   joining_.reset();
-  snapshot_.reset();  // while it lives the store cannot be closed
+  snapshot_.reset();  // The store cannot be closed while a snapshot exists.
   JournalImage* const journal = disk_.journal(running_key_);
   if (setting_.broken == Broken::kForgetfulJournal && journal != nullptr)
     journal->bytes.assign(journal->bytes.size(), '\0');
@@ -227,7 +229,7 @@ void Node::forget_process() {
 
 void Node::run(std::function<void()> action) {
   if (!up()) return;
-  // What waits comes first: a pause may be over by the clock before it ends.
+  // Keep the order of queued actions: a pause may have expired by the clock before resume() has run.
   if (paused() || starting_ || !deferred_.empty())
     deferred_.push_back(std::move(action));
   else
@@ -287,9 +289,9 @@ void Node::set_clock_rate(std::int64_t per_mille) {
   arm(std::exchange(armed_for_, std::nullopt));
 }
 
-// ---- workers and disk ---------------------------------------------------------------------------------------------
+// ---- Workers and disk ----
 
-// As a pool of threads: what is posted together may be done in another order.
+// Runs the task after a random delay, so that tasks can finish out of order, as in a thread pool.
 void Node::on_worker(Task task) {
   const std::uint64_t number = ++tasks_posted_;
   at_work_.emplace(number, std::move(task));
@@ -314,7 +316,7 @@ void Node::write(Writer& writer) {
   ++batches_written_;
   task();
   if (!setting_.world.random().chance(setting_.crash_per_mille)) return;
-  // On disk, and nobody will hear of it.
+  // Crash after the write is durable, but before its completion is handled.
   setting_.world.faults.add(Fault::kCrashInStep);
   setting_.world.after(0, [this, life = life_] {
     if (life == life_ && up()) crash();
@@ -327,7 +329,7 @@ void Node::stall_disk(std::int64_t ms) {
   disk_stalled_until_ms_ = std::max(disk_stalled_until_ms_, setting_.world.now_ms() + ms);
 }
 
-// ---- what comes and goes ------------------------------------------------------------------------------------------
+// ---- Clients and peers ----
 
 void Node::submit(const std::string& signed_envelope, runtime::SubmitCallback answered) {
   auto envelope = open_envelope(signed_envelope, setting_.cast.genesis().chain_id);

@@ -1,7 +1,7 @@
-// One whole node in a simulation: the real runtime::Core with everything below it (consensus, execution, pool,
-// catch-up, epochs, checkpoints, the opening of frames, the store, the vote journal), wired as
-// node/runtime/daemon/node.cc wires it, on simulated time, wires and disk. A crash can come between a write and its
-// sync, and between a sync and what it releases. Not covered: TLS and sockets, the API, threads. Not thread-safe.
+// One simulated whole node. It runs the real `runtime::Core` and everything below it (consensus, execution, pool,
+// catch-up, epochs, checkpoints, frame parsing, store and vote journal) on simulated time, connections and disk, wired
+// as in node/runtime/daemon/node.cc. A crash can occur between a write and its sync, or between a sync and the actions
+// that wait for it. Not covered: TLS, sockets, the API and threads. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -27,28 +27,29 @@
 
 namespace kimberlite::whole_node {
 
-/// Deliberately broken nodes, each of which the oracle must notice.
+/// Deliberate defects that the oracle must detect. S1 to S6, L1 and Q1 are the violated properties, as defined in
+/// consensus/README.md.
 enum class Broken : std::uint8_t {
   kNothing,
-  kForgetfulJournal,  ///< a crash loses synced votes: S3
-  kForgetfulStore,    ///< a crash brings an old store back, and nobody says so: S4
-  kJournalWithStore,  ///< whoever loses the store loses the journal too, and nobody says so: S3
-  kOtherRules,        ///< what is final at one node is not what it says: S5
-  kLawless,           ///< what the rules refuse is accepted, beside a liar: S2
-  kFastClocks,        ///< every wall clock runs an hour ahead: S2
-  kRottenJournals,    ///< both copies of a journal rot alike: S3
-  kForgottenVow,      ///< whoever testified for a rescue votes on: S1
-  kTooFewStatements,  ///< a recovery lacks one statement, and an empty one takes its place: S1
-  kTooManyDead,       ///< f + 1 validators never come back: L1
-  kRestless,          ///< one node has new work every minute: Q1
-  kUnknownLiar,       ///< one liar passes for honest: S3, S6
-  kTooManyLiars,      ///< f + 1 liars: S1
-  kAnySignature,      ///< signatures are not looked at, and a member lies: S1
-  kAnySnapshot,       ///< a node that joins looks at none, and a member forges a snapshot: S1
-  kAnyRange,          ///< nor are proofs of stretches of the log: the node stops itself
+  kForgetfulJournal,  ///< A crash loses synced votes (S3).
+  kForgetfulStore,    ///< A crash silently restores an old store (S4).
+  kJournalWithStore,  ///< Losing the store silently loses the journal too (S3).
+  kOtherRules,        ///< Nodes have a different state than replaying their log gives (S5).
+  kLawless,           ///< Nodes accept invalid envelopes, and a node is Byzantine (S2).
+  kFastClocks,        ///< Every wall clock is an hour ahead (S2).
+  kRottenJournals,    ///< Both copies of a journal get the same damage (S3).
+  kForgottenVow,      ///< A node keeps voting after its recovery statement (S1).
+  kTooFewStatements,  ///< An empty statement replaces one that a recovery needs (S1).
+  kTooManyDead,       ///< f + 1 validators never return (L1).
+  kRestless,          ///< One node gets new work every minute (Q1).
+  kUnknownLiar,       ///< The oracle treats a Byzantine node as honest (S3, S6).
+  kTooManyLiars,      ///< f + 1 nodes are Byzantine (S1).
+  kAnySignature,      ///< Nodes skip signature checks, and a node is Byzantine (S1).
+  kAnySnapshot,       ///< Joining nodes skip signature checks, and a peer forges a snapshot (S1).
+  kAnyRange,          ///< Nodes skip the proofs of log ranges, and must then halt themselves.
 };
 
-/// What all nodes of a run share.
+/// The environment and parameters that all nodes of a run share.
 struct Setting {
   FrameWorld& world;
   VirtualTime& time;
@@ -57,40 +58,41 @@ struct Setting {
   Oracle& oracle;
   std::int64_t delta_ms{};
   std::int64_t heartbeat_ms{};
-  std::int64_t disk_ms_max{5};          ///< longest sync
-  std::int64_t execute_ms_max{5};       ///< longest task of a worker
-  std::uint64_t journal_bytes{};        ///< size of a journal
-  std::uint64_t kept_per_mille{};       ///< chance that a crash leaves what was being written on the disk
-  std::uint64_t reopened_per_mille{};   ///< chance that a start reads the store from its files
-  std::uint64_t crash_per_mille{};      ///< chance of a crash right after something reached the disk
-  std::uint64_t snapshot_every{};       ///< blocks between snapshots of the state; 0: none is taken
-  std::size_t undecided_blocks_max{};   ///< that a node holds in memory
-  std::uint64_t undecided_bytes_max{};  ///< on disk, before a node takes small blocks only
+  std::int64_t disk_ms_max{5};          ///< Maximum duration of a sync.
+  std::int64_t execute_ms_max{5};       ///< Maximum duration of a worker task.
+  std::uint64_t journal_bytes{};        ///< Size of a vote journal.
+  std::uint64_t kept_per_mille{};       ///< Probability that in-flight writes reach the disk in a crash.
+  std::uint64_t reopened_per_mille{};   ///< Probability that a start reopens the store from its files.
+  std::uint64_t crash_per_mille{};      ///< Probability of a crash right after a write.
+  std::uint64_t snapshot_every{};       ///< Blocks between state snapshots. 0 disables them.
+  std::size_t undecided_blocks_max{};   ///< Undecided blocks that a node keeps in memory.
+  std::uint64_t undecided_bytes_max{};  ///< Undecided bytes on disk above which a node accepts only small blocks.
   Broken broken{Broken::kNothing};
 };
 
 class Node final : public Terminal {
  public:
-  /// Stands still until start().
+  /// The node does not run until start() is called.
   Node(Setting& setting, NodeId id);
   ~Node() override;
   Node(const Node&) = delete;
   Node& operator=(const Node&) = delete;
 
-  /// What it says and hears goes through this shell from now on.
+  /// Routes all of the node's messages through `interceptor`.
   void wear(std::unique_ptr<Shell> shell) { shell_ = std::move(shell); }
-  /// Starts with the key that the machine has. Refused, as a real node does, by a clock far behind the newest block.
+  /// Starts the node with its configured key. Like a real node, it refuses to start if its clock is far behind the
+  /// newest block.
   void start();
-  /// Whether later starts without a store make it from a snapshot of the peers (sync.from).
+  /// Sets whether a later start without a store joins from a snapshot (the sync.from setting).
   void sync_by_snapshot(bool yes) { by_snapshot_ = yes; }
-  /// The process ends at once, with what was on its way to the disk lost or, by chance, kept in part.
+  /// Ends the process immediately. In-flight writes are lost or, at random, partly kept.
   void crash();
-  /// The process ends as asked: everything on its way is written. REQUIRES: up().
+  /// Stops the process cleanly, after finishing all pending writes. REQUIRES: up().
   void stop();
-  /// The key for the next start.
+  /// Sets the key for the next start.
   void set_key(const PublicKey& key) { configured_key_ = key; }
   [[nodiscard]] const PublicKey& configured_key() const { return configured_key_; }
-  /// Every key with which it ever ran.
+  /// Returns every key that the node has run with.
   [[nodiscard]] const std::set<PublicKey>& used_keys() const { return used_keys_; }
 
   void pause(std::int64_t ms);
@@ -103,38 +105,37 @@ class Node final : public Terminal {
   [[nodiscard]] Disk& disk() { return disk_; }
   [[nodiscard]] const Disk& disk() const { return disk_; }
 
-  /// A client hands an envelope in and waits; `answered` is called once unless the process ends first. REQUIRES:
-  /// started().
+  /// Submits a client's envelope. `on_result` is called once, unless the process ends first. REQUIRES: started().
   void submit(const std::string& signed_envelope, runtime::SubmitCallback answered);
 
   [[nodiscard]] NodeId id() const { return id_; }
-  /// Whether the core runs: peers may be connected a little earlier.
+  /// Returns whether the core is running. Peers may connect slightly earlier.
   [[nodiscard]] bool started() const { return process_ != nullptr && process_->started(); }
-  /// Whether it makes its store from a snapshot: it has no state yet.
+  /// Returns whether the node is building its store from a snapshot, and so has no state yet.
   [[nodiscard]] bool joining() const { return joining_ != nullptr; }
-  /// How much of the log it has meanwhile. REQUIRES: joining().
+  /// Returns how much of the log has been imported. REQUIRES: joining().
   [[nodiscard]] LogSize imported() const { return joining_->log_size(); }
-  /// Size of the log in the snapshot that it offers; nothing if it has none. REQUIRES: started().
+  /// Returns the log size of the snapshot that the node offers, or nullopt if it has none. REQUIRES: started().
   [[nodiscard]] std::optional<LogSize> snapshot_size() const;
-  /// Counts processes.
+  /// Returns a counter that changes whenever a process starts or ends.
   [[nodiscard]] std::uint64_t life() const { return life_; }
   /// REQUIRES: started().
   [[nodiscard]] runtime::CoreStatus status() const;
   [[nodiscard]] const storage::Snapshot& state() const { return *snapshot_; }
-  /// Whether its log ends so many epochs ago that it may know nobody's key any more.
+  /// Returns whether the node is so many epochs behind that it may not know any peer's current key.
   [[nodiscard]] bool is_cut_off() const;
-  /// Whether the newest epoch has not begun for it.
+  /// Returns whether the node has not reached the newest epoch.
   [[nodiscard]] bool is_behind() const;
-  /// From its next start on it names the keys that the others have today, as its operator heard from theirs.
+  /// Configures the other nodes' current keys from the next start, as if the operator had obtained them.
   void learn_keys() { keys_learned_ = true; }
   [[nodiscard]] bool keys_learned() const { return keys_learned_; }
-  /// The newest published checkpoint. REQUIRES: up().
+  /// Returns the newest published checkpoint. REQUIRES: up().
   [[nodiscard]] runtime::Checkpoints::Note checkpoint() const;
-  /// Of the longest prefix that it signed since it started; 0 if none. REQUIRES: up().
+  /// Returns the largest log size that the node has signed since it started, or 0. REQUIRES: up().
   [[nodiscard]] LogSize signed_size() const;
-  /// Whether its pool has this envelope, not final yet. REQUIRES: up().
+  /// Returns whether the envelope is pending in the node's pool. REQUIRES: up().
   [[nodiscard]] bool holds(const Digest& envelope) const;
-  /// Batches written to journals and store since the run began.
+  /// Returns the number of batches written to the journals and the store during the run.
   [[nodiscard]] std::uint64_t batches_written() const { return batches_written_; }
 
   [[nodiscard]] bool up() const override { return process_ != nullptr || joining(); }
@@ -147,7 +148,7 @@ class Node final : public Terminal {
   void received(const PublicKey& peer, std::shared_ptr<const std::string> frame) override;
 
  private:
-  /// A thread that writes.
+  /// A simulated writer thread.
   struct Writer {
     std::int64_t free_at_ms{};
     std::deque<Task> waiting;
@@ -156,8 +157,8 @@ class Node final : public Terminal {
   void join();
   void joined(const Result<void>& result);
   [[nodiscard]] ProcessOptions process_options() const;
-  /// Runs something of the process and then its core thread, until it has nothing to do; when it is awake, and not in
-  /// another life.
+  /// Runs `action`, and then the core thread until it is idle. Defers both while the node is paused or starting, and
+  /// drops them if it is down.
   void run(std::function<void()> action);
   void run_now(const std::function<void()>& action);
   [[nodiscard]] std::map<std::string, PublicKey> known_keys() const;
@@ -184,19 +185,19 @@ class Node final : public Terminal {
   std::unique_ptr<Shell> shell_;
   bool keys_learned_{};
   bool by_snapshot_{};
-  bool made_from_snapshot_{};  ///< nobody looked at the store yet
+  bool made_from_snapshot_{};  ///< The oracle has not checked the imported store yet.
   std::uint64_t batches_written_{};
   std::uint64_t tasks_posted_{};
 
-  // Lost when the process ends.
+  // The remaining members belong to the current process.
   std::unique_ptr<Process> process_;
-  std::unique_ptr<Joining> joining_;  ///< before it
+  std::unique_ptr<Joining> joining_;  ///< Set instead of `process_` while joining from a snapshot.
   std::uint64_t life_{};
   std::int64_t paused_until_ms_{};
   std::int64_t disk_stalled_until_ms_{};
   bool starting_{};
-  std::deque<std::function<void()>> deferred_;  ///< what happened during the start or a pause, in order
-  std::map<std::uint64_t, Task> at_work_;       ///< of the workers
+  std::deque<std::function<void()>> deferred_;  ///< Actions queued during startup or a pause, in order.
+  std::map<std::uint64_t, Task> at_work_;       ///< Tasks posted to the workers, by number.
   Writer journal_writer_;
   Writer store_writer_;
   std::optional<TimeMs> armed_for_;

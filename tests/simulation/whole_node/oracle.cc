@@ -29,7 +29,7 @@ std::string node_name(NodeId node) {
   return "node " + std::to_string(node);
 }
 
-// A liar's vote may be of no kind that there is.
+// Returns the name of a vote kind. A Byzantine node may send an invalid one.
 std::string kind_words(v1::VoteKind kind) {
   constexpr std::string_view kPrefix = "VOTE_KIND_";
   return v1::VoteKind_IsValid(kind) ? v1::VoteKind_Name(kind).substr(kPrefix.size())
@@ -47,7 +47,7 @@ void Oracle::started(NodeId node, const storage::Snapshot& state) {
     throw Violation("S4", node_name(node) + " comes back at height " + std::to_string(state.tip().height.value) +
                               " and had reported " + std::to_string(reported_by_[node].value));
   }
-  // What reached the disk at a crash was reported by nobody yet.
+  // Blocks that reached the disk during a crash may not have been reported by any node yet.
   if (state.tip().height > log_.height()) extend(node, state);
   check_tip(node, state);
   reported_by_[node] = state.tip().height;
@@ -111,7 +111,8 @@ void Oracle::committed(NodeId node, const storage::Snapshot& state, const std::s
 
 void Oracle::check_finalization(NodeId node, const storage::Snapshot& state, const std::string& finalization) const {
   const auto certificate = runtime::decode_certificate(finalization);
-  if (!certificate || certificate->block != state.tip().block) return;  // in the middle of catching up there is none
+  // There is no matching certificate during catch-up.
+  if (!certificate || certificate->block != state.tip().block) return;
   const ValidatorSet* voters = log_.voters(certificate->epoch);
   const auto verified =
       voters == nullptr ? fail(Reason::FIELD_OUT_OF_RANGE, "epoch", "unknown")

@@ -1,9 +1,10 @@
-// The judge of whole nodes. It sees what nodes commit, what they send and what they answer their clients, and holds it
-// against a replay of its own and its own book of votes:
-//   S1 agreement, S2 validity, S3 no equivocation, S4 durability, S5 determinism, S6 checkpoints
-//   (consensus/README.md, "What must hold"), and that honest nodes find no fault with one another.
-// Of liars it demands nothing, and whatever is found out about them is right. It does not see disks, clocks or the
-// insides of a core. Not thread-safe.
+// The test oracle of the whole-node simulation. It observes what nodes commit, send and report to clients, and compares
+// that with its own replay of the log and its own record of votes. It checks these properties from consensus/README.md:
+// S1 agreement, S2 validity, S3 no equivocation, S4 durability, S5 determinism and S6 checkpoints. It also checks that
+// honest nodes never penalize each other.
+//
+// Byzantine nodes are exempt, and any accusation against them is accepted. The oracle does not inspect disks, clocks or
+// a core's internals. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -33,41 +34,41 @@ namespace kimberlite::whole_node {
 
 class Oracle {
  public:
-  /// All references outlive it.
+  /// All references must outlive the oracle.
   Oracle(const Cast& cast, std::size_t nodes, const VirtualTime& time);
 
-  /// A node's process begins with this state on its disk.
+  /// Called when a node starts with this state on its disk.
   void started(NodeId node, const storage::Snapshot& state);
-  /// A node has committed up to this state, by this finalization.
+  /// Called when a node has committed up to this state, with the finalization certificate.
   void committed(NodeId node, const storage::Snapshot& state, const std::string& finalization);
-  /// A node that runs with this key handed a frame to the network.
+  /// Called when a node that runs with `key` sends a frame.
   void sent(NodeId node, const PublicKey& key, const std::shared_ptr<const std::string>& frame);
-  /// A node told a client what became of its envelope.
+  /// Called when a node reports an envelope's outcome to a client.
   void answered(NodeId node, const Digest& envelope, const runtime::SubmitResult& result) const;
   /// A node reports a recovery that conflicts with a final block. That is S1 if it is right, and a false alarm if not.
   void found_conflict(NodeId node) const;
-  /// A node refuses what a peer sent.
+  /// Called when a node penalizes a peer for a message.
   void punished(NodeId node, const PublicKey& peer, const Error& why) const;
 
-  /// This node is a liar, with whatever key.
+  /// Exempts the node from all checks, under any of its keys.
   void distrust(NodeId node) { liars_.insert(node); }
   [[nodiscard]] bool distrusts(NodeId node) const { return liars_.contains(node); }
-  /// A node's log may begin anew.
+  /// Allows the node's log to restart from height 0.
   void disk_lost(NodeId node) { reported_by_[node] = Height{}; }
-  /// A node was put back to an old state; its key may contradict what it said.
+  /// Called when a node is restored from a backup. Its key may then contradict its earlier votes.
   void rolled_back(NodeId node, const PublicKey& key);
 
   [[nodiscard]] const Replay& log() const { return log_; }
-  /// How far a node's log reaches on its disk, as it last said; 0 of a liar.
+  /// Returns the durable height that the node last reported, or 0 for a Byzantine node.
   [[nodiscard]] Height reported_by(NodeId node) const { return reported_by_[node]; }
-  /// Called when a final block decided another set.
+  /// Called when a final block changes the validator set.
   std::function<void(const ledger::VotingSet&)> voters_changed;
-  /// Tells whether a node's journal has the notarize vote of a view before the one that gives it up. On the wires the
-  /// order may be another: the first may have been cast when nobody was connected, and be repeated later.
+  /// Returns whether a node's journal has a view's notarize vote before its nullify vote. The network may show the
+  /// opposite order, if the notarize vote was cast while no peer was connected and resent later.
   std::function<bool(NodeId, const PublicKey&, const consensus::Vote&)> notarized_first;
-  /// Whether the whole log of a node, and the state at its end, is what was replayed; S1, S5 if not.
+  /// Checks the node's whole log and latest state against the replay. Throws Violation S1 or S5 on a mismatch.
   void compare(NodeId node, const storage::Snapshot& state) const;
-  /// The evidence that an honest node keeps, each a pair of votes; S3 if it is against a key that contradicts nothing.
+  /// Checks the evidence that an honest node has stored. Throws Violation S3 if it accuses an honest key.
   void check_evidence(NodeId node, const std::vector<std::string>& evidence) const;
 
  private:
@@ -79,11 +80,12 @@ class Oracle {
   void compare_state(NodeId node, const storage::Snapshot& state) const;
   void extend(NodeId node, const storage::Snapshot& state);
   [[nodiscard]] bool may_contradict(const PublicKey& key) const;
-  /// S2: at most f clocks are wrong, so that among a quorum somebody saw a block dated further ahead than allowed.
+  /// Checks S2 for the block's timestamp. At most f clocks are wrong, so no quorum may accept a block that is dated too
+  /// far ahead.
   void check_time(const BlockHeader& header) const;
   void check_tip(NodeId node, const storage::Snapshot& state) const;
   void check_finalization(NodeId node, const storage::Snapshot& state, const std::string& finalization) const;
-  /// Whether root keys ended the epoch with the block that the log has there.
+  /// Checks that root keys ended the epoch with the log's block at `height`.
   [[nodiscard]] Result<void> check_rescued(const consensus::QuorumCertificate& certificate, const ValidatorSet& voters,
                                            Height height) const;
   void check_vote(NodeId node, const PublicKey& key, const consensus::Vote& vote);
@@ -96,10 +98,10 @@ class Oracle {
   std::map<std::tuple<PublicKey, Epoch, View>, Spoken> spoken_;
   std::set<PublicKey> excused_;
   std::set<NodeId> liars_;
-  std::shared_ptr<const std::string> last_frame_;  ///< one frame for all peers is looked at once
+  std::shared_ptr<const std::string> last_frame_;  ///< Ensures that a broadcast is checked only once.
 };
 
-/// A frame in a few words, for the trace.
+/// Returns a short description of a frame for the trace.
 std::string describe_frame(const std::string& frame);
 
 }  // namespace kimberlite::whole_node

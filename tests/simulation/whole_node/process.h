@@ -1,5 +1,5 @@
-// The process of a whole node: what a crash loses. It drives the runtime's engine as node/runtime/daemon/node.cc does,
-// with simulated threads and wires. Not thread-safe.
+// The process of a simulated node, which is everything that a crash loses. It drives the runtime's engine as
+// node/runtime/daemon/node.cc does, with simulated threads and connections. Not thread-safe.
 #pragma once
 
 #include <boost/asio/executor_work_guard.hpp>
@@ -20,12 +20,12 @@
 
 namespace kimberlite::whole_node {
 
-/// What the runtime sees of the wires: peers by index.
+/// Adapts the simulated connections to the runtime's network interface, which identifies peers by index.
 class ProcessNetwork final : public net::PeerNetwork {
  public:
   using Send = std::function<void(const PublicKey& peer, std::shared_ptr<const std::string> bytes)>;
   using Punish = std::function<void(const PublicKey& peer, const Error& why)>;
-  /// `named` is called when the peers changed.
+  /// `on_peers_changed` is called after each set_peers().
   ProcessNetwork(Send send, Punish punish, std::function<void()> named)
       : send_(std::move(send)), punish_(std::move(punish)), named_now_(std::move(named)) {}
 
@@ -37,7 +37,7 @@ class ProcessNetwork final : public net::PeerNetwork {
   [[nodiscard]] std::uint16_t port() const override { return 0; }
 
   [[nodiscard]] bool names(const PublicKey& peer) const { return named_.contains(peer); }
-  /// Of a key that was ever named.
+  /// Returns the index of a current or former peer, or nullopt for an unknown key.
   [[nodiscard]] std::optional<std::size_t> index_of(const PublicKey& peer) const;
 
  private:
@@ -49,11 +49,11 @@ class ProcessNetwork final : public net::PeerNetwork {
   std::set<PublicKey> named_;
 };
 
-/// What a process has from the run that it is part of.
+/// The parameters of a node's process.
 struct ProcessOptions {
   const GenesisDocument& genesis;
   const SecretKey& key;
-  std::map<std::string, PublicKey> known_keys;  ///< of peers, as the operator has them from their participants
+  std::map<std::string, PublicKey> known_keys;  ///< Peer keys that the operator has configured, by participant.
   std::int64_t delta_ms{};
   std::int64_t heartbeat_ms{};
   std::filesystem::path snapshots_folder;
@@ -83,9 +83,9 @@ class Process {
     started_ = true;
   }
   [[nodiscard]] bool started() const { return started_; }
-  /// A frame from a peer, as the network hands it on; nothing if that key is no peer's.
+  /// Delivers a frame from a peer. Does nothing if the key is unknown.
   void receive(const PublicKey& peer, const std::shared_ptr<const std::string>& bytes);
-  /// Runs the core thread until it has nothing to do.
+  /// Runs the core thread until it is idle.
   void poll() { context_.poll(); }
   [[nodiscard]] runtime::Core& core() { return engine_.core(); }
   [[nodiscard]] const runtime::Core& core() const { return engine_.core(); }

@@ -1,5 +1,5 @@
-// Whether a stretch of the log belongs to it: as the product says, except in a node that is broken so that it believes
-// anything. The linker puts this in the place of verify_consistency (CMakeLists.txt, --wrap).
+// Wraps `verify_consistency`, so that a deliberately broken node can accept any log range. The linker substitutes this
+// wrapper (see --wrap in CMakeLists.txt).
 #include <vector>
 
 #include "proto/merkle_log.h"

@@ -1,5 +1,5 @@
-// The final log replayed from genesis on, apart from every node: signatures, rules, block records, roots. State lies in
-// a plain map, its root is computed by the naive definition (tests/world/naive_map.h). Not thread-safe.
+// Replays the final log from genesis, independently of any node, and checks its signatures, rules, block records and
+// roots. The state is a plain map whose root is computed naively (tests/world/naive_map.h). Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -22,21 +22,23 @@ class Replay final : public StateReader {
  public:
   explicit Replay(const GenesisDocument& genesis);
 
-  /// A block on top of the last. Violation S2 (a rule, a record that does not follow) or S5 (roots).
+  /// Appends a block. Throws Violation S2 if it breaks a rule or does not extend the log, and S5 if its roots are
+  /// wrong.
   void append(const std::string& record_leaf, const std::vector<std::string>& envelope_leaves);
 
   [[nodiscard]] std::optional<std::string> get(std::string_view key) const override;
   [[nodiscard]] Height height() const { return height_; }
   [[nodiscard]] LogSize size() const { return range_.size(); }
   [[nodiscard]] const std::string& record_leaf(Height height) const { return records_.at(height.value - 1); }
-  /// Root of the log after a block; none if no block ends there.
+  /// Returns the log root at `size`, or nullopt if no block ends there.
   [[nodiscard]] std::optional<Digest> root_at(LogSize size) const;
-  /// The set that votes in an epoch; none if no block decided it yet.
+  /// Returns an epoch's validator set, or null if no block has decided it yet.
   [[nodiscard]] const ValidatorSet* voters(Epoch epoch) const;
-  /// The block on which an epoch began; the first begins on the network's id. REQUIRES: voters(epoch).
+  /// Returns the digest of the block that precedes an epoch, or the chain id for the first epoch. REQUIRES:
+  /// voters(epoch) is not null.
   [[nodiscard]] const Digest& began_on(Epoch epoch) const { return began_on_.at(epoch); }
   [[nodiscard]] const ledger::VotingSet& newest_voters() const { return voting_; }
-  /// Log index of a final envelope.
+  /// Returns the log index of an envelope, or nullopt if it is not final.
   [[nodiscard]] std::optional<LogIndex> find(const Digest& envelope) const;
   [[nodiscard]] std::uint64_t envelopes() const { return envelopes_.size(); }
 

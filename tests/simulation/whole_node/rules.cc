@@ -1,5 +1,5 @@
-// Whether the rules accept an envelope: as the product says, except in a node that is broken so that it accepts what
-// they refuse, as if it said nothing. The linker puts this in the place of apply_envelope (CMakeLists.txt, --wrap).
+// Wraps `apply_envelope`, so that a deliberately broken node can accept a refused envelope as a no-op. The linker
+// substitutes this wrapper (see --wrap in CMakeLists.txt).
 #include "node/ledger/rules.h"
 
 #include "tests/simulation/whole_node/trust.h"

@@ -20,47 +20,48 @@ using simulation::Violation;
 
 namespace {
 
-/// Virtual time in which everything must be final after the last fault (tests/simulation/run.cc), and in which a
-/// network without work must be silent, and before that the time that it has to fall silent.
+/// Virtual time limits: for everything to become final after the last fault (as in tests/simulation/run.cc), for an
+/// idle network to stay silent, and for it to settle beforehand.
 constexpr std::int64_t kRecoveryLimitMs = 300'000;
 constexpr std::int64_t kRecoveryLimitMsPerFaulty = 30'000;
 constexpr std::int64_t kQuietMs = 600'000;
 constexpr std::int64_t kSettleMs = 60'000;
-/// How often operators look whether their nodes reach somebody.
+/// How often operators check whether their nodes are isolated.
 constexpr std::int64_t kOperatorsLookMs = 30'000;
 constexpr std::int64_t kHeartbeatMs = 4 * 3'600'000;
 constexpr std::int64_t kHeartbeatOftenMs = 30'000;
-/// Longest that a view may take: votes for views ahead keep a network awake for so many of them (as there).
+/// The maximum duration of a view. Votes for future views keep a network active until those views have passed.
 constexpr std::int64_t kViewMs = 31'000;
 constexpr std::size_t kGuestsMax = 3;
-/// Chance of a thousand that some members lie, and that they go on when everything else is well again.
+/// The probability that a run has Byzantine nodes, and the probability that they stay Byzantine in the liveness phase.
 constexpr std::uint64_t kLiarsPerMille = 500;
 constexpr std::uint64_t kLieOnPerMille = 500;
 constexpr std::uint64_t kLiarsDraw = 1902;
-/// Chance of a thousand that they propose nothing.
+/// The probability that the Byzantine nodes never propose.
 constexpr std::uint64_t kIdlePerMille = 200;
 constexpr std::uint64_t kIdleDraw = 1848;
-/// Chance of a thousand that one founder comes when the log is so long already that it catches up with it.
+/// The probability that one founder starts so late that it must catch up.
 constexpr std::uint64_t kLatePerMille = 150;
 constexpr std::uint64_t kLateDraw = 1608;
 constexpr std::int64_t kLateEventsMin = 20;
 constexpr std::int64_t kLateEventsMax = 40;
-/// Chance of a thousand that nodes take snapshots, at most so many blocks apart.
+/// The probability that nodes take snapshots, and the maximum interval in blocks.
 constexpr std::uint64_t kSnapshotsPerMille = 400;
 constexpr std::uint64_t kSnapshotsDraw = 1870;
 constexpr std::int64_t kSnapshotEveryMax = 8;
-/// Chance of a thousand that nodes hold so few undecided blocks in memory that they need those that they dropped.
+/// The probability that nodes keep so few undecided blocks in memory that they need evicted ones again.
 constexpr std::uint64_t kSmallTreePerMille = 300;
 constexpr std::uint64_t kSmallTreeDraw = 2026;
 constexpr std::int64_t kSmallTreeMax = 6;
 constexpr std::uint64_t kSmallDiskBytesMax = 4'000;
 constexpr int kEventsAfterFaults = 3;
-/// Of a calm run: pairs of events, the second at about the time when the log with the first is signed.
+/// Fault-free runs submit this many pairs of events. The second event arrives around the time when the first is
+/// checkpointed.
 constexpr int kPairs = 200;
 constexpr std::int64_t kPairGapMsMax = 200;
 constexpr std::int64_t kSignedMs = 10'000;
 
-// Of a broken network, that would have `most` of them.
+// Returns the number of Byzantine nodes that a defect needs, where `most` is f.
 std::size_t liars_of(Broken broken, std::size_t most) {
   if (broken == Broken::kTooManyLiars) return most + 1;
   const bool needs_one = broken == Broken::kUnknownLiar || broken == Broken::kAnySignature ||
@@ -77,9 +78,9 @@ DeploymentOptions draw_options(const RunOptions& options, std::size_t replicas) 
   drawn.guests = random.chance(500) ? random.below(kGuestsMax + 1) : 0;
   if (random.chance(500)) drawn.changes_per_mille = random.chance(500) ? 40 : 200;
   if (options.calm || options.broken != Broken::kNothing) drawn.heartbeat_ms = kHeartbeatMs;
-  // Of blocks with events a second one that differs in its time alone is refused; those without are the liars' chance.
+  // A block with events becomes invalid if only its timestamp changes, so equivocation needs empty heartbeat blocks.
   if (options.broken == Broken::kTooManyLiars) drawn.heartbeat_ms = kHeartbeatOftenMs;
-  // Drawn apart: a run without liars stays what it was.
+  // Use a separate random stream, so that runs without Byzantine nodes are unaffected.
   Random liars(simulation::mix(options.seed, kLiarsDraw));
   const std::size_t most = max_faulty(replicas);
   if (most > 0 && liars.chance(kLiarsPerMille)) drawn.liars = 1 + liars.below(most);
@@ -134,7 +135,7 @@ Run::Run(const RunOptions& options, std::size_t replicas)
   result_.replicas = replicas;
 }
 
-/// Who never comes back: together with those whose votes are lost for good at most f.
+/// Picks the nodes that never return. Together with the impaired nodes, they are at most f.
 std::set<NodeId> Run::draw_dead() {
   Random& random = world_.random();
   const std::size_t impaired = deployment_.impaired().size();
@@ -150,7 +151,7 @@ std::set<NodeId> Run::draw_dead() {
 }
 
 void Run::start() {
-  // Drawn apart, as the liars.
+  // Use a separate random stream, so that other runs are unaffected.
   Random late(simulation::mix(options_.seed, kLateDraw));
   const bool somebody_is_late = late.chance(kLatePerMille) && options_.broken == Broken::kNothing && !options_.calm;
   if (somebody_is_late || options_.broken == Broken::kAnyRange || options_.broken == Broken::kAnySnapshot) {
@@ -169,7 +170,8 @@ void Run::start() {
   if (options_.broken == Broken::kRottenJournals) misfortunes_.begin_damage();
 }
 
-// The network stays as bad as it is: only disks are safe from now on.
+// Runs a disaster recovery if one is drawn or forced. Existing network faults stay in place, but no further disks are
+// lost.
 void Run::rescue() {
   const bool any = options_.broken == Broken::kNothing && !options_.calm;
   if (!(any && disaster_.is_drawn()) && !options_.disaster) return;
@@ -229,7 +231,8 @@ void Run::demand_finality() {
   result_.recovery_ms = std::max(result_.recovery_ms, world_.now_ms() - start_ms);
 }
 
-// A key whose registration was still under way may have changed the validators, and its operator need help.
+// Runs for `ms`, and repeats until everything is final. A pending key registration may change the validators meanwhile,
+// and require operator action.
 void Run::settle(std::int64_t ms) {
   deployment_.run_for(ms);
   while (!deployment_.everything_final()) {
@@ -255,7 +258,7 @@ void Run::demand_quiet() {
   result_.active_ms -= world_.now_ms() - start_ms;
 }
 
-// Every log is whole, and a published checkpoint covers what was final a minute ago.
+// Checks every honest validator's log, state and evidence, and that its checkpoint covers what was final a minute ago.
 void Run::check_ends() {
   const LogSize covered = deployment_.oracle.log().size();
   settle(kSettleMs);
@@ -273,7 +276,8 @@ void Run::check_ends() {
   }
 }
 
-// Whatever comes while a node waits whether something follows: it signs the whole log in the end.
+// Checks that each node eventually signs its whole log, even if a block arrives while it is delaying a checkpoint
+// signature.
 void Run::check_signatures() {
   for (int i = 0; i < kPairs; ++i) {
     deployment_.submit_certificate();

@@ -1,7 +1,6 @@
-// One seeded run of whole nodes: a safety phase of faults of all kinds (tests/simulation/chaos.h), then a liveness
-// phase in which the network is timely, all but at most f validators are back, and everything handed in must become
-// final (L1), after which the network must fall silent (Q1), wake for a new event, and fall silent again. Not
-// thread-safe.
+// One seeded run of whole nodes. A safety phase injects faults of all kinds (tests/simulation/chaos.h). In the
+// following liveness phase, the network is timely and at most f validators stay down. All submitted events must then
+// become final (L1), and the network must go idle (Q1), wake for a new event, and go idle again. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -13,14 +12,14 @@ namespace kimberlite::whole_node {
 
 struct RunOptions {
   std::uint64_t seed{};
-  std::size_t replicas{4};  ///< validators of genesis, or simulation::kAnyReplicas
+  std::size_t replicas{4};  ///< Validators at genesis, or simulation::kAnyReplicas.
   Broken broken{Broken::kNothing};
-  bool calm{};      ///< no faults at all
-  bool disaster{};  ///< the network loses its quorum, whatever the seed says
+  bool calm{};      ///< Inject no faults.
+  bool disaster{};  ///< Force a disaster recovery, regardless of the seed.
   simulation::World::TraceSink trace;
 };
 
-/// How many validators the seed says, where kAnyReplicas are asked for: 2 to 85, small networks more often.
+/// Returns the number of validators that the seed chooses for kAnyReplicas: 2 to 85, favouring small networks.
 std::size_t draw_replicas(std::uint64_t seed);
 
 simulation::RunResult run(const RunOptions& options);

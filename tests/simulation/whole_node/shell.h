@@ -1,4 +1,5 @@
-// What may stand between a node and its wires: a liar's mouth and ears. An honest node has none. Not thread-safe.
+// The interface through which a Byzantine node intercepts its own messages. An honest node has no interceptor. Not
+// thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -9,17 +10,17 @@
 
 namespace kimberlite::whole_node {
 
-/// A serialised PeerMessage, shared and unchanged.
+/// A shared, immutable, serialized PeerMessage.
 using FrameBytes = std::shared_ptr<const std::string>;
 
 class Shell {
  public:
   virtual ~Shell() = default;
-  /// The node sends a frame to this peer: whatever leaves instead is the shell's to send.
+  /// Called instead of sending a frame. The interceptor sends the frame, a replacement, or nothing.
   virtual void send(const PublicKey& to, const FrameBytes& frame) = 0;
-  /// What the node gets to see of a frame from this peer; null: nothing.
+  /// Returns the frame that the node receives in place of `frame`, or null to drop it.
   virtual FrameBytes hear(const PublicKey& from, FrameBytes frame) = 0;
-  /// What the node's Hello says, being at this height.
+  /// Returns the height to announce in the Hello message, given the real height.
   [[nodiscard]] virtual std::uint64_t height_told(std::uint64_t height) = 0;
 };
 

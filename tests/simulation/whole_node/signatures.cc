@@ -1,5 +1,6 @@
-// Each signature is verified once a process: n nodes in one process verify the same ones, and Ed25519 would take nearly
-// all of a run's time. The linker puts this in the place of libsodium's function (CMakeLists.txt, --wrap).
+// Caches signature verification for the whole process. All simulated nodes verify the same signatures, and Ed25519
+// would otherwise take nearly all of a run's time. The linker substitutes this wrapper for libsodium's function (see
+// --wrap in CMakeLists.txt).
 #include <sodium.h>
 
 #include <string>
@@ -16,7 +17,7 @@ int wrapped_verify(const unsigned char* signature, const unsigned char* message,
 
 namespace {
 
-/// Answers remembered; when there are more, all are forgotten.
+/// The cache is cleared when it reaches this size.
 constexpr std::size_t kAnswersMax = 1'000'000;
 
 std::string_view text(const unsigned char* bytes, std::size_t size) {

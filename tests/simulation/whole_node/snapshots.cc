@@ -1,5 +1,5 @@
-// Snapshots as whole nodes take them, cut finer: the state of a short run would be one chunk. The linker puts this in
-// the place of StateSnapshot::take (CMakeLists.txt, --wrap).
+// Wraps `StateSnapshot::take` to use small chunks, because the state of a short run would otherwise fit into one. The
+// linker substitutes this wrapper (see --wrap in CMakeLists.txt).
 #include "storage/state_snapshot.h"
 
 #define TAKE                                                                                          \
@@ -10,7 +10,7 @@ namespace kimberlite::whole_node {
 
 using SnapshotPtr = std::shared_ptr<const storage::StateSnapshot>;
 
-/// Bytes of a chunk: a few items.
+/// Chunk size in bytes, enough for a few items.
 constexpr std::size_t kSmallChunk = 1024;
 
 Result<SnapshotPtr> real_take(const std::filesystem::path& folder, const storage::Snapshot& state,

@@ -1,5 +1,5 @@
-// A thread that a simulation runs: what the runtime posts to it waits until the simulation says that it is done.
-// Not thread-safe.
+// A simulated thread: an Asio executor that hands posted tasks to the simulation, which decides when to run them. Not
+// thread-safe.
 #pragma once
 
 #include <boost/asio/any_io_executor.hpp>
@@ -14,13 +14,13 @@ using Task = std::move_only_function<void()>;
 
 class TaskQueue final : public boost::asio::execution_context {
  public:
-  /// `posted` takes each task.
+  /// `posted` is called with each posted task.
   explicit TaskQueue(std::function<void(Task)> posted) : posted_(std::move(posted)) {}
   ~TaskQueue() { shutdown(); }
   TaskQueue(const TaskQueue&) = delete;
   TaskQueue& operator=(const TaskQueue&) = delete;
 
-  /// As Asio asks of executors.
+  /// Implements Asio's executor requirements.
   class Executor {
    public:
     explicit Executor(TaskQueue& queue) : queue_(&queue) {}

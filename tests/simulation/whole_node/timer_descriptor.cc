@@ -1,6 +1,6 @@
-// In simulated time an event loop never sleeps, so the descriptor that would wake it is always ready, and arming it
-// does nothing: the kernel's timer, and the interrupt of one that is due at once, took half of a run's time. The linker
-// puts these in the place of the C library's functions (CMakeLists.txt, --wrap).
+// Replaces timerfd with a descriptor that is always ready and ignores arming. An event loop never sleeps in virtual
+// time, and the kernel's timers took half of a run's time. The linker substitutes these functions for the C library's
+// (see --wrap in CMakeLists.txt).
 #include <sys/eventfd.h>
 #include <sys/timerfd.h>
 

@@ -1,5 +1,5 @@
-// What a deliberately broken node believes without looking. The linker puts functions that ask here in the place of the
-// product's checks (signatures.cc, ranges.cc, rules.cc; CMakeLists.txt, --wrap). Not thread-safe.
+// Selects the check that a deliberately broken node skips. The wrappers in signatures.cc, ranges.cc and rules.cc
+// consult it. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -9,12 +9,12 @@ namespace kimberlite::whole_node {
 
 enum class Trust : std::uint8_t {
   kNothing,
-  kSignatures,  ///< every signature holds
-  kRanges,      ///< every stretch of the log belongs to it
-  kEnvelopes,   ///< every envelope keeps to the rules
+  kSignatures,  ///< Accept every signature.
+  kRanges,      ///< Accept every log range.
+  kEnvelopes,   ///< Accept every envelope.
 };
 
-/// While it lives, whoever runs trusts so far; then as before.
+/// Skips a check for the lifetime of this object, and then restores the previous setting.
 class Trusting {
  public:
   explicit Trusting(Trust what) : before_(std::exchange(now_, what)) {}

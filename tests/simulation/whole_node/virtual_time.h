@@ -1,5 +1,5 @@
-// The time of whole nodes in a simulation: each has a steady clock that may drift and jump ahead, and a wall clock that
-// may be wrong. The runtime reads that of the node at hand. Not thread-safe.
+// Virtual time for simulated nodes. Each machine has a steady clock that may drift and jump ahead, and a wall clock
+// that may be wrong. The runtime reads the clocks of the machine that is currently running. Not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -12,32 +12,33 @@
 
 namespace kimberlite::whole_node {
 
-/// UTC milliseconds at the world's zero: 2026-06-01T00:00:00Z.
+/// Unix time in milliseconds at which a simulation starts: 2026-06-01T00:00:00Z.
 inline constexpr std::int64_t kWorldBeginMs = 1'780'272'000'000;
 
-/// Most that the wall clock of a machine in good order is wrong.
+/// The largest wall clock error of a healthy machine.
 inline constexpr std::int64_t kOrdinaryWrongMsMax = 400;
 
 /// The clocks of one machine.
 struct Clocks {
   simulation::LocalClock steady;
-  std::int64_t wall_wrong_ms{};  ///< what its wall clock shows too much
+  std::int64_t wall_wrong_ms{};  ///< How far the wall clock is ahead of true time.
 };
 
 class VirtualTime final : public runtime::SimulatedTime {
  public:
-  /// Takes the place of the machine's clocks while it lives. One at a time.
+  /// Replaces the runtime's clocks for this object's lifetime. Only one instance may exist at a time.
   explicit VirtualTime(const simulation::World& world);
   ~VirtualTime() override;
   VirtualTime(const VirtualTime&) = delete;
   VirtualTime& operator=(const VirtualTime&) = delete;
 
-  /// From now on, until leave(), code of the machine with these clocks runs.
+  /// Makes the runtime read `clocks` until leave().
   void enter(const Clocks& clocks);
-  /// When the next timer of the machine is due by its steady clock, as far as it said so since enter().
+  /// Ends the scope of enter(). Returns the steady-clock deadline of the machine's next timer, if it set one in that
+  /// scope.
   std::optional<TimeMs> leave();
 
-  /// UTC by the world, which nobody's clock need show.
+  /// Returns the true UTC time, which may differ from every node's wall clock.
   [[nodiscard]] TimeMs true_wall_ms() const { return TimeMs{kWorldBeginMs + world_.now_ms()}; }
 
   [[nodiscard]] std::chrono::steady_clock::time_point steady_now() const override;

@@ -9,11 +9,11 @@
 namespace kimberlite::whole_node {
 namespace {
 
-// As node/net: the first wait before dialling, and the longest.
+// The minimum and maximum delay before connecting, as in node/net.
 constexpr std::int64_t kDialMsMin = 50;
 constexpr std::int64_t kDialMsMax = 1'000;
 constexpr std::int64_t kResetMsMax = 20;
-// Chance of a thousand that the end of a process is noticed late, as that of a machine.
+// The probability that peers notice a process's end late, as when its machine dies.
 constexpr std::uint64_t kSilentEndPerMille = 300;
 
 const Error kClosed{Reason::UNAVAILABLE, "connection", "closed"};
@@ -86,7 +86,7 @@ void Wires::establish(NodeId a, NodeId b) {
   tell_begin(b, a);
 }
 
-// Who still believes in an older connection learns of its end first.
+// Notifies a node of a new connection. If it still considers an older one open, it gets that disconnect first.
 void Wires::tell_begin(NodeId id, NodeId peer) {
   Line& between = line(id, peer);
   const std::size_t side = id < peer ? 0 : 1;
@@ -130,7 +130,7 @@ void Wires::stopped(NodeId id) {
   }
 }
 
-// Bytes that are not acknowledged end the connection, 20 s later at the latest.
+// A lost frame breaks the connection after at most `unnoticed_ms_max_`.
 void Wires::lost(NodeId from, NodeId to) {
   Line& between = line(from, to);
   if (!between.up || between.breaking == between.generation) return;
@@ -162,7 +162,7 @@ std::vector<PublicKey> Wires::peers_of(NodeId id) const {
 
 void Wires::send(NodeId from, const PublicKey& to, std::shared_ptr<const std::string> bytes) {
   const auto peer = find(to);
-  if (!peer || *peer == from || !line(from, *peer).up) return;  // liars tell everybody, themselves too
+  if (!peer || *peer == from || !line(from, *peer).up) return;  // Byzantine nodes may also address themselves.
   world_.send(from, *peer, std::make_shared<const Frame>(Frame{terminals_[from]->key(), to, std::move(bytes)}));
 }
 

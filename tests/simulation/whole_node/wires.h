@@ -1,6 +1,6 @@
-// The connections between whole nodes, as node/net keeps them: one a pair of nodes that run, reach each other and name
-// each other's keys. What the world loses breaks the connection sooner or later, as unacknowledged bytes do; both ends
-// hear of it, each in its time, and a new one is made while it can. Not thread-safe.
+// Simulates the connections of node/net. Two nodes have one connection if both are running, can reach each other, and
+// list each other's keys. A lost packet eventually breaks the connection, like unacknowledged TCP data. Each end
+// notices after its own delay, and the nodes reconnect when they can. Not thread-safe.
 #pragma once
 
 #include <array>
@@ -19,7 +19,7 @@ namespace kimberlite::whole_node {
 
 using simulation::NodeId;
 
-/// A frame on its way.
+/// A frame in transit.
 struct Frame {
   PublicKey from;
   PublicKey to;
@@ -28,16 +28,16 @@ struct Frame {
 using FramePtr = std::shared_ptr<const Frame>;
 using FrameWorld = simulation::PacketWorld<Frame>;
 
-/// An end of wires: a machine, on which a node may run.
+/// A machine that can be one end of a connection.
 class Terminal {
  public:
   virtual ~Terminal() = default;
   [[nodiscard]] virtual bool up() const = 0;
-  // REQUIRES of all that follow: up().
+  // All remaining methods require up().
   [[nodiscard]] virtual const PublicKey& key() const = 0;
-  /// Whether the node names this key as a peer's.
+  /// Returns whether the node lists this key as a peer.
   [[nodiscard]] virtual bool names(const PublicKey& peer) const = 0;
-  /// What its Hello says.
+  /// Returns the height that the node announces in its Hello message.
   [[nodiscard]] virtual std::uint64_t final_height() const = 0;
   [[nodiscard]] virtual std::int64_t wall_wrong_ms() const = 0;
   virtual void connected(const PublicKey& peer, const net::PeerHello& hello) = 0;
@@ -48,25 +48,25 @@ class Terminal {
 class Wires {
  public:
   explicit Wires(FrameWorld& world) : world_(world) {}
-  /// The next machine. All are added before time passes.
+  /// Adds the next machine. Add all machines before time advances.
   void add(Terminal& terminal);
 
-  /// Something changed (a node started, a link was cut or restored, peers were named): makes and ends connections.
+  /// Opens and closes connections after a change, such as a node start, a cut or restored link, or a new peer list.
   void review();
-  /// The same for those of one node.
+  /// Like refresh(), for the connections of one node.
   void review(NodeId id);
-  /// The node's process is gone.
+  /// Called when the node's process has ended.
   void stopped(NodeId id);
-  /// Ends a connection at once: both ends hear of it.
+  /// Closes a connection immediately, and notifies both ends.
   void end(NodeId a, NodeId b);
-  /// The machine on which a node with this key runs; none if none does.
+  /// Returns the machine that is running a node with this key, if any.
   [[nodiscard]] std::optional<NodeId> find(const PublicKey& key) const;
   [[nodiscard]] Terminal& terminal(NodeId id) const { return *terminals_[id]; }
-  /// The keys at the other ends of a machine's connections.
+  /// Returns the keys of the machine's connected peers.
   [[nodiscard]] std::vector<PublicKey> peers_of(NodeId id) const;
-  /// Hands a frame to the world if the connection is there.
+  /// Sends a frame, or drops it if there is no connection.
   void send(NodeId from, const PublicKey& to, std::shared_ptr<const std::string> bytes);
-  /// The longest that a lost frame may stay unnoticed, in ms.
+  /// Sets the longest time before a lost frame breaks its connection.
   void set_unnoticed_ms_max(std::int64_t ms) { unnoticed_ms_max_ = ms; }
 
  private:
@@ -74,9 +74,10 @@ class Wires {
     bool up{};
     bool dialling{};
     std::uint64_t generation{};
-    std::uint64_t breaking{};             ///< the connection that is to end for bytes that were lost
-    std::array<std::uint64_t, 2> told{};  ///< the connection that each end believes in; 0: none. First the lower id
-    std::array<PublicKey, 2> told_keys;   ///< and with whom
+    std::uint64_t breaking{};  ///< The generation that is scheduled to break because of a lost frame.
+    /// The generation that each end considers open, or 0. The lower node id is first.
+    std::array<std::uint64_t, 2> told{};
+    std::array<PublicKey, 2> told_keys;  ///< The peer key that each end knows for that generation.
   };
   [[nodiscard]] Line& line(NodeId a, NodeId b);
   [[nodiscard]] const Line& line(NodeId a, NodeId b) const;
@@ -90,8 +91,8 @@ class Wires {
 
   FrameWorld& world_;
   std::vector<Terminal*> terminals_;
-  std::vector<Line> lines_;                    ///< of pairs a < b at b (b - 1) / 2 + a
-  mutable std::map<PublicKey, NodeId> found_;  ///< where a key was last: a network of many looks at all of them rarely
+  std::vector<Line> lines_;                    ///< The pair a < b is at index b * (b - 1) / 2 + a.
+  mutable std::map<PublicKey, NodeId> found_;  ///< Caches each key's last machine, to avoid scanning a large network.
   std::int64_t unnoticed_ms_max_{20'000};
 };
 

@@ -1,4 +1,4 @@
-// Certificates that certify nothing: those that hold with one thing changed, and some that it signed alone.
+// Sends invalid certificates: valid ones with one field changed, and ones that only this node has signed.
 #include <vector>
 
 #include "kimberlite/v1/peer.pb.h"
@@ -56,30 +56,30 @@ class BadCertificates final : public Lie {
   void change(v1::QuorumCertificate& certificate) const {
     auto& signers = *certificate.mutable_validators();
     auto& signatures = *certificate.mutable_signatures();
-    if (signers.empty() || signers.size() != signatures.size()) return;  // somebody else's lie
+    if (signers.empty() || signers.size() != signatures.size()) return;  // Already corrupted by another Byzantine node.
     const int one = static_cast<int>(random().below(static_cast<std::uint64_t>(signers.size())));
     switch (random().below(9)) {
-      case 0:  // one signer counted twice
+      case 0:  // One signer is counted twice.
         signers[one] = signers[0];
         signatures[one] = signatures[0];
         return;
       case 1:
         signers[one] = static_cast<std::uint32_t>(random().below(1'000'000));
         return;
-      case 2:  // not in order
+      case 2:  // The signers are out of order.
         signers.SwapElements(0, one);
         signatures.SwapElements(0, one);
         return;
-      case 3:  // one signature too few
+      case 3:  // One signature is missing.
         signatures.RemoveLast();
         return;
-      case 4:  // one vote too few
+      case 4:  // One vote is missing.
         signers.RemoveLast();
         signatures.RemoveLast();
         return;
       case 5:
         return mouth().flip_bit(signatures[one]);
-      case 6:  // of another kind: what was notarized as if it were final
+      case 6:  // The kind is wrong, such as a notarization presented as a finalization.
         certificate.set_kind(certificate.kind() == v1::VOTE_KIND_FINALIZE ? v1::VOTE_KIND_NOTARIZE
                                                                           : v1::VOTE_KIND_FINALIZE);
         if (certificate.block().empty()) certificate.set_block(std::string(mouth().final_block().view()));
@@ -92,7 +92,7 @@ class BadCertificates final : public Lie {
     }
   }
 
-  /// A quorum of its own votes.
+  /// Builds a certificate that repeats this node's own signature for the whole quorum.
   void by_itself(v1::QuorumCertificate& certificate) const {
     const bool nullify = random().chance(500);
     const auto vote = mouth().vote(nullify ? VoteKind::kNullify : VoteKind::kFinalize, mouth().epoch(), mouth().view(),

@@ -1,4 +1,5 @@
-// Envelopes that no block may hold: by strangers, out of date, final long ago; and pairs of which a block may hold one.
+// Sends envelopes that no block may contain (from unregistered keys, outside their validity, or already final), and
+// pairs that conflict with each other.
 #include <vector>
 
 #include "kimberlite/v1/envelope.pb.h"
@@ -51,7 +52,7 @@ class BadEnvelopes final : public Lie {
 
   [[nodiscard]] TimeMs now() const { return TimeMs{kWorldBeginMs + mouth().scene().world.now_ms()}; }
 
-  // Nobody registered the key.
+  // Returns an envelope signed by an unregistered key.
   [[nodiscard]] std::string by_stranger() const {
     const auto stranger = *SecretKey::from_seed(mouth().random_bytes(SecretKey::kSeedSize));
     v1::SignedEnvelope wire;
@@ -66,7 +67,7 @@ class BadEnvelopes final : public Lie {
     return mouth().scene().cast.issue(mouth().id(), 0, TimeMs{now().value + away_ms});
   }
 
-  // Two certificates of one number: some peers hear of one first, the others of the other.
+  // Sends two certificates with the same number, in a random order for each peer.
   void contradict() {
     if (++contradictions_ > kContradictionsMax) return;
     Cast& cast = mouth().scene().cast;

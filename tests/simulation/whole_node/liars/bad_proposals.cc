@@ -1,5 +1,5 @@
-// Proposals that break one rule of blocks each, under a vote that holds; and those of other leaders, passed on with
-// what their votes do not cover changed.
+// Sends correctly signed proposals that each break one block rule. Also relays other leaders' proposals, with changes
+// to the parts that their votes do not cover.
 #include <vector>
 
 #include "kimberlite/v1/peer.pb.h"
@@ -37,7 +37,7 @@ class BadProposals final : public Lie {
     if (random().chance(kRelayedPerMille)) relay(message);
   }
 
-  /// A block of another, old or of this view, as if it were proposed in the view at hand.
+  /// Proposes a block received from another leader as if it belonged to the current view.
   void speak() override {
     if (heard_.empty()) return;
     v1::PeerMessage message = heard_[random().below(heard_.size())];
@@ -126,7 +126,7 @@ class BadProposals final : public Lie {
       case 11:
         header.validators = mouth().random_digest();
         return;
-      default:  // as if it closed its epoch
+      default:  // Pretend that the block ends its epoch.
         header.next_validators = random().chance(500) ? header.validators : mouth().random_digest();
     }
   }

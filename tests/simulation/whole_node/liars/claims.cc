@@ -1,5 +1,4 @@
-// What is not signed, or signed and far away: the highest final view that it says to know, heights of certificates,
-// votes for views that nobody will see soon.
+// Falsifies unsigned fields (the highest final view, and certificate heights), and sends votes for distant views.
 #include <limits>
 
 #include "kimberlite/v1/peer.pb.h"

@@ -1,4 +1,4 @@
-// What the liars of a run share: they act as one. Not thread-safe.
+// Coordinates the Byzantine nodes of a run, so that they can collude. Not thread-safe.
 #pragma once
 
 #include <map>
@@ -10,12 +10,12 @@ namespace kimberlite::whole_node {
 
 class Conspiracy {
  public:
-  /// False: the liars behave from now on.
+  /// While false, the Byzantine nodes behave honestly.
   bool active{true};
 
   void join(Mouth& mouth) { members_.push_back(&mouth); }
   [[nodiscard]] bool has(NodeId id) const;
-  /// Each member that is up votes to every peer, to notarize and to finalize, for the block that this peer was shown.
+  /// Makes each running member send every peer a notarize and a finalize vote for the block that this peer was shown.
   void support(Epoch epoch, View view, const std::map<PublicKey, Digest>& shown) const;
 
  private:

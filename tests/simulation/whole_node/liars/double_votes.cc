@@ -1,4 +1,4 @@
-// Beside a vote of the node within one that contradicts it, to the same peer or to another.
+// Adds a conflicting vote to some of the node's honest votes, and sends it to the same peer or to another.
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/peers/codec.h"
 #include "tests/simulation/whole_node/liars/lies.h"

@@ -1,5 +1,4 @@
-// Two blocks in one view: the block that the node within made, and one like it that is a millisecond younger, so that
-// both pass every rule.
+// Proposes two valid blocks in one view: the honest node's block, and a copy with a timestamp one millisecond later.
 #include <map>
 
 #include "kimberlite/v1/peer.pb.h"
@@ -38,7 +37,8 @@ class Equivocation final : public Lie {
     }
   };
 
-  // The node within votes for its own block: whoever was shown the other would hear of both.
+  // Returns whether this is the honest node's vote in a split view, addressed to a peer that was shown the second
+  // block. Sending it would reveal the equivocation.
   [[nodiscard]] bool betrays(const Letter& letter) const {
     const auto vote = runtime::decode(letter.message.vote().vote());
     const auto entry = vote ? splits_.find({vote->epoch, vote->view}) : splits_.end();

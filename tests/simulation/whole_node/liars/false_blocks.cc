@@ -1,5 +1,5 @@
-// Answers to requests for blocks: with envelopes left out, exchanged, doubled or added, another block than the one
-// asked for, and answers that nobody asked for.
+// Falsifies responses to block requests: envelopes are removed, reordered or duplicated, or a different block is
+// returned. Also sends unsolicited responses.
 #include <vector>
 
 #include "kimberlite/v1/peer.pb.h"
@@ -23,7 +23,7 @@ class FalseBlocks final : public Lie {
     return true;
   }
 
-  /// A block that is being voted on, before anybody asks for it: its record is true, its envelopes are not.
+  /// Sends a proposed block before it is requested, with the correct record but the wrong envelopes.
   void hear(const PublicKey& /*from*/, const FrameBytes& /*bytes*/, const v1::PeerMessage& message) override {
     if (!message.has_proposal() || !random().chance(kUnaskedPerMille)) return;
     v1::PeerMessage answer;

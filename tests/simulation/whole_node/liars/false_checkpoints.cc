@@ -1,4 +1,4 @@
-// Signatures on checkpoints of logs that do not exist, or that do not hold.
+// Sends checkpoint signatures that are invalid, or that sign a log which does not exist.
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/peer.pb.h"
 #include "proto/checkpoint.h"
@@ -14,7 +14,7 @@ class FalseCheckpoints final : public Lie {
   bool take(const Letter& letter) override {
     if (!letter.message.has_cosigned_checkpoint() || !random().chance(kPerMille)) return false;
     v1::PeerMessage message;
-    // As nodes of release 0.1.0 say it, where no cosignature gives a false word away.
+    // Use the message format of release 0.1.0, which has no cosignature that would expose the forgery.
     auto& checkpoint = *message.mutable_checkpoint_signature();
     checkpoint = letter.message.cosigned_checkpoint().checkpoint();
     switch (random().below(5)) {
@@ -39,7 +39,7 @@ class FalseCheckpoints final : public Lie {
     return random().chance(500);
   }
 
-  /// Of a log that is still to come: nobody can tell yet.
+  /// Signs a checkpoint for a future log size, which peers cannot check yet.
   void speak() override {
     v1::PeerMessage message;
     const std::uint64_t ahead = random().chance(500) ? random().below(20) : 1'000'000;

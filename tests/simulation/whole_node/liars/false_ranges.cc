@@ -1,5 +1,5 @@
-// Answers to nodes that catch up: leaves altered, exchanged, left out or added, peaks and proofs that are others', too
-// short ones, and stretches that nobody asked for.
+// Falsifies responses to nodes that are catching up: leaves are altered, reordered, removed or added, and peaks and
+// proofs are wrong or truncated. Also sends unsolicited ranges.
 #include "kimberlite/v1/peer.pb.h"
 #include "tests/simulation/whole_node/liars/lies.h"
 
@@ -20,7 +20,7 @@ class FalseRanges final : public Lie {
     return true;
   }
 
-  /// What nobody asked for.
+  /// Sends an unsolicited range.
   void speak() override {
     if (!last_.has_log_range()) return;
     change(*last_.mutable_log_range());

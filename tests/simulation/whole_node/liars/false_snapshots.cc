@@ -1,5 +1,5 @@
-// Answers to nodes that join by a snapshot: of blocks that are not final, of a state that nobody has, with other pages
-// and certificates, older than what others have, links of epochs left out or added, chunks altered; or nothing at all.
+// Falsifies or withholds responses to nodes that join from a snapshot. Offers have non-final blocks, a forged state,
+// wrong hashes or certificates, or are outdated. Epoch links are removed or added, and chunks are altered.
 #include <vector>
 
 #include "kimberlite/v1/peer.pb.h"
@@ -38,7 +38,7 @@ class FalseSnapshots final : public Lie {
     return true;
   }
 
-  /// An offer that nobody asked for.
+  /// Sends an unsolicited offer.
   void speak() override {
     if (offers_.empty()) return;
     v1::PeerMessage message = offers_[random().below(offers_.size())];
@@ -90,13 +90,13 @@ class FalseSnapshots final : public Lie {
     }
   }
 
-  // A true snapshot that nobody else cuts in this way: nobody else has its chunks.
+  // Offers a valid snapshot with a chunk layout that no other node uses, so no other node can serve its chunks.
   static void cut_otherwise(v1::SnapshotOffer& offer) {
     offer.set_depth(0);
     offer.clear_top();
   }
 
-  // A state of our own, as if a quorum had certified it.
+  // Offers a made-up state with a forged quorum certificate.
   void forge(v1::SnapshotOffer& offer, std::uint64_t ahead) {
     auto header = decode_block_leaf(offer.record_leaf());
     const ValidatorSet* voters = header ? mouth().scene().log.voters(header->epoch) : nullptr;
@@ -166,8 +166,8 @@ class FalseSnapshots final : public Lie {
   std::uint64_t offers_per_mille_{};
   std::uint64_t links_per_mille_{};
   std::uint64_t chunks_per_mille_{};
-  bool silent_{};  ///< where it would lie about links and chunks it says nothing
-  bool forged_{};  ///< the last offer was of a state of its own
+  bool silent_{};  ///< Drop links and chunks instead of sending falsified ones.
+  bool forged_{};  ///< The last offer was of a made-up state.
   std::vector<v1::PeerMessage> offers_;
 };
 

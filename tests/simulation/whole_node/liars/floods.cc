@@ -1,4 +1,4 @@
-// Many requests at once, whose answers are longer than they are, or for what nobody has.
+// Sends bursts of requests that cause large responses or ask for data that does not exist.
 #include <limits>
 
 #include "kimberlite/v1/peer.pb.h"
@@ -26,7 +26,7 @@ class Floods final : public Lie {
   static constexpr int kIdsAtOnce = 500;
   static constexpr int kFloodsASecondMax = 60;
 
-  /// Each answer may be the occasion for the next flood: without a limit they feed on one another for ever.
+  /// Limits floods per second. Each response can trigger another flood, so without a limit they would never end.
   bool has_breath() {
     const std::int64_t now_s = mouth().scene().world.now_ms() / 1'000;
     if (now_s != second_) floods_ = 0;

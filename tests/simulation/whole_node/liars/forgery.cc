@@ -1,4 +1,4 @@
-// Signatures that do not hold: with a bit changed, over another network's name, in the name of another.
+// Sends invalid signatures: with a flipped bit, for another network, or in another validator's name.
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/peers/codec.h"
 #include "tests/simulation/whole_node/liars/lies.h"
@@ -41,10 +41,10 @@ class Forgery final : public Lie {
     switch (random().below(4)) {
       case 0:
         return mouth().flip_bit(*vote.mutable_signature());
-      case 1:  // in another's name, by our key
+      case 1:  // Claim another validator's index, and sign that with this node's key.
         vote.set_validator(static_cast<std::uint32_t>(random().below(100)));
         return mouth().sign(vote);
-      case 2:  // in another's name, with our signature on our own vote
+      case 2:  // Claim another validator's index, and keep the original signature.
         vote.set_validator(vote.validator() + 1);
         return;
       default: {

@@ -1,4 +1,4 @@
-// It votes, and proposes nothing: its turns run out.
+// Votes but never proposes, so the views that this node leads time out.
 #include "kimberlite/v1/peer.pb.h"
 #include "tests/simulation/whole_node/liars/lies.h"
 

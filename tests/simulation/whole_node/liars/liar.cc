@@ -21,14 +21,14 @@ constexpr MakeLie kSubtle[] = {double_votes, withholding, selective_sending, sil
                                other_epochs, floods,      bad_proposals,     bad_envelopes};
 constexpr MakeLie kPlain[] = {forgery, bad_certificates, false_ranges, false_blocks, false_checkpoints, rubbish};
 
-// Chance of a thousand that a liar tells lies of a kind.
+// The probability that a Byzantine node has each behaviour.
 constexpr std::uint64_t kEquivocatesPerMille = 500;
 constexpr std::uint64_t kSubtlePerMille = 300;
 constexpr std::uint64_t kSnapshotsPerMille = 600;
-// And that it tells any that end its connections, and then of each kind of these.
+// The probability that it has any behaviours that get it disconnected, and then the probability of each one.
 constexpr std::uint64_t kTellsPlainLiesPerMille = 500;
 constexpr std::uint64_t kPlainPerMille = 500;
-// How many of a thousand messages, sent or heard, are an occasion for another lie.
+// The possible probabilities that a sent or received message triggers an injected one.
 constexpr std::uint64_t kSpeaksPerMille[] = {5, 30, 150};
 constexpr std::uint64_t kHeightsAhead[] = {1, 20, 1'000'000};
 
@@ -95,7 +95,8 @@ FrameBytes Liar::hear(const PublicKey& from, FrameBytes frame) {
   return without_our_lies(std::move(frame));
 }
 
-/// The node within would take a vote of its key that it did not cast for the mark of an old disk, and vote no more.
+/// Removes votes that were forged with this node's key from an incoming frame. The honest node would take them as a
+/// sign of a rolled-back disk, and stop voting.
 FrameBytes Liar::without_our_lies(FrameBytes frame) const {
   if (message_->has_vote()) {
     const auto vote = runtime::decode(message_->vote().vote());
@@ -111,7 +112,8 @@ FrameBytes Liar::without_our_lies(FrameBytes frame) const {
       said_.contains({certificate->kind, certificate->epoch, certificate->view, certificate->block}))
     return frame;
   const ValidatorSet* voters = mouth_.scene().log.voters(certificate->epoch);
-  // Once nobody lies it may be all that there is to be had: better a node that votes no more than one that asks on.
+  // The certificate needs the forged vote. Once the coalition is inactive, deliver it anyway: it may be the only one,
+  // and a node that stops voting is better than one that requests it forever.
   if (certificate->validators.size() <= voters->quorum_size()) return conspiracy_.active ? nullptr : frame;
   certificate->signatures.erase(certificate->signatures.begin() + (ours - certificate->validators.begin()));
   certificate->validators.erase(ours);

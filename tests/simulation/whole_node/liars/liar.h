@@ -1,6 +1,6 @@
-// A Byzantine member: a whole node whose words pass through a shell that lies. The node within is an honest one, so it
-// knows the network's state and has a key that votes; which lies it tells, how often and whether it can be found out by
-// whoever it talks to is drawn by the seed. Liars of a run conspire (conspiracy.h). Not thread-safe.
+// A Byzantine validator, built as an honest node whose messages pass through an interceptor. The honest node tracks the
+// network's state and supplies a voting key. The seed chooses the behaviours, their frequency, and whether recipients
+// can detect them. The Byzantine nodes of a run collude (coalition.h). Not thread-safe.
 #pragma once
 
 #include <memory>
@@ -15,7 +15,7 @@ namespace kimberlite::whole_node {
 
 class Liar final : public Shell {
  public:
-  /// Draws the lies that it will tell. `conspiracy` outlives it.
+  /// Draws this node's behaviours. `coalition` must outlive this object.
   Liar(Scene scene, NodeId id, Conspiracy& conspiracy);
 
   void send(const PublicKey& to, const FrameBytes& frame) override;
@@ -35,8 +35,8 @@ class Liar final : public Shell {
   std::vector<std::unique_ptr<Lie>> lies_;
   std::uint64_t speaks_per_mille_{};
   std::uint64_t false_heights_per_mille_{};
-  std::set<Said> said_;  ///< votes that the node within cast
-  FrameBytes parsed_;    ///< one frame for all peers is read once
+  std::set<Said> said_;  ///< Votes that the honest node has cast.
+  FrameBytes parsed_;    ///< The frame in `message_`, so that a broadcast is parsed only once.
   std::unique_ptr<v1::PeerMessage> message_;
 };
 

@@ -1,5 +1,5 @@
-// A way to lie. Each kind lies in a file of its own; a liar draws some of them and tells them beside or in the place of
-// what its node would honestly say. Not thread-safe.
+// The interface of a Byzantine behaviour. A Byzantine node draws several, and they add to or replace its honest
+// messages. Each behaviour is in its own file. Not thread-safe.
 #pragma once
 
 #include "tests/simulation/whole_node/liars/mouth.h"
@@ -11,7 +11,7 @@ class PeerMessage;
 
 namespace kimberlite::whole_node {
 
-/// A message that the node honestly says to one peer.
+/// A message that the honest node is sending to one peer.
 struct Letter {
   const PublicKey& to;
   const FrameBytes& bytes;
@@ -20,17 +20,17 @@ struct Letter {
 
 class Lie {
  public:
-  /// `mouth` outlives it.
+  /// `context` must outlive this object.
   explicit Lie(Mouth& mouth) : mouth_(mouth) {}
   virtual ~Lie() = default;
   Lie(const Lie&) = delete;
   Lie& operator=(const Lie&) = delete;
 
-  /// Takes a letter on its way out. True: what leaves in its place, if anything does, was seen to.
+  /// Called for each outgoing message. Returns true to suppress the original, after sending any replacement.
   virtual bool take(const Letter& /*outgoing*/) { return false; }
-  /// Lies without any occasion, now and then.
+  /// Called at random times to send unprompted messages.
   virtual void speak() {}
-  /// Overhears what a peer says to the node.
+  /// Called for each message from a peer.
   virtual void hear(const PublicKey& /*from*/, const FrameBytes& /*bytes*/, const v1::PeerMessage& /*message*/) {}
 
  protected:

@@ -1,4 +1,4 @@
-// The kinds of lies, each with a file of its own name. Thread-safe: makes new objects.
+// Factories for the Byzantine behaviours. Each is implemented in the .cc file of the same name.
 #pragma once
 
 #include <memory>
@@ -10,49 +10,48 @@ namespace kimberlite::whole_node {
 
 using LiePtr = std::unique_ptr<Lie>;
 
-// What whoever is told cannot blame on the liar, or only with others' help.
+// Covert behaviours, which a recipient cannot attribute to the sender, at least not by itself.
 
-/// equivocation.cc: shows some peers one block and the others another; conspirators support both.
+/// Shows different blocks to different peers. The coalition votes for both.
 LiePtr equivocation(Mouth& mouth, const Conspiracy& conspiracy);
-/// double_votes.cc: votes that contradict one another.
+/// Sends conflicting votes.
 LiePtr double_votes(Mouth& mouth);
-/// withholding.cc: blocks of envelopes that only some are shown, the others later or never.
+/// Sends a block's envelopes to some peers, and to the others late or never.
 LiePtr withholding(Mouth& mouth);
-/// selective_sending.cc: messages to some only, for a while.
+/// Drops messages to a changing subset of peers.
 LiePtr selective_sending(Mouth& mouth);
-/// idleness.cc: no proposals.
+/// Never proposes.
 LiePtr idleness(Mouth& mouth);
-/// silence.cc: no answers.
+/// Does not respond to requests.
 LiePtr silence(Mouth& mouth);
-/// replays.cc: old messages again, its own and those of others, also of earlier epochs.
+/// Resends old messages from any sender, including those of earlier epochs.
 LiePtr replays(Mouth& mouth);
-/// claims.cc: what it says to know, and votes for views far ahead.
+/// Falsifies its reported progress, and votes for distant views.
 LiePtr claims(Mouth& mouth);
-/// bad_proposals.cc: blocks that break a rule, and what others proposed passed on with other envelopes.
+/// Proposes invalid blocks, and relays other proposals with altered envelopes.
 LiePtr bad_proposals(Mouth& mouth);
-/// other_epochs.cc: messages of epochs that are over or have not begun.
+/// Sends messages for past and future epochs.
 LiePtr other_epochs(Mouth& mouth);
-/// floods.cc: many requests at once.
+/// Sends bursts of requests.
 LiePtr floods(Mouth& mouth);
-/// bad_envelopes.cc: envelopes that no block may hold, or not both of them.
+/// Sends invalid or conflicting envelopes.
 LiePtr bad_envelopes(Mouth& mouth);
 
-// What ends the connection once it is read.
+// Overt behaviours, for which the recipient closes the connection.
 
-/// forgery.cc: signatures that do not hold, signers that did not sign.
+/// Sends invalid signatures, and impersonates other validators.
 LiePtr forgery(Mouth& mouth);
-/// bad_certificates.cc: certificates that certify nothing.
+/// Sends invalid certificates.
 LiePtr bad_certificates(Mouth& mouth);
-/// false_ranges.cc: answers to nodes that catch up with other leaves, other peaks, too much or too little.
+/// Sends altered log ranges to nodes that are catching up.
 LiePtr false_ranges(Mouth& mouth);
-/// false_blocks.cc: blocks with other envelopes than their records say.
+/// Sends blocks whose envelopes do not match their records.
 LiePtr false_blocks(Mouth& mouth);
-/// false_snapshots.cc: answers to nodes that join by a snapshot with another state, other epochs, other chunks, or
-/// none.
+/// Falsifies or withholds the offers, epoch links and chunks of snapshots.
 LiePtr false_snapshots(Mouth& mouth);
-/// false_checkpoints.cc: signatures on logs that do not exist.
+/// Signs checkpoints of logs that do not exist.
 LiePtr false_checkpoints(Mouth& mouth);
-/// rubbish.cc: bytes that are no message.
+/// Sends bytes that are not valid messages.
 LiePtr rubbish(Mouth& mouth);
 
 }  // namespace kimberlite::whole_node

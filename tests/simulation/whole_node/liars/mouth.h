@@ -1,6 +1,5 @@
-// What lies are told with: the key of a node that lies, its connections, and what it knows of the network. It can do
-// whatever a Byzantine member can: sign with its own key, send anything to anybody, and know everything. Not
-// thread-safe.
+// The capabilities that Byzantine behaviours use: signing with the node's key, sending any message to any peer, and
+// full knowledge of the network. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -24,17 +23,17 @@ class Vote;
 
 namespace kimberlite::whole_node {
 
-/// What a liar's mouth is part of.
+/// The parts of the simulation that a Byzantine node can use.
 struct Scene {
   FrameWorld& world;
   Wires& wires;
   Cast& cast;
-  const Replay& log;  ///< what is final anywhere
+  const Replay& log;  ///< All blocks that are final on any honest node.
   std::int64_t delta_ms{};
-  bool snapshots{};         ///< nodes take them
-  bool forges_snapshots{};  ///< a liar certainly does so
-  bool idle{};              ///< liars propose nothing
-  /// Hands an envelope in at the liar's own node.
+  bool snapshots{};         ///< Nodes take snapshots in this run.
+  bool forges_snapshots{};  ///< Byzantine nodes always forge snapshots.
+  bool idle{};              ///< Byzantine nodes never propose.
+  /// Submits an envelope to the Byzantine node's own pool.
   std::function<void(const std::string& envelope)> submit;
 };
 
@@ -46,38 +45,38 @@ class Mouth {
   [[nodiscard]] const Scene& scene() const { return scene_; }
   [[nodiscard]] simulation::Random& random() const { return scene_.world.random(); }
   void count(simulation::Fault lie) const { scene_.world.faults.add(lie); }
-  /// Runs it later, if the node is up then.
+  /// Runs `action` after the delay, if the node is up at that time.
   void later(std::int64_t delay_ms, std::function<void()> action) const;
 
-  /// Peers with which there is a connection.
+  /// Returns the connected peers.
   [[nodiscard]] std::vector<PublicKey> peers() const { return scene_.wires.peers_of(id_); }
-  /// All of them, or some by chance.
+  /// Returns all connected peers or a random subset.
   [[nodiscard]] std::vector<PublicKey> some_peers() const;
   void say(const PublicKey& to, FrameBytes bytes) const { scene_.wires.send(id_, to, std::move(bytes)); }
   void say(const PublicKey& to, const v1::PeerMessage& message) const;
   void say(const std::vector<PublicKey>& to, const v1::PeerMessage& message) const;
 
-  /// The key with which the node runs. REQUIRES: it is up.
+  /// Returns the key that the node is running with. REQUIRES: the node is up.
   [[nodiscard]] const SecretKey& key() const;
-  /// The place of that key in an epoch; none if it does not vote there, or the epoch is not known yet.
+  /// Returns the key's index in an epoch's validator set, or nullopt if it is not in the set or the epoch is unknown.
   [[nodiscard]] std::optional<consensus::ValidatorIndex> place(Epoch epoch) const;
-  /// Signed with that key, in the name of its place, or of the first if it has none.
+  /// Returns a vote signed with the node's key. It uses validator index 0 if the key is not a validator in that epoch.
   [[nodiscard]] consensus::Vote vote(consensus::VoteKind kind, Epoch epoch, View view, const Digest& block) const;
-  /// The same as a message.
+  /// Wraps a vote in a peer message.
   [[nodiscard]] v1::PeerMessage vote_message(const consensus::Vote& vote) const;
-  /// Signs again what was changed.
+  /// Re-signs a modified vote.
   void sign(v1::Vote& vote) const;
   [[nodiscard]] std::string random_bytes(std::size_t size) const;
   [[nodiscard]] Digest random_digest() const;
-  /// Digest of a final block by chance; of genesis if there is none.
+  /// Returns the digest of a random final block, or the chain id for height 0.
   [[nodiscard]] Digest final_block() const;
-  /// One bit differs; the same if there is none.
+  /// Flips one random bit. Does nothing if `bytes` is empty.
   void flip_bit(std::string& bytes) const;
 
-  /// Where the network is, as far as it was heard.
+  /// These return the latest epoch and view that this node has observed.
   [[nodiscard]] Epoch epoch() const { return epoch_; }
   [[nodiscard]] View view() const { return view_; }
-  /// Takes note of an epoch and a view of which somebody spoke truly.
+  /// Records an epoch and view seen in an honest message.
   void spoken(Epoch epoch, View view);
 
  private:

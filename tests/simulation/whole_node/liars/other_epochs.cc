@@ -1,5 +1,4 @@
-// Messages of epochs that are over or have not begun: votes that hold there or nowhere, questions, certificates that
-// nobody can check yet, proposals.
+// Sends votes, proposals, requests and unverifiable certificates for past and future epochs.
 #include <limits>
 
 #include "kimberlite/v1/peer.pb.h"
@@ -62,7 +61,7 @@ class OtherEpochs final : public Lie {
     mouth().sign(vote);
   }
 
-  /// How an epoch ended, by its own word alone.
+  /// Builds a finalization for some epoch that only this node has signed.
   void made_up_end(v1::QuorumCertificate& certificate) const {
     const std::uint64_t epoch = some_epoch();
     const auto vote =

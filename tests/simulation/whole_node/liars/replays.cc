@@ -1,4 +1,4 @@
-// Old messages once more, its own and those of others, some of them from before the validators changed.
+// Resends old messages from any sender, including some from before the validators changed.
 #include <vector>
 
 #include "kimberlite/v1/peer.pb.h"
@@ -34,7 +34,7 @@ class Replays final : public Lie {
   static constexpr std::size_t kMemoryMax = 256;
   static constexpr std::uint64_t kAtOnceMax = 8;
 
-  // Once the memory is full few take the place of one that is there: some stay for long.
+  // Once the buffer is full, entries are replaced only rarely, so that some become very old.
   void remember(const FrameBytes& bytes) {
     if (memory_.size() < kMemoryMax)
       memory_.push_back(bytes);

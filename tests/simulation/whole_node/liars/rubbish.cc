@@ -1,4 +1,4 @@
-// Bytes that are no message, or the beginning or the like of one.
+// Replaces outgoing messages with truncated, corrupted or random bytes.
 #include "kimberlite/v1/peer.pb.h"
 #include "tests/simulation/whole_node/liars/lies.h"
 

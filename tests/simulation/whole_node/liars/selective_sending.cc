@@ -1,4 +1,4 @@
-// What the node within says reaches some peers only; after some messages, some others.
+// Drops outgoing messages to some peers. The affected peers change after a random number of messages.
 #include <map>
 
 #include "tests/simulation/whole_node/liars/lies.h"

@@ -1,4 +1,4 @@
-// Who asks gets no answer, always or sometimes.
+// Drops some or all responses to peers' requests.
 #include "kimberlite/v1/peer.pb.h"
 #include "tests/simulation/whole_node/liars/lies.h"
 

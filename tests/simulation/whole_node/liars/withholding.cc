@@ -1,5 +1,5 @@
-// Blocks whose content only some can have: envelopes that nobody else was told of, shown to some peers alone and to the
-// others much later or never, and answers to whoever asks for the block or its envelopes kept back alike.
+// Withholds block contents. The node proposes envelopes that it has sent to only some peers. The others get those
+// envelopes, and responses to their requests for them, much later or never.
 #include <set>
 
 #include "kimberlite/v1/peer.pb.h"
@@ -29,7 +29,7 @@ class Withholding final : public Lie {
     return true;
   }
 
-  /// The node within has something to propose of which nobody else knows.
+  /// Submits an envelope only to this node, so that it can propose content that its peers lack.
   void speak() override {
     if (++envelopes_ > kEnvelopesMax) return;
     draw_kept_from(0);
@@ -52,7 +52,7 @@ class Withholding final : public Lie {
       if (random().chance(per_mille)) kept_from_.insert(peer);
   }
 
-  std::uint64_t view_{};  ///< of the newest block that is kept back
+  std::uint64_t view_{};  ///< The view of the newest withheld block.
   std::set<PublicKey> kept_from_;
   std::uint64_t envelopes_{};
 };
