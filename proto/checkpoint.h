@@ -35,11 +35,12 @@ struct Checkpoint {
 Signature sign_checkpoint(const Checkpoint& checkpoint, const SecretKey& key);
 /// Returns true if `signature` is a valid signature of the checkpoint's text by `key`.
 bool verify_checkpoint_signature(const Checkpoint& checkpoint, const PublicKey& key, const Signature& signature);
-/// One signature on a checkpoint. format_checkpoint combines these with the checkpoint's text into a signed note.
+/// One signature on a checkpoint, with the key that made it.
 struct CheckpointSigned {
   PublicKey key;
   Signature signature;
 };
+/// Returns the checkpoint as a signed note with these signatures.
 std::string format_checkpoint(const Checkpoint& checkpoint, const std::vector<CheckpointSigned>& signatures);
 
 /// The maximum number of signature lines that common log clients accept (Go's package sumdb/note).

@@ -33,6 +33,7 @@ class CompactRange {
   /// append() calls this for each perfect subtree that the new leaf completes, lowest first. It receives the subtree's
   /// level, its index at that level, and its hash. Level 0 is the leaf itself.
   using Completed = std::function<void(unsigned level, std::uint64_t index, const Digest& hash)>;
+  /// Appends a leaf hash.
   void append(const Digest& leaf, const Completed& completed = {});
 
   [[nodiscard]] LogSize size() const { return size_; }

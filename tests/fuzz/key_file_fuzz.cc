@@ -14,7 +14,7 @@ void check_file(const std::string& text) {
   const auto stored = cli::parse_key_file(text, "a.key");
   if (!stored) {
     KIMBERLITE_ASSERT(stored.error().reason == Reason::BAD_REQUEST && !stored.error().message.empty(),
-                      "whoever gave the file is told what is wrong with it");
+                      "a rejected file gets BAD_REQUEST and a message");
     return;
   }
   if (const auto* key = std::get_if<ProtectedKey>(&stored->key)) {

@@ -29,7 +29,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     v1::RescueProposal proposal;
     if (!parse_strict(candidate, proposal)) continue;
     const auto plan = check_proposal(genesis, proposal);
-    KIMBERLITE_ASSERT(!plan && !plan.error().message.empty(), "nobody testified");
+    KIMBERLITE_ASSERT(!plan && !plan.error().message.empty(), "a proposal without statements is rejected");
   }
 
   const auto chain_of = [](const v1::EpochLink& one) {

@@ -33,13 +33,13 @@ TEST(TypedValue, NormalizesCodesByFieldForm) {
   v1::FieldOption form;
   form.set_form(v1::FieldOption::CERTIFICATE_NUMBER);
   EXPECT_EQ(plain_code(form, " bw 0000101"), "BW-0000101");
-  EXPECT_EQ(plain_code(form, "bw-4"), "BW-4") << "only he who typed it knows which";
+  EXPECT_EQ(plain_code(form, "bw-4"), "BW-4") << "a short number is ambiguous";
   form.set_form(v1::FieldOption::SOURCE_NUMBER);
   EXPECT_EQ(plain_code(form, "bw 0000101"), "BW-0000101");
   EXPECT_EQ(plain_code(form, "BW0000101"), "BW0000101") << "a lot may be called so";
   form.set_form(v1::FieldOption::CODE);
   EXPECT_EQ(plain_code(form, "India"), "IN");
-  EXPECT_EQ(plain_code(form, "Be"), "BE") << "who signs for it, only a roll tells";
+  EXPECT_EQ(plain_code(form, "Be"), "BE") << "member states need the participant list";
   form.set_form(v1::FieldOption::RECORD_ID);
   EXPECT_EQ(plain_code(form, "m-1"), "m-1");
 }
