@@ -10,6 +10,7 @@ import {shareDraft} from './drafts';
 import {eventTable} from './event_table';
 import {eventForm, Presets} from './form';
 import {Ledger} from './ledger';
+import {parameterDefaults} from './parameter_defaults';
 import {SavedInput} from './saved_input';
 import {Submission} from './submission';
 
@@ -68,12 +69,11 @@ export async function propose(
   place.scrollIntoView({block: 'nearest'});
 }
 
-/// When a motion can be closed that is opened within the hour.
+/// Returns the earliest closing time that is valid for a motion opened within the next hour.
 async function earliestClosingTime(ledger: Ledger): Promise<string> {
-  const objectionDays = 10;  // where the network says nothing
   const hourMs = 3_600_000;
   const [parameters] = await ledger.ask('parameters_now');
-  const days = Number(parameters?.['objection_days'] ?? objectionDays);
+  const days = Number(parameters?.['objection_days'] ?? parameterDefaults.objection_days);
   return new Date(Date.parse(ledger.status.ledger_time) + (days * 24 + 1) * hourMs).toISOString();
 }
 
