@@ -84,7 +84,7 @@ test('a certificate like the last one takes three fields', async () => {
   await press('Go on');
   await browser.see('This is what you sign');
   const focused = await browser.run('return document.activeElement.textContent');
-  assert.equal(focused, 'This is what you sign', 'who presses Enter twice signs nothing');
+  assert.equal(focused, 'This is what you sign', 'pressing Enter twice must not sign');
   await press('Sign');
   await browser.see('BW-0009121');
   await browser.see('issued');

@@ -79,7 +79,7 @@ export class Browser {
       }
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
-    throw new Error(`waited in vain: ${what}${last ? ` (${last.message})` : ''}`);
+    throw new Error(`timed out waiting for: ${what}${last ? ` (${last.message})` : ''}`);
   }
 
   go(address) {

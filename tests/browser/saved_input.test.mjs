@@ -111,7 +111,7 @@ test('plain-text input from an earlier release is encrypted when its owner signs
   await keep('2007-01-05T12:00:00.000Z', 'IN-0000001');
   await openForm();
   await browser.find('[name=importer]');
-  assert.deepEqual((await stored()).length, 1, 'what is too old is dropped, whoever comes');
+  assert.deepEqual((await stored()).length, 1, 'expired input is deleted for all keys');
   await browser.signIn(proxy.address.slice('http://'.length), keyFile('BW', 'body-BW-AUTHORITY'));
   await browser.until('it is encrypted', async () => !(await stored())[0][1].includes('importer'));
   await openForm();

@@ -109,7 +109,7 @@ TEST_F(HttpAnswerTest, MembersOnlyEntriesRequireAuthorization) {
   const HttpAnswer answer = answer_to(parts, {.target = kEntriesTile, .caller = {reader}});
   EXPECT_EQ(answer.status, 200U);
   EXPECT_EQ(answer.cache_control, "no-store") << "a shared cache would hand it on, and a browser keep it after the key";
-  EXPECT_FALSE(answer.cross_origin) << "a stranger's page in a member's browser would read it";
+  EXPECT_FALSE(answer.cross_origin) << "another site could read it through a member's browser";
   const auto stranger = boost::asio::ip::make_address("192.0.2.2");
   EXPECT_EQ(answer_to(parts, {.target = kEntriesTile, .caller = {stranger}}).status, 403U);
   for (const char* everybodys : {"/tile/0/000.p/1", "/checkpoint", "/epochs", "/genesis"}) {
@@ -290,7 +290,7 @@ TEST_F(HttpAnswerTest, ServesTablesOnceTheyAreBuilt) {
                   "WHERE i < 2000000) SELECT max(i) AS i FROM n"));
   auto slow = std::async(std::launch::async, [this] { return get("/v1/slow").status; });
   do {
-    EXPECT_EQ(get("/v1/notes").status, 200U) << "nobody waits for another's question";
+    EXPECT_EQ(get("/v1/notes").status, 200U) << "a slow query does not block others";
   } while (slow.wait_for(std::chrono::seconds(0)) != std::future_status::ready);
   EXPECT_EQ(slow.get(), 200U);
   EXPECT_EQ(get("/v1/notes?colour=blue").status, 400U);
@@ -351,7 +351,7 @@ TEST_F(HttpAnswerTest, ReportsCorruptTablesToTheWriter) {
   std::ofstream(parts_.refusals(), std::ios::trunc).close();
   EXPECT_EQ(get("/v1/notes").status, 200U) << "nothing was refused yet";
   EXPECT_EQ(get("/v1/nothing").status, 404U);
-  EXPECT_EQ(told.size(), 2U) << "a question that is wrong is no damage";
+  EXPECT_EQ(told.size(), 2U) << "an invalid query is not corruption";
 }
 
 }  // namespace

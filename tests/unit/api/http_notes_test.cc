@@ -58,7 +58,7 @@ TEST_F(HttpNotesTest, RequiresAKeyOfTheNodesOwnParticipant) {
   EXPECT_EQ(post(R"({"about":"BW-0002601","text":"x"})").status, 403U);
   reader_.is_at_home = true;
   reader_.key.reset();
-  EXPECT_EQ(get("BW-0002601").status, 403U) << "nobody could tell who wrote it";
+  EXPECT_EQ(get("BW-0002601").status, 403U) << "a note needs an author";
 }
 
 TEST_F(HttpNotesTest, RejectsInvalidNoteAndNamesTheField) {

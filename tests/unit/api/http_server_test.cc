@@ -347,7 +347,7 @@ TEST_F(HttpServerTest, ClientHoldingAllConnectionsCannotBlockOthers) {
   for (std::size_t i = 1; i < crowd.size(); ++i) ASSERT_TRUE(alive(*crowd[i])) << i;
   HttpClient late(server_->port(), "127.0.0.3");
   EXPECT_TRUE(alive(late));
-  EXPECT_TRUE(crowd.front()->closed()) << "the crowd makes room, with the connection that was idle longest";
+  EXPECT_TRUE(crowd.front()->closed()) << "the largest holder loses its longest-idle connection";
   EXPECT_TRUE(alive(*crowd.back()));
   EXPECT_TRUE(alive(old)) << "and nobody else";
 }

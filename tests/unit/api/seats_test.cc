@@ -119,7 +119,7 @@ TEST_F(SeatsTest, RejectsClientThatStillHoldsAnEvictedSlot) {
   wait(kStalledAfter);
   crowd.push_back(*take("192.0.2.1", "4"));
   wait(kStalledAfter);
-  EXPECT_FALSE(take("192.0.2.1", "5")) << "the first one has not let go";
+  EXPECT_FALSE(take("192.0.2.1", "5")) << "the evicted slot is not released yet";
   EXPECT_THAT(told_, ElementsAre("0"));
   for (int i = 0; i < 4; ++i) EXPECT_TRUE(take("192.0.2." + std::to_string(2 + i), "another")) << i;
   EXPECT_THAT(told_, ElementsAre("0", "1", "2", "3", "4"));
