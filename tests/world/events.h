@@ -1,4 +1,4 @@
-// Events as tests write them, and envelopes of them: acceptable as they come, to be spoilt by the test that needs it.
+// Builds events and signed envelopes for tests. They are valid by default; a test changes the fields that it needs.
 #pragma once
 
 #include <boost/json.hpp>
@@ -13,11 +13,11 @@
 
 namespace kimberlite::test {
 
-/// Sets fields of any message, by their names in JSON; lists grow. Throws the parser's message.
+/// Sets fields of any message by their JSON names, and appends to repeated fields. Throws on a parse error.
 void fill(google::protobuf::Message& message, const boost::json::object& fields);
 
-/// An event as a test has it: the event, the message inside it, or JSON as scenario files write it, such as
-/// R"({"action":"cert.ship","number":"BW-0000001"})". Text that is no event ends the test with the parser's message.
+/// A parameter type that accepts an event in any form: a v1::Event, the message inside one, or JSON such as
+/// R"({"action":"cert.ship","number":"BW-0000001"})". Throws on invalid JSON.
 struct Said {
   v1::Event event;
 
@@ -25,18 +25,19 @@ struct Said {
   Said(const char* json);
 };
 
-/// The event with these fields changed, by their names in JSON. A null clears one. By its name in the schema a field
-/// takes the number that the ledger stores, sound or not: {"weight_centicarats", -1}, {"issue_day", today + 1}.
+/// Returns a copy of the event with the given fields changed. Fields use their JSON names, and null clears one. A field
+/// that is given by its schema name takes the raw stored number, even an invalid one: {"weight_centicarats", -1},
+/// {"issue_day", today + 1}.
 v1::Event with(const Said& said, const boost::json::object& fields);
-/// The JSON of 32 bytes, all of them this one: a digest that differs from those of other letters.
+/// Returns a hex digest that consists of 32 copies of `letter`.
 std::string digest_of(char letter);
 
-/// The first certificate that BW issues.
+/// The number of the first certificate that BW issues.
 inline constexpr const char* kNumber = "BW-0000001";
-/// 10,000.00 ct, US$ 1,000,000.00: what tests ship unless they say otherwise.
+/// The default weight and value of a shipment: 10,000.00 ct and US$ 1,000,000.00.
 inline constexpr std::int64_t kWeight = 1'000'000;
 inline constexpr std::int64_t kValue = 100'000'000;
-/// How long a certificate is good for.
+/// The default validity of a certificate.
 inline constexpr int kValidityDays = 60;
 
 struct Draw {
@@ -44,13 +45,14 @@ struct Draw {
   std::int64_t weight_centicarats{};
 };
 
-/// The number of a certificate: "BW-0000001".
+/// Returns a certificate number such as "BW-0000001".
 std::string certificate_number(const std::string& exporter, std::uint64_t number);
 
-/// cert.issue of the exporter's own production, two parcels, one HS line. The exporter is the number's prefix.
+/// Returns a `cert.issue` for the exporter's own production, with two parcels and one HS line. The number's prefix is
+/// the exporter.
 v1::CertificateIssue production(std::int32_t today, const std::string& number, const std::string& importer,
                                 std::int64_t weight = kWeight, std::int64_t value = kValue);
-/// cert.issue of a re-export that draws these.
+/// Returns a `cert.issue` for a re-export from the given sources.
 v1::CertificateIssue reexport(std::int32_t today, const std::string& number, const std::string& importer,
                               const std::vector<Draw>& draws, const std::string& origin = "");
 
@@ -83,15 +85,16 @@ v1::Event report_evidence(const v1::EvidencePair& pair);
 v1::Event appoint(const std::string& group, const std::string& chair);
 v1::Event register_body(const std::string& participant, const std::string& holder);
 v1::Event revoke(const Signer& signer);
-/// Without an address the participant's node stays where it is.
+/// Returns a `node.register`. An empty address keeps the participant's current one.
 v1::Event register_node(const PublicKey& key, const std::string& address = "");
 v1::Event register_node(const std::string& key_name, const std::string& address = "");
 v1::Event retire_node();
-/// A new participant with a root key and, if it votes, a node.
+/// Returns a `participant.admit` with a root key and, optionally, a node.
 v1::Event admit(const std::string& code, bool with_node = true);
 v1::Event withdraw();
 
-/// The event in a signed envelope of this network, as the wire has it. `count` tells envelopes apart that say the same.
+/// Returns the serialized, signed envelope with this event. `count` sets the nonce, so that otherwise equal envelopes
+/// differ.
 std::string sign(const Digest& chain_id, const Signer& signer, const v1::Event& event, TimeMs not_after,
                  std::uint64_t count = 0);
 

@@ -1,4 +1,4 @@
-// Pairs of signatures as evidence holds them, by any key: to be proven, or to be spoilt by the test that needs it.
+// Builds signed votes, signed checkpoints and pairs of them, for tests of equivocation evidence.
 #pragma once
 
 #include <cstdint>
@@ -10,13 +10,13 @@
 
 namespace kimberlite::test {
 
-/// A vote of epoch 1, view 7, on the block whose digest repeats `block`; of nullify votes it is left out.
+/// Returns a signed vote in epoch 1, view 7. The block digest is 32 copies of `block`; a nullify vote has none.
 v1::Vote signed_vote(const SecretKey& key, const Digest& chain_id, v1::VoteKind kind, char block);
-/// The signature on the checkpoint of a log of this size, whose root repeats `root`.
+/// Returns a signature on the checkpoint of a log of this size. The root is 32 copies of `root`.
 v1::CheckpointSignature signed_checkpoint(const SecretKey& key, const std::string& origin, std::uint64_t size,
                                           char root);
 
-/// The pair as a node keeps it, against this participant and key.
+/// Combines two signed messages into evidence against the participant and key.
 v1::EvidencePair evidence_pair(const std::string& participant, const PublicKey& key, const v1::Vote& first,
                                const v1::Vote& second);
 v1::EvidencePair evidence_pair(const std::string& participant, const PublicKey& key,

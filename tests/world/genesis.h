@@ -1,4 +1,4 @@
-// Genesis documents of the tests' networks: sound as they come, to be altered by the test that needs it.
+// Builds genesis documents for test networks. They are valid by default; a test changes the fields that it needs.
 #pragma once
 
 #include <string>
@@ -11,10 +11,10 @@
 
 namespace kimberlite::test {
 
-/// 2007-01-01, when the tests' networks begin unless they say otherwise.
+/// The default start of a test network: 2007-01-01.
 inline constexpr TimeMs kGenesisTime{1'167'609'600'000};
 
-/// A network on the wall clock, without participants.
+/// Returns a genesis document that uses the wall clock and has no participants.
 v1::Genesis new_genesis(const std::string& network_name, TimeMs begin = kGenesisTime);
 
 struct ParticipantKeys {
@@ -24,17 +24,16 @@ struct ParticipantKeys {
   PublicKey trader;
 };
 
-/// A participant with a voting node, a body that exports and imports, a trader (usual_body, usual_trader in keys.h),
-/// and the prefix of its code.
+/// Adds a participant with a validator, an office that exports and imports, a trader, and its code as number prefix.
 v1::GenesisParticipant& add_participant(v1::Genesis& genesis, const std::string& code, const ParticipantKeys& keys);
-/// The same with the keys that root(code), node(code), body(code) and trader(code) sign with.
+/// Adds a participant with the standard test keys for `code` from keys.h.
 v1::GenesisParticipant& add_participant(v1::Genesis& genesis, const std::string& code);
 void add_observer(v1::Genesis& genesis, const std::string& code, const PublicKey& key);
 
-/// A whole network of these participants. The first is in the chair, the last its deputy.
+/// Returns a complete genesis document with these participants. The first is the Chair and the last is the Vice-Chair.
 v1::Genesis network_of(const std::vector<std::string>& codes, TimeMs begin = kGenesisTime);
 
-/// As nodes read it. REQUIRES: it is sound.
+/// Serializes and parses the document, as a node does. REQUIRES: the document is valid.
 GenesisDocument document_of(const v1::Genesis& genesis);
 
 }  // namespace kimberlite::test

@@ -1,4 +1,4 @@
-// Keys that follow from a name or a number: whoever says the same has the same key. Thread-safe.
+// Deterministic test keys, derived from a name or a number. Thread-safe.
 #pragma once
 
 #include <string>
@@ -7,35 +7,35 @@
 
 namespace kimberlite::test {
 
-/// The key of a name. It lives as long as the process.
+/// Returns the key for `name`. The reference is valid for the life of the process.
 const SecretKey& key_named(const std::string& name);
-/// The key whose seed is 32 times this byte.
+/// Returns the key whose seed is 32 copies of `byte`.
 SecretKey sample_key(unsigned char byte);
-/// Its public key as messages hold it.
+/// Returns the public key of sample_key(byte) as raw bytes.
 std::string sample_public_key(unsigned char byte);
 
-/// Who signs: the party that the envelope names, and a key.
+/// The signer of an envelope: the party that it names, and the key.
 struct Signer {
   std::string party;
   const SecretKey* key{};
   [[nodiscard]] const PublicKey& public_key() const { return key->public_key(); }
-  /// As messages hold it.
+  /// Returns the public key as raw bytes.
   [[nodiscard]] std::string public_bytes() const { return std::string(public_key().view()); }
 };
 
 Signer root(const std::string& participant);
 Signer node(const std::string& participant);
-/// A body of the participant; without a holder its usual one, which both exports and imports.
+/// Returns the signer for one of the participant's offices. The default office both exports and imports.
 Signer body(const std::string& participant, const std::string& holder = "");
-/// Without a holder the participant's first trader.
+/// Returns the signer for one of the participant's traders, by default the first.
 Signer trader(const std::string& participant, const std::string& holder = "");
 Signer observer(const std::string& code);
 Signer sanctions();
 Signer clock_signer();
 
-/// "BW-AUTHORITY"
+/// Returns the name of the participant's default office, such as "BW-AUTHORITY".
 std::string usual_body(const std::string& participant);
-/// "BW-TRADER-01"
+/// Returns the name of the participant's default trader, such as "BW-TRADER-01".
 std::string usual_trader(const std::string& participant);
 
 }  // namespace kimberlite::test

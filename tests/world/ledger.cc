@@ -24,7 +24,7 @@ namespace {
 
 constexpr std::int64_t kHourMs = 3600 * 1000;
 
-/// A further body of EC.
+/// Returns the genesis entry for an additional office of EC.
 boost::json::object office(const std::string& holder, boost::json::object fields) {
   fields["holder"] = holder;
   fields["public_key"] = body("EC", holder).public_key().hex();
@@ -173,7 +173,8 @@ Outcome World::submit_until(const Signer& signer, const std::vector<v1::Event>& 
   envelope->set_not_after_ms(not_after_ms);
   for (const v1::Event& event : events) *envelope->add_events() = event;
   const Digest id = sha256("envelope", signer.public_key().view(), envelope->SerializeAsString());
-  envelope->set_chain_id(std::string(world_chain_id().view()));  // not in the ids, of which golden state roots tell
+  // Set after the id is computed, because the golden state roots depend on ids without it.
+  envelope->set_chain_id(std::string(world_chain_id().view()));
   std::string bytes = envelope->SerializeAsString();
   const auto opened = std::make_shared<OpenedEnvelope>(std::move(bytes), id, signer.public_key(), std::move(envelope));
   auto outcome = ledger::apply_envelope(state_, {block_time_, epoch_}, *opened);

@@ -1,5 +1,5 @@
-// Results that a test takes for granted: where one is otherwise, the test ends with the place of the call and the
-// reason.
+// Helpers that unwrap a result in a test. If the result is not as expected, they throw with the caller's location and
+// the error.
 #pragma once
 
 #include <source_location>
@@ -12,7 +12,7 @@ namespace kimberlite::test {
   throw std::runtime_error(std::string(where.file_name()) + ":" + std::to_string(where.line()) + ": " + why);
 }
 
-/// The result as it is, with a value in it.
+/// Returns `result` unchanged, or throws if it holds no value.
 template <typename Result>
 Result must(Result result, const std::source_location where = std::source_location::current()) {
   if (result) return result;
@@ -20,7 +20,7 @@ Result must(Result result, const std::source_location where = std::source_locati
   give_up(where, "there is nothing");
 }
 
-/// The error in a result.
+/// Returns the error in `result`, or throws if it holds a value.
 template <typename Result>
 auto error_of(const Result& result, const std::source_location where = std::source_location::current()) {
   if (result) give_up(where, "an error was expected");

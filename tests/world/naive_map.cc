@@ -6,7 +6,7 @@
 namespace kimberlite::test {
 namespace {
 
-using PathLeaf = std::pair<Digest, Digest>;  // path, value digest
+using PathLeaf = std::pair<Digest, Digest>;  // The leaf's path and its value digest.
 
 bool bit(const Digest& path, unsigned depth) {
   return (path.bytes[depth / 8] & (0x80U >> (depth % 8))) != 0;

@@ -1,4 +1,5 @@
-// The definition of the state map written down as it stands: the twin of proto/state_map, and a maker of proofs.
+// A slow reference implementation of the state map that follows its definition literally. Tests compare proto/state_map
+// with it, and use it to build proofs.
 #pragma once
 
 #include <map>
@@ -11,9 +12,9 @@ namespace kimberlite::test {
 
 using StateValues = std::map<std::string, std::string>;
 
-/// Root of the map of these values.
+/// Returns the root of the map that holds these values.
 Digest naive_map_root(const StateValues& values);
-/// Proof of the presence or absence of `key`.
+/// Returns a proof that `key` is present or absent.
 StateMapProof naive_map_proof(const StateValues& values, const std::string& key);
 
 }  // namespace kimberlite::test

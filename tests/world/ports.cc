@@ -9,15 +9,15 @@ namespace {
 
 using boost::asio::ip::tcp;
 
-// Below the ports that the system gives to outgoing connections (from 32,768 on): one of those could take the port of
-// a node while it is down. Lower ports are for the browser tests and the shell tests, which have fixed ones.
+// The ranges end below the ephemeral ports (32,768 and up), because an outgoing connection could otherwise take the
+// port of a stopped node. The browser tests and the shell tests use fixed ports below these ranges.
 constexpr unsigned kFirstPort = 12'300;
 constexpr unsigned kRanges = 67;
 
 bool listen(tcp::acceptor& acceptor, std::uint16_t port) {
   boost::system::error_code error;
   acceptor.open(tcp::v4());
-  acceptor.set_option(boost::asio::socket_base::reuse_address(true));  // what was closed lately is free
+  acceptor.set_option(boost::asio::socket_base::reuse_address(true));  // A port in TIME_WAIT counts as free.
   acceptor.bind({boost::asio::ip::address_v4::loopback(), port}, error);
   if (!error) acceptor.listen(1, error);
   if (error) acceptor.close();
@@ -27,7 +27,7 @@ bool listen(tcp::acceptor& acceptor, std::uint16_t port) {
 }  // namespace
 
 PortRange::PortRange() : sign_(context_) {
-  // Processes that look at the same time begin at different places.
+  // Start at a position that depends on the process id, so that concurrent searches rarely collide.
   const auto begin = static_cast<unsigned>(getpid());
   for (unsigned tried = 0; tried < kRanges; ++tried) {
     first_ = static_cast<std::uint16_t>(kFirstPort + (begin + tried) % kRanges * (kCount + 1));

@@ -1,5 +1,5 @@
-// Ports on 127.0.0.1 that no other test takes, in this process or beside it, as long as the object lives. Not
-// thread-safe.
+// Reserves a range of ports on 127.0.0.1 for the lifetime of the object, so that no other test uses them, even in
+// another process. Not thread-safe.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -10,16 +10,16 @@ namespace kimberlite::test {
 
 class PortRange {
  public:
-  /// From first() on.
+  /// The number of ports in the range, starting at first().
   static constexpr std::uint16_t kCount = 299;
 
-  /// Throws std::runtime_error if there is none.
+  /// Throws std::runtime_error if no range is free.
   PortRange();
   [[nodiscard]] std::uint16_t first() const { return first_; }
 
  private:
   boost::asio::io_context context_;
-  boost::asio::ip::tcp::acceptor sign_;  ///< listens on the port after the range: it is taken
+  boost::asio::ip::tcp::acceptor sign_;  ///< Listens on the port after the range, which marks the range as reserved.
   std::uint16_t first_{};
 };
 

@@ -1,4 +1,4 @@
-// Proof files by the naive definitions of tree and map.
+// Builds state proofs with the reference implementations of the log and the state map.
 #pragma once
 
 #include <cstddef>
@@ -10,8 +10,8 @@
 
 namespace kimberlite::test {
 
-/// What the state holds under `key`, or that it holds nothing, as the block record at `record` of this log says it;
-/// `checkpoint` is the signed note of the whole log.
+/// Returns a proof of the value under `key`, or of its absence. `record` is the index in `log` of the block record that
+/// commits to `state`, and `checkpoint` is the signed checkpoint of the whole log.
 v1::StateProof prove(const StateValues& state, const std::string& key, const Leaves& log, std::size_t record,
                      const std::string& checkpoint);
 

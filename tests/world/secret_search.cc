@@ -16,11 +16,11 @@ namespace kimberlite::test {
 namespace {
 
 constexpr char kMask = 0x55;
-constexpr std::size_t kSeedTextBytes = 44;  // 32 bytes as base64
+constexpr std::size_t kSeedTextBytes = 44;  // The length of 32 bytes in base64.
 constexpr std::size_t kHiddenBytesMax = 64;
-constexpr std::size_t kCopiesCounted = 100;  // an exit status has no room for many more
+constexpr std::size_t kCopiesCounted = 100;  // The count must fit into an exit status.
 
-// Memory of others: also what the heap has taken back.
+// This reads arbitrary memory, including freed blocks, so AddressSanitizer must not check it.
 #if defined(__clang__) || defined(__GNUC__)
 __attribute__((no_sanitize("address")))
 #endif
@@ -56,7 +56,7 @@ HiddenText HiddenText::line_of(const std::filesystem::path& file, std::size_t si
 }
 
 std::size_t HiddenText::copies_in_memory() const {
-  // In a copy of this process: there no other thread gives back memory that is being read.
+  // Search in a forked copy of this process, where no other thread can unmap the memory being read.
   const pid_t copy = fork();
   if (copy == 0) _exit(static_cast<int>(std::min(count_copies(), kCopiesCounted)));
   int status = 0;

@@ -1,4 +1,4 @@
-// Looks for copies of a secret in this process's memory, as whoever reads a core dump or a swapped page would.
+// Searches this process's memory for copies of a secret, which a core dump or a swapped page would expose.
 #pragma once
 
 #include <cstddef>
@@ -7,15 +7,15 @@
 
 namespace kimberlite::test {
 
-/// A text as it stands nowhere in memory.
+/// A secret that is stored masked, so that the search does not find this copy.
 class HiddenText {
  public:
-  /// The seed's text in a key file, read without leaving a copy.
+  /// Reads the base64 seed from a key file without leaving a plain copy in memory.
   static HiddenText seed_in(const std::filesystem::path& key_file);
-  /// The first `size` bytes of a file, read in the same way.
+  /// Reads the first `size` bytes of a file without leaving a plain copy in memory.
   static HiddenText line_of(const std::filesystem::path& file, std::size_t size);
 
-  /// How often the text stands in writable memory; 100 for more.
+  /// Returns how often the secret occurs in writable memory, up to 100.
   [[nodiscard]] std::size_t copies_in_memory() const;
 
  private:

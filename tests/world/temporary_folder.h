@@ -1,4 +1,4 @@
-// A folder that is new and goes with the object.
+// A temporary folder that is created with the object and deleted with it.
 #pragma once
 
 #include <stdlib.h>

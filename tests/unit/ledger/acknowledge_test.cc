@@ -1,5 +1,5 @@
-// The importer's own confirmation under the three receipt policies (invariant 21). EC follows
-// authority_only, IN importer_then_authority (by default), AE importer_suffices.
+// Tests the importing trader's acknowledgement under the three receipt policies. EC uses authority_only, IN uses
+// importer_then_authority (the default), and AE uses importer_suffices.
 #include <gtest/gtest.h>
 
 #include <cstdint>

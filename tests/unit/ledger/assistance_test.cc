@@ -1,4 +1,5 @@
-// Technical assistance: needed, offered, accepted, and closed once the recommendation behind it is verified.
+// Tests technical assistance: stating a need, offering and accepting help, and closing the need once its recommendation
+// is verified.
 #include "node/ledger/assistance/assistance.h"
 
 #include <gtest/gtest.h>
@@ -82,8 +83,8 @@ TEST(Assistance, GoesFromNeedToEvaluation) {
   EXPECT_EQ(record.milestones_size(), 1);
 }
 
-/// What must hold of every need, whatever happened: who helps offered it and is another, and a need that a
-/// recommendation named is closed no sooner than that is verified.
+/// Checks the invariants of a need: the donor made an offer and is not the recipient, only those two report progress,
+/// and a need that refers to a recommendation is closed only after that is verified.
 bool help_is_given(const World& world, const v1::NeedRecord& need) {
   const auto offered = [&](const std::string& party) {
     return std::ranges::find(need.offers(), party, &v1::OfferLine::donor) != need.offers().end();

@@ -1,5 +1,5 @@
-// Keys, measures, clock and the envelope's own checks: who may sign at all, what participants delegate and take back,
-// which organ imposes and lifts, and how time passes on the two kinds of network. Invariants 17 and 18 by example.
+// Tests the checks on an envelope, registering and revoking keys, imposing and lifting measures, the ledger's clock,
+// and the genesis state.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -90,7 +90,7 @@ TEST(KeyRegister, BodySignsUntilItIsRevoked) {
   accept(world, body("EC", "EC-NEW"), issue_by(world, "EC-NEW"));
   accept(world, root("EC"), revoke(body("EC", "EC-NEW")));
   expect_refused(world, body("EC", "EC-NEW"), ship("EC-0000001"), Reason::KEY_REVOKED);
-  accept(world, body("EC"), ship("EC-0000001"));  // what the key signed before stays
+  accept(world, body("EC"), ship("EC-0000001"));  // The certificate that the revoked key issued stays valid.
 }
 
 TEST(KeyRegister, TraderOfItsParticipant) {
@@ -146,7 +146,7 @@ TEST(KeyRevoke, Guards) {
 TEST(MeasureImpose, EmbargoOnAnOriginIsTheSecurityCouncils) {
   World world;
   const v1::Event embargo = impose("M-ZA-1", "ZA", v1::MEASURE_KIND_EMBARGO_ORIGIN, "UNSC");
-  expect_refused(world, root("EC"), embargo, Reason::SIGNER_NOT_AUTHORISED);  // not even the Chair's
+  expect_refused(world, root("EC"), embargo, Reason::SIGNER_NOT_AUTHORISED);  // EC is the Chair.
   expect_refused(world, root("ZA"), embargo, Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, sanctions(), impose("M-ZA-1", "ZA", v1::MEASURE_KIND_EMBARGO_ORIGIN, "PLENARY"),
                  Reason::SIGNER_NOT_AUTHORISED, "events[0].measure_impose.imposed_by");
@@ -167,7 +167,7 @@ TEST(MeasureImpose, OthersNeedTheChairAndAMotion) {
     World world;
     const v1::Event event = with(impose("M-X", "ZA", kind, "PLENARY"), {{"motion", "MO-2007-06"}});
     expect_refused(world, root("BW"), event, Reason::NOT_CHAIR);
-    expect_refused(world, body("EC"), event, Reason::NOT_CHAIR);  // the Chair's body is not the Chair
+    expect_refused(world, body("EC"), event, Reason::NOT_CHAIR);  // Only the Chair's root key counts.
     expect_refused(world, sanctions(), event, Reason::NOT_CHAIR);
     expect_refused(world, root("EC"), impose("M-CI-1643", "ZA", kind, "PLENARY"), Reason::DUPLICATE_MEASURE);
     expect_refused(world, root("EC"), event, Reason::NO_ADOPTED_MOTION, "events[0].measure_impose.motion");
@@ -186,7 +186,7 @@ TEST(MeasureImpose, ParticipantSuspendsItself) {
   expect_refused(world, body("ZA"), production(world, "ZA-0000001", "EC"), Reason::EXPORTER_EMBARGOED);
   expect_refused(world, body("ZA"), lift("M-X"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("BW"), lift("M-X"), Reason::SIGNER_NOT_AUTHORISED);
-  expect_refused(world, root("ZA"), lift("M-X"), Reason::NO_ADOPTED_MOTION);  // back only by decision
+  expect_refused(world, root("ZA"), lift("M-X"), Reason::NO_ADOPTED_MOTION);  // Lifting needs a motion.
   expect_refused(world, root("EC"), lift("M-X"), Reason::NO_ADOPTED_MOTION);
 }
 
@@ -206,12 +206,13 @@ TEST(MeasureLift, BySameOrganOnly) {
 
 TEST(MeasureLift, Invariant17MeasuresActFromTheirOwnLogPosition) {
   World world;
-  // All in one instant: order in the log decides, not time.
+  // All events have the same timestamp, so their order in the log decides.
   accept(world, body("ZA"), production(world, "ZA-0000001", "EC"));
   accept(world, sanctions(), impose("M-X", "ZA", v1::MEASURE_KIND_EMBARGO_ORIGIN, "UNSC"));
   expect_refused(world, body("ZA"), ship("ZA-0000001"), Reason::EXPORTER_EMBARGOED);
   accept(world, sanctions(), lift("M-X"));
-  EXPECT_EQ(world.state().certificate("ZA-0000001").state(), v1::CERTIFICATE_STATE_ISSUED);  // nothing is revived
+  // Lifting the measure does not revive the refused shipment.
+  EXPECT_EQ(world.state().certificate("ZA-0000001").state(), v1::CERTIFICATE_STATE_ISSUED);
   accept(world, body("ZA"), ship("ZA-0000001"));
 }
 
@@ -224,7 +225,7 @@ v1::Genesis replay_genesis() {
 
 TEST(ClockAdvance, MovesTheRulesClockOfAReplayNetwork) {
   World world(replay_genesis());
-  world.set_time(*parse_time("2026-01-01T00:00:00Z"));  // block time is not what rules see
+  world.set_time(*parse_time("2026-01-01T00:00:00Z"));  // The rules ignore the block time on a replay network.
   EXPECT_EQ(format_time(world.now()), "2007-01-01T00:00:00Z");
   const TimeMs march = *parse_time("2007-03-01T09:30:00Z");
   accept(world, clock_signer(), advance_clock(march));
@@ -290,7 +291,7 @@ TEST(GenesisState, HoldsEveryRecordOfTheDocument) {
   EXPECT_EQ(world.state().record<v1::MeasureRecord>("measure/M-GH-2006A").approvers(0), "WDC");
   EXPECT_EQ(world.state().record<v1::MeasureIndex>("measures-on/GH").measures(0), "M-GH-2006A");
   EXPECT_EQ(world.state().lot("OPEN-EC-ZA").origin(), "ZA");
-  EXPECT_FALSE(world.state().contains("clock"));  // a wall network has none
+  EXPECT_FALSE(world.state().contains("clock"));  // Only a replay network has a clock record.
   EXPECT_EQ(World(replay_genesis()).state().record<v1::ClockRecord>("clock").now_ms(),
             parse_time("2007-01-01T00:00:00Z")->value);
 }

@@ -6,7 +6,7 @@ using namespace ledger;
 
 namespace {
 
-/// More than 0.5 % above or below, by the definition.
+/// Returns true if `received` differs from `stated` by more than 0.5%.
 bool differs(std::int64_t received, std::int64_t stated) {
   const std::int64_t difference = received > stated ? received - stated : stated - received;
   return difference * 200 > stated;

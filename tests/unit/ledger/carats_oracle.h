@@ -1,5 +1,5 @@
-// An independent book of carats: it hears accepted events alone, never reads the ledger's state and shares no code with
-// the rules. What it holds at the end must equal what the state says of every lot and every confirmed import.
+// A test oracle that tracks carats independently of the rules. It sees only the accepted events and shares no code with
+// the handlers. Its totals must match the state for every lot and every confirmed import.
 #pragma once
 
 #include <cstdint>
@@ -15,15 +15,15 @@ namespace kimberlite::test {
 
 class CaratsOracle {
  public:
-  /// Opens the book with the genesis' lots; remembers whose importers' word suffices.
+  /// Starts with the genesis lots and each participant's receipt policy.
   explicit CaratsOracle(const v1::Genesis& genesis);
 
-  /// Books an accepted event.
+  /// Updates the accounts with an accepted event.
   void accepted(const v1::Event& event);
 
-  /// Every lot or certificate of which book and state differ, one sentence each.
+  /// Returns one message for each lot or certificate on which the oracle and the state differ.
   [[nodiscard]] std::vector<std::string> differences(const MemoryState& state) const;
-  /// Carats that all lots and imports still hold, in hundredths.
+  /// Returns the undrawn weight of all lots and imports, in hundredths of a carat.
   [[nodiscard]] std::int64_t undrawn() const;
 
  private:

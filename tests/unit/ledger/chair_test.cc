@@ -1,4 +1,4 @@
-// The Chair: handed over once a year to the Vice-Chair, and to anybody else by an adopted motion.
+// Tests the yearly handover from the Chair to the Vice-Chair, and the replacement of the Chair by motion.
 #include "node/ledger/chair/chair.h"
 
 #include <gtest/gtest.h>
@@ -15,7 +15,7 @@ namespace {
 using namespace kimberlite::test;
 
 v1::Genesis chaired_genesis() {
-  v1::Genesis genesis = small_genesis();  // EC has the Chair in 2007
+  v1::Genesis genesis = small_genesis();  // EC is the Chair in 2007.
   genesis.set_rules(2);
   genesis.mutable_parameters()->set_written_quorum(0);
   genesis.mutable_chair()->set_vice_chair("BW");
@@ -30,7 +30,7 @@ v1::Event hand_over(const std::string& code, const std::string& motion = "") {
   return with(R"({"action":"chair.handover"})", {{"code", code}, {"motion", motion}});
 }
 
-/// Has the motion adopted, ten days later.
+/// Opens a motion, waits ten days, and closes it as adopted.
 void adopt(World& world, const std::string& id, const std::string& subject, const std::string& closed_by) {
   const std::int64_t closes = world.now().value + 10 * kDayMs;
   accept(world, root("GH"),
@@ -68,7 +68,8 @@ TEST(Chair, TheViceChairFollowsWhenTheYearIsOver) {
 TEST(Chair, WhoMayHoldIt) {
   World world(chaired_genesis());
   const std::string path = "events[0].chair_select_vice.code";
-  for (const char* code : {"EC", "BW", "CI", "XX"})  // in office, in office, under embargo, nobody
+  // EC and BW hold an office, CI is under embargo, and XX is unknown.
+  for (const char* code : {"EC", "BW", "CI", "XX"})
     expect_refused(world, root("EC"), select_vice(code), Reason::NOT_ELIGIBLE, path);
   expect_refused(world, root("EC"), select_vice("AE", "MO-1"), Reason::NO_ADOPTED_MOTION);
   adopt(world, "MO-1", "vice-chair:AE", "EC");

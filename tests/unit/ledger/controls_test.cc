@@ -1,4 +1,5 @@
-// Internal controls: the chain from the digger to the certificate, in which no carat is sold or exported twice.
+// Tests internal controls: licences and notes trace carats from the mine to the certificate, and no carat is sold or
+// exported twice.
 #include "node/ledger/controls/controls.h"
 
 #include <gtest/gtest.h>
@@ -56,7 +57,7 @@ v1::Event released(const std::string& number) {
   return with(R"({"action":"export.release"})", {{"number", number}});
 }
 
-/// A digger, a buyer and an exporter; 500 carats mined.
+/// Returns a world in which BW has licensed a digger, a buyer and an exporter, and 500 carats have been mined.
 World mining_world() {
   World world(small_genesis(2));
   accept(world, body("BW"), licence(world, "BW-L-1", "digger"), licence(world, "BW-L-2", "buyer"));
@@ -208,8 +209,7 @@ TEST(Controls, NothingIsCertifiedFromAClosedArea) {
   accept(world, body("BW"), ship("BW-0000001"), mined_in("BW-0000003", ""), mined(world, "BW-P-2", "BW-L-4", 1));
 }
 
-/// What the records that draw say of each note, and what the notes say themselves. Equal, and never more than there
-/// was.
+/// Returns true if each note's drawn weight equals the sum of the draws on it, and does not exceed the note's weight.
 bool carats_are_conserved(const World& world) {
   std::map<std::string, std::int64_t> taken;
   std::map<std::string, std::int64_t> said;

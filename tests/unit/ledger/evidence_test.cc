@@ -1,5 +1,5 @@
-// evidence.report: whose contradictions the ledger records, on whose word, and once for each key. What two signatures
-// prove: tests/unit/proto/evidence_test.cc.
+// Tests `evidence.report`: who may report an equivocation, and that it is recorded once per key.
+// tests/unit/proto/evidence_test.cc tests which pairs of signatures are valid evidence.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -53,7 +53,7 @@ TEST(EvidenceReport, OneProofAgainstAKeyIsEnough) {
   expect_refused(world, root("EC"), votes(), Reason::KNOWN_EVIDENCE, kPair + "node_key");
 }
 
-/// An old key still runs somewhere, or did what it did before its successor came.
+/// A replaced key may still be in use somewhere, or may have equivocated before it was replaced.
 TEST(EvidenceReport, AlsoOfAKeyThatWasReplaced) {
   World world;
   accept(world, root("AE"), register_node("AE/node2"));

@@ -1,5 +1,5 @@
-// Random histories of what governments decide, against the properties that the scheme promises of its roll, its motions
-// and its Chair. The checkers read records alone and share no code with the rules.
+// Checks invariants of membership, motions and the Chair over random sequences of governance events. The checkers only
+// read records and share no code with the rules.
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
@@ -61,7 +61,7 @@ v1::Event motion_event(const World& world, const Choice& choice) {
   return with(action, fields);
 }
 
-/// What a motion on the ledger asks for, or something that none does.
+/// Returns the event that an existing motion authorizes or, sometimes, one that no motion authorizes.
 v1::Event decided_event(const World& world, const Choice& choice) {
   const std::string id = motion_id(choice[2]);
   std::string nation = pick(kNations, choice[4]);
@@ -94,7 +94,7 @@ struct Step {
   bool accepted{};
 };
 
-/// Mostly who may.
+/// Picks a signer for the event, usually an authorized one.
 Signer signer_for(const World& world, const v1::Event& event, const Choice& choice) {
   if (choice[0] % 31 == 0) return observer("WDC");
   const std::string key = "motion/" + motion_id(choice[2]);
@@ -129,7 +129,7 @@ std::map<std::string, Record> read(const StateChanges& records, const std::strin
   return all;
 }
 
-/// An adopted motion on this subject that was not used before and is now.
+/// Returns true if the step used up an adopted motion on `subject`.
 bool used_a_motion(const Step& step, const std::string& subject) {
   const auto before = read<v1::MotionRecord>(step.before, "motion/");
   return std::ranges::any_of(read<v1::MotionRecord>(step.after, "motion/"), [&](const auto& entry) {
@@ -220,7 +220,7 @@ RC_GTEST_PROP(Governance, HoldsItsPromisesInEveryHistory, ()) {
   }
 }
 
-// What the property can find depends on how far random histories go.
+// The property test is useful only if random histories get each kind of event accepted.
 TEST(Governance, RandomHistoriesDecideEverything) {
   std::map<std::string, int> accepted;
   std::uint64_t state = 2007;
@@ -243,7 +243,7 @@ TEST(Governance, RandomHistoriesDecideEverything) {
     EXPECT_GT(accepted[name], 0) << name;
 }
 
-// Each checker sees what it is there for.
+// Each checker must detect a state that was corrupted on purpose.
 TEST(Governance, TheCheckersSeeABrokenPromise) {
   World world = governed_world();
   Step step{world.state().records(), {}, root("EC"), lift("M-X"), true};

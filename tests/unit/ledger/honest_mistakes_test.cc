@@ -1,4 +1,4 @@
-// What people get wrong in good faith, and what the rules of number 2 make of it.
+// Tests how the rules handle honest mistakes, such as unknown traders, missing parcels and late entries.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -19,7 +19,7 @@ constexpr const char* kTakeBack =
 constexpr const char* kSecondPaper =
     R"({"action":"cert.second_paper","number":"BW-0000001","found":"offered in Dubai, with other seals"})";
 
-/// Shipped from BW to EC with two parcels.
+/// Returns a world in which BW has shipped two parcels to EC.
 World world_with_goods(std::uint32_t rules = ledger::rules_known()) {
   World world = new_world(rules);
   accept(world, body("BW"), production(world, kPaper, "EC"), ship(kPaper));
@@ -37,7 +37,7 @@ TEST(HonestMistakes, ATraderWhomNobodyRegisteredIsRefusedLast) {
   issue = with(issue, {{"exporter_trader", "NOBODY"}});
   expect_refused(world, body("BW"), issue, Reason::UNKNOWN_TRADER, "events[0].certificate_issue.exporter_trader");
   expect_refused(world, body("BW"), with(issue, {{"origin", "ZA"}}), Reason::ORIGIN_NOT_PROVEN);
-  World earlier;  // began with number 1
+  World earlier;  // This network started with rules version 1, so it has no trader registry.
   accept(earlier, body("BW"), with(production(earlier, kPaper, "EC"), {{"importer_trader", "EC-TRADER-1O"}}));
 }
 
@@ -153,7 +153,7 @@ TEST(HonestMistakes, LateEvidenceChangesNoCertificate) {
   EXPECT_EQ(world.state().certificate(kPaper).SerializeAsString(), before);
 }
 
-// 100 ct became 214 in eight steps of 10 %.
+// If corrections added up, eight steps of 10% would turn 100 ct into 214 ct.
 TEST(Powers, CorrectionsDoNotAddUp) {
   World world = world_with_goods();
   accept(world, body("EC"), hold(kPaper));

@@ -1,5 +1,5 @@
-// The proof that the checkers of invariants.h can fail: each reports a state, or a signer, that was corrupted on
-// purpose, and nothing before the corruption.
+// Shows that the checkers in invariants.h can fail. Each must accept a valid step, and must report the same step after
+// its state or signer is corrupted.
 #include <gtest/gtest.h>
 
 #include <functional>
@@ -18,11 +18,11 @@ using namespace ledger;
 
 namespace {
 
-/// A sound step, and a way to make its after-state (or what is said of it) unsound.
+/// A valid step, and a way to corrupt it so that it violates one invariant.
 struct Corruption {
   int invariant;
   std::string what;
-  std::function<Attempted(World&)> prepare;  ///< the world up to the step, and the step
+  std::function<Attempted(World&)> prepare;  ///< Sets up the world and returns the step to take.
   std::function<void(Step&)> corrupt;
 };
 
@@ -81,7 +81,7 @@ Attempted replaced_step(World& world) {
   return Attempted{body("BW"), replace(world, "BW-0000002", kNumber, "EC")};
 }
 
-/// Invariants 1 to 4: numbers and parties.
+/// Returns corruptions of certificate numbers and trading parties.
 std::vector<Corruption> corrupted_issues() {
   return {
       {1, "issued twice", issue_step, [](Step& step) { step.before.certificates = step.after.certificates; }},
@@ -100,7 +100,7 @@ std::vector<Corruption> corrupted_issues() {
   };
 }
 
-/// Invariants 5 to 8: amounts, lots and origins.
+/// Returns corruptions of amounts, lots and origins.
 std::vector<Corruption> corrupted_carats() {
   return {
       {5, "carats", issue_step,
@@ -120,7 +120,7 @@ std::vector<Corruption> corrupted_carats() {
   };
 }
 
-/// Invariants 9 to 12: who moved a certificate, and where to.
+/// Returns corruptions of signers and state transitions.
 std::vector<Corruption> corrupted_lives() {
   return {
       {9, "the exporter confirms", confirm_step, [](Step& step) { step.signer = body("BW"); }},
@@ -147,7 +147,7 @@ std::vector<Corruption> corrupted_lives() {
   };
 }
 
-/// Invariants 16 to 21: refusals, measures, delegations, totals, acknowledgements.
+/// Returns corruptions of refusals, measures, key validity, export totals and acknowledgements.
 std::vector<Corruption> corrupted_order() {
   return {
       {16, "a refusal wrote", refused_ship_step, [](Step& step) { step.after.records["lot/NEW"] = ""; }},
@@ -200,7 +200,7 @@ TEST(CaratsOracleTest, ReportsAStateThatDiffersFromTheBook) {
   CaratsOracle oracle(small_genesis());
   const v1::Event issue = event_of(reexport(world, "EC-0000001", "ZA", {{"OPEN-EC-2007", 500}}));
   accept(world, body("EC"), issue);
-  EXPECT_FALSE(oracle.differences(world.state()).empty());  // the book has not heard of it
+  EXPECT_FALSE(oracle.differences(world.state()).empty());  // The oracle has not seen the event yet.
   oracle.accepted(issue);
   EXPECT_TRUE(oracle.differences(world.state()).empty());
   v1::LotRecord lot = world.state().lot("OPEN-EC-2007");

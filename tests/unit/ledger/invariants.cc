@@ -45,7 +45,8 @@ bool admitted(const Snapshot& state, const std::string& participant, TimeMs now)
   return found != state.participants.end() && found->second.admitted_ms() <= now.value;
 }
 
-/// A re-export whose carats are out: neither given back nor handed over to a replacement.
+/// Returns true for a re-export that still holds the carats that it drew: they were neither returned nor moved to a
+/// replacement.
 bool is_open_reexport(const v1::CertificateRecord& certificate) {
   static const std::set<v1::CertificateState> kClosed = {v1::CERTIFICATE_STATE_VOIDED, v1::CERTIFICATE_STATE_EXPIRED,
                                                          v1::CERTIFICATE_STATE_RETURNED,
@@ -63,14 +64,14 @@ const v1::CertificateRecord* find(const Snapshot& state, const std::string& numb
   return found == state.certificates.end() ? nullptr : &found->second;
 }
 
-/// The number that an event brings into being; "" for most.
+/// Returns the certificate number that the event creates, or "" if it creates none.
 std::string created_number(const v1::Event& event) {
   if (event.has_certificate_issue()) return event.certificate_issue().number();
   if (event.has_certificate_replace()) return event.certificate_replace().number();
   return "";
 }
 
-/// The certificate that an event acts on: for cert.replace the lost one.
+/// Returns the number of the certificate that the event acts on. For `cert.replace` that is the lost certificate.
 std::string acted_on(const v1::Event& event) {
   if (event.has_certificate_replace()) return event.certificate_replace().replaces();
   return std::string(event_certificate_number(event));
@@ -205,7 +206,7 @@ Violations origin_is_proven(const Step& step) {
       if ((origin == "GL" ? "EC" : origin) != certificate.exporter()) found.push_back(number + " mined elsewhere");
       continue;
     }
-    if (certificate.sources_size() == 0) continue;  // replaced: its draws went over
+    if (certificate.sources_size() == 0) continue;  // A replaced certificate has passed its sources on.
     std::set<std::string> origins;
     for (const v1::Source& source : certificate.sources()) origins.insert(origin_of(step.after, source.number()));
     if (origin != (origins.size() == 1 ? *origins.begin() : "")) found.push_back(number + " prints a wrong origin");
@@ -213,7 +214,7 @@ Violations origin_is_proven(const Step& step) {
   return found;
 }
 
-/// Which sides may sign an event on a certificate: E exporter, I importer.
+/// Returns which sides may sign a certificate event: "E" for the exporter and "I" for the importer.
 std::string sides_of(const v1::Event& event) {
   static const std::map<std::string_view, std::string> kSides = {
       {"cert.issue", "E"},   {"cert.void", "E"},       {"cert.expire", "E"},        {"cert.ship", "E"},

@@ -1,5 +1,5 @@
-// The scheme's invariants as checkers of one step: the state before and after an envelope of one event.
-// They read records only and share no code with the rules. Each returns what it found wrong, nothing if all is well.
+// Checks the scheme's invariants on one step, which is the state before and after a single event. The checkers only
+// read records and share no code with the rules. Each returns the violations that it finds.
 #pragma once
 
 #include <map>
@@ -12,7 +12,7 @@
 
 namespace kimberlite::test {
 
-/// A state, parsed once.
+/// A copy of the state with its records parsed.
 struct Snapshot {
   explicit Snapshot(const MemoryState& state);
 
@@ -21,7 +21,7 @@ struct Snapshot {
   std::map<std::string, v1::LotRecord> lots;
   std::map<std::string, v1::MeasureRecord> measures;
   std::map<std::string, v1::ParticipantRecord> participants;
-  std::map<std::string, v1::KeyRecord> keys;  ///< by public key
+  std::map<std::string, v1::KeyRecord> keys;  ///< Indexed by public key.
 };
 
 struct Step {
@@ -35,21 +35,20 @@ struct Step {
 
 using Violations = std::vector<std::string>;
 
-/// One invariant: its number, which tests name, and its checker.
+/// An invariant and its checker. Tests refer to it by `number`.
 struct Invariant {
   int number;
   std::string name;
   Violations (*check)(const Step& step);
 };
 
-/// Invariants 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 16, 17, 18, 19 and 21. (13: scenario_test.cc; 14:
-/// invariants_test.cc; 15 waits for statistics, 20 is consensus'.)
+/// Returns all invariants that can be checked on a single step.
 const std::vector<Invariant>& invariants();
 
-/// All violations of all invariants.
+/// Returns the violations of all invariants in `step`.
 Violations check_all(const Step& step);
 
-/// Certificates that left and were not replaced, and what they declare: the scheme's export statistics.
+/// The export statistics: totals over the certificates that were shipped and not replaced.
 struct ExportTotals {
   int certificates = 0;
   std::int64_t weight_centicarats = 0;

@@ -1,5 +1,5 @@
-// Property tests of the scheme's invariants over random histories of a small world. That each checker can fail is shown
-// in invariant_checkers_test.cc. Does not cover 13 (scenario_test.cc), 15 and 20.
+// Property tests of the scheme's invariants over random histories. invariant_checkers_test.cc shows that each checker
+// can fail, and scenario_test.cc covers deterministic replay.
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
@@ -47,7 +47,7 @@ RC_GTEST_PROP(Invariants, HoldAfterEveryStepOfEveryHistory, ()) {
   }
 }
 
-/// The same numbers on every machine and in every run.
+/// A pseudo-random sequence of choices that is the same on every machine and in every run.
 class FixedChoices {
  public:
   Choice next() {
@@ -63,8 +63,8 @@ class FixedChoices {
   std::uint64_t state_ = 2007;
 };
 
-// What the property above can find depends on how far random histories go: over fixed ones, every event is accepted and
-// refused, and every state is reached.
+// The property test is useful only if random histories cover the rules: each event must be both accepted and refused,
+// and each state must be reached.
 TEST(Invariants, RandomHistoriesReachEveryEventAndEveryState) {
   std::map<std::string, int> accepted;
   std::map<std::string, int> refused;
@@ -85,8 +85,9 @@ TEST(Invariants, RandomHistoriesReachEveryEventAndEveryState) {
   }
   for (const EventKind& kind : event_kinds()) {
     const std::string name(kind.name);
-    if (name == "clock.advance") continue;                               // this world's clock is the wall
-    if (kind.type->file() != v1::Event::descriptor()->file()) continue;  // those that touch no carats
+    if (name == "clock.advance") continue;  // This world uses the wall clock.
+    // Only the events of event.proto are generated.
+    if (kind.type->file() != v1::Event::descriptor()->file()) continue;
     EXPECT_GT(accepted[name], 0) << name << " was never accepted";
     EXPECT_GT(refused[name], 0) << name << " was never refused";
   }
@@ -94,7 +95,7 @@ TEST(Invariants, RandomHistoriesReachEveryEventAndEveryState) {
     EXPECT_GT(reached[std::string(state_name(state))], 0) << state_name(state) << " was never reached";
 }
 
-/// Events about one certificate, as random choices make them, tried in a world of their own.
+/// Returns a random sequence of events on one certificate, generated in a separate world.
 std::vector<Attempted> life_of(const std::string& number, const v1::Event& issue, const std::vector<Choice>& choices) {
   World world;
   std::vector<Attempted> events = {{body(number.substr(0, 2)), issue}};
@@ -102,7 +103,7 @@ std::vector<Attempted> life_of(const std::string& number, const v1::Event& issue
   for (const Choice& choice : choices) {
     events.push_back(attempt_on(world, number, choice));
     if (events.back().event.has_certificate_replace())
-      events.pop_back();  // would be about a second certificate
+      events.pop_back();  // A replacement would create a second certificate.
     else
       world.submit(events.back().signer, events.back().event);
   }
@@ -128,7 +129,7 @@ RC_GTEST_PROP(Invariants, Invariant14UnrelatedCertificatesDoNotMeet, ()) {
     while (other != second.end()) submit(*other++);
     return world.state().records();
   };
-  // number.
+  // Any interleaving of the two sequences must give the same state.
   const auto turns = *rc::gen::arbitrary<std::vector<bool>>();
   RC_ASSERT(in_turns(turns) == in_turns({}));
 }

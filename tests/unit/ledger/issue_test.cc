@@ -1,5 +1,5 @@
-// cert.issue: each guard alone, and that of any two failing guards the earlier one gives the reason (the order is part
-// of the interface). Rows 2, 3, 29 of the scheme's table.
+// Tests each check of `cert.issue` on its own, and that the earlier of any two failing checks determines the reason
+// code.
 #include <gtest/gtest.h>
 
 #include <functional>
@@ -20,15 +20,16 @@ using namespace ledger;
 
 namespace {
 
-/// A world and an acceptable re-export of EC to ZA, from one lot whose origin (ZA) is printed; spoilt by breakers.
+/// A world with a valid re-export from EC to AE that draws on one lot of origin ZA. Each Breaker makes it invalid in
+/// one way.
 struct Attempt {
   World world;
   Signer signer = body("EC");
   v1::CertificateIssue issue;
 
   Attempt() {
-    accept(world, body("BW"), production(world, "BW-0000001", "EC"));  // a source that is not confirmed
-    accept(world, body("BW"), production(world, "BW-0000002", "ZA"));  // a source that ZA holds
+    accept(world, body("BW"), production(world, "BW-0000001", "EC"));  // A source that is not confirmed.
+    accept(world, body("BW"), production(world, "BW-0000002", "ZA"));  // A source that ZA holds.
     accept(world, body("BW"), ship("BW-0000002"));
     accept(world, body("ZA"), confirm("BW-0000002", "ZA"));
     issue = reexport(world, "EC-0000009", "AE", {{"OPEN-EC-ZA", kWeight}}, "ZA");
@@ -41,13 +42,13 @@ struct Attempt {
   }
 };
 
-/// One way to fail one guard, whatever else fails.
+/// A change that makes one check fail, independently of the other checks.
 struct Breaker {
   Reason reason;
   std::function<void(Attempt&)> spoil;
 };
 
-/// In the order of the guards.
+/// Returns one Breaker for each check, in the order of the checks.
 std::vector<Breaker> breakers() {
   return {
       {Reason::NOT_A_PARTICIPANT,
@@ -106,7 +107,8 @@ TEST(CertIssue, EachGuardGivesItsReason) {
 }
 
 TEST(CertIssue, OfTwoFailingGuardsTheEarlierGivesTheReason) {
-  // One importer cannot be at home, off the roll and embargoed at once; its embargo at home is the exporter's.
+  // These pairs cannot fail together: an importer that is also the exporter must be a member, and an embargo on it
+  // fails the exporter's check first.
   const std::set<std::pair<Reason, Reason>> exclusive = {{Reason::INTRA_PARTICIPANT, Reason::IMPORTER_NOT_PARTICIPANT},
                                                          {Reason::INTRA_PARTICIPANT, Reason::IMPORTER_EMBARGOED}};
   const std::vector<Breaker> all = breakers();
@@ -220,7 +222,7 @@ TEST(CertIssue, OnlyAnEmbargoOnTheOriginBarsTheOrigin) {
   }
 }
 
-// Named by no paper, embargoed stones would leave among a little of another origin.
+// A parcel of mixed origin names no origin, so embargoed stones could otherwise leave in it unnoticed.
 TEST(CertIssue, AnEmbargoedOriginIsNotMixedIn) {
   World world;
   const std::vector<Draw> both = {{"OPEN-EC-ZA", 500}, {"OPEN-EC-2007", 1}};
@@ -251,7 +253,7 @@ TEST(CertIssue, BadAmounts) {
               "hs_lines[0].weight_centicarats");
   refuse_with([](auto& issue) { issue.mutable_hs_lines(0)->set_value_cents(-5); }, "hs_lines[0].value_cents");
   refuse_with(
-      [](auto& issue) {  // adds up, with a negative line
+      [](auto& issue) {  // The lines add up, but one is negative.
         issue.mutable_hs_lines(0)->set_weight_centicarats(kWeight + 7);
         v1::HsLine& line = *issue.add_hs_lines();
         line.set_code("710210");
@@ -324,7 +326,7 @@ TEST(CertIssue, IssueDateMayDifferByTheNetworksSlack) {
 
 TEST(CertIssue, ProductionOriginatesInATerritoryOfTheExporter) {
   World world;
-  // The register gives Greenland's stones to the European participant.
+  // The territory registry assigns Greenland to EC.
   accept(world, body("EC"), with(production(world, "EC-0000001", "AE"), {{"origin", "GL"}}));
   for (const char* origin : {"", "ZA", "GL"})
     expect_refused(world, body("BW"), with(production(world, "BW-0000001", "EC"), {{"origin", origin}}),
@@ -341,7 +343,7 @@ TEST(CertIssue, Row3MonitoredProductionWaitsForTheNamedExperts) {
   const v1::CertificateRecord record = world.state().certificate("GH-0000001");
   EXPECT_EQ(record.state(), v1::CERTIFICATE_STATE_PENDING_COAPPROVAL);
   ASSERT_EQ(record.approvers_size(), 1);
-  EXPECT_EQ(record.approvers(0), "WDC");  // of the first measure in force
+  EXPECT_EQ(record.approvers(0), "WDC");  // The oldest active measure names the experts.
 }
 
 TEST(CertIssue, MonitoringDoesNotCoverReexports) {
@@ -382,7 +384,7 @@ TEST(CertIssue, SourceNamedTwiceIsDrawnTwice) {
   EXPECT_EQ(world.state().lot("OPEN-EC-2007").drawn_centicarats(), all);
 }
 
-// Each draw has every node read and write the whole record of its source, history and all.
+// Each draw reads and writes the whole record of its source, including the history.
 TEST(CertIssue, DrawsOnALargeRecordOverAndOverAreTooCostly) {
   World world;
   accept(world, body("BW"), production(world, "BW-0000001", "EC"), ship("BW-0000001"));
@@ -401,12 +403,13 @@ TEST(CertIssue, DrawsOnALargeRecordOverAndOverAreTooCostly) {
   accept(world, body("EC"), reexport(world, "EC-0000001", "AE", some, "BW"));
   accept(world, body("EC"), reexport(world, "EC-0000002", "AE", some, "BW"));
 
-  // Given back is what was drawn, with one look at each source.
+  // Returning the carats reads each source only once, so it stays within the work limit.
   accept(world, body("EC"), void_certificate("EC-0000001"), void_certificate("EC-0000002"));
   EXPECT_EQ(world.state().certificate("BW-0000001").drawn_centicarats(), 0);
 }
 
-// However large the sources' records have become, one certificate can be withdrawn. What is too much is the next event.
+// A certificate can be voided however large its source records have grown. Only a further event in the same envelope
+// exceeds the work limit.
 TEST(CertIssue, GivingBackDrawsIsNeverTooCostlyAlone) {
   constexpr int kSources = 80;
   World world;
@@ -458,10 +461,10 @@ TEST(CertIssue, SecondDrawOfOneEnvelopeSeesTheFirst) {
   const Outcome outcome = world.submit(body("EC"), both);
   EXPECT_EQ(outcome.verdict(), "SOURCE_OVERDRAWN");
   EXPECT_EQ(world.state().changed_since(before),
-            std::vector<std::string>{});  // the first event of the envelope is not applied either
+            std::vector<std::string>{});  // The envelope's first event is not applied either.
 }
 
-// A worked example of the scheme, with its numbers.
+// Follows carats through two imports, two re-exports and a returned shipment.
 TEST(CertIssue, WorkedExampleOfTheScheme) {
   World world;
   accept(world, body("BW"), production(world, "BW-0001501", "EC", 800'000), ship("BW-0001501"));

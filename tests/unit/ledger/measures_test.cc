@@ -1,4 +1,5 @@
-// Each row of the table of measures (node/ledger/README.md): what the target can still do, and others with its stones.
+// Tests each kind of measure: what its target can still do, and what others can do with its stones.
+// node/ledger/README.md has the table.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -71,7 +72,7 @@ TEST(Measures, ABanBindsItsImporterAlone) {
   const char* ban = R"({"action":"ban.impose","origin":"BW","instrument":"Regulation 1/2007"})";
   accept(world, root("EC"), ban);
   expect_refused(world, root("EC"), ban, Reason::EXISTS_ALREADY);
-  accept(world, body("EC"), confirm("BW-0000001", "EC"));  // shipped before
+  accept(world, body("EC"), confirm("BW-0000001", "EC"));  // These goods were shipped before the ban.
   world.advance_days(1);
   for (const std::string importer : {"EC", "ZA"}) {
     const std::string number = importer == "EC" ? "BW-0000002" : "BW-0000003";

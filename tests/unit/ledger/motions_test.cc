@@ -1,4 +1,4 @@
-// Motions: who speaks, until when, and what a result takes; and the measures that need one.
+// Tests motions: who may take part, the deadline, how the result is determined, and the measures that need a motion.
 #include "node/ledger/motions/motions.h"
 
 #include <gtest/gtest.h>
@@ -87,7 +87,7 @@ TEST(Motions, TooFewSupportsLetItLapse) {
   World world(genesis_with_quorum(2));
   accept(world, root("EC"), open(world, "suspension:ZA"));
   accept(world, root("BW"), kSupport);
-  accept(world, root("BW"), kSupport);  // counts once
+  accept(world, root("BW"), kSupport);  // Repeated support counts once.
   world.advance_days(10);
   expect_refused(world, root("EC"), close("adopted"), Reason::WRONG_RESULT);
   accept(world, root("EC"), close("lapsed"));
@@ -97,7 +97,7 @@ TEST(Motions, ByDefaultMoreThanHalfOfTheRollMustSupport) {
   v1::Genesis genesis = small_genesis();
   genesis.set_rules(2);
   World world(genesis);
-  world.advance_days(366);  // all participants of the document are admitted by then
+  world.advance_days(366);  // By then, all participants in the genesis document are members.
   accept(world, root("EC"), open(world, "suspension:ZA"));
   std::vector<std::string> codes;
   for (const v1::GenesisParticipant& participant : genesis.participants()) codes.push_back(participant.code());
@@ -183,7 +183,7 @@ TEST(Motions, AMeasureTakesAMotionOnJustThisAndOnce) {
   accept(world, root("EC"), with(close("adopted"), {{"id", "MO-2007-02"}}), lifting);
 }
 
-// A record that is full would silence whoever comes last: all the world may object at length.
+// A full record would block later objections, so it must fit the longest possible objection from every country.
 TEST(Motions, TheRecordHasRoomForEverybody) {
   constexpr int kStates = 195;
   v1::MotionRecord motion;

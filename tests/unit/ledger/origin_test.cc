@@ -1,4 +1,4 @@
-// Where stones come from: distances between samples, and findings that take two experts.
+// Tests the distance between stone size distributions, and that a finding on origin needs two experts.
 #include <gtest/gtest.h>
 
 #include <random>
@@ -86,8 +86,8 @@ v1::Event experts(const std::string& chair, const std::string& member) {
   return with(appoint("WGDE", chair), {{"members", boost::json::array{member}}, {"observers", {"WDC"}}});
 }
 
-/// What must hold of every comparison, whatever happened: like was compared with like, with what another expert than
-/// its publisher approved, and the second expert is another.
+/// Checks the invariants of a comparison: the samples are comparable, an expert other than the publisher approved the
+/// footprint, and the two experts differ.
 bool finding_takes_two(const World& world, const v1::ComparisonRecord& comparison) {
   const auto published = world.state().record<v1::FootprintRecord>("footprint/" + comparison.footprint());
   return published.sieve_set() == "Antwerp" && published.treatment() == "acid" && !comparison.expert().empty() &&
@@ -103,7 +103,7 @@ TEST(Footprints, RandomHistoriesTakeTwoExperts) {
     World world(small_genesis(2));
     accept(world, body("BW"), production(world, "BW-0000001", "EC"));
     const auto goods = world.state().certificate("BW-0000001").SerializeAsString();
-    std::set<std::string> group;  // of the experts, as it is now
+    std::set<std::string> group;  // The current members of the group of diamond experts.
     for (int step = 0; step < 100; ++step) {
       const Signer& signer = signers[random() % signers.size()];
       const auto play = [&](const Said& said) {

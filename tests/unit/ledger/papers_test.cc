@@ -1,5 +1,4 @@
-// The paper of certificates: specimens that follow one another, and prefixes that the Chair and the participant agree
-// to.
+// Tests specimens of printed certificates, and the registration of number prefixes.
 #include "node/ledger/papers/papers.h"
 
 #include <gtest/gtest.h>
@@ -23,7 +22,7 @@ v1::Event prefix(const std::string& letters, const std::string& participant) {
   return with(R"({"action":"prefix.register"})", {{"prefix", letters}, {"participant", participant}});
 }
 
-/// Production of Botswana under this number.
+/// Returns a `cert.issue` of Botswana's production with this number.
 v1::Event numbered(const World& world, const std::string& number) {
   return with(production(world, "BW-0000001", "EC"), {{"number", number}});
 }

@@ -1,4 +1,5 @@
-// Action plans: agreed by the Chair and the monitoring group, carried out by the participant, verified by its monitors.
+// Tests action plans: the Chair and the monitoring group agree to a plan, the participant carries it out, and monitors
+// verify it.
 #include "node/ledger/plans/plans.h"
 
 #include <gtest/gtest.h>
@@ -98,7 +99,8 @@ TEST(Plans, MonitorsInspectExportsBeforeTheyAreShipped) {
   EXPECT_EQ(world.state().record<v1::InspectionRecord>("inspection/GH-0000001").photos(), 12U);
 }
 
-/// What must hold of every plan, whatever happened: others agreed to it, others watch it, and only they verified it.
+/// Checks the invariants of a plan: work starts only after the Chair agrees, the participant is not its own monitor,
+/// and only monitors verify steps.
 bool plan_is_watched(const v1::PlanRecord& plan) {
   const auto watches = [&](const std::string& party) {
     return party != plan.participant() && std::ranges::find(plan.monitors(), party) != plan.monitors().end();
@@ -116,7 +118,7 @@ bool plan_is_watched(const v1::PlanRecord& plan) {
          (plan.state() == v1::PLAN_STATE_FULFILLED) == all_verified;
 }
 
-/// An inspection is a monitor's, of the participant's own export.
+/// Returns true if a monitor made the inspection and the export belongs to the plan's participant.
 bool inspection_is_watched(const World& world, const v1::InspectionRecord& inspection) {
   const auto plan = world.state().record<v1::PlanRecord>("plan/" + inspection.plan());
   return inspection.by() != plan.participant() &&
@@ -124,7 +126,7 @@ bool inspection_is_watched(const World& world, const v1::InspectionRecord& inspe
          world.state().certificate(inspection.number()).exporter() == plan.participant();
 }
 
-/// One event of somebody who may or may not do it.
+/// Submits one random event from a random signer, which may not be authorized.
 void act_on_plan(World& world, std::mt19937_64& random, std::map<std::string, int>& accepted) {
   const std::vector<Signer> signers{root("GH"), root("BW"), root("EC"), root("IN"), observer("WDC"), body("GH")};
   const std::size_t who = random() % signers.size();

@@ -29,7 +29,7 @@ std::string number_of(const std::string& exporter, std::uint32_t serial) {
   return exporter + "-000000" + std::to_string(1 + serial % 6);
 }
 
-/// Everyone who might sign, rightly or wrongly.
+/// Returns all signers, including unauthorized ones.
 std::vector<Signer> all_signers() {
   std::vector<Signer> signers = {sanctions(),
                                  observer("WDC"),
@@ -51,7 +51,7 @@ std::vector<Signer> all_signers() {
   return signers;
 }
 
-/// What can be drawn, and what is left of it, and of which origin.
+/// A source that a re-export can draw on, with its remaining weight and its origin.
 struct Holding {
   std::string number;
   std::int64_t balance;
@@ -96,7 +96,7 @@ Attempted random_issue(const World& world, const Choice& choice) {
   return {body(exporter), event_of(issue)};
 }
 
-/// Received carats around every threshold.
+/// Returns a received weight at or near one of the tolerance limits.
 std::int64_t random_received(const v1::CertificateRecord& certificate, std::uint32_t number) {
   const std::int64_t declared = certificate.weight_centicarats();
   const std::int64_t tolerance = declared / 200;
@@ -116,12 +116,12 @@ Attempted acknowledge_by_importer(const v1::CertificateRecord& certificate, cons
           acknowledge(certificate.number(), random_received(certificate, choice[4]))};
 }
 
-/// From 5 % less to 14 % more.
+/// Returns a correction of the weight by -5% to +14%.
 v1::Event random_correction(const v1::CertificateRecord& certificate, const Choice& choice) {
   return correct(certificate.number(), certificate.weight_centicarats() * (95 + choice[4] % 20) / 100);
 }
 
-/// What the exporter's body can try.
+/// Returns the events that the exporter's office can try.
 std::vector<v1::Event> exporters_events(const World& world, const v1::CertificateRecord& certificate,
                                         const Choice& choice) {
   const std::string& number = certificate.number();
@@ -137,7 +137,7 @@ std::vector<v1::Event> exporters_events(const World& world, const v1::Certificat
                   certificate.weight_centicarats(), certificate.value_cents())};
 }
 
-/// What the importer's body can try.
+/// Returns the events that the importer's office can try.
 std::vector<v1::Event> importers_events(const v1::CertificateRecord& certificate, const Choice& choice) {
   const std::string& number = certificate.number();
   const v1::Event confirmation = confirm(number, certificate.importer(), random_received(certificate, choice[4]));

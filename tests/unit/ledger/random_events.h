@@ -1,6 +1,6 @@
-// Random events that make sense often enough: a Choice is a handful of numbers (drawn and shrunk by RapidCheck, or by a
-// fixed sequence), and with the world's state it names one signer and one event. Mostly the right body moves a
-// certificate along its life; the rest are wrong signers, wrong states, wrong amounts.
+// Generates random events, most of which are valid. A Choice is a few numbers from RapidCheck or from a fixed sequence;
+// together with the world's state it determines one signer and one event. Most events advance a certificate's life
+// cycle, and the rest have a wrong signer, state or amount.
 #pragma once
 
 #include <array>
@@ -12,22 +12,22 @@
 
 namespace kimberlite::test {
 
-/// Numbers below kChoiceMax, one for each decision.
+/// One number below kChoiceMax for each random decision.
 using Choice = std::array<std::uint32_t, 6>;
 inline constexpr std::uint32_t kChoiceMax = 1000;
 
 struct Attempted {
   Signer signer;
   v1::Event event;
-  int days_later = 0;  ///< how far block time moves before
+  int days_later = 0;  ///< The number of days by which the block time advances before the event.
 };
 
-/// The event of a choice in this world.
+/// Returns the signer and event that `choice` selects in this world.
 Attempted attempt(const World& world, const Choice& choice);
-/// The same, but always about this certificate, by its own state.
+/// Like attempt(), but always returns an event on the certificate `number`.
 Attempted attempt_on(const World& world, const std::string& number, const Choice& choice);
 
-/// Takes one step in the world.
+/// Submits the event and returns the states before and after it.
 Step take_step(World& world, const Attempted& attempted);
 
 }  // namespace kimberlite::test

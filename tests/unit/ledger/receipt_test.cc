@@ -1,5 +1,5 @@
-// Receipts by the authority: guards, their order, tolerances to the hundredth of a carat, corrections, returns,
-// seizures. Rows 13 to 20 and 23 to 28; which states allow what is in state_table_test.cc.
+// Tests receipts by the importing office, corrections, returns, seizures and incidents. state_table_test.cc tests which
+// states allow each event.
 #include <gtest/gtest.h>
 
 #include <cstdint>
@@ -15,7 +15,7 @@ using namespace ledger;
 
 namespace {
 
-/// BW's production for the importer, shipped.
+/// Returns a world in which BW has shipped its production to `importer`.
 World shipped(const std::string& importer = "EC", std::int64_t weight = kWeight) {
   World world;
   accept(world, body("BW"), production(world, kNumber, importer, weight), ship(kNumber));
@@ -25,7 +25,7 @@ World shipped(const std::string& importer = "EC", std::int64_t weight = kWeight)
 TEST(ReceiptConfirm, GuardsInOrder) {
   World world;
   v1::Event bad = with(confirm(kNumber, "IN", 0), {{"body", "NOT-IN-AUTHORITY"}});
-  expect_refused(world, body("ZA"), bad, Reason::UNKNOWN_CERTIFICATE);  // row 28
+  expect_refused(world, body("ZA"), bad, Reason::UNKNOWN_CERTIFICATE);
   accept(world, body("BW"), production(world, kNumber, "IN"));
   expect_refused(world, body("ZA"), bad, Reason::NOT_IMPORTING_AUTHORITY);
   expect_refused(world, root("IN"), bad, Reason::SIGNER_NOT_AUTHORISED);
@@ -57,7 +57,7 @@ TEST(ReceiptConfirm, BadAmounts) {
                  "events[0].receipt_confirm.parcels");
 }
 
-// Declared 10,000.00 ct: 0.5 % are 50.00 ct either way; invariant 11.
+// With 10,000.00 ct declared, the tolerance of 0.5% is 50.00 ct in each direction.
 TEST(ReceiptConfirm, Invariant11ToleranceIsExactToTheHundredth) {
   const auto outcome_of = [](std::int64_t received) {
     World world = shipped();
@@ -81,7 +81,7 @@ TEST(ReceiptConfirm, ToleranceIsTheNetworksParameter) {
 
 TEST(ReceiptConfirm, WritesTheReceivedFigures) {
   World world = shipped();
-  // Goods are revalued at import.
+  // The importer values the goods again, so the value may differ.
   accept(world, body("EC"), with(confirm(kNumber, "EC", kWeight - 10), {{"value_cents", kValue / 2}, {"parcels", 1}}));
   const v1::CertificateRecord record = world.state().certificate(kNumber);
   EXPECT_EQ(record.received_ms(), world.now().value);
@@ -210,7 +210,7 @@ TEST(IncidentReport, Row27ReportsGatherUnderTheForgedNumber) {
   EXPECT_EQ(record.reports(0).at_ms(), world.now().value);
 }
 
-// The exporter may correct as often as it likes: what the importer has to say must still find room.
+// However often the exporter corrects, the record must keep space for the importer's events.
 TEST(Correction, CorrectionsDoNotKeepTheImporterFromConfirming) {
   constexpr int kCorrectionsMost = 2'000;
   World world = shipped();
@@ -225,7 +225,7 @@ TEST(Correction, CorrectionsDoNotKeepTheImporterFromConfirming) {
   accept(world, body("EC"), confirm(kNumber, "EC"));
 }
 
-// The exporter's words leave room for the importer's, and the importer's own for everybody's.
+// A record that the exporter has filled to its limit still has space for 16 seizures and a confirmation.
 TEST(Seizure, FindsRoomAndIsRepeatedSixteenTimes) {
   World world = shipped();
   v1::CertificateRecord large = world.state().certificate(kNumber);
@@ -236,7 +236,7 @@ TEST(Seizure, FindsRoomAndIsRepeatedSixteenTimes) {
   accept(world, body("EC"), confirm(kNumber, "EC"));
 }
 
-// Whoever may report could otherwise fill the record, and silence all others on that number.
+// Without the limit, one reporter could fill the record and block all other reports on that number.
 TEST(IncidentReport, OnePartyReportsANumberFourTimes) {
   World world;
   for (int i = 0; i < 4; ++i) accept(world, body("EC"), incident("AO-9999999"));

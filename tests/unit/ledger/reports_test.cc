@@ -1,4 +1,4 @@
-// Statistics and annual reports: once a period, after its end, and anew only with a cause.
+// Tests statistics and annual reports: a period is reported after it ends, and a second report needs a cause.
 #include "node/ledger/reports/reports.h"
 
 #include <gtest/gtest.h>
@@ -16,7 +16,7 @@ namespace {
 
 using namespace kimberlite::test;
 
-/// On 2007-07-02.
+/// Returns a world whose date is in early July 2007.
 World reporting_world() {
   v1::Genesis genesis = small_genesis();
   genesis.set_rules(2);
@@ -80,7 +80,7 @@ TEST(Reports, OnceAPeriodThenOnlyWithACause) {
   expect_refused(world, root("BW"), negative, Reason::BAD_AMOUNT, "events[0].stats_trade.exports");
   expect_refused(world, body("BW"), trade("2007Q2"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, observer("WDC"), trade("2007Q2"), Reason::NOT_A_PARTICIPANT);
-  accept(world, root("BW"), trade("2007Q2", 0));  // zero is a report
+  accept(world, root("BW"), trade("2007Q2", 0));  // A report of zero is valid.
   expect_refused(world, root("BW"), trade("2007Q2"), Reason::ALREADY_REPORTED, path);
   accept(world, root("BW"), trade("2007Q2", 250, "a parcel was counted twice"), production("2007H1"));
   accept(world, root("GH"), trade("2007Q2"));

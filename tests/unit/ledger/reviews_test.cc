@@ -1,4 +1,5 @@
-// Peer review: visits and missions, who may be in a team, what comes after what, and the indications before them.
+// Tests peer review: visits and missions, who may be on a team, the order of the steps, and indications of
+// non-compliance.
 #include "node/ledger/reviews/reviews.h"
 
 #include <gtest/gtest.h>
@@ -18,7 +19,7 @@ using namespace kimberlite::test;
 
 constexpr const char* kVisit = "RV-ZA-2007";
 
-/// With observers of industry (WDC) and of civil society (GW). EC presides.
+/// Returns a world with an industry observer (WDC) and a civil society observer (GW). EC is the Chair.
 World reviewing_world() {
   v1::Genesis genesis = small_genesis(2);
   genesis.mutable_observers(1)->set_kind("civil society");
@@ -38,7 +39,7 @@ v1::Event team(const std::string& leader, const std::vector<std::string>& govern
                                               {"observers", boost::json::value_from(observers)}});
 }
 
-/// `text`: each stands for another report.
+/// Returns a `review.report`. Each value of `text` gives a different report digest.
 v1::Event report(char text = 'r', const std::string& id = kVisit) {
   return with(R"({"action":"review.report","findings":[
                    {"section":"Annex II 5","grade":"partly","text":"stocks are not counted"}]})",
@@ -112,7 +113,8 @@ TEST(Reviews, AVisitIsInvitedTakenReportedAndCommented) {
   EXPECT_EQ(visit(world).comments_size(), 2);
 }
 
-/// BW leads IN, AE, WDC and GW; the visit is over and its report lies before them.
+/// Returns a world in which a visit to ZA is over and its leader BW has submitted the report. The team members are IN,
+/// AE, WDC and GW.
 World reported_world() {
   World world = reviewing_world();
   accept(world, root("ZA"), invitation(world));
@@ -254,7 +256,8 @@ TEST(Reviews, AnIndicationIsWeighedByWhomItIsNotAbout) {
   EXPECT_EQ(world.state().record<v1::IndicationRecord>("indication/CI-GH-2006").dialogue_size(), 2);
 }
 
-/// A final report has the signatures of most members, and the one concerned commented on it or had the time to.
+/// Returns true unless the report was published without a majority of the team, or before the reviewed participant had
+/// commented or run out of time.
 bool report_is_the_teams(const v1::ReviewRecord& review) {
   if (review.state() != v1::REVIEW_STATE_PUBLISHED) return true;
   int agree = 0;
@@ -266,7 +269,8 @@ bool report_is_the_teams(const v1::ReviewRecord& review) {
   return agree > (review.governments_size() + review.observers_size()) / 2 && (heard || had_time);
 }
 
-/// What must hold of every review, whatever happened: a mission came with consent, and nobody judged its own case.
+/// Checks the invariants of a review: a mission starts only with consent, and the team includes neither the reviewed
+/// participant nor a recused party.
 bool review_is_fair(const v1::ReviewRecord& review, bool consented) {
   std::vector<std::string> team(review.governments().begin(), review.governments().end());
   team.insert(team.end(), review.observers().begin(), review.observers().end());
@@ -281,7 +285,7 @@ bool review_is_fair(const v1::ReviewRecord& review, bool consented) {
 
 struct History {
   World world = reviewing_world();
-  bool consented{};  ///< to the newest answer
+  bool consented{};  ///< Whether the latest response to the mission was consent.
   int published{};
 };
 

@@ -1,5 +1,4 @@
-// The roll under number 2 of the rules: who is admitted and with what, who leaves and how, and who acts for whom after
-// a merger.
+// Tests membership: admission, withdrawal, removal, mergers, observers and the derived membership status.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -19,7 +18,7 @@ boost::json::object named(const std::string& holder, const Signer& signer) {
   return {{"holder", holder}, {"public_key", signer.public_key().hex()}};
 }
 
-/// An admission with a body and a trader, by this motion.
+/// Returns an admission with one office and one trader that names `motion`.
 v1::Event admit_whole(const std::string& code, const std::string& motion) {
   return with(admit(code, false), {{"motion", motion},
                                    {"bodies", {named(usual_body(code), body(code))}},
@@ -98,7 +97,7 @@ TEST(Roll, AfterAMergerTheOtherReceivesAndShips) {
   expect_refused(world, root("ZA"), merge("ZA", "EC"), Reason::EXISTS_ALREADY);
   expect_refused(world, root("IN"), merge("ZA", "IN"), Reason::WRONG_STATE);
   expect_refused(world, body("EC"), confirm("BW-0000001", "EC"), Reason::NOT_IMPORTING_AUTHORITY);
-  accept(world, root("EC"), merge("ZA", "EC"));  // the Chair, too
+  accept(world, root("EC"), merge("ZA", "EC"));  // EC is also the Chair.
 
   EXPECT_EQ(participant(world, "ZA").successor(), "EC");
   EXPECT_EQ(participant(world, "EC").member_states(), 2U);

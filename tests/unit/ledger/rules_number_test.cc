@@ -1,4 +1,4 @@
-// The number of the rules: who begins it, from when it counts, and what is refused before.
+// Tests rules versions: who starts one, when it takes effect, and that newer events are refused until then.
 #include "node/ledger/rules_number/rules_number.h"
 
 #include <gtest/gtest.h>
@@ -41,7 +41,7 @@ TEST(RulesNumber, CountsFromTheNextBlockOn) {
   World world;
   expect_refused(world, root("BW"), open_motion(world), Reason::NOT_YET_IN_FORCE, "events[0].motion_open");
   accept(world, root("EC"), begin(2));
-  expect_refused(world, root("BW"), open_motion(world), Reason::NOT_YET_IN_FORCE);  // in the same block
+  expect_refused(world, root("BW"), open_motion(world), Reason::NOT_YET_IN_FORCE);  // This is still the same block.
   world.set_time(TimeMs{world.now().value + 1});
   accept(world, root("BW"), open_motion(world));
 }
@@ -60,7 +60,7 @@ TEST(RulesNumber, AFieldOfLaterRulesWaitsForThem) {
 
 TEST(RulesNumber, ARuleThatIsNotKnownHereDecidesNothing) {
   World world;
-  accept(world, root("EC"), begin(rules_known() + 1));  // a release that knows it does the same
+  accept(world, root("EC"), begin(rules_known() + 1));  // Accepted, so that the state matches that of newer releases.
   world.set_time(TimeMs{world.now().value + 1});
   const Outcome outcome = world.submit(root("EC"), register_body("EC", "EC-NEW"));
   EXPECT_EQ(outcome.verdict(), "RULES_TOO_NEW");

@@ -19,7 +19,8 @@ namespace {
 
 using Json = boost::json::object;
 
-/// The line's fields of these names, set in the message; a name after a colon is the message's own.
+/// Copies the named fields of a line into `message`. A name of the form "a:b" copies the line's field a to the
+/// message's field b.
 template <typename Message>
 void read_fields(const Json& line, std::initializer_list<std::string_view> names, Message& message) {
   Json fields;
@@ -31,7 +32,7 @@ void read_fields(const Json& line, std::initializer_list<std::string_view> names
   if (const auto read = message_from_json(fields, message); !read) throw std::runtime_error(read.error().to_string());
 }
 
-/// Puts a line of the first instant into the genesis. False if it is none.
+/// Adds an opening line to the genesis message. Returns false if the line is an ordinary event.
 bool read_opening(const Json& line, TimeMs time, v1::Genesis& opening) {
   const std::string action = text_at(line, "action");
   if (action == "lot.open") {
@@ -64,13 +65,14 @@ ScenarioLine read_line(const Json& json, TimeMs time) {
   if (event_kind_named(line.action) == nullptr) return line;
   auto event = event_from_json(json);
   if (!event) throw std::runtime_error(event.error().to_string());
-  // The state roots on file are of events without this count, and an event's bytes are in its certificate's history.
+  // The golden state roots were computed without `photos`, and the envelope id in a certificate's history depends on
+  // the event's bytes.
   if (event->has_certificate_coapprove()) event->mutable_certificate_coapprove()->clear_photos();
   line.event = *std::move(event);
   return line;
 }
 
-/// Calls `read` with each line and its time.
+/// Calls `read` with each line of the file and its time.
 void read_file(const std::string& name, const std::function<void(const Json&, TimeMs)>& read) {
   std::ifstream file(std::filesystem::path(data_folder()) / name);
   if (!file) throw std::runtime_error("no " + name + " in " + data_folder());

@@ -1,6 +1,6 @@
-// Reads deploy/quickstart/data/scenario-2007.ndjson: the synthetic trading year with the verdict that each line must
-// get. Lines of the first instant that GENESIS signs, and the opening lots, become entries of a genesis message; every
-// other line becomes an event, or is marked as not understood where the ledger has no such event yet.
+// Reads deploy/quickstart/data/scenario-2007.ndjson, a synthetic trading year with the expected verdict for each line.
+// The opening lots and the lines signed by GENESIS become entries of a genesis message. Every other line becomes an
+// event, unless the ledger has no event of that name.
 #pragma once
 
 #include <optional>
@@ -16,26 +16,27 @@ namespace kimberlite::test {
 struct ScenarioLine {
   int sequence{};
   TimeMs time;
-  std::string actor;               ///< participant or observer code, or "UNSC"
-  std::string action;              ///< dotted name
-  std::string body;                ///< the body that signs; "" where the line names none
-  std::optional<v1::Event> event;  ///< nullopt: not understood
-  std::string expected;            ///< "accepted" or the reason's name
+  std::string actor;               ///< A participant's or an observer's code, or "UNSC".
+  std::string action;              ///< The event's name, such as "cert.ship".
+  std::string body;                ///< The office that signs, or "" if the line names none.
+  std::optional<v1::Event> event;  ///< Not set if the ledger has no such event.
+  std::string expected;            ///< The expected verdict: "accepted" or a reason code.
 };
 
 struct Scenario {
-  v1::Genesis opening;  ///< only prefixes, measures, lots and chair are set
+  v1::Genesis opening;  ///< Only the prefixes, measures, lots and Chair are set.
   std::vector<ScenarioLine> lines;
 };
 
-/// Reads the file, of that folder unless it has a path; throws std::runtime_error on what it does not know.
+/// Reads a scenario file. A relative `name` is resolved against data_folder(). Throws std::runtime_error on invalid
+/// input.
 Scenario read_scenario(const std::string& name = "scenario-2007.ndjson");
 
-/// The events of another file of that folder, in order of their times among the scenario's. Of equal times the
-/// scenario's come first, as deploy/quickstart/merge has it.
+/// Merges the events of another file into `lines` by time. At equal times, existing lines come first, as in
+/// deploy/quickstart/merge.
 void merge_events(const std::string& name, std::vector<ScenarioLine>& lines);
 
-/// The folder with the scenario and the CSV files of the roll.
+/// Returns the folder that contains the scenario and the CSV files of participants and observers.
 std::string data_folder();
 
 }  // namespace kimberlite::test

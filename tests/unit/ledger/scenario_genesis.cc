@@ -46,7 +46,7 @@ std::vector<CsvRow> read_csv(const std::string& name) {
   return rows;
 }
 
-/// The first instant of "2007-05-04", "2005-09" or "2003".
+/// Returns the first instant of a day, month or year: "2007-05-04", "2005-09" or "2003".
 std::int64_t first_instant_ms(const std::string& date) {
   const std::string_view rest = "-01-01";
   const std::string padded =

@@ -1,5 +1,5 @@
-// The genesis of the scenario's network: the roll of 2007 with its bodies, traders and observers from the CSV files,
-// and measures, lots, prefixes and chair from the scenario's opening lines.
+// Builds the genesis document of the scenario's network. Participants, offices and observers come from the CSV files;
+// measures, lots, prefixes and the Chair come from the scenario's opening lines.
 #pragma once
 
 #include <cstdint>
@@ -11,17 +11,18 @@
 
 namespace kimberlite::test {
 
-/// How many traders each participant registers: "EC-TRADER-01" to "EC-TRADER-12".
+/// The number of traders that each participant registers, such as "EC-TRADER-01" to "EC-TRADER-12".
 inline constexpr int kTradersEach = 12;
 
-/// The body that signs for a participant where the scenario names none: "GJEPC" for IN.
+/// Returns the office that signs for a participant when the scenario names none, such as "GJEPC" for IN.
 std::string authority_of(const std::string& participant);
 
-/// The pseudonyms of the traders that a participant registers.
+/// Returns the pseudonyms of the participant's traders.
 std::vector<std::string> trader_names(const std::string& participant);
 
-/// A replay network of the roll of 2007. India's receipts follow importer_then_authority, all others authority_only.
-/// Under number 1 of the rules Liberia stands in the genesis document, admitted on 2007-05-04; later it comes by event.
+/// Returns the genesis document of a replay network with the participants of 2007. India's receipt policy is
+/// importer_then_authority, and all others use authority_only. Under rules version 1, the document includes Liberia
+/// with an admission date of 2007-05-04; under later versions an event admits it.
 v1::Genesis scenario_genesis(const Scenario& scenario, std::uint32_t rules);
 
 }  // namespace kimberlite::test

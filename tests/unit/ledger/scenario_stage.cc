@@ -9,7 +9,7 @@ namespace {
 Signer signer_of(const ScenarioLine& line) {
   if (line.actor == "UNSC") return sanctions();
   if (line.actor.size() == 3 || line.actor == "GW")
-    return observer(line.actor);  // a participant's code has two letters
+    return observer(line.actor);  // All observers except GW have three-letter codes.
   const v1::EventOption::Signer signer = event_kind_named(line.action)->option->signed_by();
   if (signer == v1::EventOption::OWN_KEY || signer == v1::EventOption::CHAIR) return root(line.actor);
   return body(line.actor, line.body.empty() ? authority_of(line.actor) : line.body);
@@ -17,7 +17,7 @@ Signer signer_of(const ScenarioLine& line) {
 
 v1::Genesis genesis_of(std::uint32_t rules) {
   v1::Genesis genesis = scenario_genesis(scenario(), rules);
-  if (rules > 1) genesis.mutable_parameters()->set_written_quorum(0);  // the scenario has no supports
+  if (rules > 1) genesis.mutable_parameters()->set_written_quorum(0);  // The scenario has no `motion.support` events.
   return genesis;
 }
 
@@ -63,7 +63,7 @@ std::string ScenarioStage::submit(const Signer& signer, const v1::Event& event) 
   return outcome.verdict();
 }
 
-/// In India the importers confirm first.
+/// Submits the trader's acknowledgement before a confirmation by India, whose receipt policy requires it.
 void ScenarioStage::acknowledge_first(const ScenarioLine& line) {
   if (line.actor != "IN" || line.action != "receipt.confirm") return;
   const v1::ReceiptConfirm& confirmation = line.event->receipt_confirm();

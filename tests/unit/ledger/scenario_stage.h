@@ -1,5 +1,6 @@
-// A ledger in memory on which the lines of the trading year are played, as `kimberlite import` plays them on nodes: the
-// clock goes first, importers confirm first where their participant asks for it, and newcomers get keys.
+// Replays the trading year on an in-memory ledger, as `kimberlite import` does on a network. It advances the clock
+// before each line, inserts traders' acknowledgements where the receipt policy needs them, and gives keys to new
+// participants.
 #pragma once
 
 #include <cstdint>
@@ -13,30 +14,30 @@
 
 namespace kimberlite::test {
 
-/// The year, read once.
+/// Returns the trading year, which is read on first use.
 const Scenario& scenario();
 
-/// Gives a newcomer of the scenario, whose lines bring none, the keys that the stage signs with.
+/// Adds the test keys to an admission, because the scenario's lines contain no keys.
 void give_keys(v1::ParticipantAdmit& admission);
 
 class ScenarioStage {
  public:
   explicit ScenarioStage(std::uint32_t rules);
 
-  /// Moves the clock to the line's time, and has the importer acknowledge what the line confirms.
+  /// Advances the clock to the line's time and, if the line needs it, submits the importing trader's acknowledgement.
   void prepare(const ScenarioLine& line);
-  /// The line's verdict. REQUIRES: prepare(line).
+  /// Submits the line's event and returns its verdict. REQUIRES: prepare(line) was called.
   std::string play(const ScenarioLine& line);
 
   [[nodiscard]] const v1::Genesis& genesis() const { return genesis_; }
   [[nodiscard]] World& world() { return world_; }
-  /// Verdicts of the acknowledgements put in between.
+  /// Returns how many of the inserted acknowledgements got each verdict.
   [[nodiscard]] const std::map<std::string, int>& acknowledgements() const { return acknowledgements_; }
 
-  /// What all accepted events together cost a node.
+  /// Returns the total work of all accepted events, in bytes.
   [[nodiscard]] std::uint64_t work_bytes() const { return work_bytes_; }
 
-  std::function<void(const v1::Event&)> accepted = [](const v1::Event&) {};  ///< called for each accepted event
+  std::function<void(const v1::Event&)> accepted = [](const v1::Event&) {};  ///< Called for each accepted event.
 
  private:
   std::string submit(const Signer& signer, const v1::Event& event);

@@ -1,4 +1,4 @@
-// The synthetic trading year on the rules, without network, disk or signatures.
+// Replays the synthetic trading year directly against the rules, without a network, a disk or signatures.
 #include <gtest/gtest.h>
 
 #include <cstdlib>
@@ -35,17 +35,18 @@ constexpr std::uint64_t kReleasedWorkBytes = 59'018'190;
 using Counts = std::map<std::string, int>;
 
 struct Played {
-  Counts differing;         ///< understood lines with another verdict, by what this ledger does not know yet
-  Counts acknowledgements;  ///< verdicts of the acknowledgements put in between
+  Counts differing;         ///< Lines with an unexpected verdict, counted by the decision that they depend on.
+  Counts acknowledgements;  ///< The verdicts of the inserted acknowledgements.
   int understood = 0;
-  Counts not_understood;  ///< by action
+  Counts not_understood;  ///< Lines that the rules version does not support, counted by event name.
   StateChanges records;
-  std::string roots;  ///< "line|state root" after every kLinesARoot lines and the last
+  std::string roots;  ///< "line|state root" after every kLinesPerRoot lines and after the last line.
   std::vector<std::string> carats_differences;
 };
 
-/// On which decision that these rules do not know a line depends, read from the file alone, never from verdicts: a
-/// certificate is marked when it is issued, and marks what draws on it or replaces it.
+/// Determines which motion a line depends on, since rules version 1 cannot apply motions. It uses only the file, never
+/// the verdicts: a certificate is marked at issue, and passes its mark on to certificates that draw on it or replace
+/// it.
 class Dependence {
  public:
   std::string of(const ScenarioLine& line) {
@@ -76,7 +77,7 @@ class Dependence {
   std::map<std::string, std::string> marks_;
 };
 
-/// Plays lines on a replay network: before each, the clock moves to its time.
+/// Replays the scenario's lines and collects their verdicts and state roots.
 class Player {
  public:
   explicit Player(std::uint32_t rules) : rules_(rules), stage_(rules), oracle_(stage_.genesis()) {
@@ -134,8 +135,7 @@ TEST(Scenario, JanuaryGetsItsVerdicts) {
   EXPECT_EQ(january.carats_differences, std::vector<std::string>{});
 }
 
-// 8,683 lines: 64 of the opening (the genesis) and 8,619 events. Only the Republic of Congo, which nobody knows yet
-// when it tries to issue, has no key to be refused for another reason.
+// The year has 8,683 lines: 64 go into the genesis document and 8,619 are events.
 TEST(Scenario, TheYearGetsItsVerdicts) {
   const Played year = Player(kUsualRules).play(kLastOfTheYear);
   EXPECT_EQ(year.understood, 8619);
@@ -144,8 +144,8 @@ TEST(Scenario, TheYearGetsItsVerdicts) {
   EXPECT_EQ(year.carats_differences, std::vector<std::string>{});
 }
 
-// What governments do about one another in 2007 has its verdicts among the trade as well, and changes none of those. At
-// the end every subject of the scheme has something to show.
+// Merges the reviews and decisions of 2007 into the trading year. All lines must still get their expected verdicts, and
+// nearly every kind of record must exist at the end.
 TEST(Scenario, ReviewsAndDecisionsPlayWithinTheYear) {
   std::vector<ScenarioLine> lines = scenario().lines;
   for (const char* name : {"peers-2007.ndjson", "peers-in-trade-2007.ndjson"}) merge_events(name, lines);
@@ -160,13 +160,13 @@ TEST(Scenario, ReviewsAndDecisionsPlayWithinTheYear) {
     if (!kind.option->list().empty()) empty.insert(kind.option->list());
   for (const auto& [key, value] : stage.world().state().records())
     if (const RecordKind* kind = record_kind_of_key(key)) empty.erase(kind->option->list());
-  // That year had none of these.
+  // The year has no records of these kinds.
   EXPECT_EQ(empty, (std::set<std::string>{"bans", "candidates", "mergers", "notes", "prefix-requests", "recognitions",
                                           "territories"}));
 }
 
-// What an envelope may cost is a rule of its own: builds that count otherwise would not agree on every block. The
-// number is that of the release that froze number 2, without the clock's events.
+// The work count is part of consensus: builds that count differently would disagree on some blocks. The expected total
+// comes from the release that froze rules version 2, and excludes `clock.advance`.
 TEST(Scenario, AnEventCostsUnderNumberTwoWhatItCostWhenThatWasReleased) {
   std::vector<ScenarioLine> lines = scenario().lines;
   for (const char* name : {"peers-2007.ndjson", "peers-in-trade-2007.ndjson"}) merge_events(name, lines);
@@ -178,17 +178,14 @@ TEST(Scenario, AnEventCostsUnderNumberTwoWhatItCostWhenThatWasReleased) {
   EXPECT_EQ(stage.work_bytes(), kReleasedWorkBytes);
 }
 
-// Rules number 1 know no motions: 8,312 lines are understood, and 112 of them get another verdict.
-//   Ghana 88: the plenary's monitoring of Ghana is lifted by a motion on 2007-06-14. Here it stays, so what Ghana
-//   issues
-//     afterwards waits for a co-approval that no one gives: it cannot ship (CO_APPROVAL_MISSING), arrive (WRONG_STATE)
-//     or be confirmed (NOT_SHIPPED), what would draw on it is refused (SOURCE_NOT_CONFIRMED), and so on down the chain.
-//   Turkey 16: admitted by a motion on 2007-08-03. Here it is not: exports to it are IMPORTER_NOT_PARTICIPANT, and its
-//     authority, which has no key on this ledger, cannot arrive or confirm (UNKNOWN_KEY).
-//   Togo 7: the suspension by motion on 2007-12-03 is refused (NO_ADOPTED_MOTION), so what it would have refused is
-//   not,
-//     and its two lifts find no measure.
-//   Congo 1: its refusal as NOT_A_PARTICIPANT before its return is UNKNOWN_KEY here, as it has no key on this ledger.
+// Rules version 1 has no motions, so it supports only 8,312 lines, and 112 of those get a different verdict:
+// - Ghana (88): a motion lifts the monitoring of Ghana on 2007-06-14. Here it stays in force, so Ghana's later
+//   certificates wait for a co-approval that never comes. They cannot ship, arrive, be confirmed or be re-exported.
+// - Turkey (16): a motion admits it on 2007-08-03. Here, exports to it fail with IMPORTER_NOT_PARTICIPANT, and events
+//   of its office fail with UNKNOWN_KEY.
+// - Togo (7): its suspension on 2007-12-03 fails with NO_ADOPTED_MOTION. The events that it should have blocked are
+//   accepted, and its two lifts find no measure.
+// - Congo (1): its attempt to issue before readmission fails with UNKNOWN_KEY instead of NOT_A_PARTICIPANT.
 TEST(Scenario, YearUnderRulesNumberOne) {
   const Played year = Player(1).play(kLastOfTheYear);
   EXPECT_EQ(year.understood, 8312);
@@ -208,7 +205,7 @@ TEST(Scenario, YearUnderRulesNumberOne) {
   EXPECT_EQ(year.carats_differences, std::vector<std::string>{});
 }
 
-// Nodes of several builds share one log: whatever compiled the rules, they come to these roots.
+// Nodes from different builds share one log, so every compiler must produce the same state roots.
 TEST(Scenario, Invariant13EveryBuildGivesTheRootsOnFile) {
   const std::string path = std::string(KIMBERLITE_SOURCE_DIR) + "/tests/data/vectors/state-roots.txt";
   const std::string computed =

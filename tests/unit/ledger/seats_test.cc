@@ -1,4 +1,4 @@
-// Nodes that wait for their seats, under number 2 of the rules.
+// Tests candidates: registered nodes that join the validator set only after they send `node.ready`.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -42,7 +42,7 @@ TEST(Seats, ANodeVotesOnceItSaysItselfThatItIsReady) {
   expect_refused(world, node("BW"), ready("BW/node"), Reason::KEY_REVOKED);
 }
 
-// Three admissions with keys that nobody runs stopped four healthy nodes.
+// If they counted, three admissions with nodes that never run would halt a network of four healthy nodes.
 TEST(Seats, NodesThatNeverRanCountForNoQuorum) {
   World world = new_world();
   for (const std::string code : {"NA", "NB", "NC"})

@@ -1,5 +1,5 @@
-// Shipment, withdrawal, co-approval, loss and replacement: guards, their order, and what they write. Rows 4 to 12, 21,
-// 22 and 31; which states allow what is in state_table_test.cc.
+// Tests shipping, voiding, expiry, co-approval, loss and replacement: the checks, their order and the stored results.
+// state_table_test.cc tests which states allow each event.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -13,14 +13,14 @@ using namespace ledger;
 
 namespace {
 
-/// BW's production for EC, issued.
+/// Returns a world in which BW has issued a certificate for EC.
 World issued() {
   World world;
   accept(world, body("BW"), production(world, kNumber, "EC"));
   return world;
 }
 
-/// The same, shipped.
+/// Returns a world in which BW has shipped a certificate to EC.
 World shipped_to_ec() {
   World world = issued();
   accept(world, body("BW"), ship(kNumber));
@@ -65,7 +65,7 @@ TEST(CertShip, Row31OriginEmbargoedSinceIssueCannotShip) {
   accept(world, body("EC"), reexport(world, "EC-0000002", "AE", {{"OPEN-EC-2007", 5}}, ""));
   world.impose("M-X", "ZA", v1::MEASURE_KIND_EMBARGO_ORIGIN, "UNSC");
   expect_refused(world, body("EC"), ship("EC-0000001"), Reason::ORIGIN_EMBARGOED);
-  accept(world, body("EC"), ship("EC-0000002"));  // of unknown origin
+  accept(world, body("EC"), ship("EC-0000002"));  // This certificate names no origin.
 }
 
 TEST(CertShip, ExporterEmbargoComesBeforeOriginEmbargo) {
@@ -74,7 +74,7 @@ TEST(CertShip, ExporterEmbargoComesBeforeOriginEmbargo) {
   expect_refused(world, body("BW"), ship(kNumber), Reason::EXPORTER_EMBARGOED);
 }
 
-// What was issued before one of them left, or was barred, does not leave any more; the number can be given up.
+// A certificate cannot ship if either party left or was barred after issue. The exporter can still void it.
 TEST(CertShip, WhoeverLeftOrIsBarredShipsAndIsSentNothing) {
   World barred = issued();
   barred.impose("M-X", "EC", v1::MEASURE_KIND_SELF_SUSPENSION, "EC");

@@ -1,6 +1,5 @@
-// The whole state table of a certificate: every event in every state, 16 states by 19 events, so that what is not a row
-// of the scheme's table is shown to be refused. Does not cover the guards on amounts, dates and measures: see the tests
-// of the single events.
+// Tests the certificate state machine exhaustively: every event in every state, under every rules version. The tests of
+// the individual events cover the checks on amounts, dates and measures.
 #include <gtest/gtest.h>
 
 #include <functional>
@@ -27,14 +26,15 @@ namespace {
 
 enum class Side { kExporter, kImporter, kExpert, kTrader };
 
-/// One event and what it does in each state.
+/// One event and its expected result in each state.
 struct TableRow {
-  std::string name;  ///< rows of the scheme's table
+  std::string name;  ///< The name of the test case.
   Side side;
   int days_later;
   std::function<v1::Event(const World&, const std::string&)> event;
   std::map<v1::CertificateState, v1::CertificateState> moves;
-  std::map<v1::CertificateState, Reason> other_refusals;  ///< elsewhere WRONG_STATE
+  /// States in which the event fails with a reason other than WRONG_STATE.
+  std::map<v1::CertificateState, Reason> other_refusals;
 };
 
 std::ostream& operator<<(std::ostream& out, const TableRow& row) {
@@ -65,12 +65,12 @@ const std::map<v1::CertificateState, Reason> kReceipts = {{kPending, Reason::NOT
                                                           {kConfirmed, Reason::ALREADY_CONFIRMED},
                                                           {kShort, Reason::ALREADY_CONFIRMED}};
 
-/// An event that needs nothing but the number.
+/// Adapts an event factory that needs only the certificate number.
 std::function<v1::Event(const World&, const std::string&)> plain(v1::Event (*make)(const std::string&)) {
   return [make](const World&, const std::string& number) { return make(number); };
 }
 
-/// Rows that the exporter (or an expert for it) signs.
+/// Returns the cases that the exporter or an expert signs.
 std::vector<TableRow> exporters_rows() {
   return {
       {"Row4CertCoapprove", Side::kExpert, 0, plain(coapprove), {{kPending, kIssued}}, {}},
@@ -104,7 +104,7 @@ std::vector<TableRow> exporters_rows() {
   };
 }
 
-/// Rows by which the destination, or its importer, receives goods.
+/// Returns the cases in which the importing office or trader receives goods.
 std::vector<TableRow> receipt_rows() {
   return {
       {"Row13ReceiptConfirmFull",
@@ -147,7 +147,7 @@ std::vector<TableRow> receipt_rows() {
   };
 }
 
-/// The destination's other rows.
+/// Returns the other cases that the importing office signs.
 std::vector<TableRow> other_importers_rows() {
   return {
       {"Rows11And12CertArrive", Side::kImporter, 0, plain(arrive), {{kShipped, kArrived}, {kLost, kArrived}}, {}},
@@ -192,7 +192,7 @@ Signer signer_of(const TableRow& row, const v1::CertificateRecord& certificate) 
 
 class StateTable : public testing::TestWithParam<TableRow> {};
 
-/// Each state under each number of the rules.
+/// Returns every combination of a rules version and a certificate state.
 std::vector<std::pair<std::uint32_t, v1::CertificateState>> every_case() {
   std::vector<std::pair<std::uint32_t, v1::CertificateState>> cases;
   for (std::uint32_t rules = 1; rules <= rules_known(); ++rules)

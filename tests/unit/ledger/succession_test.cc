@@ -1,4 +1,4 @@
-// Keys that no other key registers are replaced: by their sealed successors, or by a motion.
+// Tests the replacement of top-level keys, by a recovery key or through a motion.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -73,7 +73,7 @@ TEST(Succession, AMotionGivesANewKeyAfterADelayInWhichTheOldOneCanObject) {
   expect_refused(world, root("EC"), assign(root("BW"), "BW other", world.adopt("key:BW")), Reason::WRONG_STATE);
   expect_refused(world, given, register_body("BW", "BW-NEW"), Reason::KEY_NOT_YET_VALID);
 
-  accept(world, root("BW"), revoke(given));  // it was not lost after all
+  accept(world, root("BW"), revoke(given));  // The old key was not lost after all.
   world.advance_days(14);
   accept(world, root("BW"), register_body("BW", "BW-NEW"));
   expect_refused(world, given, register_body("BW", "BW-NEW2"), Reason::KEY_REVOKED);
@@ -89,7 +89,7 @@ TEST(Succession, TheViceChairSignsForTheChairsOwnKey) {
   accept(world, root("IN"), assign(root("EC"), "EC given", world.adopt("key:EC")));
 }
 
-// Whoever registers a key first need not hold it.
+// A party can register a public key that it does not hold.
 TEST(KeyProofs, AKeyWithoutOneGivesWayToWhoeverHoldsIt) {
   World world = new_world();
   accept(world, root("ZA"),
@@ -109,7 +109,7 @@ TEST(KeyProofs, AKeyWithoutOneGivesWayToWhoeverHoldsIt) {
   accept(world, body("BW", "BW-NEW"), with(production(world, "BW-0000001", "EC"), {{"body", "BW-NEW"}}));
 }
 
-// Number 2 is frozen: only from number 3 on does the sealed key refuse a successor.
+// The recovery key's veto starts with rules version 3; version 2 must not change.
 TEST(Succession, TheSealedKeyRevokesNothing) {
   World world(small_genesis(2));
   const Signer sealed{"BW", &key_named("BW sealed")};

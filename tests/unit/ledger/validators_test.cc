@@ -1,5 +1,5 @@
-// The set that votes (roll/validators.h): nodes registered, replaced and retired, participants admitted and withdrawn,
-// and how much of the set one epoch may change. The small world has 8 validators, so f = 2.
+// Tests changes to the validator set: registering, replacing and retiring nodes, admission and withdrawal, and the
+// limit on changes per epoch. The test network has 8 validators, so f = 2.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -60,7 +60,7 @@ TEST(Validators, OnlyTheRootKeySpeaksForTheNode) {
 }
 
 TEST(Validators, AParticipantNotYetOnTheRollRegistersNoNode) {
-  World world;  // LR is admitted on 4 May
+  World world;  // LR is admitted only on 4 May.
   expect_refused(world, root("LR"), register_node("LR/node2"), Reason::NOT_A_PARTICIPANT);
 }
 
@@ -92,7 +92,7 @@ TEST(Validators, AParticipantRestsBetweenItsChangesWhereTheNetworkSaysSo) {
   accept(world, root("BW"), retire_node());
   world.begin_next_epoch();
   expect_refused(world, root("BW"), register_node("BW/node3"), Reason::TOO_MANY_CHANGES);
-  accept(world, root("BW"), withdraw());  // leaving needs no rest
+  accept(world, root("BW"), withdraw());  // The waiting period does not apply to a withdrawal.
 }
 
 TEST(Validators, AnEnvelopeThatChangesTooManyChangesNone) {

@@ -1,5 +1,5 @@
-// Number 3 of the rules: a motion holds the event that it allows, whoever is on the roll carries it out, delegates
-// speak, and a meeting decides while it sits.
+// Tests decisions under rules version 3: a motion contains its event, any member can submit that event, delegates act
+// for participants, and a meeting decides while in session.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -160,7 +160,7 @@ TEST(Decisions, NobodyHoldsUpWhatDecidesOnItsKeysOrItsOffice) {
   const boost::json::object chair{{"action", "chair.handover"}, {"code", "AE"}, {"motion", "MO-2"}};
   accept(world, root("BW"), propose(world, chair, "MO-2"));
   expect_refused(world, root("EC"), on_motion("object", "MO-2"), Reason::SIGNER_NOT_AUTHORISED);
-  accept(world, root("AE"), on_motion("object", "MO-2"));  // who would rather not
+  accept(world, root("AE"), on_motion("object", "MO-2"));  // The nominee itself may object.
 }
 
 TEST(Decisions, AChairThatWantsToStayIsSucceeded) {
@@ -193,7 +193,7 @@ TEST(Decisions, AMeetingDecidesWhileItSits) {
   };
   for (const char* code : {"BW", "EC", "IN"}) accept(world, root(code), sign_in);
   accept(world, observer("WDC"), sign_in);
-  expect_refused(world, root("BW"), in_the_room(10), Reason::WRONG_STATE);  // three of seven
+  expect_refused(world, root("BW"), in_the_room(10), Reason::WRONG_STATE);  // Only three of seven members are present.
   accept(world, root("AE"), sign_in);
   expect_refused(world, root("BW"), in_the_room(9), Reason::PERIOD_TOO_SHORT);
   expect_refused(world, root("BW"), in_the_room(541), Reason::BAD_DATES);

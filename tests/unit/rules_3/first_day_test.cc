@@ -1,4 +1,5 @@
-// Number 3 of the rules: who begins or joins brings stones, papers under way and a past, and applicants can answer.
+// Tests joining under rules version 3: a participant brings its stock, its certificates in transit and its history, and
+// an applicant has a key.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -42,9 +43,10 @@ TEST(FirstDay, ANewParticipantBringsItsStockAndThePapersThatAreUnderWay) {
     return issue;
   };
   accept(world, office, paper("CG-0000001", 50));
-  expect_refused(world, office, paper("CG-0000002", 61), Reason::BAD_DATES);  // it has expired
+  expect_refused(world, office, paper("CG-0000002", 61), Reason::BAD_DATES);  // This certificate has expired.
   world.advance_days(40);
-  expect_refused(world, office, paper("CG-0000003", 35), Reason::BAD_DATES);  // since the admission
+  // This one was issued after the admission.
+  expect_refused(world, office, paper("CG-0000003", 35), Reason::BAD_DATES);
 }
 
 TEST(FirstDay, AnEarlierVisitIsEnteredByWhomItConcerns) {

@@ -1,5 +1,5 @@
-// Number 3 of the rules: whatever one participant sends, what is others' to do stays possible. Under number 2 the same
-// histories block them, which shows that the judge sees it.
+// Checks that under rules version 3 no sequence of events from one participant can block the actions of others. The
+// same sequences do block them under version 2, which shows that the check works.
 #include <gtest/gtest.h>
 
 #include <cstdint>
@@ -18,7 +18,7 @@ constexpr int kHistories = 60;
 constexpr int kLength = 80;
 constexpr const char* kForged = "BW-0777777";
 
-/// Numbers that look random and are the same in each run.
+/// A pseudo-random generator that gives the same numbers in every run.
 class Dice {
  public:
   explicit Dice(std::uint64_t seed) : state_(seed) {}
@@ -46,7 +46,8 @@ World played_world(std::uint32_t rules) {
   return world;
 }
 
-/// What AE may try to be in the way with. To object to a motion is its right.
+/// Returns a random event by which AE might block others. Objections to motions are left out, because they are
+/// legitimate.
 v1::Event any_attempt(Dice& dice) {
   const std::vector<std::string> parties{"BW", "EC", "GH", "IN", "ZA"};
   const std::vector<std::string> ids{"BW-1", "GH-1", "ZA-1", "X-1"};
@@ -79,7 +80,7 @@ struct Right {
   boost::json::object event;
 };
 
-/// What others can do before AE does anything.
+/// Returns actions that other participants can take in the initial state.
 std::vector<Right> rights() {
   const auto raise = [](const char* id) {
     return boost::json::object{

@@ -1,4 +1,4 @@
-// Number 3 of the rules: the register says how many digits a certificate's number has.
+// Tests that under rules version 3 the prefix registry determines how many digits a certificate number has.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -26,7 +26,7 @@ TEST(Numbers, HaveAsManyDigitsAsTheRegisterSays) {
   accept(world, body("BW"), numbered(world, "BW-0000001"));
   accept(world, root("BW"), eight_digits("BW"));
   expect_refused(world, root("BW"), eight_digits("BW"), Reason::EXISTS_ALREADY);
-  accept(world, body("BW"), numbered(world, "BW-0000002"));  // the Chair has not agreed yet
+  accept(world, body("BW"), numbered(world, "BW-0000002"));  // The Chair has not agreed yet.
   accept(world, root("EC"), eight_digits("BW"));
   expect_refused(world, body("BW"), numbered(world, "BW-0000003"), Reason::MALFORMED_NUMBER);
   accept(world, body("BW"), numbered(world, "BW-00000001"), numbered(world, "BW-12345678"));

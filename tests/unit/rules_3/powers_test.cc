@@ -1,5 +1,5 @@
-// Number 3 of the rules: a party speaks for itself, with the keys that the schema names, and nobody takes what is not
-// his or silences others.
+// Tests authorization under rules version 3: only the keys that the schema lists may sign, and no party can take over
+// another's records or block its events.
 #include <gtest/gtest.h>
 
 #include <memory>
@@ -156,7 +156,7 @@ TEST(Powers, AStolenKeyIsTakenBack) {
   const Signer owner{"BW", &key_named("BW sealed")};
   const Signer thief{"BW", &key_named("thief")};
   accept(world, root("BW"), seal("BW sealed"));
-  accept(world, root("BW"), seal("thief"));  // with the stolen key
+  accept(world, root("BW"), seal("thief"));  // The thief signs with the stolen root key.
   expect_refused(world, thief, take_over("thief next"), Reason::UNKNOWN_KEY);
   World late = world;
   accept(world, owner, take_over("BW next"));
@@ -185,7 +185,7 @@ TEST(Powers, WhoHasTheSealedKeyRefusesASuccessor) {
 
 TEST(Powers, AFloodEndsAndAYearsWorthPasses) {
   World world = rules_3_world([](v1::Genesis& genesis) { genesis.mutable_parameters()->set_daily_kilobytes(1); });
-  const std::vector<v1::Event> flood(76, with(note(), {{"text", std::string(500, 'x')}}));  // some 41 kB
+  const std::vector<v1::Event> flood(76, with(note(), {{"text", std::string(500, 'x')}}));  // About 41 kB.
   certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   int accepted = 0;
   while (world.submit(root("GH"), flood).accepted()) ++accepted;

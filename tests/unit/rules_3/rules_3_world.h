@@ -1,4 +1,4 @@
-// What the tests of number 3 of the rules share: a world under it, and events as JSON objects.
+// Helpers that the tests of rules version 3 share.
 #pragma once
 
 #include <boost/json.hpp>
@@ -8,13 +8,15 @@
 
 namespace kimberlite::ledger {
 
-/// The small world under number 3, after this change. Without one, no motion needs a support.
+/// Returns the small test world under rules version 3, after applying `change` to its genesis document. By default,
+/// motions need no supporters.
 test::World rules_3_world(const std::function<void(v1::Genesis&)>& change = {});
 
-/// The event of an object as scenario files have it.
+/// Parses an event from a JSON object in the format of the scenario files.
 v1::Event said(const boost::json::object& event);
 
-/// Has this event adopted by the motion MO-1, which it names, and sent. It takes ten days.
+/// Opens the motion MO-1 with this event, advances ten days, adopts the motion and submits the event. The event must
+/// name MO-1.
 void decide(test::World& world, const boost::json::object& event);
 
 }  // namespace kimberlite::ledger

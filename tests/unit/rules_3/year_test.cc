@@ -1,5 +1,5 @@
-// The trading year of 2007 under number 3 of the rules: the lines and verdicts that deploy/quickstart/for-rules-3 makes
-// of the year's file, without any code of the ledger.
+// Replays the trading year of 2007 under rules version 3. The script deploy/quickstart/for-rules-3 converts the lines
+// and their expected verdicts without using the ledger's code.
 #include <gtest/gtest.h>
 #include <unistd.h>
 
@@ -17,7 +17,7 @@
 namespace kimberlite::test {
 namespace {
 
-/// The file as the script prints it.
+/// Runs the conversion script and returns the lines that it prints.
 std::vector<ScenarioLine> year() {
   const std::string quickstart = KIMBERLITE_SOURCE_DIR "/deploy/quickstart/";
   const std::string file = testing::TempDir() + "year-3-" + std::to_string(getpid()) + ".ndjson";
@@ -29,7 +29,7 @@ std::vector<ScenarioLine> year() {
   return lines;
 }
 
-/// A newcomer's keys stand in the motion on its admission as well.
+/// Adds the test keys to an admission that is contained in a motion.
 void give_keys_within(v1::Event& event) {
   v1::MotionOpen motion;
   v1::Event allowed;
