@@ -56,7 +56,7 @@ TEST(ReceiptAcknowledge, WrongStateComesBeforeAmounts) {
   expect_refused(world, importer_of("EC"), acknowledge(kNumber, 0), Reason::WRONG_STATE);
 }
 
-TEST(ReceiptAcknowledge, IsRecordedWithAllItSays) {
+TEST(ReceiptAcknowledge, StoresAllFields) {
   World world = shipped("EC");
   accept(world, importer_of("EC"), with(acknowledge(kNumber, kWeight - 3), {{"seals_intact", false}}));
   const v1::Acknowledgement recorded = world.state().certificate(kNumber).acknowledgement();
@@ -97,7 +97,7 @@ TEST(ImporterThenAuthority, DifferenceBeyondToleranceHoldsTheGoods) {
   }
 }
 
-TEST(ImporterThenAuthority, ACauseReplacesTheAcknowledgement) {
+TEST(ImporterThenAuthority, ConfirmWithCauseNeedsNoAcknowledgement) {
   World world = shipped("IN");
   expect_refused(world, body("IN"), confirm(kNumber, "IN"), Reason::ACKNOWLEDGEMENT_MISSING);
   v1::Event event = confirm(kNumber, "IN");
@@ -132,7 +132,7 @@ TEST(ImporterSuffices, ExcessIsNeverConfirmedByTheImporterAlone) {
   EXPECT_EQ(world.state().certificate(kNumber).received_centicarats(), 0);
 }
 
-TEST(ImporterSuffices, AHoldIsTheAuthoritysToEnd) {
+TEST(ImporterSuffices, AcknowledgementDoesNotEndHold) {
   World world = shipped("AE");
   accept(world, body("AE"), hold(kNumber));
   accept(world, importer_of("AE"), acknowledge(kNumber));
@@ -170,7 +170,7 @@ TEST(ImporterSuffices, CheckThatDisagreesHoldsTheGoods) {
   EXPECT_EQ(state_of(world), "CONFIRMED_SHORT");
 }
 
-TEST(ImporterSuffices, CheckFindsExcess) {
+TEST(ImporterSuffices, OfficeCheckRefusesExcess) {
   World world = shipped("AE");
   accept(world, importer_of("AE"), acknowledge(kNumber));
   expect_refused(world, body("AE"), confirm(kNumber, "AE", kWeight * 2), Reason::EXCESS_OVER_TOLERANCE);
@@ -178,7 +178,7 @@ TEST(ImporterSuffices, CheckFindsExcess) {
   EXPECT_EQ(state_of(world), "HELD");
 }
 
-TEST(ImporterSuffices, ReceiptIsNotTakenBackOnceDrawnFrom) {
+TEST(ImporterSuffices, ReceiptCannotBeUndoneAfterReexport) {
   World world = shipped("AE");
   accept(world, importer_of("AE"), acknowledge(kNumber));
   accept(world, body("AE"), reexport(world, "AE-0000001", "EC", {{kNumber, kWeight - 100}}, "BW"));
@@ -189,13 +189,13 @@ TEST(ImporterSuffices, ReceiptIsNotTakenBackOnceDrawnFrom) {
   EXPECT_FALSE(world.state().certificate(kNumber).unchecked());
 }
 
-TEST(ImporterSuffices, AuthoritysConfirmedReceiptCannotBeHeld) {
+TEST(ImporterSuffices, ReceiptConfirmedByOfficeCannotBeHeld) {
   World world = shipped("AE");
   accept(world, body("AE"), confirm(kNumber, "AE"));
   expect_refused(world, body("AE"), hold(kNumber), Reason::WRONG_STATE);
 }
 
-TEST(ReceiptPolicy, FollowsItsDate) {
+TEST(ReceiptPolicy, TakesEffectAtItsStartTime) {
   v1::Genesis genesis = small_genesis();
   for (v1::GenesisParticipant& participant : *genesis.mutable_participants()) {
     if (participant.code() != "IN") continue;

@@ -53,7 +53,7 @@ void carry_out(World& world) {
   accept(world, root("EC"), recommendation_is("verified"));
 }
 
-TEST(Assistance, GoesFromNeedToEvaluation) {
+TEST(Assistance, RunsFromNeedToClose) {
   World world(small_genesis(2));
   expect_refused(world, root("ZA"), need("R-1"), Reason::NOT_FOUND);
   recommend(world);
@@ -132,7 +132,7 @@ void act_on_need(World& world, std::mt19937_64& random, std::map<std::string, in
   }
 }
 
-TEST(Assistance, RandomHistoriesHelpOthers) {
+TEST(Assistance, InvariantsHoldInRandomHistories) {
   std::mt19937_64 random(7);
   std::map<std::string, int> accepted;
   for (int count = 0; count < 150; ++count) {

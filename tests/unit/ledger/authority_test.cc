@@ -54,7 +54,7 @@ TEST(Envelope, KeyMustBeKnownInForceAndOfTheParty) {
   expect_refused(world, {"ZA", body("EC", "EC-ENDED").key}, issue_by(world, "EC-ENDED"), Reason::KEY_REVOKED);
 }
 
-TEST(Envelope, DelegationIsHalfOpen) {
+TEST(Envelope, ValidityPeriodIsHalfOpen) {
   World world;
   world.set_time(TimeMs{world.now().value - 1});
   accept(world, body("EC", "EC-ENDED"), issue_by(world, "EC-ENDED"));
@@ -80,7 +80,7 @@ TEST(Envelope, EventWithoutKindIsRefused) {
   expect_refused(world, body("BW"), v1::Event(), Reason::MISSING_FIELD, "events[0].kind");
 }
 
-TEST(KeyRegister, BodySignsUntilItIsRevoked) {
+TEST(KeyRegister, OfficeKeySignsUntilRevoked) {
   World world;
   accept(world, root("EC"), register_body("EC", "EC-NEW"));
   const auto record = world.state().record<v1::KeyRecord>("key/" + body("EC", "EC-NEW").public_key().hex());
@@ -93,7 +93,7 @@ TEST(KeyRegister, BodySignsUntilItIsRevoked) {
   accept(world, body("EC"), ship("EC-0000001"));  // The certificate that the revoked key issued stays valid.
 }
 
-TEST(KeyRegister, TraderOfItsParticipant) {
+TEST(KeyRegister, TraderKeyCannotHaveOfficeRoles) {
   World world;
   v1::Event event = with(register_body("EC", "EC-TRADER-03"),
                          {{"public_key", trader("EC", "EC-TRADER-03").public_key().hex()}, {"kind", "trader"}});
@@ -121,7 +121,7 @@ TEST(KeyRegister, Guards) {
   expect_refused(world, root("EC"), with(good, {{"from_ms", 1000}, {"to_ms", 1000}}), Reason::BAD_DATES);
 }
 
-TEST(KeyRegister, AKeyIsRegisteredOnceForEver) {
+TEST(KeyRegister, KeyCannotBeRegisteredTwice) {
   World world;
   accept(world, root("EC"), register_body("EC", "EC-NEW"));
   expect_refused(world, root("EC"), register_body("EC", "EC-NEW"), Reason::KEY_EXISTS);
@@ -143,7 +143,7 @@ TEST(KeyRevoke, Guards) {
   expect_refused(world, root("EC"), revoke(trader("EC", "EC-TRADER-01")), Reason::KEY_REVOKED);
 }
 
-TEST(MeasureImpose, EmbargoOnAnOriginIsTheSecurityCouncils) {
+TEST(MeasureImpose, OnlySecurityCouncilImposesOriginEmbargo) {
   World world;
   const v1::Event embargo = impose("M-ZA-1", "ZA", v1::MEASURE_KIND_EMBARGO_ORIGIN, "UNSC");
   expect_refused(world, root("EC"), embargo, Reason::SIGNER_NOT_AUTHORISED);  // EC is the Chair.
@@ -161,7 +161,7 @@ TEST(MeasureImpose, EmbargoOnAnOriginIsTheSecurityCouncils) {
   expect_refused(world, body("ZA"), production(world, "ZA-0000001", "EC"), Reason::EXPORTER_EMBARGOED);
 }
 
-TEST(MeasureImpose, OthersNeedTheChairAndAMotion) {
+TEST(MeasureImpose, OtherKindsNeedChairAndMotion) {
   for (const v1::MeasureKind kind : {v1::MEASURE_KIND_SUSPENSION, v1::MEASURE_KIND_REMOVAL,
                                      v1::MEASURE_KIND_MONITORED_EXPORT, v1::MEASURE_KIND_SELF_SUSPENSION}) {
     World world;
@@ -190,7 +190,7 @@ TEST(MeasureImpose, ParticipantSuspendsItself) {
   expect_refused(world, root("EC"), lift("M-X"), Reason::NO_ADOPTED_MOTION);
 }
 
-TEST(MeasureLift, BySameOrganOnly) {
+TEST(MeasureLift, OnlyImposingAuthorityLifts) {
   World world;
   expect_refused(world, sanctions(), lift("M-NONE"), Reason::NO_SUCH_MEASURE);
   expect_refused(world, root("EC"), lift("M-CI-1643"), Reason::SIGNER_NOT_AUTHORISED);
@@ -204,7 +204,7 @@ TEST(MeasureLift, BySameOrganOnly) {
   accept(world, body("CI"), production(world, "CI-0000001", "EC"));
 }
 
-TEST(MeasureLift, Invariant17MeasuresActFromTheirOwnLogPosition) {
+TEST(MeasureLift, MeasuresApplyFromTheirLogPosition) {
   World world;
   // All events have the same timestamp, so their order in the log decides.
   accept(world, body("ZA"), production(world, "ZA-0000001", "EC"));
@@ -223,7 +223,7 @@ v1::Genesis replay_genesis() {
   return genesis;
 }
 
-TEST(ClockAdvance, MovesTheRulesClockOfAReplayNetwork) {
+TEST(ClockAdvance, MovesLedgerTimeOnReplayNetwork) {
   World world(replay_genesis());
   world.set_time(*parse_time("2026-01-01T00:00:00Z"));  // The rules ignore the block time on a replay network.
   EXPECT_EQ(format_time(world.now()), "2007-01-01T00:00:00Z");
@@ -244,7 +244,7 @@ TEST(ClockAdvance, NeverGoesBack) {
   expect_refused(world, clock_signer(), advance_clock(TimeMs{INT64_MAX}), Reason::FIELD_OUT_OF_RANGE);
 }
 
-TEST(ClockAdvance, ByTheClockKeyAlone) {
+TEST(ClockAdvance, RequiresClockKey) {
   World world(replay_genesis());
   const v1::Event later = advance_clock(TimeMs{world.now().value + 1});
   for (const Signer& signer : {root("EC"), body("EC"), node("EC"), sanctions(), observer("WDC")})
@@ -253,7 +253,7 @@ TEST(ClockAdvance, ByTheClockKeyAlone) {
   expect_refused(wall, root("EC"), advance_clock(TimeMs{wall.now().value + 1}), Reason::CLOCK_NOT_ALLOWED);
 }
 
-TEST(ClockAdvance, TheClockKeyDoesNothingElse) {
+TEST(ClockAdvance, ClockKeyCannotSignOtherEvents) {
   World world(replay_genesis());
   expect_refused(world, clock_signer(), good_issue(world), Reason::NOT_A_PARTICIPANT);
   expect_refused(world, clock_signer(), register_body("EC", "EC-NEW"), Reason::SIGNER_NOT_AUTHORISED);

@@ -43,7 +43,7 @@ v1::ChairRecord chair_record(const World& world) {
   return world.state().record<v1::ChairRecord>("chair");
 }
 
-TEST(Chair, TheViceChairFollowsWhenTheYearIsOver) {
+TEST(Chair, ViceChairTakesOverAfterTerm) {
   World world(chaired_genesis());
   expect_refused(world, root("BW"), select_vice("AE"), Reason::NOT_CHAIR);
   accept(world, root("EC"), select_vice("AE"));
@@ -65,7 +65,7 @@ TEST(Chair, TheViceChairFollowsWhenTheYearIsOver) {
   expect_refused(world, root("EC"), select_vice("GH"), Reason::NOT_CHAIR);
 }
 
-TEST(Chair, WhoMayHoldIt) {
+TEST(Chair, ViceChairMustBeEligible) {
   World world(chaired_genesis());
   const std::string path = "events[0].chair_select_vice.code";
   // EC and BW hold an office, CI is under embargo, and XX is unknown.
@@ -77,7 +77,7 @@ TEST(Chair, WhoMayHoldIt) {
   accept(world, root("EC"), select_vice("AE", "MO-1"));
 }
 
-TEST(Chair, WithoutAViceChairTheOldOneStaysUntilThereIsOne) {
+TEST(Chair, ChairStaysUntilViceChairExists) {
   v1::Genesis genesis = chaired_genesis();
   genesis.mutable_chair()->clear_vice_chair();
   World world(genesis);
@@ -87,7 +87,7 @@ TEST(Chair, WithoutAViceChairTheOldOneStaysUntilThereIsOne) {
   EXPECT_EQ(chair_record(world).chair(), "BW");
 }
 
-TEST(Chair, ASilentOneIsReplacedByMotion) {
+TEST(Chair, MotionReplacesUnresponsiveChair) {
   World world(chaired_genesis());
   expect_refused(world, root("GH"), hand_over("BW", "MO-1"), Reason::NO_ADOPTED_MOTION);
   adopt(world, "MO-1", "chair:BW", "BW");

@@ -69,7 +69,7 @@ std::int64_t drawn(const World& world, const std::string& note) {
   return world.state().record<v1::TradeNoteRecord>("trade-note/" + note).drawn_centicarats();
 }
 
-TEST(Controls, NotesAreOfWhoIsLicensed) {
+TEST(Controls, NotesRequireValidLicence) {
   World world = mining_world();
   expect_refused(world, root("BW"), licence(world, "BW-L-4", "mine"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, body("BW"), licence(world, "BW-L-1", "mine"), Reason::EXISTS_ALREADY);
@@ -85,7 +85,7 @@ TEST(Controls, NotesAreOfWhoIsLicensed) {
   expect_refused(world, body("BW"), bought("BW-B-1", "BW-L-2", {{"BW-P-1", 1}}), Reason::WRONG_STATE);
 }
 
-TEST(Controls, NobodySellsMoreThanWasMined) {
+TEST(Controls, PurchasesCannotExceedMinedWeight) {
   World world = mining_world();
   expect_refused(world, body("BW"), bought("BW-B-1", "BW-L-2", {}), Reason::BAD_AMOUNT);
   expect_refused(world, body("BW"), bought("BW-B-1", "BW-L-2", {{"BW-P-9", 1}}), Reason::NOT_FOUND);
@@ -98,7 +98,7 @@ TEST(Controls, NobodySellsMoreThanWasMined) {
   EXPECT_EQ(drawn(world, "BW-P-1"), 50'000);
 }
 
-TEST(Controls, WhereItIsAskedForBuyersSign) {
+TEST(Controls, BuyerSignatureCanBeRequired) {
   World world = mining_world();
   accept(world, body("BW"), with(licence(world, "BW-L-5", "buyer"), {{"holder", usual_trader("BW")}}));
   accept(world, body("BW"), bought("BW-B-1", "BW-L-5", {{"BW-P-1", 10'000}}));
@@ -119,7 +119,7 @@ TEST(Controls, WhereItIsAskedForBuyersSign) {
   accept(world, body("BW"), bought("BW-B-5", "BW-L-3", {{"BW-B-3", 1'000}}));
 }
 
-TEST(Controls, WhereItIsAskedForNothingIsShippedWithoutNotes) {
+TEST(Controls, ExportNoteCanBeRequiredForShipment) {
   World world = mining_world();
   const v1::CertificateIssue issue = production(world, "BW-0000001", "EC");
   const std::int64_t carats = issue.weight_centicarats();
@@ -136,7 +136,7 @@ TEST(Controls, WhereItIsAskedForNothingIsShippedWithoutNotes) {
   expect_refused(world, body("BW"), released("BW-0000001"), Reason::WRONG_STATE);
 }
 
-TEST(Controls, AVoidCertificateGivesItsCaratsBackOnce) {
+TEST(Controls, VoidedCertificateReleasesCaratsOnce) {
   World world = mining_world();
   const v1::CertificateIssue issue = production(world, "BW-0000001", "EC");
   const std::int64_t carats = issue.weight_centicarats();
@@ -168,7 +168,7 @@ v1::Event conviction(const World& world, const std::string& trader) {
 
 constexpr const char* kQuash = R"({"action":"conviction.quash","id":"CV-BW-1","cause":"another man of that name"})";
 
-TEST(Controls, OfConvictionsAllOthersAreTold) {
+TEST(Controls, ConvictionsAreReportedAndQuashed) {
   World world = mining_world();
   expect_refused(world, body("BW"), conviction(world, ""), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("BW"), conviction(world, "NOBODY"), Reason::UNKNOWN_TRADER);

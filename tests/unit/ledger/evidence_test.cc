@@ -32,7 +32,7 @@ std::string record_key() {
   return evidence_key(node("AE").public_key().view());
 }
 
-TEST(EvidenceReport, RecordsWhoContradictedItselfAndTakesNothingFromIt) {
+TEST(EvidenceReport, RecordsEquivocationWithoutPenalty) {
   World world;
   const StateChanges before = world.state().records();
   accept(world, body("EC"), votes());
@@ -46,7 +46,7 @@ TEST(EvidenceReport, RecordsWhoContradictedItselfAndTakesNothingFromIt) {
   EXPECT_EQ(record.envelope_id().size(), Digest::kSize);
 }
 
-TEST(EvidenceReport, OneProofAgainstAKeyIsEnough) {
+TEST(EvidenceReport, RefusesSecondProofAgainstSameKey) {
   World world;
   accept(world, root("IN"), checkpoints());
   EXPECT_EQ(world.state().record<v1::EvidenceRecord>(record_key()).log_size(), 5U);
@@ -54,7 +54,7 @@ TEST(EvidenceReport, OneProofAgainstAKeyIsEnough) {
 }
 
 /// A replaced key may still be in use somewhere, or may have equivocated before it was replaced.
-TEST(EvidenceReport, AlsoOfAKeyThatWasReplaced) {
+TEST(EvidenceReport, AcceptsEvidenceAgainstReplacedKey) {
   World world;
   accept(world, root("AE"), register_node("AE/node2"));
   accept(world, root("IN"), votes());

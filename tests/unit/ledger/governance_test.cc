@@ -210,7 +210,7 @@ World governed_world() {
   return World(genesis);
 }
 
-RC_GTEST_PROP(Governance, HoldsItsPromisesInEveryHistory, ()) {
+RC_GTEST_PROP(Governance, InvariantsHoldInEveryHistory, ()) {
   World world = governed_world();
   const auto any_choice = rc::gen::container<Choice>(rc::gen::inRange<std::uint32_t>(0, 1000));
   for (const Choice& choice : *rc::gen::resize(80, rc::gen::container<std::vector<Choice>>(any_choice))) {
@@ -221,7 +221,7 @@ RC_GTEST_PROP(Governance, HoldsItsPromisesInEveryHistory, ()) {
 }
 
 // The property test is useful only if random histories get each kind of event accepted.
-TEST(Governance, RandomHistoriesDecideEverything) {
+TEST(Governance, RandomHistoriesCoverEveryEvent) {
   std::map<std::string, int> accepted;
   std::uint64_t state = 2007;
   for (int history = 0; history < 150; ++history) {
@@ -244,7 +244,7 @@ TEST(Governance, RandomHistoriesDecideEverything) {
 }
 
 // Each checker must detect a state that was corrupted on purpose.
-TEST(Governance, TheCheckersSeeABrokenPromise) {
+TEST(Governance, CheckersDetectViolations) {
   World world = governed_world();
   Step step{world.state().records(), {}, root("EC"), lift("M-X"), true};
   const auto violations_of = [&](const std::string& key, const google::protobuf::Message& record) {

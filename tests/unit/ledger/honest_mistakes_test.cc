@@ -30,7 +30,7 @@ v1::CertificateState state(const World& world) {
   return world.state().certificate(kPaper).state();
 }
 
-TEST(HonestMistakes, ATraderWhomNobodyRegisteredIsRefusedLast) {
+TEST(HonestMistakes, UnregisteredTraderIsCheckedLast) {
   World world = new_world();
   v1::Event issue = with(production(world, kPaper, "EC"), {{"importer_trader", "EC-TRADER-1O"}});
   expect_refused(world, body("BW"), issue, Reason::UNKNOWN_TRADER, "events[0].certificate_issue.importer_trader");
@@ -41,13 +41,13 @@ TEST(HonestMistakes, ATraderWhomNobodyRegisteredIsRefusedLast) {
   accept(earlier, body("BW"), with(production(earlier, kPaper, "EC"), {{"importer_trader", "EC-TRADER-1O"}}));
 }
 
-TEST(HonestMistakes, ATraderWithoutAKeyLeftIsUnknown) {
+TEST(HonestMistakes, TraderWithAllKeysRevokedIsUnknown) {
   World world = new_world();
   accept(world, root("EC"), revoke(trader("EC")));
   expect_refused(world, body("BW"), production(world, kPaper, "EC"), Reason::UNKNOWN_TRADER);
 }
 
-TEST(HonestMistakes, AMissingParcelIsNeverConfirmed) {
+TEST(HonestMistakes, MissingParcelMakesReceiptShort) {
   World world = world_with_goods(2);
   accept(world, body("EC"), with(confirm(kPaper, "EC"), {{"parcels", 1}}));
   EXPECT_EQ(state(world), v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
@@ -55,13 +55,13 @@ TEST(HonestMistakes, AMissingParcelIsNeverConfirmed) {
   EXPECT_EQ(state(world), v1::CERTIFICATE_STATE_CONFIRMED);
 }
 
-TEST(HonestMistakes, MoreParcelsThanDeclaredAreNoRefusal) {
+TEST(HonestMistakes, ExtraParcelsAreAccepted) {
   World world = world_with_goods();
   accept(world, body("EC"), with(confirm(kPaper, "EC"), {{"parcels", 3}}));
   EXPECT_EQ(state(world), v1::CERTIFICATE_STATE_CONFIRMED);
 }
 
-TEST(HonestMistakes, TheOfficeThatConfirmedTakesItBackWithinADay) {
+TEST(HonestMistakes, ConfirmingOfficeCanWithdrawReceiptWithinOneDay) {
   World world = world_with_goods();
   expect_refused(world, body("EC"), kTakeBack, Reason::WRONG_STATE);
   accept(world, body("EC"), confirm(kPaper, "EC"));
@@ -75,13 +75,13 @@ TEST(HonestMistakes, TheOfficeThatConfirmedTakesItBackWithinADay) {
   expect_refused(world, body("EC"), kTakeBack, Reason::TOO_LATE);
 }
 
-TEST(HonestMistakes, AReceiptFromWhichWasDrawnStands) {
+TEST(HonestMistakes, ReceiptCannotBeWithdrawnAfterReexport) {
   World world = world_with_goods();
   accept(world, body("EC"), confirm(kPaper, "EC"), reexport(world, "EC-0000001", "AE", {{kPaper, 1}}, "BW"));
   expect_refused(world, body("EC"), kTakeBack, Reason::WRONG_STATE);
 }
 
-TEST(HonestMistakes, WhoeverHoldsASecondPaperWarnsAllWhoAsk) {
+TEST(HonestMistakes, DuplicateReportMarksGenuineCertificate) {
   World world = world_with_goods(2);
   accept(world, trader("AE"), kSecondPaper);
   EXPECT_EQ(world.state().certificate(kPaper).second_papers(), 1U);
@@ -96,7 +96,7 @@ v1::Event closing(const std::string& number) {
               {{"number", number}});
 }
 
-TEST(HonestMistakes, WhoReportedAPaperAndWhomItNamesCloseTheIncident) {
+TEST(HonestMistakes, ReporterAndClaimedExporterCloseIncident) {
   World world = world_with_goods(2);
   const auto record = [&](const std::string& number) {
     return world.state().record<v1::IncidentRecord>("incident/" + number);
@@ -120,7 +120,7 @@ TEST(HonestMistakes, WhoReportedAPaperAndWhomItNamesCloseTheIncident) {
   EXPECT_NE(record(kPaper).closed_ms(), 0) << "the number's prefix tells whose paper it claims to be";
 }
 
-TEST(HonestMistakes, WhatWasWrittenInAnOutageIsEnteredLate) {
+TEST(HonestMistakes, CertificateFromOutageCanBeEnteredLate) {
   World world = new_world();
   const auto written = [&](int days_ago, const char* number, const char* cause) {
     const int day = world.today() - days_ago;
@@ -134,7 +134,7 @@ TEST(HonestMistakes, WhatWasWrittenInAnOutageIsEnteredLate) {
                  Reason::BAD_DATES);
 }
 
-TEST(HonestMistakes, BothSidesCloseWhatWillNotCome) {
+TEST(HonestMistakes, ClosingCertificateNeedsBothSides) {
   World world = world_with_goods();
   expect_refused(world, body("EC"), close_certificate(kPaper), Reason::WRONG_STATE);
   accept(world, body("BW"), lost(kPaper));
@@ -154,7 +154,7 @@ TEST(HonestMistakes, LateEvidenceChangesNoCertificate) {
 }
 
 // If corrections added up, eight steps of 10% would turn 100 ct into 214 ct.
-TEST(Powers, CorrectionsDoNotAddUp) {
+TEST(Authorization, CorrectionsDoNotAddUp) {
   World world = world_with_goods();
   accept(world, body("EC"), hold(kPaper));
   accept(world, body("BW"), correct(kPaper, kWeight * 11 / 10));
@@ -162,21 +162,21 @@ TEST(Powers, CorrectionsDoNotAddUp) {
   accept(world, body("BW"), correct(kPaper, kWeight * 9 / 10));
 }
 
-TEST(Powers, WhoMayNotTradeGetsNoNewPaper) {
+TEST(Authorization, SuspendedExporterCannotReplaceCertificate) {
   World world = world_with_goods();
   accept(world, body("BW"), lost(kPaper));
   world.impose("M-X", "BW", v1::MEASURE_KIND_SUSPENSION);
   expect_refused(world, body("BW"), replace(world, "BW-0000002", kPaper, "EC"), Reason::EXPORTER_EMBARGOED);
 }
 
-TEST(Powers, ATechnicalNumberIsOfOnesOwnSeries) {
+TEST(Authorization, TechnicalNumberNeedsOwnPrefix) {
   World world = world_with_goods();
   accept(world, body("EC"), refuse(kPaper));
   expect_refused(world, body("EC"), technical_issue(kPaper, "IN-T000001"), Reason::PREFIX_MISMATCH);
   accept(world, body("EC"), technical_issue(kPaper, "EC-T000001"));
 }
 
-TEST(Powers, TextsThatMoveTheCursorAreRefused) {
+TEST(Authorization, ControlCharactersInTextAreRefused) {
   World world = world_with_goods();
   for (const char* text : {"seal\x1b[2Jbroken", "two\nlines", "\u202Egnorw"})
     expect_refused(world, body("EC"), with(hold(kPaper), {{"cause", text}}), Reason::FIELD_OUT_OF_RANGE,

@@ -176,7 +176,7 @@ std::vector<Corruption> corruptions() {
   return all;
 }
 
-TEST(InvariantCheckers, ReportWhatWasCorrupted) {
+TEST(InvariantCheckers, DetectEachCorruption) {
   std::map<int, int> shown;
   for (const Corruption& corruption : corruptions()) {
     SCOPED_TRACE("invariant " + std::to_string(corruption.invariant) + ": " + corruption.what);
@@ -195,7 +195,7 @@ TEST(InvariantCheckers, ReportWhatWasCorrupted) {
     EXPECT_GT(shown[invariant.number], 0) << invariant.name << " was never shown to fail";
 }
 
-TEST(CaratsOracleTest, ReportsAStateThatDiffersFromTheBook) {
+TEST(CaratsOracleTest, DetectsStateThatDiffersFromOracle) {
   World world;
   CaratsOracle oracle(small_genesis());
   const v1::Event issue = event_of(reexport(world, "EC-0000001", "ZA", {{"OPEN-EC-2007", 500}}));

@@ -110,7 +110,7 @@ std::vector<Attempted> life_of(const std::string& number, const v1::Event& issue
   return events;
 }
 
-RC_GTEST_PROP(Invariants, Invariant14UnrelatedCertificatesDoNotMeet, ()) {
+RC_GTEST_PROP(Invariants, UnrelatedCertificatesAreIndependent, ()) {
   const World blank;
   const std::vector<Attempted> first =
       life_of("BW-0000001", event_of(production(blank, "BW-0000001", "EC")), *any_history());
@@ -134,7 +134,7 @@ RC_GTEST_PROP(Invariants, Invariant14UnrelatedCertificatesDoNotMeet, ()) {
   RC_ASSERT(in_turns(turns) == in_turns({}));
 }
 
-RC_GTEST_PROP(Invariants, Invariant16RefusedEnvelopeUndoesItsEarlierEvents, ()) {
+RC_GTEST_PROP(Invariants, RefusedEnvelopeUndoesItsEarlierEvents, ()) {
   World world;
   for (const Choice& choice : *any_history()) {
     const Attempted next = attempt(world, choice);
@@ -146,7 +146,7 @@ RC_GTEST_PROP(Invariants, Invariant16RefusedEnvelopeUndoesItsEarlierEvents, ()) 
   }
 }
 
-RC_GTEST_PROP(Invariants, Invariant17NothingBeforeAMeasureDependsOnIt, ()) {
+RC_GTEST_PROP(Invariants, MeasureDoesNotAffectEarlierEvents, ()) {
   const std::vector<Choice> history = *any_history();
   const auto position = *rc::gen::inRange<std::size_t>(0, history.size() + 1);
   const std::string target = *rc::gen::element<std::string>("BW", "EC", "ZA", "AE");
@@ -165,7 +165,7 @@ RC_GTEST_PROP(Invariants, Invariant17NothingBeforeAMeasureDependsOnIt, ()) {
   RC_ASSERT(verdicts_until_position(true) == verdicts_until_position(false));
 }
 
-RC_GTEST_PROP(Invariants, Invariant18OnlyTheLedgersTimeDecidesOnADelegation, ()) {
+RC_GTEST_PROP(Invariants, KeyValidityDependsOnlyOnLedgerTime, ()) {
   World world;
   const std::int64_t now = world.now().value;
   const auto from = now + *rc::gen::inRange<std::int64_t>(-3, 4);
@@ -177,7 +177,7 @@ RC_GTEST_PROP(Invariants, Invariant18OnlyTheLedgersTimeDecidesOnADelegation, ())
   RC_ASSERT(outcome.accepted() == (from <= now && now < to));
 }
 
-RC_GTEST_PROP(Invariants, Invariant19VoidAndReissueLeavesTheSecondAlone, ()) {
+RC_GTEST_PROP(Invariants, VoidedCertificateLeavesNoTraceInTotals, ()) {
   const auto first = *rc::gen::inRange<std::int64_t>(1, 100'000'001);
   const auto second = *rc::gen::inRange<std::int64_t>(1, 100'000'001);
   World both;
@@ -192,7 +192,7 @@ RC_GTEST_PROP(Invariants, Invariant19VoidAndReissueLeavesTheSecondAlone, ()) {
   RC_ASSERT(export_totals(left) == export_totals(right));
 }
 
-RC_GTEST_PROP(Invariants, Invariant19ReplacementCountsOnce, ()) {
+RC_GTEST_PROP(Invariants, ReplacementCountsOnce, ()) {
   const auto weight = *rc::gen::inRange<std::int64_t>(1, 100'000'001);
   World replaced;
   World kept;

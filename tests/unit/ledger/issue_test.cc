@@ -106,7 +106,7 @@ TEST(CertIssue, EachGuardGivesItsReason) {
   accept(good.world, good.signer, good.issue);
 }
 
-TEST(CertIssue, OfTwoFailingGuardsTheEarlierGivesTheReason) {
+TEST(CertIssue, EarlierFailingGuardGivesTheReason) {
   // These pairs cannot fail together: an importer that is also the exporter must be a member, and an embargo on it
   // fails the exporter's check first.
   const std::set<std::pair<Reason, Reason>> exclusive = {{Reason::INTRA_PARTICIPANT, Reason::IMPORTER_NOT_PARTICIPANT},
@@ -136,7 +136,7 @@ TEST(CertIssue, RefusalNamesTheFieldWithinTheEnvelope) {
   EXPECT_EQ(outcome.refusal->field, "events[1].certificate_issue.sources[1].number");
 }
 
-TEST(CertIssue, Row2WritesTheWholeRecord) {
+TEST(CertIssue, WritesTheWholeRecord) {
   World world;
   accept(world, body("BW"), with(production(world, "BW-0000001", "EC"), {{"private_digest", digest_of('d')}}));
   const v1::CertificateRecord record = world.state().certificate("BW-0000001");
@@ -163,7 +163,7 @@ TEST(CertIssue, Row2WritesTheWholeRecord) {
   EXPECT_EQ(record.history(0).envelope_id().size(), 32U);
 }
 
-TEST(CertIssue, SignerMustBeAnExportingBodyOfThatName) {
+TEST(CertIssue, SignerMustBeTheNamedExportingOffice) {
   World world;
   const auto issue = [&world](const std::string& holder) {
     return with(reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", 5}}), {{"body", holder}});
@@ -176,7 +176,7 @@ TEST(CertIssue, SignerMustBeAnExportingBodyOfThatName) {
   accept(world, body("EC", "EC-EXPORT"), issue("EC-EXPORT"));
 }
 
-TEST(CertIssue, ObserversAreNotOnTheRoll) {
+TEST(CertIssue, ObserverCannotIssue) {
   World world;
   expect_refused(world, observer("WDC"), production(world, "BW-0000001", "EC"), Reason::NOT_A_PARTICIPANT);
 }
@@ -191,7 +191,7 @@ TEST(CertIssue, CandidateMayIssueFromTheInstantOfItsAdmission) {
   accept(world, body("BW"), production(world, "BW-0000001", "LR"));
 }
 
-TEST(CertIssue, PrefixFollowsTheDatedRegister) {
+TEST(CertIssue, PrefixFollowsTheDatedRegistry) {
   World world;
   world.set_time(TimeMs{parse_time("2013-07-01T00:00:00Z")->value - 1});
   const auto issue = [&world](const char* number) {
@@ -223,7 +223,7 @@ TEST(CertIssue, OnlyAnEmbargoOnTheOriginBarsTheOrigin) {
 }
 
 // A parcel of mixed origin names no origin, so embargoed stones could otherwise leave in it unnoticed.
-TEST(CertIssue, AnEmbargoedOriginIsNotMixedIn) {
+TEST(CertIssue, EmbargoedOriginCannotBeMixedIn) {
   World world;
   const std::vector<Draw> both = {{"OPEN-EC-ZA", 500}, {"OPEN-EC-2007", 1}};
   world.impose("M-X", "ZA", v1::MEASURE_KIND_EMBARGO_ORIGIN, "UNSC");
@@ -336,7 +336,7 @@ TEST(CertIssue, ProductionOriginatesInATerritoryOfTheExporter) {
                  "events[0].certificate_issue.sources");
 }
 
-TEST(CertIssue, Row3MonitoredProductionWaitsForTheNamedExperts) {
+TEST(CertIssue, MonitoredProductionWaitsForTheNamedExperts) {
   World world;
   world.impose("M-LATER", "GH", v1::MEASURE_KIND_MONITORED_EXPORT, "PLENARY", {"GW"});
   accept(world, body("GH"), production(world, "GH-0000001", "EC"));
@@ -385,7 +385,7 @@ TEST(CertIssue, SourceNamedTwiceIsDrawnTwice) {
 }
 
 // Each draw reads and writes the whole record of its source, including the history.
-TEST(CertIssue, DrawsOnALargeRecordOverAndOverAreTooCostly) {
+TEST(CertIssue, RepeatedDrawsOnLargeRecordAreTooCostly) {
   World world;
   accept(world, body("BW"), production(world, "BW-0000001", "EC"), ship("BW-0000001"));
   accept(world, body("EC"), confirm("BW-0000001", "EC"));
@@ -410,7 +410,7 @@ TEST(CertIssue, DrawsOnALargeRecordOverAndOverAreTooCostly) {
 
 // A certificate can be voided however large its source records have grown. Only a further event in the same envelope
 // exceeds the work limit.
-TEST(CertIssue, GivingBackDrawsIsNeverTooCostlyAlone) {
+TEST(CertIssue, VoidingOneCertificateIsNeverTooCostly) {
   constexpr int kSources = 80;
   World world;
   std::vector<Draw> draws;
@@ -435,7 +435,7 @@ TEST(CertIssue, GivingBackDrawsIsNeverTooCostlyAlone) {
   EXPECT_EQ(world.state().certificate(draws.front().number).drawn_centicarats(), 0);
 }
 
-TEST(CertIssue, ReexportWithoutSourcesProvesNothing) {
+TEST(CertIssue, ReexportWithoutSourcesIsRefused) {
   World world;
   expect_refused(world, body("EC"),
                  with(reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", kWeight}}), {{"sources", nullptr}}),

@@ -17,7 +17,7 @@ v1::Event mined_in(const World& world, const std::string& number, const std::str
   return with(production(world, number, "EC"), {{"zone", zone}});
 }
 
-TEST(Measures, ProductionLeavesFromTheZonesThatAreOpen) {
+TEST(Measures, PartialExportAllowsOnlyListedZones) {
   World world = new_world();
   accept(world, body("BW"), mined_in(world, "BW-0000001", ""));
   accept(world, root("EC"),
@@ -37,7 +37,7 @@ TEST(Measures, ProductionLeavesFromTheZonesThatAreOpen) {
   accept(world, body("BW"), ship("BW-0000003"));
 }
 
-TEST(Measures, WhatAnExpertDeniesIsVoided) {
+TEST(Measures, DeniedCertificateCanOnlyBeVoided) {
   World world = new_world();
   accept(world, body("GH"), production(world, "GH-0000001", "EC"));
   const char* denial = R"({"action":"cert.deny","number":"GH-0000001","finding":"not of Ghana"})";
@@ -48,13 +48,13 @@ TEST(Measures, WhatAnExpertDeniesIsVoided) {
   accept(world, body("GH"), void_certificate("GH-0000001"));
 }
 
-TEST(Measures, NumberOneKnowsNoZones) {
+TEST(Measures, PartialExportIsRefusedUnderVersion1) {
   World world;
   expect_refused(world, root("EC"), impose("M-X", "BW", v1::MEASURE_KIND_PARTIAL_EXPORT, "PLENARY"),
                  Reason::NOT_YET_IN_FORCE);
 }
 
-TEST(Measures, WhoImposedItRenewsIt) {
+TEST(Measures, OnlyImposingAuthorityRenews) {
   World world = new_world();
   const v1::Event renewal = with(R"({"action":"measure.renew","id":"M-CI-1643"})",
                                  {{"decision", "S/RES/1842 (2008)"}, {"until_ms", world.now().value}});
@@ -65,7 +65,7 @@ TEST(Measures, WhoImposedItRenewsIt) {
   expect_refused(world, body("CI"), production(world, "CI-0000001", "EC"), Reason::EXPORTER_EMBARGOED);
 }
 
-TEST(Measures, ABanBindsItsImporterAlone) {
+TEST(Measures, BanAppliesOnlyToItsImporter) {
   World world = new_world();
   accept(world, body("BW"), production(world, "BW-0000001", "EC"), ship("BW-0000001"));
   world.advance_days(1);
@@ -86,7 +86,7 @@ TEST(Measures, ABanBindsItsImporterAlone) {
   accept(world, body("EC"), confirm("BW-0000002", "EC"));
 }
 
-TEST(Measures, GoodsUnderWayAreFlaggedAndReceived) {
+TEST(Measures, GoodsInTransitAreFlaggedAndReceived) {
   World world = new_world();
   accept(world, body("BW"), production(world, "BW-0000001", "EC"), ship("BW-0000001"));
   world.impose("M-X", "BW", v1::MEASURE_KIND_SUSPENSION);

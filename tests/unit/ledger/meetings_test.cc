@@ -28,7 +28,7 @@ v1::Event intersessional(const World& world) {
               {{"from_day", world.today() - 2}, {"to_day", world.today()}});
 }
 
-TEST(Recommendations, TheOwnerCarriesItOutAndTheMonitorsVerify) {
+TEST(Recommendations, OwnerReportsProgressAndMonitoringGroupVerifies) {
   World world = new_world();
   expect_refused(world, root("EC"), recommend("XX"), Reason::NOT_FOUND);
   accept(world, root("EC"), recommend("ZA"));
@@ -43,7 +43,7 @@ TEST(Recommendations, TheOwnerCarriesItOutAndTheMonitorsVerify) {
   expect_refused(world, root("ZA"), progress("open"), Reason::WRONG_STATE);
 }
 
-TEST(Meetings, TakeStockOfRecommendationsAsTheyStand) {
+TEST(Meetings, MinutesSnapshotRecommendationStates) {
   World world = new_world(2);
   accept(world, root("EC"), recommend("ZA"));
   expect_refused(world, root("EC"), with(intersessional(world), {{"recommendations", {"R-NONE"}}}), Reason::NOT_FOUND);
@@ -56,7 +56,7 @@ TEST(Meetings, TakeStockOfRecommendationsAsTheyStand) {
   expect_refused(world, root("EC"), meeting, Reason::EXISTS_ALREADY);
 }
 
-TEST(Meetings, AreRecordedOnceTheyAreOver) {
+TEST(Meetings, MinutesRequireValidPastDates) {
   World world = new_world();
   for (const int last : {1, -3})
     expect_refused(world, root("EC"), with(intersessional(world), {{"to_day", world.today() + last}}),

@@ -46,7 +46,7 @@ v1::MotionRecord record(const World& world) {
   return world.state().record<v1::MotionRecord>(std::string("motion/") + kMotion);
 }
 
-TEST(Motions, NobodyObjectsSoItIsAdopted) {
+TEST(Motions, AdoptedWithoutObjections) {
   World world(genesis_with_quorum(0));
   accept(world, root("BW"), open(world, "suspension:ZA"));
   expect_refused(world, root("EC"), close("adopted"), Reason::MOTION_STILL_OPEN);
@@ -60,7 +60,7 @@ TEST(Motions, NobodyObjectsSoItIsAdopted) {
   EXPECT_EQ(record(world).closed_ms(), world.now().value);
 }
 
-TEST(Motions, OneObjectionBlocksAllSupports) {
+TEST(Motions, OneObjectionBlocksAdoption) {
   World world(genesis_with_quorum(1));
   accept(world, root("EC"), open(world, "suspension:ZA"));
   for (const char* participant : {"BW", "EC", "AE"}) accept(world, root(participant), kSupport);
@@ -83,7 +83,7 @@ TEST(Motions, OneObjectionBlocksAllSupports) {
   EXPECT_GT(motion.objections(1).withdrawn_ms(), 0);
 }
 
-TEST(Motions, TooFewSupportsLetItLapse) {
+TEST(Motions, LapsesWithTooFewSupporters) {
   World world(genesis_with_quorum(2));
   accept(world, root("EC"), open(world, "suspension:ZA"));
   accept(world, root("BW"), kSupport);
@@ -93,7 +93,7 @@ TEST(Motions, TooFewSupportsLetItLapse) {
   accept(world, root("EC"), close("lapsed"));
 }
 
-TEST(Motions, ByDefaultMoreThanHalfOfTheRollMustSupport) {
+TEST(Motions, DefaultQuorumIsMajorityOfMembers) {
   v1::Genesis genesis = small_genesis();
   genesis.set_rules(2);
   World world(genesis);
@@ -112,7 +112,7 @@ TEST(Motions, ByDefaultMoreThanHalfOfTheRollMustSupport) {
   accept(world, root("EC"), close("adopted"));
 }
 
-TEST(Motions, WhoSpeaks) {
+TEST(Motions, GuardsOnSignerPeriodAndId) {
   World world(genesis_with_quorum(0));
   expect_refused(world, observer("WDC"), open(world, "x"), Reason::NOT_A_PARTICIPANT);
   expect_refused(world, body("BW"), open(world, "x"), Reason::SIGNER_NOT_AUTHORISED);
@@ -127,7 +127,7 @@ TEST(Motions, WhoSpeaks) {
   }
 }
 
-TEST(Motions, WhoOpenedItWithdrawsItAndTakesItUpAgain) {
+TEST(Motions, OpenerCanWithdrawAndReopen) {
   World world(genesis_with_quorum(0));
   accept(world, root("BW"), open(world, "suspension:ZA"));
   expect_refused(world, root("GH"), close("withdrawn"), Reason::NOT_CHAIR);
@@ -141,7 +141,7 @@ TEST(Motions, WhoOpenedItWithdrawsItAndTakesItUpAgain) {
   accept(world, root("BW"), with(again, {{"follows", kMotion}}));
 }
 
-TEST(Motions, ANetworkMayLetNobodyObjectToADecisionOnItself) {
+TEST(Motions, SelfObjectionCanBeDisabled) {
   v1::Genesis genesis = genesis_with_quorum(0);
   World open_to_all(genesis);
   accept(open_to_all, root("EC"), open(open_to_all, "suspension:ZA"));
@@ -160,7 +160,7 @@ TEST(Motions, ANetworkMayLetNobodyObjectToADecisionOnItself) {
   expect_refused(lifting, root("GH"), object(), Reason::SIGNER_NOT_AUTHORISED);
 }
 
-TEST(Motions, AMeasureTakesAMotionOnJustThisAndOnce) {
+TEST(Motions, MeasureNeedsMatchingUnusedMotion) {
   World world(genesis_with_quorum(0));
   const std::string path = "events[0].measure_impose.motion";
   expect_refused(world, root("EC"), impose_with(""), Reason::NO_ADOPTED_MOTION, path);
@@ -184,7 +184,7 @@ TEST(Motions, AMeasureTakesAMotionOnJustThisAndOnce) {
 }
 
 // A full record would block later objections, so it must fit the longest possible objection from every country.
-TEST(Motions, TheRecordHasRoomForEverybody) {
+TEST(Motions, RecordFitsObjectionsFromAllCountries) {
   constexpr int kStates = 195;
   v1::MotionRecord motion;
   for (int state = 0; state < kStates; ++state) {

@@ -16,14 +16,14 @@ namespace {
 
 using namespace kimberlite::test;
 
-TEST(Spreads, AreApartByTheSharesThatDiffer) {
+TEST(SizeDistribution, DistanceIsShareOfStonesThatDiffer) {
   EXPECT_EQ(distance({{"+11", 50}, {"+9", 50}}, {{"+11", 500}, {"+9", 500}}).percent, 0U);
   EXPECT_EQ(distance({{"+11", 50}, {"+9", 50}}, {{"+11", 75}, {"+9", 25}}).percent, 25U);
   EXPECT_EQ(distance({{"+11", 7}}, {{"+9", 4'000'000'000}}).percent, 100U);
   EXPECT_EQ(distance({{"+11", 1}}, {{"+11", 1}}).chance_percent, 57U);
 }
 
-TEST(Spreads, OfOneAreaAreOnAverageNoFartherApartThanChanceAllows) {
+TEST(SizeDistribution, SamplesOfOneAreaStayWithinNoiseBound) {
   std::mt19937_64 random(7);
   std::discrete_distribution<int> area{5, 20, 40, 25, 10};
   const auto sample = [&](int stones) {
@@ -95,7 +95,7 @@ bool finding_takes_two(const World& world, const v1::ComparisonRecord& compariso
          published.approved_by() != published.published_by();
 }
 
-TEST(Footprints, RandomHistoriesTakeTwoExperts) {
+TEST(Footprints, InvariantsHoldInRandomHistories) {
   std::mt19937_64 random(7);
   const std::vector<Signer> signers{root("BW"), root("ZA"), root("IN"), observer("WDC"), observer("GW"), body("ZA")};
   int confirmed = 0;

@@ -27,7 +27,7 @@ v1::Event numbered(const World& world, const std::string& number) {
   return with(production(world, "BW-0000001", "EC"), {{"number", number}});
 }
 
-TEST(Papers, ANewOneIsShownBeforeItIsUsed) {
+TEST(SpecimensAndPrefixes, LaterSpecimenCannotBeBackdated) {
   World world = new_world();
   const std::int32_t today = world.today();
   expect_refused(world, body("BW"), specimen('a', today - 900), Reason::SIGNER_NOT_AUTHORISED);
@@ -42,7 +42,7 @@ TEST(Papers, ANewOneIsShownBeforeItIsUsed) {
   EXPECT_EQ(papers.papers(1).to_day(), 0);
 }
 
-TEST(Papers, ThePrefixTakesTheParticipantAndTheChair) {
+TEST(SpecimensAndPrefixes, PrefixNeedsParticipantAndChair) {
   World world = new_world();
   expect_refused(world, body("BW"), numbered(world, "BT-0000001"), Reason::PREFIX_MISMATCH);
   expect_refused(world, root("ZA"), prefix("BT", "BW"), Reason::SIGNER_NOT_AUTHORISED);
@@ -56,7 +56,7 @@ TEST(Papers, ThePrefixTakesTheParticipantAndTheChair) {
   expect_refused(world, root("ZA"), prefix("BT", "ZA"), Reason::PREFIX_TAKEN);
 }
 
-TEST(Papers, InTheChairsOwnCaseTheViceChairAgrees) {
+TEST(SpecimensAndPrefixes, ViceChairApprovesChairsOwnPrefix) {
   World world = new_world();
   accept(world, root("EC"), prefix("EX", "EC"));
   EXPECT_FALSE(world.state().contains("prefix/EX"));

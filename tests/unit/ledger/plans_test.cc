@@ -45,7 +45,7 @@ v1::PlanState state_of(const World& world) {
   return world.state().record<v1::PlanRecord>(std::string("plan/") + kPlan).state();
 }
 
-TEST(Plans, AreCarriedOutByOneAndVerifiedByOthers) {
+TEST(Plans, ParticipantCompletesStepsAndMonitorsVerify) {
   World world(small_genesis(2));
   expect_refused(world, root("GH"), with(plan(world), {{"monitors", {"WDC", "BW", "GH"}}}), Reason::NOT_ELIGIBLE);
   expect_refused(world, root("GH"), with(plan(world), {{"measure", "M-CI-1643"}}), Reason::NO_SUCH_MEASURE);
@@ -76,7 +76,7 @@ TEST(Plans, AreCarriedOutByOneAndVerifiedByOthers) {
   EXPECT_EQ(state_of(world), v1::PLAN_STATE_FULFILLED);
 }
 
-TEST(Plans, TheOneConcernedDoesNotAgreeToItsOwnPlan) {
+TEST(Plans, ParticipantCannotAgreeToItsOwnPlan) {
   World world(small_genesis(2));
   accept(world, root("EC"), appoint("WGM", "GH"));
   accept(world, root("GH"), plan(world));
@@ -162,7 +162,7 @@ void act_on_plan(World& world, std::mt19937_64& random, std::map<std::string, in
   }
 }
 
-TEST(Plans, RandomHistoriesAreWatchedByOthers) {
+TEST(Plans, InvariantsHoldInRandomHistories) {
   std::mt19937_64 random(7);
   std::map<std::string, int> accepted;
   int fulfilled = 0;

@@ -58,7 +58,7 @@ TEST(ReceiptConfirm, BadAmounts) {
 }
 
 // With 10,000.00 ct declared, the tolerance of 0.5% is 50.00 ct in each direction.
-TEST(ReceiptConfirm, Invariant11ToleranceIsExactToTheHundredth) {
+TEST(ReceiptConfirm, ToleranceIsExactToTheHundredth) {
   const auto outcome_of = [](std::int64_t received) {
     World world = shipped();
     const Outcome outcome = world.submit(body("EC"), confirm(kNumber, "EC", received));
@@ -92,7 +92,7 @@ TEST(ReceiptConfirm, WritesTheReceivedFigures) {
   EXPECT_FALSE(record.unchecked());
 }
 
-TEST(ReceiptConfirm, SuspendedImporterStillReceipts) {
+TEST(ReceiptConfirm, SuspendedImporterCanStillConfirm) {
   World world = shipped();
   world.impose("M-X", "EC", v1::MEASURE_KIND_SUSPENSION);
   accept(world, body("EC"), confirm(kNumber, "EC"));
@@ -114,7 +114,7 @@ TEST(ReceiptSupplement, AddsUpToTheTolerance) {
   EXPECT_EQ(record.received_parcels(), 4U);
 }
 
-TEST(ReceiptSupplement, SumsAreAmountsThemselves) {
+TEST(ReceiptSupplement, TotalsMustStayWithinAmountLimits) {
   World world = shipped();
   accept(world, body("EC"),
          with(confirm(kNumber, "EC", kWeight / 2), {{"value_cents", kValueMaxCents}, {"parcels", kParcelsMax}}));
@@ -162,7 +162,7 @@ TEST(CertCorrect, ExcessIsHeldCorrectedAndConfirmed) {
   accept(world, body("EC"), confirm(kNumber, "EC", arrived));
 }
 
-TEST(TechIssue, NumberOfItsOwnSeriesIsUsedOnce) {
+TEST(TechIssue, TechnicalNumberIsUsedOnce) {
   World world = shipped();
   accept(world, body("EC"), refuse(kNumber), technical_issue(kNumber, "EC-T000001"));
   accept(world, body("BW"), production(world, "BW-0000002", "EC"), ship("BW-0000002"));
@@ -198,7 +198,7 @@ TEST(IncidentReport, GuardsInOrder) {
   expect_refused(world, body("EC"), with(incident("AO-9999999"), {{"value_cents", -1}}), Reason::BAD_AMOUNT);
 }
 
-TEST(IncidentReport, Row27ReportsGatherUnderTheForgedNumber) {
+TEST(IncidentReport, ReportsAccumulateUnderTheForgedNumber) {
   World world;
   accept(world, body("EC"), incident("AO-9999999"));
   accept(world, root("ZA"), incident("AO-9999999"));
@@ -226,7 +226,7 @@ TEST(Correction, CorrectionsDoNotKeepTheImporterFromConfirming) {
 }
 
 // A record that the exporter has filled to its limit still has space for 16 seizures and a confirmation.
-TEST(Seizure, FindsRoomAndIsRepeatedSixteenTimes) {
+TEST(Seizure, IsLimitedToSixteenPerCertificate) {
   World world = shipped();
   v1::CertificateRecord large = world.state().certificate(kNumber);
   large.add_history()->set_cause(std::string(kRepeatedRecordBytesMax, 'x'));
@@ -237,7 +237,7 @@ TEST(Seizure, FindsRoomAndIsRepeatedSixteenTimes) {
 }
 
 // Without the limit, one reporter could fill the record and block all other reports on that number.
-TEST(IncidentReport, OnePartyReportsANumberFourTimes) {
+TEST(IncidentReport, IsLimitedToFourPerPartyAndNumber) {
   World world;
   for (int i = 0; i < 4; ++i) accept(world, body("EC"), incident("AO-9999999"));
   expect_refused(world, body("EC"), incident("AO-9999999"), Reason::RECORD_FULL, "events[0].incident_report.number");

@@ -66,7 +66,7 @@ TEST(Period, EndsWithItsLastDay) {
     EXPECT_FALSE(kind_of_period(wrong)) << wrong;
 }
 
-TEST(Reports, OnceAPeriodThenOnlyWithACause) {
+TEST(Reports, SecondReportOfPeriodNeedsCause) {
   World world = reporting_world();
   const std::string path = "events[0].stats_trade.period";
   expect_refused(world, root("BW"), trade("2007Q3"), Reason::PERIOD_NOT_ENDED, path);
@@ -92,7 +92,7 @@ TEST(Reports, OnceAPeriodThenOnlyWithACause) {
   EXPECT_EQ(statistics(world, "BW-2007H1").produced_centicarats(), 100);
 }
 
-TEST(Reports, MissingOnesAreNamedByTheChair) {
+TEST(Reports, ChairGivesNoticeOfMissingReports) {
   World world = reporting_world();
   accept(world, root("BW"), trade("2007Q1"));
   const std::string path = "events[0].notice_nonreporting.periods[0]";
@@ -109,7 +109,7 @@ TEST(Reports, MissingOnesAreNamedByTheChair) {
   expect_refused(world, root("GH"), unable("2007Q1"), Reason::ALREADY_REPORTED);
 }
 
-TEST(Reports, AnnualOnesAreCommentedOnceByEachParty) {
+TEST(Reports, AnnualReportKeepsOneCommentPerParty) {
   World world = reporting_world();
   expect_refused(world, root("BW"), annual(2007), Reason::PERIOD_NOT_ENDED, "events[0].report_annual.year");
   expect_refused(world, root("EC"), comment("BW", "none"), Reason::NOT_FOUND);
@@ -133,7 +133,7 @@ v1::Event question(const std::string& asked, const std::string& period = "2007Q1
 
 constexpr const char* kAnswer = R"({"action":"stats.answer","id":"SQ-1","text":"goods of 2006 were sold"})";
 
-TEST(Reports, QuestionsAreAnsweredByWhoIsAsked) {
+TEST(Reports, OnlyAddresseeAnswersQuestion) {
   World world = reporting_world();
   expect_refused(world, observer("WDC"), question("BW"), Reason::NOT_A_PARTICIPANT);
   expect_refused(world, root("EC"), question("WGS"), Reason::NOT_FOUND);
@@ -147,7 +147,7 @@ TEST(Reports, QuestionsAreAnsweredByWhoIsAsked) {
   expect_refused(world, root("BW"), kAnswer, Reason::EXISTS_ALREADY);
 }
 
-TEST(Reports, ForAWorkingGroupWhoLeadsItAnswers) {
+TEST(Reports, GroupChairAnswersForWorkingGroup) {
   World world = reporting_world();
   accept(world, root("EC"), appoint("WGS", "ZA"));
   expect_refused(world, root("ZA"), question("WGS"), Reason::NOT_ELIGIBLE);

@@ -87,7 +87,7 @@ v1::ReviewRecord visit(const World& world) {
   return world.state().record<v1::ReviewRecord>(std::string("review/") + kVisit);
 }
 
-TEST(Reviews, AVisitIsInvitedTakenReportedAndCommented) {
+TEST(Reviews, VisitRunsFromInvitationToPublication) {
   World world = reviewing_world();
   expect_refused(world, root("ZA"), with(invitation(world), {{"from_day", world.today() - 1}}), Reason::BAD_DATES);
   accept(world, root("ZA"), invitation(world));
@@ -124,7 +124,7 @@ World reported_world() {
   return world;
 }
 
-TEST(Reviews, AReportIsWhatMostOfTheTeamSigns) {
+TEST(Reviews, PublicationNeedsMajorityOfTeam) {
   World world = reported_world();
   expect_refused(world, root("BW"), sign(), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("ZA"), sign(), Reason::SIGNER_NOT_AUTHORISED);
@@ -150,7 +150,7 @@ TEST(Reviews, AReportIsWhatMostOfTheTeamSigns) {
   expect_refused(world, root("IN"), sign("", 's'), Reason::WRONG_STATE);
 }
 
-TEST(Reviews, SilenceNeitherBlocksAReportNorCarriesIt) {
+TEST(Reviews, MissingSignatureNeitherBlocksNorCounts) {
   World world = reported_world();
   accept(world, root("IN"), sign());
   accept(world, root("AE"), sign());
@@ -163,7 +163,7 @@ TEST(Reviews, SilenceNeitherBlocksAReportNorCarriesIt) {
   EXPECT_EQ(visit(world).state(), v1::REVIEW_STATE_PUBLISHED);
 }
 
-TEST(Reviews, NobodyWithAPartInTheMatterIsInTheTeam) {
+TEST(Reviews, TeamExcludesPartiesWithConflictOfInterest) {
   World world = reviewing_world();
   expect_refused(world, root("EC"), team("BW", {"IN"}, {"WDC", "GW"}), Reason::NOT_FOUND);
   accept(world, root("ZA"), invitation(world));
@@ -188,7 +188,7 @@ TEST(Reviews, NobodyWithAPartInTheMatterIsInTheTeam) {
   accept(world, root("AE"), report());
 }
 
-TEST(Reviews, WhoIsReviewedHasASayInTheTeam) {
+TEST(Reviews, ReviewedParticipantCanDeclineTeam) {
   World world = reviewing_world();
   accept(world, root("ZA"), invitation(world));
   accept(world, root("EC"), team("BW", {"IN"}, {"WDC", "GW"}));
@@ -203,7 +203,7 @@ TEST(Reviews, WhoIsReviewedHasASayInTheTeam) {
   expect_refused(world, root("ZA"), declined("too late"), Reason::TOO_LATE);
 }
 
-TEST(Reviews, TheChairHasNoSayInItsOwnCase) {
+TEST(Reviews, ChairCannotDecideItsOwnReview) {
   World world = reviewing_world();
   accept(world, root("EC"), invitation(world));
   expect_refused(world, root("EC"), team("BW", {"AE"}, {"WDC", "GW"}), Reason::NOT_ELIGIBLE);
@@ -214,7 +214,7 @@ TEST(Reviews, TheChairHasNoSayInItsOwnCase) {
   accept(world, root("IN"), weigh("credible"));
 }
 
-TEST(Reviews, AMissionTakesADecisionAndConsent) {
+TEST(Reviews, MissionNeedsMotionAndConsent) {
   World world = reviewing_world();
   expect_refused(world, root("BW"), mission(world), Reason::NOT_CHAIR);
   expect_refused(world, root("EC"), with(mission(world), {{"kind", "visit"}}), Reason::FIELD_OUT_OF_RANGE);
@@ -234,7 +234,7 @@ TEST(Reviews, AMissionTakesADecisionAndConsent) {
             "declined the mission: elections");
 }
 
-TEST(Reviews, AnIndicationIsWeighedByWhomItIsNotAbout) {
+TEST(Reviews, IndicationIsNotAssessedByItsSubject) {
   World world = reviewing_world();
   expect_refused(world, body("BW"), indication("GH"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("GH"), indication("GH"), Reason::NOT_ELIGIBLE);
@@ -335,7 +335,7 @@ void take_step(History& history, std::mt19937_64& random) {
   }
 }
 
-TEST(Reviews, RandomHistoriesStayFair) {
+TEST(Reviews, InvariantsHoldInRandomHistories) {
   std::mt19937_64 random(7);
   int published = 0;
   for (int count = 0; count < 200; ++count) {

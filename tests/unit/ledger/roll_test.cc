@@ -37,7 +37,7 @@ v1::Event merge(const std::string& code, const std::string& into) {
   return with(R"({"action":"participant.merge"})", {{"code", code}, {"into", into}});
 }
 
-TEST(Roll, WhoIsAdmittedCanTradeAtOnce) {
+TEST(Membership, AdmittedParticipantCanTradeAtOnce) {
   World world = new_world();
   accept(world, root("EC"), admit_whole("NA", world.adopt("admit:NA")));
   accept(world, body("NA"), production(world, "NA-0000001", "EC"), ship("NA-0000001"));
@@ -45,7 +45,7 @@ TEST(Roll, WhoIsAdmittedCanTradeAtOnce) {
   accept(world, body("BW"), production(world, "BW-0000001", "NA"));
 }
 
-TEST(Roll, TheFirstFailingGuardGivesTheReason) {
+TEST(Membership, TheFirstFailingGuardGivesTheReason) {
   World world = new_world();
   world.impose("M-LR-1521", "NA", v1::MEASURE_KIND_EMBARGO_ORIGIN, "UNSC");
   expect_refused(world, root("BW"), admit_whole("BW", ""), Reason::ALREADY_ON_ROLL);
@@ -62,12 +62,12 @@ TEST(Roll, TheFirstFailingGuardGivesTheReason) {
                  Reason::KEY_EXISTS, "events[0].participant_admit.traders");
 }
 
-TEST(Roll, NobodyIssuesInTheNameOfWhoWasNeverAdmitted) {
+TEST(Membership, NonMemberCannotIssue) {
   World world = new_world();
   expect_refused(world, body("CG"), production(world, "CG-0000001", "EC"), Reason::NOT_A_PARTICIPANT);
 }
 
-TEST(Roll, ARemovalEndsTheSeatAndAnAdmissionEndsTheRemoval) {
+TEST(Membership, RemovalDropsValidatorAndReadmissionEndsRemoval) {
   World world = new_world();
   accept(world, root("EC"), remove_by(world.adopt("removal:ZA"), "ZA"));
   EXPECT_EQ(participant(world, "ZA").left_by(), v1::ROLL_EXIT_REMOVAL);
@@ -88,7 +88,7 @@ TEST(Roll, ARemovalEndsTheSeatAndAnAdmissionEndsTheRemoval) {
   accept(world, body("ZA"), production(world, "ZA-0000001", "EC"));
 }
 
-TEST(Roll, AfterAMergerTheOtherReceivesAndShips) {
+TEST(Membership, SuccessorReceivesAndShipsAfterMerger) {
   World world = new_world(2);
   accept(world, body("BW"), production(world, "BW-0000001", "ZA"), ship("BW-0000001"));
   accept(world, body("ZA"), production(world, "ZA-0000001", "AE"));
@@ -107,7 +107,7 @@ TEST(Roll, AfterAMergerTheOtherReceivesAndShips) {
   accept(world, body("EC"), with(production(world, "EC-0000002", "AE"), {{"origin", "ZA"}}));
 }
 
-TEST(Roll, APartThatLeavesTakesItsTerritory) {
+TEST(Membership, SplitMovesTerritoryToNewParticipant) {
   World world = new_world();
   const v1::Event greenland = admit_whole("GL", world.adopt("admit:GL"));
   expect_refused(world, root("EC"), greenland, Reason::EXISTS_ALREADY, "events[0].participant_admit.territories");
@@ -115,7 +115,7 @@ TEST(Roll, APartThatLeavesTakesItsTerritory) {
   accept(world, body("GL"), production(world, "GL-0000001", "EC"));
 }
 
-TEST(Roll, AChairThatLeftPresidesNoMore) {
+TEST(Membership, ViceChairPresidesAfterChairLeaves) {
   World world = new_world();
   accept(world, root("EC"), withdraw());
   world.begin_next_epoch();
@@ -124,7 +124,7 @@ TEST(Roll, AChairThatLeftPresidesNoMore) {
   expect_refused(world, root("EC"), register_body("EC", "EC-NEW"), Reason::NOT_A_PARTICIPANT);
 }
 
-TEST(Roll, ObserversComeAndGo) {
+TEST(Membership, ObserverIsAdmittedAndLeaves) {
   World world = new_world(2);
   const v1::Event undecided = with(R"({"action":"observer.admit","code":"PAC","name":"Partnership Africa Canada",
                                        "kind":"civil society"})",
@@ -139,7 +139,7 @@ TEST(Roll, ObserversComeAndGo) {
   expect_refused(world, observer("PAC"), leaving, Reason::KEY_REVOKED);
 }
 
-TEST(Roll, AnApplicationIsAssessedAndEndsWithTheAdmission) {
+TEST(Membership, AnApplicationIsAssessedAndEndsWithTheAdmission) {
   World world = new_world();
   const char* application = R"({"action":"roll.apply","code":"NA","name":"Namibia","authorities":"Ministry of Mines"})";
   const char* assessment = R"({"action":"roll.assess","code":"NA","recommendation":"admit",
@@ -153,7 +153,7 @@ TEST(Roll, AnApplicationIsAssessedAndEndsWithTheAdmission) {
   expect_refused(world, root("EC"), assessment, Reason::NOT_FOUND);
 }
 
-TEST(Roll, AnImporterSaysWhomItRecognisesAndHowItConfirms) {
+TEST(Membership, ImporterDeclaresRecognitionAndReceiptPolicy) {
   World world = new_world();
   accept(world, root("AE"), R"({"action":"recognition.declare","participant":"LR"})");
   EXPECT_EQ(world.state().record<v1::RecognitionRecord>("recognition/AE-LR").from_ms(), 0);
@@ -165,7 +165,7 @@ TEST(Roll, AnImporterSaysWhomItRecognisesAndHowItConfirms) {
   accept(world, body("IN"), confirm("BW-0000001", "IN"));
 }
 
-TEST(Standing, IsDerivedForAnyDay) {
+TEST(MembershipStatus, IsDerivedForAnyDay) {
   World world = new_world();
   const TimeMs before = world.now();
   accept(world, root("EC"), remove_by(world.adopt("removal:ZA"), "ZA"));

@@ -20,7 +20,7 @@ v1::Event open_motion(const World& world) {
               {{"closes_ms", world.now().value + 30 * kDayMs}});
 }
 
-TEST(RulesNumber, ANetworkWithoutOneHasTheFirst) {
+TEST(RulesVersion, DefaultsToVersion1) {
   const World world;
   EXPECT_EQ(newest_rules(world.state()).number(), 1U);
   v1::Genesis genesis = small_genesis();
@@ -28,7 +28,7 @@ TEST(RulesNumber, ANetworkWithoutOneHasTheFirst) {
   EXPECT_EQ(newest_rules(World(genesis).state()).number(), 2U);
 }
 
-TEST(RulesNumber, TheChairBeginsItAndItOnlyGrows) {
+TEST(RulesVersion, OnlyChairStartsHigherVersion) {
   World world;
   expect_refused(world, root("BW"), begin(2), Reason::NOT_CHAIR);
   expect_refused(world, body("EC"), begin(2), Reason::NOT_CHAIR);
@@ -37,7 +37,7 @@ TEST(RulesNumber, TheChairBeginsItAndItOnlyGrows) {
   expect_refused(world, root("EC"), begin(2), Reason::EXISTS_ALREADY);
 }
 
-TEST(RulesNumber, CountsFromTheNextBlockOn) {
+TEST(RulesVersion, AppliesFromTheNextBlock) {
   World world;
   expect_refused(world, root("BW"), open_motion(world), Reason::NOT_YET_IN_FORCE, "events[0].motion_open");
   accept(world, root("EC"), begin(2));
@@ -46,7 +46,7 @@ TEST(RulesNumber, CountsFromTheNextBlockOn) {
   accept(world, root("BW"), open_motion(world));
 }
 
-TEST(RulesNumber, AFieldOfLaterRulesWaitsForThem) {
+TEST(RulesVersion, FieldOfLaterVersionIsRefusedUntilThen) {
   World world;
   const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
   const v1::Event event = with(supplement(number, 1), {{"id", "S-1"}});
@@ -58,7 +58,7 @@ TEST(RulesNumber, AFieldOfLaterRulesWaitsForThem) {
   accept(world, body("EC"), with(event, {{"id", "S-2"}}));
 }
 
-TEST(RulesNumber, ARuleThatIsNotKnownHereDecidesNothing) {
+TEST(RulesVersion, UnsupportedVersionRefusesEnvelopes) {
   World world;
   accept(world, root("EC"), begin(rules_known() + 1));  // Accepted, so that the state matches that of newer releases.
   world.set_time(TimeMs{world.now().value + 1});

@@ -146,7 +146,7 @@ TEST(Scenario, TheYearGetsItsVerdicts) {
 
 // Merges the reviews and decisions of 2007 into the trading year. All lines must still get their expected verdicts, and
 // nearly every kind of record must exist at the end.
-TEST(Scenario, ReviewsAndDecisionsPlayWithinTheYear) {
+TEST(Scenario, ReviewsAndDecisionsGetTheirVerdicts) {
   std::vector<ScenarioLine> lines = scenario().lines;
   for (const char* name : {"peers-2007.ndjson", "peers-in-trade-2007.ndjson"}) merge_events(name, lines);
   EXPECT_GT(lines.size(), scenario().lines.size() + 100);
@@ -167,7 +167,7 @@ TEST(Scenario, ReviewsAndDecisionsPlayWithinTheYear) {
 
 // The work count is part of consensus: builds that count differently would disagree on some blocks. The expected total
 // comes from the release that froze rules version 2, and excludes `clock.advance`.
-TEST(Scenario, AnEventCostsUnderNumberTwoWhatItCostWhenThatWasReleased) {
+TEST(Scenario, WorkUnderVersion2MatchesItsRelease) {
   std::vector<ScenarioLine> lines = scenario().lines;
   for (const char* name : {"peers-2007.ndjson", "peers-in-trade-2007.ndjson"}) merge_events(name, lines);
   ScenarioStage stage(2);
@@ -186,7 +186,7 @@ TEST(Scenario, AnEventCostsUnderNumberTwoWhatItCostWhenThatWasReleased) {
 // - Togo (7): its suspension on 2007-12-03 fails with NO_ADOPTED_MOTION. The events that it should have blocked are
 //   accepted, and its two lifts find no measure.
 // - Congo (1): its attempt to issue before readmission fails with UNKNOWN_KEY instead of NOT_A_PARTICIPANT.
-TEST(Scenario, YearUnderRulesNumberOne) {
+TEST(Scenario, YearUnderVersion1) {
   const Played year = Player(1).play(kLastOfTheYear);
   EXPECT_EQ(year.understood, 8312);
   EXPECT_EQ(year.not_understood, (Counts{{"chair.handover", 3},
@@ -206,7 +206,7 @@ TEST(Scenario, YearUnderRulesNumberOne) {
 }
 
 // Nodes from different builds share one log, so every compiler must produce the same state roots.
-TEST(Scenario, Invariant13EveryBuildGivesTheRootsOnFile) {
+TEST(Scenario, StateRootsMatchGoldenVectors) {
   const std::string path = std::string(KIMBERLITE_SOURCE_DIR) + "/tests/data/vectors/state-roots.txt";
   const std::string computed =
       "# State roots of the year in deploy/quickstart/data/scenario-2007.ndjson, by line. One that changes is a change "
@@ -219,7 +219,7 @@ TEST(Scenario, Invariant13EveryBuildGivesTheRootsOnFile) {
   EXPECT_EQ(computed, on_file.str());
 }
 
-TEST(Scenario, Invariant13ReplayGivesTheSameState) {
+TEST(Scenario, ReplayGivesTheSameState) {
   EXPECT_TRUE(Player(kUsualRules).play(kLastOfTheYear).records == Player(kUsualRules).play(kLastOfTheYear).records);
 }
 

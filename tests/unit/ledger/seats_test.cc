@@ -24,7 +24,7 @@ bool in_set(const World& world, const std::string& key_name) {
   return voting_set(world.state()).validators.index_of(key_named(key_name).public_key()).has_value();
 }
 
-TEST(Seats, ANodeVotesOnceItSaysItselfThatItIsReady) {
+TEST(CandidateNodes, NodeVotesOnlyAfterItSendsReady) {
   World world = new_world();
   accept(world, root("BW"), register_node("BW/node2"));
   EXPECT_TRUE(in_set(world, "BW/node")) << "the old node keeps the seat until then";
@@ -43,7 +43,7 @@ TEST(Seats, ANodeVotesOnceItSaysItselfThatItIsReady) {
 }
 
 // If they counted, three admissions with nodes that never run would halt a network of four healthy nodes.
-TEST(Seats, NodesThatNeverRanCountForNoQuorum) {
+TEST(CandidateNodes, CandidatesDoNotCountForQuorum) {
   World world = new_world();
   for (const std::string code : {"NA", "NB", "NC"})
     accept(world, root("EC"), with(admit(code), {{"motion", world.adopt("admit:" + code)}}));
@@ -51,7 +51,7 @@ TEST(Seats, NodesThatNeverRanCountForNoQuorum) {
   EXPECT_EQ(candidates(world.state()).size(), 3U);
 }
 
-TEST(Seats, ALaterCandidateTakesThePlaceOfAnEarlierOne) {
+TEST(CandidateNodes, LaterCandidateReplacesEarlierOne) {
   World world = new_world();
   accept(world, root("BW"), register_node("BW/node2"), register_node("BW/node3"));
   EXPECT_EQ(candidates(world.state()).size(), 1U);

@@ -59,7 +59,7 @@ TEST(CertShip, LastDayOfValidityIsGood) {
   EXPECT_EQ(record.seals(0), "S000001");
 }
 
-TEST(CertShip, Row31OriginEmbargoedSinceIssueCannotShip) {
+TEST(CertShip, OriginEmbargoedSinceIssueCannotShip) {
   World world;
   accept(world, body("EC"), reexport(world, "EC-0000001", "AE", {{"OPEN-EC-ZA", 5}}, "ZA"));
   accept(world, body("EC"), reexport(world, "EC-0000002", "AE", {{"OPEN-EC-2007", 5}}, ""));
@@ -75,7 +75,7 @@ TEST(CertShip, ExporterEmbargoComesBeforeOriginEmbargo) {
 }
 
 // A certificate cannot ship if either party left or was barred after issue. The exporter can still void it.
-TEST(CertShip, WhoeverLeftOrIsBarredShipsAndIsSentNothing) {
+TEST(CertShip, RefusedIfEitherPartyLeftOrIsBarred) {
   World barred = issued();
   barred.impose("M-X", "EC", v1::MEASURE_KIND_SELF_SUSPENSION, "EC");
   expect_refused(barred, body("BW"), ship(kNumber), Reason::IMPORTER_EMBARGOED, "events[0].certificate_ship.number");
@@ -102,7 +102,7 @@ TEST(CertCoapprove, GuardsInOrder) {
   EXPECT_EQ(world.state().certificate(number).coapproved_by(), "WDC");
 }
 
-TEST(CertCoapprove, ParticipantNamedAsExpertSpeaksThroughRootOrBody) {
+TEST(CertCoapprove, ExpertParticipantSignsWithRootOrOfficeKey) {
   for (const Signer& signer : {root("ZA"), body("ZA")}) {
     World world;
     world.impose("M-X", "BW", v1::MEASURE_KIND_MONITORED_EXPORT, "PLENARY", {"ZA"});
@@ -113,7 +113,7 @@ TEST(CertCoapprove, ParticipantNamedAsExpertSpeaksThroughRootOrBody) {
   }
 }
 
-TEST(CertCoapprove, Row6PendingStaysPendingAfterTheLift) {
+TEST(CertCoapprove, StaysPendingAfterMeasureIsLifted) {
   World world;
   world.impose("M-X", "BW", v1::MEASURE_KIND_MONITORED_EXPORT, "UNSC", {"WDC"});
   accept(world, body("BW"), production(world, kNumber, "EC"));
@@ -123,7 +123,7 @@ TEST(CertCoapprove, Row6PendingStaysPendingAfterTheLift) {
   accept(world, body("BW"), ship(kNumber));
 }
 
-TEST(CertVoid, SignerIsTheExportersBody) {
+TEST(CertVoid, SignerIsTheExportersOffice) {
   World world = issued();
   expect_refused(world, body("EC"), void_certificate(kNumber), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("BW"), void_certificate(kNumber), Reason::SIGNER_NOT_AUTHORISED);
@@ -133,7 +133,7 @@ TEST(CertVoid, SignerIsTheExportersBody) {
   EXPECT_EQ(record.history(record.history_size() - 1).cause(), "TEST");
 }
 
-TEST(CertVoid, GivesTheDrawsBack) {
+TEST(CertVoid, ReturnsDrawnCarats) {
   World world;
   accept(world, body("EC"), reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", 5}, {"OPEN-EC-ZA", 7}}));
   EXPECT_EQ(world.state().lot("OPEN-EC-2007").drawn_centicarats(), 5);
@@ -149,7 +149,7 @@ TEST(CertVoid, VoidNumberStaysUsed) {
   expect_refused(world, body("BW"), production(world, kNumber, "EC"), Reason::DUPLICATE_NUMBER);
 }
 
-TEST(CertExpire, OnTheDayAfterTheExpiryOnly) {
+TEST(CertExpire, AllowedOnlyAfterExpiryDate) {
   World world;
   accept(world, body("EC"), reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", 5}}));
   world.advance_days(60);
@@ -161,7 +161,7 @@ TEST(CertExpire, OnTheDayAfterTheExpiryOnly) {
   EXPECT_EQ(world.state().lot("OPEN-EC-2007").drawn_centicarats(), 0);
 }
 
-TEST(CertArrive, SignerIsTheDestinationsImportingBody) {
+TEST(CertArrive, SignerIsTheDestinationsImportingOffice) {
   World world = shipped_to_ec();
   expect_refused(world, body("EC"), arrive("BW-0000009"), Reason::UNKNOWN_CERTIFICATE);
   expect_refused(world, body("AE"), arrive(kNumber), Reason::NOT_IMPORTING_AUTHORITY);
@@ -171,7 +171,7 @@ TEST(CertArrive, SignerIsTheDestinationsImportingBody) {
   EXPECT_EQ(world.state().certificate(kNumber).arrived_ms(), world.now().value);
 }
 
-TEST(CertLost, ByEitherSidesBodyOfTheRightRole) {
+TEST(CertLost, EitherSidesOfficeMayReport) {
   World world = shipped_to_ec();
   expect_refused(world, body("BW"), lost("BW-0000009"), Reason::UNKNOWN_CERTIFICATE);
   expect_refused(world, body("AE"), lost(kNumber), Reason::SIGNER_NOT_AUTHORISED);
@@ -206,7 +206,7 @@ TEST(CertReplace, GuardsInOrder) {
   accept(world, body("BW"), replacement("BW-0000002", kWeight, kValue, "EC"));
 }
 
-TEST(CertReplace, TheNewPaperTakesOverShipmentAndDraws) {
+TEST(CertReplace, ReplacementTakesOverShipmentAndDraws) {
   World world;
   accept(world, body("EC"), reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", 500}}), ship("EC-0000001"));
   const std::int64_t shipped_ms = world.now().value;
@@ -228,7 +228,7 @@ TEST(CertReplace, TheNewPaperTakesOverShipmentAndDraws) {
   EXPECT_EQ(world.state().lot("OPEN-EC-2007").drawn_centicarats(), 0);
 }
 
-TEST(ExporterSide, OnlyTheExportersExportingBodySigns) {
+TEST(ExporterSide, OnlyTheExportersExportingOfficeSigns) {
   World world = shipped_to_ec();
   for (const v1::Event& event : {ship(kNumber), void_certificate(kNumber), expire(kNumber), correct(kNumber, kWeight),
                                  technical_close(kNumber, "EC-T000001"), replace(world, "BW-0000002", kNumber, "EC")}) {
@@ -241,7 +241,7 @@ TEST(ExporterSide, OnlyTheExportersExportingBodySigns) {
   }
 }
 
-TEST(ImporterSide, OnlyTheDestinationsImportingBodySigns) {
+TEST(ImporterSide, OnlyTheDestinationsImportingOfficeSigns) {
   World world = shipped_to_ec();
   for (const v1::Event& event :
        {arrive(kNumber), confirm(kNumber, "EC"), supplement(kNumber, 5), hold(kNumber), refuse(kNumber), seize(kNumber),
@@ -256,7 +256,7 @@ TEST(ImporterSide, OnlyTheDestinationsImportingBodySigns) {
   }
 }
 
-TEST(EitherSide, EventsOnNumbersThatNoOneIssuedAreUnknown) {
+TEST(EitherSide, EventsOnUnissuedNumberAreRefused) {
   World world;
   const std::string number = "BW-0000009";
   for (const v1::Event& event :

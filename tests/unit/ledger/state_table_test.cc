@@ -73,29 +73,24 @@ std::function<v1::Event(const World&, const std::string&)> plain(v1::Event (*mak
 /// Returns the cases that the exporter or an expert signs.
 std::vector<TableRow> exporters_rows() {
   return {
-      {"Row4CertCoapprove", Side::kExpert, 0, plain(coapprove), {{kPending, kIssued}}, {}},
-      {"Rows5And8CertVoid", Side::kExporter, 0, plain(void_certificate), {{kPending, kVoided}, {kIssued, kVoided}}, {}},
-      {"Rows7And10CertShip",
-       Side::kExporter,
-       0,
-       plain(ship),
-       {{kIssued, kShipped}},
-       {{kPending, Reason::CO_APPROVAL_MISSING}}},
-      {"Row9CertExpire", Side::kExporter, 61, plain(expire), {{kPending, kExpired}, {kIssued, kExpired}}, {}},
-      {"Row17CertCorrect",
+      {"CertCoapprove", Side::kExpert, 0, plain(coapprove), {{kPending, kIssued}}, {}},
+      {"CertVoid", Side::kExporter, 0, plain(void_certificate), {{kPending, kVoided}, {kIssued, kVoided}}, {}},
+      {"CertShip", Side::kExporter, 0, plain(ship), {{kIssued, kShipped}}, {{kPending, Reason::CO_APPROVAL_MISSING}}},
+      {"CertExpire", Side::kExporter, 61, plain(expire), {{kPending, kExpired}, {kIssued, kExpired}}, {}},
+      {"CertCorrect",
        Side::kExporter,
        0,
        [](const World&, const std::string& number) { return correct(number, kWeight + 5); },
        {{kHeld, kHeld}},
        {}},
-      {"Row20TechClose",
+      {"TechClose",
        Side::kExporter,
        0,
        [](const World&, const std::string& number) { return technical_close(number, "EC-T000001"); },
        {{kReturning, kReturned}},
        {}},
-      {"Row21CertLostByExporter", Side::kExporter, 0, plain(lost), {{kShipped, kLost}}, {}},
-      {"Row22CertReplace",
+      {"CertLostByExporter", Side::kExporter, 0, plain(lost), {{kShipped, kLost}}, {}},
+      {"CertReplace",
        Side::kExporter,
        0,
        [](const World& world, const std::string& number) { return replace(world, "BW-0000003", number, "EC"); },
@@ -107,32 +102,32 @@ std::vector<TableRow> exporters_rows() {
 /// Returns the cases in which the importing office or trader receives goods.
 std::vector<TableRow> receipt_rows() {
   return {
-      {"Row13ReceiptConfirmFull",
+      {"ReceiptConfirmFull",
        Side::kImporter,
        0,
        [](const World&, const std::string& number) { return confirm(number, "EC"); },
        {{kShipped, kConfirmed}, {kArrived, kConfirmed}, {kHeld, kConfirmed}},
        kReceipts},
-      {"Row14ReceiptConfirmShort",
+      {"ReceiptConfirmShort",
        Side::kImporter,
        0,
        [](const World&, const std::string& number) { return confirm(number, "EC", kWeight * 9 / 10); },
        {{kShipped, kShort}, {kArrived, kShort}, {kHeld, kShort}},
        kReceipts},
-      {"Row15ReceiptSupplement",
+      {"ReceiptSupplement",
        Side::kImporter,
        0,
        [](const World&, const std::string& number) { return supplement(number, kWeight / 10); },
        {{kShort, kConfirmed}},
        {}},
-      {"Row15ReceiptSupplementOfAPart",
+      {"ReceiptSupplementOfAPart",
        Side::kImporter,
        0,
        [](const World&, const std::string& number) { return supplement(number, kWeight / 20); },
        {{kShort, kShort}},
        {}},
-      {"Row16ReceiptHold", Side::kImporter, 0, plain(hold), {{kShipped, kHeld}, {kArrived, kHeld}}, {}},
-      {"Row18ReceiptRefuse",
+      {"ReceiptHold", Side::kImporter, 0, plain(hold), {{kShipped, kHeld}, {kArrived, kHeld}}, {}},
+      {"ReceiptRefuse",
        Side::kImporter,
        0,
        plain(refuse),
@@ -150,22 +145,17 @@ std::vector<TableRow> receipt_rows() {
 /// Returns the other cases that the importing office signs.
 std::vector<TableRow> other_importers_rows() {
   return {
-      {"Rows11And12CertArrive", Side::kImporter, 0, plain(arrive), {{kShipped, kArrived}, {kLost, kArrived}}, {}},
-      {"Row19TechIssue",
+      {"CertArrive", Side::kImporter, 0, plain(arrive), {{kShipped, kArrived}, {kLost, kArrived}}, {}},
+      {"TechIssue",
        Side::kImporter,
        0,
        [](const World&, const std::string& number) { return technical_issue(number, "EC-T000002"); },
        {{kRefused, kReturning}},
        {}},
-      {"Row21CertLostByImporter", Side::kImporter, 0, plain(lost), {{kShipped, kLost}}, {}},
-      {"Row23CertSeize",
-       Side::kImporter,
-       0,
-       plain(seize),
-       {{kShipped, kSeized}, {kArrived, kSeized}, {kHeld, kSeized}},
-       {}},
-      {"Row24SeizureRelease", Side::kImporter, 0, plain(release), {{kSeized, kArrived}}, {}},
-      {"Row25SeizureForfeit", Side::kImporter, 0, plain(forfeit), {{kSeized, kForfeited}}, {}},
+      {"CertLostByImporter", Side::kImporter, 0, plain(lost), {{kShipped, kLost}}, {}},
+      {"CertSeize", Side::kImporter, 0, plain(seize), {{kShipped, kSeized}, {kArrived, kSeized}, {kHeld, kSeized}}, {}},
+      {"SeizureRelease", Side::kImporter, 0, plain(release), {{kSeized, kArrived}}, {}},
+      {"SeizureForfeit", Side::kImporter, 0, plain(forfeit), {{kSeized, kForfeited}}, {}},
   };
 }
 
@@ -200,7 +190,7 @@ std::vector<std::pair<std::uint32_t, v1::CertificateState>> every_case() {
   return cases;
 }
 
-TEST_P(StateTable, EveryStateMovesOrRefusesAsTheTableSays) {
+TEST_P(StateTable, EveryStateHasTheExpectedTransitionOrRefusal) {
   const TableRow& row = GetParam();
   for (const auto& [rules, from] : every_case()) {
     SCOPED_TRACE(concat({"number ", std::to_string(rules), ", ", state_name(from)}));
@@ -229,7 +219,7 @@ TEST_P(StateTable, EveryStateMovesOrRefusesAsTheTableSays) {
   }
 }
 
-TEST(SchemaOfStates, SaysWhereEachEventLeads) {
+TEST(StateSchema, ListsEveryTransition) {
   std::map<std::string, std::set<std::pair<int, int>>> played;
   World world(small_genesis(rules_known()));
   for (const TableRow& row : table())

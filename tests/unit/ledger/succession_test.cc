@@ -32,7 +32,7 @@ v1::Event assign(const Signer& lost, const std::string& new_key, const std::stri
                                              {"motion", motion}});
 }
 
-TEST(Succession, TheSealedKeyTakesThePlaceOfTheStolenOne) {
+TEST(KeyRecovery, RecoveryKeyReplacesStolenKey) {
   World world = new_world();
   const Signer sealed{"BW", &key_named("BW sealed")};
   expect_refused(world, sealed, take_over("BW third"), Reason::UNKNOWN_KEY);
@@ -46,14 +46,14 @@ TEST(Succession, TheSealedKeyTakesThePlaceOfTheStolenOne) {
   accept(world, {"BW", &key_named("BW third")}, take_over("BW fourth"));
 }
 
-TEST(Succession, OfWhatWasSealedTheLastCounts) {
+TEST(KeyRecovery, LatestRecoveryKeyCountsUnderVersion2) {
   World world = new_world(2);
   accept(world, root("BW"), seal("BW sealed"), seal("BW other"));
   expect_refused(world, {"BW", &key_named("BW sealed")}, take_over("BW third"), Reason::UNKNOWN_KEY);
   accept(world, {"BW", &key_named("BW other")}, take_over("BW third"));
 }
 
-TEST(Succession, ObserversAndTheSecurityCouncilHaveSealedKeysToo) {
+TEST(KeyRecovery, ObserversAndSecurityCouncilHaveRecoveryKeys) {
   World world = new_world();
   expect_refused(world, body("BW"), seal("x"), Reason::SIGNER_NOT_AUTHORISED);
   accept(world, observer("WDC"), seal("WDC sealed"));
@@ -63,7 +63,7 @@ TEST(Succession, ObserversAndTheSecurityCouncilHaveSealedKeysToo) {
   accept(world, council, take_over("UNSC third"), impose("M-NEW", "ZA", v1::MEASURE_KIND_EMBARGO_ORIGIN, "UNSC"));
 }
 
-TEST(Succession, AMotionGivesANewKeyAfterADelayInWhichTheOldOneCanObject) {
+TEST(KeyRecovery, OldKeyCanVetoAssignedKeyDuringDelay) {
   World world = new_world(2);
   const Signer given{"BW", &key_named("BW given")};
   expect_refused(world, root("IN"), assign(root("BW"), "BW given", ""), Reason::NOT_CHAIR);
@@ -84,13 +84,13 @@ TEST(Succession, AMotionGivesANewKeyAfterADelayInWhichTheOldOneCanObject) {
   expect_refused(world, root("BW"), register_body("BW", "BW-NEW3"), Reason::KEY_EXPIRED);
 }
 
-TEST(Succession, TheViceChairSignsForTheChairsOwnKey) {
+TEST(KeyRecovery, TheViceChairSignsForTheChairsOwnKey) {
   World world = new_world();
   accept(world, root("IN"), assign(root("EC"), "EC given", world.adopt("key:EC")));
 }
 
 // A party can register a public key that it does not hold.
-TEST(KeyProofs, AKeyWithoutOneGivesWayToWhoeverHoldsIt) {
+TEST(KeyProofs, ProvenRegistrationReplacesUnprovenOne) {
   World world = new_world();
   accept(world, root("ZA"),
          with(register_body("ZA", "ZA-NEW"), {{"public_key", body("BW", "BW-NEW").public_key().hex()}}));
@@ -110,7 +110,7 @@ TEST(KeyProofs, AKeyWithoutOneGivesWayToWhoeverHoldsIt) {
 }
 
 // The recovery key's veto starts with rules version 3; version 2 must not change.
-TEST(Succession, TheSealedKeyRevokesNothing) {
+TEST(KeyRecovery, RecoveryKeyHasNoVetoUnderVersion2) {
   World world(small_genesis(2));
   const Signer sealed{"BW", &key_named("BW sealed")};
   accept(world, root("BW"), seal("BW sealed"));

@@ -31,7 +31,7 @@ TEST(Validators, GenesisGivesTheSetOfEpochOne) {
   EXPECT_EQ(set_of(world).validators.size(), 8U);
 }
 
-TEST(Validators, ANewNodeKeyTakesThePlaceOfTheOldOneInTheNextEpoch) {
+TEST(Validators, NewNodeKeyReplacesOldOneInNextEpoch) {
   World world;
   accept(world, root("BW"), register_node("BW/node2"));
   EXPECT_EQ(set_of(world).epoch, Epoch{2});
@@ -42,7 +42,7 @@ TEST(Validators, ANewNodeKeyTakesThePlaceOfTheOldOneInTheNextEpoch) {
   EXPECT_EQ(old_key.revoked_ms(), world.now().value);
 }
 
-TEST(Validators, ANodeKeyIsRegisteredOnceForEver) {
+TEST(Validators, NodeKeyCannotBeRegisteredTwice) {
   World world;
   expect_refused(world, root("BW"), register_node("BW/node"), Reason::KEY_EXISTS, "events[0].node_register.public_key");
   expect_refused(world, root("BW"), register_node("EC/root"), Reason::KEY_EXISTS, "events[0].node_register.public_key");
@@ -51,7 +51,7 @@ TEST(Validators, ANodeKeyIsRegisteredOnceForEver) {
   expect_refused(world, root("BW"), register_node("BW/node"), Reason::KEY_EXISTS, "events[0].node_register.public_key");
 }
 
-TEST(Validators, OnlyTheRootKeySpeaksForTheNode) {
+TEST(Validators, OnlyRootKeyChangesTheNode) {
   World world;
   expect_refused(world, node("BW"), register_node("BW/node2"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, body("BW"), register_node("BW/node2"), Reason::SIGNER_NOT_AUTHORISED);
@@ -59,12 +59,12 @@ TEST(Validators, OnlyTheRootKeySpeaksForTheNode) {
   expect_refused(world, body("BW"), withdraw(), Reason::SIGNER_NOT_AUTHORISED);
 }
 
-TEST(Validators, AParticipantNotYetOnTheRollRegistersNoNode) {
+TEST(Validators, FutureMemberCannotRegisterNode) {
   World world;  // LR is admitted only on 4 May.
   expect_refused(world, root("LR"), register_node("LR/node2"), Reason::NOT_A_PARTICIPANT);
 }
 
-TEST(Validators, OneEpochChangesAtMostFOfThem) {
+TEST(Validators, EpochAllowsAtMostFChanges) {
   World world;
   accept(world, root("BW"), register_node("BW/node2"));
   accept(world, root("EC"), register_node("EC/node2"));
@@ -78,7 +78,7 @@ TEST(Validators, OneEpochChangesAtMostFOfThem) {
   EXPECT_EQ(set_of(world).epoch, Epoch{3});
 }
 
-TEST(Validators, AParticipantRestsBetweenItsChangesWhereTheNetworkSaysSo) {
+TEST(Validators, NodeChangesRespectWaitingPeriod) {
   v1::Genesis genesis = small_genesis();
   genesis.mutable_parameters()->set_node_change_rest_hours(24);
   World world(genesis);
@@ -95,7 +95,7 @@ TEST(Validators, AParticipantRestsBetweenItsChangesWhereTheNetworkSaysSo) {
   accept(world, root("BW"), withdraw());  // The waiting period does not apply to a withdrawal.
 }
 
-TEST(Validators, AnEnvelopeThatChangesTooManyChangesNone) {
+TEST(Validators, EnvelopeWithTooManyChangesAppliesNone) {
   World world;
   const StateChanges before = world.state().records();
   const Outcome outcome =
@@ -105,7 +105,7 @@ TEST(Validators, AnEnvelopeThatChangesTooManyChangesNone) {
   EXPECT_TRUE(world.state().changed_since(before).empty());
 }
 
-TEST(Validators, ARetiredNodeIsOutAndItsParticipantStays) {
+TEST(Validators, RetiringNodeKeepsMembership) {
   World world;
   accept(world, root("BW"), retire_node());
   EXPECT_FALSE(in_set(world, "BW/node"));
@@ -129,7 +129,7 @@ TEST(Validators, AtLeastFourRemain) {
   accept(world, root("ZA"), register_node("ZA/node2"));
 }
 
-TEST(Validators, ADevelopmentNetworkGoesDownToOne) {
+TEST(Validators, DevelopmentNetworkMayShrinkToOne) {
   v1::Genesis genesis = small_genesis();
   genesis.set_development(true);
   World world(genesis);
@@ -151,7 +151,7 @@ TEST(Participants, TheChairAdmitsWithRootKeyAndNode) {
   expect_refused(world, root("EC"), admit("NA"), Reason::PARTICIPANT_EXISTS, "events[0].participant_admit.code");
 }
 
-TEST(Participants, OneWithoutANodeChangesNoSet) {
+TEST(Participants, AdmissionWithoutNodeKeepsValidatorSet) {
   World world;
   accept(world, root("EC"), admit("NA", false));
   EXPECT_EQ(set_of(world).epoch, Epoch{1});
@@ -163,7 +163,7 @@ TEST(Participants, OnlyTheChairAdmits) {
   expect_refused(world, body("EC"), admit("NA"), Reason::NOT_CHAIR);
 }
 
-TEST(Participants, AdmissionTakesKeysOfItsOwn) {
+TEST(Participants, AdmissionRequiresUnusedKeys) {
   World world;
   expect_refused(world, root("EC"), with(admit("NA"), {{"root_key", root("BW").public_key().hex()}}),
                  Reason::KEY_EXISTS, "events[0].participant_admit.root_key");
@@ -172,7 +172,7 @@ TEST(Participants, AdmissionTakesKeysOfItsOwn) {
                    "events[0].participant_admit.node_key");
 }
 
-TEST(Participants, OneThatWithdrewReceivesNothingNewAndDoesNotVote) {
+TEST(Participants, WithdrawnParticipantCannotImportOrVote) {
   World world;
   accept(world, root("ZA"), withdraw());
   EXPECT_FALSE(in_set(world, "ZA/node"));

@@ -39,7 +39,7 @@ v1::Event close(const std::string& result = "adopted", const std::string& id = k
   return said({{"action", "motion.close"}, {"id", id}, {"result", result}});
 }
 
-TEST(Decisions, WhoeverIsOnTheRollSendsExactlyTheEventThatWasAdopted) {
+TEST(Decisions, AnyMemberSubmitsExactlyTheAdoptedEvent) {
   World world = rules_3_world();
   accept(world, root("BW"), propose(world, suspension()));
   const auto motion = world.state().record<v1::MotionRecord>("motion/MO-1");
@@ -59,7 +59,7 @@ TEST(Decisions, WhoeverIsOnTheRollSendsExactlyTheEventThatWasAdopted) {
   expect_refused(world, root("AE"), said(suspension()), Reason::NO_ADOPTED_MOTION);
 }
 
-TEST(Decisions, AMotionOnNothingCannotBeOpened) {
+TEST(Decisions, MotionWithInvalidEventOrSubjectIsRefused) {
   World world = rules_3_world();
   const auto in_words = [&](const std::string& subject) {
     return said({{"action", "motion.open"},
@@ -91,7 +91,7 @@ TEST(Decisions, AMotionOnNothingCannotBeOpened) {
   expect_refused(world, root("EC"), said(suspension()), Reason::NO_ADOPTED_MOTION);
 }
 
-TEST(Decisions, WhatTimeCanClearAwayHoldsUpNoMotion) {
+TEST(Decisions, TemporaryErrorDoesNotBlockMotion) {
   World world = rules_3_world();
   const boost::json::object admission{{"action", "participant.admit"},
                                       {"code", "CG"},
@@ -111,7 +111,7 @@ TEST(Decisions, WhatTimeCanClearAwayHoldsUpNoMotion) {
   accept(world, root("GH"), said(admission));
 }
 
-TEST(Decisions, TermsWithinAnEventCountFromTheOpening) {
+TEST(Decisions, NoticePeriodCountsFromMotionOpening) {
   World world = rules_3_world();
   const TimeMs from{world.now().value + 90 * kDayMs};
   const boost::json::object change{{"action", "rule.change"},
@@ -122,7 +122,7 @@ TEST(Decisions, TermsWithinAnEventCountFromTheOpening) {
   decide(world, change);
 }
 
-TEST(Decisions, ADelegateSpeaksAndRegistersNothing) {
+TEST(Decisions, DelegateActsInMotionsButCannotRegisterKeys) {
   World world = rules_3_world();
   const Signer delegate{"BW", &key_named("BW delegate")};
   const auto named = [&](const boost::json::object& more) {
@@ -148,7 +148,7 @@ TEST(Decisions, ADelegateSpeaksAndRegistersNothing) {
   expect_refused(world, delegate, propose(world, suspension("GH", "MO-2"), "MO-2"), Reason::KEY_EXPIRED);
 }
 
-TEST(Decisions, NobodyHoldsUpWhatDecidesOnItsKeysOrItsOffice) {
+TEST(Decisions, CannotObjectToOwnKeyReplacementOrSuccessor) {
   World world = rules_3_world();
   const boost::json::object new_key{{"action", "key.assign"},
                                     {"party", "ZA"},
@@ -163,7 +163,7 @@ TEST(Decisions, NobodyHoldsUpWhatDecidesOnItsKeysOrItsOffice) {
   accept(world, root("AE"), on_motion("object", "MO-2"));  // The nominee itself may object.
 }
 
-TEST(Decisions, AChairThatWantsToStayIsSucceeded) {
+TEST(Decisions, ViceChairTakesOverWithoutTheChair) {
   World world = rules_3_world();
   const v1::Event handover = said({{"action", "chair.handover"}, {"code", "IN"}});
   expect_refused(world, root("IN"), handover, Reason::TERM_NOT_ENDED);
@@ -174,7 +174,7 @@ TEST(Decisions, AChairThatWantsToStayIsSucceeded) {
   expect_refused(world, root("IN"), said({{"action", "chair.select_vice"}, {"code", "BW"}}), Reason::NO_ADOPTED_MOTION);
 }
 
-TEST(Decisions, AMeetingDecidesWhileItSits) {
+TEST(Decisions, MeetingDecidesWhileInSession) {
   World world = rules_3_world();
   const auto at = [&](int minutes) { return format_time(TimeMs{world.now().value + minutes * 60'000}); };
   const std::string meeting = "PLENARY-2007";
@@ -222,7 +222,7 @@ TEST(Decisions, AMeetingDecidesWhileItSits) {
   EXPECT_EQ(record.signed_in_size(), 5);
 }
 
-TEST(Decisions, WhatWasOpenedUnderTheEarlierNumberGoesOnAsItBegan) {
+TEST(Decisions, MotionOpenedUnderVersion2KeepsItsRules) {
   v1::Genesis genesis = small_genesis(2);
   genesis.mutable_parameters()->set_written_quorum(0);
   World world(genesis);

@@ -28,7 +28,7 @@ boost::json::object admission(const std::string& key) {
           {"stock", {{{"lot", "OPEN-CG"}, {"origin", "CG"}, {"carats", "1000.00"}}}}};
 }
 
-TEST(FirstDay, ANewParticipantBringsItsStockAndThePapersThatAreUnderWay) {
+TEST(Joining, NewParticipantEntersStockAndCertificatesInTransit) {
   World world = rules_3_world();
   decide(world, admission("CG root"));
   EXPECT_EQ(world.state().lot("OPEN-CG").holder(), "CG");
@@ -49,7 +49,7 @@ TEST(FirstDay, ANewParticipantBringsItsStockAndThePapersThatAreUnderWay) {
   expect_refused(world, office, paper("CG-0000003", 35), Reason::BAD_DATES);
 }
 
-TEST(FirstDay, AnEarlierVisitIsEnteredByWhomItConcerns) {
+TEST(Joining, ParticipantRecordsEarlierVisit) {
   World world = rules_3_world();
   const auto visit = [](const std::string& to) {
     return said({{"action", "review.record"},
@@ -66,7 +66,7 @@ TEST(FirstDay, AnEarlierVisitIsEnteredByWhomItConcerns) {
   EXPECT_EQ(record.state(), v1::REVIEW_STATE_PUBLISHED);
 }
 
-TEST(FirstDay, AnEarlierMissionBelongsToNoRound) {
+TEST(Joining, EarlierMissionHasNoRound) {
   World world = rules_3_world();
   const auto mission = [](int round) {
     return said({{"action", "review.record"},
@@ -82,7 +82,7 @@ TEST(FirstDay, AnEarlierMissionBelongsToNoRound) {
   EXPECT_EQ(world.state().record<v1::ReviewRecord>("review/RV-BW-2006").kind(), v1::REVIEW_KIND_MISSION);
 }
 
-TEST(FirstDay, WholeYearsOfBeforeTheLedgerAreReportedOnce) {
+TEST(Joining, WholeYearsBeforeTheLedgerAreReportedOnce) {
   World world = rules_3_world();
   const auto mined = [](const std::string& period, const std::string& source = "") {
     boost::json::object event{{"action", "stats.production"}, {"period", period}, {"carats", "31889771.00"}};
@@ -101,7 +101,7 @@ TEST(FirstDay, WholeYearsOfBeforeTheLedgerAreReportedOnce) {
   expect_refused(world, root("BW"), mined("2007"), Reason::BAD_DATES);
 }
 
-TEST(FirstDay, AnApplicantsKeyAnswersAndEndsWithTheAdmission) {
+TEST(Joining, ApplicantKeyIsRevokedAtAdmission) {
   World world = rules_3_world();
   accept(world, root("EC"),
          said({{"action", "roll.apply"},
@@ -116,7 +116,7 @@ TEST(FirstDay, AnApplicantsKeyAnswersAndEndsWithTheAdmission) {
   accept(world, {"CG", &key_named("CG root")}, register_body("CG", "CG-NEW"));
 }
 
-TEST(FirstDay, AVisitWithATeamIsPostponed) {
+TEST(Joining, VisitWithTeamCanBePostponed) {
   World world = rules_3_world([](v1::Genesis& genesis) { genesis.mutable_observers(1)->set_kind("civil_society"); });
   const auto invite = [&](int days) {
     return said({{"action", "review.invite"},

@@ -108,7 +108,7 @@ std::vector<std::string> taken_away(const World& world) {
   return names;
 }
 
-TEST(Histories, NothingThatOneParticipantSendsTakesOthersRightsAway) {
+TEST(Histories, OneParticipantCannotBlockOthers) {
   int blocked_before = 0;
   for (const std::uint32_t rules : {2U, 3U}) {
     const World start = played_world(rules);

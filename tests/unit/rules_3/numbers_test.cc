@@ -19,7 +19,7 @@ v1::Event eight_digits(const std::string& prefix) {
   return said({{"action", "prefix.register"}, {"prefix", prefix}, {"participant", "BW"}, {"digits", 8}});
 }
 
-TEST(Numbers, HaveAsManyDigitsAsTheRegisterSays) {
+TEST(CertificateNumbers, DigitCountFollowsRegistry) {
   World world = rules_3_world();
   expect_refused(world, body("BW"), numbered(world, "BW-00000001"), Reason::MALFORMED_NUMBER,
                  "events[0].certificate_issue.number");
@@ -33,7 +33,7 @@ TEST(Numbers, HaveAsManyDigitsAsTheRegisterSays) {
   expect_refused(world, body("BW"), numbered(world, "BW-00000001"), Reason::DUPLICATE_NUMBER);
 }
 
-TEST(Numbers, OfEightDigitsAreTypingErrorsBeforeNumberThree) {
+TEST(CertificateNumbers, EightDigitsAreTypingErrorBeforeVersion3) {
   World world(small_genesis(2));
   const Outcome outcome = world.submit(body("BW"), std::vector{numbered(world, "BW-00000001")});
   ASSERT_TRUE(outcome.refusal);
@@ -41,7 +41,7 @@ TEST(Numbers, OfEightDigitsAreTypingErrorsBeforeNumberThree) {
   EXPECT_NE(outcome.refusal->message.find("did you mean BW-0000001?"), std::string::npos) << outcome.refusal->message;
 }
 
-TEST(Numbers, NoLotHasTheNameOfANumber) {
+TEST(CertificateNumbers, CannotEqualLotName) {
   v1::Genesis genesis = small_genesis(2);
   genesis.mutable_lots(0)->set_lot("BW-12345678");
   World world(genesis);

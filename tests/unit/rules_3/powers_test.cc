@@ -28,7 +28,7 @@ v1::Event note(const std::string& text = "seen") {
   return said({{"action", "cert.note"}, {"number", kNumber}, {"text", text}});
 }
 
-TEST(Powers, NoKeySignsWhatTheSchemaDoesNotNameItFor) {
+TEST(Authorization, OnlyKeyKindsListedInSchemaMaySign) {
   World world = rules_3_world();
   const std::vector<std::pair<v1::EventOption::Signer, Signer>> signers{
       {v1::EventOption::TRADER, trader("BW", "BW-TRADER-02")},
@@ -52,7 +52,7 @@ TEST(Powers, NoKeySignsWhatTheSchemaDoesNotNameItFor) {
   }
 }
 
-TEST(Powers, ATraderDoesNotSpeakForItsGovernment) {
+TEST(Authorization, TraderCannotActForItsParticipant) {
   World world = rules_3_world();
   certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   expect_refused(world, trader("GH", "GH-TRADER-02"), note(), Reason::SIGNER_NOT_AUTHORISED);
@@ -60,7 +60,7 @@ TEST(Powers, ATraderDoesNotSpeakForItsGovernment) {
   EXPECT_EQ(world.state().record<v1::NotesRecord>(std::string("notes/") + kNumber).notes_size(), 4);
 }
 
-TEST(Powers, AnIdWithACodeInFrontBelongsToThatParty) {
+TEST(Authorization, IdWithPartyPrefixBelongsToThatParty) {
   World world = rules_3_world();
   const auto plan = [](const std::string& id) {
     return said({{"action", "indication.raise"}, {"id", id}, {"about", "BW"}, {"source", "observer"}, {"text", "x"}});
@@ -72,7 +72,7 @@ TEST(Powers, AnIdWithACodeInFrontBelongsToThatParty) {
   accept(world, root("AE"), plan("XX-1"), plan("I-1"));
 }
 
-TEST(Powers, AStrangerCannotCloseWhatOthersReported) {
+TEST(Authorization, ThirdPartyCannotCloseOthersReports) {
   World world = rules_3_world();
   const std::string number = "BW-0777777";
   const v1::Event report = incident(number);
@@ -90,7 +90,7 @@ TEST(Powers, AStrangerCannotCloseWhatOthersReported) {
   EXPECT_GT(record().closed_ms(), 0);
 }
 
-TEST(Powers, OneMergerDoesNotStandInTheWayOfAnother) {
+TEST(Authorization, PendingMergerDoesNotBlockAnother) {
   World world = rules_3_world();
   const auto merge = [](const std::string& code, const std::string& into) {
     return said({{"action", "participant.merge"}, {"code", code}, {"into", into}});
@@ -102,7 +102,7 @@ TEST(Powers, OneMergerDoesNotStandInTheWayOfAnother) {
   EXPECT_EQ(world.state().record<v1::ParticipantRecord>("participant/IN").successor(), "BW");
 }
 
-TEST(Powers, NobodyFillsARecordThatOthersNeed) {
+TEST(Authorization, OnePartyCannotFillSharedRecord) {
   World world = rules_3_world();
   const v1::Event policy = said({{"action", "participant.receipts"}, {"policy", "importer_suffices"}});
   for (int times = 0; times < 3 * kLinesEachMax; ++times) accept(world, root("GH"), policy);
@@ -121,7 +121,7 @@ TEST(Powers, NobodyFillsARecordThatOthersNeed) {
   EXPECT_EQ(record.dialogue(0).text(), "an answer");
 }
 
-TEST(Powers, AParticipantLeavesASmallSetThatVotes) {
+TEST(Authorization, ParticipantCanLeaveMinimalValidatorSet) {
   World world = rules_3_world([](v1::Genesis& genesis) {
     for (int index = 4; index < genesis.participants_size(); ++index) {
       genesis.mutable_participants(index)->clear_node_key();
@@ -145,7 +145,7 @@ TEST(Powers, AParticipantLeavesASmallSetThatVotes) {
   EXPECT_EQ(seats(), 4);
 }
 
-TEST(Powers, AStolenKeyIsTakenBack) {
+TEST(Authorization, OwnerRecoversStolenKeyDuringDelay) {
   World world = rules_3_world();
   const auto seal = [](const std::string& next) {
     return said({{"action", "key.seal"}, {"next_digest", sha256(key_named(next).public_key().view()).hex()}});
@@ -166,7 +166,7 @@ TEST(Powers, AStolenKeyIsTakenBack) {
   accept(late, thief, take_over("thief next"));
 }
 
-TEST(Powers, WhoHasTheSealedKeyRefusesASuccessor) {
+TEST(Authorization, RecoveryKeyVetoesAssignedKey) {
   World world = rules_3_world();
   accept(world, root("BW"),
          said({{"action", "key.seal"}, {"next_digest", sha256(key_named("BW sealed").public_key().view()).hex()}}));
@@ -183,7 +183,7 @@ TEST(Powers, WhoHasTheSealedKeyRefusesASuccessor) {
   accept(world, root("BW"), register_body("BW", "BW-NEW"));
 }
 
-TEST(Powers, AFloodEndsAndAYearsWorthPasses) {
+TEST(Authorization, WriteQuotaStopsFloodAndRefills) {
   World world = rules_3_world([](v1::Genesis& genesis) { genesis.mutable_parameters()->set_daily_kilobytes(1); });
   const std::vector<v1::Event> flood(76, with(note(), {{"text", std::string(500, 'x')}}));  // About 41 kB.
   certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
@@ -200,7 +200,7 @@ TEST(Powers, AFloodEndsAndAYearsWorthPasses) {
   EXPECT_TRUE(world.submit(root("GH"), flood).accepted());
 }
 
-TEST(Powers, WhoKnowsTheRestOfARecordCannotTryOutItsPrice) {
+TEST(Authorization, RestrictedRecordGetsNewSaltOnEachWrite) {
   World world = rules_3_world();
   certificate_in(world, v1::CERTIFICATE_STATE_ISSUED);
   const std::string issued = world.state().certificate(kNumber).salt();
@@ -212,7 +212,7 @@ TEST(Powers, WhoKnowsTheRestOfARecordCannotTryOutItsPrice) {
             world.state().records().at(std::string("certificate/") + kNumber));
 }
 
-TEST(Powers, NumbersAreNumbers) {
+TEST(Authorization, ReportsHaveLimitsAndSupplementsNeedId) {
   World world = rules_3_world();
   world.advance_days(400);
   const auto production = [](const std::string& period, const std::string& usd) {
@@ -228,7 +228,7 @@ TEST(Powers, NumbersAreNumbers) {
   expect_refused(world, body("EC"), supplement(kNumber, 1), Reason::MISSING_FIELD, "events[0].receipt_supplement.id");
 }
 
-TEST(Powers, WhatAllAreToDoIsVerifiedBySomebody) {
+TEST(Authorization, RecommendationNeedsIndependentVerifier) {
   World world = rules_3_world();
   accept(world, root("EC"),
          said({{"action", "group.appoint"}, {"group", "WGM"}, {"name", "Monitoring"}, {"chair", "EC"}}));
@@ -250,7 +250,7 @@ TEST(Powers, WhatAllAreToDoIsVerifiedBySomebody) {
   }
 }
 
-TEST(Powers, NoTextHidesPartOfItself) {
+TEST(Authorization, InvisibleCharactersInTextAreRefused) {
   const v1::Event hidden = with(R"({"action":"motion.open","id":"MO-9"})",
                                 {{"subject", "in words: as agreed\u200b"}, {"closes", "2007-04-01T12:00:00Z"}});
   World before(small_genesis(2));

@@ -40,7 +40,7 @@ void give_keys_within(v1::Event& event) {
   event = make_event(motion);
 }
 
-TEST(TheYear, GetsItsVerdictsUnderNumberThree) {
+TEST(TradingYear, GetsItsVerdictsUnderVersion3) {
   ScenarioStage stage(3);
   int played = 0;
   for (ScenarioLine& line : year()) {
