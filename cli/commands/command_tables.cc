@@ -18,6 +18,7 @@
 #include "cli/nodes/table_questions.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
+#include "node/tables/anomaly_figures.h"
 #include "node/tables/answer.h"
 #include "node/tables/csv.h"
 #include "node/tables/question.h"
@@ -165,7 +166,8 @@ ExitCode run_question(const Context& context, const TableOptions& options, std::
   else if (context.options.json)
     for (const std::string& row : tables::to_json_lines(*answer)) context.out << row << '\n';
   else
-    print(context, *answer, options.offset ? "" : nothing);
+    print(context, options.table == "anomalies" ? tables::without_anomaly_figures(*answer) : *answer,
+          options.offset ? "" : nothing);
   if (options.table == "today" && column == "participant" && !options.subject.empty() && !options.csv &&
       !context.options.json)
     print_root_key_uses(context, options);

@@ -12,6 +12,7 @@
 #include "cli/home/wallet.h"
 #include "cli/nodes/doubt.h"
 #include "cli/nodes/table_questions.h"
+#include "node/tables/anomaly_figures.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
 
@@ -94,9 +95,10 @@ ExitCode watch_alerts(const Context& context, std::uint64_t count) {
       }
       if (found->doubt != doubt) say_doubt(context, doubt = found->doubt);
       const bool news = !looked_at.insert(name).second;
+      const tables::Answer plain = tables::without_anomaly_figures(*found);
       for (std::size_t row = 0; row < found->rows.size(); ++row) {
-        if (!seen.insert(identity(*found, row, name)).second || !news) continue;
-        context.out << line_of(context, *found, row) << '\n' << std::flush;
+        if (!seen.insert(identity(plain, row, name)).second || !news) continue;
+        context.out << line_of(context, context.options.json ? *found : plain, row) << '\n' << std::flush;
         if (!context.out.good() || ++told == count) return ExitCode::kOk;
       }
     }

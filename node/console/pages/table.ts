@@ -2,6 +2,7 @@
 import {papersLink} from '../parts/certificate_link';
 import {h, link, replace} from '../parts/dom';
 import {Ledger, Query, tablePage} from '../parts/ledger';
+import {figureColumns} from '../parts/odd';
 import {officerField, officerName, signsFor} from '../parts/officer';
 import {certificateFilter} from '../parts/search';
 import {csvButton, nameOf, shownColumns, tableOf, yearbook} from '../parts/table_view';
@@ -41,8 +42,10 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
   const all = isPart || isFound ? await ledger.sums(name, filters) : {};
   const at = (first: number) => tablePage(name, {...sorted, limit, offset: Math.max(first, 0)});
   const title = titles[name];
-  // Hide the columns that the query filters by equality, because they are the same in all rows.
-  const columns = shownColumns(table, table.rows).filter((column) => !(column in filters));
+  // Hide the columns that the query filters by equality, because they are the same in all rows. Also hide the typed
+  // figures of anomalies, which repeat the column `detail`.
+  const columns =
+      shownColumns(table, table.rows).filter((column) => !(column in filters) && !figureColumns.includes(column));
   const isBook = table.columns.includes('section');
   const signs = isBook && signsFor(ledger, filters['participant']);
   if (!isBook) page.classList.add('broad');

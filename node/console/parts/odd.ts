@@ -42,28 +42,62 @@ function subjectLink(row: Row, nameOf: (code: string) => string): Child {
   return table && column ? link(tablePage(table, {[column]: subject}), subject) : subject;
 }
 
-/// Of a report and the ledger: which figure differs.
+/// The columns of `anomalies` that hold certificate numbers.
+const numberColumns = ['first_number', 'last_number'];
+/// The typed columns of `anomalies`, which repeat the figures in the English text of the column `detail`.
+export const figureColumns = ['observed', 'baseline', 'sample_size', 'missing_carats', ...numberColumns];
+
+/// For each indicator, the columns that fill {first}, {second} and {third} in its translated sentence.
+const placeholderColumns: Partial<Record<string, string[]>> = {
+  A01: ['baseline', 'observed'],
+  A02: ['baseline', 'observed'],
+  A03: ['observed', 'baseline'],
+  A05: ['observed', 'baseline'],
+  A07: ['sample_size', 'baseline'],
+  A08: ['observed', 'baseline'],
+  A10: ['first_number', 'last_number'],
+  A14: ['observed', 'sample_size'],
+  A15: ['sample_size'],
+  A16: ['observed', 'baseline'],
+  A17: ['observed', 'sample_size', 'missing_carats'],
+  A18: ['first_number'],
+  A19: ['observed', 'sample_size'],
+  A20: ['first_number', 'last_number'],
+  A23: ['observed', 'baseline'],
+  A24: ['observed', 'baseline'],
+  A27: ['observed', 'sample_size'],
+  A28: ['baseline', 'observed'],
+};
+
+/// Returns the translated name of the reported figure that an A03 anomaly is about, or '' for another quantity.
 function reportedFigure(quantity: string): string {
-  const [, flow, unit] = quantity.split('_');
-  const units: Record<string, string> = {certs: sayName('certificates'), carats: say('carats'), usd: say('usd')};
-  return `${say(flow === 'export' ? 'exported' : 'imported')}, ${units[unit ?? '']}`;
+  const names: Partial<Record<string, string[]>> = {
+    reported_export_certs_vs_ledger_pct: [say('exported'), sayName('certificates')],
+    reported_export_carats_vs_ledger_pct: [say('exported'), say('carats')],
+    reported_export_usd_vs_ledger_pct: [say('exported'), say('usd')],
+    reported_import_certs_vs_ledger_pct: [say('imported'), sayName('certificates')],
+    reported_import_carats_vs_ledger_pct: [say('imported'), say('carats')],
+    reported_import_usd_vs_ledger_pct: [say('imported'), say('usd')],
+  };
+  return names[quantity]?.join(', ') ?? '';
 }
 
-/// A number of a certificate reads from left to right, also in Arabic.
+/// Wraps a certificate number in Unicode isolates, so that it reads from left to right in Arabic text too.
 const isolated = (text: string) => `\u2066${text}\u2069`;
 
-/// Figures and certificates that stand in the node's English detail have their place in the sentence.
+/// Returns the translated sentence for an anomaly, or the node's English text if no translation fits.
 function sentence(row: Row, indicator: Row): string {
   const [name, quantity] = [String(row['indicator']), String(row['quantity'])];
-  const detail = String(row['detail'] ?? '');
+  const columns = placeholderColumns[name] ?? [];
   const [first = '', second = '', third = ''] =
-      (detail.match(/[A-Z]{2}-\d+|\d+(\.\d+)?/g) ?? []).map((text) => /^\d/.test(text) ? count(text) : isolated(text));
-  const values =
-      {value: count(row['value']), first, second, third, what: name === 'A03' ? reportedFigure(quantity) : ''};
-  const plain = `${indicator['name']}: ${row['value'] ?? ''} ${indicator['unit']} ${detail}`;
-  // Observers see no price of a certificate.
+      columns.map((column) => numberColumns.includes(column) ? isolated(String(row[column])) : count(row[column]));
+  const values = {value: count(row['value']), first, second, third, what: reportedFigure(quantity)};
+  const plain = `${indicator['name']}: ${row['value'] ?? ''} ${indicator['unit']} ${row['detail'] ?? ''}`;
+  // The node hides the figures from observers if they would disclose a price.
   if (row['detail'] === undefined) return sayKnown('odd', `${name}_hidden`, plain, values);
-  // One indicator measures two things.
+  // While a node rebuilds its tables after an upgrade, it serves the previous release's view, which may lack a column.
+  if (columns.some((column) => row[column] === undefined)) return plain;
+  // A26 measures two quantities, and each has its own sentence.
   return sayKnown('odd', name === 'A26' ? quantity : name, plain, values);
 }
 

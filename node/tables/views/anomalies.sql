@@ -1,6 +1,6 @@
--- Questions about certificates and reports: each line names what is unusual and the figure behind it. A percentage that is
--- compared with others' has two decimals and is rounded half up, in whole numbers. The pages take the figures in `detail` by
--- their order (console/parts/odd.ts).
+-- Anomaly indicators about certificates and reports. Each indicator is a view with one row per anomaly, and with the
+-- columns that indicators.sql describes. A percentage that is compared with figures from other sources has two
+-- decimals, and is rounded half up in integer arithmetic.
 
 -- A03: a figure that was reported and is not within half a percent of the ledger's.
 CREATE VIEW a03 AS
@@ -8,7 +8,8 @@ SELECT 'A03' AS indicator, participant AS subject, period, 'reported_' || what |
        printf('%d.%02d', (reported * 20000 + ledger) / (2 * ledger) / 100, (reported * 20000 + ledger) / (2 * ledger) % 100)
          AS value,
        'reported ' || printf('%d.%02d', reported / 100, reported % 100) || ' ledger ' ||
-         printf('%d.%02d', ledger / 100, ledger % 100) AS detail
+         printf('%d.%02d', ledger / 100, ledger % 100) AS detail,
+       reported / 100.0 AS observed, ledger / 100.0 AS baseline
 FROM reported WHERE ledger > 0 AND abs(reported - ledger) * 200 > ledger;
 
 -- A05: exports of a year's production over what was reported as mined, in the half-years with a report. Stock may excuse one
@@ -18,7 +19,8 @@ SELECT 'A05' AS indicator, participant AS subject, year AS period,
        'production_exports_over_production_pct' AS quantity,
        printf('%d.%02d', (exported * 20000 + mined) / (2 * mined) / 100, (exported * 20000 + mined) / (2 * mined) % 100) AS value,
        'exports ' || printf('%d.%02d', exported / 100, exported % 100) || ' production ' ||
-         printf('%d.%02d', mined / 100, mined % 100) AS detail
+         printf('%d.%02d', mined / 100, mined % 100) AS detail,
+       exported / 100.0 AS observed, mined / 100.0 AS baseline
 FROM (
   SELECT participant, substr(period, 1, 4) AS year, CAST(total(produced_centicarats) AS INTEGER) AS mined,
          CAST(total(centicarats) AS INTEGER) AS exported
@@ -55,7 +57,8 @@ WITH places AS (
 SELECT 'A07' AS indicator, number AS subject,
        substr(issued, 1, 4) || 'Q' || ((CAST(substr(issued, 6, 2) AS INTEGER) + 2) / 3) AS period,
        'usd_per_carat' AS quantity, printf('%.2f', value_cents * 1.0 / weight_centicarats) AS value,
-       'the middle of ' || n || ' certificates of ' || f.exporter || ' is ' || printf('%.2f', median) AS detail
+       'the middle of ' || n || ' certificates of ' || f.exporter || ' is ' || printf('%.2f', median) AS detail,
+       round(median, 2) AS baseline, n AS sample_size
 FROM far f CROSS JOIN certificates c INDEXED BY certificates_by_price
 WHERE likelihood(f.n > 0, 0.0001) AND c.exporter = f.exporter AND c.basis = f.basis AND state NOT IN ('voided', 'replaced')
   AND value_cents * 10 / weight_centicarats BETWEEN 10 * least - 1 AND 10 * most
@@ -76,7 +79,9 @@ CREATE VIEW a10 AS
 SELECT 'A10' AS indicator, substr(number, 1, 2) AS subject, substr(issued, 1, 4) AS period, 'missing_numbers' AS quantity,
        CAST(serial - before - 1 AS TEXT) AS value,
        printf('%s%0*d to %s%0*d', substr(number, 1, 3), length(number) - 3, before + 1, substr(number, 1, 3),
-              length(number) - 3, serial - 1) AS detail
+              length(number) - 3, serial - 1) AS detail,
+       printf('%s%0*d', substr(number, 1, 3), length(number) - 3, before + 1) AS first_number,
+       printf('%s%0*d', substr(number, 1, 3), length(number) - 3, serial - 1) AS last_number
 FROM (
   SELECT c.number, c.issued, CAST(substr(c.number, 4) AS INTEGER) AS serial,
          (SELECT CAST(substr(p.key, 4) AS INTEGER) FROM certificates p
@@ -97,7 +102,8 @@ WHERE arrived IS NOT NULL AND shipped IS NOT NULL AND CAST(julianday(arrived) - 
 CREATE VIEW a14 AS
 SELECT 'A14' AS indicator, exporter AS subject, year AS period, 'round_' || name || '_share_pct' AS quantity,
        printf('%d.%02d', (k * 20000 + n) / (2 * n) / 100, (k * 20000 + n) / (2 * n) % 100) AS value,
-       k || ' of ' || n || ', z ' || printf('%.2f', z) AS detail
+       k || ' of ' || n || ', z ' || printf('%.2f', z) AS detail,
+       k AS observed, n AS sample_size
 FROM (
   SELECT *, (k - n * 1.0 / grid) / sqrt(n * 1.0 / grid * (1 - 1.0 / grid)) AS z
   FROM (SELECT exporter, substr(quarter, 1, 4) AS year, grid, name, sum(certificates) AS n,

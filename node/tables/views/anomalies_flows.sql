@@ -4,7 +4,8 @@
 CREATE VIEW a01 AS
 SELECT 'A01' AS indicator, exporter || '/' || importer AS subject, quarter AS period, 'mirror_carats_pct' AS quantity,
        printf('%d.%02d', pct / 100, pct % 100) AS value,
-       'declared ' || printf('%.2f', declared / 100.0) || ' received ' || printf('%.2f', received / 100.0) AS detail
+       'declared ' || printf('%.2f', declared / 100.0) || ' received ' || printf('%.2f', received / 100.0) AS detail,
+       received / 100.0 AS observed, declared / 100.0 AS baseline
 FROM (
   SELECT exporter, importer, quarter, sum(declared) AS declared, sum(received) AS received,
          (40000 * abs(sum(declared) - sum(received)) + sum(declared) + sum(received)) /
@@ -27,7 +28,8 @@ WHERE pct >= 500;
 CREATE VIEW a02 AS
 SELECT 'A02' AS indicator, exporter || '/' || importer AS subject, quarter AS period, 'import_over_export_price_pct' AS quantity,
        printf('%.2f', pct) AS value,
-       'USD a carat ' || printf('%.2f', declared) || ' declared, ' || printf('%.2f', received) || ' received' AS detail
+       'USD a carat ' || printf('%.2f', declared) || ' declared, ' || printf('%.2f', received) || ' received' AS detail,
+       round(received, 2) AS observed, round(declared, 2) AS baseline
 FROM (
   SELECT *, 100.0 * (received - declared) / declared AS pct
   FROM (SELECT exporter, importer, quarter, priced_cents * 1.0 / priced_centicarats AS declared,
@@ -41,7 +43,8 @@ WHERE abs(pct) >= 10;
 CREATE VIEW a08 AS
 SELECT 'A08' AS indicator, exporter || '/' || importer AS subject, month AS period, 'monthly_carats_z' AS quantity,
        printf('%.2f', z) AS value,
-       printf('%.2f', carats) || ' carats; before ' || printf('%.2f', usual) || ' a month' AS detail
+       printf('%.2f', carats) || ' carats; before ' || printf('%.2f', usual) || ' a month' AS detail,
+       round(carats, 2) AS observed, round(usual, 2) AS baseline
 FROM (
   SELECT *, (carats - usual) / sqrt((squares - n * usual * usual) / (n - 1)) AS z
   FROM (
@@ -59,7 +62,8 @@ WHERE abs(z) >= 3;
 CREATE VIEW a17 AS
 SELECT 'A17' AS indicator, exporter || '/' || importer AS subject, quarter AS period, 'short_receipts_pct' AS quantity,
        printf('%.2f', 100.0 * short / certificates) AS value,
-       short || ' of ' || certificates || ', ' || printf('%.2f', missing_centicarats / 100.0) || ' carats missing' AS detail
+       short || ' of ' || certificates || ', ' || printf('%.2f', missing_centicarats / 100.0) || ' carats missing' AS detail,
+       short AS observed, certificates AS sample_size, missing_centicarats / 100.0 AS missing_carats
 FROM odd_arrivals WHERE (certificates >= 20 AND short * 50 >= certificates) OR missing_centicarats >= 50000;
 
 -- A18: the first goods of an origin in a flow for two years. A younger ledger cannot tell.
@@ -67,7 +71,8 @@ CREATE VIEW a18 AS
 SELECT 'A18' AS indicator, exporter || '/' || importer AS subject,
        substr(shipped, 1, 4) || 'Q' || ((CAST(substr(shipped, 6, 2) AS INTEGER) + 2) / 3) AS period,
        'new_origin_carats' AS quantity,
-       printf('%.2f', weight_centicarats / 100.0) AS value, origin || ' on ' || number AS detail
+       printf('%.2f', weight_centicarats / 100.0) AS value, origin || ' on ' || number AS detail,
+       number AS first_number
 FROM (
   SELECT (SELECT c.key FROM certificates c INDEXED BY certificates_by_state
           WHERE c.state IN (SELECT DISTINCT kind FROM sums WHERE what = 'issued' AND kind <> 'replaced')
@@ -80,7 +85,8 @@ FROM (
 -- A19: the sum of the squares of the shares that pairs of traders have in a flow.
 CREATE VIEW a19 AS
 SELECT 'A19' AS indicator, exporter || '/' || importer AS subject, year AS period, 'trader_pairs_hhi' AS quantity,
-       printf('%.3f', hhi) AS value, pairs || ' pairs of traders, ' || certificates || ' certificates' AS detail
+       printf('%.3f', hhi) AS value, pairs || ' pairs of traders, ' || certificates || ' certificates' AS detail,
+       pairs AS observed, certificates AS sample_size
 FROM (
   SELECT exporter, importer, year, count(*) AS pairs, sum(certificates) AS certificates,
          sum(1.0 * centicarats * centicarats) / (total(centicarats) * total(centicarats)) AS hhi
@@ -101,6 +107,7 @@ WITH RECURSIVE back(number, home, quarter, at, source, centicarats, legs) AS (
 )
 SELECT 'A20' AS indicator, home AS subject, b.quarter AS period, 'round_trip_carats' AS quantity,
        printf('%.2f', min(b.centicarats, e.weight_centicarats) / 100.0) AS value,
-       e.number || ' came back as ' || b.number AS detail
+       e.number || ' came back as ' || b.number AS detail,
+       e.number AS first_number, b.number AS last_number
 FROM back b JOIN exports e ON e.number = b.source
 WHERE e.exporter = b.home AND b.at <= date(e.at, '+91 days');

@@ -20,7 +20,8 @@ WITH RECURSIVE digits(digit, share) AS (
   SELECT exporter, year, sum(k) AS n FROM seen GROUP BY exporter, year
 )
 SELECT 'A15' AS indicator, exporter AS subject, year AS period, 'first_digit_deviation' AS quantity,
-       printf('%.4f', deviation) AS value, n || ' certificates, chi-square ' || printf('%.2f', chi) AS detail
+       printf('%.4f', deviation) AS value, n || ' certificates, chi-square ' || printf('%.2f', chi) AS detail,
+       n AS sample_size
 FROM (
   SELECT exporter, year, n, sum(abs(coalesce(k, 0) * 1.0 / n - share)) / 9 AS deviation,
          sum((coalesce(k, 0) - n * share) * (coalesce(k, 0) - n * share) / (n * share)) AS chi
@@ -46,14 +47,16 @@ WITH newest AS (
 )
 SELECT 'A16' AS indicator, body AS subject, month AS period, 'receipt_delay_z' AS quantity,
        printf('%.2f', (days - middle) / (1.4826 * spread)) AS value,
-       printf('%.1f', days) || ' days; before ' || printf('%.1f', middle) AS detail
+       printf('%.1f', days) || ' days; before ' || printf('%.1f', middle) AS detail,
+       round(days, 1) AS observed, round(middle, 1) AS baseline
 FROM months JOIN odd_usual_waits ON receiving_body = body AND year_to = month
 WHERE spread > 0 AND days - middle >= 3.5 * 1.4826 * spread;
 
 -- A21: goods certified as a participant's own production, where it has no mines.
 CREATE VIEW a21 AS
 SELECT 'A21' AS indicator, exporter AS subject, substr(month, 1, 4) AS period, 'production_without_mines_carats' AS quantity,
-       printf('%.2f', total(centicarats) / 100) AS value, sum(certificates) || ' certificates' AS detail
+       printf('%.2f', total(centicarats) / 100) AS value, sum(certificates) || ' certificates' AS detail,
+       sum(certificates) AS sample_size
 FROM odd_departures
 WHERE basis = 'production' AND certificates > 0 AND exporter IN (SELECT code FROM participants WHERE role = 'trader')
 GROUP BY exporter, substr(month, 1, 4);
@@ -62,7 +65,8 @@ GROUP BY exporter, substr(month, 1, 4);
 CREATE VIEW a23 AS
 SELECT 'A23' AS indicator, exporter AS subject, year AS period, 'unsorted_pct' AS quantity,
        printf('%.2f', 100.0 * unsorted / total) AS value,
-       printf('%.2f', unsorted / 100.0) || ' of ' || printf('%.2f', total / 100.0) || ' carats' AS detail
+       printf('%.2f', unsorted / 100.0) || ' of ' || printf('%.2f', total / 100.0) || ' carats' AS detail,
+       unsorted / 100.0 AS observed, total / 100.0 AS baseline
 FROM (
   SELECT participant AS exporter, year, total(centicarats) AS total, total((hs = '710210') * centicarats) AS unsorted
   FROM goods WHERE participant IN ('AE', 'EC', 'IL', 'IN') GROUP BY participant, year
@@ -85,7 +89,8 @@ WITH RECURSIVE months AS (
   SELECT reporter, month, n, rate, k + 1, term * rate / (k + 1), below + term * rate / (k + 1) FROM chances WHERE k + 1 < n
 )
 SELECT 'A24' AS indicator, reporter AS subject, month AS period, 'incidents_by_chance' AS quantity,
-       printf('%.5f', max(0, 1 - below)) AS value, n || ' incidents; usual ' || printf('%.1f', rate) || ' a month' AS detail
+       printf('%.5f', max(0, 1 - below)) AS value, n || ' incidents; usual ' || printf('%.1f', rate) || ' a month' AS detail,
+       n AS observed, round(rate, 1) AS baseline
 FROM chances WHERE k = n - 1 AND 1 - below < 0.001;
 
 -- A26: reports of trade that are due and absent, two of the last four at least; and those that came 30 days late.
@@ -109,7 +114,8 @@ WHERE s.version > 0 AND julianday(s.reported) - julianday(d.due) > 30;
 -- A27: certificates voided, of those issued in a quarter.
 CREATE VIEW a27 AS
 SELECT 'A27' AS indicator, nullif(issuing_body, '') AS subject, quarter AS period, 'voided_pct' AS quantity,
-       printf('%.2f', 100.0 * voided / n) AS value, voided || ' of ' || n AS detail
+       printf('%.2f', 100.0 * voided / n) AS value, voided || ' of ' || n AS detail,
+       voided AS observed, n AS sample_size
 FROM (SELECT issuing_body, quarter, sum(certificates) AS n, sum(voided) AS voided FROM odd_issues GROUP BY issuing_body, quarter)
 WHERE n >= 20 AND voided * 20 >= n;
 
@@ -117,7 +123,8 @@ WHERE n >= 20 AND voided * 20 >= n;
 CREATE VIEW a28 AS
 SELECT 'A28' AS indicator, exporter AS subject, quarter AS period, 'out_over_in_price_pct' AS quantity,
        printf('%.2f', 100.0 * (sold - bought) / bought) AS value,
-       'USD a carat ' || printf('%.2f', bought) || ' in, ' || printf('%.2f', sold) || ' out' AS detail
+       'USD a carat ' || printf('%.2f', bought) || ' in, ' || printf('%.2f', sold) || ' out' AS detail,
+       round(sold, 2) AS observed, round(bought, 2) AS baseline
 FROM (
   SELECT exporter, quarter, total(cents) / total(centicarats) AS sold,
          total(bought_millicents) / 1000 / total(drawn_centicarats) AS bought

@@ -38,16 +38,73 @@ CREATE VIEW indicators(indicator, name, unit, watch, ask, urgent, minimum, benig
 ('A30', 'several donors for one need', 'donors', 2, 3, NULL, '', 'donors that share the work', NULL),
 ('A31', 'a need whose offers have lapsed', 'offers', 1, 2, NULL, '', 'a donor that waits for an answer', NULL);
 
--- Each line is a question, never a verdict.
+-- The anomalies of all indicators. An anomaly is a reason to ask, and is not proof of wrongdoing.
+-- - `subject` is a participant, a flow such as "BW/EC", an office, a certificate or a lot.
+-- - `quantity` names what was measured, and `value` is the measurement, as text.
+-- - `detail` gives the underlying figures in English. Programs read the typed columns after `level` instead, each of
+--   which is NULL if the indicator has no such figure:
+-- - `observed` is the unusual amount or count, and `baseline` is the amount that it was compared with. Both are in
+--   carats, dollars, dollars per carat, days or items, depending on the indicator.
+-- - `sample_size` is the number of certificates examined.
+-- - `missing_carats` is the weight that was declared but not received.
+-- - `first_number` and `last_number` are certificate numbers, such as the ends of a gap or of a round trip.
 CREATE VIEW anomalies AS
-SELECT found.*, CASE WHEN abs(CAST(value AS REAL)) >= urgent THEN 'urgent' WHEN abs(CAST(value AS REAL)) >= ask THEN 'ask'
-                     ELSE 'watch' END AS level
+SELECT indicator, subject, period, quantity, value, detail,
+       CASE WHEN abs(CAST(value AS REAL)) >= urgent THEN 'urgent' WHEN abs(CAST(value AS REAL)) >= ask THEN 'ask'
+            ELSE 'watch' END AS level,
+       observed, baseline, sample_size, missing_carats, first_number, last_number
 FROM (
-  SELECT * FROM a01 UNION ALL SELECT * FROM a02 UNION ALL SELECT * FROM a03 UNION ALL SELECT * FROM a04
-  UNION ALL SELECT * FROM a05 UNION ALL SELECT * FROM a07 UNION ALL SELECT * FROM a08 UNION ALL SELECT * FROM a09
-  UNION ALL SELECT * FROM a10 UNION ALL SELECT * FROM a13 UNION ALL SELECT * FROM a14 UNION ALL SELECT * FROM a15
-  UNION ALL SELECT * FROM a16 UNION ALL SELECT * FROM a17 UNION ALL SELECT * FROM a18 UNION ALL SELECT * FROM a19
-  UNION ALL SELECT * FROM a20 UNION ALL SELECT * FROM a21 UNION ALL SELECT * FROM a23 UNION ALL SELECT * FROM a24
-  UNION ALL SELECT * FROM a26 UNION ALL SELECT * FROM a27 UNION ALL SELECT * FROM a28
-  UNION ALL SELECT * FROM a29 UNION ALL SELECT * FROM a30 UNION ALL SELECT * FROM a31
-) found JOIN indicators USING (indicator);
+  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL AS sample_size,
+         NULL AS missing_carats, NULL AS first_number, NULL AS last_number
+  FROM a01
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a02
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a03
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a04
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a05
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, baseline, sample_size, NULL, NULL, NULL FROM a07
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a08
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a09
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, last_number FROM a10
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a13
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, NULL, sample_size, NULL, NULL, NULL FROM a14
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, sample_size, NULL, NULL, NULL FROM a15
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a16
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, NULL, sample_size, missing_carats, NULL, NULL FROM a17
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a18
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, NULL, sample_size, NULL, NULL, NULL FROM a19
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, last_number FROM a20
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, sample_size, NULL, NULL, NULL FROM a21
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a23
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a24
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a26
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, NULL, sample_size, NULL, NULL, NULL FROM a27
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a28
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a29
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a30
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a31
+) JOIN indicators USING (indicator);

@@ -108,9 +108,19 @@ SELECT participant, p.name, year, section, item, certificates, centicarats, cent
 FROM lines LEFT JOIN participants p ON p.key = participant
 ORDER BY participant, year, part, place;
 
--- What looks odd, for observers, who see no dollars of single certificates. A03 compares a quarter's reported dollars with the
--- ledger's, which `dollars` may be withholding.
+-- The anomalies as observers see them. The figures of an indicator are hidden unless it is listed here as free of
+-- dollars. A02 and A28 show only their percentage. A03 is listed by quantity, because it also compares a quarter's
+-- dollars, which the view `dollars` may be withholding.
 CREATE VIEW anomalies_without_values AS
-SELECT indicator, subject, period, quantity, iif(indicator = 'A07' OR compares_dollars, NULL, value) AS value,
-       iif(indicator IN ('A02', 'A07', 'A28') OR compares_dollars, NULL, detail) AS detail, level
-FROM (SELECT *, indicator = 'A03' AND quantity LIKE '%usd%' AS compares_dollars FROM anomalies);
+SELECT indicator, subject, period, quantity, iif(is_shown OR indicator IN ('A02', 'A28'), value, NULL) AS value,
+       iif(is_shown, detail, NULL) AS detail, level,
+       iif(is_shown, observed, NULL) AS observed, iif(is_shown, baseline, NULL) AS baseline,
+       iif(is_shown, sample_size, NULL) AS sample_size, iif(is_shown, missing_carats, NULL) AS missing_carats,
+       iif(is_shown, first_number, NULL) AS first_number, iif(is_shown, last_number, NULL) AS last_number
+FROM (
+  SELECT *, indicator IN ('A01', 'A04', 'A05', 'A08', 'A09', 'A10', 'A13', 'A14', 'A15', 'A16', 'A17', 'A18',
+                          'A19', 'A20', 'A21', 'A23', 'A24', 'A26', 'A27', 'A29', 'A30', 'A31')
+            OR quantity IN ('reported_export_certs_vs_ledger_pct', 'reported_export_carats_vs_ledger_pct',
+                            'reported_import_certs_vs_ledger_pct', 'reported_import_carats_vs_ledger_pct') AS is_shown
+  FROM anomalies
+);

@@ -270,6 +270,48 @@ TEST_F(OddThingsTest, WhatIsKeptIsWhatWouldBeCounted) {
   }
 }
 
+TEST_F(OddThingsTest, TypedColumnsHoldTheFiguresOfTheDetailText) {
+  run("UPDATE statistics SET period = '2004Q1', key = 'BW-2004Q1', exported_centicarats = 123 WHERE key = 'BW-2004H2';"
+      "INSERT INTO incidents_reports(key, entry, reporter, at) SELECT key, 0, 'EC', issued FROM certificates LIMIT 99;"
+      "CREATE TEMP TABLE found AS SELECT * FROM anomalies");
+  // The arguments of an SQL printf() that rebuilds `detail` as a GLOB pattern.
+  const std::pair<std::string, std::string> patterns[] = {
+      {"A01", "'declared %.2f received %.2f', baseline, observed"},
+      {"A02", "'USD a carat %.2f declared, %.2f received', baseline, observed"},
+      {"A03", "'reported %.2f ledger %.2f', observed, baseline"},
+      {"A05", "'exports %.2f production %.2f', observed, baseline"},
+      {"A07", "'the middle of %d certificates of ?? is %.2f', sample_size, baseline"},
+      {"A08", "'%.2f carats; before %.2f a month', observed, baseline"},
+      {"A10", "'%s to %s', first_number, last_number"},
+      {"A14", "'%d of %d, z *', observed, sample_size"},
+      {"A15", "'%d certificates, *', sample_size"},
+      {"A16", "'%.1f days; before %.1f', observed, baseline"},
+      {"A17", "'%d of %d, %.2f carats missing', observed, sample_size, missing_carats"},
+      {"A18", "'?? on %s', first_number"},
+      {"A19", "'%d pairs of traders, %d certificates', observed, sample_size"},
+      {"A20", "'%s came back as %s', first_number, last_number"},
+      {"A21", "'%d certificates', sample_size"},
+      {"A23", "'%.2f of %.2f carats', observed, baseline"},
+      {"A24", "'%d incidents; usual %.1f a month', observed, baseline"},
+      {"A27", "'%d of %d', observed, sample_size"},
+      {"A28", "'USD a carat %.2f in, %.2f out', baseline, observed"},
+  };
+  for (const auto& [indicator, pattern] : patterns)
+    EXPECT_EQ(
+        rows("SELECT DISTINCT detail GLOB printf(" + pattern + ") FROM found WHERE indicator = '" + indicator + "'"),
+        std::vector<std::string>{"1,"})
+        << indicator;
+}
+
+TEST_F(OddThingsTest, ObserversGetAllFiguresExceptDollars) {
+  EXPECT_EQ(
+      rows("SELECT DISTINCT indicator FROM (SELECT * FROM anomalies EXCEPT SELECT * FROM anomalies_without_values)"),
+      (std::vector<std::string>{"A02,", "A07,", "A28,"}));
+  EXPECT_EQ(rows("SELECT DISTINCT coalesce(detail, observed, baseline, sample_size) IS NULL "
+                 "FROM anomalies_without_values WHERE indicator IN ('A02', 'A07', 'A28')"),
+            std::vector<std::string>{"1,"});
+}
+
 TEST_F(OddThingsTest, EachIsAsItIsDefined) {
   std::stringstream definitions;
   definitions << std::ifstream(KIMBERLITE_SOURCE_DIR "/tests/unit/tables/odd_things.sql").rdbuf();
@@ -279,7 +321,7 @@ TEST_F(OddThingsTest, EachIsAsItIsDefined) {
   for (std::string name : names) {
     name.pop_back();
     const auto expected = rows("SELECT * FROM temp." + name);
-    EXPECT_EQ(rows("SELECT * FROM main." + name), expected) << name;
+    EXPECT_EQ(rows("SELECT indicator, subject, period, quantity, value, detail FROM main." + name), expected) << name;
     EXPECT_FALSE(expected.empty()) << name << ": the ledger has nothing odd of it";
   }
 }

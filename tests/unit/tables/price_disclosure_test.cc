@@ -114,6 +114,8 @@ TEST_F(DollarSpans, AnAnomalyDoesNotRepeatWithheldDollars) {
   EXPECT_THAT(lines_of(query, "A03"), ElementsAre("2007Q1 200.00 reported 20.00 ledger 10.00"));
   ASSERT_TRUE(narrow(*database_, {access::Sight::kWithoutValues, "WDC"}));
   EXPECT_THAT(lines_of(query, "A03"), ElementsAre("2007Q1  "));
+  EXPECT_THAT(lines_of("SELECT period, observed, baseline FROM anomalies WHERE indicator = ?", "A03"),
+              ElementsAre("2007Q1  "));
 }
 
 // The oracle knows nothing about spans or thresholds. It treats each visible total as a linear equation over the prices
