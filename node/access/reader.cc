@@ -10,6 +10,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/access/dollar_fields.h"
 #include "proto/base/formats.h"
 #include "proto/schema.h"
 #include "proto/strict.h"
@@ -59,15 +60,12 @@ bool is_discussed_without(const v1::ReviewRecord& review, const Reader& reader) 
          std::ranges::find(review.observers(), reader.participant) == review.observers().end();
 }
 
-bool is_in_dollars(const google::protobuf::FieldDescriptor& field) {
-  return field.name().ends_with("_cents");
-}
-
 /// Whether records of this type say anything in dollars, in themselves or in their parts.
 bool tells_dollars(const google::protobuf::Descriptor& type) {
   for (int index = 0; index < type.field_count(); ++index) {
     const google::protobuf::FieldDescriptor& field = *type.field(index);
-    if (is_in_dollars(field) || (field.message_type() != nullptr && tells_dollars(*field.message_type()))) return true;
+    if (is_dollar_field(field) || (field.message_type() != nullptr && tells_dollars(*field.message_type())))
+      return true;
   }
   return false;
 }
@@ -77,7 +75,7 @@ void clear_dollars(google::protobuf::Message& message) {
   std::vector<const google::protobuf::FieldDescriptor*> set;
   reflection.ListFields(message, &set);
   for (const google::protobuf::FieldDescriptor* field : set) {
-    if (is_in_dollars(*field))
+    if (is_dollar_field(*field))
       reflection.ClearField(&message, field);
     else if (field->message_type() != nullptr && field->is_repeated())
       for (int entry = 0; entry < reflection.FieldSize(message, field); ++entry)

@@ -65,15 +65,15 @@ std::string listed(const auto& names) {
   return absl::StrJoin(names, ", ", absl::StreamFormatter());
 }
 
-Result<std::vector<std::string>> tables_of(Database& database) {
+Result<std::vector<std::string>> tables_of(Database& database, const Visibility& visibility) {
   TRY_ASSIGN(
       auto statement,
       database.prepare("SELECT name FROM sqlite_schema WHERE type IN ('table', 'view') AND name NOT LIKE 'sqlite%' "
-                       "AND name NOT LIKE 'odd~_%' ESCAPE '~' "
-                       "UNION SELECT name FROM sqlite_temp_schema WHERE name LIKE 'refusals%' ORDER BY name"));
+                       "UNION SELECT name FROM sqlite_temp_schema ORDER BY name"));
   std::vector<std::string> names;
   auto more = statement.step();
-  for (; more && *more; more = statement.step()) names.push_back(statement.text(0));
+  for (; more && *more; more = statement.step())
+    if (visibility.has_table(statement.text(0))) names.push_back(statement.text(0));
   return more ? Result<std::vector<std::string>>(std::move(names)) : std::unexpected(more.error());
 }
 
@@ -113,8 +113,9 @@ bool has_parties(std::string_view column) {
   return is_listed(kParties, column);
 }
 
-Result<std::vector<TableColumn>> columns_of(Database& database, const std::string& table) {
-  TRY_ASSIGN(const auto tables, tables_of(database));
+Result<std::vector<TableColumn>> columns_of(Database& database, const std::string& table,
+                                            const Visibility& visibility) {
+  TRY_ASSIGN(const auto tables, tables_of(database, visibility));
   if (std::ranges::find(tables, table) == tables.end()) {
     std::vector<std::string> alike;
     std::ranges::copy_if(tables, std::back_inserter(alike),
@@ -134,6 +135,7 @@ Result<std::vector<TableColumn>> columns_of(Database& database, const std::strin
   auto more = types->step();
   for (int at = 0; more && *more; more = types->step(), ++at) {
     TableColumn column{.name = rows.name(at), .typed = !types->text(0).empty()};
+    if (visibility.column_access(table, column.name) == ColumnAccess::kAbsent) continue;
     const FieldDescriptor* field = field_of(rows.source(at));
     column.holds = holds_of(column.name, field, types->text(0));
     column.words = field == nullptr ? nullptr : field->enum_type();

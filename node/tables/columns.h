@@ -9,6 +9,7 @@
 
 #include "node/tables/question.h"
 #include "node/tables/sqlite.h"
+#include "node/tables/table_policy.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::tables {
@@ -22,7 +23,7 @@ struct TableColumn {
 };
 
 /// NOT_FOUND if there is no such table, with those there are.
-Result<std::vector<TableColumn>> columns_of(Database& database, const std::string& table);
+Result<std::vector<TableColumn>> columns_of(Database& database, const std::string& table, const Visibility& visibility);
 
 /// BAD_REQUEST if the table has no column of that name, with its columns.
 Result<const TableColumn*> column_named(const std::vector<TableColumn>& columns, const std::string& table,

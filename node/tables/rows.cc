@@ -2,6 +2,7 @@
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -88,11 +89,44 @@ Result<Statement> search(Database& database, const std::string& text) {
   return prepared;
 }
 
-Result<Statement> all_tables(Database& database) {
-  return database.prepare(
-      "SELECT t.name AS \"table\", t.type AS kind, group_concat(c.name, ' ') AS columns "
-      "FROM sqlite_schema t JOIN pragma_table_info(t.name) c WHERE t.type IN ('table', 'view') AND t.name NOT LIKE "
-      "'sqlite%' AND t.name NOT LIKE 'odd~_%' ESCAPE '~' GROUP BY t.name");
+/// Returns a statement with one row for each visible table or view: its name, its kind and its visible columns.
+Result<Statement> all_tables(Database& database, const Visibility& visibility) {
+  TRY_ASSIGN(auto tables, database.prepare("SELECT name, type FROM sqlite_schema WHERE type IN ('table', 'view') "
+                                           "AND name NOT LIKE 'sqlite%' ORDER BY name"));
+  TRY_ASSIGN(auto columns, database.prepare("SELECT name FROM pragma_table_info(?)"));
+  std::vector<std::string> cells;
+  std::string rows = "SELECT NULL AS \"table\", NULL AS kind, NULL AS columns WHERE 0";
+  auto more = tables.step();
+  for (; more && *more; more = tables.step()) {
+    const std::string table = tables.text(0);
+    if (!visibility.has_table(table)) continue;
+    std::vector<std::string> names;
+    auto column = columns.bind(0, std::string_view(table)).step();
+    for (; column && *column; column = columns.step())
+      if (visibility.column_access(table, columns.text(0)) != ColumnAccess::kAbsent) names.push_back(columns.text(0));
+    TRY(column);
+    columns.reset();
+    rows += cells.empty() ? " UNION ALL VALUES (?, ?, ?)" : ", (?, ?, ?)";
+    cells.insert(cells.end(), {table, tables.text(1), absl::StrJoin(names, " ")});
+  }
+  TRY(more);
+  TRY_ASSIGN(auto list, database.prepare(rows));
+  int parameter = 0;
+  for (const std::string& cell : cells) list.bind(parameter++, std::string_view(cell));
+  return list;
+}
+
+/// Returns how each column of `statement`, which computes the result of `question`, appears to the reader.
+std::vector<ColumnAccess> result_access(const Statement& statement, const Question& question, bool is_list,
+                                        const Visibility& visibility) {
+  std::vector<ColumnAccess> all;
+  for (int column = 0; column < statement.columns(); ++column) {
+    const ColumnAccess declared = visibility.column_access(question.table, statement.name(column));
+    // Only a `List` can select an undeclared column of the data. In other statements such a column is synthetic, like
+    // the row count of a sum.
+    all.push_back(declared == ColumnAccess::kAbsent && !is_list ? ColumnAccess::kVisible : declared);
+  }
+  return all;
 }
 
 /// A table that is made for one value.
@@ -227,28 +261,32 @@ Result<std::string> statement_of(Query& query) {
     if (!rest) return rest;
     from.append(separator).append(*rest);
   }
-  return "SELECT *" + from + *order;
+  std::vector<std::string> selected;
+  selected.reserve(query.columns.size());
+  for (std::size_t column = 0; column < query.columns.size(); ++column) selected.push_back(query.name(column));
+  return "SELECT " + absl::StrJoin(selected, ", ") + from + *order;
 }
 
 }  // namespace
 
-Result<Rows> Rows::open(Database& database, Question question) {
+Result<Rows> Rows::open(Database& database, Question question, const Visibility& visibility) {
   database.give_up_after(kAnswerTime);
   // From the first row on, what is read next is of the same state.
   TRY_ASSIGN(auto as_of, database.prepare("SELECT height, clock FROM main.tables"));
   TRY_ASSIGN(const auto made, as_of.step());
   if (!made) return fail(Reason::STORE_IO, "tables", "nothing was added to them yet");
+  const auto* list = std::ranges::find(kLists, question.table, &List::name);
+  const bool is_list = list != std::end(kLists);
   const auto rows = [&](Result<Statement> statement, std::vector<std::size_t> place = {}) -> Result<Rows> {
     TRY(statement);
     Rows all(database, std::move(question), std::move(as_of), *std::move(statement), std::move(place));
+    all.access_ = result_access(all.statement_, all.question_, is_list, visibility);
     TRY_ASSIGN(const auto found, all.statement_.step());
     all.waits_ = found;
     return all;
   };
-  const auto* list = std::ranges::find(kLists, question.table, &List::name);
-  const bool is_list = list != std::end(kLists);
   if ((is_list || question.table.empty()) && question.limit != kAllRows) question.limit = kRowsMax;
-  if (question.table.empty()) return rows(all_tables(database));
+  if (question.table.empty()) return rows(all_tables(database, visibility));
   if (is_list) {
     if (question.conditions.size() != 1 || question.conditions[0].column != list->takes || !question.order.empty())
       return fail(Reason::BAD_REQUEST, std::string(list->takes),
@@ -256,7 +294,7 @@ Result<Rows> Rows::open(Database& database, Question question) {
     const std::string value = question.conditions[0].value;
     return rows(list->rows(database, value));
   }
-  TRY_ASSIGN(auto columns, columns_of(database, question.table));
+  TRY_ASSIGN(auto columns, columns_of(database, question.table, visibility));
   Query query{question, columns};
   TRY_ASSIGN(const auto text, statement_of(query));
   auto statement = database.prepare(text + " LIMIT ? OFFSET ?");
@@ -284,19 +322,19 @@ Result<Answer> Rows::next(std::size_t count) {
   answer.height = static_cast<std::uint64_t>(as_of_.number(0));
   answer.time = as_of_.text(1);
   const int columns = statement_.columns();
-  std::vector<bool> hidden;
-  for (int column = 0; column < columns; ++column) {
-    answer.columns.push_back(statement_.name(column));
-    hidden.push_back(hides_dollars_ && answer.columns.back().ends_with(kCents));
-  }
+  for (int column = 0; column < columns; ++column)
+    if (access_[column] != ColumnAccess::kAbsent) answer.columns.push_back(statement_.name(column));
   while (waits_ && answer.rows.size() < count) {
     std::vector<Answer::Cell>& row = answer.rows.emplace_back();
     row.reserve(columns);
-    for (int column = 0; column < columns; ++column)
-      if (hidden[column] || statement_.is_null(column))
+    for (int column = 0; column < columns; ++column) {
+      if (access_[column] == ColumnAccess::kAbsent) continue;
+      // A masked column is NULL in the tables already, but a sum over NULLs is 0, which would look like a price.
+      if (access_[column] == ColumnAccess::kMasked || statement_.is_null(column))
         row.push_back({"", true, false});
       else
         row.push_back({statement_.text(column), false, statement_.is_number(column)});
+    }
     TRY_ASSIGN(const auto more, statement_.step());
     waits_ = more;
   }

@@ -13,6 +13,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "node/ledger/reviews/reviews.h"
 #include "proto/base/assert.h"
+#include "proto/rules_features.h"
 #include "proto/schema.h"
 
 namespace kimberlite::tables {
@@ -129,10 +130,21 @@ std::string parameters_now() {
          absl::StrJoin(columns, ",\n") + "\nFROM network;";
 }
 
+/// Returns the view `rules_features`: one row, with a column for each feature that is true if the network's rules
+/// version has the feature.
+std::string rules_features_view() {
+  std::vector<std::string> columns;
+  columns.reserve(kRulesFeatures.size());
+  for (const RulesFeatureRow& row : kRulesFeatures)
+    columns.push_back(absl::StrCat("  version >= ", row.since, " AS ", std::string(row.name)));
+  return absl::StrCat("CREATE VIEW rules_features AS SELECT\n", absl::StrJoin(columns, ",\n"),
+                      "\nFROM (SELECT max(rules_number, ", kFirstRulesVersion, ") AS version FROM network);");
+}
+
 }  // namespace
 
 std::string schema_views() {
-  return parameters_now() + duties() + review_terms();
+  return parameters_now() + duties() + review_terms() + rules_features_view();
 }
 
 }  // namespace kimberlite::tables

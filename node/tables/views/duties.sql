@@ -1,126 +1,235 @@
--- What participants and observers owe the scheme beside certificates and reports: a part of `today`.
-CREATE VIEW scheme_duties AS
-WITH roll AS (
-  SELECT key FROM participants, tables WHERE withdrawn IS NULL AND coalesce(admitted, '') <= clock
-), office AS (  -- once the Chair has left the roll, its Vice-Chair presides
-  SELECT chair, vice_chair, iif(chair IN roll, chair, iif(vice_chair IN roll, vice_chair, NULL)) AS presides FROM chair
-), judges AS (  -- who acts in a participant's case: in the Chair's own its Vice-Chair, and no group's chair in its own
-  SELECT concerned, g.chair AS leads,
-         iif(presides <> concerned, presides, iif(office.chair = concerned, vice_chair, NULL)) AS decides
-  FROM (SELECT key AS concerned FROM participants UNION SELECT key FROM applications)
-  JOIN office LEFT JOIN groups g ON g.key = 'WGM' AND g.chair <> concerned
-), members AS (
-  SELECT key, value AS member FROM reviews_governments UNION ALL SELECT key, value FROM reviews_observers
-), papers AS (  -- that nobody issued: who reported them, and from whom they claim to be. Until number 2 the last report counted alone
-  SELECT i.key, r.reporter, r.at, coalesce(r.claimed_exporter, p.participant) AS exporter
-  FROM tables, incidents i JOIN incidents_reports r ON r.key = i.key
-  LEFT JOIN prefixes_holders p ON p.key = substr(i.key, 1, instr(i.key, '-') - 1) AND coalesce(p."from", '') <= clock
-                                  AND coalesce(p."to", '9') > clock
-  WHERE i.closed IS NULL AND r.closed IS NULL
-    AND ((SELECT rules_number FROM network) >= 3 OR r.entry = (SELECT max(entry) FROM incidents_reports n WHERE n.key = i.key))
-), asked AS (  -- indications, and whether the participant concerned has answered since it was asked
-  SELECT i.*, EXISTS (
-    SELECT 1 FROM event_indication_note n JOIN events e USING (log_index, position)
-    WHERE n.id = i.id AND party = about AND log_index > (SELECT max(log_index) FROM event_indication_weigh w WHERE w.id = i.id)
-  ) AS has_answered
-  FROM indications i WHERE state = 'asked'
-)
-SELECT roll.key AS participant, 'motion' AS duty, id AS about, substr(closes, 1, 10) AS due, opened_by AS partner,
-       'motion' AS record,
-       given || ' of ' || needed || ' supports' AS remarks
-FROM motions m JOIN supports USING (id), tables, roll
+-- The duties of participants and observers, apart from those about certificates and periodic reports (today.sql).
+--
+-- Each duty is an internal view, and `scheme_duties` at the end of this file is their union. To add a duty, write its
+-- view, add the view to `scheme_duties` and to policy_views.cc, and name the event that ends the duty in
+-- schema_views.cc.
+
+-- The participants that have been admitted and have not withdrawn.
+CREATE VIEW current_participants AS
+SELECT key FROM participants, tables WHERE withdrawn IS NULL AND coalesce(admitted, '') <= clock;
+
+-- One row. `presides` is the Chair, or the Vice-Chair if the Chair has withdrawn, or NULL if both have withdrawn.
+CREATE VIEW presidency AS
+SELECT chair, vice_chair,
+       iif(chair IN current_participants, chair, iif(vice_chair IN current_participants, vice_chair, NULL)) AS presides
+FROM chair;
+
+-- The participants that handle a case about the party `concerned`, which never handles its own case. `leads` is the
+-- chair of the Working Group on Monitoring. `decides` is the presiding participant, or the Vice-Chair in the Chair's
+-- own case.
+CREATE VIEW case_handlers AS
+SELECT concerned, g.chair AS leads,
+       iif(presides <> concerned, presides, iif(presidency.chair = concerned, vice_chair, NULL)) AS decides
+FROM (SELECT key AS concerned FROM participants UNION SELECT key FROM applications)
+JOIN presidency LEFT JOIN groups g ON g.key = 'WGM' AND g.chair <> concerned;
+
+-- The governments and observers on the team of each review.
+CREATE VIEW review_team_members AS
+SELECT key, value AS member FROM reviews_governments UNION ALL SELECT key, value FROM reviews_observers;
+
+-- The open reports of certificates that were never issued, with the reporter and the claimed exporter. Without the
+-- feature `incident_reports_closed_separately`, only the last report of an incident counts.
+CREATE VIEW open_incident_reports AS
+SELECT i.key, r.reporter, r.at, coalesce(r.claimed_exporter, p.participant) AS exporter
+FROM tables, incidents i JOIN incidents_reports r ON r.key = i.key
+LEFT JOIN prefixes_holders p ON p.key = substr(i.key, 1, instr(i.key, '-') - 1) AND coalesce(p."from", '') <= clock
+                                AND coalesce(p."to", '9') > clock
+WHERE i.closed IS NULL AND r.closed IS NULL
+  AND ((SELECT incident_reports_closed_separately FROM rules_features)
+       OR r.entry = (SELECT max(entry) FROM incidents_reports n WHERE n.key = i.key));
+
+-- The indications about which the participant concerned was asked, and whether it has answered the latest request.
+CREATE VIEW asked_indications AS
+SELECT i.*, EXISTS (
+  SELECT 1 FROM event_indication_note n JOIN events e USING (log_index, position)
+  WHERE n.id = i.id AND party = about
+    AND log_index > (SELECT max(log_index) FROM event_indication_weigh w WHERE w.id = i.id)
+) AS has_answered
+FROM indications i WHERE state = 'asked';
+
+-- Every participant that has neither supported nor objected to an open motion may still do so.
+CREATE VIEW duty_vote_on_motion(participant, duty, about, due, partner, record, remarks) AS
+SELECT p.key, 'motion', id, substr(closes, 1, 10), opened_by, 'motion', given || ' of ' || needed || ' supports'
+FROM motions m JOIN supports USING (id), tables, current_participants p
 WHERE state = 'open' AND closes > clock
-  AND roll.key NOT IN (SELECT value FROM motions_supporters s WHERE s.key = m.key
-                       UNION ALL SELECT value FROM motions_objectors o WHERE o.key = m.key)
-UNION ALL  -- anybody on the roll may where nobody presides, and from number 3 of the rules on, which counts the supports needed
-SELECT roll.key, 'motion to close', id, substr(closes, 1, 10), opened_by, 'motion', NULL
-FROM motions, tables, office JOIN roll ON supports_needed IS NOT NULL OR roll.key = coalesce(presides, roll.key)
-WHERE state = 'open' AND closes <= clock
-UNION ALL  -- anybody on the roll may, and who opened it must not forget it
-SELECT opened_by, 'decision to carry out', id, NULL, NULL, 'motion', subject FROM decisions_to_carry_out
-UNION ALL
+  AND p.key NOT IN (SELECT value FROM motions_supporters s WHERE s.key = m.key
+                    UNION ALL SELECT value FROM motions_objectors o WHERE o.key = m.key);
+
+-- A motion whose deadline has passed must be closed by the presiding participant. Every participant may close it if
+-- none presides, or under the feature `any_participant_closes_motion`, whose motions have `supports_needed` set.
+CREATE VIEW duty_close_motion(participant, duty, about, due, partner, record, remarks) AS
+SELECT p.key, 'motion to close', id, substr(closes, 1, 10), opened_by, 'motion', NULL
+FROM motions, tables, presidency
+JOIN current_participants p ON supports_needed IS NOT NULL OR p.key = coalesce(presides, p.key)
+WHERE state = 'open' AND closes <= clock;
+
+-- Every participant may send the event that an adopted motion allows, but only the motion's author is reminded.
+CREATE VIEW duty_carry_out_decision(participant, duty, about, due, partner, record, remarks) AS
+SELECT opened_by, 'decision to carry out', id, NULL, NULL, 'motion', subject FROM decisions_to_carry_out;
+
+-- The owner of a recommendation must carry it out. If the owner is a working group, the duty falls to the group's
+-- chair.
+CREATE VIEW duty_act_on_recommendation(participant, duty, about, due, partner, record, remarks) AS
 SELECT coalesce(g.chair, owner), 'recommendation', id, due_date, made_by, 'recommendation', text
 FROM recommendations LEFT JOIN groups g ON g.key = owner
-WHERE state IN ('open', 'accepted', 'in_progress')
-UNION ALL  -- nobody verifies what it was to do itself
+WHERE state IN ('open', 'accepted', 'in_progress');
+
+-- A recommendation that is reported as done must be verified by a participant other than the one that carried it out.
+CREATE VIEW duty_verify_recommendation(participant, duty, about, due, partner, record, remarks) AS
 SELECT coalesce(leads, presides), 'recommendation to verify', id, NULL, owner, 'recommendation', text
-FROM recommendations LEFT JOIN groups g ON g.key = owner JOIN judges ON concerned = coalesce(g.chair, owner) JOIN office
-WHERE state = 'done' AND coalesce(leads, presides) <> concerned
-UNION ALL
-SELECT participant, 'mission to answer', id, from_date, NULL, 'review', NULL FROM reviews WHERE state = 'called'
-UNION ALL
+FROM recommendations LEFT JOIN groups g ON g.key = owner
+JOIN case_handlers ON concerned = coalesce(g.chair, owner) JOIN presidency
+WHERE state = 'done' AND coalesce(leads, presides) <> concerned;
+
+-- A participant must accept or decline a review that was called on it.
+CREATE VIEW duty_answer_mission(participant, duty, about, due, partner, record, remarks) AS
+SELECT participant, 'mission to answer', id, from_date, NULL, 'review', NULL FROM reviews WHERE state = 'called';
+
+-- The team of a review must be named before the review starts.
+CREATE VIEW duty_name_review_team(participant, duty, about, due, partner, record, remarks) AS
 SELECT decides, 'team to name', id, from_date, participant, 'review', NULL
-FROM reviews JOIN judges ON concerned = participant WHERE state = 'invited'
-UNION ALL
+FROM reviews JOIN case_handlers ON concerned = participant WHERE state = 'invited';
+
+-- The leader of a review team must submit the report.
+CREATE VIEW duty_write_review_report(participant, duty, about, due, partner, record, remarks) AS
 SELECT leader, 'review report', id, date(to_date, report_days || ' days'), participant, 'review', 'on ' || participant
-FROM reviews JOIN review_terms USING (kind) WHERE state = 'team_named'
-UNION ALL
+FROM reviews JOIN review_terms USING (kind) WHERE state = 'team_named';
+
+-- Every member of a review team must sign the report.
+CREATE VIEW duty_sign_review_report(participant, duty, about, due, partner, record, remarks) AS
 SELECT member, 'report to sign', id, date(reported, comment_days || ' days'), leader, 'review', NULL
-FROM reviews r JOIN review_terms USING (kind) JOIN members m ON m.key = r.key
-WHERE state = 'reported' AND member NOT IN (SELECT party FROM reviews_signatures s WHERE s.key = r.key)
-UNION ALL  -- an applicant can comment only if it applied with a key
+FROM reviews r JOIN review_terms USING (kind) JOIN review_team_members m ON m.key = r.key
+WHERE state = 'reported' AND member NOT IN (SELECT party FROM reviews_signatures s WHERE s.key = r.key);
+
+-- The reviewed party may comment on the report. An applicant can comment only if it applied with a key.
+CREATE VIEW duty_comment_on_review_report(participant, duty, about, due, partner, record, remarks) AS
 SELECT participant, 'report to comment on', id, date(reported, comment_days || ' days'), leader, 'review', NULL
 FROM reviews JOIN review_terms USING (kind) WHERE state = 'reported' AND NOT commented
-  AND (participant IN roll OR participant IN (SELECT key FROM applications WHERE admitted IS NULL AND root_key IS NOT NULL))
-UNION ALL
+  AND (participant IN current_participants
+       OR participant IN (SELECT key FROM applications WHERE admitted IS NULL AND root_key IS NOT NULL));
+
+-- The leader of a review team must publish the report when the comment period ends.
+CREATE VIEW duty_publish_review_report(participant, duty, about, due, partner, record, remarks) AS
 SELECT leader, 'report to publish', id, date(reported, comment_days || ' days'), participant, 'review', NULL
-FROM reviews JOIN review_terms USING (kind) WHERE state = 'reported'
-UNION ALL
+FROM reviews JOIN review_terms USING (kind) WHERE state = 'reported';
+
+-- An indication must be assessed within 14 days after it was raised, and again after the participant concerned has
+-- answered.
+CREATE VIEW duty_weigh_indication(participant, duty, about, due, partner, record, remarks) AS
 SELECT coalesce(leads, decides), 'indication to weigh', id, date(raised, '14 days'), about, 'indication', NULL
-FROM indications JOIN judges ON concerned = about WHERE state = 'raised'
+FROM indications JOIN case_handlers ON concerned = about WHERE state = 'raised'
 UNION ALL
 SELECT coalesce(leads, decides), 'indication to weigh', id, NULL, about, 'indication', NULL
-FROM asked JOIN judges ON concerned = about WHERE has_answered
-UNION ALL
-SELECT about, 'indication to answer', id, NULL, raised_by, 'indication', NULL FROM asked WHERE NOT has_answered
-UNION ALL  -- one signature of who leads both counts for both
+FROM asked_indications JOIN case_handlers ON concerned = about WHERE has_answered;
+
+-- A participant that was asked about an indication must answer.
+CREATE VIEW duty_answer_indication(participant, duty, about, due, partner, record, remarks) AS
+SELECT about, 'indication to answer', id, NULL, raised_by, 'indication', NULL FROM asked_indications
+WHERE NOT has_answered;
+
+-- A proposed plan needs the agreement of the Chair and of the chair of the monitoring group. If one participant holds
+-- both offices, its signature counts for both, so it gets only one row.
+CREATE VIEW duty_agree_to_plan(participant, duty, about, due, partner, record, remarks) AS
 SELECT decides, 'plan to agree', id, NULL, participant, 'plan', NULL
-FROM plans JOIN judges ON concerned = participant WHERE state = 'proposed' AND NOT chair_agrees
+FROM plans JOIN case_handlers ON concerned = participant WHERE state = 'proposed' AND NOT chair_agrees
 UNION ALL
 SELECT leads, 'plan to agree', id, NULL, participant, 'plan', NULL
-FROM plans JOIN judges ON concerned = participant
-WHERE state = 'proposed' AND NOT group_agrees AND (leads <> decides OR chair_agrees)
-UNION ALL
+FROM plans JOIN case_handlers ON concerned = participant
+WHERE state = 'proposed' AND NOT group_agrees AND (leads <> decides OR chair_agrees);
+
+-- A participant must complete each open step of its agreed plan.
+CREATE VIEW duty_complete_plan_step(participant, duty, about, due, partner, record, remarks) AS
 SELECT participant, 'plan step', id, due_date, NULL, 'plan', NULL
-FROM plans JOIN plans_steps s ON s.key = plans.key WHERE plans.state = 'agreed' AND s.state = 'open'
-UNION ALL
+FROM plans JOIN plans_steps s ON s.key = plans.key WHERE plans.state = 'agreed' AND s.state = 'open';
+
+-- The monitors of a plan must verify each step that is reported as done.
+CREATE VIEW duty_verify_plan_step(participant, duty, about, due, partner, record, remarks) AS
 SELECT m.value, 'step to verify', id, NULL, participant, 'plan', NULL
 FROM plans JOIN plans_steps s ON s.key = plans.key JOIN plans_monitors m ON m.key = plans.key
-WHERE plans.state = 'agreed' AND s.state = 'done'
-UNION ALL
-SELECT coalesce(g.chair, addressee), 'question on statistics', id, date(at, '30 days'), asked_by, 'statistics-query', NULL
-FROM statistics_queries q LEFT JOIN groups g ON g.key = q.addressee WHERE answered IS NULL
-UNION ALL
+WHERE plans.state = 'agreed' AND s.state = 'done';
+
+-- The addressee of a question about statistics must answer within 30 days.
+CREATE VIEW duty_answer_statistics_query(participant, duty, about, due, partner, record, remarks) AS
+SELECT coalesce(g.chair, addressee), 'question on statistics', id, date(at, '30 days'), asked_by,
+       'statistics-query', NULL
+FROM statistics_queries q LEFT JOIN groups g ON g.key = q.addressee WHERE answered IS NULL;
+
+-- The participant named as the exporter of a forged certificate must answer within 14 days.
+CREATE VIEW duty_answer_incident(participant, duty, about, due, partner, record, remarks) AS
 SELECT exporter, 'incident to answer', key, date(min(at), '14 days'), reporter, 'incident', NULL
-FROM papers p WHERE exporter IN roll AND exporter NOT IN (SELECT "by" FROM incidents_answers a WHERE a.key = p.key AND a.at >= p.at)
-GROUP BY key, exporter
-UNION ALL  -- who reported it speaks last
+FROM open_incident_reports p
+WHERE exporter IN current_participants
+  AND exporter NOT IN (SELECT "by" FROM incidents_answers a WHERE a.key = p.key AND a.at >= p.at)
+GROUP BY key, exporter;
+
+-- The reporter closes an incident after the claimed exporter has answered, or at once if that exporter is not a
+-- participant.
+CREATE VIEW duty_close_incident(participant, duty, about, due, partner, record, remarks) AS
 SELECT reporter, 'incident to close', key, NULL, exporter, 'incident', NULL
-FROM papers p
+FROM open_incident_reports p
 WHERE reporter NOT IN (SELECT "by" FROM incidents_answers a WHERE a.key = p.key AND a.at >= p.at)
-  AND (exporter IS NULL OR exporter NOT IN roll
+  AND (exporter IS NULL OR exporter NOT IN current_participants
        OR exporter IN (SELECT "by" FROM incidents_answers a WHERE a.key = p.key AND a.at >= p.at))
-GROUP BY key, reporter
-UNION ALL
-SELECT CASE WHEN imposed_by = 'UNSC' THEN imposed_by WHEN kind = 'self_suspension' THEN target ELSE presides END, 'measure',
-       id, substr(until, 1, 10), target, 'measure', 'on ' || target
-FROM measures, office WHERE "to" IS NULL AND until IS NOT NULL
-UNION ALL
+GROUP BY key, reporter;
+
+-- A measure with an end date is up for renewal by the party that is responsible for it.
+CREATE VIEW duty_renew_measure(participant, duty, about, due, partner, record, remarks) AS
+SELECT CASE WHEN imposed_by = 'UNSC' THEN imposed_by WHEN kind = 'self_suspension' THEN target ELSE presides END,
+       'measure', id, substr(until, 1, 10), target, 'measure', 'on ' || target
+FROM measures, presidency WHERE "to" IS NULL AND until IS NOT NULL;
+
+-- The chair of the Participation Committee, or else the presiding participant, must assess an application within 90
+-- days.
+CREATE VIEW duty_assess_application(participant, duty, about, due, partner, record, remarks) AS
 SELECT coalesce(g.chair, presides), 'application to assess', code, date(received, '90 days'), NULL, 'application', NULL
-FROM applications JOIN office LEFT JOIN groups g ON g.key = 'PC' WHERE admitted IS NULL AND recommendation IS NULL
-UNION ALL
+FROM applications JOIN presidency LEFT JOIN groups g ON g.key = 'PC' WHERE admitted IS NULL AND recommendation IS NULL;
+
+-- A participant with an open need for assistance may accept each offer that has not lapsed.
+CREATE VIEW duty_accept_offer(participant, duty, about, due, partner, record, remarks) AS
 SELECT participant, 'offer to accept', id, until_date, donor, 'need', NULL
 FROM tables, (SELECT n.id, n.participant, o.donor, o.until_date FROM needs n JOIN needs_offers o ON o.key = n.key
               WHERE n.state = 'open')
-WHERE until_date >= substr(clock, 1, 10)
-UNION ALL
-SELECT roll.key, 'merger to agree', code, NULL, iif(roll.key = code, "into", code), 'merger', NULL
-FROM mergers m, office JOIN roll ON roll.key IN (code, "into", presides)
-WHERE done IS NULL AND code IN roll AND "into" IN roll
-  AND roll.key NOT IN (SELECT value FROM mergers_agreed a WHERE a.key = m.key)
-UNION ALL  -- in a month nobody signs for this office or trader
+WHERE until_date >= substr(clock, 1, 10);
+
+-- Both merging participants and the presiding participant must agree to a merger.
+CREATE VIEW duty_agree_to_merger(participant, duty, about, due, partner, record, remarks) AS
+SELECT p.key, 'merger to agree', code, NULL, iif(p.key = code, "into", code), 'merger', NULL
+FROM mergers m, presidency JOIN current_participants p ON p.key IN (code, "into", presides)
+WHERE done IS NULL AND code IN current_participants AND "into" IN current_participants
+  AND p.key NOT IN (SELECT value FROM mergers_agreed a WHERE a.key = m.key);
+
+-- A key of an office or trader must be renewed if it expires within 30 days and its holder has no key that lasts
+-- longer.
+CREATE VIEW duty_renew_key(participant, duty, about, due, partner, record, remarks) AS
 SELECT party, 'key to renew', public_key, substr("to", 1, 10), NULL, 'key', holder
 FROM tables, keys k
 WHERE kind IN ('body', 'trader') AND revoked IS NULL AND "to" > clock AND substr("to", 1, 10) <= date(clock, '30 days')
   AND NOT EXISTS (SELECT 1 FROM keys n WHERE n.party = k.party AND n.holder = k.holder AND n.kind = k.kind
                     AND n.revoked IS NULL AND coalesce(n."to", '9') > k."to");
+
+-- All duties of this file. The view `today` includes them.
+CREATE VIEW scheme_duties AS
+SELECT * FROM duty_vote_on_motion
+UNION ALL SELECT * FROM duty_close_motion
+UNION ALL SELECT * FROM duty_carry_out_decision
+UNION ALL SELECT * FROM duty_act_on_recommendation
+UNION ALL SELECT * FROM duty_verify_recommendation
+UNION ALL SELECT * FROM duty_answer_mission
+UNION ALL SELECT * FROM duty_name_review_team
+UNION ALL SELECT * FROM duty_write_review_report
+UNION ALL SELECT * FROM duty_sign_review_report
+UNION ALL SELECT * FROM duty_comment_on_review_report
+UNION ALL SELECT * FROM duty_publish_review_report
+UNION ALL SELECT * FROM duty_weigh_indication
+UNION ALL SELECT * FROM duty_answer_indication
+UNION ALL SELECT * FROM duty_agree_to_plan
+UNION ALL SELECT * FROM duty_complete_plan_step
+UNION ALL SELECT * FROM duty_verify_plan_step
+UNION ALL SELECT * FROM duty_answer_statistics_query
+UNION ALL SELECT * FROM duty_answer_incident
+UNION ALL SELECT * FROM duty_close_incident
+UNION ALL SELECT * FROM duty_renew_measure
+UNION ALL SELECT * FROM duty_assess_application
+UNION ALL SELECT * FROM duty_accept_offer
+UNION ALL SELECT * FROM duty_agree_to_merger
+UNION ALL SELECT * FROM duty_renew_key;

@@ -37,7 +37,7 @@ TEST_F(Columns, MayBeAskedForEachValueThatTheyHave) {
   ASSERT_GT(tables.rows.size(), 100U);
   for (const auto& table : tables.rows) {
     const std::string& name = table[0].text;
-    const auto columns = columns_of(database_, name).value();
+    const auto columns = columns_of(database_, name, Visibility::of_file_owner()).value();
     const auto answer = ask(database_, {.table = name, .limit = 50});
     ASSERT_TRUE(answer) << name << ": " << answer.error().to_string();
     ASSERT_EQ(answer->columns.size(), columns.size());

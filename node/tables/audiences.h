@@ -1,0 +1,132 @@
+// The audiences that the access declarations assign to tables and views. The SQL conditions can use the temporary
+// table `reader`, whose only row holds the reader's `participant` and `trader`, and the views defined at the top.
+#pragma once
+
+#include <string_view>
+
+#include "node/tables/table_policy.h"
+
+namespace kimberlite::tables::audiences {
+
+/// Temporary views for the conditions below. `own` lists the certificates that name the reader as a trader. `discussed`
+/// lists the reviews whose report is not published yet, except those that have the reader on their team.
+inline constexpr std::string_view kHelperViews = R"(
+CREATE TEMP VIEW own AS
+  SELECT key AS number FROM main.certificates JOIN reader ON exporter_trader = trader AND exporter = participant
+  UNION SELECT key FROM main.certificates JOIN reader ON importer_trader = trader AND importer = participant;
+CREATE TEMP VIEW discussed AS SELECT key FROM main.reviews WHERE state = 'reported'
+  AND key NOT IN (SELECT key FROM main.reviews_observers JOIN reader ON value = participant);
+)";
+
+inline constexpr RowRule kNoRows{RowRule::Kind::kNoRows};
+inline constexpr RowRule kEveryRow{RowRule::Kind::kAllRows};
+inline constexpr RowRule kDerived{RowRule::Kind::kDerived};
+
+constexpr RowRule rows_where(std::string_view condition) {
+  return {RowRule::Kind::kWhere, condition};
+}
+
+constexpr RowRule rows_of(std::string_view view) {
+  return {RowRule::Kind::kSubstitute, view};
+}
+
+/// Selects the events about a trader's own certificates.
+inline constexpr RowRule kOwnEvents = rows_where(
+    "(log_index, position) IN (SELECT log_index, position FROM main.events WHERE number IN (SELECT number FROM own))");
+/// Selects the reviews of an applicant.
+inline constexpr RowRule kOwnReviews =
+    rows_where("key IN (SELECT key FROM main.reviews JOIN reader USING (participant))");
+
+/// Readable without a key.
+inline constexpr Audience kPublic{
+    .anonymous = kEveryRow, .applicant = kEveryRow, .trader = kEveryRow, .observer = kEveryRow, .member = kEveryRow};
+
+/// Readable in full by traders, observers and members.
+inline constexpr Audience kSchemeParties{.trader = kEveryRow, .observer = kEveryRow, .member = kEveryRow};
+
+/// Readable in full by observers and members.
+inline constexpr Audience kMembersAndObservers{.observer = kEveryRow, .member = kEveryRow};
+
+/// The events that this node rejected, which only members can read.
+inline constexpr Audience kLocalRefusals{.member = kEveryRow, .listed = Audience::Listed::kForMembers};
+
+/// A trader sees the certificates that name it as the exporting or importing trader.
+inline constexpr Audience kCertificates{
+    .trader = rows_where("key IN (SELECT number FROM own)"), .observer = kEveryRow, .member = kEveryRow};
+
+/// A trader sees the licences that it holds.
+inline constexpr Audience kLicences{.trader = rows_where("key IN (SELECT key FROM main.licences t JOIN reader r "
+                                                         "ON t.participant = r.participant AND t.holder = r.trader)"),
+                                    .observer = kEveryRow,
+                                    .member = kEveryRow};
+
+/// A trader sees its own production and purchase notes.
+inline constexpr Audience kTradeNotes{.trader = rows_where("key IN (SELECT key FROM main.trade_notes t JOIN reader r "
+                                                           "ON t.participant = r.participant AND t.holder = r.trader)"),
+                                      .observer = kEveryRow,
+                                      .member = kEveryRow};
+
+/// An applicant sees its own reviews.
+inline constexpr Audience kReviews{.applicant = kOwnReviews, .observer = kEveryRow, .member = kEveryRow};
+
+/// The contents of a review's report. An observer sees them before publication only if it is on the review team.
+inline constexpr Audience kReviewReports{
+    .applicant = kOwnReviews, .observer = rows_where("key NOT IN discussed"), .member = kEveryRow};
+
+/// The list of all events. A trader sees the events about its own certificates.
+inline constexpr Audience kEventList{
+    .trader = rows_where("number IN (SELECT number FROM own)"), .observer = kEveryRow, .member = kEveryRow};
+
+/// The fields of one kind of event. A trader sees the events about its own certificates.
+inline constexpr Audience kEventFields{.trader = kOwnEvents, .observer = kEveryRow, .member = kEveryRow};
+
+/// Events that contain a review's report, or respond to it. Observers are restricted as in `kReviewReports`.
+inline constexpr Audience kReviewReportEvents{
+    .trader = kOwnEvents, .observer = rows_where("id NOT IN discussed"), .member = kEveryRow};
+
+/// The findings of a report event. An observer sees them if it sees the event.
+inline constexpr Audience kReviewFindingEvents{
+    .trader = kOwnEvents,
+    .observer = rows_where("(log_index, position) IN (SELECT log_index, position FROM event_review_report)"),
+    .member = kEveryRow};
+
+/// A table about governments, which is empty for traders.
+inline constexpr Audience kGovernmentTable{.trader = kNoRows, .observer = kEveryRow, .member = kEveryRow};
+
+/// A view about the obligations of governments. It is empty for traders, although parts follow from public records.
+inline constexpr Audience kGovernmentView{.trader = kNoRows, .observer = kDerived, .member = kEveryRow};
+
+/// A view that is computed from the reader's visible data: a trader's own certificates, or an observer's rows without
+/// dollars.
+inline constexpr Audience kDerivedView{.trader = kDerived, .observer = kDerived, .member = kEveryRow};
+
+/// A view that assesses whole participants. Traders are denied, because their own certificates would give false
+/// results, such as missing reports.
+inline constexpr Audience kAssessment{.observer = kDerived, .member = kEveryRow};
+
+/// Observers see all anomalies, including those about prices, but without the dollar figures.
+inline constexpr Audience kAnomalies{.observer = rows_of("main.anomalies_without_values"), .member = kEveryRow};
+
+/// The stored totals cover all certificates, so a trader's totals are recomputed from its own certificates.
+inline constexpr Audience kTotals{.trader = rows_of("sums_counted"), .observer = kEveryRow, .member = kEveryRow};
+
+/// Dollar totals that are coarse enough for observers. A trader sees the totals of its own certificates.
+inline constexpr Audience kDollarTotals{.trader = kDerived, .observer = kEveryRow, .member = kEveryRow};
+
+/// The list of duties. An applicant sees the duties that arise from its own reviews.
+inline constexpr Audience kToday{
+    .applicant = rows_where("record = 'review' AND participant = (SELECT participant FROM reader)"),
+    .trader = kDerived,
+    .observer = kDerived,
+    .member = kEveryRow};
+
+/// A table that cannot be queried, and exists only as input to views. The rules determine what those views read from
+/// it.
+inline constexpr Audience kInternalTable{
+    .trader = kNoRows, .observer = kEveryRow, .member = kEveryRow, .listed = Audience::Listed::kNever};
+
+/// A view that cannot be queried, and exists only as input to other views or to triggers. It needs no declared columns.
+inline constexpr Audience kInternalView{
+    .trader = kDerived, .observer = kDerived, .member = kEveryRow, .listed = Audience::Listed::kNever};
+
+}  // namespace kimberlite::tables::audiences

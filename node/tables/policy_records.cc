@@ -1,0 +1,151 @@
+// Access declarations for the tables of state records. A new record or field in the schema needs an entry here.
+// Each entry has the name, the audience, the ordinary columns and the dollar columns (see table_policy.h).
+#include "node/tables/audiences.h"
+#include "node/tables/table_policy.h"
+
+namespace kimberlite::tables {
+
+std::span<const TablePolicy> record_table_policies() {
+  using namespace audiences;
+  static constexpr TablePolicy kPolicies[] = {
+      {"annual_reports", kMembersAndObservers,
+       "key participant year version reported digest infringements cause envelope_id"},
+      {"annual_reports_commented_by", kMembersAndObservers, "key entry value"},
+      {"annual_reports_comments", kMembersAndObservers, "key entry by text digest at"},
+      {"applications", kPublic,
+       "key code name authorities laws_digest specimen_digest received recommendation admitted root_key"},
+      {"applications_assessments", kPublic, "key entry by recommendation text digest at"},
+      {"balance", kMembersAndObservers, "key bytes at"},
+      {"bans", kPublic, "key importer origin instrument from to"},
+      {"candidates", kPublic, "key"},
+      {"candidates_nodes", kPublic, "key entry participant node_key node_address"},
+      {"certificates", kCertificates,
+       "key number state exporter importer issuing_body basis origin weight_centicarats parcels issue_date "
+       "expiry_date exporter_trader importer_trader private_digest coapproved_by issued shipped arrived received "
+       "received_centicarats received_parcels drawn_centicarats receiving_body acknowledgement_trader "
+       "acknowledgement_weight_centicarats acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at "
+       "unchecked tech replaces replaced_by zone late_cause first_weight_centicarats second_papers",
+       "value_cents received_value_cents acknowledgement_value_cents"},
+      {"certificates_approvers", kCertificates, "key entry value"},
+      {"certificates_closing", kCertificates, "key entry value"},
+      {"certificates_history", kCertificates, "key entry event by holder at cause envelope_id"},
+      {"certificates_hs", kCertificates, "key entry hs weight_centicarats", "value_cents"},
+      {"certificates_measures", kCertificates, "key entry value"},
+      {"certificates_seals", kCertificates, "key entry value"},
+      {"certificates_sources", kCertificates, "key entry number weight_centicarats"},
+      {"certificates_supplements", kCertificates, "key entry value"},
+      {"chair", kPublic, "key chair vice_chair term next_vice_chair"},
+      {"chair_past", kPublic, "key entry participant term until"},
+      {"clock", kPublic, "key now"},
+      {"closed_areas", kMembersAndObservers, "key participant"},
+      {"closed_areas_closures", kMembersAndObservers, "key entry zone cause from to opened_because"},
+      {"comparisons", kMembersAndObservers,
+       "key number footprint verdict text distance_percent chance_percent expert second_expert compared"},
+      {"comparisons_classes", kMembersAndObservers, "key entry name stones"},
+      {"controls", kMembersAndObservers, "key participant from buyers_sign"},
+      {"convictions", kMembersAndObservers,
+       "key id participant name_digest trader offence judged_date sentence quashed cause"},
+      {"evidence", kMembersAndObservers, "key participant node_key epoch view log_size reported_by at envelope_id"},
+      {"export_notes", kMembersAndObservers, "key number noted released"},
+      {"export_notes_sources", kMembersAndObservers, "key entry note weight_centicarats"},
+      {"footprints", kMembersAndObservers,
+       "key id territory area sieve_set treatment method sampled_date published_by approved_by"},
+      {"footprints_classes", kMembersAndObservers, "key entry name stones"},
+      {"groups", kPublic, "key group name chair appointed"},
+      {"groups_members", kPublic, "key entry value"},
+      {"groups_observers", kPublic, "key entry value"},
+      {"incidents", kMembersAndObservers, "key number closed"},
+      {"incidents_answers", kMembersAndObservers, "key entry by text digest at"},
+      {"incidents_reports", kMembersAndObservers,
+       "key entry reporter kind claimed_exporter weight_centicarats goods at closed", "value_cents"},
+      {"indications", kMembersAndObservers, "key id about state source text evidence_digest raised_by raised cause"},
+      {"indications_dialogue", kMembersAndObservers, "key entry by text evidence_digest at"},
+      {"inspections", kMembersAndObservers, "key number plan by photos photos_digest finding at"},
+      {"keys", kMembersAndObservers,
+       "key public_key kind party holder exporting importing from to revoked private_digest next_digest replaces "
+       "successor proven later_digest later_from"},
+      {"licences", kLicences, "key id participant kind holder area until_date revoked cause"},
+      {"licences_inspections", kLicences, "key entry by finding at"},
+      {"lots", kMembersAndObservers, "key lot holder origin weight_centicarats drawn_centicarats"},
+      {"measures", kPublic, "key id target kind imposed_by from to decision until"},
+      {"measures_approvers", kPublic, "key entry value"},
+      {"measures_on", kPublic, "key"},
+      {"measures_on_measures", kPublic, "key entry value"},
+      {"measures_zones", kPublic, "key entry value"},
+      {"meetings", kPublic,
+       "key id kind place from_date to_date agenda_digest communique_digest recorded_by recorded begins ends version "
+       "cause"},
+      {"meetings_attendance", kPublic, "key entry value"},
+      {"meetings_decisions", kPublic, "key entry value"},
+      {"meetings_signed_in", kPublic, "key entry value"},
+      {"meetings_stock", kPublic, "key entry recommendation state due_date"},
+      {"mergers", kPublic, "key code into done"},
+      {"mergers_agreed", kPublic, "key entry value"},
+      {"motions", kMembersAndObservers,
+       "key id subject text_digest follows state opened_by opened closes closed used_for meeting supports_needed "
+       "in_words"},
+      {"motions_objections", kMembersAndObservers, "key entry participant cause at withdrawn concerned"},
+      {"motions_objectors", kMembersAndObservers, "key entry value"},
+      {"motions_supporters", kMembersAndObservers, "key entry value"},
+      {"needs", kMembersAndObservers, "key id participant kind state text recommendation raised donor evaluation"},
+      {"needs_milestones", kMembersAndObservers, "key entry by text evidence_digest at"},
+      {"needs_offers", kMembersAndObservers, "key entry donor text until_date", "value_cents"},
+      {"network", kPublic,
+       "key network_name clock log_readers parameters_validity_days parameters_tolerance_basis_points "
+       "parameters_confirmation_clock_days parameters_correction_percent parameters_issue_date_slack_days "
+       "parameters_node_change_rest_hours parameters_objection_days parameters_written_quorum "
+       "parameters_self_objection parameters_key_delay_days parameters_receipt_withdrawal_hours "
+       "parameters_late_entry_days parameters_rule_notice_days parameters_daily_kilobytes development rules_number "
+       "rules_before rules_block rules_release lists_traders began"},
+      {"network_parameter_changes", kPublic, "key entry parameter value from motion"},
+      {"node_change", kMembersAndObservers, "key at"},
+      {"notes", kMembersAndObservers, "key number"},
+      {"notes_notes", kMembersAndObservers, "key entry by text digest at"},
+      {"observers", kPublic, "key code name kind admitted left decision"},
+      {"participants", kPublic, "key code name member_states role admitted decision withdrawn left_by successor"},
+      {"participants_past", kPublic, "key entry from to left_by"},
+      {"participants_receipt_policies", kPublic, "key entry policy from"},
+      {"plans", kMembersAndObservers, "key id participant state cause measure chair_agrees group_agrees"},
+      {"plans_monitors", kMembersAndObservers, "key entry value"},
+      {"plans_steps", kMembersAndObservers, "key entry text due_date state by remark evidence_digest at"},
+      {"prefix_requests", kPublic, "key prefix participant done digits"},
+      {"prefix_requests_agreed", kPublic, "key entry value"},
+      {"prefixes", kPublic, "key"},
+      {"prefixes_holders", kPublic, "key entry participant from to digits"},
+      {"proposal", kMembersAndObservers, "key event hindrance"},
+      {"recognitions", kPublic, "key importer participant from cause"},
+      {"recommendations", kMembersAndObservers, "key id review text owner state due_date made_by"},
+      {"recommendations_progress", kMembersAndObservers, "key entry state by text evidence_digest at"},
+      {"reviews", kReviews,
+       "key id participant kind round state from_date to_date indication cause leader digest reported commented "
+       "published terms findings_digest history"},
+      {"reviews_comments", kReviewReports, "key entry text digest at"},
+      {"reviews_findings", kReviewReports, "key entry section grade text"},
+      {"reviews_governments", kReviews, "key entry value"},
+      {"reviews_observers", kReviews, "key entry value"},
+      {"reviews_recused", kReviews, "key entry party cause"},
+      {"reviews_signatures", kReviewReports, "key entry party dissent at"},
+      {"sealed_key", kMembersAndObservers, "key public_key"},
+      {"specimens", kMembersAndObservers, "key participant"},
+      {"specimens_papers", kMembersAndObservers, "key entry digest features from_date to_date"},
+      {"statistics", kMembersAndObservers,
+       "key participant period version reported exported_certificates exported_centicarats imported_certificates "
+       "imported_centicarats produced_centicarats cause envelope_id noticed unable source",
+       "exported_value_cents imported_value_cents produced_value_cents"},
+      {"statistics_queries", kMembersAndObservers,
+       "key id asked_by addressee period text digest at answered answer answer_digest"},
+      {"technical", kMembersAndObservers, "key tech number issued_by cause closed"},
+      {"territories", kPublic, "key"},
+      {"territories_holders", kPublic, "key entry participant from to digits"},
+      {"trade_notes", kTradeNotes,
+       "key id participant kind licence weight_centicarats drawn_centicarats mined_date warranty_digest noted holder "
+       "signed"},
+      {"trade_notes_sources", kTradeNotes, "key entry note weight_centicarats"},
+      {"traders", kMembersAndObservers, "key participant trader keys"},
+      {"validators", kPublic, "key epoch changes_left"},
+      {"validators_validators", kPublic, "key entry participant node_key node_address"},
+  };
+  return kPolicies;
+}
+
+}  // namespace kimberlite::tables

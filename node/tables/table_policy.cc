@@ -1,0 +1,66 @@
+#include "node/tables/table_policy.h"
+
+#include <algorithm>
+#include <map>
+#include <ranges>
+#include <string>
+
+#include "proto/base/assert.h"
+
+namespace kimberlite::tables {
+namespace {
+
+bool contains_word(std::string_view words, std::string_view word) {
+  return std::ranges::any_of(std::views::split(words, ' '),
+                             [word](const auto& candidate) { return std::string_view(candidate) == word; });
+}
+
+}  // namespace
+
+const RowRule& Audience::rule_for(access::Sight scope) const {
+  switch (scope) {
+    case access::Sight::kEverything:
+      return member;
+    case access::Sight::kWithoutValues:
+      return observer;
+    case access::Sight::kOwnParcels:
+      return trader;
+    case access::Sight::kOwnApplication:
+      return applicant;
+    case access::Sight::kOpenRecords:
+      break;
+  }
+  return anonymous;
+}
+
+const TablePolicy* find_table_policy(std::string_view table) {
+  static const auto kByName = [] {
+    std::map<std::string_view, const TablePolicy*> by_name;
+    for (const auto policies : {record_table_policies(), event_table_policies(), view_policies()})
+      for (const TablePolicy& policy : policies) {
+        const bool is_new = by_name.emplace(policy.name, &policy).second;
+        KIMBERLITE_ASSERT(is_new, std::string(policy.name) + " is declared only once");
+      }
+    return by_name;
+  }();
+  const auto found = kByName.find(table);
+  return found == kByName.end() ? nullptr : found->second;
+}
+
+bool Visibility::has_table(std::string_view table) const {
+  const TablePolicy* policy = find_table_policy(table);
+  if (policy == nullptr) return !scope_;
+  if (policy->audience.listed == Audience::Listed::kForMembers) return !scope_ || scope_ == access::Sight::kEverything;
+  return policy->audience.listed == Audience::Listed::kForEveryone;
+}
+
+ColumnAccess Visibility::column_access(std::string_view table, std::string_view column) const {
+  if (!scope_) return ColumnAccess::kVisible;
+  const TablePolicy* policy = find_table_policy(table);
+  if (policy == nullptr) return ColumnAccess::kAbsent;
+  if (contains_word(policy->dollar_columns, column))
+    return scope_ == access::Sight::kWithoutValues ? ColumnAccess::kMasked : ColumnAccess::kVisible;
+  return contains_word(policy->columns, column) ? ColumnAccess::kVisible : ColumnAccess::kAbsent;
+}
+
+}  // namespace kimberlite::tables

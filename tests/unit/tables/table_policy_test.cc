@@ -1,0 +1,152 @@
+// Tests that every table and column has an access declaration, and that anything undeclared is invisible.
+#include "node/tables/table_policy.h"
+
+#include <absl/strings/str_split.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "node/access/dollar_fields.h"
+#include "node/tables/csv.h"
+#include "node/tables/parts.h"
+#include "node/tables/refusals.h"
+#include "node/tables/schema_tables.h"
+#include "node/tables/sight.h"
+#include "tests/unit/tables/few_records.h"
+
+namespace kimberlite::tables {
+namespace {
+
+using access::Reader;
+using access::Sight;
+
+class TablePolicyTest : public FewRecords {
+ protected:
+  TablePolicyTest() : FewRecords("2008-07-01T00:00:00Z") {
+    run("INSERT INTO certificates (key, number, state, exporter, importer, exporter_trader, issued, "
+        "weight_centicarats, value_cents) "
+        "VALUES ('BW-0000001', 'BW-0000001', 'issued', 'BW', 'EC', 'T', '2007-01-01', 100, 1000)");
+  }
+
+  /// Returns the result of a query as CSV, or the error, as a node would serve it to `reader`.
+  std::string query_as(const Reader& reader, const std::string& target) {
+    Database database = Database::open(folder_.path() / "tables.sqlite", Database::Mode::kRead).value();
+    EXPECT_TRUE(narrow(database, reader));
+    auto rows = read_as(database, reader, parse_question(target).value());
+    return rows ? to_csv(rows->page().value()) : rows.error().to_string();
+  }
+
+  const std::vector<Reader> readers_{{Sight::kEverything},
+                                     {Sight::kWithoutValues, "WDC"},
+                                     {Sight::kOwnParcels, "BW", "T"},
+                                     {Sight::kOwnApplication, "KE"},
+                                     {}};
+};
+
+TEST_F(TablePolicyTest, DeclaresExactlyTheExistingTablesAndColumns) {
+  ASSERT_TRUE(Refusals::open(folder_.path() / "refusals.sqlite"));
+  std::set<std::string> existing;
+  const auto add_columns = [&](const std::string& table, const std::string& condition) {
+    existing.insert(table);
+    const Answer answer = ask(*database_, parse_question(table + condition).value()).value();
+    for (const std::string& column : answer.columns) existing.insert(table + "." + column);
+  };
+  for (const Part& part : all_parts()) {
+    if (part.kind != "table" && part.kind != "view") continue;
+    existing.insert(part.name);
+    if (part.kind == "view" && !Visibility::of_file_owner().has_table(part.name)) continue;
+    const Statement select = database_->prepare("SELECT * FROM \"" + part.name + "\"").value();
+    for (int column = 0; column < select.columns(); ++column) existing.insert(part.name + "." + select.name(column));
+  }
+  add_columns("check", "?number=BW-0000001");
+  add_columns("trace", "?number=BW-0000001");
+  add_columns("search", "?text=1");
+  ASSERT_TRUE(add_refusals(*database_, folder_.path() / "refusals.sqlite"));
+  for (const char* table : {"refusals", "refusals_odd", "refusals_a24"}) add_columns(table, "");
+
+  std::set<std::string> declared;
+  for (const auto policies : {record_table_policies(), event_table_policies(), view_policies()})
+    for (const TablePolicy& policy : policies) {
+      const std::string table(policy.name);
+      declared.insert(table);
+      const std::string columns = std::string(policy.columns) + " " + std::string(policy.dollar_columns);
+      for (const auto column : absl::StrSplit(columns, ' ', absl::SkipEmpty()))
+        EXPECT_TRUE(declared.insert(table + "." + std::string(column)).second) << table << " repeats " << column;
+    }
+  for (const std::string& name : existing)
+    EXPECT_TRUE(declared.contains(name)) << name << " is invisible: declare it in node/tables/policy_*.cc";
+  for (const std::string& name : declared) EXPECT_TRUE(existing.contains(name)) << name << " does not exist";
+}
+
+TEST_F(TablePolicyTest, HidesUndeclaredTablesAndViews) {
+  run("CREATE TABLE event_secret AS SELECT 'hidden' AS text; CREATE VIEW secret AS SELECT * FROM event_secret");
+  for (const Reader& reader : readers_) {
+    for (const char* table : {"event_secret", "secret", "odd_prices", "duty_renew_key", "reader"})
+      EXPECT_THAT(query_as(reader, table), testing::ContainsRegex("NOT_FOUND|NOT_A_PARTICIPANT")) << table;
+    for (const char* target : {"", "misspelled"}) EXPECT_FALSE(query_as(reader, target).contains("secret")) << target;
+  }
+}
+
+TEST_F(TablePolicyTest, HidesUndeclaredColumns) {
+  for (const std::string table : {"certificates", "network"})
+    run("ALTER TABLE " + table + " ADD COLUMN secret_centicarats DEFAULT 424242");
+  run("DROP VIEW parcels; CREATE VIEW parcels AS SELECT * FROM certificates");
+  for (const Reader& reader : readers_) {
+    for (const char* target :
+         {"", "certificates", "certificates?sums=", "network", "parcels", "search?text=BW-0000001"})
+      EXPECT_THAT(query_as(reader, target), testing::Not(testing::ContainsRegex("secret|424242"))) << target;
+    for (const char* target : {"secret_centicarats=424242", "order=secret_centicarats", "sums=secret_centicarats"})
+      EXPECT_THAT(query_as(reader, std::string("network?") + target), testing::HasSubstr("has no column")) << target;
+  }
+  EXPECT_THAT(query_as({Sight::kOwnParcels, "BW", "T"}, "search?text=BW-0000001"), testing::HasSubstr("issued,BW"));
+}
+
+// The same records are served as tables and as protobuf messages, and both ways must hide the same data.
+TEST(TablePolicies, AgreeWithTheAccessRulesForRecords) {
+  const Visibility observer(Sight::kWithoutValues);
+  for (const RecordKind& kind : record_kinds())
+    for (const MessageTable& table : record_tables(kind)) {
+      EXPECT_EQ(may_ask({}, {.table = table.name}).has_value(), kind.option->open()) << table.name;
+      for (const Column& column : table.columns)
+        EXPECT_EQ(observer.column_access(table.name, column.name) == ColumnAccess::kMasked,
+                  access::is_dollar_field(*column.path.back()))
+            << table.name << "." << column.name << ": see node/access/dollar_fields.cc";
+    }
+}
+
+/// Expects every field in cents to be declared as a dollar field, including fields of nested lists, which have no
+/// column.
+void expect_cents_declared(const google::protobuf::Descriptor& type) {
+  for (int index = 0; index < type.field_count(); ++index) {
+    const google::protobuf::FieldDescriptor& field = *type.field(index);
+    if (field.name().ends_with("cents")) EXPECT_TRUE(access::is_dollar_field(field)) << field.full_name();
+    if (field.message_type() != nullptr) expect_cents_declared(*field.message_type());
+  }
+}
+
+TEST(TablePolicies, DeclareEveryAmountInCentsAsDollars) {
+  for (const RecordKind& kind : record_kinds()) expect_cents_declared(*kind.type);
+  for (const auto policies : {record_table_policies(), event_table_policies(), view_policies()})
+    for (const TablePolicy& policy : policies) {
+      // These two views withhold the totals that would disclose a price.
+      if (policy.name == "dollars" || policy.name == "published") continue;
+      EXPECT_FALSE(policy.columns.contains("cents")) << policy.name;
+    }
+}
+
+// The row filter skips members and anonymous clients, and derives views only for traders and observers.
+TEST(TablePolicies, UseOnlyRulesThatTheRowFilterEnforces) {
+  using enum RowRule::Kind;
+  for (const auto policies : {record_table_policies(), event_table_policies(), view_policies()})
+    for (const TablePolicy& policy : policies) {
+      EXPECT_THAT(policy.audience.member.kind, testing::AnyOf(kDenied, kAllRows)) << policy.name;
+      EXPECT_THAT(policy.audience.anonymous.kind, testing::AnyOf(kDenied, kAllRows)) << policy.name;
+      EXPECT_THAT(policy.audience.applicant.kind, testing::AnyOf(kDenied, kAllRows, kWhere)) << policy.name;
+    }
+}
+
+}  // namespace
+}  // namespace kimberlite::tables
