@@ -53,7 +53,7 @@ class ReadAccessTest : public testing::Test {
   World world_ = new_world();
 };
 
-TEST_F(ReadAccessTest, TheKeySaysWhatItsHolderSees) {
+TEST_F(ReadAccessTest, KeyKindDeterminesAccessScope) {
   for (const test::Signer& member : {root("BW"), body("EC"), node("AE")})
     EXPECT_EQ(reader(pass(member))->sight, Sight::kEverything);
   EXPECT_EQ(reader(pass(observer("WDC")))->sight, Sight::kWithoutValues);
@@ -107,7 +107,7 @@ TEST_F(ReadAccessTest, AFormerParticipantThatAppliesAgainIsAnApplicant) {
   EXPECT_FALSE(reader(pass(body("AE"))));
 }
 
-TEST_F(ReadAccessTest, WithoutAPassTheAddressCounts) {
+TEST_F(ReadAccessTest, AddressDeterminesScopeWithoutAToken) {
   EXPECT_EQ(reader("")->sight, Sight::kOpenRecords);
   EXPECT_EQ(reader("", false, "10.1.2.3")->sight, Sight::kEverything);
   EXPECT_EQ(reader("", true)->sight, Sight::kEverything);
@@ -115,7 +115,7 @@ TEST_F(ReadAccessTest, WithoutAPassTheAddressCounts) {
       << "who shows a key is its holder";
 }
 
-TEST_F(ReadAccessTest, AProxyOfThisMachineLetsInWhomTheOperatorNames) {
+TEST_F(ReadAccessTest, TrustsAProxyOnlyIfItsAddressIsConfigured) {
   const auto sight = [&](const ReaderAddresses& readers, const std::string& address, bool forwarded) {
     return reader({.address = boost::asio::ip::make_address(address), .forwarded = forwarded}, {readers})->sight;
   };
@@ -130,7 +130,7 @@ TEST_F(ReadAccessTest, AProxyOfThisMachineLetsInWhomTheOperatorNames) {
   EXPECT_EQ(sight(network, "10.2.0.7", true), Sight::kOpenRecords) << "who names a network names no proxy in it";
 }
 
-TEST_F(ReadAccessTest, WhoAsksInAForeignNameIsAStranger) {
+TEST_F(ReadAccessTest, UnknownHostNameMakesTheCallerAnonymous) {
   const auto asked_as = [&](const std::string& host, const std::string& pass = "") {
     return reader({boost::asio::ip::make_address("127.0.0.1"), pass, host}, {ReaderAddresses::programs_here()}).value();
   };
@@ -148,7 +148,7 @@ TEST_F(ReadAccessTest, WhoAsksInAForeignNameIsAStranger) {
   EXPECT_EQ(asked_as("node.ec.example").sight, Sight::kOpenRecords) << "another participant chooses his own names";
 }
 
-TEST_F(ReadAccessTest, OfficesOfItsParticipantAndProgramsOfItsMachineAreAtHome) {
+TEST_F(ReadAccessTest, OwnOfficesAndLocalProgramsAreLocal) {
   for (const bool is_public : {false, true}) {
     for (const test::Signer& own : {root("BW"), body("BW")}) EXPECT_TRUE(reader(pass(own), is_public)->is_at_home);
     for (const test::Signer& other : {root("EC"), body("EC"), trader("BW"), observer("WDC")})
@@ -167,14 +167,14 @@ TEST_F(ReadAccessTest, OfficesOfItsParticipantAndProgramsOfItsMachineAreAtHome) 
   }
 }
 
-TEST_F(ReadAccessTest, APassTellsUntilWhenItReads) {
+TEST_F(ReadAccessTest, TokenSetsTheReadersExpiry) {
   const std::string shown = pass(root("BW"));
   EXPECT_EQ(reader(shown)->until.value, kNow.value + kReadPassMs);
   EXPECT_EQ(reader(shown)->key, root("BW").key->public_key());
   EXPECT_EQ(reader(shown, true)->until.value, 0) << "where everybody reads it does not matter";
 }
 
-TEST_F(ReadAccessTest, AWrongPassIsRefusedWithItsCause) {
+TEST_F(ReadAccessTest, RejectsInvalidTokenWithItsCause) {
   expect_refused("no pass", "base64");
   expect_refused(pass(root("BW"), "BW", kReadPassMs, sha256("another network")), "it is for the network");
   expect_refused(pass(root("BW"), "EC"), "it is for the node of EC, this is that of BW");
@@ -189,7 +189,7 @@ TEST_F(ReadAccessTest, AWrongPassIsRefusedWithItsCause) {
   expect_refused(pass(trader("EC")), "was revoked");
 }
 
-TEST(ReaderTest, WhatEachMayReadOfTheState) {
+TEST(ReaderTest, ScopeDeterminesReadableRecords) {
   v1::CertificateRecord certificate;
   certificate.set_exporter("BW");
   certificate.set_exporter_trader("T1");
@@ -236,7 +236,7 @@ TEST(ReaderTest, ObserversReadRecordsWithoutTheirDollars) {
       << "a proof needs the whole record";
 }
 
-TEST(ReaderTest, ATraderReadsHisLicencesAndNotes) {
+TEST(ReaderTest, TraderReadsOwnLicencesAndNotes) {
   v1::TradeNoteRecord note;
   note.set_participant("BW");
   note.set_holder("T1");
@@ -251,7 +251,7 @@ TEST(ReaderTest, ATraderReadsHisLicencesAndNotes) {
   EXPECT_FALSE(may_read_record({Sight::kOwnParcels, "ZA", "T1"}, "licence/BW-L-1", licence.SerializeAsString()));
 }
 
-TEST(ReaderTest, AReportThatIsDiscussedIsForParticipantsAndItsTeam) {
+TEST(ReaderTest, UnpublishedReportIsLimitedToParticipantsAndTheTeam) {
   v1::ReviewRecord review;
   review.add_observers("WDC");
   const auto reads = [&](const Reader& reader, v1::ReviewState state) {

@@ -17,7 +17,7 @@ bool may_read(const std::vector<std::string>& readers, const std::string& caller
   });
 }
 
-TEST(ReaderAddresses, LocalIsThisMachineByWhateverAddress) {
+TEST(ReaderAddresses, LocalMatchesEveryAddressOfThisMachine) {
   for (const char* loopback : {"127.0.0.1", "127.0.0.2", "::1", "::ffff:127.0.0.1"})
     EXPECT_TRUE(may_read({"local"}, loopback)) << loopback;
   for (const char* other : {"192.0.2.1", "2001:db8::1", "::ffff:192.0.2.1", "0.0.0.0", "::"})
@@ -33,7 +33,7 @@ TEST(ReaderAddresses, LocalIsThisMachineByWhateverAddress) {
   }
 }
 
-TEST(ReaderAddresses, AddressesAndNetworksThatTheOperatorNames) {
+TEST(ReaderAddresses, MatchesConfiguredAddressesAndNetworks) {
   const std::vector<std::string> readers{"192.0.2.7", "10.2.0.0/16", "2001:db8:1::/48"};
   for (const char* named : {"192.0.2.7", "::ffff:192.0.2.7", "10.2.0.1", "10.2.255.255", "2001:db8:1:2::3"})
     EXPECT_TRUE(may_read(readers, named)) << named;
@@ -41,7 +41,7 @@ TEST(ReaderAddresses, AddressesAndNetworksThatTheOperatorNames) {
     EXPECT_FALSE(may_read(readers, other)) << other;
 }
 
-TEST(ReaderAddresses, WhatIsNoAddress) {
+TEST(ReaderAddresses, RejectsMalformedAddresses) {
   for (const char* text : {"", "localhost", "10.2.0.0/33", "10.2.0.0/", "10.2.0.0/x", "2001:db8::/129", "10.2/16"})
     EXPECT_FALSE(ReaderAddresses::parse(text)) << text;
 }

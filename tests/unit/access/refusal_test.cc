@@ -39,7 +39,7 @@ class RefusalTest : public testing::Test {
   World world_ = new_world();
 };
 
-TEST_F(RefusalTest, ATraderIsNotToldWhomAnothersCertificateNames) {
+TEST_F(RefusalTest, HidesPartiesOfAnotherTradersCertificate) {
   const ledger::Refusal refusal = told(trader("AE"), acknowledge(kNumber));
   EXPECT_EQ(refusal.reason, Reason::NOT_THE_IMPORTER);
   EXPECT_THAT(refusal.field, HasSubstr("number"));
@@ -67,7 +67,7 @@ TEST_F(RefusalTest, AnApplicantLearnsOnlyAboutItsOwnReviews) {
   }
 }
 
-TEST_F(RefusalTest, WhoeverMayReadItIsToldAll) {
+TEST_F(RefusalTest, KeepsMessageIfSignerMayReadTheRecord) {
   EXPECT_THAT(told(body("AE"), confirm(kNumber, "BW")).message, HasSubstr("EC"));
   accept(world_, trader("EC"), acknowledge(kNumber));
   EXPECT_THAT(told(trader("EC"), acknowledge(kNumber)).message, HasSubstr("acknowledged this certificate before"));
@@ -78,7 +78,7 @@ class PublicRefusalTest : public RefusalTest {
   PublicRefusalTest() : RefusalTest(v1::LOG_READERS_PUBLIC) {}
 };
 
-TEST_F(PublicRefusalTest, EverybodyIsToldWhereEverybodyReads) {
+TEST_F(PublicRefusalTest, KeepsMessageOnAPublicLog) {
   EXPECT_THAT(told(trader("AE"), acknowledge(kNumber)).message, HasSubstr("EC"));
 }
 

@@ -41,7 +41,7 @@ std::vector<std::string> names(const std::vector<Action>& actions) {
   return all;
 }
 
-TEST(StandIns, HaveTheFormsThatTheSchemaAsksFor) {
+TEST(Placeholders, PassTheSchemasFormatChecks) {
   for (const EventKind& kind : event_kinds()) {
     if (kind.option->on().empty()) continue;  // nobody tries what begins a record
     const std::unique_ptr<google::protobuf::Message> event(
@@ -52,7 +52,7 @@ TEST(StandIns, HaveTheFormsThatTheSchemaAsksFor) {
   }
 }
 
-TEST(Actions, CoverWhateverMayComeInAState) {
+TEST(Actions, CoverEveryEventAllowedInAState) {
   std::map<int, std::set<std::string, std::less<>>> wanted;
   for (const EventKind& kind : event_kinds())
     for (const int state : kind.option->from()) wanted[state].emplace(kind.name);
@@ -82,7 +82,7 @@ TEST(Actions, CoverWhateverMayComeInAState) {
   }
 }
 
-TEST(Actions, AreForTheKeyThatAsks) {
+TEST(Actions, DependOnTheSigningKey) {
   World world(small_genesis(rules_known()));
   const std::string record = "certificate/" + certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const auto importer = names(offered(world, body("EC"), record));
@@ -92,7 +92,7 @@ TEST(Actions, AreForTheKeyThatAsks) {
   EXPECT_THAT(names(offered(world, body("IN"), record)), Not(Contains("cert.lost")));
 }
 
-TEST(Actions, BeginWithWhatIsDeclaredAndNameWhatIsMissing) {
+TEST(Actions, PrefillDeclaredValuesAndListMissingFields) {
   World world(small_genesis(rules_known()));
   const std::string record = "certificate/" + certificate_in(world, v1::CERTIFICATE_STATE_ARRIVED);
   for (const Action& action : offered(world, body("EC"), record)) {
@@ -101,7 +101,7 @@ TEST(Actions, BeginWithWhatIsDeclaredAndNameWhatIsMissing) {
   }
 }
 
-TEST(Actions, AreThereForEveryRecordThatAnEventNeeds) {
+TEST(Actions, ExistForRecordsOtherThanCertificates) {
   World world(small_genesis(rules_known()));
   accept(
       world, root("IN"),
@@ -111,7 +111,7 @@ TEST(Actions, AreThereForEveryRecordThatAnEventNeeds) {
   EXPECT_THAT(names(offered(world, body("EC"), "motion/MO-1")), ElementsAre());
 }
 
-TEST(Actions, AreThoseOfTheRulesInForce) {
+TEST(Actions, FollowTheRulesVersionInForce) {
   for (std::uint32_t rules = 1; rules <= rules_known(); ++rules) {
     World world(small_genesis(rules));
     const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_ISSUED);
@@ -121,7 +121,7 @@ TEST(Actions, AreThoseOfTheRulesInForce) {
   }
 }
 
-TEST(NextSteps, NameWhoActs) {
+TEST(NextSteps, NameThePartyThatMustAct) {
   World world(small_genesis(rules_known()));
   const auto steps = [&](v1::CertificateState state) {
     std::string text;

@@ -32,7 +32,7 @@ class Completion : public testing::Test {
   World world_ = test::new_world();
 };
 
-TEST_F(Completion, AReceiptIsAsDeclared) {
+TEST_F(Completion, ReceiptDefaultsToDeclaredFigures) {
   test::certificate_in(world_, v1::CERTIFICATE_STATE_SHIPPED);
   EXPECT_EQ(filled(R"({"action":"receipt.confirm","number":"BW-0000001"})"),
             object(R"({"body":"EC-AUTHORITY","carats":"10000.00","usd":"1000000.00","parcels":2,"exporter":"BW"})"));
@@ -40,18 +40,18 @@ TEST_F(Completion, AReceiptIsAsDeclared) {
             object(R"({"body":"EC-AUTHORITY","usd":"1000000.00","parcels":2})"));
 }
 
-TEST_F(Completion, WhatWasTypedStaysAlsoIfItIsNothing) {
+TEST_F(Completion, KeepsAnExplicitZero) {
   test::certificate_in(world_, v1::CERTIFICATE_STATE_SHIPPED);
   EXPECT_EQ(filled(R"({"action":"receipt.acknowledge","number":"BW-0000001","parcels":0,"usd":"0","carats":null})"),
             object(R"({"carats":"10000.00"})"));
 }
 
-TEST_F(Completion, WhatTheLedgerDoesNotKnowStaysEmpty) {
+TEST_F(Completion, LeavesFieldsEmptyForUnknownCertificate) {
   EXPECT_EQ(filled(R"({"action":"receipt.acknowledge","number":"BW-0000099"})"), json::object());
   EXPECT_EQ(filled(R"({"action":"cert.ship","number":"BW-0000099"})"), json::object());
 }
 
-TEST_F(Completion, ACertificateIsOfTheOfficesDayIfTheNetworkAllowsIt) {
+TEST_F(Completion, UsesTheOfficesDateWithinTheAllowedSlack) {
   const Office east{.holder = "BW-AUTHORITY", .day = world_.today() + 1};
   const char* issue = R"({"action":"cert.issue","number":"BW-0000001"})";
   EXPECT_EQ(filled(issue, east).at("issue_date").as_string(), date(0)) << "no slack";
@@ -65,13 +65,13 @@ TEST_F(Completion, ACertificateIsOfTheOfficesDayIfTheNetworkAllowsIt) {
   EXPECT_EQ(filled(issue, paper).at("issue_date").as_string(), date(-9)) << "the file says when";
 }
 
-TEST_F(Completion, TheExpiryFollowsTheIssueThatWasTyped) {
+TEST_F(Completion, ComputesExpiryFromTheGivenIssueDate) {
   const json::object issue{{"action", "cert.issue"}, {"number", kNumber}, {"issue_date", date(-3)}};
   const auto completed = complete(world_.state(), world_.now(), {}, event_from_json(issue).value(), issue);
   EXPECT_EQ(completed.filled, (json::object{{"expiry_date", date(-3 + test::kValidityDays)}}));
 }
 
-TEST_F(Completion, ACorrectionOfOneKindOfGoodsNeedsNoLineForIt) {
+TEST_F(Completion, CorrectionUpdatesASingleHsLine) {
   test::certificate_in(world_, v1::CERTIFICATE_STATE_HELD);
   const json::object typed =
       object(R"({"action":"cert.correct","number":"BW-0000001","carats":"9999.00","cause":"typo"})");
@@ -80,7 +80,7 @@ TEST_F(Completion, ACorrectionOfOneKindOfGoodsNeedsNoLineForIt) {
   test::accept(world_, test::body("BW"), completed.event);
 }
 
-TEST_F(Completion, AReplacementIsTheLostOneAgain) {
+TEST_F(Completion, ReplacementCopiesTheLostCertificate) {
   test::certificate_in(world_, v1::CERTIFICATE_STATE_LOST);
   const json::object typed = object(R"({"action":"cert.replace","number":"BW-0000002","replaces":"BW-0000001"})");
   const Office office{.holder = "", .day = world_.today()};
@@ -88,7 +88,7 @@ TEST_F(Completion, AReplacementIsTheLostOneAgain) {
                complete(world_.state(), world_.now(), office, event_from_json(typed).value(), typed).event);
 }
 
-TEST_F(Completion, RulesBeginWithThisRelease) {
+TEST_F(Completion, RulesBeginDefaultsToThisRelease) {
   EXPECT_EQ(filled(R"({"action":"rules.begin","number":3})"), (json::object{{"release", release_version()}}));
 }
 

@@ -20,7 +20,7 @@ std::string doubts_of(const test::World& world, const test::Said& said, std::opt
   return names(doubts_about(world.state(), said.event, [&] { return usual; }));
 }
 
-TEST(Doubts, APriceOrWeightFarFromTheUsual) {
+TEST(Warnings, FlagOutlyingPriceOrWeight) {
   const test::World world = test::new_world();
   constexpr Usual kUsual{.carat_cents = 100'00, .weight_centicarats = 1'000'00};
   const auto issue = [&](std::int64_t carats, std::int64_t dollars) {
@@ -40,7 +40,7 @@ TEST(Doubts, APriceOrWeightFarFromTheUsual) {
   EXPECT_EQ(issue(9'999, 999'900), "");
 }
 
-TEST(Doubts, LessOrMoreThanDeclared) {
+TEST(Warnings, FlagReceiptThatDiffersFromDeclaration) {
   test::World world = test::new_world();
   test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const std::int64_t declared = test::kWeight;
@@ -53,7 +53,7 @@ TEST(Doubts, LessOrMoreThanDeclared) {
   EXPECT_EQ(doubts_of(world, test::confirm("BW-0000009", "EC")), "") << "nothing is declared";
 }
 
-TEST(Doubts, ASupplementComesToWhatArrivedBefore) {
+TEST(Warnings, AddSupplementToEarlierReceipt) {
   test::World world = test::new_world();
   test::certificate_in(world, v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
   const v1::CertificateRecord short_one = world.state().certificate("BW-0000001");
@@ -63,7 +63,7 @@ TEST(Doubts, ASupplementComesToWhatArrivedBefore) {
   EXPECT_EQ(doubts_of(world, test::supplement("BW-0000001", 10 * rest)), "more");
 }
 
-TEST(Doubts, AreSentencesWithTheirFigures) {
+TEST(Warnings, AreSentencesWithTheirFigures) {
   test::World world = test::new_world();
   test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const v1::Event receipt = test::with(test::acknowledge("BW-0000001", test::kWeight - 1234), {{"usd", "5.00"}});
@@ -72,7 +72,7 @@ TEST(Doubts, AreSentencesWithTheirFigures) {
             R"([{"doubt":"less","values":{"less":"12.34"},"text":"That is 12.34 ct less than declared."}])");
 }
 
-TEST(Doubts, ARegisterTellsWhatIsUsualInIt) {
+TEST(Warnings, UseMediansOfTheImportedRegister) {
   const test::World world = test::new_world();
   std::vector<v1::Event> events;
   for (const std::int64_t dollars : {100, 110, 90, 105, 10})

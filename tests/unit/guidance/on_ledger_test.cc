@@ -15,7 +15,7 @@ bool known(const World& world, const test::Said& said) {
   return is_on_ledger(world.state(), said.event);
 }
 
-TEST(OnLedger, AnIssueThatSaysTheSame) {
+TEST(OnLedger, MatchesIssueWithTheSameFields) {
   World world = test::new_world();
   const v1::CertificateIssue issue = test::production(world, kNumber, "EC");
   EXPECT_FALSE(known(world, issue)) << "nobody issued it";
@@ -31,7 +31,7 @@ TEST(OnLedger, AnIssueThatSaysTheSame) {
     EXPECT_FALSE(known(world, test::with(issue, change))) << boost::json::serialize(change);
 }
 
-TEST(OnLedger, AStepThatWasTakenAndNoOther) {
+TEST(OnLedger, MatchesOnlyEventsInTheHistory) {
   World world = test::new_world();
   test::certificate_in(world, v1::CERTIFICATE_STATE_ISSUED);
   EXPECT_FALSE(known(world, test::ship(kNumber)));
@@ -42,7 +42,7 @@ TEST(OnLedger, AStepThatWasTakenAndNoOther) {
   EXPECT_FALSE(known(later, test::lost(kNumber)));
 }
 
-TEST(OnLedger, AReceiptOfTheSameFigures) {
+TEST(OnLedger, MatchesReceiptWithTheSameFigures) {
   World world = test::new_world();
   test::certificate_in(world, v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
   const std::int64_t received = world.state().certificate(kNumber).received_centicarats();
@@ -53,7 +53,7 @@ TEST(OnLedger, AReceiptOfTheSameFigures) {
   EXPECT_FALSE(known(world, test::with(receipt, {{"carats", nullptr}}))) << "left out, it is as declared: all of it";
 }
 
-TEST(OnLedger, ANumberOfAReplacementIsUsedForSomethingElse) {
+TEST(OnLedger, IssueDoesNotMatchAReplacement) {
   World world = test::new_world();
   test::certificate_in(world, v1::CERTIFICATE_STATE_LOST);
   test::accept(world, test::body("BW"), test::replace(world, "BW-0000002", kNumber, "EC"));

@@ -27,7 +27,7 @@ std::string said(const PaperJudgement& judgement) {
   return filled_in(judgement.text, judgement) + " " + filled_in(words_of(judgement.verdict).order(), judgement);
 }
 
-TEST(Paper, IsWorthWhatTheSchemaSaysOfItsState) {
+TEST(PrintedCertificates, HasTheSchemasVerdictForItsState) {
   std::set<int> verdicts;
   for (const v1::CertificateState state : all_states(rules_known())) {
     SCOPED_TRACE(v1::CertificateState_Name(state));
@@ -47,7 +47,7 @@ TEST(Paper, IsWorthWhatTheSchemaSaysOfItsState) {
   EXPECT_TRUE(verdicts.contains(v1::PAPER_VERDICT_SEIZED));
 }
 
-TEST(Paper, NamesWhoBroughtItThereAndWhen) {
+TEST(PrintedCertificates, NamesSignerAndTimeOfTheStateChange) {
   World world(small_genesis(rules_known()));
   const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_HELD);
   const TimeMs held = world.now();
@@ -61,7 +61,7 @@ TEST(Paper, NamesWhoBroughtItThereAndWhen) {
   EXPECT_EQ(judgement.at, held);
 }
 
-TEST(Paper, ExpiresByTheDayAlone) {
+TEST(PrintedCertificates, ExpiresByDateUnlessShipped) {
   World world(small_genesis(rules_known()));
   const std::string issued = certificate_in(world, v1::CERTIFICATE_STATE_ISSUED);
   world.advance_days(60);
@@ -97,7 +97,7 @@ class LoggedWorld {
   std::map<Digest, v1::Envelope> log_;
 };
 
-TEST(Paper, WithAnotherWeightIsCorrectedOnlyIfTheLedgerHeldThatWeight) {
+TEST(PrintedCertificates, WithAnotherWeightIsCorrectedOnlyIfTheLedgerHeldThatWeight) {
   for (std::uint32_t rules = 1; rules <= rules_known(); ++rules) {
     SCOPED_TRACE(rules);
     LoggedWorld ledger(rules);
@@ -114,7 +114,7 @@ TEST(Paper, WithAnotherWeightIsCorrectedOnlyIfTheLedgerHeldThatWeight) {
   }
 }
 
-TEST(Paper, AReplacementKeepsTheWeightWithWhichItWasIssued) {
+TEST(PrintedCertificates, AReplacementKeepsTheWeightWithWhichItWasIssued) {
   LoggedWorld ledger(rules_known());
   World& world = ledger.world;
   const std::string lost_number = certificate_in(world, v1::CERTIFICATE_STATE_LOST);
@@ -126,7 +126,7 @@ TEST(Paper, AReplacementKeepsTheWeightWithWhichItWasIssued) {
   EXPECT_EQ(ledger.verdict(number, kWeight + 5), v1::PAPER_VERDICT_ALTERED);
 }
 
-TEST(Paper, AWeightOfAnotherCertificateInTheSameEnvelopeIsAltered) {
+TEST(PrintedCertificates, AWeightOfAnotherCertificateInTheSameEnvelopeIsAltered) {
   LoggedWorld ledger(rules_known());
   World& world = ledger.world;
   const std::vector<v1::Event> both{event_of(production(world, kNumber, "EC")),
@@ -139,7 +139,7 @@ TEST(Paper, AWeightOfAnotherCertificateInTheSameEnvelopeIsAltered) {
   EXPECT_EQ(ledger.verdict(kNumber, 2 * kWeight), v1::PAPER_VERDICT_ALTERED);
 }
 
-TEST(Paper, OfAnExporterThatMayNotTradeIsNotCleared) {
+TEST(PrintedCertificates, OfAnExporterThatMayNotTradeIsNotCleared) {
   World world(small_genesis(rules_known()));
   const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_ISSUED);
   ASSERT_EQ(world.submit(root("BW"), impose("M-BW", "BW", v1::MEASURE_KIND_SELF_SUSPENSION, "BW")).verdict(),
@@ -147,7 +147,7 @@ TEST(Paper, OfAnExporterThatMayNotTradeIsNotCleared) {
   EXPECT_EQ(judged(world, number).verdict, v1::PAPER_VERDICT_NOT_CLEARED);
 }
 
-TEST(Paper, ThatBearsTheNumberOfAnotherWarnsOfBoth) {
+TEST(PrintedCertificates, WarnsIfASecondCopyWasReported) {
   World world(small_genesis(rules_known()));
   const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const Said report = R"({"action":"cert.second_paper","found":"IN PORT"})";
@@ -155,13 +155,13 @@ TEST(Paper, ThatBearsTheNumberOfAnotherWarnsOfBoth) {
   EXPECT_EQ(judged(world, number).verdict, v1::PAPER_VERDICT_SECOND_PAPER);
 }
 
-TEST(Paper, ThatNobodyIssuedIsDeniedOnlyByWhoHearsAll) {
+TEST(PrintedCertificates, IsReportedAsNotIssuedOnlyFromCurrentState) {
   const World world(small_genesis(rules_known()));
   EXPECT_EQ(judged(world, "BW-0999999").verdict, v1::PAPER_VERDICT_NOT_ISSUED);
   EXPECT_EQ(judged(world, "BW-0999999", {}, false).verdict, v1::PAPER_VERDICT_CANNOT_TELL);
 }
 
-TEST(Paper, OfWhichTheNodeHeardNothingNewIsNotCalledValid) {
+TEST(PrintedCertificates, IsNotReportedAsValidFromStaleState) {
   World world(small_genesis(rules_known()));
   const std::string shipped = certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   EXPECT_EQ(judged(world, shipped, {}, false).verdict, v1::PAPER_VERDICT_CANNOT_TELL);

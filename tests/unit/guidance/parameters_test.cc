@@ -14,7 +14,7 @@ using test::accept;
 using test::root;
 using test::with;
 
-TEST(ParametersInForce, EachChangesWhenItsMotionSaysSo) {
+TEST(ParametersInForce, ChangeAtTheTimeSetByTheMotion) {
   test::World world = test::new_world();
   for (const ParameterRange& range : parameter_ranges()) {
     if (parameter_since(range.name) > ledger::rules_known()) continue;

@@ -32,7 +32,7 @@ class Columns : public testing::Test {
   Database database_ = Database::open(test::year_tables(), Database::Mode::kRead).value();
 };
 
-TEST_F(Columns, MayBeAskedForEachValueThatTheyHave) {
+TEST_F(Columns, AcceptEveryStoredValueInConditions) {
   const Answer tables = ask(database_, {}).value();
   ASSERT_GT(tables.rows.size(), 100U);
   for (const auto& table : tables.rows) {
@@ -50,7 +50,7 @@ TEST_F(Columns, MayBeAskedForEachValueThatTheyHave) {
   }
 }
 
-TEST_F(Columns, RefuseWhatNoRowCanHave) {
+TEST_F(Columns, RejectImpossibleValues) {
   EXPECT_THAT(refusal("certificates?state=sent"), HasSubstr("is one of pending_coapproval, issued,"));
   EXPECT_THAT(refusal("certificates?issued.from=23.12.2007"), HasSubstr("2007-01-31"));
   EXPECT_THAT(refusal("certificates?issued.from=2007-13-45"), HasSubstr("2007-01-31"));
@@ -61,7 +61,7 @@ TEST_F(Columns, RefuseWhatNoRowCanHave) {
   EXPECT_EQ(refusal("today?participant=BW&duty=to+dance"), "0 rows") << "nobody knows all duties";
 }
 
-TEST_F(Columns, TakeADayForAllOfIt) {
+TEST_F(Columns, MatchADateAsTheWholeDay) {
   const Answer any = ask(database_, {.table = "events", .order = "-at", .limit = 1}).value();
   const std::string time = any.rows[0][3].text;
   const std::string day = time.substr(0, 10);
@@ -73,7 +73,7 @@ TEST_F(Columns, TakeADayForAllOfIt) {
   EXPECT_LT(count("events?at.to=2007-03"), count("events?at.to=2007-04"));
 }
 
-TEST_F(Columns, TakeStatesInLettersOfAnySize) {
+TEST_F(Columns, MatchStatesInAnyLetterCase) {
   const std::size_t confirmed = count("certificates?state=confirmed");
   EXPECT_GT(confirmed, 0U);
   EXPECT_EQ(count("certificates?state=CONFIRMED"), confirmed);

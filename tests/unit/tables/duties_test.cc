@@ -294,7 +294,7 @@ std::string due(PlayedTables& played, const Play& play, const std::string& duty)
   return rows.empty() ? "none" : rows.front();
 }
 
-TEST(Duties, EachBeginsByAnEventAndEndsByTheOneThatTheTablesName) {
+TEST(Duties, StartAndEndWithTheDeclaredEvents) {
   std::map<std::string, std::string> ends;
   for (const std::string& row : PlayedTables(genesis()).rows("SELECT DISTINCT event, duty FROM duties")) {
     const std::size_t blank = row.find(' ');
@@ -336,7 +336,7 @@ void play(PlayedTables& played, const std::vector<Act>& acts) {
   for (const Act& act : acts) act.play(played);
 }
 
-TEST(Duties, NobodyActsInItsOwnCase) {
+TEST(Duties, AreNotAssignedToThePartyConcerned) {
   PlayedTables played(genesis());
   play(played, {{root("EC"), dated(kInvite, {{"from_date", 10}, {"to_date", 14}})},
                 {observer("GW"), indication("CI-EC", "EC")},
@@ -349,7 +349,7 @@ TEST(Duties, NobodyActsInItsOwnCase) {
   EXPECT_EQ(who(played, "CI-ZA"), Lines{"EC indication to weigh"}) << "it is about who leads the group";
 }
 
-TEST(Duties, EndForWhomeverDidHisPart) {
+TEST(Duties, EndForEachPartyThatHasActed) {
   PlayedTables played(genesis());
   play(played, {{root("EC"), appoint("WGM", "IN")}, {root("GH"), planned}});
   EXPECT_EQ(who(played, "AP-1"), (Lines{"EC plan to agree", "IN plan to agree"}));
@@ -364,7 +364,7 @@ TEST(Duties, EndForWhomeverDidHisPart) {
   EXPECT_EQ(who(played, "MO-1").size(), all - 2);
 }
 
-TEST(Duties, GoToAndFroWhileAnIndicationIsTalkedAbout) {
+TEST(Duties, AlternateDuringAnIndicationsDialogue) {
   PlayedTables played(genesis());
   const Act asks{root("EC"), weighed("asked")};
   const Act answers{root("GH"), kNote};
@@ -376,7 +376,7 @@ TEST(Duties, GoToAndFroWhileAnIndicationIsTalkedAbout) {
   EXPECT_EQ(who(played, "CI-1"), Lines{"GH indication to answer"});
 }
 
-TEST(Duties, OfAGroupAreThoseOfWhoLeadsIt) {
+TEST(Duties, OfAGroupFallToItsChair) {
   PlayedTables played(genesis());
   play(played, {{root("EC"), appoint("WGM", "ZA")},
                 {root("BW"), with(kQuestion, {{"addressee", "WGM"}})},
@@ -387,7 +387,7 @@ TEST(Duties, OfAGroupAreThoseOfWhoLeadsIt) {
   EXPECT_EQ(who(played, "R-1"), Lines{"EC recommendation to verify"}) << "nobody verifies what it did itself";
 }
 
-TEST(Duties, OfWhoBecamePartOfAnotherAreTheOthers) {
+TEST(Duties, OfAMergedParticipantFallToItsSuccessor) {
   PlayedTables played(genesis());
   play(played, {{body("BW"), [](World& world) { return Said(production(world, kNumber, "ZA")); }},
                 {body("BW"), ship(kNumber)}});
@@ -396,7 +396,7 @@ TEST(Duties, OfWhoBecamePartOfAnotherAreTheOthers) {
   EXPECT_EQ(who(played, kNumber), Lines{"EC to arrive"});
 }
 
-TEST(Duties, AMotionSaysHowManySupportItAndHowManyMust) {
+TEST(Duties, ShowSupportsGivenAndNeeded) {
   v1::Genesis of_all = genesis();
   of_all.mutable_parameters()->clear_written_quorum();
   PlayedTables played(of_all);
@@ -407,7 +407,7 @@ TEST(Duties, AMotionSaysHowManySupportItAndHowManyMust) {
   EXPECT_EQ(supports(), Lines{"1 of 4 supports"}) << "seven are on the roll";
 }
 
-TEST(Duties, ADecisionWaitsForWhoProposedIt) {
+TEST(Duties, AssignAnAdoptedDecisionToItsAuthor) {
   v1::Genesis newer = small_genesis(3);
   newer.mutable_parameters()->set_written_quorum(0);
   PlayedTables played(newer);
@@ -429,7 +429,7 @@ TEST(Duties, ADecisionWaitsForWhoProposedIt) {
   EXPECT_EQ(matters(), Lines{});
 }
 
-TEST(Duties, EachReportOfAPaperIsAnsweredByWhomItConcerns) {
+TEST(Duties, TrackEachIncidentReportSeparately) {
   PlayedTables played(small_genesis(3));
   const std::string forged = "GH-9999999";
   play(played, {{body("EC"), incident(forged)}, Act(1), {root("GH"), kAnswerIncident}, Act(1)});
@@ -485,7 +485,7 @@ TEST(Duties, ReportsAreOwedSinceTheLedgerBegan) {
   EXPECT_EQ(owed().back(), "2007Q2 2007-08-31 0 " + report + " ") << "a quarter that has just ended";
 }
 
-TEST(RootKeys, ShowForAMonthWhatTheySigned) {
+TEST(RootKeys, ListSignedEventsForThirtyDays) {
   PlayedTables played(genesis());
   const auto uses = [&] { return played.rows("SELECT participant, action FROM root_key_uses ORDER BY at"); };
   EXPECT_EQ(uses(), Lines{});
@@ -506,7 +506,7 @@ TEST(Duties, ReadOnlyTheIndexOfCertificates) {
   EXPECT_GT(read, 0U);
 }
 
-TEST(Duties, HaveWordsOnThePages) {
+TEST(Duties, HaveTextsInTheWebConsole) {
   std::string words;
   for (const std::string name : {"words_en", "words_en_public"}) {
     std::ifstream file(std::string(KIMBERLITE_SOURCE_DIR) + "/node/console/words/" + name + ".ts");

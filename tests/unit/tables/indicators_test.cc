@@ -63,7 +63,7 @@ TEST_F(IndicatorsTest, AReplacedReportStaysPublishedUntilTheNewOneIs) {
   EXPECT_EQ(published("2008-08-02T00:00:00Z"), 120);
 }
 
-TEST_F(IndicatorsTest, EachIsThereOrSaysWhyNot) {
+TEST_F(IndicatorsTest, FindNothingOnAnEmptyLedger) {
   auto rows = database_->prepare("SELECT indicator FROM indicators WHERE not_here IS NULL ORDER BY 1");
   int here = 0;
   for (auto more = rows->step(); more && *more; more = rows->step(), ++here) EXPECT_EQ(found(rows->text(0)), Lines());
@@ -83,7 +83,7 @@ TEST_F(IndicatorsTest, A02ValueThatChangesOnTheWay) {
   EXPECT_EQ(found("A02"), Lines{"EC/AE 2007Q1 65.22"});
 }
 
-TEST_F(IndicatorsTest, A04CaratsThatNeverWere) {
+TEST_F(IndicatorsTest, A04OverdrawnCarats) {
   change(certificate("2007-02-01", 1'000, 1), "drawn_centicarats = 1250");
   EXPECT_EQ(found("A04"), Lines{"EC-1000001  -2.50"});
 }
@@ -101,7 +101,7 @@ TEST_F(IndicatorsTest, A05MoreExportedThanMined) {
   EXPECT_EQ(found("A05"), Lines{"EC 2007 125.00"});
 }
 
-TEST_F(IndicatorsTest, A08AFlowThatGrowsAtOnce) {
+TEST_F(IndicatorsTest, A08SuddenGrowthOfAFlow) {
   const int thousands[] = {120, 131, 118, 125, 122, 129, 124, 127, 171};
   for (int month = 1; month <= 9; ++month)
     certificate("2007-0" + std::to_string(month) + "-03", thousands[month - 1] * 100'000LL, 1);
@@ -182,7 +182,7 @@ TEST_F(IndicatorsTest, A23UnsortedGoods) {
   EXPECT_EQ(found("A23"), Lines{"EC 2007 45.00"});
 }
 
-TEST_F(IndicatorsTest, A24ManyIncidentsAtOnce) {
+TEST_F(IndicatorsTest, A24BurstOfIncidents) {
   const auto report = [&](const std::string& day, int count) {
     for (int i = 0; i < count; ++i)
       run("INSERT INTO incidents_reports(key, entry, reporter, at) VALUES ('" + std::to_string(++last_) +
@@ -219,7 +219,7 @@ TEST_F(IndicatorsTest, A27ManyVoided) {
   EXPECT_EQ(found("A27"), Lines{"ANTWERP 2007Q1 12.07"});
 }
 
-TEST_F(IndicatorsTest, A29NeedsThatNobodyOffersHelpFor) {
+TEST_F(IndicatorsTest, A29NeedsWithoutOffers) {
   need("TA-1", "2007-12-31");
   need("TA-2", "2008-01-10");
   need("TA-3", "2007-12-31");
@@ -246,7 +246,7 @@ TEST_F(IndicatorsTest, A31NeedsWhoseOffersHaveLapsed) {
   EXPECT_EQ(found("A31"), Lines());
 }
 
-TEST_F(IndicatorsTest, A28ValueThatSlidesBetweenLegs) {
+TEST_F(IndicatorsTest, A28PriceChangeOnReexport) {
   const std::string dear = certificate("2007-02-01", 400'000, 52'444'000);
   const std::string cheap = certificate("2007-02-01", 600'000, 12'858'000);
   const std::string out = certificate("2007-05-01", 1'000'000, 39'000'000);

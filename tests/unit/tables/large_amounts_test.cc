@@ -11,7 +11,7 @@
 namespace kimberlite::tables {
 namespace {
 
-TEST(LargeAmounts, OverflowNoSum) {
+TEST(LargeAmounts, DoNotOverflowAnyQuery) {
   const test::TemporaryFolder folder;
   const auto file = folder.path() / "large.sqlite";
   std::filesystem::copy_file(test::year_tables(), file);

@@ -251,7 +251,7 @@ class OddThingsTest : public testing::Test {
   std::unique_ptr<Database> database_;
 };
 
-TEST_F(OddThingsTest, WhatIsKeptIsWhatWouldBeCounted) {
+TEST_F(OddThingsTest, CountersMatchARecomputation) {
   const auto kept =
       rows("SELECT replace(name, '_counted', '') FROM sqlite_schema WHERE name LIKE '%~_counted' ESCAPE '~'");
   EXPECT_GT(kept.size(), 5U);
@@ -312,7 +312,7 @@ TEST_F(OddThingsTest, ObserversGetAllFiguresExceptDollars) {
             std::vector<std::string>{"1,"});
 }
 
-TEST_F(OddThingsTest, EachIsAsItIsDefined) {
+TEST_F(OddThingsTest, IndicatorsMatchTheReferenceDefinitions) {
   std::stringstream definitions;
   definitions << std::ifstream(KIMBERLITE_SOURCE_DIR "/tests/unit/tables/odd_things.sql").rdbuf();
   run(definitions.str());

@@ -48,7 +48,7 @@ void change(World& world, std::string_view parameter, std::int64_t value, int da
                                               {"motion", world.adopt(subject)}}));
 }
 
-TEST(ParametersNow, AreThoseByWhichTheRulesDecide) {
+TEST(ParametersNow, MatchTheLedgerRules) {
   PlayedTables played(small_genesis(ledger::kUsualRules));
   const std::string before = by_rules(played.world);
   EXPECT_EQ(by_tables(played), before);
@@ -75,7 +75,7 @@ TEST(ParametersNow, AreThoseByWhichTheRulesDecide) {
   EXPECT_NE(earlier.find("validity_days=7 "), std::string::npos) << earlier;
 }
 
-TEST(ParametersNow, SayUntilWhenAReceiptIsDue) {
+TEST(ParametersNow, DetermineTheReceiptDeadline) {
   PlayedTables played(small_genesis(2));
   accept(played.world, body("BW"), event_of(production(played.world, kNumber, "EC")));
   accept(played.world, body("BW"), ship(kNumber));

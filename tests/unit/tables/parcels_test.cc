@@ -28,7 +28,7 @@ class ParcelsTest : public testing::Test {
   Database database_ = Database::open(test::year_tables(), Database::Mode::kRead).value();
 };
 
-TEST_F(ParcelsTest, AreFoundByWhatStandsOnThem) {
+TEST_F(ParcelsTest, AreFoundByNumberSealOrTrader) {
   const std::set<std::string> one{"BW-0002601"};
   for (const char* typed : {"BW-0002601", "bw 0002601", "BW-2601"})
     EXPECT_EQ(column("search?text=" + std::string(typed), "number"), one) << typed;
@@ -43,7 +43,7 @@ TEST_F(ParcelsTest, AreFoundByWhatStandsOnThem) {
 }
 
 // Counted as the rules count it: what was received of a certificate, and not drawn from it.
-TEST_F(ParcelsTest, CanBeExportedAgainAsLongAsSomethingIsLeft) {
+TEST_F(ParcelsTest, StockIsReceivedMinusDrawnWeight) {
   std::int64_t left = 0;
   for (const char* state : {"confirmed", "confirmed_short"}) {
     const Answer sums = answer("certificates?importer=EC&sums=&state=" + std::string(state));

@@ -13,7 +13,7 @@
 namespace kimberlite::tables {
 namespace {
 
-TEST(Parts, WhatNeitherTheLogNorTheStateFillsHasAViewThatCountsIt) {
+TEST(SchemaObjectsTest, EveryDerivedTableHasARecomputingView) {
   // The epoch links fill recovery_signatures each time the tables are opened.
   std::set<std::string> filled{"events", "recovery_signatures", "tables"};
   for (const RecordKind& kind : record_kinds())
@@ -32,13 +32,13 @@ TEST(Parts, WhatNeitherTheLogNorTheStateFillsHasAViewThatCountsIt) {
 
 // SQLite reads all statements before it opens a file, and one that it does not understand locks up the whole. Views are
 // understood when they are asked.
-TEST(Parts, TriggersAreReadByTheOldestSqliteThatTheManualNames) {
+TEST(SchemaObjectsTest, TriggersParseInTheOldestSupportedSqlite) {
   for (const Part& part : all_parts())
     if (part.kind == "trigger")
       EXPECT_EQ(part.statement.find("ON CONFLICT DO"), std::string::npos) << part.name << ": name the key, as for 3.34";
 }
 
-TEST(Parts, TablesThatStayKeepTheirRowsAndTheirIndexes) {
+TEST(SchemaObjectsTest, UnchangedTablesKeepRowsAndIndexes) {
   auto database = Database::open(":memory:", Database::Mode::kWrite);
   const Part kept{"table", "kept", "CREATE TABLE kept (a)"};
   const Part index{"index", "kept_by_a", "CREATE INDEX kept_by_a ON kept (a)"};

@@ -58,7 +58,7 @@ class DollarSpans : public FewRecords {
   int last_{};
 };
 
-TEST_F(DollarSpans, GrowUntilThreeCertificatesStandBesideTheLargestPartner) {
+TEST_F(DollarSpans, GrowToThreeCertificatesBesidesTheLargestPartners) {
   ship("2007-02-01", {"EC", "EC", "EC", "EC", "EC", "IN", "AE"});
   EXPECT_THAT(spans(), IsEmpty());
   ship("2007-05-01", {"IN"});

@@ -57,7 +57,7 @@ TEST_F(QuestionTest, ConditionsOrderAndPages) {
   EXPECT_EQ(numbers("parcels?order=note"), "ABC") << "what has none comes last";
 }
 
-TEST_F(QuestionTest, NumbersAndTextsCompareWithTheirLike) {
+TEST_F(QuestionTest, ComparesComputedColumnsByCellType) {
   ASSERT_TRUE(
       database_->run("CREATE VIEW years AS SELECT number, substr('2007-01-01', 1, 4) AS year, carats * 2 AS twice, "
                      "carats FROM parcels"));
@@ -68,7 +68,7 @@ TEST_F(QuestionTest, NumbersAndTextsCompareWithTheirLike) {
   EXPECT_EQ(numbers("years?carats.from=6"), "B");
 }
 
-TEST_F(QuestionTest, WhatSomebodyTypedIsNeverPartOfAStatement) {
+TEST_F(QuestionTest, ResistsSqlInjection) {
   EXPECT_EQ(numbers("parcels?number=%27%20OR%20%271%27%3D%271"), "");
   for (const char* target : {"parcels%20p", "parcels\"; DROP TABLE parcels; --", "sqlite_schema", "pragma_table_info"})
     EXPECT_EQ(ask(target).error().reason, Reason::NOT_FOUND) << target;
@@ -77,7 +77,7 @@ TEST_F(QuestionTest, WhatSomebodyTypedIsNeverPartOfAStatement) {
   EXPECT_EQ(numbers("parcels"), "ABC");
 }
 
-TEST_F(QuestionTest, FaultsNameWhatIsAllowed) {
+TEST_F(QuestionTest, ErrorsNameTheAllowedValues) {
   ASSERT_TRUE(database_->run("CREATE TABLE traders (name TEXT)"));
   EXPECT_THAT(numbers("parcel"), HasSubstr("is none of parcels."));
   EXPECT_THAT(numbers("shipments"), HasSubstr("is none of parcels, tables, traders."));
@@ -90,7 +90,7 @@ TEST_F(QuestionTest, FaultsNameWhatIsAllowed) {
   EXPECT_THAT(numbers("trace"), HasSubstr("the number of a certificate"));
 }
 
-TEST_F(QuestionTest, ATargetIsReadAsItWasWritten) {
+TEST_F(QuestionTest, UrlFormRoundTrips) {
   Question question;
   question.table = "parcels";
   question.conditions = {{"note", "a&b=c %+\"\xc3\xa9", Condition::Kind::kEquals},
@@ -107,11 +107,11 @@ TEST_F(QuestionTest, ATargetIsReadAsItWasWritten) {
   EXPECT_EQ(read->conditions[1].kind, Condition::Kind::kFrom);
 }
 
-TEST_F(QuestionTest, CellsOfSpreadsheetsStayText) {
+TEST_F(QuestionTest, CsvEscapesFormulas) {
   EXPECT_EQ(to_csv(*ask("parcels")), "number,carats,note\r\nA,5,\"'=1+1\"\r\nB,20,\"a, \"\"b\"\"\"\r\nC,-7,\r\n");
 }
 
-TEST_F(QuestionTest, SheetsAreForPeople) {
+TEST_F(QuestionTest, SheetUsesNamesAndDecimals) {
   const Answer answer{.columns = {"exporter", "weight_centicarats", "note"},
                       .rows = {{{"CI", false, false}, {"123456", false, true}, {"=1", false, false}},
                                {{"EC", false, false}, {"", true, false}, {"CI", false, false}}}};
@@ -121,7 +121,7 @@ TEST_F(QuestionTest, SheetsAreForPeople) {
             "exporter,weight ct,note\r\nC\xc3\xb4te d'Ivoire,1234.56,\"'=1\"\r\nEC,,CI\r\n");
 }
 
-TEST_F(QuestionTest, SumsAreOfAllRows) {
+TEST_F(QuestionTest, SumsCoverAllMatchingRows) {
   ASSERT_TRUE(
       database_->run("CREATE VIEW weights AS SELECT note IS NULL AS bare, carats AS centicarats, carats AS "
                      "price_cents FROM parcels UNION ALL SELECT 1, 9223372036854775807, 1"));
@@ -132,7 +132,7 @@ TEST_F(QuestionTest, SumsAreOfAllRows) {
   EXPECT_THAT(numbers("weights?sums=colour"), HasSubstr("has no column"));
 }
 
-TEST_F(QuestionTest, ALaterRowShiftsNoPage) {
+TEST_F(QuestionTest, InsertedRowsDoNotShiftPages) {
   ASSERT_TRUE(
       database_->run("CREATE TABLE papers (key TEXT PRIMARY KEY, issued TEXT, carats INTEGER) WITHOUT ROWID;"
                      "INSERT INTO papers VALUES ('A', '2007-01-01', 9), ('B', '2007-01-02', 10),"
@@ -158,7 +158,7 @@ TEST_F(QuestionTest, ALaterRowShiftsNoPage) {
   EXPECT_THAT(numbers("papers?order=key&after=A"), HasSubstr("the link `next`"));
 }
 
-TEST_F(QuestionTest, AllRowsAreThoseOfOneState) {
+TEST_F(QuestionTest, StreamsRowsFromOneSnapshot) {
   ASSERT_TRUE(database_->run("PRAGMA journal_mode = WAL"));
   auto reader = test::must(Database::open(folder_.path() / "t.sqlite", Database::Mode::kRead));
   auto rows = test::must(Rows::open(*reader, test::must(parse_question("parcels?format=csv")).value()));
@@ -171,7 +171,7 @@ TEST_F(QuestionTest, AllRowsAreThoseOfOneState) {
   EXPECT_FALSE(rest->more);
 }
 
-TEST_F(QuestionTest, PeopleReadCaratsAndDollars) {
+TEST_F(QuestionTest, FormatsCaratsAndDollars) {
   const Answer answer{.columns = {"weight_centicarats", "value_cents", "number"},
                       .rows = {{{"5", false, true}, {"123456789", false, true}, {"1000", false, true}},
                                {{"-100000", false, true}, {"", true, false}, {"a_b", false, false}}}};
@@ -185,7 +185,7 @@ TEST_F(QuestionTest, PeopleReadCaratsAndDollars) {
   EXPECT_EQ(readable_cell(answer, 1, 2), "a_b");
 }
 
-TEST_F(QuestionTest, JsonIsReadAsItWasWritten) {
+TEST_F(QuestionTest, JsonRoundTrips) {
   const auto answer = ask("parcels?limit=2");
   const auto read = test::must(answer_of_json(to_json(*answer)));
   EXPECT_EQ(to_json(*read), to_json(*answer));
@@ -197,7 +197,7 @@ TEST_F(QuestionTest, JsonIsReadAsItWasWritten) {
 }
 
 /// The pages write the same cells: tests/browser/csv.test.mjs.
-TEST(Csv, NoTextBecomesAFormulaWhateverSeparatesCells) {
+TEST(Csv, EscapesFormulasForEverySeparator) {
   std::ifstream file(KIMBERLITE_SOURCE_DIR "/tests/data/vectors/csv-cells.json");
   const boost::json::value cases = boost::json::parse(std::string(std::istreambuf_iterator<char>(file), {}));
   ASSERT_GT(cases.as_array().size(), 5U);
@@ -208,7 +208,7 @@ TEST(Csv, NoTextBecomesAFormulaWhateverSeparatesCells) {
   }
 }
 
-TEST_F(QuestionTest, AnEndlessQuestionIsGivenUp) {
+TEST_F(QuestionTest, CancelsAnEndlessQuery) {
   ASSERT_TRUE(
       database_->run("CREATE VIEW endless AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) "
                      "SELECT max(i) AS i FROM n"));
@@ -218,7 +218,7 @@ TEST_F(QuestionTest, AnEndlessQuestionIsGivenUp) {
 }
 
 // Or they would be told that there is no such table.
-TEST_F(QuestionTest, NobodyAsksBeforeThereAreTables) {
+TEST_F(QuestionTest, OpeningForReadFailsBeforeTablesExist) {
   const auto file = folder_.path() / "new.sqlite";
   ASSERT_TRUE(Database::open(file, Database::Mode::kWrite));
   EXPECT_EQ(test::error_of(Database::open(file, Database::Mode::kRead)).reason, Reason::STORE_IO);

@@ -59,7 +59,7 @@ std::set<std::string> numbers_in(const std::vector<std::pair<std::string, Answer
   return numbers;
 }
 
-TEST(Sight, ATraderSeesHisParcelsAndNobodyElses) {
+TEST(RowFilter, TraderSeesOnlyOwnCertificates) {
   Database whole = opened();
   const Answer busiest = answer_of(whole, "certificates?importer=IN&limit=1");
   ASSERT_EQ(busiest.rows.size(), 1U);
@@ -118,7 +118,7 @@ std::filesystem::path repriced(const std::filesystem::path& folder) {
   return file;
 }
 
-TEST(Sight, AnObserverSeesNoDollarsOfACertificate) {
+TEST(RowFilter, AnObserverSeesNoDollarsOfACertificate) {
   const test::TemporaryFolder folder;
   const std::filesystem::path file = repriced(folder.path());
   const Reader reader{Sight::kWithoutValues};
@@ -152,7 +152,7 @@ TEST(Sight, AnObserverSeesNoDollarsOfACertificate) {
     for (const auto& cell : row) EXPECT_EQ(cell.text.find("USD"), std::string::npos) << cell.text;
 }
 
-TEST(Sight, DollarsStandStillAndTellNoPriceOfOneCertificate) {
+TEST(RowFilter, ReleasedDollarTotalsIgnoreLateCorrections) {
   const test::TemporaryFolder folder;
   const std::filesystem::path file = folder.path() / "tables.sqlite";
   std::filesystem::copy_file(test::year_tables(), file);
@@ -219,7 +219,7 @@ void write_reviews(const std::filesystem::path& file) {
   ASSERT_TRUE(written) << written.error().to_string();
 }
 
-TEST(Sight, AnObserverReadsAReportOnceItIsPublishedOrOfHisOwnTeam) {
+TEST(RowFilter, ObserverSeesUnpublishedReportsOnlyOfOwnTeam) {
   const test::TemporaryFolder folder;
   const std::filesystem::path file = folder.path() / "tables.sqlite";
   std::filesystem::copy_file(test::year_tables(), file);
@@ -239,7 +239,7 @@ TEST(Sight, AnObserverReadsAReportOnceItIsPublishedOrOfHisOwnTeam) {
   EXPECT_EQ(rows({Sight::kWithoutValues, "CSC"}, "reviews"), 3U) << "that there is a review is no secret";
 }
 
-TEST(Sight, AnApplicantSeesOnlyOpenTablesAndItsOwnReviews) {
+TEST(RowFilter, AnApplicantSeesOnlyOpenTablesAndItsOwnReviews) {
   const test::TemporaryFolder folder;
   const std::filesystem::path file = folder.path() / "tables.sqlite";
   std::filesystem::copy_file(test::year_tables(), file);
@@ -262,7 +262,7 @@ TEST(Sight, AnApplicantSeesOnlyOpenTablesAndItsOwnReviews) {
   for (const std::string_view list : {kTrace, kSearch}) EXPECT_FALSE(may_ask(applicant, {.table = std::string(list)}));
 }
 
-TEST(Sight, AnybodySeesWhatIsOpen) {
+TEST(RowFilter, AnonymousClientSeesPublicTables) {
   const Reader anybody;
   Database database = opened();
   ASSERT_TRUE(narrow(database, anybody));

@@ -47,7 +47,7 @@ class WaitingTablesTest : public ::testing::Test {
   WaitingTables waiting_;
 };
 
-TEST_F(WaitingTablesTest, ShowEachReaderWhatIsHis) {
+TEST_F(WaitingTablesTest, KeepsEachReadersRowFilter) {
   std::vector<Reader> readers{{Sight::kEverything}, {Sight::kWithoutValues}, {Sight::kOpenRecords}};
   auto database = Database::open(file_, Database::Mode::kRead).value();
   const Answer traders = ask(database, parse_question("certificates?importer=IN&limit=40").value()).value();
@@ -60,7 +60,7 @@ TEST_F(WaitingTablesTest, ShowEachReaderWhatIsHis) {
 }
 
 // The node makes damaged tables anew, and refuses something for the first time.
-TEST_F(WaitingTablesTest, ShowTheFilesThatAreThereNow) {
+TEST_F(WaitingTablesTest, NoticesNewAndReplacedFiles) {
   const Reader reader{Sight::kEverything};
   const std::string before = ask_waiting(reader, "participants");
   EXPECT_EQ(ask_waiting(reader, "refusals"), "NOT_FOUND");

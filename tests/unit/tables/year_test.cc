@@ -49,7 +49,7 @@ class YearTest : public testing::Test {
   }
 };
 
-TEST_F(YearTest, AParticipantsYearOnPaperAddsUp) {
+TEST_F(YearTest, YearbookMatchesTheSummary) {
   EXPECT_EQ(rows("SELECT participant, sum(certificates), sum(centicarats), sum(cents) FROM yearbook "
                  "WHERE section = 'Exports by destination' AND year = '2007' GROUP BY participant"),
             rows("SELECT participant, exports, exported_centicarats, exported_cents FROM summary "
@@ -58,7 +58,7 @@ TEST_F(YearTest, AParticipantsYearOnPaperAddsUp) {
             std::vector<std::string>{"M-GH-2006A,monitored export, from 2007-01-01 to 2007-06-14"});
 }
 
-TEST_F(YearTest, WhatIsPublishedStoodSixMonths) {
+TEST_F(YearTest, PublishesReportsAfterSixMonths) {
   // At the end of March 2008 that is what came by the end of September 2007.
   const auto published = rows("SELECT participant, exported_centicarats, periods FROM published WHERE year = '2007'");
   const auto reckoned = rows(
@@ -73,7 +73,7 @@ TEST_F(YearTest, WhatIsPublishedStoodSixMonths) {
             rows("SELECT participant, period, version FROM statistics WHERE version > 0 ORDER BY 1, 2"));
 }
 
-TEST_F(YearTest, TradeIsWhatWasExpected) {
+TEST_F(YearTest, TradeMatchesExpectedTotals) {
   std::vector<std::string> expected = lines_of("expected-totals.csv");
   expected.erase(expected.begin());
   expected.pop_back();  // the sum
@@ -91,7 +91,7 @@ TEST_F(YearTest, TradeIsWhatWasExpected) {
             expected);
 }
 
-TEST_F(YearTest, SumsAreKeptAsTheyWouldBeCounted) {
+TEST_F(YearTest, SumsMatchARecomputation) {
   const std::string sums = "SELECT what, participant, partner, period, kind, certificates, centicarats, cents FROM ";
   const auto kept = rows(sums + "sums WHERE certificates <> 0 OR centicarats <> 0 OR cents <> 0");
   EXPECT_EQ(kept, rows(sums + "sums_counted"));
@@ -118,7 +118,7 @@ TEST_F(YearTest, AHistoryHasTheFiguresOfEachStep) {
   EXPECT_EQ(rows("SELECT count(*) FROM history WHERE log_index IS NULL"), std::vector<std::string>{"0"});
 }
 
-TEST_F(YearTest, ReportsAreOwedOfEachPeriodThatEndedMeanwhile) {
+TEST_F(YearTest, ReportsAreOwedForEveryEndedPeriod) {
   // All of 2007 is due at the end of March 2008, but for the report of the year.
   std::set<std::string> expected;
   for (const std::string& line :
@@ -162,7 +162,7 @@ TEST_F(YearTest, EventsLeadBackToTheLog) {
   EXPECT_EQ(rows("SELECT count(*) FROM today WHERE participant = 'EC' AND duty = 'to confirm'").size(), 1U);
 }
 
-TEST_F(YearTest, CaratsLeadBackToTheMineAndOnToTheShop) {
+TEST_F(YearTest, TracedSourcesAddUpToTheWeight) {
   auto database = Database::open(file(), Database::Mode::kRead);
   Question question{.table = std::string(kTrace), .conditions = {{"number", ""}}};
   for (const std::string& number : rows("SELECT number FROM draws GROUP BY number ORDER BY count(*) DESC LIMIT 20")) {
