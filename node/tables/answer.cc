@@ -8,7 +8,7 @@
 namespace kimberlite::tables {
 namespace {
 
-/// Units that are shown with a point, and as what.
+/// Column name suffixes of amounts that are stored in hundredths, each with the unit that is displayed.
 constexpr std::pair<std::string_view, std::string_view> kHundredths[] = {{"centicarats", "ct"}, {"cents", "USD"}};
 
 boost::json::object object_of(const Answer& answer, const std::vector<Answer::Cell>& row) {

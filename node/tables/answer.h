@@ -1,4 +1,4 @@
-// Rows that a question got, and how they are written for programs, spreadsheets and people. Thread-safe: plain values.
+// The result of a table query, and its formatting as JSON and as text for people. Thread-safe: plain values.
 #pragma once
 
 #include <cstddef>
@@ -11,7 +11,7 @@
 
 namespace kimberlite::tables {
 
-/// The HTTP field in which a node says why an answer may be old.
+/// The HTTP header in which a node explains why a result may be stale.
 inline constexpr std::string_view kDoubtField = "Kimberlite-Doubt";
 
 struct Answer {
@@ -22,27 +22,27 @@ struct Answer {
     bool is_number{};
   };
   std::vector<std::vector<Cell>> rows;
-  bool more{};               ///< there are further rows
-  std::string next = {};     ///< the question for them, where the answer's pages have one
-  std::uint64_t height = 0;  ///< of the ledger as of which this is; 0: not known
-  std::string time = {};     ///< the ledger's then
-  std::string doubt = {};    ///< why the node may not know all that is final; empty: nothing speaks against it
+  bool more{};               ///< True if more rows follow this page.
+  std::string next = {};     ///< The query for the next page, or empty if there is none.
+  std::uint64_t height = 0;  ///< The block height that the result reflects, or 0 if unknown.
+  std::string time = {};     ///< The ledger time at that height.
+  std::string doubt = {};    ///< Why the node may be missing final blocks. Empty if it seems up to date.
 };
 
-/// {"columns": ["number", ...], "rows": [{"number": "BW-0000001", ...}], "more": true, "next": "certificates?...",
-/// "height": 12, "time": "2007-01-31T12:00:00Z"}. A row leaves out what is NULL.
+/// Returns the result as a JSON object: {"columns": ["number", ...], "rows": [{"number": "BW-0000001", ...}], "more":
+/// true, "next": "certificates?...", "height": 12, "time": "2007-01-31T12:00:00Z"}. Rows omit NULL cells.
 std::string to_json(const Answer& answer);
-/// A line for each row.
+/// Returns one JSON object for each row.
 std::vector<std::string> to_json_lines(const Answer& answer);
-/// The answer that to_json wrote. BAD_REQUEST if it is none.
+/// Parses the output of to_json(). Fails with BAD_REQUEST if `json` has another shape.
 Result<Answer> answer_of_json(std::string_view json);
-/// Whether the column has numbers, which people want on the right.
+/// Returns true if any cell of the column is a number. Such columns are aligned to the right.
 bool has_numbers(const Answer& answer, std::size_t column);
-/// A column's name for people: "weight ct" of "weight_centicarats", "value USD" of "value_cents".
+/// Returns a column's heading for people: "weight ct" for "weight_centicarats", "value USD" for "value_cents".
 std::string readable_name(std::string_view column);
-/// Hundredths of carats and cents as "1234.56"; anything else as it is.
+/// Formats centicarats and cents as a decimal such as "1234.56". Returns other cells unchanged.
 std::string decimal_cell(std::string_view column, const Answer::Cell& cell);
-/// A cell for people: hundredths of carats and cents as "1,234.56".
+/// Like decimal_cell(), but with thousands separators: "1,234.56".
 std::string readable_cell(const Answer& answer, std::size_t row, std::size_t column);
 
 }  // namespace kimberlite::tables

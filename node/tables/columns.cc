@@ -24,19 +24,19 @@ namespace {
 using google::protobuf::FieldDescriptor;
 using Holds = TableColumn::Holds;
 
-/// What views compute has no field behind it. These names say what it is.
+/// A column that a view computes has no schema field, so its name determines what kind of value it holds.
 constexpr std::string_view kTimes[] = {"at", "due", "ended", "until", "visited", "planned"};
 constexpr std::string_view kParties[] = {"participant", "exporter", "importer", "partner"};
 constexpr std::string_view kAmounts[] = {"centicarats", "cents"};
 
-/// A row of `summary` that is nobody's.
+/// The `participant` of the row in `summary` that totals all participants.
 constexpr std::string_view kAll = "all";
 
 bool is_listed(std::span<const std::string_view> names, std::string_view name) {
   return std::ranges::find(names, name) != names.end();
 }
 
-/// The fields of the schemas, by "table.column".
+/// Returns the schema field behind `source`, which has the form "table.column", or null if there is none.
 const FieldDescriptor* field_of(const std::string& source) {
   using Fields = std::map<std::string, const FieldDescriptor*, std::less<>>;
   static const Fields kFields = [] {
@@ -90,8 +90,8 @@ bool is_whole_number(std::string_view text) {
   return error == std::errc() && end == text.data() + text.size();
 }
 
-/// As much of a time as was typed, without the letter for UTC: "2026-12-23" is all of that day. Empty for anything
-/// else.
+/// Validates a complete or partial time such as "2026-12-23", and returns it without a trailing "Z", for use as a
+/// prefix. Returns an empty string if the text is invalid.
 std::string_view beginning_of_time(std::string_view text) {
   constexpr std::string_view kRest = "0000-01-01T00:00:00";
   constexpr std::size_t kLengths[] = {4, 7, 10, 13, 16, 19, 23};
@@ -123,10 +123,10 @@ Result<std::vector<TableColumn>> columns_of(Database& database, const std::strin
     return fail(Reason::NOT_FOUND, "table",
                 quoted_excerpt(table) + " is none of " + listed(table.empty() || alike.empty() ? tables : alike));
   }
-  // A name that was just found.
+  // The name is safe to embed in SQL, because it matched an existing table above.
   TRY_ASSIGN(const auto rows, database.prepare("SELECT * FROM \"" + table + "\""));
   auto types = database.prepare("SELECT type FROM pragma_table_info(?)");
-  // A reader who sees less has a view in the table's place, without keys.
+  // Read the primary key from `main`, because a row filter replaces the table with a view, which has no key.
   auto keys = database.prepare("SELECT name, pk FROM pragma_table_info(?, 'main') WHERE pk > 0");
   if (!types || !keys) return std::unexpected(types ? keys.error() : types.error());
   types->bind(0, std::string_view(table));
@@ -159,8 +159,8 @@ Result<const TableColumn*> column_named(const std::vector<TableColumn>& columns,
               table + " has no column " + quoted_excerpt(name) + ", but " + listed(names));
 }
 
-// What views compute has no type: there numbers compare with numbers, and texts with texts. A time begins with what was
-// typed of it, and no sign of a time sorts behind "~".
+// A computed column has no declared type, so the SQL checks the type of each cell and compares numbers with numbers and
+// text with text. A partial time matches as a prefix: "~" sorts after every character of a time.
 Result<Comparison> compare(const TableColumn& column, const Condition& condition, std::size_t parameter) {
   using Kind = Condition::Kind;
   const std::string name = "\"" + column.name + "\"";
@@ -193,7 +193,7 @@ Result<Comparison> compare(const TableColumn& column, const Condition& condition
 Result<void> explain_nothing(Database& database, const std::string& table, const TableColumn& column,
                              const Condition& condition) {
   const bool asks_roll = column.holds == Holds::kParties && condition.kind == Condition::Kind::kEquals;
-  // Of a range alone: one row may cost all of a view.
+  // Check the type only for range conditions, because fetching a single row can require computing the whole view.
   const bool is_range = condition.kind != Condition::Kind::kEquals;
   const bool asks_type = is_range && column.holds == Holds::kTexts && !column.typed && !is_number(condition.value);
   if ((!asks_roll && !asks_type) || condition.value == kAll) return {};

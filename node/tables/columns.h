@@ -1,5 +1,5 @@
-// The columns of a table: what they hold, and how what somebody typed is compared with it. A value that no row can have
-// is an error, and no empty answer. Thread-safe but for the database.
+// Describes the columns of a table, and translates query conditions on them into SQL. A value that the column cannot
+// hold is reported as an error rather than as an empty result. Thread-safe, except for the database argument.
 #pragma once
 
 #include <google/protobuf/descriptor.h>
@@ -17,32 +17,35 @@ namespace kimberlite::tables {
 struct TableColumn {
   std::string name;
   enum class Holds { kTexts, kNumbers, kTimes, kParties } holds{};
-  bool typed{};     ///< SQLite converts a value to what the column holds
-  int key_place{};  ///< from 1 on among the columns that tell rows apart; 0: none of them
-  const google::protobuf::EnumDescriptor* words{};  ///< the only texts that it holds; null: any
+  bool typed{};     ///< True if the column has a declared type, to which SQLite converts compared values.
+  int key_place{};  ///< The position in the primary key, starting at 1, or 0 if the column is not in the key.
+  const google::protobuf::EnumDescriptor* words{};  ///< The enum whose value names the column holds, or null.
 };
 
-/// NOT_FOUND if there is no such table, with those there are.
+/// Returns the columns of `table` that `visibility` includes. Fails with NOT_FOUND if the table does not exist or is
+/// not visible. The error suggests other tables.
 Result<std::vector<TableColumn>> columns_of(Database& database, const std::string& table, const Visibility& visibility);
 
-/// BAD_REQUEST if the table has no column of that name, with its columns.
+/// Returns the column called `name`. Fails with BAD_REQUEST, listing the table's columns, if there is none.
 Result<const TableColumn*> column_named(const std::vector<TableColumn>& columns, const std::string& table,
                                         const std::string& name);
 
-/// A condition as SQL, and the value that is bound to its parameter.
+/// An SQL condition, and the value to bind to its parameter.
 struct Comparison {
   std::string sql;
   std::string value;
 };
-/// Takes a state in letters of any size, and a day for all of it. BAD_REQUEST for what the column cannot hold, with
-/// what it can.
+/// Translates `condition` into SQL that uses the parameter number `parameter`. Enum names match in any letter case, and
+/// a date matches the whole day. Fails with BAD_REQUEST, naming the allowed values, if the column cannot hold the
+/// value.
 Result<Comparison> compare(const TableColumn& column, const Condition& condition, std::size_t parameter);
 
-/// Why there is no row: BAD_REQUEST for a participant that is not on the roll, or a text where numbers are.
+/// Checks whether a mistake in `condition` explains an empty result. Fails with BAD_REQUEST if the condition names an
+/// unknown participant, or compares a numeric column with text.
 Result<void> explain_nothing(Database& database, const std::string& table, const TableColumn& column,
                              const Condition& condition);
 
-/// Whether a column has codes of participants, observers and offices.
+/// Returns true if the column holds the codes of participants, observers or offices.
 bool has_parties(std::string_view column);
 
 }  // namespace kimberlite::tables

@@ -5,11 +5,12 @@
 namespace kimberlite::tables {
 namespace {
 
-/// Spreadsheets know by it that the text is UTF-8.
+/// The byte order mark makes spreadsheets read the file as UTF-8.
 constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
-/// A spreadsheet runs what a cell begins with as a formula. Where it separates by something else than commas, cells
-/// begin within ours: behind each separator, after blanks and quotes. An apostrophe there makes it a text.
+/// Prevents formula injection by inserting an apostrophe before every character that could start a formula. A
+/// spreadsheet that splits at a separator other than the comma starts new cells inside this one, so the position after
+/// each separator counts too, ignoring spaces and quotes.
 std::string without_formulas(std::string_view cell) {
   constexpr std::string_view kFormula = "=+-@\t\r";
   constexpr std::string_view kSeparators = ";\t|\r\n";
@@ -31,7 +32,7 @@ void add_quoted(std::string& text, std::string_view cell) {
 }
 
 void add_text(std::string& text, std::string_view cell) {
-  // Most cells have none of these, and are written as they are.
+  // Fast path: most cells need neither quoting nor escaping.
   if (cell.find_first_of("=+-@\t\r\n,\"") == std::string_view::npos) {
     text += cell;
     return;

@@ -1,4 +1,4 @@
-// Answers for spreadsheets and programs that read them, in pieces of any size. Thread-safe: plain values.
+// Writes query results as CSV, in chunks of any size. Thread-safe: plain values.
 #pragma once
 
 #include <map>
@@ -9,20 +9,20 @@
 
 namespace kimberlite::tables {
 
-/// What people read in place of a code: "Botswana" for "BW".
+/// Maps party codes to names, such as "BW" to "Botswana".
 using PartyNames = std::map<std::string, std::string, std::less<>>;
 
 class Csv {
  public:
-  /// Cells as the tables have them, in their units.
+  /// Writes column names and cells as they are stored, with amounts in hundredths.
   Csv() = default;
-  /// For people: names of columns and countries in words, carats and dollars with their point.
+  /// Writes for people: readable headings, names instead of party codes, and amounts with a decimal point.
   explicit Csv(PartyNames names) : for_people_(true), names_(std::move(names)) {}
 
-  /// The line of columns.
+  /// Returns the header line.
   [[nodiscard]] std::string header(const Answer& answer) const;
-  /// A line for each row. What a spreadsheet would run as a formula begins with an apostrophe, by whatever it
-  /// separates.
+  /// Returns one line for each row. Text that a spreadsheet would run as a formula is prefixed with an apostrophe,
+  /// regardless of which separator the spreadsheet uses.
   [[nodiscard]] std::string rows(const Answer& answer) const;
 
  private:
@@ -32,7 +32,7 @@ class Csv {
   PartyNames names_;
 };
 
-/// All of an answer, with its units.
+/// Returns the header and all rows, with amounts in hundredths.
 std::string to_csv(const Answer& answer);
 
 }  // namespace kimberlite::tables

@@ -23,17 +23,17 @@
 namespace kimberlite::tables {
 namespace {
 
-/// Raise this when the same columns are filled with other values: every file made before is then made anew.
+/// Increment this when a release fills existing columns with different values. Nodes then rebuild all older files.
 constexpr std::int64_t kFilling = 0;
 
-/// Each statement with triggers keeps an undo journal of its own; in a file that would cost more than all else. The
-/// cache of 32 MiB has what the triggers keep: with the usual 2 MiB most of it is read again for each certificate. The
-/// journal of a long catch-up is cut to 16 MB by the write after it.
+/// Temporary storage is in memory because each statement that fires triggers has its own undo journal, which on disk
+/// would dominate the cost. The 32 MiB cache holds the tables that triggers maintain. With the default of 2 MiB, most
+/// of them are reread for each certificate. After a long catch-up, the next write truncates the journal to 16 MB.
 constexpr const char* kSettings =
     "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA temp_store = MEMORY; PRAGMA cache_size = -32768; "
     "PRAGMA journal_size_limit = 16000000";
 
-/// For a file that is made anew if anything happens to it.
+/// Settings for a bulk load. They give up durability, because an interrupted load starts over.
 constexpr const char* kSettingsAtOnce =
     "PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA locking_mode = EXCLUSIVE; "
     "PRAGMA cache_size = -65536";
@@ -67,7 +67,7 @@ Result<LedgerTables> LedgerTables::open(const std::filesystem::path& file, const
   const bool other = found ? !found->as_made_
                            : found.error().reason == Reason::NOT_FOUND || found.error().reason == Reason::STORE_CORRUPT;
   if (other) {
-    // Nothing is lost: the log has it all.
+    // Deleting the file loses nothing, because the tables can be rebuilt from the log.
     found = fail(Reason::NOT_FOUND, file.string(), "closed");
     remove_database(file);
     TRY_ASSIGN(auto database, Database::open(file, Database::Mode::kWrite));
@@ -104,7 +104,7 @@ Result<LedgerTables> LedgerTables::take_over(const std::filesystem::path& file, 
 
 Result<void> LedgerTables::read_row() {
   const auto none = fail(Reason::NOT_FOUND, "tables", "there are none of this network");
-  // Damage shows here. What fails next can only be another table, or none.
+  // Reading the schema detects corruption. A later failure then means that `tables` is missing or has other columns.
   TRY(parts_of(database_));
   auto row = database_.prepare(
       "SELECT chain_id, user_version, version, height, log_size, clock_ms, replay FROM tables, pragma_user_version");
@@ -118,7 +118,7 @@ Result<void> LedgerTables::read_row() {
   return {};
 }
 
-// A table that another release made by the same statement has the rows that this one would give it.
+// Finds the tables that need refilling. A table whose CREATE statement is unchanged is assumed to have the right rows.
 Result<void> LedgerTables::compare() {
   TRY_ASSIGN(const auto found, parts_of(database_));
   as_made_ = as_made_ && std::ranges::is_permutation(parts_, found);
@@ -133,7 +133,7 @@ Result<void> LedgerTables::compare() {
   for (const RecordKind& kind : record_kinds()) note(record_tables(kind));
   if (changed.contains(kAllEvents)) outdated_.emplace(kAllEvents);
   for (const EventKind& kind : event_kinds()) {
-    // Most new tables are of events that this release brings, which never happened.
+    // A changed event table needs no refill if no such event has occurred, which is typical for a new kind of event.
     bool happened = changed.contains(kAllEvents);
     const std::vector<MessageTable> tables = event_tables(kind);
     const auto is_changed = [&](const MessageTable& table) { return changed.contains(table.name); };
@@ -147,7 +147,8 @@ Result<void> LedgerTables::compare() {
   return {};
 }
 
-// What triggers keep is counted anew from the tables: any of the changed parts may have a say in it.
+// Updates the schema, and then recomputes every table that triggers maintain, because any changed object may affect
+// them.
 Result<void> LedgerTables::renew() {
   TRY(make_parts(database_, parts_));
   for (const Part& part : parts_) {
@@ -162,7 +163,7 @@ Result<void> LedgerTables::renew() {
                        "', '" + chain_id_.hex() + "')");
 }
 
-// What triggers keep is counted at once when all rows are there, and not row by row: until renew().
+// Without triggers, a load of all records is faster. migrate_schema() restores them and recomputes their tables once.
 Result<void> LedgerTables::drop_triggers() {
   TRY_ASSIGN(const auto found, parts_of(database_));
   for (const Part& part : found)
@@ -187,7 +188,7 @@ Result<void> LedgerTables::prepare() {
     for (MessageTable& shape : shapes) {
       if (!only_.empty() && !only_.contains(shape.name)) continue;
       TRY_ASSIGN(auto insert, database_.prepare(insert_statement(shape)));
-      // Of a list, the entries behind its last one. Only records come again, with other entries.
+      // For a list, this deletes the entries past its new end. Only records are rewritten, so events never use it.
       const std::string rest = shape.entries == nullptr ? "" : " AND entry >= ?";
       TRY_ASSIGN(auto remove,
                  database_.prepare("DELETE FROM \"" + shape.name + "\" WHERE \"" + shape.keys[0] + "\" = ?" + rest));
@@ -211,7 +212,7 @@ Result<void> LedgerTables::prepare() {
 
 Result<void> LedgerTables::write(Tables& tables, const std::vector<std::int64_t>& numbers, std::string_view key,
                                  const google::protobuf::Message& message) {
-  // The lists come first: triggers on the record read them.
+  // Write the lists before the record, because the record's triggers read them.
   for (Table& table : std::views::reverse(tables)) {
     const auto bind_keys = [&](Statement& statement) {
       int parameter = 0;
@@ -278,7 +279,7 @@ Result<void> LedgerTables::add_block(const TableBlock& block) {
   KIMBERLITE_ASSERT(block.height.value == position_.height.value + 1, "blocks follow one another");
   std::uint64_t log_index = block.first_index.value;
   for (const EnvelopePtr& envelope : block.envelopes) TRY(add_envelope(block, log_index++, *envelope));
-  position_ = {block.height, LogSize{log_index + 1}};  // with the block's own record
+  position_ = {block.height, LogSize{log_index + 1}};  // The block's own log entry follows its envelopes.
   if (!replay_) clock_ = block.time_ms;
   return {};
 }
@@ -288,7 +289,7 @@ Result<void> LedgerTables::save_position() {
              database_.prepare("UPDATE tables SET height = ?, log_size = ?, clock = ?, clock_ms = ?, replay = ?"));
   statement.bind(0, static_cast<std::int64_t>(position_.height.value));
   statement.bind(1, static_cast<std::int64_t>(position_.log_size.value));
-  // Empty tables have no time.
+  // The clock stays NULL until the genesis state is added.
   if (clock_ != TimeMs{}) statement.bind(2, format_time(clock_));
   statement.bind(3, clock_.value).bind(4, static_cast<std::int64_t>(replay_));
   return statement.run();
@@ -372,7 +373,7 @@ Result<void> LedgerTables::close() {
 
 Result<void> LedgerTables::add(const std::vector<TableBlock>& blocks) {
   return in_transaction([&]() -> Result<void> {
-    // Of several states of a record only the last is written: that takes longer than all else.
+    // Write only the last version of each record, because writing records dominates the cost.
     std::map<std::string_view, const StateChanges::value_type*> newest;
     for (const TableBlock& block : blocks) {
       TRY(add_block(block));

@@ -1,7 +1,7 @@
-// The final log once more as tables, for people and programs that ask questions: an SQLite file that no rule reads and
-// no root covers. Each kind of record has a table with its newest state, each kind of event one with its fields, and
-// `events` lists all. The node writes it beside its store, an auditor from a log that it has just verified: the same
-// code gives the same rows. README.md describes the tables. Not thread-safe.
+// Writes the finalized ledger into an SQLite file for queries. The ledger rules never read the file, and no state root
+// covers it. Each kind of record has a table with its current state, each kind of event has a table with its fields,
+// and `events` lists all events. A node and an auditor use this same code, so they get the same rows from the same log.
+// README.md describes the tables. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -26,65 +26,71 @@
 
 namespace kimberlite::tables {
 
-/// How far the tables are.
+/// The last block that the tables include, and the size of the log after it.
 struct Position {
   Height height;
   LogSize log_size;
   friend bool operator==(const Position&, const Position&) = default;
 };
 
-/// A final block.
+/// A finalized block to add to the tables.
 struct TableBlock {
   Height height;
   TimeMs time_ms;
-  LogIndex first_index;  ///< of the first envelope
+  LogIndex first_index;  ///< The log index of the first envelope.
   std::vector<EnvelopePtr> envelopes;
-  std::shared_ptr<const StateChanges> changes;  ///< of all its envelopes together; none if null
+  std::shared_ptr<const StateChanges> changes;  ///< The combined state changes of all envelopes. Null means none.
 };
 
 class LedgerTables {
  public:
   using Names = std::set<std::string, std::less<>>;
 
-  /// Opens the network's tables, or makes empty ones where the file is missing, damaged, of another network, or not as
-  /// this release makes it. `only`: a file of no more than these tables; empty: all, with their views. STORE_IO.
+  /// Opens the tables of the network `chain_id`. Creates empty tables if the file is missing, is corrupt, belongs to
+  /// another network or has a different schema. If `only` is not empty, the file holds only those tables and no views.
+  /// Fails with STORE_IO.
   static Result<LedgerTables> open(const std::filesystem::path& file, const Digest& chain_id, Names only = {});
-  /// Opens the tables that some release left, and makes of them what this release has. What
-  /// need not be filled anew is done at once, unless `give_up` says so meanwhile. NOT_FOUND if there are none of this
-  /// network, STORE_CORRUPT, STORE_IO.
+  /// Opens a file that any release wrote, and migrates it to this release's schema. If no table needs refilling, the
+  /// migration runs immediately, and `cancel` can interrupt it. Otherwise see outdated(). Fails with NOT_FOUND if the
+  /// file has no tables of this network, or with STORE_CORRUPT or STORE_IO.
   static Result<LedgerTables> take_over(const std::filesystem::path& file, const Digest& chain_id,
                                         std::function<bool()> give_up);
-  /// Makes a new file for catch_up() alone, which then leaves all that open() makes. Until it has, the file is no good
-  /// to anybody, and nothing protects it. REQUIRES: there is none. STORE_IO.
+  /// Creates a file for a bulk load, without journal, indexes, views or triggers. The caller must then call catch_up(),
+  /// which completes the schema. Until then the file is unusable, and a crash corrupts it. REQUIRES: the file does not
+  /// exist. Fails with STORE_IO.
   static Result<LedgerTables> make_at_once(const std::filesystem::path& file, const Digest& chain_id);
-  /// Tables of this release whose rows the file lacks. Until catch_up() is given them, the file stays as it was, and
-  /// nothing can be added.
+  /// Returns the tables that must be refilled for this release. Until catch_up() receives their rows, the file stays
+  /// unchanged and no block can be added.
   [[nodiscard]] const Names& outdated() const { return outdated_; }
 
   [[nodiscard]] const Position& position() const { return position_; }
-  /// Whether the file has tables of events, which are filled from the log, or of records, which are not.
+  /// Return whether the file includes any event table or any record table. Event tables are filled from the log, and
+  /// record tables from the state.
   [[nodiscard]] bool have_events() const { return only_.empty() || all_events_ || !events_.empty(); }
   [[nodiscard]] bool have_records() const { return only_.empty() || !records_.empty(); }
 
-  /// What stands before the first block. REQUIRES: the tables are empty.
+  /// Adds the genesis state. REQUIRES: the tables are empty.
   Result<void> add_genesis(const StateChanges& state, TimeMs genesis_time);
-  /// Adds blocks, in one transaction. REQUIRES: each follows on what was added before.
+  /// Adds blocks in one transaction. REQUIRES: the blocks are consecutive, and the first one follows position().
   Result<void> add(const std::vector<TableBlock>& blocks);
-  /// Lists the root keys that signed a disaster recovery, which stand in an epoch link and not in the log. It can be
-  /// repeated. REQUIRES: nothing is outdated.
+  /// Records the root keys that signed a disaster recovery. These signatures are in an epoch link rather than in the
+  /// log. Idempotent. REQUIRES: outdated() is empty.
   Result<void> add_recovery(const Recovery& recovery);
   using NextBlocks = std::function<Result<std::vector<TableBlock>>()>;
   using NextRecords = std::function<Result<StateChanges>()>;
-  /// Which records come: those that the missed blocks changed, or all, so that what triggers keep is counted anew.
+  /// Whether catch_up() receives only the records that the missed blocks changed, or all records. With all records, the
+  /// tables that triggers maintain are recomputed.
   enum class Records { kChanged, kAll };
-  /// Adds what was missed, in one transaction: the outdated tables from the file in which they were filled, as far as
-  /// this one or further; then blocks whose changes nobody knows any more, until there are none; then records as they
-  /// are after the last of them, until there are none.
+  /// Brings the tables up to date in one transaction:
+  /// 1. Copies the outdated tables from the file `filled`, which must be at this file's position or later.
+  /// 2. Adds the events of the blocks from `next_blocks`, until it returns none. The blocks need no state changes.
+  /// 3. Writes the records from `next_records`, until it returns none. They must reflect the state after the last
+  ///    block.
   Result<void> catch_up(const NextBlocks& next_blocks, const NextRecords& next_records, Records records_are,
                         const std::filesystem::path& filled = {});
-  /// Ends the work, and leaves one file, which can be moved.
+  /// Stops writing, and merges the write-ahead log into the database, so that the single file can be moved.
   Result<void> settle();
-  /// The same for good: SQLite notes how many rows there are, by which others then plan their questions.
+  /// Like finish_writing(), but also updates the statistics that SQLite's query planner uses.
   Result<void> close();
 
  private:
@@ -93,7 +99,7 @@ class LedgerTables {
     Statement insert;
     Statement remove;
   };
-  using Tables = std::vector<Table>;  ///< of a message and its repeated fields
+  using Tables = std::vector<Table>;  ///< The table of a message, followed by the tables of its repeated fields.
 
   LedgerTables(Database database, const Digest& chain_id, Names only);
   static Result<LedgerTables> load(const std::filesystem::path& file, const Digest& chain_id, Names only);
@@ -114,14 +120,14 @@ class LedgerTables {
   Database database_;
   Digest chain_id_;
   Names only_;
-  Parts parts_;     ///< that the file should have
-  bool as_made_{};  ///< it has them
+  Parts parts_;     ///< The schema objects that the file should have.
+  bool as_made_{};  ///< True if the file had exactly the expected schema when it was opened.
   Names outdated_;
-  std::map<std::string, Tables, std::less<>> records_;  ///< by the prefix of their keys
+  std::map<std::string, Tables, std::less<>> records_;  ///< Indexed by the prefix of the records' state keys.
   std::map<const google::protobuf::Descriptor*, Tables> events_;
   std::unique_ptr<Statement> all_events_;
   Position position_;
-  TimeMs clock_;  ///< of a replay network, as its events moved it
+  TimeMs clock_;  ///< The ledger time. On a replay network, clock events set it.
   bool replay_{};
 };
 

@@ -50,7 +50,7 @@ bool is_text(const Column& column) {
          field.cpp_type() == FieldDescriptor::CPPTYPE_ENUM;
 }
 
-/// A number that a message may leave out: 0 would say something else.
+/// Returns true for a numeric field with explicit presence, for which "unset" differs from 0.
 bool is_optional_number(const Column& column) {
   return !is_text(column) && column.path.back()->has_presence();
 }
@@ -71,7 +71,7 @@ std::int64_t number_of(const Message& message, const FieldDescriptor* field) {
   }
 }
 
-/// Empty for what is not set.
+/// Returns the field's value as text, or an empty string if the field is unset.
 std::string text_of(const Message& message, const FieldDescriptor* field) {
   const Reflection& reflection = *message.GetReflection();
   if (field->cpp_type() == FieldDescriptor::CPPTYPE_STRING) {
@@ -118,7 +118,7 @@ std::vector<MessageTable> tables_of(const Descriptor& type, const std::string& n
   for (const FieldDescriptor* list : lists) {
     MessageTable entries{name + "_" + column_name(*list), keys, {}, list};
     entries.keys.emplace_back("entry");
-    std::vector<const FieldDescriptor*> deeper;  // lists within lists stay on the log
+    std::vector<const FieldDescriptor*> deeper;  // Lists nested in lists get no table, and are only in the log.
     if (list->message_type() != nullptr) add_columns(*list->message_type(), "", {}, entries.columns, deeper);
     if (list->message_type() == nullptr) entries.columns.push_back({"value", {list}});
     tables.push_back(std::move(entries));
@@ -136,15 +136,16 @@ std::string create_statement(const MessageTable& table) {
     add(key, key == "key" ? "TEXT" : "INTEGER");
     keys.push_back("\"" + key + "\"");
   }
-  // Files of releases that wrote 0 for a missing number lack the word NULL, and are filled anew.
+  // The redundant word NULL makes the statement differ from that of older releases, which stored 0 for an unset number.
+  // Their tables are therefore refilled.
   for (const Column& column : table.columns)
     add(column.name, is_text(column) ? "TEXT" : is_optional_number(column) ? "INTEGER NULL" : "INTEGER");
   return "CREATE TABLE \"" + table.name + "\" (" + absl::StrJoin(columns, ", ") + ", PRIMARY KEY (" +
          absl::StrJoin(keys, ", ") + ")) WITHOUT ROWID";
 }
 
-// A row that comes again is changed and not replaced, and only if it is another one. Triggers then see what it was, and
-// nothing is written of the many lists that stayed as they were.
+// An existing row is updated rather than replaced, and only if a value differs. Triggers therefore see the old values,
+// and unchanged list entries cause no writes.
 std::string insert_statement(const MessageTable& table) {
   std::vector<std::string> names;
   std::vector<std::string> values;

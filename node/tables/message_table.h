@@ -1,6 +1,7 @@
-// A protobuf message as tables, by reflection: one row of scalars, and a table of its own for each repeated field.
-// Columns are named as in JSON (proto/text/message_json.h). Amounts are whole numbers and keep their unit in the name:
-// weight_centicarats, value_cents. Dates and times are texts that sort. What is not set is NULL. Thread-safe: pure.
+// Maps a protobuf message to SQL tables by reflection: one table for the scalar fields, and one for each repeated
+// field. Columns have the fields' JSON names (proto/text/message_json.h), except that amounts stay integers and keep
+// their unit in the name, as in weight_centicarats and value_cents. Dates and times are sortable text. Unset fields are
+// NULL. Thread-safe: pure functions.
 #pragma once
 
 #include <google/protobuf/descriptor.h>
@@ -18,30 +19,30 @@ namespace kimberlite::tables {
 
 struct Column {
   std::string name;
-  /// From the message to the value, through messages that are fields.
+  /// The fields that lead from the message, through nested messages, to the column's value.
   std::vector<const google::protobuf::FieldDescriptor*> path;
 };
 
 struct MessageTable {
   std::string name;
-  std::vector<std::string> keys;  ///< columns before the message's own, which say whose row it is
+  std::vector<std::string> keys;  ///< The primary key columns, which precede the message's columns.
   std::vector<Column> columns;
-  const google::protobuf::FieldDescriptor* entries{};  ///< of a repeated field's table: the field
+  const google::protobuf::FieldDescriptor* entries{};  ///< The repeated field that the table holds, or null.
 };
 
-/// The table of a message and those of its repeated fields, the message's first.
+/// Returns the table of a message, followed by the tables of its repeated fields.
 std::vector<MessageTable> tables_of(const google::protobuf::Descriptor& type, const std::string& name,
                                     const std::vector<std::string>& keys);
 
-/// "CREATE TABLE ..."
+/// Returns the CREATE TABLE statement.
 std::string create_statement(const MessageTable& table);
-/// "INSERT ..." with a parameter for each column.
+/// Returns a statement that inserts or updates a row, with one parameter for each key and column.
 std::string insert_statement(const MessageTable& table);
 
-/// Binds the message's columns, the first to this parameter.
+/// Binds the message's columns to consecutive parameters, starting at `parameter`.
 void bind_message(Statement& statement, int parameter, const MessageTable& table,
                   const google::protobuf::Message& message);
-/// The same for one entry of a repeated field. REQUIRES: the field's own table.
+/// Like bind_message(), for entry `index` of a repeated field. REQUIRES: `table` is that field's table.
 void bind_entry(Statement& statement, int parameter, const MessageTable& table,
                 const google::protobuf::Message& message, int index);
 

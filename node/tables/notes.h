@@ -1,5 +1,5 @@
-// What an office writes down beside a certificate or a key: notes and photographs, in a file of its node. They are no
-// part of the ledger, and no other node has them. Not thread-safe.
+// Stores the notes and photographs that an office attaches to a certificate or a key. They are in a database file on
+// the office's node. They are not part of the ledger, and no other node has them. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -14,27 +14,27 @@
 
 namespace kimberlite::tables {
 
-/// Most notes beside one certificate or key.
+/// The maximum number of notes on one certificate or key.
 inline constexpr std::size_t kNotesOfOneMax = 100;
 
 struct Note {
   std::int64_t id{};
-  std::string about;       ///< a certificate's number, or "key/" and a public key in hex
-  std::string at;          ///< "2026-12-24T06:00:00.000Z", by the node's clock
-  std::string public_key;  ///< of who wrote it, in hex
+  std::string about;       ///< A certificate number, or "key/" followed by a public key in hex.
+  std::string at;          ///< The node's time of writing, such as "2026-12-24T06:00:00.000Z".
+  std::string public_key;  ///< The author's key, in hex.
   std::string text;
-  std::string picture;  ///< a JPEG file in base64; empty: none
+  std::string picture;  ///< A JPEG file in base64, or empty.
 };
 
 class Notes {
  public:
-  /// Creates the database if the file is missing or empty. STORE_CORRUPT, STORE_IO.
+  /// Opens the database, and creates it if the file is missing or empty. Fails with STORE_CORRUPT or STORE_IO.
   static Result<Notes> open(const std::filesystem::path& file);
-  /// Its id is given here. OVERLOADED beyond kNotesOfOneMax.
+  /// Stores a note and returns its new id. Fails with OVERLOADED if its subject already has kNotesPerSubjectMax notes.
   Result<std::int64_t> add(const Note& note);
-  /// In the order in which they were written.
+  /// Returns the notes on one subject, oldest first.
   Result<std::vector<Note>> about(const std::string& about);
-  /// NOT_FOUND if there is none.
+  /// Deletes a note. Fails with NOT_FOUND if no note has this id.
   Result<void> remove(std::int64_t id);
 
  private:

@@ -36,7 +36,7 @@ std::string statements() {
 
 }  // namespace
 
-// SQLite splits the statements, and keeps them here as it does in a file.
+// Running the SQL in an in-memory database splits it into statements, in exactly the form that a file stores.
 const Parts& all_parts() {
   static const Parts kParts = [] {
     auto memory = Database::open(":memory:", Database::Mode::kWrite);
@@ -68,7 +68,7 @@ Result<Parts> parts_of(Database& database) {
 
 Result<void> make_parts(Database& database, const Parts& wanted) {
   TRY_ASSIGN(const auto before, parts_of(database));
-  // What belongs to a table goes with it, so it may be gone already.
+  // IF EXISTS is needed because dropping a table also drops its indexes and triggers.
   for (const Part& part : before)
     if (std::ranges::find(wanted, part) == wanted.end())
       TRY(database.run("DROP " + part.kind + " IF EXISTS main.\"" + part.name + "\""));

@@ -1,5 +1,5 @@
-// What a file of tables is made of: its tables, indexes, views and triggers. SQLite keeps the statement of each, which
-// tells whether another release made it the same way. Thread-safe but for the database.
+// The schema objects of a tables file: its tables, indexes, views and triggers. SQLite stores each CREATE statement, so
+// comparing the statements shows what differs between releases. Thread-safe, except for the database argument.
 #pragma once
 
 #include <string>
@@ -13,21 +13,21 @@ namespace kimberlite::tables {
 struct Part {
   std::string kind;  ///< "table", "index", "view" or "trigger"
   std::string name;
-  std::string statement;  ///< CREATE ..., as SQLite keeps it
+  std::string statement;  ///< The CREATE statement, as SQLite stores it.
   friend bool operator==(const Part&, const Part&) = default;
 };
 
-/// In an order in which they can be made.
+/// Schema objects in an order in which they can be created.
 using Parts = std::vector<Part>;
 
-/// Those of this release.
+/// Returns the schema objects that this release defines.
 const Parts& all_parts();
-/// Changes with any word of their statements, also with a comment between two.
+/// Returns a hash of this release's SQL. Any change of the text, even of a comment, changes the hash.
 const std::string& parts_version();
 
 Result<Parts> parts_of(Database& database);
 
-/// Drops what is not wanted, and makes what is missing. Tables that stay keep their rows.
+/// Drops the objects that are not in `wanted`, and creates the missing ones. Unchanged tables keep their rows.
 Result<void> make_parts(Database& database, const Parts& wanted);
 
 }  // namespace kimberlite::tables

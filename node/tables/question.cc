@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::string_view kFrom = ".from";
 constexpr std::string_view kTo = ".to";
-/// SQLite takes more, and not without end.
+/// The maximum number of conditions in a query. It keeps the SQL well within SQLite's limit on expression depth.
 constexpr std::size_t kConditionsMax = 100;
 constexpr std::pair<std::string_view, Format> kFormats[] = {{"json", Format::kJson},
                                                             {"csv", Format::kCsv},
@@ -23,7 +23,7 @@ constexpr std::pair<std::string_view, Format> kFormats[] = {{"json", Format::kJs
                                                             {"html", Format::kHtml},
                                                             {"atom", Format::kAtom}};
 
-/// "%2D" as "-", "+" as a blank. BAD_REQUEST for a sign without its digits.
+/// Decodes URL escapes, such as "%2D" to "-" and "+" to a space. Fails with BAD_REQUEST if a % lacks two hex digits.
 Result<std::string> decoded(std::string_view text) {
   std::string plain;
   for (std::size_t at = 0; at < text.size(); ++at) {

@@ -1,5 +1,5 @@
-// Questions that strangers ask of the tables: a table or view, conditions on its columns, an order and a page, as they
-// stand in an address. Thread-safe: pure.
+// A query on the tables, and its URL form: a table or view, conditions on columns, an order and a page. Queries come
+// from untrusted clients. Thread-safe: pure functions.
 #pragma once
 
 #include <cstddef>
@@ -14,15 +14,15 @@
 
 namespace kimberlite::tables {
 
-/// Most rows of an answer.
+/// The maximum number of rows in one page.
 inline constexpr std::size_t kRowsMax = 1'000;
 inline constexpr std::size_t kRowsDefault = 100;
-/// The limit of a question for all rows, which are read piece by piece.
+/// The limit that requests all rows, which are then streamed in chunks.
 inline constexpr std::size_t kAllRows = std::numeric_limits<std::size_t>::max();
 
-/// How an answer is written. A sheet is CSV for people; Atom is a feed of the view `today`.
+/// The output format. `kSheet` is CSV formatted for people. `kAtom` is a feed of the view `today`.
 enum class Format { kJson, kCsv, kSheet, kHtml, kAtom };
-/// How many rows are given to whoever names no limit.
+/// Returns the row limit for a query that specifies none.
 constexpr std::size_t default_limit(Format format) {
   return format == Format::kCsv || format == Format::kSheet ? kAllRows : kRowsDefault;
 }
@@ -30,38 +30,39 @@ constexpr std::size_t default_limit(Format format) {
 struct Condition {
   std::string column;
   std::string value;
-  enum class Kind { kEquals, kFrom, kTo } kind = Kind::kEquals;  ///< both ends of a range belong to it
+  enum class Kind { kEquals, kFrom, kTo } kind = Kind::kEquals;  ///< Ranges include both ends.
 };
 
 struct Question {
   std::string table;
   std::vector<Condition> conditions;
-  std::string order;  ///< a column; '-' before it: from the last on. Empty: as the table has them
+  std::string order;  ///< The column to sort by, with a leading '-' for descending order. Empty for the table's order.
   std::size_t limit = kRowsDefault;
   std::size_t offset = 0;
   Format format = Format::kJson;
-  /// Not the rows, but how many there are, and the sums of their amounts: for each value of these columns, with commas
-  /// between. Empty: of all together.
+  /// If set, the query returns row counts and totals of the amount columns instead of rows. The value lists the columns
+  /// to group by, separated by commas. An empty value gives one row for all matches.
   std::optional<std::string> sums = {};
-  std::string after = {};      ///< only rows behind this one, as Answer::next names it
-  std::uint64_t wait_for = 0;  ///< a node answers once its tables have the block of this height
+  std::string after = {};      ///< A cursor from QueryResult::next. Only the rows after it are returned.
+  std::uint64_t wait_for = 0;  ///< The node delays its response until its tables include this block height.
 };
 
-/// The question in "certificates?exporter=BW&issued.from=2007-02-01&order=-issued&limit=50&format=csv". BAD_REQUEST.
+/// Parses a query such as "certificates?exporter=BW&issued.from=2007-02-01&order=-issued&limit=50&format=csv". Fails
+/// with BAD_REQUEST.
 Result<Question> parse_question(std::string_view target);
-/// The other way round.
+/// Returns the URL form of a query, which parse_query() accepts.
 std::string to_target(const Question& question);
 
-/// The table of where a certificate's carats came from and where they went, which takes its `number`: its sources and
-/// theirs have a `depth` below 0, what was drawn from it one above.
+/// A virtual table that traces the carats of the certificate `number`. Its direct and indirect sources have a negative
+/// `depth`, and the certificates drawn from it have a positive one.
 inline constexpr std::string_view kTrace = "trace";
 
-/// The table of certificates that one `text` may mean: a number or its last digits, a seal, a trader.
+/// A virtual table of the certificates that match `text`: a number or its last digits, a seal, or a trader.
 inline constexpr std::string_view kSearch = "search";
 
-/// The table that says of one `number` whether it is a certificate's, and in which state that is. Everybody may ask it:
-/// whoever holds the paper knows the number. Files of an audit answer it so. A node answers from its state, and says
-/// what the paper is worth (node/api/http/http_guidance.h).
+/// A virtual table that shows whether a certificate `number` exists, and its state. It is public, because the number is
+/// printed on the certificate. This form is used for audit files. A node responds from its state instead, and adds a
+/// verdict (node/api/http/http_guidance.h).
 inline constexpr std::string_view kCheck = "check";
 
 }  // namespace kimberlite::tables

@@ -17,7 +17,8 @@ constexpr const char* kOwnTable =
     "TEXT, "
     "number TEXT, reason TEXT, envelope_id TEXT UNIQUE)";
 
-/// A11 and A12 count attempts, A24 the refusals of a month as it counts incidents: by its own view, over another table.
+/// The temporary views over the refusals. Indicators A11 and A12 count repeated attempts. A24 reuses the ledger's view
+/// `a24`, with `incidents_reports` redefined so that it counts refusals instead of incidents.
 constexpr const char* kOwnViews =
     "CREATE TEMP VIEW refusals AS SELECT at, party, public_key, action, number, reason, envelope_id FROM seen.refusals;"
     "CREATE TEMP VIEW incidents_reports AS SELECT party AS reporter, at FROM seen.refusals;"
@@ -67,7 +68,7 @@ Result<void> add_refusals(Database& ledger, const std::filesystem::path& file) {
   std::error_code none;
   if (!std::filesystem::exists(file, none)) return {};
   TRY(ledger.attach(file, "seen"));
-  // The writer may not have come further yet, or an older release made the file.
+  // Either object may be missing, if the writer has not created it yet or an older release wrote the file.
   TRY_ASSIGN(auto a24, ledger.prepare("SELECT sql FROM main.sqlite_schema WHERE name = 'a24' AND EXISTS (SELECT 1 FROM "
                                       "seen.sqlite_schema WHERE name = "
                                       "'refusals')"));

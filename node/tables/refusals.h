@@ -1,5 +1,5 @@
-// What this node refused, in a file beside the ledger's tables. It is no part of the ledger: other nodes saw other
-// attempts, and no proof says that there were no more. Not thread-safe.
+// Records the events that this node refused, in a database next to the ledger's tables. The records are not part of the
+// ledger: other nodes see other attempts, and nothing proves that the list is complete. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -14,21 +14,21 @@
 
 namespace kimberlite::tables {
 
-/// Most refusals that are kept; the oldest go first.
+/// The maximum number of stored refusals. The oldest are deleted first.
 inline constexpr std::int64_t kRefusalsKept = 100'000;
 
 struct RefusedEvent {
   EnvelopePtr envelope;
-  std::uint32_t position{};  ///< of the event in it
+  std::uint32_t position{};  ///< The index of the refused event in the envelope.
   Reason reason{};
-  TimeMs at;  ///< the ledger's time
+  TimeMs at;  ///< The ledger time of the refusal.
 };
 
 class Refusals {
  public:
-  /// Makes the file if there is none. STORE_CORRUPT, STORE_IO.
+  /// Opens the database, and creates it if the file is missing. Fails with STORE_CORRUPT or STORE_IO.
   static Result<Refusals> open(const std::filesystem::path& file);
-  /// The same envelope again is no second attempt.
+  /// Stores refusals in one transaction. An envelope that is already stored is ignored.
   Result<void> add(const std::vector<RefusedEvent>& refused);
 
  private:
@@ -36,9 +36,10 @@ class Refusals {
   Database database_;
 };
 
-/// Puts `refusals` and `refusals_odd` beside the ledger's tables of this connection, if the node has refused anything.
+/// Attaches the refusals database to `ledger`, and creates the temporary views `refusals` and `refusals_odd`. Does
+/// nothing if that database does not exist.
 Result<void> add_refusals(Database& ledger, const std::filesystem::path& file);
-/// The connection is again what it was before. REQUIRES: nothing is being read from it.
+/// Undoes add_refusals(). REQUIRES: no statement is running on the connection.
 Result<void> remove_refusals(Database& ledger);
 
 }  // namespace kimberlite::tables

@@ -19,17 +19,17 @@
 namespace kimberlite::tables {
 namespace {
 
-/// Longest that an answer may take, or a piece of one that has all rows.
+/// The time limit for one page, or for one chunk of a streamed result.
 constexpr std::chrono::seconds kAnswerTime{10};
-/// What columns with dollars in them end with.
+/// The suffix of the names of columns that hold dollar amounts.
 constexpr std::string_view kCents = "cents";
 
 Result<Statement> trace(Database& database, const std::string& number) {
   TRY_ASSIGN(auto certificate, database.prepare("SELECT 1 FROM certificates WHERE key = ?"));
   TRY_ASSIGN(const auto found, certificate.bind(0, std::string_view(number)).step());
   if (!found) return fail(Reason::NOT_FOUND, "number", "no certificate " + quoted_excerpt(number));
-  // UNION, not UNION ALL: mixed parcels have more paths than anybody can walk. Depths below 0 lead to where the carats
-  // came from, above to where they went.
+  // UNION removes duplicates. With UNION ALL, the number of paths through mixed parcels would grow exponentially.
+  // Negative depths are sources, and positive depths are re-exports.
   TRY_ASSIGN(
       auto prepared,
       database.prepare(
@@ -53,7 +53,7 @@ Result<Statement> trace(Database& database, const std::string& number) {
 Result<Statement> check(Database& database, const std::string& typed) {
   const std::string number = typed_number(typed).number;
   if (number.empty()) return fail(Reason::MALFORMED_NUMBER, "number", number_fault(typed));
-  // Of the whole ledger, whoever asks.
+  // Reading from `main` bypasses the row filter, because every reader may check any certificate.
   TRY_ASSIGN(auto prepared,
              database.prepare(
                  "SELECT asked.number, iif(c.key IS NULL, 'no', 'yes') AS genuine, c.state, c.issued, "
@@ -63,7 +63,7 @@ Result<Statement> check(Database& database, const std::string& typed) {
   return prepared;
 }
 
-/// By a number or its last digits, by a seal, or by a trader; the newest first.
+/// Finds certificates by number, last digits of the number, seal or trader. Returns the newest first.
 Result<Statement> search(Database& database, const std::string& text) {
   TRY_ASSIGN(
       auto prepared,
@@ -73,7 +73,8 @@ Result<Statement> search(Database& database, const std::string& text) {
                        "  UNION SELECT key || '-' || printf('%0*d', digits, ?2), 'number'"
                        "    FROM prefixes, (SELECT 7 AS digits UNION SELECT 8) WHERE ?2 <> ''"
                        "  UNION SELECT key, 'seal' FROM certificates_seals WHERE value = ?3 COLLATE NOCASE"
-                       // A large trader has more than anybody reads: the newest of them, by the index of each side.
+                       // A large trader has too many certificates to list, so take the newest 500 exports and 500
+                       // imports.
                        "  UNION SELECT * FROM (SELECT c.key, 'trader' FROM traders t CROSS JOIN certificates c ON "
                        "exporter = participant"
                        "    AND exporter_trader = trader WHERE trader = upper(?3) ORDER BY issued DESC LIMIT 500)"
@@ -129,10 +130,10 @@ std::vector<ColumnAccess> result_access(const Statement& statement, const Questi
   return all;
 }
 
-/// A table that is made for one value.
+/// A virtual table: a fixed statement that computes rows from the value of one condition.
 struct List {
   std::string_view name;
-  std::string_view takes;  ///< the condition that names the value
+  std::string_view takes;  ///< The name of the condition that supplies the value.
   std::string_view what;
   Result<Statement> (*rows)(Database& database, const std::string& value);
 };
@@ -142,23 +143,24 @@ constexpr List kLists[] = {
     {kSearch, "text", "a text to look for", search},
 };
 
-/// Whether sums of this column say anything: prices and shares do not add up.
+/// Returns true if a total of this column is meaningful. Weights, values and counts add up, but prices per carat do
+/// not.
 bool adds_up(const std::string& column) {
   const bool amount = column.ends_with("centicarats") || column.ends_with(kCents) || column == "certificates";
   return amount && !column.ends_with("price_cents") && column != "carat_cents";
 }
 
-/// A question as it becomes a statement.
+/// The state that is collected while a query is translated into SQL.
 struct Query {
   const Question& question;
   std::vector<TableColumn> columns;
-  std::vector<std::variant<std::string, std::int64_t>> values = {};  ///< of the parameters
-  std::vector<std::size_t> place = {};                               ///< columns that tell where a row stands among all
+  std::vector<std::variant<std::string, std::int64_t>> values = {};  ///< The values to bind to the parameters.
+  std::vector<std::size_t> place = {};  ///< The columns that identify a row's position for paging.
 
   [[nodiscard]] std::string name(std::size_t column) const { return "\"" + columns[column].name + "\""; }
 };
 
-/// The sums of the rows that `from` selects, instead of them. total() never overflows.
+/// Returns a statement that counts and totals the rows that `from` selects. It uses total(), which cannot overflow.
 Result<std::string> sums_of(Query& query, const std::string& from) {
   std::string groups;
   std::vector<TableColumn> shown;
@@ -180,7 +182,8 @@ Result<std::string> sums_of(Query& query, const std::string& from) {
   return text + from + (groups.empty() ? "" : " GROUP BY " + groups);
 }
 
-/// Sorts by the column asked for, then by what tells rows apart, so that each has a place among all.
+/// Returns the ORDER BY clause. It sorts by the requested column and then by the primary key, which gives each row a
+/// unique position for paging.
 Result<std::string> order_of(Query& query) {
   const std::string& order = query.question.order;
   const bool descending = order.starts_with('-');
@@ -191,7 +194,7 @@ Result<std::string> order_of(Query& query) {
     query.place.push_back(column - query.columns.data());
     text = " ORDER BY " + query.name(query.place.back()) + std::string(direction) + " NULLS LAST";
   } else if (!query.question.conditions.empty()) {
-    return text;  // as SQLite finds them soonest
+    return text;  // Leave the order to SQLite, so that it can use the best index.
   }
   std::vector<std::size_t> keys;
   for (std::size_t column = 0; column < query.columns.size(); ++column)
@@ -205,8 +208,8 @@ Result<std::string> order_of(Query& query) {
   return text;
 }
 
-/// The condition that a row stands behind the one whose values at `place` are `after`. A plus before a column keeps
-/// SQLite from finding the rows by this condition and sorting them: they come in their order already.
+/// Returns the condition that selects the rows after the cursor `after`. The unary plus before a column stops SQLite
+/// from using this condition to choose an index, which would force it to sort rows that are already in order.
 Result<std::string> behind(Query& query) {
   boost::system::error_code error;
   const boost::json::value after = boost::json::parse(query.question.after, error);
@@ -218,7 +221,7 @@ Result<std::string> behind(Query& query) {
     const boost::json::value& value = after.as_array()[at];
     const std::string name = "+" + query.name(query.place[at]);
     const std::string deeper = text.empty() ? "0" : text;
-    if (value.is_null()) {  // what has none comes last
+    if (value.is_null()) {  // NULLs sort last.
       text = absl::StrCat("(", name, " IS NULL AND ", deeper, ")");
       continue;
     }
@@ -230,14 +233,14 @@ Result<std::string> behind(Query& query) {
     const bool is_key = query.columns[query.place[at]].key_place > 0;
     const std::string or_none = is_key ? "" : absl::StrCat(" OR ", name, " IS NULL");
     text = absl::StrCat("(", name, sign, parameter, or_none, " OR (", name, " = ", parameter, " AND ", deeper, "))");
-    // Keys are always there, so that the rows before need not be read.
+    // A key is never NULL, so a plain range condition lets SQLite skip the earlier rows.
     if (at == 0 && is_key) absl::StrAppend(&text, " AND ", name.substr(1), sign.substr(0, 2), "= ", parameter);
   }
   return text;
 }
 
 Result<std::string> statement_of(Query& query) {
-  // Only names that were just found stand in it.
+  // The table and column names are safe to embed in SQL, because they are checked against the schema.
   std::string from = " FROM \"" + query.question.table + "\"";
   std::string_view separator = " WHERE ";
   for (const Condition& condition : query.question.conditions) {
@@ -271,7 +274,7 @@ Result<std::string> statement_of(Query& query) {
 
 Result<Rows> Rows::open(Database& database, Question question, const Visibility& visibility) {
   database.give_up_after(kAnswerTime);
-  // From the first row on, what is read next is of the same state.
+  // Stepping this statement starts a read transaction, so all later reads see the same snapshot.
   TRY_ASSIGN(auto as_of, database.prepare("SELECT height, clock FROM main.tables"));
   TRY_ASSIGN(const auto made, as_of.step());
   if (!made) return fail(Reason::STORE_IO, "tables", "nothing was added to them yet");
@@ -305,7 +308,7 @@ Result<Rows> Rows::open(Database& database, Question question, const Visibility&
     number != nullptr ? statement->bind(next++, *number)
                       : statement->bind(next++, std::string_view(std::get<std::string>(value)));
   }
-  // One more, to know whether there are more.
+  // Fetch one extra row to detect whether another page follows.
   statement->bind(next, question.limit == kAllRows ? -1 : static_cast<std::int64_t>(question.limit) + 1);
   statement->bind(next + 1, static_cast<std::int64_t>(question.offset));
   auto all = rows(std::move(statement), std::move(query.place));
@@ -342,7 +345,7 @@ Result<Answer> Rows::next(std::size_t count) {
   return answer;
 }
 
-// Rows that come in before those of this page would shift an offset, and no place.
+// Prefers a cursor to an offset, because rows that are inserted between two requests would shift an offset.
 Question Rows::following(const Answer& answer) const {
   Question question = question_;
   question.wait_for = 0;

@@ -1,5 +1,5 @@
-// What a question gets from the tables, row by row. Names are looked up, values are bound: nothing that somebody typed
-// becomes part of a statement. Not thread-safe: one owner, as of the database.
+// Runs a query on the tables and streams its rows. Names from the query are checked against the schema and values are
+// bound as parameters, so client input cannot inject SQL. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -14,17 +14,20 @@
 
 namespace kimberlite::tables {
 
-/// The rows of an answer. They are those of one state of the tables, however long somebody reads them.
+/// A cursor over the rows of one query. All rows come from one snapshot of the tables, however long reading takes.
 class Rows {
  public:
-  /// A question without a table asks for all tables and views, with their columns. The database must outlive the rows.
-  /// NOT_FOUND if there is no such table, with those there are; BAD_REQUEST if it has no such column, or the column
-  /// cannot have such a value, with what can be; OVERLOADED if the answer takes too long.
+  /// Starts a query. A query without a table lists all tables and views with their columns. `database` must outlive the
+  /// cursor. Only the tables and columns in `visibility` can be used, so a node must serve its clients through
+  /// open_rows_as() instead. Fails with:
+  /// - NOT_FOUND if the table does not exist.
+  /// - BAD_REQUEST if a column does not exist or cannot hold a condition's value.
+  /// - OVERLOADED if the query takes too long.
   static Result<Rows> open(Database& database, Question question,
                            const Visibility& visibility = Visibility::of_file_owner());
-  /// The next rows, at most so many. OVERLOADED, STORE_*.
+  /// Returns up to `count` further rows. Fails with OVERLOADED, STORE_IO or STORE_CORRUPT.
   Result<Answer> next(std::size_t count);
-  /// As many as the question asks for, and the question for those behind them. REQUIRES: it has a limit.
+  /// Returns the page that the query requests, with the query for the next page. REQUIRES: the query has a limit.
   Result<Answer> page();
 
  private:
@@ -38,14 +41,14 @@ class Rows {
 
   Database* database_;
   Question question_;
-  Statement as_of_;  ///< is not read to its end: until then SQLite shows one state
+  Statement as_of_;  ///< Stays unfinished to hold the read transaction, and so the snapshot, open.
   Statement statement_;
-  std::vector<std::size_t> place_;    ///< columns that tell where a row stands among all; empty: none do
-  bool waits_{};                      ///< a row was read that nobody was given yet
+  std::vector<std::size_t> place_;    ///< The columns that identify a row's position for paging. May be empty.
+  bool waits_{};                      ///< True if `statement_` is on a row that has not been returned yet.
   std::vector<ColumnAccess> access_;  ///< One entry for each column of `statement_`.
 };
 
-/// A page of rows. Errors: those of Rows.
+/// Runs a query without access checks, and returns one page of rows. Fails like Rows::open().
 Result<Answer> ask(Database& database, const Question& question);
 
 }  // namespace kimberlite::tables

@@ -15,7 +15,7 @@ std::string table_name(std::string_view words) {
   return name;
 }
 
-/// "certificates"; records that are not listed are called as their keys begin.
+/// Returns the table name for a kind of record: its list name in the schema, or else the prefix of its state keys.
 std::string name_of(const RecordKind& kind) {
   const std::string& list = kind.option->list();
   if (!list.empty() && !kind.own.empty()) return table_name(list);

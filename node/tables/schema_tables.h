@@ -1,4 +1,4 @@
-// Which tables the schemas' records and events have, and how they are called. Thread-safe: pure.
+// Names and defines the tables for the records and events in the protobuf schema. Thread-safe: pure functions.
 #pragma once
 
 #include <string>
@@ -9,9 +9,10 @@
 
 namespace kimberlite::tables {
 
-/// "certificates", and those of its lists such as "certificates_hs", with the record's `key`.
+/// Returns the tables for one kind of record, such as "certificates" and "certificates_hs". Their key column is `key`.
 std::vector<MessageTable> record_tables(const RecordKind& kind);
-/// "event_cert_issue", and those of its lists, with the event's `log_index` and `position`.
+/// Returns the tables for one kind of event, such as "event_cert_issue" and "event_cert_issue_hs". Their key columns
+/// are `log_index` and `position`.
 std::vector<MessageTable> event_tables(const EventKind& kind);
 
 }  // namespace kimberlite::tables

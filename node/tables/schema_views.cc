@@ -21,7 +21,7 @@ namespace {
 
 using google::protobuf::EnumDescriptor;
 
-/// Duties that follow from more than a certificate's state, and the events that end them.
+/// The duties that do not follow from a certificate's state alone, each with the event that ends it.
 constexpr std::pair<std::string_view, std::string_view> kOtherDuties[] = {
     {"waits for an expert", "cert.coapprove"},
     {"to void", "cert.void"},
@@ -55,7 +55,7 @@ constexpr std::pair<std::string_view, std::string_view> kOtherDuties[] = {
     {"key to renew", "key.register"},
 };
 
-/// A text of SQL; NULL for an empty one.
+/// Returns `text` as an SQL string literal, or NULL if it is empty.
 std::string sql_text(std::string_view text) {
   if (text.empty()) return "NULL";
   std::string all = "'";
@@ -69,7 +69,8 @@ const EventKind& event_named(std::string_view name) {
   return *kind;
 }
 
-/// Whose body signs it. What a participant's own key signs on a certificate is for the experts that a measure names.
+/// Returns the side that signs this certificate event. An event signed with a party's own key comes from an expert that
+/// a measure names.
 std::string_view side_of(const EventKind& kind) {
   switch (kind.option->signed_by()) {
     case v1::EventOption::EXPORTING_BODY:
@@ -115,7 +116,8 @@ std::string review_terms() {
   return "CREATE VIEW review_terms(kind, report_days, comment_days) AS VALUES" + rows + ";";
 }
 
-/// Changes by motion stand in the order in which they were decided. The last that has begun holds, as for the rules.
+/// Returns the view `parameters_now`. Parameter changes are stored in the order of their adoption. As in the ledger
+/// rules, the last change that has taken effect applies.
 std::string parameters_now() {
   std::vector<std::string> columns;
   const google::protobuf::Descriptor& parameters = *v1::Parameters::descriptor();

@@ -1,19 +1,19 @@
-// Views made from the schemas and the rules, for what these know of parameters, duties and days. The views in views/
-// ask them, and tell nothing of it again. Thread-safe: pure.
+// Generates SQL views from the protobuf schema and the ledger rules. The handwritten views in views/ read them, and so
+// do not repeat parameters, duties or deadlines. Thread-safe: pure functions.
 #pragma once
 
 #include <string>
 
 namespace kimberlite::tables {
 
-/// "CREATE VIEW ...;" of each:
-/// - parameters_now: one row with the network's parameters that are in force, a column each, by their names in the
-///   schema. NULL: the network says nothing, so that the rules' own default holds.
-/// - duties: all that `today` can name, each with the `event` that ends it (of a decision its own), and
-///   in words what that does, as `next`.
-///   Those of certificates also have the `state` that brings them, and whose they are as `side`: the exporter, the
-///   importer or an expert.
-/// - review_terms: days in which a review's team reports, and in which others sign and comment, by the review's `kind`.
+/// Returns the CREATE VIEW statements for:
+/// - `parameters_now`: one row with a column for each network parameter in force. NULL means that the network does not
+///   set the parameter, so the rules' default applies.
+/// - `duties`: every duty that `today` can list, with the `event` that ends it and that event's description in `next`.
+///   A duty to carry out a decision has no fixed event. Certificate duties also have the `state` that causes them, and
+///   the `side` that must act: exporter, importer or expert.
+/// - `review_terms`: for each `kind` of review, the days allowed for the report, and for signatures and comments.
+/// - `rules_features`: one row with a column for each feature, which is true if the network's rules version has it.
 std::string schema_views();
 
 }  // namespace kimberlite::tables

@@ -1,5 +1,5 @@
-// What a reader sees of the tables. One place decides it for all questions, by views that stand before the tables.
-// Thread-safe but for the database.
+// Enforces the access declarations of table_policy.h. It filters rows with temporary views that shadow the tables, so
+// every query on the connection is restricted in the same way. Thread-safe, except for the database argument.
 #pragma once
 
 #include "node/access/reader.h"
@@ -10,13 +10,15 @@
 
 namespace kimberlite::tables {
 
-/// NOT_A_PARTICIPANT, with whose key would do, if nothing of this table is for the reader.
+/// Fails with NOT_A_PARTICIPANT, naming the kind of key required, if the reader may not query the table.
 Result<void> may_ask(const access::Reader& reader, const Question& question);
 
-/// From now on every question to this connection sees what the reader may, and no more. REQUIRES: may_ask let him.
+/// Restricts a connection to the rows and values that `reader` may see. Call it once for each connection. It does not
+/// protect the tables that may_query() rejects for the reader.
 Result<void> narrow(Database& database, const access::Reader& reader);
 
-/// What he is answered. REQUIRES: narrow() was called for him. Errors: those of Rows.
+/// Starts a query on behalf of `reader`. REQUIRES: apply_row_filter() was called for this reader on the connection.
+/// Fails like may_query() and Rows::open().
 Result<Rows> read_as(Database& database, const access::Reader& reader, const Question& question);
 
 }  // namespace kimberlite::tables

@@ -12,11 +12,11 @@
 namespace kimberlite::tables {
 namespace {
 
-/// Readers wait for a writer no longer than this, and it for them.
+/// How long a connection waits for a lock that another connection holds.
 constexpr int kBusyMs = 5'000;
-/// Steps of SQLite's machine between two looks at the clock: well below a millisecond.
+/// The number of SQLite virtual machine steps between cancellation checks. They take well under a millisecond.
 constexpr int kStepsBetweenLooks = 10'000;
-/// The files of a database, by what follows on its name.
+/// The suffixes of the files that make up a database.
 constexpr const char* kFiles[] = {"", "-wal", "-shm"};
 
 int is_late(void* late) {
@@ -27,7 +27,7 @@ Error error_of(sqlite3* database, std::string_view where) {
   const int code = sqlite3_errcode(database) & 0xff;
   if (code == SQLITE_INTERRUPT)
     return {Reason::OVERLOADED, std::string(where), "the answer takes too long; ask for less, e.g. one participant"};
-  // A statement that cannot be run, such as a sum that overflows. The file is as it was.
+  // SQLITE_ERROR means that the statement failed, for example by an integer overflow, and that the file is intact.
   if (code == SQLITE_ERROR) return {Reason::BAD_REQUEST, std::string(where), sqlite3_errmsg(database)};
   const bool corrupt = code == SQLITE_CORRUPT || code == SQLITE_NOTADB;
   return {corrupt ? Reason::STORE_CORRUPT : Reason::STORE_IO, std::string(where), sqlite3_errmsg(database)};
@@ -115,9 +115,9 @@ void Database::Close::operator()(sqlite3* database) const {
 
 namespace {
 
-/// A file is not removed between the moments when somebody opens it and when he first reads it. Otherwise he would
-/// share the memory of the file that takes its place, take it for abandoned, and cut it off below whoever writes there:
-/// SQLite knows of other users in this process by the file alone.
+/// Prevents the deletion of a database between the opening of a connection and its first read. Such a connection would
+/// map the shared-memory file of the replacement database, consider it abandoned, and truncate it under the writer.
+/// SQLite cannot detect this, because it identifies other connections in the process only by the database file.
 std::shared_mutex& removal() {
   static std::shared_mutex mutex;
   return mutex;
@@ -134,10 +134,10 @@ Result<void> Database::attach(const std::filesystem::path& file, const std::stri
 
 Result<Database> Database::open(const std::filesystem::path& file, Mode mode) {
   const std::shared_lock lock(removal());
-  // Statistics of memory cost a lock for each allocation. Only the first call of a process says so in time.
+  // Memory statistics cost a lock for each allocation. They can be disabled only before SQLite is first used.
   static const int without_statistics = sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
   static_cast<void>(without_statistics);
-  // SQLite takes a file that lost everything for a new one.
+  // SQLite would treat a file that was truncated to zero bytes as a new database, which would hide the data loss.
   std::error_code none;
   if (mode == Mode::kWrite && std::filesystem::file_size(file, none) == 0 && !none)
     return fail(Reason::STORE_CORRUPT, file.string(), "the file is empty");
@@ -147,10 +147,10 @@ Result<Database> Database::open(const std::filesystem::path& file, Mode mode) {
   Database database(opened);
   if (code != SQLITE_OK) return std::unexpected(error_of(opened, file.string()));
   sqlite3_busy_timeout(opened, kBusyMs);
-  // A file that is no database shows it when it is read.
+  // SQLite detects an invalid file only on the first read.
   auto version = database.prepare("PRAGMA schema_version");
   TRY(version ? version->step() : std::unexpected(version.error()));
-  // A node that starts makes the file, and then its tables.
+  // A starting node creates the file before it creates the tables.
   if (mode == Mode::kRead && version->number(0) == 0)
     return fail(Reason::STORE_IO, file.string(), "there are no tables in it yet");
   return database;

@@ -1,4 +1,5 @@
-// SQLite with errors as values. Texts are bound, never put into a statement. Not thread-safe: one owner a database.
+// A thin wrapper around SQLite that returns errors as values. Pass text as bound parameters, never inside the SQL. Not
+// thread-safe: use each connection from one thread at a time.
 #pragma once
 
 #include <chrono>
@@ -16,24 +17,25 @@ struct sqlite3_stmt;
 
 namespace kimberlite::tables {
 
-/// A prepared statement. Parameters and columns are counted from 0.
+/// A prepared statement. Parameters and columns are numbered from 0.
 class Statement {
  public:
   explicit Statement(sqlite3_stmt* statement);
 
   Statement& bind(int parameter, std::int64_t number);
-  /// Copies the text.
+  /// Binds a copy of `text`.
   Statement& bind(int parameter, std::string_view text);
   Statement& bind_null(int parameter);
-  /// True if there is a row. Errors: STORE_IO.
+  /// Advances to the next row, and returns false if there is none. Fails with OVERLOADED if cancelled, with BAD_REQUEST
+  /// for an SQL error, or with STORE_CORRUPT or STORE_IO.
   Result<bool> step();
-  /// Runs it to its end and makes it ready for the next time, with all parameters null.
+  /// Runs the statement to completion, then resets it and clears its parameters.
   Result<void> run();
   void reset();
 
   [[nodiscard]] int columns() const;
   [[nodiscard]] std::string name(int column) const;
-  /// "table.column" whose values it shows as they are; empty for what is computed.
+  /// Returns the "table.column" from which a result column is taken, or an empty string for a computed column.
   [[nodiscard]] std::string source(int column) const;
   [[nodiscard]] bool is_null(int column) const;
   [[nodiscard]] bool is_number(int column) const;
@@ -50,20 +52,22 @@ class Statement {
 class Database {
  public:
   enum class Mode { kRead, kWrite, kWriteAllowEmpty };
-  /// STORE_IO if it cannot be opened, or has no tables to read yet, STORE_CORRUPT if it is no database. `kWrite` makes
-  /// the file if there is none, and refuses an empty one as STORE_CORRUPT. `kWriteAllowEmpty` treats an empty file
-  /// as a new database.
+  /// Opens a database. Fails with STORE_CORRUPT if the file is not a database, and with STORE_IO if it cannot be opened
+  /// or, in `kRead` mode, has no tables yet. `kWrite` creates a missing file, but rejects an empty one as
+  /// STORE_CORRUPT. `kWriteAllowEmpty` treats an empty file as a new database.
   static Result<Database> open(const std::filesystem::path& file, Mode mode);
 
-  /// Puts another database beside this one, under a name of this program's own. STORE_IO.
+  /// Attaches another database file as `name`, which is embedded in SQL and must not be user input. Fails with
+  /// STORE_IO.
   Result<void> attach(const std::filesystem::path& file, const std::string& name);
 
-  /// From now on, long statements end with OVERLOADED as soon as this says so.
+  /// Makes running statements fail with OVERLOADED whenever `should_cancel` returns true. Replaces the previous
+  /// callback.
   void give_up_when(std::function<bool()> late);
-  /// The same once this time is over.
+  /// Makes running statements fail with OVERLOADED once `time` has passed, counted from this call.
   void give_up_after(std::chrono::milliseconds time);
 
-  /// Statements without parameters, separated by semicolons.
+  /// Runs statements that have no parameters and are separated by semicolons.
   Result<void> run(const std::string& statements);
   Result<Statement> prepare(std::string_view statement);
 
@@ -72,19 +76,19 @@ class Database {
     void operator()(sqlite3* database) const;
   };
   explicit Database(sqlite3* database) : database_(database) {}
-  std::unique_ptr<std::function<bool()>> late_;  // where SQLite finds it after a move
+  std::unique_ptr<std::function<bool()>> late_;  // On the heap, so that SQLite's pointer to it survives a move.
   std::unique_ptr<sqlite3, Close> database_;
 };
 
-/// Whether something lies in the place of a database, or of what SQLite keeps beside it, that this process can neither
-/// read nor write: a folder, or a file without rights.
+/// Returns true if the database file, or its WAL or shared-memory file, exists but is unusable: it is not a regular
+/// file, or this process lacks read or write permission.
 bool is_barred(const std::filesystem::path& file);
 
-/// Whether a database must be made anew: it is damaged or barred. Reads all of it. False where nobody can tell, as of a
-/// file that is locked, and if `give_up` says so first.
+/// Returns true if the database is corrupt or inaccessible, and so must be rebuilt. Reads the whole file. Returns false
+/// if the check is inconclusive, such as for a locked file, or if `cancel` interrupts it.
 bool is_damaged(const std::filesystem::path& file, std::function<bool()> give_up);
 
-/// Removes whatever lies there. REQUIRES: this process has closed it.
+/// Deletes the database with its WAL and shared-memory files. REQUIRES: this process has closed it.
 void remove_database(const std::filesystem::path& file);
 
 }  // namespace kimberlite::tables

@@ -1,5 +1,5 @@
-// What an exporter's certificates are usually like, by the view `usual`: a price or weight far from it is looked at
-// twice before somebody signs. Thread-safe: pure.
+// Reads an exporter's typical price and weight from the view `usual`. They are used to warn about outliers before a
+// certificate is signed. Thread-safe: pure functions.
 #pragma once
 
 #include <cstdint>
@@ -10,15 +10,15 @@
 
 namespace kimberlite::tables {
 
-/// Medians of its last certificates; 0 where nothing is known.
+/// The medians of an exporter's latest certificates. A field is 0 if it is unknown.
 struct UsualFigures {
   std::int64_t carat_cents{};
   std::int64_t weight_centicarats{};
 };
 
-/// The question for one exporter.
+/// Returns the query for one exporter's medians.
 Question usual_question(const std::string& exporter);
-/// What its answer says.
+/// Extracts the medians from the result of usual_query().
 UsualFigures usual_figures(const Answer& answer);
 
 }  // namespace kimberlite::tables

@@ -1,4 +1,4 @@
-// The views over the tables: the files in views/, each a text, as the build puts them into the program.
+// The contents of the SQL files in views/, which the build embeds in the program in alphabetical order.
 #pragma once
 
 #include <span>

@@ -17,14 +17,14 @@ namespace kimberlite::tables {
 struct WaitingTables::Shelf {
   using Clock = std::chrono::steady_clock;
 
-  /// Which file lies at a path. While a connection to it is open, no other file gets the same number.
+  /// Identifies a file by device and inode. The inode number cannot be reused while a connection keeps the file open.
   struct FileIdentity {
     dev_t device{};
     ino_t number{};
     friend bool operator==(const FileIdentity&, const FileIdentity&) = default;
   };
 
-  /// All on which narrow() depends.
+  /// The fields of a reader that determine its row filter.
   struct Seen {
     access::Sight sight;
     std::string participant;
@@ -32,7 +32,7 @@ struct WaitingTables::Shelf {
     friend bool operator==(const Seen&, const Seen&) = default;
   };
 
-  /// Open since `opened`.
+  /// An open connection, with its row filter and the file that it refers to.
   struct Connection {
     std::unique_ptr<Database> database;
     Seen seen;
@@ -65,7 +65,7 @@ struct WaitingTables::Shelf {
   }
 
   std::mutex mutex;
-  std::vector<Connection> waiting;  ///< the one that waits longest stands first
+  std::vector<Connection> waiting;  ///< Ordered by idle time, longest first.
 };
 
 WaitingTables::WaitingTables() : shelf_(std::make_shared<Shelf>()) {}
@@ -83,7 +83,7 @@ Result<WaitingTables::Loan> WaitingTables::borrow(const std::filesystem::path& f
     if (!everything) TRY(narrow(*connection->database, reader));
   }
   if (everything) TRY(add_refusals(*connection->database, refusals));
-  // Where another file took its place meanwhile, nobody can tell which one this is.
+  // If the file was replaced while it was being opened, the connection may refer to either file, so do not reuse it.
   const bool known = identity && Shelf::identity_of(file) == identity;
   Database* const lent = connection->database.release();
   return Loan(lent, [shelf = shelf_, seen, file = connection->file, opened = connection->opened, known,

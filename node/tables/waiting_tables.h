@@ -1,6 +1,6 @@
-// Connections to the file of tables that stay open between questions. SQLite reads the statements of all tables and
-// views whenever it opens a file, which takes it longer than most answers. Each sees what one kind of reader may, and
-// serves nobody else. Thread-safe.
+// A pool of read connections to the tables file. Opening a connection makes SQLite parse the whole schema, which takes
+// longer than most queries. Each connection is filtered for one reader, and is reused only for readers with the same
+// access. Thread-safe.
 #pragma once
 
 #include <chrono>
@@ -15,24 +15,24 @@
 
 namespace kimberlite::tables {
 
-/// Most connections that wait for a question, and how old one may be when it gets another.
+/// The maximum number of idle connections, and the maximum age at which a connection is reused.
 inline constexpr std::size_t kWaitingMax = 8;
 inline constexpr std::chrono::seconds kConnectionAgeMax{10};
 
 class WaitingTables {
  public:
-  /// A connection for one question, which ends before it: then it waits for the next one.
+  /// A borrowed connection, which returns to the pool when destroyed. Destroy its statements and cursors first.
   using Loan = std::unique_ptr<Database, std::function<void(Database*)>>;
 
   WaitingTables();
-  /// Who sees everything sees also what the node refused, which is no part of the ledger. `refusals`: its file. Errors:
-  /// as Database::open and narrow.
+  /// Returns a connection to `file` that is filtered for `reader`. For a reader with full access, the connection also
+  /// includes this node's refusals from the file `refusals`. Fails like Database::open() and apply_row_filter().
   Result<Loan> borrow(const std::filesystem::path& file, const std::filesystem::path& refusals,
                       const access::Reader& reader);
 
  private:
   struct Shelf;
-  std::shared_ptr<Shelf> shelf_;  ///< outlives loans
+  std::shared_ptr<Shelf> shelf_;  ///< Shared with the leases, which may outlive the pool.
 };
 
 }  // namespace kimberlite::tables

@@ -2,7 +2,7 @@
 -- columns that indicators.sql describes. A percentage that is compared with figures from other sources has two
 -- decimals, and is rounded half up in integer arithmetic.
 
--- A03: a figure that was reported and is not within half a percent of the ledger's.
+-- A03: a reported figure that differs from the ledger's figure by more than half a percent.
 CREATE VIEW a03 AS
 SELECT 'A03' AS indicator, participant AS subject, period, 'reported_' || what || '_vs_ledger_pct' AS quantity,
        printf('%d.%02d', (reported * 20000 + ledger) / (2 * ledger) / 100, (reported * 20000 + ledger) / (2 * ledger) % 100)
@@ -12,8 +12,8 @@ SELECT 'A03' AS indicator, participant AS subject, period, 'reported_' || what |
        reported / 100.0 AS observed, ledger / 100.0 AS baseline
 FROM reported WHERE ledger > 0 AND abs(reported - ledger) * 200 > ledger;
 
--- A05: exports of a year's production over what was reported as mined, in the half-years with a report. Stock may excuse one
--- year.
+-- A05: a year's exports of own production as a percentage of the reported production. Only half-years with a report
+-- count. Stock from earlier years can explain a single high year.
 CREATE VIEW a05 AS
 SELECT 'A05' AS indicator, participant AS subject, year AS period,
        'production_exports_over_production_pct' AS quantity,
@@ -32,14 +32,14 @@ FROM (
 )
 WHERE mined > 0 AND exported * 100 >= mined * 105;
 
--- A07: dollars a carat far from the usual of the same exporter and basis, where at least six others are known. One large
--- stone is a benign cause.
+-- A07: a price per carat that is at least four times, or at most a quarter of, the median for the same exporter and
+-- basis. It needs at least seven certificates. One large stone is a harmless cause.
 CREATE VIEW a07 AS
 WITH places AS (
   SELECT exporter, basis, carat_cents / 10 AS dimes, sum(certificates) OVER (PARTITION BY exporter, basis) AS n,
          sum(certificates) OVER (PARTITION BY exporter, basis ORDER BY carat_cents) - certificates AS cheaper, certificates
   FROM odd_prices
-), middle AS (  -- among the few that cost the same in tenths of a dollar
+), middle AS (  -- The exact median, found within its price bucket of a tenth of a dollar.
   SELECT exporter, basis, n, avg(price) AS median
   FROM (SELECT p.exporter, p.basis, n, value_cents * 1.0 / weight_centicarats AS price,
                cheaper + row_number() OVER (PARTITION BY p.exporter, p.basis, dimes
@@ -47,7 +47,7 @@ WITH places AS (
         FROM places p CROSS JOIN certificates c INDEXED BY certificates_by_price
         WHERE likelihood(n >= 7 AND cheaper < (n + 2) / 2 AND cheaper + certificates >= (n + 1) / 2, 0.0001)
           AND c.exporter = p.exporter AND c.basis = p.basis
-          -- Not "=": SQLite 3.40 filters by it first, and loses rows.
+          -- BETWEEN replaces "=" because SQLite 3.40 applies an equality filter too early here and loses rows.
           AND value_cents * 10 / weight_centicarats BETWEEN dimes AND dimes
           AND state NOT IN ('voided', 'replaced'))
   WHERE place IN ((n + 1) / 2, (n + 2) / 2) GROUP BY exporter, basis
@@ -64,7 +64,7 @@ WHERE likelihood(f.n > 0, 0.0001) AND c.exporter = f.exporter AND c.basis = f.ba
   AND value_cents * 10 / weight_centicarats BETWEEN 10 * least - 1 AND 10 * most
   AND value_cents * 1.0 / weight_centicarats BETWEEN least AND most;
 
--- A09: shipped, and not confirmed within the network's time, by importer.
+-- A09: for each importer, the shipments whose receipt was not confirmed within the network's deadline.
 CREATE VIEW a09 AS
 SELECT 'A09' AS indicator, importer AS subject, substr(shipped, 1, 4) AS period, 'unconfirmed_over_clock' AS quantity,
        CAST(count(*) AS TEXT) AS value, 'importer side' AS detail
@@ -74,7 +74,7 @@ WHERE state IN ('pending_coapproval', 'issued', 'voided', 'expired', 'shipped', 
       (SELECT confirmation_clock_days FROM parameters_now)
 GROUP BY importer, substr(shipped, 1, 4);
 
--- A10: numbers of a series that nobody used. Ask the exporter for the blanks.
+-- A10: gaps in a series of certificate numbers. The exporter should be asked for the unused blank forms.
 CREATE VIEW a10 AS
 SELECT 'A10' AS indicator, substr(number, 1, 2) AS subject, substr(issued, 1, 4) AS period, 'missing_numbers' AS quantity,
        CAST(serial - before - 1 AS TEXT) AS value,
@@ -90,7 +90,7 @@ FROM (
 )
 WHERE serial - before > 1;
 
--- A13: 20 days or more on the way.
+-- A13: shipments that took 20 days or more to arrive.
 CREATE VIEW a13 AS
 SELECT 'A13' AS indicator, number AS subject,
        substr(shipped, 1, 4) || 'Q' || ((CAST(substr(shipped, 6, 2) AS INTEGER) + 2) / 3) AS period,
@@ -98,7 +98,7 @@ SELECT 'A13' AS indicator, number AS subject,
 FROM certificates
 WHERE arrived IS NOT NULL AND shipped IS NOT NULL AND CAST(julianday(arrived) - julianday(shipped) AS INTEGER) >= 20;
 
--- A14: weights that are whole carats, tens or hundreds more often than chance has it.
+-- A14: weights that are multiples of 1, 10 or 100 carats more often than chance explains.
 CREATE VIEW a14 AS
 SELECT 'A14' AS indicator, exporter AS subject, year AS period, 'round_' || name || '_share_pct' AS quantity,
        printf('%d.%02d', (k * 20000 + n) / (2 * n) / 100, (k * 20000 + n) / (2 * n) % 100) AS value,

@@ -1,6 +1,7 @@
--- Questions about flows between two participants, "BW/EC", and about what happens on the way. Columns as in anomalies.sql.
+-- Anomaly indicators about the flow of goods between two participants, whose `subject` looks like "BW/EC".
+-- indicators.sql describes the columns.
 
--- A01: declared and received carats of what arrived, and of what will not arrive any more, by quarter.
+-- A01: the difference between declared and received carats in a quarter. Goods that are still in transit are excluded.
 CREATE VIEW a01 AS
 SELECT 'A01' AS indicator, exporter || '/' || importer AS subject, quarter AS period, 'mirror_carats_pct' AS quantity,
        printf('%d.%02d', pct / 100, pct % 100) AS value,
@@ -12,7 +13,7 @@ FROM (
            (2 * (sum(declared) + sum(received))) AS pct
   FROM (
     SELECT exporter, importer, quarter, declared_centicarats AS declared, received_centicarats AS received FROM odd_arrivals
-    UNION ALL  -- what came later counts in its own quarter, and the record has it with the receipt
+    UNION ALL  -- The receipt's totals include its supplements, so move each supplement to its own quarter.
     SELECT c.exporter, c.importer, substr(s.at, 1, 4) || 'Q' || ((CAST(substr(s.at, 6, 2) AS INTEGER) + 2) / 3), 0,
            s.weight_centicarats
     FROM supplements s JOIN certificates c ON c.key = s.number
@@ -24,7 +25,7 @@ FROM (
 )
 WHERE pct >= 500;
 
--- A02: value a carat at the import against that at the export, of what was received in a quarter.
+-- A02: the change in price per carat from export to import, for the goods received in a quarter.
 CREATE VIEW a02 AS
 SELECT 'A02' AS indicator, exporter || '/' || importer AS subject, quarter AS period, 'import_over_export_price_pct' AS quantity,
        printf('%.2f', pct) AS value,
@@ -39,7 +40,7 @@ FROM (
 )
 WHERE abs(pct) >= 10;
 
--- A08: a month's carats against the eight months with trade before it.
+-- A08: a month's carats as a z-score against the previous eight months that had trade.
 CREATE VIEW a08 AS
 SELECT 'A08' AS indicator, exporter || '/' || importer AS subject, month AS period, 'monthly_carats_z' AS quantity,
        printf('%.2f', z) AS value,
@@ -58,7 +59,7 @@ FROM (
 )
 WHERE abs(z) >= 3;
 
--- A17: receipts with less than was declared.
+-- A17: receipts that confirm less weight than was declared.
 CREATE VIEW a17 AS
 SELECT 'A17' AS indicator, exporter || '/' || importer AS subject, quarter AS period, 'short_receipts_pct' AS quantity,
        printf('%.2f', 100.0 * short / certificates) AS value,
@@ -66,7 +67,7 @@ SELECT 'A17' AS indicator, exporter || '/' || importer AS subject, quarter AS pe
        short AS observed, certificates AS sample_size, missing_centicarats / 100.0 AS missing_carats
 FROM odd_arrivals WHERE (certificates >= 20 AND short * 50 >= certificates) OR missing_centicarats >= 50000;
 
--- A18: the first goods of an origin in a flow for two years. A younger ledger cannot tell.
+-- A18: goods of an origin that has not appeared in this flow for two years. It needs two years of ledger history.
 CREATE VIEW a18 AS
 SELECT 'A18' AS indicator, exporter || '/' || importer AS subject,
        substr(shipped, 1, 4) || 'Q' || ((CAST(substr(shipped, 6, 2) AS INTEGER) + 2) / 3) AS period,
@@ -82,7 +83,7 @@ FROM (
   WHERE (SELECT min(first) FROM odd_origins) < date(first, '-2 years') AND (before IS NULL OR before < date(first, '-2 years'))
 ) JOIN certificates USING (number);
 
--- A19: the sum of the squares of the shares that pairs of traders have in a flow.
+-- A19: the concentration of a flow among pairs of traders, as the sum of their squared shares (Herfindahl index).
 CREATE VIEW a19 AS
 SELECT 'A19' AS indicator, exporter || '/' || importer AS subject, year AS period, 'trader_pairs_hhi' AS quantity,
        printf('%.3f', hhi) AS value, pairs || ' pairs of traders, ' || certificates || ' certificates' AS detail,
@@ -94,7 +95,7 @@ FROM (
 )
 WHERE certificates >= 20 AND hhi >= 0.25;
 
--- A20: carats that left a participant and come back to it, over one or more others, within 90 days.
+-- A20: carats that return to their exporter within 90 days, through one or more other participants.
 CREATE VIEW a20 AS
 WITH RECURSIVE back(number, home, quarter, at, source, centicarats, legs) AS (
   SELECT e.number, e.importer, e.quarter, e.at, d.source, d.centicarats, 2

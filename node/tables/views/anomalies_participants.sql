@@ -1,6 +1,6 @@
--- Questions about one participant or office. Columns as in anomalies.sql.
+-- Anomaly indicators about one participant or office. indicators.sql describes the columns.
 
--- A04: carats drawn beyond a lot or a receipt.
+-- A04: lots and receipts from which more carats were drawn than they contain.
 CREATE VIEW a04 AS
 SELECT 'A04' AS indicator, lot AS subject, '' AS period, 'carats_left' AS quantity,
        printf('%.2f', (weight_centicarats - drawn_centicarats) / 100.0) AS value, 'lot of ' || holder AS detail
@@ -10,7 +10,8 @@ SELECT 'A04', number, '', 'carats_left', printf('%.2f', (received_centicarats - 
        'received by ' || importer
 FROM certificates WHERE drawn_centicarats > received_centicarats;
 
--- A15: how far first digits of values are from log10(1 + 1/d). Below 500 certificates chi-square must agree.
+-- A15: the deviation of the first digits of values from Benford's law, log10(1 + 1/d). With fewer than 500
+-- certificates, a chi-square test must confirm it.
 CREATE VIEW a15 AS
 WITH RECURSIVE digits(digit, share) AS (
   SELECT 1, log10(2) UNION ALL SELECT digit + 1, log10(1 + 1.0 / (digit + 1)) FROM digits WHERE digit < 9
@@ -30,7 +31,7 @@ FROM (
 )
 WHERE deviation >= 0.015 AND (chi >= 15.51 OR n >= 500);
 
--- A16: the middle of an office's days from arrival to receipt in a month, against its twelve months before.
+-- A16: an office's median days from arrival to receipt in a month, compared with its previous twelve months.
 CREATE VIEW a16 AS
 WITH newest AS (
   SELECT w.receiving_body AS body, w.month, julianday(c.received) - julianday(c.arrived) AS days,
@@ -52,7 +53,7 @@ SELECT 'A16' AS indicator, body AS subject, month AS period, 'receipt_delay_z' A
 FROM months JOIN odd_usual_waits ON receiving_body = body AND year_to = month
 WHERE spread > 0 AND days - middle >= 3.5 * 1.4826 * spread;
 
--- A21: goods certified as a participant's own production, where it has no mines.
+-- A21: goods certified as own production by a participant that has no mines.
 CREATE VIEW a21 AS
 SELECT 'A21' AS indicator, exporter AS subject, substr(month, 1, 4) AS period, 'production_without_mines_carats' AS quantity,
        printf('%.2f', total(centicarats) / 100) AS value, sum(certificates) || ' certificates' AS detail,
@@ -61,7 +62,7 @@ FROM odd_departures
 WHERE basis = 'production' AND certificates > 0 AND exporter IN (SELECT code FROM participants WHERE role = 'trader')
 GROUP BY exporter, substr(month, 1, 4);
 
--- A23: HS 7102.10 hides what is industrial and what is gem.
+-- A23: the share of exports declared as unsorted (HS 7102.10), which hides the split between industrial and gem stones.
 CREATE VIEW a23 AS
 SELECT 'A23' AS indicator, exporter AS subject, year AS period, 'unsorted_pct' AS quantity,
        printf('%.2f', 100.0 * unsorted / total) AS value,
@@ -73,7 +74,7 @@ FROM (
 )
 WHERE unsorted * 100 >= total * 40;
 
--- A24: a month's incidents, and how likely so many are by chance after the twelve months before.
+-- A24: the Poisson probability of a month's number of incidents, given the rate of the previous twelve months.
 CREATE VIEW a24 AS
 WITH RECURSIVE months AS (
   SELECT reporter, substr(at, 1, 7) AS month, count(*) AS n FROM incidents_reports GROUP BY reporter, substr(at, 1, 7)
@@ -93,7 +94,7 @@ SELECT 'A24' AS indicator, reporter AS subject, month AS period, 'incidents_by_c
        n AS observed, round(rate, 1) AS baseline
 FROM chances WHERE k = n - 1 AND 1 - below < 0.001;
 
--- A26: reports of trade that are due and absent, two of the last four at least; and those that came 30 days late.
+-- A26: participants that lack at least two of the last four trade reports due, and reports more than 30 days late.
 CREATE VIEW a26 AS
 WITH newest AS (
   SELECT period, ended, r.due FROM periods r, tables WHERE kind = 'trade' AND r.due < substr(clock, 1, 10)
@@ -101,7 +102,7 @@ WITH newest AS (
 )
 SELECT 'A26' AS indicator, p.code AS subject, max(d.period) AS period, 'missing_reports' AS quantity,
        CAST(count(*) AS TEXT) AS value, group_concat(d.period, ' ') AS detail
-FROM participants p JOIN newest d ON d.ended > coalesce(p.admitted, '')  -- founders may have no date
+FROM participants p JOIN newest d ON d.ended > coalesce(p.admitted, '')  -- A founder may have no admission date.
 WHERE p.withdrawn IS NULL
   AND NOT EXISTS (SELECT 1 FROM statistics s WHERE s.participant = p.code AND s.period = d.period AND s.version > 0)
 GROUP BY p.code HAVING count(*) >= 2
@@ -111,7 +112,7 @@ SELECT 'A26', s.participant, s.period, 'report_days_late',
 FROM statistics s JOIN newest d USING (period)
 WHERE s.version > 0 AND julianday(s.reported) - julianday(d.due) > 30;
 
--- A27: certificates voided, of those issued in a quarter.
+-- A27: the share of an office's certificates from one quarter that were voided.
 CREATE VIEW a27 AS
 SELECT 'A27' AS indicator, nullif(issuing_body, '') AS subject, quarter AS period, 'voided_pct' AS quantity,
        printf('%.2f', 100.0 * voided / n) AS value, voided || ' of ' || n AS detail,
@@ -119,7 +120,7 @@ SELECT 'A27' AS indicator, nullif(issuing_body, '') AS subject, quarter AS perio
 FROM (SELECT issuing_body, quarter, sum(certificates) AS n, sum(voided) AS voided FROM odd_issues GROUP BY issuing_body, quarter)
 WHERE n >= 20 AND voided * 20 >= n;
 
--- A28: value a carat of a quarter's re-exports against that at which their sources were received.
+-- A28: the price per carat of a quarter's re-exports, compared with the price at which their sources were received.
 CREATE VIEW a28 AS
 SELECT 'A28' AS indicator, exporter AS subject, quarter AS period, 'out_over_in_price_pct' AS quantity,
        printf('%.2f', 100.0 * (sold - bought) / bought) AS value,

@@ -1,11 +1,11 @@
--- Which certificate was made from what: a row for each draw of a re-export that stands.
+-- The sources of re-exports: one row for each amount that a valid certificate draws from a receipt or lot.
 CREATE VIEW draws AS
 SELECT s.key AS number, s.number AS source, s.weight_centicarats AS centicarats
 FROM certificates_sources s JOIN certificates c ON c.key = s.key
 WHERE c.state NOT IN ('voided', 'expired', 'returned', 'replaced');
 CREATE INDEX draws_by_source ON certificates_sources (number);
 
--- Each step in the life of a certificate, with its figures and who signed it.
+-- One row for each event in a certificate's history, with its weight, value and signer.
 CREATE VIEW history AS
 SELECT h.key AS number, h.entry AS step, h.at, h.event, h."by", h.holder,
        coalesce(i.weight_centicarats, p.weight_centicarats, o.weight_centicarats, a.weight_centicarats, r.weight_centicarats,
@@ -23,7 +23,7 @@ LEFT JOIN event_receipt_confirm r USING (log_index, position)
 LEFT JOIN event_receipt_supplement s USING (log_index, position)
 GROUP BY h.key, h.entry;
 
--- From which notes the goods of a certificate come, step by step back to the mine or the digger.
+-- The trade notes behind a certificate's goods, followed back step by step to the mine or the digger.
 CREATE VIEW diggings AS
 WITH RECURSIVE steps(number, depth, note, centicarats) AS (
   SELECT key, 1, note, weight_centicarats FROM export_notes_sources
@@ -34,7 +34,7 @@ WITH RECURSIVE steps(number, depth, note, centicarats) AS (
 SELECT number, depth, note, n.kind, centicarats, n.mined_date AS mined, l.id AS licence, l.holder, l.area
 FROM steps JOIN trade_notes n ON n.key = note JOIN licences l ON l.key = n.licence;
 
--- How the paper of a certificate must look: the specimen that its exporter used on the day of issue.
+-- The expected appearance of each printed certificate: the specimen that its exporter used on the day of issue.
 CREATE VIEW papers AS
 SELECT c.number, c.exporter, c.issued, s.features, s.digest, s.from_date AS used_from
 FROM certificates c JOIN specimens_papers s ON s.key = c.exporter AND substr(c.issued, 1, 10) >= s.from_date

@@ -1,8 +1,11 @@
--- What participants exported and imported in dollars: all that observers see of dollars, and all that `published` may repeat.
--- A row covers a span of quarters in one year, from `first_quarter` to `quarter`, and appears a quarter after the span ended.
--- On a members-only log a span grows until it has three certificates besides those of its largest partner, who could otherwise
--- subtract its own. The next span starts after it, so spans are disjoint. On a public log a span is one quarter with three
--- certificates. Later corrections never change a row, because a reader who queries twice would see the difference.
+-- Each participant's exports and imports in dollars. These are the only ledger totals in dollars that observers see,
+-- and the only ones that `published` may repeat. A row covers a span of quarters in one year, from `first_quarter` to
+-- `quarter`, and appears a quarter after the span ended.
+--
+-- On a members-only log a span grows until it has three certificates besides those of its largest partner, who could
+-- otherwise subtract its own. The next span starts after it, so spans are disjoint. On a public log a span is one
+-- quarter with three certificates. Later corrections never change a row, because a reader who queries twice would see
+-- the difference.
 CREATE VIEW dollars AS
 WITH RECURSIVE corrections AS (
   SELECT c.exporter AS participant, c.shipped,
@@ -30,7 +33,7 @@ WITH RECURSIVE corrections AS (
   GROUP BY participant, flow, year, first, last, partner
 ), privacy(is_public) AS (
   SELECT EXISTS (SELECT 1 FROM network WHERE log_readers = 'public')
-), shortest AS (  -- for each first quarter, the shortest span with enough certificates
+), shortest AS (  -- For each first quarter, the shortest span with enough certificates.
   SELECT participant, flow, year, first, min(last) AS last, certificates, cents
   FROM (SELECT participant, flow, year, first, last, sum(certificates) AS certificates, sum(cents) AS cents
         FROM by_partner, privacy WHERE first = last OR NOT is_public

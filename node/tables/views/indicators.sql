@@ -1,6 +1,6 @@
--- What is watched, from which figure on, and what often explains it. `watch`, `ask` and `urgent` are compared with the value
--- without its sign. `not_here` says why an indicator has no line among the anomalies. All thresholds are defaults of this
--- program: nothing official stands behind them.
+-- The anomaly indicators, with their thresholds and common harmless causes. The thresholds `watch`, `ask` and `urgent`
+-- apply to an anomaly's absolute value. They are this program's defaults and have no official status. `not_here`
+-- explains why an indicator never appears in `anomalies`.
 CREATE VIEW indicators(indicator, name, unit, watch, ask, urgent, minimum, benign_cause, not_here) AS VALUES
 ('A01', 'carats that left and arrived differ, goods under way aside', '%', 5, 15, NULL, '', 'lost, seized and refused goods',
  NULL),

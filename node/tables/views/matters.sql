@@ -1,13 +1,14 @@
--- What stands open between participants, each with its record: the page /scheme, and who asks for `matters`.
+-- The open business between participants, such as motions, reviews and plans. The console's page /scheme shows it.
 
--- Of each open motion: how many support it, and how many it takes. From number 3 of the rules on the motion itself says it.
+-- The supports that each open motion has and needs. If the motion's record does not store the number needed, it is the
+-- written quorum, or else a majority of the current participants.
 CREATE VIEW supports AS
 SELECT id, (SELECT count(*) FROM motions_supporters s WHERE s.key = m.key) AS given,
        coalesce(supports_needed, written_quorum, (
          SELECT count(*) FROM participants, tables WHERE withdrawn IS NULL AND coalesce(admitted, '') <= clock) / 2 + 1) AS needed
 FROM motions m, parameters_now WHERE state = 'open';
 
--- Adopted, and nobody has sent the event that it allows.
+-- The adopted motions whose authorized event has not been submitted yet.
 CREATE VIEW decisions_to_carry_out AS
 SELECT * FROM motions WHERE state = 'adopted' AND used_for IS NULL AND supports_needed IS NOT NULL AND NOT in_words;
 

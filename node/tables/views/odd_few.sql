@@ -1,9 +1,10 @@
--- What is odd by itself is rare: it is noted as it comes (odd_things.sql has the rest).
+-- Indexes and trigger-maintained tables that hold the few rows which can be anomalies, so that the indicators need not
+-- scan all certificates. anomaly_counters.sql has the running totals.
 CREATE INDEX certificates_overdrawn ON certificates (key) WHERE drawn_centicarats > received_centicarats;
 CREATE INDEX certificates_slow ON certificates (key)
   WHERE arrived IS NOT NULL AND shipped IS NOT NULL AND CAST(julianday(arrived) - julianday(shipped) AS INTEGER) >= 20;
 
--- Numbers before which the next lower one is missing.
+-- The certificate numbers whose predecessor in the series was never issued.
 CREATE VIEW odd_gaps_counted AS
 SELECT c.key AS number FROM certificates c
 WHERE NOT EXISTS (SELECT 1 FROM certificates p
@@ -14,8 +15,8 @@ CREATE TRIGGER odd_gaps_with AFTER INSERT ON certificates BEGIN
   DELETE FROM odd_gaps WHERE number = substr(NEW.key, 1, 3) || printf('%0*d', length(NEW.key) - 3, CAST(substr(NEW.key, 4) AS INTEGER) + 1);
 END;
 
--- The middle of an office's days from arrival to receipt, by month. It is counted once the month is over, that is with the first
--- receipt of the next one. Until then it is NULL.
+-- Each office's median days from arrival to receipt, by month. The median is NULL until the office's first receipt in a
+-- later month.
 CREATE INDEX certificates_by_wait ON certificates (receiving_body, substr(received, 1, 7))
   WHERE received IS NOT NULL AND arrived IS NOT NULL;
 CREATE VIEW odd_waits_counted AS
@@ -36,7 +37,8 @@ FROM (
 );
 CREATE TABLE odd_waits (receiving_body TEXT, month TEXT, certificates INTEGER, days REAL,
                         PRIMARY KEY (receiving_body, month)) WITHOUT ROWID;
--- The middle of an office's months in the year before a month, and the middle of how far they are from it.
+-- For each office and month, the median of the previous year's monthly medians. The next view adds their median
+-- absolute deviation.
 CREATE VIEW odd_middle_waits AS
 SELECT receiving_body, year_to, iif(n % 2, days, (days + next) / 2) AS middle
 FROM (
@@ -60,7 +62,8 @@ WHERE place = (n + 1) / 2;
 CREATE TABLE odd_usual_waits (receiving_body TEXT, year_to TEXT, middle REAL, spread REAL,
                               PRIMARY KEY (receiving_body, year_to)) WITHOUT ROWID;
 
--- Whoever inserts here counts a month anew, and what is usual in the year after it.
+-- Inserting into this view acts as a procedure call. It recomputes one month's median, and the baselines of the
+-- following year.
 CREATE VIEW odd_wait AS SELECT receiving_body, month FROM odd_waits;
 CREATE TRIGGER odd_wait_counts INSTEAD OF INSERT ON odd_wait BEGIN
   DELETE FROM odd_waits WHERE receiving_body = NEW.receiving_body AND month = NEW.month;
@@ -79,7 +82,8 @@ CREATE TRIGGER odd_waits_with AFTER INSERT ON certificates WHEN NEW.received IS 
   SELECT receiving_body, max(month) FROM odd_waits
   WHERE receiving_body = NEW.receiving_body AND month < substr(NEW.received, 1, 7);
 END;
--- One more receipt in the newest month changes nothing yet. One that is taken back may have begun its month.
+-- A further receipt in the latest month needs no update yet. A withdrawn receipt does, because it may have been the
+-- only one in its month.
 CREATE TRIGGER odd_waits_after AFTER UPDATE ON certificates
 WHEN OLD.received IS NOT NEW.received AND NOT EXISTS (
   SELECT 1 FROM odd_waits
@@ -92,8 +96,8 @@ BEGIN
   WHERE receiving_body = NEW.receiving_body AND month < substr(coalesce(NEW.received, OLD.received), 1, 7);
 END;
 
--- Re-exports that left, beside what was paid for their sources, where the ledger knows all of these. Thousandths of a cent, so
--- that no sum of them is a cent off.
+-- Shipped re-exports with the cost of their sources, if the ledger has a receipt for every source. The cost is in
+-- thousandths of a cent, so that rounding errors in sums stay below a cent.
 CREATE VIEW odd_resales_counted AS
 SELECT e.exporter, e.quarter, e.number, e.weight_centicarats AS centicarats, e.value_cents AS cents,
        sum(d.centicarats) AS drawn_centicarats,
@@ -103,8 +107,8 @@ GROUP BY e.number HAVING count(*) = count(s.received) AND min(s.received_centica
 CREATE TABLE odd_resales (exporter TEXT, quarter TEXT, number TEXT, centicarats INTEGER, cents INTEGER, drawn_centicarats INTEGER,
                           bought_millicents INTEGER, PRIMARY KEY (exporter, quarter, number)) WITHOUT ROWID;
 
--- Re-exports to a participant that had the goods, or others drawn with them, up to four papers and 91 days before. These are few,
--- so that only their ways are followed.
+-- Finds the candidates for A20: re-exports to a participant that exported one of their sources, at most four
+-- certificates and 91 days earlier. A20 traces only these few.
 CREATE VIEW odd_purchases AS
 SELECT d.key AS number, d.number AS source, c.exporter, c.shipped
 FROM certificates_sources d JOIN certificates c ON c.key = d.number;
@@ -121,7 +125,8 @@ WHERE c.shipped IS NOT NULL AND EXISTS (
               WHERE s.number = r.source AND s.shipped > date(c.shipped, '-92 days') AND s.exporter = c.importer)))))));
 CREATE TABLE odd_returns (number TEXT PRIMARY KEY) WITHOUT ROWID;
 
--- Whoever inserts here looks at a re-export anew.
+-- Inserting into this view acts as a procedure call. It recomputes one re-export's rows in `odd_resales` and
+-- `odd_returns`.
 CREATE VIEW odd_resale AS SELECT number FROM odd_resales;
 CREATE TRIGGER odd_resale_counts INSTEAD OF INSERT ON odd_resale BEGIN
   DELETE FROM odd_resales WHERE (exporter, quarter, number) = (
@@ -131,8 +136,8 @@ CREATE TRIGGER odd_resale_counts INSTEAD OF INSERT ON odd_resale BEGIN
   DELETE FROM odd_returns WHERE number = NEW.number;
   INSERT INTO odd_returns SELECT number FROM odd_returns_counted WHERE number = NEW.number;
 END;
--- Those to look at. Their sources may be written after them, in the same transaction, which ends with how far the tables are.
--- So none is there when it has ended.
+-- A queue of re-exports to recompute. Their sources may be written later in the same transaction, so the queue is
+-- drained by the update of `tables` that ends each transaction. It is therefore empty between transactions.
 CREATE VIEW odd_resales_due_counted AS SELECT '' AS number WHERE 0;
 CREATE TABLE odd_resales_due (number TEXT PRIMARY KEY) WITHOUT ROWID;
 CREATE TRIGGER odd_resales_settle AFTER UPDATE ON tables BEGIN
@@ -149,7 +154,7 @@ WHEN NEW.basis = 'reexport' AND
 BEGIN
   INSERT INTO odd_resales_due VALUES (NEW.key) ON CONFLICT (number) DO NOTHING;
 END;
--- Goods that come later may cost more than the rest, of which some was sold before.
+-- A supplement can change the average price of a receipt, so recompute the re-exports that already drew from it.
 CREATE TRIGGER odd_resales_of AFTER UPDATE ON certificates
 WHEN NEW.drawn_centicarats > 0 AND (OLD.received_centicarats, OLD.received_value_cents) IS NOT
                                    (NEW.received_centicarats, NEW.received_value_cents)

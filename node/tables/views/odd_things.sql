@@ -1,7 +1,9 @@
--- What the indicators compare, kept like `sums`, so that none of them looks at each certificate. Nobody is asked for these tables
--- by name: the indicators are. Of a table `odd_X`, `odd_X_counted` is what it holds.
+-- Running totals for the anomaly indicators. Triggers maintain them like `sums`, so that no indicator scans all
+-- certificates. The tables are internal. For each table `odd_X`, the view `odd_X_counted` computes the same rows from
+-- scratch.
 
--- What was issued, by office. Round weights are whole carats, tens and hundreds.
+-- Issued certificates by office and quarter. `carats`, `tens` and `hundreds` count the weights that are multiples of 1,
+-- 10 and 100 carats.
 CREATE VIEW odd_issue AS
 SELECT key AS number, exporter, coalesce(issuing_body, '') AS issuing_body,
        substr(issued, 1, 4) || 'Q' || ((CAST(substr(issued, 6, 2) AS INTEGER) + 2) / 3) AS quarter, state = 'voided' AS voided,
@@ -14,7 +16,7 @@ FROM odd_issue GROUP BY exporter, issuing_body, quarter;
 CREATE TABLE odd_issues (exporter TEXT, issuing_body TEXT, quarter TEXT, certificates INTEGER, voided INTEGER, carats INTEGER,
                          tens INTEGER, hundreds INTEGER, PRIMARY KEY (exporter, issuing_body, quarter)) WITHOUT ROWID;
 
--- First digits of values.
+-- The first digits of certificate values, counted by exporter and year.
 CREATE VIEW odd_digit AS
 SELECT key AS number, exporter, substr(issued, 1, 4) AS year, CAST(substr(value_cents, 1, 1) AS INTEGER) AS first_of_cents
 FROM certificates WHERE value_cents > 0;
@@ -23,7 +25,7 @@ SELECT exporter, year, first_of_cents, count(*) AS certificates FROM odd_digit G
 CREATE TABLE odd_digits (exporter TEXT, year TEXT, first_of_cents INTEGER, certificates INTEGER,
                          PRIMARY KEY (exporter, year, first_of_cents)) WITHOUT ROWID;
 
--- How many certificates cost so much a carat, in tenths of a dollar.
+-- A histogram of prices per carat, in buckets of a tenth of a dollar.
 CREATE VIEW odd_price AS
 SELECT key AS number, exporter, coalesce(basis, '') AS basis, value_cents * 10 / weight_centicarats * 10 AS carat_cents
 FROM certificates WHERE weight_centicarats > 0 AND state NOT IN ('voided', 'replaced');
@@ -34,7 +36,7 @@ CREATE TABLE odd_prices (exporter TEXT, basis TEXT, carat_cents INTEGER, certifi
 CREATE INDEX certificates_by_price ON certificates (exporter, basis, value_cents * 10 / weight_centicarats)
   WHERE state NOT IN ('voided', 'replaced');
 
--- What left, by month.
+-- Shipped certificates and carats, by flow and month.
 CREATE VIEW odd_departure AS
 SELECT number, exporter, importer, substr(at, 1, 7) AS month, coalesce(basis, '') AS basis,
        min(weight_centicarats, 1000000000000) AS centicarats
@@ -45,14 +47,15 @@ FROM odd_departure GROUP BY exporter, importer, month, basis;
 CREATE TABLE odd_departures (exporter TEXT, importer TEXT, month TEXT, basis TEXT, certificates INTEGER, centicarats INTEGER,
                              PRIMARY KEY (exporter, importer, month, basis)) WITHOUT ROWID;
 
--- When goods of an origin left first and last in a year. A paper that replaces another keeps its origin and its day.
+-- The first and last shipment of each origin, by flow and year. Entries never need removing, because a replacement
+-- certificate keeps the origin and the shipping time.
 CREATE VIEW odd_origins_counted AS
 SELECT exporter, importer, origin, substr(at, 1, 4) AS year, min(at) AS first, max(at) AS last
 FROM exports WHERE origin IS NOT NULL GROUP BY exporter, importer, origin, substr(at, 1, 4);
 CREATE TABLE odd_origins (exporter TEXT, importer TEXT, origin TEXT, year TEXT, first TEXT, last TEXT,
                           PRIMARY KEY (exporter, importer, origin, year)) WITHOUT ROWID;
 
--- What left, by year and traders.
+-- Shipped certificates and carats, by flow, year and pair of traders.
 CREATE VIEW odd_sale AS
 SELECT key AS number, exporter, importer, substr(shipped, 1, 4) AS year, coalesce(exporter_trader, '') AS exporter_trader,
        coalesce(importer_trader, '') AS importer_trader, min(weight_centicarats, 1000000000000) AS centicarats
@@ -64,7 +67,8 @@ CREATE TABLE odd_sales (exporter TEXT, importer TEXT, year TEXT, exporter_trader
                         centicarats INTEGER,
                         PRIMARY KEY (exporter, importer, year, exporter_trader, importer_trader)) WITHOUT ROWID;
 
--- What arrived, or will not arrive any more, beside what was declared. `priced`: declared of what has a price on both sides.
+-- Declared and received amounts of the shipments that were received or will never arrive. The `priced_` columns hold
+-- the declared amounts of only those shipments that also have a received price.
 CREATE VIEW odd_arrival AS
 SELECT key AS number, exporter, importer,
        substr(coalesce(received, shipped), 1, 4) || 'Q' ||
@@ -91,8 +95,9 @@ CREATE TABLE odd_arrivals (exporter TEXT, importer TEXT, quarter TEXT, certifica
                            priced_cents INTEGER, received_centicarats INTEGER, received_cents INTEGER,
                            PRIMARY KEY (exporter, importer, quarter)) WITHOUT ROWID;
 
--- Whoever inserts into these three adds a certificate to some of the tables, or takes it off with -1. No event changes the
--- parties, the offices or the origin of a certificate, so that most change the first only. `departure`: what left changes, too.
+-- Inserting into one of the three `_tally` views acts as a procedure call. It adds a certificate to some of the totals,
+-- or subtracts it if `times` is -1. No event changes a certificate's parties, offices or origin, so most events need
+-- only `odd_tally`. `departure` is true if the export totals change too.
 CREATE VIEW odd_tally AS SELECT key AS number, 1 AS times, 1 AS departure FROM certificates;
 CREATE TRIGGER odd_tally_counts INSTEAD OF INSERT ON odd_tally BEGIN
   INSERT INTO sums

@@ -1,4 +1,4 @@
--- A certificate as people look for it: with its seals, without what only programs ask for.
+-- Certificates as search results show them: with their seals, and without the technical columns.
 CREATE VIEW parcels AS
 SELECT number, state, exporter, importer, exporter_trader, importer_trader, weight_centicarats, value_cents, parcels,
        (SELECT group_concat(value, '; ') FROM certificates_seals s WHERE s.key = c.key) AS seals,
@@ -7,7 +7,8 @@ SELECT number, state, exporter, importer, exporter_trader, importer_trader, weig
 FROM certificates c;
 CREATE INDEX certificates_by_seal ON certificates_seals (value COLLATE NOCASE);
 
--- What can be exported again: what is left of each receipt and of each opening lot. These came with the ledger, or with their holder.
+-- The carats available for re-export: the remainder of each receipt and opening lot. A lot dates from the start of the
+-- ledger or from its holder's admission, whichever is later.
 CREATE VIEW stock AS
 SELECT importer AS participant, number AS source, exporter AS partner, origin, received AS since,
        received_centicarats - drawn_centicarats AS left_centicarats

@@ -1,4 +1,4 @@
--- Every version of what participants reported: from `since` on it stood, until the next one came.
+-- Every version of each statistical report. A version was current from `since` to `until`.
 CREATE VIEW vintages AS
 SELECT participant, period, row_number() OVER versions AS version, at AS since,
        lead(at, 1, '9999-01-01') OVER versions AS until, exported_certificates, exported_centicarats, exported_cents,
@@ -17,11 +17,14 @@ FROM (
 )
 WINDOW versions AS (PARTITION BY participant, period ORDER BY log_index, position);
 
--- The year of each participant as everybody may know it: what it reported, six months after that (Gaborone, 2006). A figure adds
--- ten trillion at most, so that no sum overflows. Whole years were published before the ledger began.
--- On a members-only log, a reported value of trade appears only if it equals the sum of the year's first spans in `dollars`.
--- Any other value, subtracted from those spans or from an earlier version of the report, could be the price of one parcel.
--- The value of production is withheld if it merely repeats the value of a half-year's exports that is not released.
+-- The public yearly figures of each participant. A report is included six months after it was filed (Gaborone, 2006).
+-- Whole-year reports are included at once, because they were published before the ledger began. Each amount is capped
+-- at ten trillion carats or dollars, so that no sum overflows.
+--
+-- On a members-only log, a reported value of trade appears only if it equals the sum of the year's first spans in
+-- `dollars`. Any other value, subtracted from those spans or from an earlier version of the report, could be the price
+-- of one parcel. The value of production is withheld if it merely repeats the value of a half-year's exports that is
+-- not released.
 CREATE VIEW published AS
 WITH due AS (
   SELECT vintages.*, produced_cents = (
@@ -57,11 +60,11 @@ SELECT year, participant, mined_centicarats,
        periods
 FROM years, privacy ORDER BY year, participant;
 
--- What the participants decided.
+-- The adopted motions.
 CREATE VIEW decisions AS
 SELECT id, subject, closed AS decided, opened_by AS proposed_by, used_for FROM motions WHERE state = 'adopted';
 
--- Who was visited, when, and whose visit in the newest round is outstanding.
+-- Each participant's last and next review visit, and whether its visit in the latest round is outstanding.
 CREATE VIEW visits AS
 SELECT p.code AS participant, p.name, max(iif(r.state IN ('reported', 'published'), r.to_date, NULL)) AS visited,
        max(iif(r.state IN ('invited', 'team_named'), r.from_date, NULL)) AS planned, max(r.round) AS round,
@@ -69,7 +72,8 @@ SELECT p.code AS participant, p.name, max(iif(r.state IN ('reported', 'published
 FROM participants p LEFT JOIN reviews r ON r.participant = p.code AND r.kind = 'visit'
 WHERE p.withdrawn IS NULL GROUP BY p.code;
 
--- A participant's year on paper, in sections: a line for each partner, kind of goods, state and report.
+-- A participant's printable yearly report, in sections. It has a row for each partner, kind of goods, certificate
+-- state, differing report and measure.
 CREATE VIEW yearbook AS
 WITH lines(participant, year, part, place, section, item, certificates, centicarats, cents, note) AS (
   SELECT participant, year, 1, 1, 'The year', 'Mined, as reported', NULL, mined_centicarats, mined_cents, NULL FROM summary

@@ -1,7 +1,9 @@
--- Sums over all certificates, kept up to date with each of them: a year's trade is there at once, however many there are.
--- What a certificate counts for: as an export when its goods leave, as an import when they are received, by kind of goods,
--- and by what became of it. Amounts are hundredths of a carat and cents. More than ten billion carats or dollars no
--- certificate adds: a paper may state so much that a few hundred would overflow every sum.
+-- Running totals over all certificates. Triggers keep them current, so that a query for a year's trade need not scan
+-- the certificates.
+--
+-- The view `counted` lists what each certificate contributes: an export when it is shipped, an import when it is
+-- received, its kinds of goods, and its current state. Amounts are in centicarats and cents. They are capped at ten
+-- billion carats or dollars, because a few hundred certificates with the maximum amount would overflow the sums.
 CREATE VIEW counted AS
 SELECT key AS number, NULL AS entry, 'export' AS what, exporter AS participant, importer AS partner,
        substr(shipped, 1, 4) || 'Q' || ((CAST(substr(shipped, 6, 2) AS INTEGER) + 2) / 3) AS period, '' AS kind,
@@ -21,7 +23,7 @@ SELECT h.key, h.entry, 'goods', c.exporter, c.importer, substr(c.shipped, 1, 4),
        min(h.weight_centicarats, 1000000000000), min(h.value_cents, 1000000000000)
 FROM certificates_hs h JOIN certificates c ON c.key = h.key WHERE c.shipped IS NOT NULL AND c.state <> 'replaced';
 
--- The sums as they are counted anew, which is what `sums` holds.
+-- Computes the contents of `sums` from scratch.
 CREATE VIEW sums_counted AS
 SELECT what, participant, partner, period, kind, count(*) AS certificates, sum(centicarats) AS centicarats, sum(cents) AS cents
 FROM counted GROUP BY what, participant, partner, period, kind;
@@ -29,7 +31,8 @@ FROM counted GROUP BY what, participant, partner, period, kind;
 CREATE TABLE sums (what TEXT, participant TEXT, partner TEXT, period TEXT, kind TEXT, certificates INTEGER, centicarats INTEGER,
                    cents INTEGER, PRIMARY KEY (what, participant, partner, period, kind)) WITHOUT ROWID;
 
--- Kinds of goods come and go with the list in a certificate, its other figures with the certificate (odd_things.sql).
+-- These triggers update the totals by kind of goods when a certificate's HS lines change. The triggers for its other
+-- fields are in anomaly_counters.sql.
 CREATE VIEW odd_goods AS SELECT key AS number, entry, 1 AS times FROM certificates_hs;
 CREATE TRIGGER goods_count INSTEAD OF INSERT ON odd_goods BEGIN
   INSERT INTO sums SELECT what, participant, partner, period, kind, NEW.times, NEW.times * centicarats, NEW.times * cents

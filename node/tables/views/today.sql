@@ -1,5 +1,5 @@
--- For lists of certificates, and for what is open, which is little of all: the index by state has all that the duties need, so
--- that they read no certificate.
+-- Indexes for certificate lists and duties. `certificates_by_state` covers all columns that the duties need, so
+-- computing them reads only the index entries of the few open certificates.
 CREATE INDEX certificates_by_number ON certificates (number);
 CREATE INDEX certificates_by_state ON certificates (state, exporter, importer, shipped, expiry_date);
 CREATE INDEX certificates_by_day ON certificates (issued);
@@ -8,8 +8,8 @@ CREATE INDEX certificates_by_importer ON certificates (importer, issued);
 CREATE INDEX certificates_by_receipt ON certificates (importer, received);
 CREATE INDEX certificates_by_office ON certificates (exporter, number);
 
--- The periods that participants report on: when each ended, and the last day for its report. What ended before the ledger
--- began was reported elsewhere.
+-- The reporting periods that have ended, each with the last day for its report. Periods that ended before the ledger
+-- began are omitted, because they were reported elsewhere.
 CREATE VIEW periods AS
 WITH RECURSIVE years(begin) AS (
   SELECT date(at, 'start of year') FROM (SELECT at FROM events ORDER BY log_index LIMIT 1)
@@ -26,7 +26,7 @@ WITH RECURSIVE years(begin) AS (
 SELECT kind, period, ended, date(ended, months || ' months', '-1 day') AS due FROM ends, tables
 WHERE ended <= clock AND ended > (SELECT at FROM events ORDER BY log_index LIMIT 1);
 
--- The reports that participants owe. One that says why it cannot report yet owes it still.
+-- The reports that participants owe. A notice that a participant is unable to report does not end the duty.
 CREATE VIEW report_duties AS
 SELECT p.code AS participant, 'report of ' || r.kind AS duty, r.period AS about, r.due,
        iif(s.noticed IS NULL, 'unable: ' || s.unable, 'named by the Chair' || coalesce('; unable: ' || s.unable, '')) AS remarks
@@ -35,11 +35,11 @@ LEFT JOIN statistics s ON s.key = p.code || '-' || r.period
 WHERE p.withdrawn IS NULL AND (r.kind <> 'production' OR p.role IS NOT 'trader') AND coalesce(s.version, 0) = 0
   AND NOT EXISTS (SELECT 1 FROM annual_reports a WHERE a.key = p.code || '-' || r.period);
 
--- What participants and experts have to do with certificates. `duties` has it by state, and says whose it is.
+-- The duties of participants and experts about certificates. The view `duties` maps each state to a duty and a side.
 CREATE VIEW certificate_duties AS
 WITH now AS (
   SELECT substr(clock, 1, 10) AS day, confirmation_clock_days || ' days' AS time FROM tables, parameters_now
-), standing(code, acts) AS (  -- who acts for a participant since it became part of another
+), standing(code, acts) AS (  -- The direct and indirect successors of each merged participant.
   SELECT key, successor FROM participants WHERE successor IS NOT NULL
   UNION ALL
   SELECT standing.code, successor FROM standing JOIN participants ON key = acts WHERE successor IS NOT NULL
@@ -49,7 +49,8 @@ WITH now AS (
          iif(side = 'exporter', importer, exporter)
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
   WHERE side <> 'expert' AND (shipped IS NOT NULL OR expiry_date >= day)
-    -- The carats of a re-export are tied to its sources. Who corrected his figures waits for the importer.
+    -- Skip the duty to correct for re-exports, whose carats are fixed by their sources, and after a correction, when
+    -- the importer must act next.
     AND (event <> 'cert.correct' OR EXISTS (
            SELECT 1 FROM certificates o WHERE o.key = c.key AND basis = 'production'
              AND NOT EXISTS (SELECT 1 FROM certificates_history h WHERE h.key = o.key AND h.event = 'cert.correct')))
@@ -63,16 +64,17 @@ WITH now AS (
                         THEN 'waits for an expert' ELSE 'to void' END, key, expiry_date, importer
   FROM now, certificates INDEXED BY certificates_by_state
   WHERE state IN ('pending_coapproval', 'issued') AND (state <> 'issued' OR expiry_date < day)
-  UNION ALL  -- one side agreed that the goods will not come
+  UNION ALL  -- One side has agreed that the goods will not arrive, so the other side must close.
   SELECT iif(k.value = exporter, importer, exporter), 'to close', c.key, NULL, k.value
   FROM certificates_closing k CROSS JOIN certificates c ON c.key = k.key WHERE state IN ('refused', 'seized', 'lost')
 )
 SELECT coalesce(acts, party) AS participant, duty, about, due, partner
 FROM open LEFT JOIN standing ON code = party AND acts NOT IN (SELECT code FROM standing);
 
--- What somebody has to do, soonest first: `participant` is who, `due` until when. What has no date has NULL. `record` is the
--- kind of record that it is about, where that is no certificate. `event` is what has to be signed, and `next` says it in words;
--- for reports that are late, what follows. What nobody may do has no line, as in the case of a Chair without a Vice-Chair.
+-- All open duties. `participant` must act by `due`, which is NULL if there is no deadline. `record` is the kind of
+-- record concerned, and is NULL for certificates and periodic reports. `event` is the event to sign, and `next`
+-- describes it, or gives the escalation step for a late report. A duty is omitted if no party may perform it, as in the
+-- case of a Chair without a Vice-Chair.
 CREATE VIEW today AS
 WITH open AS (
   SELECT participant, duty, about, due, partner, NULL AS record, NULL AS remarks FROM certificate_duties

@@ -1,6 +1,6 @@
--- Trade as the scheme counts it. An export counts when its goods leave, with the figures as corrected last; a replaced
--- paper counts once. An import counts when it is confirmed, with what was received; what came later counts in its own
--- quarter. Amounts are hundredths of a carat and cents.
+-- Trade statistics as the Kimberley Process counts them. An export counts when it is shipped, with its latest corrected
+-- figures, and a replaced certificate counts only once. An import counts when it is confirmed, with the received
+-- figures, and a supplement counts in its own quarter. Amounts are in centicarats and cents.
 CREATE VIEW exports AS
 SELECT key AS number, exporter, importer, origin, basis, shipped AS at,
        substr(shipped, 1, 4) || 'Q' || ((CAST(substr(shipped, 6, 2) AS INTEGER) + 2) / 3) AS quarter,
@@ -10,8 +10,8 @@ SELECT key AS number, exporter, importer, origin, basis, shipped AS at,
 FROM certificates
 WHERE shipped IS NOT NULL AND state <> 'replaced';
 
--- Supplements to the receipt that stands: an office may have taken back an earlier one. They add no more than `counted` lets a
--- certificate add.
+-- The supplements to each certificate's current receipt, excluding those to a withdrawn receipt. Amounts are capped as
+-- in `counted`.
 CREATE VIEW supplements AS
 SELECT s.number, e.at, min(s.weight_centicarats, 1000000000000) AS weight_centicarats,
        min(s.value_cents, 1000000000000) AS value_cents
@@ -32,7 +32,7 @@ SELECT c.key, c.exporter, c.importer, c.origin, s.at,
        substr(s.at, 1, 4) || 'Q' || ((CAST(substr(s.at, 6, 2) AS INTEGER) + 2) / 3), 0, s.weight_centicarats, s.value_cents
 FROM supplements s JOIN certificates c ON c.key = s.number;
 
--- What a participant exported and imported, by quarter and partner, as its statistics report it.
+-- Each participant's exports and imports by quarter and partner, as its statistical report should state them.
 CREATE VIEW flows AS
 SELECT participant, what AS flow, substr(period, 1, 4) AS year, period AS quarter, partner, sum(certificates) AS certificates,
        sum(centicarats) AS centicarats, sum(cents) AS cents, sum(cents) * 100 / sum(centicarats) AS price_cents
@@ -43,7 +43,7 @@ FROM (
   SELECT 'import', c.importer, c.exporter, substr(s.at, 1, 4) || 'Q' || ((CAST(substr(s.at, 6, 2) AS INTEGER) + 2) / 3), 0,
          s.weight_centicarats, s.value_cents
   FROM supplements s JOIN certificates c ON c.key = s.number
-  UNION ALL  -- the record has them with the receipt
+  UNION ALL  -- The receipt's totals include its supplements, so subtract them from its quarter.
   SELECT 'import', c.importer, c.exporter,
          substr(c.received, 1, 4) || 'Q' || ((CAST(substr(c.received, 6, 2) AS INTEGER) + 2) / 3), 0, -s.weight_centicarats,
          -s.value_cents
@@ -51,7 +51,7 @@ FROM (
 )
 GROUP BY what, participant, period, partner;
 
--- One line for each pair of participants and quarter.
+-- Exports and imports side by side, with one row for each exporter, importer and quarter.
 CREATE VIEW trade AS
 SELECT exporter, importer, quarter,
        sum(export_certs) AS export_certs, sum(export_centicarats) AS export_centicarats, sum(export_cents) AS export_cents,
@@ -72,8 +72,8 @@ FROM (
 )
 GROUP BY exporter, importer, quarter;
 
--- The year of each participant, as the scheme publishes it, and that of all. What is mined is as reported, up to ten trillion
--- carats or dollars: a wrong report must not overflow the sum of all.
+-- Each participant's yearly totals as the Kimberley Process publishes them, plus a row 'all'. Production is taken from
+-- the reports, and capped at ten trillion carats or dollars so that a wrong report cannot overflow the total.
 CREATE VIEW summary AS
 WITH lines(year, participant, mined_centicarats, mined_cents, exports, exported_centicarats, exported_cents, imports,
            imported_centicarats, imported_cents) AS (
@@ -96,7 +96,7 @@ SELECT year, 'all', sum(mined_centicarats), sum(mined_cents), sum(exports), sum(
        sum(imports), sum(imported_centicarats), sum(imported_cents)
 FROM years GROUP BY year;
 
--- What participants signed beside what the ledger says, a line for each figure of a quarter's report, in hundredths.
+-- Compares each figure of a quarterly trade report with the ledger. All figures are in hundredths, including counts.
 CREATE VIEW reported AS
 WITH reportable AS (
   SELECT participant, quarter AS period, flow, sum(certificates) AS certificates, sum(centicarats) AS centicarats,

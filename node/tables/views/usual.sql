@@ -1,5 +1,5 @@
--- What certificates of an exporter are usually like: medians of its last 50 that were not voided. Guidance to whoever signs
--- compares a price or weight with them (node/guidance/doubts.h).
+-- Each exporter's median price and weight over its last 50 certificates that were not voided. They are used to warn
+-- about outliers before signing (node/guidance/doubts.h).
 CREATE VIEW usual AS
 SELECT code AS exporter,
        (SELECT price FROM (
