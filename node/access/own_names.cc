@@ -39,7 +39,7 @@ bool is_address(const std::string& host) {
   return !error;
 }
 
-/// The first address of an entry of the hosts file.
+/// Returns the first address of an entry in the hosts file.
 ip::address address_of(const hostent& entry) {
   if (entry.h_addrtype == AF_INET && entry.h_length == sizeof(ip::address_v4::bytes_type)) {
     ip::address_v4::bytes_type bytes{};
@@ -52,7 +52,8 @@ ip::address address_of(const hostent& entry) {
   return ip::address_v6(bytes);
 }
 
-/// What the machine calls itself. The hosts file alone is asked: a name server could be told anything.
+/// Returns this machine's host name and its names in the hosts file. DNS is not used, because an attacker may control
+/// it.
 std::vector<std::string> names_of_machine() {
   std::vector<std::string> names;
   std::array<char, 256> name{};

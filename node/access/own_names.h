@@ -1,6 +1,5 @@
-// The names under which a node is asked over HTTP. Another site can point its own name at a node's address once a
-// browser has loaded its page: the page then asks the node from a place that may read, but in that other name.
-// Thread-safe.
+// The host names that a node accepts as its own in HTTP requests. Checking them prevents DNS rebinding, in which a web
+// site points its own name at the node's address so that its page can read from a trusted browser. Thread-safe.
 #pragma once
 
 #include <filesystem>
@@ -15,16 +14,17 @@ namespace kimberlite::access {
 
 class OwnNames {
  public:
-  /// `settings`: hosts that the operator wrote down; addresses among them do no harm. `certificate`: the file that
-  /// clients are shown, in PEM; empty: none. Also takes the names that this machine's hosts file gives it.
+  /// `settings` are the hosts from the node's configuration, and may include IP addresses. `certificate` is the path of
+  /// the TLS certificate in PEM format, or empty. The machine's host name and its names in the hosts file are added.
   OwnNames(const std::vector<std::string>& settings, std::filesystem::path certificate);
 
-  /// Whether `host`, without its port, is an address, this machine, or a name of the node of `participant`: in the
-  /// settings, in its certificate, or on the roll as `state` has it. Case and a closing point do not count.
+  /// Returns true if `host`, given without a port, is an IP address or a name of this machine or node. The node's names
+  /// come from the settings, the TLS certificate, and the node addresses of `participant` in `state`. Letter case and a
+  /// trailing dot are ignored.
   [[nodiscard]] bool contains(std::string_view host, const StateReader& state, const std::string& participant) const;
 
  private:
-  std::set<std::string, std::less<>> names_;  ///< in small letters
+  std::set<std::string, std::less<>> names_;  ///< In lower case.
   std::filesystem::path certificate_;
 };
 

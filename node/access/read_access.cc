@@ -69,7 +69,7 @@ bool is_member(std::string_view party, const StateReader& state, TimeMs block_ti
   return is_member_at(records, party, ledger::current_time(records, ledger::load_network(records), block_time));
 }
 
-// Streams and pages show the same pass again and again.
+// Caches verified tokens, because event streams and the web console send the same token many times.
 Result<ReadPass> ReadAccess::opened(const std::string& text) const {
   {
     const std::lock_guard lock(mutex_);
@@ -113,7 +113,7 @@ Reader ReadAccess::stranger(const Caller& caller, const Moment& moment) const {
 }
 
 Result<Reader> ReadAccess::reader(const Caller& caller, const Moment& moment) const {
-  // A wrong pass is told also to whom the node would have answered without one.
+  // An invalid token is rejected even if the caller would have been allowed to read without a token.
   Result<Reader> reader = caller.pass.empty() ? stranger(caller, moment) : holder_of(caller.pass, moment);
   if (!reader || !rules_.is_public) return reader;
   reader->sight = Sight::kEverything;

@@ -1,5 +1,5 @@
-// Who is it that asks? The one decision for every port and every question, by what the genesis document says, the
-// pass that the caller shows, the address that calls, and the name by which it calls. Thread-safe.
+// Authenticates the sender of a read request, and determines its access scope. All ports use this one decision. It
+// depends on the genesis document, the access token, the client's address and the requested host name. Thread-safe.
 #pragma once
 
 #include <boost/asio/ip/address.hpp>
@@ -22,39 +22,40 @@
 
 namespace kimberlite::access {
 
-/// Clocks of readers may be ahead of the node's by so much.
+/// How far a client's clock may be ahead of the node's clock.
 inline constexpr std::int64_t kClocksDifferMs = 2LL * 60 * 1'000;
-/// Most passes whose signature is not verified anew. With one more, all are forgotten.
+/// The capacity of the cache of verified access tokens. The cache is cleared when it is full.
 inline constexpr std::size_t kVerifiedPassesMax = 1'024;
 
-/// A question's sender, as a port sees it.
+/// What the server knows about the sender of a request.
 struct Caller {
   boost::asio::ip::address address;
-  std::string pass = {};   ///< a reader's pass (proto/read_pass.h); empty: none was shown
-  std::string host = {};   ///< by which name the node was asked, without a port; empty: browsers cannot ask this port
-  bool forwarded = false;  ///< a proxy asks for somebody else, and says so
+  std::string pass = {};   ///< The access token (proto/read_pass.h), or empty if none was sent.
+  std::string host = {};   ///< The requested host name without its port. Empty on ports that browsers cannot use.
+  bool forwarded = false;  ///< True if the request declares that a proxy forwarded it.
 };
 
-/// The ledger at one moment.
+/// The ledger state and the times against which a request is authenticated.
 struct Moment {
   const StateReader& state;
-  TimeMs block_time;  ///< of the state's block
-  TimeMs now;         ///< by this machine's clock
+  TimeMs block_time;  ///< The time of the block that produced `state`.
+  TimeMs now;         ///< The current time on this machine.
 };
 
 class ReadAccess {
  public:
   struct Rules {
-    bool is_public{};  ///< genesis opens the log to everybody
+    bool is_public{};  ///< True if the genesis document makes the log public.
     Digest chain_id;
-    std::string node;  ///< the participant whose node this is
+    std::string node;  ///< The code of the participant that runs this node.
     std::vector<ReaderAddresses> readers;
     OwnNames names;
   };
   explicit ReadAccess(Rules rules) : rules_(std::move(rules)) {}
 
-  /// PASS_REFUSED: the pass is of another network or node, has ended, or its key is none that reads. Whoever shows none
-  /// is known by his address, if he asks this node by a name of its own.
+  /// Returns the caller's identity and access scope. A caller without a token is identified by its address, provided
+  /// that it used one of this node's host names. Fails with PASS_REFUSED if the token is invalid, has expired, is for
+  /// another network or node, or is signed by a key without read access.
   [[nodiscard]] Result<Reader> reader(const Caller& caller, const Moment& moment) const;
 
  private:
@@ -64,11 +65,12 @@ class ReadAccess {
 
   const Rules rules_;
   mutable std::mutex mutex_;
-  mutable std::map<std::string, ReadPass, std::less<>> verified_;  ///< by their texts
+  /// Verified access tokens, indexed by their encoded text.
+  mutable std::map<std::string, ReadPass, std::less<>> verified_;
 };
 
-/// Who holds this key, and so reads. PASS_REFUSED, with the cause: the key is not in force for the party, or none that
-/// reads.
+/// Returns the reader that holds `key`. Fails with PASS_REFUSED, giving the cause, if the key is not valid for `party`
+/// or is of a kind that has no read access.
 Result<Reader> holder_of_key(const PublicKey& key, std::string_view party, const StateReader& state, TimeMs block_time);
 /// Returns whether the party is a participant that has been admitted and has not left.
 bool is_member(std::string_view party, const StateReader& state, TimeMs block_time);

@@ -19,7 +19,7 @@
 namespace kimberlite::access {
 namespace {
 
-/// Whether everybody may read records of this kind.
+/// Returns true if records of this kind are public.
 bool is_open(const RecordKind* kind) {
   return kind != nullptr && kind->option->open();
 }
@@ -35,7 +35,7 @@ bool holds(const std::string& value, const Reader& reader) {
          record.holder() == reader.trader;
 }
 
-/// A trader's licences, and the notes of what he mined or bought.
+/// Returns true if the record is a licence or trade note that the reading trader holds.
 bool is_held(const RecordKind* kind, const std::optional<std::string>& value, const Reader& reader) {
   if (kind == nullptr || !value) return false;
   if (kind->type == v1::LicenceRecord::descriptor()) return holds<v1::LicenceRecord>(*value, reader);
@@ -53,14 +53,14 @@ bool is_review_of_reader(const RecordKind* kind, const std::optional<std::string
          review.participant() == reader.participant;
 }
 
-/// A report that its team still signs and the participant concerned comments on. The observers of the team have to read
-/// it.
+/// Returns true if the review's report is still open for signatures and comments, and the reading observer is not on
+/// the review team.
 bool is_discussed_without(const v1::ReviewRecord& review, const Reader& reader) {
   return review.state() == v1::REVIEW_STATE_REPORTED &&
          std::ranges::find(review.observers(), reader.participant) == review.observers().end();
 }
 
-/// Whether records of this type say anything in dollars, in themselves or in their parts.
+/// Returns true if messages of this type have a dollar field, directly or in a nested message.
 bool tells_dollars(const google::protobuf::Descriptor& type) {
   for (int index = 0; index < type.field_count(); ++index) {
     const google::protobuf::FieldDescriptor& field = *type.field(index);
@@ -85,7 +85,8 @@ void clear_dollars(google::protobuf::Message& message) {
   }
 }
 
-/// A report of a review is for participants and its team until it is published.
+/// Checks that an observer may read a record. Until a review's report is published, only participants and the review
+/// team may read it.
 Result<void> may_observe(const Reader& reader, std::string_view key, const RecordKind* kind,
                          const std::optional<std::string>& value) {
   if (kind == nullptr || kind->type != v1::ReviewRecord::descriptor() || !value) return {};
@@ -111,7 +112,7 @@ std::unexpected<Error> not_for(const Reader& reader, std::string_view what, std:
 Result<void> may_read_record(const Reader& reader, std::string_view key, const std::optional<std::string>& value) {
   const RecordKind* kind = record_kind_of_key(key);
   if (reader.sight == Sight::kEverything || is_open(kind)) return {};
-  // Whoever asks for a key by itself has seen it, and wants to know whose it is.
+  // Any client may look up the owner of a public key that it already has.
   if (kind != nullptr && kind->type == v1::KeyRecord::descriptor()) return {};
   if (reader.sight == Sight::kWithoutValues) {
     const bool whole = kind == nullptr || !value || !tells_dollars(*kind->type);

@@ -1,5 +1,5 @@
-// Who asks a node, as far as he has shown it, and what he may see of the ledger. Whatever a node answers with state
-// goes through here; tables go through node/tables/sight.h, which asks the same reader. Thread-safe: pure.
+// Defines an authenticated reader, and checks which records of the ledger state it may see. Every response with state
+// must pass these checks. node/tables/sight.h does the same for the tables. Thread-safe: pure functions.
 #pragma once
 
 #include <functional>
@@ -13,42 +13,48 @@
 
 namespace kimberlite::access {
 
-/// What somebody may see.
+/// The part of the ledger that a reader may see.
 enum class Sight {
-  kEverything,      ///< members, and everybody where the log is public
-  kWithoutValues,   ///< observers: everything but what a certificate says in dollars, and reports still being discussed
-  kOwnParcels,      ///< traders: the certificates that name them, their licences and notes, and what is open
-  kOwnApplication,  ///< parties that are not admitted yet: their own reviews, and the open records
-  kOpenRecords,     ///< anybody: the roll, measures and decisions; of a certificate, what its paper is worth
+  kEverything,     ///< Members, and every client if the log is public.
+  kWithoutValues,  ///< Observers: everything except dollar amounts and unpublished review reports.
+  kOwnParcels,  ///< Traders: the certificates that name them, their licences and trade notes, and the public records.
+  kOwnApplication,  ///< Applicants: their own reviews and the public records.
+  /// Anonymous clients: public records such as membership, measures and decisions, and the verdict on a certificate.
+  kOpenRecords,
 };
 
 struct Reader {
   Sight sight = Sight::kOpenRecords;
-  std::string participant = {};       ///< of a trader: who registered it; of an observer or applicant: its own code
-  std::string trader = {};            ///< its pseudonym
-  std::optional<PublicKey> key = {};  ///< that he showed; nullopt: none
-  TimeMs until = {};                  ///< when he needs a new pass; 0: never
-  std::string unknown_name = {};      ///< why he does not read from here: the name by which he asked this node
-  bool is_at_home = false;            ///< an office of the node's own participant, or a program of the node's machine
+  std::string participant = {};  ///< The participant that registered a trader, or the code of an observer or applicant.
+  std::string trader = {};       ///< The pseudonym of a trader.
+  std::optional<PublicKey> key = {};  ///< The key that the reader authenticated with, if any.
+  TimeMs until = {};                  ///< When the access token expires, or 0 if access does not expire.
+  /// The requested host name, if access by address was denied because the node does not recognize that name.
+  std::string unknown_name = {};
+  /// True for an office of the node's own participant, and for a program on the node's machine.
+  bool is_at_home = false;
 };
 
-/// Whether a reader may have what he asks for. NOT_A_PARTICIPANT, with whose key would do.
+/// Checks whether a reader may make a request. Fails with NOT_A_PARTICIPANT, naming the kind of key required.
 using Check = std::function<Result<void>(const Reader&)>;
 
-/// NOT_A_PARTICIPANT: `what` is not for this reader, but for the key of `whose`.
+/// Returns a NOT_A_PARTICIPANT error, which explains that reading `what` requires the key of `whose`.
 std::unexpected<Error> not_for(const Reader& reader, std::string_view what, std::string_view whose);
 
-/// Whether he may read this value of the state, as it stands there. `value`: nullopt if there is none.
+/// Checks that the reader may see the unredacted record at the state key `key`. `value` is the record, or nullopt if it
+/// does not exist. Fails with NOT_A_PARTICIPANT.
 Result<void> may_read_record(const Reader& reader, std::string_view key, const std::optional<std::string>& value);
-/// The value as he may read it: to observers certificates tell no dollars. Errors: as may_read_record.
+/// Returns the record as the reader may see it, which for observers is without dollar amounts. Fails with
+/// NOT_A_PARTICIPANT if the reader may not see the record at all.
 Result<std::optional<std::string>> shown_record(const Reader& reader, std::string_view key,
                                                 std::optional<std::string> value);
-/// Whether he may ask what the ledger says to an event that this key would sign (in hexadecimal digits). Members read
-/// everything, so they may try what anybody would sign. Others try what they sign themselves.
+/// Checks that the reader may dry-run an event signed by `key`, given in hex. Members may use any key, because they can
+/// read everything. Other readers may use only their own key.
 Result<void> may_try(const Reader& reader, std::string_view key);
-/// Whether he may list the records whose keys begin so. Of these he gets what shown_record gives.
+/// Checks that the reader may list the records whose keys start with `prefix`. The caller must still pass each record
+/// through redacted_record().
 Result<void> may_list_records(const Reader& reader, std::string_view prefix);
-/// The same for the log's entries, which hold everything.
+/// Checks that the reader may read log entries. They contain all data, so they require full access.
 Result<void> may_read_log(const Reader& reader);
 
 }  // namespace kimberlite::access

@@ -16,13 +16,13 @@ namespace {
 namespace ip = boost::asio::ip;
 
 constexpr unsigned short kBitsOfV6 = 128;
-constexpr unsigned short kBitsBeforeV4 = 96;  // of a mapped address
+constexpr unsigned short kBitsBeforeV4 = 96;  // The prefix length of an IPv4-mapped IPv6 address.
 
-/// One form for an address, however a port saw it: IPv4 as mapped.
+/// Converts an address to IPv6, mapping IPv4, so that addresses from any kind of socket can be compared.
 ip::address_v6 normal(const ip::address& address) {
   if (address.is_v4()) return ip::make_address_v6(ip::v4_mapped, address.to_v4());
   const auto bytes = address.to_v6().to_bytes();
-  return ip::address_v6(bytes);  // without the interface that a link-local address names
+  return ip::address_v6(bytes);  // Drops the scope id of a link-local address.
 }
 
 bool is_loopback(const ip::address_v6& address) {
@@ -44,7 +44,8 @@ std::optional<ip::address_v6> address_of(const sockaddr* socket) {
   return ip::address_v6(bytes);
 }
 
-/// Whoever calls an address of his own machine comes from that address. They are looked up each time: they can change.
+/// Returns true for the loopback and interface addresses of this machine, either of which a local client can have as
+/// its source. The interfaces are listed on every call, because their addresses can change.
 bool is_of_this_machine(const ip::address_v6& address) {
   if (is_loopback(address)) return true;
   ifaddrs* list = nullptr;

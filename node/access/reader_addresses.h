@@ -1,4 +1,5 @@
-// Addresses from which members read a log that is for them, as the operator names them. Thread-safe.
+// An address range from which clients may read a members-only log without an access token. The operator configures
+// these ranges. Thread-safe.
 #pragma once
 
 #include <boost/asio/ip/address.hpp>
@@ -10,17 +11,19 @@ namespace kimberlite::access {
 
 class ReaderAddresses {
  public:
-  /// "local" (every address of this machine), an address, or a network such as "10.2.0.0/16". Nullopt: none of these.
+  /// Parses "local" (all addresses of this machine), an IP address, or a network such as "10.2.0.0/16". Returns nullopt
+  /// for any other text.
   static std::optional<ReaderAddresses> parse(std::string_view text);
-  /// The programs of this machine, where the operator named nobody: no proxy on it, which lets in the world.
+  /// Returns the default range: the programs on this machine, excluding proxies, which would admit remote clients.
   static ReaderAddresses programs_here();
 
   [[nodiscard]] bool contains(const boost::asio::ip::address& address) const;
-  /// Whether a proxy at an address that is contained speaks for those behind it: only if the operator named it alone.
+  /// Returns true if requests that a proxy in this range forwards are trusted too. That requires the operator to have
+  /// configured a single address or "local", rather than a network.
   [[nodiscard]] bool takes_proxies() const { return takes_proxies_; }
 
  private:
-  std::optional<boost::asio::ip::network_v6> network_;  // IPv4 as mapped addresses; empty: this machine
+  std::optional<boost::asio::ip::network_v6> network_;  // Empty for this machine. IPv4 is stored as IPv4-mapped IPv6.
   bool takes_proxies_ = true;
 };
 

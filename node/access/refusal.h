@@ -1,5 +1,5 @@
-// What a refusal says to whoever signed what was refused. Rules name what they found, such as the importer of somebody
-// else's certificate. Thread-safe: pure.
+// Redacts the refusal that the signer of a refused event receives. A refusal message can disclose ledger data, such as
+// the importer of another party's certificate. Thread-safe: pure functions.
 #pragma once
 
 #include "node/ledger/rules.h"
@@ -9,9 +9,9 @@
 
 namespace kimberlite::access {
 
-/// The refusal, with its message only if the signer may read what it is about: everybody where the log is public,
-/// participants and observers elsewhere, traders of what names them. Applicants and former participants get the message
-/// only for records that they may read. Reason and field always stay.
+/// Returns the refusal, with a generic message if the signer may not read the record concerned. The message is kept on
+/// a public log, for members and observers, and for a trader's own certificates and events. Applicants and former
+/// participants get it only for records that they may read. The reason code and the field are always kept.
 ledger::Refusal told_refusal(const StateReader& state, TimeMs block_time, const OpenedEnvelope& envelope,
                              ledger::Refusal refusal);
 

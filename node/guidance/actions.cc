@@ -34,7 +34,7 @@ std::optional<Record> load(const StateReader& state, std::string_view key) {
   return record;
 }
 
-/// Whether the schema lets this event come in the state in which the certificate is.
+/// Returns true if the schema allows the event in the certificate's state, or does not restrict it to any state.
 bool fits_state(const EventKind& event, const std::optional<v1::CertificateRecord>& certificate) {
   const auto& from = event.option->from();
   if (from.empty()) return true;
@@ -52,7 +52,7 @@ std::vector<std::string> missing_fields(const EventContent& event) {
   return names;
 }
 
-/// Whoever asks, and where he stands in the ledger.
+/// Dry-runs events for one signing key against one ledger state.
 class Trial {
  public:
   Trial(const StateReader& state, const ledger::BlockPlace& place, const PublicKey& key, v1::KeyRecord signer)
@@ -62,7 +62,7 @@ class Trial {
         signer_(std::move(signer)),
         now_(ledger::ledger_time(state, place.time_ms)) {}
 
-  /// Nullopt if the rules would refuse the event whatever he fills in.
+  /// Returns the action for `event`, or nullopt if the rules would reject the event whatever the signer fills in.
   [[nodiscard]] std::optional<Action> of(const EventKind& event, const json::object& in_key) const {
     json::object typed{{"action", event.name}};
     typed.insert(in_key.begin(), in_key.end());
@@ -77,7 +77,7 @@ class Trial {
     return action;
   }
 
-  /// The event that the motion holds, if the rules would take it now.
+  /// Returns the event that the motion contains, if the rules would accept it now.
   [[nodiscard]] std::optional<Action> decided_by(std::string_view motion) const {
     const auto proposal = load<v1::ProposalRecord>(state_, ledger::key_of<v1::ProposalRecord>(motion));
     v1::Event event;
@@ -102,7 +102,7 @@ class Trial {
     put_stand_ins(*tried, now_);
     const auto outcome = applied(make_event(*tried));
     if (outcome) return true;
-    // What is wrong with another field is for him to mend.
+    // The signer can fix an error in any field except those that come from the record's key.
     const std::string& field = outcome.error().field;
     return field.starts_with("events[0]." + event.kind->path + ".") && !in_key.contains(typed_field(field));
   }
@@ -132,7 +132,7 @@ json::object fields_in_key(const EventKind& event, std::string_view record) {
     const std::size_t end = on.find('}', brace);
     const std::string_view name = on.substr(brace + 1, end - brace - 1);
     on.remove_prefix(end + 1);
-    // A value ends where the key goes on; the last one with the key.
+    // A value ends at the template's next literal character. The last value extends to the end of the key.
     const std::size_t size = on.empty() ? record.size() : record.find(on.front());
     if (size == std::string_view::npos || size == 0) return {};
     fields[json_name(*event.type->FindFieldByName(std::string(name)))] = record.substr(0, size);

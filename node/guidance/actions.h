@@ -1,6 +1,5 @@
-// What somebody can do now about a record: the events that the rules would take from his key, found by trying each.
-// Pages make their buttons of it, programs need no table of their own of who may do what in which state. Thread-safe:
-// pure.
+// Finds the events that a key can currently sign on a record, by dry-running each candidate. The web console builds its
+// buttons from the result, and other clients need no copy of the rules. Thread-safe: pure functions.
 #pragma once
 
 #include <boost/json.hpp>
@@ -19,28 +18,29 @@ namespace kimberlite::guidance {
 /// An event that a key may sign on a record.
 struct Action {
   const EventKind* event{};
-  boost::json::object values;        ///< what its fields begin with, as event_to_json names them
-  std::vector<std::string> missing;  ///< fields that he still has to fill in, by the same names
-  bool is_decided = false;           ///< an adopted motion holds the event: it is signed as it stands
+  boost::json::object values;        ///< Initial values of the event's fields, named as in event_to_json().
+  std::vector<std::string> missing;  ///< The JSON names of the fields that the signer must still fill in.
+  bool is_decided = false;           ///< True if an adopted motion contains the event, which must be signed unchanged.
 };
 
-/// What has to follow in the life of a certificate.
+/// A step that is due next on a certificate.
 struct Next {
   const EventKind* event{};
-  std::string party;  ///< who acts
-  std::string duty;   ///< as the list of duties calls it
+  std::string party;  ///< The party that must act.
+  std::string duty;   ///< The name of the duty in the view `duties`.
 };
 
-/// The events of which the schema says that they need such a record, and which the rules would take from this key; of a
-/// motion also the event that it allows. What has to follow stands first, the others in the order of their schemas.
+/// Returns the events that apply to `record` according to the schema, and that the rules would accept from `key`. For a
+/// motion, this includes the event that the motion authorizes. Events that are due next come first, and the others
+/// follow in schema order.
 std::vector<Action> actions_on(const StateReader& state, const ledger::BlockPlace& place, std::string_view record,
                                const PublicKey& key);
 
-/// Empty if nobody has to do anything.
+/// Returns the steps that are due in the certificate's state. The result is empty if no party has to act.
 std::vector<Next> next_steps(const v1::CertificateRecord& certificate);
 
-/// The fields of an event that its schema finds in a record's key: {"number": "BW-0002601"} of cert.ship for
-/// "certificate/BW-0002601". Empty if the event is about no such record.
+/// Returns the event fields that can be read from a record's state key. For cert.ship and "certificate/BW-0002601", it
+/// returns {"number": "BW-0002601"}. The result is empty if the event does not apply to this kind of record.
 boost::json::object fields_in_key(const EventKind& event, std::string_view record);
 
 }  // namespace kimberlite::guidance

@@ -1,4 +1,5 @@
-// How much a party may still write, so that it learns of it before the ledger refuses. Thread-safe if the reader is.
+// Reports a party's remaining write quota, so that clients can warn before the ledger rejects an event. Thread-safe if
+// the state reader is.
 #pragma once
 
 #include <cstdint>
@@ -11,11 +12,12 @@
 namespace kimberlite::guidance {
 
 struct Balance {
-  std::int64_t bytes{};        ///< that the party may write now
-  std::int64_t daily_bytes{};  ///< that come with each day, up to a year's worth
+  std::int64_t bytes{};        ///< The bytes that the party may write now.
+  std::int64_t daily_bytes{};  ///< The bytes that are added each day, up to a total of one year's worth.
 };
 
-/// Nullopt where the network sets no limit, as under the rules before number 3. REQUIRES: the genesis state is applied.
+/// Returns the party's write quota, or nullopt if the network sets no limit or its rules version has no write quota.
+/// REQUIRES: the genesis state is applied.
 std::optional<Balance> balance_of(const StateReader& state, std::string_view party, TimeMs ledger_time);
 
 }  // namespace kimberlite::guidance

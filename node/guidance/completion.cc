@@ -28,7 +28,7 @@ class Completion {
   Completion(const StateReader& state, TimeMs ledger_time, const Office& office, const EventContent& event)
       : state_(state), ledger_time_(ledger_time), office_(office), event_(event) {}
 
-  /// What the schema has for this field; null if the ledger does not know it. `event`: with what was filled in before.
+  /// Returns the default value of `field`, or null if it is unknown. `event` includes the fields filled in so far.
   json::value value_of(const FieldDescriptor& field, const Message& event) {
     switch (field_option(field).default_()) {
       case v1::FieldOption::AS_DECLARED:
@@ -52,7 +52,7 @@ class Completion {
     return *parameters_;
   }
 
-  /// The certificate's figure of the same name.
+  /// Returns the value that the certificate declares in the field of the same name.
   json::value as_declared(const FieldDescriptor& field, const Message& event) {
     if (!declared_) {
       const std::string key = needed_record(event_);
@@ -63,7 +63,7 @@ class Completion {
     const json::value* found = declared_->if_contains(json_name(field));
     if (found == nullptr) return nullptr;
     json::value value = *found;
-    // Where all goods are of one kind, its figures are those of the event.
+    // If the certificate has a single HS line, that line takes the event's weight and value.
     if (auto* list = value.if_array(); list != nullptr && list->size() == 1 && list->front().is_object())
       for (const auto& [name, figure] : message_to_json(event))
         if (auto* own = list->front().get_object().if_contains(name)) *own = figure;

@@ -1,6 +1,6 @@
-// What is filled in before an event is signed, as its schema says (FieldOption.default). Commands, imports, pages and
-// programs of others complete their events here, so that each means the same. The ledger itself fills in nothing.
-// Thread-safe if the reader is.
+// Fills in an event's default values before it is signed, as the schema specifies (FieldOption.default). The command
+// line, imports, the web console and external clients all use this code, so they get the same defaults. The ledger
+// rules fill in nothing. Thread-safe if the state reader is.
 #pragma once
 
 #include <boost/json.hpp>
@@ -14,22 +14,22 @@
 
 namespace kimberlite::guidance {
 
-/// Whose key signs, and where.
+/// The signer of an event, and its local date.
 struct Office {
-  std::string holder;                        ///< the body's or trader's name; empty: a party's own key
-  std::int32_t day{};                        ///< the civil day there, in days since 1970-01-01
-  std::optional<std::int32_t> written = {};  ///< the day on which a file says that it happened: no other will do
+  std::string holder;                        ///< The name of the office or trader. Empty for a party's own key.
+  std::int32_t day{};                        ///< The signer's local date, in days since 1970-01-01.
+  std::optional<std::int32_t> written = {};  ///< The date given in an imported file. It overrides `day`.
 };
 
 struct Completed {
   v1::Event event;
-  boost::json::object filled;  ///< what was filled in, by JSON names
+  boost::json::object filled;  ///< The values that were filled in, by JSON name.
 };
 
-/// Fills in fields that were left empty. `typed`: the object from which the event was read. A key that stands there
-/// counts as typed, also with 0: on the wire 0 and nothing are the same. What the ledger does not know, such as the
-/// figures of a certificate that is not there, stays empty; the rules then say what is missing.
-/// REQUIRES: the genesis state is applied.
+/// Fills in the empty fields of `event`. `typed` is the JSON object from which the event was parsed. A field with a
+/// non-null value there is left alone, even if the value is 0, which the wire format cannot distinguish from empty. A
+/// field stays empty if the ledger lacks the data, such as the figures of an unknown certificate. The rules then report
+/// the problem. REQUIRES: the genesis state is applied.
 Completed complete(const StateReader& state, TimeMs ledger_time, const Office& office, const v1::Event& event,
                    const boost::json::object& typed);
 

@@ -13,9 +13,9 @@ namespace {
 
 namespace json = boost::json;
 
-/// A price is odd from so many times the usual one on, or so many times below it.
+/// A price causes a warning if it is above or below the median by more than this factor.
 constexpr std::int64_t kPriceTimes = 5;
-/// A weight that lost its decimal point is ten or a hundred times too high.
+/// A weight causes a warning from this multiple of the median. A lost decimal point multiplies it by 10 or 100.
 constexpr std::int64_t kWeightTimes = 10;
 
 struct Figures {
@@ -51,7 +51,8 @@ void add_unusual(const Figures& figures, const std::optional<Usual>& usual, std:
                            " ct, usual are ", " ct. Is the decimal point in its place?"));
 }
 
-/// Of what was received. A supplement comes to what arrived before.
+/// Adds warnings if the received figures differ from the declared ones. A supplement adds to the weight received
+/// before.
 template <typename Receipt>
 void add_differences(const StateReader& state, const Receipt& receipt, std::vector<Doubt>& doubts) {
   const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(receipt.number());

@@ -1,5 +1,5 @@
-// What looks odd about an event, so that whoever signs looks at it once more: a price or weight far from the usual,
-// less received than declared. Nothing is refused for it. Thread-safe: pure.
+// Warns about unusual events before they are signed, such as an outlying price or weight, or a receipt that differs
+// from the declaration. A warning never causes a rejection. Thread-safe: pure functions.
 #pragma once
 
 #include <boost/json.hpp>
@@ -15,29 +15,29 @@
 
 namespace kimberlite::guidance {
 
-/// What an exporter's certificates are usually like: the view `usual` of the tables, whose medians these are.
+/// The median price and weight of an exporter's certificates, as in the view `usual`.
 struct Usual {
-  std::int64_t carat_cents{};         ///< price of a carat; 0: not known
-  std::int64_t weight_centicarats{};  ///< 0: not known
+  std::int64_t carat_cents{};         ///< The price per carat, or 0 if unknown.
+  std::int64_t weight_centicarats{};  ///< The weight, or 0 if unknown.
 };
 
-/// What these certificates are like among themselves: their medians. Nothing of fewer than five.
+/// Returns the medians of the certificates that `events` issue, or zeros if there are fewer than five.
 Usual usual_among(const std::vector<const v1::Event*>& events);
 
 struct Doubt {
-  std::string_view name;       ///< "price"
-  boost::json::object values;  ///< the figures in the text, by name
-  std::string text;            ///< a sentence for people
+  std::string_view name;       ///< The kind of warning, such as "price".
+  boost::json::object values;  ///< The figures that appear in `text`, by name.
+  std::string text;            ///< The warning as an English sentence.
 };
 
-/// Asked once if the event states a price: what is usual of the exporter who signs. Nullopt where nobody knows, or
-/// whoever asks may not.
+/// Returns the medians of the signing exporter, or nullopt if they are unknown or the client may not read them. It is
+/// called once, and only for an event that states a price.
 using AskUsual = std::function<std::optional<Usual>()>;
 
-/// `state`: before the event.
+/// Returns the warnings about `event`. `state` is the state before the event.
 std::vector<Doubt> doubts_about(const StateReader& state, const v1::Event& event, const AskUsual& usual);
 
-/// [{"doubt": "price", "values": {...}, "text": "..."}, ...], as programs get it.
+/// Returns the warnings in their API form: [{"doubt": "price", "values": {...}, "text": "..."}, ...].
 boost::json::array doubts_to_json(const std::vector<Doubt>& doubts);
 
 }  // namespace kimberlite::guidance

@@ -1,4 +1,4 @@
-// Whether nobody has filled in a field yet. Thread-safe: pure.
+// Tests whether a field of an event has been filled in. Thread-safe: pure function.
 #pragma once
 
 #include <google/protobuf/descriptor.h>
@@ -6,7 +6,7 @@
 
 namespace kimberlite::guidance {
 
-/// On the wire 0 and nothing are the same.
+/// Returns true if the field is unset. A zero counts as unset, because the wire format cannot distinguish the two.
 inline bool is_empty(const google::protobuf::Message& message, const google::protobuf::FieldDescriptor& field) {
   const auto& reflection = *message.GetReflection();
   return field.is_repeated() ? reflection.FieldSize(message, &field) == 0 : !reflection.HasField(message, &field);

@@ -1,4 +1,4 @@
-// Where an event would stand that is sent now, for whoever asks the rules before he signs. Thread-safe: pure.
+// Predicts the time and epoch of the next block, for a dry run of an event. Thread-safe: pure function.
 #pragma once
 
 #include <algorithm>
@@ -8,8 +8,8 @@
 
 namespace kimberlite::guidance {
 
-/// `ledger_time`: the clock that rules see. A replay network's may stand in the past; the next block does not, and by
-/// its time the numbers of the rules begin.
+/// Returns the next block's time and epoch. The time is later than `last_block_time` even if `ledger_time` is in the
+/// past, as on a replay network, because the block time determines the rules version.
 inline ledger::BlockPlace next_block(TimeMs ledger_time, TimeMs last_block_time, Epoch epoch) {
   return {std::max(ledger_time, TimeMs{last_block_time.value + 1}), epoch};
 }

@@ -17,10 +17,10 @@ namespace kimberlite::guidance {
 namespace {
 
 constexpr std::string_view kReceipt = "receipt.confirm";
-/// Events whose fields all stay in the certificate.
+/// The events whose fields are all stored in the certificate's record.
 constexpr std::array<std::string_view, 4> kKept{"cert.issue", "cert.ship", "cert.arrive", kReceipt};
 
-/// Where the certificate keeps a field of the event. What was received stands beside what was declared.
+/// Returns the name of the certificate field that stores an event field. Received figures have fields of their own.
 std::string name_in_record(std::string_view event, const std::string& name) {
   if (name == "body") return event == kReceipt ? "receiving_body" : "issuing_body";
   const bool is_received = event == kReceipt && (name == "carats" || name == "usd" || name == "parcels");

@@ -1,5 +1,5 @@
-// Whether somebody entered an event before: a colleague, another desk, or the same one whose notes are gone. The ledger
-// refuses it then, though nothing is wrong. Thread-safe if the reader is.
+// Detects an event that is already on the ledger, for example because a colleague entered it or an import was repeated.
+// The ledger rejects the duplicate, but the user need not fix anything. Thread-safe if the state reader is.
 #pragma once
 
 #include "kimberlite/v1/event.pb.h"
@@ -7,9 +7,9 @@
 
 namespace kimberlite::guidance {
 
-/// Whether the certificate says all that the event says, and got there by such an event. `event`: as somebody typed it;
-/// fields that he left empty may have any value. False for a number that was used for something else, and for events
-/// of which the certificate does not keep everything. Answers for cert.issue, cert.ship, cert.arrive, receipt.confirm.
+/// Returns true if the certificate's history has an event of this kind, and its record matches the fields of `event`.
+/// An empty field matches any value, unless it defaults to the declared value. Supports only cert.issue, cert.ship,
+/// cert.arrive and receipt.confirm, and returns false for other events.
 bool is_on_ledger(const StateReader& state, const v1::Event& event);
 
 }  // namespace kimberlite::guidance

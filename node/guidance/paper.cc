@@ -21,13 +21,13 @@ bool is_among(const google::protobuf::RepeatedField<int>& states, v1::Certificat
   return std::ranges::find(states, static_cast<int>(state)) != states.end();
 }
 
-/// Whether an event of this name may come while the certificate is in that state.
+/// Returns true if the schema allows the named event on a certificate in `state`.
 bool may_follow(std::string_view event, v1::CertificateState state) {
   return is_among(event_kind_named(event)->option->from(), state);
 }
 
-/// The step that brought the certificate into its state. An event that may also come within the state did so only if it
-/// is the receipt that stands.
+/// Returns the history entry that moved the certificate into its current state, or null. An event that is also allowed
+/// within that state is chosen only if it is the current receipt, or if no other entry fits.
 const v1::HistoryLine* step_into_state(const v1::CertificateRecord& certificate) {
   const v1::HistoryLine* within = nullptr;
   for (const v1::HistoryLine& line : std::views::reverse(certificate.history())) {
@@ -66,7 +66,7 @@ const v1::VerdictOption& words_of(v1::PaperVerdict verdict) {
   return v1::PaperVerdict_descriptor()->FindValueByNumber(verdict)->options().GetExtension(v1::says);
 }
 
-// Of a certificate that was corrected, papers with the figures of before are still about.
+// Printed copies with an earlier weight stay in circulation after a correction, and are not forgeries.
 PaperJudgement judge_weight(const v1::CertificateRecord& certificate, std::int64_t stated_centicarats,
                             const std::vector<std::int64_t>& earlier_centicarats) {
   if (stated_centicarats == certificate.weight_centicarats()) return judgement(v1::PAPER_VERDICT_VALID);
@@ -83,7 +83,7 @@ PaperJudgement judgement_on(v1::PaperVerdict verdict) {
 PaperJudgement judge_record(const v1::CertificateRecord& certificate, TimeMs now) {
   const v1::StateOption& meaning = meaning_of(certificate.state());
   PaperJudgement worst = judgement(meaning.verdict(), step_into_state(certificate), meaning.text());
-  // Goods that left in time may arrive later.
+  // Only unshipped certificates expire. Goods that were shipped in time may arrive after the expiry date.
   if (may_follow("cert.expire", certificate.state()) && day_of(now) > certificate.expiry_day()) {
     PaperJudgement expired = judgement(v1::PAPER_VERDICT_EXPIRED);
     expired.at = TimeMs{certificate.expiry_day() * kDayMs};

@@ -1,6 +1,6 @@
-// What a paper is worth to whoever stands before the goods: may they travel on it, now? The schema says what each state
-// means (kimberlite/v1/certificate_state.proto); here all that speaks against a paper becomes one verdict, the worst.
-// Thread-safe: pure.
+// Decides whether goods may travel on a printed certificate now. The schema assigns a verdict to each state
+// (kimberlite/v1/certificate_state.proto). This code adds the other checks and returns the most severe verdict.
+// Thread-safe: pure functions.
 #pragma once
 
 #include <cstdint>
@@ -17,36 +17,38 @@ namespace kimberlite::guidance {
 
 struct PaperJudgement {
   v1::PaperVerdict verdict{};
-  std::string text;   ///< what happened, in the schema's words, with {who} and {day} still in braces
-  std::string party;  ///< who did it: the participant; empty: nobody in particular
-  std::string who;    ///< the office or trader of that participant; its code if it signed itself
-  TimeMs at;          ///< when; 0: at no moment
+  std::string text;   ///< The schema's description of what happened, with the placeholders {who} and {day} unfilled.
+  std::string party;  ///< The participant whose event led to the verdict, or empty if there is none.
+  std::string who;    ///< The office or trader that signed the event, or the participant's code if it used its own key.
+  TimeMs at;          ///< The time of the event, or 0 if there is none.
 };
 
-/// A verdict that rests on no state of a certificate.
+/// Returns an assessment with `verdict` and its default text, for verdicts that do not come from a certificate's state.
 PaperJudgement judgement_on(v1::PaperVerdict verdict);
 
-/// From a certificate's record alone, such as a proof has it. `now`: the ledger's time.
+/// Assesses a certificate from its record alone, as contained in a proof. `now` is the ledger time.
 PaperJudgement judge_record(const v1::CertificateRecord& certificate, TimeMs now);
 
-/// How much of the ledger the judge has before him.
+/// A request to assess a printed certificate.
 struct PaperQuestion {
   std::string_view number;
-  std::optional<std::int64_t> stated_centicarats;  ///< the weight that the paper states; nullopt: nobody looked
-  bool hears_all = true;  ///< whether the state is today's: a node that hears of nobody denies no number
-  std::vector<std::int64_t> earlier_centicarats = {};  ///< the certificate's weights so far (weight_history.h)
+  std::optional<std::int64_t> stated_centicarats;  ///< The printed weight, or nullopt if it was not entered.
+  /// False if the node's state may be stale. The node then reports neither "valid" nor "not issued".
+  bool hears_all = true;
+  std::vector<std::int64_t> earlier_centicarats = {};  ///< The certificate's past weights (weight_history.h).
 };
 
-/// From the state, which also has measures and reports on papers. `block_time`: of the state's block.
+/// Assesses a certificate against the full state, which also has measures and incident reports. `block_time` is the
+/// time of the block that produced `state`.
 PaperJudgement judge_paper(const StateReader& state, TimeMs block_time, const PaperQuestion& question);
 
 /// Returns VALID for the current weight, CORRECTED for one of `earlier_centicarats`, and ALTERED for any other.
 PaperJudgement judge_weight(const v1::CertificateRecord& certificate, std::int64_t stated_centicarats,
                             const std::vector<std::int64_t>& earlier_centicarats);
 
-/// In English, with everything filled in: "The goods came to EC-BE-ANTWERP on 2007-01-05."
+/// Returns `text` with its placeholders filled in, such as "The goods came to EC-BE-ANTWERP on 2007-01-05."
 std::string filled_in(std::string_view text, const PaperJudgement& judgement);
-/// What the schema says of a verdict: colour, title, order.
+/// Returns the schema's colour, title and instruction for a verdict.
 const v1::VerdictOption& words_of(v1::PaperVerdict verdict);
 
 }  // namespace kimberlite::guidance

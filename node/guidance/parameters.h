@@ -1,5 +1,5 @@
-// What is in force on the network now: what genesis said, with the changes that motions decided since. Whoever proposes
-// a date or reckons a term asks here. Thread-safe if the reader is.
+// Looks up the network settings in force: the genesis values, with the changes that motions have made since. Use these
+// functions to propose a date or to compute a deadline. Thread-safe if the state reader is.
 #pragma once
 
 #include <string_view>
@@ -10,10 +10,10 @@
 
 namespace kimberlite::guidance {
 
-/// The network's parameters. REQUIRES: the genesis state is applied.
+/// Returns the network's parameters at `ledger_time`. REQUIRES: the genesis state is applied.
 v1::Parameters parameters_in_force(const StateReader& state, TimeMs ledger_time);
 
-/// Who confirms what this participant receives.
+/// Returns the policy that determines which parties confirm the receipts of `importer`.
 v1::ReceiptPolicy receipt_policy_in_force(const StateReader& state, std::string_view importer, TimeMs ledger_time);
 
 }  // namespace kimberlite::guidance

@@ -79,7 +79,7 @@ void put_stand_ins(Message& message, TimeMs now) {
   for (int index = 0; index < type.field_count(); ++index) {
     const FieldDescriptor& field = *type.field(index);
     const Form& option = field_option(field);
-    // A cause that may be left out can be what a rule asks for instead of something else.
+    // Fill optional free text too, because a rule may accept a `cause` in place of another requirement.
     const bool plain_text = option.form() == Form::ANY && field.cpp_type() == FieldDescriptor::CPPTYPE_STRING;
     if (is_empty(message, field) && (plain_text || (option.form() != Form::ANY && !option.optional())))
       put(message, field, now);

@@ -1,5 +1,5 @@
-// Values for what a person has not filled in yet, so that the rules can be asked about the rest. Nothing of it is ever
-// signed. Thread-safe: pure.
+// Fills an incomplete event with placeholder values, so that a dry run can check the other fields. Events with
+// placeholders are never signed. Thread-safe: pure function.
 #pragma once
 
 #include "proto/base/types.h"
@@ -10,7 +10,7 @@ class Message;
 
 namespace kimberlite::guidance {
 
-/// Puts something of the right form into each field that is empty and may not be. `now`: for times and days.
+/// Puts a well-formed value into each empty field that is required or is free text. Times and dates are set to `now`.
 void put_stand_ins(google::protobuf::Message& message, TimeMs now);
 
 }  // namespace kimberlite::guidance
