@@ -1,4 +1,4 @@
-// What looks odd, in sentences: what weighs most stands first, and each line leads to what it is about.
+// Shows the anomalies as translated sentences, most severe first, each with a link to its subject.
 import {count, periodName, say, sayKnown, sayName} from '../words/words';
 
 import {certificateLink} from './certificate_link';
@@ -7,7 +7,7 @@ import {Ledger, Query, Refusal, Row, tablePage} from './ledger';
 
 const levels = ['urgent', 'ask', 'watch'];
 const linesShown = 12;
-/// Of one indicator: the others have their say, too.
+/// The maximum number of lines for one indicator, which leaves space for the other indicators.
 const linesOfOne = 3;
 const linesAsked = 1_000;
 
@@ -16,13 +16,13 @@ interface Found {
   indicator: Row;
 }
 
-/// How many times the figure is the one from which on its level begins. Some levels begin with any figure.
+/// Returns the anomaly's value as a multiple of its level's threshold, or 0 if that threshold is 0.
 function excess(row: Row, indicator: Row): number {
   const begins = Number(indicator[String(row['level'])]);
   return begins > 0 ? Math.abs(Number(row['value'])) / begins : 0;
 }
 
-/// Whose lines are neither of a participant nor of a certificate, and in which table their subject stands.
+/// For indicators whose subject is a lot or an office, the table and column in which to look up the subject.
 const others: Partial<Record<string, [table: string, column: string]>> = {
   A04: ['lots', 'lot'],
   A16: ['certificates', 'receiving_body'],
@@ -109,7 +109,7 @@ function line(row: Row, indicator: Row, nameOf: (code: string) => string): HTMLE
       h('br'), sentence(row, indicator));
 }
 
-/// `more`: these are not all, or the node had no time to look.
+/// Fetches one indicator's anomalies. `more` is true if the list is incomplete or the query timed out.
 async function linesOf(ledger: Ledger, indicator: string): Promise<{rows: Row[], more: boolean}> {
   try {
     return await ledger.table('anomalies', {indicator, limit: linesAsked});
@@ -119,14 +119,15 @@ async function linesOf(ledger: Ledger, indicator: string): Promise<{rows: Row[],
   }
 }
 
-/// Whether a line is about this participant, or its office or certificate, and this year.
+/// Returns true if the anomaly matches the chosen year and the chosen participant, including its offices and
+/// certificates.
 function isAbout({participant, year}: Query, row: Row): boolean {
   const codes = String(row['subject']).split(/[/-]/);
   const period = String(row['period'] ?? '');
   return (!participant || codes.includes(String(participant))) && (!year || !period || period.startsWith(String(year)));
 }
 
-/// What weighs most, first.
+/// Returns the anomalies to show, most severe first.
 function weightiest(found: Found[]): Found[] {
   const rank = ({row}: Found) => levels.indexOf(String(row['level']));
   const sorted =
@@ -140,8 +141,8 @@ function weightiest(found: Found[]): Found[] {
   return chosen.slice(0, linesShown);
 }
 
-/// Asks for one indicator after another: an answer has a thousand lines at most, which one of them can fill on a large
-/// ledger. What is known stands there meanwhile.
+/// Renders the anomalies into `place`, and updates the list as results arrive. It queries each indicator separately,
+/// because on a large ledger one indicator can fill the limit of 1,000 rows.
 export async function showOdd(
     ledger: Ledger, place: HTMLElement, choice: Query, nameOf: (code: string) => string): Promise<void> {
   const found: Found[] = [];

@@ -1,4 +1,4 @@
-// Who a caller is, by his pass, his address, and what genesis says.
+// Tests how a caller's access token, its address and the genesis document determine what it may read.
 #include "node/access/read_access.h"
 
 #include <gmock/gmock.h>

@@ -1,4 +1,4 @@
-// From which addresses members read.
+// Tests the address ranges from which clients may read without an access token.
 #include "node/access/reader_addresses.h"
 
 #include <gtest/gtest.h>
@@ -28,7 +28,8 @@ TEST(ReaderAddresses, LocalMatchesEveryAddressOfThisMachine) {
   for (const auto& own : resolver.resolve(boost::asio::ip::host_name(), "", none)) {
     const auto address = own.endpoint().address();
     boost::asio::ip::tcp::acceptor binds(context, own.endpoint().protocol());
-    if (binds.bind(boost::asio::ip::tcp::endpoint(address, 0), none)) continue;  // the name is another machine's
+    // The host name resolves to another machine.
+    if (binds.bind(boost::asio::ip::tcp::endpoint(address, 0), none)) continue;
     EXPECT_TRUE(may_read({"local"}, address.to_string())) << address;
   }
 }

@@ -1,4 +1,4 @@
-// What whoever signed an event is told of its refusal, where the log is for its members.
+// Tests how much of a refusal message the signer receives on a members-only log.
 #include "node/access/refusal.h"
 
 #include <gmock/gmock.h>

@@ -1,5 +1,5 @@
-// What may follow, asked of the rules: every event that the schema lets come in a state is offered to somebody there,
-// and whatever is offered is taken.
+// Tests the suggested actions: every event that the schema allows in a state is offered to at least one signer, and
+// only to signers that may send it.
 #include "node/guidance/actions.h"
 
 #include <gmock/gmock.h>
@@ -43,7 +43,7 @@ std::vector<std::string> names(const std::vector<Action>& actions) {
 
 TEST(Placeholders, PassTheSchemasFormatChecks) {
   for (const EventKind& kind : event_kinds()) {
-    if (kind.option->on().empty()) continue;  // nobody tries what begins a record
+    if (kind.option->on().empty()) continue;  // Events that create a record are never dry-run.
     const std::unique_ptr<google::protobuf::Message> event(
         google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind.type)->New());
     put_stand_ins(*event, TimeMs{1'172'750'400'000});
@@ -61,7 +61,7 @@ TEST(Actions, CoverEveryEventAllowedInAState) {
     World world(small_genesis(rules_known()));
     const std::string number = certificate_in(world, state);
     const v1::CertificateRecord certificate = world.state().certificate(number);
-    // From the day after its last one on it can expire, and not ship.
+    // Check before and after the expiry date, because cert.ship and cert.expire exclude each other.
     std::set<std::string, std::less<>> found;
     for (const int days : {0, 61}) {
       world.advance_days(days);
@@ -74,7 +74,7 @@ TEST(Actions, CoverEveryEventAllowedInAState) {
       }
     }
     for (const std::string& name : wanted[state]) {
-      // What an importer alone confirmed is another matter than what an office did.
+      // These two events apply only if the importer confirmed without an office, which is not the case here.
       const bool unchecked = state == v1::CERTIFICATE_STATE_CONFIRMED || state == v1::CERTIFICATE_STATE_CONFIRMED_SHORT;
       if (unchecked && (name == "receipt.confirm" || name == "receipt.hold")) continue;
       EXPECT_THAT(found, Contains(name));

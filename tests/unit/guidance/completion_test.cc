@@ -1,4 +1,4 @@
-// What is filled in, field by field. That every way in fills in the same: tests/cluster/guidance_test.cc.
+// Tests the default value of each event field. tests/cluster/guidance_test.cc checks that all clients use them.
 #include "node/guidance/completion.h"
 
 #include <gtest/gtest.h>
@@ -21,7 +21,7 @@ json::object object(const char* text) {
 
 class Completion : public testing::Test {
  protected:
-  /// What is filled into an event that was typed like this.
+  /// Returns the values that are filled into the event given as JSON.
   json::object filled(const char* typed, const Office& office) {
     const json::object fields = object(typed);
     return complete(world_.state(), world_.now(), office, event_from_json(fields).value(), fields).filled;

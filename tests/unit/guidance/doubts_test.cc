@@ -1,4 +1,4 @@
-// What looks odd. That every way in says so: tests/cluster/guidance_test.cc.
+// Tests the warnings about unusual events. tests/cluster/guidance_test.cc checks that all clients show them.
 #include "node/guidance/doubts.h"
 
 #include <absl/strings/str_join.h>
@@ -9,7 +9,7 @@
 namespace kimberlite::guidance {
 namespace {
 
-/// Names of the doubts, with blanks between.
+/// Returns the names of the warnings, separated by spaces.
 std::string names(const std::vector<Doubt>& doubts) {
   std::vector<std::string> all;
   for (const Doubt& doubt : doubts) all.emplace_back(doubt.name);

@@ -1,4 +1,4 @@
-// What somebody entered before. What imports and pages make of it: tests/cluster/import_test.cc.
+// Tests the detection of events that are already on the ledger. tests/cluster/import_test.cc tests its use in imports.
 #include "node/guidance/on_ledger.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// What a paper is worth, in every state that a certificate can have: the worst of all that speaks against it.
+// Tests the verdict on a printed certificate in every state. The most severe finding determines the verdict.
 #include "node/guidance/paper.h"
 
 #include <gtest/gtest.h>
@@ -52,7 +52,7 @@ TEST(PrintedCertificates, NamesSignerAndTimeOfTheStateChange) {
   const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_HELD);
   const TimeMs held = world.now();
   world.advance_days(3);
-  // A correction leaves the goods where they are, and the hold is still the importer's.
+  // A correction does not change the state, so the verdict must still name the importer's hold.
   ASSERT_EQ(world.submit(body("BW"), correct(number, kWeight + 5)).verdict(), "accepted");
   const PaperJudgement judgement = judged(world, number);
   EXPECT_EQ(judgement.verdict, v1::PAPER_VERDICT_HELD);

@@ -1,4 +1,5 @@
-// What is in force, after motions changed what genesis said. That everybody asks there: tests/cluster/guidance_test.cc.
+// Tests the lookup of parameters after motions changed them. tests/cluster/guidance_test.cc checks that all clients use
+// it.
 #include "node/guidance/parameters.h"
 
 #include <gtest/gtest.h>

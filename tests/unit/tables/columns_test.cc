@@ -1,4 +1,4 @@
-// What somebody may ask of a column: each value that it has, and none that it cannot have.
+// Tests that a condition accepts every value that a column holds, and rejects values that the column cannot hold.
 #include "node/tables/columns.h"
 
 #include <gmock/gmock.h>

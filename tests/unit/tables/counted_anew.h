@@ -1,4 +1,4 @@
-// What triggers keep, after a test has written past what events can change.
+// Recomputes the tables that triggers maintain. Tests call it after changing rows in ways that no event can.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
-// Duties: each is played in by its event and out by the one that the tables name, with the real rules. And who has them
-// where the usual one may not act.
+// Tests the duties in the view `today` against the real ledger rules: which event starts and ends each duty, and which
+// party has the duty if the usual party may not act.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -23,14 +23,15 @@ using namespace kimberlite::test;
 
 using Lines = std::vector<std::string>;
 
-/// EC presides, IN is its Vice-Chair. Observers are of industry (WDC) and of civil society (GW).
+/// Returns a genesis in which EC is the Chair and IN the Vice-Chair. WDC is an industry observer, and GW a civil
+/// society observer.
 v1::Genesis genesis() {
   v1::Genesis genesis = small_genesis(2);
   genesis.mutable_observers(1)->set_kind("civil society");
   return genesis;
 }
 
-/// An event of somebody, or days that pass.
+/// One step of a scenario: a signed event, or a number of days that pass.
 struct Act {
   Signer signer;
   std::function<Said(World&)> said;
@@ -41,7 +42,7 @@ struct Act {
   Act(Signer who, std::function<Said(World&)> of_world) : signer(std::move(who)), said(std::move(of_world)) {}
   explicit Act(int days_that_pass) : days(days_that_pass) {}
 
-  /// The event's name, empty for time.
+  /// Performs the step. Returns the event's name, or an empty string if time passed.
   std::string play(PlayedTables& played) const {
     if (!said) {
       played.advance_days(days);
@@ -53,7 +54,7 @@ struct Act {
   }
 };
 
-/// JSON with days from now on, by the names of their fields.
+/// Returns a function that builds the event from `json`, and sets each field in `days` to a date that many days ahead.
 std::function<Said(World&)> dated(const char* json, std::map<std::string, int> days) {
   return [json, days = std::move(days)](World& world) {
     boost::json::object fields;
@@ -65,22 +66,22 @@ std::function<Said(World&)> dated(const char* json, std::map<std::string, int> d
 struct Play {
   std::string party;
   std::string about;
-  std::string begins;     ///< the event after which the party has the duty; empty: time alone brings it
-  std::vector<Act> acts;  ///< the last of them ends it, and none before
+  std::string begins;     ///< The event that starts the duty. Empty if the passing of time starts it.
+  std::vector<Act> acts;  ///< The steps. The last one must end the duty, and no earlier one may.
 };
 
-/// cert.issue of a participant's production for EC.
+/// Returns a step that issues a certificate for the exporter's own production, with EC as importer.
 Act issued(const std::string& number) {
   return {body(number.substr(0, 2)), [number](World& world) { return Said(production(world, number, "EC")); }};
 }
 
-/// What comes before, and then this.
+/// Returns the steps of `before` followed by `acts`.
 std::vector<Act> after(std::vector<Act> before, const std::vector<Act>& acts) {
   before.insert(before.end(), acts.begin(), acts.end());
   return before;
 }
 
-/// BW's parcel has left for EC.
+/// Returns the steps in which BW issues a certificate and ships it to EC.
 std::vector<Act> shipped() {
   return {issued(kNumber), {body("BW"), ship(kNumber)}};
 }
@@ -90,7 +91,7 @@ const char* const kTeam =
     R"({"action":"review.team","id":"RV-1","leader":"BW","governments":["IN"],"observers":["WDC","GW"]})";
 const char* const kComment = R"({"action":"review.comment","id":"RV-1","text":"they are counted since May"})";
 
-/// ZA is visited by BW, who leads, and IN.
+/// Returns the steps that set up a review visit to ZA by BW, as leader, and IN.
 std::vector<Act> visited() {
   return {{root("ZA"), dated(kInvite, {{"from_date", 10}, {"to_date", 14}})}, {root("EC"), kTeam}};
 }
@@ -147,7 +148,7 @@ v1::Event weighed(const char* state) {
 
 const char* const kNote = R"({"action":"indication.note","id":"CI-1","text":"we look into it"})";
 
-/// ZA's office at the port gets this key, for so many days.
+/// Returns a step that registers `key` for ZA's port office, valid for `days` days.
 Act delegated(const Signer& key, int days) {
   return {root("ZA"), [key, days](World& world) {
             v1::KeyRegister delegation;
@@ -286,7 +287,7 @@ const Plays& plays() {
   return kPlays;
 }
 
-/// Until when the party has the duty; "none" if it does not have it.
+/// Returns the due date of the party's duty, or "none" if the party does not have the duty.
 std::string due(PlayedTables& played, const Play& play, const std::string& duty) {
   const Lines rows = played.rows("SELECT due FROM today WHERE duty = '" + duty + "' AND participant = '" + play.party +
                                  "' AND about = '" + play.about + "'");
@@ -304,7 +305,7 @@ TEST(Duties, StartAndEndWithTheDeclaredEvents) {
   for (const auto& [duty, play] : plays()) EXPECT_TRUE(ends.contains(duty)) << duty << " is in no table";
   for (const auto& [duty, event] : ends) {
     SCOPED_TRACE(duty);
-    if (event.empty()) continue;  // a decision's own: ADecisionWaitsForWhoProposedIt
+    if (event.empty()) continue;  // A decision has no fixed event, and has a test of its own below.
     const auto found = plays().find(duty);
     if (found == plays().end()) {
       ADD_FAILURE() << "say here how it begins and ends";
@@ -327,7 +328,7 @@ TEST(Duties, StartAndEndWithTheDeclaredEvents) {
   }
 }
 
-/// Of one thing: who has which duty.
+/// Returns "participant duty" for each open duty about one record.
 Lines who(PlayedTables& played, const std::string& about) {
   return played.rows("SELECT participant, duty FROM today WHERE about = '" + about + "' ORDER BY participant, duty");
 }

@@ -1,4 +1,4 @@
-// A file of tables without a log, in which a test writes the few records that it needs.
+// A test fixture with an empty tables file and no log. Tests insert the rows that they need with SQL.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -31,7 +31,7 @@ class FewRecords : public testing::Test {
     ASSERT_TRUE(done) << done.error().to_string();
   }
 
-  /// Three columns of each row, with a space between, of a question about one thing.
+  /// Runs an SQL query with `about` as its parameter. Returns the first three columns of each row, separated by spaces.
   Lines lines_of(const std::string& question, const std::string& about) {
     auto rows = database_->prepare(question);
     if (!rows) return {rows.error().to_string()};

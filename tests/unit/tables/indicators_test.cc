@@ -1,4 +1,5 @@
-// Each indicator on a few lines made for it: the figure that its definition gives, and none just below the threshold.
+// Tests each anomaly indicator on a few handmade rows: it must compute the defined value, and ignore cases just below
+// its threshold.
 #include "tests/unit/tables/counted_anew.h"
 #include "tests/unit/tables/few_records.h"
 
@@ -9,7 +10,7 @@ class IndicatorsTest : public FewRecords {
  protected:
   IndicatorsTest() : FewRecords("2008-07-01T00:00:00Z") {}
 
-  /// A certificate of EC for AE that was confirmed in full on the day after it left. Returns its number.
+  /// Inserts a certificate from EC to AE that was confirmed in full on the day after shipping. Returns its number.
   std::string certificate(const std::string& day, std::int64_t centicarats, std::int64_t cents) {
     const std::string number = "EC-" + std::to_string(1'000'000 + ++last_);
     const std::string amounts = std::to_string(centicarats) + ", " + std::to_string(cents);
@@ -27,7 +28,7 @@ class IndicatorsTest : public FewRecords {
     run("UPDATE certificates SET " + values + " WHERE key = '" + number + "'");
   }
 
-  /// Something that Ghana needs since that day.
+  /// Inserts an open need for assistance that Ghana raised on `day`.
   void need(const std::string& id, const std::string& day) {
     run("INSERT INTO needs(key, id, participant, kind, state, raised) VALUES ('" + id + "', '" + id +
         "', 'GH', 'valuation', 'open', '" + day + "T08:00:00Z')");
@@ -37,7 +38,7 @@ class IndicatorsTest : public FewRecords {
         ", '" + donor + "', '" + until + "')");
   }
 
-  /// "subject period value" of each line of an indicator.
+  /// Returns "subject period value" for each anomaly of an indicator.
   Lines found(const std::string& indicator) {
     EXPECT_TRUE(count_anew(*database_));
     return lines_of("SELECT subject, period, value FROM anomalies WHERE indicator = ? ORDER BY period", indicator);
@@ -258,7 +259,7 @@ TEST_F(IndicatorsTest, A28PriceChangeOnReexport) {
 
 TEST_F(IndicatorsTest, ATraceDoesNotWalkEveryPath) {
   constexpr int kLevels = 15;
-  constexpr int kEach = 4;  // and each draws on all of the level before
+  constexpr int kEach = 4;  // Certificates per level. Each draws on all certificates of the previous level.
   std::vector<std::string> before;
   for (int level = 0; level < kLevels; ++level) {
     std::vector<std::string> now;

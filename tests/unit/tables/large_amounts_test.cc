@@ -1,4 +1,4 @@
-// Whoever reports nonsense, or issues papers for the most that one can state, ends no question of anybody else.
+// Tests that extreme amounts in certificates or reports cannot make any query fail with an overflow.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -16,7 +16,7 @@ TEST(LargeAmounts, DoNotOverflowAnyQuery) {
   const auto file = folder.path() / "large.sqlite";
   std::filesystem::copy_file(test::year_tables(), file);
   Database database = Database::open(file, Database::Mode::kWrite).value();
-  // The rules bound what certificates state, and not what is reported.
+  // The rules limit the amounts in certificates, but not necessarily those in reports.
   auto columns = database.prepare(
       "SELECT t.name, c.name, CASE WHEN t.name LIKE '%stat%s%' AND t.name NOT LIKE 'certificates%' THEN "
       "9223372036854775807 WHEN c.name LIKE '%cents' THEN 9999999999999999 ELSE 99999999999999 END "

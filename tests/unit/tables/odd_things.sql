@@ -1,5 +1,5 @@
--- What looks odd as it is defined: counted from every certificate. The views of node/tables/views/ tell the same out of what
--- triggers keep (odd_things_test.cc).
+-- Reference definitions of the anomaly indicators, computed directly from all certificates. anomalies_test.cc compares
+-- them with the views in node/tables/views/, which read trigger-maintained tables.
 CREATE TEMP VIEW a01 AS
 SELECT 'A01' AS indicator, exporter || '/' || importer AS subject, quarter AS period, 'mirror_carats_pct' AS quantity,
        printf('%d.%02d', pct / 100, pct % 100) AS value,

@@ -1,5 +1,5 @@
-// What triggers keep, and what looks odd by it, after a random ledger: the same rows as those counted from every
-// certificate.
+// Tests on a random ledger that the trigger-maintained tables, and the anomalies derived from them, match a computation
+// from scratch.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -24,8 +24,8 @@ constexpr int kCertificates = 3'000;
 constexpr int kDays = 1'800;
 const std::string kParticipants[] = {"AE", "BW", "EC", "IN"};
 
-/// Years of trade by chance: corrections, voided and replaced papers, goods that are short, lost, sold on, or come
-/// back.
+/// Generates years of random trade, with corrections, voided and replaced certificates, short and lost shipments,
+/// re-exports and round trips.
 class RandomLedger {
  public:
   RandomLedger(const std::filesystem::path& file, unsigned seed)
@@ -41,7 +41,7 @@ class RandomLedger {
  private:
   struct Life {
     v1::CertificateRecord record;
-    int day{};  ///< of the next step
+    int day{};  ///< The day of the certificate's next event.
   };
 
   int any(int most) { return static_cast<int>(random_() % static_cast<unsigned>(most)); }
@@ -79,7 +79,7 @@ class RandomLedger {
     record.set_state(v1::CERTIFICATE_STATE_ISSUED);
     record.set_issued_ms(now_.value);
     sort_goods(record);
-    // Many an office signs both at once.
+    // Offices often sign the issue and the shipment together.
     if (once_in(3)) ship(life, day);
     certificates_.push_back(std::move(life));
     changed_.insert(certificates_.size() - 1);
@@ -95,7 +95,8 @@ class RandomLedger {
     }
   }
 
-  /// Takes carats of what the exporter received, or of a lot. Returns the importer: once in a while the first exporter.
+  /// Draws carats from the exporter's receipts or from a lot. Returns the importer, which is sometimes changed to a
+  /// source's exporter to create a round trip.
   int draw(v1::CertificateRecord& record, int importer) {
     for (int tries = 0; tries < 40 && record.sources_size() < 1 + any(3); ++tries) {
       const std::size_t newest = certificates_.size();
@@ -153,7 +154,7 @@ class RandomLedger {
           record.set_value_cents(record.value_cents() + 77'777);
           sort_goods(record);
         }
-        if (once_in(50)) return;  // never seen again
+        if (once_in(50)) return;  // The shipment stays in transit forever.
         if (once_in(30)) return record.set_state(v1::CERTIFICATE_STATE_LOST);
         record.set_state(v1::CERTIFICATE_STATE_ARRIVED);
         record.set_arrived_ms(now_.value);
@@ -169,7 +170,7 @@ class RandomLedger {
         if (is_short || once_in(40)) life.day = day + 3;
         return;
       }
-      case v1::CERTIFICATE_STATE_CONFIRMED_SHORT:  // the rest comes, and may be worth more
+      case v1::CERTIFICATE_STATE_CONFIRMED_SHORT:  // A supplement arrives, at a higher price.
         record.set_received_centicarats(record.received_centicarats() + 1'000);
         return record.set_received_value_cents(record.received_value_cents() + 999'999);
       case v1::CERTIFICATE_STATE_CONFIRMED:
@@ -222,7 +223,7 @@ class OddThingsTest : public testing::Test {
         "FROM certificates WHERE state = 'confirmed_short';"
         "INSERT INTO event_receipt_supplement(log_index, position, number, weight_centicarats, value_cents) "
         "SELECT row_number() OVER (), 0, key, 1000, 999999 FROM certificates WHERE state = 'confirmed_short';"
-        // An audit's file has statistics. They change how SQLite goes about a question.
+        // An audit file has planner statistics, which change SQLite's query plans.
         "ANALYZE");
   }
 
@@ -231,7 +232,7 @@ class OddThingsTest : public testing::Test {
     ASSERT_TRUE(done) << done.error().to_string();
   }
 
-  /// In order, with commas between.
+  /// Runs an SQL query and returns its rows, sorted, with a comma after each cell.
   std::vector<std::string> rows(const std::string& question) {
     auto statement = database_->prepare(question);
     if (!statement) return {statement.error().to_string()};
@@ -257,7 +258,7 @@ TEST_F(OddThingsTest, CountersMatchARecomputation) {
   EXPECT_GT(kept.size(), 5U);
   for (std::string name : kept) {
     name.pop_back();
-    // Nothing may be left of what went away.
+    // Triggers leave rows of zeros behind, so compare only the rows with a nonzero count.
     std::string filled;
     for (std::string column : rows("SELECT name FROM pragma_table_info('" + name +
                                    "') WHERE pk = 0 AND type = 'INTEGER' AND '" + name + "' <> 'odd_waits'")) {

@@ -1,4 +1,4 @@
-// What is in force: after each change by motion the tables have the parameters by which the rules decide.
+// Tests that after each parameter change the view `parameters_now` has the values that the ledger rules use.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -13,7 +13,7 @@ namespace {
 
 using namespace kimberlite::test;
 
-/// Each parameter as "name=value", without a value where the network says nothing.
+/// Returns the rules' parameters as "name=value" pairs. The value is empty if the network does not set the parameter.
 std::string by_rules(const World& world) {
   auto network = world.state().record<v1::NetworkRecord>("network");
   ledger::bring_in_changes(network, world.now());
@@ -38,7 +38,7 @@ std::string by_tables(PlayedTables& played) {
   return rows.empty() ? "" : rows.front();
 }
 
-/// `days` from now on.
+/// Changes a parameter by motion, with effect in `days` days.
 void change(World& world, std::string_view parameter, std::int64_t value, int days) {
   const std::string subject = "rule:" + std::string(parameter) + "=" + std::to_string(value);
   accept(world, root("EC"),
@@ -60,7 +60,7 @@ TEST(ParametersNow, MatchTheLedgerRules) {
     change(played.world, range.name, range.most, 100);
     change(played.world, range.name, range.least, 120);
   }
-  // Decided last, it holds from its first day on, also after the one that begins later.
+  // This change is adopted last, so it overrides an earlier change even if that one takes effect later.
   change(played.world, "validity_days", 7, 110);
   EXPECT_EQ(by_tables(played), before) << "no change has begun";
 

@@ -1,4 +1,4 @@
-// How people find certificates, and what can be exported again, in the trade of 2007.
+// Tests certificate search and the stock available for re-export, on the trade data of 2007.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -16,7 +16,7 @@ namespace {
 class ParcelsTest : public testing::Test {
  protected:
   Answer answer(const std::string& target) { return *test::must(ask(database_, parse_question(target).value())); }
-  /// The values of a column.
+  /// Returns the distinct values of one column of a query's result.
   std::set<std::string> column(const std::string& target, const std::string& name) {
     const Answer all = answer(target);
     const auto at = std::ranges::find(all.columns, name) - all.columns.begin();
@@ -42,7 +42,7 @@ TEST_F(ParcelsTest, AreFoundByNumberSealOrTrader) {
   EXPECT_FALSE(ask(database_, parse_question("search?text=BW&state=held").value()));
 }
 
-// Counted as the rules count it: what was received of a certificate, and not drawn from it.
+// As in the ledger rules, the stock is the received weight minus the weight already drawn.
 TEST_F(ParcelsTest, StockIsReceivedMinusDrawnWeight) {
   std::int64_t left = 0;
   for (const char* state : {"confirmed", "confirmed_short"}) {

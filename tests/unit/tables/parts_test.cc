@@ -1,4 +1,4 @@
-// What the file of tables is made of: whatever a release changes in it, there is a way to fill it anew.
+// Tests that every table can be refilled, and that the schema can be migrated, when a release changes the SQL.
 #include "node/tables/parts.h"
 
 #include <gtest/gtest.h>
@@ -30,8 +30,8 @@ TEST(SchemaObjectsTest, EveryDerivedTableHasARecomputingView) {
   EXPECT_TRUE(kept.contains("sums_counted"));
 }
 
-// SQLite reads all statements before it opens a file, and one that it does not understand locks up the whole. Views are
-// understood when they are asked.
+// SQLite parses all statements when it opens a file, so one trigger with unknown syntax makes the whole file
+// unreadable. Functions in views are resolved only when the view is queried.
 TEST(SchemaObjectsTest, TriggersParseInTheOldestSupportedSqlite) {
   for (const Part& part : all_parts())
     if (part.kind == "trigger")

@@ -1,4 +1,5 @@
-// A small world whose events fill real tables: what the rules make of an event is what the views are asked about.
+// A test ledger that writes its accepted events into real tables, so that tests can query the views after running the
+// real rules.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -15,7 +16,7 @@
 
 namespace kimberlite::tables {
 
-/// `now` and later times are the world's. Records that a test puts into its state past the rules are in no table.
+/// The tables use the time of `world`. Records that a test writes directly into the state do not reach the tables.
 class PlayedTables {
  public:
   explicit PlayedTables(const v1::Genesis& genesis)
@@ -30,13 +31,13 @@ class PlayedTables {
   PlayedTables(const PlayedTables&) = delete;
   PlayedTables& operator=(const PlayedTables&) = delete;
 
-  /// A later block without events, as a silent network makes them.
+  /// Advances the clock and adds an empty block, as an idle network does.
   void advance_days(int days) {
     world.advance_days(days);
     add({}, nullptr);
   }
 
-  /// Rows with blanks between their columns.
+  /// Runs an SQL query and returns its rows, with the cells separated by spaces.
   [[nodiscard]] std::vector<std::string> rows(const std::string& query) {
     auto statement = reader_.prepare(query);
     if (!statement) return {statement.error().to_string()};

@@ -1,4 +1,4 @@
-// Questions of strangers: what they may name, what stays text, and how answers are written.
+// Tests queries from untrusted clients: parsing, resistance to SQL injection, paging and output formats.
 #include "node/tables/question.h"
 
 #include <gmock/gmock.h>
@@ -196,7 +196,7 @@ TEST_F(QuestionTest, JsonRoundTrips) {
     EXPECT_FALSE(answer_of_json(other)) << other;
 }
 
-/// The pages write the same cells: tests/browser/csv.test.mjs.
+/// tests/browser/csv.test.mjs checks the web console against the same vectors.
 TEST(Csv, EscapesFormulasForEverySeparator) {
   std::ifstream file(KIMBERLITE_SOURCE_DIR "/tests/data/vectors/csv-cells.json");
   const boost::json::value cases = boost::json::parse(std::string(std::istreambuf_iterator<char>(file), {}));
@@ -217,7 +217,7 @@ TEST_F(QuestionTest, CancelsAnEndlessQuery) {
   EXPECT_EQ(test::error_of(statement->step()).reason, Reason::OVERLOADED);
 }
 
-// Or they would be told that there is no such table.
+// Otherwise a client would get the misleading error that its table does not exist.
 TEST_F(QuestionTest, OpeningForReadFailsBeforeTablesExist) {
   const auto file = folder_.path() / "new.sqlite";
   ASSERT_TRUE(Database::open(file, Database::Mode::kWrite));

@@ -1,4 +1,5 @@
-// What readers see of the tables of 2007: a trader his own parcels, observers no dollars, everybody what is open.
+// Tests the row filter on the trade data of 2007: traders see only their own certificates, observers see no dollar
+// amounts, and anonymous clients see only public tables.
 #include "node/tables/sight.h"
 
 #include <gmock/gmock.h>
@@ -41,7 +42,7 @@ std::vector<std::string> all_tables(Database& database) {
   return names;
 }
 
-/// The first rows of each table that the reader may ask for.
+/// Returns the first rows of each table that the reader may query.
 std::vector<std::pair<std::string, Answer>> everything(Database& database, const Reader& reader) {
   std::vector<std::pair<std::string, Answer>> all;
   for (const std::string& name : all_tables(database))
@@ -49,7 +50,7 @@ std::vector<std::pair<std::string, Answer>> everything(Database& database, const
   return all;
 }
 
-/// All numbers of certificates that stand alone in a cell.
+/// Returns every certificate number that is the entire content of a cell.
 std::set<std::string> numbers_in(const std::vector<std::pair<std::string, Answer>>& tables) {
   std::set<std::string> numbers;
   for (const auto& [name, answer] : tables)
@@ -67,7 +68,7 @@ TEST(RowFilter, TraderSeesOnlyOwnCertificates) {
   const Reader reader{Sight::kOwnParcels, "IN", busiest.rows[0][trader].text};
   ASSERT_FALSE(reader.trader.empty());
 
-  // What his certificates name: themselves, what they were drawn from, what took their place.
+  // Collect the numbers that the trader may see: its own certificates, their sources and their replacements.
   std::set<std::string> own;
   const Answer his = answer_of(whole, "certificates?importer=IN&importer_trader=" + reader.trader + "&limit=1000");
   const Answer sold = answer_of(whole, "certificates?exporter=IN&exporter_trader=" + reader.trader + "&limit=1000");
@@ -100,7 +101,7 @@ TEST(RowFilter, TraderSeesOnlyOwnCertificates) {
   EXPECT_THAT(motions.error().message, HasSubstr("the key of a participant or observer"));
 }
 
-/// A copy of the year in which everything cost something else.
+/// Returns a copy of the 2007 tables in which every dollar amount is different.
 std::filesystem::path repriced(const std::filesystem::path& folder) {
   std::filesystem::path file = folder / "repriced.sqlite";
   std::filesystem::copy_file(test::year_tables(), file);
@@ -127,7 +128,7 @@ TEST(RowFilter, AnObserverSeesNoDollarsOfACertificate) {
   Database other = Database::open(file, Database::Mode::kRead).value();
   ASSERT_TRUE(narrow(database, reader));
   ASSERT_TRUE(narrow(other, reader));
-  // What participants publish, the sums that are made for observers, and questions about prices, which tell none.
+  // Skip the views that depend on prices by design: published reports, totals for observers, and anomalies.
   const std::set<std::string> told{"published", "dollars", "anomalies", "anomalies_without_values"};
   std::size_t differ = 0;
   for (const std::string& name : all_tables(database)) {
@@ -170,7 +171,7 @@ TEST(RowFilter, ReleasedDollarTotalsIgnoreLateCorrections) {
   };
   EXPECT_NE(sums("dollars").find("BW,export,2007Q1,"), std::string::npos);
 
-  // One paper is corrected in the quarter after, another one later.
+  // Correct one certificate after the quarter's total is released, and another just before.
   const auto correct = [&](const std::string& number, const std::string& at, int log_index) {
     const std::string place = std::to_string(log_index) + ", 0";
     const Result<void> done =
@@ -197,8 +198,8 @@ TEST(RowFilter, ReleasedDollarTotalsIgnoreLateCorrections) {
   EXPECT_NE(sums("dollars"), before) << "what is corrected in time counts";
 }
 
-/// A file with three reviews: one that is discussed by governments, one by a team with an observer, one that is
-/// published.
+/// Adds three reviews to the file: an unpublished one without observers on the team, an unpublished one with an
+/// observer, and a published one.
 void write_reviews(const std::filesystem::path& file) {
   std::string statements;
   const auto add = [&](const std::string& id, const std::string& state, int log_index) {

@@ -1,4 +1,4 @@
-// A connection that waited answers as a new one would, for the reader for whom it was opened.
+// Tests that a pooled connection returns the same results as a new one, and is never reused for a different reader.
 #include "node/tables/waiting_tables.h"
 
 #include <gtest/gtest.h>
@@ -24,7 +24,7 @@ class WaitingTablesTest : public ::testing::Test {
  protected:
   WaitingTablesTest() { std::filesystem::copy_file(test::year_tables(), file_); }
 
-  /// The rows as a file, or the reason why there are none.
+  /// Returns the query's result as CSV, or the name of the reason code if it fails.
   static std::string read(Database& database, const Reader& reader, const std::string& target) {
     auto rows = read_as(database, reader, parse_question(target).value());
     const auto answer = rows ? rows->page() : std::unexpected(rows.error());
@@ -59,7 +59,7 @@ TEST_F(WaitingTablesTest, KeepsEachReadersRowFilter) {
       EXPECT_EQ(ask_waiting(reader, target), ask_anew(reader, target)) << target << ", " << reader.trader;
 }
 
-// The node makes damaged tables anew, and refuses something for the first time.
+// The files change when a node rebuilds corrupt tables, and when it refuses an event for the first time.
 TEST_F(WaitingTablesTest, NoticesNewAndReplacedFiles) {
   const Reader reader{Sight::kEverything};
   const std::string before = ask_waiting(reader, "participants");

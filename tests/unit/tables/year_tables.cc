@@ -15,7 +15,7 @@
 namespace kimberlite::test {
 namespace {
 
-/// Blocks written at once.
+/// The number of blocks written in one transaction.
 constexpr std::size_t kBlocksTogether = 2'000;
 
 void expect(const Result<void>& done) {
@@ -50,7 +50,7 @@ void make(const std::filesystem::path& file) {
     stage.prepare(line);
     stage.play(line);
   }
-  // The reckoning is of the end of March 2008.
+  // The expected results are as of the end of March 2008.
   accept(stage.world(), clock_signer(), advance_clock(*parse_time("2008-03-31T23:59:59Z")));
   write();
   expect(tables->close());

@@ -1,11 +1,11 @@
-// The tables of the whole trading year of 2007, as the scenario tells it.
+// Provides the tables for the whole trading scenario of 2007.
 #pragma once
 
 #include <filesystem>
 
 namespace kimberlite::test {
 
-/// Their file, made by the first test that asks for it. To be read only.
+/// Returns the path of the tables file, which the first call builds. Tests must not modify it.
 const std::filesystem::path& year_tables();
 
 }  // namespace kimberlite::test

@@ -1,4 +1,4 @@
-// The tables of the whole trading year of 2007: what they count is what the year's own reckoning says.
+// Tests the tables for the trading scenario of 2007 against its independently computed expected results.
 #include <gtest/gtest.h>
 
 #include <fstream>
@@ -22,7 +22,7 @@ class YearTest : public testing::Test {
  protected:
   static const std::filesystem::path& file() { return year_tables(); }
 
-  /// Rows with commas between, in order.
+  /// Runs an SQL query and returns its rows, with the cells separated by commas.
   static std::vector<std::string> rows(const std::string& query) {
     auto database = Database::open(file(), Database::Mode::kRead);
     auto statement = database->prepare(query);
@@ -59,7 +59,7 @@ TEST_F(YearTest, YearbookMatchesTheSummary) {
 }
 
 TEST_F(YearTest, PublishesReportsAfterSixMonths) {
-  // At the end of March 2008 that is what came by the end of September 2007.
+  // At the end of March 2008, the published reports are those filed by the end of September 2007.
   const auto published = rows("SELECT participant, exported_centicarats, periods FROM published WHERE year = '2007'");
   const auto reckoned = rows(
       "SELECT participant, sum(exported_centicarats), group_concat(period, ' ') FROM "
@@ -76,7 +76,7 @@ TEST_F(YearTest, PublishesReportsAfterSixMonths) {
 TEST_F(YearTest, TradeMatchesExpectedTotals) {
   std::vector<std::string> expected = lines_of("expected-totals.csv");
   expected.erase(expected.begin());
-  expected.pop_back();  // the sum
+  expected.pop_back();  // Drop the row with the grand total.
   const std::string amount = "printf('%d.%02d', x / 100, x % 100)";
   const auto decimal = [&](std::string name) {
     std::string text = amount;
@@ -119,7 +119,7 @@ TEST_F(YearTest, AHistoryHasTheFiguresOfEachStep) {
 }
 
 TEST_F(YearTest, ReportsAreOwedForEveryEndedPeriod) {
-  // All of 2007 is due at the end of March 2008, but for the report of the year.
+  // At the end of March 2008, all reports for 2007 are overdue except the annual report.
   std::set<std::string> expected;
   for (const std::string& line :
        rows("SELECT code, max(admitted, '2007-01-01T00:00:00Z'), role FROM participants WHERE withdrawn IS NULL")) {
