@@ -1,10 +1,10 @@
 // The trade statistics page: bar charts, a map and anomalies for the selected participant and year, with links to the
 // underlying tables. The selection is kept in the URL.
+import {showAnomalies} from '../parts/anomalies';
 import {bars, Figure} from '../parts/chart';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Query, Row, tablePage} from '../parts/ledger';
 import {Flow, flowMap, mapLines} from '../parts/map';
-import {showOdd} from '../parts/odd';
 import {redraw} from '../parts/router';
 import {csvButton} from '../parts/table_view';
 import {count, language, moment, periodName, say, sayName, sayParticipant} from '../words/words';
@@ -119,7 +119,7 @@ async function drawChoice(ledger: Ledger, place: HTMLElement, span: string, name
       h('p', {}, say('odd_text')), odd,
       h('p', {}, link(tablePage('anomalies', {limit: 1000}), say('odd_all')), ' · ',
         link(tablePage('indicators'), sayName('indicators'))));
-  await showOdd(ledger, odd, choice, nameOf)
+  await showAnomalies(ledger, odd, choice, nameOf)
       .catch(
           (error: unknown) =>
               replace(odd, h('p', {class: 'doubt'}, String(error instanceof Error ? error.message : error))));

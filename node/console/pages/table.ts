@@ -1,8 +1,8 @@
 // The page that shows any ledger table for reading, printing and download: /table/NAME?CONDITIONS (see HTTP.md).
+import {figureColumns} from '../parts/anomalies';
 import {papersLink} from '../parts/certificate_link';
 import {h, link, replace} from '../parts/dom';
 import {Ledger, Query, tablePage} from '../parts/ledger';
-import {figureColumns} from '../parts/odd';
 import {officerField, officerName, signsFor} from '../parts/officer';
 import {certificateFilter} from '../parts/search';
 import {csvButton, nameOf, shownColumns, tableOf, yearbook} from '../parts/table_view';

@@ -8,22 +8,22 @@ import {Ledger, Query, Refusal, Row, tablePage} from './ledger';
 const levels = ['urgent', 'ask', 'watch'];
 const linesShown = 12;
 /// The maximum number of lines for one indicator, which leaves space for the other indicators.
-const linesOfOne = 3;
-const linesAsked = 1_000;
+const linesPerIndicatorMax = 3;
+const rowsPerQueryMax = 1_000;
 
-interface Found {
+interface Anomaly {
   row: Row;
   indicator: Row;
 }
 
 /// Returns the anomaly's value as a multiple of its level's threshold, or 0 if that threshold is 0.
 function excess(row: Row, indicator: Row): number {
-  const begins = Number(indicator[String(row['level'])]);
-  return begins > 0 ? Math.abs(Number(row['value'])) / begins : 0;
+  const threshold = Number(indicator[String(row['level'])]);
+  return threshold > 0 ? Math.abs(Number(row['value'])) / threshold : 0;
 }
 
 /// For indicators whose subject is a lot or an office, the table and column in which to look up the subject.
-const others: Partial<Record<string, [table: string, column: string]>> = {
+const subjectTables: Partial<Record<string, [table: string, column: string]>> = {
   A04: ['lots', 'lot'],
   A16: ['certificates', 'receiving_body'],
   A27: ['certificates', 'issuing_body'],
@@ -38,7 +38,7 @@ function subjectLink(row: Row, nameOf: (code: string) => string): Child {
     const flow: Query = {flow: 'export', participant, partner, year: String(row['period']).slice(0, 4)};
     return link(tablePage('flows', flow), `${nameOf(participant)} → ${nameOf(partner)}`);
   }
-  const [table, column] = others[String(row['indicator'])] ?? [];
+  const [table, column] = subjectTables[String(row['indicator'])] ?? [];
   return table && column ? link(tablePage(table, {[column]: subject}), subject) : subject;
 }
 
@@ -110,9 +110,9 @@ function line(row: Row, indicator: Row, nameOf: (code: string) => string): HTMLE
 }
 
 /// Fetches one indicator's anomalies. `more` is true if the list is incomplete or the query timed out.
-async function linesOf(ledger: Ledger, indicator: string): Promise<{rows: Row[], more: boolean}> {
+async function fetchAnomalies(ledger: Ledger, indicator: string): Promise<{rows: Row[], more: boolean}> {
   try {
-    return await ledger.table('anomalies', {indicator, limit: linesAsked});
+    return await ledger.table('anomalies', {indicator, limit: rowsPerQueryMax});
   } catch (error) {
     if (error instanceof Refusal && error.reason === 'OVERLOADED') return {rows: [], more: true};
     throw error;
@@ -128,35 +128,35 @@ function isAbout({participant, year}: Query, row: Row): boolean {
 }
 
 /// Returns the anomalies to show, most severe first.
-function weightiest(found: Found[]): Found[] {
-  const rank = ({row}: Found) => levels.indexOf(String(row['level']));
+function mostSevere(found: Anomaly[]): Found[] {
+  const rank = ({row}: Anomaly) => levels.indexOf(String(row['level']));
   const sorted =
       [...found].sort((a, b) => rank(a) - rank(b) || excess(b.row, b.indicator) - excess(a.row, a.indicator));
   const seen = new Map<Row, number>();
   const chosen = sorted.filter(({indicator}) => {
     const before = seen.get(indicator) ?? 0;
     seen.set(indicator, before + 1);
-    return before < linesOfOne;
+    return before < linesPerIndicatorMax;
   });
   return chosen.slice(0, linesShown);
 }
 
 /// Renders the anomalies into `place`, and updates the list as results arrive. It queries each indicator separately,
 /// because on a large ledger one indicator can fill the limit of 1,000 rows.
-export async function showOdd(
+export async function showAnomalies(
     ledger: Ledger, place: HTMLElement, choice: Query, nameOf: (code: string) => string): Promise<void> {
-  const found: Found[] = [];
+  const found: Anomaly[] = [];
   const partly: string[] = [];
   const list = h('ul', {class: 'odd'});
   const status = h('p', {class: 'help', role: 'status'}, say('loading'));
   replace(place, list, status);
   for (const indicator of await ledger.ask('indicators')) {
     if (indicator['not_here']) continue;
-    const {rows, more} = await linesOf(ledger, String(indicator['indicator']));
+    const {rows, more} = await fetchAnomalies(ledger, String(indicator['indicator']));
     if (!place.isConnected) return;
     if (more) partly.push(String(indicator['indicator']));
     found.push(...rows.filter((row) => isAbout(choice, row)).map((row) => ({row, indicator})));
-    replace(list, weightiest(found).map(({row, indicator}) => line(row, indicator, nameOf)));
+    replace(list, mostSevere(found).map(({row, indicator}) => line(row, indicator, nameOf)));
   }
   const left = found.length - list.children.length;
   replace(
