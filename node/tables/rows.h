@@ -18,8 +18,8 @@ namespace kimberlite::tables {
 class Rows {
  public:
   /// Starts a query. A query without a table lists all tables and views with their columns. `database` must outlive the
-  /// cursor. Only the tables and columns in `visibility` can be used, so a node must serve its clients through
-  /// open_rows_as() instead. Fails with:
+  /// cursor. The query can use only the tables and columns in `visibility`. The default checks no access, so a node
+  /// must serve its clients through open_rows_as(). Fails with:
   /// - NOT_FOUND if the table does not exist.
   /// - BAD_REQUEST if a column does not exist or cannot hold a condition's value.
   /// - OVERLOADED if the query takes too long.
