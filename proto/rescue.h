@@ -63,7 +63,7 @@ struct RescuedEnd {
 Result<RescuedEnd> check_rescue(const EndingEpoch& ending, const v1::QuorumCertificate& certificate);
 
 /// Returns the participants that signed a recovery certificate, each with its root key. REQUIRES: the certificate
-/// passed check_recovery_certificate.
+/// passed verify_recovery_certificate.
 std::vector<Validator> rescue_signers(const v1::QuorumCertificate& certificate);
 
 /// Returns the bytes that a node signs for a recovery statement: the serialised message without its signature.
