@@ -45,7 +45,8 @@ class Oracle {
   void sent(NodeId node, const PublicKey& key, const std::shared_ptr<const std::string>& frame);
   /// Called when a node reports an envelope's outcome to a client.
   void answered(NodeId node, const Digest& envelope, const runtime::SubmitResult& result) const;
-  /// A node reports a recovery that conflicts with a final block. That is S1 if it is right, and a false alarm if not.
+  /// Called when a node reports a recovery that conflicts with a final block. From an honest node this is always a
+  /// failure: a violation of S1 if the report is correct, and a false alarm if not.
   void found_conflict(NodeId node) const;
   /// Called when a node penalizes a peer for a message.
   void punished(NodeId node, const PublicKey& peer, const Error& why) const;
