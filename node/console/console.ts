@@ -23,14 +23,14 @@ import {followLinks, navigationSignal, redraw, startRouter} from './parts/router
 import {cleanUpSavedInput} from './parts/saved_input';
 import {searchBox} from './parts/search';
 import {signInControls} from './parts/sign_in';
-import {loadRemedies, say, Text, useEnglish} from './words/words';
+import {loadRemedies, TextKey, translate, useEnglish} from './words/words';
 import {english} from './words/words_en';
 
 type Page = (ledger: Ledger, page: HTMLElement, subject: string) => Promise<void>;
 
 /// The pages, by the first segment of the URL path. A `live` page is redrawn when the ledger changes. A page without a
 /// `title` is headed by the rest of its path.
-const pages: Record<string, {show: Page, title?: Text, live?: boolean, needsKey?: boolean}> = {
+const pages: Record<string, {show: Page, title?: TextKey, live?: boolean, needsKey?: boolean}> = {
   '': {show: (ledger, page) => showFront(Promise.resolve(ledger), page)},
   today: {show: showToday, title: 'nav_today', live: true},
   new: {show: showNew, title: 'nav_new', needsKey: true},
@@ -66,7 +66,7 @@ async function start(): Promise<void> {
   const page = await beginPage();
   const {here, subject} = pageOf(location.pathname);
   const chosen = pages[here];
-  const title = h('h1', {}, chosen?.title ? say(chosen.title) : subject);
+  const title = h('h1', {}, chosen?.title ? translate(chosen.title) : subject);
   try {
     const ledger = await openLedger();
     const {key, place} = await signInControls(ledger);
@@ -75,7 +75,7 @@ async function start(): Promise<void> {
     addHeader(ledger, page, here, place, searchBox(ledger));
     await cleanUpSavedInput(ledger.key).catch(() => undefined);
     if (chosen?.needsKey && !ledger.key)
-      return replace(page, title, h('p', {}, say('key_wanted')), h('p', {}, say('key_help')));
+      return replace(page, title, h('p', {}, translate('key_wanted')), h('p', {}, translate('key_help')));
     const draw = async () => {
       await chosen?.show(ledger, page, subject);
       if (ledger.key?.kind !== 'trader') void showDuties(ledger).catch(() => undefined);
@@ -84,13 +84,13 @@ async function start(): Promise<void> {
     if (!chosen?.live) return;
     // Skip the redraw while a form or preview is open, so that the user's input is not lost.
     const again = async () => page.querySelector('form,.preview') ? undefined : draw();
-    const ended = () => page.prepend(h('p', {class: 'doubt', role: 'status'}, say('news_ended')));
+    const ended = () => page.prepend(h('p', {class: 'doubt', role: 'status'}, translate('news_ended')));
     await followLog(ledger, subject, signal, again, ended);
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
     const forbidden = error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT';
     const problem =
-        h('p', {class: forbidden ? 'doubt' : 'fault', role: 'alert'}, forbidden ? why : say('failed', {why}));
+        h('p', {class: forbidden ? 'doubt' : 'fault', role: 'alert'}, forbidden ? why : translate('failed', {why}));
     if (page.querySelector('h1'))
       append(page, problem);
     else

@@ -9,13 +9,13 @@ import {openLedger} from './parts/ledger';
 import {isLocalConsole} from './parts/local_console';
 import {updateOfflineCache} from './parts/offline_cache';
 import {redraw, startRouter} from './parts/router';
-import {say} from './words/words';
+import {translate} from './words/words';
 
 async function start(): Promise<void> {
   const page = await beginPage();
   const opening = openLedger();
-  const key = canSign() ? h('a', {href: '/today', class: 'button quiet'}, say('key_open')) :
-                          h('small', {}, say('key_insecure'));
+  const key = canSign() ? h('a', {href: '/today', class: 'button quiet'}, translate('key_open')) :
+                          h('small', {}, translate('key_insecure'));
   await showFront(opening, page, (ledger) => addHeader(ledger, page, '', h('div', {class: 'key'}, key)));
   // Ignore errors of the offline cache: some browsers, for example in private windows, store nothing.
   await opening.then(updateOfflineCache).catch(() => undefined);

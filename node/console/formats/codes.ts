@@ -1,6 +1,6 @@
 // Normalises certificate numbers, codes and lists from keyboards and scanners. It must match proto/base/formats.cc and
 // proto/text/typed_value.cc; both are tested against tests/data/vectors/texts.json.
-import {say} from '../words/words';
+import {translate} from '../words/words';
 
 const signs: Record<string, string> = {
   '\u2018': '\'',
@@ -72,7 +72,7 @@ export function plainCode(form: string|undefined, text: string): string {
   if (form === 'source_number' && !/^[A-Z\d-]{1,32}$/.test(code)) return certificateNumber(text).number ?? code;
   if (form !== 'certificate_number') return code;
   const {number, meant} = certificateNumber(text);
-  if (meant && !number) throw new Error(say('number_meant', {number: meant}));
+  if (meant && !number) throw new Error(translate('number_meant', {number: meant}));
   return number ?? code;
 }
 
@@ -80,9 +80,9 @@ export function plainCode(form: string|undefined, text: string): string {
 /// spreadsheet has truncated, and for "101,102", which could be a single number.
 export function typedList(text: string): string[] {
   if (/^[1-9]\d{0,2}(,\d{3})+$|^[1-9]\d{0,2}(,\d\d)+,\d{3}$/.test(plainSigns(text)))
-    throw new Error(say('list_unclear', {text}));
+    throw new Error(translate('list_unclear', {text}));
   const entries = plainSigns(text.replace(/[\n\r\t]/g, ';')).split(/[;,]/).map((entry) => entry.trim());
   const cut = entries.find((entry) => /^([\d.,]+E\+\d+|#+)$/.test(entry));
-  if (cut) throw new Error(say('list_cut', {text: cut}));
+  if (cut) throw new Error(translate('list_cut', {text: cut}));
   return entries.filter(Boolean);
 }

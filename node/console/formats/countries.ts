@@ -1,7 +1,7 @@
 // Resolves typed country names to codes and to the participant that signs for them. It must match
 // proto/text/countries.cc; both are tested against tests/data/vectors/texts.json.
 import * as countries from '../../../proto/text/countries.json';
-import {say} from '../words/words';
+import {translate} from '../words/words';
 
 import {capitals} from './codes';
 
@@ -49,6 +49,6 @@ export function countryName(code: string): string {
 /// Community only as exporter or importer; as an origin it keeps its own code.
 export function countryField(field: string, text: string, participants: Map<string, string>): Country {
   const country = countryOf(text, participants);
-  if (!country) throw new Error(say('country_unknown', {text}));
+  if (!country) throw new Error(translate('country_unknown', {text}));
   return /(ex|im)porter$/.test(field) ? country : {code: country.signsFor ?? country.code};
 }

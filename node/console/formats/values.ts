@@ -1,6 +1,6 @@
 // Parses typed amounts and counts, and rejects ambiguous input. It must match proto/text/typed_value.cc; both are
 // tested against tests/data/vectors/texts.json.
-import {say} from '../words/words';
+import {translate} from '../words/words';
 
 import {capitals, plainSigns} from './codes';
 
@@ -38,10 +38,10 @@ export function plainAmount(text: string, field = ''): string {
   const typed = withoutUnit(text, field);
   const parts = partsOf(typed);
   const [, first, , last] = ambiguous.exec(typed) ?? [];
-  if (first) throw new Error(say('amount_either', {text, one: `${first}${last}`, other: `${first}.${last}`}));
+  if (first) throw new Error(translate('amount_either', {text, one: `${first}${last}`, other: `${first}.${last}`}));
   const whole = parts?.whole.replace(/^0+(?=\d)/, '') || '0';
-  if (!parts || whole.length > wholeDigitsMax) throw new Error(say('amount_unclear', {text}));
-  if (parts.decimals.length > 2) throw new Error(say('amount_decimals', {text, count: parts.decimals.length}));
+  if (!parts || whole.length > wholeDigitsMax) throw new Error(translate('amount_unclear', {text}));
+  if (parts.decimals.length > 2) throw new Error(translate('amount_decimals', {text, count: parts.decimals.length}));
   return `${whole}.${parts.decimals.padEnd(2, '0')}`;
 }
 
@@ -54,6 +54,6 @@ export function plainCount(text: string): string {
   const count = parts && !/[1-9]/.test(parts.decimals)              ? parts.whole :
       thousands.test(typed) && ambiguous.exec(typed)?.[3] !== '000' ? typed.replace(/\D/g, '') :
                                                                       '';
-  if (count === '') throw new Error(say('count_unclear', {text}));
+  if (count === '') throw new Error(translate('count_unclear', {text}));
   return count;
 }

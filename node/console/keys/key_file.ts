@@ -1,6 +1,6 @@
 // Parses the key files that `kimberlite` writes: comment lines that start with "#", and one line with the key, either
 // in plain text or encrypted with a passphrase.
-import {say} from '../words/words';
+import {translate} from '../words/words';
 
 import {Locked, nonceBytes, saltBytes, unlock} from './encrypted';
 import {KeyPair, pairOf, seedBytes} from './keys';
@@ -16,7 +16,7 @@ function bytesOf(base64: string, size: number): Uint8Array {
   } catch {
     // Invalid base64 leaves `text` empty, which fails the length check below.
   }
-  if (text.length !== size) throw new Error(say('key_file_damaged'));
+  if (text.length !== size) throw new Error(translate('key_file_damaged'));
   return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
 }
 
@@ -26,7 +26,7 @@ export async function readKeyFile(file: string): Promise<KeyPair|Locked> {
   const line = lines.find((one) => one.trim() !== '' && !one.startsWith('#')) ?? '';
   const [form, value = ''] = line.trim().split(/\s+/);
   if (form === inClear) return pairOf(bytesOf(value, seedBytes));
-  if (form !== underPassphrase) throw new Error(say('key_file_other'));
+  if (form !== underPassphrase) throw new Error(translate('key_file_other'));
   const bytes = bytesOf(value, saltBytes + nonceBytes + seedBytes + tagBytes);
   const boxed = bytes.subarray(saltBytes);
   return {

@@ -1,6 +1,6 @@
 // Client for the shared worker that holds the signed-in key (keeper.ts). If the browser lacks or forbids shared
 // workers, each page holds the key itself.
-import {say} from '../words/words';
+import {translate} from '../words/words';
 
 import {expiryCheckIntervalMs, KeySession, WorkerRequest, WorkerResponse} from './key_session';
 
@@ -41,7 +41,7 @@ function workerSession(): SessionCall {
       worker.port.postMessage({id: ++lastId, name, values} as WorkerRequest);
   addEventListener('pagehide', () => post('leave', [Date.now()]));
   return (name, ...values) => new Promise((resolve, reject) => {
-           const fail = () => reject(new Error(say('key_lost')));
+           const fail = () => reject(new Error(translate('key_lost')));
            const timer = setTimeout(() => {
              connection = undefined;
              fail();

@@ -1,6 +1,6 @@
 // Manages this browser's keys for one network: the signed-in key (key_session.ts), and keys saved in IndexedDB under a
 // passphrase.
-import {say} from '../words/words';
+import {translate} from '../words/words';
 
 import {Locked, unlock} from './encrypted';
 import {callKeySession, isConnected} from './key_session_client';
@@ -92,7 +92,7 @@ export class KeyStore {
     const locked = await callKeySession('lock', publicKey, passphrase);
     const saved: SavedKey = {publicKey, party, holder, kind, exporting, importing, ...locked};
     await inStore('readwrite', (keys) => keys.put(saved, this.savedKeyId(publicKey))).catch(() => {
-      throw new Error(say('key_not_kept'));
+      throw new Error(translate('key_not_kept'));
     });
   }
 

@@ -7,23 +7,23 @@ import {Ledger, Refusal, Row} from '../parts/ledger';
 import {namesOf, notesSection} from '../parts/notes';
 import {saveFile} from '../parts/save_file';
 import {showVerification} from '../parts/verification';
-import {amount, count, day, moment, say, sayName, sayStep, Text} from '../words/words';
+import {amount, count, day, historyLabel, moment, TextKey, translate, translateName} from '../words/words';
 
 function figures(certificate: Row): HTMLElement {
   const weighed = certificate['received'] !== undefined;
   const declared = Number(certificate['weight_centicarats']);
   const received = Number(certificate['received_centicarats']);
-  const row = (name: Text, one: string, other: string) =>
-      h('tr', {}, h('th', {scope: 'row'}, say(name)), h('td', {class: 'number'}, one),
+  const row = (name: TextKey, one: string, other: string) =>
+      h('tr', {}, h('th', {scope: 'row'}, translate(name)), h('td', {class: 'number'}, one),
         weighed ? h('td', {class: 'number'}, other) : null);
   const price = (cents: string|number|undefined, carats: number) =>
       carats > 0 ? amount(Number(cents) * 100 / carats) : '';
   const less = declared - received;
   return h(
-      'section', {}, h('h2', {}, say('goods')),
+      'section', {}, h('h2', {}, translate('goods')),
       h('table', {},
-        h('tr', {}, h('td'), h('th', {class: 'number'}, say('declared')),
-          weighed ? h('th', {class: 'number'}, say('received')) : null),
+        h('tr', {}, h('td'), h('th', {class: 'number'}, translate('declared')),
+          weighed ? h('th', {class: 'number'}, translate('received')) : null),
         row('carats', amount(declared), amount(received)),
         // Observers may not see the value of individual certificates.
         certificate['value_cents'] === undefined ?
@@ -35,7 +35,7 @@ function figures(certificate: Row): HTMLElement {
             ],
         row('parcels', count(certificate['parcels']), count(certificate['received_parcels']))),
       weighed && less !== 0 ?
-          h('p', {class: 'doubt'}, say(less > 0 ? 'short_by' : 'over_by', {amount: amount(Math.abs(less))})) :
+          h('p', {class: 'doubt'}, translate(less > 0 ? 'short_by' : 'over_by', {amount: amount(Math.abs(less))})) :
           null);
 }
 
@@ -43,10 +43,10 @@ function figures(certificate: Row): HTMLElement {
 /// `seals` have one row per item.
 function particulars(certificate: Row, kinds: Row[], seals: Row[], who: (code: Row[string]) => string): HTMLElement {
   const entry = (name: string, value: Child) =>
-      value ? h('div', {}, h('dt', {}, sayName(name)), h('dd', {}, value)) : null;
-  const text = (name: string) => entry(name, certificate[name] ? sayName(String(certificate[name])) : '');
+      value ? h('div', {}, h('dt', {}, translateName(name)), h('dd', {}, value)) : null;
+  const text = (name: string) => entry(name, certificate[name] ? translateName(String(certificate[name])) : '');
   const goods = (row: Row) =>
-      h('li', {}, sayName(String(row['hs'])), ` · ${amount(row['weight_centicarats'])} ${say('carats')}`);
+      h('li', {}, translateName(String(row['hs'])), ` · ${amount(row['weight_centicarats'])} ${translate('carats')}`);
   return h(
       'dl', {class: 'sums'}, entry('seals', seals.map(({value}) => String(value)).join(' · ')), text('exporter_trader'),
       text('importer_trader'), entry('origin', certificate['origin'] ? who(certificate['origin']) : ''), text('basis'),
@@ -56,16 +56,16 @@ function particulars(certificate: Row, kinds: Row[], seals: Row[], who: (code: R
 /// Renders the certificate's events. `who` maps the public keys of the user's own participant to officers' names.
 function history(steps: Row[], who: Map<string, string>): HTMLElement {
   return h(
-      'section', {}, h('h2', {}, say('history')),
+      'section', {}, h('h2', {}, translate('history')),
       h('ol', {class: 'steps'},
         steps.map(
             (step) =>
-                h('li', {}, h('time', {}, moment(step['at'])), ' ', h('strong', {}, sayStep(String(step['event']))),
-                  ` ${step['by']} ${step['holder'] ?? ''}`,
+                h('li', {}, h('time', {}, moment(step['at'])), ' ',
+                  h('strong', {}, historyLabel(String(step['event']))), ` ${step['by']} ${step['holder'] ?? ''}`,
                   who.has(String(step['public_key'])) ?
                       [' · ', link(`/record/key/${step['public_key']}`, who.get(String(step['public_key'])))] :
                       '',
-                  step['centicarats'] ? ` · ${amount(step['centicarats'])} ${say('carats')}` : '',
+                  step['centicarats'] ? ` · ${amount(step['centicarats'])} ${translate('carats')}` : '',
                   step['cause'] ? ` · ${step['cause']}` : ''))));
 }
 
@@ -76,15 +76,16 @@ function custody(parcels: Row[]): HTMLElement|null {
   const depths = [...new Set(parcels.map((parcel) => Number(parcel['depth'])))].sort((one, other) => one - other);
   const box = (parcel: Row) =>
       h('li', {class: parcel['depth'] === 0 ? 'this' : ''},
-        parcel['state'] ? certificateLink(parcel['number']) : `${parcel['number']} (${say('lot')})`,
+        parcel['state'] ? certificateLink(parcel['number']) : `${parcel['number']} (${translate('lot')})`,
         parcel['exporter'] ? h('small', {}, ` ${parcel['exporter']} → ${parcel['importer']}`) : '',
-        parcel['drawn_centicarats'] ? h('small', {}, ` ${amount(parcel['drawn_centicarats'])} ${say('carats')}`) : '');
+        parcel['drawn_centicarats'] ? h('small', {}, ` ${amount(parcel['drawn_centicarats'])} ${translate('carats')}`) :
+                                      '');
   return h(
-      'section', {}, h('h2', {}, say('custody')),
+      'section', {}, h('h2', {}, translate('custody')),
       h('div', {class: 'custody'},
         depths.map(
             (depth) =>
-                h('div', {}, depth === 0 ? null : h('h3', {}, say(depth < 0 ? 'came_from' : 'went_to')),
+                h('div', {}, depth === 0 ? null : h('h3', {}, translate(depth < 0 ? 'came_from' : 'went_to')),
                   h('ul', {}, parcels.filter((parcel) => Number(parcel['depth']) === depth).map(box))))));
 }
 
@@ -121,16 +122,18 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     const who = (code: string|number|undefined) => known.get(String(code)) ?? String(code);
     replace(
         page, h('h1', {}, number, ' ', badge(certificate['state'])),
-        h('p', {class: 'lead'}, say(certificate['value_cents'] === undefined ? 'from_to_carats' : 'from_to', {
+        h('p', {class: 'lead'}, translate(certificate['value_cents'] === undefined ? 'from_to_carats' : 'from_to', {
             carats: amount(certificate['weight_centicarats']),
             exporter: who(certificate['exporter']),
             importer: who(certificate['importer']),
             usd: amount(certificate['value_cents'])
           })),
-        h('p', {}, say('valid', {issued: day(certificate['issue_date']), expiry: day(certificate['expiry_date'])})),
+        h('p', {},
+          translate('valid', {issued: day(certificate['issue_date']), expiry: day(certificate['expiry_date'])})),
         nextSteps(possible, known), buttons,
-        h('p', {class: 'buttons'}, link(`/paper/${number}`, say('paper')), ' ',
-          h('button', {type: 'button', class: 'quiet', click: () => void saveProof(ledger, number)}, say('proof'))),
+        h('p', {class: 'buttons'}, link(`/paper/${number}`, translate('paper')), ' ',
+          h('button', {type: 'button', class: 'quiet', click: () => void saveProof(ledger, number)},
+            translate('proof'))),
         place, trust, figures(certificate), particulars(certificate, kinds, seals, who), history(steps, signers),
         custody(parcels), notesSection(ledger, number));
     const again = async () => {

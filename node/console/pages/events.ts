@@ -4,10 +4,10 @@ import {h, replace} from '../parts/dom';
 import {openDraft, propose, startEvent} from '../parts/event_workflow';
 import {Ledger} from '../parts/ledger';
 import {EventKind, Fields, Schema} from '../proof/wire';
-import {say, sayAction, Text} from '../words/words';
+import {actionLabel, TextKey, translate} from '../words/words';
 
 /// The page's sections, each with the prefixes of its events' names. All other events go into a final section.
-const groups: [Text, string[]][] = [
+const groups: [TextKey, string[]][] = [
   ['group_report', ['stats', 'report', 'incident', 'conviction', 'notice']],
   ['group_decide', ['motion', 'meeting', 'measure', 'ban', 'recommendation', 'rule', 'rules', 'chair', 'group']],
   ['group_review', ['review', 'indication', 'plan']],
@@ -22,7 +22,8 @@ function grouped(kinds: EventKind[], line: (kind: EventKind) => HTMLElement): HT
     const some = kinds.filter((kind) => wanted(kind) === at);
     if (some.length === 0) return [];
     return [h(
-        'section', {}, h('h2', {}, say(groups[at]?.[0] ?? 'group_other')), h('ul', {class: 'duties'}, some.map(line)))];
+        'section', {}, h('h2', {}, translate(groups[at]?.[0] ?? 'group_other')),
+        h('ul', {class: 'duties'}, some.map(line)))];
   });
 }
 
@@ -82,22 +83,22 @@ export async function showEvents(ledger: Ledger, page: HTMLElement, subject: str
             .catch((error: unknown) => replace(place, h('p', {class: 'fault', role: 'alert'}, String(error))));
     },
   });
-  const signed = () => replace(place, h('p', {class: 'verdict good'}, say('sent')));
+  const signed = () => replace(place, h('p', {class: 'verdict good'}, translate('sent')));
   const begin = async (name: string, values: Fields) => startEvent(ledger, place, name, {values}, signed);
   const line = (kind: EventKind, click = () => void begin(kind.name, {})) => {
-    const button = h('button', {type: 'button', class: 'quiet', click}, sayAction(kind.name, kind.help));
+    const button = h('button', {type: 'button', class: 'quiet', click}, actionLabel(kind.name, kind.help));
     return h('li', {}, button, h('small', {}, ` ${kind.name}`));
   };
-  const draft = h('p', {}, input, h('label', {'for': 'draft', class: 'button quiet'}, say('draft_open')));
-  const text = h('p', {}, say(offered.length === 0 ? 'events_none' : 'events_text'));
+  const draft = h('p', {}, input, h('label', {'for': 'draft', class: 'button quiet'}, translate('draft_open')));
+  const text = h('p', {}, translate(offered.length === 0 ? 'events_none' : 'events_text'));
   const proposals = proposed(schema, ledger);
   const toAll = proposals.length === 0 ?
       null :
-      h('section', {}, h('h2', {}, say('group_propose')),
+      h('section', {}, h('h2', {}, translate('group_propose')),
         h('ul', {class: 'duties'},
           proposals.map((kind) => line(kind, () => void propose(ledger, place, kind.name, signed)))));
   replace(
-      page, h('h1', {}, say('nav_events')), text, draft, place,
+      page, h('h1', {}, translate('nav_events')), text, draft, place,
       h('div', {class: 'columns'}, grouped(offered, (kind) => line(kind)), toAll));
 
   const [name = '', about = ''] = subject.split('/');

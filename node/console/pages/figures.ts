@@ -7,7 +7,7 @@ import {Ledger, Query, Row, tablePage} from '../parts/ledger';
 import {Flow, flowMap, mapLines} from '../parts/map';
 import {redraw} from '../parts/router';
 import {csvButton} from '../parts/table_view';
-import {count, language, moment, periodName, say, sayName, sayParticipant} from '../words/words';
+import {count, language, moment, participantName, periodName, translate, translateName} from '../words/words';
 
 type NameOf = (code: string) => string;
 type Options = [value: string, text: string][];
@@ -39,14 +39,14 @@ function chooser(name: string, label: string, choice: Query, options: Options): 
 /// Renders a link to a chart's underlying table, and a button that downloads it.
 function tableBelow(ledger: Ledger, conditions: Query): HTMLElement {
   return h(
-      'p', {class: 'buttons noprint'}, link(tablePage('flows', conditions), say('figures_table')),
+      'p', {class: 'buttons noprint'}, link(tablePage('flows', conditions), translate('figures_table')),
       csvButton(ledger, 'flows', conditions));
 }
 
 function largest(rows: Row[], name: (row: Row) => Child): Figure[] {
   const others = rows.slice(partiesMax);
   const shown = rows.slice(0, partiesMax).map((row): Figure => [name(row), caratsOf(row)]);
-  return others.length > 0 ? [...shown, [say('figures_others', {count: others.length}), sumOf(others)]] : shown;
+  return others.length > 0 ? [...shown, [translate('figures_others', {count: others.length}), sumOf(others)]] : shown;
 }
 
 /// Renders the bar charts of exports or imports: by period, and by participant or trading partner.
@@ -64,10 +64,12 @@ async function flowPart(
     return link(figuresPage({...choice, participant}), nameOf(participant));
   };
   return h(
-      'section', {}, h('h2', {}, say(`figures_${flow}`, {carats: count(Math.round(sumOf(times)))})),
-      times.length === 0 ? h('p', {}, say('nothing')) : [
-        bars(sayName(span), say('carats'), times.map((row) => [periodName(String(row[span])), caratsOf(row)])),
-        bars(sayName(party === 'partner' ? other : party), say('carats'), largest(parties, partyLink)),
+      'section', {}, h('h2', {}, translate(`figures_${flow}`, {carats: count(Math.round(sumOf(times)))})),
+      times.length === 0 ? h('p', {}, translate('nothing')) : [
+        bars(
+            translateName(span), translate('carats'),
+            times.map((row) => [periodName(String(row[span])), caratsOf(row)])),
+        bars(translateName(party === 'partner' ? other : party), translate('carats'), largest(parties, partyLink)),
         tableBelow(ledger, conditions)
       ]);
 }
@@ -84,9 +86,10 @@ async function mapPart(ledger: Ledger, choice: Query, whose: string, width: numb
   });
   if (flows.length === 0) return null;
   return [
-    h('h2', {}, say('figures_map')),
-    h('p', {class: 'help'}, say('figures_map_text'), more ? ` ${say('figures_map_part', {count: rows.length})}` : ''),
-    flowMap(`${say('figures_map')}: ${whose}`, flows, nameOf, width), tableBelow(ledger, conditions)
+    h('h2', {}, translate('figures_map')),
+    h('p', {class: 'help'}, translate('figures_map_text'),
+      more ? ` ${translate('figures_map_part', {count: rows.length})}` : ''),
+    flowMap(`${translate('figures_map')}: ${whose}`, flows, nameOf, width), tableBelow(ledger, conditions)
   ];
 }
 
@@ -94,9 +97,9 @@ function otherTables(choice: Query): HTMLElement {
   const {year, participant} = choice;
   const quarters: Query = year ? {'quarter.from': `${year}Q1`, 'quarter.to': `${year}Q4`} : {};
   return h(
-      'p', {class: 'buttons noprint'}, link(tablePage('summary', choice), sayName('summary')),
-      link(tablePage('goods', choice), sayName('goods')),
-      link(tablePage('dollars', {...participant ? {participant} : {}, ...quarters}), sayName('dollars')));
+      'p', {class: 'buttons noprint'}, link(tablePage('summary', choice), translateName('summary')),
+      link(tablePage('goods', choice), translateName('goods')),
+      link(tablePage('dollars', {...participant ? {participant} : {}, ...quarters}), translateName('dollars')));
 }
 
 /// Draws the charts for the selection in the URL. `span` is "year", or "quarter" if the ledger covers only one year.
@@ -104,25 +107,27 @@ async function drawChoice(ledger: Ledger, place: HTMLElement, span: string, name
   const address = location.search;
   const choice = choiceOf(address);
   const {participant, year} = choice;
-  const whose =
-      [participant ? nameOf(String(participant)) : say('all_participants'), year ?? say('all_years')].join(' · ');
+  const whose = [
+    participant ? nameOf(String(participant)) : translate('all_participants'), year ?? translate('all_years')
+  ].join(' · ');
   const bySpan = year ? 'quarter' : span;
   const [exported, imported, map] = await Promise.all([
     flowPart(ledger, choice, 'export', bySpan, nameOf), flowPart(ledger, choice, 'import', bySpan, nameOf),
     mapPart(ledger, choice, whose, place.clientWidth, nameOf)
   ]);
   if (location.search !== address) return;  // the selection changed during the requests
-  const odd = h('div');
+  const anomalies = h('div');
   replace(
-      place, h('p', {class: 'help'}, `${whose} · ${moment(ledger.status.ledger_time)}`, h('br'), say('figures_text')),
-      h('div', {class: 'columns'}, exported, imported), map, otherTables(choice), h('h2', {}, say('odd_title')),
-      h('p', {}, say('odd_text')), odd,
-      h('p', {}, link(tablePage('anomalies', {limit: 1000}), say('odd_all')), ' · ',
-        link(tablePage('indicators'), sayName('indicators'))));
-  await showAnomalies(ledger, odd, choice, nameOf)
+      place,
+      h('p', {class: 'help'}, `${whose} · ${moment(ledger.status.ledger_time)}`, h('br'), translate('figures_text')),
+      h('div', {class: 'columns'}, exported, imported), map, otherTables(choice), h('h2', {}, translate('odd_title')),
+      h('p', {}, translate('odd_text')), anomalies,
+      h('p', {}, link(tablePage('anomalies', {limit: 1000}), translate('odd_all')), ' · ',
+        link(tablePage('indicators'), translateName('indicators'))));
+  await showAnomalies(ledger, anomalies, choice, nameOf)
       .catch(
           (error: unknown) =>
-              replace(odd, h('p', {class: 'doubt'}, String(error instanceof Error ? error.message : error))));
+              replace(anomalies, h('p', {class: 'doubt'}, String(error instanceof Error ? error.message : error))));
 }
 
 /// Renders the participant and year selectors. A change redraws only the charts, so that the keyboard focus is kept.
@@ -136,8 +141,11 @@ function choiceForm(names: Map<string, string>, years: string[], draw: () => Pro
   };
   const form = h(
       'form', {class: 'line choice noprint', change},
-      chooser('participant', sayName('participant'), choice, [['', say('all_participants')], ...participants]),
-      chooser('year', say('year'), choice, [['', say('all_years')], ...years.map((year): Options[0] => [year, year])]));
+      chooser(
+          'participant', translateName('participant'), choice, [['', translate('all_participants')], ...participants]),
+      chooser(
+          'year', translate('year'), choice,
+          [['', translate('all_years')], ...years.map((year): Options[0] => [year, year])]));
   return form;
 }
 
@@ -147,11 +155,11 @@ export async function showFigures(ledger: Ledger, page: HTMLElement): Promise<vo
   const years = rows.map((row) => String(row['year']));
   const names = new Map(participants.map((row) => {
     const code = String(row['code']);
-    return [code, sayParticipant(code, String(row['name']))];
+    return [code, participantName(code, String(row['name']))];
   }));
-  const place = h('div', {}, h('p', {class: 'help'}, say('loading')));
+  const place = h('div', {}, h('p', {class: 'help'}, translate('loading')));
   const span = years.length > 1 ? 'year' : 'quarter';
   const draw = () => drawChoice(ledger, place, span, (code) => names.get(code) ?? code);
-  replace(page, h('h1', {}, say('nav_figures')), choiceForm(names, years, draw), place);
+  replace(page, h('h1', {}, translate('nav_figures')), choiceForm(names, years, draw), place);
   await draw();
 }

@@ -5,7 +5,7 @@ import {Ledger, Row} from '../parts/ledger';
 import {officerName} from '../parts/officer';
 import {LayoutEditor} from '../printing/layout_editor';
 import {dayOnly, namesOnPaper, Sheet} from '../printing/sheet';
-import {say} from '../words/words';
+import {translate} from '../words/words';
 
 /// Returns a sample certificate with every field filled in. It uses the longest participant name, to show whether the
 /// boxes are wide enough.
@@ -31,17 +31,17 @@ function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>
     ledger,
     certificate,
     kinds: [goods('710210', 1_200), goods('710221', 10_000), goods('710231', 12_500)],
-    mark: say('draft_mark'),
+    mark: translate('draft_mark'),
     qrFragment: certificate.number,
-    officer: officerName(ledger) || say('form_officer'),
+    officer: officerName(ledger) || translate('form_officer'),
     who: namesOnPaper(participants)
   };
 }
 
 export async function showLayoutEditor(ledger: Ledger, page: HTMLElement): Promise<void> {
   const {key} = ledger;
-  if (!key?.exporting) return replace(page, h('h1', {}, say('form_title')), h('p', {}, say('key_wanted')));
+  if (!key?.exporting) return replace(page, h('h1', {}, translate('form_title')), h('p', {}, translate('key_wanted')));
   const setting = new LayoutEditor(key.party, sampleSheet(ledger, key, await ledger.ask('participants')));
   page.classList.add('form-page');
-  replace(page, h('h1', {class: 'noprint'}, say('form_title')), setting.element);
+  replace(page, h('h1', {class: 'noprint'}, translate('form_title')), setting.element);
 }

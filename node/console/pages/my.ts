@@ -3,20 +3,20 @@ import {badge, certificateLink} from '../parts/certificate_link';
 import {h, link, replace} from '../parts/dom';
 import {startEvent} from '../parts/event_workflow';
 import {Ledger, Row} from '../parts/ledger';
-import {amount, count, day, say, Text} from '../words/words';
+import {amount, count, day, TextKey, translate} from '../words/words';
 
-function list(title: Text, rows: Row[], paper: boolean): HTMLElement {
+function list(title: TextKey, rows: Row[], paper: boolean): HTMLElement {
   return h(
-      'section', {}, h('h2', {}, say(title), ' ', h('span', {class: 'count'}, count(rows.length))),
+      'section', {}, h('h2', {}, translate(title), ' ', h('span', {class: 'count'}, count(rows.length))),
       rows.length === 0 ?
-          h('p', {}, say('nothing')) :
+          h('p', {}, translate('nothing')) :
           h('table', {class: 'wide'},
             rows.map(
                 (row) =>
                     h('tr', {}, h('td', {}, certificateLink(row['number'])), h('td', {}, badge(row['state'])),
-                      h('td', {class: 'number'}, `${amount(row['weight_centicarats'])} ${say('carats')}`),
+                      h('td', {class: 'number'}, `${amount(row['weight_centicarats'])} ${translate('carats')}`),
                       h('td', {}, day(row['received'] ?? row['shipped'] ?? row['issued'])),
-                      paper ? h('td', {}, link(`/paper/${row['number']}?receipt`, say('receipt'))) : null))));
+                      paper ? h('td', {}, link(`/paper/${row['number']}?receipt`, translate('receipt'))) : null))));
 }
 
 /// Renders the purchase notes that the trader has yet to sign.
@@ -24,22 +24,23 @@ function purchases(ledger: Ledger, notes: Row[], place: HTMLElement, done: () =>
   if (notes.length === 0) return null;
   const sign = (id: string) => startEvent(ledger, place, 'purchase.sign', {values: {id}, hidden: ['id']}, done);
   return h(
-      'section', {}, h('h2', {}, say('my_bought'), ' ', h('span', {class: 'count'}, count(notes.length))),
+      'section', {}, h('h2', {}, translate('my_bought'), ' ', h('span', {class: 'count'}, count(notes.length))),
       h('table', {class: 'wide'},
         notes.map(
             (note) =>
                 h('tr', {}, h('td', {}, String(note['id'])),
-                  h('td', {class: 'number'}, `${amount(note['weight_centicarats'])} ${say('carats')}`),
+                  h('td', {class: 'number'}, `${amount(note['weight_centicarats'])} ${translate('carats')}`),
                   h('td', {}, day(note['noted'])),
                   h('td', {},
                     h('button', {type: 'button', click: () => void sign(String(note['id']))},
-                      say('do_purchase_sign')))))),
+                      translate('do_purchase_sign')))))),
       place);
 }
 
 export async function showParcels(ledger: Ledger, page: HTMLElement): Promise<void> {
   const key = ledger.key;
-  if (key?.kind !== 'trader') return replace(page, h('h1', {}, say('nav_my')), h('p', {}, say('key_wanted')));
+  if (key?.kind !== 'trader')
+    return replace(page, h('h1', {}, translate('nav_my')), h('p', {}, translate('key_wanted')));
   const again = () => void showParcels(ledger, page);
   const [to, from, bought] = await Promise.all([
     ledger.ask('certificates', {importer: key.party, importer_trader: key.holder, order: '-issued'}),
@@ -47,7 +48,7 @@ export async function showParcels(ledger: Ledger, page: HTMLElement): Promise<vo
     ledger.ask('trade_notes', {participant: key.party, holder: key.holder, kind: 'purchase'})
   ]);
   replace(
-      page, h('h1', {}, say('my_title', {who: key.holder})),
+      page, h('h1', {}, translate('my_title', {who: key.holder})),
       purchases(ledger, bought.filter((note) => !note['signed']), h('div', {class: 'work'}), again),
       list('my_coming', to.filter((row) => !row['received']), false),
       list('my_received', to.filter((row) => row['received']), true), list('my_sent', from, false));

@@ -7,7 +7,7 @@ import {Ledger, Row, tablePage} from '../parts/ledger';
 import {registerUpload} from '../parts/register';
 import {navigate} from '../parts/router';
 import {Fields} from '../proof/wire';
-import {say} from '../words/words';
+import {translate} from '../words/words';
 
 /// Number of the office's recent certificates that are searched for templates, and number of templates offered.
 const recentMax = 50;
@@ -42,7 +42,7 @@ function kindsOf(recent: Row[]): Row[] {
 export async function showNew(ledger: Ledger, page: HTMLElement): Promise<void> {
   const place = h('div', {class: 'work'});
   const {key} = ledger;
-  if (!key?.exporting) return replace(page, h('h1', {}, say('new_title')), h('p', {}, say('key_wanted')));
+  if (!key?.exporting) return replace(page, h('h1', {}, translate('new_title')), h('p', {}, translate('key_wanted')));
   const query = {exporter: key.party, issuing_body: key.holder, order: '-issued', limit: recentMax};
   const [recent, known] = await Promise.all([ledger.ask('parcels', query), localizedNames(ledger)]);
   const number = await nextNumber(ledger, key.party, recent[0]);
@@ -63,11 +63,13 @@ export async function showNew(ledger: Ledger, page: HTMLElement): Promise<void> 
     const name =
         [known.get(String(row['importer'])) ?? row['importer'], row['importer_trader']].filter(Boolean).join(' · ');
     return h(
-        'button', {type: 'button', class: 'quiet', click: () => void beginLike(row)}, say('new_like', {what: name}));
+        'button', {type: 'button', class: 'quiet', click: () => void beginLike(row)},
+        translate('new_like', {what: name}));
   });
   replace(
-      page, h('h1', {}, say('new_title')), offered.length > 0 ? h('p', {class: 'buttons'}, offered) : null, place,
-      h('p', {}, h('a', {href: tablePage('stock', {participant: key.party, order: 'since'})}, say('stock_title'))),
+      page, h('h1', {}, translate('new_title')), offered.length > 0 ? h('p', {class: 'buttons'}, offered) : null, place,
+      h('p', {},
+        h('a', {href: tablePage('stock', {participant: key.party, order: 'since'})}, translate('stock_title'))),
       registerUpload(ledger));
   await begin({});
 }

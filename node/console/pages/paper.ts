@@ -7,18 +7,19 @@ import {officerField, officerName, signsFor} from '../parts/officer';
 import {QrEventName, qrFragmentOf} from '../parts/qr_payload';
 import {FormLayout, loadLayout} from '../printing/form_layout';
 import {drawForm} from '../printing/preprinted_sheet';
-import {both, dayOnly, figure, namesOnPaper, qrCodeImage, sayBoth, Sheet} from '../printing/sheet';
-import {count, say, sayName, saySchema, Text} from '../words/words';
+import {bilingual, dayOnly, figure, namesOnPaper, qrCodeImage, Sheet, translateBilingual} from '../printing/sheet';
+import {count, TextKey, translate, translateName, translateSchemaText} from '../words/words';
 
-function field(name: Text, ...value: Child[]): HTMLElement {
-  return h('div', {}, h('dt', {}, sayBoth(name)), h('dd', {}, ...value));
+function field(name: TextKey, ...value: Child[]): HTMLElement {
+  return h('div', {}, h('dt', {}, translateBilingual(name)), h('dd', {}, ...value));
 }
 
-function headOf(sheet: Sheet, title: Text): HTMLElement {
+function headOf(sheet: Sheet, title: TextKey): HTMLElement {
   return h(
       'header', {},
-      h('div', {}, h('h1', {}, sayBoth(title)), h('p', {class: 'number-large'}, String(sheet.certificate['number']))),
-      qrCodeImage(sheet) ?? h('p', {class: 'code doubt'}, sayBoth('paper_no_address')));
+      h('div', {}, h('h1', {}, translateBilingual(title)),
+        h('p', {class: 'number-large'}, String(sheet.certificate['number']))),
+      qrCodeImage(sheet) ?? h('p', {class: 'code doubt'}, translateBilingual('paper_no_address')));
 }
 
 /// Renders the signature line and the footer. If `stamp` is given, it labels a space for a stamp beside the signature.
@@ -30,31 +31,32 @@ function footOf({ledger, officer}: Sheet, stamp?: Child): Child {
       h('p', {class: 'signature'}, '______________________________', h('span', {class: 'officer'}, officer)),
       stamp ? h('p', {class: 'stamp'}, stamp) : null),
     h('footer', {},
-      address ? sayBoth('paper_check', {address, time: printed}) : sayBoth('paper_printed', {time: printed}))
+      address ? translateBilingual('paper_check', {address, time: printed}) :
+                translateBilingual('paper_printed', {time: printed}))
   ];
 }
 
 const weightAndValue = (weight: Row[string], value: Row[string]): Child[] =>
-    [h('td', {class: 'number'}, figure(weight), ' ', sayBoth('carats')),
+    [h('td', {class: 'number'}, figure(weight), ' ', translateBilingual('carats')),
      h('td', {class: 'number'}, `US$ ${figure(value)}`)];
 
 function certificateSheet(sheet: Sheet): HTMLElement {
   const {certificate, kinds, who} = sheet;
   const goods = (row: Row) =>
-      h('tr', {}, h('td', {}, both(() => `HS ${sayName(String(row['hs']))}`)),
+      h('tr', {}, h('td', {}, bilingual(() => `HS ${translateName(String(row['hs']))}`)),
         weightAndValue(row['weight_centicarats'], row['value_cents']));
   return h(
       'article', {class: 'sheet', 'data-mark': sheet.mark}, headOf(sheet, 'paper_title'),
       h('dl', {}, field('paper_exporter', who(certificate['exporter']), ` · ${certificate['exporter_trader'] ?? ''}`),
         field('paper_importer', who(certificate['importer']), ` · ${certificate['importer_trader'] ?? ''}`),
-        field('paper_origin', certificate['origin'] ? who(certificate['origin']) : sayBoth('paper_mixed')),
+        field('paper_origin', certificate['origin'] ? who(certificate['origin']) : translateBilingual('paper_mixed')),
         field('paper_issued', dayOnly(certificate['issue_date'])),
         field('paper_expiry', dayOnly(certificate['expiry_date'])),
         field('paper_authority', String(certificate['issuing_body'])), field('parcels', count(certificate['parcels']))),
       h('table', {class: 'wide'}, kinds.map(goods),
-        h('tr', {class: 'sum'}, h('td', {}, sayBoth('paper_total')),
+        h('tr', {class: 'sum'}, h('td', {}, translateBilingual('paper_total')),
           weightAndValue(certificate['weight_centicarats'], certificate['value_cents']))),
-      h('p', {}, sayBoth('paper_text')), footOf(sheet));
+      h('p', {}, translateBilingual('paper_text')), footOf(sheet));
 }
 
 /// Renders the import confirmation, which the importing authority returns and which banks accept as a receipt. It lists
@@ -64,17 +66,17 @@ function receiptSheet(sheet: Sheet): HTMLElement {
   return h(
       'article', {class: 'sheet', 'data-mark': sheet.mark}, headOf(sheet, 'receipt_title'),
       h('table', {class: 'wide'},
-        h('tr', {class: 'sum'}, h('td', {}, sayBoth('paper_received')),
+        h('tr', {class: 'sum'}, h('td', {}, translateBilingual('paper_received')),
           weightAndValue(certificate['received_centicarats'], certificate['received_value_cents'])),
-        h('tr', {}, h('td', {}, sayBoth('receipt_declared')),
+        h('tr', {}, h('td', {}, translateBilingual('receipt_declared')),
           weightAndValue(certificate['weight_centicarats'], certificate['value_cents']))),
       h('dl', {}, field('receipt_day', dayOnly(certificate['received'])),
         field('paper_confirmed_by', who(certificate['importer']), ` · ${certificate['receiving_body'] ?? ''}`),
         field('parcels', `${count(certificate['received_parcels'])} / ${count(certificate['parcels'])}`),
         field('paper_importer', String(certificate['importer_trader'] ?? '')),
         field('paper_exporter', who(certificate['exporter']), ` · ${certificate['exporter_trader'] ?? ''}`)),
-      h('p', {}, sayBoth('receipt_text', {number: String(certificate['number'])})),
-      footOf(sheet, sayBoth('paper_stamp')));
+      h('p', {}, translateBilingual('receipt_text', {number: String(certificate['number'])})),
+      footOf(sheet, translateBilingual('paper_stamp')));
 }
 
 /// Renders only the certificate's fields, for printing on the exporter's preprinted form.
@@ -82,8 +84,8 @@ function preprintedFormSheet(sheet: Sheet, form: FormLayout): HTMLElement {
   const {ledger, certificate} = sheet;
   return h(
       'div', {}, h('h1', {class: 'noprint'}, certificate['number']),
-      h('p', {class: 'help noprint'}, say('form_print_text')),
-      ledger.status.public_address ? null : h('p', {class: 'doubt noprint'}, say('paper_no_address')),
+      h('p', {class: 'help noprint'}, translate('form_print_text')),
+      ledger.status.public_address ? null : h('p', {class: 'doubt noprint'}, translate('paper_no_address')),
       drawForm(form, sheet));
 }
 
@@ -96,14 +98,14 @@ function isIssuer({key}: Ledger, {exporter}: Row): boolean {
 function otherPapers({ledger, certificate}: Sheet): Child {
   const {number, exporter, received} = certificate;
   const issuer = isIssuer(ledger, certificate);
-  const papers: [string, Text, boolean][] = [
+  const papers: [string, TextKey, boolean][] = [
     [`/paper/${number}`, 'paper', true], [`/paper/${number}?receipt`, 'paper_part', received !== undefined],
     [`/paper/${number}?form`, 'form_paper', issuer && loadLayout(String(exporter)) !== undefined],
     ['/form', 'form_title', issuer]
   ];
   const here = location.pathname + location.search;
   const others = papers.filter(([address, , offered]) => offered && address !== here);
-  return others.map(([address, text]) => link(address, say(text)));
+  return others.map(([address, text]) => link(address, translate(text)));
 }
 
 interface Paper {
@@ -119,9 +121,9 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
     ledger.ask('check', {number}), ledger.schema()
   ]);
   const none = (why: Child): Paper => ({element: h('div', {}, h('h1', {}, number), why), signs: false});
-  if (!certificate) return none(h('p', {}, say('nothing')));
+  if (!certificate) return none(h('p', {}, translate('nothing')));
   // A certificate cannot be printed without its value, which this user may not read.
-  if (certificate['value_cents'] === undefined) return none(h('p', {class: 'doubt'}, say('members_other')));
+  if (certificate['value_cents'] === undefined) return none(h('p', {class: 'doubt'}, translate('members_other')));
   const receipt = location.search === '?receipt' && certificate['received'] !== undefined;
   const action: QrEventName = receipt ? 'receipt.confirm' : 'cert.issue';
   const verdict = schema.verdicts.find(({name}) => name === checked?.['verdict']);
@@ -130,7 +132,7 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
     ledger,
     certificate,
     kinds,
-    mark: verdict?.crosses && !receipt ? saySchema(verdict.title) : '',
+    mark: verdict?.crosses && !receipt ? translateSchemaText(verdict.title) : '',
     qrFragment: ledger.status.public_address ? await qrFragmentOf(ledger, number, action) : '',
     officer: signs ? officerName(ledger) : '',
     who: namesOnPaper(participants)
@@ -138,7 +140,7 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
   const onForm = location.search === '?form';
   const form = onForm && isIssuer(ledger, certificate) ? loadLayout(String(certificate['exporter'])) : undefined;
   const paper = receipt ? receiptSheet(sheet) : form ? preprintedFormSheet(sheet, form) : certificateSheet(sheet);
-  const unset = onForm && !form ? h('p', {class: 'doubt noprint', role: 'status'}, say('form_unset')) : null;
+  const unset = onForm && !form ? h('p', {class: 'doubt noprint', role: 'status'}, translate('form_unset')) : null;
   return {sheet, element: h('div', {}, unset, paper), signs};
 }
 
@@ -152,6 +154,6 @@ export async function showPaper(ledger: Ledger, page: HTMLElement, numbers: stri
   const signed = papers.filter(({signs}) => signs).map(({element}) => element);
   replace(
       page, papers.map(({element}) => element), signed.length > 0 ? officerField(ledger, ...signed) : null,
-      h('p', {class: 'buttons noprint'}, h('button', {type: 'button', click: () => print()}, say('print')),
+      h('p', {class: 'buttons noprint'}, h('button', {type: 'button', click: () => print()}, translate('print')),
         papers.length === 1 && first?.sheet ? otherPapers(first.sheet) : null));
 }

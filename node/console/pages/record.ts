@@ -8,7 +8,7 @@ import {Ledger} from '../parts/ledger';
 import {notesSection} from '../parts/notes';
 import {prove, recoveryNotes} from '../parts/verification';
 import {Fields, Json, Schema} from '../proof/wire';
-import {moment, say, sayAction, sayName} from '../words/words';
+import {actionLabel, moment, translate, translateName} from '../words/words';
 
 /// Renders a field's value. If `kind`, the field's name, is a kind of record, the value links to that record.
 function shown(schema: Schema, value: Json, kind: string): HTMLElement|string {
@@ -18,12 +18,12 @@ function shown(schema: Schema, value: Json, kind: string): HTMLElement|string {
   if (text && schema.records.some(({prefix}) => prefix === `${kind}/`)) return link(`/record/${kind}/${text}`, text);
   if (/^\d{4}-\d{2}-\d{2}T/.test(text)) return moment(text);
   if (/^[0-9a-f]{64}$/.test(text)) return h('code', {}, text);
-  return /^[a-z]+(_[a-z]+)*$/.test(text) ? sayName(text) : text;
+  return /^[a-z]+(_[a-z]+)*$/.test(text) ? translateName(text) : text;
 }
 
 function fields(schema: Schema, record: Fields): HTMLElement {
   const row = ([name, value]: [string, Json]) =>
-      h('tr', {}, h('th', {scope: 'row'}, sayName(name)), h('td', {}, shown(schema, value, name)));
+      h('tr', {}, h('th', {scope: 'row'}, translateName(name)), h('td', {}, shown(schema, value, name)));
   // Hide the salt: it only prevents guessing of the record's contents.
   return h('table', {}, Object.entries(record).filter(([name]) => name !== 'salt').map(row));
 }
@@ -37,9 +37,9 @@ async function motionParts(ledger: Ledger, motion: string): Promise<Child> {
   const kind = schema.events.find(({name}) => name === event?.['action']);
   const counted = supports && {given: Number(supports['given']), needed: Number(supports['needed'])};
   return [
-    counted ? h('p', {class: 'lead'}, say('scheme_supports', counted)) : null,
-    event && kind ? h('section', {}, h('h2', {}, say('motion_allows')), h('p', {}, sayAction(kind.name, kind.help)),
-                      eventTable(schema, kind, event, known)) :
+    counted ? h('p', {class: 'lead'}, translate('scheme_supports', counted)) : null,
+    event && kind ? h('section', {}, h('h2', {}, translate('motion_allows')),
+                      h('p', {}, actionLabel(kind.name, kind.help)), eventTable(schema, kind, event, known)) :
                     null
   ];
 }
@@ -53,12 +53,12 @@ export async function showRecord(ledger: Ledger, page: HTMLElement, key: string)
   const buttons = record && ledger.key ? await actionButtons(ledger, await actionsOn(ledger, key), place, again) : null;
   const signed = {who: signers.join(', '), needed, time: moment(new Date(time).toISOString())};
   replace(
-      page, h('h1', {}, rest.join('/') || sayName(kind)),
+      page, h('h1', {}, rest.join('/') || translateName(kind)),
       record ?
           [
-            h('p', {class: 'checked'}, say('trust_record', signed)), recoveryNotes(proven), buttons, place,
+            h('p', {class: 'checked'}, translate('trust_record', signed)), recoveryNotes(proven), buttons, place,
             kind === 'motion' ? await motionParts(ledger, rest.join('/')) : null, fields(await ledger.schema(), record)
           ] :
-          h('p', {}, say('nothing')),
+          h('p', {}, translate('nothing')),
       kind === 'key' ? notesSection(ledger, key) : null);
 }

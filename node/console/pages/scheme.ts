@@ -3,10 +3,10 @@
 import {localizedNames} from '../parts/check';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Row, tablePage} from '../parts/ledger';
-import {day, say, sayName, Text} from '../words/words';
+import {day, TextKey, translate, translateName} from '../words/words';
 
 /// The page's sections, in order: the kind of record, the heading, and the table that lists all such records.
-const sections: [string, Text, string][] = [
+const sections: [string, TextKey, string][] = [
   ['motion', 'scheme_motions', 'motions'],
   ['meeting', 'scheme_meetings', 'meetings'],
   ['review', 'scheme_reviews', 'reviews'],
@@ -21,7 +21,7 @@ const openMax = 1000;
 /// Formats a motion's subject. A motion that carries an event has a generated subject such as "monitored_export:AE".
 function subjectOf(text: string): string {
   const [, kind = '', about = ''] = /^([a-z_]+):(.*)$/.exec(text) ?? [];
-  return kind ? `${sayName(kind)} ${about}` : text;
+  return kind ? `${translateName(kind)} ${about}` : text;
 }
 
 function line(row: Row, known: Map<string, string>): HTMLElement {
@@ -29,9 +29,9 @@ function line(row: Row, known: Map<string, string>): HTMLElement {
   const parts: Child[] = [
     participant ? known.get(String(participant)) ?? String(participant) : null,
     text ? h('bdi', {}, subjectOf(String(text))) : null,
-    sayName(String(state)),
-    needed ? say('scheme_supports', {given: Number(given), needed: Number(needed)}) : null,
-    due ? say('due', {day: day(String(due))}) : null,
+    translateName(String(state)),
+    needed ? translate('scheme_supports', {given: Number(given), needed: Number(needed)}) : null,
+    due ? translate('due', {day: day(String(due))}) : null,
   ];
   return h(
       'li', {}, link(`/record/${record}/${id}`, String(id)),
@@ -41,15 +41,17 @@ function line(row: Row, known: Map<string, string>): HTMLElement {
 export async function showScheme(ledger: Ledger, page: HTMLElement): Promise<void> {
   const [rows, known] =
       await Promise.all([ledger.ask('matters', {order: 'due', limit: openMax}), localizedNames(ledger)]);
-  const part = ([record, heading]: [string, Text, string]) => {
+  const part = ([record, heading]: [string, TextKey, string]) => {
     const open = rows.filter((row) => row['record'] === record);
     if (open.length === 0) return null;
-    return h('section', {}, h('h2', {}, say(heading)), h('ul', {class: 'duties'}, open.map((row) => line(row, known))));
+    return h(
+        'section', {}, h('h2', {}, translate(heading)),
+        h('ul', {class: 'duties'}, open.map((row) => line(row, known))));
   };
   replace(
-      page, h('h1', {}, say('nav_scheme')),
-      h('p', {class: 'help'}, say(rows.length > 0 ? 'scheme_text' : 'scheme_none')), sections.map(part),
-      h('h2', {}, say('scheme_all')),
+      page, h('h1', {}, translate('nav_scheme')),
+      h('p', {class: 'help'}, translate(rows.length > 0 ? 'scheme_text' : 'scheme_none')), sections.map(part),
+      h('h2', {}, translate('scheme_all')),
       h('p', {},
-        sections.map(([, heading, table], at) => [at > 0 ? ' · ' : '', link(tablePage(table), say(heading))])));
+        sections.map(([, heading, table], at) => [at > 0 ? ' · ' : '', link(tablePage(table), translate(heading))])));
 }

@@ -4,12 +4,12 @@ import {BatchForm, batchKinds, Line} from '../parts/batch_form';
 import {localizedNames} from '../parts/check';
 import {append, h, replace} from '../parts/dom';
 import {Ledger} from '../parts/ledger';
-import {say, sayAction, sayName} from '../words/words';
+import {actionLabel, translate, translateName} from '../words/words';
 
 export async function showSeveral(ledger: Ledger, page: HTMLElement, name: string): Promise<void> {
   const kind = batchKinds[name];
   const party = ledger.key?.party;
-  if (!kind || !party) return replace(page, h('h1', {}, name), h('p', {}, say('nothing')));
+  if (!kind || !party) return replace(page, h('h1', {}, name), h('p', {}, translate('nothing')));
   const [known, ...found] = await Promise.all(
       [localizedNames(ledger), ...kind.states.map((state) => ledger.ask('parcels', {[kind.side]: party, state}))]);
   const lines = found.flat().map((parcel): Line => ({
@@ -17,13 +17,13 @@ export async function showSeveral(ledger: Ledger, page: HTMLElement, name: strin
                                    input: h('input', {
                                      name: String(parcel['number']),
                                      autocomplete: 'off',
-                                     'aria-label': `${sayName(kind.field)} ${parcel['number']}`,
+                                     'aria-label': `${translateName(kind.field)} ${parcel['number']}`,
                                      inputmode: kind.field === 'carats' ? 'decimal' : undefined
                                    }),
                                    usd: h('input', {inputmode: 'decimal', autocomplete: 'off'}),
                                    note: h('div', {})
                                  }));
-  replace(page, h('h1', {}, sayAction(name, '')), h('p', {}, say(lines.length > 0 ? kind.text : 'nothing')));
+  replace(page, h('h1', {}, actionLabel(name, '')), h('p', {}, translate(lines.length > 0 ? kind.text : 'nothing')));
   if (lines.length === 0) return;
   append(page, new BatchForm(ledger, name, kind, lines).form((code) => known.get(String(code)) ?? String(code)));
   lines[0]?.input.focus();

@@ -6,9 +6,9 @@ import {Ledger, Query, tablePage} from '../parts/ledger';
 import {officerField, officerName, signsFor} from '../parts/officer';
 import {certificateFilter} from '../parts/search';
 import {csvButton, nameOf, shownColumns, tableOf, yearbook} from '../parts/table_view';
-import {amount, count, day, moment, say, sayName, Text} from '../words/words';
+import {amount, count, day, moment, TextKey, translate, translateName} from '../words/words';
 
-const titles: Partial<Record<string, Text>> = {
+const titles: Partial<Record<string, TextKey>> = {
   today: 'nav_today',
   certificates: 'table_certificates',
   parcels: 'table_certificates',
@@ -27,8 +27,8 @@ function conditions(query: Query): string[] {
   return Object.entries(query).map(([name, value]) => {
     const [column = '', end] = name.split('.');
     const text = String(value);
-    const shown = /^\d{4}-/.test(text) ? day(text) : sayName(text);
-    return end ? say(end === 'from' ? 'table_from' : 'table_to', {name: nameOf(column), value: shown}) :
+    const shown = /^\d{4}-/.test(text) ? day(text) : translateName(text);
+    return end ? translate(end === 'from' ? 'table_from' : 'table_to', {name: nameOf(column), value: shown}) :
                  `${nameOf(column)}: ${shown}`;
   });
 }
@@ -50,29 +50,29 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
   const signs = isBook && signsFor(ledger, filters['participant']);
   if (!isBook) page.classList.add('broad');
   replace(
-      page, h('h1', {}, title ? say(title) : sayName(name)),
+      page, h('h1', {}, title ? translate(title) : translateName(name)),
       h('p', {class: 'help'},
         [ledger.status.network_name, moment(ledger.status.ledger_time), ...conditions(filters)].map(
             (part, at) => [at > 0 ? ' · ' : '', h('bdi', {}, part)]),
-        isPart ? ` · ${say('table_part', {
+        isPart ? ` · ${translate('table_part', {
           first: count(Number(offset) + 1),
           last: count(Number(offset) + table.rows.length),
           all: count(all['rows'])
         })}` :
                  ''),
       h('p', {class: 'buttons noprint'}, csvButton(ledger, name, sorted),
-        h('button', {type: 'button', class: 'quiet', click: () => print()}, say('print')),
+        h('button', {type: 'button', class: 'quiet', click: () => print()}, translate('print')),
         isFound ? papersLink(table.rows.map((row) => String(row['number']))) : null,
-        Number(offset) > 0 ? link(at(Number(offset) - Number(limit)), say('table_earlier')) : null,
-        table.more ? link(at(Number(offset) + Number(limit)), say('table_more')) : null),
+        Number(offset) > 0 ? link(at(Number(offset) - Number(limit)), translate('table_earlier')) : null,
+        table.more ? link(at(Number(offset) + Number(limit)), translate('table_more')) : null),
       isFound ?
           [
             await certificateFilter(ledger, sorted),
-            h('p', {class: 'lead'}, `${count(all['rows'])} ${say('register_certificates')} · `,
-              say('sum', {carats: amount(all['weight_centicarats']), usd: amount(all['value_cents'])}))
+            h('p', {class: 'lead'}, `${count(all['rows'])} ${translate('register_certificates')} · `,
+              translate('sum', {carats: amount(all['weight_centicarats']), usd: amount(all['value_cents'])}))
           ] :
           null,
-      table.rows.length === 0 ? h('p', {}, say('nothing')) :
+      table.rows.length === 0 ? h('p', {}, translate('nothing')) :
           isBook              ? yearbook(table, signs ? officerName(ledger) : '') :
                                 tableOf(table.rows, columns),
       signs ? officerField(ledger, page) : null);

@@ -7,7 +7,7 @@ import {openDraft} from '../parts/event_workflow';
 import {Ledger, Query, Refusal, Row, tablePage} from '../parts/ledger';
 import {registerUpload} from '../parts/register';
 import {csvButton} from '../parts/table_view';
-import {amount, count, day, moment, say, sayAction, sayDuty, Text} from '../words/words';
+import {actionLabel, amount, count, day, dutyHeading, moment, TextKey, translate} from '../words/words';
 
 /// Links a duty to its subject: a record, a certificate, or the form for filing a report.
 function aboutLink(duty: Row): HTMLElement {
@@ -33,18 +33,20 @@ function duties(rows: Row[], sums: Row[], query: Query, beside: 'partner'|'parti
       groups.map(
           ([duty, group]) =>
               h('details', {open: group.length < openMax},
-                h('summary', {}, sayDuty(duty), ' ',
+                h('summary', {}, dutyHeading(duty), ' ',
                   h('span', {class: 'count'}, count(counts.get(duty) ?? group.length))),
                 h('ul', {class: 'duties'}, group.map((row) => {
                   const due = String(row['due'] ?? '');
                   const late = Number(row['days_late'] ?? 0) > 0;
                   return h(
                       'li', {}, aboutLink(row), row[beside] ? h('small', {}, ` ${row[beside]}`) : '',
-                      due ? h('span', {class: late ? 'late' : 'due'}, say(late ? 'overdue' : 'due', {day: day(due)})) :
+                      due ? h('span', {class: late ? 'late' : 'due'},
+                              translate(late ? 'overdue' : 'due', {day: day(due)})) :
                             null);
                 })),
-                group.length < (counts.get(duty) ?? 0) ? link(tablePage('today', {...query, duty}), say('table_more')) :
-                                                         null)));
+                group.length < (counts.get(duty) ?? 0) ?
+                    link(tablePage('today', {...query, duty}), translate('table_more')) :
+                    null)));
 }
 
 /// Renders links to the batch pages, for events that at least two certificates are waiting for.
@@ -53,7 +55,7 @@ function batchLinks(sums: Row[]): HTMLElement {
       sums.filter((row) => duties.includes(String(row['duty']))).reduce((all, row) => all + Number(row['rows']), 0);
   const begin = (event: string, duties: string[]) => waiting(duties) < 2 ?
       null :
-      h('a', {href: `/several/${event}`, class: 'button'}, say('several_begin', {what: sayAction(event, '')}));
+      h('a', {href: `/several/${event}`, class: 'button'}, translate('several_begin', {what: actionLabel(event, '')}));
   return h(
       'p', {class: 'buttons'}, begin('receipt.confirm', ['to arrive', 'to confirm']), begin('cert.ship', ['to ship']));
 }
@@ -61,11 +63,11 @@ function batchLinks(sums: Row[]): HTMLElement {
 /// Renders the totals that the participant has issued and received since yesterday, linked to printable lists.
 async function done(ledger: Ledger, party: string): Promise<HTMLElement> {
   const yesterday = new Date(Date.parse(ledger.status.ledger_time) - 86_400_000).toISOString().slice(0, 10);
-  const line = async (text: Text, query: Record<string, string>, weight: string) => {
+  const line = async (text: TextKey, query: Record<string, string>, weight: string) => {
     const sums = await ledger.sums('certificates', query);
     return link(
         tablePage('parcels', {...query, order: '-issued'}),
-        say(text, {count: count(sums['rows']), carats: amount(sums[weight])}));
+        translate(text, {count: count(sums['rows']), carats: amount(sums[weight])}));
   };
   const [issued, received] = await Promise.all([
     line('yesterday_issued', {exporter: party, 'issued.from': yesterday}, 'weight_centicarats'),
@@ -79,7 +81,9 @@ async function done(ledger: Ledger, party: string): Promise<HTMLElement> {
 async function rootKeyUses(ledger: Ledger, party: string): Promise<HTMLElement|null> {
   const uses = Number((await ledger.sums('root_key_uses', {participant: party}))['rows'] ?? 0);
   if (uses === 0) return null;
-  return h('p', {}, link(tablePage('root_key_uses', {participant: party}), say('root_key_uses', {count: count(uses)})));
+  return h(
+      'p', {},
+      link(tablePage('root_key_uses', {participant: party}), translate('root_key_uses', {count: count(uses)})));
 }
 
 /// Renders the drafts that colleagues have prepared for review and signature.
@@ -91,14 +95,14 @@ async function drafts(ledger: Ledger, again: () => void): Promise<HTMLElement|nu
   const drop = (id: number) => void dropDraft(ledger, id).finally(again);
   const line = ({id, at, by, event}: Draft) => {
     const name = String(event['action']);
-    const what = sayAction(name, events.find((kind) => kind.name === name)?.help ?? name);
+    const what = actionLabel(name, events.find((kind) => kind.name === name)?.help ?? name);
     return h(
         'li', {}, `${what} ${event['number'] ?? ''}`, h('small', {}, `${by} · ${moment(at)}`),
         h('button', {type: 'button', click: () => void openDraft(ledger, place, event, () => drop(id))},
-          say('draft_look')),
-        h('button', {type: 'button', class: 'quiet', click: () => drop(id)}, say('remove')));
+          translate('draft_look')),
+        h('button', {type: 'button', class: 'quiet', click: () => drop(id)}, translate('remove')));
   };
-  return h('section', {}, h('h2', {}, say('drafts_title')), h('ul', {class: 'duties'}, all.map(line)), place);
+  return h('section', {}, h('h2', {}, translate('drafts_title')), h('ul', {class: 'duties'}, all.map(line)), place);
 }
 
 /// An applicant may read its duties, but not the other sections of this page.
@@ -117,9 +121,10 @@ export async function showToday(ledger: Ledger, page: HTMLElement): Promise<void
     party ? rootKeyUses(ledger, party).catch(omitIfForbidden) : null, drafts(ledger, () => void showToday(ledger, page))
   ]);
   replace(
-      page, h('h1', {}, say('today_title', {who: known.get(party ?? '') ?? ledger.status.network_name})), prepared,
-      ledger.key?.kind === 'body' ? batchLinks(sums) : null,
-      rows.length === 0 ? h('p', {}, say('today_done')) : duties(rows, sums, query, party ? 'partner' : 'participant'),
+      page, h('h1', {}, translate('today_title', {who: known.get(party ?? '') ?? ledger.status.network_name})),
+      prepared, ledger.key?.kind === 'body' ? batchLinks(sums) : null,
+      rows.length === 0 ? h('p', {}, translate('today_done')) :
+                          duties(rows, sums, query, party ? 'partner' : 'participant'),
       h('p', {}, csvButton(ledger, 'today', query)), before, uses,
       // Exporting offices have the register upload on /new instead.
       ledger.key?.importing && !ledger.key.exporting ? registerUpload(ledger) : null);

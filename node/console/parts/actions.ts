@@ -1,6 +1,6 @@
 // Fetches and renders the actions that the signed-in key may take on a record now (/v1/actions).
 import {Fields} from '../proof/wire';
-import {say, sayAction, sayNext} from '../words/words';
+import {actionLabel, dutyInstruction, translate} from '../words/words';
 
 import {Child, h} from './dom';
 import {carryOut, startEvent} from './event_workflow';
@@ -42,7 +42,7 @@ export async function actionButtons(
         decided ? carryOut(ledger, place, event, values, done) :
                   startEvent(ledger, place, event, presets(kind?.on ?? '', values), done));
     const isNext = decided || next.some((step) => step.event === event);
-    return h('button', {type: 'button', class: isNext ? '' : 'quiet', click}, sayAction(event, kind?.help ?? event));
+    return h('button', {type: 'button', class: isNext ? '' : 'quiet', click}, actionLabel(event, kind?.help ?? event));
   };
   return h('p', {class: 'buttons'}, actions.map(button));
 }
@@ -50,6 +50,7 @@ export async function actionButtons(
 /// Renders which participant acts next. `known` maps participant codes to names.
 export function nextSteps({next}: Actions, known: Map<string, string>): Child {
   const line = ({participant, duty}: Actions['next'][number]) =>
-      h('p', {class: 'next'}, say('waits_for', {who: known.get(participant) ?? participant, what: sayNext(duty)}));
+      h('p', {class: 'next'},
+        translate('waits_for', {who: known.get(participant) ?? participant, what: dutyInstruction(duty)}));
   return next.filter(({duty}) => duty).map(line);
 }

@@ -1,5 +1,5 @@
 // Shows the anomalies as translated sentences, most severe first, each with a link to its subject.
-import {count, periodName, say, sayKnown, sayName} from '../words/words';
+import {count, periodName, translate, translateMessage, translateName} from '../words/words';
 
 import {certificateLink} from './certificate_link';
 import {Child, h, link, replace} from './dom';
@@ -72,12 +72,12 @@ const placeholderColumns: Partial<Record<string, string[]>> = {
 /// Returns the translated name of the reported figure that an A03 anomaly is about, or '' for another quantity.
 function reportedFigure(quantity: string): string {
   const names: Partial<Record<string, string[]>> = {
-    reported_export_certs_vs_ledger_pct: [say('exported'), sayName('certificates')],
-    reported_export_carats_vs_ledger_pct: [say('exported'), say('carats')],
-    reported_export_usd_vs_ledger_pct: [say('exported'), say('usd')],
-    reported_import_certs_vs_ledger_pct: [say('imported'), sayName('certificates')],
-    reported_import_carats_vs_ledger_pct: [say('imported'), say('carats')],
-    reported_import_usd_vs_ledger_pct: [say('imported'), say('usd')],
+    reported_export_certs_vs_ledger_pct: [translate('exported'), translateName('certificates')],
+    reported_export_carats_vs_ledger_pct: [translate('exported'), translate('carats')],
+    reported_export_usd_vs_ledger_pct: [translate('exported'), translate('usd')],
+    reported_import_certs_vs_ledger_pct: [translate('imported'), translateName('certificates')],
+    reported_import_carats_vs_ledger_pct: [translate('imported'), translate('carats')],
+    reported_import_usd_vs_ledger_pct: [translate('imported'), translate('usd')],
   };
   return names[quantity]?.join(', ') ?? '';
 }
@@ -94,17 +94,17 @@ function sentence(row: Row, indicator: Row): string {
   const values = {value: count(row['value']), first, second, third, what: reportedFigure(quantity)};
   const plain = `${indicator['name']}: ${row['value'] ?? ''} ${indicator['unit']} ${row['detail'] ?? ''}`;
   // The node hides the figures from observers if they would disclose a price.
-  if (row['detail'] === undefined) return sayKnown('odd', `${name}_hidden`, plain, values);
+  if (row['detail'] === undefined) return translateMessage('odd', `${name}_hidden`, plain, values);
   // While a node rebuilds its tables after an upgrade, it serves the previous release's view, which may lack a column.
   if (columns.some((column) => row[column] === undefined)) return plain;
   // A26 measures two quantities, and each has its own sentence.
-  return sayKnown('odd', name === 'A26' ? quantity : name, plain, values);
+  return translateMessage('odd', name === 'A26' ? quantity : name, plain, values);
 }
 
 function line(row: Row, indicator: Row, nameOf: (code: string) => string): HTMLElement {
   const level = String(row['level']);
   return h(
-      'li', {}, h('span', {class: `badge ${level}`}, sayKnown('odd', level, level)), ' ',
+      'li', {}, h('span', {class: `badge ${level}`}, translateMessage('odd', level, level)), ' ',
       h('strong', {}, subjectLink(row, nameOf)), row['period'] ? ` · ${periodName(String(row['period']))}` : '',
       h('br'), sentence(row, indicator));
 }
@@ -128,7 +128,7 @@ function isAbout({participant, year}: Query, row: Row): boolean {
 }
 
 /// Returns the anomalies to show, most severe first.
-function mostSevere(found: Anomaly[]): Found[] {
+function mostSevere(found: Anomaly[]): Anomaly[] {
   const rank = ({row}: Anomaly) => levels.indexOf(String(row['level']));
   const sorted =
       [...found].sort((a, b) => rank(a) - rank(b) || excess(b.row, b.indicator) - excess(a.row, a.indicator));
@@ -148,9 +148,9 @@ export async function showAnomalies(
   const found: Anomaly[] = [];
   const partly: string[] = [];
   const list = h('ul', {class: 'odd'});
-  const status = h('p', {class: 'help', role: 'status'}, say('loading'));
+  const status = h('p', {class: 'help', role: 'status'}, translate('loading'));
   replace(place, list, status);
-  for (const indicator of await ledger.query('indicators')) {
+  for (const indicator of await ledger.ask('indicators')) {
     if (indicator['not_here']) continue;
     const {rows, more} = await fetchAnomalies(ledger, String(indicator['indicator']));
     if (!place.isConnected) return;
@@ -161,8 +161,8 @@ export async function showAnomalies(
   const left = found.length - list.children.length;
   replace(
       status,
-      found.length === 0 ? say('nothing') :
-          left > 0       ? say('odd_more', {count: count(left)}) :
+      found.length === 0 ? translate('nothing') :
+          left > 0       ? translate('odd_more', {count: count(left)}) :
                            '',
-      partly.length > 0 ? ` ${say('odd_partly', {names: partly.join(', ')})}` : '');
+      partly.length > 0 ? ` ${translate('odd_partly', {names: partly.join(', ')})}` : '');
 }

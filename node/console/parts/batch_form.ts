@@ -2,7 +2,7 @@
 import {typedList} from '../formats/codes';
 import {plainAmount} from '../formats/values';
 import {Fields, Json} from '../proof/wire';
-import {amount, count, say, sayAction, sayName, Text} from '../words/words';
+import {actionLabel, amount, count, TextKey, translate, translateName} from '../words/words';
 
 import {certificateLink, papersLink} from './certificate_link';
 import {append, Child, h, replace} from './dom';
@@ -11,7 +11,7 @@ import {dryRunRows, openRows, Row} from './register_rows';
 import {signRows} from './register_signing';
 
 export interface BatchKind {
-  text: Text;
+  text: TextKey;
   side: 'exporter'|'importer';
   states: string[];  ///< the certificate states that the form lists
   field: string;     ///< the field that the user fills in for each row
@@ -39,7 +39,7 @@ export interface Line {
 
 /// Renders the value input if it is needed or already has text. Otherwise returns null.
 function valueField(usd: HTMLInputElement, isWanted = false): HTMLElement|null {
-  return isWanted || usd.value.trim() !== '' ? h('label', {}, say('usd'), ' ', usd) : null;
+  return isWanted || usd.value.trim() !== '' ? h('label', {}, translate('usd'), ' ', usd) : null;
 }
 
 export class BatchForm {
@@ -71,10 +71,10 @@ export class BatchForm {
         },
         h('table', {class: 'wide several'},
           h('thead', {},
-            h('tr', {}, head(sayName('number')), isReceipt ? head(sayName('seals')) : null,
-              head(say('declared'), 'number'), head(sayName(field)))),
+            h('tr', {}, head(translateName('number')), isReceipt ? head(translateName('seals')) : null,
+              head(translate('declared'), 'number'), head(translateName(field)))),
           h('tbody', {}, this.lines.map(row))),
-        this.problem, h('button', {type: 'submit'}, say('go_on')), this.preview);
+        this.problem, h('button', {type: 'submit'}, translate('go_on')), this.preview);
   }
 
   /// Returns the events of the rows that are filled in, and shows parse errors in their rows.
@@ -103,18 +103,18 @@ export class BatchForm {
     replace(this.preview);
     const events = this.typed();
     const isFaulty = this.lines.some(({note}) => note.querySelector('.fault'));
-    if (isFaulty || events.length === 0) return replace(this.problem, isFaulty ? '' : say('several_none'));
+    if (isFaulty || events.length === 0) return replace(this.problem, isFaulty ? '' : translate('several_none'));
     const rows = await dryRunRows(this.ledger, events.map((event, line) => ({line, event})), () => undefined);
     this.showNotes(rows);
     const open = openRows(rows);
     if (open.length === 0) return;
-    const heading = h('h2', {tabindex: -1}, say('preview'));
+    const heading = h('h2', {tabindex: -1}, translate('preview'));
     const sign: HTMLButtonElement =
         h('button', {type: 'button', click: () => void this.sign(sign, open)},
-          say('several_sign', {count: count(open.length)}));
+          translate('several_sign', {count: count(open.length)}));
     replace(
-        this.preview, heading, h('p', {class: 'lead'}, `${sayAction(this.name, '')}: ${count(open.length)}`),
-        this.sumOf(open), h('p', {class: 'help'}, say('preview_text')), h('p', {class: 'buttons'}, sign));
+        this.preview, heading, h('p', {class: 'lead'}, `${actionLabel(this.name, '')}: ${count(open.length)}`),
+        this.sumOf(open), h('p', {class: 'help'}, translate('preview_text')), h('p', {class: 'buttons'}, sign));
     heading.focus();
   }
 
@@ -133,7 +133,7 @@ export class BatchForm {
   private sumOf(rows: Row[]): Child {
     if (this.kind.field !== 'carats') return null;
     const sum = (name: string) => rows.reduce((all, {event}) => all + Math.round(Number(event[name]) * 100), 0);
-    return h('p', {}, say('sum', {carats: amount(sum('carats')), usd: amount(sum('usd'))}));
+    return h('p', {}, translate('sum', {carats: amount(sum('carats')), usd: amount(sum('usd'))}));
   }
 
   private async sign(button: HTMLButtonElement, rows: Row[]): Promise<void> {
@@ -142,15 +142,15 @@ export class BatchForm {
       await signRows(this.ledger, rows, () => undefined);
     } catch (error) {
       button.disabled = false;
-      return replace(this.problem, say('failed', {why: error instanceof Error ? error.message : String(error)}));
+      return replace(this.problem, translate('failed', {why: error instanceof Error ? error.message : String(error)}));
     }
     const done = rows.filter(({onLedger}) => onLedger);
     const refused = rows.filter(({fault}) => fault);
     replace(
         this.preview,
-        done.length > 0 ?
-            h('p', {class: 'verdict good'}, say('sent'), ' ', say('register_signed', {count: count(done.length)})) :
-            null,
+        done.length > 0 ? h('p', {class: 'verdict good'}, translate('sent'), ' ',
+                            translate('register_signed', {count: count(done.length)})) :
+                          null,
         h('p', {}, papersLink(done.map(({event}) => String(event['number'])), this.kind.side === 'importer')),
         h('p', {}, done.map(({event}) => [certificateLink(String(event['number'])), ' '])));
     this.showNotes(refused);

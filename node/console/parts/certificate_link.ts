@@ -1,11 +1,11 @@
 // Links to certificates and their printable documents, and the badge for a certificate's state.
-import {count, say, sayName} from '../words/words';
+import {count, translate, translateName} from '../words/words';
 
 import {h, link} from './dom';
 
 /// Renders a certificate's state as a coloured label.
 export function badge(state: string|number|undefined): HTMLElement {
-  return h('span', {class: `badge ${state}`}, sayName(String(state)));
+  return h('span', {class: `badge ${state}`}, translateName(String(state)));
 }
 
 export function certificateLink(number: string|number|undefined): HTMLElement {
@@ -19,5 +19,6 @@ const papersMax = 100;
 export function papersLink(numbers: string[], receipts = false): HTMLAnchorElement|null {
   if (numbers.length === 0 || numbers.length > papersMax) return null;
   return link(
-      `/paper/${numbers.join(',')}${receipts ? '?receipt' : ''}`, say('papers_print', {count: count(numbers.length)}));
+      `/paper/${numbers.join(',')}${receipts ? '?receipt' : ''}`,
+      translate('papers_print', {count: count(numbers.length)}));
 }

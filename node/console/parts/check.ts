@@ -1,5 +1,5 @@
 // The public check of a certificate number: shows the verdict, and what the printed certificate must state.
-import {say, sayParticipant, Text} from '../words/words';
+import {participantName, TextKey, translate} from '../words/words';
 
 import {Child, h, replace} from './dom';
 import {Ledger, Row} from './ledger';
@@ -9,11 +9,11 @@ import {showVerdict, verdictByName, verdictOf, worst} from './verdict';
 /// Returns the participants' localised names, by code.
 export async function localizedNames(ledger: Ledger): Promise<Map<string, string>> {
   const rows = await ledger.ask('participants');
-  return new Map(rows.map((row) => [String(row['code']), sayParticipant(String(row['code']), String(row['name']))]));
+  return new Map(rows.map((row) => [String(row['code']), participantName(String(row['code']), String(row['name']))]));
 }
 
 /// Texts for the results of the node's weight comparison.
-const weights: Record<string, Text> = {
+const weights: Record<string, TextKey> = {
   valid: 'weight_same',
   corrected: 'weight_corrected',
 };
@@ -28,15 +28,19 @@ function weightForm(compare: (carats: string) => Promise<void>): HTMLElement {
     void compare(input.value).catch((error: Error) => replace(problem, error.message));
   };
   return h(
-      'form', {class: 'check', submit}, h('label', {for: 'weight'
-      }, say('weight_label')), input, h('button', {type: 'submit', class: 'quiet'}, say('weight_compare')), problem);
+      'form', {class: 'check', submit},
+      h('label',
+        {for: 'weight'
+        },
+        translate('weight_label')),
+      input, h('button', {type: 'submit', class: 'quiet'}, translate('weight_compare')), problem);
 }
 
 /// Checks a certificate and shows the verdict in `place`. `encodedEnvelope` comes from the QR code, and is empty if the
 /// number was typed.
 export async function showChecked(ledger: Ledger, place: Element, number: string, encodedEnvelope = ''): Promise<void> {
   const [[row], known] = await Promise.all([ledger.ask('check', {number}), localizedNames(ledger)]);
-  if (!row) throw new Error(say('no_answer'));
+  if (!row) throw new Error(translate('no_answer'));
   const code: QrCheckResult =
       encodedEnvelope ? await checkQrCode(ledger, number, encodedEnvelope, row, known) : {asksWeight: true, below: []};
   const draw = async(result: Row, ...more: Child[]): Promise<void> => {
@@ -49,12 +53,12 @@ export async function showChecked(ledger: Ledger, place: Element, number: string
     }
     const compare = async(carats: string): Promise<void> => {
       const [again] = await ledger.ask('check', {number, carats});
-      if (again) await draw(again, h('p', {}, say(weights[String(again['weight'])] ?? 'weight_altered')));
+      if (again) await draw(again, h('p', {}, translate(weights[String(again['weight'])] ?? 'weight_altered')));
     };
     const found = result['genuine'] === 'yes';
     replace(
         place, showVerdict(verdict, ...more), found && code.asksWeight ? weightForm(compare) : null, code.below,
-        found ? h('p', {}, h('a', {href: `/certificate/${number}`}, say('history'))) : null);
+        found ? h('p', {}, h('a', {href: `/certificate/${number}`}, translate('history'))) : null);
   };
   await draw(row);
 }

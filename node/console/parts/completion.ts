@@ -1,6 +1,6 @@
 // Client for /v1/complete, which fills in an event's default values and warns about unusual input.
 import {Fields} from '../proof/wire';
-import {amount, sayKnown} from '../words/words';
+import {amount, translateMessage} from '../words/words';
 
 import {nowMs} from './clock';
 import {Ledger, RefusalJson} from './ledger';
@@ -31,7 +31,7 @@ interface CompletedJson {
 
 function localizeWarning({doubt: code, values, text}: Warning, who: string): string {
   const amounts = Object.entries(values).map(([name, value]) => [name, amount(Number(value) * 100)]);
-  return sayKnown('doubt', code, text, {...Object.fromEntries(amounts), who});
+  return translateMessage('doubt', code, text, {...Object.fromEntries(amounts), who});
 }
 
 /// Returns today's date in the user's time zone, as YYYY-MM-DD.

@@ -1,13 +1,13 @@
 // Renders an event as a readable table, both for previews and for signed events.
 import {EventKind, Field, Fields, hundredths, Json, Schema} from '../proof/wire';
-import {amount, day, moment, say, sayAction, sayName} from '../words/words';
+import {actionLabel, amount, day, moment, translate, translateName} from '../words/words';
 
 import {Child, h} from './dom';
 
 /// Renders the event that a motion carries.
 function eventWithin(schema: Schema, event: Fields, names: Map<string, string>): Child {
   const kind = schema.events.find(({name}) => name === event['action']);
-  return kind && [sayAction(kind.name, kind.help), eventTable(schema, kind, event, names)];
+  return kind && [actionLabel(kind.name, kind.help), eventTable(schema, kind, event, names)];
 }
 
 /// Renders an event's fields as a table. `names` maps participant codes to names.
@@ -21,7 +21,7 @@ export function eventTable(schema: Schema, kind: EventKind, event: Fields, names
             .map(
                 ([part, shown], at) =>
                     [at > 0 ? ' · ' : '',
-                     part.json === 'carats' ? [shown, ` ${say('carats')}`] :
+                     part.json === 'carats' ? [shown, ` ${translate('carats')}`] :
                          part.json === 'usd' ? ['US$ ', shown] :
                                               shown]);
       case 'hundredths':
@@ -31,10 +31,10 @@ export function eventTable(schema: Schema, kind: EventKind, event: Fields, names
       case 'time':
         return moment(text);
       case 'flag':
-        return say(value === true ? 'yes' : 'no');
+        return translate(value === true ? 'yes' : 'no');
       default:
         return field.form === 'code'                  ? names.get(text) ?? text :
-            field.choices || field.form === 'hs_code' ? sayName(text) :
+            field.choices || field.form === 'hs_code' ? translateName(text) :
                                                         text;
     }
   };
@@ -48,5 +48,6 @@ export function eventTable(schema: Schema, kind: EventKind, event: Fields, names
   return h(
       'table', {},
       rows(kind.message, event)
-          .map(([field, shown]) => h('tr', {}, h('th', {scope: 'row'}, sayName(field.json)), h('td', {}, shown))));
+          .map(
+              ([field, shown]) => h('tr', {}, h('th', {scope: 'row'}, translateName(field.json)), h('td', {}, shown))));
 }

@@ -1,7 +1,7 @@
 // The workflow from a form to a signed event: the user fills in the form, reviews a preview with any warnings, and
 // signs.
 import {EventKind, Fields} from '../proof/wire';
-import {moment, say, sayAction, sayName} from '../words/words';
+import {actionLabel, moment, translate, translateName} from '../words/words';
 
 import {localizedNames} from './check';
 import {complete} from './completion';
@@ -93,9 +93,9 @@ export async function carryOut(
 /// Asks whether to restore saved input, so that the user does not unknowingly sign values from an earlier session.
 function offerSavedInput(place: HTMLElement, kind: EventKind, time: string, goOn: () => void, drop: () => void): void {
   replace(
-      place, heading(kind), h('p', {}, say('typed_found', {time: moment(time)})),
-      h('p', {class: 'buttons'}, h('button', {type: 'button', click: goOn}, say('typed_go_on')),
-        h('button', {type: 'button', class: 'quiet', click: drop}, say('typed_drop'))));
+      place, heading(kind), h('p', {}, translate('typed_found', {time: moment(time)})),
+      h('p', {class: 'buttons'}, h('button', {type: 'button', click: goOn}, translate('typed_go_on')),
+        h('button', {type: 'button', class: 'quiet', click: drop}, translate('typed_drop'))));
 }
 
 /// Opens a colleague's draft for review and signature. The draft's office (`body` in the schema) becomes the user's
@@ -103,13 +103,13 @@ function offerSavedInput(place: HTMLElement, kind: EventKind, time: string, goOn
 export async function openDraft(
     ledger: Ledger, place: HTMLElement, draft: Fields, signed: (event: Fields) => void): Promise<void> {
   const {action, ...values} = draft;
-  if (typeof action !== 'string') throw new Error(say('draft_bad'));
+  if (typeof action !== 'string') throw new Error(translate('draft_bad'));
   if ('body' in values) values['body'] = ledger.key?.holder ?? '';
   await startEvent(ledger, place, action, {values, hidden: ['body'], draft: true}, signed);
 }
 
 function heading(kind: EventKind): HTMLElement {
-  return h('h2', {}, sayAction(kind.name, kind.help));
+  return h('h2', {}, actionLabel(kind.name, kind.help));
 }
 
 /// Events that no later event can undo.
@@ -123,7 +123,7 @@ function irreversibleCheckbox(name: string, button: HTMLButtonElement): HTMLElem
   if (!irreversibleEvents.has(name)) return null;
   button.disabled = true;
   const box: HTMLInputElement = h('input', {type: 'checkbox', change: () => button.disabled = !box.checked});
-  return h('label', {class: 'doubt final'}, box, ' ', say('preview_final'));
+  return h('label', {class: 'doubt final'}, box, ' ', translate('preview_final'));
 }
 
 function showPreview(
@@ -132,18 +132,18 @@ function showPreview(
     done: (event: Fields) => void): void {
   const problem = h('p', {class: 'fault', role: 'alert'});
   const after = records[`certificate/${event['number']}`]?.['state'];
-  const step = sayAction(kind.name, kind.help);
+  const step = actionLabel(kind.name, kind.help);
   const share = () =>
       void shareDraft(ledger, event)
-          .then((shared) => shared && replace(place, h('p', {class: 'verdict good'}, say('draft_shared'))))
+          .then((shared) => shared && replace(place, h('p', {class: 'verdict good'}, translate('draft_shared'))))
           .catch((error: unknown) => replace(problem, String(error instanceof Error ? error.message : error)));
   const submission = new Submission(ledger, event);
   const signedBefore = h('div');
   void submission.isUnanswered().then(
-      (found) => found && replace(signedBefore, h('p', {class: 'doubt'}, say('preview_unanswered'))));
+      (found) => found && replace(signedBefore, h('p', {class: 'doubt'}, translate('preview_unanswered'))));
   // If the page then fails to redraw, it must still be clear that the event is on the ledger.
   const accepted = () => {
-    replace(place, h('p', {class: 'verdict good'}, say('sent')));
+    replace(place, h('p', {class: 'verdict good'}, translate('sent')));
     done(event);
   };
   const sign: HTMLButtonElement =
@@ -153,24 +153,24 @@ function showPreview(
           sign.disabled = true;
           replace(problem);
           submission.send().then(accepted, (error: unknown) => {
-            replace(problem, say('failed', {why: error instanceof Error ? error.message : String(error)}));
+            replace(problem, translate('failed', {why: error instanceof Error ? error.message : String(error)}));
             sign.disabled = false;
           });
         }
       },
-        say('sign'));
+        translate('sign'));
   // Focus the heading and not the Sign button, so that pressing Enter twice cannot sign an unread preview.
-  const read = h('h2', {tabindex: -1}, say('preview'));
+  const read = h('h2', {tabindex: -1}, translate('preview'));
   replace(
       place,
-      h('section', {class: 'preview', 'aria-live': 'polite', 'data-mark': say('draft_mark')}, read,
-        h('p', {}, after ? say('becomes', {step, state: sayName(String(after))}) : step), table,
+      h('section', {class: 'preview', 'aria-live': 'polite', 'data-mark': translate('draft_mark')}, read,
+        h('p', {}, after ? translate('becomes', {step, state: translateName(String(after))}) : step), table,
         warnings.map((warning) => h('p', {class: 'doubt'}, warning)), signedBefore,
-        h('p', {class: 'help'}, say('preview_accepted'), ' ', say('preview_text')), problem,
+        h('p', {class: 'help'}, translate('preview_accepted'), ' ', translate('preview_text')), problem,
         irreversibleCheckbox(kind.name, sign),
         h('p', {class: 'buttons noprint'}, sign,
-          h('button', {type: 'button', class: 'quiet', click: () => print()}, say('print')),
-          h('button', {type: 'button', class: 'quiet', click: share}, say('draft_save')),
-          h('button', {type: 'button', class: 'quiet', click: () => replace(place, title, form)}, say('back')))));
+          h('button', {type: 'button', class: 'quiet', click: () => print()}, translate('print')),
+          h('button', {type: 'button', class: 'quiet', click: share}, translate('draft_save')),
+          h('button', {type: 'button', class: 'quiet', click: () => replace(place, title, form)}, translate('back')))));
   read.focus();
 }

@@ -3,7 +3,7 @@ import {plainCode, typedList} from '../formats/codes';
 import {countryField, countryName} from '../formats/countries';
 import {plainAmount, plainCount} from '../formats/values';
 import {EventKind, Field, Fields, hundredths, Json, Schema} from '../proof/wire';
-import {amount, moment, say, sayName, sayParticipant, saySchema} from '../words/words';
+import {amount, moment, participantName, translate, translateName, translateSchemaText} from '../words/words';
 
 import {append, h, replace} from './dom';
 import {Ledger, Refusal} from './ledger';
@@ -37,7 +37,7 @@ async function options(ledger: Ledger, field: Field, fields: () => Fields): Prom
   if (field.form === 'code') {
     const known = await ledger.ask('participants');
     return known.filter((row) => !row['withdrawn'])
-        .map((row) => [String(row['code']), sayParticipant(String(row['code']), String(row['name']))]);
+        .map((row) => [String(row['code']), participantName(String(row['code']), String(row['name']))]);
   }
   if (field.form === 'holder' && field.name.endsWith('_trader')) {
     const party = field.name === 'exporter_trader' ? ledger.key?.party : fields()['importer'];
@@ -46,7 +46,7 @@ async function options(ledger: Ledger, field: Field, fields: () => Fields): Prom
   }
   if (field.form === 'source_number') {
     return (await stockOf(ledger))
-        .map((row) => [String(row['source']), `${amount(row['left_centicarats'])} ${say('carats')}`]);
+        .map((row) => [String(row['source']), `${amount(row['left_centicarats'])} ${translate('carats')}`]);
   }
   return [];
 }
@@ -72,8 +72,8 @@ function signatureNotice(ledger: Ledger, field: Field, typed: string): string {
   if (!participants || typed.trim() === '') return '';
   try {
     const {code, signsFor} = countryField(field.name, typed, participants);
-    const who = sayParticipant(code, participants.get(code) ?? code);
-    return signsFor ? say('country_signs', {who, country: sayParticipant(signsFor, countryName(signsFor))}) : '';
+    const who = participantName(code, participants.get(code) ?? code);
+    return signsFor ? translate('country_signs', {who, country: participantName(signsFor, countryName(signsFor))}) : '';
   } catch {
     return '';  // the error is shown when the form is submitted
   }
@@ -92,16 +92,16 @@ function valueInput(ledger: Ledger, field: Field, preset: Json|undefined, name: 
     const values = field.choices.map((choice) => Array.isArray(choice) ? choice[1] : choice);
     const select =
         h('select', common, h('option', {value: ''}),
-          values.map((value) => h('option', {value, selected: value === text}, sayName(value))));
+          values.map((value) => h('option', {value, selected: value === text}, translateName(value))));
     return {element: select, read: () => select.value || undefined, typed: () => select.value};
   }
   if (field.kind === 'flag' && field.asked) {
     const select =
         h('select', common, h('option', {value: ''}),
           (['yes', 'no'] as const)
-              .map((value) => h('option', {value, selected: given === String(value === 'yes')}, say(value))));
+              .map((value) => h('option', {value, selected: given === String(value === 'yes')}, translate(value))));
     const read = () => {
-      if (select.value === '') throw new Error(say('yes_or_no'));
+      if (select.value === '') throw new Error(translate('yes_or_no'));
       return select.value === 'yes';
     };
     return {element: select, read, typed: () => select.value === '' ? null : select.value === 'yes'};
@@ -146,9 +146,9 @@ function valueInput(ledger: Ledger, field: Field, preset: Json|undefined, name: 
   };
 }
 
-function sayHelp({help, default: filled}: Field): string {
-  const text = saySchema(help ?? '');
-  return filled ? say('help_default', {help: text, value: saySchema(filled)}) : text;
+function helpText({help, default: filled}: Field): string {
+  const text = translateSchemaText(help ?? '');
+  return filled ? translate('help_default', {help: text, value: translateSchemaText(filled)}) : text;
 }
 
 function label(field: Field, input: Input): HTMLElement {
@@ -159,8 +159,8 @@ function label(field: Field, input: Input): HTMLElement {
       h('label',
         {for: id
         },
-        sayName(field.json), field.optional ? h('small', {}, ` (${say('optional')})`) : ''),
-      input.element, h('small', {id: `${id}-help`, class: 'help'}, sayHelp(field)),
+        translateName(field.json), field.optional ? h('small', {}, ` (${translate('optional')})`) : ''),
+      input.element, h('small', {id: `${id}-help`, class: 'help'}, helpText(field)),
       h('p', {class: 'fault', role: 'alert', 'data-field': control?.getAttribute('name') ?? ''}));
 }
 
@@ -200,7 +200,7 @@ function listInput(
               element.dispatchEvent(new Event('input', {bubbles: true}));
             }
           },
-            say('remove')));
+            translate('remove')));
     lines.push({row, inputs});
     body.append(row);
   };
@@ -215,15 +215,15 @@ function listInput(
   const sum = (name: string) => filled().reduce((all, entry) => all + hundredths(String(entry[name] ?? '0')), 0n);
   const addUp = () => {
     try {
-      replace(together, say('sum', {carats: amount(Number(sum('carats'))), usd: amount(Number(sum('usd')))}));
+      replace(together, translate('sum', {carats: amount(Number(sum('carats'))), usd: amount(Number(sum('usd')))}));
     } catch {
       replace(together);  // an amount is still incomplete
     }
   };
   const element =
-      h('fieldset', {'data-field': name, input: addUp}, h('legend', {}, sayName(field.json)),
+      h('fieldset', {'data-field': name, input: addUp}, h('legend', {}, translateName(field.json)),
         takes ? stockTable(ledger, take) : null, body, together,
-        h('button', {type: 'button', class: 'quiet', click: () => add({})}, say('add')),
+        h('button', {type: 'button', class: 'quiet', click: () => add({})}, translate('add')),
         h('p', {class: 'fault', role: 'alert', 'data-field': name}));
   const filled = () => lines
                            .map(({inputs}) => {
@@ -243,7 +243,8 @@ function listInput(
       const [empty] = inputs.find(([part, input]) => part.form && !part.optional && input.read() === undefined) ?? [];
       if (empty && (begun || wanted))
         throw new Refusal(
-            'MISSING_FIELD', `${name}[${at}].${empty.name}`, say('left_empty', {field: sayName(empty.json)}));
+            'MISSING_FIELD', `${name}[${at}].${empty.name}`,
+            translate('left_empty', {field: translateName(empty.json)}));
     });
     return filled();
   };
@@ -318,7 +319,7 @@ export function eventForm(
     basis.addEventListener('change', look);
     look();
   }
-  const button = h('button', {type: 'submit'}, say('go_on'));
+  const button = h('button', {type: 'submit'}, translate('go_on'));
   append(element, [summary, button]);
   const typed = () => inputs.map(([field, input]): [string, Json] => [field.json, input.typed()]);
   const first = new Map(typed().map(([name, value]) => [name, JSON.stringify(value)]));

@@ -1,6 +1,6 @@
 // The public front page: the certificate check, and an overview of participants, decisions and measures.
 import {certificateNumber} from '../formats/codes';
-import {day, say, sayName, sayParticipant} from '../words/words';
+import {day, participantName, translate, translateName} from '../words/words';
 
 import {showChecked} from './check';
 import {Child, h, link, replace} from './dom';
@@ -34,7 +34,7 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
   });
   const verdict = h('div', {'aria-live': 'polite'});
   const notANumber = (meant?: string) =>
-      h('p', {class: 'fault', role: 'alert'}, meant ? say('did_you_mean') : say('bad_number'), ' ',
+      h('p', {class: 'fault', role: 'alert'}, meant ? translate('did_you_mean') : translate('bad_number'), ' ',
         meant ? h('button', {
           type: 'button',
           class: 'quiet',
@@ -51,7 +51,8 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
     const its = number === scanned ? encodedEnvelope : '';
     const cache = loadOfflineCache();
     replace(
-        verdict, h('p', {class: 'help'}, say('asking')), cache && its ? checkQrCodeOffline(cache, number, its) : null);
+        verdict, h('p', {class: 'help'}, translate('asking')),
+        cache && its ? checkQrCodeOffline(cache, number, its) : null);
     try {
       const ledger = await opening;
       const isIssued = async () => (await ledger.ask('check', {number}))[0]?.['genuine'] === 'yes';
@@ -61,7 +62,8 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
       const offline = error instanceof Refusal && error.reason === 'UNAVAILABLE';
       const why = error instanceof Error ? error.message : String(error);
       replace(
-          verdict, h('p', {class: 'doubt', role: 'status'}, offline ? say('no_line') : say('failed', {why})),
+          verdict,
+          h('p', {class: 'doubt', role: 'status'}, offline ? translate('no_line') : translate('failed', {why})),
           offline ? checkQrCodeOffline(cache, number, its) : null);
     }
   };
@@ -74,16 +76,16 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
         }
       },
         h('label', {for: 'number'
-        }, say('check_label')), input, h('button', {type: 'submit'}, say('check')));
+        }, translate('check_label')), input, h('button', {type: 'submit'}, translate('check')));
   if (scanned) void check();
-  return h('section', {class: 'front'}, h('h1', {}, say('check_title')), form, verdict);
+  return h('section', {class: 'front'}, h('h1', {}, translate('check_title')), form, verdict);
 }
 
 function section(title: HTMLElement, ...content: Child[]): HTMLElement {
   return h('section', {}, h('h2', {}, title), content);
 }
 function lines(rows: Row[], line: (row: Row) => Child): HTMLElement {
-  return rows.length === 0 ? h('p', {}, say('nothing')) : h('ul', {}, rows.map((row) => h('li', {}, line(row))));
+  return rows.length === 0 ? h('p', {}, translate('nothing')) : h('ul', {}, rows.map((row) => h('li', {}, line(row))));
 }
 
 /// Shows the participants, the latest decisions, and the measures in force.
@@ -94,25 +96,25 @@ async function showLedger(ledger: Ledger, place: HTMLElement): Promise<void> {
   replace(
       place,
       section(
-          link(tablePage('participants'), say('roll')),
+          link(tablePage('participants'), translate('roll')),
           h('p', {},
             here.map(
                 (row, index) =>
                     [index > 0 ? ' · ' : '',
-                     link(`/participant/${row['code']}`, sayParticipant(String(row['code']), String(row['name'])))]))),
+                     link(`/participant/${row['code']}`, participantName(String(row['code']), String(row['name'])))]))),
       section(
-          link(tablePage('decisions'), say('decisions')),
+          link(tablePage('decisions'), translate('decisions')),
           lines(
               decided,
               (row) =>
                   [`${day(row['decided'])}: `,
                    link(`/record/motion/${row['id']}`, String(row['subject']).replace(':', ' '))])),
       section(
-          link(tablePage('measures'), say('measures')),
+          link(tablePage('measures'), translate('measures')),
           lines(
               measures.filter((row) => !row['to']),
               (row) =>
-                  [link(`/record/measure/${row['id']}`, `${row['target']}: ${sayName(String(row['kind']))}`),
+                  [link(`/record/measure/${row['id']}`, `${row['target']}: ${translateName(String(row['kind']))}`),
                    `, ${day(row['from'])}`])));
 }
 

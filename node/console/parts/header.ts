@@ -1,6 +1,6 @@
 // The header of every page: network banners, sign-in controls, the language selector and the navigation.
 import {Key} from '../keys/keys';
-import {choices, choose, count, day, language, loadWords, say, Text} from '../words/words';
+import {count, day, language, languageChoices, loadTranslations, selectLanguage, TextKey, translate} from '../words/words';
 
 import {clockOffsetText} from './clock';
 import {h, link, replace} from './dom';
@@ -16,18 +16,18 @@ export async function beginPage(): Promise<HTMLElement> {
     before.replaceWith(page);
   else
     replace(document.body, page);
-  await loadWords().catch(() => undefined);  // falls back to English
+  await loadTranslations().catch(() => undefined);  // falls back to English
   document.documentElement.lang = language;
   document.documentElement.dir = language === 'ar' ? 'rtl' : 'ltr';
-  document.title = say('title');
-  replace(page, h('p', {}, say('loading')));
+  document.title = translate('title');
+  replace(page, h('p', {}, translate('loading')));
   return page;
 }
 
 /// Renders the links to the pages that are relevant to the key's role.
 function navigation(key: Key|undefined, here: string): HTMLElement {
   const trader = key?.kind === 'trader';
-  const offered: [string, Text][] = [['', 'nav_front']];
+  const offered: [string, TextKey][] = [['', 'nav_front']];
   if (trader)
     offered.push(['my', 'nav_my']);
   else
@@ -39,7 +39,8 @@ function navigation(key: Key|undefined, here: string): HTMLElement {
   return h(
       'nav', {},
       offered.map(
-          ([path, text]) => h('a', {href: `/${path}`, 'aria-current': path === here ? 'page' : undefined}, say(text))));
+          ([path, text]) =>
+              h('a', {href: `/${path}`, 'aria-current': path === here ? 'page' : undefined}, translate(text))));
 }
 
 /// Inserts the header above `page`. `here` is the current page's name, `place` holds the sign-in controls, and `search`
@@ -50,28 +51,28 @@ export function addHeader(
   const apart = clockOffsetText();
   const languages: HTMLSelectElement =
       h('select', {
-        'aria-label': say('language'),
+        'aria-label': translate('language'),
         change: () => {
-          choose(languages.value);
+          selectLanguage(languages.value);
           redraw();
         }
       },
-        choices().map(([tag, name]) => h('option', {value: tag, selected: tag === language}, name)));
+        languageChoices().map(([tag, name]) => h('option', {value: tag, selected: tag === language}, name)));
   if (!page.isConnected) return;  // the user has navigated elsewhere
   document.querySelector('header.top')?.remove();
-  page.before(
-      h('header', {class: 'top'},
-        status.clock === 'replay' ? h('p', {class: 'replay'}, say('replay', {day: day(status.ledger_time)})) : null,
-        status.progressing ? null : h('p', {class: 'replay bad'}, say('behind', {why: status.why})),
-        apart ? h('p', {class: 'replay', role: 'status'}, say('clock_apart', {time: apart})) : null,
-        h('div', {class: 'bar'}, link('/', h('strong', {}, say('title')), h('small', {}, ` ${status.network_name}`)),
-          place, languages),
-        h('div', {class: 'menu'}, navigation(key, here), search)));
+  page.before(h(
+      'header', {class: 'top'},
+      status.clock === 'replay' ? h('p', {class: 'replay'}, translate('replay', {day: day(status.ledger_time)})) : null,
+      status.progressing ? null : h('p', {class: 'replay bad'}, translate('behind', {why: status.why})),
+      apart ? h('p', {class: 'replay', role: 'status'}, translate('clock_apart', {time: apart})) : null,
+      h('div', {class: 'bar'},
+        link('/', h('strong', {}, translate('title')), h('small', {}, ` ${status.network_name}`)), place, languages),
+      h('div', {class: 'menu'}, navigation(key, here), search)));
 }
 
 /// Shows the number of pending duties in the menu and in the tab's title.
 export function showDutyCount(counted: number): void {
-  document.title = `${counted > 0 ? `(${count(counted)}) ` : ''}${say('title')}`;
+  document.title = `${counted > 0 ? `(${count(counted)}) ` : ''}${translate('title')}`;
   const today = document.querySelector('nav a[href="/today"]');
   today?.querySelector('.count')?.remove();
   if (counted > 0) today?.append(' ', h('span', {class: 'count'}, count(counted)));

@@ -1,7 +1,7 @@
 // Client for the /v1/ API of the node that serves the console (see node/api/HTTP.md).
 import {createAccessToken, Key, signEnvelope} from '../keys/keys';
 import {encodeEnvelope, Fields, Json, Schema} from '../proof/wire';
-import {say, sayRefusal} from '../words/words';
+import {translate, translateRefusal} from '../words/words';
 
 import {nowMs, syncClock} from './clock';
 
@@ -30,7 +30,7 @@ export interface RefusalJson {
 }
 /// Returns the localised message for a refusal, or an empty string if there is none.
 export function refusalMessage(refused: RefusalJson|undefined): string {
-  return refused ? sayRefusal(refused.reason, refused.message) : '';
+  return refused ? translateRefusal(refused.reason, refused.message) : '';
 }
 export function refusalFrom(refused: RefusalJson): Refusal {
   return new Refusal(refused.reason, refused.field, refusalMessage(refused));
@@ -162,7 +162,7 @@ export class Ledger {
   async fullTable(table: string, query: Query = {}): Promise<Table> {
     const all = await this.table(table, {...query, limit: responseRowsMax});
     for (let last = all; last.more;) {
-      if (!last.next || all.rows.length >= rowsMax) throw new Error(say('table_long', {count: all.rows.length}));
+      if (!last.next || all.rows.length >= rowsMax) throw new Error(translate('table_long', {count: all.rows.length}));
       last = await this.request(`/v1/${last.next}`) as unknown as Table;
       all.rows.push(...last.rows);
     }
@@ -268,7 +268,7 @@ export class Ledger {
   /// Signs an envelope for each list of events.
   async sign(all: Fields[][]): Promise<Uint8Array[]> {
     const {key} = this;
-    if (!key) throw new Error(say('key_wanted'));
+    if (!key) throw new Error(translate('key_wanted'));
     return Promise.all((await this.payloads(all)).map((payload) => signEnvelope(key, payload)));
   }
 
@@ -296,7 +296,7 @@ export class Ledger {
     } catch (error) {
       if (!(error instanceof Refusal) || error.reason !== 'UNAVAILABLE') throw error;
     }
-    throw new Refusal('UNAVAILABLE', '', say('outcome_unknown'));
+    throw new Refusal('UNAVAILABLE', '', translate('outcome_unknown'));
   }
 }
 
@@ -319,7 +319,7 @@ function cacheOf(path: string): RequestCache {
 }
 
 function noResponse(): Refusal {
-  return new Refusal('UNAVAILABLE', '', say('no_answer'));
+  return new Refusal('UNAVAILABLE', '', translate('no_answer'));
 }
 
 /// Parses the bytes as JSON. Returns undefined if they are invalid or truncated.
@@ -364,9 +364,9 @@ function refusalOf(status: number, content: Json|undefined, headers: HeadersInit
   const reason = String(error['reason'] ?? (status > 501 ? 'UNAVAILABLE' : status));
   // Replace the node's message for this error, because it gives advice for the command line.
   const forbidden = status === 403 && reason === 'NOT_A_PARTICIPANT';
-  const message = forbidden ? say('Authorization' in headers ? 'members_other' : 'members_only') :
-      error['message']      ? sayRefusal(reason, String(error['message'])) :
-                              say('no_answer');
+  const message = forbidden ? translate('Authorization' in headers ? 'members_other' : 'members_only') :
+      error['message']      ? translateRefusal(reason, String(error['message'])) :
+                              translate('no_answer');
   return new Refusal(reason, String(error['field'] ?? ''), message);
 }
 

@@ -1,7 +1,7 @@
 // Client for the local console (`kimberlite desk`), which serves these pages on the user's machine and signs with the
 // keys in its home folder.
 import {fromHex} from '../proof/wire';
-import {say} from '../words/words';
+import {translate} from '../words/words';
 
 import {h, replace} from './dom';
 
@@ -28,7 +28,7 @@ function secret(): string {
 
 async function redeemCode(code: string): Promise<void> {
   const response = await fetch('/desk/enter', {method: 'POST', body: code}).catch(() => undefined);
-  if (!response?.ok) throw new Error(say(response ? 'desk_code_used' : 'desk_closed'));
+  if (!response?.ok) throw new Error(translate(response ? 'desk_code_used' : 'desk_closed'));
   localStorage.setItem(secretStorageKey, (await response.json() as {secret: string}).secret);
 }
 
@@ -56,7 +56,7 @@ async function request(path: string, body?: Uint8Array): Promise<unknown> {
   if (response?.ok) return response.json();
   if (response && response.status !== 403) throw new Error((await response.json() as {message: string}).message);
   if (response && secret() === sentSecret) localStorage.removeItem(secretStorageKey);
-  throw new Error(say('desk_closed'));
+  throw new Error(translate('desk_closed'));
 }
 
 /// Returns the keys that the local console can sign with. Throws if this browser has no session yet.
@@ -70,7 +70,7 @@ let hasClosedKeys = false;
 /// Renders the form for the one-time code, or returns undefined if this browser already has a session.
 export function codeForm(): HTMLElement|undefined {
   if (secret()) return undefined;
-  const problem = h('p', {class: 'fault', role: 'alert'}, codeWasUsed ? say('desk_code_used') : '');
+  const problem = h('p', {class: 'fault', role: 'alert'}, codeWasUsed ? translate('desk_code_used') : '');
   const code = h('input', {id: 'desk-code', autocomplete: 'off', spellcheck: 'false', required: true});
   const submit = (event: Event) => {
     event.preventDefault();
@@ -78,12 +78,14 @@ export function codeForm(): HTMLElement|undefined {
   };
   // Reload when another tab obtains a session.
   addEventListener('storage', ({key}) => key === secretStorageKey && location.reload());
-  return h('div', {class: 'key'}, h('form', {submit}, h('label', {for: code.id
-                                    }, say('desk_code')), code, h('button', {type: 'submit'}, say('go_on')), problem));
+  return h(
+      'div', {class: 'key'},
+      h('form', {submit}, h('label', {for: code.id
+        }, translate('desk_code')), code, h('button', {type: 'submit'}, translate('go_on')), problem));
 }
 /// Returns a disabled option for the key selector that explains why root keys are missing, if any are.
 export function closedKeysOption(): HTMLElement|undefined {
-  return hasClosedKeys ? h('option', {disabled: true}, say('desk_root_keys')) : undefined;
+  return hasClosedKeys ? h('option', {disabled: true}, translate('desk_root_keys')) : undefined;
 }
 
 /// Requests a signature over `message` from the local console.

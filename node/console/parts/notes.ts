@@ -1,6 +1,6 @@
 // Office notes and photographs attached to a certificate or a key. They are stored on the participant's own node, and
 // not on the ledger.
-import {moment, say} from '../words/words';
+import {moment, translate} from '../words/words';
 
 import {append, Child, h, replace} from './dom';
 import {Ledger} from './ledger';
@@ -45,7 +45,7 @@ export async function namesOf(ledger: Ledger, publicKeys: string[]): Promise<Map
 /// Returns the photograph as a base64 JPEG, reducing its size and quality until it fits `pictureBytesMax`.
 async function shrink(file: File): Promise<string> {
   const picture = await createImageBitmap(file).catch(() => {
-    throw new Error(say('notes_no_picture', {name: file.name}));
+    throw new Error(translate('notes_no_picture', {name: file.name}));
   });
   for (let side = pictureSideMax;; side *= 0.7) {
     const scale = Math.min(1, side / Math.max(picture.width, picture.height));
@@ -62,7 +62,7 @@ async function show(picture: string): Promise<HTMLCanvasElement> {
   const bytes = Uint8Array.from(atob(picture), (one) => one.charCodeAt(0));
   const drawn = await createImageBitmap(new Blob([bytes], {type: 'image/jpeg'}));
   const canvas =
-      h('canvas', {width: drawn.width, height: drawn.height, role: 'img', 'aria-label': say('notes_picture')});
+      h('canvas', {width: drawn.width, height: drawn.height, role: 'img', 'aria-label': translate('notes_picture')});
   canvas.getContext('2d')?.drawImage(drawn, 0, 0);
   return canvas;
 }
@@ -79,18 +79,18 @@ class NotesSection {
     const names = await namesOf(this.ledger, notes.map((note) => note.public_key));
     const pictures = await Promise.all(notes.map(({picture}) => picture ? show(picture) : null));
     replace(
-        this.element, h('h2', {}, say('notes_title')), h('p', {class: 'help'}, say('notes_help')),
+        this.element, h('h2', {}, translate('notes_title')), h('p', {class: 'help'}, translate('notes_help')),
         h('ul', {class: 'notes'}, notes.map((note, at) => this.line(note, names, pictures[at]))), this.form,
         this.problem);
     replace(
         this.form,
-        h('button', {type: 'button', class: 'quiet noprint', click: () => this.write()}, say('notes_write')));
+        h('button', {type: 'button', class: 'quiet noprint', click: () => this.write()}, translate('notes_write')));
   }
 
   /// Opens the form for a new note. The form exists only while the user writes, because a page with a form gets no live
   /// updates.
   private write(): void {
-    const text = h('textarea', {rows: 3, 'aria-label': say('notes_text')});
+    const text = h('textarea', {rows: 3, 'aria-label': translate('notes_text')});
     const chosen = h('small');
     const file: HTMLInputElement =
         h('input',
@@ -109,8 +109,8 @@ class NotesSection {
           }
         },
           h('p', {}, text),
-          h('p', {class: 'buttons'}, h('button', {type: 'submit'}, say('notes_keep')), file,
-            h('label', {for: 'note-picture', class: 'button quiet'}, say('notes_picture_add')), chosen)));
+          h('p', {class: 'buttons'}, h('button', {type: 'submit'}, translate('notes_keep')), file,
+            h('label', {for: 'note-picture', class: 'button quiet'}, translate('notes_picture_add')), chosen)));
       text.focus();
   }
 
@@ -118,7 +118,7 @@ class NotesSection {
       const remove = () => this.do(() => this.post({remove: id}));
       return h(
           'li', {}, h('small', {}, moment(at), ' · ', names.get(key) ?? ''), h('p', {}, text), picture,
-          h('button', {type: 'button', class: 'quiet noprint', click: remove}, say('remove')));
+          h('button', {type: 'button', class: 'quiet noprint', click: remove}, translate('remove')));
   }
 
   private async post(note: Record<string, string|number>): Promise<void> {

@@ -1,6 +1,6 @@
 // The name of the officer who signs printed documents by hand. The browser stores it per key, and prints it below the
 // signature line.
-import {say} from '../words/words';
+import {translate} from '../words/words';
 
 import {h} from './dom';
 import {Ledger, Row} from './ledger';
@@ -26,5 +26,5 @@ export function officerField(ledger: Ledger, ...papers: HTMLElement[]): HTMLElem
       place.textContent = input.value.trim();
   };
   const input = h('input', {name: 'officer', autocomplete: 'name', value: officerName(ledger), input: show});
-  return h('p', {class: 'asked noprint'}, h('label', {}, h('span', {}, say('officer')), input));
+  return h('p', {class: 'asked noprint'}, h('label', {}, h('span', {}, translate('officer')), input));
 }

@@ -1,6 +1,6 @@
 // Checks the signed envelope in a printed certificate's QR code, either against the ledger or offline.
 import {Fields, Json, Schema} from '../proof/wire';
-import {day, moment, say, sayParticipant} from '../words/words';
+import {day, moment, participantName, translate} from '../words/words';
 
 import {nowMs} from './clock';
 import {Child, h} from './dom';
@@ -18,13 +18,13 @@ export interface QrCheckResult {
   below: Child[];
 }
 
-const unreadable = () => ({asksWeight: true, below: [h('p', {class: 'doubt'}, say('code_unreadable'))]});
+const unreadable = () => ({asksWeight: true, below: [h('p', {class: 'doubt'}, translate('code_unreadable'))]});
 
 /// Renders the signed values that the printed certificate must match. `known` maps participant codes to names.
 function signedValues(schema: Schema, payload: QrPayload, event: Fields, known: Map<string, string>): HTMLElement {
   const who = known.get(payload.participant) ?? payload.participant;
   return h(
-      'section', {}, h('h2', {}, say('seal_title')), h('p', {}, say('seal_text', {who})),
+      'section', {}, h('h2', {}, translate('seal_title')), h('p', {}, translate('seal_text', {who})),
       eventTable(schema, payload.kind, event, known));
 }
 
@@ -36,9 +36,10 @@ function verifyPayload(
     const payload = decodeQrPayload(schema, encodedEnvelope);
     const {network} = cache;
     if (payload.chainId !== cache.chainId)
-      return verdictByName(schema, 'forged', {text: say('code_network', {network})});
+      return verdictByName(schema, 'forged', {text: translate('code_network', {network})});
     const other = String(payload.event['number']);
-    return other === number ? payload : verdictByName(schema, 'forged', {text: say('code_other', {number: other})});
+    return other === number ? payload :
+                              verdictByName(schema, 'forged', {text: translate('code_other', {number: other})});
   } catch (error) {
     return error instanceof BadSignature ? verdictByName(schema, 'forged') : undefined;
   }
@@ -75,11 +76,11 @@ export async function checkQrCode(
   if (!('event' in payload)) return {verdict: payload, below: []};
   // Skip the lookup if the node is out of date ("unknown"), because it would not have the envelope either.
   if (checked['genuine'] !== 'unknown' && await ledger.envelopeOutcome(payload.envelopeId) !== 'final')
-    return {verdict: verdictByName(schema, 'forged', {text: say('code_not_taken')}), below: []};
+    return {verdict: verdictByName(schema, 'forged', {text: translate('code_not_taken')}), below: []};
   const receipt = payload.kind.name === 'receipt.confirm';
   if (receipt || !checked['corrected']) return {receipt, below: [signedValues(schema, payload, payload.event, known)]};
   const {event, whole} = await corrected(ledger, schema, payload);
-  const since = h('p', {class: 'doubt'}, say('code_corrected', {day: day(checked['corrected'])}));
+  const since = h('p', {class: 'doubt'}, translate('code_corrected', {day: day(checked['corrected'])}));
   return {asksWeight: !whole, below: [since, signedValues(schema, payload, event, known)]};
 }
 
@@ -87,21 +88,21 @@ export async function checkQrCode(
 export function checkQrCodeOffline(
     cache: OfflineCache|undefined, number: string, encodedEnvelope: string): HTMLElement {
   const warning = (why: string) => h('div', {class: 'verdict grey', role: 'alert'}, why);
-  if (!cache?.schema.verdicts) return warning(say('code_first_visit'));
-  if (!encodedEnvelope) return warning(say('code_number_alone'));
+  if (!cache?.schema.verdicts) return warning(translate('code_first_visit'));
+  if (!encodedEnvelope) return warning(translate('code_number_alone'));
   const {schema} = cache;
   const payload = verifyPayload(schema, number, encodedEnvelope, cache);
-  if (!payload) return warning(say('code_unreadable'));
+  if (!payload) return warning(translate('code_unreadable'));
   if (!('event' in payload)) return showVerdict(payload);
   const time = moment(cache.time);
   const key = cache.keys.find(
       ({publicKey, participant}) => publicKey === payload.publicKey && participant === payload.participant);
-  if (!key) return warning(say('code_key_unknown', {time}));
-  const known = new Map(cache.roll.map(([code, name]) => [code, sayParticipant(code, name)]));
+  if (!key) return warning(translate('code_key_unknown', {time}));
+  const known = new Map(cache.roll.map(([code, name]) => [code, participantName(code, name)]));
   const who = known.get(key.participant) ?? key.participant;
   // A stolen key can sign with any date, so a revoked key is rejected regardless of the issue date.
   if (key.until && (key.revoked || String(payload.event['issue_date']) >= key.until))
-    return warning(say('code_key_ended', {who, day: day(key.until)}));
+    return warning(translate('code_key_ended', {who, day: day(key.until)}));
   const today = cache.replays ? cache.time : new Date(nowMs()).toISOString();
   const until = String(payload.event['expiry_date'] ?? '');
   const expired = until !== '' && until < today.slice(0, 10);
@@ -109,6 +110,6 @@ export function checkQrCodeOffline(
       'div', {},
       showVerdict(
           verdictByName(schema, expired ? 'expired' : 'signed', {who, day: day(until)}),
-          h('p', {}, say(expired ? 'code_left_in_time' : 'code_signed_text', {time}))),
+          h('p', {}, translate(expired ? 'code_left_in_time' : 'code_signed_text', {time}))),
       signedValues(schema, payload, payload.event, known));
 }

@@ -1,7 +1,7 @@
 // Upload of an office's register (spreadsheet). The node or the local console parses it like `kimberlite import`, and
 // the user resolves any ambiguities. Each row is dry-run and shown before anything is signed.
 import {EventKind} from '../proof/wire';
-import {amount, count, say, sayAction, sayKnown} from '../words/words';
+import {actionLabel, amount, count, translate, translateMessage} from '../words/words';
 
 import {append, h, replace} from './dom';
 import {Ledger} from './ledger';
@@ -59,7 +59,7 @@ class RegisterImport {
     const reader = ++this.begun;
     const isLast = () => reader === this.begun;
     try {
-      showProgress(this.rows, say('register_reading'));
+      showProgress(this.rows, translate('register_reading'));
       const reading = await this.register.read(this.request);
       const {events, messages} = await this.ledger.schema();
       if (!isLast()) return;
@@ -68,7 +68,8 @@ class RegisterImport {
       this.showFile(reading, kind);
       if (reading.register && this.showColumns(reading.register, fields, columnsShown)) return replace(this.rows);
       const {lines} = reading;
-      const onProgress = showProgress(this.rows, say('register_judging', {count: count(lines.length)}), lines.length);
+      const onProgress =
+          showProgress(this.rows, translate('register_judging', {count: count(lines.length)}), lines.length);
       const rows = await dryRunRows(this.ledger, lines, onProgress);
       if (!isLast()) return;
       this.showRows(reading, rows);
@@ -89,14 +90,14 @@ class RegisterImport {
   private showFile({sheet, sheets}: Reading, kind: EventKind|undefined): void {
     const choice: HTMLSelectElement =
         h('select', {
-          'aria-label': say('register_sheet'),
+          'aria-label': translate('register_sheet'),
           change: () => this.correct([{part: 'sheet', name: '', value: choice.value}])
         },
           sheets.map((name) => h('option', {value: name, selected: name === sheet}, name)));
     replace(
         this.place,
         h('p', {class: 'lead'}, this.register.name, sheets.length > 1 ? [' · ', choice] : '',
-          kind ? ` · ${sayAction(kind.name, kind.help)}` : ''),
+          kind ? ` · ${actionLabel(kind.name, kind.help)}` : ''),
         this.rows);
   }
 
@@ -118,18 +119,19 @@ class RegisterImport {
     const progress = h('div');
     const sign = async () => {
       replace(this.place, this.rows);  // removes the correction controls
-      const onProgress = showProgress(progress, say('register_signing'), open.length);
+      const onProgress = showProgress(progress, translate('register_signing'), open.length);
       await signRows(this.ledger, open, onProgress).finally(() => replace(progress));
       this.showSigned(rows, open);
     };
     replace(
         this.rows, register ? totalsOf(register) : null, notices.map((notice) => h('p', {class: 'help'}, notice)),
         register ? leftOut(register) : null,
-        known > 0 ? h('p', {}, say('register_known', {count: count(known)})) : null, this.faults(rows), rowTable(rows));
+        known > 0 ? h('p', {}, translate('register_known', {count: count(known)})) : null, this.faults(rows),
+        rowTable(rows));
     if (open.length === 0) return;
     append(this.rows, [
-      h('h3', {}, say('preview')), sumOf(open), h('p', {class: 'help'}, say('preview_text')), progress,
-      workButton({}, say('register_sign', {count: open.length}), sign)
+      h('h3', {}, translate('preview')), sumOf(open), h('p', {class: 'help'}, translate('preview_text')), progress,
+      workButton({}, translate('register_sign', {count: open.length}), sign)
     ]);
   }
 
@@ -137,7 +139,8 @@ class RegisterImport {
     const taken = signed.filter(({onLedger}) => onLedger);
     const refused = signed.filter(({fault}) => fault);
     const done =
-        h('p', {class: 'verdict good'}, say('sent'), ' ', say('register_signed', {count: count(taken.length)}));
+        h('p', {class: 'verdict good'}, translate('sent'), ' ',
+          translate('register_signed', {count: count(taken.length)}));
     replace(
         this.place, taken.length > 0 ? [done, linksOf(taken)] : null, this.faults(rows),
         refused.length > 0 ? rowTable(refused) : null);
@@ -149,17 +152,19 @@ class RegisterImport {
     if (problems.length === 0) return null;
     const saveProblems = async () => save(await this.register.problems(this.request, problems));
     return h(
-        'p', {class: 'buttons'}, h('span', {class: 'fault'}, say('register_faults', {count: count(problems.length)})),
-        workButton({class: 'quiet'}, say('register_correct'), saveProblems));
+        'p', {class: 'buttons'},
+        h('span', {class: 'fault'}, translate('register_faults', {count: count(problems.length)})),
+        workButton({class: 'quiet'}, translate('register_correct'), saveProblems));
   }
 }
 
 /// Renders the file's totals, for comparison with the office's register.
 function totalsOf({totals}: RegisterReading): HTMLElement {
   const amounts = ['carats', 'usd'].map((name) => [name, amount(Number(totals[name] ?? 0) * 100)]);
-  const found = say('register_found', {...Object.fromEntries(amounts), count: count(totals['certificates'])});
+  const found = translate('register_found', {...Object.fromEntries(amounts), count: count(totals['certificates'])});
   return h(
-      'p', {class: 'lead'}, found, ' ', totals['agrees'] ? h('span', {class: 'checked'}, say('register_agrees')) : '');
+      'p', {class: 'lead'}, found, ' ',
+      totals['agrees'] ? h('span', {class: 'checked'}, translate('register_agrees')) : '');
 }
 
 /// Lists the rows that the parser skipped, grouped by reason.
@@ -168,10 +173,10 @@ function leftOut({left_out: all}: RegisterReading): HTMLElement|null {
   for (const {line, why} of all) (lines[why] ??= []).push(line);
   if (all.length === 0) return null;
   return h(
-      'details', {}, h('summary', {}, say('register_left_out', {count: count(all.length)})),
+      'details', {}, h('summary', {}, translate('register_left_out', {count: count(all.length)})),
       h('ul', {},
         Object.entries(lines).map(
-            ([why, those]) => h('li', {}, `${sayKnown('left', why, why)}: ${those.join(', ')}`))));
+            ([why, those]) => h('li', {}, `${translateMessage('left', why, why)}: ${those.join(', ')}`))));
 }
 
 /// Renders the area where the user selects or drops a register.
@@ -182,7 +187,7 @@ export function registerUpload(ledger: Ledger): HTMLElement {
     const file = files?.[0];
     if (!file) return;
     notice.hidden = files.length < 2;
-    replace(notice, say('register_one', {name: file.name}));
+    replace(notice, translate('register_one', {name: file.name}));
     try {
       const participants = await ledger.ask('participants');
       const roll = new Map(participants.map(({code, name}) => [String(code), String(name)]));
@@ -209,9 +214,9 @@ export function registerUpload(ledger: Ledger): HTMLElement {
     }
   });
   append(section, [
-    h('h2', {}, say('register_title')), h('p', {}, say('register_text')),
-    h('p', {class: 'buttons'}, input, h('label', {for: 'register', class: 'button quiet'}, say('register_open')),
-      workButton({class: 'quiet'}, say('register_empty'), async () => save(await emptyRegister(ledger)))),
+    h('h2', {}, translate('register_title')), h('p', {}, translate('register_text')),
+    h('p', {class: 'buttons'}, input, h('label', {for: 'register', class: 'button quiet'}, translate('register_open')),
+      workButton({class: 'quiet'}, translate('register_empty'), async () => save(await emptyRegister(ledger)))),
     notice, place
   ]);
     return section;

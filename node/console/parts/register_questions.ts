@@ -1,6 +1,6 @@
 // The controls with which the user answers the register parser's questions and corrects its column mapping.
 import {Field, Fields} from '../proof/wire';
-import {say, sayKnown, sayName} from '../words/words';
+import {translate, translateMessage, translateName} from '../words/words';
 
 import {h} from './dom';
 import {storedDefault} from './register_corrections';
@@ -12,7 +12,8 @@ export type FieldsByName = Map<string, Field>;
 /// The parser's marker for a column whose meaning the user has yet to choose.
 const open = '?';
 
-const nameOf = (choice: string) => choice ? sayKnown('choice', choice, sayName(choice)) : say('register_unread');
+const nameOf = (choice: string) =>
+    choice ? translateMessage('choice', choice, translateName(choice)) : translate('register_unread');
 
 /// An input control. read() returns undefined while it is empty.
 interface Control {
@@ -63,7 +64,7 @@ function questionOf(
     {part, name, why, values, text, choices, must}: Question, fields: FieldsByName, participants: string[]): Asked {
   const {field = ''} = values;
   const control = choices.length > 0 ? pickList(choices, must) : valueControl(fields.get(field), participants, must);
-  return asked(part, name, sayKnown('why', why, text, {...values, name, field: sayName(field)}), control);
+  return asked(part, name, translateMessage('why', why, text, {...values, name, field: translateName(field)}), control);
 }
 
 /// Returns the fields that have no column, except those with a default and those that an open question offers as a
@@ -92,7 +93,7 @@ export function questionForm(
     ...questions.map((question) => questionOf(question, fields, participants)),
     ...needed.map(
         (name) => asked(
-            'default', name, say('register_missing', {field: sayName(name)}),
+            'default', name, translate('register_missing', {field: translateName(name)}),
             valueControl(fields.get(name), participants, true, storedDefault(name))))
   ];
   if (all.length === 0) return null;
@@ -101,8 +102,8 @@ export function questionForm(
     done(all.flatMap((one) => one.answers()));
   };
   return h(
-      'form', {submit, class: 'asked'}, h('h3', {}, say('register_asks')), all.map(({element}) => element),
-      h('button', {type: 'submit'}, say('go_on')));
+      'form', {submit, class: 'asked'}, h('h3', {}, translate('register_asks')), all.map(({element}) => element),
+      h('button', {type: 'submit'}, translate('go_on')));
 }
 
 /// Renders the editable column mapping, with an example per column, and the default values. `shown` expands the
@@ -125,7 +126,7 @@ export function columnMapping(
   };
   const defaultRow = ([name, value]: [string, string]) => {
     const {element, answers} =
-        asked('default', name, sayName(name), valueControl(fields.get(name), participants, false, value));
+        asked('default', name, translateName(name), valueControl(fields.get(name), participants, false, value));
     element.addEventListener('change', () => done(answers()));
     return element;
   };
@@ -135,7 +136,7 @@ export function columnMapping(
   };
   const unread = columns.filter(({field}) => field === '').map(({name}) => name);
   return h(
-      'details', {open: shown}, h('summary', {}, say('register_read')), h('table', {}, columns.map(columnRow)),
-      h('div', {class: 'asked'}, h('h3', {}, say('register_defaults')), Object.entries(defaults).map(defaultRow)),
-      unread.length > 0 ? h('p', {class: 'help'}, say('register_unread'), ': ', unread.join(', ')) : null);
+      'details', {open: shown}, h('summary', {}, translate('register_read')), h('table', {}, columns.map(columnRow)),
+      h('div', {class: 'asked'}, h('h3', {}, translate('register_defaults')), Object.entries(defaults).map(defaultRow)),
+      unread.length > 0 ? h('p', {class: 'help'}, translate('register_unread'), ': ', unread.join(', ')) : null);
 }

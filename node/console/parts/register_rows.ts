@@ -1,6 +1,6 @@
 // Completes and dry-runs the rows of a register, and renders them for review.
 import {Fields, hundredths} from '../proof/wire';
-import {amount, count, day, say, sayName} from '../words/words';
+import {amount, count, day, translate, translateName} from '../words/words';
 
 import {batches, forEachConcurrently} from './batches';
 import {certificateLink, papersLink} from './certificate_link';
@@ -34,7 +34,7 @@ export async function dryRunRows(ledger: Ledger, lines: Line[], onProgress: (don
     return {
       line,
       event,
-      fault: refusalMessage(fault) || (isOthers ? say('register_actor', {who: actor}) : ''),
+      fault: refusalMessage(fault) || (isOthers ? translate('register_actor', {who: actor}) : ''),
       field: fault?.field ?? '',
       warnings: [],
       onLedger: false
@@ -68,11 +68,11 @@ export function sumOf(rows: Row[]): HTMLElement {
   const days = rows.map(({event}) => String(event['issue_date'] ?? '')).filter(Boolean).sort();
   const parcels = rows.reduce((all, {event}) => all + Number(event['parcels'] ?? 0), 0);
   const parts: [string, string][] = [
-    [say('register_certificates'), count(rows.length)],
-    [say('carats'), amount(Number(sum(rows, 'carats')))],
-    [say('usd'), amount(Number(sum(rows, 'usd')))],
-    [say('parcels'), count(parcels)],
-    [say('register_days'), [...new Set([days[0], days[days.length - 1]])].map((one) => day(one)).join(' – ')],
+    [translate('register_certificates'), count(rows.length)],
+    [translate('carats'), amount(Number(sum(rows, 'carats')))],
+    [translate('usd'), amount(Number(sum(rows, 'usd')))],
+    [translate('parcels'), count(parcels)],
+    [translate('register_days'), [...new Set([days[0], days[days.length - 1]])].map((one) => day(one)).join(' – ')],
   ];
   return h('dl', {class: 'sums'}, parts.map(([name, value]) => h('div', {}, h('dt', {}, name), h('dd', {}, value))));
 }
@@ -98,8 +98,8 @@ function cellsOf({event}: Row): HTMLElement[] {
 
 function rowOf(row: Row): HTMLElement[] {
   const {fault, warnings, onLedger, line} = row;
-  const notes = fault ? [h('p', {class: 'fault'}, say('register_line', {line}), ' ', h('bdi', {}, fault))] :
-      onLedger        ? [h('p', {class: 'help'}, say('register_on_ledger'))] :
+  const notes = fault ? [h('p', {class: 'fault'}, translate('register_line', {line}), ' ', h('bdi', {}, fault))] :
+      onLedger        ? [h('p', {class: 'help'}, translate('register_on_ledger'))] :
                         warnings.map((warning) => h('p', {class: 'doubt'}, warning));
   const cells = cellsOf(row);
   const note = notes.length > 0 ? [h('tr', {class: 'note'}, h('td', {colspan: cells.length}, notes))] : [];
@@ -111,8 +111,8 @@ export function rowTable(rows: Row[]): HTMLElement {
   const sorted = [...rows].sort((one, other) => rankOf(one) - rankOf(other));
   const body = h('tbody', {}, sorted.slice(0, shownMax).map(rowOf));
   const names = [
-    sayName('number'), sayName('importer'), say('carats'), say('usd'), say('a_carat'), sayName('issue_date'),
-    sayName('expiry_date')
+    translateName('number'), translateName('importer'), translate('carats'), translate('usd'), translate('a_carat'),
+    translateName('issue_date'), translateName('expiry_date')
   ];
   const all =
       h('button', {
@@ -123,9 +123,9 @@ export function rowTable(rows: Row[]): HTMLElement {
           all.remove();
         }
       },
-        say('register_all', {count: count(rows.length)}));
+        translate('register_all', {count: count(rows.length)}));
   return h(
-      'div', {class: 'rows', tabindex: 0, role: 'region', 'aria-label': say('register_title')},
+      'div', {class: 'rows', tabindex: 0, role: 'region', 'aria-label': translate('register_title')},
       h('table', {class: 'wide'},
         h('thead', {},
           h('tr', {}, names.map((name, at) => h('th', {scope: 'col', class: at > 1 && at < 5 ? 'number' : ''}, name)))),
@@ -142,6 +142,6 @@ export function linksOf(rows: Row[]): HTMLElement {
       'div', {}, h('p', {}, papersLink(rows.map(({event}) => String(event['number'])))),
       h('p', {}, links(rows.slice(0, shownMax))),
       more.length > 0 ?
-          h('details', {}, h('summary', {}, say('register_all', {count: count(rows.length)})), links(more)) :
+          h('details', {}, h('summary', {}, translate('register_all', {count: count(rows.length)})), links(more)) :
           null);
 }

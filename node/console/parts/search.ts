@@ -1,6 +1,6 @@
 // Certificate search: the search box on every page, and the filter by country, state and month. Results have URLs that
 // can be bookmarked.
-import {say, sayName, sayParticipant} from '../words/words';
+import {participantName, translate, translateName} from '../words/words';
 
 import {h} from './dom';
 import {Ledger, Query, tablePage} from './ledger';
@@ -14,9 +14,13 @@ async function find(ledger: Ledger, text: string): Promise<void> {
 }
 
 export function searchBox(ledger: Ledger): HTMLElement {
-  const input =
-      h('input',
-        {type: 'search', name: 'text', required: true, 'aria-label': say('find_what'), placeholder: say('find_what')});
+  const input = h('input', {
+    type: 'search',
+    name: 'text',
+    required: true,
+    'aria-label': translate('find_what'),
+    placeholder: translate('find_what')
+  });
   return h(
       'form', {
         role: 'search',
@@ -25,7 +29,7 @@ export function searchBox(ledger: Ledger): HTMLElement {
           void find(ledger, input.value.trim());
         }
       },
-      input, h('button', {type: 'submit', class: 'quiet'}, say('find')));
+      input, h('button', {type: 'submit', class: 'quiet'}, translate('find')));
 }
 
 /// Returns the first and last date of a month such as "2026-12".
@@ -40,13 +44,13 @@ export async function certificateFilter(ledger: Ledger, current: Query): Promise
   const [schema, participants] = await Promise.all([ledger.schema(), ledger.ask('participants')]);
   const states = schema.messages['CertificateRecord']?.find(({json}) => json === 'state')?.choices ?? [];
   const choice = (name: string, values: [string, string][]) =>
-      h('label', {}, sayName(name),
-        h('select', {name}, h('option', {value: ''}, say('find_all')),
+      h('label', {}, translateName(name),
+        h('select', {name}, h('option', {value: ''}, translate('find_all')),
           values.map(([value, text]) => h('option', {value, selected: current[name] === value}, text))));
   const parties = participants.map(
-      (row): [string, string] => [String(row['code']), sayParticipant(String(row['code']), String(row['name']))]);
-  const form = h(
-      'form', {
+      (row): [string, string] => [String(row['code']), participantName(String(row['code']), String(row['name']))]);
+  const form =
+      h('form', {
         class: 'filter noprint',
         change: () => {
           const {month, ...chosen} = Object.fromEntries([...new FormData(form)].filter(([, value]) => value !== ''));
@@ -55,11 +59,12 @@ export async function certificateFilter(ledger: Ledger, current: Query): Promise
           navigate(tablePage('parcels', {...chosen as Query, ...days, order: '-issued'}));
         }
       },
-      choice('exporter', parties), choice('importer', parties),
-      choice(
-          'state',
-          states.map((state) => String(Array.isArray(state) ? state[1] : state)).map((name) => [name, sayName(name)])),
-      h('label', {}, say('find_month'),
-        h('input', {type: 'month', name: 'month', value: String(current['issued.from'] ?? '').slice(0, 7)})));
+        choice('exporter', parties), choice('importer', parties),
+        choice(
+            'state',
+            states.map((state) => String(Array.isArray(state) ? state[1] : state))
+                .map((name) => [name, translateName(name)])),
+        h('label', {}, translate('find_month'),
+          h('input', {type: 'month', name: 'month', value: String(current['issued.from'] ?? '').slice(0, 7)})));
   return form;
 }

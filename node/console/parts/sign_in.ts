@@ -6,7 +6,7 @@ import {callKeySession, onKeyClosed} from '../keys/key_session_client';
 import {dropOldSessions, KeyStore, passphraseCharactersMin, SavedKey} from '../keys/key_store';
 import {canSign, Holder, Key, KeyPair, supportsEd25519} from '../keys/keys';
 import {hasSignInMarker} from '../keys/sign_in_marker';
-import {say, Text} from '../words/words';
+import {TextKey, translate} from '../words/words';
 
 import {Child, h, replace} from './dom';
 import {Ledger} from './ledger';
@@ -20,8 +20,8 @@ function nameOf({party, holder}: Holder): string {
 /// Returns the key's owner according to the ledger. Throws if the key is unknown or revoked.
 async function holderOf(ledger: Ledger, publicKey: string): Promise<Holder> {
   const record = await ledger.record(`key/${publicKey}`);
-  if (!record) throw new Error(say('key_unknown'));
-  if (record['revoked']) throw new Error(say('key_revoked'));
+  if (!record) throw new Error(translate('key_unknown'));
+  if (record['revoked']) throw new Error(translate('key_revoked'));
   return {
     party: String(record['party']),
     holder: String(record['holder'] ?? ''),
@@ -52,38 +52,40 @@ function passphraseInput(id: string): HTMLInputElement {
   return h('input', {type: 'password', id, autocomplete: 'off', required: true});
 }
 
-function labelled(text: Text, input: HTMLElement): HTMLElement {
-  return h('label', {}, say(text), ' ', input);
+function labelled(text: TextKey, input: HTMLElement): HTMLElement {
+  return h('label', {}, translate(text), ' ', input);
 }
 
 function saveKeyForm(store: KeyStore, key: Key): HTMLElement {
   const [first, again] = [passphraseInput('passphrase'), passphraseInput('passphrase-again')];
   const keep = async () => {
     if (first.value.length < passphraseCharactersMin)
-      throw new Error(say('passphrase_short', {count: passphraseCharactersMin}));
-    if (first.value !== again.value) throw new Error(say('passphrase_differs'));
+      throw new Error(translate('passphrase_short', {count: passphraseCharactersMin}));
+    if (first.value !== again.value) throw new Error(translate('passphrase_differs'));
     await store.save(key, first.value);
   };
   const inputs = [labelled('passphrase', first), labelled('passphrase_again', again)];
-  const form = passphraseForm(say('key_keep'), inputs, keep);
-  return h('details', {}, h('summary', {}, say('key_keep')), h('p', {class: 'help'}, say('key_keep_help')), form);
+  const form = passphraseForm(translate('key_keep'), inputs, keep);
+  return h(
+      'details', {}, h('summary', {}, translate('key_keep')), h('p', {class: 'help'}, translate('key_keep_help')),
+      form);
 }
 
 /// Renders the button that signs in with a key file, and prompts for the file's passphrase if needed.
-function keyFileControls(ledger: Ledger, store: KeyStore, text: Text): HTMLElement {
+function keyFileControls(ledger: Ledger, store: KeyStore, text: TextKey): HTMLElement {
   const problem = h('p', {class: 'fault', role: 'alert'});
   const open = async (pair: KeyPair) => store.signIn(await holderOf(ledger, pair.publicKey), pair);
   const askPassphrase = (name: string, locked: Locked) => {
     const passphrase = passphraseInput('file-passphrase');
     const unlock = async () => {
       const pair = await unlockKeyFile(locked, passphrase.value);
-      if (!pair) throw new Error(say('file_passphrase_wrong'));
+      if (!pair) throw new Error(translate('file_passphrase_wrong'));
       await open(pair);
     };
-    const label = h('label', {}, say('file_passphrase', {name}), ' ', passphrase);
+    const label = h('label', {}, translate('file_passphrase', {name}), ' ', passphrase);
     if (place.parentElement)
       replace(
-          place.parentElement, passphraseForm(say('key_unlock'), [label], unlock),
+          place.parentElement, passphraseForm(translate('key_unlock'), [label], unlock),
           keyFileControls(ledger, store, 'key_file'));
     passphrase.focus();
   };
@@ -104,8 +106,8 @@ function keyFileControls(ledger: Ledger, store: KeyStore, text: Text): HTMLEleme
             (error: unknown) => replace(problem, error instanceof Error ? error.message : String(error)));
     }
   });
-  const attributes = { for: input.id, class: 'button quiet', title: say('key_help') };
-  const place = h('div', {}, input, h('label', attributes, say(text)), problem);
+  const attributes = { for: input.id, class: 'button quiet', title: translate('key_help') };
+  const place = h('div', {}, input, h('label', attributes, translate(text)), problem);
   return place;
 }
 
@@ -116,14 +118,14 @@ function unlockForm(ledger: Ledger, store: KeyStore, saved: SavedKey[]): Child {
   const chosen = () => saved[Number(choice.value)] as SavedKey;
   const unlock = async () => {
     const pair = await store.unlock(chosen(), passphrase.value);
-    if (!pair) throw new Error(say('passphrase_wrong'));
+    if (!pair) throw new Error(translate('passphrase_wrong'));
     await store.signIn(await holderOf(ledger, pair.publicKey), pair);
   };
   const forget = () => void store.forget(chosen()).then(redraw);
   const inputs = [labelled('key_whose', choice), labelled('passphrase', passphrase)];
   return [
-    passphraseForm(say('key_unlock'), inputs, unlock),
-    h('button', {type: 'button', class: 'quiet', click: forget}, say('key_forget'))
+    passphraseForm(translate('key_unlock'), inputs, unlock),
+    h('button', {type: 'button', class: 'quiet', click: forget}, translate('key_forget'))
   ];
 }
 
@@ -158,16 +160,17 @@ setInterval(() => void checkStillSignedIn(), expiryCheckIntervalMs);
 
 function signedInControls(ledger: Ledger, store: KeyStore, key: Key, saved: boolean, old: boolean): HTMLElement {
   return h(
-      'div', {class: 'key'}, say('key_yours', {who: nameOf(key)}), ' ',
-      h('button', {type: 'button', class: 'quiet', click: () => void store.signOut()}, say('key_close')),
-      h('small', {}, say('key_shared')),
-      old ? [h('p', {class: 'doubt', role: 'status'}, say('key_old')), keyFileControls(ledger, store, 'key_file')] :
-            null,
+      'div', {class: 'key'}, translate('key_yours', {who: nameOf(key)}), ' ',
+      h('button', {type: 'button', class: 'quiet', click: () => void store.signOut()}, translate('key_close')),
+      h('small', {}, translate('key_shared')),
+      old ?
+          [h('p', {class: 'doubt', role: 'status'}, translate('key_old')), keyFileControls(ledger, store, 'key_file')] :
+          null,
       old || saved ? null : saveKeyForm(store, key));
 }
 
 function signedOutControls(ledger: Ledger, store: KeyStore, saved: SavedKey[], ended: boolean): HTMLElement {
-  const notice = h('p', {class: 'doubt', role: 'status'}, say('key_ended', {minutes: idleMinutesMax}));
+  const notice = h('p', {class: 'doubt', role: 'status'}, translate('key_ended', {minutes: idleMinutesMax}));
   return h(
       'div', {class: 'key'}, ended ? notice : null, saved.length > 0 ? unlockForm(ledger, store, saved) : null,
       keyFileControls(ledger, store, saved.length > 0 ? 'key_file' : 'key_open'));
@@ -194,7 +197,7 @@ async function localConsoleControls(ledger: Ledger): Promise<{key: Key | undefin
       h('option', {value: '', selected: !chosen}, '…'),
       keys.map((one) => h('option', {value: one.public_key, selected: one === chosen}, name(one))), closedKeysOption());
   const place = h('div', {class: 'key'}, h('label', {for: 'desk-key'
-                  }, say('desk_key')), choice, problem);
+                  }, translate('desk_key')), choice, problem);
   if (!chosen) return {key: undefined, place};
   const {public_key: publicKey} = chosen;
   const holder = await holderOf(ledger, publicKey).catch((error: unknown) => (showError(error), undefined));
@@ -205,9 +208,9 @@ async function localConsoleControls(ledger: Ledger): Promise<{key: Key | undefin
 /// Returns the signed-in key, if any, and the matching controls for the page header.
 export async function signInControls(ledger: Ledger): Promise<{key: Key | undefined, place: HTMLElement}> {
   if (isLocalConsole()) return localConsoleControls(ledger);
-  if (!canSign()) return {key: undefined, place: h('div', {class: 'key'}, h('small', {}, say('key_insecure')))};
+  if (!canSign()) return {key: undefined, place: h('div', {class: 'key'}, h('small', {}, translate('key_insecure')))};
   if (!await supportsEd25519())
-    return {key: undefined, place: h('div', {class: 'key'}, h('small', {}, say('key_browser')))};
+    return {key: undefined, place: h('div', {class: 'key'}, h('small', {}, translate('key_browser')))};
   const {chain_id: chainId} = ledger.status;
   const store = new KeyStore(chainId);
   // Ignore storage errors: some browsers, for example in private windows, store nothing.

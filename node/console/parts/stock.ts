@@ -1,5 +1,5 @@
 // Lists an office's stock that is available for re-export, oldest first, so that the user can pick sources.
-import {amount, count, day, say, sayName} from '../words/words';
+import {amount, count, day, translate, translateName} from '../words/words';
 
 import {h, replace} from './dom';
 import {Ledger, Row, tablePage} from './ledger';
@@ -24,31 +24,32 @@ export function stockTable(ledger: Ledger, take: (source: string, carats: string
             button.disabled = true;
           }
         },
-          say('stock_take'));
+          translate('stock_take'));
     return h(
         'tr', {}, h('td', {class: 'whole'}, source), h('td', {}, String(row['partner'] ?? '')),
         h('td', {class: 'whole'}, day(row['since'])), h('td', {class: 'number'}, amount(left)), h('td', {}, button));
   };
   const names = ['source', 'partner', 'since', 'left_centicarats'];
-  const summary = h('summary', {}, say('stock_title'));
+  const summary = h('summary', {}, translate('stock_title'));
   void stockOf(ledger)
       .then((stock) => {
-        replace(summary, say('stock_title'), ' ', h('span', {class: 'count'}, count(stock.length)));
+        replace(summary, translate('stock_title'), ' ', h('span', {class: 'count'}, count(stock.length)));
         replace(rows, stock.map(line));
       })
       .catch(() => undefined);  // the user can still type source numbers
   return h(
       'details', {open: true}, summary,
-      h('div', {class: 'rows', tabindex: 0, role: 'region', 'aria-label': say('stock_title')},
+      h('div', {class: 'rows', tabindex: 0, role: 'region', 'aria-label': translate('stock_title')},
         h('table', {class: 'wide'},
           h('thead', {},
             h('tr', {},
               names.map(
                   (name) =>
                       h('th', {scope: 'col', class: name.startsWith('left') ? 'number' : ''},
-                        name.startsWith('left') ? say('carats') : sayName(name))),
+                        name.startsWith('left') ? translate('carats') : translateName(name))),
               h('td'))),
           rows)),
       h('p', {},
-        h('a', {href: tablePage('stock', {participant: ledger.key?.party ?? '', order: 'since'})}, say('table_all'))));
+        h('a', {href: tablePage('stock', {participant: ledger.key?.party ?? '', order: 'since'})},
+          translate('table_all'))));
 }

@@ -1,6 +1,6 @@
 // Renders table query results as HTML and CSV, with readable column headings and units.
 import {csvText} from '../formats/csv';
-import {amount, day, moment, say, sayDuty, sayName, sayParticipant} from '../words/words';
+import {amount, day, dutyHeading, moment, participantName, translate, translateName} from '../words/words';
 
 import {certificateLink} from './certificate_link';
 import {Child, h, link, replace} from './dom';
@@ -11,11 +11,11 @@ const unitOf = (column: string) => /^(?:(.+?)_)??(?:(?:weight|value)_)?(centicar
 
 /// Returns a column's localised heading, with the unit if the column is an amount.
 export function nameOf(column: string): string {
-  if (column === 'price_cents') return say('a_carat');
-  if (column === 'shipped') return say('step_cert_ship');  // the state "shipped" has a different translation
+  if (column === 'price_cents') return translate('a_carat');
+  if (column === 'shipped') return translate('step_cert_ship');  // the state "shipped" has a different translation
   const [, what, unit] = unitOf(column) ?? [];
-  if (!unit) return sayName(column);
-  return [what ? sayName(what) : '', say(unit === 'cents' ? 'usd' : 'carats')].filter(Boolean).join(', ');
+  if (!unit) return translateName(column);
+  return [what ? translateName(what) : '', translate(unit === 'cents' ? 'usd' : 'carats')].filter(Boolean).join(', ');
 }
 
 /// Returns the columns that have a value other than zero in `rows`. Omits "key" if a number, code or id column repeats
@@ -38,7 +38,7 @@ function cell(row: Row, column: string): HTMLElement {
     return whole(link(`/participant/${text}`, text));
   if (/^\d{4}-\d{2}-\d{2}$/.test(text)) return whole(day(text));
   if (/^\d{4}-\d{2}-\d{2}T/.test(text)) return whole(moment(text));
-  const shown = column === 'duty' ? sayDuty(text) : sayName(text);
+  const shown = column === 'duty' ? dutyHeading(text) : translateName(text);
   return /\s/.test(shown) ? h('td', {}, shown) : whole(shown);
 }
 
@@ -56,7 +56,7 @@ export function tableOf(rows: Row[], columns: string[]): HTMLElement {
 export function yearbook(table: Table, officer: string): HTMLElement[] {
   const parts = new Map<string, Row[]>();
   for (const row of table.rows) {
-    const name = sayParticipant(String(row['participant']), String(row['name'] ?? row['participant']));
+    const name = participantName(String(row['participant']), String(row['name'] ?? row['participant']));
     const part = JSON.stringify([name, row['year'], row['section']]);
     parts.set(part, [...parts.get(part) ?? [], row]);
   }
@@ -68,9 +68,9 @@ export function yearbook(table: Table, officer: string): HTMLElement[] {
     year = heading;
     const columns =
         shownColumns(table, rows).filter((one) => !['participant', 'name', 'year', 'section'].includes(one));
-    return [...first, h('section', {}, h('h3', {}, sayName(section)), tableOf(rows, columns))];
+    return [...first, h('section', {}, h('h3', {}, translateName(section)), tableOf(rows, columns))];
   });
-  return [...all, h('p', {class: 'signature'}, say('table_signature'), h('span', {class: 'officer'}, officer))];
+  return [...all, h('p', {class: 'signature'}, translate('table_signature'), h('span', {class: 'officer'}, officer))];
 }
 
 function csvCell(value: string|number|undefined, column: string): string {
@@ -100,6 +100,6 @@ export function csvButton(ledger: Ledger, name: string, query: Query = {}): HTML
         .catch((error: unknown) => replace(problem, error instanceof Error ? error.message : String(error)))
         .finally(() => button.disabled = false);
   };
-  const button = h('button', {type: 'button', class: 'quiet', click: save}, say('csv'));
+  const button = h('button', {type: 'button', class: 'quiet', click: save}, translate('csv'));
   return h('span', {class: 'noprint'}, button, ' ', problem);
 }

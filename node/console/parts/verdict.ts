@@ -1,7 +1,7 @@
 // The verdict on a printed certificate: whether goods may travel on it now. The node checks the number (/v1/check), the
 // browser checks the QR code, and the worse result is shown.
 import {Schema, VerdictWords} from '../proof/wire';
-import {day, moment, say, saySchema} from '../words/words';
+import {day, moment, translate, translateSchemaText} from '../words/words';
 
 import {Child, h} from './dom';
 import {Row} from './ledger';
@@ -48,10 +48,11 @@ export function worst(schema: Schema, ...verdicts: Verdict[]): Verdict {
 
 /// Renders a verdict, followed by the elements in `more`.
 export function showVerdict(verdict: Verdict, ...more: Child[]): HTMLElement {
-  const filled = (text: string) => saySchema(text).replace('{who}', verdict.who).replace('{day}', verdict.day);
+  const filled = (text: string) =>
+      translateSchemaText(text).replace('{who}', verdict.who).replace('{day}', verdict.day);
   return h(
       'div', {class: `verdict ${verdict.colour}`, role: verdict.colour === 'red' ? 'alert' : 'status'},
-      h('strong', {}, saySchema(verdict.title)), h('p', {}, filled(verdict.text)),
+      h('strong', {}, translateSchemaText(verdict.title)), h('p', {}, filled(verdict.text)),
       h('p', {class: 'order'}, filled(verdict.order)), more,
-      verdict.asOf ? h('p', {}, h('small', {}, say('as_of', {time: moment(verdict.asOf)}))) : null);
+      verdict.asOf ? h('p', {}, h('small', {}, translate('as_of', {time: moment(verdict.asOf)}))) : null);
 }

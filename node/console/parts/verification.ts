@@ -2,13 +2,13 @@
 import {decodeRecord} from '../proof/decode';
 import {checkProof, Genesis, Proven, readGenesis} from '../proof/proof';
 import {Fields, Json, toHex} from '../proof/wire';
-import {moment, say, sayName, Text} from '../words/words';
+import {moment, TextKey, translate, translateName} from '../words/words';
 
 import {h, replace} from './dom';
 import {Ledger, Row} from './ledger';
 
 /// The verified certificate fields: the table column, the record's field, and the label.
-const shownFields: [string, string, Text][] = [
+const shownFields: [string, string, TextKey][] = [
   ['exporter', 'exporter', 'paper_exporter'],
   ['importer', 'importer', 'paper_importer'],
   ['weight_centicarats', 'carats', 'carats'],
@@ -20,13 +20,12 @@ const networkStorageKey = 'kimberlite-network';
 
 /// Returns the labels of the fields in which the displayed row differs from the proven record.
 function differences(shown: Row|undefined, record: Fields|undefined): string[] {
-  if (!shown || !record) return shown || record ? [say('state')] : [];
+  if (!shown || !record) return shown || record ? [translate('state')] : [];
   // The row has amounts in hundredths, and the record has them with a decimal point.
   const plain = (value: Json|undefined) =>
       String(value ?? 0).replace(/^(\d+)\.(\d\d)$/, '$1$2').replace(/^0+(?=.)/, '');
-  return shownFields.filter(([column, field]) => plain(shown[column]) !== plain(record[field])).map(([
-                                                                                                      , , name
-                                                                                                    ]) => say(name));
+  return shownFields.filter(([column, field]) => plain(shown[column]) !== plain(record[field]))
+      .map(([, , name]) => translate(name));
 }
 
 let known: Promise<Genesis>|undefined;
@@ -52,7 +51,7 @@ export function recoveryNotes({recoveries}: Proven): HTMLElement[] {
   return recoveries.map(
       ({time, signers}) =>
           h('p', {class: 'help'},
-            say('trust_recovery', {who: signers.join(', '), time: moment(new Date(time).toISOString())})));
+            translate('trust_recovery', {who: signers.join(', '), time: moment(new Date(time).toISOString())})));
 }
 
 /// Returns true if this browser saw a different chain id at this address on its first visit.
@@ -71,7 +70,7 @@ const pauseMs = 400;
 export async function showVerification(
     ledger: Ledger, place: HTMLElement, number: string, row: Row|undefined,
     reload: () => Promise<Row|undefined>): Promise<void> {
-  replace(place, h('p', {class: 'help'}, say('trust_checking')));
+  replace(place, h('p', {class: 'help'}, translate('trust_checking')));
   try {
     let shown = row;
     for (let tries = 1;; ++tries) {
@@ -80,23 +79,24 @@ export async function showVerification(
       if (wrong.length === 0) {
         const changed = await isAnotherNetwork();
         return replace(
-            place, changed ? h('p', {class: 'doubt'}, say('trust_network')) : null,
-            h('p', {class: 'checked'}, say('trust_good', {
+            place, changed ? h('p', {class: 'doubt'}, translate('trust_network')) : null,
+            h('p', {class: 'checked'}, translate('trust_good', {
                 who: proven.signers.join(', '),
                 needed: proven.needed,
                 time: moment(new Date(proven.time).toISOString())
               }),
-              h('small', {title: toHex((await known)?.chainId ?? new Uint8Array())}, ` ${say('trust_fingerprint', {
+              h('small', {title: toHex((await known)?.chainId ?? new Uint8Array())},
+                ` ${translate('trust_fingerprint', {
                   digits: toHex((await known)?.chainId ?? new Uint8Array()).slice(0, 16)
                 })}`)),
             recoveryNotes(proven));
       }
       if (tries === triesMax) {
-        const state = proven.record ? sayName(String(proven.record['state'])) : say('nothing');
+        const state = proven.record ? translateName(String(proven.record['state'])) : translate('nothing');
         return replace(
             place,
-            h('div', {class: 'verdict bad', role: 'alert'}, h('strong', {}, say('trust_bad')),
-              h('p', {}, say('trust_bad_text', {fields: wrong.join(', '), state}))));
+            h('div', {class: 'verdict bad', role: 'alert'}, h('strong', {}, translate('trust_bad')),
+              h('p', {}, translate('trust_bad_text', {fields: wrong.join(', '), state}))));
       }
       await new Promise((resolve) => setTimeout(resolve, pauseMs));
       shown = await reload();
@@ -104,6 +104,7 @@ export async function showVerification(
   } catch (error) {
     replace(
         place,
-        h('p', {class: 'doubt'}, say('trust_none', {why: error instanceof Error ? error.message : String(error)})));
+        h('p', {class: 'doubt'},
+          translate('trust_none', {why: error instanceof Error ? error.message : String(error)})));
   }
 }

@@ -1,7 +1,7 @@
 // The layout of a participant's preprinted, numbered certificate form: the sheet size and the position of each field.
 // The browser stores one layout per participant, and a file can copy it to other computers.
 import {plainSigns} from '../formats/codes';
-import {say} from '../words/words';
+import {translate} from '../words/words';
 
 import {formFields, Place} from './layout_fields';
 
@@ -41,7 +41,7 @@ export function fitPlace(name: string, place: Place, sheet: Size): Place {
 /// Returns `value` if it is a number within the range. Otherwise throws an error that names the field `what`.
 export function numberWithin(value: unknown, what: string, [min, max]: Range): number {
   if (typeof value === 'number' && value >= min && value <= max) return value;
-  throw new Error(say('form_number', {what, value: String(value), min, max}));
+  throw new Error(translate('form_number', {what, value: String(value), min, max}));
 }
 
 /// Parses a typed number with a decimal comma or point, such as "12,5" or "12.5". Throws if it is out of range.
@@ -77,10 +77,10 @@ function parsed(text: string): Unread {
 /// Parses the output of writeForm(), and throws if it is invalid. Fields that the file lacks are not printed.
 export function readForm(text: string): FormLayout {
   const read = parsed(text);
-  if (read['format'] !== format || !read['places']) throw new Error(say('form_file_other'));
+  if (read['format'] !== format || !read['places']) throw new Error(translate('form_file_other'));
   const given = read['places'] as Record<string, Unread|null>;
   const unknownField = Object.keys(given).find((name) => !formFields.some((field) => field.name === name));
-  if (unknownField) throw new Error(say('form_file_field', {field: unknownField}));
+  if (unknownField) throw new Error(translate('form_file_field', {field: unknownField}));
   const number = (name: keyof typeof sheetRanges) => numberWithin(read[name], name, sheetRanges[name]);
   const sheet = {width: number('width'), height: number('height'), points: number('points')};
   const places = formFields.map(({name, place}): [string, Place] => {

@@ -2,7 +2,7 @@
 // millimetres. Every change is stored in the browser at once.
 import {Child, h, replace} from '../parts/dom';
 import {saveFile} from '../parts/save_file';
-import {say, Text} from '../words/words';
+import {TextKey, translate} from '../words/words';
 
 import {defaultLayout, fitPlace, FormLayout, loadLayout, placeRanges, Range, readForm, sheetRanges, storeLayout, typedNumber, writeForm} from './form_layout';
 import {dragBox, Move, ruler, steerBox} from './layout_boxes';
@@ -30,7 +30,7 @@ function fileButton(id: string, accept: string, text: string, open: (file: File)
 /// Draws an image file on a canvas. Unlike an <img>, a canvas needs no URL, so the image never leaves the page.
 async function canvasOf(file: File): Promise<HTMLCanvasElement> {
   const picture = await createImageBitmap(file).catch(() => {
-    throw new Error(say('form_scan_wrong', {name: file.name}));
+    throw new Error(translate('form_scan_wrong', {name: file.name}));
   });
   const canvas = h('canvas', {width: picture.width, height: picture.height, class: 'noprint'});
   canvas.getContext('2d')?.drawImage(picture, 0, 0);
@@ -56,7 +56,7 @@ export class LayoutEditor {
     try {
       await work();
     } catch (error) {
-      replace(this.problem, say('failed', {why: error instanceof Error ? error.message : String(error)}));
+      replace(this.problem, translate('failed', {why: error instanceof Error ? error.message : String(error)}));
     }
   }
 
@@ -93,11 +93,11 @@ export class LayoutEditor {
   }
 
   private sizes(): Child {
-    const labelled = (text: Text, value: number, range: Range, set: (value: number) => void) =>
-        h('label', {}, h('span', {}, say(text)), this.numberInput(say(text), value, range, set));
-    const size = (name: keyof typeof sheetRanges, text: Text) =>
+    const labelled = (text: TextKey, value: number, range: Range, set: (value: number) => void) =>
+        h('label', {}, h('span', {}, translate(text)), this.numberInput(translate(text), value, range, set));
+    const size = (name: keyof typeof sheetRanges, text: TextKey) =>
         labelled(text, this.form[name], sheetRanges[name], (value) => this.resize({[name]: value}));
-    const shift = (name: keyof Shift, text: Text) => labelled(text, printerShift()[name], shiftRange, (value) => {
+    const shift = (name: keyof Shift, text: TextKey) => labelled(text, printerShift()[name], shiftRange, (value) => {
       storePrinterShift({...printerShift(), [name]: value});
       this.drawWorkspace();
     });
@@ -107,15 +107,19 @@ export class LayoutEditor {
   }
 
   private tools(): HTMLElement {
-    const button = (text: Text, click: () => void) => h('button', {type: 'button', class: 'quiet', click}, say(text));
+    const button = (text: TextKey, click: () => void) =>
+        h('button', {type: 'button', class: 'quiet', click}, translate(text));
     const save = () => saveFile(`${this.participant}.form.json`, [writeForm(this.form)], 'application/json');
     return h(
-        'div', {class: 'noprint'}, h('p', {}, say('form_text')),
+        'div', {class: 'noprint'}, h('p', {}, translate('form_text')),
         h('p', {class: 'buttons'},
-          fileButton('form-scan', 'image/*', say('form_scan'), (file) => void this.attempt(() => this.openScan(file))),
+          fileButton(
+              'form-scan', 'image/*', translate('form_scan'), (file) => void this.attempt(() => this.openScan(file))),
           button('form_trial', () => print()), button('form_save', save),
-          fileButton('form-file', '.json', say('form_open'), (file) => void this.attempt(() => this.openForm(file)))),
-        h('p', {class: 'help'}, say('form_scan_text'), ' ', say('form_trial_text'), ' ', say('form_print_text')),
+          fileButton(
+              'form-file', '.json', translate('form_open'), (file) => void this.attempt(() => this.openForm(file)))),
+        h('p', {class: 'help'}, translate('form_scan_text'), ' ', translate('form_trial_text'), ' ',
+          translate('form_print_text')),
         this.sizes());
   }
 
@@ -123,7 +127,7 @@ export class LayoutEditor {
     const sheet = drawForm(this.form, this.sample);
     if (this.scan) sheet.prepend(this.scan);
     const {width, height} = this.form;
-    const heads = [say('form_field'), say('form_left'), say('form_top'), say('form_box')];
+    const heads = [translate('form_field'), translate('form_left'), translate('form_top'), translate('form_box')];
     replace(
         this.workspace,
         h('div', {class: 'ruled', dir: 'ltr'}, h('span', {class: 'ruler'}), ruler(width, true), ruler(height, false),
@@ -143,9 +147,9 @@ export class LayoutEditor {
     const side = (of: keyof typeof ranges, what: string) =>
         this.numberInput(`${title}: ${what}`, place()[of], ranges[of], (value) => move({[of]: value}));
     const inputs = {
-      left: side('left', say('form_left')),
-      top: side('top', say('form_top')),
-      width: side('width', say('form_box'))
+      left: side('left', translate('form_left')),
+      top: side('top', translate('form_top')),
+      width: side('width', translate('form_box'))
     };
     const printed: HTMLInputElement =
         h('input', {type: 'checkbox', checked: place().printed, change: () => move({printed: printed.checked})});

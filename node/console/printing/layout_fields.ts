@@ -1,8 +1,8 @@
 // The fields that are printed on a preprinted form, each with its label, its content and its default position.
 import {Child, h} from '../parts/dom';
-import {count, inEnglish, say, sayName} from '../words/words';
+import {count, inEnglish, translate, translateName} from '../words/words';
 
-import {dayOnly, figure, qrCodeImage, sayBoth, Sheet} from './sheet';
+import {dayOnly, figure, qrCodeImage, Sheet, translateBilingual} from './sheet';
 
 export interface Place {
   left: number;  ///< distance from the sheet's left edge; all lengths are in millimetres
@@ -32,40 +32,46 @@ function goods(hs: string, top: number): FormField[] {
   return [
     field(`hs_${hs}`, () => `HS ${code}`, [20, top, 30], ofKind(() => code)),
     field(
-        `carats_${hs}`, () => `${code}: ${say('carats')}`, [60, top, 40],
+        `carats_${hs}`, () => `${code}: ${translate('carats')}`, [60, top, 40],
         ofKind((row) => figure(row['weight_centicarats']))),
-    field(`usd_${hs}`, () => `${code}: ${say('usd')}`, [110, top, 40], ofKind((row) => figure(row['value_cents'])))
+    field(
+        `usd_${hs}`, () => `${code}: ${translate('usd')}`, [110, top, 40], ofKind((row) => figure(row['value_cents'])))
   ];
 }
 
 export const formFields: FormField[] = [
-  field('number', () => sayName('number'), [140, 25, 50], ({certificate}) => certificate['number']),
-  field('exporter', () => say('paper_exporter'), [20, 60, 80], ({certificate, who}) => who(certificate['exporter'])),
+  field('number', () => translateName('number'), [140, 25, 50], ({certificate}) => certificate['number']),
+  field('exporter', () => translate('paper_exporter'), [20, 60, 80], ({certificate,
+                                                                       who}) => who(certificate['exporter'])),
   field(
-      'exporter_trader', () => sayName('exporter_trader'), [20, 72, 80],
+      'exporter_trader', () => translateName('exporter_trader'), [20, 72, 80],
       ({certificate}) => certificate['exporter_trader']),
-  field('importer', () => say('paper_importer'), [110, 60, 80], ({certificate, who}) => who(certificate['importer'])),
+  field('importer', () => translate('paper_importer'), [110, 60, 80], ({certificate,
+                                                                        who}) => who(certificate['importer'])),
   field(
-      'importer_trader', () => sayName('importer_trader'), [110, 72, 80],
+      'importer_trader', () => translateName('importer_trader'), [110, 72, 80],
       ({certificate}) => certificate['importer_trader']),
   field(
-      'origin', () => say('paper_origin'), [20, 90, 80],
-      ({certificate, who}) => certificate['origin'] ? who(certificate['origin']) : sayBoth('paper_mixed')),
-  field('authority', () => say('paper_authority'), [110, 90, 80], ({certificate}) => certificate['issuing_body']),
-  field('issued', () => say('paper_issued'), [20, 105, 35], ({certificate}) => dayOnly(certificate['issue_date'])),
-  field('expiry', () => say('paper_expiry'), [65, 105, 35], ({certificate}) => dayOnly(certificate['expiry_date'])),
+      'origin', () => translate('paper_origin'), [20, 90, 80],
+      ({certificate, who}) => certificate['origin'] ? who(certificate['origin']) : translateBilingual('paper_mixed')),
+  field('authority', () => translate('paper_authority'), [110, 90, 80], ({certificate}) => certificate['issuing_body']),
   field(
-      'parcels', () => say('parcels'), [110, 105, 30],
+      'issued', () => translate('paper_issued'), [20, 105, 35], ({certificate}) => dayOnly(certificate['issue_date'])),
+  field(
+      'expiry', () => translate('paper_expiry'), [65, 105, 35], ({certificate}) => dayOnly(certificate['expiry_date'])),
+  field(
+      'parcels', () => translate('parcels'), [110, 105, 30],
       ({certificate}) => inEnglish(() => count(certificate['parcels']))),
   ...goods('710210', 125),
   ...goods('710221', 135),
   ...goods('710231', 145),
   field(
-      'carats', () => `${say('paper_total')}: ${say('carats')}`, [60, 155, 40],
+      'carats', () => `${translate('paper_total')}: ${translate('carats')}`, [60, 155, 40],
       ({certificate}) => figure(certificate['weight_centicarats'])),
   field(
-      'usd', () => `${say('paper_total')}: ${say('usd')}`, [110, 155, 40],
+      'usd', () => `${translate('paper_total')}: ${translate('usd')}`, [110, 155, 40],
       ({certificate}) => figure(certificate['value_cents'])),
-  field('code', () => say('form_code'), [140, 175, 50], qrCodeImage),
-  field('officer', () => say('form_officer'), [20, 240, 80], ({officer}) => h('span', {class: 'officer'}, officer)),
+  field('code', () => translate('form_code'), [140, 175, 50], qrCodeImage),
+  field(
+      'officer', () => translate('form_officer'), [20, 240, 80], ({officer}) => h('span', {class: 'officer'}, officer)),
 ];

@@ -1,7 +1,7 @@
 // Building blocks of printed certificates: bilingual texts, numbers and dates, and the QR code.
 import {Child, h} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
-import {amount, inEnglish, say, sayParticipant, Text} from '../words/words';
+import {amount, inEnglish, participantName, TextKey, translate} from '../words/words';
 
 export interface Sheet {
   ledger: Ledger;
@@ -14,11 +14,12 @@ export interface Sheet {
 }
 
 /// Renders a text in the user's language and in English, which every certificate must include.
-export function both(words: () => string): Child {
+export function bilingual(words: () => string): Child {
   const [own, english] = [words(), inEnglish(words)];
   return own === english ? own : [own, h('span', {class: 'english', lang: 'en'}, ` · ${english}`)];
 }
-export const sayBoth = (text: Text, values: Record<string, string> = {}): Child => both(() => say(text, values));
+export const translateBilingual = (text: TextKey, values: Record<string, string> = {}): Child =>
+    bilingual(() => translate(text, values));
 
 // Numbers and dates are printed once, in English and ISO format.
 export const figure = (hundredths: Row[string]) => inEnglish(() => amount(hundredths));
@@ -27,7 +28,7 @@ export const dayOnly = (time: Row[string]) => String(time ?? '').slice(0, 10);
 /// Returns a function that renders a participant's bilingual name from its code.
 export function namesOnPaper(participants: Row[]): Sheet['who'] {
   const names = new Map(participants.map((row) => [String(row['code']), String(row['name'])]));
-  return (code) => both(() => sayParticipant(String(code), names.get(String(code)) ?? String(code)));
+  return (code) => bilingual(() => participantName(String(code), names.get(String(code)) ?? String(code)));
 }
 
 /// Renders the QR code. Returns undefined if the node has no public address, because a local URL would be useless on

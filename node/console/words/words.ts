@@ -3,7 +3,7 @@ import type {english as everyText} from './words_en';
 import {publicEnglish} from './words_en_public';
 
 export type Words = typeof everyText;
-export type Text = keyof Words;
+export type TextKey = keyof Words;
 
 const languages: Record<string, string> = {
   en: 'English',
@@ -52,7 +52,7 @@ async function fetchWords(name: string): Promise<unknown> {
 
 let loaded = 'en';
 /// Loads the selected language's two translation files. English is bundled and needs no request.
-export async function loadWords(): Promise<void> {
+export async function loadTranslations(): Promise<void> {
   const wanted = language;
   if (wanted === loaded) return;
   const load = async(name: string): Promise<unknown> => wanted === 'en' ? {} : fetchWords(name);
@@ -70,22 +70,22 @@ export async function loadRemedies(): Promise<void> {
 }
 
 /// Returns the localised advice for a refusal, followed by the node's English message on a new line.
-export function sayRefusal(reason: string, detail: string): string {
+export function translateRefusal(reason: string, detail: string): string {
   return [remedies[reason], detail].filter(Boolean).join('\n');
 }
 
 /// Selects and stores the language. The texts change when the next page is drawn.
-export function choose(tag: string): void {
+export function selectLanguage(tag: string): void {
   localStorage.setItem(storageKey, tag);
   language = tag;
   numbers = numbersOf();
 }
-export function choices(): [string, string][] {
+export function languageChoices(): [string, string][] {
   return Object.entries(languages);
 }
 
 /// Returns the text for a translation key, with its {placeholders} replaced by `values`.
-export function say(text: Text, values: Record<string, string|number> = {}): string {
+export function translate(text: TextKey, values: Record<string, string|number> = {}): string {
   return (words[text] ?? english[text] ?? text).replace(/\{(\w+)\}/g, (_, name: string) => String(values[name] ?? ''));
 }
 
@@ -104,53 +104,53 @@ export function inEnglish<T>(make: () => T): T {
 }
 
 /// Translates an English text from the schema, such as a field's name or help.
-export function saySchema(text: string): string {
+export function translateSchemaText(text: string): string {
   return schemaWords[text] ?? text;
 }
 
 /// Returns the label of the button that starts an event. Falls back to the schema's `help` text.
-export function sayAction(event: string, help: string): string {
-  const known = `do_${event.replace('.', '_')}` as Text;
-  return known in english ? say(known) : saySchema(help);
+export function actionLabel(event: string, help: string): string {
+  const known = `do_${event.replace('.', '_')}` as TextKey;
+  return known in english ? translate(known) : translateSchemaText(help);
 }
 
 /// Translates a message that the node identifies by `name`, and falls back to the node's English `text`. The prefix
 /// `of` is "doubt" for warnings, "odd" for anomalies, and "why", "left" or "choice" for the register parser's messages.
-export function sayKnown(
+export function translateMessage(
     of: 'doubt'|'odd'|'why'|'left'|'choice', name: string, text: string, values: Record<string, string> = {}): string {
-  const known = `${of}_${name}` as Text;
-  return known in english ? say(known, values) : text;
+  const known = `${of}_${name}` as TextKey;
+  return known in english ? translate(known, values) : text;
 }
 
 /// Returns a participant's localised name. The code EC is a special case, because in ISO 3166 it means Ecuador.
-export function sayParticipant(code: string, name: string): string {
+export function participantName(code: string, name: string): string {
   if (language === 'en') return name;
-  if (code === 'EC') return say('name_ec');
+  if (code === 'EC') return translate('name_ec');
   return new Intl.DisplayNames(regionalTag(), {type: 'region', fallback: 'none'}).of(code) ?? name;
 }
 
 /// Translates an identifier from the schema. Falls back to the identifier with spaces for underscores.
-export function sayName(name: string): string {
-  const known = `name_${name.replace(/ /g, '_')}` as Text;
-  return known in english ? say(known) : saySchema(name.replace(/_/g, ' '));
+export function translateName(name: string): string {
+  const known = `name_${name.replace(/ /g, '_')}` as TextKey;
+  return known in english ? translate(known) : translateSchemaText(name.replace(/_/g, ' '));
 }
 
 /// Returns a duty's name as a list heading.
-export function sayDuty(duty: string): string {
-  const known = `duty_${duty.replace(/ /g, '_')}` as Text;
-  return known in english ? say(known) : sayName(duty);
+export function dutyHeading(duty: string): string {
+  const known = `duty_${duty.replace(/ /g, '_')}` as TextKey;
+  return known in english ? translate(known) : translateName(duty);
 }
 
 /// Returns a duty as an instruction, to follow the name of the responsible participant.
-export function sayNext(duty: string): string {
-  const known = `next_${duty.replace(/ /g, '_')}` as Text;
-  return known in english ? say(known) : sayDuty(duty);
+export function dutyInstruction(duty: string): string {
+  const known = `next_${duty.replace(/ /g, '_')}` as TextKey;
+  return known in english ? translate(known) : dutyHeading(duty);
 }
 
 /// Returns an event's label in a certificate's history, such as "shipped".
-export function sayStep(event: string): string {
-  const known = `step_${event.replace('.', '_')}` as Text;
-  return known in english ? say(known) : event;
+export function historyLabel(event: string): string {
+  const known = `step_${event.replace('.', '_')}` as TextKey;
+  return known in english ? translate(known) : event;
 }
 
 /// Formats hundredths of a carat, or cents, with two decimals in the user's locale.
