@@ -53,7 +53,7 @@ Core::Core(Parts parts)
               .context = parts_.context,
               .withheld = parts_.follower_reason,
               .catching_up = [this] { return catch_up_->active(); },
-              .storing = [this] { return committing_ > execution_.final_state().tip().height; },
+              .storing = [this] { return commits_.queued_height() > execution_.final_state().tip().height; },
               .granted = [this] { begin_to_vote(); },
               .taken_away = [this] { say_whether_we_vote(); }}),
       bodies_({.chain_id = parts_.genesis.chain_id,
@@ -99,11 +99,16 @@ Core::Core(Parts parts)
                       [this] {
                         if (!stopping_) retry_waiting();
                       }}),
+      commits_({.writer = store_writer_,
+                .snapshots = parts_.snapshots,
+                .context = parts_.context,
+                .workers = parts_.workers,
+                .committed = [this](const auto& blocks, const auto& state) { on_committed(blocks, state); }},
+               execution_.final_state().tip().height),
       wake_timer_(parts_.context),
       heartbeat_timer_(parts_.context),
       epoch_timer_(parts_.context),
       quiet_timer_(parts_.context),
-      committing_(execution_.final_state().tip().height),
       last_progress_(NodeClock::now()),
       started_(last_progress_) {
   CatchUp::Parts outside;
@@ -115,8 +120,9 @@ Core::Core(Parts parts)
   };
   outside.punish = [this](std::size_t peer, const Error& why) { punish(peer, why); };
   outside.commit = [this](std::vector<ExecutedPtr> blocks,
-                          const std::optional<consensus::QuorumCertificate>& finalization,
-                          std::function<void()> done) { commit(std::move(blocks), finalization, std::move(done)); };
+                          const std::optional<consensus::QuorumCertificate>& finalization, std::function<void()> done) {
+    commits_.commit(std::move(blocks), finalization, std::move(done));
+  };
   outside.caught_up = [this](const consensus::BlockRef& block, const consensus::QuorumCertificate& finalization) {
     // Consensus may have made the block final meanwhile, and the next epoch begun on it: views are counted anew there.
     // It would take what root keys signed for votes, one perhaps for our own.
@@ -359,41 +365,6 @@ void Core::arm_heartbeat() {
     heartbeat_due_ = true;
     update_work();
   });
-}
-
-void Core::finalize(const consensus::Actions& actions) {
-  const bool is_here = bodies_.recall(actions.finalized.back().digest);
-  KIMBERLITE_ASSERT(is_here, "the body of a block that consensus makes final is here");
-  const auto chain = execution_.decide(actions.finalized.back().digest);
-  for (const auto& block : chain)
-    for (const auto& envelope : block->envelopes) pool_.decide(envelope->id());
-  KIMBERLITE_ASSERT(actions.finalization, "finalized blocks come with the finalization of the last");
-  tell_followers(*actions.finalization);
-  commit(chain, actions.finalization, [this] {
-    begin_next_epoch();
-    right_.consider();
-  });
-  update_work();
-}
-
-// All nodes sign the same prefixes: those at certain heights, those that close an epoch, and the newest one when
-// nothing follows it.
-void Core::consider_checkpoint(const BlockHeader& header, const Digest& root, bool closes_epoch) {
-  parts_.checkpoints.know(header.log_size(), root);
-  const bool due = header.height.value % kCheckpointEveryBlocks == 0 && !catch_up_->active();
-  quiet_timer_.cancel();
-  if (due || closes_epoch) return sign_checkpoint(header.log_size(), root);
-  quiet_timer_.expires_after(std::chrono::milliseconds(kQuietMs));
-  quiet_timer_.async_wait([this, size = header.log_size(), root](const boost::system::error_code& error) {
-    if (!error) sign_checkpoint(size, root);
-  });
-}
-
-// Must not cancel quiet_timer_: we may be inside its handler, and by now the timer may be set for the next block.
-void Core::sign_checkpoint(LogSize size, const Digest& root) {
-  const auto vote = parts_.checkpoints.sign(size, root, parts_.key);
-  parts_.metrics.signatures_made(2);  // one as the log's, one as a witness's
-  if (self() && !catch_up_->active()) send_checkpoint(vote, std::nullopt);
 }
 
 // Goes on with the trials once others had their turn in the core thread.

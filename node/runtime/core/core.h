@@ -20,6 +20,7 @@
 #include "node/runtime/blocks/pool.h"
 #include "node/runtime/blocks/submissions.h"
 #include "node/runtime/core/client_intake.h"
+#include "node/runtime/core/commit_pipeline.h"
 #include "node/runtime/core/kept_evidence.h"
 #include "node/runtime/core/peer_note.h"
 #include "node/runtime/core/proposals.h"
@@ -189,19 +190,12 @@ class Core {
     std::size_t outstanding{};
     std::vector<consensus::Outgoing> send;
   };
-  // Blocks that follow one another, and the finalization of the last if it is known.
-  struct Commit {
-    std::vector<ExecutedPtr> blocks;
-    std::optional<consensus::QuorumCertificate> finalization;
-    std::function<void()> done;
-  };
 
   // core_commits.cc
-  void commit(std::vector<ExecutedPtr> blocks, const std::optional<consensus::QuorumCertificate>& finalization,
-              std::function<void()> done);
-  void write_commits();
-  void write(Commit commit);
+  void finalize(const consensus::Actions& actions);
   void on_committed(const std::vector<ExecutedPtr>& blocks, const std::shared_ptr<const storage::Snapshot>& snapshot);
+  void consider_checkpoint(const BlockHeader& header, const Digest& root, bool closes_epoch);
+  void sign_checkpoint(LogSize size, const Digest& root);
 
   // core.cc: consensus and disk
   void begin_to_vote();
@@ -218,9 +212,6 @@ class Core {
   void update_work_later();
   void told_more_work();
   void arm_heartbeat();
-  void consider_checkpoint(const BlockHeader& header, const Digest& root, bool closes_epoch);
-  void sign_checkpoint(LogSize size, const Digest& root);
-  void finalize(const consensus::Actions& actions);
   void keep_certificates(const std::vector<consensus::QuorumCertificate>& certificates);
 
   // core_epochs.cc: the set of validators changes
@@ -309,6 +300,7 @@ class Core {
   PeerAnswers answers_;
   BodyFetch body_fetch_;
   Proposals proposals_;
+  CommitPipeline commits_;
   std::map<std::size_t, PeerNote> notes_;  // of each peer that was ever connected, or tried to be
 
   Timer wake_timer_;
@@ -324,10 +316,6 @@ class Core {
   bool stopping_{};
 
   std::deque<PendingPersist> pending_;
-  Height committing_;                          // highest block of any commit
-  std::deque<Commit> commits_;                 // not handed to the store writer yet
-  std::deque<std::function<void()>> written_;  // who has to hear that blocks are on disk
-  bool commits_busy_{};
   SteadyTime last_progress_;
   const SteadyTime started_;
 };

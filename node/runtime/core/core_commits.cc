@@ -1,84 +1,28 @@
-// Final blocks on their way to the disk.
+// Both ends of the CommitPipeline: Core queues the blocks that consensus finalizes, and updates its other components
+// once those blocks are durable.
 #include <algorithm>
-#include <boost/asio/post.hpp>
+#include <chrono>
 #include <memory>
-#include <utility>
 
-#include "node/ledger/voting_set.h"
 #include "node/runtime/core/core.h"
 #include "node/runtime/machine/log.h"
-#include "node/runtime/peers/codec.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::runtime {
-void Core::commit(std::vector<ExecutedPtr> blocks, const std::optional<consensus::QuorumCertificate>& finalization,
-                  std::function<void()> done) {
-  std::erase_if(blocks, [this](const auto& block) { return block->header.height <= committing_; });
-  if (blocks.empty()) {
-    // All of it is on its way already: follow behind.
-    boost::asio::post(parts_.context, std::move(done));
-    return;
-  }
-  committing_ = blocks.back()->header.height;
-  commits_.push_back({std::move(blocks), finalization, std::move(done)});
-  write_commits();
-}
 
-// A run of blocks that a catch-up executed has one update of the map. A worker makes it, while this thread executes the
-// next run. Nothing below those blocks may change meanwhile, so whatever the disk has written waits until then.
-void Core::write_commits() {
-  if (std::exchange(commits_busy_, true)) return;  // who is there goes on with this
-  while (!written_.empty() || !commits_.empty()) {
-    if (!written_.empty()) {
-      const auto tell = std::move(written_.front());
-      written_.pop_front();
-      tell();
-      continue;
-    }
-    const ExecutedPtr last = commits_.front().blocks.back();
-    if (last->state->deferred()) {
-      boost::asio::post(parts_.workers, [this, last] {
-        auto update = std::make_shared<storage::MapUpdate>(last->state->map_update());
-        boost::asio::post(parts_.context, [this, last, update] {
-          const auto completed = Execution::complete(*last, std::move(*update));
-          KIMBERLITE_ASSERT(completed, "executing finalized blocks gives the state that their records name: " +
-                                           (completed ? std::string() : completed.error().to_string()));
-          commits_busy_ = false;
-          write_commits();
-        });
-      });
-      return;
-    }
-    Commit commit = std::move(commits_.front());
-    commits_.pop_front();
-    write(std::move(commit));
-  }
-  commits_busy_ = false;
-}
-
-void Core::write(Commit commit) {
-  std::vector<storage::FinalBlock> final_blocks;
-  for (const auto& block : commit.blocks) final_blocks.push_back(to_final(*block));
-  const ExecutedBlock& last = *commit.blocks.back();
-  const auto& finalization = commit.finalization;
-  if (last.ref().closes_epoch) {
-    KIMBERLITE_ASSERT(finalization, "an epoch's last block comes with its finalization");
-    final_blocks.back().epoch_link =
-        encode_epoch_link(last.record_leaf, *finalization, ledger::voting_set(*last.state).validators);
-  }
-  const bool snapshot_due = finalization && finalization->block == last.digest && !last.ref().closes_epoch &&
-                            parts_.snapshots.due(last.header.height);
-  std::string encoded = finalization ? encode_certificate(*finalization) : std::string();
-  store_writer_.commit(std::move(final_blocks), encoded, snapshot_due,
-                       [this, blocks = std::move(commit.blocks), done = std::move(commit.done), encoded,
-                        snapshot_due](const std::shared_ptr<const storage::Snapshot>& snapshot) {
-                         written_.push_back([this, blocks, done, encoded, snapshot_due, snapshot] {
-                           if (snapshot_due) parts_.snapshots.take(snapshot, encoded);
-                           on_committed(blocks, snapshot);
-                           done();
-                         });
-                         write_commits();
-                       });
+void Core::finalize(const consensus::Actions& actions) {
+  const bool is_here = bodies_.recall(actions.finalized.back().digest);
+  KIMBERLITE_ASSERT(is_here, "the body of a block that consensus makes final is here");
+  const auto chain = execution_.decide(actions.finalized.back().digest);
+  for (const auto& block : chain)
+    for (const auto& envelope : block->envelopes) pool_.decide(envelope->id());
+  KIMBERLITE_ASSERT(actions.finalization, "finalized blocks come with the finalization of the last");
+  tell_followers(*actions.finalization);
+  commits_.commit(chain, actions.finalization, [this] {
+    begin_next_epoch();
+    right_.consider();
+  });
+  update_work();
 }
 
 void Core::on_committed(const std::vector<ExecutedPtr>& blocks,
@@ -104,6 +48,26 @@ void Core::on_committed(const std::vector<ExecutedPtr>& blocks,
   answers_.log_grew();
   arm_heartbeat();
   update_work();
+}
+
+// All nodes sign the same prefixes: those at certain heights, those that close an epoch, and the newest one when
+// nothing follows it.
+void Core::consider_checkpoint(const BlockHeader& header, const Digest& root, bool closes_epoch) {
+  parts_.checkpoints.know(header.log_size(), root);
+  const bool due = header.height.value % kCheckpointEveryBlocks == 0 && !catch_up_->active();
+  quiet_timer_.cancel();
+  if (due || closes_epoch) return sign_checkpoint(header.log_size(), root);
+  quiet_timer_.expires_after(std::chrono::milliseconds(kQuietMs));
+  quiet_timer_.async_wait([this, size = header.log_size(), root](const boost::system::error_code& error) {
+    if (!error) sign_checkpoint(size, root);
+  });
+}
+
+// Must not cancel quiet_timer_: we may be inside its handler, and by now the timer may be set for the next block.
+void Core::sign_checkpoint(LogSize size, const Digest& root) {
+  const auto vote = parts_.checkpoints.sign(size, root, parts_.key);
+  parts_.metrics.signatures_made(2);  // one as the log's, one as a witness's
+  if (self() && !catch_up_->active()) send_checkpoint(vote, std::nullopt);
 }
 
 }  // namespace kimberlite::runtime
