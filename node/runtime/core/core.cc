@@ -105,9 +105,22 @@ Core::Core(Parts parts)
                 .workers = parts_.workers,
                 .committed = [this](const auto& blocks, const auto& state) { on_committed(blocks, state); }},
                execution_.final_state().tip().height),
+      epochs_(
+          {.execution = execution_,
+           .membership = membership_,
+           .connections = lines_,
+           .checkpoints = parts_.checkpoints,
+           .metrics = parts_.metrics,
+           .context = parts_.context,
+           .delta_ms = parts_.delta_ms,
+           .start_consensus = [this] { start_epoch_consensus(); },
+           .final_view = [this] { return replica_->status().final_view; },
+           .replay_frame = parts_.receive_again,
+           .send_certificate = [this](std::size_t peer,
+                                      const auto& certificate) { send_certificate(peer, certificate); },
+           .check_for_fork = [this](std::size_t peer, const auto& frame) { examine_past_certificate(peer, frame); }}),
       wake_timer_(parts_.context),
       heartbeat_timer_(parts_.context),
-      epoch_timer_(parts_.context),
       quiet_timer_(parts_.context),
       last_progress_(NodeClock::now()),
       started_(last_progress_) {
@@ -146,7 +159,7 @@ Core::~Core() = default;
 
 void Core::start(net::PeerNetwork& network) {
   lines_.open(network);
-  name_peers();
+  epochs_.start();
   bodies_.recover();  // before anything is sent
   std::vector<consensus::JournalRecord> journal;
   if (parts_.journal) {
@@ -230,7 +243,7 @@ void Core::stop() {
   heartbeat_timer_.cancel();
   intake_.stop();
   body_fetch_.stop();
-  epoch_timer_.cancel();
+  epochs_.stop();
   quiet_timer_.cancel();
   proposals_.stop();
   right_.stop();

@@ -21,6 +21,7 @@
 #include "node/runtime/blocks/submissions.h"
 #include "node/runtime/core/client_intake.h"
 #include "node/runtime/core/commit_pipeline.h"
+#include "node/runtime/core/epoch_manager.h"
 #include "node/runtime/core/kept_evidence.h"
 #include "node/runtime/core/peer_note.h"
 #include "node/runtime/core/proposals.h"
@@ -51,10 +52,6 @@ namespace kimberlite::runtime {
 inline constexpr std::int64_t kQuietMs = 20;
 /// While blocks follow one another, the log is signed at heights that this divides.
 inline constexpr std::uint64_t kCheckpointEveryBlocks = 8;
-/// Messages of the next epoch kept for one peer until it begins here; the oldest goes first.
-inline constexpr std::size_t kNextEpochFramesMax = 8;
-/// A peer that speaks of another epoch is asked, or answered, at most this often.
-inline constexpr std::int64_t kOtherEpochIntervalMs = 250;
 /// Over one connection, a node examines or sends at most this many certificates that may show a fork. Each costs the
 /// verification of a quorum's signatures.
 inline constexpr std::size_t kForkCertificatesMax = 8;
@@ -220,15 +217,10 @@ class Core {
   [[nodiscard]] consensus::BlockRef final_block() const;
   void say_whether_we_vote();
   void send_standing(std::size_t peer);
-  void name_peers();
   void begin_next_epoch();
-  void on_other_epoch(std::size_t peer, OtherEpochFrame frame);
-  void send_closing_certificate(std::size_t peer, Epoch epoch);
-  bool due_for_other_epoch(std::size_t peer, Epoch epoch);
+  void start_epoch_consensus();
   void send_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate);
   void tell_followers(const consensus::QuorumCertificate& finalization);
-  void ask_how_epoch_ended(std::size_t peer);
-  void arm_epoch_timer();
 
   // core_recovery.cc: disaster recoveries, and halting when one contradicts the log
   void take_rescue(std::size_t peer, const consensus::QuorumCertificate& certificate);
@@ -301,11 +293,11 @@ class Core {
   BodyFetch body_fetch_;
   Proposals proposals_;
   CommitPipeline commits_;
+  EpochManager epochs_;
   std::map<std::size_t, PeerNote> notes_;  // of each peer that was ever connected, or tried to be
 
   Timer wake_timer_;
   Timer heartbeat_timer_;
-  Timer epoch_timer_;
   Timer quiet_timer_;
   std::optional<TimeMs> wake_time_;
   bool said_that_we_vote_{true};  // or nothing, which means the same

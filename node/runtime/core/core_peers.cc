@@ -31,6 +31,7 @@ struct Overloaded : Visitors... {
 
 void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
   lines_.connected(peer);
+  epochs_.reset_peer(peer);
   notes_[peer] = {.rules = hello.rules,
                   .software = hello.software,
                   .told_height = Height{hello.final_height},
@@ -52,7 +53,7 @@ void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
 void Core::greet(std::size_t peer) {
   if (const auto validator = membership_.validator_of(peer)) step(consensus::PeerConnected{*validator});
   // In a new epoch there may be nothing yet that would tell it that the one before is over.
-  if (membership_.epoch().value > 1) send_closing_certificate(peer, Epoch{membership_.epoch().value - 1});
+  epochs_.announce_epoch(peer);
   send_recoveries(peer);
   if (is_halted()) return;
   if (const auto newest = decode_certificate(parts_.store.finalization()); newest && !membership_.validator_of(peer))
@@ -66,6 +67,7 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
   const bool was_connected = lines_.reaches(peer);
   lines_.disconnected(peer);
   answers_.disconnected(peer);
+  epochs_.reset_peer(peer);
   PeerNote& note = notes_[peer];
   note = note.without_connection();
   if (why.reason == Reason::UNKNOWN_KEY) note.key_trouble = why.message;
@@ -75,6 +77,33 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
   // own key, if the journal was lost or set back, and in a turn that passes at once a new vote could contradict them.
   const auto validator = membership_.validator_of(peer);
   if (was_connected && validator) step(consensus::PeerDisconnected{*validator});
+}
+
+// A node needs a weak quorum of peers to be sure of an honest one. Without a quorum it must also look further: the
+// nodes that it reaches may all have been replaced by a recovery that none of them has seen.
+std::vector<std::string> Core::out_of_reach() const {
+  std::vector<std::string> addresses;
+  std::size_t reached = 0;
+  for (const net::PeerAddress& peer : membership_.peers()) {
+    const auto connected = std::ranges::any_of(
+        lines_.peers(), [&](std::size_t index) { return membership_.name_of(index) == peer.participant; });
+    if (connected)
+      ++reached;
+    else if (!peer.address.empty() && std::ranges::find(addresses, peer.address) == addresses.end())
+      addresses.push_back(peer.address);
+  }
+  const ValidatorSet& validators = membership_.validators();
+  const bool enough = reached >= validators.weak_quorum_size() && reached + 1 >= validators.quorum_size();
+  return enough ? std::vector<std::string>() : addresses;
+}
+
+void Core::know_validators(const EpochSets& epochs) {
+  if (stopping_) return;
+  // A node whose key a recovery retired may never be connected to a peer again, so it learns of the recovery only here.
+  for (const Recovery& recovery : epochs.recoveries)
+    if (const auto certificate = decode_certificate(recovery.certificate))
+      static_cast<void>(conflicts_.examine_recovery(*certificate));
+  epochs_.admit_later_validators(epochs);
 }
 
 void Core::punish(std::size_t peer, const Error& why) {
@@ -100,8 +129,7 @@ void Core::hear_signature(std::size_t peer, LogSize size, const std::optional<Co
 // What was verified for one epoch is nothing in the next, which may have begun meanwhile.
 void Core::receive(std::size_t peer, const consensus::Message& message, Epoch spoken) {
   if (spoken != membership_.epoch()) return;
-  Epoch& highest = notes_[peer].spoken;
-  highest = std::max(highest, spoken);
+  epochs_.record_peer_epoch(peer, spoken);
   const auto* shown = std::get_if<consensus::VoteMessage>(&message);
   if (right_.is_held() && shown != nullptr && shown->vote.validator == membership_.place())
     return right_.hear_own_vote();
@@ -119,7 +147,7 @@ void Core::deliver(std::size_t peer, PeerInput input) {
                      take_rescue(peer, certificate);
                  },
                  [&](const consensus::QuorumCertificateRequest& request) { receive(peer, request, request.epoch); },
-                 [&](OtherEpochFrame& frame) { on_other_epoch(peer, std::move(frame)); },
+                 [&](OtherEpochFrame& frame) { epochs_.on_other_epoch_frame(peer, std::move(frame)); },
                  [&](ProposalFrame& frame) { take_proposal(peer, std::move(frame)); },
                  [&](const EnvelopesFrame& frame) { take_envelopes(peer, frame); },
                  [&](BlockFrame& frame) { on_body(peer, std::move(frame)); },

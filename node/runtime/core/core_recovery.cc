@@ -73,7 +73,7 @@ void Core::halt() {
   say_whether_we_vote();
   for (const std::size_t peer : lines_.peers()) {
     send_certificate(peer, *conflicts_.halted_by());
-    if (notes_.at(peer).spoken > conflicts_.halted_by()->epoch) show_own_side(peer, conflicts_.halted_by()->epoch);
+    if (epochs_.peer_epoch(peer) > conflicts_.halted_by()->epoch) show_own_side(peer, conflicts_.halted_by()->epoch);
   }
 }
 

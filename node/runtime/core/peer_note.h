@@ -2,8 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
-#include <memory>
 #include <optional>
 #include <string>
 
@@ -26,11 +24,7 @@ struct PeerNote {
   bool at_fault{};                         ///< its connection is to be closed, and what still comes is no news
   std::optional<std::string> key_trouble;  ///< it is away because one side refuses the other's key: why
   std::string lost;                        ///< why there is no connection; empty: there is one, or nobody tried
-  Epoch spoken;                            ///< highest epoch of which it spoke
-  Epoch told_of;                           ///< the last other epoch that we spoke to it of, and when
-  SteadyTime told_at;
-  std::size_t fork_certificates{};                           ///< examined or sent since it connected
-  std::deque<std::shared_ptr<const net::Frame>> next_epoch;  ///< what it said of it, until it begins here
+  std::size_t fork_certificates{};         ///< examined or sent since it connected
 
   /// Of the peer itself, whatever its connection: what stays when that ends.
   [[nodiscard]] PeerNote without_connection() const {

@@ -1,0 +1,102 @@
+// EpochManager moves the node from one epoch to the next (rule 21 of consensus/README.md), and handles peers that are
+// in a different epoch. A peer that is behind gets the certificate that closed its epoch. A peer that is ahead is asked
+// for the certificate that closed ours. Only the core thread may use this class.
+#pragma once
+
+#include <boost/asio/io_context.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <utility>
+
+#include "consensus/types.h"
+#include "node/net/peer_network.h"
+#include "node/runtime/blocks/execution.h"
+#include "node/runtime/machine/metrics.h"
+#include "node/runtime/machine/timer.h"
+#include "node/runtime/peers/checkpoints.h"
+#include "node/runtime/peers/membership.h"
+#include "node/runtime/peers/peer_inbox.h"
+#include "node/runtime/peers/peer_lines.h"
+#include "proto/epoch_chain.h"
+
+namespace kimberlite::runtime {
+
+/// Maximum number of frames buffered per peer for the next epoch. The oldest frame is dropped first.
+inline constexpr std::size_t kNextEpochFramesMax = 8;
+/// Minimum interval between replies to a peer that keeps sending messages of the same other epoch.
+inline constexpr std::int64_t kOtherEpochIntervalMs = 250;
+
+class EpochManager {
+ public:
+  /// The manager's dependencies. Every referenced object must outlive the manager.
+  struct Parts {
+    const Execution& execution;
+    Membership& membership;  ///< the current validators and peers; no other class modifies them
+    const PeerLines& connections;
+    Checkpoints& checkpoints;
+    Metrics& metrics;
+    boost::asio::io_context& context;
+    std::int64_t delta_ms{};  ///< the consensus timeout unit
+    /// Starts consensus in a new epoch. Called after `membership` has changed and before buffered frames are replayed.
+    std::function<void()> start_consensus;
+    /// Returns the newest view that consensus has finalized in the current epoch.
+    std::function<View()> final_view;
+    /// Passes a frame back to the inbox, to be verified against the current epoch's validators.
+    std::function<void(std::size_t peer, std::shared_ptr<const net::Frame>)> replay_frame;
+    /// Sends a certificate to a peer, unless the peer's release is too old to understand it.
+    std::function<void(std::size_t peer, const consensus::QuorumCertificate&)> send_certificate;
+    /// Checks for a fork. Called with a finalization from a past epoch whose block did not close that epoch here.
+    std::function<void(std::size_t peer, const OtherEpochFrame&)> check_for_fork;
+  };
+  explicit EpochManager(Parts parts) : parts_(std::move(parts)), announce_timer_(parts_.context) {}
+
+  /// Registers the initial peers with the network. REQUIRES: `connections` is open.
+  void start() { register_peers(); }
+  /// Cancels the pending announcement of a new epoch, if there is one.
+  void stop() { announce_timer_.cancel(); }
+
+  /// Enters the next epoch and returns true if the newest stored block closed the current one. Otherwise only updates
+  /// the candidate validators among the peers. Call it after every commit.
+  bool advance();
+  /// Accepts the newest validators in `epochs` as peers, if their epoch is later than the current one.
+  void admit_later_validators(const EpochSets& epochs);
+
+  /// Handles a consensus message that the inbox did not verify because it belongs to another epoch. Messages of the
+  /// next epoch are buffered until that epoch begins.
+  void on_other_epoch_frame(std::size_t peer, OtherEpochFrame frame);
+  /// Sends the peer the certificate that closed the previous epoch. Does nothing in the first epoch.
+  void announce_epoch(std::size_t peer) const;
+
+  /// Records that the peer has reached at least `epoch`.
+  void record_peer_epoch(std::size_t peer, Epoch epoch);
+  /// Returns the highest epoch that the peer has shown on its current connection, or 0 if it has shown none.
+  [[nodiscard]] Epoch peer_epoch(std::size_t peer) const;
+  /// Drops the peer's recorded epoch and buffered frames. Call it when the peer connects or disconnects.
+  void reset_peer(std::size_t peer) { peers_[peer] = {}; }
+
+ private:
+  struct PeerEpochState {
+    Epoch highest;        // the highest epoch that the peer has shown
+    Epoch replied_epoch;  // the epoch of the last out-of-epoch message that got a reply
+    SteadyTime replied_at;
+    std::deque<std::shared_ptr<const net::Frame>> next_epoch_frames;
+  };
+
+  void register_peers();
+  void schedule_announcement();
+  void buffer_for_next_epoch(std::size_t peer, std::shared_ptr<const net::Frame> frame);
+  bool acquire_reply_slot(std::size_t peer, Epoch epoch);
+  void request_closing_certificate(std::size_t peer) const;
+  void send_closing_certificate(std::size_t peer, Epoch epoch) const;
+  [[nodiscard]] Epoch current_epoch() const { return parts_.membership.epoch(); }
+
+  Parts parts_;
+  std::map<std::size_t, PeerEpochState> peers_;
+  Timer announce_timer_;
+};
+
+}  // namespace kimberlite::runtime
