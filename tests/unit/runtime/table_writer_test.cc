@@ -37,7 +37,8 @@ class CountedSnapshot final : public storage::Snapshot {
   CountedSnapshot(std::shared_ptr<const Snapshot> whole, Reads& reads, Height height)
       : whole_(std::move(whole)), reads_(reads), tip_(whole_->tip()) {
     tip_.height = height;
-    tip_.log_size = decode_block_leaf(*whole_->record_leaf(height))->log_size();
+    const auto record = whole_->record_leaf(height);  // genesis has no record
+    tip_.log_size = record ? decode_block_leaf(*record)->log_size() : LogSize{};
   }
   const storage::Tip& tip() const override { return tip_; }
   std::vector<storage::StateItem> list(std::string_view prefix, std::string_view after,
