@@ -105,11 +105,11 @@ async function showPublicCheck(ledger: Ledger, page: HTMLElement, number: string
 export async function showCertificate(ledger: Ledger, page: HTMLElement, number: string): Promise<void> {
   const draw = async(): Promise<void> => {
     const [[certificate], kinds, seals, steps, parcels, known, possible] = await Promise.all([
-      ledger.ask('certificates', {number}),
-      ledger.ask('certificates_hs', {key: number}),
-      ledger.ask('certificates_seals', {key: number}),
-      ledger.ask('history', {number, order: 'step'}),
-      ledger.ask('trace', {number}),
+      ledger.query('certificates', {number}),
+      ledger.query('certificates_hs', {key: number}),
+      ledger.query('certificates_seals', {key: number}),
+      ledger.query('history', {number, order: 'step'}),
+      ledger.query('trace', {number}),
       localizedNames(ledger),
       actionsOn(ledger, `certificate/${number}`),
     ]);
@@ -137,7 +137,7 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
         place, trust, figures(certificate), particulars(certificate, kinds, seals, who), history(steps, signers),
         custody(parcels), notesSection(ledger, number));
     const again = async () => {
-      const [next] = await ledger.ask('certificates', {number});
+      const [next] = await ledger.query('certificates', {number});
       if (JSON.stringify(next) !== JSON.stringify(certificate) && !page.querySelector('form,.preview')) void draw();
       return next;
     };

@@ -65,7 +65,7 @@ function proposed(schema: Schema, ledger: Ledger): EventKind[] {
 
 /// Shows the page. A `subject` such as "stats.trade/2007Q1" opens that event's form with its first field filled in.
 export async function showEvents(ledger: Ledger, page: HTMLElement, subject: string): Promise<void> {
-  const [schema, [office]] = await Promise.all([ledger.schema(), ledger.ask('chair')]);
+  const [schema, [office]] = await Promise.all([ledger.schema(), ledger.query('chair')]);
   const offered = schema.events.filter(
       (kind) => kind.since <= ledger.status.rules && isOffered(kind, ledger, office?.['chair'] === ledger.key?.party));
   const place = h('div', {class: 'work', 'aria-live': 'polite'});

@@ -55,8 +55,8 @@ async function flowPart(
   const conditions = {...choice, flow};
   const party = choice['participant'] ? 'partner' : 'participant';
   const [times, parties] = await Promise.all([
-    ledger.ask('flows', {...conditions, sums: span, order: span}),
-    ledger.ask('flows', {...conditions, sums: party, order: '-centicarats'})
+    ledger.query('flows', {...conditions, sums: span, order: span}),
+    ledger.query('flows', {...conditions, sums: party, order: '-centicarats'})
   ]);
   const other = flow === 'export' ? 'importer' : 'exporter';
   const partyLink = (row: Row) => {
@@ -151,7 +151,7 @@ function choiceForm(names: Map<string, string>, years: string[], draw: () => Pro
 
 export async function showFigures(ledger: Ledger, page: HTMLElement): Promise<void> {
   const [participants, rows] =
-      await Promise.all([ledger.ask('participants'), ledger.ask('flows', {sums: 'year', order: '-year'})]);
+      await Promise.all([ledger.query('participants'), ledger.query('flows', {sums: 'year', order: '-year'})]);
   const years = rows.map((row) => String(row['year']));
   const names = new Map(participants.map((row) => {
     const code = String(row['code']);

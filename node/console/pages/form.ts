@@ -41,7 +41,7 @@ function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>
 export async function showLayoutEditor(ledger: Ledger, page: HTMLElement): Promise<void> {
   const {key} = ledger;
   if (!key?.exporting) return replace(page, h('h1', {}, translate('form_title')), h('p', {}, translate('key_wanted')));
-  const setting = new LayoutEditor(key.party, sampleSheet(ledger, key, await ledger.ask('participants')));
+  const setting = new LayoutEditor(key.party, sampleSheet(ledger, key, await ledger.query('participants')));
   page.classList.add('form-page');
   replace(page, h('h1', {class: 'noprint'}, translate('form_title')), setting.element);
 }

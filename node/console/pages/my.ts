@@ -43,9 +43,9 @@ export async function showParcels(ledger: Ledger, page: HTMLElement): Promise<vo
     return replace(page, h('h1', {}, translate('nav_my')), h('p', {}, translate('key_wanted')));
   const again = () => void showParcels(ledger, page);
   const [to, from, bought] = await Promise.all([
-    ledger.ask('certificates', {importer: key.party, importer_trader: key.holder, order: '-issued'}),
-    ledger.ask('certificates', {exporter: key.party, exporter_trader: key.holder, order: '-issued'}),
-    ledger.ask('trade_notes', {participant: key.party, holder: key.holder, kind: 'purchase'})
+    ledger.query('certificates', {importer: key.party, importer_trader: key.holder, order: '-issued'}),
+    ledger.query('certificates', {exporter: key.party, exporter_trader: key.holder, order: '-issued'}),
+    ledger.query('trade_notes', {participant: key.party, holder: key.holder, kind: 'purchase'})
   ]);
   replace(
       page, h('h1', {}, translate('my_title', {who: key.holder})),

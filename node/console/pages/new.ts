@@ -17,12 +17,12 @@ const offeredMax = 5;
 async function nextNumber(ledger: Ledger, party: string, last: Row|undefined): Promise<string> {
   const after = (number: string) =>
       number.replace(/\d+$/, (value) => String(Number(value) + 1).padStart(value.length, '0'));
-  const [prefix] = last ? [] : await ledger.ask('prefixes_holders', {participant: party, order: '-from', limit: 1});
+  const [prefix] = last ? [] : await ledger.query('prefixes_holders', {participant: party, order: '-from', limit: 1});
   const none = '0'.repeat(Number(prefix?.['digits'] || 7));
   let number = after(String(last?.['number'] ?? `${prefix?.['key'] ?? party}-${none}`));
   // Another office of the same participant may already have used that number.
-  if ((await ledger.ask('certificates', {number})).length === 0) return number;
-  const [newest] = await ledger.ask('certificates', {exporter: party, order: '-number', limit: 1});
+  if ((await ledger.query('certificates', {number})).length === 0) return number;
+  const [newest] = await ledger.query('certificates', {exporter: party, order: '-number', limit: 1});
   number = after(String(newest?.['number']));
   return number;
 }
@@ -44,7 +44,7 @@ export async function showNew(ledger: Ledger, page: HTMLElement): Promise<void> 
   const {key} = ledger;
   if (!key?.exporting) return replace(page, h('h1', {}, translate('new_title')), h('p', {}, translate('key_wanted')));
   const query = {exporter: key.party, issuing_body: key.holder, order: '-issued', limit: recentMax};
-  const [recent, known] = await Promise.all([ledger.ask('parcels', query), localizedNames(ledger)]);
+  const [recent, known] = await Promise.all([ledger.query('parcels', query), localizedNames(ledger)]);
   const number = await nextNumber(ledger, key.party, recent[0]);
   const begin = async (values: Fields) => {
     const [begun] = await complete(ledger, [{action: 'cert.issue', number, ...values}]);
@@ -54,7 +54,7 @@ export async function showNew(ledger: Ledger, page: HTMLElement): Promise<void> 
   };
   /// Opens the form as a copy of `row`. The user still enters the carats, value and parcels.
   const beginLike = async (row: Row) => {
-    const goods = await ledger.ask('certificates_hs', {key: String(row['number'])});
+    const goods = await ledger.query('certificates_hs', {key: String(row['number'])});
     const values = Object.fromEntries(same.map((name) => [name, row[name] ?? '']));
     await begin({...values, hs: goods.length === 1 ? [{hs: goods[0]?.['hs'] ?? ''}] : []});
     place.querySelector<HTMLElement>('input[name=weight_centicarats]')?.focus();

@@ -117,8 +117,8 @@ interface Paper {
 /// Renders the document that the URL selects: the certificate, the receipt, or the fields for a preprinted form.
 async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
   const [[certificate], kinds, participants, [checked], schema] = await Promise.all([
-    ledger.ask('certificates', {number}), ledger.ask('certificates_hs', {key: number}), ledger.ask('participants'),
-    ledger.ask('check', {number}), ledger.schema()
+    ledger.query('certificates', {number}), ledger.query('certificates_hs', {key: number}),
+    ledger.query('participants'), ledger.query('check', {number}), ledger.schema()
   ]);
   const none = (why: Child): Paper => ({element: h('div', {}, h('h1', {}, number), why), signs: false});
   if (!certificate) return none(h('p', {}, translate('nothing')));

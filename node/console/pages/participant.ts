@@ -5,8 +5,8 @@ import {amount, count, day, participantName, translate, translateName} from '../
 
 export async function showParticipant(ledger: Ledger, page: HTMLElement, code: string): Promise<void> {
   const [[row], measures, years] = await Promise.all([
-    ledger.ask('participants', {code}), ledger.ask('measures', {target: code}),
-    ledger.ask('summary', {participant: code}).catch(() => ledger.ask('published', {participant: code}))
+    ledger.query('participants', {code}), ledger.query('measures', {target: code}),
+    ledger.query('summary', {participant: code}).catch(() => ledger.query('published', {participant: code}))
   ]);
   if (!row) return replace(page, h('h1', {}, code), h('p', {}, translate('nothing')));
   const book = (year: string) => tablePage('yearbook', {participant: code, year, limit: 1000});

@@ -31,7 +31,7 @@ function fields(schema: Schema, record: Fields): HTMLElement {
 /// Renders an open motion's number of supporters, and the exact event that the motion authorises.
 async function motionParts(ledger: Ledger, motion: string): Promise<Child> {
   const [{record}, schema, known, [supports]] = await Promise.all([
-    prove(ledger, `proposal/${motion}`), ledger.schema(), localizedNames(ledger), ledger.ask('supports', {id: motion})
+    prove(ledger, `proposal/${motion}`), ledger.schema(), localizedNames(ledger), ledger.query('supports', {id: motion})
   ]);
   const event = record?.['event'] as Fields | undefined;
   const kind = schema.events.find(({name}) => name === event?.['action']);

@@ -40,7 +40,7 @@ function line(row: Row, known: Map<string, string>): HTMLElement {
 
 export async function showScheme(ledger: Ledger, page: HTMLElement): Promise<void> {
   const [rows, known] =
-      await Promise.all([ledger.ask('matters', {order: 'due', limit: openMax}), localizedNames(ledger)]);
+      await Promise.all([ledger.query('matters', {order: 'due', limit: openMax}), localizedNames(ledger)]);
   const part = ([record, heading]: [string, TextKey, string]) => {
     const open = rows.filter((row) => row['record'] === record);
     if (open.length === 0) return null;

@@ -11,7 +11,7 @@ export async function showSeveral(ledger: Ledger, page: HTMLElement, name: strin
   const party = ledger.key?.party;
   if (!kind || !party) return replace(page, h('h1', {}, name), h('p', {}, translate('nothing')));
   const [known, ...found] = await Promise.all(
-      [localizedNames(ledger), ...kind.states.map((state) => ledger.ask('parcels', {[kind.side]: party, state}))]);
+      [localizedNames(ledger), ...kind.states.map((state) => ledger.query('parcels', {[kind.side]: party, state}))]);
   const lines = found.flat().map((parcel): Line => ({
                                    parcel,
                                    input: h('input', {

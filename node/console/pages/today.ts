@@ -115,8 +115,8 @@ export async function showToday(ledger: Ledger, page: HTMLElement): Promise<void
   const party = ledger.key?.party;
   const query = {...party ? {participant: party} : {}, order: 'due'};
   const [rows, sums, known, before, uses, prepared] = await Promise.all([
-    ledger.ask('today', {...query, limit: listedMax}),
-    ledger.ask('today', {...party ? {participant: party} : {}, sums: 'duty'}), localizedNames(ledger),
+    ledger.query('today', {...query, limit: listedMax}),
+    ledger.query('today', {...party ? {participant: party} : {}, sums: 'duty'}), localizedNames(ledger),
     party ? done(ledger, party).catch(omitIfForbidden) : null,
     party ? rootKeyUses(ledger, party).catch(omitIfForbidden) : null, drafts(ledger, () => void showToday(ledger, page))
   ]);

@@ -150,7 +150,7 @@ export async function showAnomalies(
   const list = h('ul', {class: 'odd'});
   const status = h('p', {class: 'help', role: 'status'}, translate('loading'));
   replace(place, list, status);
-  for (const indicator of await ledger.ask('indicators')) {
+  for (const indicator of await ledger.query('indicators')) {
     if (indicator['not_here']) continue;
     const {rows, more} = await fetchAnomalies(ledger, String(indicator['indicator']));
     if (!place.isConnected) return;

@@ -8,7 +8,7 @@ import {showVerdict, verdictByName, verdictOf, worst} from './verdict';
 
 /// Returns the participants' localised names, by code.
 export async function localizedNames(ledger: Ledger): Promise<Map<string, string>> {
-  const rows = await ledger.ask('participants');
+  const rows = await ledger.query('participants');
   return new Map(rows.map((row) => [String(row['code']), participantName(String(row['code']), String(row['name']))]));
 }
 
@@ -39,7 +39,7 @@ function weightForm(compare: (carats: string) => Promise<void>): HTMLElement {
 /// Checks a certificate and shows the verdict in `place`. `encodedEnvelope` comes from the QR code, and is empty if the
 /// number was typed.
 export async function showChecked(ledger: Ledger, place: Element, number: string, encodedEnvelope = ''): Promise<void> {
-  const [[row], known] = await Promise.all([ledger.ask('check', {number}), localizedNames(ledger)]);
+  const [[row], known] = await Promise.all([ledger.query('check', {number}), localizedNames(ledger)]);
   if (!row) throw new Error(translate('no_answer'));
   const code: QrCheckResult =
       encodedEnvelope ? await checkQrCode(ledger, number, encodedEnvelope, row, known) : {asksWeight: true, below: []};
@@ -52,7 +52,7 @@ export async function showChecked(ledger: Ledger, place: Element, number: string
       verdict = {...verdict, title, order, colour};
     }
     const compare = async(carats: string): Promise<void> => {
-      const [again] = await ledger.ask('check', {number, carats});
+      const [again] = await ledger.query('check', {number, carats});
       if (again) await draw(again, h('p', {}, translate(weights[String(again['weight'])] ?? 'weight_altered')));
     };
     const found = result['genuine'] === 'yes';

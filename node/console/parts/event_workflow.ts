@@ -72,7 +72,7 @@ export async function propose(
 /// Returns the earliest closing time that is valid for a motion opened within the next hour.
 async function earliestClosingTime(ledger: Ledger): Promise<string> {
   const hourMs = 3_600_000;
-  const [parameters] = await ledger.ask('parameters_now');
+  const [parameters] = await ledger.query('parameters_now');
   const days = Number(parameters?.['objection_days'] ?? parameterDefaults.objection_days);
   return new Date(Date.parse(ledger.status.ledger_time) + (days * 24 + 1) * hourMs).toISOString();
 }

@@ -27,7 +27,7 @@ interface Input {
 const participantNames = new WeakMap<Ledger, Map<string, string>>();
 
 async function loadParticipantNames(ledger: Ledger): Promise<void> {
-  const rows = await ledger.ask('participants');
+  const rows = await ledger.query('participants');
   participantNames.set(ledger, new Map(rows.map((row) => [String(row['code']), String(row['name'])])));
 }
 
@@ -35,13 +35,13 @@ async function loadParticipantNames(ledger: Ledger): Promise<void> {
 /// lots.
 async function options(ledger: Ledger, field: Field, fields: () => Fields): Promise<[string, string][]> {
   if (field.form === 'code') {
-    const known = await ledger.ask('participants');
+    const known = await ledger.query('participants');
     return known.filter((row) => !row['withdrawn'])
         .map((row) => [String(row['code']), participantName(String(row['code']), String(row['name']))]);
   }
   if (field.form === 'holder' && field.name.endsWith('_trader')) {
     const party = field.name === 'exporter_trader' ? ledger.key?.party : fields()['importer'];
-    const known = party ? await ledger.ask('traders', {participant: String(party)}) : [];
+    const known = party ? await ledger.query('traders', {participant: String(party)}) : [];
     return known.map((row) => [String(row['trader']), '']);
   }
   if (field.form === 'source_number') {

@@ -55,7 +55,7 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
         cache && its ? checkQrCodeOffline(cache, number, its) : null);
     try {
       const ledger = await opening;
-      const isIssued = async () => (await ledger.ask('check', {number}))[0]?.['genuine'] === 'yes';
+      const isIssued = async () => (await ledger.query('check', {number}))[0]?.['genuine'] === 'yes';
       if (meant && !await isIssued()) return replace(verdict, notANumber(meant));
       await showChecked(ledger, verdict, number, its);
     } catch (error) {
@@ -90,8 +90,9 @@ function lines(rows: Row[], line: (row: Row) => Child): HTMLElement {
 
 /// Shows the participants, the latest decisions, and the measures in force.
 async function showLedger(ledger: Ledger, place: HTMLElement): Promise<void> {
-  const [participants, decided, measures] = await Promise.all(
-      [ledger.ask('participants'), ledger.ask('decisions', {order: '-decided', limit: 5}), ledger.ask('measures')]);
+  const [participants, decided, measures] = await Promise.all([
+    ledger.query('participants'), ledger.query('decisions', {order: '-decided', limit: 5}), ledger.query('measures')
+  ]);
   const here = participants.filter((row) => !row['withdrawn']);
   replace(
       place,

@@ -169,12 +169,12 @@ export class Ledger {
     return {...all, more: false};
   }
   /// Returns a table's rows: one page if `query` has a limit, and otherwise all rows.
-  async ask(table: string, query: Query = {}): Promise<Row[]> {
+  async query(table: string, query: Query = {}): Promise<Row[]> {
     return ('limit' in query ? await this.table(table, query) : await this.fullTable(table, query)).rows;
   }
   /// Returns the number of matching rows and the totals of their amounts.
   async sums(table: string, query: Query = {}): Promise<Row> {
-    return (await this.ask(table, {...query, sums: ''}))[0] ?? {};
+    return (await this.query(table, {...query, sums: ''}))[0] ?? {};
   }
 
   /// GETs `path` and returns the raw response body. Throws Refusal.
@@ -255,7 +255,7 @@ export class Ledger {
   /// Waits until the tables include the log entry at `logIndex`. Gives up silently after about five seconds.
   async waitForTables(logIndex: number): Promise<void> {
     for (let tries = 1; tries < triesMax; ++tries) {
-      if (Number((await this.ask('tables'))[0]?.['log_size']) > logIndex) return;
+      if (Number((await this.query('tables'))[0]?.['log_size']) > logIndex) return;
       await new Promise((resolve) => setTimeout(resolve, pauseMs));
     }
   }

@@ -70,7 +70,7 @@ class KeyVerifier {
 async function issuingKeys(ledger: Ledger, before: IssuingKey[]): Promise<IssuingKey[]> {
   const verifier = new KeyVerifier(ledger);
   const keys: IssuingKey[] = [];
-  for (const row of await ledger.ask('issuing_keys')) {
+  for (const row of await ledger.query('issuing_keys')) {
     const key = {
       participant: String(row['participant']),
       publicKey: String(row['public_key']),
@@ -108,7 +108,7 @@ export async function updateOfflineCache(ledger: Ledger): Promise<void> {
   const before = last?.chainId === chainId ? last : undefined;
   const schema = before?.software === software ? before.schema : offlineSchema(await ledger.schema());
   const keys = await issuingKeys(ledger, before?.keys ?? []);
-  const rows = await ledger.ask('participants');
+  const rows = await ledger.query('participants');
   const participants = rows.map((row): [string, string] => [String(row['code']), String(row['name'])]);
   const cache:
       OfflineCache = {network, chainId, time, replays: clock === 'replay', software, roll: participants, keys, schema};

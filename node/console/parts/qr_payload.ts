@@ -50,7 +50,7 @@ async function entry(ledger: Ledger, index: number): Promise<Uint8Array> {
 /// Returns the certificate's latest envelope with the event `action`. Returns undefined if the envelope has other
 /// events, is too large for a QR code, or the user may not read the log.
 async function ownEnvelope(ledger: Ledger, number: string, action: QrEventName): Promise<Uint8Array|undefined> {
-  const [issue] = await ledger.ask('events', {number, action, order: '-log_index', limit: 1});
+  const [issue] = await ledger.query('events', {number, action, order: '-log_index', limit: 1});
   if (!issue) return undefined;
   const leaf = await entry(ledger, Number(issue['log_index'])).catch((error: unknown) => {
     if (error instanceof Refusal) return undefined;

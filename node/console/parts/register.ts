@@ -189,7 +189,7 @@ export function registerUpload(ledger: Ledger): HTMLElement {
     notice.hidden = files.length < 2;
     replace(notice, translate('register_one', {name: file.name}));
     try {
-      const participants = await ledger.ask('participants');
+      const participants = await ledger.query('participants');
       const roll = new Map(participants.map(({code, name}) => [String(code), String(name)]));
       await new RegisterImport(ledger, place, await Register.open(ledger, file, roll), [...roll.values()]).read();
     } catch (error) {

@@ -8,7 +8,7 @@ import {navigate} from './router';
 
 /// Searches by number, trailing digits, seal or trader. Opens the certificate directly if exactly one matches.
 async function find(ledger: Ledger, text: string): Promise<void> {
-  const rows = await ledger.ask('search', {text}).catch(() => []);
+  const rows = await ledger.query('search', {text}).catch(() => []);
   const [only] = rows;
   navigate(only && rows.length === 1 ? `/certificate/${only['number']}` : tablePage('search', {text}));
 }
@@ -41,7 +41,7 @@ function daysOf(month: string): [string, string] {
 
 /// Renders the filter controls of the certificate list. `current` holds the active conditions.
 export async function certificateFilter(ledger: Ledger, current: Query): Promise<HTMLElement> {
-  const [schema, participants] = await Promise.all([ledger.schema(), ledger.ask('participants')]);
+  const [schema, participants] = await Promise.all([ledger.schema(), ledger.query('participants')]);
   const states = schema.messages['CertificateRecord']?.find(({json}) => json === 'state')?.choices ?? [];
   const choice = (name: string, values: [string, string][]) =>
       h('label', {}, translateName(name),

@@ -7,7 +7,7 @@ import {Ledger, Row, tablePage} from './ledger';
 const shownMax = 300;
 
 export async function stockOf(ledger: Ledger): Promise<Row[]> {
-  return ledger.ask('stock', {participant: ledger.key?.party ?? '', order: 'since', limit: shownMax});
+  return ledger.query('stock', {participant: ledger.key?.party ?? '', order: 'since', limit: shownMax});
 }
 
 /// Renders the stock table. When the user picks a row, calls `take` with the source and its remaining carats.
