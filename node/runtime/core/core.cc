@@ -137,13 +137,13 @@ Core::Core(Parts parts)
     commits_.commit(std::move(blocks), finalization, std::move(done));
   };
   outside.caught_up = [this](const consensus::BlockRef& block, const consensus::QuorumCertificate& finalization) {
-    // Consensus may have made the block final meanwhile, and the next epoch begun on it: views are counted anew there.
-    // It would take what root keys signed for votes, one perhaps for our own.
+    // Notify the replica only within its own epoch: the next one may have begun meanwhile, and views restart there.
+    // Never pass it a recovery certificate, whose root key signatures it would mistake for votes.
     if (finalization.epoch == membership_.epoch() && finalization.rescue.empty())
       step(consensus::CaughtUp{block, finalization});
     begin_next_epoch();
     right_.consider();
-    // Silent while it caught up: old prefixes have their signatures. The newest may still lack ours.
+    // Checkpoint signatures are not sent during a catch-up. Send the newest now, because its quorum may still need it.
     if (const auto vote = parts_.checkpoints.own_newest(); vote && self()) send_checkpoint(*vote, std::nullopt);
   };
   outside.diverged = [this](const auto& recovery) { conflicts_.record_divergence(recovery); };
@@ -151,7 +151,7 @@ Core::Core(Parts parts)
   catch_up_ = std::make_unique<CatchUp>(parts_.genesis.chain_id, execution_, parts_.context, parts_.workers,
                                         parts_.verify_threads, std::move(outside));
   note_recoveries();
-  // Before any query can be answered.
+  // Restore conflicts during construction, so that a halted node never serves a query.
   conflicts_.restore(parts_.recovery_conflicts);
 }
 
@@ -160,7 +160,7 @@ Core::~Core() = default;
 void Core::start(net::PeerNetwork& network) {
   lines_.open(network);
   epochs_.start();
-  bodies_.recover();  // before anything is sent
+  bodies_.recover();  // must finish before the replica sends anything
   std::vector<consensus::JournalRecord> journal;
   if (parts_.journal) {
     for (const auto& entry : parts_.journal->recovered()) {
@@ -181,14 +181,14 @@ void Core::start(net::PeerNetwork& network) {
   if (!self() && !is_halted())
     log_event(right_.is_held() ? Level::kInfo : Level::kError, "follower", {{"why", right_.why_not()}});
   start_replica(std::move(journal));
-  // Also of an empty log: its readers expect a checkpoint.
+  // Sign even an empty log, because log readers expect a checkpoint.
   parts_.checkpoints.sign(tip.log_size, tip.log_root, parts_.key);
   arm_heartbeat();
   update_work();
   right_.consider();
 }
 
-// From the final block on, with the bodies above it that are durable here.
+// Creates and starts the replica from the stored state: the final block, the undecided bodies and the certificates.
 void Core::start_replica(std::vector<consensus::JournalRecord> journal) {
   consensus::Recovered recovered;
   recovered.final_block = final_block();
@@ -255,7 +255,8 @@ void Core::step(consensus::Input input) {
   take_inputs();
 }
 
-// What comes up within a step waits for its end, so nobody finds the core's maps changed under him.
+// Feeds queued inputs to the replica. An input raised during a step waits until that step ends, so the core's
+// containers never change while a caller iterates over them.
 void Core::take_inputs() {
   if (std::exchange(stepping_, true)) return;
   while (!inputs_.empty() && !stopping_) {
@@ -286,12 +287,14 @@ void Core::perform(consensus::Actions actions) {
   for (const auto& request : actions.fetch) fetch(request);
   if (actions.catch_up) catch_up_->start(*actions.catch_up);
   if (!actions.finalized.empty()) finalize(actions);
-  if (!actions.keep.empty()) keep_certificates(actions.keep);  // after the commit, which drops what was kept before
+  // Store certificates after the commit, because a commit deletes earlier ones.
+  if (!actions.keep.empty()) keep_certificates(actions.keep);
   for (const auto& request : actions.verify) proposals_.verify(request);
   if (actions.build) build(*actions.build);
 }
 
-// The body of a notarized block and the vote are synced side by side; the vote leaves when both are on disk.
+// Writes votes to the journal, and sends `send_later` once they are durable. A notarize vote also waits for its block's
+// body, which is synced in parallel.
 void Core::persist(std::vector<consensus::JournalRecord> records, std::vector<consensus::Outgoing> send_later) {
   pending_.push_back({records.empty() ? 0 : records.back().sequence, 0, std::move(send_later)});
   PendingPersist& entry = pending_.back();
@@ -305,7 +308,7 @@ void Core::persist(std::vector<consensus::JournalRecord> records, std::vector<co
     right_.note(record);
     entries.push_back({record.sequence, encode_record(record)});
     if (record.vote.kind != consensus::VoteKind::kNotarize) continue;
-    // It was handed to the disk when it was executed, and may have left the tree since.
+    // The body's write began when the block was executed. The block may have been evicted from memory since.
     if (bodies_.await(record.vote.block, done)) ++entry.outstanding;
   }
   if (!entries.empty()) {
@@ -316,7 +319,7 @@ void Core::persist(std::vector<consensus::JournalRecord> records, std::vector<co
   release_persisted();
 }
 
-// In order of the steps, so that nothing leaves before what an earlier step had to persist.
+// Sends the messages whose writes have completed, in step order, so that no message overtakes an earlier step's writes.
 void Core::release_persisted() {
   while (!pending_.empty() && pending_.front().outstanding == 0) {
     const PendingPersist entry = std::move(pending_.front());
@@ -339,8 +342,8 @@ void Core::wake_at(std::optional<TimeMs> time) {
   });
 }
 
-// Of what peers sent, no more is tried than it takes to know that there is work: under load nearly all of it gets into
-// a block, or is left out of one, without a trial run here.
+// Notifies consensus when the pool gains or loses work. Peers' envelopes are dry-run only until one passes, because
+// under load nearly all of them are executed in a block anyway.
 void Core::update_work() {
   std::uint64_t work_bytes = 0;
   while (!pool_.has_work()) {
@@ -359,7 +362,7 @@ void Core::update_work() {
   step(consensus::WorkChanged{work});
 }
 
-// Consensus knows that there is work, but a leader that found nothing to build must hear that there is more.
+// Signals work again even if it was already signalled, so that a leader that found nothing to build tries again.
 void Core::told_more_work() {
   if (told_work_) step(consensus::WorkChanged{true});
 }
@@ -367,10 +370,11 @@ void Core::told_more_work() {
 void Core::arm_heartbeat() {
   heartbeat_due_ = false;
   const std::int64_t due = execution_.final_state().tip().block_time_ms.value + parts_.heartbeat_ms;
-  // Too few old validators may be left to sign a checkpoint of a recovery block. Proofs then need a newer block.
+  // After a recovery, make a block immediately. Too few of the old validators may be left to sign a checkpoint of the
+  // recovery block, so proofs need a newer one.
   const bool just_recovered = newest_recovery_ && newest_recovery_->block == execution_.final_state().tip().block;
   const std::int64_t wait = just_recovered ? 0 : std::max<std::int64_t>(due - wall_now_ms().value, 0);
-  // At genesis of a past year the block time says nothing: count from now.
+  // The genesis time can be years in the past, so before the first block, count from now.
   const bool begun = execution_.final_state().tip().height.value > 0;
   heartbeat_timer_.expires_after(std::chrono::milliseconds(begun ? wait : parts_.heartbeat_ms));
   heartbeat_timer_.async_wait([this](const boost::system::error_code& error) {
@@ -380,7 +384,7 @@ void Core::arm_heartbeat() {
   });
 }
 
-// Goes on with the trials once others had their turn in the core thread.
+// Posts update_work(), so that other tasks can run on the core thread before the dry runs continue.
 void Core::update_work_later() {
   if (std::exchange(work_update_posted_, true)) return;
   boost::asio::post(parts_.context, [this] {

@@ -1,5 +1,6 @@
-// The core: one thread that owns consensus, the pool and execution, and turns consensus actions into disk and network
-// work. Everything here runs on that thread unless a comment says otherwise. No locks inside.
+// Core drives consensus on a single thread. It owns the replica, the pool and block execution, and turns the replica's
+// actions into disk writes and peer messages. It uses no locks: call every function on the core thread unless its
+// comment states otherwise.
 #pragma once
 
 #include <boost/asio/any_io_executor.hpp>
@@ -48,82 +49,85 @@ class Proposal;
 
 namespace kimberlite::runtime {
 
-/// After so long without a new final block the log up to the newest is signed.
+/// The node signs a checkpoint of the newest block once no further block has become final for this long.
 inline constexpr std::int64_t kQuietMs = 20;
-/// While blocks follow one another, the log is signed at heights that this divides.
+/// While blocks keep coming, the node signs a checkpoint at every height that is a multiple of this.
 inline constexpr std::uint64_t kCheckpointEveryBlocks = 8;
-/// Over one connection, a node examines or sends at most this many certificates that may show a fork. Each costs the
+/// Maximum number of possible fork certificates that a node verifies or sends per connection. Each costs the
 /// verification of a quorum's signatures.
 inline constexpr std::size_t kForkCertificatesMax = 8;
-/// Bytes of undecided bodies on disk. Above them a replica votes for, and proposes, blocks of one envelope at most: it
-/// may give up no body that it voted for, and where nobody took any more, nothing would ever become final.
+/// Soft limit on the bytes of undecided bodies on disk. Above it, a validator proposes and votes for single-envelope
+/// blocks only. A hard limit could deadlock the network, because a node may not delete a body that it voted for.
 inline constexpr std::uint64_t kUndecidedBytesMax = 256UL * 1024 * 1024;
-/// After so long without a call from any peer that should call, the node's port is doubted.
+/// Warn that the peer port may be unreachable after this long without an expected inbound connection.
 inline constexpr std::int64_t kUncalledMs = 10'000;
 
-/// What a node knows of a validator's, perhaps its own.
+/// This node's view of one validator, which may be the node itself.
 struct ValidatorStatus {
   std::string participant;
-  bool away{};                    ///< it cannot vote now
-  std::string why;                ///< why not, or what else is wrong; empty: nothing is known
-  Height height;                  ///< final there, at least; 0: it has said nothing since the start
-  std::string software;           ///< empty as above
-  std::uint32_t rules{};          ///< newest number that it knows; 0 as above
-  std::int64_t clock_ahead_ms{};  ///< of the middle of all clocks; negative: behind
+  bool away{};                    ///< true if the validator cannot vote now
+  std::string why;                ///< why the validator is offline; empty if it is online
+  Height height;                  ///< a lower bound on its final height; 0 if it has never connected
+  std::string software;           ///< its software version; empty if it has never connected
+  std::uint32_t rules{};          ///< the newest rules version that it supports; 0 if unknown
+  std::int64_t clock_ahead_ms{};  ///< its offset from the median clock; negative if behind
 };
 
-/// Where the node stands; a consistent copy.
+/// A consistent snapshot of the core's status.
 struct CoreStatus {
   consensus::ReplicaStatus replica;
   Epoch epoch;
-  std::size_t validators{};  ///< in the epoch's set
-  bool votes{};              ///< our key is one of them and its journal is whole
-  std::string role;          ///< why it does not vote; empty if it does
-  std::string why;           ///< what it waits for, with participants' names; empty if nothing
+  std::size_t validators{};  ///< the size of the current validator set
+  bool votes{};              ///< true if this node is a validator and may vote
+  std::string role;          ///< why this node does not vote; empty if it does
+  std::string why;           ///< why the node makes no progress; empty if it does
   bool progressing{};
-  std::vector<std::string> away;  ///< participants whose node cannot vote now, our own among them
+  std::vector<std::string> away;  ///< participants whose node cannot vote now, possibly including this one
   std::vector<ValidatorStatus> by_validator;
-  std::int64_t clock_ahead_ms{};             ///< our own
-  std::vector<std::string> warnings;         ///< what the operator should mend, a sentence each
-  std::vector<std::string> skipped_leaders;  ///< participants that get no time in their next turn
+  std::int64_t clock_ahead_ms{};             ///< the local clock's offset from the median
+  std::vector<std::string> warnings;         ///< problems that the operator should fix
+  std::vector<std::string> skipped_leaders;  ///< participants whose next turn as leader is skipped
   std::uint64_t pool_envelopes{};
   std::uint64_t pool_bytes{};
   std::uint64_t submissions_waiting{};
   std::uint64_t evidence{};
-  std::uint64_t recovery_conflicts{};  ///< that the operator has not dismissed
+  std::uint64_t recovery_conflicts{};  ///< conflicts that the operator has not dismissed
   std::uint64_t undecided_blocks{};
-  std::uint64_t undecided_bytes{};  ///< of bodies on disk
+  std::uint64_t undecided_bytes{};  ///< the size of the undecided bodies on disk
   bool catching_up{};
-  std::uint32_t rules{};  ///< newest number on the final state
+  std::uint32_t rules{};  ///< the newest rules version in the final state
 };
 
-/// What a node is made of, whoever drives it. All that is referred to outlives it.
+/// The dependencies and settings of a node, supplied by the daemon or a simulation. Every referenced object must
+/// outlive the node.
 struct NodeParts {
   const GenesisDocument& genesis;
   const SecretKey& key;
-  std::map<std::string, std::string> addresses;  ///< of peers by participant, over what the roll says
-  std::map<std::string, PublicKey> known_keys;   ///< of peers by participant, which this log may not name yet
+  std::map<std::string, std::string> addresses;  ///< participant -> host:port, overriding the ledger
+  std::map<std::string, PublicKey> known_keys;   ///< participant -> node key, if the log is too old
   storage::Store& store;
-  std::unique_ptr<storage::VoteJournal> journal;  ///< null: this key may not vote
-  std::string follower_reason;                    ///< why, if so
+  std::unique_ptr<storage::VoteJournal> journal;  ///< null if the key may not vote
+  std::string follower_reason;                    ///< why `journal` is null
   std::int64_t delta_ms{};
   std::int64_t heartbeat_ms{};
   std::size_t pool_envelopes_max{};
   std::size_t submissions_max{};
   std::size_t verify_threads{};
-  std::size_t undecided_blocks_max{kTreeBlocksMax};  ///< in memory; others are read again where they are needed
+  std::size_t undecided_blocks_max{kTreeBlocksMax};  ///< blocks kept in memory; others are reloaded
   std::uint64_t undecided_bytes_max{kUndecidedBytesMax};
-  boost::asio::io_context& context;             ///< run by the core thread alone
-  boost::asio::any_io_executor workers;         ///< signatures, and answers to nodes that catch up
-  boost::asio::any_io_executor journal_thread;  ///< of one thread, as the next; both finish before the core goes
+  boost::asio::io_context& context;      ///< the event loop, run only by the core thread
+  boost::asio::any_io_executor workers;  ///< verifies signatures and serves peers' requests
+  /// This executor and `store_thread` each have one thread, which must finish before the core is destroyed.
+  boost::asio::any_io_executor journal_thread;
   boost::asio::any_io_executor store_thread;
   /// Called on the core thread after each commit, with the new final state.
   std::function<void(std::shared_ptr<const storage::Snapshot>)> committed;
-  /// Called on the core thread with the blocks of each commit; may be empty.
+  /// Called on the core thread with the blocks of each commit. May be empty.
   std::function<void(const std::vector<ExecutedPtr>&)> blocks_final;
-  /// Called on the core thread, once: this release cannot go on, and the node is to be stopped.
+  /// Called once, on the core thread, when the network activates a rules version that this release does not support.
+  /// The owner should then stop the node.
   std::function<void(const Error& why)> ended;
-  std::vector<StoredConflict> recovery_conflicts = {};  ///< of earlier runs
+  std::vector<StoredConflict> recovery_conflicts = {};  ///< the conflicts stored by earlier runs
   /// Stores a new serialised v1::RecoveryConflict durably. Called on the core thread; may be empty.
   std::function<void(const std::string&)> keep_conflict = {};
   /// Called on the core thread, once, when a recovery contradicts the final log. `why` is the UNAVAILABLE error that
@@ -137,69 +141,72 @@ class Core {
     Checkpoints& checkpoints;
     StateSnapshots& snapshots;
     Metrics& metrics;
-    /// Called on the core thread when an epoch begins, before anything of it is said.
+    /// Called on the core thread when an epoch begins, before consensus sends any message in it.
     std::function<void(Epoch, const ValidatorSet&)> epoch_begun;
-    /// Takes a frame of the new epoch that waited for it.
+    /// Passes a frame back to the inbox, once the frame's epoch has begun.
     std::function<void(std::size_t peer, std::shared_ptr<const net::Frame>)> receive_again;
   };
   explicit Core(Parts parts);
   ~Core();
 
-  /// Executes undecided bodies again and starts consensus. `network` outlives the core.
+  /// Re-executes the undecided bodies on disk and starts consensus. `network` must outlive the core.
   void start(net::PeerNetwork& network);
-  /// Cancels timers, answers waiting clients with kPending.
+  /// Cancels all timers, and responds to waiting clients with kPending.
   void stop();
 
-  /// Answers everybody who waits; later submissions are refused with UNAVAILABLE.
+  /// Responds to waiting clients with kPending. Later submissions are rejected with UNAVAILABLE.
   void drain();
-  /// Keeps the published checkpoint for the next start.
+  /// Stores the published checkpoint, so that it survives a restart.
   void store_checkpoint(const std::string& note);
-  /// Keeps the pair for ever, and says so.
+  /// Stores and logs a validator's two contradicting checkpoint signatures.
   void record_evidence(const CheckpointContradiction& pair) { evidence_.keep(pair); }
   void submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallback callback);
   void find(const Digest& id, const SubmitCallback& callback);
-  /// As the next two, REQUIRES: started; the network comes after that (node.cc).
+  /// The next three functions handle the network's events. REQUIRES: start() has been called.
   void peer_connected(std::size_t peer, const net::PeerHello& hello);
   void peer_disconnected(std::size_t peer, const Error& why);
   void deliver(std::size_t peer, PeerInput input);
-  /// The peer signed a log of this size, whose signature holds.
+  /// Updates the peer's known log size and clock offset from a verified checkpoint signature.
   void hear_signature(std::size_t peer, LogSize size, const std::optional<Cosignature>& cosignature);
-  /// The peer sent what no honest node sends: counts it by its reason, names the peer and ends its connection.
+  /// Penalizes a peer for a message that no honest node would send: counts the reason, logs it, and closes the
+  /// connection.
   void punish(std::size_t peer, const Error& why);
   [[nodiscard]] CoreStatus status() const;
   /// Probes validators that have been silent, and marks those that do not respond as offline. Call it once a second.
   void check_peer_liveness();
-  /// Returns the addresses of the validators that are not connected, if the node lacks a quorum without them.
+  /// If the node is connected to less than a quorum, returns the addresses of the disconnected peers. Otherwise returns
+  /// an empty list.
   [[nodiscard]] std::vector<std::string> out_of_reach() const;
-  /// Tells which nodes vote in a later epoch than ours, so that they are let in.
+  /// Handles an epoch chain from ValidatorDiscovery: checks its recoveries against the log, and accepts its newest
+  /// validators as peers.
   void know_validators(const EpochSets& epochs);
-  /// Who votes and who our peers are. On the core thread, or before start().
+  /// Returns the current validators and peers. May also be called from another thread before start().
   [[nodiscard]] const Membership& membership() const { return membership_; }
-  /// Sends our newest checkpoint signature to one peer, or to all.
+  /// Sends a checkpoint signature to one peer, or to all if `peer` is nullopt.
   void send_checkpoint(const CheckpointVote& vote, std::optional<std::size_t> peer);
-  /// Syncs of the vote journal since start. Thread-safe.
+  /// Returns the number of vote journal syncs since startup. Thread-safe.
   [[nodiscard]] std::uint64_t journal_syncs() const;
 
  private:
-  // Messages that may leave only once a step's records and bodies are on disk.
+  // The messages of one consensus step, held back until its journal records and block bodies are durable.
   struct PendingPersist {
     std::uint64_t last_sequence{};
     std::size_t outstanding{};
     std::vector<consensus::Outgoing> send;
   };
 
-  // core_commits.cc
+  // Finalized blocks and checkpoints (core_commits.cc).
   void finalize(const consensus::Actions& actions);
   void on_committed(const std::vector<ExecutedPtr>& blocks, const std::shared_ptr<const storage::Snapshot>& snapshot);
   void consider_checkpoint(const BlockHeader& header, const Digest& root, bool closes_epoch);
   void sign_checkpoint(LogSize size, const Digest& root);
 
-  // core.cc: consensus and disk
+  // The consensus loop and vote persistence (core.cc).
   void begin_to_vote();
   void start_replica(std::vector<consensus::JournalRecord> journal);
   void step(consensus::Input input);
   void take_inputs();
-  /// Carries out what a replica wants that starts, or begins an epoch.
+  /// Performs the actions that the replica returns when it starts or enters an epoch.
   void begin(consensus::Actions actions);
   void perform(consensus::Actions actions);
   void persist(std::vector<consensus::JournalRecord> records, std::vector<consensus::Outgoing> send);
@@ -211,7 +218,7 @@ class Core {
   void arm_heartbeat();
   void keep_certificates(const std::vector<consensus::QuorumCertificate>& certificates);
 
-  // core_epochs.cc: the set of validators changes
+  // This node's role in the current epoch (core_voting.cc).
   [[nodiscard]] std::optional<consensus::ValidatorIndex> self() const;
   [[nodiscard]] consensus::Config consensus_config() const;
   [[nodiscard]] consensus::BlockRef final_block() const;
@@ -222,7 +229,7 @@ class Core {
   void send_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate);
   void tell_followers(const consensus::QuorumCertificate& finalization);
 
-  // core_recovery.cc: disaster recoveries, and halting when one contradicts the log
+  // Following a disaster recovery, or halting if it contradicts the log (core_recovery.cc).
   void take_rescue(std::size_t peer, const consensus::QuorumCertificate& certificate);
   void examine_past_certificate(std::size_t peer, const OtherEpochFrame& frame);
   void recheck_pending_recovery();
@@ -233,7 +240,7 @@ class Core {
   [[nodiscard]] bool is_halted() const { return conflicts_.halted_by().has_value(); }
   [[nodiscard]] Error halt_error() const;
 
-  // core_status.cc: what status pages say
+  // Status reporting (core_status.cc).
   [[nodiscard]] std::optional<std::string> why_away(consensus::ValidatorIndex validator, std::int64_t ahead_ms) const;
   [[nodiscard]] const PeerNote* note_of(consensus::ValidatorIndex validator) const;
   [[nodiscard]] std::int64_t middle_of_clocks() const;
@@ -243,13 +250,13 @@ class Core {
   [[nodiscard]] std::string why_nobody_calls() const;
   [[nodiscard]] ValidatorStatus status_of(consensus::ValidatorIndex validator, std::int64_t middle_ms) const;
 
-  // core_rules.cc: which rules the nodes know
+  // Rules versions (core_rules.cc).
   [[nodiscard]] std::vector<std::pair<std::string, std::uint32_t>> rules_of_validators() const;
   [[nodiscard]] std::optional<ledger::Refusal> refuse_early_rules(const OpenedEnvelope& envelope) const;
   [[nodiscard]] bool is_too_early(const OpenedEnvelope& envelope) const;
   void end_if_too_old(const storage::Snapshot& state);
 
-  // core_blocks.cc: building, storing, fetching
+  // Building, storing and fetching blocks (core_blocks.cc).
   void build(const consensus::BuildRequest& request);
   void take_proposal(std::size_t peer, ProposalFrame frame);
   void retry_waiting();
@@ -259,7 +266,7 @@ class Core {
   void block_executed(const ExecutedPtr& block);
   void forget_decided();
 
-  // core_peers.cc: messages
+  // Peer messages (core_peers.cc).
   void greet(std::size_t peer);
   void receive(std::size_t peer, const consensus::Message& message, Epoch spoken);
   void send(const consensus::Outgoing& outgoing);
@@ -278,12 +285,12 @@ class Core {
   StoreWriter store_writer_;
   KeptEvidence evidence_;
   RecoveryConflicts conflicts_;
-  std::optional<consensus::QuorumCertificate> pending_recovery_;  // that catch_up_ is heading for
-  std::optional<consensus::QuorumCertificate> newest_recovery_;   // in the final log
-  Epoch unread_link_{1};  // the first epoch whose link note_recoveries() has not read
+  std::optional<consensus::QuorumCertificate> pending_recovery_;  // the recovery that `catch_up_` is fetching
+  std::optional<consensus::QuorumCertificate> newest_recovery_;   // the newest recovery in the final log
+  Epoch unread_link_{1};  // the first epoch whose link scan_for_recoveries() has not read
   std::unique_ptr<CatchUp> catch_up_;
   std::optional<consensus::Replica> replica_;
-  std::deque<std::pair<Epoch, consensus::Input>> inputs_;  // for it, and when they came up
+  std::deque<std::pair<Epoch, consensus::Input>> inputs_;  // queued replica inputs, with their epochs
   bool stepping_{};
   PeerLines lines_;
   ClientIntake intake_;
@@ -294,15 +301,15 @@ class Core {
   Proposals proposals_;
   CommitPipeline commits_;
   EpochManager epochs_;
-  std::map<std::size_t, PeerNote> notes_;  // of each peer that was ever connected, or tried to be
+  std::map<std::size_t, PeerNote> notes_;  // every peer that has connected or failed to connect
 
   Timer wake_timer_;
   Timer heartbeat_timer_;
   Timer quiet_timer_;
   std::optional<TimeMs> wake_time_;
-  bool said_that_we_vote_{true};  // or nothing, which means the same
+  bool said_that_we_vote_{true};  // the last voting status sent; peers assume true by default
   bool heartbeat_due_{};
-  bool was_called_{};  // by a peer that should, since the start
+  bool was_called_{};  // true once an expected inbound connection has arrived
   bool told_work_{};
   bool work_update_posted_{};
   bool stopping_{};

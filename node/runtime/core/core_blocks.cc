@@ -1,4 +1,4 @@
-// Building, storing and fetching blocks.
+// Core's functions for building, storing and fetching blocks.
 #include <utility>
 
 #include "kimberlite/v1/peer.pb.h"
@@ -10,12 +10,12 @@ void Core::build(const consensus::BuildRequest& request) {
   if (proposals_.build(request, heartbeat_due_)) update_work();
 }
 
-// Runs whenever a block joins the tree: makes it durable, tells consensus, and looks who waited for it.
+// Persists a newly executed block's body, and notifies consensus once it is durable.
 void Core::block_executed(const ExecutedPtr& block) {
   bodies_.keep(block, [this, ref = block->ref()] { step(consensus::BodyReady{ref}); });
 }
 
-// A block or envelopes arrived: somebody may have waited for just that.
+// Retries the proposals and fetched blocks that were waiting for a parent or for envelopes.
 void Core::retry_waiting() {
   proposals_.retry();
   if (body_fetch_.try_waiting()) retry_waiting();
@@ -38,7 +38,7 @@ void Core::ask_for_range(std::size_t peer, LogIndex first, std::uint64_t count, 
   lines_.send(peer, net::Priority::kCatchUp, message);
 }
 
-// What is final needs no proposal, fetch or body any more.
+// Drops the proposals, fetches and bodies that the last commit made obsolete.
 void Core::forget_decided() {
   proposals_.forget_decided();
   body_fetch_.forget_decided();

@@ -35,7 +35,8 @@ void Core::on_committed(const std::vector<ExecutedPtr>& blocks,
   end_if_too_old(*snapshot);
   if (blocks.back()->ref().closes_epoch) note_recoveries();
   recheck_pending_recovery();
-  parts_.committed(snapshot);  // first: whoever is told that an event is final finds it in what he reads next
+  // Publish the state first, so that a client that is notified of finality can read its event.
+  parts_.committed(snapshot);
   if (parts_.blocks_final) parts_.blocks_final(blocks);
   for (const auto& block : blocks) {
     intake_.on_final(*block);

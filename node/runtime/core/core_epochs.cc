@@ -16,7 +16,8 @@ std::optional<consensus::ValidatorIndex> Core::self() const {
   return is_halted() ? std::nullopt : right_.place();
 }
 
-// The others would count on our vote for a quorum, and call a network ready that stands still.
+// Notifies the peers when this validator stops or resumes voting. Otherwise they would count it towards a quorum, and
+// report a stalled network as ready.
 void Core::say_whether_we_vote() {
   const bool votes = (self() && !right_.is_silent()) || !membership_.place();
   if (std::exchange(said_that_we_vote_, votes) == votes) return;
@@ -24,7 +25,7 @@ void Core::say_whether_we_vote() {
 }
 
 void Core::send_standing(std::size_t peer) {
-  constexpr std::uint32_t kFirstNamed = 2;  // a release that knows number 1 alone names none
+  constexpr std::uint32_t kFirstNamed = 2;  // older releases do not understand this message
   if (notes_.at(peer).rules < kFirstNamed) return;
   v1::PeerMessage message;
   message.mutable_standing()->set_votes(said_that_we_vote_);
@@ -71,14 +72,14 @@ void Core::start_epoch_consensus() {
 }
 
 void Core::send_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate) {
-  constexpr std::uint32_t kFirstWithRescues = 3;  // releases that know less take it for votes that do not hold
+  constexpr std::uint32_t kFirstWithRescues = 3;  // older releases would reject it as a certificate with invalid votes
   if (!certificate.rescue.empty() && notes_.at(peer).rules < kFirstWithRescues) return;
   v1::PeerMessage message;
   encode(certificate, *message.mutable_certificate());
   lines_.send(peer, net::Priority::kVote, message);
 }
 
-// Consensus speaks to validators. A peer that was one in the epoch before follows by what is final alone.
+// Sends a finalization to the peers that are not validators, because consensus only addresses validators.
 void Core::tell_followers(const consensus::QuorumCertificate& finalization) {
   for (const std::size_t peer : lines_.peers())
     if (!membership_.validator_of(peer)) send_certificate(peer, finalization);

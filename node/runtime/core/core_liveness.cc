@@ -9,8 +9,8 @@
 namespace kimberlite::runtime {
 namespace {
 
-// Released nodes close the connection on an unknown message, so the probe is a request that all of them know. It passes
-// through the peer's core thread and store. The response is a few bytes, because no epoch has this number.
+// Released nodes close the connection on an unknown message, so the probe is a request that all of them support. It
+// passes through the peer's core thread and store. The response is a few bytes, because no epoch has this number.
 v1::PeerMessage liveness_probe() {
   v1::PeerMessage message;
   message.mutable_epoch_links_request()->set_first_epoch(std::numeric_limits<std::uint64_t>::max());
@@ -20,7 +20,8 @@ v1::PeerMessage liveness_probe() {
 }  // namespace
 
 void Core::check_peer_liveness() {
-  // A node without a block ignores the probe. Until the first block, a validator owes only its votes on pending work.
+  // A node without any block ignores the probe. Until the first block, expect frames only while there is work to vote
+  // on.
   const bool must_respond = execution_.final_state().tip().height.value > 0 || told_work_;
   const auto states = lines_.network().states();
   for (const std::size_t peer : lines_.peers()) {

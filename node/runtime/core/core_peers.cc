@@ -1,4 +1,4 @@
-// What comes from peers and what goes to them.
+// Core's handling of peer connections, and of the messages that it receives and sends.
 #include <algorithm>
 #include <boost/asio/post.hpp>
 #include <chrono>
@@ -19,7 +19,7 @@
 namespace kimberlite::runtime {
 namespace {
 
-// Of the pool that a leader may lack, at most this much.
+// Maximum number of pooled envelopes forwarded at once to a leader or a newly connected peer.
 constexpr std::size_t kForwardEnvelopesMax = 1'000;
 
 template <typename... Visitors>
@@ -52,13 +52,13 @@ void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
 
 void Core::greet(std::size_t peer) {
   if (const auto validator = membership_.validator_of(peer)) step(consensus::PeerConnected{*validator});
-  // In a new epoch there may be nothing yet that would tell it that the one before is over.
+  // A new epoch may have no traffic yet from which the peer could learn that the previous one has ended.
   epochs_.announce_epoch(peer);
   send_recoveries(peer);
   if (is_halted()) return;
   if (const auto newest = decode_certificate(parts_.store.finalization()); newest && !membership_.validator_of(peer))
     send_certificate(peer, *newest);
-  // It missed what was gossiped while it was away, and we may be the only one who has it.
+  // The peer missed the gossip while it was offline, and this node may hold the only copy of an envelope.
   lines_.send_envelopes(peer, pool_.in_order(kForwardEnvelopesMax));
   if (const auto vote = parts_.checkpoints.own_newest(); vote && self()) send_checkpoint(*vote, peer);
 }
@@ -73,8 +73,9 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
   if (why.reason == Reason::UNKNOWN_KEY) note.key_trouble = why.message;
   note.lost = why.message;
   log_event(Level::kInfo, "peer_disconnected", {{"participant", membership_.name_of(peer)}, {"why", why.to_string()}});
-  // Whoever was never here since the start is waited for as long as ever. Others may still have to show us votes of our
-  // own key, if the journal was lost or set back, and in a turn that passes at once a new vote could contradict them.
+  // Report only validators that were connected, so that consensus keeps the full timeout for the others. If the journal
+  // was lost or rolled back, peers need that time to show this key's earlier votes, which a quick new vote could
+  // contradict.
   const auto validator = membership_.validator_of(peer);
   if (was_connected && validator) step(consensus::PeerDisconnected{*validator});
 }
@@ -108,15 +109,15 @@ void Core::know_validators(const EpochSets& epochs) {
 
 void Core::punish(std::size_t peer, const Error& why) {
   parts_.metrics.peer_message_refused(reason_name(why.reason));
-  // Many small frames may be on their way by the time that a connection is closed for the first of them.
+  // More frames from the peer may already be queued. Log and disconnect only once.
   if (std::exchange(notes_[peer].at_fault, true)) return;
   log_event(Level::kWarn, "peer_message_refused",
             {{"participant", membership_.name_of(peer)}, {"why", why.to_string()}});
   lines_.network().punish(peer, why);
 }
 
-// How far the peer is, and by which clock. What greets may have been signed long ago: then the Hello has told its
-// clock.
+// A signature that arrives right after connecting may be old, so its timestamp is ignored. The Hello message has
+// already supplied the peer's clock.
 void Core::hear_signature(std::size_t peer, LogSize size, const std::optional<Cosignature>& cosignature) {
   constexpr std::chrono::seconds kGreeting{5};
   PeerNote& note = notes_[peer];
@@ -126,7 +127,7 @@ void Core::hear_signature(std::size_t peer, LogSize size, const std::optional<Co
     note.clock_ms = static_cast<std::int64_t>(cosignature->time_s) * 1'000 - steady_now_ms().value;
 }
 
-// What was verified for one epoch is nothing in the next, which may have begun meanwhile.
+// Passes a verified message to consensus. Drops it if the epoch has changed since it was verified.
 void Core::receive(std::size_t peer, const consensus::Message& message, Epoch spoken) {
   if (spoken != membership_.epoch()) return;
   epochs_.record_peer_epoch(peer, spoken);
@@ -158,7 +159,8 @@ void Core::deliver(std::size_t peer, PeerInput input) {
              input);
 }
 
-// A leader speaks for itself. Who passes a proposal on may have changed what its vote does not cover: the envelopes.
+// Accepts a proposal only directly from its leader. The signature does not cover the envelope ids, so a relaying peer
+// could have altered them.
 void Core::take_proposal(std::size_t peer, ProposalFrame frame) {
   const consensus::Vote& vote = frame.proposal.vote;
   if (vote.epoch != membership_.epoch()) return;
@@ -181,7 +183,8 @@ void Core::send(const consensus::Outgoing& outgoing) {
                    message.mutable_vote()->set_final_view(vote.final_view.value);
                  },
                  [&](const consensus::QuorumCertificate& certificate) {
-                   sendable = certificate.rescue.empty();  // peers are told of that one as the next epoch begins
+                   // EpochManager sends recovery certificates when the next epoch begins
+                   sendable = certificate.rescue.empty();
                    encode(certificate, *message.mutable_certificate());
                  },
                  [&](const consensus::QuorumCertificateRequest& request) {
@@ -205,7 +208,7 @@ void Core::send(const consensus::Outgoing& outgoing) {
   }
 }
 
-// A proposal carries its block's record and ids; both are here for whatever we propose or repeat.
+// Encodes a proposal with its block's record and envelope ids. Returns false if the block is not available.
 bool Core::encode_proposal(const consensus::Proposal& proposal, v1::Proposal& out) const {
   encode(proposal.vote, *out.mutable_vote());
   out.set_parent_view(proposal.parent_view.value);
@@ -215,7 +218,8 @@ bool Core::encode_proposal(const consensus::Proposal& proposal, v1::Proposal& ou
     return true;
   }
   if (proposals_.encode(proposal.block.digest, out)) return true;
-  // Final here, and certified in a later view: what was said of it there is to be decided, too (rule 3).
+  // The block may be final here but re-proposed in a later view, which must be decided too (rule 3 of
+  // consensus/README.md).
   const auto final_one = final_block_in(execution_.final_state(), proposal.block.digest);
   if (!final_one) return false;
   out.set_record_leaf(final_one->record_leaf());
@@ -224,8 +228,8 @@ bool Core::encode_proposal(const consensus::Proposal& proposal, v1::Proposal& ou
   return true;
 }
 
-// Release 0.1.0, which names no rules and so counts as knowing number 1, ends the connection over a message that it
-// does not know.
+// Peers on release 0.1.0 get the signature without its cosignature, because they close the connection on an unknown
+// message. That release reports no rules version, and counts as version 1.
 void Core::send_checkpoint(const CheckpointVote& vote, std::optional<std::size_t> peer) {
   v1::PeerMessage cosigned;
   encode(vote, *cosigned.mutable_cosigned_checkpoint());
@@ -260,7 +264,8 @@ void Core::take_envelopes(std::size_t peer, const EnvelopesFrame& frame) {
   told_more_work();
 }
 
-// Bytes of records that a trial read and wrote; nullopt if there is no room, or nobody may try it now.
+// Adds a peer's envelope to the pool, and dry-runs it if too many are unvalidated. Returns the cost of that dry run in
+// bytes, or nullopt if the envelope was dropped because the pool is full or no dry run is allowed.
 std::optional<std::uint64_t> Core::take_envelope(const Pool::Untried& untried, bool may_try) {
   const Height height = execution_.final_state().tip().height;
   const bool crowded = pool_.crowded();
@@ -271,7 +276,8 @@ std::optional<std::uint64_t> Core::take_envelope(const Pool::Untried& untried, b
   return crowded && may_try ? try_envelope(untried) : 0;
 }
 
-// A proposal may need what our own trial refuses: it is kept, but it is no work of ours.
+// Dry-runs a peer's envelope and returns the cost in bytes. A failing envelope is kept, up to a limit per peer, because
+// a proposal may still need it.
 std::uint64_t Core::try_envelope(const Pool::Untried& untried) {
   const Digest& id = untried.envelope->id();
   const auto trial = execution_.trial(*untried.envelope, wall_now_ms());
@@ -286,7 +292,8 @@ std::uint64_t Core::try_envelope(const Pool::Untried& untried) {
   return trial.work_bytes;
 }
 
-// Nobody proposes what the final state refuses by now: it would be work for every leader in turn, and for none.
+// Revalidates the pool and forwards it to the leader. An envelope that has become invalid would otherwise count as work
+// forever, although no leader can propose it.
 void Core::forward_pool(consensus::ValidatorIndex leader) {
   std::uint64_t work_bytes = 0;
   for (const auto& envelope : pool_.workable(kForwardEnvelopesMax)) {

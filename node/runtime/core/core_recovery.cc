@@ -1,5 +1,5 @@
-// The core's handling of disaster recoveries: it catches up to one that continues its log, and halts if one contradicts
-// it (recovery_conflicts.h).
+// Core's handling of disaster recoveries. It catches up to a recovery that continues its log, and halts if a recovery
+// contradicts the log (recovery_conflicts.h).
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/core/core.h"
 #include "node/runtime/machine/log.h"
@@ -7,7 +7,7 @@
 
 namespace kimberlite::runtime {
 
-// Consensus does not know root keys, so the node catches up to a recovery as to a log that is far ahead.
+// Consensus cannot verify root keys, so a valid recovery certificate bypasses it and starts a catch-up directly.
 void Core::take_rescue(std::size_t peer, const consensus::QuorumCertificate& certificate) {
   if (certificate.epoch != membership_.epoch() || catch_up_->seeks(certificate.block)) return;
   const auto end = conflicts_.examine_recovery(certificate);
@@ -19,7 +19,8 @@ void Core::take_rescue(std::size_t peer, const consensus::QuorumCertificate& cer
   catch_up_->start(certificate, *end);
 }
 
-// The peer has finalized another block than the one that ended that epoch here. Usually the peer is only behind.
+// Checks a past epoch's finalization whose block did not close that epoch here. Usually the peer is only behind, but a
+// block that is not in the local log may prove a fork.
 void Core::examine_past_certificate(std::size_t peer, const OtherEpochFrame& frame) {
   if (execution_.final_state().height_of(*frame.finalized)) return;
   if (++notes_[peer].fork_certificates > kForkCertificatesMax) return;
@@ -44,15 +45,16 @@ void Core::note_recoveries() {
       newest_recovery_ = std::move(finalization);
 }
 
-// A peer on the other side of a fork cannot verify our later epochs, but it can verify the recovery where the logs
-// part.
+// Sends the newest recovery certificate, and the one that halted this node. A peer on the other side of a fork cannot
+// verify this node's later epochs, but it can verify the recovery at which the logs diverge.
 void Core::send_recoveries(std::size_t peer) {
   const bool sent_as_closing = newest_recovery_ && newest_recovery_->epoch.value + 1 == membership_.epoch().value;
   if (newest_recovery_ && !sent_as_closing) send_certificate(peer, *newest_recovery_);
   if (const auto& recovery = conflicts_.halted_by()) send_certificate(peer, *recovery);
 }
 
-// Only a peer that has shown the recovery gets the contradicting finalization. Any other peer would follow it.
+// Sends the local finalization that contradicts a recovery. Call it only for a peer that has seen the recovery, because
+// any other peer would follow the finalization.
 void Core::show_own_side(std::size_t peer, Epoch epoch) {
   const auto newest = decode_certificate(parts_.store.finalization());
   if (newest && newest->epoch == epoch && ++notes_[peer].fork_certificates <= kForkCertificatesMax)

@@ -1,5 +1,5 @@
-// The numbers of the rules: which ones the other nodes know, and the end of a node whose release does not know those of
-// the network.
+// Core's handling of rules versions. It tracks which versions the validators support, and stops the node when the
+// network activates a version that this release does not support.
 #include <string>
 #include <utility>
 
@@ -26,8 +26,8 @@ std::vector<std::pair<std::string, std::uint32_t>> Core::rules_of_validators() c
   return numbers;
 }
 
-// A validator that does not know the new rules could vote on nothing any more, and one that is gone may be of any
-// release.
+// Rejects an envelope that activates a rules version unless every validator has reported support for it. A validator
+// without support could no longer vote, and one that has never connected may run any release.
 std::optional<ledger::Refusal> Core::refuse_early_rules(const OpenedEnvelope& envelope) const {
   const std::uint32_t begun = ledger::rules_begun_by(envelope.envelope());
   if (begun == 0) return std::nullopt;
@@ -40,15 +40,16 @@ std::optional<ledger::Refusal> Core::refuse_early_rules(const OpenedEnvelope& en
       "these have not said that they know rules number " + std::to_string(begun) + ": " + absl::StrJoin(behind, ", ")};
 }
 
-// What needs newer rules must not stay in the pool, which is passed on to all peers: a release that knows no numbers
-// cuts off who sends it such an event. And who lacks an envelope votes for no block that holds it, so that rules begin
-// only where a quorum knows them, whatever the Chair signs.
+// Returns true if a peer's envelope must stay out of the pool. An event that needs inactive rules would be gossiped,
+// and release 0.1.0 disconnects its sender. An activation of unsupported rules is dropped so that this node cannot vote
+// for it. New rules therefore begin only if a quorum supports them, whatever the Chair signs.
 bool Core::is_too_early(const OpenedEnvelope& envelope) const {
   return (envelope.rules_needed() > 1 && envelope.rules_needed() > execution_.rules()) ||
          ledger::rules_begun_by(envelope.envelope()) > ledger::rules_known();
 }
 
-// The block that begins the new rules is final and kept; nothing after it can be decided here.
+// Asks the owner to stop the node if the committed state has an unsupported rules version. The activating block is
+// stored, but this release cannot execute later ones.
 void Core::end_if_too_old(const storage::Snapshot& state) {
   const v1::RulesRecord rules = ledger::newest_rules(state);
   if (rules.number() <= ledger::rules_known() || !parts_.ended) return;

@@ -1,4 +1,5 @@
-// What the core says of itself and of the other nodes, for status pages, supervisors and metrics. It only looks.
+// Core's status report on this node and the other validators, for status pages, systemd and metrics. All functions here
+// are read-only.
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>
@@ -18,7 +19,7 @@
 namespace kimberlite::runtime {
 namespace {
 
-// Work without finality for this many deltas means that the node does not progress.
+// The node counts as stalled if work has been pending for this many consensus timeouts (`delta_ms`) without a commit.
 constexpr std::int64_t kStalledDeltas = 10;
 
 std::int64_t ahead_of_us(const PeerNote& note) {
@@ -33,7 +34,7 @@ const PeerNote* Core::note_of(consensus::ValidatorIndex validator) const {
   return note == notes_.end() ? nullptr : &note->second;
 }
 
-// By how much the middle one is ahead of ours. A clock is known while its node is connected.
+// Returns how far the median clock is ahead of the local one, in milliseconds. Only connected validators are counted.
 std::int64_t Core::middle_of_clocks() const {
   std::vector<std::int64_t> others;
   for (consensus::ValidatorIndex validator = 0; validator < membership_.validators().size(); ++validator)
@@ -42,7 +43,8 @@ std::int64_t Core::middle_of_clocks() const {
   return middle_clock(std::move(others));
 }
 
-// Why a validator cannot vote now, as far as we know, in a few words or none; nullopt: it can.
+// Returns nullopt if the validator can vote. Otherwise returns a short reason, which is empty if it is simply not
+// connected.
 std::optional<std::string> Core::why_away(consensus::ValidatorIndex validator, std::int64_t ahead_ms) const {
   constexpr const char* kNoVote = "does not vote";
   const bool is_ours = validator == membership_.place();
@@ -57,7 +59,8 @@ std::optional<std::string> Core::why_away(consensus::ValidatorIndex validator, s
   return costs_the_vote(ahead_ms) ? std::optional("its clock is " + clock_in_words(ahead_ms)) : std::nullopt;
 }
 
-// Of a log that is longer than ours we know that it has a block more.
+// Returns the height of the block that ends a log of this size. For a log longer than the local one, returns the lower
+// bound of one more block.
 Height Core::height_of(LogSize size) const {
   const storage::Snapshot& state = execution_.final_state();
   const storage::Tip& tip = state.tip();
@@ -90,7 +93,8 @@ ValidatorStatus Core::status_of(consensus::ValidatorIndex validator, std::int64_
   return out;
 }
 
-// As one honest validator said when it connected. Between two blocks that follow at once all are a moment behind.
+// Returns true if f + 1 validators, and so at least one honest one, reported a greater height when they connected.
+// Later reports are ignored, because under load every node is briefly behind some other.
 bool Core::is_behind() const {
   std::vector<Height> told;
   for (consensus::ValidatorIndex validator = 0; validator < membership_.validators().size(); ++validator)
@@ -100,12 +104,13 @@ bool Core::is_behind() const {
   return told.size() >= enough && told[enough - 1] > execution_.final_state().tip().height;
 }
 
-// Of two validators the one with the smaller key calls the other.
+// Of two validators, the one with the smaller key opens the connection.
 bool Core::calls_us(consensus::ValidatorIndex validator) const {
   return membership_.place() && membership_.validators()[validator].key < parts_.key.public_key();
 }
 
-// A firewall that lets connections out, and none in, looks like peers that are away.
+// Returns a warning if no expected inbound connection has arrived. A firewall that blocks the peer port would otherwise
+// look like offline peers.
 std::string Core::why_nobody_calls() const {
   if (was_called_ || NodeClock::now() - started_ < std::chrono::milliseconds(kUncalledMs)) return {};
   const ValidatorSet& validators = membership_.validators();

@@ -1,4 +1,4 @@
-// What the core remembers of one peer. A plain value.
+// PeerInfo holds the core's per-peer state.
 #pragma once
 
 #include <cstdint>
@@ -13,20 +13,20 @@
 namespace kimberlite::runtime {
 
 struct PeerNote {
-  std::uint32_t rules{};                   ///< newest number that it named; 0: none yet
-  std::string software;                    ///< as it said when it connected
-  Height told_height;                      ///< final there when it connected
-  LogSize signed_size;                     ///< the longest log that it signed since this node started
-  std::optional<std::int64_t> clock_ms{};  ///< its wall clock minus our steady one, which nobody sets
+  std::uint32_t rules{};                   ///< the newest rules version that the peer supports; 0 if unknown
+  std::string software;                    ///< the software version from its Hello message
+  Height told_height;                      ///< its final height when it connected
+  LogSize signed_size;                     ///< the largest checkpoint that it has signed since this node started
+  std::optional<std::int64_t> clock_ms{};  ///< its wall clock minus the local steady clock
   SteadyTime connected_at;
   PeerLiveness liveness{};
-  bool votes{true};                        ///< its key does, as far as it says
-  bool at_fault{};                         ///< its connection is to be closed, and what still comes is no news
-  std::optional<std::string> key_trouble;  ///< it is away because one side refuses the other's key: why
-  std::string lost;                        ///< why there is no connection; empty: there is one, or nobody tried
-  std::size_t fork_certificates{};         ///< examined or sent since it connected
+  bool votes{true};                        ///< the voting status that it last reported
+  bool at_fault{};                         ///< true once it has been penalized on this connection
+  std::optional<std::string> key_trouble;  ///< set if either side rejected the other's key
+  std::string lost;                        ///< empty if it is connected or no attempt has failed
+  std::size_t fork_certificates{};         ///< possible fork certificates verified or sent on this connection
 
-  /// Of the peer itself, whatever its connection: what stays when that ends.
+  /// Returns a copy with only the fields that outlast a connection.
   [[nodiscard]] PeerNote without_connection() const {
     return {.rules = rules,
             .software = software,
