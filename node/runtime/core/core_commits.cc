@@ -51,8 +51,8 @@ void Core::on_committed(const std::vector<ExecutedPtr>& blocks,
   update_work();
 }
 
-// All nodes sign the same prefixes: those at certain heights, those that close an epoch, and the newest one when
-// nothing follows it.
+// Signs a checkpoint now or after an idle delay. All nodes pick the same prefixes, so that their signatures add up:
+// those at regular heights, those that close an epoch, and the newest one when no block follows.
 void Core::consider_checkpoint(const BlockHeader& header, const Digest& root, bool closes_epoch) {
   parts_.checkpoints.know(header.log_size(), root);
   const bool due = header.height.value % kCheckpointEveryBlocks == 0 && !catch_up_->active();
@@ -64,10 +64,10 @@ void Core::consider_checkpoint(const BlockHeader& header, const Digest& root, bo
   });
 }
 
-// Must not cancel quiet_timer_: we may be inside its handler, and by now the timer may be set for the next block.
+// Must not cancel `quiet_timer_`: this may run in its handler after the timer was rearmed for a later block.
 void Core::sign_checkpoint(LogSize size, const Digest& root) {
   const auto vote = parts_.checkpoints.sign(size, root, parts_.key);
-  parts_.metrics.signatures_made(2);  // one as the log's, one as a witness's
+  parts_.metrics.signatures_made(2);  // the log signature and the witness cosignature
   if (self() && !catch_up_->active()) send_checkpoint(vote, std::nullopt);
 }
 

@@ -80,8 +80,8 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
   if (was_connected && validator) step(consensus::PeerDisconnected{*validator});
 }
 
-// A node needs a weak quorum of peers to be sure of an honest one. Without a quorum it must also look further: the
-// nodes that it reaches may all have been replaced by a recovery that none of them has seen.
+// A weak quorum of peers guarantees an honest one, but the node keeps searching until it has a full quorum. The peers
+// that it reaches may all have been replaced by a recovery that none of them has seen.
 std::vector<std::string> Core::out_of_reach() const {
   std::vector<std::string> addresses;
   std::size_t reached = 0;
@@ -100,7 +100,8 @@ std::vector<std::string> Core::out_of_reach() const {
 
 void Core::know_validators(const EpochSets& epochs) {
   if (stopping_) return;
-  // A node whose key a recovery retired may never be connected to a peer again, so it learns of the recovery only here.
+  // If a recovery retired this node's key, no peer may accept its connections, so discovery is its only way to learn of
+  // the recovery.
   for (const Recovery& recovery : epochs.recoveries)
     if (const auto certificate = decode_certificate(recovery.certificate))
       static_cast<void>(conflicts_.examine_recovery(*certificate));

@@ -58,7 +58,7 @@ class Proposals {
     std::int64_t delta_ms{};
     std::uint64_t undecided_bytes_max{};  ///< above this many bytes, blocks are limited to one envelope
     std::function<void(const ExecutedPtr& block)> executed;  ///< called when a block has been executed
-    std::function<void(consensus::Input answer)> answer;     ///< delivers a build or verify result to consensus
+    std::function<void(consensus::Input)> answer;            ///< delivers a build or verify result to consensus
     std::function<void(const consensus::BuildRequest& request)> build_now;  ///< called when the batching delay ends
     std::function<void()> retry_all;  ///< retries all waiting proposals and fetched blocks
   };

@@ -34,7 +34,7 @@ struct StatementOptions {
   TimeMs now;
   /// The operator declares that the key never voted from any disk. A node cannot tell a new key from a lost disk.
   bool new_key{};
-  /// Writes no fence record, and marks the statement so that nobody can sign a proposal that contains it.
+  /// Writes no fence record, and marks the statement so that a proposal containing it cannot be signed.
   bool drill{};
 };
 

@@ -23,8 +23,8 @@ ValidatorSet validators_of(const GenesisDocument& genesis, const storage::Snapsh
 class Membership {
  public:
   /// `addresses` maps participants to host:port, and overrides the addresses in the ledger. `known_keys` maps
-  /// participants to their current node keys, which a log that is far behind may not contain yet. `before` is the
-  /// validator set of the epoch before `set`, and is empty in the first epoch.
+  /// participants to their current node keys, which a log that is far behind may not contain yet. `previous_validators`
+  /// is the validator set of the epoch before `set`, and is empty in the first epoch.
   Membership(const PublicKey& own_key, std::map<std::string, std::string> addresses,
              std::map<std::string, PublicKey> known_keys, ledger::VotingSet set, ValidatorSet before);
 
