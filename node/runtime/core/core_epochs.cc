@@ -25,7 +25,7 @@ void Core::say_whether_we_vote() {
 }
 
 void Core::send_standing(std::size_t peer) {
-  constexpr std::uint32_t kFirstNamed = 2;  // older releases do not understand this message
+  constexpr std::uint32_t kFirstNamed = 2;  // a release that knows number 1 alone names none
   if (notes_.at(peer).rules < kFirstNamed) return;
   v1::PeerMessage message;
   message.mutable_standing()->set_votes(said_that_we_vote_);
@@ -72,7 +72,7 @@ void Core::start_epoch_consensus() {
 }
 
 void Core::send_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate) {
-  constexpr std::uint32_t kFirstWithRescues = 3;  // older releases would reject it as a certificate with invalid votes
+  constexpr std::uint32_t kFirstWithRescues = 3;  // releases that know less take it for votes that do not hold
   if (!certificate.rescue.empty() && notes_.at(peer).rules < kFirstWithRescues) return;
   v1::PeerMessage message;
   encode(certificate, *message.mutable_certificate());
