@@ -3,6 +3,8 @@
 #include <string>
 #include <system_error>
 
+#include <absl/strings/str_replace.h>
+
 #include "kimberlite/v1/envelope.pb.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/reason.h"
@@ -18,10 +20,9 @@ constexpr const char* kOwnTable =
     "number TEXT, reason TEXT, envelope_id TEXT UNIQUE)";
 
 /// The temporary views over the refusals. Indicators A11 and A12 count repeated attempts. A24 reuses the ledger's view
-/// `a24`, with `incidents_reports` redefined so that it counts refusals instead of incidents.
+/// `a24`, with refusals as its input instead of incidents.
 constexpr const char* kOwnViews =
     "CREATE TEMP VIEW refusals AS SELECT at, party, public_key, action, number, reason, envelope_id FROM seen.refusals;"
-    "CREATE TEMP VIEW incidents_reports AS SELECT party AS reporter, at FROM seen.refusals;"
     "CREATE TEMP VIEW refusals_odd AS "
     "WITH dated AS (SELECT *, substr(at, 1, 4) || 'Q' || ((CAST(substr(at, 6, 2) AS INTEGER) + 2) / 3) AS quarter"
     "               FROM seen.refusals) "
@@ -75,7 +76,11 @@ Result<void> add_refusals(Database& ledger, const std::filesystem::path& file) {
   TRY_ASSIGN(const auto found, a24.step());
   if (!found) return {};
   constexpr std::string_view kCreate = "CREATE VIEW a24";
-  const std::string bursts = "CREATE TEMP VIEW refusals_a24" + a24.text(0).substr(kCreate.size());
+  // The input is replaced in the text. A temporary view with the input's name would hide that table from all queries.
+  const std::string bursts =
+      "CREATE TEMP VIEW refusals_a24" +
+      absl::StrReplaceAll(a24.text(0).substr(kCreate.size()),
+                          {{"incidents_reports", "(SELECT party AS reporter, at FROM seen.refusals)"}});
   return ledger.run(bursts + ";" + kOwnViews);
 }
 
