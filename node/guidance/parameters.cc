@@ -4,8 +4,8 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/parameters/parameters.h"
-#include "node/ledger/roll/participants.h"
 #include "node/ledger/transaction.h"
 
 namespace kimberlite::guidance {

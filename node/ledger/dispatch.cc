@@ -7,9 +7,9 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/measures/organs.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/motions/proposals.h"
-#include "node/ledger/roll/powers.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"
 #include "node/ledger/text.h"

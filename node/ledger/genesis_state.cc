@@ -7,8 +7,8 @@
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/measures/organs.h"
-#include "node/ledger/roll/new_key.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/traders.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/assert.h"
 #include "proto/base/encoding.h"

@@ -5,7 +5,7 @@
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/review.h"
-#include "node/ledger/roll/powers.h"
+#include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/text.h"
 
 namespace kimberlite::ledger {

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/roll/participants.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 #include "proto/parameter_defaults.h"

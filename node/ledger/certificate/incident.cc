@@ -10,9 +10,9 @@
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/review.h"
 #include "node/ledger/lines.h"
-#include "node/ledger/roll/dated_register.h"
-#include "node/ledger/roll/participants.h"
-#include "node/ledger/roll/powers.h"
+#include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 

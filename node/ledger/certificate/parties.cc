@@ -5,8 +5,8 @@
 
 #include "kimberlite/v1/measures.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
-#include "node/ledger/measures/active.h"
-#include "node/ledger/roll/participants.h"
+#include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/rules_number/rules_number.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"

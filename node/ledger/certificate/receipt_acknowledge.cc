@@ -3,8 +3,8 @@
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
-#include "node/ledger/roll/participants.h"
-#include "node/ledger/roll/powers.h"
+#include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/text.h"
 
 namespace kimberlite::ledger {

@@ -7,8 +7,8 @@
 #include "node/ledger/certificate/parties.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
-#include "node/ledger/roll/participants.h"
-#include "node/ledger/roll/powers.h"
+#include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/text.h"
 #include "proto/base/decimal.h"
 

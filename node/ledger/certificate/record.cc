@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "kimberlite/v1/options.pb.h"
-#include "node/ledger/roll/participants.h"
-#include "node/ledger/roll/powers.h"
+#include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/formats.h"

@@ -11,7 +11,7 @@
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/lines.h"
-#include "node/ledger/roll/participants.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/civil_time.h"

@@ -6,7 +6,7 @@
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/sources.h"
-#include "node/ledger/roll/dated_register.h"
+#include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 

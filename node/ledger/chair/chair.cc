@@ -4,10 +4,10 @@
 #include <string_view>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/measures/active.h"
-#include "node/ledger/measures/organs.h"
+#include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/motions/motions.h"
-#include "node/ledger/roll/participants.h"
 #include "node/ledger/subjects.h"
 #include "node/ledger/text.h"
 #include "proto/base/civil_time.h"

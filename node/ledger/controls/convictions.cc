@@ -2,8 +2,8 @@
 #include <string>
 
 #include "node/ledger/controls/controls.h"
-#include "node/ledger/roll/new_key.h"
-#include "node/ledger/roll/participants.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/lookups/traders.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/civil_time.h"

@@ -4,10 +4,10 @@
 #include <string>
 #include <utility>
 
-#include "node/ledger/controls/areas.h"
 #include "node/ledger/controls/controls.h"
-#include "node/ledger/roll/participants.h"
-#include "node/ledger/roll/powers.h"
+#include "node/ledger/lookups/closed_areas.h"
+#include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/civil_time.h"

@@ -2,8 +2,8 @@
 #include <string>
 
 #include "kimberlite/v1/measures.pb.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/measures/events.h"
-#include "node/ledger/roll/participants.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 

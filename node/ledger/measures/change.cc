@@ -3,9 +3,9 @@
 
 #include "kimberlite/v1/measures.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/measures/events.h"
 #include "node/ledger/measures/lifting.h"
-#include "node/ledger/measures/organs.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"

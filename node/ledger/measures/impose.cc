@@ -4,12 +4,13 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/measures/active.h"
+#include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/measures/events.h"
-#include "node/ledger/measures/organs.h"
 #include "node/ledger/motions/motions.h"
-#include "node/ledger/roll/participants.h"
-#include "node/ledger/roll/powers.h"
+#include "node/ledger/roll/departure.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 

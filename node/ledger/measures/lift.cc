@@ -2,11 +2,11 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/measures/events.h"
 #include "node/ledger/measures/lifting.h"
-#include "node/ledger/measures/organs.h"
 #include "node/ledger/motions/motions.h"
-#include "node/ledger/roll/participants.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 

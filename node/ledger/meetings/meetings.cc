@@ -3,7 +3,7 @@
 #include <string>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/measures/organs.h"
+#include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/meetings/sitting.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/measures/organs.h"
-#include "node/ledger/roll/participants.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/civil_time.h"

@@ -7,10 +7,10 @@
 #include <string_view>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/measures/organs.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/meetings/sitting.h"
 #include "node/ledger/motions/proposals.h"
-#include "node/ledger/roll/participants.h"
 #include "node/ledger/subjects.h"
 #include "node/ledger/text.h"
 #include "proto/base/civil_time.h"

@@ -3,10 +3,11 @@
 #include <algorithm>
 #include <string>
 
-#include "node/ledger/measures/organs.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/lookups/registries.h"
 #include "node/ledger/roll/dated_register.h"
-#include "node/ledger/roll/participants.h"
-#include "node/ledger/roll/powers.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"
 #include "node/ledger/text.h"

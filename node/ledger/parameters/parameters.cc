@@ -6,7 +6,7 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
-#include "node/ledger/measures/organs.h"
+#include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"

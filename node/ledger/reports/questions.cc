@@ -2,12 +2,12 @@
 #include <string>
 
 #include "kimberlite/v1/meetings.pb.h"
-#include "node/ledger/measures/organs.h"
-#include "node/ledger/meetings/groups.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/lookups/working_groups.h"
 #include "node/ledger/reports/period.h"
 #include "node/ledger/reports/reports.h"
-#include "node/ledger/roll/participants.h"
-#include "node/ledger/roll/powers.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/civil_time.h"

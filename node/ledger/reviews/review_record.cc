@@ -1,8 +1,8 @@
 #include "node/ledger/reviews/review_record.h"
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/measures/organs.h"
-#include "node/ledger/roll/powers.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/schema.h"

@@ -4,12 +4,12 @@
 #include <string_view>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/measures/organs.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/reviews/review_record.h"
 #include "node/ledger/reviews/reviews.h"
 #include "node/ledger/roll/membership.h"
-#include "node/ledger/roll/participants.h"
-#include "node/ledger/roll/powers.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 

@@ -2,11 +2,11 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/lines.h"
-#include "node/ledger/measures/organs.h"
-#include "node/ledger/meetings/groups.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/lookups/working_groups.h"
 #include "node/ledger/roll/membership.h"
 #include "node/ledger/roll/new_key.h"
-#include "node/ledger/roll/participants.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 
@@ -55,11 +55,6 @@ Result<void> apply(Context& context, const v1::RollApply& event) {
   record.set_root_key(event.root_key());
   context.transaction.store(key_of<v1::ApplicationRecord>(event.code()), record);
   return {};
-}
-
-bool applied_with_key(const Context& context, const std::string& code) {
-  const auto record = context.transaction.find<v1::ApplicationRecord>(code);
-  return record && !record->root_key().empty();
 }
 
 Result<void> apply(Context& context, const v1::RollAssess& event) {

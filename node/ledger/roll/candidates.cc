@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "kimberlite/v1/roll.pb.h"
-#include "node/ledger/roll/powers.h"
+#include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/roll/validators.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"

@@ -20,8 +20,6 @@ inline constexpr std::array<std::string_view, 3> kKindsOfObservers{kIndustry, kC
 Result<void> apply(Context& context, const v1::RollApply& event);
 /// Revokes the key with which the participant applied last, unless it is the next one.
 void end_application_key(Context& context, const std::string& code, const std::string& next);
-/// Whether the applicant has a key to answer with.
-bool applied_with_key(const Context& context, const std::string& code);
 /// roll.assess. Guards: those of the participation committee (require_group_chair), NOT_FOUND (no application waits).
 Result<void> apply(Context& context, const v1::RollAssess& event);
 /// participant.merge, from both participants and the Chair. Guards: NOT_A_PARTICIPANT (either), SIGNER_NOT_AUTHORISED

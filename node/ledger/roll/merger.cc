@@ -5,10 +5,11 @@
 #include <string_view>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/measures/organs.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/roll/dated_register.h"
+#include "node/ledger/roll/departure.h"
 #include "node/ledger/roll/membership.h"
-#include "node/ledger/roll/participants.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 

@@ -2,8 +2,8 @@
 
 #include <utility>
 
+#include "node/ledger/lookups/traders.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 
@@ -20,10 +20,6 @@ void register_key(Context& context, const std::string& public_key, v1::KeyKind k
   if (kind == v1::KEY_KIND_TRADER) count_trader_key(context, party, holder, 1);
 }
 
-std::string trader_key(std::string_view participant, std::string_view trader) {
-  return concat({participant, "-", trader});
-}
-
 void count_trader_key(Context& context, const std::string& participant, const std::string& trader, int change) {
   if (!context.network.lists_traders()) return;
   std::string key = key_of<v1::TraderRecord>(trader_key(participant, trader));
@@ -32,12 +28,6 @@ void count_trader_key(Context& context, const std::string& participant, const st
   record.set_trader(trader);
   record.set_keys(record.keys() + static_cast<std::uint32_t>(change));
   context.transaction.store(std::move(key), record);
-}
-
-bool is_registered_trader(const Context& context, std::string_view participant, std::string_view trader) {
-  if (!context.network.lists_traders()) return true;
-  const auto record = context.transaction.find<v1::TraderRecord>(trader_key(participant, trader));
-  return record && record->keys() > 0;
 }
 
 }  // namespace kimberlite::ledger

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/context.h"
@@ -14,12 +13,8 @@ namespace kimberlite::ledger {
 void register_key(Context& context, const std::string& public_key, v1::KeyKind kind, const std::string& party,
                   const std::string& holder);
 
-/// "IN-IN-TRADER-01": the own part of the key of a trader's record.
-std::string trader_key(std::string_view participant, std::string_view trader);
 /// Counts a key of the trader more (+1) or fewer (-1). Does nothing on networks that keep no list of traders: those
 /// that began with number 1 of the rules.
 void count_trader_key(Context& context, const std::string& participant, const std::string& trader, int change);
-/// False only if the network keeps a list of traders and this one has no key in it.
-bool is_registered_trader(const Context& context, std::string_view participant, std::string_view trader);
 
 }  // namespace kimberlite::ledger

@@ -3,10 +3,10 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/roll/candidates.h"
 #include "node/ledger/roll/events.h"
-#include "node/ledger/roll/participants.h"
-#include "node/ledger/roll/powers.h"
 #include "node/ledger/roll/validators.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"

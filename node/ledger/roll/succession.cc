@@ -4,9 +4,9 @@
 #include <string>
 #include <utility>
 
-#include "node/ledger/measures/organs.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/motions/motions.h"
-#include "node/ledger/roll/powers.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/assert.h"

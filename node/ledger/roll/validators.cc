@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/roll/participants.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/assert.h"

@@ -1,10 +1,10 @@
-#include "node/ledger/measures/organs.h"
+#include "node/ledger/lookups/chair_and_council.h"
 
 #include <optional>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/roll/participants.h"
-#include "node/ledger/roll/powers.h"
+#include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 

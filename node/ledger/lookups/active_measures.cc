@@ -1,4 +1,4 @@
-#include "node/ledger/measures/active.h"
+#include "node/ledger/lookups/active_measures.h"
 
 #include <algorithm>
 #include <string>
@@ -7,7 +7,7 @@
 #include <absl/strings/str_join.h>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/controls/areas.h"
+#include "node/ledger/lookups/closed_areas.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/assert.h"

@@ -1,17 +1,14 @@
-#include "node/ledger/roll/participants.h"
+#include "node/ledger/lookups/participants.h"
 
 #include <algorithm>
 #include <cstdint>
 #include <limits>
 #include <optional>
-#include <utility>
 
-#include "node/ledger/roll/candidates.h"
-#include "node/ledger/roll/powers.h"
-#include "node/ledger/roll/validators.h"
+#include "kimberlite/v1/roll.pb.h"
+#include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
-#include "proto/base/assert.h"
 
 namespace kimberlite::ledger {
 
@@ -74,24 +71,6 @@ bool stands_for(const Context& context, std::string_view party, std::string_view
   return party == participant || party == standing_for(context, participant);
 }
 
-Result<void> leave_roll(Context& context, const std::string& code, v1::RollExit how, const std::string& decision) {
-  std::string key = key_of<v1::ParticipantRecord>(code);
-  auto record = context.transaction.load<v1::ParticipantRecord>(key);
-  KIMBERLITE_ASSERT(record, "a participant on the roll");
-  record->set_withdrawn_ms(context.now.value);
-  record->set_decision(decision);
-  if (context.rules >= 2) {  // number 1 knew withdrawals alone, and no candidates
-    record->set_left_by(how);
-    drop_candidate(context, code);
-  }
-  context.transaction.store(std::move(key), *record);
-  if (!votes(context, code)) return {};
-  // Until number 2 nobody could leave a set that was small, or had changed in this epoch.
-  if (context.rules < 3) return remove_validator(context, code);
-  remove_departed(context);
-  return {};
-}
-
 v1::ReceiptPolicy receipt_policy(const Transaction& transaction, std::string_view importer, TimeMs now) {
   v1::ReceiptPolicy policy = v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY;
   const auto participant = transaction.find<v1::ParticipantRecord>(importer);
@@ -103,6 +82,11 @@ v1::ReceiptPolicy receipt_policy(const Transaction& transaction, std::string_vie
     policy = dated.policy();
   }
   return policy;
+}
+
+bool applied_with_key(const Context& context, const std::string& code) {
+  const auto record = context.transaction.find<v1::ApplicationRecord>(code);
+  return record && !record->root_key().empty();
 }
 
 }  // namespace kimberlite::ledger

@@ -1,18 +1,22 @@
+#include "node/ledger/roll/departure.h"
+
 #include <optional>
 #include <string>
 #include <utility>
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/measures/organs.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/roll/admission.h"
+#include "node/ledger/roll/candidates.h"
 #include "node/ledger/roll/events.h"
 #include "node/ledger/roll/new_key.h"
-#include "node/ledger/roll/participants.h"
-#include "node/ledger/roll/powers.h"
 #include "node/ledger/roll/validators.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
+#include "proto/base/assert.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -42,6 +46,24 @@ Result<void> admit_by_word(Context& context, const v1::ParticipantAdmit& event) 
 }
 
 }  // namespace
+
+Result<void> leave_roll(Context& context, const std::string& code, v1::RollExit how, const std::string& decision) {
+  std::string key = key_of<v1::ParticipantRecord>(code);
+  auto record = context.transaction.load<v1::ParticipantRecord>(key);
+  KIMBERLITE_ASSERT(record, "a participant on the roll");
+  record->set_withdrawn_ms(context.now.value);
+  record->set_decision(decision);
+  if (context.rules >= 2) {  // number 1 knew withdrawals alone, and no candidates
+    record->set_left_by(how);
+    drop_candidate(context, code);
+  }
+  context.transaction.store(std::move(key), *record);
+  if (!votes(context, code)) return {};
+  // Until number 2 nobody could leave a set that was small, or had changed in this epoch.
+  if (context.rules < 3) return remove_validator(context, code);
+  remove_departed(context);
+  return {};
+}
 
 Result<void> apply(Context& context, const v1::ParticipantAdmit& event) {
   return context.rules >= 2 ? admit_by_motion(context, event) : admit_by_word(context, event);

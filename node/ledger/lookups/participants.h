@@ -37,13 +37,12 @@ std::string standing_for(const Context& context, std::string_view code);
 /// True if `party` is the participant, or acts for it since a merger.
 bool stands_for(const Context& context, std::string_view party, std::string_view participant);
 
-/// Ends the participant's time on the roll, and the seat of its node. REQUIRES: on_roll(code). Errors: those of the
-/// voting set (validators.h).
-Result<void> leave_roll(Context& context, const std::string& code, v1::RollExit how, const std::string& decision);
-
 /// The receipt policy of an importing participant at this time of the rules' clock. Policies are dated: the latest one
 /// that has begun counts, and of equal beginnings the last listed. Without one it is importer_then_authority: the
 /// importer acknowledges first, then the authority confirms.
 v1::ReceiptPolicy receipt_policy(const Transaction& transaction, std::string_view importer, TimeMs now);
+
+/// Whether the applicant has a key to answer with.
+bool applied_with_key(const Context& context, const std::string& code);
 
 }  // namespace kimberlite::ledger

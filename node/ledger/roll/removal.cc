@@ -1,4 +1,4 @@
-#include "node/ledger/measures/removal.h"
+#include "node/ledger/roll/removal.h"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "node/ledger/roll/powers.h"
+#include "node/ledger/lookups/key_roles.h"
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/text.h"

@@ -1,0 +1,32 @@
+#include "node/ledger/lookups/closed_areas.h"
+
+#include "node/ledger/text.h"
+#include "proto/base/civil_time.h"
+
+namespace kimberlite::ledger {
+
+bool is_still_closed(const v1::AreaClosure& closure) {
+  return closure.to_ms() == 0;
+}
+
+v1::ClosedAreasRecord load_closed_areas(const Context& context, std::string_view participant) {
+  return context.transaction.find<v1::ClosedAreasRecord>(participant).value_or(v1::ClosedAreasRecord());
+}
+
+Result<void> require_area_open(const Context& context, std::string_view participant, std::string_view zone) {
+  if (context.rules < 2) return {};  // which knew no closed areas
+  const v1::ClosedAreasRecord areas = load_closed_areas(context, participant);
+  for (const v1::AreaClosure& closure : areas.closures()) {
+    if (!is_still_closed(closure) || (!zone.empty() && closure.zone() != zone)) continue;
+    if (zone.empty())
+      return fail(
+          Reason::ZONE_NOT_ALLOWED, "zone",
+          concat({closure.zone(), " is closed: production of ", participant, " names the zone that it is from"}));
+    return fail(
+        Reason::ZONE_NOT_ALLOWED, "zone",
+        concat({zone, " is closed since ", format_date(day_of(TimeMs{closure.from_ms()})), ": ", closure.cause()}));
+  }
+  return {};
+}
+
+}  // namespace kimberlite::ledger

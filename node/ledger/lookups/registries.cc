@@ -1,0 +1,57 @@
+#include "node/ledger/lookups/registries.h"
+
+#include <optional>
+
+#include "node/ledger/state_key.h"
+#include "node/ledger/text.h"
+#include "proto/base/formats.h"
+
+namespace kimberlite::ledger {
+namespace {
+
+std::optional<v1::DatedHolder> holder_now(const Context& context, std::string_view key) {
+  const auto dated = context.transaction.load<v1::DatedRegister>(key);
+  if (!dated) return std::nullopt;
+  for (const v1::DatedHolder& holder : dated->holders()) {
+    const bool begun = holder.from_ms() <= context.now.value;
+    const bool ended = holder.to_ms() != 0 && context.now.value >= holder.to_ms();
+    if (begun && !ended) return holder;
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::string prefix_holder(const Context& context, std::string_view number) {
+  return holder_now(context, prefix_key(number.substr(0, number.find('-')))).value_or(v1::DatedHolder()).participant();
+}
+
+Result<void> require_own_number(const Context& context, std::string_view number) {
+  const std::string_view prefix = number.substr(0, number.find('-'));
+  const v1::DatedHolder holder = holder_now(context, prefix_key(prefix)).value_or(v1::DatedHolder());
+  if (holder.participant() != context.signer.party())
+    return fail(Reason::PREFIX_MISMATCH, "number",
+                concat({"the register gives this prefix to ",
+                        holder.participant().empty() ? "no one" : std::string_view(holder.participant()),
+                        " now, not to ", context.signer.party()}));
+  if (context.rules < 3) return {};
+  const std::size_t digits = holder.digits() == 0 ? kNumberDigits : holder.digits();
+  if (number.size() == prefix.size() + 1 + digits) return {};
+  return fail(Reason::MALFORMED_NUMBER, "number",
+              concat({"the register gives numbers with the prefix ", prefix, " ", std::to_string(digits), " digits"}));
+}
+
+std::string territory_holder(const Context& context, std::string_view territory) {
+  const auto holder = holder_now(context, territory_key(territory));
+  return holder ? holder->participant() : std::string(territory);
+}
+
+v1::DatedHolder last_prefix_holder(const Context& context, std::string_view prefix) {
+  const auto dated = context.transaction.load<v1::DatedRegister>(prefix_key(prefix));
+  if (!dated) return {};
+  for (const v1::DatedHolder& holder : dated->holders())
+    if (holder.to_ms() == 0 || holder.to_ms() > context.now.value) return holder;
+  return {};
+}
+
+}  // namespace kimberlite::ledger

@@ -1,0 +1,18 @@
+#include "node/ledger/lookups/traders.h"
+
+#include "kimberlite/v1/state.pb.h"
+#include "node/ledger/text.h"
+
+namespace kimberlite::ledger {
+
+std::string trader_key(std::string_view participant, std::string_view trader) {
+  return concat({participant, "-", trader});
+}
+
+bool is_registered_trader(const Context& context, std::string_view participant, std::string_view trader) {
+  if (!context.network.lists_traders()) return true;
+  const auto record = context.transaction.find<v1::TraderRecord>(trader_key(participant, trader));
+  return record && record->keys() > 0;
+}
+
+}  // namespace kimberlite::ledger
