@@ -8,6 +8,7 @@
 #include "proto/base/assert.h"
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
+#include "proto/rules_features.h"
 #include "proto/strict.h"
 
 namespace kimberlite {
@@ -135,8 +136,9 @@ std::string_view longer_number(const EventContent& event) {
 }
 
 std::uint32_t rules_needed(const EventContent& event) {
-  constexpr std::uint32_t kFirstWithLongerNumbers = 3;
-  std::uint32_t needed = std::max(event.kind->since, longer_number(event).empty() ? 1 : kFirstWithLongerNumbers);
+  std::uint32_t needed =
+      std::max(event.kind->since,
+               longer_number(event).empty() ? kFirstRulesVersion : first_version_with(RulesFeature::kPrefixDigits));
   for (const FieldDescriptor* field : event.kind->newer_fields) {
     const google::protobuf::Reflection& reflection = *event.message->GetReflection();
     const bool is_set = field->is_repeated() ? reflection.FieldSize(*event.message, field) > 0

@@ -18,6 +18,7 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/base/printable.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::cli {
 
@@ -195,7 +196,7 @@ void print(const Context& context, const std::vector<NodeAnswer>& answers) {
 
 /// Returns the write quota of the node's participant, or nullopt if there is none or the node does not respond.
 std::optional<guidance::Balance> balance_of(NodeClient& node, const Result<v1::GetStatusResponse>& status) {
-  if (!status || status->rules() < 3) return std::nullopt;
+  if (!status || !has_feature(status->rules(), RulesFeature::kWriteQuota)) return std::nullopt;
   RemoteState state([&](const std::string& key) { return node.value(key); });
   const auto balance = state.read([&](const StateReader& records) {
     return guidance::balance_of(records, status->participant(), TimeMs{status->ledger_time_ms()});

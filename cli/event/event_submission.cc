@@ -26,6 +26,7 @@
 #include "proto/base/printable.h"
 #include "proto/event.h"
 #include "proto/key_claim.h"
+#include "proto/rules_features.h"
 #include "proto/text/event_countries.h"
 #include "proto/text/event_json.h"
 
@@ -288,7 +289,8 @@ std::string EventSubmission::trader_trouble(const std::string& party, const v1::
 /// Adds a proof of possession to a key registration if the key was given as a file. The ledger accepts the proof from
 /// rules version 2 on.
 Result<void> EventSubmission::claim_key(const std::string& party, v1::Event& event) {
-  if (rules_ < 2 || !event.has_key_register() || key_file_.empty()) return {};
+  if (!has_feature(rules_, RulesFeature::kKeyOwnershipProof) || !event.has_key_register() || key_file_.empty())
+    return {};
   TRY_ASSIGN(const auto key, load_key(key_file_));
   v1::KeyRegister& registration = *event.mutable_key_register();
   const std::string claim = key_claim(genesis_.chain_id.view(), party, registration.holder());

@@ -9,6 +9,7 @@
 #include "proto/base/civil_time.h"
 #include "proto/event.h"
 #include "proto/parameter_defaults.h"
+#include "proto/rules_features.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::cli {
@@ -39,7 +40,7 @@ Result<boost::json::object> motion_on(boost::json::object event, const ProposalA
   TRY(closes);
   boost::json::object motion{{"action", "motion.open"}, {"id", arguments.motion}, {"closes", *closes}};
   if (!arguments.meeting.empty()) motion["meeting"] = arguments.meeting;
-  if (rules >= 3)
+  if (has_feature(rules, RulesFeature::kMotionCarriesEvent))
     motion["event"] = event_to_json(read);
   else if (const auto content = open_event(read))
     motion["subject"] = decided_subject(*content);

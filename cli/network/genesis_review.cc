@@ -15,6 +15,7 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/parameter_defaults.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -36,7 +37,7 @@ boost::json::object effective_fields(v1::Genesis genesis) {
   parameters.set_daily_kilobytes(static_cast<std::int32_t>(ledger::daily_bytes(network) / kKilobyte));
   parameters.MergeFrom(genesis.parameters());
   *genesis.mutable_parameters() = std::move(parameters);
-  genesis.set_rules(std::max(genesis.rules(), 1U));
+  genesis.set_rules(std::max(genesis.rules(), kFirstRulesVersion));
   return all_fields(genesis);
 }
 
@@ -108,7 +109,7 @@ void print_genesis_summary(const v1::Genesis& genesis, std::ostream& out) {
   FieldList fields;
   fields.add("network", genesis.network_name());
   fields.add("begins", format_time(TimeMs{genesis.genesis_time_ms()}));
-  fields.add("rules", std::to_string(std::max(genesis.rules(), 1U)));
+  fields.add("rules", std::to_string(std::max(genesis.rules(), kFirstRulesVersion)));
   fields.add("log", genesis.log_readers() == v1::LOG_READERS_PUBLIC ? "everybody reads it" : "for members");
   fields.add("chair", genesis.chair().chair() +
                           (genesis.chair().vice_chair().empty() ? "" : ", then " + genesis.chair().vice_chair()));

@@ -12,6 +12,7 @@
 #include "node/ledger/rules_number/rules_number.h"
 #include "proto/base/assert.h"
 #include "proto/base/types.h"
+#include "proto/rules_features.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
@@ -249,7 +250,7 @@ Result<NetworkTemplate> read_network(const json::object& document) {
   } else if (result.genesis->rules() > ledger::rules_known()) {
     return fail(Reason::FIELD_OUT_OF_RANGE, "rules",
                 "this release knows rules up to number " + std::to_string(ledger::rules_known()));
-  } else if (result.genesis->rules() == 1) {
+  } else if (result.genesis->rules() == kFirstRulesVersion) {
     result.genesis->clear_rules();  // Version 1 is written as unset, like releases without rules versions did.
   }
   state_parameters(document.if_contains("parameters"), *result.genesis->mutable_parameters());

@@ -10,6 +10,7 @@
 #include "cli/network/network_ports.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/digest.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::cli {
 
@@ -42,7 +43,7 @@ NewKeys fill_keys(v1::Genesis& genesis, const std::set<std::string>& validators,
     const std::string folder = participant.code() + "/";
     const bool is_here = participant.root_key().empty();
     participant.set_root_key(make_key(keys, folder + "root.key", participant.root_key()));
-    if (genesis.rules() > 1 && is_here && participant.next_root_digest().empty())
+    if (has_feature(genesis.rules(), RulesFeature::kRecoveryKeys) && is_here && participant.next_root_digest().empty())
       participant.set_next_root_digest(std::string(sha256(make_key(keys, folder + "next.key")).view()));
     for (auto& body : *participant.mutable_bodies())
       body.set_public_key(make_key(keys, folder + "body-" + body.holder() + ".key", body.public_key()));

@@ -5,6 +5,7 @@
 #include "node/ledger/parameters/parameters.h"
 #include "node/ledger/roll/balance.h"
 #include "node/ledger/transaction.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::guidance {
 
@@ -13,7 +14,7 @@ std::optional<Balance> balance_of(const StateReader& state, std::string_view par
   v1::NetworkRecord network = ledger::load_network(records);
   ledger::bring_in_changes(network, ledger_time);
   const std::int64_t daily = ledger::daily_bytes(network);
-  if (network.rules().number() < 3 || daily == 0) return std::nullopt;
+  if (!has_feature(network.rules().number(), RulesFeature::kWriteQuota) || daily == 0) return std::nullopt;
   return Balance{ledger::balance(records, network, party, ledger_time), daily};
 }
 

@@ -8,6 +8,7 @@
 
 #include "node/ledger/transaction.h"
 #include "proto/base/types.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite {
 struct Digest;
@@ -37,6 +38,9 @@ struct Context {
   bool rescue;                  ///< as in BlockPlace: the limits of a change of nodes do not count
   std::string_view event_name;  ///< dotted, e.g. "cert.ship"
   const Decision* decision{};   ///< null: the event stands on its signer alone
+
+  /// Returns true if the rules version in force has `feature`.
+  [[nodiscard]] bool has(RulesFeature feature) const { return has_feature(rules, feature); }
 };
 
 }  // namespace kimberlite::ledger

@@ -92,13 +92,11 @@ Result<void> check_id(const Context& context, const EventContent& event) {
 }  // namespace
 
 Result<void> apply_event(Context& context, const EventContent& event) {
-  // Until number 2 each rule said for itself who may sign, and ids were whoever's came first. The Chair carried out
-  // what was adopted, and a motion named no more than the kind of event and whom.
-  if (context.rules < 3) return rule_for(*event.kind->type).apply(context, *event.message);
   TRY_ASSIGN(const std::optional<Decision> decision, decision_behind(context, event));
+  // Any participant may submit an event that a motion authorizes, so the checks of the signer do not apply to it.
   if (!decision) {
-    TRY(check_signer(context, *event.kind));
-    TRY(check_id(context, event));
+    if (context.has(RulesFeature::kSchemaSignerCheck)) TRY(check_signer(context, *event.kind));
+    if (context.has(RulesFeature::kPartyOwnedIds)) TRY(check_id(context, event));
   }
   return apply_decided(context, event, decision ? &*decision : nullptr);
 }

@@ -12,6 +12,7 @@
 #include "node/ledger/state_key.h"
 #include "proto/base/assert.h"
 #include "proto/base/encoding.h"
+#include "proto/rules_features.h"
 #include "proto/strict.h"
 
 namespace kimberlite::ledger {
@@ -39,9 +40,10 @@ void put_network(Writer& writer, const v1::Genesis& genesis) {
   network.set_log_readers(genesis.log_readers());
   *network.mutable_parameters() = genesis.parameters();
   network.set_development(genesis.development());
-  if (genesis.rules() > 1) network.mutable_rules()->set_number(genesis.rules());
-  network.set_lists_traders(genesis.rules() > 1);
-  if (genesis.rules() >= 3) network.set_began_ms(genesis.genesis_time_ms());
+  if (genesis.rules() > kFirstRulesVersion) network.mutable_rules()->set_number(genesis.rules());
+  network.set_lists_traders(has_feature(genesis.rules(), RulesFeature::kTraderRegistry));
+  if (has_feature(genesis.rules(), RulesFeature::kNetworkStartRecorded))
+    network.set_began_ms(genesis.genesis_time_ms());
   writer.put(key_of<v1::NetworkRecord>(), network);
 
   if (genesis.clock() == v1::CLOCK_REPLAY) {
@@ -202,7 +204,7 @@ StateChanges genesis_state(const GenesisDocument& document) {
   put_plain_key(writer, genesis.sanctions_key(), v1::KEY_KIND_SANCTIONS, std::string(kSecurityCouncil));
   for (const v1::GenesisParticipant& participant : genesis.participants()) {
     put_participant(writer, participant);
-    if (genesis.rules() > 1) put_traders(writer, participant);
+    if (has_feature(genesis.rules(), RulesFeature::kTraderRegistry)) put_traders(writer, participant);
   }
   put_validators(writer, document);
   for (const v1::GenesisObserver& observer : genesis.observers()) put_observer(writer, observer);

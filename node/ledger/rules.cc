@@ -20,6 +20,7 @@
 #include "proto/base/formats.h"
 #include "proto/event.h"
 #include "proto/forms.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -69,7 +70,7 @@ Result<void> check_sizes(const v1::Envelope& envelope, const StateChanges& chang
 
 /// What the number of the rules in force says of any event. The envelope knows since it was opened whether to look.
 Result<void> check_allowed(const OpenedEnvelope& envelope, const EventContent& event, std::uint32_t rules) {
-  const std::uint32_t needed = envelope.rules_needed() > rules ? rules_needed(event) : 1;
+  const std::uint32_t needed = envelope.rules_needed() > rules ? rules_needed(event) : kFirstRulesVersion;
   // As ever, for most who type one more digit mean another number.
   if (needed > rules && !longer_number(event).empty())
     return fail(Reason::MALFORMED_NUMBER, "number", number_fault(longer_number(event)));
@@ -78,8 +79,9 @@ Result<void> check_allowed(const OpenedEnvelope& envelope, const EventContent& e
                 concat({event.kind->name, " as it stands here needs rules number ", std::to_string(needed),
                         ", the network has number ", std::to_string(rules)}));
   // Number 1 let line breaks and escape sequences onto the ledger.
-  if (rules < 2 || envelope.is_seen()) return {};
-  return rules >= 3 ? check_seen(*event.message) : check_printable(*event.message);
+  if (!has_feature(rules, RulesFeature::kPrintableTextOnly) || envelope.is_seen()) return {};
+  return has_feature(rules, RulesFeature::kVisibleTextOnly) ? check_seen(*event.message)
+                                                            : check_printable(*event.message);
 }
 
 /// The last field of the signed bytes.
@@ -107,11 +109,13 @@ std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const B
   if (Result<void> fresh = check_not_after(content, now); !fresh) return refuse(std::move(fresh.error()));
   const Result<v1::KeyRecord> signer = key_in_force(transaction, envelope.key(), content.participant(), now);
   const std::uint32_t rules = rules_in_force(network, block.time_ms);
-  if (!signer) return refuse(rules >= 2 ? why_no_signer(transaction, content, signer.error()) : signer.error());
+  if (!signer && has_feature(rules, RulesFeature::kUnknownPartyIsNotAParticipant))
+    return refuse(why_no_signer(transaction, content, signer.error()));
+  if (!signer) return refuse(signer.error());
   if (rules > rules_known()) return refuse(too_old(network.rules()));
 
-  if (rules >= 3) transaction.salt_with(signature_of(envelope));
-  if (rules >= 3)
+  if (has_feature(rules, RulesFeature::kSaltedRecords)) transaction.salt_with(signature_of(envelope));
+  if (has_feature(rules, RulesFeature::kWriteQuota))
     if (Result<void> spent = spend(transaction, network, content.participant(), envelope.signed_bytes().size(), now);
         !spent)
       return refuse(std::move(spent.error()));

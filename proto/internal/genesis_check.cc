@@ -13,6 +13,7 @@
 #include "proto/digest.h"
 #include "proto/ed25519.h"
 #include "proto/parameters.h"
+#include "proto/rules_features.h"
 #include "proto/strict.h"
 
 namespace kimberlite::internal {
@@ -231,13 +232,15 @@ class Checker {
   }
 
   void check_digits(const std::string& path, std::uint32_t digits) {
-    const bool is_known = genesis_.rules() >= 3 && digits >= kNumberDigits && digits <= kNumberDigitsMost;
+    const bool is_known = has_feature(genesis_.rules(), RulesFeature::kPrefixDigits) && digits >= kNumberDigits &&
+                          digits <= kNumberDigitsMost;
     require(digits == 0 || is_known, path + ".digits", "7 or 8, from number 3 of the rules on");
   }
 
   void check_lot(const std::string& path, const v1::GenesisLot& lot) {
     const bool is_number =
-        is_certificate_number(lot.lot()) && (genesis_.rules() >= 3 || lot.lot().size() == kUsualNumberBytes);
+        is_certificate_number(lot.lot()) &&
+        (has_feature(genesis_.rules(), RulesFeature::kPrefixDigits) || lot.lot().size() == kUsualNumberBytes);
     require(is_holder_code(lot.lot()) && !is_number, path + ".lot",
             "1 to 32 capital letters, digits and hyphens, not in the form of a certificate number");
     require_unique(lots_seen_, lot.lot(), path + ".lot");

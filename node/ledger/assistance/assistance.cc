@@ -114,7 +114,8 @@ Result<void> apply(Context& context, const v1::AssistanceProgress& event) {
   if (!donor && !signed_by_root_of(context, need.participant()))
     return refuse_signer(context.signer, "who needs it or who helps");
   TRY(check_state(need, v1::NEED_STATE_MATCHED, "nobody helps now"));
-  if (context.rules >= 3) make_room(*need.mutable_milestones(), &v1::AssistanceLine::by, party);
+  if (context.has(RulesFeature::kPerPartyEntryLimit))
+    make_room(*need.mutable_milestones(), &v1::AssistanceLine::by, party);
   if (need.milestones_size() >= kMilestonesMax)
     return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kMilestonesMax), " milestones fit"}));
   v1::AssistanceLine& line = *need.add_milestones();

@@ -19,7 +19,8 @@ bool within_percent(std::int64_t corrected, std::int64_t declared, std::int32_t 
 
 /// Under number 1 each correction was measured by the one before, so that several added up.
 std::int64_t declared_at_first(const Context& context, const v1::CertificateRecord& certificate) {
-  const bool corrected = context.rules >= 2 && certificate.first_weight_centicarats() != 0;
+  const bool corrected =
+      context.has(RulesFeature::kCorrectionLimitFromFirstWeight) && certificate.first_weight_centicarats() != 0;
   return corrected ? certificate.first_weight_centicarats() : certificate.weight_centicarats();
 }
 
@@ -46,7 +47,8 @@ Result<void> apply(Context& context, const v1::CertificateCorrect& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_exporter(context, event.number()));
   TRY(check_correction(context, certificate, event));
 
-  if (context.rules >= 2) certificate.set_first_weight_centicarats(declared_at_first(context, certificate));
+  if (context.has(RulesFeature::kCorrectionLimitFromFirstWeight))
+    certificate.set_first_weight_centicarats(declared_at_first(context, certificate));
   certificate.set_weight_centicarats(event.weight_centicarats());
   certificate.set_value_cents(event.value_cents());
   *certificate.mutable_hs_lines() = event.hs_lines();

@@ -16,7 +16,8 @@ std::int32_t today(const Context& context) {
 }
 
 std::int32_t late_entry_days(const Context& context, std::int32_t issue_day) {
-  const bool is_history = context.rules >= 3 && issue_day < day_of(first_day(context, context.signer.party()));
+  const bool is_history = context.has(RulesFeature::kCertificatesFromBeforeJoining) &&
+                          issue_day < day_of(first_day(context, context.signer.party()));
   if (is_history) return std::max(today(context) - issue_day, 0);
   const v1::Parameters& parameters = context.network.parameters();
   return parameters.has_late_entry_days() ? parameters.late_entry_days() : kLateEntryDaysDefault;

@@ -95,7 +95,7 @@ Result<void> apply(Context& context, const v1::IncidentReport& event) {
 
   std::string key = key_of<v1::IncidentRecord>(event.number());
   auto record = context.transaction.load<v1::IncidentRecord>(key).value_or(v1::IncidentRecord{});
-  if (context.rules >= 3)
+  if (context.has(RulesFeature::kPerPartyEntryLimit))
     make_room(*record.mutable_reports(), &v1::IncidentEntry::reporter, context.signer.party(), kReportsEachMax);
   const auto is_ours = [&](const v1::IncidentEntry& entry) { return entry.reporter() == context.signer.party(); };
   if (std::ranges::count_if(record.reports(), is_ours) >= kReportsEachMax)
@@ -111,7 +111,7 @@ Result<void> apply(Context& context, const v1::IncidentReport& event) {
   entry.set_value_cents(event.value_cents());
   entry.set_goods(event.goods());
   entry.set_at_ms(context.now.value);
-  if (context.rules < 3) record.clear_answers();
+  if (!context.has(RulesFeature::kIncidentReportsClosedSeparately)) record.clear_answers();
   record.clear_closed_ms();
   context.transaction.store(std::move(key), record);
   return {};
@@ -120,7 +120,7 @@ Result<void> apply(Context& context, const v1::IncidentReport& event) {
 Result<void> apply(Context& context, const v1::IncidentClose& event) {
   auto record = context.transaction.find<v1::IncidentRecord>(event.number());
   if (!record) return fail(Reason::NOT_FOUND, "number", concat({"nobody reported ", event.number()}));
-  if (context.rules >= 3) {
+  if (context.has(RulesFeature::kIncidentReportsClosedSeparately)) {
     TRY(close_reports(context, event, *record));
     context.transaction.store(key_of<v1::IncidentRecord>(event.number()), *record);
     return {};

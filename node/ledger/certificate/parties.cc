@@ -52,7 +52,7 @@ Result<void> check_may_trade(const StateReader& state, TimeMs block_time, const 
 }
 
 void note_measures(const Context& context, v1::CertificateRecord& certificate) {
-  if (context.rules < 2) return;
+  if (!context.has(RulesFeature::kMeasuresNotedOnArrival)) return;
   const auto note = [&](const std::optional<v1::MeasureRecord>& measure) {
     auto& noted = *certificate.mutable_measures();
     if (measure && std::ranges::find(noted, measure->id()) == noted.end()) *noted.Add() = measure->id();
@@ -62,7 +62,7 @@ void note_measures(const Context& context, v1::CertificateRecord& certificate) {
 }
 
 Result<void> require_no_ban(const Context& context, const v1::CertificateRecord& certificate) {
-  if (context.rules < 2 || certificate.origin().empty()) return {};
+  if (!context.has(RulesFeature::kImportBans) || certificate.origin().empty()) return {};
   const std::string& importer = context.signer.party();
   const auto ban = context.transaction.find<v1::BanRecord>(concat({importer, "-", certificate.origin()}));
   if (!ban || ban->to_ms() != 0 || ban->from_ms() > certificate.shipped_ms()) return {};

@@ -24,7 +24,7 @@ Result<void> require_receivable(const Context& context, const v1::CertificateRec
 }
 
 Result<void> require_figures(const Context& context, const ReceivedFigures& figures) {
-  if (context.rules >= 3 && (figures.value_cents == 0 || figures.parcels == 0))
+  if (context.has(RulesFeature::kReceiptNeedsValueAndParcels) && (figures.value_cents == 0 || figures.parcels == 0))
     return fail(Reason::BAD_AMOUNT, figures.parcels == 0 ? "parcels" : "value_cents",
                 "a receipt says how many parcels came, and what they are worth");
   TRY(require_weight(figures.weight_centicarats));
@@ -44,7 +44,7 @@ bool short_of_declared(const Context& context, const v1::CertificateRecord& cert
 
 bool is_incomplete(const Context& context, const v1::CertificateRecord& certificate, const ReceivedFigures& figures) {
   return short_of_declared(context, certificate, figures.weight_centicarats) ||
-         (context.rules >= 2 && figures.parcels < certificate.parcels());
+         (context.has(RulesFeature::kMissingParcelsMakeReceiptShort) && figures.parcels < certificate.parcels());
 }
 
 Result<void> require_no_excess(const Context& context, const v1::CertificateRecord& certificate,

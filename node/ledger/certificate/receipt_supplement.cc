@@ -14,7 +14,7 @@ namespace kimberlite::ledger {
 
 Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
-  if (context.rules >= 3 && event.id().empty())
+  if (context.has(RulesFeature::kSupplementNeedsId) && event.id().empty())
     return fail(Reason::MISSING_FIELD, "id", "a supplement has an id, so that none counts twice");
   auto& supplements = *certificate.mutable_supplements();
   if (std::ranges::find(supplements, event.id()) != supplements.end())

@@ -34,7 +34,7 @@ Result<void> check_replacement(const Context& context, const v1::CertificateReco
   TRY(require_own_number(context, event.number()));
   TRY(require_dates(context, event.issue_day(), event.expiry_day()));
   // Under number 1 who may not trade any more still got a new paper.
-  return context.rules >= 2 ? require_may_trade(context, lost) : Result<void>();
+  return context.has(RulesFeature::kReplacementChecksTradeBars) ? require_may_trade(context, lost) : Result<void>();
 }
 
 }  // namespace

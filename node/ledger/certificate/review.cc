@@ -26,7 +26,7 @@ constexpr std::ptrdiff_t kNotesEachMax = 4;
 
 template <typename Entries, typename By>
 Result<void> find_room(const Context& context, Entries& entries, By by, std::string_view number) {
-  if (context.rules >= 3) make_room(entries, by, context.signer.party(), kNotesEachMax);
+  if (context.has(RulesFeature::kPerPartyEntryLimit)) make_room(entries, by, context.signer.party(), kNotesEachMax);
   if (std::ranges::count(entries, context.signer.party(), by) < kNotesEachMax) return {};
   return fail(
       Reason::RECORD_FULL, "number",
@@ -116,7 +116,7 @@ Result<void> apply(Context& context, const v1::CertificateSecondPaper& event) {
   entry.set_value_cents(event.value_cents());
   entry.set_goods(event.found());
   entry.set_at_ms(context.now.value);
-  if (context.rules < 3) record.clear_answers();
+  if (!context.has(RulesFeature::kIncidentReportsClosedSeparately)) record.clear_answers();
   record.clear_closed_ms();
   context.transaction.store(std::move(key), record);
   // So that whoever asks for the number is warned.

@@ -18,7 +18,7 @@ Result<void> apply(Context& context, const v1::CertificateShip& event) {
                 concat({"the certificate expired on ", format_date(certificate.expiry_day())}));
   TRY(require_may_trade(context, certificate));
   // Number 1 knows no notes.
-  if (context.rules >= 2) TRY(require_notes(context, certificate));
+  if (context.has(RulesFeature::kExportNotes)) TRY(require_notes(context, certificate));
 
   certificate.set_state(v1::CERTIFICATE_STATE_SHIPPED);
   certificate.set_shipped_ms(context.now.value);

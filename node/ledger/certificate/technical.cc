@@ -20,7 +20,8 @@ Result<void> apply(Context& context, const v1::TechnicalIssue& event) {
                 concat({"the technical certificate ", event.technical(), " is on the ledger"}));
 
   // Under number 1 a number could be taken from another participant's series.
-  if (context.rules >= 2 && prefix_holder(context, event.technical()) != context.signer.party())
+  if (context.has(RulesFeature::kTechnicalNumberNeedsOwnPrefix) &&
+      prefix_holder(context, event.technical()) != context.signer.party())
     return fail(Reason::PREFIX_MISMATCH, "technical",
                 concat({"the register does not give this prefix to ", context.signer.party(), " now"}));
 

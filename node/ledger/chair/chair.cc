@@ -35,7 +35,8 @@ Result<void> apply(Context& context, const v1::ChairSelectVice& event) {
   if (event.code() == record.chair() || event.code() == record.vice_chair())
     return fail(Reason::NOT_ELIGIBLE, "code", concat({event.code(), " holds an office already"}));
   // Until number 2 the Chair could name whom it liked.
-  if (context.rules >= 3 || !event.motion().empty()) TRY(use_adopted_motion(context, event));
+  if (context.has(RulesFeature::kViceChairSelectionNeedsMotion) || !event.motion().empty())
+    TRY(use_adopted_motion(context, event));
   // In 2025 the Vice-Chair withdrew, and the next one was found during the year.
   if (record.vice_chair().empty())
     record.set_vice_chair(event.code());
@@ -50,7 +51,8 @@ Result<void> apply(Context& context, const v1::ChairHandover& event) {
   const auto year = static_cast<std::uint32_t>(year_of(context.now));
   if (event.motion().empty()) {
     // Until number 2 a Chair that would not go stayed.
-    if (context.rules < 3 || !signed_by_root_of(context, record.vice_chair())) TRY(require_chair(context));
+    if (!context.has(RulesFeature::kViceChairMayTakeOver) || !signed_by_root_of(context, record.vice_chair()))
+      TRY(require_chair(context));
     if (year <= record.term())
       return fail(Reason::TERM_NOT_ENDED, "",
                   concat({record.chair(), " holds the Chair until the end of ", std::to_string(record.term())}));

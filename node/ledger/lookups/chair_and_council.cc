@@ -17,7 +17,8 @@ bool signed_by_security_council(const Context& context) {
 std::string presiding(const Context& context) {
   const auto record = context.transaction.find<v1::ChairRecord>();
   if (!record) return "";
-  if (context.rules < 2 || on_roll(context, record->chair())) return record->chair();
+  if (!context.has(RulesFeature::kViceChairPresidesAfterChairLeaves) || on_roll(context, record->chair()))
+    return record->chair();
   return on_roll(context, record->vice_chair()) ? record->vice_chair() : "";
 }
 

@@ -58,7 +58,7 @@ bool speaks_for_its_party(const Context& context) {
 
 std::string standing_for(const Context& context, std::string_view code) {
   std::string current(code);
-  if (context.rules < 2) return current;  // which knew no mergers
+  if (!context.has(RulesFeature::kMergers)) return current;  // which knew no mergers
   // A merger is into a participant on the roll, so that none leads back: there are no more steps than codes.
   for (;;) {
     const auto participant = context.transaction.find<v1::ParticipantRecord>(current);

@@ -34,7 +34,7 @@ Result<void> require_own_number(const Context& context, std::string_view number)
                 concat({"the register gives this prefix to ",
                         holder.participant().empty() ? "no one" : std::string_view(holder.participant()),
                         " now, not to ", context.signer.party()}));
-  if (context.rules < 3) return {};
+  if (!context.has(RulesFeature::kPrefixDigits)) return {};
   const std::size_t digits = holder.digits() == 0 ? kNumberDigits : holder.digits();
   if (number.size() == prefix.size() + 1 + digits) return {};
   return fail(Reason::MALFORMED_NUMBER, "number",

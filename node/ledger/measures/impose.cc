@@ -86,7 +86,7 @@ void store_measure(Context& context, const v1::MeasureImpose& event) {
 }  // namespace
 
 Result<void> apply(Context& context, const v1::MeasureImpose& event) {
-  if (event.kind() > v1::MEASURE_KIND_MONITORED_EXPORT && context.rules < 2)
+  if (event.kind() > v1::MEASURE_KIND_MONITORED_EXPORT && !context.has(RulesFeature::kPartialExportMeasure))
     return fail(Reason::NOT_YET_IN_FORCE, "kind", "this kind of measure needs rules number 2");
   TRY(check_organ(context, event));
   if (context.transaction.contains(key_of<v1::MeasureRecord>(event.id())))
@@ -98,8 +98,8 @@ Result<void> apply(Context& context, const v1::MeasureImpose& event) {
   }
   store_measure(context, event);
   // Under number 1 who was removed kept its place on the roll, and its vote.
-  const bool leaves =
-      context.rules >= 2 && event.kind() == v1::MEASURE_KIND_REMOVAL && on_roll(context, event.target());
+  const bool leaves = context.has(RulesFeature::kRemovalEndsMembership) && event.kind() == v1::MEASURE_KIND_REMOVAL &&
+                      on_roll(context, event.target());
   return leaves ? leave_roll(context, event.target(), v1::ROLL_EXIT_REMOVAL, event.id()) : Result<void>();
 }
 

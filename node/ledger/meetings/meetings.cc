@@ -36,7 +36,7 @@ Result<void> apply(Context& context, const v1::MeetingReport& event) {
   TRY(require_chair(context));
   const auto before = context.transaction.find<v1::MeetingRecord>(event.id());
   // Until number 2 minutes stood as they were written first.
-  if (before && context.rules < 3)
+  if (before && !context.has(RulesFeature::kReplaceableMinutes))
     return fail(Reason::EXISTS_ALREADY, "id", concat({"the meeting ", event.id(), " is on the ledger"}));
   if (before && before->recorded_ms() != 0 && event.cause().empty())
     return fail(Reason::ALREADY_REPORTED, "cause", concat({event.id(), " has minutes already"}));
@@ -44,9 +44,9 @@ Result<void> apply(Context& context, const v1::MeetingReport& event) {
   if (event.to_day() > day_of(context.now))
     return fail(Reason::BAD_DATES, "to_day",
                 concat({"a meeting is put on record once it is over; today is ", format_date(day_of(context.now))}));
-  if (context.rules >= 3) TRY(check_attendance(context, event));
+  if (context.has(RulesFeature::kAttendanceChecked)) TRY(check_attendance(context, event));
   v1::MeetingRecord record;
-  if (context.rules >= 3) keep_sitting(before.value_or(v1::MeetingRecord()), event, record);
+  if (context.has(RulesFeature::kReplaceableMinutes)) keep_sitting(before.value_or(v1::MeetingRecord()), event, record);
   for (const std::string& id : event.recommendations()) {
     const auto recommendation = context.transaction.find<v1::RecommendationRecord>(id);
     if (!recommendation)

@@ -65,7 +65,7 @@ Result<void> check_any_speaker(const Context& context, const v1::RecommendationR
 }
 
 Result<void> check_speaker(const Context& context, const v1::RecommendationRecord& record, Says who) {
-  if (context.rules >= 3) return check_any_speaker(context, record, who);
+  if (context.has(RulesFeature::kIndependentRecommendationVerifier)) return check_any_speaker(context, record, who);
   // Nobody verifies what it was to do itself.
   const bool own = record.owner() == context.signer.party() || signed_by_group_chair(context, record.owner());
   if (who == Says::kMonitors && !own) return require_group_chair(context, kMonitoringGroup);
@@ -82,7 +82,7 @@ Result<void> apply(Context& context, const v1::RecommendationMake& event) {
   TRY(require_participant(context));
   if (context.transaction.contains(key_of<v1::RecommendationRecord>(event.id())))
     return fail(Reason::EXISTS_ALREADY, "id", concat({"the recommendation ", event.id(), " is on the ledger"}));
-  const bool to_all = context.rules >= 3 && event.owner() == kAll;
+  const bool to_all = context.has(RulesFeature::kRecommendationsToAll) && event.owner() == kAll;
   if (!to_all && !on_roll(context, event.owner()) &&
       !context.transaction.contains(key_of<v1::GroupRecord>(event.owner())))
     return fail(Reason::NOT_FOUND, "owner",
@@ -112,7 +112,8 @@ Result<void> apply(Context& context, const v1::RecommendationProgress& event) {
   TRY(check_speaker(context, *record, step->who));
 
   record->set_state(event.state());
-  if (context.rules >= 3) make_room(*record->mutable_progress(), &v1::ProgressLine::by, context.signer.party());
+  if (context.has(RulesFeature::kPerPartyEntryLimit))
+    make_room(*record->mutable_progress(), &v1::ProgressLine::by, context.signer.party());
   v1::ProgressLine& line = *record->add_progress();
   line.set_state(event.state());
   line.set_by(context.signer.party());

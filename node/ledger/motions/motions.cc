@@ -48,7 +48,8 @@ bool may_announce(const Context& context) {
 
 /// From number 3 on anybody on the roll, since every node checks the result.
 Result<void> require_announcer(const Context& context, bool withdraws) {
-  if (context.rules >= 3) return withdraws ? Result<void>() : require_speaker(context);
+  if (context.has(RulesFeature::kAnyParticipantClosesMotion))
+    return withdraws ? Result<void>() : require_speaker(context);
   Result<void> chair = require_chair(context);
   return withdraws || may_announce(context) ? Result<void>() : chair;
 }
@@ -110,7 +111,7 @@ Result<void> set_terms(const Context& context, const v1::MotionOpen& event, v1::
     return fail(Reason::PERIOD_TOO_SHORT, "closes_ms",
                 concat({"a motion is open for at least ", std::to_string(days), " days, the ledger's clock stands at ",
                         format_time(context.now)}));
-  if (context.rules >= 3) motion.set_supports_needed(supports_needed(context));
+  if (context.has(RulesFeature::kSupportsFixedAtOpening)) motion.set_supports_needed(supports_needed(context));
   return {};
 }
 
@@ -119,7 +120,7 @@ Result<void> set_subject(Context& context, const v1::MotionOpen& event, v1::Moti
   motion.set_subject(event.subject());
   if (event.event().empty()) {
     if (event.subject().empty()) return fail(Reason::MISSING_FIELD, "subject", "not set");
-    if (context.rules < 3) return {};
+    if (!context.has(RulesFeature::kMotionCarriesEvent)) return {};
     motion.set_in_words(true);
     // "expel:VE" looks like a decision, and would allow nothing.
     if (event.subject().find(':') == std::string::npos || event.subject().find(' ') != std::string::npos) return {};
@@ -190,7 +191,7 @@ Result<void> apply(Context& context, const v1::MotionObject& event) {
   const bool concerned = party_concerned(context, motion.subject()) == party;
   if (concerned && parameters.has_self_objection() && !parameters.self_objection())
     return fail(Reason::SIGNER_NOT_AUTHORISED, "id", "on this network nobody objects to a decision on itself");
-  if (context.rules >= 3 && is_judge_in_own_case(context, motion))
+  if (context.has(RulesFeature::kNoObjectionInOwnCase) && is_judge_in_own_case(context, motion))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "id",
                 concat({party, " has no say on its own keys, nor on who takes the Chair after it"}));
 

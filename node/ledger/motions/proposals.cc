@@ -70,6 +70,7 @@ Result<std::string> put_proposal(Context& context, const v1::MotionOpen& motion)
 }
 
 Result<std::optional<Decision>> decision_behind(Context& context, const EventContent& event) {
+  if (!context.has(RulesFeature::kMotionCarriesEvent)) return std::nullopt;
   const std::string id = motion_behind(event);
   if (id.empty()) return std::nullopt;
   const auto proposal = context.transaction.find<v1::ProposalRecord>(id);

@@ -46,7 +46,7 @@ void store_statistics(Context& context, const v1::StatisticsRecord& record) {
 
 /// From number 3 of the rules on a period lies in the time of the scheme; 9999H2 seemed to be over.
 Result<void> check_year(const Context& context, std::string_view field, std::int32_t year) {
-  if (context.rules < 3 || (year >= kFirstYear && year <= year_of(context.now))) return {};
+  if (!context.has(RulesFeature::kReportYearRange) || (year >= kFirstYear && year <= year_of(context.now))) return {};
   return fail(Reason::BAD_DATES, std::string(field),
               concat({"a year from ", std::to_string(kFirstYear), " to ", std::to_string(year_of(context.now))}));
 }
@@ -119,7 +119,7 @@ Result<void> check_half_year(const Context& context, const v1::StatsProduction& 
   if (!event.source().empty())
     return fail(Reason::FIELD_OUT_OF_RANGE, "source", "only whole years of before the ledger have one");
   const std::string year = event.period().substr(0, kYearDigits);
-  if (context.rules < 3 || !is_reported(context, year)) return {};
+  if (!context.has(RulesFeature::kWholeYearProduction) || !is_reported(context, year)) return {};
   return fail(Reason::ALREADY_REPORTED, "period", concat({"the whole year ", year, " was reported"}));
 }
 
@@ -128,7 +128,8 @@ Result<void> check_amounts(const Context& context, std::string_view field, std::
   if (weight_centicarats < 0 || value_cents < 0)
     return fail(Reason::BAD_AMOUNT, std::string(field), "carats and dollars are 0 or more");
   // Until number 2 one report could make every sum overflow.
-  if (context.rules < 3 || std::max(weight_centicarats, value_cents) <= kReportedMax) return {};
+  if (!context.has(RulesFeature::kReportAmountLimit) || std::max(weight_centicarats, value_cents) <= kReportedMax)
+    return {};
   return fail(Reason::BAD_AMOUNT, std::string(field),
               concat({"at most ", format_hundredths(kReportedMax), " carats or dollars"}));
 }
@@ -152,7 +153,8 @@ Result<void> apply(Context& context, const v1::StatsTrade& event) {
 }
 
 Result<void> apply(Context& context, const v1::StatsProduction& event) {
-  const bool is_year = context.rules >= 3 && event.period().size() == kYearDigits && only_digits(event.period());
+  const bool is_year = context.has(RulesFeature::kWholeYearProduction) && event.period().size() == kYearDigits &&
+                       only_digits(event.period());
   if (is_year) TRY(check_past_year(context, event.period()));
   TRY_ASSIGN(v1::StatisticsRecord record,
              is_year ? next_version(context, event) : new_version(context, event, PeriodKind::kHalfYear));

@@ -78,7 +78,8 @@ Result<void> apply(Context& context, const v1::IndicationNote& event) {
     return refuse_signer(context.signer, concat({record.about(), ", ", record.raised_by(), " or the Chair"}));
   if (record.state() == v1::INDICATION_STATE_DISMISSED || record.state() == v1::INDICATION_STATE_SETTLED)
     return refuse_weighed(record);
-  if (context.rules >= 3) make_room(*record.mutable_dialogue(), &v1::IndicationLine::by, party);
+  if (context.has(RulesFeature::kPerPartyEntryLimit))
+    make_room(*record.mutable_dialogue(), &v1::IndicationLine::by, party);
   if (record.dialogue_size() >= kLinesMax)
     return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kLinesMax), " lines fit"}));
   v1::IndicationLine& line = *record.add_dialogue();

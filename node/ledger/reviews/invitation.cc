@@ -70,8 +70,8 @@ Result<void> apply(Context& context, const v1::ReviewInvite& event) {
     if (before->participant() != context.signer.party() || before->kind() != v1::REVIEW_KIND_VISIT)
       return fail(Reason::EXISTS_ALREADY, "id", concat({"the review ", event.id(), " is on the ledger"}));
     // Until number 2 a visit whose team was named could not be postponed.
-    const bool postpones = context.rules >= 3 && before->state() == v1::REVIEW_STATE_TEAM_NAMED &&
-                           day_of(context.now) < before->from_day();
+    const bool postpones = context.has(RulesFeature::kVisitPostponement) &&
+                           before->state() == v1::REVIEW_STATE_TEAM_NAMED && day_of(context.now) < before->from_day();
     if (!postpones) TRY(check_state(*before, v1::REVIEW_STATE_INVITED));
     record = *before;
   }

@@ -34,8 +34,8 @@ Result<void> check_heard(const Context& context, const v1::ReviewRecord& record)
   if (context.now.value >= end.value) return {};
   const bool all_signed = record.signatures_size() == members_of(record);
   // Who applies without a key cannot comment. Until number 2 all waited for it.
-  const bool is_mute =
-      context.rules >= 3 && !on_roll(context, record.participant()) && !applied_with_key(context, record.participant());
+  const bool is_mute = context.has(RulesFeature::kNoWaitForKeylessApplicant) &&
+                       !on_roll(context, record.participant()) && !applied_with_key(context, record.participant());
   if (all_signed && (record.commented() || is_mute)) return {};
   return fail(Reason::PERIOD_NOT_ENDED, "id",
               concat({all_signed ? record.participant() : "the team", " has until ", format_time(end),
@@ -62,7 +62,7 @@ Result<void> apply(Context& context, const v1::ReviewReport& event) {
     return fail(Reason::PERIOD_NOT_ENDED, "id", concat({"the review lasts until ", format_date(record.to_day())}));
   record.set_digest(event.digest());
   *record.mutable_findings() = event.findings();
-  if (context.rules >= 3) {
+  if (context.has(RulesFeature::kSignedFindings)) {
     v1::ReviewReport findings;
     *findings.mutable_findings() = event.findings();
     record.set_findings_digest(std::string(sha256(serialize_canonical(findings)).view()));
@@ -85,7 +85,7 @@ Result<void> apply(Context& context, const v1::ReviewSign& event) {
   if (event.digest() != record.digest())
     return fail(Reason::WRONG_STATE, "digest", "the leader put another text before the team: read that one first");
   // Until number 2 the leader could change the findings under a signature that was on its way.
-  if (context.rules >= 3 && event.findings_digest() != record.findings_digest())
+  if (context.has(RulesFeature::kSignedFindings) && event.findings_digest() != record.findings_digest())
     return fail(Reason::WRONG_STATE, "findings_digest", "the findings are others than those signed: read them first");
   auto& signatures = *record.mutable_signatures();
   const auto earlier = std::ranges::find(signatures, party, &v1::ReviewSignature::party);

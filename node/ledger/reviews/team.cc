@@ -53,7 +53,7 @@ Result<void> check_observers(const Context& context, const v1::ReviewRecord& rec
     TRY(check_impartial(record, team, code, "observers"));
     kinds.insert(observer->kind());
   }
-  const bool is_mixed = context.rules >= 3
+  const bool is_mixed = context.has(RulesFeature::kFixedObserverKinds)
                             ? kinds.contains(std::string(kIndustry)) && kinds.contains(std::string(kCivilSociety))
                             : kinds.size() >= kKindsNeeded;
   if (is_mixed) return {};

@@ -38,7 +38,8 @@ const std::string& prefix_of(const v1::ParticipantAdmit& event) {
 Result<void> check_root_key(const Context& context, const v1::ParticipantAdmit& event, bool returns) {
   const auto known = context.transaction.load<v1::KeyRecord>(signing_key_key(event.root_key()));
   const bool own = known && known->kind() == v1::KEY_KIND_ROOT && known->party() == event.code();
-  if (context.rules >= 3 && !returns && own && known->revoked_ms() == 0) return {};  // with which it applied
+  if (context.has(RulesFeature::kApplicantKeys) && !returns && own && known->revoked_ms() == 0)
+    return {};  // with which it applied
   if (!returns && known) return fail(Reason::KEY_EXISTS, "root_key", "this key is registered already");
   if (returns && !(own && known->revoked_ms() == 0))
     return fail(Reason::UNKNOWN_KEY, "root_key",
@@ -124,7 +125,7 @@ void store_admission(Context& context, const v1::ParticipantAdmit& event, std::o
 }
 
 Result<void> check_candidate(const Context& context, const v1::ParticipantAdmit& event) {
-  if (context.rules >= 3 && event.member_states() == 0)
+  if (context.has(RulesFeature::kAdmissionNeedsMemberStates) && event.member_states() == 0)
     return fail(Reason::MISSING_FIELD, "member_states", "a participant stands for at least one state");
   if (on_roll(context, event.code()))
     return fail(Reason::ALREADY_ON_ROLL, "code", concat({event.code(), " is on the roll"}));
@@ -170,7 +171,7 @@ Result<void> admit_by_motion(Context& context, const v1::ParticipantAdmit& event
   TRY(put_stock(context, event));
 
   if (!before) {
-    if (context.rules >= 3) end_application_key(context, event.code(), event.root_key());
+    if (context.has(RulesFeature::kApplicantKeys)) end_application_key(context, event.code(), event.root_key());
     register_key(context, event.root_key(), v1::KEY_KIND_ROOT, event.code(), "");
   }
   if (!event.next_root_digest().empty()) {

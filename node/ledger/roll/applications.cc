@@ -63,7 +63,8 @@ Result<void> apply(Context& context, const v1::RollAssess& event) {
   if (!record || record->admitted_ms() != 0)
     return fail(Reason::NOT_FOUND, "code", concat({"no application of ", event.code(), " waits"}));
   record->set_recommendation(event.recommendation());
-  if (context.rules >= 3) make_room(*record->mutable_assessments(), &v1::Assessment::by, context.signer.party());
+  if (context.has(RulesFeature::kPerPartyEntryLimit))
+    make_room(*record->mutable_assessments(), &v1::Assessment::by, context.signer.party());
   v1::Assessment& assessment = *record->add_assessments();
   assessment.set_by(context.signer.party());
   assessment.set_recommendation(event.recommendation());

@@ -53,20 +53,19 @@ Result<void> leave_roll(Context& context, const std::string& code, v1::RollExit 
   KIMBERLITE_ASSERT(record, "a participant on the roll");
   record->set_withdrawn_ms(context.now.value);
   record->set_decision(decision);
-  if (context.rules >= 2) {  // number 1 knew withdrawals alone, and no candidates
-    record->set_left_by(how);
-    drop_candidate(context, code);
-  }
+  if (context.has(RulesFeature::kExitReasonRecorded)) record->set_left_by(how);
+  if (context.has(RulesFeature::kCandidateNodes)) drop_candidate(context, code);
   context.transaction.store(std::move(key), *record);
   if (!votes(context, code)) return {};
   // Until number 2 nobody could leave a set that was small, or had changed in this epoch.
-  if (context.rules < 3) return remove_validator(context, code);
+  if (!context.has(RulesFeature::kDeferredValidatorRemoval)) return remove_validator(context, code);
   remove_departed(context);
   return {};
 }
 
 Result<void> apply(Context& context, const v1::ParticipantAdmit& event) {
-  return context.rules >= 2 ? admit_by_motion(context, event) : admit_by_word(context, event);
+  return context.has(RulesFeature::kAdmissionByMotion) ? admit_by_motion(context, event)
+                                                       : admit_by_word(context, event);
 }
 
 Result<void> apply(Context& context, const v1::ParticipantWithdraw& event) {

@@ -17,7 +17,7 @@ namespace {
 
 Result<void> check_kind_and_roles(const Context& context, const v1::KeyRegister& event) {
   const bool any_role = event.exporting() || event.importing();
-  const bool is_delegate = event.kind() == v1::KEY_KIND_DELEGATE && context.rules >= 3;
+  const bool is_delegate = event.kind() == v1::KEY_KIND_DELEGATE && context.has(RulesFeature::kDelegateKeys);
   if (event.kind() == v1::KEY_KIND_BODY) {
     if (any_role) return {};
     return fail(Reason::FIELD_OUT_OF_RANGE, "exporting", "a body is delegated to export, to import, or both");
@@ -56,7 +56,7 @@ Result<void> apply(Context& context, const v1::KeyRegister& event) {
   if (event.to_ms() != 0 && event.to_ms() <= event.from_ms())
     return fail(Reason::BAD_DATES, "to_ms", "a delegation ends after it begins");
   // Under number 1 who had left the scheme could register keys without end.
-  if (context.rules >= 2 && !on_roll(context, context.signer.party()))
+  if (context.has(RulesFeature::kKeyRegistrationNeedsMembership) && !on_roll(context, context.signer.party()))
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({context.signer.party(), " is not on the roll at this time"}));
   TRY(check_proof(context, event));
   std::string key = signing_key_key(event.public_key());

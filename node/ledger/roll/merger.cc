@@ -43,7 +43,7 @@ Result<void> merge(Context& context, const v1::ParticipantMerge& event) {
 
 /// Until number 2 whoever was named first stood in the way of every other merger.
 std::string merger_of(const Context& context, const v1::ParticipantMerge& event) {
-  return context.rules >= 3 ? concat({event.code(), "-", event.into()}) : event.code();
+  return context.has(RulesFeature::kMergerRecordPerPair) ? concat({event.code(), "-", event.into()}) : event.code();
 }
 
 }  // namespace

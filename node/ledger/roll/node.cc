@@ -28,14 +28,14 @@ Result<void> apply(Context& context, const v1::NodeRegister& event) {
   // Nobody is left who could give a candidate its seat.
   if (context.rescue) drop_candidate(context, participant);
   // Under number 1 a node counted for the quorum before it ever ran.
-  const bool waits = context.rules >= 2 && !context.rescue;
+  const bool waits = context.has(RulesFeature::kCandidateNodes) && !context.rescue;
   return waits ? add_candidate(context, std::move(entry)) : put_validator(context, entry);
 }
 
 Result<void> apply(Context& context, const v1::NodeRetire& /*event*/) {
   TRY(require_root(context.signer));
   const std::string& participant = context.signer.party();
-  const bool waited = context.rules >= 2 && drop_candidate(context, participant).has_value();
+  const bool waited = context.has(RulesFeature::kCandidateNodes) && drop_candidate(context, participant).has_value();
   if (!votes(context, participant)) {
     if (waited) return {};
     return fail(Reason::NO_VOTING_NODE, "", concat({"no node of ", participant, " votes"}));

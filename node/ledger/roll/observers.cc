@@ -20,7 +20,8 @@ Result<void> apply(Context& context, const v1::ObserverAdmit& event) {
   if (context.transaction.contains(signing_key_key(event.public_key())))
     return fail(Reason::KEY_EXISTS, "public_key", "this key is registered already: a key is registered once, for ever");
   // Until number 2 "civil society" and "civil_society" made a mixed team.
-  if (context.rules >= 3 && std::ranges::find(kKindsOfObservers, event.kind()) == kKindsOfObservers.end())
+  if (context.has(RulesFeature::kFixedObserverKinds) &&
+      std::ranges::find(kKindsOfObservers, event.kind()) == kKindsOfObservers.end())
     return fail(Reason::FIELD_OUT_OF_RANGE, "kind", concat({"one of ", kIndustry, ", ", kCivilSociety, ", other"}));
   TRY(use_adopted_motion(context, event));
 

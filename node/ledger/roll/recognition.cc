@@ -15,7 +15,8 @@ Result<void> apply(Context& context, const v1::ParticipantReceipts& event) {
   auto record = context.transaction.load<v1::ParticipantRecord>(key);
   // The newest is in force. Until number 2 they could fill the record, and nobody could then end its place on the roll.
   auto& policies = *record->mutable_receipt_policies();
-  if (context.rules >= 3 && policies.size() >= kLinesEachMax) policies.erase(policies.begin());
+  if (context.has(RulesFeature::kPerPartyEntryLimit) && policies.size() >= kLinesEachMax)
+    policies.erase(policies.begin());
   v1::DatedReceiptPolicy& policy = *policies.Add();
   policy.set_policy(event.policy());
   policy.set_from_ms(context.now.value);

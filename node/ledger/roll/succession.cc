@@ -107,7 +107,7 @@ Result<void> apply(Context& context, const v1::KeySeal& event) {
         Reason::SIGNER_NOT_AUTHORISED, "",
         concat({"the key that registers others seals its successor; ", describe_signer(context.signer), " is none"}));
   // Until number 2 a thief's sealed key took the place of the owner's at once.
-  if (context.rules >= 3 && !context.signer.next_digest().empty())
+  if (context.has(RulesFeature::kDelayedRecoveryKeyChange) && !context.signer.next_digest().empty())
     return seal_later(context, context.signer, event.next_digest());
   return seal_successor(context, context.signer, event.next_digest());
 }
@@ -147,7 +147,7 @@ Result<void> apply(Context& context, const v1::KeyAssign& event) {
 
 bool keep_own_key(Context& context, const v1::KeyRecord& successor) {
   v1::KeyRecord own = context.signer;
-  if (context.rules >= 3) {
+  if (context.has(RulesFeature::kRecoveryKeyVetoesAssignedKey)) {
     // The thief of a key has that key, too, and the owner both: so the sealed key refuses a successor.
     if (own.kind() != v1::KEY_KIND_SEALED) return false;
     own = *context.transaction.load<v1::KeyRecord>(signing_key_key(own.replaces()));

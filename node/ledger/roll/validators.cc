@@ -97,7 +97,7 @@ Result<void> put_validator(Context& context, const v1::ValidatorEntry& entry) {
   key.set_party(added.participant());
   context.transaction.store(signing_key_key(added.node_key()), key);
   TRY(finish_change(context, set));
-  if (context.rules >= 3) remove_departed(context);
+  if (context.has(RulesFeature::kDeferredValidatorRemoval)) remove_departed(context);
   return {};
 }
 

@@ -17,7 +17,7 @@ namespace {
 
 /// Networks of before there were numbers say nothing of them.
 std::uint32_t number_or_first(std::uint32_t number) {
-  return std::max(number, 1U);
+  return std::max(number, kFirstRulesVersion);
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "node/runtime/machine/log.h"
 #include "node/runtime/peers/codec.h"
 #include "proto/base/assert.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::runtime {
 
@@ -25,8 +26,7 @@ void Core::say_whether_we_vote() {
 }
 
 void Core::send_standing(std::size_t peer) {
-  constexpr std::uint32_t kFirstNamed = 2;  // a release that knows number 1 alone names none
-  if (notes_.at(peer).rules < kFirstNamed) return;
+  if (!has_feature(notes_.at(peer).rules, RulesFeature::kPeerVotingStatus)) return;
   v1::PeerMessage message;
   message.mutable_standing()->set_votes(said_that_we_vote_);
   lines_.send(peer, net::Priority::kVote, message);
@@ -72,8 +72,7 @@ void Core::start_epoch_consensus() {
 }
 
 void Core::send_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate) {
-  constexpr std::uint32_t kFirstWithRescues = 3;  // releases that know less take it for votes that do not hold
-  if (!certificate.rescue.empty() && notes_.at(peer).rules < kFirstWithRescues) return;
+  if (!certificate.rescue.empty() && !has_feature(notes_.at(peer).rules, RulesFeature::kPeerDisasterRecovery)) return;
   v1::PeerMessage message;
   encode(certificate, *message.mutable_certificate());
   lines_.send(peer, net::Priority::kVote, message);

@@ -15,6 +15,7 @@
 #include "node/runtime/peers/range_answer.h"
 #include "proto/base/assert.h"
 #include "proto/envelope.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::runtime {
 namespace {
@@ -239,7 +240,9 @@ void Core::send_checkpoint(const CheckpointVote& vote, std::optional<std::size_t
   const auto cosigned_bytes = frame_of(cosigned);
   const auto plain_bytes = frame_of(plain);
   for (const std::size_t each : peer ? std::set{*peer} : lines_.peers())
-    lines_.network().send(each, net::Priority::kEnvelope, notes_.at(each).rules > 1 ? cosigned_bytes : plain_bytes);
+    lines_.network().send(
+        each, net::Priority::kEnvelope,
+        has_feature(notes_.at(each).rules, RulesFeature::kPeerCosignedCheckpoints) ? cosigned_bytes : plain_bytes);
 }
 
 void Core::take_envelopes(std::size_t peer, const EnvelopesFrame& frame) {

@@ -10,6 +10,7 @@
 #include "node/ledger/rules_number/rules_number.h"
 #include "node/runtime/core/core.h"
 #include "node/runtime/machine/log.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::runtime {
 
@@ -44,7 +45,7 @@ std::optional<ledger::Refusal> Core::refuse_early_rules(const OpenedEnvelope& en
 // and release 0.1.0 disconnects its sender. An activation of unsupported rules is dropped so that this node cannot vote
 // for it. New rules therefore begin only if a quorum supports them, whatever the Chair signs.
 bool Core::is_too_early(const OpenedEnvelope& envelope) const {
-  return (envelope.rules_needed() > 1 && envelope.rules_needed() > execution_.rules()) ||
+  return (envelope.rules_needed() > kFirstRulesVersion && envelope.rules_needed() > execution_.rules()) ||
          ledger::rules_begun_by(envelope.envelope()) > ledger::rules_known();
 }
 
