@@ -7,6 +7,7 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/legacy/handlers.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/motions/proposals.h"
@@ -22,7 +23,9 @@ namespace {
 
 using google::protobuf::Descriptor;
 
-const Rule& rule_for(const Descriptor& event) {
+/// Returns the handler that the rules version in force uses for this type of event.
+const Rule& rule_for(const Context& context, const Descriptor& event) {
+  if (const Rule* legacy = find_legacy_handler(context, event)) return *legacy;
   static const std::map<const Descriptor*, const Rule*> kRules = [] {
     std::map<const Descriptor*, const Rule*> rules;
 #define KIMBERLITE_SUBJECT_RULES(subject) \
@@ -103,7 +106,7 @@ Result<void> apply_event(Context& context, const EventContent& event) {
 
 Result<void> apply_decided(Context& context, const EventContent& event, const Decision* decision) {
   context.decision = decision;
-  Result<void> applied = rule_for(*event.kind->type).apply(context, *event.message);
+  Result<void> applied = rule_for(context, *event.kind->type).apply(context, *event.message);
   context.decision = nullptr;
   return applied;
 }

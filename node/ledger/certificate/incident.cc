@@ -1,3 +1,5 @@
+#include "node/ledger/certificate/incident.h"
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -35,32 +37,10 @@ Result<void> check_incident(const Context& context, const v1::IncidentReport& ev
   return require_received_value(event.value_cents());
 }
 
-/// From which participant the paper claims to be: the one that it names, or else the one whose prefix its number has.
-std::string claimed_exporter(const Context& context, const v1::IncidentRecord& record,
-                             const v1::IncidentEntry& report) {
-  const std::string& named = report.claimed_exporter();
-  return named.empty() ? prefix_holder(context, record.number()) : named;
-}
-
 /// Whether the report is for this party to answer: it made it, or the paper claims to be from there.
 bool concerns(const Context& context, const v1::IncidentRecord& record, const v1::IncidentEntry& report,
               const std::string& party) {
   return party == report.reporter() || party == claimed_exporter(context, record, report);
-}
-
-/// Whether the party has answered since then.
-bool answered(const v1::IncidentRecord& record, const std::string& party, std::int64_t since_ms) {
-  return std::ranges::any_of(record.answers(), [&](const v1::IncidentAnswer& answer) {
-    return answer.by() == party && answer.at_ms() >= since_ms;
-  });
-}
-
-void add_answer(const Context& context, const v1::IncidentClose& event, v1::IncidentRecord& record) {
-  v1::IncidentAnswer& answer = *record.add_answers();
-  answer.set_by(context.signer.party());
-  answer.set_text(event.text());
-  answer.set_digest(event.digest());
-  answer.set_at_ms(context.now.value);
 }
 
 /// Each report is closed by whom it concerns, and the incident with the last of them. Until number 2 the newest report
@@ -90,6 +70,31 @@ Result<void> close_reports(const Context& context, const v1::IncidentClose& even
 
 }  // namespace
 
+Result<v1::IncidentRecord> find_incident(const Context& context, const std::string& number) {
+  if (auto record = context.transaction.find<v1::IncidentRecord>(number)) return *std::move(record);
+  return fail(Reason::NOT_FOUND, "number", concat({"nobody reported ", number}));
+}
+
+std::string claimed_exporter(const Context& context, const v1::IncidentRecord& record,
+                             const v1::IncidentEntry& report) {
+  const std::string& named = report.claimed_exporter();
+  return named.empty() ? prefix_holder(context, record.number()) : named;
+}
+
+bool answered(const v1::IncidentRecord& record, const std::string& party, std::int64_t since_ms) {
+  return std::ranges::any_of(record.answers(), [&](const v1::IncidentAnswer& answer) {
+    return answer.by() == party && answer.at_ms() >= since_ms;
+  });
+}
+
+void add_answer(const Context& context, const v1::IncidentClose& event, v1::IncidentRecord& record) {
+  v1::IncidentAnswer& answer = *record.add_answers();
+  answer.set_by(context.signer.party());
+  answer.set_text(event.text());
+  answer.set_digest(event.digest());
+  answer.set_at_ms(context.now.value);
+}
+
 Result<void> apply(Context& context, const v1::IncidentReport& event) {
   TRY(check_incident(context, event));
 
@@ -118,25 +123,9 @@ Result<void> apply(Context& context, const v1::IncidentReport& event) {
 }
 
 Result<void> apply(Context& context, const v1::IncidentClose& event) {
-  auto record = context.transaction.find<v1::IncidentRecord>(event.number());
-  if (!record) return fail(Reason::NOT_FOUND, "number", concat({"nobody reported ", event.number()}));
-  if (context.has(RulesFeature::kIncidentReportsClosedSeparately)) {
-    TRY(close_reports(context, event, *record));
-    context.transaction.store(key_of<v1::IncidentRecord>(event.number()), *record);
-    return {};
-  }
-  const std::string& party = context.signer.party();
-  const std::string& reporter = record->reports().rbegin()->reporter();
-  const std::string exporter = claimed_exporter(context, *record, *record->reports().rbegin());
-  if (!speaks_for_its_party(context) || (party != reporter && party != exporter))
-    return refuse_signer(context.signer, concat({reporter, exporter.empty() ? "" : " or ", exporter}));
-  const auto has_answered = [&](const std::string& who) { return answered(*record, who, 0); };
-  if (has_answered(party)) return fail(Reason::EXISTS_ALREADY, "number", concat({party, " answered before"}));
-  add_answer(context, event, *record);
-  // Who is not on the roll has no key to answer with.
-  if (has_answered(reporter) && (has_answered(exporter) || !on_roll(context, exporter)))
-    record->set_closed_ms(context.now.value);
-  context.transaction.store(key_of<v1::IncidentRecord>(event.number()), *record);
+  TRY_ASSIGN(v1::IncidentRecord record, find_incident(context, event.number()));
+  TRY(close_reports(context, event, record));
+  context.transaction.store(key_of<v1::IncidentRecord>(event.number()), record);
   return {};
 }
 

@@ -1,3 +1,5 @@
+#include "node/ledger/meetings/recommendations.h"
+
 #include <algorithm>
 #include <array>
 #include <string>
@@ -20,25 +22,22 @@ namespace {
 /// The owner of what everybody is to do.
 constexpr std::string_view kAll = "ALL";
 
-/// Who says that it is so.
-enum class Says { kOwner, kMonitors };
-
 struct Step {
   v1::RecommendationState from;
   v1::RecommendationState to;
-  Says who;
+  ProgressRole role;
 };
 
 constexpr std::array kSteps{
-    Step{v1::RECOMMENDATION_STATE_OPEN, v1::RECOMMENDATION_STATE_ACCEPTED, Says::kOwner},
-    Step{v1::RECOMMENDATION_STATE_OPEN, v1::RECOMMENDATION_STATE_REJECTED, Says::kOwner},
-    Step{v1::RECOMMENDATION_STATE_OPEN, v1::RECOMMENDATION_STATE_IN_PROGRESS, Says::kOwner},
-    Step{v1::RECOMMENDATION_STATE_ACCEPTED, v1::RECOMMENDATION_STATE_IN_PROGRESS, Says::kOwner},
-    Step{v1::RECOMMENDATION_STATE_ACCEPTED, v1::RECOMMENDATION_STATE_DONE, Says::kOwner},
-    Step{v1::RECOMMENDATION_STATE_IN_PROGRESS, v1::RECOMMENDATION_STATE_IN_PROGRESS, Says::kOwner},
-    Step{v1::RECOMMENDATION_STATE_IN_PROGRESS, v1::RECOMMENDATION_STATE_DONE, Says::kOwner},
-    Step{v1::RECOMMENDATION_STATE_DONE, v1::RECOMMENDATION_STATE_VERIFIED, Says::kMonitors},
-    Step{v1::RECOMMENDATION_STATE_DONE, v1::RECOMMENDATION_STATE_OPEN, Says::kMonitors},
+    Step{v1::RECOMMENDATION_STATE_OPEN, v1::RECOMMENDATION_STATE_ACCEPTED, ProgressRole::kOwner},
+    Step{v1::RECOMMENDATION_STATE_OPEN, v1::RECOMMENDATION_STATE_REJECTED, ProgressRole::kOwner},
+    Step{v1::RECOMMENDATION_STATE_OPEN, v1::RECOMMENDATION_STATE_IN_PROGRESS, ProgressRole::kOwner},
+    Step{v1::RECOMMENDATION_STATE_ACCEPTED, v1::RECOMMENDATION_STATE_IN_PROGRESS, ProgressRole::kOwner},
+    Step{v1::RECOMMENDATION_STATE_ACCEPTED, v1::RECOMMENDATION_STATE_DONE, ProgressRole::kOwner},
+    Step{v1::RECOMMENDATION_STATE_IN_PROGRESS, v1::RECOMMENDATION_STATE_IN_PROGRESS, ProgressRole::kOwner},
+    Step{v1::RECOMMENDATION_STATE_IN_PROGRESS, v1::RECOMMENDATION_STATE_DONE, ProgressRole::kOwner},
+    Step{v1::RECOMMENDATION_STATE_DONE, v1::RECOMMENDATION_STATE_VERIFIED, ProgressRole::kVerifier},
+    Step{v1::RECOMMENDATION_STATE_DONE, v1::RECOMMENDATION_STATE_OPEN, ProgressRole::kVerifier},
 };
 
 std::string name_of(v1::RecommendationState state) {
@@ -47,33 +46,21 @@ std::string name_of(v1::RecommendationState state) {
 
 /// Who may speak where number 2 of the rules left nobody: of what all are to do the Chair says how far it is. What the
 /// monitoring group or the Chair owes is verified by another of those who preside.
-Result<void> check_any_speaker(const Context& context, const v1::RecommendationRecord& record, Says who) {
+Result<void> check_progress_signer(const Context& context, const v1::RecommendationRecord& record, ProgressRole role) {
   const std::string& party = context.signer.party();
   const bool to_all = record.owner() == kAll;
   const auto chair = context.transaction.find<v1::ChairRecord>();
   const bool presides = signed_by_chair(context) || signed_by_group_chair(context, kMonitoringGroup) ||
                         (chair && signed_by_root_of(context, chair->vice_chair()));
   const bool leads = signed_by_root_of(context, record.owner()) || signed_by_group_chair(context, record.owner());
-  if (who == Says::kOwner && (to_all ? signed_by_chair(context) : leads)) return {};
+  if (role == ProgressRole::kOwner && (to_all ? signed_by_chair(context) : leads)) return {};
   // Nobody verifies what it was to do itself, or said was done.
   const bool own = leads || (record.progress_size() > 0 && record.progress().rbegin()->by() == party);
-  if (who == Says::kMonitors && presides && !own) return {};
-  return refuse_signer(context.signer, who == Says::kOwner
+  if (role == ProgressRole::kVerifier && presides && !own) return {};
+  return refuse_signer(context.signer, role == ProgressRole::kOwner
                                            ? (to_all ? "the Chair" : concat({"its owner, ", record.owner(), ","}))
                                            : "the monitoring group's chair, the Chair or the Vice-Chair, "
                                              "whichever had no part in it,");
-}
-
-Result<void> check_speaker(const Context& context, const v1::RecommendationRecord& record, Says who) {
-  if (context.has(RulesFeature::kIndependentRecommendationVerifier)) return check_any_speaker(context, record, who);
-  // Nobody verifies what it was to do itself.
-  const bool own = record.owner() == context.signer.party() || signed_by_group_chair(context, record.owner());
-  if (who == Says::kMonitors && !own) return require_group_chair(context, kMonitoringGroup);
-  const bool owner = signed_by_root_of(context, record.owner()) || signed_by_group_chair(context, record.owner());
-  if (who == Says::kOwner && owner) return {};
-  return fail(Reason::SIGNER_NOT_AUTHORISED, "id",
-              concat({who == Says::kOwner ? "its owner, " : "the monitoring group, not its owner, ", record.owner(),
-                      ", says so, not ", describe_signer(context.signer)}));
 }
 
 }  // namespace
@@ -99,7 +86,8 @@ Result<void> apply(Context& context, const v1::RecommendationMake& event) {
   return {};
 }
 
-Result<void> apply(Context& context, const v1::RecommendationProgress& event) {
+Result<void> record_progress(Context& context, const v1::RecommendationProgress& event,
+                             ProgressSignerCheck check_role) {
   auto record = context.transaction.find<v1::RecommendationRecord>(event.id());
   if (!record)
     return fail(Reason::NOT_FOUND, "id", concat({"the recommendation ", event.id(), " is not on the ledger"}));
@@ -109,7 +97,7 @@ Result<void> apply(Context& context, const v1::RecommendationProgress& event) {
     return fail(
         Reason::WRONG_STATE, "state",
         concat({"it is ", name_of(record->state()), ", and does not become ", name_of(event.state()), " from there"}));
-  TRY(check_speaker(context, *record, step->who));
+  TRY(check_role(context, *record, step->role));
 
   record->set_state(event.state());
   if (context.has(RulesFeature::kPerPartyEntryLimit))
@@ -122,6 +110,10 @@ Result<void> apply(Context& context, const v1::RecommendationProgress& event) {
   line.set_at_ms(context.now.value);
   context.transaction.store(key_of<v1::RecommendationRecord>(event.id()), *record);
   return {};
+}
+
+Result<void> apply(Context& context, const v1::RecommendationProgress& event) {
+  return record_progress(context, event, check_progress_signer);
 }
 
 }  // namespace kimberlite::ledger

@@ -38,20 +38,9 @@ Result<v1::MotionRecord> open_motion(const Context& context, const std::string& 
   return *std::move(motion);
 }
 
-/// Under number 2 the Vice-Chair may announce results, too, so that a Chair that is silent can be replaced; where both
-/// have left the roll, anybody on it.
-bool may_announce(const Context& context) {
-  if (presiding(context).empty()) return require_participant(context).has_value();
-  const auto chair = context.transaction.find<v1::ChairRecord>();
-  return !chair->vice_chair().empty() && signed_by_root_of(context, chair->vice_chair());
-}
-
-/// From number 3 on anybody on the roll, since every node checks the result.
-Result<void> require_announcer(const Context& context, bool withdraws) {
-  if (context.has(RulesFeature::kAnyParticipantClosesMotion))
-    return withdraws ? Result<void>() : require_speaker(context);
-  Result<void> chair = require_chair(context);
-  return withdraws || may_announce(context) ? Result<void>() : chair;
+/// Allows any participant to close a motion. That is safe because every node verifies the announced result.
+Result<void> require_any_participant(const Context& context, bool withdraws) {
+  return withdraws ? Result<void>() : require_speaker(context);
 }
 
 void store_motion(Context& context, const v1::MotionRecord& motion) {
@@ -229,11 +218,11 @@ Result<void> apply(Context& context, const v1::MotionSupport& event) {
   return {};
 }
 
-Result<void> apply(Context& context, const v1::MotionClose& event) {
+Result<void> close_motion(Context& context, const v1::MotionClose& event, CloserCheck check_closer) {
   std::optional<v1::MotionRecord> motion = context.transaction.find<v1::MotionRecord>(event.id());
   const bool withdraws =
       event.result() == v1::MOTION_STATE_WITHDRAWN && motion && speaks_for(context, motion->opened_by());
-  TRY(require_announcer(context, withdraws));
+  TRY(check_closer(context, withdraws));
   if (!motion) return fail(Reason::UNKNOWN_MOTION, "id", concat({"the motion ", event.id(), " is not on the ledger"}));
   if (motion->state() != v1::MOTION_STATE_OPEN)
     return fail(Reason::MOTION_CLOSED, "id", concat({"the motion ", event.id(), " was closed before"}));
@@ -253,6 +242,10 @@ Result<void> apply(Context& context, const v1::MotionClose& event) {
   motion->set_closed_ms(context.now.value);
   store_motion(context, *motion);
   return {};
+}
+
+Result<void> apply(Context& context, const v1::MotionClose& event) {
+  return close_motion(context, event, require_any_participant);
 }
 
 const Subject kMotions =

@@ -33,4 +33,10 @@ Result<void> apply(Context& context, const v1::MotionSupport& event);
 /// MOTION_STILL_OPEN and WRONG_RESULT, unless it is withdrawn.
 Result<void> apply(Context& context, const v1::MotionClose& event);
 
+/// Checks that the signer may close a motion. `withdraws` is true if the participant that opened it withdraws it.
+using CloserCheck = Result<void> (*)(const Context& context, bool withdraws);
+
+/// Applies `motion.close` with the given check of the signer, which differs between rules versions.
+Result<void> close_motion(Context& context, const v1::MotionClose& event, CloserCheck check_closer);
+
 }  // namespace kimberlite::ledger

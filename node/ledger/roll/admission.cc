@@ -18,6 +18,7 @@
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/roll/candidates.h"
 #include "node/ledger/roll/dated_register.h"
+#include "node/ledger/roll/events.h"
 #include "node/ledger/roll/membership.h"
 #include "node/ledger/roll/new_key.h"
 #include "node/ledger/roll/removal.h"
@@ -159,7 +160,7 @@ v1::ValidatorEntry node_of(const v1::ParticipantAdmit& event) {
   return entry;
 }
 
-Result<void> admit_by_motion(Context& context, const v1::ParticipantAdmit& event) {
+Result<void> apply(Context& context, const v1::ParticipantAdmit& event) {
   TRY(check_candidate(context, event));
   TRY(use_adopted_motion(context, event));
   if (context.transaction.contains(key_of<v1::ObserverRecord>(event.code())))

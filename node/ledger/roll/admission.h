@@ -4,7 +4,6 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/context.h"
-#include "proto/base/error.h"
 
 namespace kimberlite::v1 {
 class ParticipantAdmit;
@@ -16,11 +15,5 @@ namespace kimberlite::ledger {
 v1::ParticipantRecord admitted_participant(const Context& context, const v1::ParticipantAdmit& event);
 /// The node that it brings. REQUIRES: it brings one.
 v1::ValidatorEntry node_of(const v1::ParticipantAdmit& event);
-
-/// Guards: ALREADY_ON_ROLL, NOT_CHAIR, CANDIDATE_EMBARGOED, PREFIX_TAKEN, NO_ADOPTED_MOTION (on admit:CODE),
-/// PARTICIPANT_EXISTS (an observer's code), UNKNOWN_KEY (who comes back with another root key), KEY_EXISTS,
-/// NOT_A_PARTICIPANT (`splits_from`), EXISTS_ALREADY (a territory of another participant), and those of a new node
-/// (candidates.h). A removal ends by it.
-Result<void> admit_by_motion(Context& context, const v1::ParticipantAdmit& event);
 
 }  // namespace kimberlite::ledger

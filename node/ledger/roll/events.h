@@ -28,8 +28,10 @@ Result<void> apply(Context& context, const v1::KeyRevoke& event);
 Result<void> apply(Context& context, const v1::NodeRegister& event);
 /// node.retire. Guards: SIGNER_NOT_AUTHORISED (not a root key), NO_VOTING_NODE, and those of the set.
 Result<void> apply(Context& context, const v1::NodeRetire& event);
-/// participant.admit. Guards: NOT_CHAIR, PARTICIPANT_EXISTS (also one that withdrew), KEY_EXISTS (either key, or one
-/// key for both), and those of the set.
+/// Guards: ALREADY_ON_ROLL, NOT_CHAIR, CANDIDATE_EMBARGOED, PREFIX_TAKEN, NO_ADOPTED_MOTION (on admit:CODE),
+/// PARTICIPANT_EXISTS (an observer's code), UNKNOWN_KEY (who comes back with another root key), KEY_EXISTS,
+/// NOT_A_PARTICIPANT (`splits_from`), EXISTS_ALREADY (a territory of another participant), and those of a new node
+/// (candidates.h). A removal ends by it.
 Result<void> apply(Context& context, const v1::ParticipantAdmit& event);
 /// participant.withdraw. Guards: SIGNER_NOT_AUTHORISED (not a root key), NOT_A_PARTICIPANT (withdrawn before), and
 /// those of the set. The participant's bodies can still finish what is under way. It can issue and receive nothing new.

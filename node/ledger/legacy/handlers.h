@@ -1,0 +1,40 @@
+// Event handlers that only old rules versions use. They stay so that old logs replay with the same results, and must
+// not change. Thread-safe: no state.
+#pragma once
+
+#include "node/ledger/context.h"
+#include "node/ledger/subjects.h"
+#include "proto/base/error.h"
+
+namespace kimberlite::v1 {
+class IncidentClose;
+class MotionClose;
+class ParticipantAdmit;
+class RecommendationProgress;
+}  // namespace kimberlite::v1
+
+namespace kimberlite::ledger {
+
+/// Returns the old handler that the rules version in force uses for this type of event, or null if it uses the current
+/// handler.
+const Rule* find_legacy_handler(const Context& context, const google::protobuf::Descriptor& event);
+
+/// `participant.admit` before kAdmissionByMotion: the Chair admits a participant on its own, without a number prefix.
+/// Fails with NOT_CHAIR, PARTICIPANT_EXISTS (also for a former participant), KEY_EXISTS, or an error of
+/// put_validator().
+Result<void> admit_without_motion(Context& context, const v1::ParticipantAdmit& event);
+
+/// `cert.close_incident` before kIncidentReportsClosedSeparately: the reporter and the claimed exporter of the newest
+/// report close the whole incident. Fails with NOT_FOUND, SIGNER_NOT_AUTHORISED, or EXISTS_ALREADY (the signer has
+/// already responded).
+Result<void> close_incident_by_newest_report(Context& context, const v1::IncidentClose& event);
+
+/// `motion.close` before kAnyParticipantClosesMotion: the Chair or the Vice-Chair announces the result. Other signers
+/// fail with NOT_CHAIR.
+Result<void> close_motion_by_chair(Context& context, const v1::MotionClose& event);
+
+/// `recommendation.progress` before kIndependentRecommendationVerifier: the monitoring group's chair or the Chair
+/// verifies a recommendation.
+Result<void> record_progress_with_group_verifier(Context& context, const v1::RecommendationProgress& event);
+
+}  // namespace kimberlite::ledger

@@ -1,0 +1,30 @@
+#include "node/ledger/motions/motions.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/ledger/legacy/handlers.h"
+#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/participants.h"
+
+namespace kimberlite::ledger {
+namespace {
+
+/// Returns true if the Vice-Chair signs, so that a Chair that stays silent can be replaced. If neither the Chair nor
+/// the Vice-Chair is still a member, any participant may sign.
+bool may_close_for_chair(const Context& context) {
+  if (presiding(context).empty()) return require_participant(context).has_value();
+  const auto chair = context.transaction.find<v1::ChairRecord>();
+  return !chair->vice_chair().empty() && signed_by_root_of(context, chair->vice_chair());
+}
+
+Result<void> require_chair_or_substitute(const Context& context, bool withdraws) {
+  // This lookup also runs for a withdrawal, because its reads count towards the envelope's work limit.
+  Result<void> chair = require_chair(context);
+  return withdraws || may_close_for_chair(context) ? Result<void>() : chair;
+}
+
+}  // namespace
+
+Result<void> close_motion_by_chair(Context& context, const v1::MotionClose& event) {
+  return close_motion(context, event, require_chair_or_substitute);
+}
+
+}  // namespace kimberlite::ledger
