@@ -11,27 +11,21 @@
 #include "proto/base/assert.h"
 #include "proto/base/utf8.h"
 #include "proto/internal/genesis_check.h"
+#include "proto/parameter_defaults.h"
 
 namespace kimberlite {
 namespace {
-
-constexpr std::int64_t kHeartbeatDefaultMs = 600'000;
-constexpr std::int64_t kViewTimeoutDefaultMs = 1'000;
-constexpr std::int32_t kValidityDefaultDays = 60;
-constexpr std::int32_t kToleranceDefaultBasisPoints = 50;
-constexpr std::int32_t kConfirmationClockDefaultDays = 30;
-constexpr std::int32_t kCorrectionDefaultPercent = 10;
 
 // Fills in the defaults that genesis.proto documents. The chain id covers only the file's bytes, so these defaults must
 // never change.
 void fill_defaults(v1::Genesis& genesis) {
   v1::Parameters& parameters = *genesis.mutable_parameters();
-  if (genesis.heartbeat_ms() == 0) genesis.set_heartbeat_ms(kHeartbeatDefaultMs);
-  if (genesis.view_timeout_ms() == 0) genesis.set_view_timeout_ms(kViewTimeoutDefaultMs);
-  if (parameters.validity_days() == 0) parameters.set_validity_days(kValidityDefaultDays);
-  if (parameters.tolerance_basis_points() == 0) parameters.set_tolerance_basis_points(kToleranceDefaultBasisPoints);
-  if (parameters.confirmation_clock_days() == 0) parameters.set_confirmation_clock_days(kConfirmationClockDefaultDays);
-  if (parameters.correction_percent() == 0) parameters.set_correction_percent(kCorrectionDefaultPercent);
+  if (genesis.heartbeat_ms() == 0) genesis.set_heartbeat_ms(kHeartbeatMsDefault);
+  if (genesis.view_timeout_ms() == 0) genesis.set_view_timeout_ms(kViewTimeoutMsDefault);
+  if (parameters.validity_days() == 0) parameters.set_validity_days(kValidityDaysDefault);
+  if (parameters.tolerance_basis_points() == 0) parameters.set_tolerance_basis_points(kToleranceBasisPointsDefault);
+  if (parameters.confirmation_clock_days() == 0) parameters.set_confirmation_clock_days(kConfirmationClockDaysDefault);
+  if (parameters.correction_percent() == 0) parameters.set_correction_percent(kCorrectionPercentDefault);
 }
 
 Error error_of(const std::vector<internal::GenesisFault>& faults) {

@@ -29,7 +29,7 @@ boost::json::object effective_fields(v1::Genesis genesis) {
   network.set_development(genesis.development());
   v1::Parameters parameters;
   parameters.set_objection_days(kObjectionDaysDefault);
-  parameters.set_self_objection(true);
+  parameters.set_self_objection(kSelfObjectionDefault);
   parameters.set_key_delay_days(kKeyDelayDaysDefault);
   parameters.set_receipt_withdrawal_hours(kReceiptWithdrawalHoursDefault);
   parameters.set_late_entry_days(kLateEntryDaysDefault);

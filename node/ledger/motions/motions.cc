@@ -178,7 +178,8 @@ Result<void> apply(Context& context, const v1::MotionObject& event) {
   const std::string& party = context.signer.party();
   const v1::Parameters& parameters = context.network.parameters();
   const bool concerned = party_concerned(context, motion.subject()) == party;
-  if (concerned && parameters.has_self_objection() && !parameters.self_objection())
+  const bool self_objection = parameters.has_self_objection() ? parameters.self_objection() : kSelfObjectionDefault;
+  if (concerned && !self_objection)
     return fail(Reason::SIGNER_NOT_AUTHORISED, "id", "on this network nobody objects to a decision on itself");
   if (context.has(RulesFeature::kNoObjectionInOwnCase) && is_judge_in_own_case(context, motion))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "id",

@@ -7,6 +7,7 @@
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
+#include "proto/parameter_defaults.h"
 
 namespace kimberlite::ledger {
 

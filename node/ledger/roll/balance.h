@@ -12,8 +12,6 @@ namespace kimberlite::ledger {
 
 /// What grows in so many days can be kept: twenty years of history come in one day, a flood never ends.
 inline constexpr std::int64_t kBalanceDaysMax = 365;
-/// Ten times the trade of the largest exporter.
-inline constexpr std::int64_t kDailyKilobytesDefault = 750;
 
 /// Bytes that a party may write a day on this network; 0: as many as it likes.
 std::int64_t daily_bytes(const v1::NetworkRecord& network);
