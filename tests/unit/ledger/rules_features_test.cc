@@ -1,0 +1,111 @@
+// Pins the features of each released rules version. Old logs replay with them, so these lists never change. A new
+// version gets a test of its own when it is released.
+#include "proto/rules_features.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <cstdint>
+#include <set>
+#include <string_view>
+#include <vector>
+
+#include "node/ledger/rules_number/rules_number.h"
+
+namespace kimberlite::ledger {
+namespace {
+
+/// Returns the names of the features that `version` has and the version before it lacks.
+std::vector<std::string_view> features_added_by(std::uint32_t version) {
+  std::vector<std::string_view> names;
+  for (const RulesFeatureRow& row : kRulesFeatures)
+    if (has_feature(version, row.feature) && !has_feature(version - 1, row.feature)) names.push_back(row.name);
+  return names;
+}
+
+TEST(RulesFeatures, Version1AndAnAbsentVersionHaveNone) {
+  for (const RulesFeatureRow& row : kRulesFeatures) {
+    EXPECT_FALSE(has_feature(0, row.feature)) << row.name;
+    EXPECT_FALSE(has_feature(kFirstRulesVersion, row.feature)) << row.name;
+  }
+}
+
+TEST(RulesFeatures, Version2IsFrozen) {
+  const std::vector<std::string_view> released{"correction_limit_from_first_weight",
+                                               "measures_noted_on_arrival",
+                                               "import_bans",
+                                               "missing_parcels_make_receipt_short",
+                                               "replacement_checks_trade_bars",
+                                               "technical_number_needs_own_prefix",
+                                               "export_notes",
+                                               "closed_areas",
+                                               "trader_registry",
+                                               "admission_by_motion",
+                                               "mergers",
+                                               "exit_reason_recorded",
+                                               "partial_export_measure",
+                                               "removal_ends_membership",
+                                               "vice_chair_presides_after_chair_leaves",
+                                               "key_registration_needs_membership",
+                                               "key_ownership_proof",
+                                               "recovery_keys",
+                                               "candidate_nodes",
+                                               "unknown_party_is_not_a_participant",
+                                               "printable_text_only",
+                                               "peer_voting_status",
+                                               "peer_cosigned_checkpoints"};
+  EXPECT_THAT(features_added_by(2), testing::UnorderedElementsAreArray(released));
+}
+
+TEST(RulesFeatures, Version3IsFrozen) {
+  const std::vector<std::string_view> released{"prefix_digits",
+                                               "certificates_from_before_joining",
+                                               "receipt_needs_value_and_parcels",
+                                               "supplement_needs_id",
+                                               "incident_reports_closed_separately",
+                                               "motion_carries_event",
+                                               "any_participant_closes_motion",
+                                               "supports_fixed_at_opening",
+                                               "no_objection_in_own_case",
+                                               "delegate_keys",
+                                               "vice_chair_selection_needs_motion",
+                                               "vice_chair_may_take_over",
+                                               "replaceable_minutes",
+                                               "attendance_checked",
+                                               "recommendations_to_all",
+                                               "independent_recommendation_verifier",
+                                               "report_year_range",
+                                               "report_amount_limit",
+                                               "whole_year_production",
+                                               "visit_postponement",
+                                               "signed_findings",
+                                               "no_wait_for_keyless_applicant",
+                                               "fixed_observer_kinds",
+                                               "network_start_recorded",
+                                               "applicant_keys",
+                                               "admission_needs_member_states",
+                                               "merger_record_per_pair",
+                                               "deferred_validator_removal",
+                                               "delayed_recovery_key_change",
+                                               "recovery_key_vetoes_assigned_key",
+                                               "schema_signer_check",
+                                               "party_owned_ids",
+                                               "per_party_entry_limit",
+                                               "visible_text_only",
+                                               "salted_records",
+                                               "write_quota",
+                                               "peer_disaster_recovery"};
+  EXPECT_THAT(features_added_by(3), testing::UnorderedElementsAreArray(released));
+}
+
+TEST(RulesFeatures, NewestSupportedVersionHasAll) {
+  for (const RulesFeatureRow& row : kRulesFeatures) EXPECT_TRUE(has_feature(rules_known(), row.feature)) << row.name;
+}
+
+TEST(RulesFeatures, NamesAreUnique) {
+  std::set<std::string_view> names;
+  for (const RulesFeatureRow& row : kRulesFeatures) EXPECT_TRUE(names.insert(row.name).second) << row.name;
+}
+
+}  // namespace
+}  // namespace kimberlite::ledger
