@@ -7,6 +7,7 @@ pure rooms, and the habits that keep a file readable. house_test.py shows each r
     python3 tests/unit/house/house.py [ROOT]    prints the findings, exits 1 if there are any
 """
 
+import graphlib
 import os
 import re
 import sys
@@ -114,6 +115,29 @@ DATA_FOLDERS = ("tests/data/", "deploy/quickstart/data/")
 # Columns of the table `network`: parameters as the genesis document had them.
 OLD_PARAMETERS = re.compile(r"\bparameters_(?!now\b)\w+")
 
+# The subfolders of the rules must not include each other in a cycle. Lookups are the lowest layer, and only the
+# dispatcher may include the handlers of old rules versions.
+LEDGER = "node/ledger"
+LEDGER_SUBFOLDER = re.compile(LEDGER + r"/(\w+)/")
+LEDGER_LOWEST, LEDGER_HIGHEST = "lookups", "legacy"
+
+# A rules version compared with a number, in either order: `context.rules >= 3`, `2 < network.rules().number()`,
+# `(SELECT rules_number FROM network) = 3`, `status['rules'] === 2`. In SQL, a single = compares as well.
+FEATURE_TABLE = "proto/rules_features.h"
+RULES_VERSION = r"""\w*rules\w*(?:\(\))?(?:(?:\.|->)(?:number|before|version)\(\))?(?:['"]\]|\s+FROM\s+\w+)?"""
+VERSION_LITERAL = r"[1-9]\d*u?\b"
+
+
+def version_comparison(operators):
+    return re.compile(
+        rf"\b{RULES_VERSION}\)*\s*(?:{operators})\s*{VERSION_LITERAL}|"
+        rf"\b{VERSION_LITERAL}\s*(?:{operators})\s*(?:\(|SELECT\s|\w+(?:\(\))?(?:\.|->))*{RULES_VERSION}(?![\w.(]|->)",
+        re.IGNORECASE)
+
+
+VERSION_COMPARISON = version_comparison(r"[<>]=?|[=!]==?")
+SQL_VERSION_COMPARISON = version_comparison(r"[<>!]=|<>|==?|[<>]|IN\s*\(|BETWEEN")
+
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
 IMPORT = re.compile(r"""(?:from|import)\s*\(?'(\.[^']+)'""")
 LINK = re.compile(r"\[[^\]]*\]\(([^)\s]+)\)")
@@ -219,6 +243,42 @@ def view_faults(lines):
             yield number, "parameters", f"a motion may have changed {found.group()}: ask the view parameters_now"
 
 
+def rules_version_faults(path, text):
+    """Yields each comparison of a rules version with a number. String literals count, because they may hold SQL."""
+    if path.startswith("tests/") or path == FEATURE_TABLE:
+        return
+    is_sql = path.endswith(".sql")
+    code = re.sub(r"--.*" if is_sql else r"//.*", "", text)
+    for found in (SQL_VERSION_COMPARISON if is_sql else VERSION_COMPARISON).finditer(code):
+        number = code.count("\n", 0, found.start()) + 1
+        yield number, "rules-version", f"check a feature of {FEATURE_TABLE} instead of {' '.join(found.group().split())}"
+
+
+def ledger_includes(path, lines):
+    """Yields (subfolder, included subfolder, path, line number) for each include between subfolders of the rules."""
+    own = LEDGER_SUBFOLDER.match(path)
+    for number, line in enumerate(lines if own else [], 1):
+        found = INCLUDE.match(line)
+        other = found and LEDGER_SUBFOLDER.match(found.group(2))
+        if other and other.group(1) != own.group(1):
+            yield own.group(1), other.group(1), path, number
+
+
+def ledger_layer_faults(includes):
+    """Yields each include that breaks the layers of the rules, and one include cycle if there is any."""
+    graph = {}
+    for folder, other, path, number in includes:
+        if folder == LEDGER_LOWEST or other == LEDGER_HIGHEST:
+            yield f"{path}:{number}: ledger-layers: {folder} may not include {other}"
+        else:
+            graph.setdefault(other, {}).setdefault(folder, f"{path}:{number}")
+    try:
+        graphlib.TopologicalSorter(graph).prepare()
+    except graphlib.CycleError as error:
+        cycle = error.args[1]
+        yield f"{graph[cycle[1]][cycle[0]]}: include-cycle: {' includes '.join(cycle)}"
+
+
 def folder_faults(paths):
     """Folders in which nobody finds anything."""
     sources = {}
@@ -249,6 +309,7 @@ def link_faults(root, path, lines):
 def findings(root):
     """Every fault in the tree, sorted by path and line."""
     faults = list(folder_faults(files_under(root)))
+    includes = []
     for path in files_under(root):
         if not path.endswith(TEXT_SUFFIXES) or path.startswith(DATA_FOLDERS):
             continue
@@ -260,6 +321,9 @@ def findings(root):
         found = list(text_faults(path, lines))
         if path.endswith(SOURCE_SUFFIXES):
             found += include_faults(path, lines)
+            includes += ledger_includes(path, lines)
+        if path.endswith(SOURCE_SUFFIXES + (".sql", ".ts", ".mjs")):
+            found += rules_version_faults(path, text)
         if path.endswith(SOURCE_SUFFIXES + (".proto",)):
             found += word_faults(path, text)
         if path.endswith(".ts") and path.startswith(PAGES + "/"):
@@ -269,7 +333,7 @@ def findings(root):
         if path.endswith(".md"):
             found += link_faults(root, path, lines)
         faults += [f"{path}:{number}: {rule}: {what}" for number, rule, what in sorted(found)]
-    return faults
+    return faults + list(ledger_layer_faults(includes))
 
 
 def main(arguments):

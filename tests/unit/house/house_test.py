@@ -141,6 +141,36 @@ class BadTrees(unittest.TestCase):
     def test_views_that_read_old_parameters(self):
         self.assert_breaks("parameters", "node/tables/views/x.sql", "SELECT parameters_validity_days FROM network;\n")
 
+    def test_include_cycle_between_subjects(self):
+        def subjects(*edges):
+            return {f"node/ledger/{folder}/x.cc": f'#include "node/ledger/{other}/y.h"\n' for folder, other in edges}
+
+        self.assertEqual(self.rules_broken_by(subjects("ab", "bc", "cc")), [])
+        self.assertEqual(self.rules_broken_by(subjects("ab", "ba")), ["include-cycle"])
+        self.assertEqual(self.rules_broken_by(subjects("ab", "bc", "ca")), ["include-cycle"])
+
+    def test_layers_of_the_rules(self):
+        self.assert_breaks("ledger-layers", "node/ledger/lookups/x.cc", '#include "node/ledger/motions/y.h"\n')
+        self.assert_breaks("ledger-layers", "node/ledger/motions/x.cc", '#include "node/ledger/legacy/y.h"\n')
+        self.assertEqual(self.rules_broken_by({"node/ledger/x.cc": '#include "node/ledger/legacy/y.h"\n'}), [])
+
+    def test_literal_rules_version(self):
+        for text in ("context.rules >= 3", "rules_ < 2", "genesis->rules() == 1U", "network.rules().number() != 3",
+                     "2 < context.rules", "3 <= network.rules().number()", "envelope.rules_needed() >\n    1"):
+            self.assert_breaks("rules-version", "node/ledger/x.cc", f"bool is_new = {text};\n")
+        for text in ("(SELECT rules_number FROM network) >= 3", "rules_number = 2", "rules_number IN (1, 2)"):
+            self.assert_breaks("rules-version", "node/tables/views/x.sql", f"SELECT {text};\n")
+        for text in ("ledger.status.rules >= 3", "status['rules'] === 2", "rulesVersion < 3"):
+            self.assert_breaks("rules-version", "node/console/parts/x.ts", f"const isNew = {text};\n")
+
+    def test_allowed_uses_of_a_rules_version(self):
+        self.assertEqual(self.rules_broken_by({
+            house.FEATURE_TABLE: HEADER + "bool a = rules >= 3;\n",
+            "tests/world/x.cc": "bool a = rules >= 3;\n",
+            "node/ledger/x.cc": "int rules = 2;  // rules >= 3\nbool a = rules > needed || rules > 0 || 1 < rules.size();\n",
+            "node/tables/views/x.sql": "SELECT since <= rules_number;  -- rules_number >= 3\n",
+        }), [])
+
     def test_dead_link(self):
         self.assert_breaks("dead-link", "README.md", "[gone](docs/gone.md)\n")
 
