@@ -1,6 +1,6 @@
-// What the rule of one event may look at: the state with the envelope's own writes, the rules' clock, who signs, and
-// the network's parameters. Handlers return the first failing guard. They may have written before it, because a refusal
-// discards the whole transaction. Not thread-safe: one envelope, one thread.
+// The context in which an event handler runs: the state, the ledger's time, the signer and the network's parameters. A
+// handler returns the error of its first failing check. It may write before it fails, because a refusal discards the
+// whole transaction. Not thread-safe: one thread applies one envelope.
 #pragma once
 
 #include <cstdint>
@@ -20,24 +20,25 @@ class NetworkRecord;
 
 namespace kimberlite::ledger {
 
-/// What an adopted motion allows: the event that is being applied, word for word.
+/// The authorization of the current event by an adopted motion that contains exactly this event.
 struct Decision {
-  TimeMs opened;  ///< when all could read it: terms within the event count from then
+  TimeMs opened;  ///< When the motion was opened. Notice periods in the event count from this time.
 };
 
 struct Context {
   Transaction& transaction;
   const v1::NetworkRecord& network;
-  const v1::KeyRecord& signer;  ///< in force at `now`, of the party that the envelope names
+  /// The signing key. It is valid at `now` and belongs to the party that the envelope names.
+  const v1::KeyRecord& signer;
   const Digest& envelope_id;
-  std::string_view chain_id;    ///< the network's, 32 bytes
-  TimeMs now;                   ///< the rules' time: moved by clock.advance, otherwise fixed for the envelope
-  TimeMs block_time;            ///< of the block in which the envelope stands
-  std::uint32_t rules;          ///< number of the rules in force
-  Epoch epoch;                  ///< in which the block is voted on
-  bool rescue;                  ///< as in BlockPlace: the limits of a change of nodes do not count
-  std::string_view event_name;  ///< dotted, e.g. "cert.ship"
-  const Decision* decision{};   ///< null: the event stands on its signer alone
+  std::string_view chain_id;  ///< The network's chain id (32 bytes).
+  TimeMs now;                 ///< The ledger's time. Only `clock.advance` changes it within an envelope.
+  TimeMs block_time;          ///< The time of the block that contains the envelope.
+  std::uint32_t rules;        ///< The rules version in force.
+  Epoch epoch;                ///< The epoch of the block that contains the envelope.
+  bool rescue;  ///< True in a disaster recovery block, where the limits on validator changes do not apply.
+  std::string_view event_name;  ///< The name of the current event, such as "cert.ship".
+  const Decision* decision{};   ///< Set if an adopted motion contains the current event; otherwise null.
 
   /// Returns true if the rules version in force has `feature`.
   [[nodiscard]] bool has(RulesFeature feature) const { return has_feature(rules, feature); }

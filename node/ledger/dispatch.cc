@@ -67,7 +67,8 @@ bool is_key_of(Signer::Signer signer, v1::KeyKind kind) {
   }
 }
 
-/// SIGNER_NOT_AUTHORISED unless the schema names the signer's kind of key. Which of them it must be, the rule says.
+/// Fails with SIGNER_NOT_AUTHORISED unless the event's schema lists the signer's kind of key. The handler then checks
+/// which party must sign.
 Result<void> check_signer(const Context& context, const EventKind& event) {
   const Signer& option = *event.option;
   const v1::KeyKind kind = context.signer.kind();
@@ -77,7 +78,7 @@ Result<void> check_signer(const Context& context, const EventKind& event) {
               concat({describe_signer(context.signer), " does not sign ", event.name}));
 }
 
-/// WRONG_PARTY if the event begins a record whose id has another party's code in front.
+/// Fails with WRONG_PARTY if the event creates a record whose id starts with another party's code.
 Result<void> check_id(const Context& context, const EventContent& event) {
   const auto* id = event.kind->type->FindFieldByName("id");
   const bool begins =

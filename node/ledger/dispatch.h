@@ -1,4 +1,4 @@
-// Which rule decides which event. Thread-safe: no state.
+// Routes each event to its handler. Thread-safe: no state.
 #pragma once
 
 #include "node/ledger/context.h"
@@ -7,9 +7,11 @@
 
 namespace kimberlite::ledger {
 
-/// Applies one event. The error's `field` is a path within the event's own message; rules.cc puts the event in front.
+/// Runs the checks that all events share, and then the event's handler. An error's `field` is relative to the event's
+/// own message; apply_envelope() prefixes the event's position.
 Result<void> apply_event(Context& context, const EventContent& event);
-/// The same with that decision behind it, or none.
+/// Runs the event's handler with `decision` as its authorization, which may be null. Skips the checks that all events
+/// share.
 Result<void> apply_decided(Context& context, const EventContent& event, const Decision* decision);
 
 }  // namespace kimberlite::ledger

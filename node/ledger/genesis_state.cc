@@ -20,7 +20,7 @@ namespace {
 
 constexpr const char* kClockParty = "CLOCK";
 
-/// Collects records; a key is written once.
+/// Collects the genesis records, and asserts that no key is written twice.
 class Writer {
  public:
   void put(std::string key, const google::protobuf::Message& record) {
@@ -58,7 +58,7 @@ void put_network(Writer& writer, const v1::Genesis& genesis) {
   writer.put(key_of<v1::ChairRecord>(), chair);
 }
 
-/// A key without roles or dates: root, node, observer, clock, sanctions. Nothing if the document has none.
+/// Writes the record of a key that has no roles or validity period. Does nothing if `public_key` is empty.
 void put_plain_key(Writer& writer, const std::string& public_key, v1::KeyKind kind, const std::string& party) {
   if (public_key.empty()) return;
   v1::KeyRecord record;
@@ -95,7 +95,7 @@ void put_root_key(Writer& writer, const v1::GenesisParticipant& participant) {
   writer.put(key_of<v1::SealedKeyRecord>(to_hex(participant.next_root_digest())), sealed);
 }
 
-/// Traders by name; one may have several keys.
+/// Writes one record for each trader, with the number of its keys.
 void put_traders(Writer& writer, const v1::GenesisParticipant& participant) {
   std::map<std::string, std::uint32_t> keys;
   for (const v1::GenesisKey& trader : participant.traders()) ++keys[trader.holder()];
@@ -125,7 +125,7 @@ void put_participant(Writer& writer, const v1::GenesisParticipant& participant) 
     put_delegated_key(writer, trader, v1::KEY_KIND_TRADER, participant.code());
 }
 
-/// The validators of epoch 1 are the participants with a node key, in order of their codes.
+/// Writes the validator set of epoch 1: the participants that have a node key, ordered by code.
 void put_validators(Writer& writer, const GenesisDocument& document) {
   std::map<std::string, std::string> addresses;
   for (const v1::GenesisParticipant& participant : document.genesis->participants())
@@ -150,7 +150,7 @@ void put_observer(Writer& writer, const v1::GenesisObserver& observer) {
   put_plain_key(writer, observer.public_key(), v1::KEY_KIND_OBSERVER, observer.code());
 }
 
-/// Dated registers gather all entries of one key, in the document's order.
+/// Writes the prefix and territory registries. Each record lists its holders in the order of the document.
 void put_registers(Writer& writer, const v1::Genesis& genesis) {
   std::map<std::string, v1::DatedRegister> registers;
   const auto add = [&registers](std::string key, const auto& entry) -> v1::DatedHolder& {

@@ -1,4 +1,4 @@
-// The state before the first block, from the genesis document. Thread-safe: pure.
+// Builds the state before the first block from the genesis document. Thread-safe: pure.
 #pragma once
 
 #include "proto/genesis.h"
@@ -6,8 +6,8 @@
 
 namespace kimberlite::ledger {
 
-/// Every record that the document defines: network, clock, chair, roll, keys, prefixes, territories, measures, lots.
-/// REQUIRES: a document accepted by parse_genesis.
+/// Returns all records that the document defines: the network, clock, Chair, participants, keys, prefixes, territories,
+/// measures and lots. REQUIRES: parse_genesis() accepted the document.
 StateChanges genesis_state(const GenesisDocument& document);
 
 }  // namespace kimberlite::ledger

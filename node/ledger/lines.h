@@ -1,6 +1,5 @@
-// Lines that parties add to a record again and again. From number 3 of the rules on nobody can fill a record, and so
-// silence others or hold up what ends it: of each party the newest lines stay. The log has them all. Thread-safe: no
-// state.
+// Limits how many entries one party can have in a list within a record. Only the party's newest entries are kept, so it
+// cannot fill the record and block other parties. The log still has all entries. Thread-safe: no state.
 #pragma once
 
 #include <algorithm>
@@ -9,10 +8,11 @@
 
 namespace kimberlite::ledger {
 
-/// Of each party, in one record.
+/// The default limit on the entries of one party in one list.
 inline constexpr std::ptrdiff_t kLinesEachMax = 20;
 
-/// Makes room for one more line of the party. `by`: the member that says whose a line is.
+/// Removes the party's oldest entries until one more fits within `each_max`. `by` is the accessor that returns the
+/// party of an entry.
 template <typename Lines, typename By>
 void make_room(Lines& lines, By by, const std::string& party, std::ptrdiff_t each_max = kLinesEachMax) {
   for (auto count = std::ranges::count(lines, party, by); count >= each_max; --count)

@@ -40,7 +40,8 @@ Result<void> check_not_after(const v1::Envelope& envelope, TimeMs now) {
   return {};
 }
 
-/// Who was never admitted has no key here. That is the reason, not the key.
+/// Turns UNKNOWN_KEY into the more helpful NOT_A_PARTICIPANT if the envelope names a participant that was never
+/// admitted.
 Error why_no_signer(const Transaction& transaction, const v1::Envelope& envelope, const Error& error) {
   const std::string& party = envelope.participant();
   const bool known = transaction.contains(key_of<v1::ParticipantRecord>(party)) ||
@@ -49,7 +50,7 @@ Error why_no_signer(const Transaction& transaction, const v1::Envelope& envelope
   return {Reason::NOT_A_PARTICIPANT, "participant", concat({party, " was never admitted to the roll"})};
 }
 
-/// What one party alone may say again and again of a record that others have to speak of, too.
+/// Returns true for events that one party can repeat on its own, in a record that other parties also need to write.
 bool is_repeatable(const v1::Event& event) {
   const bool self_suspension =
       event.has_measure_impose() && event.measure_impose().kind() == v1::MEASURE_KIND_SELF_SUSPENSION;
@@ -68,29 +69,30 @@ Result<void> check_sizes(const v1::Envelope& envelope, const StateChanges& chang
   return {};
 }
 
-/// What the number of the rules in force says of any event. The envelope knows since it was opened whether to look.
+/// Checks that the rules version in force allows the event and its texts. The envelope caches both results for all its
+/// events, so an event is inspected only if one of them fails.
 Result<void> check_allowed(const OpenedEnvelope& envelope, const EventContent& event, std::uint32_t rules) {
   const std::uint32_t needed = envelope.rules_needed() > rules ? rules_needed(event) : kFirstRulesVersion;
-  // As ever, for most who type one more digit mean another number.
+  // Where 8-digit numbers do not exist, an extra digit is most likely a typing error, so report it as one.
   if (needed > rules && !longer_number(event).empty())
     return fail(Reason::MALFORMED_NUMBER, "number", number_fault(longer_number(event)));
   if (needed > rules)
     return fail(Reason::NOT_YET_IN_FORCE, "",
                 concat({event.kind->name, " as it stands here needs rules number ", std::to_string(needed),
                         ", the network has number ", std::to_string(rules)}));
-  // Number 1 let line breaks and escape sequences onto the ledger.
   if (!has_feature(rules, RulesFeature::kPrintableTextOnly) || envelope.is_seen()) return {};
   return has_feature(rules, RulesFeature::kVisibleTextOnly) ? check_seen(*event.message)
                                                             : check_printable(*event.message);
 }
 
-/// The last field of the signed bytes.
+/// Returns the envelope's signature, which is the last field of its signed bytes.
 std::string_view signature_of(const OpenedEnvelope& envelope) {
   const std::string_view bytes = envelope.signed_bytes();
   return bytes.substr(bytes.size() - std::min(bytes.size(), Signature::kSize));
 }
 
-/// "events[2].certificate_issue.sources[1]" from the path within the event's own message.
+/// Turns a field path within an event into a path within the envelope, such as
+/// "events[2].certificate_issue.sources[1]".
 std::string event_path(const Result<EventContent>& event, int index, std::string_view field) {
   const std::string_view kind = event ? std::string_view(event->kind->path) : "";
   return concat(
@@ -125,7 +127,8 @@ std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const B
   for (int index = 0; index < content.events_size(); ++index) {
     const Result<EventContent> event = open_event(content.events(index));
     context.event_name = event ? event->kind->name : "";
-    // Not after the last: what one event alone takes is bounded by what it may name.
+    // The work limit is checked only before each event. The size limits of an event bound the work that the last one
+    // can add.
     Result<void> applied = transaction.check_work();
     if (applied) applied = event ? check_allowed(envelope, *event, rules) : std::unexpected(event.error());
     if (applied) applied = apply_event(context, *event);

@@ -1,7 +1,9 @@
-// The Kimberley Process rules as a pure function: (state, block time, envelope) -> changes | refusal.
-// No clock, no randomness, no I/O, no floating point. Every replica, the offline auditor and the tests call this.
-// Source: the Kimberley Process core document of 5 November 2002 with its annexes. The order of guards is part of the
-// interface. Thread-safe: no state.
+// The Kimberley Process rules as a pure function from a state, a block time and an envelope to state changes or a
+// refusal. The rules use no system clock, randomness, I/O or floating point, so every node and the offline auditor get
+// the same result.
+//
+// They follow the Kimberley Process core document of 5 November 2002 and its annexes. The order of the checks is part
+// of the interface. Thread-safe: no state.
 #pragma once
 
 #include <cstdint>
@@ -15,48 +17,50 @@
 
 namespace kimberlite::ledger {
 
-/// Largest record, in bytes. Each event on a certificate lengthens its history, and every node rewrites the whole
-/// record each time. Without a limit one party could make that arbitrarily slow.
+/// The maximum size of a record. Each event lengthens a certificate's history and rewrites the whole record, so without
+/// a limit one party could make updates arbitrarily slow.
 inline constexpr std::size_t kRecordBytesMax = 64UL * 1024;
-/// Largest record after an event that one party alone may repeat: a correction, a supplement or a suspension of itself.
-/// This leaves room in the record for the events of others.
+/// The maximum size of a record after an event that one party can repeat on its own: a correction, a supplement, a
+/// withdrawn receipt or a self-suspension. This lower limit leaves space for the events of other parties.
 inline constexpr std::size_t kRepeatedRecordBytesMax = 16UL * 1024;
 
-/// Why an envelope was refused: the first failing guard of its first failing event.
+/// The reason why an envelope was refused: the first failing check of its first failing event.
 struct Refusal {
   Reason reason{};
   std::uint32_t event_index{};
-  std::string field;           ///< path within the envelope, e.g. "events[0].certificate_issue.sources[1]"
-  std::string message;         ///< what the rule is and what was found
-  std::uint64_t work_bytes{};  ///< until then, as in Applied
+  std::string field;           ///< The path within the envelope, such as "events[0].certificate_issue.sources[1]".
+  std::string message;         ///< An explanation of the rule and of the offending value.
+  std::uint64_t work_bytes{};  ///< The work done before the refusal, counted as in Applied.
 };
 
-/// What an accepted envelope does.
+/// The result of an accepted envelope.
 struct Applied {
   StateChanges changes;
-  std::uint64_t work_bytes{};  ///< Transaction::work_bytes(), the same at every node
+  std::uint64_t work_bytes{};  ///< The envelope's cost by Transaction::work_bytes(). It is the same on every node.
 };
 
-/// What rules see of the block in which an envelope stands.
+/// The properties of the enclosing block that the rules depend on.
 struct BlockPlace {
   TimeMs time_ms;
   Epoch epoch;
-  bool rescue{};  ///< root keys end the epoch with this block, because its nodes can make no quorum any more
+  bool rescue{};  ///< True for a disaster recovery block, by which root keys end an epoch that has lost its quorum.
 };
 
-/// Applies all events of an envelope, in order, or none (atomic). Returns the writes and leaves the state as it is.
-/// Checks, in this order:
-/// - not_after_ms by the ledger's clock: ENVELOPE_EXPIRED, NOT_AFTER_TOO_FAR.
+/// Applies all events of an envelope in order, or none of them. Returns the writes without modifying `state`. It
+/// checks, in this order:
+/// - `not_after_ms` against the ledger's clock: ENVELOPE_EXPIRED, NOT_AFTER_TOO_FAR.
 /// - The key: UNKNOWN_KEY, KEY_REVOKED, KEY_NOT_YET_VALID, KEY_EXPIRED, WRONG_PARTY.
-/// - Whether this release knows the rules in force: RULES_TOO_NEW.
-/// - For each event: what the events before it have cost (TOO_COSTLY), whether its rules are in force
-///   (NOT_YET_IN_FORCE), then its own guards.
-/// - The size of each record that would be written: RECORD_FULL.
-/// The caller checks for WRONG_NETWORK. It also refuses replays of an id, because it holds the index of ids.
+/// - That this release supports the rules version in force: RULES_TOO_NEW.
+/// - The party's write quota: BALANCE_SPENT.
+/// - For each event: the work done so far (TOO_COSTLY), that the rules version has the event (NOT_YET_IN_FORCE), and
+///   then the handler's own checks.
+/// - The size of each written record: RECORD_FULL.
+/// The caller must check the chain id (WRONG_NETWORK) and reject envelope ids that are already in the log.
 std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const BlockPlace& block,
                                                const OpenedEnvelope& envelope);
 
-/// The clock that rules see: block time, or on a replay network the newest AdvanceClock (at first: genesis time).
+/// Returns the ledger's time: `block_time` or, on a replay network, the time of the latest `clock.advance` (initially
+/// the genesis time).
 TimeMs ledger_time(const StateReader& state, TimeMs block_time);
 
 }  // namespace kimberlite::ledger

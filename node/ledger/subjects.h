@@ -1,4 +1,4 @@
-// The subjects of the scheme. Each has a folder here and a schema in proto/; both join the rules by one line below.
+// The list of subjects. A subject is a group of related events, with a folder of handlers here and a schema in proto/.
 // Thread-safe: constants.
 #pragma once
 
@@ -10,7 +10,8 @@
 #include "node/ledger/context.h"
 #include "proto/base/error.h"
 
-/// One line a subject. Its folder defines it: `const Subject kMotions = rules_of<v1::MotionOpen, ...>;`
+/// Calls the macro SUBJECT once for each subject. The subject's folder defines the constant, for example `const Subject
+/// kMotions = handlers_of<v1::MotionOpen, ...>;`.
 #define KIMBERLITE_SUBJECTS(SUBJECT) \
   SUBJECT(kClock)                    \
   SUBJECT(kRulesNumber)              \
@@ -31,7 +32,7 @@
 
 namespace kimberlite::ledger {
 
-/// An event and the function that decides it.
+/// An entry of the dispatch table: a type of event and the function that applies it.
 struct Rule {
   const google::protobuf::Descriptor* (*event)();
   Result<void> (*apply)(Context& context, const google::protobuf::Message& content);
@@ -39,7 +40,7 @@ struct Rule {
 
 using Subject = std::span<const Rule>;
 
-/// The rules of these events: for each there is a function apply(Context&, const Event&).
+/// The dispatch table entries for these event types. Each type needs a function apply(Context&, const Event&).
 template <typename... Events>
 inline constexpr std::array<Rule, sizeof...(Events)> rules_of{
     Rule{&Events::descriptor, [](Context& context, const google::protobuf::Message& content) {

@@ -1,4 +1,4 @@
-// Building short texts (state keys, the sentences of refusals) with one allocation. Thread-safe: pure.
+// String concatenation with a single allocation, for state keys and error messages. Thread-safe: pure.
 #pragma once
 
 #include <initializer_list>
@@ -7,7 +7,7 @@
 
 namespace kimberlite::ledger {
 
-/// The parts one after the other.
+/// Returns the concatenation of `parts`.
 inline std::string concat(std::initializer_list<std::string_view> parts) {
   std::size_t size = 0;
   for (const std::string_view part : parts) size += part.size();

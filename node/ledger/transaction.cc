@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::string_view kSaltTag = "kimberlite/v1/salt\n";
 constexpr std::size_t kSaltBytes = 16;
-/// In front of a salt: its field's number and type, and its length. It is the last field of a record.
+/// The protobuf tag and length that precede a salt. The salt is always the last field of a serialized record.
 constexpr std::string_view kSaltHead = "\xa2\x06\x10";
 
 void renew_salt(const google::protobuf::Message& record, const Digest& salt, std::string& bytes) {

@@ -1,6 +1,6 @@
-// The writes of one envelope over the state it began with: later events of the envelope see what earlier ones wrote,
-// and nothing reaches the state unless every event passed. Records are read and written as messages; their bytes are
-// canonical, so that every replica computes the same state root. Not thread-safe: one envelope, one thread.
+// Buffers the writes of one envelope on top of the state. Later events see the writes of earlier ones, and nothing
+// reaches the state unless all events succeed. Records are serialized canonically, so that every node computes the same
+// state root. Not thread-safe: one thread applies one envelope.
 #pragma once
 
 #include <cstdint>
@@ -18,22 +18,21 @@ class Message;
 
 namespace kimberlite::ledger {
 
-/// Cost of finding a record or putting one into the map, as the number of bytes that could be parsed in the same time.
+/// The fixed cost of reading or writing one record, expressed as the number of bytes that take equally long to parse.
 inline constexpr std::uint64_t kRecordAccessBytes = 512;
-/// Most work of one envelope, in bytes of records that every node reads and writes for it. Its events are few and
-/// small, but each may touch the same large records again. Without a bound an envelope of 5 KB could take longer than a
-/// leader's time.
+/// The work limit of one envelope, in bytes of records read and written. Small events can touch the same large records
+/// many times, so without this limit a 5 KB envelope could take longer than the view timeout.
 inline constexpr std::uint64_t kEnvelopeWorkBytesMax = 4UL * 1024 * 1024;
 
 class Transaction {
  public:
-  /// REQUIRES: `base` outlives the transaction and does not change meanwhile.
+  /// REQUIRES: `base` outlives the transaction and does not change during its lifetime.
   explicit Transaction(const StateReader& base) : base_(base) {}
 
-  /// True if there is a record under the key.
+  /// Returns true if a record exists under `key`.
   [[nodiscard]] bool contains(std::string_view key) const;
 
-  /// The record under the key, as written last; nullopt if there is none.
+  /// Returns the record under `key`, including this transaction's writes, or nullopt if there is none.
   template <typename Record>
   [[nodiscard]] std::optional<Record> load(std::string_view key) const {
     Record record;
@@ -41,29 +40,31 @@ class Transaction {
     return record;
   }
 
-  /// The record of its kind with this own part of the key (state_key.h).
+  /// Returns the record of this type with the given id, or nullopt if there is none. Omit the id for a singleton
+  /// record.
   template <typename Record>
   [[nodiscard]] std::optional<Record> find(std::string_view own = {}) const {
     return load<Record>(key_of<Record>(own));
   }
 
-  /// From now on each record that has a salt gets a new one with each write, from this signature. Who does not know the
-  /// envelope cannot tell it.
+  /// Makes every later store() renew the `salt` field of records that have one. The salt is derived from the envelope's
+  /// signature, so it cannot be computed without the envelope.
   void salt_with(std::string_view signature) { signature_ = signature; }
 
-  /// Puts the record under the key.
+  /// Writes `record` under `key`.
   void store(std::string key, const google::protobuf::Message& record);
 
-  /// What the envelope has cost each node so far, in bytes. Each access to a record costs kRecordAccessBytes and the
-  /// record's size, also if the record was read before.
+  /// Returns the work done so far, in bytes. Each access costs kRecordAccessBytes plus the record's size, even if the
+  /// record was read before.
   [[nodiscard]] std::uint64_t work_bytes() const { return work_bytes_; }
-  /// TOO_COSTLY above kEnvelopeWorkBytesMax. Call it before each event, and within events that draw on many records.
+  /// Fails with TOO_COSTLY if the work exceeds kEnvelopeWorkBytesMax. Call it before each event, and inside events that
+  /// touch many records.
   [[nodiscard]] Result<void> check_work() const;
 
-  /// Takes over what a copy of this transaction has cost since.
+  /// Adopts the work counter of a copy of this transaction, so that the copy's work counts as well.
   void count_work_of(const Transaction& copy) { work_bytes_ = copy.work_bytes_; }
 
-  /// All writes, in key order. The transaction is spent.
+  /// Returns all writes in key order, and consumes the transaction.
   [[nodiscard]] StateChanges take() && { return std::move(writes_); }
 
  private:

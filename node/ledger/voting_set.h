@@ -1,4 +1,4 @@
-// Reads the set that votes from the state. The runtime needs it to begin an epoch, the auditor to follow one.
+// Reads the validator set from the state. The runtime needs it to start an epoch, and the auditor to verify one.
 // Thread-safe: pure.
 #pragma once
 
@@ -15,20 +15,20 @@ namespace kimberlite::ledger {
 /// A registered node that does not vote yet.
 struct Candidate {
   Validator node;
-  std::string address;  ///< host:port
+  std::string address;  ///< The node's peer address, as host:port.
   friend bool operator==(const Candidate&, const Candidate&) = default;
 };
 
 struct VotingSet {
-  Epoch epoch;  ///< in which it votes
+  Epoch epoch;  ///< The epoch in which this set votes.
   ValidatorSet validators;
-  std::map<std::string, std::string> addresses;  ///< host:port by participant
+  std::map<std::string, std::string> addresses;  ///< The peer address (host:port) of each participant's validator.
   std::vector<Candidate> candidates;
 };
 
-/// The newest set of a state. REQUIRES: the genesis state is applied.
+/// Returns the newest validator set in `state`. REQUIRES: the genesis state is applied.
 VotingSet voting_set(const StateReader& state);
-/// The nodes that wait for their seats. They come and go within an epoch, too.
+/// Returns the registered nodes that do not vote yet. Unlike the validator set, this list can change within an epoch.
 std::vector<Candidate> candidates(const StateReader& state);
 
 }  // namespace kimberlite::ledger

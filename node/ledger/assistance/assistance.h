@@ -1,4 +1,5 @@
-// Technical assistance: who needs what, who helps, and what nobody helps with. Thread-safe: no state.
+// Event handlers for technical assistance: a participant states a need, others offer help, and the participant accepts
+// one offer. Thread-safe: no state.
 #pragma once
 
 #include "kimberlite/v1/assistance.pb.h"
@@ -7,21 +8,21 @@
 
 namespace kimberlite::ledger {
 
-/// assistance.need. Guards: NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (no root key), EXISTS_ALREADY, NOT_FOUND (the
-/// recommendation).
+/// Handles `assistance.need`, by which a participant asks for help. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED
+/// (not a root key), EXISTS_ALREADY or NOT_FOUND (unknown recommendation).
 Result<void> apply(Context& context, const v1::AssistanceNeed& event);
-/// assistance.offer, by a participant or an observer. A new offer takes the place of one's earlier one. Guards:
-/// NOT_FOUND, SIGNER_NOT_AUTHORISED, NOT_ELIGIBLE (one's own need), WRONG_STATE (matched or closed), BAD_AMOUNT,
-/// BAD_DATES, RECORD_FULL.
+/// Handles `assistance.offer` from a participant or an observer. A new offer replaces the same party's earlier offer.
+/// Fails with NOT_FOUND, SIGNER_NOT_AUTHORISED, NOT_ELIGIBLE (the signer's own need), WRONG_STATE (already matched or
+/// closed), BAD_AMOUNT, BAD_DATES or RECORD_FULL.
 Result<void> apply(Context& context, const v1::AssistanceOffer& event);
-/// assistance.accept, by who needs it. Guards: NOT_FOUND (need or offer), SIGNER_NOT_AUTHORISED, WRONG_STATE, TOO_LATE
-/// (the offer lapsed).
+/// Handles `assistance.accept` from the participant that asked for help. Fails with NOT_FOUND (unknown need or offer),
+/// SIGNER_NOT_AUTHORISED, WRONG_STATE or TOO_LATE (the offer has expired).
 Result<void> apply(Context& context, const v1::AssistanceAccept& event);
-/// assistance.progress, by either side. Guards: NOT_FOUND, SIGNER_NOT_AUTHORISED, WRONG_STATE (no offer was accepted),
-/// RECORD_FULL.
+/// Handles `assistance.progress` from the donor or the recipient. Fails with NOT_FOUND, SIGNER_NOT_AUTHORISED,
+/// WRONG_STATE (no offer was accepted) or RECORD_FULL.
 Result<void> apply(Context& context, const v1::AssistanceProgress& event);
-/// assistance.close, by who needed it. A need that a recommendation named stays until that is verified. Guards:
-/// NOT_FOUND, SIGNER_NOT_AUTHORISED, WRONG_STATE.
+/// Handles `assistance.close` from the participant that asked for help. A need that refers to a recommendation can be
+/// closed only after that recommendation is verified. Fails with NOT_FOUND, SIGNER_NOT_AUTHORISED or WRONG_STATE.
 Result<void> apply(Context& context, const v1::AssistanceClose& event);
 
 }  // namespace kimberlite::ledger

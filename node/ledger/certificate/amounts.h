@@ -1,5 +1,5 @@
-// Carats, dollars, parcels and HS lines: which numbers are amounts, and whether the lines add up to the header exactly.
-// Units: hundredths of a carat, hundredths of a US dollar. Thread-safe: pure.
+// Validates the amounts on a certificate: weights, values, parcel counts and HS lines (the breakdown by customs tariff
+// code). Weights are in hundredths of a carat and values in US cents. Thread-safe: pure.
 #pragma once
 
 #include <cstdint>
@@ -10,28 +10,28 @@
 
 namespace kimberlite::ledger {
 
-/// decimal(14,2): the largest weight that a paper can state.
+/// The largest weight that a certificate can state, equal to the range of decimal(14,2).
 inline constexpr std::int64_t kWeightMaxCenticarats = 99'999'999'999'999;
-/// decimal(16,2): the largest value that a paper can state.
+/// The largest value that a certificate can state, equal to the range of decimal(16,2).
 inline constexpr std::int64_t kValueMaxCents = 9'999'999'999'999'999;
-/// uint16: the most parcels of a shipment.
+/// The largest number of parcels in one shipment.
 inline constexpr std::uint32_t kParcelsMax = 65'535;
 
 using HsLines = google::protobuf::RepeatedPtrField<v1::HsLine>;
 
-/// BAD_AMOUNT unless 0 < weight <= kWeightMaxCenticarats.
+/// Fails with BAD_AMOUNT unless 0 < weight <= kWeightMaxCenticarats.
 Result<void> require_weight(std::int64_t weight_centicarats, std::string_view field = "weight_centicarats");
-/// BAD_AMOUNT unless 0 < value <= kValueMaxCents.
+/// Fails with BAD_AMOUNT unless 0 < value <= kValueMaxCents.
 Result<void> require_value(std::int64_t value_cents, std::string_view field = "value_cents");
-/// BAD_AMOUNT unless 0 <= value <= kValueMaxCents. Goods that arrive may be worth nothing.
+/// Fails with BAD_AMOUNT unless 0 <= value <= kValueMaxCents. Zero is allowed because received goods may be worthless.
 Result<void> require_received_value(std::int64_t value_cents);
-/// BAD_AMOUNT unless parcels <= kParcelsMax. 0: the parcels were not counted on arrival.
+/// Fails with BAD_AMOUNT unless parcels <= kParcelsMax. Zero means that the parcels were not counted on arrival.
 Result<void> require_received_parcels(std::uint32_t parcels);
 
-/// BAD_AMOUNT unless every line's weight and value is an amount.
+/// Fails with BAD_AMOUNT unless the weight and the value of every line are positive and within their limits.
 Result<void> require_line_amounts(const HsLines& lines);
-/// HS_NOT_ROUGH: a code that is not one of rough diamonds, or a code twice. HS_SUM_MISMATCH: the lines do not add up to
-/// the header exactly. BAD_AMOUNT: a sum overflows.
+/// Checks that the HS lines add up exactly to the certificate's total weight and value. Fails with HS_NOT_ROUGH (a code
+/// is repeated or is not for rough diamonds), BAD_AMOUNT (a sum overflows) or HS_SUM_MISMATCH.
 Result<void> require_lines_add_up(const HsLines& lines, std::int64_t weight_centicarats, std::int64_t value_cents);
 
 }  // namespace kimberlite::ledger

@@ -11,12 +11,14 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// An expert speaks through an observer's key, or a participant named as expert through its root or a body.
+/// Returns true for the kinds of key that an expert can sign with: an observer's key, or a participant's root key or
+/// office key.
 bool speaks_as_expert(const v1::KeyRecord& key) {
   return key.kind() == v1::KEY_KIND_OBSERVER || key.kind() == v1::KEY_KIND_ROOT || key.kind() == v1::KEY_KIND_BODY;
 }
 
-/// The certificate that waits for the signer's word. UNKNOWN_CERTIFICATE, WRONG_STATE, SIGNER_NOT_AUTHORISED.
+/// Loads a certificate that awaits co-approval, and checks that the signer is one of its named experts. Fails with
+/// UNKNOWN_CERTIFICATE, WRONG_STATE or SIGNER_NOT_AUTHORISED.
 Result<v1::CertificateRecord> load_as_expert(const Context& context, const std::string& number) {
   Result<v1::CertificateRecord> certificate = load_certificate(context, number);
   if (!certificate) return certificate;

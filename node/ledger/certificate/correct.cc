@@ -11,13 +11,14 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// |corrected - declared| <= declared x percent / 100, in exact arithmetic.
+/// Returns true if |corrected - declared| <= declared * percent / 100, computed without rounding.
 bool within_percent(std::int64_t corrected, std::int64_t declared, std::int32_t percent) {
   const std::int32_t basis_points = percent * 100;
   return !exceeds_tolerance(corrected, declared, basis_points) && !below_tolerance(corrected, declared, basis_points);
 }
 
-/// Under number 1 each correction was measured by the one before, so that several added up.
+/// Returns the weight that a correction is measured against: the weight first declared, or the latest weight under old
+/// rules versions.
 std::int64_t declared_at_first(const Context& context, const v1::CertificateRecord& certificate) {
   const bool corrected =
       context.has(RulesFeature::kCorrectionLimitFromFirstWeight) && certificate.first_weight_centicarats() != 0;

@@ -1,9 +1,11 @@
-// The events of a certificate's life: one function for each kind of event. Each names its guards in the order in which
-// they are checked. That order is part of the interface: the first failing guard gives the reason.
-// node/ledger/README.md has the table whose rows are named here.
-// Common to all but cert.issue, cert.coapprove, cert.replace and incident.report: first UNKNOWN_CERTIFICATE, then the
-// side that signs, then the state, then amounts. A wrong side is SIGNER_NOT_AUTHORISED on the exporter's,
-// NOT_IMPORTING_AUTHORITY on the importer's. A key of the right participant without the role is SIGNER_NOT_AUTHORISED.
+// Event handlers for the life cycle of a certificate. Each handler lists its errors in the order in which it checks
+// them. That order is part of the interface, because the first failing check determines the reason code.
+//
+// All handlers except those for `cert.issue`, `cert.coapprove`, `cert.replace` and `incident.report` start with the
+// same checks: UNKNOWN_CERTIFICATE, the signer, the certificate's state, and then the amounts. If the wrong participant
+// signs, exporter events fail with SIGNER_NOT_AUTHORISED and importer events with NOT_IMPORTING_AUTHORITY. A key of the
+// right participant that lacks the role fails with SIGNER_NOT_AUTHORISED.
+//
 // Thread-safe: no state.
 #pragma once
 
@@ -35,61 +37,70 @@ class TechnicalIssue;
 
 namespace kimberlite::ledger {
 
-/// cert.issue (rows 2 and 3). NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED, EXPORTER_EMBARGOED, PREFIX_MISMATCH,
-/// DUPLICATE_NUMBER, INTRA_PARTICIPANT, IMPORTER_NOT_PARTICIPANT, IMPORTER_EMBARGOED, BAD_AMOUNT, HS_NOT_ROUGH,
-/// HS_SUM_MISMATCH, BAD_DATES, VALIDITY_TOO_LONG, ORIGIN_EMBARGOED. Then for each source in list order TOO_COSTLY,
-/// SOURCE_UNKNOWN, SOURCE_NOT_CONFIRMED, SOURCE_NOT_HELD, SOURCE_OVERDRAWN, ORIGIN_EMBARGOED. Then SOURCES_NOT_EQUAL,
-/// ORIGIN_NOT_PROVEN.
+/// Handles `cert.issue`, which creates a certificate. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED,
+/// EXPORTER_EMBARGOED, PREFIX_MISMATCH, DUPLICATE_NUMBER, INTRA_PARTICIPANT, IMPORTER_NOT_PARTICIPANT,
+/// IMPORTER_EMBARGOED, BAD_AMOUNT, HS_NOT_ROUGH, HS_SUM_MISMATCH, BAD_DATES, VALIDITY_TOO_LONG, ORIGIN_EMBARGOED, an
+/// error of draw_sources(), ORIGIN_NOT_PROVEN, ZONE_NOT_ALLOWED or UNKNOWN_TRADER.
 Result<void> apply(Context& context, const v1::CertificateIssue& event);
-/// cert.coapprove (row 4). UNKNOWN_CERTIFICATE, WRONG_STATE, SIGNER_NOT_AUTHORISED (not named by the measure).
+/// Handles `cert.coapprove`, by which an expert approves a monitored export. Fails with UNKNOWN_CERTIFICATE,
+/// WRONG_STATE or SIGNER_NOT_AUTHORISED (the measure does not name the signer as an expert).
 Result<void> apply(Context& context, const v1::CertificateCoapprove& event);
-/// cert.void (rows 5 and 8). WRONG_STATE once shipped. Gives the draws back.
+/// Handles `cert.void`, which cancels a certificate and returns its carats to their sources. Fails with WRONG_STATE
+/// after shipment.
 Result<void> apply(Context& context, const v1::CertificateVoid& event);
-/// cert.expire (row 9). WRONG_STATE, NOT_EXPIRED. Gives the draws back.
+/// Handles `cert.expire`, which ends a certificate that was not shipped in time and returns its carats to their
+/// sources. Fails with WRONG_STATE or NOT_EXPIRED.
 Result<void> apply(Context& context, const v1::CertificateExpire& event);
-/// cert.ship (rows 7, 10 and 31). CO_APPROVAL_MISSING, WRONG_STATE, CERT_EXPIRED, NOT_A_PARTICIPANT,
-/// EXPORTER_EMBARGOED, IMPORTER_NOT_PARTICIPANT, IMPORTER_EMBARGOED, ORIGIN_EMBARGOED: all as they are now, not as at
-/// issue.
+/// Handles `cert.ship`. Membership and measures are checked again, because they may have changed since issue. Fails
+/// with CO_APPROVAL_MISSING, WRONG_STATE, CERT_EXPIRED, an error of require_may_trade(), or NOT_FOUND (a required
+/// export note is missing).
 Result<void> apply(Context& context, const v1::CertificateShip& event);
-/// cert.arrive (rows 11 and 12). WRONG_STATE unless shipped or lost.
+/// Handles `cert.arrive`. Fails with WRONG_STATE unless the certificate is shipped or lost.
 Result<void> apply(Context& context, const v1::CertificateArrive& event);
-/// cert.correct (row 17). WRONG_STATE, CORRECTION_NOT_ALLOWED, CORRECTION_TOO_LARGE, BAD_AMOUNT, HS_NOT_ROUGH,
-/// HS_SUM_MISMATCH.
+/// Handles `cert.correct`, by which the exporter corrects the declared amounts. Fails with WRONG_STATE,
+/// CORRECTION_NOT_ALLOWED (a re-export), CORRECTION_TOO_LARGE, BAD_AMOUNT, HS_NOT_ROUGH or HS_SUM_MISMATCH.
 Result<void> apply(Context& context, const v1::CertificateCorrect& event);
-/// cert.lost (row 21), by either side. SIGNER_NOT_AUTHORISED, WRONG_STATE.
+/// Handles `cert.lost` from the exporter or the importer. Fails with SIGNER_NOT_AUTHORISED or WRONG_STATE.
 Result<void> apply(Context& context, const v1::CertificateLost& event);
-/// cert.replace (row 22). UNKNOWN_CERTIFICATE, SIGNER_NOT_AUTHORISED, WRONG_STATE, DUPLICATE_NUMBER,
-/// REPLACEMENT_DIFFERS, then as at issue PREFIX_MISMATCH, BAD_DATES, VALIDITY_TOO_LONG.
+/// Handles `cert.replace`, which gives a lost certificate a new number. Fails with UNKNOWN_CERTIFICATE,
+/// SIGNER_NOT_AUTHORISED, WRONG_STATE, DUPLICATE_NUMBER, REPLACEMENT_DIFFERS, PREFIX_MISMATCH, BAD_DATES,
+/// VALIDITY_TOO_LONG or an error of require_may_trade().
 Result<void> apply(Context& context, const v1::CertificateReplace& event);
-/// cert.seize (row 23). WRONG_STATE, RECORD_FULL (seized too often).
+/// Handles `cert.seize`, by which the importer seizes the goods. Fails with WRONG_STATE or RECORD_FULL (too many
+/// seizures).
 Result<void> apply(Context& context, const v1::CertificateSeize& event);
-/// seizure.release (row 24). WRONG_STATE.
+/// Handles `seizure.release`, which returns seized goods to the state ARRIVED. Fails with WRONG_STATE.
 Result<void> apply(Context& context, const v1::SeizureRelease& event);
-/// seizure.forfeit (row 25). WRONG_STATE.
+/// Handles `seizure.forfeit`, which confiscates seized goods permanently. Fails with WRONG_STATE.
 Result<void> apply(Context& context, const v1::SeizureForfeit& event);
 
-/// receipt.acknowledge, by the trader that the certificate names as its importer. Its effect depends on the importing
-/// participant's receipt policy. UNKNOWN_CERTIFICATE, NOT_THE_IMPORTER, ALREADY_ACKNOWLEDGED, NOT_SHIPPED, WRONG_STATE,
-/// BAD_AMOUNT.
+/// Handles `receipt.acknowledge` from the trader that the certificate names as its importer. The effect depends on the
+/// importing participant's receipt policy. Fails with UNKNOWN_CERTIFICATE, NOT_THE_IMPORTER, ALREADY_ACKNOWLEDGED,
+/// NOT_SHIPPED, WRONG_STATE or BAD_AMOUNT.
 Result<void> apply(Context& context, const v1::ReceiptAcknowledge& event);
-/// receipt.confirm (rows 13, 14, 28). UNKNOWN_CERTIFICATE, NOT_IMPORTING_AUTHORITY, SIGNER_NOT_AUTHORISED,
-/// ALREADY_CONFIRMED, NOT_SHIPPED, WRONG_STATE, BAD_AMOUNT, EXCESS_OVER_TOLERANCE, ACKNOWLEDGEMENT_MISSING. At last
-/// WRONG_STATE, if it disagrees with a receipt that the importer confirmed and whose carats were drawn since.
+/// Handles `receipt.confirm` from the importing office. Fails with UNKNOWN_CERTIFICATE, NOT_IMPORTING_AUTHORITY,
+/// SIGNER_NOT_AUTHORISED, ALREADY_CONFIRMED, NOT_SHIPPED, WRONG_STATE, BAD_AMOUNT, EXCESS_OVER_TOLERANCE,
+/// ACKNOWLEDGEMENT_MISSING or IMPORTER_RULE. Finally, it fails with WRONG_STATE if its figures contradict a trader's
+/// receipt from which carats have already been re-exported.
 Result<void> apply(Context& context, const v1::ReceiptConfirm& event);
-/// receipt.supplement (row 15). WRONG_STATE, BAD_AMOUNT, EXCESS_OVER_TOLERANCE.
+/// Handles `receipt.supplement`, which adds goods that arrive after a short receipt. Fails with MISSING_FIELD (no id),
+/// EXISTS_ALREADY (a repeated id), WRONG_STATE, BAD_AMOUNT or EXCESS_OVER_TOLERANCE.
 Result<void> apply(Context& context, const v1::ReceiptSupplement& event);
-/// receipt.hold (row 16). WRONG_STATE.
+/// Handles `receipt.hold`, by which the importing office holds the goods. Fails with WRONG_STATE.
 Result<void> apply(Context& context, const v1::ReceiptHold& event);
-/// receipt.refuse (row 18). WRONG_STATE.
+/// Handles `receipt.refuse`, by which the importing office rejects the goods. Fails with WRONG_STATE.
 Result<void> apply(Context& context, const v1::ReceiptRefuse& event);
 
-/// tech.issue (row 19). WRONG_STATE, DUPLICATE_NUMBER (of the technical series).
+/// Handles `tech.issue`, which creates the technical certificate for returning refused goods. Fails with WRONG_STATE,
+/// DUPLICATE_NUMBER or PREFIX_MISMATCH.
 Result<void> apply(Context& context, const v1::TechnicalIssue& event);
-/// tech.close (row 20), by the exporter. WRONG_STATE (also for another technical number). Gives the draws back.
+/// Handles `tech.close`, by which the exporter confirms that refused goods came back. Returns the carats to their
+/// sources. Fails with WRONG_STATE, also if the technical certificate belongs to another shipment.
 Result<void> apply(Context& context, const v1::TechnicalClose& event);
 
-/// incident.report (row 27). NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (neither root nor importing body),
-/// KNOWN_CERTIFICATE, BAD_AMOUNT, RECORD_FULL (this party reported the number too often).
+/// Handles `incident.report`, which reports a certificate number that is not on the ledger. Fails with
+/// NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (neither a root key nor an importing office), KNOWN_CERTIFICATE, BAD_AMOUNT
+/// or, under old rules versions, RECORD_FULL.
 Result<void> apply(Context& context, const v1::IncidentReport& event);
 
 }  // namespace kimberlite::ledger

@@ -21,7 +21,7 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// Reports of one party on one number: enough to mend what it said, and room is left for others.
+/// The most reports that a record keeps from one party. This allows corrections and leaves space for other parties.
 constexpr std::ptrdiff_t kReportsEachMax = 4;
 
 Result<void> check_incident(const Context& context, const v1::IncidentReport& event) {
@@ -37,14 +37,14 @@ Result<void> check_incident(const Context& context, const v1::IncidentReport& ev
   return require_received_value(event.value_cents());
 }
 
-/// Whether the report is for this party to answer: it made it, or the paper claims to be from there.
+/// Returns true if `party` has to respond to the report, because it is the reporter or the claimed exporter.
 bool concerns(const Context& context, const v1::IncidentRecord& record, const v1::IncidentEntry& report,
               const std::string& party) {
   return party == report.reporter() || party == claimed_exporter(context, record, report);
 }
 
-/// Each report is closed by whom it concerns, and the incident with the last of them. Until number 2 the newest report
-/// alone said who that was, so that a stranger could close what others had reported.
+/// Records the signer's response, and closes each report to which both the reporter and the claimed exporter have
+/// responded. The incident is closed when all its reports are.
 Result<void> close_reports(const Context& context, const v1::IncidentClose& event, v1::IncidentRecord& record) {
   const std::string& party = context.signer.party();
   const auto is_open = [&](const v1::IncidentEntry& report) {

@@ -35,7 +35,8 @@ Result<void> check_exporter(const Context& context, const v1::CertificateIssue& 
 
 Result<void> check_number(const Context& context, const v1::CertificateIssue& event) {
   TRY(require_own_number(context, event.number()));
-  // A genesis document of earlier rules may have given a lot a name that is now a number.
+  // Under older rules versions, the genesis document could give a lot a name that looks like an 8-digit certificate
+  // number.
   const bool is_lot =
       event.number().size() > kUsualNumberBytes && context.transaction.contains(key_of<v1::LotRecord>(event.number()));
   if (is_lot || context.transaction.contains(key_of<v1::CertificateRecord>(event.number())))
@@ -120,7 +121,7 @@ v1::CertificateRecord record_of(const Context& context, const v1::CertificateIss
   return record;
 }
 
-/// Row 3: production of a monitored exporter waits for one of the experts that the measure names.
+/// Marks the certificate as pending if a measure requires an expert to co-approve the exporter's production.
 void await_coapproval_if_monitored(const Context& context, v1::CertificateRecord& record) {
   if (record.basis() != v1::BASIS_PRODUCTION) return;
   auto measure = export_monitoring(context, record.exporter());
@@ -130,7 +131,8 @@ void await_coapproval_if_monitored(const Context& context, v1::CertificateRecord
   *record.mutable_approvers() = measure->approvers();
 }
 
-/// Names that nobody registered: the importer could never acknowledge.
+/// Fails with UNKNOWN_TRADER if the certificate names an unregistered trader. Such an importer could never acknowledge
+/// receipt.
 Result<void> check_traders(const Context& context, const v1::CertificateIssue& event) {
   const auto check = [&](const std::string& participant, const std::string& trader,
                          std::string_view field) -> Result<void> {

@@ -1,5 +1,5 @@
-// Whether goods may still be traded as their certificate says, and what the ledger remembers of measures that came
-// while they were under way. Thread-safe: no state.
+// Checks whether membership, measures and import bans still allow a certificate's goods to be traded. Thread-safe: no
+// state.
 #pragma once
 
 #include "kimberlite/v1/state.pb.h"
@@ -8,19 +8,22 @@
 
 namespace kimberlite::ledger {
 
-/// Since issue either party may have left the roll, and measures may have come: on the exporter, on the importer, or on
-/// the origin (row 31). What was shipped before may still be received. Guards: NOT_A_PARTICIPANT, EXPORTER_EMBARGOED,
-/// IMPORTER_NOT_PARTICIPANT, IMPORTER_EMBARGOED, ORIGIN_EMBARGOED, ZONE_NOT_ALLOWED.
+/// Checks that the goods may be shipped now. Since issue, either party may have left the scheme, or a measure may have
+/// been imposed on the exporter, the importer or the origin. Goods that are already shipped may still be received.
+/// Fails with NOT_A_PARTICIPANT, EXPORTER_EMBARGOED, IMPORTER_NOT_PARTICIPANT, IMPORTER_EMBARGOED, ORIGIN_EMBARGOED or
+/// ZONE_NOT_ALLOWED.
 Result<void> require_may_trade(const Context& context, const v1::CertificateRecord& certificate);
 
-/// The same for who signs nothing and only asks. `block_time`: of the state's block.
+/// Runs require_may_trade() on a state, for callers that have no envelope. `block_time` is the time of the state's
+/// block.
 Result<void> check_may_trade(const StateReader& state, TimeMs block_time, const v1::CertificateRecord& certificate);
 
-/// Writes the measures that are in force on exporter and origin into the certificate of goods that arrive. They are a
-/// question to ask: who shipped before a measure is not refused. Number 1 of the rules kept no note.
+/// Adds the measures that now apply to the exporter or the origin to the certificate of arriving goods. This only flags
+/// the goods for inspection: a shipment that left before a measure is not refused.
 void note_measures(const Context& context, v1::CertificateRecord& certificate);
 
-/// IMPORTER_RULE if the destination itself bans stones of this origin, since before the goods were shipped.
+/// Fails with IMPORTER_RULE if the importing participant bans this origin, and the ban began no later than the
+/// shipment.
 Result<void> require_no_ban(const Context& context, const v1::CertificateRecord& certificate);
 
 }  // namespace kimberlite::ledger

@@ -1,6 +1,5 @@
-// What all receipts of goods share: when goods can be received, what the figures make of the certificate, and how an
-// importer's own confirmation is taken back if the authority's check disagrees. Units: hundredths. Thread-safe: no
-// state.
+// Checks and updates that all receipt events share. Weights are in hundredths of a carat and values in US cents.
+// Thread-safe: no state.
 #pragma once
 
 #include <cstdint>
@@ -12,42 +11,43 @@
 
 namespace kimberlite::ledger {
 
-/// The figures of a receipt, as weighed, valued and counted at import.
+/// The weight, value and parcel count that were measured at import.
 struct ReceivedFigures {
   std::int64_t weight_centicarats{};
   std::int64_t value_cents{};
   std::uint32_t parcels{};
 };
 
-/// Whether the goods were received, in full or short.
+/// Returns true if receipt of the goods is confirmed, in full or short.
 bool is_confirmed(const v1::CertificateRecord& certificate);
-/// NOT_SHIPPED before shipment. After it, WRONG_STATE unless the current event may come in this state.
+/// Fails with NOT_SHIPPED before shipment, and with WRONG_STATE if the certificate's state does not allow the current
+/// event.
 Result<void> require_receivable(const Context& context, const v1::CertificateRecord& certificate);
-/// BAD_AMOUNT unless the figures are amounts. From number 3 of the rules on none of them is 0.
+/// Fails with BAD_AMOUNT unless all figures are positive and within their limits. Old rules versions allow a value or a
+/// parcel count of zero.
 Result<void> require_figures(const Context& context, const ReceivedFigures& figures);
 
-/// True if `received` exceeds the declared carats by more than the network's tolerance.
+/// Returns true if `received` exceeds the declared weight by more than the network's tolerance.
 bool exceeds_declared(const Context& context, const v1::CertificateRecord& certificate, std::int64_t received);
-/// True if `received` falls short of the declared carats by more than the network's tolerance.
+/// Returns true if `received` is below the declared weight by more than the network's tolerance.
 bool short_of_declared(const Context& context, const v1::CertificateRecord& certificate, std::int64_t received);
-/// True if carats are missing beyond the tolerance, or parcels. Number 1 of the rules did not look at parcels.
+/// Returns true if the received weight is short by more than the tolerance, or if parcels are missing.
 bool is_incomplete(const Context& context, const v1::CertificateRecord& certificate, const ReceivedFigures& figures);
-/// EXCESS_OVER_TOLERANCE if `received` exceeds the declared carats by more than the tolerance. So no certificate ever
-/// confirms more.
+/// Fails with EXCESS_OVER_TOLERANCE if `received` exceeds the declared weight by more than the tolerance.
 Result<void> require_no_excess(const Context& context, const v1::CertificateRecord& certificate, std::int64_t received);
 
-/// Confirms with these figures, in full or short. `body` is the authority's, "" for an importer alone. REQUIRES: no
-/// excess.
+/// Marks the certificate as confirmed, in full or short, and stores the figures. `office` is the confirming office, or
+/// empty if the importing trader confirms alone. REQUIRES: the weight is not in excess.
 void confirm_with(const Context& context, v1::CertificateRecord& certificate, const ReceivedFigures& figures,
                   std::string_view body);
 
-/// Nothing counts as received any more.
+/// Removes the received figures from the certificate.
 void clear_receipt(v1::CertificateRecord& certificate);
 
-/// Puts a receipt on hold that only the importer confirmed. Nothing counts as received then. REQUIRES:
+/// Undoes a receipt that only the importing trader confirmed, and puts the goods on hold. REQUIRES:
 /// can_hold_unchecked().
 void hold_unchecked(v1::CertificateRecord& certificate);
-/// True if only the importer confirmed, and nothing was drawn from the goods since.
+/// Returns true if only the importing trader has confirmed the receipt and no carats have been re-exported from it.
 bool can_hold_unchecked(const v1::CertificateRecord& certificate);
 
 }  // namespace kimberlite::ledger

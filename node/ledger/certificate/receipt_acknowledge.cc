@@ -1,4 +1,4 @@
-// The importer's own confirmation, and what it does under each of the three receipt policies.
+// The importing trader's acknowledgement of receipt, and its effect under each of the three receipt policies.
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/receipt.h"
@@ -29,12 +29,11 @@ Result<void> check_acknowledgement(const Context& context, const v1::Certificate
   return require_figures(context, figures);
 }
 
-/// What an acknowledgement does, by the importing participant's receipt policy:
-/// - authority_only: it is recorded, and does nothing else.
+/// Updates the certificate's state after an acknowledgement, according to the importing participant's receipt policy:
+/// - authority_only: the state does not change.
 /// - importer_then_authority: a difference beyond the tolerance puts the goods on hold.
-/// - importer_suffices: it confirms the goods, in full or short. An excess puts them on hold: the importer alone never
-/// confirms one.
-/// Under every policy held goods stay held, since a hold is the authority's to end.
+/// - importer_suffices: the goods are confirmed, in full or short. An excess puts them on hold instead.
+/// Held goods stay held under every policy, because only the importing office can end a hold.
 void apply_policy(const Context& context, v1::CertificateRecord& certificate, const ReceivedFigures& figures) {
   const v1::ReceiptPolicy policy = receipt_policy(context.transaction, certificate.importer(), context.now);
   if (policy == v1::RECEIPT_POLICY_AUTHORITY_ONLY || certificate.state() == v1::CERTIFICATE_STATE_HELD) return;

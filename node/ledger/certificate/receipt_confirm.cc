@@ -1,5 +1,5 @@
-// The authority's confirmation of receipt; where the importer alone confirmed before (importer_suffices), its later
-// check.
+// The importing office's confirmation of receipt. Under the policy importer_suffices, the same event verifies a receipt
+// that the trader has already confirmed.
 #include <cstdint>
 
 #include "kimberlite/v1/event.pb.h"
@@ -33,8 +33,9 @@ Result<void> require_acknowledgement(const Context& context, const v1::Certifica
                       " has not acknowledged, and no cause is given for going without"}));
 }
 
-/// The check of a receipt that the importer confirmed alone. Figures that agree within tolerance clear the flag; others
-/// put the goods on hold. Goods drawn from since cannot be held, and their receipt cannot fall below what was drawn.
+/// Compares the office's figures with a receipt that only the trader confirmed. If they agree within the tolerance, the
+/// receipt counts as checked; otherwise the goods go on hold. Fails with WRONG_STATE if that would undo carats that
+/// were already re-exported.
 Result<void> check_importers_receipt(const Context& context, v1::CertificateRecord& certificate,
                                      const ReceivedFigures& figures, const std::string& body) {
   const std::int32_t tolerance = context.network.parameters().tolerance_basis_points();

@@ -1,4 +1,4 @@
-// Goods that the destination does not take, for now (hold) or at all (refuse).
+// Event handlers by which the importing office holds goods temporarily or refuses them.
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/receipt.h"

@@ -1,4 +1,5 @@
-// Carats that came after a short receipt. The sum never exceeds what was declared plus the tolerance.
+// The event handler for goods that arrive after a short receipt. The total never exceeds the declared weight plus the
+// tolerance.
 #include <algorithm>
 #include <cstdint>
 #include <optional>
@@ -26,7 +27,8 @@ Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
   if (!weight) return fail(Reason::BAD_AMOUNT, "weight_centicarats", "the sum of the receipts overflows");
   const auto value = checked_add(certificate.received_value_cents(), figures.value_cents);
   if (!value) return fail(Reason::BAD_AMOUNT, "value_cents", "the sum of the receipts overflows");
-  const std::uint32_t parcels = certificate.received_parcels() + figures.parcels;  // each is at most kParcelsMax
+  // This cannot overflow, because each term is at most kParcelsMax.
+  const std::uint32_t parcels = certificate.received_parcels() + figures.parcels;
   TRY(require_received_value(*value));
   TRY(require_received_parcels(parcels));
   TRY(require_no_excess(context, certificate, *weight));

@@ -1,5 +1,4 @@
-// Loads a certificate for the side that may act on it, guards its state, and stores it with a line of history.
-// Thread-safe: no state.
+// Loads and stores certificate records, and checks the signer and the certificate's state. Thread-safe: no state.
 #pragma once
 
 #include <string_view>
@@ -10,24 +9,26 @@
 
 namespace kimberlite::ledger {
 
-/// The certificate, whoever signs. UNKNOWN_CERTIFICATE.
+/// Loads a certificate without checking the signer. Fails with UNKNOWN_CERTIFICATE.
 Result<v1::CertificateRecord> load_certificate(const Context& context, std::string_view number);
-/// The certificate, if an exporting body of its exporter signs. UNKNOWN_CERTIFICATE, SIGNER_NOT_AUTHORISED.
+/// Loads a certificate and checks that an exporting office of its exporter signs. Fails with UNKNOWN_CERTIFICATE or
+/// SIGNER_NOT_AUTHORISED.
 Result<v1::CertificateRecord> load_as_exporter(const Context& context, std::string_view number);
-/// The certificate, if an importing body of its destination signs. UNKNOWN_CERTIFICATE; NOT_IMPORTING_AUTHORITY;
-/// SIGNER_NOT_AUTHORISED for a key of the destination without the role.
+/// Loads a certificate and checks that an importing office of its destination signs. Fails with UNKNOWN_CERTIFICATE,
+/// NOT_IMPORTING_AUTHORITY (another participant) or SIGNER_NOT_AUTHORISED (a key without that role).
 Result<v1::CertificateRecord> load_as_importer(const Context& context, std::string_view number);
 
-/// SIGNER_NOT_AUTHORISED unless a body of the exporter that exports, or of the destination that imports, signs.
+/// Fails with SIGNER_NOT_AUTHORISED unless the signer is an exporting office of the exporter or an importing office of
+/// the destination.
 Result<void> require_either_side(const Context& context, const v1::CertificateRecord& certificate);
 
-/// WRONG_STATE unless the schema lets the current event come in the certificate's state (EventOption.from).
+/// Fails with WRONG_STATE unless the current event's schema lists the certificate's state in `EventOption.from`.
 Result<void> require_state(const Context& context, const v1::CertificateRecord& certificate);
 
-/// "SHIPPED"
+/// Returns the name of a state without its enum prefix, such as "SHIPPED".
 std::string_view state_name(v1::CertificateState state);
 
-/// Adds the current event to the history and writes the certificate.
+/// Appends the current event to the certificate's history and stores the certificate.
 void store_certificate(Context& context, v1::CertificateRecord& certificate, std::string_view cause = {});
 
 }  // namespace kimberlite::ledger

@@ -1,5 +1,5 @@
-// A lost paper whose goods are in hand gets a new number; carats, draws and shipment date go over to it, so that totals
-// are as if only one had existed.
+// The event handler that replaces a lost certificate. The new certificate takes over the weight, the sources and the
+// shipment date, so that the shipment counts only once in the statistics.
 #include <string>
 #include <utility>
 
@@ -33,7 +33,6 @@ Result<void> check_replacement(const Context& context, const v1::CertificateReco
                 "a replacement repeats carats, dollars and importer of the lost certificate");
   TRY(require_own_number(context, event.number()));
   TRY(require_dates(context, event.issue_day(), event.expiry_day()));
-  // Under number 1 who may not trade any more still got a new paper.
   return context.has(RulesFeature::kReplacementChecksTradeBars) ? require_may_trade(context, lost) : Result<void>();
 }
 

@@ -21,7 +21,7 @@ namespace kimberlite::ledger {
 namespace {
 
 constexpr std::int64_t kHourMs = 3'600'000;
-/// What one party may say of one number: enough to mend what it said, and room is left for others.
+/// The most entries that a record keeps from one party. This allows corrections and leaves space for other parties.
 constexpr std::ptrdiff_t kNotesEachMax = 4;
 
 template <typename Entries, typename By>
@@ -119,7 +119,7 @@ Result<void> apply(Context& context, const v1::CertificateSecondPaper& event) {
   if (!context.has(RulesFeature::kIncidentReportsClosedSeparately)) record.clear_answers();
   record.clear_closed_ms();
   context.transaction.store(std::move(key), record);
-  // So that whoever asks for the number is warned.
+  // Mark the genuine certificate too, so that every lookup of this number shows a warning.
   certificate.set_second_papers(certificate.second_papers() + 1);
   context.transaction.store(key_of<v1::CertificateRecord>(event.number()), certificate);
   return {};

@@ -1,6 +1,5 @@
-// What comes beside a certificate's ordinary life, from number 2 of the rules on: a receipt that was a mistake, a
-// closing that both sides agree to, late evidence, a second paper with its number, and what became of papers reported.
-// Thread-safe: no state.
+// Event handlers for exceptions in a certificate's life cycle: withdrawn receipts, closing by agreement, denied
+// co-approval, late evidence, duplicate certificates and responses to incidents. Thread-safe: no state.
 #pragma once
 
 #include "kimberlite/v1/certificates.pb.h"
@@ -9,22 +8,26 @@
 
 namespace kimberlite::ledger {
 
-/// receipt.withdraw. Guards: those of the importer's side, WRONG_STATE (not confirmed, or something was drawn from it),
-/// SIGNER_NOT_AUTHORISED (another office confirmed it), TOO_LATE (after parameters.receipt_withdrawal_hours).
+/// Handles `receipt.withdraw`, which undoes a mistaken confirmation. Fails with an error of load_as_importer(),
+/// WRONG_STATE (not confirmed, or carats were re-exported from it), SIGNER_NOT_AUTHORISED (another office confirmed it)
+/// or TOO_LATE (after `receipt_withdrawal_hours`).
 Result<void> apply(Context& context, const v1::ReceiptWithdraw& event);
-/// cert.close (row 26), from both sides. Guards: UNKNOWN_CERTIFICATE, SIGNER_NOT_AUTHORISED (neither side), WRONG_STATE
-/// (neither refused nor seized nor lost), EXISTS_ALREADY (agreed before).
+/// Handles `cert.close`. The certificate is closed once both the exporter and the importer have sent this event. Fails
+/// with UNKNOWN_CERTIFICATE, SIGNER_NOT_AUTHORISED, WRONG_STATE (not refused, seized or lost) or EXISTS_ALREADY (this
+/// side has already agreed).
 Result<void> apply(Context& context, const v1::CertificateClose& event);
-/// cert.deny (row 5), by an expert that may co-approve. The certificate waits for nobody any more, and is to be voided.
-/// Guards: those of cert.coapprove.
+/// Handles `cert.deny`, by which an expert refuses co-approval. No expert can approve the certificate afterwards, so
+/// the exporter has to void it. Fails like `cert.coapprove`.
 Result<void> apply(Context& context, const v1::CertificateDeny& event);
-/// cert.note (row 30). Guards: UNKNOWN_CERTIFICATE, NOT_A_PARTICIPANT (nor an observer), RECORD_FULL.
+/// Handles `cert.note`, which records evidence about a certificate without changing it. Fails with UNKNOWN_CERTIFICATE,
+/// NOT_A_PARTICIPANT (neither a member nor an observer) or RECORD_FULL.
 Result<void> apply(Context& context, const v1::CertificateNote& event);
-/// cert.second_paper, by whoever holds a key. Guards: UNKNOWN_CERTIFICATE, RECORD_FULL.
+/// Handles `cert.second_paper`, which reports a second printed certificate with the number of a genuine one. Fails with
+/// UNKNOWN_CERTIFICATE, BAD_AMOUNT or RECORD_FULL.
 Result<void> apply(Context& context, const v1::CertificateSecondPaper& event);
-/// cert.close_incident, from who reported the paper last, and from the participant that it names. The last of them
-/// closes the incident; another report opens it again. Guards: NOT_FOUND, SIGNER_NOT_AUTHORISED, EXISTS_ALREADY
-/// (answered before).
+/// Handles `cert.close_incident`, the response of a reporter or of the claimed exporter. The incident is closed once
+/// they have responded to every report; a new report reopens it. Fails with NOT_FOUND or SIGNER_NOT_AUTHORISED (no open
+/// report awaits the signer's response).
 Result<void> apply(Context& context, const v1::IncidentClose& event);
 
 }  // namespace kimberlite::ledger

@@ -1,4 +1,4 @@
-// Goods seized at import, then released or forfeited: acts of the destination alone, each with its legal reference.
+// Event handlers by which the importing participant seizes goods, and then releases or forfeits them.
 #include <algorithm>
 #include <string>
 
@@ -11,7 +11,7 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// Seizures of one parcel. Whoever seizes and releases it without end must not make its record ever larger.
+/// The most seizures of one shipment. Without a limit, repeated seizing and releasing would grow its record forever.
 constexpr int kSeizuresMax = 16;
 
 Result<void> require_seizable(const Context& context, const v1::CertificateRecord& certificate) {

@@ -17,7 +17,6 @@ Result<void> apply(Context& context, const v1::CertificateShip& event) {
     return fail(Reason::CERT_EXPIRED, "number",
                 concat({"the certificate expired on ", format_date(certificate.expiry_day())}));
   TRY(require_may_trade(context, certificate));
-  // Number 1 knows no notes.
   if (context.has(RulesFeature::kExportNotes)) TRY(require_notes(context, certificate));
 
   certificate.set_state(v1::CERTIFICATE_STATE_SHIPPED);

@@ -59,7 +59,8 @@ Result<std::string> draw_any(Context& context, const v1::Source& source) {
               concat({"neither a certificate nor an opening lot ", source.number(), " is on the ledger"}));
 }
 
-/// Embargoed stones stay where they are: a little of another origin among them must not let them out unnamed.
+/// Draws from one source and returns its origin. Rejects an embargoed source, because its stones could otherwise leave
+/// in a parcel of mixed origin.
 Result<std::string> draw(Context& context, const v1::Source& source) {
   Result<std::string> origin = draw_any(context, source);
   if (!origin || origin->empty()) return origin;
@@ -99,7 +100,7 @@ Result<std::string> draw_sources(Context& context, const v1::CertificateIssue& e
 }
 
 void return_draws(Context& context, const v1::CertificateRecord& certificate) {
-  // Each record is read and written once, however often it was drawn on.
+  // Sum the draws first, so that each source record is read and written only once.
   std::map<std::string_view, std::int64_t> draws;
   for (const v1::Source& source : certificate.sources()) draws[source.number()] += source.weight_centicarats();
   for (const auto& [number, weight] : draws) {

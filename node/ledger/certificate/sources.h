@@ -1,6 +1,5 @@
-// Draws carats for re-exports from lots, and gives them back. Lots are opening lots and confirmed imports. Carats are
-// conserved exactly: the draws on a lot never exceed what it received (rows 9, 20 and 29 in node/ledger/README.md).
-// Thread-safe: no state.
+// Tracks where the carats of a re-export come from. A re-export draws carats from sources, which are opening lots and
+// confirmed imports. The total drawn from a source never exceeds its weight. Thread-safe: no state.
 #pragma once
 
 #include <string>
@@ -15,14 +14,16 @@ class CertificateRecord;
 
 namespace kimberlite::ledger {
 
-/// Draws every source of a re-export, in list order. A source that is listed twice is drawn twice. Returns the origin
-/// that the sources prove: the one that they share, or "" (mixed or unknown).
-/// Errors, for each source in list order: TOO_COSTLY (the work so far), SOURCE_UNKNOWN, SOURCE_NOT_CONFIRMED,
-/// SOURCE_NOT_HELD, SOURCE_OVERDRAWN, ORIGIN_EMBARGOED. Then SOURCES_NOT_EQUAL.
+/// Draws carats from each source of a re-export, in list order. A source that is listed twice is drawn twice. Returns
+/// the origin that all sources share, or "" if it is mixed or unknown.
+///
+/// Each source can fail with TOO_COSTLY (the envelope's work limit), SOURCE_UNKNOWN, SOURCE_NOT_CONFIRMED,
+/// SOURCE_NOT_HELD, SOURCE_OVERDRAWN or ORIGIN_EMBARGOED. Fails with SOURCES_NOT_EQUAL if the total differs from the
+/// certificate's weight.
 Result<std::string> draw_sources(Context& context, const v1::CertificateIssue& event);
 
-/// Gives back all that the certificate drew. Never fails with TOO_COSTLY: the sources' records only grow, so it could
-/// then become impossible for ever. REQUIRES: it drew, and nothing was given back before.
+/// Returns the carats that the certificate drew to their sources. This ignores the work limit: source records only
+/// grow, so TOO_COSTLY could make a certificate impossible to void. REQUIRES: the carats have not been returned before.
 void return_draws(Context& context, const v1::CertificateRecord& certificate);
 
 }  // namespace kimberlite::ledger

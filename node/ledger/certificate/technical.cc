@@ -1,5 +1,5 @@
-// The way back of a refused shipment: a technical certificate of its own number series carries the goods home; when the
-// exporter has them again, the draws of a re-export are given back (rows 19 and 20).
+// Event handlers for returning a refused shipment. The goods travel back under a technical certificate, which has its
+// own number series. When they reach the exporter, the carats of a re-export return to their sources.
 #include <optional>
 
 #include "kimberlite/v1/event.pb.h"
@@ -19,7 +19,6 @@ Result<void> apply(Context& context, const v1::TechnicalIssue& event) {
     return fail(Reason::DUPLICATE_NUMBER, "technical",
                 concat({"the technical certificate ", event.technical(), " is on the ledger"}));
 
-  // Under number 1 a number could be taken from another participant's series.
   if (context.has(RulesFeature::kTechnicalNumberNeedsOwnPrefix) &&
       prefix_holder(context, event.technical()) != context.signer.party())
     return fail(Reason::PREFIX_MISMATCH, "technical",

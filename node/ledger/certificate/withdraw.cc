@@ -1,4 +1,5 @@
-// Certificates that never ship: void and expire. Both give the draws of a re-export back; the number stays used.
+// Event handlers that void or expire a certificate that was never shipped. The carats of a re-export return to their
+// sources, and the number stays used.
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/events.h"

@@ -34,10 +34,9 @@ Result<void> apply(Context& context, const v1::ChairSelectVice& event) {
   v1::ChairRecord record = load_chair(context);
   if (event.code() == record.chair() || event.code() == record.vice_chair())
     return fail(Reason::NOT_ELIGIBLE, "code", concat({event.code(), " holds an office already"}));
-  // Until number 2 the Chair could name whom it liked.
   if (context.has(RulesFeature::kViceChairSelectionNeedsMotion) || !event.motion().empty())
     TRY(use_adopted_motion(context, event));
-  // In 2025 the Vice-Chair withdrew, and the next one was found during the year.
+  // The office of Vice-Chair can become vacant during the year, as it did in 2025. It is then filled at once.
   if (record.vice_chair().empty())
     record.set_vice_chair(event.code());
   else
@@ -50,7 +49,7 @@ Result<void> apply(Context& context, const v1::ChairHandover& event) {
   v1::ChairRecord record = load_chair(context);
   const auto year = static_cast<std::uint32_t>(year_of(context.now));
   if (event.motion().empty()) {
-    // Until number 2 a Chair that would not go stayed.
+    // The Vice-Chair may sign too, so that a Chair cannot stay in office by refusing to hand over.
     if (!context.has(RulesFeature::kViceChairMayTakeOver) || !signed_by_root_of(context, record.vice_chair()))
       TRY(require_chair(context));
     if (year <= record.term())

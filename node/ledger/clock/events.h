@@ -1,4 +1,4 @@
-// The event that moves the clock of a replay network. Thread-safe: no state.
+// The event handler that advances the clock of a replay network. Thread-safe: no state.
 #pragma once
 
 #include "node/ledger/context.h"
@@ -10,7 +10,7 @@ class AdvanceClock;
 
 namespace kimberlite::ledger {
 
-/// clock.advance. Guards: CLOCK_NOT_ALLOWED, CLOCK_GOES_BACK, FIELD_OUT_OF_RANGE (beyond the year 9999).
+/// Handles `clock.advance`. Fails with CLOCK_NOT_ALLOWED, CLOCK_GOES_BACK or FIELD_OUT_OF_RANGE (after the year 9999).
 Result<void> apply(Context& context, const v1::AdvanceClock& event);
 
 }  // namespace kimberlite::ledger

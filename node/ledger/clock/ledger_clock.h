@@ -1,5 +1,5 @@
-// The clock that rules see: block time, or on a replay network the time of the newest clock.advance. Thread-safe: no
-// state.
+// The ledger's clock, which is the only time that the rules use. It is the block time or, on a replay network, the time
+// of the latest `clock.advance`. Thread-safe: no state.
 #pragma once
 
 #include <cstdint>
@@ -13,13 +13,13 @@ class NetworkRecord;
 
 namespace kimberlite::ledger {
 
-/// 9999-12-31T23:59:59.999Z: the latest time that civil dates of four digits can name.
+/// The latest ledger time, 9999-12-31T23:59:59.999Z. Later dates do not fit a four-digit year.
 inline constexpr std::int64_t kLedgerTimeMaxMs = 253'402'300'799'999;
 
-/// The record under "network". REQUIRES: the genesis state is applied.
+/// Loads the network record, which holds the parameters and the rules version. REQUIRES: the genesis state is applied.
 v1::NetworkRecord load_network(const Transaction& transaction);
 
-/// The rules' time. REQUIRES: the genesis state is applied.
+/// Returns the ledger's time in a block with time `block_time`. REQUIRES: the genesis state is applied.
 TimeMs current_time(const Transaction& transaction, const v1::NetworkRecord& network, TimeMs block_time);
 
 }  // namespace kimberlite::ledger

@@ -10,7 +10,7 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// Of one participant, with those that are over.
+/// The most closures that one participant's record holds, including past ones.
 constexpr int kClosuresMax = 100;
 
 auto find_closure(v1::ClosedAreasRecord& areas, std::string_view zone) {

@@ -1,5 +1,6 @@
-// A participant's internal controls: licences, notes of what was mined and bought, and the certificates whose goods
-// come from them. Carats are conserved: nobody sells or exports more of a note than it holds. Thread-safe: no state.
+// Event handlers for a participant's internal controls: licences, production and purchase notes, convictions and closed
+// areas. Notes trace carats from the mine to the certificate, and the total sold or exported from a note never exceeds
+// its weight. Thread-safe: no state.
 #pragma once
 
 #include "kimberlite/v1/controls.pb.h"
@@ -12,45 +13,53 @@ class CertificateRecord;
 
 namespace kimberlite::ledger {
 
-// Those of an exporting body begin with the guards NOT_A_PARTICIPANT and SIGNER_NOT_AUTHORISED.
+// Unless stated otherwise, an exporting office signs the following events. They first fail with NOT_A_PARTICIPANT or
+// SIGNER_NOT_AUTHORISED.
 
-/// licence.grant. Guards: EXISTS_ALREADY, BAD_DATES (over already).
+/// Handles `licence.grant`. Fails with EXISTS_ALREADY or BAD_DATES (the licence has already expired).
 Result<void> apply(Context& context, const v1::LicenceGrant& event);
-/// licence.revoke. Guards: NOT_FOUND, WRONG_PARTY (another participant's), WRONG_STATE (revoked).
+/// Handles `licence.revoke`. Fails with NOT_FOUND, WRONG_PARTY (another participant's licence) or WRONG_STATE (already
+/// revoked).
 Result<void> apply(Context& context, const v1::LicenceRevoke& event);
-/// licence.inspect. Guards: NOT_FOUND, WRONG_PARTY, RECORD_FULL.
+/// Handles `licence.inspect`, which records an inspection of a licence holder. Fails with NOT_FOUND, WRONG_PARTY or
+/// RECORD_FULL.
 Result<void> apply(Context& context, const v1::LicenceInspect& event);
-/// production.note. Guards: EXISTS_ALREADY, those of the licence (a miner's): NOT_FOUND, WRONG_PARTY, WRONG_STATE (it
-/// is over, or of another kind), ZONE_NOT_ALLOWED (its area is closed). Then BAD_AMOUNT, BAD_DATES.
+/// Handles `production.note`, which records carats mined under a miner's licence. Fails with EXISTS_ALREADY, an error
+/// of load_valid_licence(), BAD_AMOUNT or BAD_DATES.
 Result<void> apply(Context& context, const v1::ProductionNote& event);
-/// purchase.note. Guards: EXISTS_ALREADY, those of the licence (a buyer's or an exporter's), those of draws:
-/// BAD_AMOUNT, NOT_FOUND, WRONG_PARTY, WRONG_STATE (its buyer has to sign), SOURCE_OVERDRAWN.
+/// Handles `purchase.note`, which records carats that a licensed buyer or exporter bought from earlier notes. Fails
+/// with EXISTS_ALREADY or an error of load_valid_licence(). Each source note can then fail with BAD_AMOUNT, NOT_FOUND,
+/// WRONG_PARTY, WRONG_STATE (its buyer has not signed it) or SOURCE_OVERDRAWN.
 Result<void> apply(Context& context, const v1::PurchaseNote& event);
-/// purchase.sign. Guards: NOT_FOUND, SIGNER_NOT_AUTHORISED (not the licence's holder), WRONG_STATE.
+/// Handles `purchase.sign`, by which the buyer confirms a purchase note. Fails with NOT_FOUND, SIGNER_NOT_AUTHORISED
+/// (not the licence holder) or WRONG_STATE.
 Result<void> apply(Context& context, const v1::PurchaseSign& event);
-/// export.note, before the goods are shipped. Guards: UNKNOWN_CERTIFICATE, WRONG_PARTY, WRONG_STATE (shipped, or no
-/// production), EXISTS_ALREADY, those of draws, SOURCES_NOT_EQUAL.
+/// Handles `export.note`, which links a certificate to the notes that its goods come from. Fails with
+/// UNKNOWN_CERTIFICATE, WRONG_PARTY, WRONG_STATE (already shipped, or a re-export), EXISTS_ALREADY, an error of a
+/// source note as for `purchase.note`, or SOURCES_NOT_EQUAL.
 Result<void> apply(Context& context, const v1::ExportNote& event);
-/// export.release, of goods that never left (void, expired) or were returned. Guards: NOT_FOUND, WRONG_PARTY,
-/// WRONG_STATE.
+/// Handles `export.release`, which credits the carats of a voided, expired or returned certificate back to their notes.
+/// Fails with UNKNOWN_CERTIFICATE, WRONG_PARTY, NOT_FOUND (no export note) or WRONG_STATE.
 Result<void> apply(Context& context, const v1::ExportRelease& event);
-/// controls.require, by a participant for itself; it may put the time off, or ahead. Guards: NOT_A_PARTICIPANT,
-/// SIGNER_NOT_AUTHORISED (no root key).
+/// Handles `controls.require`, by which a participant requires export notes for its own production from a given time. A
+/// later event replaces that time. Fails with NOT_A_PARTICIPANT or SIGNER_NOT_AUTHORISED (not a root key).
 Result<void> apply(Context& context, const v1::ControlsRequire& event);
 
-// Of what follows a participant's root key tells all others: NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED.
+// A participant's root key signs the following events. They first fail with NOT_A_PARTICIPANT or SIGNER_NOT_AUTHORISED.
 
-/// conviction.notice. Guards: EXISTS_ALREADY, UNKNOWN_TRADER, BAD_DATES (not judged yet).
+/// Handles `conviction.notice`, which reports a court conviction. Fails with EXISTS_ALREADY, UNKNOWN_TRADER or
+/// BAD_DATES (the judgment date is in the future).
 Result<void> apply(Context& context, const v1::ConvictionNotice& event);
-/// conviction.quash. Guards: NOT_FOUND, WRONG_PARTY (another's courts), WRONG_STATE (quashed).
+/// Handles `conviction.quash`, which reports that a conviction was overturned. Fails with NOT_FOUND, WRONG_PARTY
+/// (another participant reported it) or WRONG_STATE (already quashed).
 Result<void> apply(Context& context, const v1::ConvictionQuash& event);
-/// area.close. From then on no production of that zone is certified or shipped, and other production names its zone.
-/// Guards: EXISTS_ALREADY, RECORD_FULL.
+/// Handles `area.close`. Production from that zone can then no longer be certified or shipped, and all other production
+/// must name its zone. Fails with EXISTS_ALREADY or RECORD_FULL.
 Result<void> apply(Context& context, const v1::AreaClose& event);
-/// area.open. Guards: NOT_FOUND (it is not closed).
+/// Handles `area.open`, which reopens a closed area. Fails with NOT_FOUND if the area is not closed.
 Result<void> apply(Context& context, const v1::AreaOpen& event);
 
-/// NOT_FOUND if the exporter asks for notes and the certificate, of production, has none.
+/// Fails with NOT_FOUND if the certificate is for production, its exporter requires export notes, and it has none.
 Result<void> require_notes(const Context& context, const v1::CertificateRecord& certificate);
 
 }  // namespace kimberlite::ledger

@@ -1,4 +1,5 @@
-// Convictions for offences against the scheme, of which all others are told. Names stay off the ledger.
+// Event handlers that report convictions for offences against the scheme. The ledger stores only a digest of the
+// person's name.
 #include <string>
 
 #include "node/ledger/controls/controls.h"

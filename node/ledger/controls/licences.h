@@ -1,4 +1,4 @@
-// Who signs for internal controls, and whether a licence is good. Thread-safe: no state.
+// Checks of signers and licences that the handlers for internal controls share. Thread-safe: no state.
 #pragma once
 
 #include <initializer_list>
@@ -11,12 +11,13 @@
 
 namespace kimberlite::ledger {
 
-/// NOT_A_PARTICIPANT, or SIGNER_NOT_AUTHORISED unless an exporting body signs.
+/// Fails with NOT_A_PARTICIPANT unless the signer's party is a member, and with SIGNER_NOT_AUTHORISED unless an
+/// exporting office signs.
 Result<void> require_exporting_office(const Context& context);
-/// The signer's own licence, which `field` names. NOT_FOUND, WRONG_PARTY.
+/// Loads a licence of the signer's participant. Fails with NOT_FOUND or WRONG_PARTY, and reports the error on `field`.
 Result<v1::LicenceRecord> own_licence(const Context& context, const std::string& id, std::string_view field);
-/// The signer's own licence that is good now. NOT_FOUND, WRONG_PARTY, WRONG_STATE unless it is of one of these kinds,
-/// or ZONE_NOT_ALLOWED if its area is closed.
+/// Loads a licence of the signer's participant that is valid now. Fails with NOT_FOUND, WRONG_PARTY, WRONG_STATE
+/// (revoked, expired, or not one of `kinds`) or ZONE_NOT_ALLOWED (its area is closed).
 Result<v1::LicenceRecord> licensed(const Context& context, const std::string& id,
                                    std::initializer_list<std::string_view> kinds);
 

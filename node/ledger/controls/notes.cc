@@ -26,7 +26,8 @@ void store(Context& context, const v1::TradeNoteRecord& note) {
   context.transaction.store(key_of<v1::TradeNoteRecord>(note.id()), note);
 }
 
-/// Where the participant asks for it, a buyer says himself that he bought. The office alone could invent purchases.
+/// Fails with WRONG_STATE if the participant requires buyers to sign their purchases and this one is unsigned. Without
+/// that signature, an office could invent purchases.
 Result<void> require_signed(const Context& context, const v1::TradeNoteRecord& note) {
   if (note.kind() != kPurchase || note.signed_ms() != 0) return {};
   const auto controls = context.transaction.find<v1::ControlsRecord>(note.participant());
@@ -35,7 +36,7 @@ Result<void> require_signed(const Context& context, const v1::TradeNoteRecord& n
               concat({"the buyer, ", note.holder(), ", has not signed the note ", note.id(), ": purchase.sign"}));
 }
 
-/// Takes the carats from the notes, and returns their sum.
+/// Draws the carats from the source notes and returns their sum.
 Result<std::int64_t> draw(Context& context, const Draws& sources) {
   std::int64_t sum = 0;
   for (const v1::NoteDraw& source : sources) {
@@ -53,7 +54,7 @@ Result<std::int64_t> draw(Context& context, const Draws& sources) {
                   concat({"the note ", source.note(), " has ", format_hundredths(left), " carats left"}));
     note->set_drawn_centicarats(note->drawn_centicarats() + source.weight_centicarats());
     store(context, *note);
-    sum += source.weight_centicarats();  // each is below the carats of a note, and there are at most 100
+    sum += source.weight_centicarats();  // The sum has at most 100 terms, each limited by the weight of a note.
   }
   if (sum == 0) return fail(Reason::BAD_AMOUNT, "sources", "name the notes, with the carats from each");
   return sum;
@@ -64,7 +65,7 @@ Result<void> check_new(const Context& context, const std::string& id) {
   return fail(Reason::EXISTS_ALREADY, "id", concat({"the note ", id, " is on the ledger"}));
 }
 
-/// The certificate of the signer's own export.
+/// Loads a certificate that the signer's participant exports. Fails with UNKNOWN_CERTIFICATE or WRONG_PARTY.
 Result<v1::CertificateRecord> own_export(const Context& context, const std::string& number) {
   auto certificate = context.transaction.find<v1::CertificateRecord>(number);
   if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number(number));
@@ -73,7 +74,8 @@ Result<v1::CertificateRecord> own_export(const Context& context, const std::stri
   return *std::move(certificate);
 }
 
-/// The note of the certificate's goods: it stands under the first of the papers that they had.
+/// Returns the export note of the certificate's goods. For a replacement, the note is stored under the number of the
+/// original certificate.
 std::optional<v1::ExportNoteRecord> note_of_goods(const Context& context, v1::CertificateRecord certificate) {
   constexpr int kPapersMax = 10;
   for (int papers = 0; papers < kPapersMax; ++papers) {

@@ -75,7 +75,7 @@ std::optional<v1::MeasureRecord> export_monitoring(const Context& context, std::
 }
 
 std::optional<v1::MeasureRecord> partial_export(const Context& context, std::string_view exporter) {
-  if (!context.has(RulesFeature::kPartialExportMeasure)) return std::nullopt;  // which knew no such measure
+  if (!context.has(RulesFeature::kPartialExportMeasure)) return std::nullopt;
   return first_in_force(context, exporter, opens_zones);
 }
 

@@ -1,4 +1,5 @@
-// Which measures are in force now, and what they forbid. A measure is in force in [from, to). Thread-safe: no state.
+// Looks up the measures (sanctions and export restrictions) that are in force now. A measure is in force during [from,
+// to). Thread-safe: no state.
 #pragma once
 
 #include <optional>
@@ -13,20 +14,21 @@ class MeasureRecord;
 
 namespace kimberlite::ledger {
 
-/// The first measure, in order of imposition, that bars the participant from trade: embargo_origin, suspension, removal
-/// or self_suspension.
+/// Returns the oldest active measure that bars the participant from trade: an embargo on its origin, a suspension, a
+/// removal or a self-suspension.
 std::optional<v1::MeasureRecord> trade_bar(const Context& context, std::string_view participant);
-/// The first measure that keeps the participant from being admitted: any of these but a removal, which admission ends.
+/// Returns the oldest active measure that blocks the participant's admission. That is any trade bar except a removal,
+/// which the admission itself ends.
 std::optional<v1::MeasureRecord> admission_bar(const Context& context, std::string_view participant);
-/// The first embargo on stones of that origin, whoever exports them.
+/// Returns the oldest active embargo on stones from `territory`. It applies to every exporter of those stones.
 std::optional<v1::MeasureRecord> origin_embargo(const Context& context, std::string_view territory);
-/// The participant's own suspension of itself.
+/// Returns the participant's active self-suspension, if it has one.
 std::optional<v1::MeasureRecord> self_suspension(const Context& context, std::string_view participant);
-/// The first measure under which the participant's production leaves only with an expert's co-approval.
+/// Returns the oldest active measure that requires an expert's co-approval for the exporter's production.
 std::optional<v1::MeasureRecord> export_monitoring(const Context& context, std::string_view exporter);
-/// The first measure under which the participant's production leaves from some zones alone.
+/// Returns the oldest active measure that limits the exporter's production to certain zones.
 std::optional<v1::MeasureRecord> partial_export(const Context& context, std::string_view exporter);
-/// ZONE_NOT_ALLOWED if such a measure is in force and does not name this zone, or if the exporter itself closed it.
+/// Fails with ZONE_NOT_ALLOWED if the exporter has closed `zone`, or if a partial export measure does not list it.
 Result<void> require_open_zone(const Context& context, std::string_view exporter, std::string_view zone);
 
 }  // namespace kimberlite::ledger

@@ -1,5 +1,5 @@
-// Who may impose and lift: the Security Council by its sanctions key, the Chair by its root key, a participant for
-// itself. Thread-safe: no state.
+// Checks whether the Chair, the Security Council or a given participant's root key signed the current event.
+// Thread-safe: no state.
 #pragma once
 
 #include <string>
@@ -10,23 +10,24 @@
 
 namespace kimberlite::ledger {
 
-/// What `imposed_by` says of the Security Council's records.
+/// The Security Council's party code, which also appears in `imposed_by` of its measures.
 inline constexpr std::string_view kSecurityCouncil = "UNSC";
 
-/// True if the sanctions key signs.
+/// Returns true if the Security Council's sanctions key signs.
 bool signed_by_security_council(const Context& context);
-/// The participant that presides: the Chair, or its Vice-Chair once the Chair has left the roll; "" if both have. Under
-/// number 1 of the rules the Chair, whatever became of it.
+/// Returns the participant that acts as Chair: the Chair, or the Vice-Chair if the Chair is no longer a member. Returns
+/// "" if both have left.
 std::string presiding(const Context& context);
-/// True if the root key of the participant that presides signs.
+/// Returns true if the root key of the acting Chair signs.
 bool signed_by_chair(const Context& context);
-/// NOT_CHAIR unless it does; the sentence says who presides.
+/// Fails with NOT_CHAIR unless the root key of the acting Chair signs, or an adopted motion contains the event.
 Result<void> require_chair(const Context& context);
-/// The same for a decision on `party`: on the Chair itself the Vice-Chair may sign, too.
+/// Like require_chair(), for a decision about `party`. If `party` is the Chair, the Vice-Chair may sign as well.
 Result<void> require_chair_on(const Context& context, std::string_view party);
-/// The same, but NOT_ELIGIBLE for the Chair in its own case: there the Vice-Chair signs.
+/// Like require_chair_on(), but fails with NOT_ELIGIBLE if `party` itself signs. The Vice-Chair must therefore sign
+/// decisions about the Chair.
 Result<void> require_impartial_chair(const Context& context, std::string_view party);
-/// True if the participant's own root key signs.
+/// Returns true if the root key of `participant` signs.
 bool signed_by_root_of(const Context& context, std::string_view participant);
 
 }  // namespace kimberlite::ledger

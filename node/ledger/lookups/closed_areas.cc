@@ -14,7 +14,7 @@ v1::ClosedAreasRecord load_closed_areas(const Context& context, std::string_view
 }
 
 Result<void> require_area_open(const Context& context, std::string_view participant, std::string_view zone) {
-  if (!context.has(RulesFeature::kClosedAreas)) return {};  // which knew no closed areas
+  if (!context.has(RulesFeature::kClosedAreas)) return {};
   const v1::ClosedAreasRecord areas = load_closed_areas(context, participant);
   for (const v1::AreaClosure& closure : areas.closures()) {
     if (!is_still_closed(closure) || (!zone.empty() && closure.zone() != zone)) continue;

@@ -1,4 +1,4 @@
-// Areas of mining from which nothing may be certified, because rebels hold them or for another reason. Thread-safe: no
+// Looks up the mining areas that a participant has closed, for example because rebels control them. Thread-safe: no
 // state.
 #pragma once
 
@@ -16,8 +16,8 @@ bool is_still_closed(const v1::AreaClosure& closure);
 /// Returns the participant's current and past closures. The record is empty if there are none.
 v1::ClosedAreasRecord load_closed_areas(const Context& context, std::string_view participant);
 
-/// ZONE_NOT_ALLOWED if the participant closed this zone. While any of its zones is closed, it is so for production that
-/// names none.
+/// Fails with ZONE_NOT_ALLOWED if the participant has closed `zone`. An empty `zone` fails if any of the participant's
+/// areas is closed.
 Result<void> require_area_open(const Context& context, std::string_view participant, std::string_view zone);
 
 }  // namespace kimberlite::ledger

@@ -1,5 +1,5 @@
-// What a key may do. There are two levels: a participant's root key delegates, and the keys of its bodies sign events
-// in the roles that they were given. Thread-safe: pure.
+// Checks the kind and roles of a key. A participant's root key delegates to the keys of its offices (`body` in the
+// schema), which sign events in the roles that they were given. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -13,29 +13,29 @@ class KeyRecord;
 
 namespace kimberlite::ledger {
 
-/// A participant's authority.
+/// Returns true for a participant's root key.
 bool is_root_key(const v1::KeyRecord& key);
-/// A body delegated to issue, void, ship, expire, correct, replace, report lost, close a return.
+/// Returns true for an office that may sign export events, such as issuing, voiding and shipping.
 bool is_exporting_body(const v1::KeyRecord& key);
-/// A body delegated to arrive, confirm, supplement, hold, refuse, seize, issue technical certificates, report.
+/// Returns true for an office that may sign import events, such as confirming, holding and seizing.
 bool is_importing_body(const v1::KeyRecord& key);
 
-/// A key that its participant's root key registers and revokes: of a body, a trader or a delegate.
+/// Returns true for the keys that a root key registers and revokes: those of offices, traders and delegates.
 bool is_registered_by_event(const v1::KeyRecord& key);
 
-/// SIGNER_NOT_AUTHORISED unless the key is an exporting body's.
+/// Fails with SIGNER_NOT_AUTHORISED unless the key belongs to an exporting office.
 Result<void> require_exporting_body(const v1::KeyRecord& key);
-/// SIGNER_NOT_AUTHORISED unless the key is an importing body's.
+/// Fails with SIGNER_NOT_AUTHORISED unless the key belongs to an importing office.
 Result<void> require_importing_body(const v1::KeyRecord& key);
-/// SIGNER_NOT_AUTHORISED unless the key is a participant's root key.
+/// Fails with SIGNER_NOT_AUTHORISED unless the key is a participant's root key.
 Result<void> require_root(const v1::KeyRecord& key);
-/// SIGNER_NOT_AUTHORISED unless `body`, the code that an event states, is the body that signs.
+/// Fails with SIGNER_NOT_AUTHORISED unless the key belongs to `office`, the office that the event names.
 Result<void> require_own_body(const v1::KeyRecord& key, std::string_view body);
 
-/// SIGNER_NOT_AUTHORISED: `who` must sign, and not the one that does.
+/// Returns a SIGNER_NOT_AUTHORISED error with the message "<who> must sign, not <key>".
 Result<void> refuse_signer(const v1::KeyRecord& key, std::string_view who);
 
-/// "EC body EC-BE-ANTWERP", "BW root key": for the sentences of refusals.
+/// Describes a key for error messages, such as "BW root key" or "EC body EC-BE-ANTWERP".
 std::string describe_signer(const v1::KeyRecord& key);
 
 }  // namespace kimberlite::ledger

@@ -17,7 +17,7 @@ bool on_roll(const Context& context, std::string_view code) {
   return participant && participant->admitted_ms() <= context.now.value && participant->withdrawn_ms() == 0;
 }
 
-// There is no list of the roll, but no more codes than these.
+// The state has no list of members, so this tries every two-letter code.
 int participants_on_roll(const Context& context) {
   int count = 0;
   for (char first = 'A'; first <= 'Z'; ++first)
@@ -44,8 +44,8 @@ bool speaks_for(const Context& context, std::string_view participant) {
 
 TimeMs first_day(const Context& context, std::string_view participant) {
   const v1::NetworkRecord& network = context.network;
-  // Earlier networks did not note when they began. Blocks have the wall clock's time, which replay networks don't live
-  // by.
+  // Networks that started under old rules versions have no start time, so use the time of the latest rules upgrade.
+  // That is a block time, which means nothing on a replay network.
   const std::int64_t noted_ms = network.clock() == v1::CLOCK_REPLAY ? 0 : network.rules().block_ms();
   const std::int64_t began_ms = network.began_ms() != 0 ? network.began_ms() : noted_ms;
   const auto record = context.transaction.find<v1::ParticipantRecord>(participant);
@@ -58,8 +58,8 @@ bool speaks_for_its_party(const Context& context) {
 
 std::string standing_for(const Context& context, std::string_view code) {
   std::string current(code);
-  if (!context.has(RulesFeature::kMergers)) return current;  // which knew no mergers
-  // A merger is into a participant on the roll, so that none leads back: there are no more steps than codes.
+  if (!context.has(RulesFeature::kMergers)) return current;
+  // The loop ends, because a participant can only merge into a current member, so the chain has no cycle.
   for (;;) {
     const auto participant = context.transaction.find<v1::ParticipantRecord>(current);
     if (!participant || participant->successor().empty()) return current;

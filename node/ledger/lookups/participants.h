@@ -1,5 +1,5 @@
-// The roll of participants. To be on it does not mean to be allowed to trade: measures/ decides that. Thread-safe: no
-// state.
+// Looks up the membership of participants, and checks which keys may act for them. A member may still be barred from
+// trade; see active_measures.h. Thread-safe: no state.
 #pragma once
 
 #include <string>
@@ -11,38 +11,38 @@
 
 namespace kimberlite::ledger {
 
-/// True if the participant is admitted at the ledger's time and has not withdrawn.
+/// Returns true if the participant has been admitted by the ledger's time and has not left the scheme.
 bool on_roll(const Context& context, std::string_view code);
 
-/// How many participants are on the roll.
+/// Returns the number of participants that are members now.
 int participants_on_roll(const Context& context);
 
-/// NOT_A_PARTICIPANT unless the signer's party is on the roll now, SIGNER_NOT_AUTHORISED unless its root key signs.
+/// Fails with NOT_A_PARTICIPANT unless the signer's party is a member, and with SIGNER_NOT_AUTHORISED unless its root
+/// key signs.
 Result<void> require_participant(const Context& context);
 
-/// The same where all decide together: the participant's delegate may speak for it.
+/// Like require_participant(), but also accepts a delegate key. Motions and meetings use this check.
 Result<void> require_speaker(const Context& context);
-/// True if the participant's root key or its delegate signs.
+/// Returns true if the root key or a delegate of `participant` signs.
 bool speaks_for(const Context& context, std::string_view participant);
 
-/// True if a participant's root key signs, or an observer.
+/// Returns true if a participant's root key or an observer's key signs.
 bool speaks_for_its_party(const Context& context);
 
-/// Since when the participant's acts stand on this ledger: its admission, or the ledger's own beginning. What was
-/// before is history. From number 3 of the rules on.
+/// Returns when the participant joined the ledger: at its admission or at the start of the network, whichever is later.
 TimeMs first_day(const Context& context, std::string_view participant);
 
-/// Who acts for the participant now: itself, or the one into which it merged.
+/// Returns the participant that now acts for `code`: itself, or the participant that it merged into.
 std::string standing_for(const Context& context, std::string_view code);
-/// True if `party` is the participant, or acts for it since a merger.
+/// Returns true if `party` is `participant`, or acts for it after a merger.
 bool stands_for(const Context& context, std::string_view party, std::string_view participant);
 
-/// The receipt policy of an importing participant at this time of the rules' clock. Policies are dated: the latest one
-/// that has begun counts, and of equal beginnings the last listed. Without one it is importer_then_authority: the
-/// importer acknowledges first, then the authority confirms.
+/// Returns the importing participant's receipt policy at `now`: the policy with the latest start up to `now`, or the
+/// last one listed if there is a tie. The default is importer_then_authority, under which the trader acknowledges first
+/// and the office then confirms.
 v1::ReceiptPolicy receipt_policy(const Transaction& transaction, std::string_view importer, TimeMs now);
 
-/// Whether the applicant has a key to answer with.
+/// Returns true if the application of `code` includes a root key.
 bool applied_with_key(const Context& context, const std::string& code);
 
 }  // namespace kimberlite::ledger

@@ -12,17 +12,18 @@
 
 namespace kimberlite::ledger {
 
-/// The participant that holds the prefix of a certificate number now; "" if none does.
+/// Returns the participant that now holds the prefix of a certificate number, or "" if there is none.
 std::string prefix_holder(const Context& context, std::string_view number);
 
-/// That the signer's participant may give a certificate this number now. PREFIX_MISMATCH, MALFORMED_NUMBER (it has more
-/// or fewer digits than the register gives the prefix).
+/// Checks that the signer's participant may use this certificate number now. Fails with PREFIX_MISMATCH or
+/// MALFORMED_NUMBER (the wrong number of digits for the prefix).
 Result<void> require_own_number(const Context& context, std::string_view number);
 
-/// The participant whose territory it is now. Where the register says nothing, the code itself.
+/// Returns the participant that now holds the territory. If the registry has no entry, returns the territory's own
+/// code.
 std::string territory_holder(const Context& context, std::string_view territory);
 
-/// To whom the register gives the prefix last, perhaps from a later day on; without a participant if to none.
+/// Returns the current or future holder of the prefix. The result has no participant if there is none.
 v1::DatedHolder last_prefix_holder(const Context& context, std::string_view prefix);
 
 }  // namespace kimberlite::ledger

@@ -8,10 +8,10 @@
 
 namespace kimberlite::ledger {
 
-/// "IN-IN-TRADER-01": the own part of the key of a trader's record.
+/// Returns the id of a trader's record, such as "IN-IN-TRADER-01".
 std::string trader_key(std::string_view participant, std::string_view trader);
 
-/// False only if the network keeps a list of traders and this one has no key in it.
+/// Returns true if the trader has at least one unrevoked key, or if the network has no trader registry.
 bool is_registered_trader(const Context& context, std::string_view participant, std::string_view trader);
 
 }  // namespace kimberlite::ledger

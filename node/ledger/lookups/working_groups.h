@@ -1,4 +1,4 @@
-// Working groups: who leads one. Thread-safe: no state.
+// Checks whether the chair of a working group signed the current event. Thread-safe: no state.
 #pragma once
 
 #include <string_view>
@@ -8,14 +8,14 @@
 
 namespace kimberlite::ledger {
 
-/// The group that looks at how the scheme is kept, and verifies what was recommended.
+/// The Working Group on Monitoring, which oversees compliance and verifies recommendations.
 inline constexpr std::string_view kMonitoringGroup = "WGM";
 
-/// SIGNER_NOT_AUTHORISED unless the root key of the participant that leads the group signs, or the Chair's. NOT_CHAIR
-/// while the group has nobody.
+/// Fails with SIGNER_NOT_AUTHORISED unless the root key of the group's chair or of the scheme's Chair signs. If the
+/// group has not been appointed, only the Chair may sign, and the error is NOT_CHAIR.
 Result<void> require_group_chair(const Context& context, std::string_view group);
 
-/// True if the root key of the participant that leads the group signs.
+/// Returns true if the root key of the participant that chairs the group signs.
 bool signed_by_group_chair(const Context& context, std::string_view group);
 
 }  // namespace kimberlite::ledger

@@ -1,4 +1,4 @@
-// An importer's own ban on the stones of an origin.
+// Event handlers for a participant's own import ban on the stones of one origin.
 #include <string>
 
 #include "kimberlite/v1/measures.pb.h"

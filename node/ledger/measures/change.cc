@@ -1,4 +1,4 @@
-// What a measure gets while it lasts: other zones, other experts, a new term.
+// Event handlers that change an active measure: its zones, its experts or its term.
 #include <string>
 
 #include "kimberlite/v1/measures.pb.h"

@@ -24,13 +24,13 @@ Result<void> check_imposer(const v1::MeasureImpose& event, std::string_view sign
   return {};
 }
 
-/// The participant suspends itself, and nobody else decided it.
+/// Returns true if the participant suspends itself on its own initiative, not through a motion.
 bool is_own(const Context& context, const v1::MeasureImpose& event) {
   return event.kind() == v1::MEASURE_KIND_SELF_SUSPENSION && context.decision == nullptr &&
          signed_by_root_of(context, event.target());
 }
 
-/// May this signer impose this kind at all?
+/// Checks that the signer may impose this kind of measure.
 Result<void> check_organ(const Context& context, const v1::MeasureImpose& event) {
   if (event.kind() == v1::MEASURE_KIND_EMBARGO_ORIGIN) {
     if (!signed_by_security_council(context))
@@ -47,14 +47,16 @@ bool needs_motion(const Context& context, const v1::MeasureImpose& event) {
   return event.kind() != v1::MEASURE_KIND_EMBARGO_ORIGIN && !is_own(context, event);
 }
 
-/// What the participants adopted is theirs or the Chair's: another organ could not lift it.
+/// Checks that a measure adopted by motion names the Plenary or the Chair as its author, because `imposed_by`
+/// determines who can lift it.
 Result<void> check_adopted(const v1::MeasureImpose& event) {
   if (event.imposed_by() == "PLENARY" || event.imposed_by() == "CHAIR") return {};
   return fail(Reason::SIGNER_NOT_AUTHORISED, "imposed_by",
               concat({"a motion's measure is imposed by PLENARY or CHAIR, not by ", event.imposed_by()}));
 }
 
-/// Once, while it lasts, and by who is on the roll: every trade of its stones reads what is in force.
+/// Allows a self-suspension only for a member that has no active one. This keeps the participant's list of measures
+/// short, which every trade of its stones has to read.
 Result<void> check_own(const Context& context, const v1::MeasureImpose& event) {
   if (!is_own(context, event)) return {};
   if (!on_roll(context, event.target()))
@@ -97,7 +99,6 @@ Result<void> apply(Context& context, const v1::MeasureImpose& event) {
     TRY(check_adopted(event));
   }
   store_measure(context, event);
-  // Under number 1 who was removed kept its place on the roll, and its vote.
   const bool leaves = context.has(RulesFeature::kRemovalEndsMembership) && event.kind() == v1::MEASURE_KIND_REMOVAL &&
                       on_roll(context, event.target());
   return leaves ? leave_roll(context, event.target(), v1::ROLL_EXIT_REMOVAL, event.id()) : Result<void>();

@@ -1,4 +1,4 @@
-// A measure that stands, and who may end or renew it. Thread-safe: no state.
+// Checks that the handlers for lifting, amending and renewing a measure share. Thread-safe: no state.
 #pragma once
 
 #include <string>
@@ -9,11 +9,11 @@
 
 namespace kimberlite::ledger {
 
-/// The measure. NO_SUCH_MEASURE if it is not on the ledger or was lifted.
+/// Loads a measure. Fails with NO_SUCH_MEASURE if it does not exist or has been lifted.
 Result<v1::MeasureRecord> standing_measure(const Context& context, const std::string& id);
 
-/// SIGNER_NOT_AUTHORISED unless the organ that imposed the measure signs: the Security Council, the Chair, or the
-/// participant that suspended itself.
+/// Fails with SIGNER_NOT_AUTHORISED unless the authority that imposed the measure signs: the Security Council, the
+/// Chair, or the participant that suspended itself.
 Result<void> require_its_organ(const Context& context, const v1::MeasureRecord& measure);
 
 }  // namespace kimberlite::ledger

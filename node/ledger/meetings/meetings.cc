@@ -21,7 +21,7 @@ Result<void> check_attendance(const Context& context, const v1::MeetingReport& e
   return {};
 }
 
-/// What new minutes leave as it was.
+/// Carries the session's times and sign-ins over to the new minutes, and records their version and cause.
 void keep_sitting(const v1::MeetingRecord& before, const v1::MeetingReport& event, v1::MeetingRecord& record) {
   record.set_begins_ms(before.begins_ms());
   record.set_ends_ms(before.ends_ms());
@@ -35,7 +35,6 @@ void keep_sitting(const v1::MeetingRecord& before, const v1::MeetingReport& even
 Result<void> apply(Context& context, const v1::MeetingReport& event) {
   TRY(require_chair(context));
   const auto before = context.transaction.find<v1::MeetingRecord>(event.id());
-  // Until number 2 minutes stood as they were written first.
   if (before && !context.has(RulesFeature::kReplaceableMinutes))
     return fail(Reason::EXISTS_ALREADY, "id", concat({"the meeting ", event.id(), " is on the ledger"}));
   if (before && before->recorded_ms() != 0 && event.cause().empty())

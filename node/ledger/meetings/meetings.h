@@ -1,5 +1,5 @@
-// Meetings and what they decided, working groups, and recommendations with who carries them out. All of it is on record
-// and changes no certificate. Thread-safe: no state.
+// Event handlers for meeting minutes, working groups and recommendations. None of them changes a certificate.
+// Thread-safe: no state.
 #pragma once
 
 #include "kimberlite/v1/meetings.pb.h"
@@ -8,19 +8,19 @@
 
 namespace kimberlite::ledger {
 
-/// meeting.record: the minutes. From number 3 of the rules on they can be replaced, with a cause. Guards: NOT_CHAIR,
-/// EXISTS_ALREADY or ALREADY_REPORTED (without a cause), BAD_DATES (it ends before it begins, or lies ahead), NOT_FOUND
-/// (a recommendation, or who was there).
+/// Handles `meeting.record`, which stores a meeting's minutes. Replacing earlier minutes requires a cause. Fails with
+/// NOT_CHAIR, ALREADY_REPORTED (no cause; EXISTS_ALREADY under old rules versions), BAD_DATES (the meeting ends before
+/// it begins, or in the future) or NOT_FOUND (unknown attendee or recommendation).
 Result<void> apply(Context& context, const v1::MeetingReport& event);
-/// group.appoint. Guards: NOT_CHAIR, NOT_A_PARTICIPANT (chair or member), NOT_FOUND (an observer). It takes the place
-/// of what the group was before.
+/// Handles `group.appoint`, which creates a working group or replaces its members. Fails with NOT_CHAIR,
+/// NOT_A_PARTICIPANT (the group's chair or a member) or NOT_FOUND (unknown observer).
 Result<void> apply(Context& context, const v1::GroupAppoint& event);
-/// recommendation.make. Guards: NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (no root key), EXISTS_ALREADY, NOT_FOUND (the
-/// owner is neither a participant nor a group).
+/// Handles `recommendation.make`. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (not a root key), EXISTS_ALREADY
+/// or NOT_FOUND (the owner is not a participant, a working group or "ALL").
 Result<void> apply(Context& context, const v1::RecommendationMake& event);
-/// recommendation.progress. Its owner says how far it is. The monitoring group (WGM), or the Chair while there is none,
-/// verifies what is done, or opens it again. Guards: NOT_FOUND, SIGNER_NOT_AUTHORISED, WRONG_STATE (verified or
-/// rejected before, or no step from here).
+/// Handles `recommendation.progress`. The owner reports progress. The monitoring group's chair, the Chair or the
+/// Vice-Chair then verifies or reopens a recommendation that is done. Fails with NOT_FOUND, WRONG_STATE (the state
+/// change is not allowed) or SIGNER_NOT_AUTHORISED.
 Result<void> apply(Context& context, const v1::RecommendationProgress& event);
 
 }  // namespace kimberlite::ledger

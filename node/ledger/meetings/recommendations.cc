@@ -19,7 +19,7 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// The owner of what everybody is to do.
+/// The owner of a recommendation that is addressed to all participants.
 constexpr std::string_view kAll = "ALL";
 
 struct Step {
@@ -44,8 +44,8 @@ std::string name_of(v1::RecommendationState state) {
   return value_name(*v1::RecommendationState_descriptor()->FindValueByNumber(state));
 }
 
-/// Who may speak where number 2 of the rules left nobody: of what all are to do the Chair says how far it is. What the
-/// monitoring group or the Chair owes is verified by another of those who preside.
+/// Checks that the signer has `role` for the recommendation. The Chair acts as the owner of a recommendation to all
+/// participants. The verifier is the monitoring group's chair, the Chair or the Vice-Chair.
 Result<void> check_progress_signer(const Context& context, const v1::RecommendationRecord& record, ProgressRole role) {
   const std::string& party = context.signer.party();
   const bool to_all = record.owner() == kAll;
@@ -54,7 +54,7 @@ Result<void> check_progress_signer(const Context& context, const v1::Recommendat
                         (chair && signed_by_root_of(context, chair->vice_chair()));
   const bool leads = signed_by_root_of(context, record.owner()) || signed_by_group_chair(context, record.owner());
   if (role == ProgressRole::kOwner && (to_all ? signed_by_chair(context) : leads)) return {};
-  // Nobody verifies what it was to do itself, or said was done.
+  // The verifier must be neither the owner nor the party that reported the recommendation as done.
   const bool own = leads || (record.progress_size() > 0 && record.progress().rbegin()->by() == party);
   if (role == ProgressRole::kVerifier && presides && !own) return {};
   return refuse_signer(context.signer, role == ProgressRole::kOwner

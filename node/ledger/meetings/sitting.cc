@@ -15,7 +15,7 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// Time to read a motion in the room, and to object.
+/// The shortest duration of a motion in a meeting, which gives those present time to read it and object.
 constexpr std::int64_t kMotionMinutesMin = 10;
 constexpr std::int64_t kMinuteMs = 60'000;
 

@@ -1,4 +1,4 @@
-// A meeting that decides while it sits, from number 3 of the rules on: who signed in to it, and what a motion takes
+// Meetings that decide motions while they are in session: convening, signing in, and the support that a motion needs
 // there. Thread-safe: no state.
 #pragma once
 
@@ -11,18 +11,20 @@
 
 namespace kimberlite::ledger {
 
-/// How many must support a motion that this meeting decides on until `closes`: more than half of the participants that
-/// have signed in by now. Guards: NOT_FOUND, WRONG_STATE (it does not sit, or less than half of the roll is there),
-/// SIGNER_NOT_AUTHORISED (the signer has not signed in), PERIOD_TOO_SHORT, BAD_DATES (the meeting is over by then).
+/// Returns the number of supporters that a motion in meeting `id` needs: more than half of the participants that have
+/// signed in so far. `closes` is the motion's deadline. Fails with NOT_FOUND, WRONG_STATE (not in session, or at most
+/// half of the members are present), SIGNER_NOT_AUTHORISED (the signer has not signed in), PERIOD_TOO_SHORT or
+/// BAD_DATES (the meeting ends before `closes`).
 Result<int> supports_in_meeting(const Context& context, const std::string& id, TimeMs closes);
 
-/// SIGNER_NOT_AUTHORISED unless the signer's party has signed in to the meeting.
+/// Fails with SIGNER_NOT_AUTHORISED unless the signer's party has signed in to the meeting.
 Result<void> require_presence(const Context& context, const std::string& id);
 
-/// meeting.convene. Guards: NOT_CHAIR, EXISTS_ALREADY, BAD_DATES (it ends before it begins, or is over).
+/// Handles `meeting.convene`. Fails with NOT_CHAIR, EXISTS_ALREADY or BAD_DATES (the meeting ends before it begins, or
+/// is already over).
 Result<void> apply(Context& context, const v1::MeetingConvene& event);
-/// meeting.sign_in, by who speaks for a participant, or an observer. Guards: NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED,
-/// NOT_FOUND, WRONG_STATE (it does not sit), EXISTS_ALREADY.
+/// Handles `meeting.sign_in` from a participant's root key or delegate, or from an observer. Fails with
+/// NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED, NOT_FOUND, WRONG_STATE (not in session) or EXISTS_ALREADY.
 Result<void> apply(Context& context, const v1::MeetingSignIn& event);
 
 }  // namespace kimberlite::ledger

@@ -21,12 +21,12 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// Motions on a measure that stands.
+/// The prefixes of the subjects that name an existing measure instead of a participant.
 constexpr std::array<std::string_view, 3> kOnMeasures{"lift:", "amend:", "renew:"};
 
 using Codes = google::protobuf::RepeatedPtrField<std::string>;
 
-/// The motion, if the signer may still speak to it.
+/// Loads a motion that is still open, and checks that the signer may support it or object to it.
 Result<v1::MotionRecord> open_motion(const Context& context, const std::string& id) {
   TRY(require_speaker(context));
   std::optional<v1::MotionRecord> motion = context.transaction.find<v1::MotionRecord>(id);
@@ -53,7 +53,7 @@ void add_code(Codes& codes, const std::string& code) {
   std::ranges::sort(codes);
 }
 
-/// The participant on which the motion decides; empty if it is on none.
+/// Returns the participant that a motion with this subject is about, or "" if there is none.
 std::string party_concerned(const Context& context, const std::string& subject) {
   const std::size_t colon = subject.find(':');
   if (colon == std::string::npos) return "";
@@ -68,7 +68,8 @@ int supports_needed(const Context& context) {
   return parameters.has_written_quorum() ? parameters.written_quorum() : participants_on_roll(context) / 2 + 1;
 }
 
-/// From number 3 of the rules on they are counted when the motion is opened.
+/// Returns the number of supporters that the motion needs. Motions that were opened under old rules versions do not
+/// store it.
 int supports_for(const Context& context, const v1::MotionRecord& motion) {
   return motion.has_supports_needed() ? motion.supports_needed() : supports_needed(context);
 }
@@ -78,15 +79,15 @@ v1::MotionState result_of(const Context& context, const v1::MotionRecord& motion
   return motion.supporters_size() >= supports_for(context, motion) ? v1::MOTION_STATE_ADOPTED : v1::MOTION_STATE_LAPSED;
 }
 
-/// No participant may hold up that its key, which somebody else has, is replaced. Nor does a Chair decide on its
-/// successor.
+/// Returns true if the motion replaces the signer's key or chooses its successor as Chair. The signer may not object to
+/// either; otherwise the thief of a key could block its replacement.
 bool is_judge_in_own_case(const Context& context, const v1::MotionRecord& motion) {
   const std::string& party = context.signer.party();
   return motion.subject() == concat({"key:", party}) ||
          (motion.subject().starts_with("chair:") && party == presiding(context));
 }
 
-/// How long a motion is open, and who decides on it.
+/// Checks the motion's deadline, and stores the deciding meeting (if any) and the number of supporters needed.
 Result<void> set_terms(const Context& context, const v1::MotionOpen& event, v1::MotionRecord& motion) {
   if (!event.meeting().empty()) {
     TRY_ASSIGN(const int supports, supports_in_meeting(context, event.meeting(), TimeMs{event.closes_ms()}));
@@ -104,14 +105,14 @@ Result<void> set_terms(const Context& context, const v1::MotionOpen& event, v1::
   return {};
 }
 
-/// What the motion decides on: as its event says, or in words.
+/// Sets the motion's subject, either from the event that it contains or from its free text.
 Result<void> set_subject(Context& context, const v1::MotionOpen& event, v1::MotionRecord& motion) {
   motion.set_subject(event.subject());
   if (event.event().empty()) {
     if (event.subject().empty()) return fail(Reason::MISSING_FIELD, "subject", "not set");
     if (!context.has(RulesFeature::kMotionCarriesEvent)) return {};
     motion.set_in_words(true);
-    // "expel:VE" looks like a decision, and would allow nothing.
+    // Reject free text such as "expel:VE", which looks like a binding decision but would authorize nothing.
     if (event.subject().find(':') == std::string::npos || event.subject().find(' ') != std::string::npos) return {};
     return fail(Reason::FIELD_OUT_OF_RANGE, "subject",
                 concat({event.subject(),

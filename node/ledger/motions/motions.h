@@ -1,5 +1,6 @@
-// Motions: how governments decide. A motion is adopted when its time is over, no objection stands and enough
-// participants support it. The Chair announces the result, and every node checks it. Thread-safe: no state.
+// Event handlers for motions, by which the participants take decisions. A motion is adopted if, at its deadline, it has
+// enough supporters and no objection. A participant announces the result, and every node verifies it. Thread-safe: no
+// state.
 #pragma once
 
 #include <string_view>
@@ -10,27 +11,32 @@
 
 namespace kimberlite::ledger {
 
-/// Guard of an event that takes a motion, whose schema says on what. NO_ADOPTED_MOTION unless such a motion was adopted
-/// and never used before; it is used up. Passes if the decision itself is behind the event (proposals.h).
+/// Checks that the event names an adopted, unused motion on the subject that its schema requires, and marks that motion
+/// as used. Fails with NO_ADOPTED_MOTION otherwise. Does nothing if the motion contains the event, because the
+/// dispatcher has then checked it.
 Result<void> use_adopted_motion(Context& context, const google::protobuf::Message& event);
-/// Uses up the motion for the event that is being applied. NO_ADOPTED_MOTION unless it was adopted and never used.
+/// Marks the motion as used by the current event. Fails with NO_ADOPTED_MOTION if it was not adopted or is already
+/// used.
 Result<void> use_up(Context& context, v1::MotionRecord& motion);
 
-/// motion.open. Guards of all who speak: NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (neither root key nor delegate). Then
-/// DUPLICATE_MOTION; PERIOD_TOO_SHORT, or those of the meeting that decides (meetings.h); UNKNOWN_MOTION (`follows`);
-/// and those of its event (proposals.h).
+/// Handles `motion.open`. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (neither a root key nor a delegate),
+/// DUPLICATE_MOTION, PERIOD_TOO_SHORT or an error of supports_in_meeting(), UNKNOWN_MOTION (in `follows`), or an error
+/// of put_proposal().
 Result<void> apply(Context& context, const v1::MotionOpen& event);
-/// motion.object. A participant may object again to change its cause. Guards: those of all who speak, UNKNOWN_MOTION,
-/// MOTION_CLOSED, SIGNER_NOT_AUTHORISED (not at the meeting that decides). Then SIGNER_NOT_AUTHORISED if the motion
-/// decides on the signer and the network does not let a participant object to that, or on its keys or its office.
+/// Handles `motion.object`. A participant may object again to change its cause. Fails with NOT_A_PARTICIPANT,
+/// SIGNER_NOT_AUTHORISED, UNKNOWN_MOTION or MOTION_CLOSED. It also fails with SIGNER_NOT_AUTHORISED if:
+/// - a meeting decides the motion and the signer has not signed in,
+/// - the motion is about the signer and the network's `self_objection` is false, or
+/// - the motion replaces the signer's key or chooses its successor as Chair.
 Result<void> apply(Context& context, const v1::MotionObject& event);
-/// motion.withdraw_objection. Guards: those of motion.object but the last, NO_OBJECTION.
+/// Handles `motion.withdraw_objection`. Fails like `motion.support`, or with NO_OBJECTION.
 Result<void> apply(Context& context, const v1::MotionWithdrawObjection& event);
-/// motion.support. Guards: those of motion.object but the last.
+/// Handles `motion.support`. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (also if the signer has not signed in
+/// to the deciding meeting), UNKNOWN_MOTION or MOTION_CLOSED.
 Result<void> apply(Context& context, const v1::MotionSupport& event);
-/// motion.close, by the Chair or the Vice-Chair, from number 3 of the rules on by whoever speaks for a participant. The
-/// one that opened the motion may close it as withdrawn. Guards: NOT_CHAIR, UNKNOWN_MOTION, MOTION_CLOSED. Then
-/// MOTION_STILL_OPEN and WRONG_RESULT, unless it is withdrawn.
+/// Handles `motion.close`, by which any participant announces the result. The participant that opened the motion may
+/// instead close it as withdrawn. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED, UNKNOWN_MOTION or MOTION_CLOSED
+/// and, except for a withdrawal, with MOTION_STILL_OPEN or WRONG_RESULT.
 Result<void> apply(Context& context, const v1::MotionClose& event);
 
 /// Checks that the signer may close a motion. `withdraws` is true if the participant that opened it withdraws it.

@@ -17,7 +17,8 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// What time or another decision can clear away before the event is sent.
+/// Errors of the dry run that do not block a motion, because time or another decision can remove their cause before the
+/// event is submitted.
 constexpr std::array kPassing{Reason::CANDIDATE_EMBARGOED, Reason::NOT_ELIGIBLE, Reason::TOO_MANY_CHANGES,
                               Reason::TOO_FEW_VALIDATORS, Reason::TOO_MANY_VALIDATORS};
 
@@ -39,7 +40,8 @@ Result<void> check_content(const Context& context, const v1::MotionOpen& motion,
   return {};
 }
 
-/// Nothing of it stays but what it cost.
+/// Applies the event at the time `closes` to a copy of the transaction. Discards the writes, but counts the work
+/// towards the envelope's limit.
 Result<void> try_out(Context& context, const EventContent& event, TimeMs closes) {
   Transaction transaction = context.transaction;
   Context then{transaction,        context.network, context.signer, context.envelope_id, context.chain_id, closes,

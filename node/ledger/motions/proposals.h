@@ -1,5 +1,6 @@
-// The event that a motion holds. From number 3 of the rules on it stands there word for word, so that all read what
-// they support. It is tried when the motion is opened, and allowed once the motion is adopted. Thread-safe: no state.
+// Proposals: the events that motions contain. A motion holds its event byte for byte, so that participants see exactly
+// what they support. The event is dry-run when the motion opens, and may be submitted once the motion is adopted.
+// Thread-safe: no state.
 #pragma once
 
 #include <optional>
@@ -12,13 +13,14 @@
 
 namespace kimberlite::ledger {
 
-/// Puts the event of a motion on the ledger, and returns what it decides on. It is tried as if it were adopted, at the
-/// hour when the motion closes. Guards: NOT_YET_IN_FORCE, FIELD_OUT_OF_RANGE (it takes no motion, or names another),
-/// and the event's own, but for what time or another decision can clear away.
+/// Stores the motion's event and returns the subject that it decides. First dry-runs the event as if the motion were
+/// adopted at its deadline. Fails with NOT_YET_IN_FORCE, FIELD_OUT_OF_RANGE (the event needs no motion, or names
+/// another one), or the event's own error unless that error is temporary.
 Result<std::string> put_proposal(Context& context, const v1::MotionOpen& motion);
 
-/// The decision behind an event, if it names a motion that holds one. Whoever speaks for a participant may send it, and
-/// the motion is used up. Guards: those of all who speak, NO_ADOPTED_MOTION.
+/// Returns the authorization for an event that names a motion with a proposal, and marks the motion as used. Returns
+/// nullopt for all other events. Any participant's root key or delegate may submit such an event. Fails with
+/// NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED or NO_ADOPTED_MOTION.
 Result<std::optional<Decision>> decision_behind(Context& context, const EventContent& event);
 
 }  // namespace kimberlite::ledger

@@ -21,7 +21,7 @@ namespace {
 
 using Classes = google::protobuf::RepeatedPtrField<v1::ClassCount>;
 
-/// The group of diamond experts.
+/// The code of the Working Group of Diamond Experts.
 constexpr std::string_view kExperts = "WGDE";
 
 bool signed_by_expert(const Context& context) {

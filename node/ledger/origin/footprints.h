@@ -1,5 +1,5 @@
-// Footprints of producing areas, and parcels that experts compare with them. Nothing here changes a certificate.
-// Thread-safe: no state.
+// Event handlers for footprints: the stone size distributions of mining areas, with which experts compare parcels to
+// check their origin. None of them changes a certificate. Thread-safe: no state.
 #pragma once
 
 #include "kimberlite/v1/origin.pb.h"
@@ -8,18 +8,19 @@
 
 namespace kimberlite::ledger {
 
-/// footprint.publish, by the participant that has the territory, or a diamond expert: who leads the group WGDE or is in
-/// it. Guards: EXISTS_ALREADY, SIGNER_NOT_AUTHORISED, BAD_AMOUNT (no stones, or a class twice), BAD_DATES.
+/// Handles `footprint.publish` from the participant that holds the territory, or from a member of the Working Group of
+/// Diamond Experts. Fails with EXISTS_ALREADY, SIGNER_NOT_AUTHORISED, BAD_AMOUNT (no size classes, or a repeated one)
+/// or BAD_DATES.
 Result<void> apply(Context& context, const v1::FootprintPublish& event);
-/// footprint.approve, by a diamond expert of another party than published it. Guards: SIGNER_NOT_AUTHORISED, NOT_FOUND,
-/// NOT_ELIGIBLE, EXISTS_ALREADY.
+/// Handles `footprint.approve` from a diamond expert of a party other than the publisher. Fails with
+/// SIGNER_NOT_AUTHORISED, NOT_FOUND, NOT_ELIGIBLE or EXISTS_ALREADY.
 Result<void> apply(Context& context, const v1::FootprintApprove& event);
-/// footprint.compare, by a diamond expert. Spreads of other sieves or after another treatment say nothing, and are
-/// refused. Guards: SIGNER_NOT_AUTHORISED, UNKNOWN_CERTIFICATE, NOT_FOUND, WRONG_STATE (nobody approved the footprint),
-/// FIELD_OUT_OF_RANGE (sieves or treatment), BAD_AMOUNT, EXISTS_ALREADY.
+/// Handles `footprint.compare`, by which a diamond expert compares a parcel with a footprint. Fails with
+/// SIGNER_NOT_AUTHORISED, UNKNOWN_CERTIFICATE, NOT_FOUND, WRONG_STATE (the footprint is not approved),
+/// FIELD_OUT_OF_RANGE (different sieves or treatment, so the samples are not comparable), BAD_AMOUNT or EXISTS_ALREADY.
 Result<void> apply(Context& context, const v1::FootprintCompare& event);
-/// footprint.confirm, by an expert of another party. Guards: SIGNER_NOT_AUTHORISED, NOT_FOUND, NOT_ELIGIBLE (the first
-/// expert's party), EXISTS_ALREADY.
+/// Handles `footprint.confirm`, by which a second expert confirms a comparison. Fails with SIGNER_NOT_AUTHORISED,
+/// NOT_FOUND, NOT_ELIGIBLE (the same party as the first expert) or EXISTS_ALREADY.
 Result<void> apply(Context& context, const v1::FootprintConfirm& event);
 
 }  // namespace kimberlite::ledger

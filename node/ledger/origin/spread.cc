@@ -20,7 +20,7 @@ std::uint64_t count_of(const Spread& spread, const std::string& name) {
   return found == spread.end() ? 0 : found->second;
 }
 
-/// The smallest number up to 100 whose square is not below.
+/// Returns the square root, rounded up and capped at 100.
 std::uint32_t root_up_to_100(Wide square) {
   std::uint32_t root = 0;
   while (root < 100 && Wide{root} * root < square) ++root;
@@ -41,8 +41,9 @@ Distance distance(const Spread& one, const Spread& other) {
     const Wide right = count_of(other, name) * ones;
     apart += std::max(left, right) - std::min(left, right);
   }
-  // Half the sum of all differences. Chance makes of it, on average, at most sqrt(k (1/n + 1/m) / 2 pi) with k classes,
-  // because no k shares have a larger sum of roots than equal ones. 355/113 stands for pi.
+  // The distance is half the sum of the absolute differences between the shares. For k classes and samples of n and m
+  // stones, sampling noise gives a mean distance of at most sqrt(k * (1/n + 1/m) / (2 * pi)), which is reached when all
+  // shares are equal. 355/113 approximates pi.
   constexpr Wide kSquaredPercent = 10'000;
   const Wide chance = kSquaredPercent * all.size() * (ones + others) * 113 / (2 * 355 * ones * others);
   return {static_cast<std::uint32_t>(apart * 100 / (2 * ones * others)), root_up_to_100(chance)};

@@ -1,4 +1,5 @@
-// How far two samples of stones are apart, in whole numbers, so that every node comes to the same. Thread-safe: pure.
+// Computes the distance between the size distributions of two samples of stones. It uses only integers, so that every
+// node gets the same result. Thread-safe: pure.
 #pragma once
 
 #include <cstdint>
@@ -7,16 +8,17 @@
 
 namespace kimberlite::ledger {
 
-/// Stones by class. At most 2^32 - 1 in a class, and 60 classes.
+/// The number of stones in each size class. There are at most 60 classes, each with at most 2^32 - 1 stones.
 using Spread = std::map<std::string, std::uint64_t>;
 
 struct Distance {
-  std::uint32_t percent{};  ///< stones of 100 that would have to change their class: 0 if alike, 100 if nothing is
+  std::uint32_t percent{};  ///< The total variation distance: 0 for identical distributions, 100 for disjoint ones.
   std::uint32_t
-      chance_percent{};  ///< the most that chance alone makes of it on average, between samples of these sizes
+      /// An upper bound on the mean distance that sampling noise alone causes at these sample sizes.
+      chance_percent{};
 };
 
-/// REQUIRES: both have stones.
+/// Returns the distance between two size distributions. REQUIRES: both contain stones.
 Distance distance(const Spread& one, const Spread& other);
 
 }  // namespace kimberlite::ledger

@@ -17,10 +17,10 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// Papers of one participant, over all time.
+/// The most specimens that one participant can ever publish.
 constexpr int kSpecimensMax = 100;
 
-/// Each paper follows the last one, and others see it before they meet it.
+/// Checks that a new specimen differs from the previous one, starts after it, and is not backdated.
 Result<void> check_follows(const Context& context, const v1::Specimen& last, const v1::SpecimenPublish& event) {
   const std::int32_t today = day_of(context.now);
   if (event.digest() == last.digest())
@@ -34,7 +34,7 @@ Result<void> check_follows(const Context& context, const v1::Specimen& last, con
   return {};
 }
 
-/// Of a message that may leave them out.
+/// Returns the message's `digits`, or the default if the field is not set.
 std::size_t digits_of(const auto& message) {
   return message.digits() == 0 ? kNumberDigits : message.digits();
 }
@@ -79,7 +79,7 @@ Result<void> apply(Context& context, const v1::PrefixRegister& event) {
     return refuse_signer(context.signer, concat({"the root key of ", event.participant(), ", or the Chair,"}));
   TRY(check_free(context, event));
   auto record = context.transaction.find<v1::PrefixRequestRecord>(event.prefix());
-  // A request for another, or one that was carried out before the prefix became free again, is history.
+  // Start a new request unless a matching one is still pending.
   if (!record || record->participant() != event.participant() || record->digits() != event.digits() ||
       record->done_ms() != 0)
     record = v1::PrefixRequestRecord();

@@ -1,5 +1,5 @@
-// How the paper of certificates looks, and with which letters their numbers begin, so that importers know a true one.
-// Thread-safe: no state.
+// Event handlers for specimens of printed certificates and for number prefixes. Both help importers to recognize a
+// genuine certificate. Thread-safe: no state.
 #pragma once
 
 #include "kimberlite/v1/papers.pb.h"
@@ -8,13 +8,14 @@
 
 namespace kimberlite::ledger {
 
-/// specimen.publish, by a participant for its own paper. The first may be in use already; each later one is shown
-/// before its first day. Guards: NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (no root key), EXISTS_ALREADY, BAD_DATES,
-/// RECORD_FULL.
+/// Handles `specimen.publish`, by which a participant publishes the design of its certificates. The first specimen may
+/// already be in use; later ones cannot be backdated. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (not a root
+/// key), RECORD_FULL, EXISTS_ALREADY or BAD_DATES.
 Result<void> apply(Context& context, const v1::SpecimenPublish& event);
-/// prefix.register, from the participant and the Chair, in whose own case the Vice-Chair signs. Numbers with its
-/// earlier prefixes stay the participant's. Guards: NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (neither), PREFIX_TAKEN,
-/// EXISTS_ALREADY (it has the prefix, or the signer agreed before).
+/// Handles `prefix.register`. The prefix is assigned once both the participant and the Chair have sent this event; the
+/// Vice-Chair signs for the Chair's own prefix. The participant keeps its earlier prefixes. Fails with
+/// NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED, FIELD_OUT_OF_RANGE (`digits`), PREFIX_TAKEN or EXISTS_ALREADY (the
+/// participant has the prefix, or the signer has already agreed).
 Result<void> apply(Context& context, const v1::PrefixRegister& event);
 
 }  // namespace kimberlite::ledger

@@ -43,7 +43,8 @@ Result<void> apply(Context& context, const v1::RuleChange& event) {
                         format_time(earliest), " on"}));
   TRY(use_adopted_motion(context, event));
 
-  // As written last, perhaps by this envelope, and without what is in force beside it.
+  // Reload the stored record: this envelope may have changed it, and `context.network` has the due changes merged into
+  // its parameters.
   v1::NetworkRecord network = load_network(context.transaction);
   v1::ParameterChange& change = *network.add_parameter_changes();
   change.set_parameter(event.parameter());

@@ -1,5 +1,5 @@
-// Changes of the network's parameters after genesis: each is decided by a motion, announced long before, and takes
-// effect by the rules' clock. Thread-safe: no state.
+// Changes to the network's parameters after genesis. Each change needs a motion and a notice period, and takes effect
+// by the ledger's clock. Thread-safe: no state.
 #pragma once
 
 #include "kimberlite/v1/rules.pb.h"
@@ -9,11 +9,12 @@
 
 namespace kimberlite::ledger {
 
-/// rule.change. Guards: NOT_CHAIR, FIELD_OUT_OF_RANGE (no such parameter or value), PERIOD_TOO_SHORT (less than
-/// parameters.rule_notice_days ahead), NO_ADOPTED_MOTION (on rule:PARAMETER=VALUE).
+/// Handles `rule.change`, which schedules a parameter change. Fails with NOT_CHAIR, FIELD_OUT_OF_RANGE (unknown
+/// parameter or invalid value), PERIOD_TOO_SHORT (less than `rule_notice_days` of notice) or NO_ADOPTED_MOTION (on
+/// rule:PARAMETER=VALUE).
 Result<void> apply(Context& context, const v1::RuleChange& event);
 
-/// Puts the changes that have begun into the record's parameters.
+/// Applies all changes that have taken effect by `now` to the parameters in `network`.
 void bring_in_changes(v1::NetworkRecord& network, TimeMs now);
 
 }  // namespace kimberlite::ledger

@@ -56,7 +56,7 @@ Result<void> check_content(const Context& context, const v1::PlanPropose& event)
   return {};
 }
 
-/// The monitors' own keys: a participant's root key, or an observer's.
+/// Returns true if one of the plan's monitors signs with its root key or observer key.
 bool signed_by_monitor(const Context& context, const v1::PlanRecord& plan) {
   const std::string& party = context.signer.party();
   return speaks_for_its_party(context) && std::ranges::find(plan.monitors(), party) != plan.monitors().end();
@@ -66,7 +66,8 @@ void store(Context& context, const v1::PlanRecord& plan) {
   context.transaction.store(key_of<v1::PlanRecord>(plan.id()), plan);
 }
 
-/// Who says that a step went from there to here: the participant that it is done, a monitor anything else.
+/// Checks a step's state change and its signer. The participant marks an open step as done; a monitor then verifies or
+/// reopens it.
 Result<void> check_step(const Context& context, const v1::PlanRecord& plan, v1::StepState from, v1::StepState to) {
   if (from == v1::STEP_STATE_OPEN && to == v1::STEP_STATE_DONE)
     return signed_by_root_of(context, plan.participant())

@@ -9,17 +9,18 @@
 namespace kimberlite::ledger {
 namespace {
 
-constexpr std::size_t kPeriodBytes = 6;  // 2007Q1
+constexpr std::size_t kPeriodBytes = 6;  // The length of "2007Q1".
 constexpr int kMonthsAYear = 12;
 
 bool is_digit(char c) {
   return c >= '0' && c <= '9';
 }
 
-/// The first instant of a month, UTC. Month 13 is the next January.
+/// Returns the first instant of a month, in UTC. Month 13 is January of the next year.
 TimeMs first_of_month(std::int32_t year, int month) {
   const int months = month - 1;
-  const std::string year_text = std::to_string(10'000 + year + months / kMonthsAYear).substr(1);  // four digits
+  // Pads the year to four digits.
+  const std::string year_text = std::to_string(10'000 + year + months / kMonthsAYear).substr(1);
   const std::string month_text = std::to_string(101 + months % kMonthsAYear).substr(1);
   const auto first = parse_time(year_text + "-" + month_text + "-01T00:00:00Z");
   KIMBERLITE_ASSERT(first.has_value(), "every month has a first day");

@@ -1,4 +1,4 @@
-// The periods of the reports: quarters for trade, half-years for production. Thread-safe: pure.
+// Reporting periods: quarters for trade and half-years for production. Thread-safe: pure.
 #pragma once
 
 #include <optional>
@@ -10,9 +10,9 @@ namespace kimberlite::ledger {
 
 enum class PeriodKind : char { kQuarter = 'Q', kHalfYear = 'H' };
 
-/// The kind of "2007Q1" and "2007H1"; nullopt for what is no period.
+/// Returns the kind of a period such as "2007Q1" or "2007H1", or nullopt if the text is not a period.
 std::optional<PeriodKind> kind_of_period(std::string_view period);
-/// The first instant after a period, UTC. REQUIRES: kind_of_period knows it.
+/// Returns the first instant after the period, in UTC. REQUIRES: kind_of_period() accepts the period.
 TimeMs end_of_period(std::string_view period);
 
 }  // namespace kimberlite::ledger

@@ -1,4 +1,5 @@
-// Questions about statistics, between participants and working groups, with their answers.
+// Event handlers for questions about reported statistics, which a participant puts to another participant or to a
+// working group.
 #include <string>
 
 #include "kimberlite/v1/meetings.pb.h"
@@ -15,7 +16,7 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// The participant itself, or who leads the working group.
+/// Returns true if the addressee's root key signs or, if the addressee is a working group, that of its chair.
 bool speaks_for(const Context& context, const std::string& asked) {
   return signed_by_root_of(context, asked) || signed_by_group_chair(context, asked);
 }

@@ -20,9 +20,10 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// A hundred billion carats or dollars: the world reports less than a hundredth of it in a year.
+/// The largest reported amount, in hundredths: a hundred billion carats or dollars, which is far above the world's
+/// annual production.
 constexpr std::int64_t kReportedMax = 10'000'000'000'000;
-/// The scheme began with it.
+/// The year in which the Kimberley Process Certification Scheme started.
 constexpr std::int32_t kFirstYear = 2003;
 constexpr std::size_t kYearDigits = 4;
 
@@ -44,7 +45,7 @@ void store_statistics(Context& context, const v1::StatisticsRecord& record) {
   context.transaction.store(key_of<v1::StatisticsRecord>(own_key(record.participant(), record.period())), record);
 }
 
-/// From number 3 of the rules on a period lies in the time of the scheme; 9999H2 seemed to be over.
+/// Fails with BAD_DATES unless `year` is between the start of the scheme and the current year.
 Result<void> check_year(const Context& context, std::string_view field, std::int32_t year) {
   if (!context.has(RulesFeature::kReportYearRange) || (year >= kFirstYear && year <= year_of(context.now))) return {};
   return fail(Reason::BAD_DATES, std::string(field),
@@ -68,7 +69,7 @@ Result<void> check_period(const std::string& period, std::optional<PeriodKind> w
   return fail(Reason::BAD_DATES, "period", concat({"the period is written ", form}));
 }
 
-/// ALREADY_REPORTED unless a second version says why.
+/// Fails with ALREADY_REPORTED if a report exists (`version` > 0) and the new one gives no cause.
 Result<void> check_version(std::uint32_t version, const std::string& cause, std::string_view field,
                            std::int64_t at_ms) {
   if (version == 0 || !cause.empty()) return {};
@@ -76,7 +77,8 @@ Result<void> check_version(std::uint32_t version, const std::string& cause, std:
               concat({"reported on ", format_date(day_of(TimeMs{at_ms})), "; a new report names the cause"}));
 }
 
-/// The record to fill with the figures of a new report, whose period was checked.
+/// Returns the next version of the period's record, for the caller to fill with figures. REQUIRES: the period has been
+/// checked.
 template <typename Event>
 Result<v1::StatisticsRecord> next_version(const Context& context, const Event& event) {
   v1::StatisticsRecord record = load_statistics(context, context.signer.party(), event.period());
@@ -101,7 +103,8 @@ bool is_reported(const Context& context, std::string_view period) {
   return record && record->version() != 0;
 }
 
-/// Of the years before the ledger there are often no half-years any more. Nothing counts twice.
+/// Checks a production report for a whole year. That is allowed only for years before the participant joined the
+/// ledger, for which half-year figures often do not exist, and only if neither half has been reported.
 Result<void> check_past_year(const Context& context, const std::string& year) {
   TRY(require_participant(context));
   TRY(check_year(context, "period", std::stoi(year)));
@@ -127,7 +130,7 @@ Result<void> check_amounts(const Context& context, std::string_view field, std::
                            std::int64_t value_cents) {
   if (weight_centicarats < 0 || value_cents < 0)
     return fail(Reason::BAD_AMOUNT, std::string(field), "carats and dollars are 0 or more");
-  // Until number 2 one report could make every sum overflow.
+  // The upper limit keeps a single report from overflowing the sums over all reports.
   if (!context.has(RulesFeature::kReportAmountLimit) || std::max(weight_centicarats, value_cents) <= kReportedMax)
     return {};
   return fail(Reason::BAD_AMOUNT, std::string(field),

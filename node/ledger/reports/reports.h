@@ -1,6 +1,5 @@
-// Statistics and annual reports, each signed by its participant. A report is replaced by a new one that says why.
-// Figures are never refused for what they say: whether they agree with the ledger is a question to ask. Thread-safe: no
-// state.
+// Event handlers for statistics and annual reports. A participant can replace its report by giving a cause. Reported
+// figures are not compared with the ledger's certificates here; the anomaly queries do that. Thread-safe: no state.
 #pragma once
 
 #include "kimberlite/v1/reports.pb.h"
@@ -9,26 +8,28 @@
 
 namespace kimberlite::ledger {
 
-/// stats.trade, stats.production, report.annual. Guards: NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (not a root key),
-/// BAD_DATES (no such period), BAD_AMOUNT (negative), PERIOD_NOT_ENDED, ALREADY_REPORTED (without a cause).
+/// Handles `stats.trade`, `stats.production` and `report.annual`. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED
+/// (not a root key), BAD_DATES (invalid period), PERIOD_NOT_ENDED, ALREADY_REPORTED (a second report without a cause)
+/// or BAD_AMOUNT (negative or too large).
 Result<void> apply(Context& context, const v1::StatsTrade& event);
 Result<void> apply(Context& context, const v1::StatsProduction& event);
 Result<void> apply(Context& context, const v1::ReportAnnual& event);
-/// stats.unable. Guards: as above, without BAD_AMOUNT and PERIOD_NOT_ENDED; a cause does not help against
-/// ALREADY_REPORTED.
+/// Handles `stats.unable`, by which a participant explains why it cannot report a period. Fails with NOT_A_PARTICIPANT,
+/// SIGNER_NOT_AUTHORISED, BAD_DATES or ALREADY_REPORTED.
 Result<void> apply(Context& context, const v1::StatsUnable& event);
-/// report.comment, by a participant or an observer; a second one replaces the first. Guards: NOT_A_PARTICIPANT,
-/// SIGNER_NOT_AUTHORISED, NOT_FOUND.
+/// Handles `report.comment` from a participant or an observer. A party's new comment replaces its earlier one. Fails
+/// with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED or NOT_FOUND.
 Result<void> apply(Context& context, const v1::ReportComment& event);
-/// notice.nonreporting. Guards: NOT_CHAIR, NOT_A_PARTICIPANT (the target), then of each period BAD_DATES,
-/// PERIOD_NOT_ENDED, ALREADY_REPORTED.
+/// Handles `notice.nonreporting`, by which the Chair names a participant's missing reports. Fails with NOT_CHAIR,
+/// NOT_A_PARTICIPANT (the target) and, for each period, BAD_DATES, PERIOD_NOT_ENDED or ALREADY_REPORTED.
 Result<void> apply(Context& context, const v1::NoticeNonreporting& event);
 
-/// stats.query, by a participant, to another or to a working group. Guards: NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED
-/// (no root key), EXISTS_ALREADY, NOT_FOUND (who is asked), NOT_ELIGIBLE (itself), BAD_DATES (no such period).
+/// Handles `stats.query`, a participant's question to another participant or to a working group. Fails with
+/// NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (not a root key), EXISTS_ALREADY, NOT_FOUND (unknown addressee),
+/// NOT_ELIGIBLE (addressed to the signer) or BAD_DATES (invalid period).
 Result<void> apply(Context& context, const v1::StatsQuery& event);
-/// stats.answer, by who is asked; for a working group by who leads it. Guards: NOT_FOUND, SIGNER_NOT_AUTHORISED,
-/// EXISTS_ALREADY (answered).
+/// Handles `stats.answer` from the addressee of a question. A working group's chair signs for the group. Fails with
+/// NOT_FOUND, SIGNER_NOT_AUTHORISED or EXISTS_ALREADY (already answered).
 Result<void> apply(Context& context, const v1::StatsAnswer& event);
 
 }  // namespace kimberlite::ledger

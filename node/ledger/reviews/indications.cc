@@ -26,7 +26,8 @@ Result<void> refuse_weighed(const v1::IndicationRecord& record) {
   return fail(Reason::WRONG_STATE, "id", concat({"the indication ", record.id(), " was weighed: ", record.cause()}));
 }
 
-/// What is credible leads to a mission, and stays until its cause is solved.
+/// Fails with WRONG_STATE if the indication has already been assessed. The exception is a credible indication, which
+/// can still be settled.
 Result<void> check_open(const v1::IndicationRecord& record, v1::IndicationState next) {
   if (record.state() == v1::INDICATION_STATE_RAISED || record.state() == v1::INDICATION_STATE_ASKED) return {};
   if (record.state() == v1::INDICATION_STATE_CREDIBLE && next == v1::INDICATION_STATE_SETTLED) return {};

@@ -32,7 +32,7 @@ Result<void> check_destination(const Context& context, const v1::ReviewCall& eve
   return fail(Reason::NOT_A_PARTICIPANT, "participant", concat({event.participant(), " is not on the roll"}));
 }
 
-/// Who looks away from a mission gives a reason to look.
+/// Raises an indication of non-compliance about a participant that declines a review mission.
 void indicate_refusal(Context& context, const v1::ReviewRecord& review) {
   const std::string key = key_of<v1::IndicationRecord>(review.id());
   if (review.kind() != v1::REVIEW_KIND_MISSION || context.transaction.contains(key)) return;
@@ -47,7 +47,8 @@ void indicate_refusal(Context& context, const v1::ReviewRecord& review) {
   context.transaction.store(key, record);
 }
 
-/// Who is reviewed has a say in who comes, until they do. The Chair then names another team.
+/// Removes the review team at the request of the reviewed participant, so that the Chair names another. Fails with
+/// TOO_LATE once the review has begun.
 Result<void> decline_team(Context& context, v1::ReviewRecord& record, const std::string& cause) {
   if (day_of(context.now) >= record.from_day())
     return fail(Reason::TOO_LATE, "consents", concat({"the review began on ", format_date(record.from_day())}));
@@ -69,7 +70,6 @@ Result<void> apply(Context& context, const v1::ReviewInvite& event) {
   if (const auto before = context.transaction.find<v1::ReviewRecord>(event.id())) {
     if (before->participant() != context.signer.party() || before->kind() != v1::REVIEW_KIND_VISIT)
       return fail(Reason::EXISTS_ALREADY, "id", concat({"the review ", event.id(), " is on the ledger"}));
-    // Until number 2 a visit whose team was named could not be postponed.
     const bool postpones = context.has(RulesFeature::kVisitPostponement) &&
                            before->state() == v1::REVIEW_STATE_TEAM_NAMED && day_of(context.now) < before->from_day();
     if (!postpones) TRY(check_state(*before, v1::REVIEW_STATE_INVITED));
@@ -129,7 +129,7 @@ Result<void> apply(Context& context, const v1::ReviewCall& event) {
   record.set_id(event.id());
   record.set_participant(event.participant());
   record.set_kind(event.kind());
-  // Who applies has asked for it.
+  // An applicant is not a member yet. Its application counts as its consent to the review.
   record.set_state(on_roll(context, event.participant()) ? v1::REVIEW_STATE_CALLED : v1::REVIEW_STATE_INVITED);
   record.set_from_day(event.from_day());
   record.set_to_day(event.to_day());

@@ -1,5 +1,5 @@
-// A team's report: its leader writes it, its members sign it or dissent, the participant concerned comments on it. It
-// is final when each of them has spoken or had the time to.
+// Event handlers for a review team's report. The leader writes it, the members sign it or dissent, and the reviewed
+// participant comments on it. It can be published once all of them have responded or the deadline has passed.
 #include <algorithm>
 #include <string>
 #include <string_view>
@@ -28,12 +28,13 @@ int members_of(const v1::ReviewRecord& record) {
   return record.governments_size() + record.observers_size();
 }
 
-/// PERIOD_NOT_ENDED while somebody who has not spoken still has time to.
+/// Fails with PERIOD_NOT_ENDED if a signature or the reviewed participant's comment is missing and the deadline has not
+/// passed.
 Result<void> check_heard(const Context& context, const v1::ReviewRecord& record) {
   const TimeMs end{record.reported_ms() + kReviewCommentDays * kDayMs};
   if (context.now.value >= end.value) return {};
   const bool all_signed = record.signatures_size() == members_of(record);
-  // Who applies without a key cannot comment. Until number 2 all waited for it.
+  // An applicant without a key cannot comment, so the report does not wait for it.
   const bool is_mute = context.has(RulesFeature::kNoWaitForKeylessApplicant) &&
                        !on_roll(context, record.participant()) && !applied_with_key(context, record.participant());
   if (all_signed && (record.commented() || is_mute)) return {};
@@ -42,7 +43,7 @@ Result<void> check_heard(const Context& context, const v1::ReviewRecord& record)
                       all_signed ? " to comment" : " to sign"}));
 }
 
-/// WRONG_STATE unless more than half of the members agree: without them the report is its leader's alone.
+/// Fails with WRONG_STATE unless more than half of the team members have signed without dissent.
 Result<void> check_carried(const v1::ReviewRecord& record) {
   const auto agree = std::ranges::count_if(
       record.signatures(), [](const v1::ReviewSignature& signature) { return signature.dissent().empty(); });
@@ -69,7 +70,7 @@ Result<void> apply(Context& context, const v1::ReviewReport& event) {
   }
   record.set_reported_ms(context.now.value);
   record.set_state(v1::REVIEW_STATE_REPORTED);
-  // Nobody has signed this text, or commented on it.
+  // Signatures and comments on an earlier text do not count for this one.
   record.clear_signatures();
   record.clear_commented();
   store(context, record);
@@ -84,7 +85,7 @@ Result<void> apply(Context& context, const v1::ReviewSign& event) {
     return refuse_signer(context.signer, "a member of the team, other than its leader,");
   if (event.digest() != record.digest())
     return fail(Reason::WRONG_STATE, "digest", "the leader put another text before the team: read that one first");
-  // Until number 2 the leader could change the findings under a signature that was on its way.
+  // Without this check, the leader could change the findings while a member's signature is in flight.
   if (context.has(RulesFeature::kSignedFindings) && event.findings_digest() != record.findings_digest())
     return fail(Reason::WRONG_STATE, "findings_digest", "the findings are others than those signed: read them first");
   auto& signatures = *record.mutable_signatures();

@@ -1,4 +1,4 @@
-// The record of a review, as its events find and change it. Thread-safe: no state.
+// Loads, checks and stores the record of a review. Thread-safe: no state.
 #pragma once
 
 #include <string>
@@ -10,11 +10,11 @@
 
 namespace kimberlite::ledger {
 
-/// NOT_FOUND if there is none.
+/// Loads a review. Fails with NOT_FOUND if it does not exist.
 Result<v1::ReviewRecord> find_review(const Context& context, const std::string& id);
-/// WRONG_STATE unless it is in that state.
+/// Fails with WRONG_STATE unless the review is in the state `wanted`.
 Result<void> check_state(const v1::ReviewRecord& record, v1::ReviewState wanted);
-/// SIGNER_NOT_AUTHORISED unless the root key of that participant signs.
+/// Fails with SIGNER_NOT_AUTHORISED unless the root key of `participant` signs.
 Result<void> require_concerned(const Context& context, std::string_view participant);
 void store(Context& context, const v1::ReviewRecord& record);
 

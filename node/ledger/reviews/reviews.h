@@ -1,5 +1,5 @@
-// Peer review: visits that participants invite, missions that they consent to, the teams, their reports, and the
-// indications that begin them. All of it is on record and changes no certificate. Thread-safe: no state.
+// Event handlers for peer review: visits that a participant invites, missions that it consents to, review teams and
+// their reports, and indications of non-compliance. None of them changes a certificate. Thread-safe: no state.
 #pragma once
 
 #include "kimberlite/v1/reviews.pb.h"
@@ -8,56 +8,62 @@
 
 namespace kimberlite::ledger {
 
-/// Days after a review in which its team reports.
+/// Returns the number of days after a review within which its team must report.
 constexpr int report_days(v1::ReviewKind kind) {
   return kind == v1::REVIEW_KIND_MISSION ? 21 : 60;
 }
-/// Days that a team has to sign its report, and the participant concerned to comment on it.
+/// The number of days that team members have to sign a report, and that the reviewed participant has to comment on it.
 inline constexpr int kReviewCommentDays = 21;
 
-/// review.invite. The participant may move its visit until a team is named. Guards: NOT_A_PARTICIPANT,
-/// SIGNER_NOT_AUTHORISED (no root key), BAD_DATES, EXISTS_ALREADY (another's, or a mission), WRONG_STATE.
+/// Handles `review.invite`, by which a participant invites or reschedules a visit. Fails with NOT_A_PARTICIPANT,
+/// SIGNER_NOT_AUTHORISED (not a root key), BAD_DATES, EXISTS_ALREADY (the id belongs to a mission or to another
+/// participant) or WRONG_STATE.
 Result<void> apply(Context& context, const v1::ReviewInvite& event);
-/// review.record: a visit of before the participant's first day here. Guards: NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED,
-/// EXISTS_ALREADY, BAD_DATES.
+/// Handles `review.record`, which records a review that took place before the participant joined the ledger. Fails with
+/// NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED, EXISTS_ALREADY, BAD_DATES or MISSING_FIELD (`round`).
 Result<void> apply(Context& context, const v1::ReviewHistory& event);
-/// review.call. In the Chair's own case the Vice-Chair signs. Guards: NOT_ELIGIBLE (its own case), NOT_CHAIR,
-/// FIELD_OUT_OF_RANGE (a visit), EXISTS_ALREADY, NOT_A_PARTICIPANT (but experts may go to who applies), BAD_DATES,
-/// NOT_FOUND (the indication), NO_ADOPTED_MOTION (for a mission, on mission:CODE).
+/// Handles `review.call`, by which the Chair calls a mission. The Vice-Chair signs if the review is of the Chair. Fails
+/// with NOT_ELIGIBLE (a review of the signer), NOT_CHAIR, FIELD_OUT_OF_RANGE (the kind is a visit), EXISTS_ALREADY,
+/// NOT_A_PARTICIPANT (an applicant can receive only an expert mission), BAD_DATES, NOT_FOUND (unknown indication) or
+/// NO_ADOPTED_MOTION (a review mission needs one on mission:CODE).
 Result<void> apply(Context& context, const v1::ReviewCall& event);
-/// review.answer, by the participant concerned. To decline a mission is an indication, which the monitoring group
-/// weighs. The team of any review can be declined until its first day. Guards: NOT_FOUND, SIGNER_NOT_AUTHORISED,
-/// WRONG_STATE (answered), MISSING_FIELD (declined without a cause), TOO_LATE (the team is there).
+/// Handles `review.answer`, by which the reviewed participant accepts or declines a mission. Declining raises an
+/// indication. The participant can also decline the team of any review before its first day. Fails with NOT_FOUND,
+/// SIGNER_NOT_AUTHORISED, WRONG_STATE (already answered), MISSING_FIELD (declined without a cause) or TOO_LATE (the
+/// review has begun).
 Result<void> apply(Context& context, const v1::ReviewAnswer& event);
-/// review.team. It takes the place of the team before. Guards: those of review.call for who signs, NOT_FOUND (review or
-/// observer), WRONG_STATE, NOT_A_PARTICIPANT, NOT_ELIGIBLE (the participant concerned, one that recused itself, one
-/// twice), MISSING_FIELD (no observers of two kinds: industry and civil society).
+/// Handles `review.team`, which names or replaces the team. Fails with NOT_FOUND (unknown review or observer), an error
+/// of require_impartial_chair(), WRONG_STATE, NOT_A_PARTICIPANT, NOT_ELIGIBLE (the reviewed participant, a recused
+/// party or a duplicate) or MISSING_FIELD (the team lacks an observer from industry or from civil society).
 Result<void> apply(Context& context, const v1::ReviewTeam& event);
-/// review.recuse, by a member of the team. Without its leader the review waits for another team. Guards: NOT_FOUND,
-/// WRONG_STATE, SIGNER_NOT_AUTHORISED.
+/// Handles `review.recuse`, by which a member leaves the team. If the leader leaves, the review needs a new team. Fails
+/// with NOT_FOUND, WRONG_STATE or SIGNER_NOT_AUTHORISED.
 Result<void> apply(Context& context, const v1::ReviewRecuse& event);
-/// review.report. Until it is published the leader can put another text before the team, which then signs anew. Guards:
-/// NOT_FOUND, WRONG_STATE, SIGNER_NOT_AUTHORISED (not the leader's root key), PERIOD_NOT_ENDED.
+/// Handles `review.report`. The leader can replace the text until it is published, and the team must then sign again.
+/// Fails with NOT_FOUND, WRONG_STATE, SIGNER_NOT_AUTHORISED (not the leader's root key) or PERIOD_NOT_ENDED.
 Result<void> apply(Context& context, const v1::ReviewReport& event);
-/// review.sign, by a member's root or observer's key. Signing again changes one's mind. Guards: NOT_FOUND, WRONG_STATE
-/// (no report, or a final one), SIGNER_NOT_AUTHORISED, WRONG_STATE (another text).
+/// Handles `review.sign` from a team member's root key or observer key. A new signature replaces the member's earlier
+/// one. Fails with NOT_FOUND, WRONG_STATE (no report, or already published), SIGNER_NOT_AUTHORISED or WRONG_STATE (the
+/// signature is for a different text).
 Result<void> apply(Context& context, const v1::ReviewSign& event);
-/// review.comment, also on a final report. Guards: NOT_FOUND, SIGNER_NOT_AUTHORISED, WRONG_STATE (no report),
-/// RECORD_FULL.
+/// Handles `review.comment` from the reviewed participant, before or after publication. Fails with NOT_FOUND,
+/// SIGNER_NOT_AUTHORISED, WRONG_STATE (no report) or RECORD_FULL.
 Result<void> apply(Context& context, const v1::ReviewComment& event);
-/// review.publish, by the leader, or as review.team. Guards: NOT_FOUND, WRONG_STATE, NOT_ELIGIBLE, NOT_CHAIR,
-/// PERIOD_NOT_ENDED (a member has not signed, or the participant concerned not commented, and there is time left),
-/// WRONG_STATE (half of the members or more do not agree).
+/// Handles `review.publish` from the team's leader or the Chair. Fails with NOT_FOUND, WRONG_STATE, NOT_ELIGIBLE,
+/// NOT_CHAIR, PERIOD_NOT_ENDED (a signature or the comment is missing before the deadline) or WRONG_STATE (no majority
+/// of the members agrees).
 Result<void> apply(Context& context, const v1::ReviewPublish& event);
 
-/// indication.raise, by a participant or an observer. Guards: SIGNER_NOT_AUTHORISED (a body or trader),
-/// EXISTS_ALREADY, NOT_A_PARTICIPANT, NOT_ELIGIBLE (about itself).
+/// Handles `indication.raise`, by which a participant or an observer reports a sign of non-compliance. Fails with
+/// SIGNER_NOT_AUTHORISED (not a root or observer key), EXISTS_ALREADY, NOT_A_PARTICIPANT or NOT_ELIGIBLE (about the
+/// signer itself).
 Result<void> apply(Context& context, const v1::IndicationRaise& event);
-/// indication.weigh, by who leads the monitoring group, or the Chair. Guards: NOT_FOUND, NOT_ELIGIBLE (it is about the
-/// signer), NOT_CHAIR, FIELD_OUT_OF_RANGE, WRONG_STATE (dismissed or settled; what is credible can only be settled).
+/// Handles `indication.weigh`, by which the monitoring group's chair or the Chair assesses an indication. Fails with
+/// NOT_FOUND, NOT_ELIGIBLE (about the signer itself), NOT_CHAIR, FIELD_OUT_OF_RANGE or WRONG_STATE (already dismissed
+/// or settled; a credible indication can only be settled).
 Result<void> apply(Context& context, const v1::IndicationWeigh& event);
-/// indication.note, by the participant concerned, who raised it, or the Chair. Guards: NOT_FOUND,
-/// SIGNER_NOT_AUTHORISED, WRONG_STATE (dismissed), RECORD_FULL.
+/// Handles `indication.note` from the participant concerned, the party that raised the indication, or the Chair. Fails
+/// with NOT_FOUND, SIGNER_NOT_AUTHORISED, WRONG_STATE (dismissed or settled) or RECORD_FULL.
 Result<void> apply(Context& context, const v1::IndicationNote& event);
 
 }  // namespace kimberlite::ledger

@@ -16,10 +16,11 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// Industry and civil society: one of each.
+/// The number of different observer kinds that a team needs under old rules versions, where the kind is free text.
 constexpr std::size_t kKindsNeeded = 2;
 
-/// NOT_ELIGIBLE for who has a part in the matter already.
+/// Adds `party` to `team`. Fails with NOT_ELIGIBLE if it is the reviewed participant, has recused itself, or is already
+/// in the team.
 Result<void> check_impartial(const v1::ReviewRecord& record, std::set<std::string>& team, const std::string& party,
                              std::string_view field) {
   const auto refuse = [&](std::string_view why) {
@@ -62,7 +63,7 @@ Result<void> check_observers(const Context& context, const v1::ReviewRecord& rec
                       kinds.empty() ? "no kind" : *kinds.begin()}));
 }
 
-/// Takes the party out of the team; false if it is not in it.
+/// Removes the party from the team. Returns false if it was not in the team.
 bool leave_team(v1::ReviewRecord& record, const std::string& party) {
   const auto leave = [&](auto& members) {
     const auto end = std::ranges::remove(members, party).begin();

@@ -30,17 +30,18 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// With which its certificates' numbers begin.
+/// Returns the number prefix of the new participant's certificates, which defaults to its code.
 const std::string& prefix_of(const v1::ParticipantAdmit& event) {
   return event.prefix().empty() ? event.code() : event.prefix();
 }
 
-/// Who left the scheme comes back with the root key that it had: key.assign and key.replace give it another.
+/// Checks the root key of an admission. A returning participant must use its previous root key, because only
+/// `key.assign` and `key.replace` can change that key.
 Result<void> check_root_key(const Context& context, const v1::ParticipantAdmit& event, bool returns) {
   const auto known = context.transaction.load<v1::KeyRecord>(signing_key_key(event.root_key()));
   const bool own = known && known->kind() == v1::KEY_KIND_ROOT && known->party() == event.code();
   if (context.has(RulesFeature::kApplicantKeys) && !returns && own && known->revoked_ms() == 0)
-    return {};  // with which it applied
+    return {};  // The participant may keep the key that it applied with.
   if (!returns && known) return fail(Reason::KEY_EXISTS, "root_key", "this key is registered already");
   if (returns && !(own && known->revoked_ms() == 0))
     return fail(Reason::UNKNOWN_KEY, "root_key",
@@ -48,7 +49,7 @@ Result<void> check_root_key(const Context& context, const v1::ParticipantAdmit& 
   return {};
 }
 
-/// Keys that are new, each named once.
+/// Fails with KEY_EXISTS if a node, office or trader key is already registered or appears twice in the event.
 Result<void> check_other_keys(const Context& context, const v1::ParticipantAdmit& event) {
   std::set<std::string_view> seen{event.root_key()};
   const auto check = [&](std::string_view key, std::string_view field) -> Result<void> {
@@ -65,7 +66,7 @@ Result<void> take_territories(Context& context, const v1::ParticipantAdmit& even
   const std::string& parent = event.splits_from();
   if (!parent.empty() && !on_roll(context, parent))
     return fail(Reason::NOT_A_PARTICIPANT, "splits_from", concat({parent, " is not on the roll at this time"}));
-  // Its own code, too: the Union's register may hold it since a merger.
+  // Include the participant's own code, because a merger may have assigned that territory to another participant.
   std::set<std::string> territories(event.territories().begin(), event.territories().end());
   territories.insert(event.code());
   for (const std::string& territory : territories) {
@@ -83,7 +84,7 @@ Result<void> take_territories(Context& context, const v1::ParticipantAdmit& even
   return {};
 }
 
-/// As a genesis document has it for the first participants.
+/// Creates an opening lot for each item of the new participant's stock, as the genesis document does for the founders.
 Result<void> put_stock(Context& context, const v1::ParticipantAdmit& event) {
   for (const v1::OpeningStock& stock : event.stock()) {
     if (is_certificate_number(stock.lot()))
@@ -103,7 +104,7 @@ Result<void> put_stock(Context& context, const v1::ParticipantAdmit& event) {
   return {};
 }
 
-/// Goes on where an application waits, and where the participant was before.
+/// Stores the participant's record with any earlier membership periods, and marks its application as admitted.
 void store_admission(Context& context, const v1::ParticipantAdmit& event, std::optional<v1::ParticipantRecord> before) {
   v1::ParticipantRecord record = admitted_participant(context, event);
   if (before) {

@@ -1,5 +1,5 @@
-// Admission to the roll by an adopted motion, as it is from number 2 of the rules on: the new participant gets all that
-// it needs to trade, and one that left comes back. participant.cc has that of number 1. Thread-safe: no state.
+// Builds the records of a newly admitted participant. The current and the legacy handler of `participant.admit` share
+// these functions. Thread-safe: no state.
 #pragma once
 
 #include "kimberlite/v1/state.pb.h"
@@ -11,9 +11,9 @@ class ParticipantAdmit;
 
 namespace kimberlite::ledger {
 
-/// The record of a participant that is admitted now, without its past and its receipt policy.
+/// Returns the record of a participant that is admitted now, without earlier membership periods or a receipt policy.
 v1::ParticipantRecord admitted_participant(const Context& context, const v1::ParticipantAdmit& event);
-/// The node that it brings. REQUIRES: it brings one.
+/// Returns the validator entry for the new participant's node. REQUIRES: the event has a node key.
 v1::ValidatorEntry node_of(const v1::ParticipantAdmit& event);
 
 }  // namespace kimberlite::ledger

@@ -15,7 +15,8 @@ namespace {
 
 constexpr std::string_view kParticipationCommittee = "PC";
 
-/// The key with which it answers reviews until it is admitted. Who was in the scheme before has one.
+/// Registers the root key with which an applicant responds to reviews before its admission. A former participant must
+/// use its existing key.
 Result<void> register_applicant(Context& context, const v1::RollApply& event) {
   const auto known = context.transaction.load<v1::KeyRecord>(signing_key_key(event.root_key()));
   const bool own = known && known->kind() == v1::KEY_KIND_ROOT && known->party() == event.code();

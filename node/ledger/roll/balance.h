@@ -1,5 +1,5 @@
-// How much a party may write: each node keeps the log for ever, so one key must not fill every disk. From number 3 of
-// the rules on. Thread-safe: no state.
+// The write quota, which limits how many envelope bytes a party may add to the log. Every node keeps the log forever,
+// so one key must not be able to fill all disks. Thread-safe: no state.
 #pragma once
 
 #include <cstddef>
@@ -10,15 +10,16 @@
 
 namespace kimberlite::ledger {
 
-/// What grows in so many days can be kept: twenty years of history come in one day, a flood never ends.
+/// The number of days for which unused quota accumulates. This allows a large import at once, but not a sustained
+/// flood.
 inline constexpr std::int64_t kBalanceDaysMax = 365;
 
-/// Bytes that a party may write a day on this network; 0: as many as it likes.
+/// Returns the number of bytes that a party may write per day, or 0 if the network has no quota.
 std::int64_t daily_bytes(const v1::NetworkRecord& network);
-/// Bytes that the party may write now. REQUIRES: daily_bytes(network) is not 0.
+/// Returns the number of bytes that the party may write now. REQUIRES: the network has a quota.
 std::int64_t balance(const Transaction& transaction, const v1::NetworkRecord& network, std::string_view party,
                      TimeMs now);
-/// Takes the bytes of an envelope off its party's balance. BALANCE_SPENT if there are fewer.
+/// Deducts `bytes` from the party's quota. Fails with BALANCE_SPENT if too little is left.
 Result<void> spend(Transaction& transaction, const v1::NetworkRecord& network, std::string_view party,
                    std::size_t bytes, TimeMs now);
 

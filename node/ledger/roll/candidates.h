@@ -1,6 +1,6 @@
-// Nodes that are registered and wait for their seat. Until a node says by itself that it has caught up, it counts for
-// no quorum: three admissions with keys that nobody runs would stop four healthy nodes. Peers let candidates connect.
-// From number 2 of the rules on. Thread-safe: no state.
+// Candidates: nodes that are registered but do not vote yet. Peers let a candidate connect, and it joins the validator
+// set when it reports that it has caught up. Otherwise, admitting a few nodes that never run could leave the network
+// without a quorum. Thread-safe: no state.
 #pragma once
 
 #include <optional>
@@ -16,15 +16,17 @@ class NodeReady;
 
 namespace kimberlite::ledger {
 
-/// Registers the node and its key. It takes the place of a candidate that the participant had before, whose key is
-/// revoked. An empty address is that of the participant's seat; MISSING_FIELD (node_address) if it has none.
+/// Registers a node and its key as a candidate. If the participant already has a candidate, replaces it and revokes its
+/// key. An empty address defaults to that of the participant's validator. Fails with MISSING_FIELD (no address) or
 /// TOO_MANY_VALIDATORS.
 Result<void> add_candidate(Context& context, v1::ValidatorEntry entry);
 
-/// The participant's candidate, which is one no more; nullopt if it had none. Its key stays as it is.
+/// Removes and returns the participant's candidate, or returns nullopt if it has none. Does not revoke the candidate's
+/// key.
 std::optional<v1::ValidatorEntry> drop_candidate(Context& context, const std::string& participant);
 
-/// node.ready. Guards: SIGNER_NOT_AUTHORISED (no candidate's key), and those of the set (validators.h).
+/// Handles `node.ready`, which moves a candidate into the validator set. Fails with SIGNER_NOT_AUTHORISED (not the
+/// candidate's key) or an error of put_validator().
 Result<void> apply(Context& context, const v1::NodeReady& event);
 
 }  // namespace kimberlite::ledger

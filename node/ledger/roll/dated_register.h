@@ -1,5 +1,5 @@
-// The dated registers: to which participant a number prefix belongs, and to which a territory. They are never derived
-// from ISO 3166-1: in 2007 the prefix EC was the European Community's, not Ecuador's. Thread-safe: no state.
+// Updates the registries that assign certificate number prefixes and territories to participants. Thread-safe: no
+// state.
 #pragma once
 
 #include <cstdint>
@@ -11,8 +11,9 @@
 
 namespace kimberlite::ledger {
 
-/// From now on the prefix, or territory, is this participant's and nobody else's. `digits`: of the
-/// numbers, 0 for the usual; none: as the register has them.
+/// Assigns the prefix to `participant` from now on, and ends any other assignment. `digits` is the length of its
+/// certificate numbers, or 0 for the default. Without `digits`, an existing assignment to this participant stays
+/// unchanged.
 void give_prefix(Context& context, std::string_view prefix, const std::string& participant,
                  std::optional<std::uint32_t> digits = {});
 void give_territory(Context& context, std::string_view territory, const std::string& participant);

@@ -26,7 +26,6 @@ Result<void> leave_roll(Context& context, const std::string& code, v1::RollExit 
   if (context.has(RulesFeature::kCandidateNodes)) drop_candidate(context, code);
   context.transaction.store(std::move(key), *record);
   if (!votes(context, code)) return {};
-  // Until number 2 nobody could leave a set that was small, or had changed in this epoch.
   if (!context.has(RulesFeature::kDeferredValidatorRemoval)) return remove_validator(context, code);
   remove_departed(context);
   return {};

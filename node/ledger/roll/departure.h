@@ -9,8 +9,9 @@
 
 namespace kimberlite::ledger {
 
-/// Ends the participant's time on the roll, and the seat of its node. REQUIRES: on_roll(code). Errors: those of the
-/// voting set (validators.h).
+/// Ends the participant's membership, and removes its node from the validator set as soon as the set allows it. Under
+/// old rules versions, fails with the error of remove_validator() if the node cannot be removed at once. REQUIRES: the
+/// participant is a member.
 Result<void> leave_roll(Context& context, const std::string& code, v1::RollExit how, const std::string& decision);
 
 }  // namespace kimberlite::ledger

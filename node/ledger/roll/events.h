@@ -1,5 +1,5 @@
-// The events by which a participant delegates powers and takes them back, and by which participants and their voting
-// nodes come and go. Thread-safe: no state.
+// Event handlers for keys, validator nodes, admission, withdrawal, and evidence of Byzantine behaviour. Thread-safe: no
+// state.
 #pragma once
 
 #include "node/ledger/context.h"
@@ -17,28 +17,34 @@ class ParticipantWithdraw;
 
 namespace kimberlite::ledger {
 
-/// key.register. Guards: SIGNER_NOT_AUTHORISED (not a root key), FIELD_OUT_OF_RANGE (kind, roles), BAD_DATES (an empty
-/// delegation period), KEY_EXISTS (of whatever party and kind, even if revoked).
+/// Handles `key.register`, by which a root key registers the key of an office, a trader or a delegate. Fails with
+/// SIGNER_NOT_AUTHORISED (not a root key), FIELD_OUT_OF_RANGE (invalid kind or roles), BAD_DATES (an empty validity
+/// period), NOT_A_PARTICIPANT, PROOF_INVALID or KEY_EXISTS (for any party, even if revoked).
 Result<void> apply(Context& context, const v1::KeyRegister& event);
-/// key.revoke. Guards: SIGNER_NOT_AUTHORISED (not a root key), UNKNOWN_KEY, SIGNER_NOT_AUTHORISED (a key of another
-/// party, or a root or node key), KEY_REVOKED. What the key signed before stays valid.
+/// Handles `key.revoke`. Events that the key signed earlier stay valid. Fails with SIGNER_NOT_AUTHORISED (not a root
+/// key), UNKNOWN_KEY, SIGNER_NOT_AUTHORISED (another party's key, or a root or node key) or KEY_REVOKED.
 Result<void> apply(Context& context, const v1::KeyRevoke& event);
-/// node.register. Guards: SIGNER_NOT_AUTHORISED (not a root key), NOT_A_PARTICIPANT, KEY_EXISTS, MISSING_FIELD (a first
-/// node without an address), and those of the set (validators.h). The key that its node had before is revoked.
+/// Handles `node.register`. The participant's previous node key is revoked when the new node joins the validator set.
+/// Fails with SIGNER_NOT_AUTHORISED (not a root key), NOT_A_PARTICIPANT, KEY_EXISTS, MISSING_FIELD (a first node
+/// without an address) or an error listed in validators.h.
 Result<void> apply(Context& context, const v1::NodeRegister& event);
-/// node.retire. Guards: SIGNER_NOT_AUTHORISED (not a root key), NO_VOTING_NODE, and those of the set.
+/// Handles `node.retire`, which removes the participant's validator and candidate. Fails with SIGNER_NOT_AUTHORISED
+/// (not a root key), NO_VOTING_NODE or an error listed in validators.h.
 Result<void> apply(Context& context, const v1::NodeRetire& event);
-/// Guards: ALREADY_ON_ROLL, NOT_CHAIR, CANDIDATE_EMBARGOED, PREFIX_TAKEN, NO_ADOPTED_MOTION (on admit:CODE),
-/// PARTICIPANT_EXISTS (an observer's code), UNKNOWN_KEY (who comes back with another root key), KEY_EXISTS,
-/// NOT_A_PARTICIPANT (`splits_from`), EXISTS_ALREADY (a territory of another participant), and those of a new node
-/// (candidates.h). A removal ends by it.
+/// Handles `participant.admit`, which admits a new participant or readmits a former one, and ends any removal measure
+/// on it. Fails with MISSING_FIELD (`member_states`), ALREADY_ON_ROLL, NOT_CHAIR, CANDIDATE_EMBARGOED, PREFIX_TAKEN,
+/// NO_ADOPTED_MOTION (on admit:CODE), PARTICIPANT_EXISTS (an observer has the code), UNKNOWN_KEY (a former participant
+/// with a different root key), KEY_EXISTS, NOT_A_PARTICIPANT (`splits_from`), EXISTS_ALREADY (another participant's
+/// territory) or an error of add_candidate().
 Result<void> apply(Context& context, const v1::ParticipantAdmit& event);
-/// participant.withdraw. Guards: SIGNER_NOT_AUTHORISED (not a root key), NOT_A_PARTICIPANT (withdrawn before), and
-/// those of the set. The participant's bodies can still finish what is under way. It can issue and receive nothing new.
+/// Handles `participant.withdraw`. The participant's offices can still complete shipments in transit, but it can no
+/// longer issue certificates or be named as an importer. Fails with SIGNER_NOT_AUTHORISED (not a root key),
+/// NOT_A_PARTICIPANT (already withdrawn) or an error of end_membership().
 Result<void> apply(Context& context, const v1::ParticipantWithdraw& event);
-/// evidence.report. Guards: NOT_A_PARTICIPANT (whoever reports), SIGNER_NOT_AUTHORISED (neither a root key nor a body),
-/// UNKNOWN_KEY (no node key that was ever registered), WRONG_PARTY (another participant's), KNOWN_EVIDENCE,
-/// PROOF_INVALID. Takes nothing from the participant named: others decide what follows.
+/// Handles `evidence.report`, which records proof that a node signed two conflicting votes or checkpoints. It imposes
+/// no penalty; the participants decide on that. Fails with NOT_A_PARTICIPANT (the reporter), SIGNER_NOT_AUTHORISED
+/// (neither a root key nor an office), UNKNOWN_KEY (not a node key), WRONG_PARTY (the key belongs to another
+/// participant), KNOWN_EVIDENCE or PROOF_INVALID.
 Result<void> apply(Context& context, const v1::EvidenceReport& event);
 
 }  // namespace kimberlite::ledger

@@ -42,7 +42,8 @@ Result<void> check_proof(const Context& context, const v1::KeyRegister& event) {
               concat({"the new key did not sign that it belongs to ", context.signer.party(), " ", event.holder()}));
 }
 
-/// Whoever registers a key first need not hold it. Who does can take it back.
+/// Returns true if the event may take over an existing registration of the key. A party can register a public key that
+/// it does not hold, so a registration with proof of ownership replaces one without.
 bool gives_way(const v1::KeyRecord& known, const v1::KeyRegister& event) {
   const bool registered = is_registered_by_event(known);
   return registered && !known.proven() && !event.proof().empty();
@@ -55,7 +56,6 @@ Result<void> apply(Context& context, const v1::KeyRegister& event) {
   TRY(check_kind_and_roles(context, event));
   if (event.to_ms() != 0 && event.to_ms() <= event.from_ms())
     return fail(Reason::BAD_DATES, "to_ms", "a delegation ends after it begins");
-  // Under number 1 who had left the scheme could register keys without end.
   if (context.has(RulesFeature::kKeyRegistrationNeedsMembership) && !on_roll(context, context.signer.party()))
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({context.signer.party(), " is not on the roll at this time"}));
   TRY(check_proof(context, event));

@@ -1,5 +1,5 @@
-// Events around who is on the roll, from number 2 of the rules on: applications, mergers, recognition, receipts,
-// observers. Admission and withdrawal themselves are in events.h. Thread-safe: no state.
+// Event handlers for applications, mergers, receipt policies, recognition and observers. The handlers for admission and
+// withdrawal are declared in events.h. Thread-safe: no state.
 #pragma once
 
 #include <array>
@@ -11,29 +11,34 @@
 
 namespace kimberlite::ledger {
 
-/// Kinds of observers, from number 3 of the rules on. A review's team has one of each of the first two.
+/// The kinds of observer. A review team needs one observer from industry and one from civil society.
 inline constexpr std::string_view kIndustry = "industry";
 inline constexpr std::string_view kCivilSociety = "civil_society";
 inline constexpr std::array<std::string_view, 3> kKindsOfObservers{kIndustry, kCivilSociety, "other"};
 
-/// roll.apply. Guards: NOT_CHAIR, ALREADY_ON_ROLL, KEY_EXISTS. Who applied before does so anew.
+/// Handles `roll.apply`, by which the Chair records an application for membership. It replaces any earlier application.
+/// Fails with NOT_CHAIR, ALREADY_ON_ROLL or KEY_EXISTS.
 Result<void> apply(Context& context, const v1::RollApply& event);
-/// Revokes the key with which the participant applied last, unless it is the next one.
+/// Revokes the root key in the participant's latest application, unless that key equals `next`.
 void end_application_key(Context& context, const std::string& code, const std::string& next);
-/// roll.assess. Guards: those of the participation committee (require_group_chair), NOT_FOUND (no application waits).
+/// Handles `roll.assess`, the Participation Committee's assessment of an application. Fails with an error of
+/// require_group_chair(), or with NOT_FOUND (no pending application).
 Result<void> apply(Context& context, const v1::RollAssess& event);
-/// participant.merge, from both participants and the Chair. Guards: NOT_A_PARTICIPANT (either), SIGNER_NOT_AUTHORISED
-/// (none of the three), WRONG_STATE (it agreed to merge into another), EXISTS_ALREADY (agreed before), and with the
-/// last of them those of the voting set.
+/// Handles `participant.merge`. The merger takes effect once both participants and the Chair have sent this event.
+/// Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (none of the three), WRONG_STATE (under old rules versions,
+/// another merger is pending), EXISTS_ALREADY (the signer has already agreed) or an error of end_membership().
 Result<void> apply(Context& context, const v1::ParticipantMerge& event);
-/// participant.receipts. Guards: NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (no root key).
+/// Handles `participant.receipts`, which sets the participant's receipt policy. Fails with NOT_A_PARTICIPANT or
+/// SIGNER_NOT_AUTHORISED (not a root key).
 Result<void> apply(Context& context, const v1::ParticipantReceipts& event);
-/// recognition.declare. Guards: as before, then NOT_FOUND (never on the roll).
+/// Handles `recognition.declare`, which records from when an importer recognizes another participant. Fails with
+/// NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED or NOT_FOUND (the other participant was never a member).
 Result<void> apply(Context& context, const v1::RecognitionDeclare& event);
-/// observer.admit. Guards: NOT_CHAIR, PARTICIPANT_EXISTS (the code is on the ledger), KEY_EXISTS, NO_ADOPTED_MOTION.
-/// One that left comes back with a new key.
+/// Handles `observer.admit`. A former observer returns with a new key. Fails with NOT_CHAIR, PARTICIPANT_EXISTS (the
+/// code is in use), KEY_EXISTS, FIELD_OUT_OF_RANGE (unknown kind) or NO_ADOPTED_MOTION.
 Result<void> apply(Context& context, const v1::ObserverAdmit& event);
-/// observer.leave. Guards: SIGNER_NOT_AUTHORISED (no observer's key). The key is revoked.
+/// Handles `observer.leave`, which also revokes the observer's key. Fails with SIGNER_NOT_AUTHORISED unless that key
+/// signs.
 Result<void> apply(Context& context, const v1::ObserverLeave& event);
 
 }  // namespace kimberlite::ledger

@@ -1,5 +1,5 @@
-// Two participants that become one, as when a country joins the European Community. What the first one issued stays
-// valid under its old numbers; the other acts for it from then on (stands_for).
+// The event handler that merges one participant into another, as when a country joins the European Community.
+// Certificates that are already issued keep their numbers, and the surviving participant acts for the merged one.
 #include <algorithm>
 #include <string>
 #include <string_view>
@@ -41,7 +41,8 @@ Result<void> merge(Context& context, const v1::ParticipantMerge& event) {
   return {};
 }
 
-/// Until number 2 whoever was named first stood in the way of every other merger.
+/// Returns the id of the merger record. Under old rules versions it is only the merging participant's code, so that one
+/// proposed merger blocks all others.
 std::string merger_of(const Context& context, const v1::ParticipantMerge& event) {
   return context.has(RulesFeature::kMergerRecordPerPair) ? concat({event.code(), "-", event.into()}) : event.code();
 }
@@ -52,7 +53,7 @@ Result<void> apply(Context& context, const v1::ParticipantMerge& event) {
   TRY(check_merger(context, event));
   const std::string own = merger_of(context, event);
   auto record = context.transaction.find<v1::MergerRecord>(own);
-  // A merger of before the participant came back is history.
+  // A completed record is from an earlier membership of this participant, so start a new one.
   if (!record || record->done_ms() != 0) record = v1::MergerRecord();
   if (!record->into().empty() && record->into() != event.into())
     return fail(Reason::WRONG_STATE, "into", concat({event.code(), " was to become part of ", record->into()}));

@@ -1,5 +1,5 @@
-// Puts keys on the ledger, and remembers the traders among them by name, so that a certificate can be checked for names
-// that nobody registered. Thread-safe: no state.
+// Registers new keys and counts the keys of each trader, so that the trader names on a certificate can be checked.
+// Thread-safe: no state.
 #pragma once
 
 #include <string>
@@ -9,12 +9,13 @@
 
 namespace kimberlite::ledger {
 
-/// Registers a key that is in force from now on. A body exports and imports. REQUIRES: the key is new.
+/// Registers a key that is valid from now on. An office key gets both the exporting and the importing role. REQUIRES:
+/// the key is not registered yet.
 void register_key(Context& context, const std::string& public_key, v1::KeyKind kind, const std::string& party,
                   const std::string& holder);
 
-/// Counts a key of the trader more (+1) or fewer (-1). Does nothing on networks that keep no list of traders: those
-/// that began with number 1 of the rules.
+/// Adds `change` (+1 or -1) to the trader's number of keys. Does nothing on a network that started without a trader
+/// registry.
 void count_trader_key(Context& context, const std::string& participant, const std::string& trader, int change);
 
 }  // namespace kimberlite::ledger

@@ -25,9 +25,9 @@ Result<void> apply(Context& context, const v1::NodeRegister& event) {
   entry.set_participant(participant);
   entry.set_node_key(event.public_key());
   entry.set_node_address(event.node_address());
-  // Nobody is left who could give a candidate its seat.
+  // In a disaster recovery there is no quorum that could process `node.ready`, so the node joins the validator set
+  // directly.
   if (context.rescue) drop_candidate(context, participant);
-  // Under number 1 a node counted for the quorum before it ever ran.
   const bool waits = context.has(RulesFeature::kCandidateNodes) && !context.rescue;
   return waits ? add_candidate(context, std::move(entry)) : put_validator(context, entry);
 }

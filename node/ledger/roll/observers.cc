@@ -19,7 +19,6 @@ Result<void> apply(Context& context, const v1::ObserverAdmit& event) {
     return fail(Reason::PARTICIPANT_EXISTS, "code", concat({event.code(), " is on the ledger already"}));
   if (context.transaction.contains(signing_key_key(event.public_key())))
     return fail(Reason::KEY_EXISTS, "public_key", "this key is registered already: a key is registered once, for ever");
-  // Until number 2 "civil society" and "civil_society" made a mixed team.
   if (context.has(RulesFeature::kFixedObserverKinds) &&
       std::ranges::find(kKindsOfObservers, event.kind()) == kKindsOfObservers.end())
     return fail(Reason::FIELD_OUT_OF_RANGE, "kind", concat({"one of ", kIndustry, ", ", kCivilSociety, ", other"}));

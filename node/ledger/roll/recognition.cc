@@ -13,7 +13,8 @@ Result<void> apply(Context& context, const v1::ParticipantReceipts& event) {
   TRY(require_participant(context));
   std::string key = key_of<v1::ParticipantRecord>(context.signer.party());
   auto record = context.transaction.load<v1::ParticipantRecord>(key);
-  // The newest is in force. Until number 2 they could fill the record, and nobody could then end its place on the roll.
+  // Drop the oldest policy when the list is full. A full record could not be updated any more, not even to remove the
+  // participant.
   auto& policies = *record->mutable_receipt_policies();
   if (context.has(RulesFeature::kPerPartyEntryLimit) && policies.size() >= kLinesEachMax)
     policies.erase(policies.begin());

@@ -1,5 +1,4 @@
-// Removal from the roll. From number 2 of the rules on it ends the participant's time on the roll, and only an
-// admission brings it back. Thread-safe: no state.
+// Ends the `removal` measures on a participant when it is readmitted. Thread-safe: no state.
 #pragma once
 
 #include <string>
@@ -8,7 +7,7 @@
 
 namespace kimberlite::ledger {
 
-/// Ends the removals that are in force on the participant, since it is admitted again by this decision.
+/// Ends all active `removal` measures on the participant, and records `decision` as the reason.
 void end_removal(Context& context, const std::string& participant, const std::string& decision);
 
 }  // namespace kimberlite::ledger

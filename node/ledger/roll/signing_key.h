@@ -1,4 +1,4 @@
-// Whether the key that signed an envelope is in force, and in whose name. Thread-safe: no state.
+// Checks that the key that signed an envelope is valid for the party that the envelope names. Thread-safe: no state.
 #pragma once
 
 #include <string_view>
@@ -14,9 +14,9 @@ class KeyRecord;
 
 namespace kimberlite::ledger {
 
-/// The key's record, if the key may sign for `party` now: its delegation [from, to) covers the ledger's time, and it is
-/// not revoked. A time that the signer claims never counts. Errors, in this order: UNKNOWN_KEY, KEY_REVOKED,
-/// KEY_NOT_YET_VALID, KEY_EXPIRED, WRONG_PARTY.
+/// Returns the key's record if the key may sign for `party` at `now`: it is not revoked, and its validity period [from,
+/// to) includes `now`. Only the ledger's time counts, never a time that the signer claims. Fails with UNKNOWN_KEY,
+/// KEY_REVOKED, KEY_NOT_YET_VALID, KEY_EXPIRED or WRONG_PARTY, in that order.
 Result<v1::KeyRecord> key_in_force(const Transaction& transaction, const PublicKey& key, std::string_view party,
                                    TimeMs now);
 

@@ -28,7 +28,7 @@ Standing after(v1::RollExit exit) {
   return exit == v1::ROLL_EXIT_MERGER ? Standing::kMerged : Standing::kWithdrawn;
 }
 
-/// Without measures: kActive while it is on the roll.
+/// Returns the participant's status at `time` without regard to measures.
 Standing on_roll_at(const v1::ParticipantRecord& participant, TimeMs time) {
   const auto covers = [time](std::int64_t from_ms, std::int64_t to_ms) {
     return from_ms <= time.value && (to_ms == 0 || time.value < to_ms);
@@ -48,7 +48,7 @@ Standing under(v1::MeasureKind kind) {
     case v1::MEASURE_KIND_EMBARGO_ORIGIN:
       return Standing::kEmbargoed;
     case v1::MEASURE_KIND_SUSPENSION:
-    case v1::MEASURE_KIND_REMOVAL:  // under number 1 of the rules it kept its place on the roll
+    case v1::MEASURE_KIND_REMOVAL:  // Under rules version 1, a removed participant remains a member.
       return Standing::kSuspended;
     case v1::MEASURE_KIND_SELF_SUSPENSION:
       return Standing::kSelfSuspended;
@@ -79,7 +79,7 @@ Standing standing_at(const v1::ParticipantRecord& participant, const std::vector
   if (standing != Standing::kActive) return standing;
   for (const v1::MeasureRecord& measure : measures) {
     const bool in_force = measure.from_ms() <= time.value && (measure.to_ms() == 0 || time.value < measure.to_ms());
-    // They are declared from the lightest to the gravest.
+    // The statuses are declared in order of increasing severity.
     if (in_force) standing = std::max(standing, under(measure.kind()));
   }
   return standing;

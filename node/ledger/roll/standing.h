@@ -1,5 +1,5 @@
-// Where a participant stood on any day, derived from the records of the roll and of measures: nobody writes a status.
-// Thread-safe: pure.
+// Derives a participant's membership status at any time from its record and the measures on it. The status itself is
+// not stored. Thread-safe: pure.
 #pragma once
 
 #include <string_view>
@@ -13,8 +13,8 @@ namespace kimberlite::ledger {
 enum class Standing {
   kNotAdmitted,
   kActive,
-  kMonitored,  ///< production leaves with an expert's co-approval
-  kPartial,    ///< production leaves from some zones
+  kMonitored,  ///< Production may be exported only with an expert's co-approval.
+  kPartial,    ///< Production may be exported only from certain zones.
   kSelfSuspended,
   kSuspended,
   kEmbargoed,
@@ -23,16 +23,18 @@ enum class Standing {
   kMerged,
 };
 
-/// "self_suspended"
+/// Returns the name of a status, such as "self_suspended".
 std::string_view standing_name(Standing standing);
-/// Whether it may issue certificates and be issued to.
+/// Returns true if a participant with this status may export and import.
 bool may_trade(Standing standing);
 
-/// Where the participant stood at that time. `measures`: all on it, in any order. Of several the gravest counts.
+/// Returns the participant's status at `time`. `measures` holds all measures on the participant, in any order. If
+/// several are in force, the most severe one determines the status.
 Standing standing_at(const v1::ParticipantRecord& participant, const std::vector<v1::MeasureRecord>& measures,
                      TimeMs time);
 
-/// Who held the Chair at that time, as far as the record goes back.
+/// Returns the participant that was Chair at `time`. For times before the record starts, returns the first recorded
+/// Chair.
 std::string_view chair_at(const v1::ChairRecord& chair, TimeMs time);
 
 }  // namespace kimberlite::ledger

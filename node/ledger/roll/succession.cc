@@ -32,12 +32,13 @@ std::int64_t delay_ms(const Context& context) {
   return (parameters.has_key_delay_days() ? parameters.key_delay_days() : kKeyDelayDaysDefault) * kDayMs;
 }
 
-/// Digest of the sealed key that can take this one's place now.
+/// Returns the digest of the recovery key that can replace `key` at `now`.
 const std::string& next_digest(const v1::KeyRecord& key, TimeMs now) {
   return key.later_from_ms() != 0 && key.later_from_ms() <= now.value ? key.later_digest() : key.next_digest();
 }
 
-/// The key that named this digest as its successor's, if it is in force. It may have named another one since.
+/// Returns the unrevoked key that once named `digest` as its recovery key. That key may have named a different one
+/// since.
 std::optional<v1::KeyRecord> key_that_sealed(const Transaction& transaction, std::string_view digest) {
   const auto sealed = transaction.find<v1::SealedKeyRecord>(to_hex(digest));
   if (!sealed) return std::nullopt;
@@ -45,7 +46,8 @@ std::optional<v1::KeyRecord> key_that_sealed(const Transaction& transaction, std
   return key && key->revoked_ms() == 0 ? std::move(key) : std::nullopt;
 }
 
-/// The signer's key and the digest that it names, in a record of its own.
+/// Stores `key` and an index record from the recovery key's digest to it. Fails with EXISTS_ALREADY if that digest is
+/// in use.
 Result<void> store_seal(Context& context, const v1::KeyRecord& key, const std::string& digest) {
   const auto owner = key_that_sealed(context.transaction, digest);
   if (owner && (owner->next_digest() == digest || owner->later_digest() == digest))
@@ -57,8 +59,8 @@ Result<void> store_seal(Context& context, const v1::KeyRecord& key, const std::s
   return {};
 }
 
-/// Who stole the key can name another sealed key, but the one named before goes on for a while. So the owner comes
-/// first.
+/// Schedules a change of recovery key. The previous recovery key stays valid during the delay, so that the owner can
+/// still recover if a thief made the change.
 Result<void> seal_later(Context& context, v1::KeyRecord key, const std::string& digest) {
   key.set_next_digest(next_digest(key, context.now));
   key.set_later_digest(digest);
@@ -66,7 +68,7 @@ Result<void> seal_later(Context& context, v1::KeyRecord key, const std::string& 
   return store_seal(context, key, digest);
 }
 
-/// The successor that was to take over later never does.
+/// Revokes the pending replacement of `key`, if it has one.
 void revoke_successor(Context& context, const v1::KeyRecord& key) {
   if (key.successor().empty()) return;
   auto successor = context.transaction.load<v1::KeyRecord>(signing_key_key(key.successor()));
@@ -106,7 +108,6 @@ Result<void> apply(Context& context, const v1::KeySeal& event) {
     return fail(
         Reason::SIGNER_NOT_AUTHORISED, "",
         concat({"the key that registers others seals its successor; ", describe_signer(context.signer), " is none"}));
-  // Until number 2 a thief's sealed key took the place of the owner's at once.
   if (context.has(RulesFeature::kDelayedRecoveryKeyChange) && !context.signer.next_digest().empty())
     return seal_later(context, context.signer, event.next_digest());
   return seal_successor(context, context.signer, event.next_digest());
@@ -148,7 +149,7 @@ Result<void> apply(Context& context, const v1::KeyAssign& event) {
 bool keep_own_key(Context& context, const v1::KeyRecord& successor) {
   v1::KeyRecord own = context.signer;
   if (context.has(RulesFeature::kRecoveryKeyVetoesAssignedKey)) {
-    // The thief of a key has that key, too, and the owner both: so the sealed key refuses a successor.
+    // Only the recovery key has the veto, because a thief may hold the old key as well.
     if (own.kind() != v1::KEY_KIND_SEALED) return false;
     own = *context.transaction.load<v1::KeyRecord>(signing_key_key(own.replaces()));
   }

@@ -1,5 +1,6 @@
-// How one key takes the place of another where no other key could register it: those of participants, observers, the
-// Security Council and the clock. From number 2 of the rules on. Thread-safe: no state.
+// Replaces top-level keys: those of participants, observers, the Security Council and the clock. No higher key could
+// register a new one, so such a key is replaced by its recovery key (`sealed` in the schema) or through a motion.
+// Thread-safe: no state.
 #pragma once
 
 #include <optional>
@@ -13,26 +14,29 @@
 
 namespace kimberlite::ledger {
 
-/// A record for a key that is on no record, if some key in force names it as its sealed successor at this time. Its
-/// kind is KEY_KIND_SEALED and it `replaces` that key.
+/// Returns a temporary record for an unregistered key if it is the recovery key of an unrevoked key at `now`. The
+/// record has the kind KEY_KIND_SEALED, and `replaces` names the key that it can replace.
 std::optional<v1::KeyRecord> sealed_key(const Transaction& transaction, const PublicKey& key, TimeMs now);
 
-/// Writes the key with the digest of its sealed successor. EXISTS_ALREADY (next_digest) if that is somebody's already.
+/// Stores `key` with `next_digest` as the digest of its recovery key. Fails with EXISTS_ALREADY if that recovery key is
+/// already in use.
 Result<void> seal_successor(Context& context, v1::KeyRecord key, const std::string& next_digest);
 
-/// key.seal. From number 3 of the rules on another sealed key takes the place of the first after
-/// parameters.key_delay_days. Guards: SIGNER_NOT_AUTHORISED (a key that another one registers), EXISTS_ALREADY
-/// (somebody's sealed key).
+/// Handles `key.seal`, which names the signer's recovery key. If it already has one, the new key replaces it only after
+/// `key_delay_days`. Fails with SIGNER_NOT_AUTHORISED (not a top-level key) or EXISTS_ALREADY (the recovery key is
+/// already in use).
 Result<void> apply(Context& context, const v1::KeySeal& event);
-/// key.replace. Guards: SIGNER_NOT_AUTHORISED (no sealed key), EXISTS_ALREADY. The old key is revoked.
+/// Handles `key.replace`, by which a recovery key takes over and the old key is revoked. Fails with
+/// SIGNER_NOT_AUTHORISED (not a recovery key) or EXISTS_ALREADY.
 Result<void> apply(Context& context, const v1::KeyReplace& event);
-/// key.assign. Guards: NOT_CHAIR (the Vice-Chair signs for the Chair's own key), UNKNOWN_KEY (`replaces` is no such key
-/// of the party in force), KEY_EXISTS, WRONG_STATE (another one is on its way), NO_ADOPTED_MOTION (on key:PARTY). The
-/// new key takes over after parameters.key_delay_days.
+/// Handles `key.assign`, by which a motion gives a party a new top-level key. The new key takes over after
+/// `key_delay_days`. Fails with NOT_CHAIR (the Vice-Chair may sign for the Chair's own key), UNKNOWN_KEY (`replaces` is
+/// not an unrevoked top-level key of the party), KEY_EXISTS, WRONG_STATE (another replacement is pending) or
+/// NO_ADOPTED_MOTION (on key:PARTY).
 Result<void> apply(Context& context, const v1::KeyAssign& event);
 
-/// True if the signer refuses the key that was to take its own key's place, and has not begun yet. Then the old one
-/// stays. Under number 2 of the rules the old key itself signs, from number 3 on its sealed key.
+/// Cancels the pending replacement by `successor` if the signer has the veto, so that the old key stays valid. Returns
+/// true if it did. The veto belongs to the old key's recovery key or, under old rules versions, to the old key itself.
 bool keep_own_key(Context& context, const v1::KeyRecord& successor);
 
 }  // namespace kimberlite::ledger

@@ -28,7 +28,8 @@ auto entry_of(v1::ValidatorsRecord& set, const std::string& participant) {
   return std::ranges::find(*set.mutable_validators(), participant, &v1::ValidatorEntry::participant);
 }
 
-/// The set as the next epoch's, with one change fewer left.
+/// Returns the validator set for the next epoch, and uses up one of this epoch's allowed changes. Fails with
+/// TOO_MANY_CHANGES if none is left.
 Result<v1::ValidatorsRecord> begin_change(const Context& context) {
   v1::ValidatorsRecord set = load_set(context);
   if (set.epoch() == context.epoch.value) {

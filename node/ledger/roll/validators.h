@@ -1,7 +1,7 @@
-// Changes of the set that votes. A block that changes it is the last of its epoch, and the new set votes from the next
-// epoch on. Guards of every change, in this order:
-// - TOO_MANY_CHANGES: more than f changes in one epoch (at least one is allowed). Not where root keys end it.
-// - TOO_FEW_VALIDATORS: fewer than 4 left outside development networks, or none.
+// Changes the validator set. A block that changes the set is the last of its epoch, and the new set votes from the next
+// epoch on. Every change can fail with, in this order:
+// - TOO_MANY_CHANGES: more than max(f, 1) changes in one epoch, except in a disaster recovery.
+// - TOO_FEW_VALIDATORS: fewer than 4 would remain, or none on a development network.
 // - TOO_MANY_VALIDATORS.
 // Thread-safe: no state.
 #pragma once
@@ -16,30 +16,30 @@
 
 namespace kimberlite::ledger {
 
-/// Validators that must remain on a network that is not for development.
+/// The fewest validators that a network must keep, unless it is a development network.
 inline constexpr int kValidatorsMin = 4;
-/// Most validators: the vote journal and the peers' queues are sized for it.
+/// The most validators that a network can have. The vote journal and the peer queues are sized for this number.
 inline constexpr int kValidatorsMax = 128;
 
-/// Adds a node, or replaces its participant's. An empty address keeps the old one; MISSING_FIELD (node_address) if
-/// there is none. The key that the node had before is revoked.
+/// Adds a validator, or replaces the participant's current one and revokes its key. An empty address keeps the previous
+/// address, and fails with MISSING_FIELD if there is none.
 Result<void> put_validator(Context& context, const v1::ValidatorEntry& entry);
 
-/// Takes the participant's node out of the set and revokes its key. REQUIRES: votes(context, participant).
+/// Removes the participant's validator from the set and revokes its key. REQUIRES: the participant has a validator.
 Result<void> remove_validator(Context& context, const std::string& participant);
-/// Takes the seats of nodes whose participants are not on the roll, as far as the set allows it now. The others stay
-/// until the next change of the set.
+/// Removes the validators of former members, as far as the limits on the set allow now. Any others stay until a later
+/// change of the set.
 void remove_departed(Context& context);
 
-/// Remembers that the participant changed its node. TOO_MANY_CHANGES if it did so less than
-/// parameters.node_change_rest_hours ago. Without this limit one participant could end epochs all day long. Does
-/// nothing on networks without that parameter.
+/// Records that the participant changed its node. Fails with TOO_MANY_CHANGES if its last change was less than
+/// `node_change_rest_hours` ago, so that one participant cannot force constant epoch changes. Does nothing if that
+/// parameter is 0.
 Result<void> take_node_change(Context& context, const std::string& participant);
 
-/// The participant's node in the newest set; nullopt if it has none.
+/// Returns the participant's entry in the newest validator set, or nullopt if it has none.
 std::optional<v1::ValidatorEntry> seat_of(const Context& context, const std::string& participant);
 
-/// Whether the participant has a node in the newest set.
+/// Returns true if the participant has a node in the newest validator set.
 bool votes(const Context& context, const std::string& participant);
 
 }  // namespace kimberlite::ledger

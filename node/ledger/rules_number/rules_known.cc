@@ -1,4 +1,4 @@
-// Alone in its file, so that a test can play the next release.
+// This function has a file of its own, so that a test can replace it to simulate the next release.
 #include "node/ledger/rules_number/rules_number.h"
 
 namespace kimberlite::ledger {

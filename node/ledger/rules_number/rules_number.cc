@@ -15,7 +15,7 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// Networks of before there were numbers say nothing of them.
+/// Maps an unset version (0) to version 1, which networks do not store.
 std::uint32_t number_or_first(std::uint32_t number) {
   return std::max(number, kFirstRulesVersion);
 }
@@ -51,7 +51,7 @@ Error too_old(const v1::RulesRecord& rules) {
 
 Result<void> apply(Context& context, const v1::RulesBegin& event) {
   TRY(require_chair(context));
-  // As written last, perhaps by this envelope.
+  // Reload the record, because an earlier event of this envelope may have changed it.
   v1::NetworkRecord network = load_network(context.transaction);
   const std::uint32_t newest = number_or_first(network.rules().number());
   if (event.number() <= newest)

@@ -1,6 +1,6 @@
-// The number of the network's rules: which is in force, and the event that begins the next. A log made under a number
-// replays under it for ever. A rule that changes asks Context::rules, with a comment that says what changed.
-// Thread-safe: no state.
+// Determines which rules version is in force, and handles the event that starts a new one. A block always replays under
+// the version that it was made with. proto/rules_features.h lists the differences between versions. Thread-safe: no
+// state.
 #pragma once
 
 #include <cstdint>
@@ -17,26 +17,28 @@ class Envelope;
 
 namespace kimberlite::ledger {
 
-/// The newest number that this release knows.
+/// Returns the newest rules version that this release supports.
 std::uint32_t rules_known();
-/// With which a new network begins that says nothing else. Nodes of the release before this one know it as well.
+/// The rules version of a new network that does not choose one. The previous release supports it too.
 inline constexpr std::uint32_t kUsualRules = 2;
 
-/// The highest number that the envelope's events begin; 0: none.
+/// Returns the highest rules version that a `rules.begin` event in the envelope starts, or 0 if there is no such event.
 std::uint32_t rules_begun_by(const v1::Envelope& envelope);
 
-/// The number of the rules that decide a block of this time. The newest number counts for blocks with a later time than
-/// the block that began it. Block times grow, so these are the blocks after it.
+/// Returns the rules version for a block with time `block_time`. A new version applies to blocks with a later time than
+/// the block that started it, which are all following blocks.
 std::uint32_t rules_in_force(const v1::NetworkRecord& network, TimeMs block_time);
 
-/// The newest number on a state, which counts from the next block on. REQUIRES: the genesis state is applied.
+/// Returns the newest rules version in `state`, which applies from the next block on. REQUIRES: the genesis state is
+/// applied.
 v1::RulesRecord newest_rules(const StateReader& state);
 
-/// RULES_TOO_NEW: what a node of this release says when it meets rules that it does not know.
+/// Returns the RULES_TOO_NEW error for a rules version that this release does not support.
 Error too_old(const v1::RulesRecord& rules);
 
-/// rules.begin. Guards: NOT_CHAIR, EXISTS_ALREADY (the number is not above the newest). A release that does not know
-/// the number takes this event as well, so that its node ends with the same state as all others.
+/// Handles `rules.begin`, which starts a new rules version. Fails with NOT_CHAIR or EXISTS_ALREADY (the version is not
+/// higher than the newest). A release that does not support the version still accepts the event, so that all nodes
+/// reach the same state.
 Result<void> apply(Context& context, const v1::RulesBegin& event);
 
 }  // namespace kimberlite::ledger
