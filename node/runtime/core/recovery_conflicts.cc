@@ -80,7 +80,7 @@ Result<std::optional<RescuedEnd>> RecoveryConflicts::examine_recovery(const cons
   // If the recovery builds on a longer log, only catching up can show whether the local log is a prefix of it.
   const bool may_continue =
       tip.block == end.parent || (tip.height < end.base.height && tip.log_size < end.base.log_size());
-  if (may_continue && !state.epoch_link(recovery.epoch)) return std::move(end);
+  if (may_continue && !state.epoch_link(recovery.epoch)) return end;
   record_own(recovery);
   return std::nullopt;
 }

@@ -62,7 +62,7 @@ Result<CheckpointVote> open_checkpoint(const v1::CosignedCheckpoint& message) {
 // Decodes a certificate without checking its signatures or its relevance.
 Result<PeerInput> open_certificate(const v1::QuorumCertificate& message) {
   TRY_ASSIGN(auto certificate, decode(message));
-  return std::move(certificate);
+  return certificate;
 }
 
 Result<PeerInput> open_vote(const v1::VoteMessage& message) {
@@ -77,7 +77,7 @@ Result<PeerInput> open_request(const v1::BlockRequest& message) {
 
 Result<PeerInput> open_log_range(const v1::LogRange& message) {
   TRY_ASSIGN(auto range, open_range(message));
-  return std::move(range);
+  return range;
 }
 
 // Returns the epoch of a consensus message, or nullopt for other kinds of message.
