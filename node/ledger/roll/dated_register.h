@@ -16,6 +16,7 @@ namespace kimberlite::ledger {
 /// unchanged.
 void give_prefix(Context& context, std::string_view prefix, const std::string& participant,
                  std::optional<std::uint32_t> digits = {});
+/// Assigns the territory to `participant` from now on, and ends any other assignment.
 void give_territory(Context& context, std::string_view territory, const std::string& participant);
 
 }  // namespace kimberlite::ledger
