@@ -1,10 +1,10 @@
-"""The rules of the house, as a checker over a tree of sources.
+"""Checks a source tree against the project's layering and style rules.
 
-Reads files as text, compiles nothing. `findings(root)` returns one line a fault, "path:line: rule: what is wrong", in
-path order; an empty list means that the house stands. The rules say who may include whom, what may not appear in the
-pure rooms, and the habits that keep a file readable. house_test.py shows each rule failing.
+The checker reads files as text and compiles nothing. `findings(root)` returns one line per violation, in the form
+"path:line: rule: problem". The rules define which modules may include which, what deterministic modules may not use,
+and limits on file and folder size. source_rules_test.py shows each rule failing.
 
-    python3 tests/unit/house/house.py [ROOT]    prints the findings, exits 1 if there are any
+    python3 tests/unit/source_rules/source_rules.py [ROOT]    prints the violations, and exits with 1 if there are any
 """
 
 import graphlib
@@ -12,7 +12,7 @@ import os
 import re
 import sys
 
-# Room -> rooms whose headers it may include, besides its own. A file belongs to the deepest room that it lies in.
+# Maps each module to the other modules whose headers it may include. A file belongs to its deepest enclosing module.
 PROTOCOL = {"proto/base", "proto"}
 TEXTS = PROTOCOL | {"proto/text"}
 MAY_INCLUDE = {
@@ -31,15 +31,15 @@ MAY_INCLUDE = {
 }
 
 
-def storeys(common, *floors):
-    """From the bottom up: each room may include `common`, its own doors and the floors below it, not its neighbours."""
+def add_layers(common, *layers):
+    """Adds layers, lowest first. A module may include `common`, its listed dependencies and all lower layers."""
     below = set()
-    for rooms in floors:
-        MAY_INCLUDE.update((room, common | doors | below) for room, doors in rooms.items())
-        below = below | rooms.keys()
+    for modules in layers:
+        MAY_INCLUDE.update((module, common | dependencies | below) for module, dependencies in modules.items())
+        below = below | modules.keys()
 
 
-storeys(
+add_layers(
     PROTOCOL,
     {"node/runtime/machine": {"storage"}},
     {"node/runtime/blocks": {"storage", "consensus", "node/ledger"},
@@ -52,7 +52,7 @@ MAY_INCLUDE["node/api"] = TEXTS | {
     "node/registers",
     "node/runtime/machine", "node/runtime/peers", "node/runtime/daemon"}
 MAY_INCLUDE["node"] = PROTOCOL | {"node/api", "node/registers", "node/runtime/machine", "node/runtime/daemon"}
-storeys(
+add_layers(
     TEXTS,
     {"cli/terminal": set()},
     {"cli/home": set()},
@@ -62,30 +62,30 @@ storeys(
     {"cli/event": {"node/guidance"}, "cli/recovery": set()},
     {"cli/commands": {"node/ledger", "node/guidance", "node/tables", "node/registers"}},
     {"cli": {"node/registers"}})
-# These have a main program and rooms, and no other folders.
-HALLS = {"node", "cli"}
-# The same for the scripts of the pages.
-PAGES = "node/console"
+# These folders hold a main program. Each of their subfolders must be declared as a module above.
+PROGRAM_FOLDERS = {"node", "cli"}
+# The layers of the web console's TypeScript.
+WEB_CONSOLE = "node/console"
 MAY_IMPORT = {
     "words": set(),
     "proof": set(),
-    "sheets": {"words", "proof"},
+    "formats": {"words", "proof"},
     "keys": {"words", "proof"},
-    "parts": {"words", "proof", "sheets", "keys"},
-    "papers": {"words", "sheets", "parts"},
-    "pages": {"words", "proof", "parts", "papers"},
+    "parts": {"words", "proof", "formats", "keys"},
+    "printing": {"words", "formats", "parts"},
+    "pages": {"words", "proof", "parts", "printing"},
 }
-# Generated headers: whose stubs may be seen where.
-RPC_ROOMS = {"node/api", "cli/nodes", "cli/import"}
-# The store, its tests, the benchmark that asks RocksDB what this machine's disk can do, and simulated disks.
+# The modules that may include the generated gRPC stubs.
+RPC_MODULES = {"node/api", "cli/nodes", "cli/import"}
+# RocksDB is used only by the store, its tests, the disk benchmark and the simulated disks.
 ROCKSDB_FOLDERS = ("storage/", "tests/unit/storage/", "tests/bench/", "tests/simulation/whole_node/")
 
-# What motions change reads otherwise in the genesis document and in the raw record of the network or a participant. The
-# rules know what is in force, and node/guidance says it to everybody else. Genesis' own are for who founds a network.
+# Motions can change parameters and receipt policies, so the raw fields may be outdated. Only the rules, node/guidance and
+# the code that founds a network may read them. All other code gets the values in force from node/guidance.
 CHANGED_BY_MOTIONS = re.compile(r"(?:\.|->)(?:mutable_)?(?:parameters|receipt_policies|parameter_changes)\(\)")
-READ_BY = {"proto", "node/ledger", "node/guidance", "cli/network"}
+RAW_PARAMETER_READERS = {"proto", "node/ledger", "node/guidance", "cli/network"}
 
-PURE_ROOMS = {"consensus", "node/ledger"}
+PURE_MODULES = {"consensus", "node/ledger"}
 PURE_FORBIDDEN_HEADERS = {
     "random", "thread", "mutex", "shared_mutex", "condition_variable", "future", "atomic", "ctime", "time.h",
     "sys/time.h", "unordered_map", "unordered_set", "fstream", "iostream",
@@ -93,15 +93,15 @@ PURE_FORBIDDEN_HEADERS = {
 PURE_FORBIDDEN_WORDS = re.compile(
     r"\b(system_clock|steady_clock|high_resolution_clock|clock_gettime|gettimeofday|random_device|mt19937(?:_64)?|"
     r"unordered_(?:multi)?(?:map|set)|rand|getenv)\b")
-NO_FLOAT_ROOMS = {"proto", "consensus", "storage", "node/ledger"}
+NO_FLOAT_MODULES = {"proto", "consensus", "storage", "node/ledger"}
 FLOAT_WORDS = re.compile(r"\b(double|float)\b")
 
 LINES_MAX = 600
-# Whoever looks for a place reads the names of a folder.
+# A folder must stay small enough for a developer to scan its file names.
 SOURCES_MAX = 45
-# What two strangers must agree on is one subject, and its files are known by these names.
+# The protocol is one subject, so its folder is exempt.
 LARGE_FOLDERS = {"proto"}
-# Written in halves so that this file does not find itself.
+# The markers are split so that the patterns do not match this file.
 UNFINISHED = re.compile(r"\b(" + "TO" + "DO|FIX" + "ME|X" + "XX|HA" + r"CK)\b")
 SWITCHED_OFF = re.compile(r"\b(GTEST_" + r"SKIP|DISABLED_\w+)\b")
 
@@ -112,7 +112,7 @@ TEXT_SUFFIXES = (
 SKIPPED_FOLDERS = {"build", ".git", ".cache", "__pycache__"}
 DATA_FOLDERS = ("tests/data/", "deploy/quickstart/data/")
 
-# Columns of the table `network`: parameters as the genesis document had them.
+# Matches the columns of the table `network` that hold the parameters from the genesis document.
 OLD_PARAMETERS = re.compile(r"\bparameters_(?!now\b)\w+")
 
 # The subfolders of the rules must not include each other in a cycle. Lookups are the lowest layer, and only the
@@ -143,18 +143,18 @@ IMPORT = re.compile(r"""(?:from|import)\s*\(?'(\.[^']+)'""")
 LINK = re.compile(r"\[[^\]]*\]\(([^)\s]+)\)")
 
 
-def room_of(path):
-    """The deepest room that a path lies in, or None outside of the rooms."""
-    room = max((room for room in MAY_INCLUDE if path.startswith(room + "/")), key=len, default=None)
-    return None if room in HALLS and os.path.dirname(path) != room else room
+def module_of(path):
+    """Returns the deepest module that contains the path, or None."""
+    module = max((module for module in MAY_INCLUDE if path.startswith(module + "/")), key=len, default=None)
+    return None if module in PROGRAM_FOLDERS and os.path.dirname(path) != module else module
 
 
-def is_in(path, rooms):
-    return any(path.startswith(room + "/") for room in rooms)
+def is_in(path, modules):
+    return any(path.startswith(module + "/") for module in modules)
 
 
-def without_comments_and_texts(text):
-    """The same text with comments and literals blanked out; line numbers stay."""
+def without_comments_and_literals(text):
+    """Returns the text with comments and literals blanked out. Line numbers are preserved."""
     pattern = re.compile(r'//[^\n]*|/\*.*?\*/|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])+\'', re.S)
     return pattern.sub(lambda found: re.sub(r"[^\n]", " ", found.group()), text)
 
@@ -166,11 +166,11 @@ def files_under(root):
             yield os.path.relpath(os.path.join(folder, name), root).replace(os.sep, "/")
 
 
-def include_faults(path, lines):
-    room = room_of(path)
+def include_violations(path, lines):
+    module = module_of(path)
     in_tests = path.startswith("tests/")
-    if room is None and is_in(path, HALLS):
-        yield 1, "no-room", f"say in house.py what {os.path.dirname(path)} may include"
+    if module is None and is_in(path, PROGRAM_FOLDERS):
+        yield 1, "no-module", f"declare in source_rules.py what {os.path.dirname(path)} may include"
     for number, line in enumerate(lines, 1):
         found = INCLUDE.match(line)
         if not found:
@@ -178,72 +178,72 @@ def include_faults(path, lines):
         target = found.group(2)
         if target.startswith("rocksdb/") and not path.startswith(ROCKSDB_FOLDERS):
             yield number, "rocksdb", f"only storage/ may include <{target}>"
-        if room is None:
+        if module is None:
             continue
         if target.startswith("tests/"):
-            yield number, "include-graph", f"{room} includes a test's header, {target}"
-        other = "rpc" if re.match(r"kimberlite/v1/service\.", target) else room_of(target)
+            yield number, "include-graph", f"{module} includes a test's header, {target}"
+        other = "rpc" if re.match(r"kimberlite/v1/service\.", target) else module_of(target)
         if other == "rpc":
-            if room not in RPC_ROOMS:
-                yield number, "include-graph", f"{room} may not speak gRPC: {target}"
-        elif other and other != room and other not in MAY_INCLUDE[room]:
-            yield number, "include-graph", f"{room} may not include {other}: {target}"
+            if module not in RPC_MODULES:
+                yield number, "include-graph", f"{module} may not use gRPC: {target}"
+        elif other and other != module and other not in MAY_INCLUDE[module]:
+            yield number, "include-graph", f"{module} may not include {other}: {target}"
         elif found.group(1) == '"' and other is None and not target.startswith(("kimberlite/v1/", "tests/")):
             yield number, "include-path", f"write the path from the repository's root: {target}"
-        if room in PURE_ROOMS and target in PURE_FORBIDDEN_HEADERS:
-            yield number, "purity", f"{room} may not include <{target}>"
+        if module in PURE_MODULES and target in PURE_FORBIDDEN_HEADERS:
+            yield number, "purity", f"{module} may not include <{target}>"
     if path.endswith(".h") and not any(line.strip() == "#pragma once" for line in lines):
         yield 1, "pragma-once", "a header without #pragma once"
-    if path.endswith(SOURCE_SUFFIXES) and room and not in_tests and not (lines and lines[0].startswith("//")):
+    if path.endswith(SOURCE_SUFFIXES) and module and not in_tests and not (lines and lines[0].startswith("//")):
         if path.endswith(".h"):
-            yield 1, "first-lines", "the first line must say what the file is for"
+            yield 1, "first-lines", "a header must begin with a comment that describes it"
 
 
-def word_faults(path, text):
-    room = room_of(path)
-    if room is None:
+def word_violations(path, text):
+    module = module_of(path)
+    if module is None:
         return
-    for number, line in enumerate(without_comments_and_texts(text).split("\n"), 1):
-        if room in PURE_ROOMS and path.endswith(SOURCE_SUFFIXES):
+    for number, line in enumerate(without_comments_and_literals(text).split("\n"), 1):
+        if module in PURE_MODULES and path.endswith(SOURCE_SUFFIXES):
             for found in PURE_FORBIDDEN_WORDS.finditer(line):
                 if not line.lstrip().startswith("#"):
-                    yield number, "purity", f"{room} may not use {found.group()}"
-        if not is_in(path, READ_BY):
+                    yield number, "purity", f"{module} may not use {found.group()}"
+        if not is_in(path, RAW_PARAMETER_READERS):
             for found in CHANGED_BY_MOTIONS.finditer(line):
-                yield number, "in-force", f"ask node/guidance/parameters.h what is in force, not {found.group()[1:]}"
-        if is_in(path, NO_FLOAT_ROOMS):
+                yield number, "in-force", f"get the value in force from node/guidance/parameters.h, not from {found.group()[1:]}"
+        if is_in(path, NO_FLOAT_MODULES):
             for found in FLOAT_WORDS.finditer(line):
-                yield number, "no-floating-point", f"{room} may not use {found.group()}"
+                yield number, "no-floating-point", f"{module} may not use {found.group()}"
 
 
-def text_faults(path, lines):
+def text_violations(path, lines):
     if path.endswith(SOURCE_SUFFIXES) and len(lines) > LINES_MAX:
-        yield LINES_MAX + 1, "length", f"{len(lines)} lines; split it, {LINES_MAX} is the most"
+        yield LINES_MAX + 1, "length", f"{len(lines)} lines; split the file, the limit is {LINES_MAX}"
     for number, line in enumerate(lines, 1):
         if UNFINISHED.search(line):
-            yield number, "unfinished", f"finish it or leave it out: {line.strip()[:60]}"
+            yield number, "unfinished", f"finish the work or remove the marker: {line.strip()[:60]}"
         if path.startswith("tests/") and path.endswith(SOURCE_SUFFIXES) and SWITCHED_OFF.search(line):
-            yield number, "switched-off", f"no test is switched off: {line.strip()[:60]}"
+            yield number, "switched-off", f"tests may not be disabled: {line.strip()[:60]}"
 
 
-def import_faults(path, lines):
-    """Of the pages' scripts."""
-    room = os.path.dirname(path)[len(PAGES) + 1:]
+def import_violations(path, lines):
+    """Yields each import that breaks the layers of the web console."""
+    module = os.path.dirname(path)[len(WEB_CONSOLE) + 1:]
     for number, line in enumerate(lines, 1):
         for target in IMPORT.findall(line):
-            other = os.path.relpath(os.path.normpath(os.path.join(os.path.dirname(path), target)), PAGES)
+            other = os.path.relpath(os.path.normpath(os.path.join(os.path.dirname(path), target)), WEB_CONSOLE)
             other = os.path.dirname(other)
-            if room and other != room and not other.startswith("..") and other not in MAY_IMPORT.get(room, set()):
-                yield number, "include-graph", f"{PAGES}/{room} may not import {other or 'what begins the pages'}"
+            if module and other != module and not other.startswith("..") and other not in MAY_IMPORT.get(module, set()):
+                yield number, "include-graph", f"{WEB_CONSOLE}/{module} may not import {other or 'an entry point'}"
 
 
-def view_faults(lines):
+def view_violations(lines):
     for number, line in enumerate(lines, 1):
         for found in OLD_PARAMETERS.finditer(line):
-            yield number, "parameters", f"a motion may have changed {found.group()}: ask the view parameters_now"
+            yield number, "parameters", f"a motion may have changed {found.group()}: use the view parameters_now"
 
 
-def rules_version_faults(path, text):
+def rules_version_violations(path, text):
     """Yields each comparison of a rules version with a number. String literals count, because they may hold SQL."""
     if path.startswith("tests/") or path == FEATURE_TABLE:
         return
@@ -264,7 +264,7 @@ def ledger_includes(path, lines):
             yield own.group(1), other.group(1), path, number
 
 
-def ledger_layer_faults(includes):
+def ledger_layer_violations(includes):
     """Yields each include that breaks the layers of the rules, and one include cycle if there is any."""
     graph = {}
     for folder, other, path, number in includes:
@@ -279,18 +279,18 @@ def ledger_layer_faults(includes):
         yield f"{graph[cycle[1]][cycle[0]]}: include-cycle: {' includes '.join(cycle)}"
 
 
-def folder_faults(paths):
-    """Folders in which nobody finds anything."""
+def folder_violations(paths):
+    """Yields each folder that holds too many source files."""
     sources = {}
     for path in paths:
         if path.endswith(COUNTED_SUFFIXES):
             sources.setdefault(os.path.dirname(path), []).append(path)
     for folder, files in sorted(sources.items()):
         if len(files) > SOURCES_MAX and folder not in LARGE_FOLDERS:
-            yield f"{folder}: crowded: {len(files)} sources; give them rooms, {SOURCES_MAX} is the most"
+            yield f"{folder}: crowded: {len(files)} sources; split the folder, the limit is {SOURCES_MAX}"
 
 
-def link_faults(root, path, lines):
+def link_violations(root, path, lines):
     fenced = False
     for number, line in enumerate(lines, 1):
         if line.lstrip().startswith("```"):
@@ -307,8 +307,8 @@ def link_faults(root, path, lines):
 
 
 def findings(root):
-    """Every fault in the tree, sorted by path and line."""
-    faults = list(folder_faults(files_under(root)))
+    """Returns every violation in the tree."""
+    violations = list(folder_violations(files_under(root)))
     includes = []
     for path in files_under(root):
         if not path.endswith(TEXT_SUFFIXES) or path.startswith(DATA_FOLDERS):
@@ -318,30 +318,30 @@ def findings(root):
         lines = text.split("\n")
         if lines and lines[-1] == "":
             lines.pop()
-        found = list(text_faults(path, lines))
+        found = list(text_violations(path, lines))
         if path.endswith(SOURCE_SUFFIXES):
-            found += include_faults(path, lines)
+            found += include_violations(path, lines)
             includes += ledger_includes(path, lines)
         if path.endswith(SOURCE_SUFFIXES + (".sql", ".ts", ".mjs")):
-            found += rules_version_faults(path, text)
+            found += rules_version_violations(path, text)
         if path.endswith(SOURCE_SUFFIXES + (".proto",)):
-            found += word_faults(path, text)
-        if path.endswith(".ts") and path.startswith(PAGES + "/"):
-            found += import_faults(path, lines)
+            found += word_violations(path, text)
+        if path.endswith(".ts") and path.startswith(WEB_CONSOLE + "/"):
+            found += import_violations(path, lines)
         if path.endswith(".sql"):
-            found += view_faults(lines)
+            found += view_violations(lines)
         if path.endswith(".md"):
-            found += link_faults(root, path, lines)
-        faults += [f"{path}:{number}: {rule}: {what}" for number, rule, what in sorted(found)]
-    return faults + list(ledger_layer_faults(includes))
+            found += link_violations(root, path, lines)
+        violations += [f"{path}:{number}: {rule}: {what}" for number, rule, what in sorted(found)]
+    return violations + list(ledger_layer_violations(includes))
 
 
 def main(arguments):
     root = arguments[1] if len(arguments) > 1 else os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../..")
-    faults = findings(root)
-    for fault in faults:
-        print(fault)
-    return 1 if faults else 0
+    violations = findings(root)
+    for violation in violations:
+        print(violation)
+    return 1 if violations else 0
 
 
 if __name__ == "__main__":

@@ -1,7 +1,6 @@
-"""Holds this tree to the rules of the house, and shows that each rule can fail.
+"""Checks this tree against the source rules, and shows that each rule can fail.
 
-Runs under ctest as house.include_graph. It does not cover what the compiler and the linker enforce (one target a room)
-nor what clang-tidy measures (length of functions, names).
+It does not cover what the compiler, the linker and clang-tidy enforce, such as link dependencies and naming style.
 """
 
 import os
@@ -10,25 +9,25 @@ import tempfile
 import unittest
 
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-import house  # noqa: E402
+import source_rules  # noqa: E402
 
 ROOT = os.path.normpath(os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../.."))
 HEADER = "// What it is for.\n#pragma once\n"
 
 
 class ThisTree(unittest.TestCase):
-    def test_stands(self):
-        faults = house.findings(ROOT)
+    def test_has_no_violations(self):
+        faults = source_rules.findings(ROOT)
         self.assertEqual(faults, [], "\n" + "\n".join(faults))
 
-    def test_is_the_real_one(self):
-        paths = set(house.files_under(ROOT))
-        for room in house.MAY_INCLUDE:
-            self.assertTrue(any(path.startswith(room + "/") for path in paths), f"no file of {room} was seen")
+    def test_every_module_exists(self):
+        paths = set(source_rules.files_under(ROOT))
+        for module in source_rules.MAY_INCLUDE:
+            self.assertTrue(any(path.startswith(module + "/") for path in paths), f"no file of {module} was seen")
 
 
 class BadTrees(unittest.TestCase):
-    """One deliberately bad file each; exactly the expected rule must speak."""
+    """Each test builds a small tree that must break exactly the expected rule."""
 
     def rules_broken_by(self, files):
         with tempfile.TemporaryDirectory() as root:
@@ -36,7 +35,7 @@ class BadTrees(unittest.TestCase):
                 os.makedirs(os.path.join(root, os.path.dirname(path)), exist_ok=True)
                 with open(os.path.join(root, path), "w", encoding="utf-8") as file:
                     file.write(text)
-            return [fault.split(": ")[1] for fault in house.findings(root)]
+            return [fault.split(": ")[1] for fault in source_rules.findings(root)]
 
     def assert_breaks(self, rule, path, text):
         self.assertEqual(self.rules_broken_by({path: text}), [rule])
@@ -54,33 +53,33 @@ class BadTrees(unittest.TestCase):
         }), [])
 
     def test_every_forbidden_edge(self):
-        for room in house.MAY_INCLUDE:
-            for other in house.MAY_INCLUDE:
-                with self.subTest(room=room, other=other):
-                    broken = self.rules_broken_by({room + "/x.cc": f'#include "{other}/y.h"\n'})
-                    allowed = other == room or other in house.MAY_INCLUDE[room]
+        for module in source_rules.MAY_INCLUDE:
+            for other in source_rules.MAY_INCLUDE:
+                with self.subTest(module=module, other=other):
+                    broken = self.rules_broken_by({module + "/x.cc": f'#include "{other}/y.h"\n'})
+                    allowed = other == module or other in source_rules.MAY_INCLUDE[module]
                     self.assertEqual(broken, [] if allowed else ["include-graph"])
 
-    def test_rooms_that_stay_apart(self):
-        # Written out, so that an edit of the table above cannot quietly open a door.
-        for room, other in [("proto", "consensus"), ("consensus", "storage"), ("storage", "node/ledger"),
+    def test_modules_that_must_stay_independent(self):
+        # These pairs are listed by hand, so that an edit of MAY_INCLUDE cannot silently allow them.
+        for module, other in [("proto", "consensus"), ("consensus", "storage"), ("storage", "node/ledger"),
                             ("node/ledger", "consensus"), ("cli/audit", "node/runtime/blocks"),
                             ("cli/commands", "storage"), ("node/net", "node/runtime/machine"),
                             ("node/runtime/daemon", "node/api"), ("node/runtime/machine", "node/runtime/core"),
                             ("cli/home", "cli/nodes"), ("cli/audit", "cli/desk"), ("proto", "proto/text")]:
-            self.assert_breaks("include-graph", room + "/x.cc", f'#include "{other}/y.h"\n')
+            self.assert_breaks("include-graph", module + "/x.cc", f'#include "{other}/y.h"\n')
 
-    def test_a_folder_without_walls(self):
-        self.assert_breaks("no-room", "node/cellar/x.cc", "int a;\n")
-        self.assert_breaks("no-room", "cli/x/y.h", HEADER)
+    def test_undeclared_module(self):
+        self.assert_breaks("no-module", "node/undeclared/x.cc", "int a;\n")
+        self.assert_breaks("no-module", "cli/x/y.h", HEADER)
 
-    def test_pages_that_stay_apart(self):
-        for room, other in [("parts", "pages"), ("proof", "keys"), ("words", "parts"), ("sheets", "keys")]:
-            self.assert_breaks("include-graph", f"node/console/{room}/x.ts", f"import {{y}} from '../{other}/y';\n")
+    def test_web_console_layers(self):
+        for module, other in [("parts", "pages"), ("proof", "keys"), ("words", "parts"), ("formats", "keys")]:
+            self.assert_breaks("include-graph", f"node/console/{module}/x.ts", f"import {{y}} from '../{other}/y';\n")
         self.assert_breaks("include-graph", "node/console/keys/x.ts", "import type {y} from '../keeper';\n")
 
     def test_crowded_folder(self):
-        crowd = {f"cli/home/x{number}.cc": "int a;\n" for number in range(house.SOURCES_MAX)}
+        crowd = {f"cli/home/x{number}.cc": "int a;\n" for number in range(source_rules.SOURCES_MAX)}
         self.assertEqual(self.rules_broken_by(crowd), [])
         self.assertEqual(self.rules_broken_by({**crowd, "cli/home/y.cc": "int a;\n"}), ["crowded"])
 
@@ -99,25 +98,25 @@ class BadTrees(unittest.TestCase):
 
     def test_impure_headers(self):
         for header in ("random", "thread", "mutex", "unordered_map", "unordered_set"):
-            for room in ("consensus", "node/ledger"):
-                self.assert_breaks("purity", room + "/x.cc", f"#include <{header}>\n")
+            for module in ("consensus", "node/ledger"):
+                self.assert_breaks("purity", module + "/x.cc", f"#include <{header}>\n")
 
     def test_impure_words(self):
         for word in ("std::chrono::system_clock::now()", "std::chrono::steady_clock::now()", "rand()"):
             self.assert_breaks("purity", "consensus/x.cc", f"auto t = {word};\n")
 
-    def test_what_is_in_force(self):
-        for room in ("cli/commands", "cli/import", "node/api", "node/runtime/core"):
+    def test_raw_parameter_access(self):
+        for module in ("cli/commands", "cli/import", "node/api", "node/runtime/core"):
             for text in ("genesis.genesis->parameters().validity_days()", "network.mutable_parameters()",
                          "participant.receipt_policies()"):
-                self.assert_breaks("in-force", room + "/x.cc", f"auto days = {text};\n")
-        for room in ("node/ledger", "node/guidance", "cli/network"):
-            self.assertEqual(self.rules_broken_by({room + "/x.cc": "int a = network.parameters().validity_days();\n"}), [])
+                self.assert_breaks("in-force", module + "/x.cc", f"auto days = {text};\n")
+        for module in ("node/ledger", "node/guidance", "cli/network"):
+            self.assertEqual(self.rules_broken_by({module + "/x.cc": "int a = network.parameters().validity_days();\n"}), [])
 
     def test_floating_point(self):
-        for room in ("proto", "consensus", "storage", "node/ledger"):
-            self.assert_breaks("no-floating-point", room + "/x.cc", "double carats = 0;\n")
-            self.assert_breaks("no-floating-point", room + "/x.cc", "float carats = 0;\n")
+        for module in ("proto", "consensus", "storage", "node/ledger"):
+            self.assert_breaks("no-floating-point", module + "/x.cc", "double carats = 0;\n")
+            self.assert_breaks("no-floating-point", module + "/x.cc", "float carats = 0;\n")
         self.assert_breaks("no-floating-point", "proto/kimberlite/v1/x.proto", "message M { double d = 1; }\n")
 
     def test_pragma_once(self):
@@ -127,8 +126,8 @@ class BadTrees(unittest.TestCase):
         self.assert_breaks("first-lines", "proto/x.h", "#pragma once\n")
 
     def test_too_long(self):
-        self.assertEqual(self.rules_broken_by({"proto/x.cc": "int a;\n" * house.LINES_MAX}), [])
-        self.assert_breaks("length", "proto/x.cc", "int a;\n" * (house.LINES_MAX + 1))
+        self.assertEqual(self.rules_broken_by({"proto/x.cc": "int a;\n" * source_rules.LINES_MAX}), [])
+        self.assert_breaks("length", "proto/x.cc", "int a;\n" * (source_rules.LINES_MAX + 1))
 
     def test_unfinished(self):
         self.assert_breaks("unfinished", "cli/x.cc", "// TO" + "DO: later\n")
@@ -165,7 +164,7 @@ class BadTrees(unittest.TestCase):
 
     def test_allowed_uses_of_a_rules_version(self):
         self.assertEqual(self.rules_broken_by({
-            house.FEATURE_TABLE: HEADER + "bool a = rules >= 3;\n",
+            source_rules.FEATURE_TABLE: HEADER + "bool a = rules >= 3;\n",
             "tests/world/x.cc": "bool a = rules >= 3;\n",
             "node/ledger/x.cc": "int rules = 2;  // rules >= 3\nbool a = rules > needed || rules > 0 || 1 < rules.size();\n",
             "node/tables/views/x.sql": "SELECT since <= rules_number;  -- rules_number >= 3\n",
