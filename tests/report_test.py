@@ -65,15 +65,22 @@ class ReportTest(unittest.TestCase):
         self.assertLess(len(lines), 40)
 
     def test_a_failed_googletest_case_is_printed_without_the_passing_ones(self):
-        rest = "the cause\n[  FAILED  ] Suite.Second (1 ms)\n[ RUN      ] Suite.Third\n[  SKIPPED ] Suite.Third (0 ms)\n"
+        rest = (
+            "the cause\n[  FAILED  ] Suite.Second (1 ms)\n[ RUN      ] Suite.Third\n[  SKIPPED ] Suite.Third (0 ms)\n"
+        )
         _, lines = report(unit=printing(GOOGLETEST_START + rest, 1))
-        self.assert_shows(lines, ["Suite.Second", "the cause", "skipped: Suite.Third"], ["Fine", "fine"],
-                          "tests: 1 passed, 1 failed, 1 skipped")
+        self.assert_shows(
+            lines,
+            ["Suite.Second", "the cause", "skipped: Suite.Third"],
+            ["Fine", "fine"],
+            "tests: 1 passed, 1 failed, 1 skipped",
+        )
 
     def test_a_crash_names_its_case_and_counts_the_cases_after_it(self):
         _, lines = report(unit=printing(GOOGLETEST_START + "assertion failed\n", 134))
-        self.assert_shows(lines, ["Suite.Second", "assertion failed"], ["Fine"],
-                          "tests: 1 passed, 1 failed, 0 skipped, 1 not run")
+        self.assert_shows(
+            lines, ["Suite.Second", "assertion failed"], ["Fine"], "tests: 1 passed, 1 failed, 0 skipped, 1 not run"
+        )
 
     def test_a_program_that_fails_after_its_cases_counts_as_failed(self):
         _, lines = report(browser=node_test(NODE_TESTS) + "echo cleanup failed; false\n")
@@ -81,8 +88,12 @@ class ReportTest(unittest.TestCase):
 
     def test_every_kind_of_skip_is_named_and_counted(self):
         _, lines = report(browser=node_test(NODE_TESTS), whole="exit 77", part="echo 'skipped: Java: no JDK'")
-        self.assert_shows(lines, ["skipped: left out: no library", "skipped: whole", "skipped: Java: no JDK"], ["fine"],
-                          "tests: 51 passed, 0 failed, 3 skipped")
+        self.assert_shows(
+            lines,
+            ["skipped: left out: no library", "skipped: whole", "skipped: Java: no JDK"],
+            ["fine"],
+            "tests: 51 passed, 0 failed, 3 skipped",
+        )
 
     def test_a_run_without_tests_fails(self):
         self.assertEqual(report(), (1, ["tests: 0 passed, 0 failed, 0 skipped"]))

@@ -15,13 +15,16 @@ nodes, party, key_file, number = sys.argv[1].split(","), *sys.argv[2:]
 seed = next(line.split()[1] for line in open(key_file) if line.startswith("kimberlite-key-v1 "))
 key = Ed25519PrivateKey.from_private_bytes(base64.b64decode(seed))
 public_key = key.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw)
-headers = {}
+headers: dict[str, str] = {}
+
 
 def send(path, body=None):
     return urllib.request.urlopen(urllib.request.Request(nodes[0] + path, body, headers), timeout=60)
 
+
 def varint(value):
     return bytes([value]) if value < 128 else bytes([value % 128 + 128]) + varint(value // 128)
+
 
 def message(fields):
     """Encodes a protobuf message from a dict of ascending field numbers to positive integers, strings or bytes."""
@@ -34,16 +37,21 @@ def message(fields):
             encoded += varint(number * 8 + 2) + varint(len(value)) + value
     return encoded
 
+
 def sign(tag, payload):
     return message({1: payload, 2: public_key, 3: key.sign(tag.encode() + b"\n" + payload)})
+
 
 def connect():
     """Returns the node's status, and creates an access token for that node, valid for ten minutes (access.proto)."""
     headers.clear()
     status = json.load(send("/v1/status"))
-    token = message({1: bytes.fromhex(status["chain_id"]), 2: party, 3: status["participant"], 4: int(time.time() + 600) * 1000})
+    token = message(
+        {1: bytes.fromhex(status["chain_id"]), 2: party, 3: status["participant"], 4: int(time.time() + 600) * 1000}
+    )
     headers["Authorization"] = "Bearer " + base64.b64encode(sign("kimberlite/v1/read-pass", token)).decode()
     return status
+
 
 def retry(request):
     """Returns the result of request(). Retries on the next node if there is no response or the result is None."""
@@ -59,10 +67,12 @@ def retry(request):
         time.sleep(1)
     sys.exit("No node gave a final response. Run this again today: it sends the same bytes.")
 
+
 def submit(signed):
     connect()
     response = json.load(send("/v1/envelope", signed))
     return response if response["outcome"] in ("final", "refused") else None
+
 
 status = retry(connect)
 chain_id = bytes.fromhex(status["chain_id"])
@@ -71,9 +81,23 @@ chain_id = bytes.fromhex(status["chain_id"])
 # are days since 1970-01-01.
 today = int(time.time()) // 86_400
 goods = message({1: "710231", 2: 800, 3: 120_000})
-certificate = message({
-    1: number, 2: party + "-AUTHORITY", 3: "IN", 4: 1, 5: party, 6: 800, 7: 120_000, 8: 1, 9: goods, 11: today,
-    12: today + 60, 13: party + "-TRADER-01", 14: "IN-TRADER-01"})
+certificate = message(
+    {
+        1: number,
+        2: party + "-AUTHORITY",
+        3: "IN",
+        4: 1,
+        5: party,
+        6: 800,
+        7: 120_000,
+        8: 1,
+        9: goods,
+        11: today,
+        12: today + 60,
+        13: party + "-TRADER-01",
+        14: "IN-TRADER-01",
+    }
+)
 # Derive the nonce from the certificate number. A second run on the same day then sends identical bytes, which the
 # ledger accepts only once.
 nonce = hashlib.sha256(number.encode()).digest()[:16]

@@ -7,7 +7,6 @@
 """
 
 import collections
-import csv
 import glob
 import itertools
 import json
@@ -57,8 +56,10 @@ def print_part(report):
     if report["differing"]:
         print(f"{len(report['differing'])} verdicts differ from the scenario's:")
     for line in report["differing"][:10]:
-        print(f"  line {line['line']} {line['action']} {line['number']}: expected {line['expected']}, got {line['got']}"
-              f" ({line['message']})")
+        print(
+            f"  line {line['line']} {line['action']} {line['number']}: expected {line['expected']}, got {line['got']}"
+            f" ({line['message']})"
+        )
 
 
 def print_height(node):
@@ -73,7 +74,9 @@ def compare(folder):
     statuses = load(os.path.join(folder, "status.json"))
     if any("error" in status for status in statuses):
         return 1
-    shown = {(status["final_height"], status["log_size"], status["log_root"], status["state_root"]) for status in statuses}
+    shown = {
+        (status["final_height"], status["log_size"], status["log_root"], status["state_root"]) for status in statuses
+    }
     bodies = set()
     for status in statuses:
         with open(os.path.join(folder, f"checkpoint-{status['node']}.txt"), encoding="utf-8") as file:
@@ -105,19 +108,31 @@ def print_all(folder, scenario, last, victim, kill_after, restart_after):
     states = audit["certificates"]
     months = "January 2007" if len(lines) < 1000 else "2007"
     accepted = collections.Counter(line["action"] for line in lines if line["expect"] == "accepted")
-    print(f"{months}, {grouped(len(lines))} lines of the scenario in {total['seconds']:.0f} s: {grouped(total['accepted'])} events accepted, "
-          f"{total['refused']} refused, {total['in_genesis']} stood in the genesis document.")
+    print(
+        f"{months}, {grouped(len(lines))} lines of the scenario in {total['seconds']:.0f} s: {grouped(total['accepted'])} events accepted, "
+        f"{total['refused']} refused, {total['in_genesis']} stood in the genesis document."
+    )
     print("Every line got exactly the verdict and the reason that the scenario expects.")
-    rows = [("certificates issued", "cert.issue"), ("shipped", "cert.ship"), ("arrived", "cert.arrive"),
-            ("confirmed by the importing authority", "receipt.confirm"), ("refused by it", "receipt.refuse"),
-            ("voided", "cert.void"), ("co-approved", "cert.coapprove"), ("inspected before shipment", "plan.inspect"),
-            ("reports of review teams signed and published", "review.publish")]
+    rows = [
+        ("certificates issued", "cert.issue"),
+        ("shipped", "cert.ship"),
+        ("arrived", "cert.arrive"),
+        ("confirmed by the importing authority", "receipt.confirm"),
+        ("refused by it", "receipt.refuse"),
+        ("voided", "cert.void"),
+        ("co-approved", "cert.coapprove"),
+        ("inspected before shipment", "plan.inspect"),
+        ("reports of review teams signed and published", "review.publish"),
+    ]
     for title, action in rows:
         if accepted[action]:
             print(f"  {accepted[action]:6,}  {title}")
         if action == "cert.arrive" and total["acknowledgements"]:
             print(f"  {total['acknowledgements']:6,}  receipts acknowledged by importers in India, with their own keys")
-    print("Certificates now: " + ", ".join(f"{count:,} {state}" for state, count in sorted(states.items(), key=lambda item: -item[1])))
+    print(
+        "Certificates now: "
+        + ", ".join(f"{count:,} {state}" for state, count in sorted(states.items(), key=lambda item: -item[1]))
+    )
     refusals = [line for line in lines if line["expect"] == "refused"]
     if len(lines) < 1000:
         print("Refused, and nothing changed by it:")
@@ -125,14 +140,21 @@ def print_all(folder, scenario, last, victim, kill_after, restart_after):
             what = line.get("number") or line["action"]
             print(f"  {what:12} {line['action']:15} {line['reason']:22} {REFUSALS.get(line['reason'], '')}".rstrip())
     if not_understood:
-        print("Not understood yet, counted only: " + ", ".join(f"{count} {name}" for name, count in sorted(not_understood.items())))
+        print(
+            "Not understood yet, counted only: "
+            + ", ".join(f"{count} {name}" for name, count in sorted(not_understood.items()))
+        )
     detours = load(os.path.join(folder, f"import-{int(kill_after) + 1}.json"))["detours"]
-    print(f"The node of {victim} was killed after line {kill_after} and came back after line {restart_after}: {detours} submissions went "
-          "through\n  another member's node meanwhile, nothing was lost, and it caught up.")
-    print(f"Audit of {grouped(audit['leaves'])} leaves from genesis on: {grouped(audit['envelopes'])} envelopes, "
-          f"{grouped(audit['blocks'])} blocks, "
-          f"{audit['certificate_count']:,} certificates, {audit['finding_count']} findings; checkpoint signed by "
-          f"{', '.join(audit['signers'])}.")
+    print(
+        f"The node of {victim} was killed after line {kill_after} and came back after line {restart_after}: {detours} submissions went "
+        "through\n  another member's node meanwhile, nothing was lost, and it caught up."
+    )
+    print(
+        f"Audit of {grouped(audit['leaves'])} leaves from genesis on: {grouped(audit['envelopes'])} envelopes, "
+        f"{grouped(audit['blocks'])} blocks, "
+        f"{audit['certificate_count']:,} certificates, {audit['finding_count']} findings; checkpoint signed by "
+        f"{', '.join(audit['signers'])}."
+    )
 
 
 def main(arguments):

@@ -50,9 +50,13 @@ for path in set(re.findall(r'"(/v1/[a-z/]+)"', text)):
     if not any(known == path or known.startswith(path.rstrip("/") + "/") for known in document["paths"]):
         found.append(f"{path} is not in the document")
 for path, example in {
-        "/v1/": "/v1/", "/v1/{table}": "/v1/certificates", "/v1/check": "/v1/check?number=BW-0000001",
-        "/v1/status": "/v1/status", "/v1/record/{kind}/{id}": "/v1/record/certificate/BW-0000001",
-        "/v1/envelope/{id}": "/v1/envelope/" + envelope_id}.items():
+    "/v1/": "/v1/",
+    "/v1/{table}": "/v1/certificates",
+    "/v1/check": "/v1/check?number=BW-0000001",
+    "/v1/status": "/v1/status",
+    "/v1/record/{kind}/{id}": "/v1/record/certificate/BW-0000001",
+    "/v1/envelope/{id}": "/v1/envelope/" + envelope_id,
+}.items():
     expected = document["paths"][path]["get"]["responses"]["200"]["content"]["application/json"]["schema"]
     found += violations(get(example), expected, example)
 try:

@@ -85,6 +85,7 @@ def field(number, data):
 
 def is_canonical(data):
     """Known wire types, ascending fields, shortest varints."""
+
     def read(at):
         value = shift = 0
         start = at
@@ -94,6 +95,7 @@ def is_canonical(data):
             at += 1
             if data[at - 1] < 128:
                 return value, at, varint(value) == data[start:at]
+
     at = last = 0
     while at < len(data):
         tag, at, shortest = read(at)
@@ -178,7 +180,7 @@ def check_map_root(entries, root):
 def check_checkpoint(origin, size, root, text, note):
     text, note = bytes.fromhex(text), bytes.fromhex(note).decode()
     expected = f"{origin}\n{size}\n{base64.b64encode(bytes.fromhex(root)).decode()}\n"
-    lines = note[len(expected) + 1:].splitlines()
+    lines = note[len(expected) + 1 :].splitlines()
     signed = 0
     for line in lines:
         dash, name, blob = line.split(" ")
@@ -186,7 +188,12 @@ def check_checkpoint(origin, size, root, text, note):
         for key in KEYS:
             if note_key(name, key) == blob[:4] and signature_holds(key, text, blob[4:]):
                 signed += 1
-    return text.decode() == expected and note.startswith(expected + "\n") and note.endswith("\n") and signed == len(lines) == 2
+    return (
+        text.decode() == expected
+        and note.startswith(expected + "\n")
+        and note.endswith("\n")
+        and signed == len(lines) == 2
+    )
 
 
 def check_cosigned_note(name, key, string, time, text, note):
@@ -195,8 +202,12 @@ def check_cosigned_note(name, key, string, time, text, note):
     signature = base64.b64decode(note.split(b" ")[-1], validate=False)
     expected = text + f"\n\u2014 {name} {base64.b64encode(signature).decode()}\n".encode()
     cosigned = b"cosignature/v1\ntime " + time.encode() + b"\n" + text
-    return (string == f"{name}+{key_id.hex()}+{base64.b64encode(bytes([4]) + key).decode()}" and note == expected and
-            signature[:12] == key_id + int(time).to_bytes(8, "big") and signature_holds(key, cosigned, signature[12:]))
+    return (
+        string == f"{name}+{key_id.hex()}+{base64.b64encode(bytes([4]) + key).decode()}"
+        and note == expected
+        and signature[:12] == key_id + int(time).to_bytes(8, "big")
+        and signature_holds(key, cosigned, signature[12:])
+    )
 
 
 KEYS = []
@@ -232,7 +243,7 @@ def main():
             wrong.append(line)
     for line in wrong:
         print("wrong:", line[:200], file=sys.stderr)
-    kinds = {name[len("check_"):].replace("_", "-") for name in globals() if name.startswith("check_")}
+    kinds = {name[len("check_") :].replace("_", "-") for name in globals() if name.startswith("check_")}
     for kind in sorted(kinds - counts.keys()):
         wrong.append(kind)
         print("no line of kind", kind, file=sys.stderr)

@@ -42,26 +42,42 @@ def add_layers(common, *layers):
 add_layers(
     PROTOCOL,
     {"node/runtime/machine": {"storage"}},
-    {"node/runtime/blocks": {"storage", "consensus", "node/ledger"},
-     "node/runtime/peers": {"storage", "consensus", "node/ledger", "node/net"}},
+    {
+        "node/runtime/blocks": {"storage", "consensus", "node/ledger"},
+        "node/runtime/peers": {"storage", "consensus", "node/ledger", "node/net"},
+    },
     {"node/runtime/sync": {"storage", "consensus", "node/ledger", "node/net"}},
     {"node/runtime/core": {"storage", "consensus", "node/ledger", "node/net", "node/access"}},
-    {"node/runtime/daemon": {"storage", "consensus", "node/ledger", "node/net", "node/access", "node/tables"}})
+    {"node/runtime/daemon": {"storage", "consensus", "node/ledger", "node/net", "node/access", "node/tables"}},
+)
 MAY_INCLUDE["node/api"] = TEXTS | {
-    "storage", "node/ledger", "node/guidance", "node/net", "node/access", "node/tables", "node/console",
+    "storage",
+    "node/ledger",
+    "node/guidance",
+    "node/net",
+    "node/access",
+    "node/tables",
+    "node/console",
     "node/registers",
-    "node/runtime/machine", "node/runtime/peers", "node/runtime/daemon"}
+    "node/runtime/machine",
+    "node/runtime/peers",
+    "node/runtime/daemon",
+}
 MAY_INCLUDE["node"] = PROTOCOL | {"node/api", "node/registers", "node/runtime/machine", "node/runtime/daemon"}
 add_layers(
     TEXTS,
     {"cli/terminal": set()},
     {"cli/home": set()},
     {"cli/nodes": {"node/tables"}, "cli/network": {"node/ledger"}},
-    {"cli/audit": {"node/ledger", "node/tables"}, "cli/import": {"node/ledger", "node/guidance", "node/registers"},
-     "cli/desk": {"node/console", "node/registers"}},
+    {
+        "cli/audit": {"node/ledger", "node/tables"},
+        "cli/import": {"node/ledger", "node/guidance", "node/registers"},
+        "cli/desk": {"node/console", "node/registers"},
+    },
     {"cli/event": {"node/guidance"}, "cli/recovery": set()},
     {"cli/commands": {"node/ledger", "node/guidance", "node/tables", "node/registers"}},
-    {"cli": {"node/registers"}})
+    {"cli": {"node/registers"}},
+)
 # These folders hold a main program. Each of their subfolders must be declared as a module above.
 PROGRAM_FOLDERS = {"node", "cli"}
 # The layers of the web console's TypeScript.
@@ -87,12 +103,25 @@ RAW_PARAMETER_READERS = {"proto", "node/ledger", "node/guidance", "cli/network"}
 
 PURE_MODULES = {"consensus", "node/ledger"}
 PURE_FORBIDDEN_HEADERS = {
-    "random", "thread", "mutex", "shared_mutex", "condition_variable", "future", "atomic", "ctime", "time.h",
-    "sys/time.h", "unordered_map", "unordered_set", "fstream", "iostream",
+    "random",
+    "thread",
+    "mutex",
+    "shared_mutex",
+    "condition_variable",
+    "future",
+    "atomic",
+    "ctime",
+    "time.h",
+    "sys/time.h",
+    "unordered_map",
+    "unordered_set",
+    "fstream",
+    "iostream",
 }
 PURE_FORBIDDEN_WORDS = re.compile(
     r"\b(system_clock|steady_clock|high_resolution_clock|clock_gettime|gettimeofday|random_device|mt19937(?:_64)?|"
-    r"unordered_(?:multi)?(?:map|set)|rand|getenv)\b")
+    r"unordered_(?:multi)?(?:map|set)|rand|getenv)\b"
+)
 NO_FLOAT_MODULES = {"proto", "consensus", "storage", "node/ledger"}
 FLOAT_WORDS = re.compile(r"\b(double|float)\b")
 
@@ -108,7 +137,21 @@ SWITCHED_OFF = re.compile(r"\b(GTEST_" + r"SKIP|DISABLED_\w+)\b")
 SOURCE_SUFFIXES = (".h", ".cc")
 COUNTED_SUFFIXES = SOURCE_SUFFIXES + (".ts", ".mjs", ".proto", ".py")
 TEXT_SUFFIXES = (
-    ".h", ".cc", ".proto", ".py", ".sh", ".cmake", ".md", ".toml", ".txt", ".json", ".ts", ".mjs", ".css", ".sql")
+    ".h",
+    ".cc",
+    ".proto",
+    ".py",
+    ".sh",
+    ".cmake",
+    ".md",
+    ".toml",
+    ".txt",
+    ".json",
+    ".ts",
+    ".mjs",
+    ".css",
+    ".sql",
+)
 SKIPPED_FOLDERS = {"build", ".git", ".cache", "__pycache__"}
 DATA_FOLDERS = ("tests/data/", "deploy/quickstart/data/")
 
@@ -132,7 +175,8 @@ def version_comparison(operators):
     return re.compile(
         rf"\b{RULES_VERSION}\)*\s*(?:{operators})\s*{VERSION_LITERAL}|"
         rf"\b{VERSION_LITERAL}\s*(?:{operators})\s*(?:\(|SELECT\s|\w+(?:\(\))?(?:\.|->))*{RULES_VERSION}(?![\w.(]|->)",
-        re.IGNORECASE)
+        re.IGNORECASE,
+    )
 
 
 VERSION_COMPARISON = version_comparison(r"[<>]=?|[=!]==?")
@@ -228,7 +272,7 @@ def text_violations(path, lines):
 
 def import_violations(path, lines):
     """Yields each import that breaks the layers of the web console."""
-    module = os.path.dirname(path)[len(WEB_CONSOLE) + 1:]
+    module = os.path.dirname(path)[len(WEB_CONSOLE) + 1 :]
     for number, line in enumerate(lines, 1):
         for target in IMPORT.findall(line):
             other = os.path.relpath(os.path.normpath(os.path.join(os.path.dirname(path), target)), WEB_CONSOLE)

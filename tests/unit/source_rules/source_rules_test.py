@@ -41,16 +41,21 @@ class BadTrees(unittest.TestCase):
         self.assertEqual(self.rules_broken_by({path: text}), [rule])
 
     def test_good_tree_passes(self):
-        self.assertEqual(self.rules_broken_by({
-            "proto/a.h": HEADER + "#include <string>\n",
-            "consensus/b.h": HEADER + '#include "proto/a.h"\n// double, TODAY, std::mutex in a comment\n',
-            "node/api/c.cc": '#include "node/runtime/daemon/d.h"\n#include "kimberlite/v1/service.grpc.pb.h"\n',
-            "node/main.cc": '#include "node/api/c.h"\n',
-            "node/console/parts/f.ts": "import {a} from '../keys/b';\nimport * as c from '../../../proto/text/c.json';\n",
-            "node/tables/views/g.sql": "SELECT validity_days FROM parameters_now;\n",
-            "storage/e.cc": "#include <rocksdb/db.h>\n#include <mutex>\n",
-            "README.md": "[a](proto/a.h) [web](https://example.org) [here](#there)\n```\n[not a link](nowhere)\n```\n",
-        }), [])
+        self.assertEqual(
+            self.rules_broken_by(
+                {
+                    "proto/a.h": HEADER + "#include <string>\n",
+                    "consensus/b.h": HEADER + '#include "proto/a.h"\n// double, TODAY, std::mutex in a comment\n',
+                    "node/api/c.cc": '#include "node/runtime/daemon/d.h"\n#include "kimberlite/v1/service.grpc.pb.h"\n',
+                    "node/main.cc": '#include "node/api/c.h"\n',
+                    "node/console/parts/f.ts": "import {a} from '../keys/b';\nimport * as c from '../../../proto/text/c.json';\n",
+                    "node/tables/views/g.sql": "SELECT validity_days FROM parameters_now;\n",
+                    "storage/e.cc": "#include <rocksdb/db.h>\n#include <mutex>\n",
+                    "README.md": "[a](proto/a.h) [web](https://example.org) [here](#there)\n```\n[not a link](nowhere)\n```\n",
+                }
+            ),
+            [],
+        )
 
     def test_every_forbidden_edge(self):
         for module in source_rules.MAY_INCLUDE:
@@ -62,11 +67,20 @@ class BadTrees(unittest.TestCase):
 
     def test_modules_that_must_stay_independent(self):
         # These pairs are listed by hand, so that an edit of MAY_INCLUDE cannot silently allow them.
-        for module, other in [("proto", "consensus"), ("consensus", "storage"), ("storage", "node/ledger"),
-                            ("node/ledger", "consensus"), ("cli/audit", "node/runtime/blocks"),
-                            ("cli/commands", "storage"), ("node/net", "node/runtime/machine"),
-                            ("node/runtime/daemon", "node/api"), ("node/runtime/machine", "node/runtime/core"),
-                            ("cli/home", "cli/nodes"), ("cli/audit", "cli/desk"), ("proto", "proto/text")]:
+        for module, other in [
+            ("proto", "consensus"),
+            ("consensus", "storage"),
+            ("storage", "node/ledger"),
+            ("node/ledger", "consensus"),
+            ("cli/audit", "node/runtime/blocks"),
+            ("cli/commands", "storage"),
+            ("node/net", "node/runtime/machine"),
+            ("node/runtime/daemon", "node/api"),
+            ("node/runtime/machine", "node/runtime/core"),
+            ("cli/home", "cli/nodes"),
+            ("cli/audit", "cli/desk"),
+            ("proto", "proto/text"),
+        ]:
             self.assert_breaks("include-graph", module + "/x.cc", f'#include "{other}/y.h"\n')
 
     def test_undeclared_module(self):
@@ -107,11 +121,16 @@ class BadTrees(unittest.TestCase):
 
     def test_raw_parameter_access(self):
         for module in ("cli/commands", "cli/import", "node/api", "node/runtime/core"):
-            for text in ("genesis.genesis->parameters().validity_days()", "network.mutable_parameters()",
-                         "participant.receipt_policies()"):
+            for text in (
+                "genesis.genesis->parameters().validity_days()",
+                "network.mutable_parameters()",
+                "participant.receipt_policies()",
+            ):
                 self.assert_breaks("in-force", module + "/x.cc", f"auto days = {text};\n")
         for module in ("node/ledger", "node/guidance", "cli/network"):
-            self.assertEqual(self.rules_broken_by({module + "/x.cc": "int a = network.parameters().validity_days();\n"}), [])
+            self.assertEqual(
+                self.rules_broken_by({module + "/x.cc": "int a = network.parameters().validity_days();\n"}), []
+            )
 
     def test_floating_point(self):
         for module in ("proto", "consensus", "storage", "node/ledger"):
@@ -154,8 +173,15 @@ class BadTrees(unittest.TestCase):
         self.assertEqual(self.rules_broken_by({"node/ledger/x.cc": '#include "node/ledger/legacy/y.h"\n'}), [])
 
     def test_literal_rules_version(self):
-        for text in ("context.rules >= 3", "rules_ < 2", "genesis->rules() == 1U", "network.rules().number() != 3",
-                     "2 < context.rules", "3 <= network.rules().number()", "envelope.rules_needed() >\n    1"):
+        for text in (
+            "context.rules >= 3",
+            "rules_ < 2",
+            "genesis->rules() == 1U",
+            "network.rules().number() != 3",
+            "2 < context.rules",
+            "3 <= network.rules().number()",
+            "envelope.rules_needed() >\n    1",
+        ):
             self.assert_breaks("rules-version", "node/ledger/x.cc", f"bool is_new = {text};\n")
         for text in ("(SELECT rules_number FROM network) >= 3", "rules_number = 2", "rules_number IN (1, 2)"):
             self.assert_breaks("rules-version", "node/tables/views/x.sql", f"SELECT {text};\n")
@@ -163,12 +189,17 @@ class BadTrees(unittest.TestCase):
             self.assert_breaks("rules-version", "node/console/parts/x.ts", f"const isNew = {text};\n")
 
     def test_allowed_uses_of_a_rules_version(self):
-        self.assertEqual(self.rules_broken_by({
-            source_rules.FEATURE_TABLE: HEADER + "bool a = rules >= 3;\n",
-            "tests/world/x.cc": "bool a = rules >= 3;\n",
-            "node/ledger/x.cc": "int rules = 2;  // rules >= 3\nbool a = rules > needed || rules > 0 || 1 < rules.size();\n",
-            "node/tables/views/x.sql": "SELECT since <= rules_number;  -- rules_number >= 3\n",
-        }), [])
+        self.assertEqual(
+            self.rules_broken_by(
+                {
+                    source_rules.FEATURE_TABLE: HEADER + "bool a = rules >= 3;\n",
+                    "tests/world/x.cc": "bool a = rules >= 3;\n",
+                    "node/ledger/x.cc": "int rules = 2;  // rules >= 3\nbool a = rules > needed || rules > 0 || 1 < rules.size();\n",
+                    "node/tables/views/x.sql": "SELECT since <= rules_number;  -- rules_number >= 3\n",
+                }
+            ),
+            [],
+        )
 
     def test_dead_link(self):
         self.assert_breaks("dead-link", "README.md", "[gone](docs/gone.md)\n")
