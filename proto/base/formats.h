@@ -29,7 +29,7 @@ bool is_hs_code(std::string_view text);
 /// to 65535. Use parse_host_port for user input.
 bool is_host_port(std::string_view text);
 
-/// The result of parsing a typed or scanned certificate number. node/console/sheets/codes.ts has the same parser.
+/// The result of parsing a typed or scanned certificate number. node/console/formats/codes.ts has the same parser.
 struct TypedNumber {
   std::string number;  ///< such as "BW-0000004"; empty if the text is invalid or ambiguous
   /// The number that the user may have meant after typing too few digits or too many zeros. Offer it, but never use it

@@ -1,5 +1,5 @@
-// Normalizes text from different keyboards and programs before it is parsed. node/console/sheets/codes.ts does the same
-// in the web console. Thread-safe: pure.
+// Normalizes text from different keyboards and programs before it is parsed. node/console/formats/codes.ts does the
+// same in the web console. Thread-safe: pure.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// Resolves country names and codes to the participant that represents the country. node/console/sheets/countries.ts
+// Resolves country names and codes to the participant that represents the country. node/console/formats/countries.ts
 // does the same in the web console. Thread-safe: pure.
 #pragma once
 

@@ -1,5 +1,5 @@
 // Parses amounts, counts, dates, codes and lists as people type them and spreadsheets save them. Ambiguous input is
-// rejected, with a message that shows what to write instead. node/console/sheets/ has the same parsers for the web
+// rejected, with a message that shows what to write instead. node/console/formats/ has the same parsers for the web
 // console, and both are tested against tests/data/vectors/texts.json. Thread-safe: pure.
 #pragma once
 
