@@ -35,6 +35,7 @@
 #include "node/tables/notes.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/host_port.h"
+#include "proto/base/http_url.h"
 #include "proto/block.h"
 
 namespace kimberlite::runtime {
