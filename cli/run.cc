@@ -65,7 +65,7 @@ void add_all_commands(CLI::App& app, Context& context) {
   add_node_key_command(app, context);
   add_due_command(app, context);
   add_table_commands(app, context);
-  add_desk_command(app, context);
+  add_local_console_command(app, context);
   add_watch_command(app, context);
   add_status_command(app, context);
   add_evidence_command(app, context);

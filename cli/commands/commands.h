@@ -33,7 +33,7 @@ void add_due_command(CLI::App& app, Context& context);
 /// Adds the table queries: `today`, `trace`, `search`, `history`, `trade`, `summary`, `odd` and `ask`.
 void add_table_commands(CLI::App& app, Context& context);
 /// Adds `desk`, which runs the local console.
-void add_desk_command(CLI::App& app, Context& context);
+void add_local_console_command(CLI::App& app, Context& context);
 /// Adds `watch`.
 void add_watch_command(CLI::App& app, Context& context);
 /// Adds `status`.

@@ -72,7 +72,7 @@ add_layers(
     {
         "cli/audit": {"node/ledger", "node/tables"},
         "cli/import": {"node/ledger", "node/guidance", "node/registers"},
-        "cli/desk": {"node/console", "node/registers"},
+        "cli/local_console": {"node/console", "node/registers"},
     },
     {"cli/event": {"node/guidance"}, "cli/recovery": set()},
     {"cli/commands": {"node/ledger", "node/guidance", "node/tables", "node/registers"}},

@@ -78,7 +78,7 @@ class BadTrees(unittest.TestCase):
             ("node/runtime/daemon", "node/api"),
             ("node/runtime/machine", "node/runtime/core"),
             ("cli/home", "cli/nodes"),
-            ("cli/audit", "cli/desk"),
+            ("cli/audit", "cli/local_console"),
             ("proto", "proto/text"),
         ]:
             self.assert_breaks("include-graph", module + "/x.cc", f'#include "{other}/y.h"\n')

@@ -1,4 +1,4 @@
-#include "cli/desk/stream_places.h"
+#include "cli/local_console/stream_slots.h"
 
 #include <sys/socket.h>
 
@@ -9,7 +9,7 @@ namespace kimberlite::cli {
 namespace {
 
 /// Returns whether the peer is still connected. The relaying thread would notice a disconnect only at its next write.
-bool is_there(int socket) {
+bool is_connected(int socket) {
   char byte{};
   const auto got = ::recv(socket, &byte, sizeof byte, MSG_PEEK | MSG_DONTWAIT);
   return got > 0 || (got < 0 && errno == EAGAIN);
@@ -17,14 +17,14 @@ bool is_there(int socket) {
 
 }  // namespace
 
-bool StreamPlaces::take(int socket) {
+bool StreamSlots::try_acquire(int socket) {
   const std::lock_guard lock(mutex_);
-  if (std::ranges::count_if(sockets_, is_there) >= std::ptrdiff_t{kDeskStreamsMax}) return false;
+  if (std::ranges::count_if(sockets_, is_connected) >= std::ptrdiff_t{kConsoleStreamsMax}) return false;
   sockets_.push_back(socket);
   return true;
 }
 
-void StreamPlaces::leave(int socket) {
+void StreamSlots::release(int socket) {
   const std::lock_guard lock(mutex_);
   std::erase(sockets_, socket);
 }

@@ -9,14 +9,14 @@
 namespace kimberlite::cli {
 
 /// Maximum number of concurrent log streams. It leaves two of the browser's six connections for other requests.
-inline constexpr std::size_t kDeskStreamsMax = 4;
+inline constexpr std::size_t kConsoleStreamsMax = 4;
 
-class StreamPlaces {
+class StreamSlots {
  public:
   /// Reserves a slot for the browser on `socket`. Returns false if connected browsers occupy all slots. REQUIRES: the
   /// socket stays open until release().
-  bool take(int socket);
-  void leave(int socket);
+  bool try_acquire(int socket);
+  void release(int socket);
 
  private:
   std::mutex mutex_;

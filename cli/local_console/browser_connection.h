@@ -17,12 +17,12 @@
 namespace kimberlite::cli {
 
 /// Size limit of a request body, the same as a node's. Register uploads have a separate limit.
-inline constexpr std::size_t kDeskPostBytesMax = 128 * 1024;
+inline constexpr std::size_t kConsolePostBytesMax = 128 * 1024;
 
-using DeskRequest = boost::beast::http::request<boost::beast::http::string_body>;
-using DeskAnswer = boost::beast::http::response<boost::beast::http::string_body>;
+using ConsoleRequest = boost::beast::http::request<boost::beast::http::string_body>;
+using ConsoleResponse = boost::beast::http::response<boost::beast::http::string_body>;
 /// The status line and headers of a streamed response, whose length is not known in advance.
-using DeskHead = boost::beast::http::response<boost::beast::http::empty_body>;
+using ConsoleResponseHead = boost::beast::http::response<boost::beast::http::empty_body>;
 
 class BrowserConnection {
  public:
@@ -30,23 +30,23 @@ class BrowserConnection {
   boost::asio::ip::tcp::socket& socket() { return stream_.socket(); }
 
   /// Reads the request line and headers. Sets `error` if the input is not an HTTP request.
-  const DeskRequest& read_head(boost::system::error_code& error);
+  const ConsoleRequest& read_head(boost::system::error_code& error);
   /// Reads the body and returns the whole request. Sets `error` to http::error::body_limit if the body exceeds
   /// `bytes_max`. REQUIRES: read_head() succeeded.
-  DeskRequest read_body(std::size_t bytes_max, boost::system::error_code& error);
+  ConsoleRequest read_body(std::size_t bytes_max, boost::system::error_code& error);
 
   // The following methods send a response. Each returns false if the browser has disconnected or timed out.
-  bool write(DeskAnswer answer);
-  bool begin(DeskHead head);
-  bool write_piece(std::string_view bytes);
+  bool write(ConsoleResponse response);
+  bool begin_chunked(ConsoleResponseHead head);
+  bool write_chunk(std::string_view bytes);
   /// Sends the final chunk. If this is not called, the browser treats the response as truncated.
-  bool end();
+  bool end_chunked();
   /// Discards the rest of the request. A browser does not read the response until it has finished sending.
   void drain();
 
  private:
   template <typename Start>
-  boost::system::error_code finish(const Start& start);
+  boost::system::error_code run_with_timeout(const Start& start);
 
   bool sends_body_ = true;  ///< false for a HEAD request
   boost::beast::flat_buffer buffer_;

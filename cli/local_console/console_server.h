@@ -10,24 +10,24 @@
 #include <filesystem>
 #include <ostream>
 
-#include "cli/desk/desk_keys.h"
-#include "cli/desk/node_relay.h"
+#include "cli/local_console/console_keys.h"
+#include "cli/local_console/node_relay.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::cli {
 
 /// Maximum number of concurrent browser connections. Further connections are closed immediately.
-inline constexpr std::size_t kDeskConnectionsMax = 64;
+inline constexpr std::size_t kConsoleConnectionsMax = 64;
 
-struct DeskOptions {
+struct ConsoleOptions {
   std::uint16_t port{};        ///< 0 selects any free port
-  DeskNodes nodes;             ///< the nodes to which requests are relayed
+  ConsoleNodes nodes;          ///< the nodes to which requests are relayed
   std::filesystem::path home;  ///< folder in which the launch page is written
   bool opens_browser{};
 };
 
 /// Serves until the process exits. Prints the address, the login codes and each signed envelope to `log`. Fails with
 /// BAD_REQUEST if the port is in use.
-Result<void> serve_desk(const DeskOptions& options, const DeskKeys& keys, std::ostream& log);
+Result<void> serve_local_console(const ConsoleOptions& options, const ConsoleKeys& keys, std::ostream& log);
 
 }  // namespace kimberlite::cli

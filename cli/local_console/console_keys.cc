@@ -1,4 +1,4 @@
-#include "cli/desk/desk_keys.h"
+#include "cli/local_console/console_keys.h"
 
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
@@ -24,21 +24,21 @@ namespace {
 constexpr std::string_view kDraftsTag = "kimberlite/v1/drafts";
 
 /// Returns whether the file holds a root key, which can register other keys for its party.
-bool is_root(const std::string& file) {
+bool is_root_key_file(const std::string& file) {
   return file == "root.key" || file == "sanctions.key";
 }
 
 /// Returns the office or trader that a key file belongs to, or "" for the party's own key. Returns nullopt for keys
 /// that the console does not use.
-std::optional<std::string> holder_of(const std::string& file) {
-  if (is_root(file) || file == "observer.key") return "";
+std::optional<std::string> holder_of_key_file(const std::string& file) {
+  if (is_root_key_file(file) || file == "observer.key") return "";
   for (const std::string_view prefix : {"body-", "trader-"})
     if (file.starts_with(prefix) && file.ends_with(".key"))
       return file.substr(prefix.size(), file.size() - prefix.size() - std::string_view(".key").size());
   return std::nullopt;
 }
 
-std::vector<std::filesystem::path> sorted(const std::filesystem::path& folder) {
+std::vector<std::filesystem::path> sorted_entries(const std::filesystem::path& folder) {
   std::vector<std::filesystem::path> entries;
   std::error_code status;
   for (const auto& entry : std::filesystem::directory_iterator(folder, status)) entries.push_back(entry.path());
@@ -47,7 +47,7 @@ std::vector<std::filesystem::path> sorted(const std::filesystem::path& folder) {
 }
 
 /// Returns a summary of the envelope's events for the log, such as "receipt.confirm BW-0002601".
-Result<std::string> words_of(std::string_view payload, const std::optional<Digest>& chain_id) {
+Result<std::string> describe_envelope(std::string_view payload, const std::optional<Digest>& chain_id) {
   const auto unknown = [] {
     return fail(Reason::BAD_REQUEST, "envelope", "it holds something that this release cannot name");
   };
@@ -57,60 +57,60 @@ Result<std::string> words_of(std::string_view payload, const std::optional<Diges
   // The browser got the chain id from a node, which may serve a different network.
   if (chain_id && envelope.chain_id() != chain_id->view())
     return fail(Reason::WRONG_NETWORK, "envelope", "this node serves another network than the home is for");
-  std::vector<std::string> words;
+  std::vector<std::string> description;
   for (const v1::Event& event : envelope.events()) {
     const auto content = open_event(event);
     if (!content) return unknown();
-    words.emplace_back(content->kind->name);
+    description.emplace_back(content->kind->name);
     if (const std::string number = event_certificate_number(event); !number.empty())
-      words.back() += " " + printable(number);
+      description.back() += " " + printable(number);
   }
-  return absl::StrJoin(words, ", ");
+  return absl::StrJoin(description, ", ");
 }
 
 }  // namespace
 
-Result<DeskKeys> DeskKeys::open(const std::filesystem::path& keys, bool root_keys, std::optional<Digest> chain_id,
-                                std::ostream& warnings) {
-  DeskKeys desk;
-  desk.chain_id_ = chain_id;
-  for (const auto& party : sorted(keys)) {
-    for (const auto& file : sorted(party)) {
-      const auto holder = holder_of(file.filename().string());
+Result<ConsoleKeys> ConsoleKeys::open(const std::filesystem::path& keys, bool root_keys, std::optional<Digest> chain_id,
+                                      std::ostream& warnings) {
+  ConsoleKeys console_keys;
+  console_keys.chain_id_ = chain_id;
+  for (const auto& party : sorted_entries(keys)) {
+    for (const auto& file : sorted_entries(party)) {
+      const auto holder = holder_of_key_file(file.filename().string());
       if (!holder) continue;
-      if (is_root(file.filename().string()) && !root_keys) {
-        desk.closed_.push_back(party.filename().string());
+      if (is_root_key_file(file.filename().string()) && !root_keys) {
+        console_keys.unopened_root_keys_.push_back(party.filename().string());
         continue;
       }
       TRY_ASSIGN(auto key, load_key(file, warnings));
-      desk.entries_.push_back({party.filename().string(), *holder, std::move(key)});
+      console_keys.entries_.push_back({party.filename().string(), *holder, std::move(key)});
     }
   }
-  if (!desk.entries_.empty()) return desk;
+  if (!console_keys.entries_.empty()) return console_keys;
   return fail(Reason::BAD_REQUEST, keys.string(),
-              desk.closed_.empty()
+              console_keys.unopened_root_keys_.empty()
                   ? "there is no key of an office, a trader or an observer here; name the folder that holds keys/ with "
                     "--home"
                   : "there are only root keys here. For daily work register a key of an office with `kimberlite key "
                     "register`; --root-keys opens these");
 }
 
-boost::json::array DeskKeys::list() const {
+boost::json::array ConsoleKeys::list() const {
   boost::json::array list;
   for (const Entry& entry : entries_)
     list.push_back({{"public_key", entry.key.public_key().hex()}, {"party", entry.party}, {"holder", entry.holder}});
-  for (const std::string& party : closed_) list.push_back({{"party", party}, {"holder", ""}});
+  for (const std::string& party : unopened_root_keys_) list.push_back({{"party", party}, {"holder", ""}});
   return list;
 }
 
-Result<const DeskKeys::Entry*> DeskKeys::find(std::string_view public_key) const {
+Result<const ConsoleKeys::Entry*> ConsoleKeys::find(std::string_view public_key) const {
   const auto entry =
       std::ranges::find_if(entries_, [&](const Entry& one) { return one.key.public_key().hex() == public_key; });
   if (entry == entries_.end()) return fail(Reason::UNKNOWN_KEY, "key", "this desk does not have the key");
   return &*entry;
 }
 
-Result<Digest> DeskKeys::draft_secret(std::string_view public_key) const {
+Result<Digest> ConsoleKeys::draft_secret(std::string_view public_key) const {
   TRY_ASSIGN(const auto found, find(public_key));
   // A hardware token does not reveal its seed, so use its deterministic signature of the tag as the HMAC key.
   const SecretKey& key = found->key;
@@ -123,15 +123,16 @@ Result<Digest> DeskKeys::draft_secret(std::string_view public_key) const {
   return secret;
 }
 
-Result<Signature> DeskKeys::sign(std::string_view public_key, std::string_view message, std::ostream& log) const {
+Result<Signature> ConsoleKeys::sign(std::string_view public_key, std::string_view message, std::ostream& log) const {
   TRY_ASSIGN(const auto found, find(public_key));
   const Entry& entry = *found;
   const std::size_t end = message.find('\n');
   const std::string_view tag = message.substr(0, end);
   const std::string_view payload = end == std::string_view::npos ? "" : message.substr(end + 1);
   if (tag == kEnvelopeSignatureTag) {
-    TRY_ASSIGN(const auto words, words_of(payload, chain_id_));
-    log << "signed as " << entry.party << (entry.holder.empty() ? "" : "/" + entry.holder) << ": " << words << '\n'
+    TRY_ASSIGN(const auto description, describe_envelope(payload, chain_id_));
+    log << "signed as " << entry.party << (entry.holder.empty() ? "" : "/" + entry.holder) << ": " << description
+        << '\n'
         << std::flush;
   } else if (tag != kReadPassTag) {
     return fail(Reason::BAD_REQUEST, "message", "it is neither an envelope nor a pass to read");

@@ -1,4 +1,4 @@
-#include "cli/desk/browser_connection.h"
+#include "cli/local_console/browser_connection.h"
 
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/write.hpp>
@@ -29,7 +29,7 @@ constexpr int kDrainedPiecesMax = 256;
 
 // Runs one asynchronous operation to completion, because Beast's timeouts do not apply to synchronous operations.
 template <typename Start>
-error_code BrowserConnection::finish(const Start& start) {
+error_code BrowserConnection::run_with_timeout(const Start& start) {
   error_code outcome;
   stream_.expires_after(kPatience);
   start([&](const error_code& error, std::size_t) { outcome = error; });
@@ -38,47 +38,47 @@ error_code BrowserConnection::finish(const Start& start) {
   return outcome;
 }
 
-const DeskRequest& BrowserConnection::read_head(error_code& error) {
+const ConsoleRequest& BrowserConnection::read_head(error_code& error) {
   parser_.header_limit(kRequestHeadBytesMax);
   parser_.body_limit(boost::none);
-  error = finish([&](auto done) { http::async_read_header(stream_, buffer_, parser_, done); });
+  error = run_with_timeout([&](auto done) { http::async_read_header(stream_, buffer_, parser_, done); });
   sends_body_ = parser_.get().method() != http::verb::head;
   return parser_.get();
 }
 
-DeskRequest BrowserConnection::read_body(std::size_t bytes_max, error_code& error) {
+ConsoleRequest BrowserConnection::read_body(std::size_t bytes_max, error_code& error) {
   // Beast checked Content-Length only against the earlier limit, so check it again below.
   parser_.body_limit(bytes_max);
   if (parser_.content_length().value_or(0) > bytes_max)
     error = http::error::body_limit;
   else
-    error = finish([&](auto done) { http::async_read(stream_, buffer_, parser_, done); });
+    error = run_with_timeout([&](auto done) { http::async_read(stream_, buffer_, parser_, done); });
   return parser_.release();
 }
 
-bool BrowserConnection::write(DeskAnswer answer) {
-  answer.keep_alive(false);
-  answer.prepare_payload();
-  if (!sends_body_) answer.body().clear();
-  return !finish([&](auto done) { http::async_write(stream_, answer, done); });
+bool BrowserConnection::write(ConsoleResponse response) {
+  response.keep_alive(false);
+  response.prepare_payload();
+  if (!sends_body_) response.body().clear();
+  return !run_with_timeout([&](auto done) { http::async_write(stream_, response, done); });
 }
 
-bool BrowserConnection::begin(DeskHead head) {
+bool BrowserConnection::begin_chunked(ConsoleResponseHead head) {
   head.keep_alive(false);
   head.chunked(true);
   http::response_serializer<http::empty_body> serializer(head);
-  return !finish([&](auto done) { http::async_write_header(stream_, serializer, done); });
+  return !run_with_timeout([&](auto done) { http::async_write_header(stream_, serializer, done); });
 }
 
-bool BrowserConnection::write_piece(std::string_view bytes) {
+bool BrowserConnection::write_chunk(std::string_view bytes) {
   if (!sends_body_) return true;
   const auto chunk = http::make_chunk(boost::asio::const_buffer(bytes.data(), bytes.size()));
-  return !finish([&](auto done) { boost::asio::async_write(stream_, chunk, done); });
+  return !run_with_timeout([&](auto done) { boost::asio::async_write(stream_, chunk, done); });
 }
 
-bool BrowserConnection::end() {
+bool BrowserConnection::end_chunked() {
   if (!sends_body_) return true;
-  return !finish([&](auto done) { boost::asio::async_write(stream_, http::make_chunk_last(), done); });
+  return !run_with_timeout([&](auto done) { boost::asio::async_write(stream_, http::make_chunk_last(), done); });
 }
 
 void BrowserConnection::drain() {
@@ -86,7 +86,7 @@ void BrowserConnection::drain() {
   stream_.socket().shutdown(boost::asio::ip::tcp::socket::shutdown_send, ignored);
   std::string piece(kDrainedPieceBytes, '\0');
   const auto read = [&](auto done) { stream_.async_read_some(boost::asio::buffer(piece), done); };
-  for (int pieces = 0; pieces < kDrainedPiecesMax && !finish(read); ++pieces) continue;
+  for (int pieces = 0; pieces < kDrainedPiecesMax && !run_with_timeout(read); ++pieces) continue;
 }
 
 }  // namespace kimberlite::cli

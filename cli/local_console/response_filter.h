@@ -5,13 +5,13 @@
 
 #include <boost/beast/http/message.hpp>
 
-#include "cli/desk/browser_connection.h"
+#include "cli/local_console/browser_connection.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::cli {
 
 /// Returns the headers to send to the browser. Fails with UNAVAILABLE for a redirect or another unexpected status,
 /// content type or encoding.
-Result<DeskHead> head_for_browser(const boost::beast::http::response_header<>& answer);
+Result<ConsoleResponseHead> head_for_browser(const boost::beast::http::response_header<>& response);
 
 }  // namespace kimberlite::cli

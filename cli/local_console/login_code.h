@@ -8,20 +8,20 @@
 
 namespace kimberlite::cli {
 
-class EntryCode {
+class LoginCode {
  public:
   /// Generates a code with 60 random bits, such as "4k7m-92xw-tq3e", that expires after `lifetime`.
-  explicit EntryCode(std::chrono::steady_clock::duration good_for = std::chrono::steady_clock::duration::max());
+  explicit LoginCode(std::chrono::steady_clock::duration lifetime = std::chrono::steady_clock::duration::max());
 
   [[nodiscard]] const std::string& text() const { return text_; }
   /// Returns whether `typed` matches the code and the code has not expired. Ignores case and dashes. A match consumes
   /// the code.
-  bool take(std::string_view typed);
+  bool redeem(std::string_view typed);
 
  private:
   std::string text_;  ///< empty once the code is consumed
-  std::chrono::steady_clock::time_point made_;
-  std::chrono::steady_clock::duration good_for_;
+  std::chrono::steady_clock::time_point created_;
+  std::chrono::steady_clock::duration lifetime_;
 };
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,4 @@
-#include "cli/desk/entry_page.h"
+#include "cli/local_console/launch_page.h"
 
 #include <fcntl.h>
 #include <spawn.h>
@@ -18,7 +18,7 @@ namespace {
 
 constexpr const char* kFile = "open.html";
 
-std::string page_to(const std::string& address) {
+std::string redirect_page(const std::string& address) {
   return "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<title>Kimberlite</title>\n"
          "<meta http-equiv=\"refresh\" content=\"0; url=" +
          address + "\">\n</head>\n<body><p><a href=\"" + address + "\">Open the desk</a></p></body>\n</html>\n";
@@ -26,29 +26,29 @@ std::string page_to(const std::string& address) {
 
 }  // namespace
 
-Result<EntryPage> EntryPage::write(const std::filesystem::path& home, const std::string& address) {
+Result<LaunchPage> LaunchPage::write(const std::filesystem::path& home, const std::string& address) {
   std::error_code status;
   std::string folder = std::filesystem::absolute(home, status).lexically_normal() / "desk-XXXXXX";
   if (::mkdtemp(folder.data()) == nullptr)  // mkdtemp uses mode 0700.
     return fail(Reason::STORE_IO, folder, std::string("cannot create the folder: ") + std::strerror(errno));
-  EntryPage page{std::filesystem::path(folder)};
-  TRY(write_new_file(page.folder_ / kFile, page_to(address), kSecretMode));
+  LaunchPage page{std::filesystem::path(folder)};
+  TRY(write_new_file(page.folder_ / kFile, redirect_page(address), kSecretMode));
   return page;
 }
 
-EntryPage::EntryPage(EntryPage&& other) noexcept : folder_(std::exchange(other.folder_, {})) {}
+LaunchPage::LaunchPage(LaunchPage&& other) noexcept : folder_(std::exchange(other.folder_, {})) {}
 
-EntryPage& EntryPage::operator=(EntryPage&& other) noexcept {
+LaunchPage& LaunchPage::operator=(LaunchPage&& other) noexcept {
   std::swap(folder_, other.folder_);
   return *this;
 }
 
-EntryPage::~EntryPage() {
+LaunchPage::~LaunchPage() {
   std::error_code ignored;
   if (!folder_.empty()) std::filesystem::remove_all(folder_, ignored);
 }
 
-Result<void> EntryPage::open() const {
+Result<void> LaunchPage::open() const {
   std::string program = "xdg-open";
   std::string file = folder_ / kFile;
   char* arguments[] = {program.data(), file.data(), nullptr};

@@ -16,13 +16,13 @@
 
 namespace kimberlite::cli {
 
-class DeskKeys {
+class ConsoleKeys {
  public:
   /// Loads the keys of offices, traders and observers. With `root_keys`, also loads the root keys of participants and
   /// the Security Council. Never loads node keys or recovery keys. If `chain_id` is set, only envelopes for that
   /// network are signed. Fails with BAD_REQUEST if there is no usable key, or with the errors of load_key.
-  static Result<DeskKeys> open(const std::filesystem::path& keys, bool root_keys, std::optional<Digest> chain_id,
-                               std::ostream& warnings);
+  static Result<ConsoleKeys> open(const std::filesystem::path& keys, bool root_keys, std::optional<Digest> chain_id,
+                                  std::ostream& warnings);
 
   /// Returns the keys in file order, as [{"public_key": hex, "party": "EC", "holder": "EC-BE-ANTWERP"}, ...]. Root keys
   /// that were not loaded come last and have no "public_key".
@@ -45,7 +45,7 @@ class DeskKeys {
 
   std::optional<Digest> chain_id_;
   std::vector<Entry> entries_;
-  std::vector<std::string> closed_;  ///< parties whose root key file was found but not loaded
+  std::vector<std::string> unopened_root_keys_;  ///< parties whose root key file was found but not loaded
 };
 
 }  // namespace kimberlite::cli

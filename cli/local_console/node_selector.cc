@@ -1,4 +1,4 @@
-#include "cli/desk/node_selector.h"
+#include "cli/local_console/node_selector.h"
 
 #include <algorithm>
 #include <optional>
@@ -13,7 +13,7 @@ constexpr std::chrono::seconds kSelectionLifetime{5};
 /// A browser's request waits for the check, so a hung node must not use up the browser's timeout.
 constexpr std::int64_t kStatusCheckTimeoutMs = 3'000;
 
-std::size_t select_node(const DeskNodes& nodes) {
+std::size_t select_node(const ConsoleNodes& nodes) {
   if (nodes.addresses.size() <= 1) return 0;
   std::optional<std::size_t> first_responding;
   for (std::size_t at = 0; at < nodes.addresses.size(); ++at) {

@@ -9,24 +9,24 @@
 
 namespace kimberlite::cli {
 
-class EntryPage {
+class LaunchPage {
  public:
   /// Writes a page that redirects to `address`. The page is in a new subfolder of `home`, because sandboxed browsers
   /// can read only some parts of the disk. Fails with STORE_IO.
-  static Result<EntryPage> write(const std::filesystem::path& home, const std::string& address);
+  static Result<LaunchPage> write(const std::filesystem::path& home, const std::string& address);
 
-  EntryPage(EntryPage&& other) noexcept;
-  EntryPage& operator=(EntryPage&& other) noexcept;
-  EntryPage(const EntryPage&) = delete;
-  EntryPage& operator=(const EntryPage&) = delete;
+  LaunchPage(LaunchPage&& other) noexcept;
+  LaunchPage& operator=(LaunchPage&& other) noexcept;
+  LaunchPage(const LaunchPage&) = delete;
+  LaunchPage& operator=(const LaunchPage&) = delete;
   /// Removes the file and its folder.
-  ~EntryPage();
+  ~LaunchPage();
 
   /// Opens the page with xdg-open. Fails with UNAVAILABLE if that program cannot be started.
   [[nodiscard]] Result<void> open() const;
 
  private:
-  explicit EntryPage(std::filesystem::path folder) : folder_(std::move(folder)) {}
+  explicit LaunchPage(std::filesystem::path folder) : folder_(std::move(folder)) {}
 
   std::filesystem::path folder_;  ///< empty in a moved-from object
 };

@@ -1,4 +1,4 @@
-#include "cli/desk/node_relay.h"
+#include "cli/local_console/node_relay.h"
 
 #include <boost/asio/ssl/error.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-#include "cli/desk/node_answer.h"
+#include "cli/local_console/response_filter.h"
 #include "cli/nodes/http_get.h"
 #include "cli/nodes/node_connection.h"
 #include "proto/base/http_url.h"
@@ -21,29 +21,29 @@ namespace {
 
 namespace http = boost::beast::http;
 using boost::system::error_code;
-using AnswerParser = http::response_parser<http::buffer_body>;
+using ResponseParser = http::response_parser<http::buffer_body>;
 
 constexpr std::uint32_t kHeadBytesMax = 16 * 1024;
 constexpr std::size_t kPieceBytes = 64 * 1024;
 /// Timeout for receiving the response headers. A node processes a request for at most 10 seconds.
-constexpr std::int64_t kHeadMaxMs = 30'000;
+constexpr std::int64_t kHeadTimeoutMs = 30'000;
 /// Timeout for each read of the body. A node's event stream sends data at least every 15 seconds.
-constexpr std::int64_t kSilenceMaxMs = 60'000;
+constexpr std::int64_t kIdleTimeoutMs = 60'000;
 
 /// Returns the request to send to the node: the browser's method, target and body, with only the necessary headers.
-DeskRequest question_to(const HttpAuthority& node, const DeskRequest& request) {
-  DeskRequest question(request.method(), request.target(), 11);
-  question.set(http::field::host, node.to_string());
-  question.set(http::field::user_agent, "kimberlite-desk/" + std::string(release_version()));
-  question.keep_alive(false);
+ConsoleRequest make_upstream_request(const HttpAuthority& node, const ConsoleRequest& request) {
+  ConsoleRequest upstream(request.method(), request.target(), 11);
+  upstream.set(http::field::host, node.to_string());
+  upstream.set(http::field::user_agent, "kimberlite-desk/" + std::string(release_version()));
+  upstream.keep_alive(false);
   for (const http::field field : {http::field::accept, http::field::authorization, http::field::content_type})
-    if (const auto value = request[field]; !value.empty()) question.set(field, value);
-  if (const auto last = request["Last-Event-ID"]; !last.empty()) question.set("Last-Event-ID", last);
+    if (const auto value = request[field]; !value.empty()) upstream.set(field, value);
+  if (const auto last = request["Last-Event-ID"]; !last.empty()) upstream.set("Last-Event-ID", last);
   if (request[http::field::accept_encoding].find("gzip") != boost::beast::string_view::npos)
-    question.set(http::field::accept_encoding, "gzip");
-  question.body() = request.body();
-  question.prepare_payload();
-  return question;
+    upstream.set(http::field::accept_encoding, "gzip");
+  upstream.body() = request.body();
+  upstream.prepare_payload();
+  return upstream;
 }
 
 std::unexpected<Error> unreadable(const std::string& why) {
@@ -53,9 +53,9 @@ std::unexpected<Error> unreadable(const std::string& why) {
 }
 
 /// Reads the headers of the final response, skipping interim (1xx) responses.
-Result<void> read_head(NodeConnection& node, boost::beast::flat_buffer& buffer, std::optional<AnswerParser>& parser,
+Result<void> read_head(NodeConnection& node, boost::beast::flat_buffer& buffer, std::optional<ResponseParser>& parser,
                        bool has_body) {
-  node.expires_after(kHeadMaxMs);
+  node.expires_after(kHeadTimeoutMs);
   for (int interim = 0; interim <= kHttpInterimAnswersMax; ++interim) {
     parser.emplace();
     parser->header_limit(kHeadBytesMax);
@@ -69,46 +69,47 @@ Result<void> read_head(NodeConnection& node, boost::beast::flat_buffer& buffer, 
   return unreadable("it never comes to its answer");
 }
 
-void pass_on_body(NodeConnection& node, boost::beast::flat_buffer& buffer, AnswerParser& parser,
-                  BrowserConnection& browser, const std::function<bool()>& superseded) {
+void relay_body(NodeConnection& node, boost::beast::flat_buffer& buffer, ResponseParser& parser,
+                BrowserConnection& browser, const std::function<bool()>& superseded) {
   const bool is_stream = parser.get()[http::field::content_type].starts_with("text/event-stream");
   std::string piece(kPieceBytes, '\0');
   while (!parser.is_done() && !(is_stream && superseded())) {
     parser.get().body() = {.data = piece.data(), .size = piece.size(), .more = true};
-    node.expires_after(kSilenceMaxMs);
+    node.expires_after(kIdleTimeoutMs);
     error_code error;
     http::read_some(node, buffer, parser, error);
     const std::size_t bytes = piece.size() - parser.get().body().size;
-    if (bytes > 0 && !browser.write_piece(std::string_view(piece).substr(0, bytes))) return;
+    if (bytes > 0 && !browser.write_chunk(std::string_view(piece).substr(0, bytes))) return;
     // Nodes close a TLS stream without sending close_notify.
     if (error == boost::asio::ssl::error::stream_truncated && parser.need_eof()) break;
     if (error && error != http::error::need_buffer) return;
   }
-  browser.end();
+  browser.end_chunked();
 }
 
 /// Relays the request to one node. Returns false, and sends the browser nothing, if the node responds with 503 and
 /// `may_retry` returns true.
-Result<bool> ask(NodeConnection& node, const HttpAuthority& name, const DeskRequest& request,
-                 BrowserConnection& browser, const std::function<bool()>& may_retry,
-                 const std::function<bool()>& superseded) {
-  const DeskRequest question = question_to(name, request);
+Result<bool> relay_to_node(NodeConnection& node, const HttpAuthority& name, const ConsoleRequest& request,
+                           BrowserConnection& browser, const std::function<bool()>& may_retry,
+                           const std::function<bool()>& superseded) {
+  const ConsoleRequest upstream = make_upstream_request(name, request);
   error_code error;
-  node.expires_after(kSilenceMaxMs);
-  http::write(node, question, error);
+  node.expires_after(kIdleTimeoutMs);
+  http::write(node, upstream, error);
   if (error) return unreadable(error.message());
   boost::beast::flat_buffer buffer;
-  std::optional<AnswerParser> parser;
+  std::optional<ResponseParser> parser;
   TRY(read_head(node, buffer, parser, request.method() != http::verb::head));
   if (parser->get().result() == http::status::service_unavailable && may_retry()) return false;
   TRY_ASSIGN(const auto head, head_for_browser(parser->get()));
-  if (browser.begin(head)) pass_on_body(node, buffer, *parser, browser, superseded);
+  if (browser.begin_chunked(head)) relay_body(node, buffer, *parser, browser, superseded);
   return true;
 }
 
 /// Calls relay_to_node() for the first reachable node, starting at index `first`.
-Result<bool> ask_from(const DeskNodes& nodes, std::size_t first, const DeskRequest& request, BrowserConnection& browser,
-                      const std::function<bool()>& may_retry, const std::function<bool()>& superseded) {
+Result<bool> relay_to_first_reachable(const ConsoleNodes& nodes, std::size_t first, const ConsoleRequest& request,
+                                      BrowserConnection& browser, const std::function<bool()>& may_retry,
+                                      const std::function<bool()>& superseded) {
   Error why{Reason::UNAVAILABLE, "node", "no node is known"};
   for (std::size_t step = 0; step < nodes.addresses.size(); ++step) {
     const NodeAddress& address = nodes.addresses[(first + step) % nodes.addresses.size()];
@@ -116,7 +117,7 @@ Result<bool> ask_from(const DeskNodes& nodes, std::size_t first, const DeskReque
     if (!server) continue;
     NodeConnection node;
     if (const auto opened = node.open(*server, address.tls, nodes.timeout_ms); opened)
-      return ask(node, *server, request, browser, may_retry, superseded);
+      return relay_to_node(node, *server, request, browser, may_retry, superseded);
     else
       why = opened.error();
   }
@@ -125,7 +126,7 @@ Result<bool> ask_from(const DeskNodes& nodes, std::size_t first, const DeskReque
 
 }  // namespace
 
-Result<void> relay(NodeSelector& selector, const DeskRequest& request, BrowserConnection& browser) {
+Result<void> relay(NodeSelector& selector, const ConsoleRequest& request, BrowserConnection& browser) {
   // An office's private notes are stored at its own node, whether that node is ready or not.
   const bool is_private = request.target().starts_with("/v1/office-notes");
   std::size_t chosen = is_private ? 0 : selector.selected();
@@ -135,8 +136,10 @@ Result<void> relay(NodeSelector& selector, const DeskRequest& request, BrowserCo
     if (!is_private) chosen = selector.select_again();
     return chosen != before;
   };
-  TRY_ASSIGN(const auto relayed, ask_from(selector.nodes(), chosen, request, browser, chooses_another, superseded));
-  if (!relayed) TRY(ask_from(selector.nodes(), chosen, request, browser, [] { return false; }, superseded));
+  TRY_ASSIGN(const auto relayed,
+             relay_to_first_reachable(selector.nodes(), chosen, request, browser, chooses_another, superseded));
+  if (!relayed)
+    TRY(relay_to_first_reachable(selector.nodes(), chosen, request, browser, [] { return false; }, superseded));
   return {};
 }
 

@@ -13,16 +13,16 @@
 
 namespace kimberlite::cli {
 
-struct DeskNodes {
+struct ConsoleNodes {
   std::vector<NodeAddress> addresses;  ///< in order of preference
   std::int64_t timeout_ms{};           ///< timeout for connecting to one node
 };
 
 class NodeSelector {
  public:
-  explicit NodeSelector(DeskNodes nodes) : nodes_(std::move(nodes)) {}
+  explicit NodeSelector(ConsoleNodes nodes) : nodes_(std::move(nodes)) {}
 
-  [[nodiscard]] const DeskNodes& nodes() const { return nodes_; }
+  [[nodiscard]] const ConsoleNodes& nodes() const { return nodes_; }
   /// Returns the index of the node to use. Calls select_again() if the last selection is more than a few seconds old.
   std::size_t selected();
   /// Requests the nodes' status, and returns the index of the first ready node. If none is ready, returns the first
@@ -30,7 +30,7 @@ class NodeSelector {
   std::size_t select_again();
 
  private:
-  const DeskNodes nodes_;
+  const ConsoleNodes nodes_;
   std::mutex mutex_;
   std::size_t selected_{};
   std::chrono::steady_clock::time_point expires_;

@@ -1,4 +1,4 @@
-#include "cli/desk/entry_code.h"
+#include "cli/local_console/login_code.h"
 
 #include <openssl/crypto.h>
 
@@ -27,7 +27,7 @@ std::string random_code() {
 
 /// Converts to lower case, maps the look-alikes o, i and l to digits, and drops all other characters outside the
 /// alphabet.
-std::string letters_of(std::string_view typed) {
+std::string canonical_login_code(std::string_view typed) {
   std::string letters;
   for (char letter : typed) {
     if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
@@ -40,16 +40,16 @@ std::string letters_of(std::string_view typed) {
 
 }  // namespace
 
-EntryCode::EntryCode(std::chrono::steady_clock::duration good_for)
-    : text_(random_code()), made_(std::chrono::steady_clock::now()), good_for_(good_for) {}
+LoginCode::LoginCode(std::chrono::steady_clock::duration lifetime)
+    : text_(random_code()), created_(std::chrono::steady_clock::now()), lifetime_(lifetime) {}
 
-bool EntryCode::take(std::string_view typed) {
-  const std::string given = letters_of(typed);
-  const std::string wanted = letters_of(text_);
+bool LoginCode::redeem(std::string_view typed) {
+  const std::string given = canonical_login_code(typed);
+  const std::string wanted = canonical_login_code(text_);
   if (given.size() != kCodeLetters || given.size() != wanted.size()) return false;
   if (CRYPTO_memcmp(given.data(), wanted.data(), given.size()) != 0) return false;
   text_.clear();
-  return std::chrono::steady_clock::now() - made_ <= good_for_;
+  return std::chrono::steady_clock::now() - created_ <= lifetime_;
 }
 
 }  // namespace kimberlite::cli
