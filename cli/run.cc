@@ -55,7 +55,7 @@ void add_global_options(CLI::App& app, Context& context) {
 void add_all_commands(CLI::App& app, Context& context) {
   add_network_commands(app, context);
   add_founding_commands(app, context);
-  add_rescue_command(app, context);
+  add_disaster_recovery_command(app, context);
   add_sandbox_command(app, context);
   add_key_commands(app, context);
   add_event_commands(app, context);

@@ -41,8 +41,8 @@ struct QuorumCertificate {
   std::vector<ValidatorIndex> validators;  ///< ascending, distinct
   std::vector<Signature> signatures;       ///< one per entry of `validators`
   /// Empty for a certificate of validator votes. After disaster recovery, the proof that the signatures are those of
-  /// root keys (proto/rescue.h).
-  std::string rescue{};
+  /// root keys (proto/disaster_recovery.h).
+  std::string recovery_proof{};
   friend bool operator==(const QuorumCertificate&, const QuorumCertificate&) = default;
 };
 

@@ -18,8 +18,8 @@
 #include "node/doctor.h"
 #include "node/folder_owner.h"
 #include "node/help.h"
+#include "node/recovery_commands.h"
 #include "node/registers/process/reader_process.h"
-#include "node/rescue_commands.h"
 #include "node/runtime/daemon/client_certificate.h"
 #include "node/runtime/daemon/configuration.h"
 #include "node/runtime/daemon/node.h"
@@ -213,8 +213,8 @@ int main_with(int argc, char** argv) {
   add_help_command(app);
   for (auto* command : {run_command, check_command, doctor_command})
     command->add_option("--config", file, "configuration file")->capture_default_str();
-  std::function<Result<void>()> rescue;
-  add_rescue_commands(app, file, rescue);
+  std::function<Result<void>()> recovery_command;
+  add_recovery_commands(app, file, recovery_command);
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& problem) {
@@ -225,8 +225,8 @@ int main_with(int argc, char** argv) {
     std::fputs(runtime::settings_for_people().c_str(), stdout);
     return 0;
   }
-  if (rescue) {
-    const auto done = rescue();
+  if (recovery_command) {
+    const auto done = recovery_command();
     return done ? 0 : refuse(done.error(), kExitRefused);
   }
   if (doctor_command->parsed()) {

@@ -69,7 +69,7 @@ std::string encode_block_leaf(const BlockHeader& header) {
   record.set_state_root(std::string(header.state_root.view()));
   record.set_validators(std::string(header.validators.view()));
   if (!header.next_validators.is_zero()) record.set_next_validators(std::string(header.next_validators.view()));
-  record.set_rescue(header.rescue);
+  record.set_rescue(header.is_recovery);
   return serialize_canonical(entry);
 }
 
@@ -93,7 +93,7 @@ Result<BlockHeader> decode_block_leaf(std::string_view leaf) {
   header.state_root = digest_or_zero(record.state_root());
   header.validators = digest_or_zero(record.validators());
   header.next_validators = digest_or_zero(record.next_validators());
-  header.rescue = record.rescue();
+  header.is_recovery = record.rescue();
   return header;
 }
 

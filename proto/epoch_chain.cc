@@ -8,8 +8,8 @@
 #include "kimberlite/v1/proof.pb.h"
 #include "proto/base/assert.h"
 #include "proto/block.h"
+#include "proto/disaster_recovery.h"
 #include "proto/quorum_votes.h"
-#include "proto/rescue.h"
 #include "proto/strict.h"
 #include "proto/vote_payload.h"
 
@@ -68,7 +68,7 @@ class LinkChecker {
     if (votes.kind() != v1::VOTE_KIND_FINALIZE || votes.epoch() != epoch_.value ||
         votes.block() != block_digest(link_.record_leaf()).view())
       return broken(Reason::PROOF_INVALID, ".finalization", "not a finalization of this record in its epoch");
-    if (header.rescue && votes.rescue().empty())
+    if (header.is_recovery && votes.rescue().empty())
       return broken(Reason::PROOF_INVALID, ".finalization.rescue", "root keys end an epoch with a block of this kind");
     const Result<void> holds = votes.rescue().empty()
                                    ? check_quorum(chain_id_, votes, kFinalizeTag, voters_, node_keys(voters_))
@@ -78,8 +78,9 @@ class LinkChecker {
   }
 
   [[nodiscard]] Result<void> check_root_keys(const BlockHeader& header) const {
-    TRY_ASSIGN(const auto end, check_rescue({chain_id_, voters_, epoch_, began_on_}, link_.finalization()));
-    if (end.fits(header)) return {};
+    TRY_ASSIGN(const auto end,
+               verify_recovery_certificate({chain_id_, voters_, epoch_, began_on_}, link_.finalization()));
+    if (end.matches(header)) return {};
     return fail(Reason::PROOF_INVALID, ".rescue", "the record is another block than root keys may end the epoch with");
   }
 
@@ -118,7 +119,7 @@ std::optional<Recovery> recovery_of(const v1::EpochLink& link) {
                   .record_index = last->record_index(),
                   .time_ms = last->time_ms,
                   .block = block_digest(link.record_leaf()),
-                  .signers = rescue_signers(link.finalization()),
+                  .signers = recovery_signers(link.finalization()),
                   .certificate = serialize_canonical(link.finalization())};
 }
 

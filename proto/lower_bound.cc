@@ -41,7 +41,7 @@ std::optional<Digest> proven_root(LogSize size, const CompactRange& known, const
 }
 
 /// Returns the root of a prefix of the plan's log. REQUIRES: `size` is at most the size of that log.
-std::optional<Digest> prefix_root(const RescuePlan& plan, LogSize size, std::span<const NodeReader> logs) {
+std::optional<Digest> prefix_root(const RecoveryPlan& plan, LogSize size, std::span<const NodeReader> logs) {
   CompactRange range = plan.before_recent;
   if (size < range.size()) {
     for (const NodeReader& log : logs)
@@ -79,7 +79,7 @@ Result<std::vector<LowerBound>> read_lower_bounds(const LowerBoundPaths& paths, 
   return bounds;
 }
 
-Result<void> check_lower_bound(const RescuePlan& plan, const LowerBound& bound, std::span<const NodeReader> logs) {
+Result<void> check_lower_bound(const RecoveryPlan& plan, const LowerBound& bound, std::span<const NodeReader> logs) {
   const LogSize size = bound.checkpoint.size;
   if (size.value == 0) return {};
   const BlockHeader& kept = plan.newest_kept();

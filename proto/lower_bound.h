@@ -11,10 +11,10 @@
 
 #include "proto/base/error.h"
 #include "proto/checkpoint.h"
+#include "proto/disaster_recovery.h"
 #include "proto/epoch_chain.h"
 #include "proto/genesis.h"
 #include "proto/merkle_log.h"
-#include "proto/rescue.h"
 
 namespace kimberlite {
 
@@ -49,6 +49,6 @@ Result<std::vector<LowerBound>> read_lower_bounds(const LowerBoundPaths& paths, 
 /// - RECOVERY_LOSES_BLOCKS: the plan discards or replaces entries of the bound.
 /// - UNAVAILABLE: the bound is older than the recent hashes, and none of `logs` supplies the hashes between them.
 /// - BAD_REQUEST: the proposal has no recent hashes.
-Result<void> check_lower_bound(const RescuePlan& plan, const LowerBound& bound, std::span<const NodeReader> logs);
+Result<void> check_lower_bound(const RecoveryPlan& plan, const LowerBound& bound, std::span<const NodeReader> logs);
 
 }  // namespace kimberlite

@@ -189,7 +189,7 @@ std::optional<Finding> Replay::check_header(const BlockHeader& header, const Com
 std::optional<Finding> Replay::execute(const BlockHeader& header) {
   tables::TableBlock block{header.height, header.time_ms, header.first_index, {}, {}};
   for (const auto& [index, envelope] : pending_) {
-    const auto applied = ledger::apply_envelope(state_, {header.time_ms, header.epoch, header.rescue}, *envelope);
+    const auto applied = ledger::apply_envelope(state_, {header.time_ms, header.epoch, header.is_recovery}, *envelope);
     if (!applied) {
       const auto& refusal = applied.error();
       return Finding{

@@ -17,7 +17,7 @@ void add_network_commands(CLI::App& app, Context& context);
 /// Adds `offer`, `network gather` and `network check`. Call it after add_network_commands.
 void add_founding_commands(CLI::App& app, Context& context);
 /// Adds `network rescue`. Call it after add_network_commands.
-void add_rescue_command(CLI::App& app, Context& context);
+void add_disaster_recovery_command(CLI::App& app, Context& context);
 /// Adds `sandbox`.
 void add_sandbox_command(CLI::App& app, Context& context);
 /// Adds one command for each event, such as `issue` and `ship`, and `send` for any event as JSON.

@@ -6,8 +6,8 @@
 
 #include "cli/terminal/table.h"
 #include "proto/base/encoding.h"
+#include "proto/disaster_recovery.h"
 #include "proto/quorum_votes.h"
-#include "proto/rescue.h"
 #include "proto/strict.h"
 #include "proto/vote_payload.h"
 
@@ -25,8 +25,8 @@ Result<void> verify_finalization(const v1::QuorumCertificate& certificate, const
   const ValidatorSet& voters = known.sets.back();
   if (certificate.rescue().empty())
     return check_quorum(genesis.chain_id, certificate, kFinalizeTag, voters, node_keys(voters));
-  TRY(check_rescue({genesis.chain_id, voters, Epoch{certificate.epoch()}, known.began_on(genesis.chain_id)},
-                   certificate));
+  TRY(verify_recovery_certificate(
+      {genesis.chain_id, voters, Epoch{certificate.epoch()}, known.began_on(genesis.chain_id)}, certificate));
   return {};
 }
 
@@ -50,7 +50,7 @@ ReportedConflict verify_conflict(v1::RecoveryConflict conflict, std::string node
     reported.fault = verified.error().message;
     return reported;
   }
-  for (const Validator& signer : rescue_signers(reported.conflict.recovery()))
+  for (const Validator& signer : recovery_signers(reported.conflict.recovery()))
     reported.signers.push_back(signer.participant);
   return reported;
 }

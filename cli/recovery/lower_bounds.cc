@@ -138,7 +138,7 @@ class HashSources {
 }  // namespace
 
 Result<std::vector<LowerBound>> check_lower_bounds(const Context& context, const GenesisDocument& genesis,
-                                                   const RescuePlan& plan, LowerBoundPaths named) {
+                                                   const RecoveryPlan& plan, LowerBoundPaths named) {
   HomeSearch home(genesis, named);
   TRY(home.search(context.options.home, 0));
   auto bounds = read_lower_bounds(named, [](const fs::path& file) { return read_file(file); }, genesis, plan.epochs);

@@ -23,6 +23,6 @@ inline constexpr std::size_t kHomeSearchEntriesMax = 200'000;
 /// from the nodes. Fails with the errors of read_lower_bounds and check_lower_bound, or with BAD_REQUEST if the home
 /// folder is too large.
 Result<std::vector<LowerBound>> check_lower_bounds(const Context& context, const GenesisDocument& genesis,
-                                                   const RescuePlan& plan, LowerBoundPaths named);
+                                                   const RecoveryPlan& plan, LowerBoundPaths named);
 
 }  // namespace kimberlite::cli

@@ -32,7 +32,7 @@ json::value time_or_null(TimeMs time) {
 }
 
 /// Returns the envelopes of the recovery block. Returns none if the proposal lacks the recent hashes that verify them.
-std::vector<Result<EnvelopePtr>> verified_envelopes(const v1::RescueProposal& proposal, const RescuePlan& plan) {
+std::vector<Result<EnvelopePtr>> verified_envelopes(const v1::RescueProposal& proposal, const RecoveryPlan& plan) {
   std::vector<Result<EnvelopePtr>> envelopes;
   if (plan.recent_leaves.empty()) return envelopes;
   for (const std::string& bytes : proposal.blocks().rbegin()->envelopes())
@@ -40,7 +40,7 @@ std::vector<Result<EnvelopePtr>> verified_envelopes(const v1::RescueProposal& pr
   return envelopes;
 }
 
-void print_statements(std::ostream& out, const RescuePlan& plan) {
+void print_statements(std::ostream& out, const RecoveryPlan& plan) {
   out << "\nStatements (" << recovery_threshold(plan.voters().size()) << " of " << plan.voters().size()
       << " are needed). Check that the heights and times match the outage:\n";
   Table table({"node", ">final block", "time of that block", "statement made", "note"});
@@ -55,7 +55,7 @@ void print_statements(std::ostream& out, const RescuePlan& plan) {
   table.print(out);
 }
 
-void print_block_events(std::ostream& out, const v1::RescueProposal& proposal, const RescuePlan& plan) {
+void print_block_events(std::ostream& out, const v1::RescueProposal& proposal, const RecoveryPlan& plan) {
   if (plan.recent_leaves.empty())
     out << "\nWARNING: an older release made this proposal, so the events in its block cannot be verified or shown.\n";
   for (const auto& envelope : verified_envelopes(proposal, plan)) {
@@ -71,7 +71,7 @@ void print_block_events(std::ostream& out, const v1::RescueProposal& proposal, c
   }
 }
 
-void print_next_validators(std::ostream& out, const RescuePlan& plan) {
+void print_next_validators(std::ostream& out, const RecoveryPlan& plan) {
   out << "\nValidators afterwards:\n";
   Table table({"code", "node key", "node"});
   for (const Validator& validator : plan.next.all())
@@ -85,7 +85,7 @@ void print_next_validators(std::ostream& out, const RescuePlan& plan) {
 
 }  // namespace
 
-void print_proposal(std::ostream& out, const v1::RescueProposal& proposal, const RescuePlan& plan) {
+void print_proposal(std::ostream& out, const v1::RescueProposal& proposal, const RecoveryPlan& plan) {
   const BlockHeader& kept = plan.newest_kept();
   FieldList fields;
   fields.add("ends", "epoch " + std::to_string(plan.last.epoch.value) + ", with block " +
@@ -97,7 +97,7 @@ void print_proposal(std::ostream& out, const v1::RescueProposal& proposal, const
                                           std::to_string(plan.voters().quorum_size()) + " of " +
                                           std::to_string(plan.voters().size()) + " must");
   fields.print(out);
-  if (!plan.last.rescue)
+  if (!plan.last.is_recovery)
     out << "\nThe validators made this block before they were lost, and it may be final at some of them. It names none "
            "of the new nodes.\nRecovery needs a second round, for the next epoch. Signing once in each round is "
            "safe.\n";
@@ -121,13 +121,13 @@ void print_bounds(std::ostream& out, std::span<const LowerBound> bounds) {
   if (bounds.size() > kBoundsListedMax) out << "and " << bounds.size() - kBoundsListedMax << " more\n";
 }
 
-json::object proposal_to_json(const v1::RescueProposal& proposal, const RescuePlan& plan,
+json::object proposal_to_json(const v1::RescueProposal& proposal, const RecoveryPlan& plan,
                               std::span<const LowerBound> bounds) {
-  json::array testified;
+  json::array statement_signers;
   json::array new_keys;
   json::array statements;
   for (const RecoveryStatement& statement : plan.statements) {
-    testified.emplace_back(statement.participant);
+    statement_signers.emplace_back(statement.participant);
     if (statement.new_key) new_keys.emplace_back(statement.participant);
     statements.push_back(json::object{{"participant", statement.participant},
                                       {"final_height", statement.final_height.value},
@@ -146,7 +146,7 @@ json::object proposal_to_json(const v1::RescueProposal& proposal, const RescuePl
   return {{"epoch", plan.last.epoch.value},
           {"height", plan.last.height.value},
           {"block", plan.block.hex()},
-          {"testified", std::move(testified)},
+          {"testified", std::move(statement_signers)},
           {"new_keys", std::move(new_keys)},
           {"signed_by", json::array(plan.signed_by.begin(), plan.signed_by.end())},
           {"needed", plan.voters().quorum_size()},

@@ -6,19 +6,19 @@
 #include <span>
 #include <string>
 
+#include "proto/disaster_recovery.h"
 #include "proto/epoch_chain.h"
 #include "proto/lower_bound.h"
-#include "proto/rescue.h"
 
 namespace kimberlite::cli {
 
 /// Prints everything that a signer approves: the block that is kept, the statements, the events of the recovery block
-/// and the next validator set. REQUIRES: `plan` is the result of check_proposal for `proposal`.
-void print_proposal(std::ostream& out, const v1::RescueProposal& proposal, const RescuePlan& plan);
+/// and the next validator set. REQUIRES: `plan` is the result of check_recovery_proposal for `proposal`.
+void print_proposal(std::ostream& out, const v1::RescueProposal& proposal, const RecoveryPlan& plan);
 /// Prints the lower bounds that the proposal keeps, or a warning if there are none.
 void print_bounds(std::ostream& out, std::span<const LowerBound> bounds);
 /// Returns the content of print_proposal and print_bounds as one JSON object.
-boost::json::object proposal_to_json(const v1::RescueProposal& proposal, const RescuePlan& plan,
+boost::json::object proposal_to_json(const v1::RescueProposal& proposal, const RecoveryPlan& plan,
                                      std::span<const LowerBound> bounds);
 
 /// Returns a sentence such as "epoch 1 ended by disaster recovery at block 4 of TIME, signed by the root keys of AE,

@@ -16,13 +16,13 @@ namespace {
 
 constexpr std::string_view kRecordFolder = "signed-recoveries";
 
-std::filesystem::path record_file(const std::filesystem::path& home, const RescuePlan& plan) {
+std::filesystem::path record_file(const std::filesystem::path& home, const RecoveryPlan& plan) {
   return home / kRecordFolder / (plan.last.chain_id.hex() + "-epoch-" + std::to_string(plan.last.epoch.value));
 }
 
 /// Returns the text of the epoch's record, or "" if there is none. Fails if its last entry is for another proposal that
 /// is not `superseded`.
-Result<std::string> read_checked(const std::filesystem::path& file, const RescuePlan& plan,
+Result<std::string> read_checked(const std::filesystem::path& file, const RecoveryPlan& plan,
                                  std::string_view superseded) {
   auto text = read_file(file);
   if (!text) return text.error().reason == Reason::NOT_FOUND ? std::string() : text;
@@ -37,13 +37,13 @@ Result<std::string> read_checked(const std::filesystem::path& file, const Rescue
 
 }  // namespace
 
-Result<void> check_first_signature(const std::filesystem::path& home, const RescuePlan& plan,
+Result<void> check_first_signature(const std::filesystem::path& home, const RecoveryPlan& plan,
                                    std::string_view superseded) {
   TRY(read_checked(record_file(home, plan), plan, superseded));
   return {};
 }
 
-Result<void> record_signature(const std::filesystem::path& home, const RescuePlan& plan, const std::string& party,
+Result<void> record_signature(const std::filesystem::path& home, const RecoveryPlan& plan, const std::string& party,
                               std::string_view superseded) {
   const auto file = record_file(home, plan);
   TRY(make_folder(file.parent_path()));

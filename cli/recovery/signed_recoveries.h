@@ -8,18 +8,18 @@
 #include <string_view>
 
 #include "proto/base/error.h"
-#include "proto/rescue.h"
+#include "proto/disaster_recovery.h"
 
 namespace kimberlite::cli {
 
 /// Checks that no other proposal for the plan's epoch was signed from this home folder, unless `superseded` is the
 /// fingerprint of the last one. Fails with RECOVERY_ALREADY_SIGNED or STORE_IO.
-Result<void> check_first_signature(const std::filesystem::path& home, const RescuePlan& plan,
+Result<void> check_first_signature(const std::filesystem::path& home, const RecoveryPlan& plan,
                                    std::string_view superseded);
 
 /// Repeats check_first_signature under a lock, and then durably records that `party` signs the plan. Call it before the
 /// signature is written anywhere. Fails with RECOVERY_ALREADY_SIGNED or STORE_IO.
-Result<void> record_signature(const std::filesystem::path& home, const RescuePlan& plan, const std::string& party,
+Result<void> record_signature(const std::filesystem::path& home, const RecoveryPlan& plan, const std::string& party,
                               std::string_view superseded);
 
 }  // namespace kimberlite::cli

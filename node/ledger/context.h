@@ -36,7 +36,7 @@ struct Context {
   TimeMs block_time;          ///< The time of the block that contains the envelope.
   std::uint32_t rules;        ///< The rules version in force.
   Epoch epoch;                ///< The epoch of the block that contains the envelope.
-  bool rescue;  ///< True in a disaster recovery block, where the limits on validator changes do not apply.
+  bool is_recovery;  ///< True in a disaster recovery block, where the limits on validator changes do not apply.
   std::string_view event_name;  ///< The name of the current event, such as "cert.ship".
   const Decision* decision{};   ///< Set if an adopted motion contains the current event; otherwise null.
 

@@ -122,8 +122,8 @@ std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const B
         !spent)
       return refuse(std::move(spent.error()));
 
-  Context context{transaction, network,      *signer, envelope.id(), content.chain_id(), now, block.time_ms, rules,
-                  block.epoch, block.rescue, {}};
+  Context context{transaction, network,           *signer, envelope.id(), content.chain_id(), now, block.time_ms, rules,
+                  block.epoch, block.is_recovery, {}};
   for (int index = 0; index < content.events_size(); ++index) {
     const Result<EventContent> event = open_event(content.events(index));
     context.event_name = event ? event->kind->name : "";

@@ -43,7 +43,8 @@ struct Applied {
 struct BlockPlace {
   TimeMs time_ms;
   Epoch epoch;
-  bool rescue{};  ///< True for a disaster recovery block, by which root keys end an epoch that has lost its quorum.
+  bool
+      is_recovery{};  ///< True for a disaster recovery block, by which root keys end an epoch that has lost its quorum.
 };
 
 /// Applies all events of an envelope in order, or none of them. Returns the writes without modifying `state`. It

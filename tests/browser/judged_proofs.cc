@@ -10,7 +10,7 @@
 #include "proto/strict.h"
 #include "proto/vote_payload.h"
 #include "sample_proof.h"
-#include "sample_rescue.h"
+#include "sample_recovery.h"
 #include "samples.h"
 #include "tests/world/keys.h"
 
@@ -57,20 +57,21 @@ v1::EpochLink first_link() {
 }
 
 /// Returns a link that ends epoch 1 by disaster recovery, signed by root keys. Some variants are invalid on purpose.
-v1::EpochLink rescued_link(Random& random) {
-  SampleRescue sample{.voters = sample_network().validators, .next = second_set(), .made_by_nodes = random() % 3 == 0};
+v1::EpochLink recovery_link(Random& random) {
+  SampleRecovery sample{
+      .voters = sample_network().validators, .next = second_set(), .made_by_nodes = random() % 3 == 0};
   switch (random() % 12) {
     case 0:
-      sample.alter = [](v1::Rescue& rescue) { rescue.mutable_roots(0)->Swap(rescue.mutable_roots(1)); };
+      sample.alter = [](v1::Rescue& recovery) { recovery.mutable_roots(0)->Swap(recovery.mutable_roots(1)); };
       break;
     case 1:
-      sample.alter = [](v1::Rescue& rescue) { rescue.mutable_certificate()->set_view(4); };
+      sample.alter = [](v1::Rescue& recovery) { recovery.mutable_certificate()->set_view(4); };
       break;
     case 2:
-      sample.last = [](BlockHeader& header) { header.parent = sha256("x"); };
+      sample.alter_last_block = [](BlockHeader& header) { header.parent = sha256("x"); };
       break;
     case 3:
-      sample.last = [](BlockHeader& header) { header.rescue = !header.rescue; };
+      sample.alter_last_block = [](BlockHeader& header) { header.is_recovery = !header.is_recovery; };
       break;
     case 4:
       sample.signers = {1, 3};
@@ -78,12 +79,12 @@ v1::EpochLink rescued_link(Random& random) {
     default:
       sample.signers = {1, 2, 3};
   }
-  sample.last = [last = sample.last](BlockHeader& header) {
+  sample.alter_last_block = [last = sample.alter_last_block](BlockHeader& header) {
     header.first_index = LogIndex{0};
     header.count = 1;
     last(header);
   };
-  return make_rescue_link(sample);
+  return make_recovery_link(sample);
 }
 
 v1::StateProof sound_proof(Random& random) {
@@ -97,7 +98,7 @@ v1::StateProof sound_proof(Random& random) {
   }
   if (random() % 3 == 0) sample.signers = {1, 2, 3};
   v1::StateProof proof = make_proof(sample);
-  if (later) *proof.add_epochs() = random() % 2 == 0 ? first_link() : rescued_link(random);
+  if (later) *proof.add_epochs() = random() % 2 == 0 ? first_link() : recovery_link(random);
   return proof;
 }
 

@@ -47,7 +47,7 @@ set_tests_properties(connect safeguards PROPERTIES LABELS cluster TIMEOUT 300)
 
 # Generates proofs with the C++ verifier's verdicts, for comparison with the web console's verifier.
 set(samples "${CMAKE_SOURCE_DIR}/tests/unit/proto")
-add_executable(judged_proofs ../browser/judged_proofs.cc "${samples}/sample_proof.cc" "${samples}/sample_rescue.cc"
+add_executable(judged_proofs ../browser/judged_proofs.cc "${samples}/sample_proof.cc" "${samples}/sample_recovery.cc"
                "${samples}/samples.cc")
 target_include_directories(judged_proofs PRIVATE "${samples}")
 target_link_libraries(judged_proofs PRIVATE kimberlite_warnings test_world)

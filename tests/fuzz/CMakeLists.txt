@@ -12,7 +12,7 @@ endforeach()
 
 set(samples "${CMAKE_SOURCE_DIR}/tests/unit/proto")
 add_library(kimberlite_fuzz_samples STATIC
-  ${samples}/sample_proof.cc ${samples}/sample_rescue.cc ${samples}/samples.cc
+  ${samples}/sample_proof.cc ${samples}/sample_recovery.cc ${samples}/samples.cc
   "${CMAKE_SOURCE_DIR}/tests/unit/registers/workbook_file.cc")
 target_include_directories(kimberlite_fuzz_samples PUBLIC ${samples})
 target_link_libraries(kimberlite_fuzz_samples PUBLIC test_world kimberlite_registers PkgConfig::zip)

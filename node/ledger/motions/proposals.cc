@@ -45,7 +45,7 @@ Result<void> check_content(const Context& context, const v1::MotionOpen& motion,
 Result<void> try_out(Context& context, const EventContent& event, TimeMs closes) {
   Transaction transaction = context.transaction;
   Context then{transaction,        context.network, context.signer, context.envelope_id, context.chain_id, closes,
-               context.block_time, context.rules,   context.epoch,  context.rescue,      event.kind->name};
+               context.block_time, context.rules,   context.epoch,  context.is_recovery, event.kind->name};
   const Decision decision{context.now};
   Result<void> tried = apply_decided(then, event, &decision);
   context.transaction.count_work_of(transaction);

@@ -27,8 +27,8 @@ Result<void> apply(Context& context, const v1::NodeRegister& event) {
   entry.set_node_address(event.node_address());
   // In a disaster recovery there is no quorum that could process `node.ready`, so the node joins the validator set
   // directly.
-  if (context.rescue) drop_candidate(context, participant);
-  const bool waits = context.has(RulesFeature::kCandidateNodes) && !context.rescue;
+  if (context.is_recovery) drop_candidate(context, participant);
+  const bool waits = context.has(RulesFeature::kCandidateNodes) && !context.is_recovery;
   return waits ? add_candidate(context, std::move(entry)) : put_validator(context, entry);
 }
 

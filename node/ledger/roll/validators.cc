@@ -35,8 +35,8 @@ Result<v1::ValidatorsRecord> begin_change(const Context& context) {
   if (set.epoch() == context.epoch.value) {
     const std::size_t faulty = max_faulty(static_cast<std::size_t>(set.validators_size()));
     set.set_epoch(set.epoch() + 1);
-    set.set_changes_left(context.rescue ? kValidatorsMax
-                                        : static_cast<std::uint32_t>(std::max<std::size_t>(faulty, 1)));
+    set.set_changes_left(context.is_recovery ? kValidatorsMax
+                                             : static_cast<std::uint32_t>(std::max<std::size_t>(faulty, 1)));
   }
   KIMBERLITE_ASSERT(set.epoch() == context.epoch.value + 1, "a set is changed in the epoch before its own");
   if (set.changes_left() == 0)
@@ -107,7 +107,7 @@ Result<void> take_node_change(Context& context, const std::string& participant) 
   if (rest_ms == 0) return {};
   std::string key = key_of<v1::NodeChangeRecord>(participant);
   const auto last = context.transaction.load<v1::NodeChangeRecord>(key);
-  if (last && !context.rescue && context.now.value < last->at_ms() + rest_ms)
+  if (last && !context.is_recovery && context.now.value < last->at_ms() + rest_ms)
     return fail(Reason::TOO_MANY_CHANGES, "",
                 concat({participant, " changed its node a short while ago; the network lets it do so again at ",
                         format_time(TimeMs{last->at_ms() + rest_ms})}));

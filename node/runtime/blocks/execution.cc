@@ -180,7 +180,7 @@ void Execution::fill(ExecutedBlock& block, const Parent& parent, const BlockTemp
     if (all.envelopes == what.envelopes_max || all.bytes + bytes > kBlockBytesMax) return false;
     if (refused.is_spent(*envelope) || chain_has(parent.digest, envelope->id())) return true;
     const auto applied =
-        ledger::apply_envelope(*block.state, {what.time_ms, parent.voters.epoch, what.rescue}, *envelope);
+        ledger::apply_envelope(*block.state, {what.time_ms, parent.voters.epoch, what.is_recovery}, *envelope);
     if (!applied) {
       skipped(envelope, applied.error());
       refused.add(*envelope, applied.error().work_bytes);
@@ -229,7 +229,7 @@ ExecutedPtr Execution::build(const Digest& parent_digest, const BlockTemplate& w
                               .state_root = block->state->state_root(),
                               .validators = parent.voters.set,
                               .next_validators = next_validators(*block->state, parent.voters.epoch),
-                              .rescue = what.rescue};
+                              .is_recovery = what.is_recovery};
   block->record_leaf = encode_block_leaf(block->header);
   return keep(std::move(block));
 }
@@ -269,7 +269,7 @@ Result<std::shared_ptr<ExecutedBlock>> Execution::execute_envelopes(const std::s
   for (const auto& envelope : envelopes) {
     if (chain_has(parent.digest, envelope->id()) || !block->ids.insert(envelope->id()).second)
       return fail(Reason::ENVELOPE_REPLAYED, envelope->id().hex(), "the envelope is on the log already");
-    const auto applied = ledger::apply_envelope(state, {header.time_ms, header.epoch, header.rescue}, *envelope);
+    const auto applied = ledger::apply_envelope(state, {header.time_ms, header.epoch, header.is_recovery}, *envelope);
     if (!applied) {
       const auto& refusal = applied.error();
       return fail(refusal.reason, refusal.field, "envelope " + envelope->id().hex() + ": " + refusal.message);

@@ -77,7 +77,7 @@ struct BlockTemplate {
   TimeMs time_ms;
   std::string proposer;
   std::size_t envelopes_max{kBlockEnvelopesMax};
-  bool rescue{};  ///< true for a disaster recovery block, which root keys sign to end the epoch
+  bool is_recovery{};  ///< true for a disaster recovery block, which root keys sign to end the epoch
 };
 
 /// Budget for the dry runs of one task on the core thread, in bytes of records read and written. A task that exceeds it

@@ -139,7 +139,7 @@ Core::Core(Parts parts)
   outside.caught_up = [this](const consensus::BlockRef& block, const consensus::QuorumCertificate& finalization) {
     // Notify the replica only within its own epoch: the next one may have begun meanwhile, and views restart there.
     // Never pass it a recovery certificate, whose root key signatures it would mistake for votes.
-    if (finalization.epoch == membership_.epoch() && finalization.rescue.empty())
+    if (finalization.epoch == membership_.epoch() && finalization.recovery_proof.empty())
       step(consensus::CaughtUp{block, finalization});
     begin_next_epoch();
     right_.consider();
@@ -150,7 +150,7 @@ Core::Core(Parts parts)
   outside.connected_peers = [this] { return std::vector<std::size_t>(lines_.peers().begin(), lines_.peers().end()); };
   catch_up_ = std::make_unique<CatchUp>(parts_.genesis.chain_id, execution_, parts_.context, parts_.workers,
                                         parts_.verify_threads, std::move(outside));
-  note_recoveries();
+  scan_for_recoveries();
   // Restore conflicts during construction, so that a halted node never serves a query.
   conflicts_.restore(parts_.recovery_conflicts);
 }

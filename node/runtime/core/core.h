@@ -230,12 +230,12 @@ class Core {
   void tell_followers(const consensus::QuorumCertificate& finalization);
 
   // Following a disaster recovery, or halting if it contradicts the log (core_recovery.cc).
-  void take_rescue(std::size_t peer, const consensus::QuorumCertificate& certificate);
+  void on_recovery_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate);
   void examine_past_certificate(std::size_t peer, const OtherEpochFrame& frame);
   void recheck_pending_recovery();
-  void note_recoveries();
+  void scan_for_recoveries();
   void send_recoveries(std::size_t peer);
-  void show_own_side(std::size_t peer, Epoch epoch);
+  void send_conflicting_finalization(std::size_t peer, Epoch epoch);
   void halt();
   [[nodiscard]] bool is_halted() const { return conflicts_.halted_by().has_value(); }
   [[nodiscard]] Error halt_error() const;
@@ -287,7 +287,7 @@ class Core {
   RecoveryConflicts conflicts_;
   std::optional<consensus::QuorumCertificate> pending_recovery_;  // the recovery that `catch_up_` is fetching
   std::optional<consensus::QuorumCertificate> newest_recovery_;   // the newest recovery in the final log
-  Epoch unread_link_{1};  // the first epoch whose link scan_for_recoveries() has not read
+  Epoch next_unscanned_epoch_{1};  // the first epoch whose link scan_for_recoveries() has not read
   std::unique_ptr<CatchUp> catch_up_;
   std::optional<consensus::Replica> replica_;
   std::deque<std::pair<Epoch, consensus::Input>> inputs_;  // queued replica inputs, with their epochs

@@ -33,7 +33,7 @@ void Core::on_committed(const std::vector<ExecutedPtr>& blocks,
   if (std::ranges::any_of(blocks, [this](const auto& block) { return right_.is_of_another_life(block->header); }))
     step(consensus::RolledBack{});
   end_if_too_old(*snapshot);
-  if (blocks.back()->ref().closes_epoch) note_recoveries();
+  if (blocks.back()->ref().closes_epoch) scan_for_recoveries();
   recheck_pending_recovery();
   // Publish the state first, so that a client that is notified of finality can read its event.
   parts_.committed(snapshot);

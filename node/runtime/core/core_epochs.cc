@@ -72,7 +72,8 @@ void Core::start_epoch_consensus() {
 }
 
 void Core::send_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate) {
-  if (!certificate.rescue.empty() && !has_feature(notes_.at(peer).rules, RulesFeature::kPeerDisasterRecovery)) return;
+  if (!certificate.recovery_proof.empty() && !has_feature(notes_.at(peer).rules, RulesFeature::kPeerDisasterRecovery))
+    return;
   v1::PeerMessage message;
   encode(certificate, *message.mutable_certificate());
   lines_.send(peer, net::Priority::kVote, message);

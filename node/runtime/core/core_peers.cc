@@ -144,10 +144,10 @@ void Core::deliver(std::size_t peer, PeerInput input) {
   std::visit(Overloaded{
                  [&](const consensus::VoteMessage& vote) { receive(peer, vote, vote.vote.epoch); },
                  [&](const consensus::QuorumCertificate& certificate) {
-                   if (certificate.rescue.empty())
+                   if (certificate.recovery_proof.empty())
                      receive(peer, certificate, certificate.epoch);
                    else
-                     take_rescue(peer, certificate);
+                     on_recovery_certificate(peer, certificate);
                  },
                  [&](const consensus::QuorumCertificateRequest& request) { receive(peer, request, request.epoch); },
                  [&](OtherEpochFrame& frame) { epochs_.on_other_epoch_frame(peer, std::move(frame)); },
@@ -186,7 +186,7 @@ void Core::send(const consensus::Outgoing& outgoing) {
                  },
                  [&](const consensus::QuorumCertificate& certificate) {
                    // EpochManager sends recovery certificates when the next epoch begins
-                   sendable = certificate.rescue.empty();
+                   sendable = certificate.recovery_proof.empty();
                    encode(certificate, *message.mutable_certificate());
                  },
                  [&](const consensus::QuorumCertificateRequest& request) {

@@ -8,11 +8,11 @@
 namespace kimberlite::runtime {
 
 // Consensus cannot verify root keys, so a valid recovery certificate bypasses it and starts a catch-up directly.
-void Core::take_rescue(std::size_t peer, const consensus::QuorumCertificate& certificate) {
+void Core::on_recovery_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate) {
   if (certificate.epoch != membership_.epoch() || catch_up_->seeks(certificate.block)) return;
   const auto end = conflicts_.examine_recovery(certificate);
   if (!end) return punish(peer, end.error());
-  if (is_halted()) return show_own_side(peer, certificate.epoch);
+  if (is_halted()) return send_conflicting_finalization(peer, certificate.epoch);
   if (!*end) return;
   log_event(Level::kWarn, "epoch_rescued", {{"epoch", certificate.epoch.value}, {"block", certificate.block.hex()}});
   pending_recovery_ = certificate;
@@ -28,7 +28,7 @@ void Core::examine_past_certificate(std::size_t peer, const OtherEpochFrame& fra
   if (!message.ParseFromString(frame.frame->bytes())) return;
   const auto certificate = decode(message.certificate());
   if (!certificate) return;
-  if (certificate->rescue.empty()) return conflicts_.examine_finalization(*certificate);
+  if (certificate->recovery_proof.empty()) return conflicts_.examine_finalization(*certificate);
   if (const auto examined = conflicts_.examine_recovery(*certificate); !examined) punish(peer, examined.error());
 }
 
@@ -39,9 +39,9 @@ void Core::recheck_pending_recovery() {
   if (!end || !*end) pending_recovery_.reset();
 }
 
-void Core::note_recoveries() {
-  for (; const auto link = execution_.final_state().epoch_link(unread_link_); ++unread_link_.value)
-    if (auto finalization = finalization_of_link(*link); !finalization.rescue.empty())
+void Core::scan_for_recoveries() {
+  for (; const auto link = execution_.final_state().epoch_link(next_unscanned_epoch_); ++next_unscanned_epoch_.value)
+    if (auto finalization = finalization_of_link(*link); !finalization.recovery_proof.empty())
       newest_recovery_ = std::move(finalization);
 }
 
@@ -55,7 +55,7 @@ void Core::send_recoveries(std::size_t peer) {
 
 // Sends the local finalization that contradicts a recovery. Call it only for a peer that has seen the recovery, because
 // any other peer would follow the finalization.
-void Core::show_own_side(std::size_t peer, Epoch epoch) {
+void Core::send_conflicting_finalization(std::size_t peer, Epoch epoch) {
   const auto newest = decode_certificate(parts_.store.finalization());
   if (newest && newest->epoch == epoch && ++notes_[peer].fork_certificates <= kForkCertificatesMax)
     send_certificate(peer, *newest);
@@ -75,7 +75,8 @@ void Core::halt() {
   say_whether_we_vote();
   for (const std::size_t peer : lines_.peers()) {
     send_certificate(peer, *conflicts_.halted_by());
-    if (epochs_.peer_epoch(peer) > conflicts_.halted_by()->epoch) show_own_side(peer, conflicts_.halted_by()->epoch);
+    if (epochs_.peer_epoch(peer) > conflicts_.halted_by()->epoch)
+      send_conflicting_finalization(peer, conflicts_.halted_by()->epoch);
   }
 }
 

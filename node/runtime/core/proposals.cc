@@ -21,7 +21,7 @@ Result<void> check_proposed(const BlockHeader& header, const consensus::VerifyRe
   const bool is_new = header.view == request.view;
   if (is_new && early_ms < -kBlockTimeAheadMaxMs - kBlockTimeBehindMaxMs)
     return fail(Reason::WRONG_CLOCK, "time_ms", "block time long past");
-  if (header.rescue) return fail(Reason::LEAF_ALTERED, "rescue", "only root keys end an epoch so");
+  if (header.is_recovery) return fail(Reason::LEAF_ALTERED, "rescue", "only root keys end an epoch so");
   if (header.view != request.block.view || (header.view == request.view && header.proposer != proposer))
     return fail(Reason::LEAF_ALTERED, "proposer", "record and proposal differ");
   return {};

@@ -57,10 +57,10 @@ bool RecoveryConflicts::has_reached(Epoch epoch) const {
   return epoch.value >= 1 && epoch <= parts_.execution.final_voters().epoch;
 }
 
-Result<RescuedEnd> RecoveryConflicts::verify(const consensus::QuorumCertificate& recovery) const {
+Result<ExpectedLastBlock> RecoveryConflicts::verify(const consensus::QuorumCertificate& recovery) const {
   const storage::Snapshot& state = parts_.execution.final_state();
   const ValidatorSet voters = validators_of(parts_.genesis, state, recovery.epoch);
-  return check_rescue(
+  return verify_recovery_certificate(
       {parts_.genesis.chain_id, voters, recovery.epoch, epoch_began_on(parts_.genesis, state, recovery.epoch)},
       message_of(recovery));
 }
@@ -71,7 +71,8 @@ bool RecoveryConflicts::is_contradicted(const Digest& recovery) const {
   });
 }
 
-Result<std::optional<RescuedEnd>> RecoveryConflicts::examine_recovery(const consensus::QuorumCertificate& recovery) {
+Result<std::optional<ExpectedLastBlock>> RecoveryConflicts::examine_recovery(
+    const consensus::QuorumCertificate& recovery) {
   const storage::Snapshot& state = parts_.execution.final_state();
   if (!has_reached(recovery.epoch) || state.height_of(recovery.block) || is_contradicted(recovery.block))
     return std::nullopt;
@@ -95,7 +96,8 @@ void RecoveryConflicts::record_own(const consensus::QuorumCertificate& recovery)
   const storage::Snapshot& state = parts_.execution.final_state();
   if (const auto link = state.epoch_link(recovery.epoch)) {
     const auto ours = finalization_of_link(*link);
-    if (!ours.rescue.empty()) log_double_signers(validators_of(parts_.genesis, state, recovery.epoch), ours, recovery);
+    if (!ours.recovery_proof.empty())
+      log_double_signers(validators_of(parts_.genesis, state, recovery.epoch), ours, recovery);
     return record(recovery, ours.block, ours);
   }
   const auto newest = decode_certificate(parts_.store.finalization());
@@ -107,7 +109,8 @@ void RecoveryConflicts::examine_finalization(const consensus::QuorumCertificate&
   const auto link = state.epoch_link(finalization.epoch);
   if (!link || finalization.kind != consensus::VoteKind::kFinalize || state.height_of(finalization.block)) return;
   const auto recovery = finalization_of_link(*link);
-  if (recovery.rescue.empty() || std::ranges::find(conflicts_, recovery.block, &Conflict::recovery) != conflicts_.end())
+  if (recovery.recovery_proof.empty() ||
+      std::ranges::find(conflicts_, recovery.block, &Conflict::recovery) != conflicts_.end())
     return;
   const ValidatorSet voters = validators_of(parts_.genesis, state, finalization.epoch);
   if (consensus::verify_message(finalization, finalization.epoch, voters.size(),
@@ -122,7 +125,7 @@ bool RecoveryConflicts::signers_are_current(const consensus::QuorumCertificate& 
   const storage::Snapshot& state = parts_.execution.final_state();
   const ledger::Transaction records(state);
   const TimeMs now = ledger::ledger_time(state, state.tip().block_time_ms);
-  const auto current = std::ranges::count_if(rescue_signers(message_of(recovery)), [&](const Validator& signer) {
+  const auto current = std::ranges::count_if(recovery_signers(message_of(recovery)), [&](const Validator& signer) {
     const auto record = ledger::key_in_force(records, signer.key, signer.participant, now);
     return record || (record.error().reason != Reason::KEY_REVOKED && record.error().reason != Reason::KEY_EXPIRED);
   });

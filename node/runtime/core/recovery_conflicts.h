@@ -12,8 +12,8 @@
 
 #include "consensus/types.h"
 #include "node/runtime/blocks/execution.h"
+#include "proto/disaster_recovery.h"
 #include "proto/genesis.h"
-#include "proto/rescue.h"
 #include "storage/store.h"
 
 namespace kimberlite::runtime {
@@ -46,8 +46,8 @@ class RecoveryConflicts {
 
   /// Verifies a recovery certificate and compares it with the final log. If the node should catch up to the recovery,
   /// returns the constraints on its block. Returns nullopt if the log already has the block, contradicts it, or has not
-  /// reached its epoch. Fails with the errors of `check_rescue`.
-  Result<std::optional<RescuedEnd>> examine_recovery(const consensus::QuorumCertificate& recovery);
+  /// reached its epoch. Fails with the errors of `verify_recovery_certificate`.
+  Result<std::optional<ExpectedLastBlock>> examine_recovery(const consensus::QuorumCertificate& recovery);
   /// Records that a verified recovery continues a longer log that does not begin with this node's.
   void record_divergence(const consensus::QuorumCertificate& recovery);
   /// Keeps a valid finalization as evidence if a recovery in this node's log discarded its block. It never halts the
@@ -69,7 +69,7 @@ class RecoveryConflicts {
     bool dismissed{};
   };
 
-  [[nodiscard]] Result<RescuedEnd> verify(const consensus::QuorumCertificate& recovery) const;
+  [[nodiscard]] Result<ExpectedLastBlock> verify(const consensus::QuorumCertificate& recovery) const;
   [[nodiscard]] bool has_reached(Epoch epoch) const;
   [[nodiscard]] bool is_contradicted(const Digest& recovery) const;
   [[nodiscard]] bool signers_are_current(const consensus::QuorumCertificate& recovery) const;

@@ -64,7 +64,7 @@ void encode(const consensus::QuorumCertificate& certificate, v1::QuorumCertifica
   out.set_height(certificate.height.value);
   for (const auto validator : certificate.validators) out.add_validators(validator);
   for (const auto& signature : certificate.signatures) out.add_signatures(std::string(signature.view()));
-  out.set_rescue(certificate.rescue);
+  out.set_rescue(certificate.recovery_proof);
 }
 
 void encode(const CheckpointVote& vote, v1::CheckpointSignature& out) {
@@ -102,7 +102,7 @@ Result<consensus::QuorumCertificate> decode(const v1::QuorumCertificate& certifi
     out.validators.push_back(certificate.validators(i));
     out.signatures.push_back(*signature);
   }
-  out.rescue = certificate.rescue();
+  out.recovery_proof = certificate.rescue();
   return out;
 }
 

@@ -316,7 +316,7 @@ Result<PeerInput> PeerInbox::open(const v1::PeerMessage& message, const Voters& 
   if (const auto* vote = std::get_if<consensus::VoteMessage>(&*input)) verified = check(*vote);
   // Recovery certificates are signed by root keys, which only the core can look up and verify.
   if (const auto* certificate = std::get_if<consensus::QuorumCertificate>(&*input);
-      certificate != nullptr && certificate->rescue.empty())
+      certificate != nullptr && certificate->recovery_proof.empty())
     verified = check(*certificate);
   if (const auto* request = std::get_if<consensus::QuorumCertificateRequest>(&*input)) verified = check(*request);
   if (const auto* proposal = std::get_if<ProposalFrame>(&*input)) verified = check(proposal->proposal);

@@ -23,7 +23,7 @@ CatchUp::CatchUp(Digest chain_id, Execution& execution, boost::asio::io_context&
       fetch_(core, {parts_.request_range, parts_.punish, parts_.connected_peers, [this] { pump(); }}),
       timer_(core) {}
 
-void CatchUp::start(const consensus::QuorumCertificate& finalization, const std::optional<RescuedEnd>& end) {
+void CatchUp::start(const consensus::QuorumCertificate& finalization, const std::optional<ExpectedLastBlock>& end) {
   if (target_) {
     next_ = finalization;
     next_end_ = end;
@@ -73,7 +73,7 @@ bool CatchUp::on_block(const BlockFrame& block) {
   auto header = decode_block_leaf(block.record_leaf);
   KIMBERLITE_ASSERT(header, "a decoded frame holds a record");
   timer_.cancel();
-  if (end_ && !end_->fits(*header)) {
+  if (end_ && !end_->matches(*header)) {
     log_event(Level::kError, "rescue_refused",
               {{"block", block.digest.hex()}, {"why", "it does not stand where its root keys were in force"}});
     forget();

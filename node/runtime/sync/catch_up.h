@@ -18,7 +18,7 @@
 #include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/peer_inbox.h"
 #include "node/runtime/sync/range_fetch.h"
-#include "proto/rescue.h"
+#include "proto/disaster_recovery.h"
 
 namespace kimberlite::runtime {
 
@@ -60,7 +60,8 @@ class CatchUp {
   /// Starts catching up to the block that `finalization` certifies, and calls Parts::caught_up when it is stored. A new
   /// epoch can request a catch-up while one is running; the latest such request starts afterwards. For a disaster
   /// recovery, `end` holds the constraints that the block must meet.
-  void start(const consensus::QuorumCertificate& finalization, const std::optional<RescuedEnd>& end = std::nullopt);
+  void start(const consensus::QuorumCertificate& finalization,
+             const std::optional<ExpectedLastBlock>& end = std::nullopt);
   /// Handles a block from a peer. Returns true if it is the awaited target block.
   bool on_block(const BlockFrame& block);
   void on_range(std::size_t peer, LogRangeFrame range);
@@ -109,9 +110,9 @@ class CatchUp {
   Timer timer_;
 
   std::optional<consensus::QuorumCertificate> target_;
-  std::optional<RescuedEnd> end_;
+  std::optional<ExpectedLastBlock> end_;
   std::optional<consensus::QuorumCertificate> next_;  // the target requested while a catch-up was running
-  std::optional<RescuedEnd> next_end_;
+  std::optional<ExpectedLastBlock> next_end_;
   std::optional<BlockHeader> target_header_;
   bool rules_too_new_{};  // true once an executed block has activated an unsupported rules version
   bool finishing_{};      // true once the target block has been queued for commit

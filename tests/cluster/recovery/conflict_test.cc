@@ -24,7 +24,7 @@ class RecoveryConflict : public RecoveryFixture {
   std::string recover() const {
     propose("IN", "proposal", {statements({"AE", "IN"}), new_node_});
     sign("proposal", {"AE", "BW", "IN"});
-    rescue("IN", {"carry-out", file("proposal")});
+    run_recovery("IN", {"carry-out", file("proposal")});
     return std::string(
         boost::json::parse(cli({"--json", "network", "rescue", file("proposal")})).at("block").as_string());
   }
@@ -117,9 +117,9 @@ TEST_F(RecoveryConflict, AnOperatorCanDecideForTheNodesOwnLog) {
   start({"EC"});
   expect_halted("EC");
   stop({"EC"});
-  EXPECT_THAT(rescue("EC", {"dismiss", std::string(fingerprint.size(), '0')}, kDaemonRefuses),
+  EXPECT_THAT(run_recovery("EC", {"dismiss", std::string(fingerprint.size(), '0')}, kDaemonRefuses),
               HasSubstr("no conflict"));
-  rescue("EC", {"dismiss", fingerprint});
+  run_recovery("EC", {"dismiss", fingerprint});
   const std::size_t restart = read(network_.log_file("EC")).size();
   start({"EC"});
   // Each peer sends the recovery when it connects. It then disconnects, because EC signs a checkpoint of another log.
@@ -153,7 +153,7 @@ TEST_F(RecoveryConflict, TwoRecoveriesOfOneEpochHaltBothSidesAndNameDoubleSigner
   propose("AE", "second", {{file("AE.statement"), file("IN.statement")}, new_node_});
   for (const std::string code : {"AE", "EC", "IN"})
     cli({"network", "rescue", file("second"), "--as", code, "--supersede", first});
-  rescue("AE", {"carry-out", file("second")});
+  run_recovery("AE", {"carry-out", file("second")});
   start({"AE", "IN"});
   for (const std::string code : {"AE", "IN"}) {
     expect_halted(code);

@@ -136,7 +136,7 @@ TEST_F(RecoveryBounds, AProposalWithAlteredHashesOrEventsIsRefused) {
 TEST_F(RecoveryBounds, ANodeWithTheLostBlockDoesNotCarryItOut) {
   propose("IN", "proposal", {statements_, new_nodes_});
   sign("proposal", {"AE", "BW", "IN"});
-  EXPECT_THAT(rescue("EC", {"carry-out", file("proposal")}, kDaemonRefuses), HasSubstr("RECOVERY_LOSES_BLOCKS"));
+  EXPECT_THAT(run_recovery("EC", {"carry-out", file("proposal")}, kDaemonRefuses), HasSubstr("RECOVERY_LOSES_BLOCKS"));
 }
 
 }  // namespace

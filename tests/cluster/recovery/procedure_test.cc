@@ -15,7 +15,7 @@ using ::testing::HasSubstr;
 using ::testing::Not;
 
 /// AE has lost its disk. IN is offline and believed lost as well. BW and EC survive.
-class Rescue : public RecoveryFixture {
+class RecoveryProcedure : public RecoveryFixture {
  protected:
   void SetUp() override {
     for (std::uint64_t number = 1; number <= 3; ++number) finalize("AE", number);
@@ -43,7 +43,7 @@ class Rescue : public RecoveryFixture {
   }
 };
 
-TEST_F(Rescue, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
+TEST_F(RecoveryProcedure, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
   const Words both = statements({"BW", "EC"});
   const Words new_node = register_new_node();
   EXPECT_THAT(propose("BW", "no", {{both[0]}, new_node}, kDaemonRefuses),
@@ -60,10 +60,10 @@ TEST_F(Rescue, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
   sign("by-AE", {"AE"});
   sign("by-BW", {"BW"});
   const Words carry_out{"carry-out", file("by-AE"), file("by-BW")};
-  EXPECT_THAT(rescue("BW", carry_out, kDaemonRefuses), HasSubstr("Not yet: EC IN"));
+  EXPECT_THAT(run_recovery("BW", carry_out, kDaemonRefuses), HasSubstr("Not yet: EC IN"));
   sign("by-BW", {"IN"});
-  rescue("BW", carry_out);
-  rescue("BW", carry_out);
+  run_recovery("BW", carry_out);
+  run_recovery("BW", carry_out);
 
   start({"BW", "AE", "IN"});
   for (const std::string& code : network_.codes()) EXPECT_TRUE(comes_to_vote_in(code, 2)) << network_.describe();
@@ -89,7 +89,7 @@ TEST_F(Rescue, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
   EXPECT_THAT(cli({"ask", "root_key_uses", "participant=EC"}), Not(HasSubstr("recovery"))) << "EC did not sign";
 }
 
-TEST_F(Rescue, AHomeSignsASecondProposalOnlyIfTheUserNamesTheFirst) {
+TEST_F(RecoveryProcedure, AHomeSignsASecondProposalOnlyIfTheUserNamesTheFirst) {
   const std::vector<Words> inputs{statements({"BW", "EC"}), register_new_node()};
   stop({"EC"});
   propose("BW", "first", inputs);
@@ -115,16 +115,16 @@ TEST_F(Rescue, AHomeSignsASecondProposalOnlyIfTheUserNamesTheFirst) {
   cli(superseding("first"));
   EXPECT_NE(read(file("second")), unsigned_second);
   EXPECT_THAT(cli({"network", "rescue", file("first"), "--as", "IN"}, 1), HasSubstr("RECOVERY_ALREADY_SIGNED"));
-  EXPECT_THAT(rescue("BW", {"carry-out", file("first"), file("second")}, kDaemonRefuses),
+  EXPECT_THAT(run_recovery("BW", {"carry-out", file("first"), file("second")}, kDaemonRefuses),
               HasSubstr("these are two proposals"));
 }
 
 // A node cannot tell an empty folder from a lost one, so its operator declares it and every signer sees that.
-TEST_F(Rescue, SignersSeeTheDeclarationThatAKeyNeverVoted) {
+TEST_F(RecoveryProcedure, SignersSeeTheDeclarationThatAKeyNeverVoted) {
   std::filesystem::remove_all(data("IN"));
-  EXPECT_THAT(rescue("IN", {"testify", "--out", file("IN.statement")}, kDaemonRefuses),
+  EXPECT_THAT(run_recovery("IN", {"testify", "--out", file("IN.statement")}, kDaemonRefuses),
               HasSubstr("say so with --new-key"));
-  rescue("IN", {"testify", "--new-key", "--out", file("IN.statement")});
+  run_recovery("IN", {"testify", "--new-key", "--out", file("IN.statement")});
   const Words of_bw = statements({"BW"});
   const Words new_node = register_new_node();
   stop({"EC"});
@@ -133,7 +133,7 @@ TEST_F(Rescue, SignersSeeTheDeclarationThatAKeyNeverVoted) {
 }
 
 // Three of the four nodes run again, which would otherwise be a quorum.
-TEST_F(Rescue, ANodeDoesNotVoteAfterItsStatement) {
+TEST_F(RecoveryProcedure, ANodeDoesNotVoteAfterItsStatement) {
   statements({"BW", "EC"});
   start({"BW", "EC", "IN"});
   constexpr std::int64_t kLongMs = 8'000;
@@ -144,28 +144,30 @@ TEST_F(Rescue, ANodeDoesNotVoteAfterItsStatement) {
   EXPECT_FALSE(status->validator());
 }
 
-TEST_F(Rescue, ADrillChangesNothingAndCannotBeSigned) {
-  for (const std::string code : {"BW", "EC"}) rescue(code, {"testify", "--dry-run", "--out", file(code + ".drill")});
+TEST_F(RecoveryProcedure, ADrillChangesNothingAndCannotBeSigned) {
+  for (const std::string code : {"BW", "EC"})
+    run_recovery(code, {"testify", "--dry-run", "--out", file(code + ".drill")});
   propose("BW", "drill", {{file("BW.drill"), file("EC.drill")}, register_new_node()});
   const std::string before = read(file("drill"));
   EXPECT_THAT(cli({"network", "rescue", file("drill"), "--as", "BW", "--dry-run"}), HasSubstr("Nothing was signed"));
   EXPECT_THAT(cli({"network", "rescue", file("drill"), "--as", "BW"}, 2), HasSubstr("from a drill"));
   EXPECT_EQ(read(file("drill")), before);
-  EXPECT_THAT(rescue("BW", {"carry-out", file("drill")}, kDaemonRefuses), HasSubstr("from a drill"));
+  EXPECT_THAT(run_recovery("BW", {"carry-out", file("drill")}, kDaemonRefuses), HasSubstr("from a drill"));
   start({"BW", "IN"});
   finalize("BW", 4);
 }
 
-TEST_F(Rescue, StatementsAndSignaturesAskForConfirmationOnATerminal) {
-  const Words testify{
+TEST_F(RecoveryProcedure, StatementsAndSignaturesAskForConfirmationOnATerminal) {
+  const Words statement_command{
       KIMBERLITED_PATH,    "rescue", "testify", "--config", network_.configuration("BW").string(), "--out",
       file("BW.statement")};
   const std::string journal = read(network_.journal_file("BW"));
-  EXPECT_THAT(on_terminal("n", testify), AllOf(HasSubstr("newest final block is 3"), HasSubstr("cannot be undone"),
-                                               HasSubstr("nothing has changed")));
+  EXPECT_THAT(
+      on_terminal("n", statement_command),
+      AllOf(HasSubstr("newest final block is 3"), HasSubstr("cannot be undone"), HasSubstr("nothing has changed")));
   EXPECT_FALSE(std::filesystem::exists(file("BW.statement")));
   EXPECT_TRUE(read(network_.journal_file("BW")) == journal);
-  EXPECT_THAT(on_terminal("y", testify), HasSubstr("wrote"));
+  EXPECT_THAT(on_terminal("y", statement_command), HasSubstr("wrote"));
   EXPECT_FALSE(read(network_.journal_file("BW")) == journal);
 
   const Words of_ec = statements({"EC"});
@@ -212,10 +214,10 @@ TEST_P(RecoveryAtEachSize, KeepsABlockThatOnlyOneSurvivorHas) {
   EXPECT_THAT(propose(behind[0], "no", {too_few, new_nodes}, kDaemonRefuses), HasSubstr("NOT_ENOUGH_SIGNATURES"));
   propose(current, "proposal", {too_few, statements({current}), new_nodes});
   sign("proposal", first(GetParam().signatures - 1));
-  EXPECT_THAT(rescue(current, {"carry-out", file("proposal")}, kDaemonRefuses), HasSubstr("Not yet"));
+  EXPECT_THAT(run_recovery(current, {"carry-out", file("proposal")}, kDaemonRefuses), HasSubstr("Not yet"));
   sign("proposal", {codes.back()});
-  EXPECT_THAT(rescue(current, {"carry-out", "--dry-run", file("proposal")}), HasSubstr("would end"));
-  rescue(current, {"carry-out", file("proposal")});
+  EXPECT_THAT(run_recovery(current, {"carry-out", "--dry-run", file("proposal")}), HasSubstr("would end"));
+  run_recovery(current, {"carry-out", file("proposal")});
 
   for (const std::string& code : lost) replace_machine(code);
   start(codes);

@@ -31,7 +31,7 @@ class RecoveryFixture : public ::testing::Test {
   /// Runs `kimberlite`, checks its exit status, and returns its output.
   std::string cli(const Words& command, int exit_code = 0) const { return done(network_, command, exit_code).output; }
   /// Runs `kimberlited rescue` on a stopped node, checks its exit status, and returns its output.
-  std::string rescue(const std::string& code, Words command, int exit_code = 0) const {
+  std::string run_recovery(const std::string& code, Words command, int exit_code = 0) const {
     command.insert(command.begin(), "rescue");
     command.insert(command.end(), {"--config", network_.configuration(code).string()});
     const auto printed = DaemonNetwork::run_daemon(command);
@@ -68,7 +68,7 @@ class RecoveryFixture : public ::testing::Test {
     Words files;
     for (const std::string& code : codes) {
       files.push_back(file(code + ".statement"));
-      rescue(code, {"testify", "--out", files.back()});
+      run_recovery(code, {"testify", "--out", files.back()});
     }
     return files;
   }
@@ -97,7 +97,7 @@ class RecoveryFixture : public ::testing::Test {
                       int exit_code = 0) const {
     Words command{"propose", "--out", file(name)};
     for (const Words& some : arguments) command.insert(command.end(), some.begin(), some.end());
-    return rescue(code, command, exit_code);
+    return run_recovery(code, command, exit_code);
   }
   void sign(const std::string& name, const Words& codes) const {
     for (const std::string& code : codes) cli({"network", "rescue", file(name), "--as", code});

@@ -126,8 +126,8 @@ std::string Cast::withdraw(NodeId id, TimeMs now) {
   return sign(id, players_[id].root, event, now);
 }
 
-Signature Cast::sign_rescue(NodeId id, const RescuePlan& plan) const {
-  return players_[id].root.sign_tagged(kRescueTag,
+Signature Cast::sign_recovery(NodeId id, const RecoveryPlan& plan) const {
+  return players_[id].root.sign_tagged(kRecoveryTag,
                                        vote_payload(genesis_.chain_id, plan.last.epoch, plan.last.view, plan.block));
 }
 

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "proto/base/types.h"
+#include "proto/disaster_recovery.h"
 #include "proto/ed25519.h"
 #include "proto/genesis.h"
-#include "proto/rescue.h"
 #include "tests/simulation/world.h"
 
 namespace kimberlite::v1 {
@@ -69,7 +69,7 @@ class Cast {
   /// Returns a `participant.withdraw`, signed by the participant's root key.
   std::string withdraw(NodeId id, TimeMs now);
   /// Signs a disaster recovery block with the participant's root key.
-  [[nodiscard]] Signature sign_rescue(NodeId id, const RescuePlan& plan) const;
+  [[nodiscard]] Signature sign_recovery(NodeId id, const RecoveryPlan& plan) const;
 
  private:
   struct Player {

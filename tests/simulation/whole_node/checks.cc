@@ -48,7 +48,7 @@ bool canary(std::uint64_t first_seed) {
       {Broken::kJournalWithStore, "S3", "a journal that goes with the store"},
       {Broken::kOtherRules, "S5", "nodes that go by another state than their log gives"},
       {Broken::kRottenJournals, "S3", "journals of which both copies rot alike"},
-      {Broken::kForgottenVow, "S1", "nodes that vote on after they testified for a rescue", false, true},
+      {Broken::kLostFenceRecord, "S1", "nodes that vote on after they testified for a rescue", false, true},
       {Broken::kLawless, "S2", "nodes that accept what the rules refuse, beside a liar"},
       {Broken::kFastClocks, "S2", "clocks that all run an hour ahead"},
       {Broken::kTooManyDead, "L1", "f + 1 validators that never come back"},

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "kimberlite/v1/rescue.pb.h"
-#include "proto/rescue.h"
+#include "proto/disaster_recovery.h"
 #include "proto/strict.h"
 
 namespace kimberlite::whole_node {
@@ -22,7 +22,7 @@ constexpr std::uint64_t kFallBehindPerMille = 500;
 constexpr int kCertificatesMissed = 3;
 /// The probability that a lost node's disk is really destroyed, and the probability that its participant registers a
 /// new node even if it is not.
-constexpr std::uint64_t kBurntPerMille = 600;
+constexpr std::uint64_t kDestroyedPerMille = 600;
 constexpr std::uint64_t kGivenUpPerMille = 300;
 /// The longest that an operator takes for one step, in multiples of delta_ms.
 constexpr std::int64_t kStepDeltas = 20;
@@ -58,20 +58,20 @@ bool Disaster::end_epoch() {
   const auto copies = sign(*proposal);
   for (std::uint64_t steps = random_.below(4); steps > 0; --steps) wait();
   const BlockHeader last = carry_out(copies);
-  for (const NodeId id : left_)
+  for (const NodeId id : survivors_)
     if (id != proposer_) install_key(id);
   // The proposer must not be lost until the other survivors have the recovery block.
-  why_ = {};
+  last_error_ = {};
   wait_until([&] {
-    if (last.rescue) deployment_.start_all();
+    if (last.is_recovery) deployment_.start_all();
     return std::ranges::all_of(
-        left_, [&](NodeId id) { return !has_seat(id) || deployment_.oracle.reported_by(id) >= last.height; });
+        survivors_, [&](NodeId id) { return !is_validator(id) || deployment_.oracle.reported_by(id) >= last.height; });
   });
   install_key(proposer_);  // Done last, because no peer would have accepted a key that it did not know yet.
-  return last.rescue;
+  return last.is_recovery;
 }
 
-bool Disaster::has_seat(NodeId id) const {
+bool Disaster::is_validator(NodeId id) const {
   const auto& voters = deployment_.oracle.log().newest_voters().validators.all();
   return std::ranges::find(voters, deployment_.cast.code(id), &Validator::participant) != voters.end();
 }
@@ -79,13 +79,13 @@ bool Disaster::has_seat(NodeId id) const {
 void Disaster::wait_until(const std::function<bool()>& done) {
   for (int attempts = 0; !done(); ++attempts) {
     if (attempts == kAttemptsMax)
-      throw Violation("L1", "nobody can rescue the network: " + why_.to_string() + deployment_.standing());
+      throw Violation("L1", "nobody can rescue the network: " + last_error_.to_string() + deployment_.standing());
     if (attempts == kAttemptsInBadTimes) {
       deployment_.world.restore_all();
       deployment_.correct_clocks();
       deployment_.connect_all();
     }
-    for (const NodeId id : left_)
+    for (const NodeId id : survivors_)
       if (!deployment_.up(id)) deployment_.start(id);
     wait();
   }
@@ -99,23 +99,23 @@ bool Disaster::choose() {
     const bool whole = deployment_.honest(id) && !deployment_.impaired().contains(id) && !node.joining() &&
                        node.disk().has_store() && node.configured_key() == validator.key &&
                        deployment_.oracle.reported_by(id).value > 0;
-    (whole ? left_ : lost_).push_back(id);
+    (whole ? survivors_ : lost_).push_back(id);
   }
   // The product's threshold is used only to set up the worst case that it accepts. The oracle checks the outcome
   // independently.
   const std::size_t least = recovery_threshold(voters.size());
-  if (left_.size() < least || voters.size() < 2 * least) return false;
-  for (std::size_t i = left_.size(); i > 1; --i) std::swap(left_[i - 1], left_[random_.below(i)]);
-  const std::size_t most = std::min(left_.size(), voters.size() - least);
+  if (survivors_.size() < least || voters.size() < 2 * least) return false;
+  for (std::size_t i = survivors_.size(); i > 1; --i) std::swap(survivors_[i - 1], survivors_[random_.below(i)]);
+  const std::size_t most = std::min(survivors_.size(), voters.size() - least);
   const bool too_few = deployment_.setting.broken == Broken::kTooFewStatements;
   const std::size_t count = too_few ? least - 1 : least + random_.below(most - least + 1);
-  lost_.insert(lost_.end(), left_.begin() + static_cast<std::ptrdiff_t>(count), left_.end());
-  left_.resize(count);
+  lost_.insert(lost_.end(), survivors_.begin() + static_cast<std::ptrdiff_t>(count), survivors_.end());
+  survivors_.resize(count);
   return true;
 }
 
 void Disaster::let_survivors_fall_behind() {
-  for (const NodeId id : left_)
+  for (const NodeId id : survivors_)
     if (deployment_.up(id)) deployment_.crash(id);
   for (const NodeId id : lost_)
     if (!deployment_.up(id)) deployment_.start(id);
@@ -128,14 +128,14 @@ std::string Disaster::empty_statement() const {
   const ledger::VotingSet& voters = deployment_.oracle.log().newest_voters();
   const auto& all = voters.validators.all();
   const auto lost = std::ranges::find_if(all, [this](const Validator& validator) {
-    return std::ranges::find(left_, deployment_.cast.id_of(validator.participant)) == left_.end();
+    return std::ranges::find(survivors_, deployment_.cast.id_of(validator.participant)) == survivors_.end();
   });
   v1::Testimony statement;
   statement.set_chain_id(std::string(deployment_.cast.genesis().chain_id.view()));
   statement.set_epoch(voters.epoch.value);
   statement.set_validator(static_cast<std::uint32_t>(lost - all.begin()));
   const Signature signature =
-      deployment_.cast.secret(lost->key).sign_tagged(kTestimonyTag, testimony_payload(statement));
+      deployment_.cast.secret(lost->key).sign_tagged(kRecoveryStatementTag, recovery_statement_payload(statement));
   statement.set_signature(std::string(signature.view()));
   return serialize_canonical(statement);
 }
@@ -146,13 +146,13 @@ void Disaster::lose_others() {
   for (const NodeId id : lost_) {
     if (deployment_.up(id)) deployment_.crash(id);
     const bool honest = deployment_.honest(id);
-    const bool returns = !honest || deployment_.setting.broken == Broken::kForgottenVow;
-    if (!returns && random_.chance(kBurntPerMille)) {
-      letters_.emplace(id, deployment_.cast.register_node(id, deployment_.burn(id), now));
+    const bool returns = !honest || deployment_.setting.broken == Broken::kLostFenceRecord;
+    if (!returns && random_.chance(kDestroyedPerMille)) {
+      registrations_.emplace(id, deployment_.cast.register_node(id, deployment_.burn(id), now));
       continue;
     }
     if (id == first || (honest && random_.chance(kGivenUpPerMille)))
-      letters_.emplace(id, deployment_.cast.register_node(id, deployment_.cast.new_key(id), now));
+      registrations_.emplace(id, deployment_.cast.register_node(id, deployment_.cast.new_key(id), now));
     deployment_.world.after(random_.between(0, 4 * kStepDeltas * deployment_.delta_ms()),
                             [this, id] { deployment_.start(id); });
   }
@@ -168,50 +168,50 @@ auto Disaster::while_stopped(NodeId id, const What& what) {
                                    *contents.store, contents.journal.get(), contents.follower_reason});
 }
 
-void Disaster::testify(NodeId id, std::vector<std::string>& files) {
-  const bool forgets = deployment_.setting.broken == Broken::kForgottenVow;
+void Disaster::collect_statement(NodeId id, std::vector<std::string>& files) {
+  const bool forgets = deployment_.setting.broken == Broken::kLostFenceRecord;
   Disk& disk = deployment_.node(id).disk();
-  auto said = while_stopped(id, [&](const runtime::StoppedNode& node) {
+  auto result = while_stopped(id, [&](const runtime::StoppedNode& node) {
     const JournalImage* const votes = disk.journal(node.key.public_key());
     const std::string before = forgets && votes != nullptr ? votes->bytes : "";
-    auto testimony = runtime::testify(node, {.now = deployment_.time.true_wall_ms(), .new_key = true});
+    auto statement = runtime::make_recovery_statement(node, {.now = deployment_.time.true_wall_ms(), .new_key = true});
     if (!before.empty()) disk.journal(node.key.public_key())->bytes = before;
-    return testimony;
+    return statement;
   });
-  if (said)
-    files.push_back(std::move(said->bytes));
+  if (result)
+    files.push_back(std::move(result->bytes));
   else
-    deployment_.world.note(id, 0, [&] { return "HAS NO WORD: " + said.error().to_string(); });
+    deployment_.world.note(id, 0, [&] { return "HAS NO WORD: " + result.error().to_string(); });
 }
 
 std::optional<std::string> Disaster::propose() {
   std::vector<std::string> files;
-  for (const auto& [id, letter] : letters_)
-    if (has_seat(id)) files.push_back(letter);
+  for (const auto& [id, registration] : registrations_)
+    if (is_validator(id)) files.push_back(registration);
   if (deployment_.setting.broken == Broken::kTooFewStatements) files.push_back(empty_statement());
   Height longest;
-  for (const NodeId id : left_) {
-    if (!has_seat(id)) continue;  // This participant withdrew before the disaster.
-    testify(id, files);
+  for (const NodeId id : survivors_) {
+    if (!is_validator(id)) continue;  // This participant withdrew before the disaster.
+    collect_statement(id, files);
     const Height own = while_stopped(id, [](const auto& node) { return node.store.snapshot()->tip().height; });
     if (own >= longest) proposer_ = id;
     longest = std::max(longest, own);
   }
   auto proposal = while_stopped(proposer_, [&](const runtime::StoppedNode& node) {
-    return runtime::propose_rescue(node, deployment_.time.true_wall_ms(), files);
+    return runtime::propose_recovery(node, deployment_.time.true_wall_ms(), files);
   });
-  for (const NodeId id : left_)
+  for (const NodeId id : survivors_)
     if (id != proposer_) deployment_.start(id);
   if (proposal) return std::move(proposal->bytes);
-  why_ = proposal.error();
+  last_error_ = proposal.error();
   return std::nullopt;
 }
 
 // Has a random quorum of participants sign the proposal, and returns one signed copy from each.
 std::vector<std::string> Disaster::sign(const std::string& proposal) {
   v1::RescueProposal unsigned_copy;
-  KIMBERLITE_ASSERT(parse_strict(proposal, unsigned_copy, kRescueFileLimits), "a proposal parses");
-  const auto plan = check_proposal(deployment_.cast.genesis(), unsigned_copy);
+  KIMBERLITE_ASSERT(parse_strict(proposal, unsigned_copy, kRecoveryFileLimits), "a proposal parses");
+  const auto plan = check_recovery_proposal(deployment_.cast.genesis(), unsigned_copy);
   KIMBERLITE_ASSERT(plan, "a proposal that was just made holds");
   std::vector<std::uint32_t> signers(plan->voters().size());
   for (std::uint32_t i = 0; i < signers.size(); ++i) signers[i] = i;
@@ -223,20 +223,19 @@ std::vector<std::string> Disaster::sign(const std::string& proposal) {
     v1::RootSignature& signature = *copy.add_signatures();
     signature.set_validator(signer);
     const NodeId id = deployment_.cast.id_of(plan->voters()[signer].participant);
-    signature.set_signature(std::string(deployment_.cast.sign_rescue(id, *plan).view()));
+    signature.set_signature(std::string(deployment_.cast.sign_recovery(id, *plan).view()));
     copies.push_back(copy.SerializeAsString());
   }
   return copies;
 }
 
 BlockHeader Disaster::carry_out(const std::vector<std::string>& signed_copies) {
-  const auto done = while_stopped(proposer_, [&](const runtime::StoppedNode& node) {
-    return runtime::carry_out_rescue(node, signed_copies, false);
-  });
+  const auto done = while_stopped(
+      proposer_, [&](const runtime::StoppedNode& node) { return runtime::apply_recovery(node, signed_copies, false); });
   if (!done) throw Violation("L1", "a rescue that was signed is not carried out: " + done.error().to_string());
   deployment_.world.note(proposer_, done->last.height.value, [&] {
     return std::string("ENDS the epoch with ") +
-           (done->last.rescue ? "new nodes" : "the block that its nodes had made");
+           (done->last.is_recovery ? "new nodes" : "the block that its nodes had made");
   });
   deployment_.start(proposer_);
   return done->last;
@@ -246,11 +245,11 @@ BlockHeader Disaster::carry_out(const std::vector<std::string>& signed_copies) {
 // old key's votes are no longer needed.
 void Disaster::install_key(NodeId id) {
   const auto& voters = deployment_.oracle.log().newest_voters().validators.all();
-  const auto seat = std::ranges::find(voters, deployment_.cast.code(id), &Validator::participant);
+  const auto slot = std::ranges::find(voters, deployment_.cast.code(id), &Validator::participant);
   Node& node = deployment_.node(id);
-  if (seat == voters.end() || node.configured_key() == seat->key) return;
+  if (slot == voters.end() || node.configured_key() == slot->key) return;
   if (node.up()) node.stop();
-  node.set_key(seat->key);
+  node.set_key(slot->key);
   deployment_.start(id);
 }
 

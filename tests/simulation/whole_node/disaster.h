@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "node/runtime/daemon/rescue.h"
+#include "node/runtime/daemon/disaster_recovery.h"
 #include "proto/base/error.h"
 #include "tests/simulation/random.h"
 #include "tests/simulation/whole_node/deployment.h"
@@ -41,14 +41,14 @@ class Disaster {
   /// Runs one recovery. Returns whether the epoch's last block is a recovery block, which names the new nodes.
   bool end_epoch();
   /// Returns whether the participant has a slot in the newest validator set.
-  [[nodiscard]] bool has_seat(NodeId id) const;
+  [[nodiscard]] bool is_validator(NodeId id) const;
   /// Collects statements and returns a proposal. Returns nullopt and sets `last_error_` if the survivors cannot propose
   /// yet.
   std::optional<std::string> propose();
   /// Stops the node if it is running, and calls `what` with its opened store and journal.
   template <typename What>
   auto while_stopped(NodeId id, const What& what);
-  void testify(NodeId id, std::vector<std::string>& files);
+  void collect_statement(NodeId id, std::vector<std::string>& files);
   [[nodiscard]] std::vector<std::string> sign(const std::string& proposal);
   /// Returns the block that ended the epoch.
   BlockHeader carry_out(const std::vector<std::string>& signed_copies);
@@ -60,11 +60,11 @@ class Disaster {
   Deployment& deployment_;
   simulation::Random random_;
   bool survivors_fall_behind_;
-  std::vector<NodeId> left_;  ///< Nodes whose disks are intact.
+  std::vector<NodeId> survivors_;  ///< Nodes whose disks are intact.
   std::vector<NodeId> lost_;
-  std::map<NodeId, std::string> letters_;  ///< Signed registrations of the replacement node keys.
+  std::map<NodeId, std::string> registrations_;  ///< Signed registrations of the replacement node keys.
   NodeId proposer_{};
-  Error why_;
+  Error last_error_;
 };
 
 }  // namespace kimberlite::whole_node

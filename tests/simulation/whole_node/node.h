@@ -38,7 +38,7 @@ enum class Broken : std::uint8_t {
   kLawless,           ///< Nodes accept invalid envelopes, and a node is Byzantine (S2).
   kFastClocks,        ///< Every wall clock is an hour ahead (S2).
   kRottenJournals,    ///< Both copies of a journal get the same damage (S3).
-  kForgottenVow,      ///< A node keeps voting after its recovery statement (S1).
+  kLostFenceRecord,   ///< A node keeps voting after its recovery statement (S1).
   kTooFewStatements,  ///< An empty statement replaces one that a recovery needs (S1).
   kTooManyDead,       ///< f + 1 validators never return (L1).
   kRestless,          ///< One node gets new work every minute (Q1).

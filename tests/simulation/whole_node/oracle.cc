@@ -8,7 +8,7 @@
 #include "node/runtime/core/core.h"
 #include "node/runtime/peers/codec.h"
 #include "proto/block.h"
-#include "proto/rescue.h"
+#include "proto/disaster_recovery.h"
 #include "tests/world/naive_map.h"
 
 namespace kimberlite::whole_node {
@@ -116,23 +116,23 @@ void Oracle::check_finalization(NodeId node, const storage::Snapshot& state, con
   const ValidatorSet* voters = log_.voters(certificate->epoch);
   const auto verified =
       voters == nullptr ? fail(Reason::FIELD_OUT_OF_RANGE, "epoch", "unknown")
-      : certificate->rescue.empty()
+      : certificate->recovery_proof.empty()
           ? consensus::verify_message(*certificate, certificate->epoch, voters->size(),
                                       consensus::Ed25519VoteVerifier(cast_.genesis().chain_id, *voters))
-          : check_rescued(*certificate, *voters, state.tip().height);
+          : check_recovery_block(*certificate, *voters, state.tip().height);
   if (!verified || certificate->kind != VoteKind::kFinalize)
     throw Violation("S1", node_name(node) + " committed without a finalization");
 }
 
-Result<void> Oracle::check_rescued(const consensus::QuorumCertificate& certificate, const ValidatorSet& voters,
-                                   Height height) const {
+Result<void> Oracle::check_recovery_block(const consensus::QuorumCertificate& certificate, const ValidatorSet& voters,
+                                          Height height) const {
   v1::QuorumCertificate message;
   runtime::encode(certificate, message);
-  TRY_ASSIGN(
-      const auto end,
-      check_rescue({cast_.genesis().chain_id, voters, certificate.epoch, log_.began_on(certificate.epoch)}, message));
+  TRY_ASSIGN(const auto end,
+             verify_recovery_certificate(
+                 {cast_.genesis().chain_id, voters, certificate.epoch, log_.began_on(certificate.epoch)}, message));
   const auto header = decode_block_leaf(log_.record_leaf(height));
-  if (header && end.fits(*header)) return {};
+  if (header && end.matches(*header)) return {};
   return fail(Reason::PROOF_INVALID, "rescue", "not of this block");
 }
 

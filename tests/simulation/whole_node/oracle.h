@@ -87,8 +87,8 @@ class Oracle {
   void check_tip(NodeId node, const storage::Snapshot& state) const;
   void check_finalization(NodeId node, const storage::Snapshot& state, const std::string& finalization) const;
   /// Checks that root keys ended the epoch with the log's block at `height`.
-  [[nodiscard]] Result<void> check_rescued(const consensus::QuorumCertificate& certificate, const ValidatorSet& voters,
-                                           Height height) const;
+  [[nodiscard]] Result<void> check_recovery_block(const consensus::QuorumCertificate& certificate,
+                                                  const ValidatorSet& voters, Height height) const;
   void check_vote(NodeId node, const PublicKey& key, const consensus::Vote& vote);
   void check_checkpoint(NodeId node, const v1::CheckpointSignature& signature) const;
 

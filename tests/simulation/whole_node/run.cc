@@ -105,7 +105,7 @@ class Run {
 
  private:
   void start();
-  void rescue();
+  void maybe_run_disaster();
   void heal();
   void demand_finality();
   void settle(std::int64_t ms);
@@ -172,7 +172,7 @@ void Run::start() {
 
 // Runs a disaster recovery if one is drawn or forced. Existing network faults stay in place, but no further disks are
 // lost.
-void Run::rescue() {
+void Run::maybe_run_disaster() {
   const bool any = options_.broken == Broken::kNothing && !options_.calm;
   if (!(any && disaster_.is_drawn()) && !options_.disaster) return;
   chaos_.stop();
@@ -299,7 +299,7 @@ RunResult Run::result() {
   try {
     start();
     if (!options_.calm) chaos_.run();
-    rescue();
+    maybe_run_disaster();
     heal();
     demand_finality();
     demand_quiet();

@@ -12,9 +12,9 @@
 
 #include "proto/base/error.h"
 #include "proto/base/types.h"
+#include "proto/disaster_recovery.h"
 #include "proto/ed25519.h"
 #include "proto/genesis.h"
-#include "proto/rescue.h"
 #include "storage/store.h"
 #include "storage/vote_journal.h"
 
@@ -48,22 +48,22 @@ struct Statement {
 /// Writes the fence record, after which the node does not vote in its epoch, and returns a signed statement of the
 /// node's progress. Safe to repeat. Fails with BAD_REQUEST if this node's statement would not count, or with a journal
 /// I/O error.
-Result<Statement> testify(const StoppedNode& node, const StatementOptions& options);
+Result<Statement> make_recovery_statement(const StoppedNode& node, const StatementOptions& options);
 
 struct RecoveryProposal {
   std::string bytes;  ///< a serialised v1::RescueProposal
-  RescuePlan plan;
+  RecoveryPlan plan;
 };
 
 /// Builds the block that ends the epoch. `files` are statements, and signed envelopes that register or retire nodes.
-/// Errors: BAD_REQUEST, those of check_proposal, and the reason why the rules refuse an envelope.
-Result<RecoveryProposal> propose_rescue(const StoppedNode& node, TimeMs now, const std::vector<std::string>& files);
+/// Errors: BAD_REQUEST, those of check_recovery_proposal, and the reason why the rules refuse an envelope.
+Result<RecoveryProposal> propose_recovery(const StoppedNode& node, TimeMs now, const std::vector<std::string>& files);
 
 /// Stores the recovery block that a quorum of root keys signed. With `dry_run`, only checks that it could. `proposals`
 /// are copies of one proposal, each with some of the signatures.
 ///
-/// Fails with BAD_REQUEST, with the errors of `check_proposal`, with NOT_ENOUGH_SIGNATURES (naming the missing
+/// Fails with BAD_REQUEST, with the errors of `check_recovery_proposal`, with NOT_ENOUGH_SIGNATURES (naming the missing
 /// participants), or with RECOVERY_LOSES_BLOCKS if this node's final log contradicts the proposal.
-Result<RescuePlan> carry_out_rescue(const StoppedNode& node, const std::vector<std::string>& proposals, bool dry_run);
+Result<RecoveryPlan> apply_recovery(const StoppedNode& node, const std::vector<std::string>& proposals, bool dry_run);
 
 }  // namespace kimberlite::runtime

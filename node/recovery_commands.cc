@@ -1,4 +1,4 @@
-#include "node/rescue_commands.h"
+#include "node/recovery_commands.h"
 
 #include <unistd.h>
 
@@ -16,7 +16,7 @@
 
 #include "node/folder_owner.h"
 #include "node/runtime/daemon/conflict_files.h"
-#include "node/runtime/daemon/rescue.h"
+#include "node/runtime/daemon/disaster_recovery.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/machine/clock.h"
 #include "proto/base/civil_time.h"
@@ -112,16 +112,17 @@ bool operator_confirms(const runtime::Statement& statement) {
 /// confirmation.
 Result<runtime::Statement> make_statement(const runtime::StoppedNode& node, const Arguments& arguments, bool confirms) {
   if (confirms) {
-    auto preview = runtime::testify(node, {.now = runtime::wall_now_ms(), .new_key = arguments.new_key, .drill = true});
+    auto preview = runtime::make_recovery_statement(
+        node, {.now = runtime::wall_now_ms(), .new_key = arguments.new_key, .drill = true});
     if (!preview) return preview;
     if (!operator_confirms(*preview))
       return fail(Reason::BAD_REQUEST, "", "the statement was not confirmed, and nothing has changed");
   }
-  return runtime::testify(node,
-                          {.now = runtime::wall_now_ms(), .new_key = arguments.new_key, .drill = arguments.dry_run});
+  return runtime::make_recovery_statement(
+      node, {.now = runtime::wall_now_ms(), .new_key = arguments.new_key, .drill = arguments.dry_run});
 }
 
-Result<void> testify(const runtime::Configuration& configuration, const Arguments& arguments) {
+Result<void> write_statement(const runtime::Configuration& configuration, const Arguments& arguments) {
   TRY(check_writable(arguments.out));
   const bool confirms = !arguments.dry_run && !arguments.yes && isatty(STDIN_FILENO) == 1 && isatty(STDERR_FILENO) == 1;
   Result<runtime::Statement> statement;
@@ -140,7 +141,7 @@ Result<void> testify(const runtime::Configuration& configuration, const Argument
 }
 
 /// Checks the plan against the proofs, checkpoints and mirrors that the operator named.
-Result<void> check_bounds(const runtime::StoppedNode& node, const RescuePlan& plan,
+Result<void> check_bounds(const runtime::StoppedNode& node, const RecoveryPlan& plan,
                           const std::vector<LowerBound>& bounds) {
   const auto state = node.store.snapshot();
   const NodeReader log = [&state](unsigned level, std::uint64_t index) { return state->log_node(level, index); };
@@ -155,10 +156,10 @@ Result<void> propose(const runtime::Configuration& configuration, const Argument
   std::optional<GenesisDocument> genesis;
   TRY(with_stopped_node(configuration, [&](const runtime::StoppedNode& node) -> Result<void> {
     genesis = node.genesis;
-    proposal = runtime::propose_rescue(node, runtime::wall_now_ms(), files);
+    proposal = runtime::propose_recovery(node, runtime::wall_now_ms(), files);
     return proposal ? Result<void>() : std::unexpected(proposal.error());
   }));
-  const RescuePlan& plan = proposal->plan;
+  const RecoveryPlan& plan = proposal->plan;
   // The operator's files are read outside with_stopped_node, where they may be readable by root only.
   TRY_ASSIGN(const auto bounds, read_lower_bounds(arguments.bounds, read_whole, *genesis, plan.epochs));
   if (!bounds.empty())
@@ -177,16 +178,16 @@ Result<void> propose(const runtime::Configuration& configuration, const Argument
 
 Result<void> carry_out(const runtime::Configuration& configuration, const Arguments& arguments) {
   TRY_ASSIGN(const auto files, read_all(arguments.files));
-  Result<RescuePlan> plan;
+  Result<RecoveryPlan> plan;
   TRY(with_stopped_node(configuration, [&](const runtime::StoppedNode& node) -> Result<void> {
-    plan = runtime::carry_out_rescue(node, files, arguments.dry_run);
+    plan = runtime::apply_recovery(node, files, arguments.dry_run);
     return plan ? Result<void>() : std::unexpected(plan.error());
   }));
   std::cout << "epoch " << plan->last.epoch.value << (arguments.dry_run ? " would end" : " ended") << " with block "
             << plan->last.height.value << ". "
             << (arguments.dry_run ? "Nothing was stored.\n"
                                   : "Next: start this node and all others; they learn of it from this one.\n");
-  if (!plan->last.rescue)
+  if (!plan->last.is_recovery)
     std::cout << "The validators made that block before they were lost, so it names no new nodes. Recovery needs a "
                  "second round:\nonce the surviving nodes run again, repeat it from `kimberlited rescue testify`.\n";
   return {};
@@ -212,12 +213,12 @@ using Command = Result<void> (*)(const runtime::Configuration&, const Arguments&
 
 }  // namespace
 
-void add_rescue_commands(CLI::App& app, std::string& configuration, std::function<Result<void>()>& chosen) {
-  auto* rescue = app.add_subcommand("rescue", "recover a network that has permanently lost its quorum");
-  rescue->require_subcommand(1);
+void add_recovery_commands(CLI::App& app, std::string& configuration, std::function<Result<void>()>& chosen) {
+  auto* recovery = app.add_subcommand("rescue", "recover a network that has permanently lost its quorum");
+  recovery->require_subcommand(1);
   const auto arguments = std::make_shared<Arguments>();
   const auto add = [&](const char* name, const char* help, Command run) {
-    auto* command = rescue->add_subcommand(name, help);
+    auto* command = recovery->add_subcommand(name, help);
     command->add_option("--config", configuration, "configuration file")->capture_default_str();
     command->callback([&configuration, &chosen, arguments, run] {
       chosen = [&configuration, arguments, run]() -> Result<void> {
@@ -228,7 +229,7 @@ void add_rescue_commands(CLI::App& app, std::string& configuration, std::functio
     return command;
   };
   auto* statement =
-      add("testify", "write this stopped node's recovery statement, and end its vote in the epoch", testify);
+      add("testify", "write this stopped node's recovery statement, and end its vote in the epoch", write_statement);
   statement->add_option("--out", arguments->out, "the file to write")->required();
   statement->add_flag("--new-key", arguments->new_key, "declare that the node's key never voted from any disk");
   statement->add_flag("--dry-run", arguments->dry_run, "make a statement for a drill; the node keeps its vote");

@@ -1,4 +1,4 @@
-#include "node/runtime/daemon/rescue.h"
+#include "node/runtime/daemon/disaster_recovery.h"
 
 #include <algorithm>
 #include <map>
@@ -29,11 +29,11 @@ std::unexpected<Error> refuse(std::string field, std::string message) {
 }
 
 /// How far a node got in one epoch, according to its store and vote journal.
-struct Known {
+struct EpochProgress {
   std::optional<QuorumCertificate> newest;  ///< the newest notarization or finalization
   View highest;                             ///< the highest view with a local vote or a certificate
 
-  void take(const QuorumCertificate& certificate, Epoch epoch) {
+  void add(const QuorumCertificate& certificate, Epoch epoch) {
     if (certificate.epoch != epoch) return;
     highest = std::max(highest, certificate.view);
     if (certificate.kind != VoteKind::kNullify && (!newest || newest->view < certificate.view)) newest = certificate;
@@ -50,15 +50,16 @@ std::vector<consensus::JournalRecord> read_journal(const storage::VoteJournal& j
   return records;
 }
 
-Known knowledge(const storage::Store& store, const std::vector<consensus::JournalRecord>& journal, Epoch epoch) {
-  Known known;
+EpochProgress read_epoch_progress(const storage::Store& store, const std::vector<consensus::JournalRecord>& journal,
+                                  Epoch epoch) {
+  EpochProgress known;
   std::vector<std::string> stored = store.kept_certificates();
   stored.push_back(store.finalization());
   for (const std::string& bytes : stored)
-    if (const auto certificate = decode_certificate(bytes)) known.take(*certificate, epoch);
+    if (const auto certificate = decode_certificate(bytes)) known.add(*certificate, epoch);
   for (const auto& record : journal) {
     if (record.vote.epoch == epoch) known.highest = std::max(known.highest, record.vote.view);
-    if (record.justification) known.take(*record.justification, epoch);
+    if (record.justification) known.add(*record.justification, epoch);
   }
   return known;
 }
@@ -82,8 +83,8 @@ void add_blocks(const storage::Store& store, const Digest& newest, v1::Testimony
 
 /// Appends a fence record: a nullify vote for view 0 of the next epoch. Every release stops voting in an epoch once its
 /// journal has a record of a later one. Real views start at 1, so the record does not affect the next epoch.
-Result<void> vow(storage::VoteJournal& journal, const Digest& chain_id, const SecretKey& key, Epoch epoch,
-                 std::uint32_t place) {
+Result<void> write_fence_record(storage::VoteJournal& journal, const Digest& chain_id, const SecretKey& key,
+                                Epoch epoch, std::uint32_t place) {
   consensus::JournalRecord record{
       journal.next_sequence(), {VoteKind::kNullify, Epoch{epoch.value + 1}, View{}, {}, place, {}}, std::nullopt};
   record.vote.signature = consensus::Ed25519VoteSigner(chain_id, key).sign(record.vote);
@@ -151,9 +152,9 @@ std::unexpected<Error> nothing_final() {
 }
 
 /// Builds a recovery proposal from the validators' statements and this node's store.
-class Proposer {
+class RecoveryProposer {
  public:
-  explicit Proposer(const StoppedNode& node)
+  explicit RecoveryProposer(const StoppedNode& node)
       : genesis_(node.genesis),
         participant_(node.participant),
         state_(node.store.snapshot()),
@@ -162,11 +163,11 @@ class Proposer {
 
   Result<RecoveryProposal> propose(TimeMs now, const std::vector<std::string>& files) {
     TRY(read(files));
-    TRY(find_newest());
-    TRY_ASSIGN(auto last, end(now));
+    TRY(find_newest_certified_block());
+    TRY_ASSIGN(auto last, find_or_build_closing_block(now));
     fill(*last);
     TRY(add_recent_hashes(last->header));
-    TRY_ASSIGN(auto plan, check_proposal(genesis_, proposal_));
+    TRY_ASSIGN(auto plan, check_recovery_proposal(genesis_, proposal_));
     return RecoveryProposal{serialize_canonical(proposal_), std::move(plan)};
   }
 
@@ -174,61 +175,61 @@ class Proposer {
   Result<void> read(const std::vector<std::string>& files) {
     std::map<std::uint32_t, v1::Testimony> by_validator;
     for (const std::string& bytes : files) {
-      v1::Testimony testimony;
-      if (!parse_strict(bytes, testimony, kRescueFileLimits)) {
+      v1::Testimony statement;
+      if (!parse_strict(bytes, statement, kRecoveryFileLimits)) {
         TRY_ASSIGN(auto envelope, open_envelope(bytes, genesis_.chain_id));
         envelopes_.push_back(std::move(envelope));
         continue;
       }
-      if (testimony.epoch() != voting_.epoch.value)
-        return refuse("testimonies", "one is of epoch " + std::to_string(testimony.epoch()) +
+      if (statement.epoch() != voting_.epoch.value)
+        return refuse("testimonies", "one is of epoch " + std::to_string(statement.epoch()) +
                                          ", this node is in epoch " + std::to_string(voting_.epoch.value));
-      execute_all(execution_, testimony.blocks(), genesis_.chain_id);
-      by_validator.insert_or_assign(testimony.validator(), std::move(testimony));
+      execute_all(execution_, statement.blocks(), genesis_.chain_id);
+      by_validator.insert_or_assign(statement.validator(), std::move(statement));
     }
-    for (auto& [validator, testimony] : by_validator) *proposal_.add_testimonies() = std::move(testimony);
+    for (auto& [validator, statement] : by_validator) *proposal_.add_testimonies() = std::move(statement);
     return {};
   }
 
   /// Sets `parent_block_` to the newest certified block in any statement. Fails if this node cannot build on that
   /// block.
-  Result<void> find_newest() {
-    ground_ = state_->tip().block;
-    for (const v1::Testimony& testimony : proposal_.testimonies()) {
-      highest_ = std::max(highest_, testimony.highest_view());
-      const v1::QuorumCertificate& newest = testimony.certificate();
-      if (!testimony.has_certificate() || newest.view() <= proposal_.rescue().certificate().view()) continue;
+  Result<void> find_newest_certified_block() {
+    parent_block_ = state_->tip().block;
+    for (const v1::Testimony& statement : proposal_.testimonies()) {
+      highest_view_ = std::max(highest_view_, statement.highest_view());
+      const v1::QuorumCertificate& newest = statement.certificate();
+      if (!statement.has_certificate() || newest.view() <= proposal_.rescue().certificate().view()) continue;
       *proposal_.mutable_rescue()->mutable_certificate() = newest;
-      ground_ = Digest::from_bytes(newest.block()).value_or(Digest{});
+      parent_block_ = Digest::from_bytes(newest.block()).value_or(Digest{});
     }
-    if (ground_ == genesis_.chain_id) return nothing_final();
-    if (execution_.has(ground_)) return {};
-    if (state_->height_of(ground_))
+    if (parent_block_ == genesis_.chain_id) return nothing_final();
+    if (execution_.has(parent_block_)) return {};
+    if (state_->height_of(parent_block_))
       return refuse("", "this node's log is longer than any statement shows: add a new statement of this node");
-    for (const v1::Testimony& testimony : proposal_.testimonies())
-      if (testimony.final_height() > state_->tip().height.value && testimony.validator() < voting_.validators.size())
-        return refuse("", "the log of " + voting_.validators[testimony.validator()].participant +
+    for (const v1::Testimony& statement : proposal_.testimonies())
+      if (statement.final_height() > state_->tip().height.value && statement.validator() < voting_.validators.size())
+        return refuse("", "the log of " + voting_.validators[statement.validator()].participant +
                               " is longer than this node's: run this on that node");
-    return refuse("", "block " + ground_.hex() + " was certified, and no node that testified has it");
+    return refuse("", "block " + parent_block_.hex() + " was certified, and no node that testified has it");
   }
 
   /// Returns the block that closes the epoch. If the newest certified block already closes it, that block is reused: it
   /// may be final on the lost nodes, so no other block may replace it.
-  Result<ExecutedPtr> end(TimeMs now) {
-    ExecutedPtr newest = execution_.find(ground_);
+  Result<ExecutedPtr> find_or_build_closing_block(TimeMs now) {
+    ExecutedPtr newest = execution_.find(parent_block_);
     if (!newest || newest->header.next_validators.is_zero()) return build(now);
-    ground_ = newest->header.parent;
-    if (ground_ == genesis_.chain_id) return nothing_final();
+    parent_block_ = newest->header.parent;
+    if (parent_block_ == genesis_.chain_id) return nothing_final();
     return newest;
   }
 
   Result<ExecutedPtr> build(TimeMs now) {
     std::optional<Error> refused;
-    const BlockTemplate what{.view = View{highest_ + 1},
-                             .time_ms = std::max(TimeMs{execution_.time_of(ground_).value + 1}, now),
+    const BlockTemplate what{.view = View{highest_view_ + 1},
+                             .time_ms = std::max(TimeMs{execution_.time_of(parent_block_).value + 1}, now),
                              .proposer = participant_,
-                             .rescue = true};
-    auto block = execution_.build(ground_, what, envelopes_, false,
+                             .is_recovery = true};
+    auto block = execution_.build(parent_block_, what, envelopes_, false,
                                   [&refused](const EnvelopePtr& envelope, const ledger::Refusal& why) {
                                     refused = Error{why.reason, envelope->envelope().participant(), why.message};
                                   });
@@ -245,7 +246,7 @@ class Proposer {
       KIMBERLITE_ASSERT(link && proposal_.mutable_epochs()->add_links()->ParseFromString(*link),
                         "the store links every epoch that ended");
     }
-    const auto ground = execution_.find(ground_);
+    const auto parent = execution_.find(parent_block_);
     StateChanges later;
     for (const ExecutedPtr& block : execution_.decide(last.digest)) {
       KIMBERLITE_ASSERT(proposal_.add_blocks()->ParseFromString(encode_body(*block)), "a body parses");
@@ -259,14 +260,14 @@ class Proposer {
       out.set_node_key(std::string(validator.key.view()));
     }
     v1::Rescue& rescue = *proposal_.mutable_rescue();
-    rescue.set_record_leaf(ground ? ground->record_leaf : state_->record_leaf(state_->tip().height).value_or(""));
-    const storage::StateSource& state = ground ? static_cast<const storage::StateSource&>(*ground->state) : *state_;
+    rescue.set_record_leaf(parent ? parent->record_leaf : state_->record_leaf(state_->tip().height).value_or(""));
+    const storage::StateSource& state = parent ? static_cast<const storage::StateSource&>(*parent->state) : *state_;
     const auto roots = root_keys(*state_, later);
     for (const Validator& validator : voting_.validators.all()) {
       const auto keys = roots.find(validator.participant);
-      *rescue.add_roots() = keys == roots.end()
-                                ? v1::ProvenRootKey()
-                                : prove_root(state, keys->second, validator.participant, execution_.time_of(ground_));
+      *rescue.add_roots() = keys == roots.end() ? v1::ProvenRootKey()
+                                                : prove_root(state, keys->second, validator.participant,
+                                                             execution_.time_of(parent_block_));
     }
   }
 
@@ -274,8 +275,8 @@ class Proposer {
   /// blocks.
   Result<void> add_recent_hashes(const BlockHeader& last) {
     const std::uint64_t stored = state_->tip().log_size.value;
-    const std::uint64_t end = last.record_index().value;
-    const std::uint64_t first = end - std::min(end, kRecentLeavesMax);
+    const std::uint64_t end_index = last.record_index().value;
+    const std::uint64_t first = end_index - std::min(end_index, kRecentLeavesMax);
     const NodeReader read = [this](unsigned level, std::uint64_t index) { return state_->log_node(level, index); };
     TRY_ASSIGN(auto peaks, log_peaks(LogSize{std::min(first, stored)}, read));
     CompactRange before(LogSize{std::min(first, stored)}, std::move(peaks));
@@ -306,8 +307,8 @@ class Proposer {
   Execution execution_;
   std::vector<EnvelopePtr> envelopes_;  ///< the envelopes that register or retire nodes
   v1::RescueProposal proposal_;
-  Digest ground_;  ///< the parent of the block that closes the epoch
-  std::uint64_t highest_{};
+  Digest parent_block_;  ///< the parent of the block that closes the epoch
+  std::uint64_t highest_view_{};
 };
 
 /// Merges the signatures of several copies of one proposal. Fails if the copies are of different proposals.
@@ -317,7 +318,7 @@ Result<v1::RescueProposal> merge(const std::vector<std::string>& proposals) {
   std::string last;
   for (const std::string& bytes : proposals) {
     v1::RescueProposal copy;
-    TRY(parse_strict(bytes, copy, kRescueFileLimits));
+    TRY(parse_strict(bytes, copy, kRecoveryFileLimits));
     if (copy.blocks().empty()) return refuse("", "this is no proposal of a rescue");
     const std::string& leaf = copy.blocks().rbegin()->record_leaf();
     if (!last.empty() && leaf != last) return refuse("", "these are two proposals: sign and carry out one of them");
@@ -334,7 +335,7 @@ Result<v1::RescueProposal> merge(const std::vector<std::string>& proposals) {
   return merged;
 }
 
-Result<void> check_signers(const RescuePlan& plan) {
+Result<void> check_signers(const RecoveryPlan& plan) {
   if (plan.signed_by.size() >= plan.voters().quorum_size()) return {};
   std::string missing;
   for (const Validator& validator : plan.voters().all())
@@ -346,7 +347,7 @@ Result<void> check_signers(const RescuePlan& plan) {
 }
 
 /// Explains why the proposal's last block cannot be executed on this node's log.
-std::unexpected<Error> cannot_continue(const storage::Snapshot& state, const RescuePlan& plan) {
+std::unexpected<Error> cannot_continue(const storage::Snapshot& state, const RecoveryPlan& plan) {
   const Height height = state.tip().height;
   if (height < plan.base.height)
     return refuse("", "this node's log does not lead to the proposal's blocks. Run this on the node that proposed");
@@ -358,7 +359,7 @@ std::unexpected<Error> cannot_continue(const storage::Snapshot& state, const Res
 
 }  // namespace
 
-Result<Statement> testify(const StoppedNode& node, const StatementOptions& options) {
+Result<Statement> make_recovery_statement(const StoppedNode& node, const StatementOptions& options) {
   const auto state = node.store.snapshot();
   const ledger::VotingSet voting = ledger::voting_set(*state);
   const auto place = voting.validators.index_of(node.key.public_key());
@@ -371,39 +372,41 @@ Result<Statement> testify(const StoppedNode& node, const StatementOptions& optio
         "this key has not voted yet from this folder, and a node that lost its disk looks the same. If the key "
         "is new and never voted anywhere, say so with --new-key");
   const auto newest = journal.empty() ? consensus::Vote{} : journal.back().vote;
-  const bool vowed = newest.epoch > voting.epoch && newest.view == View{};
-  if (newest.epoch > voting.epoch && !vowed)
+  const bool fenced = newest.epoch > voting.epoch && newest.view == View{};
+  if (newest.epoch > voting.epoch && !fenced)
     return refuse("node.data_dir", "its log is behind its votes: let the node catch up first");
-  if (!vowed && !options.drill)
-    TRY(vow(*node.journal, node.genesis.chain_id, node.key, voting.epoch, static_cast<std::uint32_t>(*place)));
+  if (!fenced && !options.drill)
+    TRY(write_fence_record(*node.journal, node.genesis.chain_id, node.key, voting.epoch,
+                           static_cast<std::uint32_t>(*place)));
 
-  const Known known = knowledge(node.store, journal, voting.epoch);
-  v1::Testimony testimony;
-  testimony.set_chain_id(std::string(node.genesis.chain_id.view()));
-  testimony.set_epoch(voting.epoch.value);
-  testimony.set_validator(static_cast<std::uint32_t>(*place));
-  testimony.set_final_height(state->tip().height.value);
-  testimony.set_final_time_ms(state->tip().height.value == 0 ? 0 : state->tip().block_time_ms.value);
-  testimony.set_made_ms(options.now.value);
-  testimony.set_drill(options.drill);
-  testimony.set_highest_view(known.highest.value);
-  testimony.set_new_key(std::ranges::none_of(journal, [](const auto& record) { return record.vote.view > View{}; }));
+  const EpochProgress known = read_epoch_progress(node.store, journal, voting.epoch);
+  v1::Testimony statement;
+  statement.set_chain_id(std::string(node.genesis.chain_id.view()));
+  statement.set_epoch(voting.epoch.value);
+  statement.set_validator(static_cast<std::uint32_t>(*place));
+  statement.set_final_height(state->tip().height.value);
+  statement.set_final_time_ms(state->tip().height.value == 0 ? 0 : state->tip().block_time_ms.value);
+  statement.set_made_ms(options.now.value);
+  statement.set_drill(options.drill);
+  statement.set_highest_view(known.highest.value);
+  statement.set_new_key(std::ranges::none_of(journal, [](const auto& record) { return record.vote.view > View{}; }));
   if (known.newest) {
-    encode(*known.newest, *testimony.mutable_certificate());
-    add_blocks(node.store, known.newest->block, testimony);
+    encode(*known.newest, *statement.mutable_certificate());
+    add_blocks(node.store, known.newest->block, statement);
   }
-  testimony.set_signature(std::string(node.key.sign_tagged(kTestimonyTag, testimony_payload(testimony)).view()));
-  return Statement{serialize_canonical(testimony), voting.epoch, voting.validators.size(),
-                   summarize(testimony, node.participant)};
+  statement.set_signature(
+      std::string(node.key.sign_tagged(kRecoveryStatementTag, recovery_statement_payload(statement)).view()));
+  return Statement{serialize_canonical(statement), voting.epoch, voting.validators.size(),
+                   summarize_statement(statement, node.participant)};
 }
 
-Result<RecoveryProposal> propose_rescue(const StoppedNode& node, TimeMs now, const std::vector<std::string>& files) {
-  return Proposer(node).propose(now, files);
+Result<RecoveryProposal> propose_recovery(const StoppedNode& node, TimeMs now, const std::vector<std::string>& files) {
+  return RecoveryProposer(node).propose(now, files);
 }
 
-Result<RescuePlan> carry_out_rescue(const StoppedNode& node, const std::vector<std::string>& proposals, bool dry_run) {
+Result<RecoveryPlan> apply_recovery(const StoppedNode& node, const std::vector<std::string>& proposals, bool dry_run) {
   TRY_ASSIGN(const auto proposal, merge(proposals));
-  auto plan = check_proposal(node.genesis, proposal);
+  auto plan = check_recovery_proposal(node.genesis, proposal);
   if (!plan) return plan;
   if (plan->is_drill()) return refuse("testimonies", "this proposal is from a drill, and cannot be carried out");
   TRY(check_signers(*plan));
@@ -415,7 +418,7 @@ Result<RescuePlan> carry_out_rescue(const StoppedNode& node, const std::vector<s
   if (dry_run) return plan;
   std::vector<storage::FinalBlock> blocks;
   for (const ExecutedPtr& block : execution.decide(plan->block)) blocks.push_back(to_final(*block));
-  const auto certificate = decode(certificate_of(proposal, *plan));
+  const auto certificate = decode(recovery_certificate(proposal, *plan));
   KIMBERLITE_ASSERT(certificate, "a certificate that was made here decodes");
   blocks.back().epoch_link = encode_epoch_link(blocks.back().record_leaf, *certificate, plan->next);
   TRY(node.store.commit(blocks, encode_certificate(*certificate)));

@@ -1,7 +1,7 @@
-#include "sample_rescue.h"
+#include "sample_recovery.h"
 
 #include "kimberlite/v1/state.pb.h"
-#include "proto/rescue.h"
+#include "proto/disaster_recovery.h"
 #include "proto/strict.h"
 #include "proto/vote_payload.h"
 #include "sample_proof.h"
@@ -45,44 +45,44 @@ void sign(v1::QuorumCertificate& votes, std::string_view tag, const Digest& bloc
 
 }  // namespace
 
-v1::EpochLink make_rescue_link(const SampleRescue& sample) {
+v1::EpochLink make_recovery_link(const SampleRecovery& sample) {
   const StateValues state = state_with_roots(sample.voters);
-  v1::Rescue rescue;
+  v1::Rescue recovery_proof;
   BlockHeader header = sample_header();
   header.epoch = sample.epoch;
   header.validators = sample.voters.digest();
   header.state_root = naive_map_root(state);
-  rescue.set_record_leaf(sample.ground.empty() ? encode_block_leaf(header) : sample.ground);
+  recovery_proof.set_record_leaf(sample.base_record.empty() ? encode_block_leaf(header) : sample.base_record);
   for (const std::uint32_t signer : sample.signers) {
-    v1::ProvenRootKey& root = *rescue.add_roots();
+    v1::ProvenRootKey& root = *recovery_proof.add_roots();
     root.set_public_key(std::string(root_key(signer).public_key().view()));
     root.set_record(state.at(state_key(signer)));
     for (const Digest& sibling : naive_map_proof(state, state_key(signer)).siblings)
       root.mutable_map()->add_siblings(std::string(sibling.view()));
   }
 
-  header.parent = block_digest(rescue.record_leaf());
+  header.parent = block_digest(recovery_proof.record_leaf());
   header.view = View{7};
   header.height = Height{header.height.value + 1};
   header.next_validators = sample.next.digest();
-  header.rescue = !sample.made_by_nodes;
-  sample.last(header);
+  header.is_recovery = !sample.made_by_nodes;
+  sample.alter_last_block(header);
   v1::EpochLink link;
   link.set_record_leaf(encode_block_leaf(header));
-  if (sample.ground.empty() || sample.made_by_nodes) {
-    rescue.mutable_certificate()->set_kind(v1::VOTE_KIND_NOTARIZE);
-    rescue.mutable_certificate()->set_epoch(sample.epoch.value);
-    rescue.mutable_certificate()->set_view(3);
-    const std::string& certified = sample.made_by_nodes ? link.record_leaf() : rescue.record_leaf();
-    sign(*rescue.mutable_certificate(), kNotarizeTag, block_digest(certified), {0, 1, 2}, 1);
+  if (sample.base_record.empty() || sample.made_by_nodes) {
+    recovery_proof.mutable_certificate()->set_kind(v1::VOTE_KIND_NOTARIZE);
+    recovery_proof.mutable_certificate()->set_epoch(sample.epoch.value);
+    recovery_proof.mutable_certificate()->set_view(3);
+    const std::string& certified = sample.made_by_nodes ? link.record_leaf() : recovery_proof.record_leaf();
+    sign(*recovery_proof.mutable_certificate(), kNotarizeTag, block_digest(certified), {0, 1, 2}, 1);
   }
   v1::QuorumCertificate& votes = *link.mutable_finalization();
   votes.set_kind(v1::VOTE_KIND_FINALIZE);
   votes.set_epoch(sample.epoch.value);
   votes.set_view(7);
-  sign(votes, kRescueTag, block_digest(link.record_leaf()), sample.signers, 11);
-  sample.alter(rescue);
-  votes.set_rescue(serialize_canonical(rescue));
+  sign(votes, kRecoveryTag, block_digest(link.record_leaf()), sample.signers, 11);
+  sample.alter(recovery_proof);
+  votes.set_rescue(serialize_canonical(recovery_proof));
   for (const Validator& validator : sample.next.all()) {
     v1::EpochValidator& out = *link.add_validators();
     out.set_participant(validator.participant);

@@ -28,13 +28,13 @@ class Testimony;
 }  // namespace v1
 
 /// The tag under which a root key signs an epoch's last block. The payload is the same as a vote's (vote_payload.h).
-inline constexpr std::string_view kRescueTag = "kimberlite/v1/rescue";
+inline constexpr std::string_view kRecoveryTag = "kimberlite/v1/rescue";
 /// Parsing limits for recovery files, which can hold the links of all epochs.
-inline constexpr StrictLimits kRescueFileLimits{.repeated_max = kEpochLinksMax};
+inline constexpr StrictLimits kRecoveryFileLimits{.repeated_max = kEpochLinksMax};
 /// A proposal carries the hashes of this many of the log's newest leaves: 2 MiB.
 inline constexpr std::uint64_t kRecentLeavesMax = 65'536;
 /// The tag under which a node signs its recovery statement.
-inline constexpr std::string_view kTestimonyTag = "kimberlite/v1/testimony";
+inline constexpr std::string_view kRecoveryStatementTag = "kimberlite/v1/testimony";
 
 /// Returns true if the record is the participant's root key, is not revoked, and is valid at the time `now`.
 bool is_root_key(const v1::KeyRecord& record, std::string_view participant, TimeMs now);
@@ -48,26 +48,27 @@ struct EndingEpoch {
 };
 
 /// The conditions that the last block of a recovered epoch must meet.
-struct RescuedEnd {
+struct ExpectedLastBlock {
   Digest parent;
   bool made_by_nodes;  ///< the validators certified the last block, but were lost before finalizing it
   BlockHeader base;    ///< the record of `parent`
 
-  [[nodiscard]] bool fits(const BlockHeader& last) const {
-    return last.parent == parent && last.rescue != made_by_nodes;
+  [[nodiscard]] bool matches(const BlockHeader& last) const {
+    return last.parent == parent && last.is_recovery != made_by_nodes;
   }
 };
 
 /// Checks that the root keys of a quorum signed the certificate's block, and that the ledger state proves these keys.
 /// Fails with MALFORMED, PROOF_INVALID or an error of check_quorum. Field paths are relative to the certificate.
-Result<RescuedEnd> check_rescue(const EndingEpoch& ending, const v1::QuorumCertificate& certificate);
+Result<ExpectedLastBlock> verify_recovery_certificate(const EndingEpoch& ending,
+                                                      const v1::QuorumCertificate& certificate);
 
 /// Returns the participants that signed a recovery certificate, each with its root key. REQUIRES: the certificate
 /// passed verify_recovery_certificate.
-std::vector<Validator> rescue_signers(const v1::QuorumCertificate& certificate);
+std::vector<Validator> recovery_signers(const v1::QuorumCertificate& certificate);
 
 /// Returns the bytes that a node signs for a recovery statement: the serialised message without its signature.
-std::string testimony_payload(const v1::Testimony& testimony);
+std::string recovery_statement_payload(const v1::Testimony& statement);
 
 /// The summary of a recovery statement that is shown to signers.
 struct RecoveryStatement {
@@ -80,10 +81,10 @@ struct RecoveryStatement {
 };
 
 /// Returns the summary of a recovery statement. It verifies nothing.
-RecoveryStatement summarize(const v1::Testimony& testimony, std::string participant);
+RecoveryStatement summarize_statement(const v1::Testimony& statement, std::string participant);
 
 /// The verified content of a recovery proposal.
-struct RescuePlan {
+struct RecoveryPlan {
   EpochSets epochs;
   BlockHeader base;  ///< the parent of `last`
   BlockHeader last;  ///< the block that ends the epoch; `is_recovery` is false if the validators made it
@@ -98,7 +99,7 @@ struct RescuePlan {
 
   [[nodiscard]] const ValidatorSet& voters() const { return epochs.sets.back(); }
   /// Returns the newest block that the validators made and the recovery keeps.
-  [[nodiscard]] const BlockHeader& newest_kept() const { return last.rescue ? base : last; }
+  [[nodiscard]] const BlockHeader& newest_kept() const { return last.is_recovery ? base : last; }
   /// Returns true if any statement is from a drill. Such a proposal must not be signed or carried out.
   [[nodiscard]] bool is_drill() const;
 };
@@ -106,10 +107,10 @@ struct RescuePlan {
 /// Verifies a recovery proposal, except for what only executing its block can show. Fails with WRONG_NETWORK,
 /// PROOF_INVALID, MALFORMED, NOT_ENOUGH_SIGNATURES (fewer statements than recovery_threshold), BAD_SIGNATURE, or an
 /// error of verify_epoch_chain.
-Result<RescuePlan> check_proposal(const GenesisDocument& genesis, const v1::RescueProposal& proposal);
+Result<RecoveryPlan> check_recovery_proposal(const GenesisDocument& genesis, const v1::RescueProposal& proposal);
 
 /// Builds a certificate from the proposal's signatures, even if they are not yet a quorum. REQUIRES: `plan` is the
 /// result of check_recovery_proposal for this proposal.
-v1::QuorumCertificate certificate_of(const v1::RescueProposal& proposal, const RescuePlan& plan);
+v1::QuorumCertificate recovery_certificate(const v1::RescueProposal& proposal, const RecoveryPlan& plan);
 
 }  // namespace kimberlite

@@ -1,4 +1,4 @@
-#include "proto/rescue.h"
+#include "proto/disaster_recovery.h"
 
 #include <algorithm>
 #include <bit>
@@ -22,7 +22,7 @@ namespace kimberlite {
 namespace {
 
 /// A state map proof has at most 256 siblings, one for each bit of the path.
-constexpr StrictLimits kRescueLimits{.repeated_max = 256};
+constexpr StrictLimits kRecoveryProofLimits{.repeated_max = 256};
 
 std::string key_of_record(const PublicKey& key) {
   const auto kind = std::ranges::find(record_kinds(), v1::KeyRecord::descriptor(), &RecordKind::type);
@@ -31,18 +31,19 @@ std::string key_of_record(const PublicKey& key) {
 
 /// Verifies the parent of the epoch's last block. It must be the block that the epoch started on, or a quorum of the
 /// epoch's validators must have certified it or the last block. `last` is the digest of the last block.
-Result<RescuedEnd> check_ground(const EndingEpoch& ending, const v1::Rescue& rescue, std::string_view last) {
-  auto header = decode_block_leaf(rescue.record_leaf());
+Result<ExpectedLastBlock> check_base_block(const EndingEpoch& ending, const v1::Rescue& recovery_proof,
+                                           std::string_view last) {
+  auto header = decode_block_leaf(recovery_proof.record_leaf());
   if (!header) return fail(header.error().reason, ".rescue.record_leaf", header.error().message);
-  const v1::QuorumCertificate& votes = rescue.certificate();
-  const Digest digest = block_digest(rescue.record_leaf());
+  const v1::QuorumCertificate& votes = recovery_proof.certificate();
+  const Digest digest = block_digest(recovery_proof.record_leaf());
   const bool made_by_nodes = votes.block() == last;
   const bool first = digest == ending.began_on;
   if (!first && (header->chain_id != ending.chain_id || header->epoch != ending.epoch ||
                  header->validators != ending.voters.digest() || !header->next_validators.is_zero()))
     return fail(Reason::PROOF_INVALID, ".rescue.record_leaf", "not a block of the epoch that ends");
-  RescuedEnd ground{digest, made_by_nodes, *std::move(header)};
-  if (first && !made_by_nodes) return ground;
+  ExpectedLastBlock expected{digest, made_by_nodes, *std::move(header)};
+  if (first && !made_by_nodes) return expected;
   const bool notarized = votes.kind() == v1::VOTE_KIND_NOTARIZE;
   if ((!notarized && votes.kind() != v1::VOTE_KIND_FINALIZE) || votes.epoch() != ending.epoch.value ||
       (votes.block() != digest.view() && !made_by_nodes))
@@ -50,16 +51,17 @@ Result<RescuedEnd> check_ground(const EndingEpoch& ending, const v1::Rescue& res
   const Result<void> holds = check_quorum(ending.chain_id, votes, notarized ? kNotarizeTag : kFinalizeTag,
                                           ending.voters, node_keys(ending.voters));
   if (!holds) return fail(holds.error().reason, ".rescue.certificate" + holds.error().field, holds.error().message);
-  return ground;
+  return expected;
 }
 
 /// Returns the key if the state of the base block proves that it is the participant's current root key.
-Result<PublicKey> check_root(const v1::ProvenRootKey& root, const std::string& participant, const BlockHeader& ground) {
+Result<PublicKey> check_root_key(const v1::ProvenRootKey& root, const std::string& participant,
+                                 const BlockHeader& base) {
   const auto key = PublicKey::from_bytes(root.public_key());
   v1::KeyRecord record;
   if (!key || !record.ParseFromString(root.record()))
     return fail(Reason::MALFORMED, ".rescue.roots", "a key of 32 bytes with its record");
-  if (!is_root_key(record, participant, ground.time_ms))
+  if (!is_root_key(record, participant, base.time_ms))
     return fail(Reason::PROOF_INVALID, ".rescue.roots", key->hex() + " is not the root key of " + participant);
   StateMapProof proof;
   for (const std::string& sibling : root.map().siblings()) {
@@ -67,34 +69,36 @@ Result<PublicKey> check_root(const v1::ProvenRootKey& root, const std::string& p
     if (!digest) return fail(Reason::MALFORMED, ".rescue.roots", "siblings of 32 bytes");
     proof.siblings.push_back(*digest);
   }
-  const Result<void> holds = verify_state_map(ground.state_root, key_of_record(*key), root.record(), proof);
+  const Result<void> holds = verify_state_map(base.state_root, key_of_record(*key), root.record(), proof);
   if (!holds) return fail(holds.error().reason, ".rescue.roots", holds.error().message);
   return *key;
 }
 
 /// Checks that a validator of the epoch signed the statement, and that the statement's newest certificate is not from a
 /// later view than the one that the recovery builds on.
-Result<void> check_testimony(const EndingEpoch& ending, const v1::Testimony& testimony, std::uint64_t ground_view) {
-  if (testimony.chain_id() != ending.chain_id.view())
+Result<void> check_recovery_statement(const EndingEpoch& ending, const v1::Testimony& statement,
+                                      std::uint64_t base_view) {
+  if (statement.chain_id() != ending.chain_id.view())
     return fail(Reason::WRONG_NETWORK, "testimonies", "a testimony of another network");
-  if (testimony.epoch() != ending.epoch.value || testimony.validator() >= ending.voters.size())
+  if (statement.epoch() != ending.epoch.value || statement.validator() >= ending.voters.size())
     return fail(Reason::PROOF_INVALID, "testimonies",
-                "a testimony of epoch " + std::to_string(testimony.epoch()) + ", not of epoch " +
+                "a testimony of epoch " + std::to_string(statement.epoch()) + ", not of epoch " +
                     std::to_string(ending.epoch.value));
-  const Validator& witness = ending.voters[testimony.validator()];
-  const auto signature = Signature::from_bytes(testimony.signature());
-  if (!signature || !verify_tagged(witness.key, kTestimonyTag, testimony_payload(testimony), *signature))
-    return fail(Reason::BAD_SIGNATURE, "testimonies", "not as the node of " + witness.participant + " signed it");
-  if (!testimony.has_certificate()) return {};
-  const v1::QuorumCertificate& votes = testimony.certificate();
+  const Validator& author = ending.voters[statement.validator()];
+  const auto signature = Signature::from_bytes(statement.signature());
+  if (!signature ||
+      !verify_tagged(author.key, kRecoveryStatementTag, recovery_statement_payload(statement), *signature))
+    return fail(Reason::BAD_SIGNATURE, "testimonies", "not as the node of " + author.participant + " signed it");
+  if (!statement.has_certificate()) return {};
+  const v1::QuorumCertificate& votes = statement.certificate();
   const bool notarized = votes.kind() == v1::VOTE_KIND_NOTARIZE;
   const Result<void> holds = check_quorum(ending.chain_id, votes, notarized ? kNotarizeTag : kFinalizeTag,
                                           ending.voters, node_keys(ending.voters));
   if (votes.epoch() != ending.epoch.value || !holds)
-    return fail(Reason::PROOF_INVALID, "testimonies", "the newest block of " + witness.participant + " has no quorum");
-  if (votes.view() > ground_view)
+    return fail(Reason::PROOF_INVALID, "testimonies", "the newest block of " + author.participant + " has no quorum");
+  if (votes.view() > base_view)
     return fail(Reason::PROOF_INVALID, "testimonies",
-                "the node of " + witness.participant + " knows a newer block than the one on which this stands");
+                "the node of " + author.participant + " knows a newer block than the one on which this stands");
   return {};
 }
 
@@ -104,11 +108,12 @@ bool ascends(const List& list) {
   return std::ranges::adjacent_find(list, std::ranges::greater_equal(), &List::value_type::validator) == list.end();
 }
 
-Result<void> check_witnesses(const EndingEpoch& ending, const v1::RescueProposal& proposal, RescuePlan& plan) {
+Result<void> check_recovery_statements(const EndingEpoch& ending, const v1::RescueProposal& proposal,
+                                       RecoveryPlan& plan) {
   if (!ascends(proposal.testimonies())) return fail(Reason::MALFORMED, "testimonies", "one of each node, in order");
-  for (const v1::Testimony& testimony : proposal.testimonies()) {
-    TRY(check_testimony(ending, testimony, proposal.rescue().certificate().view()));
-    plan.statements.push_back(summarize(testimony, ending.voters[testimony.validator()].participant));
+  for (const v1::Testimony& statement : proposal.testimonies()) {
+    TRY(check_recovery_statement(ending, statement, proposal.rescue().certificate().view()));
+    plan.statements.push_back(summarize_statement(statement, ending.voters[statement.validator()].participant));
   }
   const std::size_t needed = recovery_threshold(ending.voters.size());
   if (plan.statements.size() >= needed) return {};
@@ -120,7 +125,7 @@ Result<void> check_witnesses(const EndingEpoch& ending, const v1::RescueProposal
 
 /// Checks that the proposal's hashes are the end of the log that the last block's record commits to, and that the
 /// block's envelopes are the last of those leaves.
-Result<void> check_recent_hashes(const v1::RescueProposal& proposal, RescuePlan& plan) {
+Result<void> check_recent_hashes(const v1::RescueProposal& proposal, RecoveryPlan& plan) {
   if (!proposal.has_recent()) return {};
   const v1::RecentHashes& recent = proposal.recent();
   const std::string_view leaves = recent.leaves();
@@ -150,8 +155,8 @@ Result<void> check_recent_hashes(const v1::RescueProposal& proposal, RescuePlan&
   return {};
 }
 
-Result<void> check_signatures(const EndingEpoch& ending, const v1::RescueProposal& proposal, const BlockHeader& ground,
-                              RescuePlan& plan) {
+Result<void> check_root_signatures(const EndingEpoch& ending, const v1::RescueProposal& proposal,
+                                   const BlockHeader& base, RecoveryPlan& plan) {
   if (static_cast<std::size_t>(proposal.rescue().roots_size()) != ending.voters.size())
     return fail(Reason::MALFORMED, "rescue.roots", "a root key for each participant whose node voted");
   if (!ascends(proposal.signatures()))
@@ -161,9 +166,9 @@ Result<void> check_signatures(const EndingEpoch& ending, const v1::RescueProposa
     if (each.validator() >= ending.voters.size()) return fail(Reason::MALFORMED, "signatures", "not a validator's");
     const std::string& participant = ending.voters[each.validator()].participant;
     TRY_ASSIGN(const auto key,
-               check_root(proposal.rescue().roots(static_cast<int>(each.validator())), participant, ground));
+               check_root_key(proposal.rescue().roots(static_cast<int>(each.validator())), participant, base));
     const auto signature = Signature::from_bytes(each.signature());
-    if (!signature || !verify_tagged(key, kRescueTag, payload, *signature))
+    if (!signature || !verify_tagged(key, kRecoveryTag, payload, *signature))
       return fail(Reason::BAD_SIGNATURE, "signatures", "not the signature of the root key of " + participant);
     plan.signed_by.push_back(participant);
   }
@@ -172,30 +177,32 @@ Result<void> check_signatures(const EndingEpoch& ending, const v1::RescueProposa
 
 }  // namespace
 
-Result<RescuedEnd> check_rescue(const EndingEpoch& ending, const v1::QuorumCertificate& certificate) {
-  v1::Rescue rescue;
-  if (const Result<void> parsed = parse_strict(certificate.rescue(), rescue, kRescueLimits); !parsed)
+Result<ExpectedLastBlock> verify_recovery_certificate(const EndingEpoch& ending,
+                                                      const v1::QuorumCertificate& certificate) {
+  v1::Rescue recovery_proof;
+  if (const Result<void> parsed = parse_strict(certificate.rescue(), recovery_proof, kRecoveryProofLimits); !parsed)
     return fail(parsed.error().reason, ".rescue." + parsed.error().field, parsed.error().message);
-  TRY_ASSIGN(auto ground, check_ground(ending, rescue, certificate.block()));
+  TRY_ASSIGN(auto expected, check_base_block(ending, recovery_proof, certificate.block()));
   if (certificate.kind() != v1::VOTE_KIND_FINALIZE || certificate.epoch() != ending.epoch.value ||
-      rescue.roots_size() != certificate.validators_size())
+      recovery_proof.roots_size() != certificate.validators_size())
     return fail(Reason::PROOF_INVALID, ".rescue", "not of the epoch's last block, with a root key for each signature");
   std::vector<PublicKey> keys(ending.voters.size());
-  for (int i = 0; i < rescue.roots_size(); ++i) {
+  for (int i = 0; i < recovery_proof.roots_size(); ++i) {
     const std::uint32_t signer = certificate.validators(i);
     if (signer >= ending.voters.size()) return fail(Reason::FIELD_OUT_OF_RANGE, ".validators", "not a validator");
-    TRY_ASSIGN(const auto key, check_root(rescue.roots(i), ending.voters[signer].participant, ground.base));
+    TRY_ASSIGN(const auto key,
+               check_root_key(recovery_proof.roots(i), ending.voters[signer].participant, expected.base));
     keys[signer] = key;
   }
-  TRY(check_quorum(ending.chain_id, certificate, kRescueTag, ending.voters, keys));
-  return ground;
+  TRY(check_quorum(ending.chain_id, certificate, kRecoveryTag, ending.voters, keys));
+  return expected;
 }
 
-std::vector<Validator> rescue_signers(const v1::QuorumCertificate& certificate) {
-  v1::Rescue rescue;
-  KIMBERLITE_ASSERT(rescue.ParseFromString(certificate.rescue()), "a verified recovery parses");
+std::vector<Validator> recovery_signers(const v1::QuorumCertificate& certificate) {
+  v1::Rescue recovery_proof;
+  KIMBERLITE_ASSERT(recovery_proof.ParseFromString(certificate.rescue()), "a verified recovery parses");
   std::vector<Validator> signers;
-  for (const v1::ProvenRootKey& root : rescue.roots()) {
+  for (const v1::ProvenRootKey& root : recovery_proof.roots()) {
     v1::KeyRecord record;
     const auto key = PublicKey::from_bytes(root.public_key());
     KIMBERLITE_ASSERT(key && record.ParseFromString(root.record()), "a verified root key has a record");
@@ -209,30 +216,30 @@ bool is_root_key(const v1::KeyRecord& record, std::string_view participant, Time
          record.from_ms() <= now.value && (record.to_ms() == 0 || now.value < record.to_ms());
 }
 
-std::string testimony_payload(const v1::Testimony& testimony) {
-  v1::Testimony said = testimony;
-  said.clear_signature();
-  return serialize_canonical(said);
+std::string recovery_statement_payload(const v1::Testimony& statement) {
+  v1::Testimony unsigned_statement = statement;
+  unsigned_statement.clear_signature();
+  return serialize_canonical(unsigned_statement);
 }
 
-RecoveryStatement summarize(const v1::Testimony& testimony, std::string participant) {
+RecoveryStatement summarize_statement(const v1::Testimony& statement, std::string participant) {
   return {.participant = std::move(participant),
-          .final_height = Height{testimony.final_height()},
-          .final_time_ms = TimeMs{testimony.final_time_ms()},
-          .made_ms = TimeMs{testimony.made_ms()},
-          .new_key = testimony.new_key(),
-          .drill = testimony.drill()};
+          .final_height = Height{statement.final_height()},
+          .final_time_ms = TimeMs{statement.final_time_ms()},
+          .made_ms = TimeMs{statement.made_ms()},
+          .new_key = statement.new_key(),
+          .drill = statement.drill()};
 }
 
-bool RescuePlan::is_drill() const {
+bool RecoveryPlan::is_drill() const {
   return std::ranges::any_of(statements, &RecoveryStatement::drill);
 }
 
-Result<RescuePlan> check_proposal(const GenesisDocument& genesis, const v1::RescueProposal& proposal) {
+Result<RecoveryPlan> check_recovery_proposal(const GenesisDocument& genesis, const v1::RescueProposal& proposal) {
   const auto& links = proposal.epochs().links();
   TRY_ASSIGN(auto known, walk_epochs(genesis, std::span<const v1::EpochLink* const>(
                                                   links.data(), static_cast<std::size_t>(links.size()))));
-  RescuePlan plan{.epochs = std::move(known)};
+  RecoveryPlan plan{.epochs = std::move(known)};
   const Epoch epoch{plan.epochs.sets.size()};
   const EndingEpoch ending{genesis.chain_id, plan.voters(), epoch, plan.epochs.began_on(genesis.chain_id)};
 
@@ -242,37 +249,37 @@ Result<RescuePlan> check_proposal(const GenesisDocument& genesis, const v1::Resc
   if (!last) return fail(last.error().reason, "blocks", last.error().message);
   plan.last = *std::move(last);
   plan.block = block_digest(leaf);
-  TRY_ASSIGN(const auto ground, check_ground(ending, proposal.rescue(), plan.block.view()));
+  TRY_ASSIGN(const auto expected, check_base_block(ending, proposal.rescue(), plan.block.view()));
   std::vector<Validator> next;
   for (const v1::EpochValidator& each : proposal.validators())
     next.push_back({each.participant(), PublicKey::from_bytes(each.node_key()).value_or(PublicKey{})});
   plan.next = ValidatorSet(std::move(next));
-  if (plan.last.chain_id != genesis.chain_id || plan.last.epoch != epoch || !ground.fits(plan.last) ||
+  if (plan.last.chain_id != genesis.chain_id || plan.last.epoch != epoch || !expected.matches(plan.last) ||
       plan.last.validators != ending.voters.digest() || plan.last.next_validators != plan.next.digest())
     return fail(Reason::PROOF_INVALID, "blocks", "the last block does not end the epoch as the proposal says");
 
-  plan.base = ground.base;
+  plan.base = expected.base;
   TRY(check_recent_hashes(proposal, plan));
-  TRY(check_witnesses(ending, proposal, plan));
-  TRY(check_signatures(ending, proposal, ground.base, plan));
+  TRY(check_recovery_statements(ending, proposal, plan));
+  TRY(check_root_signatures(ending, proposal, expected.base, plan));
   return plan;
 }
 
-v1::QuorumCertificate certificate_of(const v1::RescueProposal& proposal, const RescuePlan& plan) {
+v1::QuorumCertificate recovery_certificate(const v1::RescueProposal& proposal, const RecoveryPlan& plan) {
   v1::QuorumCertificate certificate;
   certificate.set_kind(v1::VOTE_KIND_FINALIZE);
   certificate.set_epoch(plan.last.epoch.value);
   certificate.set_view(plan.last.view.value);
   certificate.set_block(std::string(plan.block.view()));
   certificate.set_height(plan.last.height.value);
-  v1::Rescue rescue = proposal.rescue();
-  rescue.clear_roots();
+  v1::Rescue recovery_proof = proposal.rescue();
+  recovery_proof.clear_roots();
   for (const v1::RootSignature& each : proposal.signatures()) {
     certificate.add_validators(each.validator());
     certificate.add_signatures(each.signature());
-    *rescue.add_roots() = proposal.rescue().roots(static_cast<int>(each.validator()));
+    *recovery_proof.add_roots() = proposal.rescue().roots(static_cast<int>(each.validator()));
   }
-  certificate.set_rescue(serialize_canonical(rescue));
+  certificate.set_rescue(serialize_canonical(recovery_proof));
   return certificate;
 }
 

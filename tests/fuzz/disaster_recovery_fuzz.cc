@@ -6,16 +6,17 @@
 #include "edits.h"
 #include "kimberlite/v1/rescue.pb.h"
 #include "proto/base/assert.h"
+#include "proto/disaster_recovery.h"
 #include "proto/epoch_chain.h"
-#include "proto/rescue.h"
 #include "proto/strict.h"
 #include "sample_proof.h"
-#include "sample_rescue.h"
+#include "sample_recovery.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace kimberlite;
   static const GenesisDocument& genesis = test::sample_network();
-  static const v1::EpochLink link = test::make_rescue_link({.voters = genesis.validators, .next = genesis.validators});
+  static const v1::EpochLink link =
+      test::make_recovery_link({.voters = genesis.validators, .next = genesis.validators});
   static const std::string proposal_bytes = [] {
     v1::RescueProposal proposal;
     proposal.add_blocks()->set_record_leaf(link.record_leaf());
@@ -28,7 +29,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   for (const std::string& candidate : {fuzz::edited(proposal_bytes, data, size), fuzz::text_of(data, size)}) {
     v1::RescueProposal proposal;
     if (!parse_strict(candidate, proposal)) continue;
-    const auto plan = check_proposal(genesis, proposal);
+    const auto plan = check_recovery_proposal(genesis, proposal);
     KIMBERLITE_ASSERT(!plan && !plan.error().message.empty(), "a proposal without statements is rejected");
   }
 
@@ -39,7 +40,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   };
   static const std::string chain = chain_of(link);
   static const std::string made_by_nodes = chain_of(
-      test::make_rescue_link({.voters = genesis.validators, .next = genesis.validators, .made_by_nodes = true}));
+      test::make_recovery_link({.voters = genesis.validators, .next = genesis.validators, .made_by_nodes = true}));
   for (const std::string& sound : {chain, made_by_nodes}) {
     const auto known = walk_epochs(genesis, fuzz::edited(sound, data, size));
     KIMBERLITE_ASSERT(!known || known->sets.size() == 1 || known->sets.back().digest() == genesis.validators.digest(),

@@ -14,18 +14,19 @@
 
 namespace kimberlite::test {
 
-struct SampleRescue {
+struct SampleRecovery {
   ValidatorSet voters;
   ValidatorSet next;
   Epoch epoch{1};
-  std::string ground;    ///< record of the last block's parent; empty: a block that the epoch's validators certified
-  bool made_by_nodes{};  ///< the validators certified the last block itself, rather than its parent
+  std::string base_record;  ///< record of the last block's parent; empty: a block that the epoch's validators certified
+  bool made_by_nodes{};     ///< the validators certified the last block itself, rather than its parent
   std::vector<std::uint32_t> signers = {0, 1, 3};
   /// applied before the proof is put into the certificate
   std::function<void(v1::Rescue&)> alter = [](v1::Rescue&) {};
-  std::function<void(BlockHeader&)> last = [](BlockHeader&) {};  ///< applied before the root keys sign the block
+  std::function<void(BlockHeader&)> alter_last_block = [](BlockHeader&) {
+  };  ///< applied before the root keys sign the block
 };
 
-v1::EpochLink make_rescue_link(const SampleRescue& sample);
+v1::EpochLink make_recovery_link(const SampleRecovery& sample);
 
 }  // namespace kimberlite::test

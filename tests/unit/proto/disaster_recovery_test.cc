@@ -1,5 +1,5 @@
 // Tests epoch links that a disaster recovery produced: a valid link is accepted, and each defect gets the right error.
-#include "proto/rescue.h"
+#include "proto/disaster_recovery.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -11,7 +11,7 @@
 #include "proto/epoch_chain.h"
 #include "proto/strict.h"
 #include "sample_proof.h"
-#include "sample_rescue.h"
+#include "sample_recovery.h"
 #include "samples.h"
 #include "tests/world/must.h"
 
@@ -34,49 +34,49 @@ Result<EpochSets> walk_links(const std::vector<v1::EpochLink>& links) {
   return walk_epochs(test::sample_network(), serialize_canonical(chain));
 }
 
-const test::SampleRescue kSoundRescue{.voters = nodes_with(0), .next = nodes_with(2)};
+const test::SampleRecovery kValidRecovery{.voters = nodes_with(0), .next = nodes_with(2)};
 
 TEST(DisasterRecovery, RootKeysOfAQuorumLeadToTheNextSet) {
-  const auto known = test::must(walk_links({test::make_rescue_link(kSoundRescue)}));
+  const auto known = test::must(walk_links({test::make_recovery_link(kValidRecovery)}));
   EXPECT_EQ(known->sets.back().digest(), nodes_with(2).digest());
 }
 
 // If an epoch never certified a block, its last block builds directly on the last block of the previous epoch.
 TEST(DisasterRecovery, SecondRecoveryCanFollowImmediately) {
-  const v1::EpochLink first = test::make_rescue_link(kSoundRescue);
-  test::SampleRescue second{
-      .voters = nodes_with(2), .next = nodes_with(3), .epoch = Epoch{2}, .ground = first.record_leaf()};
-  EXPECT_EQ(test::must(walk_links({first, test::make_rescue_link(second)}))->sets.size(), 3U);
-  second.ground.clear();  // use a base block that is signed with the previous epoch's keys
-  EXPECT_FALSE(walk_links({first, test::make_rescue_link(second)}));
+  const v1::EpochLink first = test::make_recovery_link(kValidRecovery);
+  test::SampleRecovery second{
+      .voters = nodes_with(2), .next = nodes_with(3), .epoch = Epoch{2}, .base_record = first.record_leaf()};
+  EXPECT_EQ(test::must(walk_links({first, test::make_recovery_link(second)}))->sets.size(), 3U);
+  second.base_record.clear();  // use a base block that is signed with the previous epoch's keys
+  EXPECT_FALSE(walk_links({first, test::make_recovery_link(second)}));
 }
 
 // The validators were lost after they certified the block and before they finalized it.
 TEST(DisasterRecovery, RootKeysFinalizeABlockThatValidatorsCertified) {
-  test::SampleRescue sample = kSoundRescue;
+  test::SampleRecovery sample = kValidRecovery;
   sample.made_by_nodes = true;
-  const v1::EpochLink first = test::make_rescue_link(sample);
+  const v1::EpochLink first = test::make_recovery_link(sample);
   EXPECT_EQ(test::must(walk_links({first}))->sets.back().digest(), nodes_with(2).digest());
-  const v1::EpochLink second = test::make_rescue_link({.voters = nodes_with(2),
-                                                       .next = nodes_with(3),
-                                                       .epoch = Epoch{2},
-                                                       .ground = first.record_leaf(),
-                                                       .made_by_nodes = true});
+  const v1::EpochLink second = test::make_recovery_link({.voters = nodes_with(2),
+                                                         .next = nodes_with(3),
+                                                         .epoch = Epoch{2},
+                                                         .base_record = first.record_leaf(),
+                                                         .made_by_nodes = true});
   EXPECT_EQ(test::error_of(walk_links({first, second})).field,
             "epochs[1].finalization.rescue.certificate.signatures[2]")
       << "two nodes have other keys in epoch 2: these votes are not theirs";
 }
 
-struct SpoiledRescue {
+struct InvalidRecovery {
   std::string name;
-  test::SampleRescue sample;
+  test::SampleRecovery sample;
   Reason reason;
   std::string field;  ///< the expected path, relative to the finalization
 };
 
-std::vector<SpoiledRescue> spoiled_rescues() {
+std::vector<InvalidRecovery> invalid_recoveries() {
   const auto with = [](auto alter) {
-    test::SampleRescue sample = kSoundRescue;
+    test::SampleRecovery sample = kValidRecovery;
     alter(sample);
     return sample;
   };
@@ -86,13 +86,13 @@ std::vector<SpoiledRescue> spoiled_rescues() {
   return {
       {"two of four", with([](auto& s) { s.signers = {0, 1}; }), Reason::NOT_ENOUGH_SIGNATURES, ""},
       {"one twice", with([](auto& s) { s.signers = {0, 1, 1}; }), Reason::FIELD_OUT_OF_RANGE, ".validators"},
-      {"on another block", with([](auto& s) { s.last = [](BlockHeader& h) { h.parent = sha256("x"); }; }),
+      {"on another block", with([](auto& s) { s.alter_last_block = [](BlockHeader& h) { h.parent = sha256("x"); }; }),
        Reason::PROOF_INVALID, ".rescue"},
-      {"not said to be one", with([](auto& s) { s.last = [](BlockHeader& h) { h.rescue = false; }; }),
+      {"not said to be one", with([](auto& s) { s.alter_last_block = [](BlockHeader& h) { h.is_recovery = false; }; }),
        Reason::PROOF_INVALID, ".rescue"},
       {"said to be one, and made by the nodes", with([](auto& s) {
          s.made_by_nodes = true;
-         s.last = [](BlockHeader& h) { h.rescue = true; };
+         s.alter_last_block = [](BlockHeader& h) { h.is_recovery = true; };
        }),
        Reason::PROOF_INVALID, ".rescue"},
       {"made by the nodes, and given up by them", with([](auto& s) {
@@ -102,7 +102,7 @@ std::vector<SpoiledRescue> spoiled_rescues() {
        Reason::PROOF_INVALID, ".rescue.certificate"},
       {"made by the nodes on another block", with([](auto& s) {
          s.made_by_nodes = true;
-         s.last = [](BlockHeader& h) { h.parent = sha256("x"); };
+         s.alter_last_block = [](BlockHeader& h) { h.parent = sha256("x"); };
        }),
        Reason::PROOF_INVALID, ".rescue"},
       {"another's root key", altered([](auto& r) { r.mutable_roots(0)->Swap(r.mutable_roots(1)); }),
@@ -125,8 +125,8 @@ std::vector<SpoiledRescue> spoiled_rescues() {
 }
 
 TEST(DisasterRecovery, ReportsEachDefect) {
-  for (const SpoiledRescue& each : spoiled_rescues()) {
-    const Error error = test::error_of(walk_links({test::make_rescue_link(each.sample)}));
+  for (const InvalidRecovery& each : invalid_recoveries()) {
+    const Error error = test::error_of(walk_links({test::make_recovery_link(each.sample)}));
     EXPECT_EQ(error.reason, each.reason) << each.name << ": " << error.to_string();
     EXPECT_EQ(error.field, "epochs[0].finalization" + each.field) << each.name << ": " << error.to_string();
   }
@@ -147,7 +147,7 @@ TEST(DisasterRecovery, RootKeyMustBeCurrentlyValid) {
 }
 
 TEST(DisasterRecovery, RecoveryBlockRequiresRootKeyProof) {
-  v1::EpochLink link = test::make_rescue_link(kSoundRescue);
+  v1::EpochLink link = test::make_recovery_link(kValidRecovery);
   link.mutable_finalization()->clear_rescue();
   EXPECT_THAT(test::error_of(walk_links({link})).field, StartsWith("epochs[0].finalization.rescue"));
 }

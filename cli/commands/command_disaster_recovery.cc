@@ -18,7 +18,7 @@
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/rescue.pb.h"
 #include "proto/base/printable.h"
-#include "proto/rescue.h"
+#include "proto/disaster_recovery.h"
 #include "proto/strict.h"
 #include "proto/vote_payload.h"
 
@@ -30,7 +30,7 @@ namespace {
 /// events.
 constexpr std::size_t kProposalBytesMax = 64UL * 1024 * 1024;
 
-struct RescueOptions {
+struct RecoveryArguments {
   std::string file;
   std::string party;       ///< the signing participant; empty to only show the proposal
   std::string superseded;  ///< fingerprint of a proposal signed earlier from this home folder
@@ -42,13 +42,13 @@ struct RescueOptions {
 Result<v1::RescueProposal> read_proposal(const std::string& file) {
   TRY_ASSIGN(const auto bytes, read_file(file, kProposalBytesMax));
   v1::RescueProposal proposal;
-  if (const auto parsed = parse_strict(bytes, proposal, kRescueFileLimits); !parsed)
+  if (const auto parsed = parse_strict(bytes, proposal, kRecoveryFileLimits); !parsed)
     return fail(Reason::BAD_REQUEST, file, "this is not a recovery proposal: " + parsed.error().message);
   return proposal;
 }
 
 /// Adds the signature of the participant's root key to the proposal's file. A dry run stops after opening the key.
-Result<void> sign_proposal(const Context& context, const RescueOptions& options, const RescuePlan& plan,
+Result<void> sign_proposal(const Context& context, const RecoveryArguments& options, const RecoveryPlan& plan,
                            v1::RescueProposal& proposal) {
   const std::string& party = options.party;
   const auto& voters = plan.voters().all();
@@ -73,12 +73,12 @@ Result<void> sign_proposal(const Context& context, const RescueOptions& options,
   if (earlier != signatures.end()) signatures.erase(earlier);
   v1::RootSignature& signature = *signatures.Add();
   signature.set_validator(index);
-  signature.set_signature(std::string(root.key->sign_tagged(kRescueTag, payload).view()));
+  signature.set_signature(std::string(root.key->sign_tagged(kRecoveryTag, payload).view()));
   std::ranges::sort(signatures, {}, &v1::RootSignature::validator);
   return replace_file(options.file, serialize_canonical(proposal));
 }
 
-std::string closing_line(const RescueOptions& options, const RescuePlan& plan) {
+std::string closing_line(const RecoveryArguments& options, const RecoveryPlan& plan) {
   const std::string file = printable(options.file);
   if (options.party.empty())
     return "Next: `kimberlite network rescue " + file +
@@ -87,12 +87,12 @@ std::string closing_line(const RescueOptions& options, const RescuePlan& plan) {
   return "signed for " + options.party + ". Next: send " + file + " back to the operator who proposed it.";
 }
 
-ExitCode rescue(const Context& context, const RescueOptions& options) {
+ExitCode review_and_sign_recovery(const Context& context, const RecoveryArguments& options) {
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
   auto proposal = read_proposal(options.file);
   if (!proposal) return context.report(proposal.error(), ExitCode::kUsage);
-  auto plan = check_proposal(*genesis, *proposal);
+  auto plan = check_recovery_proposal(*genesis, *proposal);
   if (!plan) return context.report(plan.error());
   if (!context.options.json) print_proposal(context.out, *proposal, *plan);
   context.out.flush();
@@ -105,7 +105,7 @@ ExitCode rescue(const Context& context, const RescueOptions& options) {
       return context.report(first.error());
     if (const auto done = sign_proposal(context, options, *plan, *proposal); !done)
       return context.report(done.error(), ExitCode::kUsage);
-    plan = check_proposal(*genesis, *proposal);
+    plan = check_recovery_proposal(*genesis, *proposal);
     if (!plan) return context.report(plan.error());
   }
   if (context.options.json)
@@ -117,10 +117,10 @@ ExitCode rescue(const Context& context, const RescueOptions& options) {
 
 }  // namespace
 
-void add_rescue_command(CLI::App& app, Context& context) {
+void add_disaster_recovery_command(CLI::App& app, Context& context) {
   auto* command = app.get_subcommand("network")->add_subcommand(
       "rescue", "Check and sign a proposal to recover a network that has permanently lost its quorum");
-  const auto options = std::make_shared<RescueOptions>();
+  const auto options = std::make_shared<RecoveryArguments>();
   command->add_option("FILE", options->file, "the proposal, as `kimberlited rescue propose` writes it")->required();
   auto* party = command->add_option("--as", options->party, "participant whose root key, in the home, signs it")
                     ->type_name("CODE");
@@ -143,8 +143,9 @@ void add_rescue_command(CLI::App& app, Context& context) {
   command->footer(
       "The proposal is also checked against the proofs, checkpoints and mirrors in the home. It is refused if it would "
       "discard an entry that one of them shows. A home signs only one proposal for each epoch.");
-  command->callback(
-      [&context, options] { context.action = [&context, options] { return rescue(context, *options); }; });
+  command->callback([&context, options] {
+    context.action = [&context, options] { return review_and_sign_recovery(context, *options); };
+  });
 }
 
 }  // namespace kimberlite::cli

@@ -15,6 +15,6 @@ namespace kimberlite {
 
 /// Adds the recovery subcommands to `app`. `configuration` receives the path of the configuration file. Parsing stores
 /// the selected command in `chosen` for the caller to run. The commands report on standard output.
-void add_rescue_commands(CLI::App& app, std::string& configuration, std::function<Result<void>()>& chosen);
+void add_recovery_commands(CLI::App& app, std::string& configuration, std::function<Result<void>()>& chosen);
 
 }  // namespace kimberlite
