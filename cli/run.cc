@@ -61,7 +61,7 @@ void add_all_commands(CLI::App& app, Context& context) {
   add_event_commands(app, context);
   add_import_command(app, context);
   add_query_commands(app, context);
-  add_roll_command(app, context);
+  add_membership_command(app, context);
   add_node_key_command(app, context);
   add_due_command(app, context);
   add_table_commands(app, context);

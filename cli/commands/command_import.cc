@@ -267,7 +267,7 @@ registers::ReadingOptions reading_options(const Context& context, const ImportAr
                                     .party = arguments.options.default_actor};
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return options;
-  options.roll = roll_of(*genesis);
+  options.participants = participant_names(*genesis);
   // If the home folder has keys of only one party, that party is the default signer.
   const auto parties = Wallet(keys_folder(context)).parties();
   if (options.party.empty() && parties.size() == 1) options.party = parties.front();

@@ -27,7 +27,7 @@ void add_node_key_command(CLI::App& app, Context& context);
 /// Adds `show`, `list` and `tx`.
 void add_query_commands(CLI::App& app, Context& context);
 /// Adds `roll show`. Call it after add_event_commands, which creates the `roll` group.
-void add_roll_command(CLI::App& app, Context& context);
+void add_membership_command(CLI::App& app, Context& context);
 /// Adds `due`.
 void add_due_command(CLI::App& app, Context& context);
 /// Adds the table queries: `today`, `trace`, `search`, `history`, `trade`, `summary`, `odd` and `ask`.

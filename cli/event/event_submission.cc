@@ -155,7 +155,7 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
     TRY_ASSIGN(const auto certificate, completion_.certificate(party, event.receipt_acknowledge().number()));
     holder = certificate.importer_trader();
   }
-  if (const std::string notice = state_countries(roll_of(genesis_), event); !notice.empty())
+  if (const std::string notice = state_countries(participant_names(genesis_), event); !notice.empty())
     context_.err << notice << '\n';
   const auto signer = choice_.choose(party, event, event_name(event) == "node.ready" ? key_file_ : holder);
   if (!signer) return std::unexpected(whose_key(party, signer.error()));

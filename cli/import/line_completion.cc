@@ -9,10 +9,10 @@
 
 namespace kimberlite::cli {
 
-Roll roll_of(const GenesisDocument& genesis) {
-  Roll roll;
-  for (const auto& participant : genesis.genesis->participants()) roll.emplace(participant.code(), participant.name());
-  return roll;
+ParticipantNames participant_names(const GenesisDocument& genesis) {
+  ParticipantNames names;
+  for (const auto& participant : genesis.genesis->participants()) names.emplace(participant.code(), participant.name());
+  return names;
 }
 
 void complete_lines(ImportFile& file, const GenesisDocument& genesis, const std::string& default_actor) {

@@ -10,7 +10,7 @@
 namespace kimberlite::cli {
 
 /// Returns the names of the genesis document's participants, by code.
-Roll roll_of(const GenesisDocument& genesis);
+ParticipantNames participant_names(const GenesisDocument& genesis);
 
 /// Sets the actor of each exporter's event that has none to the owner of the certificate number's prefix. Does nothing
 /// if `default_actor` is set.

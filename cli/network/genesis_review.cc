@@ -10,7 +10,7 @@
 #include "cli/network/network_template.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/roll/balance.h"
+#include "node/ledger/membership/balance.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"

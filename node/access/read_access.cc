@@ -5,7 +5,7 @@
 #include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
-#include "node/ledger/roll/signing_key.h"
+#include "node/ledger/membership/signing_key.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 

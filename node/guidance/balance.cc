@@ -2,8 +2,8 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
+#include "node/ledger/membership/balance.h"
 #include "node/ledger/parameters/parameters.h"
-#include "node/ledger/roll/balance.h"
 #include "node/ledger/transaction.h"
 #include "proto/rules_features.h"
 

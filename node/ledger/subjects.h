@@ -15,7 +15,7 @@
 #define KIMBERLITE_SUBJECTS(SUBJECT) \
   SUBJECT(kClock)                    \
   SUBJECT(kRulesNumber)              \
-  SUBJECT(kRoll)                     \
+  SUBJECT(kMembership)               \
   SUBJECT(kMotions)                  \
   SUBJECT(kMeasures)                 \
   SUBJECT(kChair)                    \

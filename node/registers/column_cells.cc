@@ -29,9 +29,9 @@ std::string_view cell_of(const Row& row, std::size_t column) {
   return column < row.cells.size() ? text_of_cell(trimmed(row.cells[column])) : std::string_view();
 }
 
-bool is_country(std::string_view text, const Roll& roll) {
-  const auto country = country_of(text, roll);
-  return country && (roll.contains(country->code) || is_known_country(country->code));
+bool is_country(std::string_view text, const ParticipantNames& participants) {
+  const auto country = country_of(text, participants);
+  return country && (participants.contains(country->code) || is_known_country(country->code));
 }
 
 /// Returns "BW" for "BW-TRADER-01", or an empty string if the text is not a trader or office code.
@@ -46,7 +46,7 @@ bool reads_amount(std::string_view text, AmountUnit unit) {
   return typed_amount(text, {'.'}, unit) || typed_amount(text, {','}, unit);
 }
 
-bool reads(const FieldDescriptor& field, const std::string& text, const Roll& roll) {
+bool reads(const FieldDescriptor& field, const std::string& text, const ParticipantNames& participants) {
   switch (shape_of(field)) {
     case Shape::kHundredths:
       return reads_amount(text, unit_of(field));
@@ -56,7 +56,7 @@ bool reads(const FieldDescriptor& field, const std::string& text, const Roll& ro
       break;
   }
   if (field.message_type() != nullptr)
-    return reads(*field.message_type()->field(0), text.substr(0, text.find(':')), roll);
+    return reads(*field.message_type()->field(0), text.substr(0, text.find(':')), participants);
   const v1::FieldOption& option = field_option(field);
   switch (field.cpp_type()) {
     case FieldDescriptor::CPPTYPE_UINT32: {
@@ -70,7 +70,7 @@ bool reads(const FieldDescriptor& field, const std::string& text, const Roll& ro
   }
   if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER) return !number_in_cell(text).empty();
   if (option.form() == v1::FieldOption::HS_CODE) return plain_code(option, text).starts_with(kChapter);
-  return option.form() != v1::FieldOption::CODE || is_country(text, roll);
+  return option.form() != v1::FieldOption::CODE || is_country(text, participants);
 }
 
 /// Returns true if the field's values can be recognized by their format: enum names, certificate numbers and HS codes.
@@ -83,8 +83,8 @@ bool has_own_form(const FieldDescriptor& field) {
 
 }  // namespace
 
-ColumnCells::ColumnCells(const std::vector<Row>& rows, std::size_t column, const Roll& roll)
-    : rows_(rows), column_(column), roll_(roll) {
+ColumnCells::ColumnCells(const std::vector<Row>& rows, std::size_t column, const ParticipantNames& participants)
+    : rows_(rows), column_(column), participants_(participants) {
   for (const Row& row : rows) {
     if (sample_.size() >= kSampleMax) break;
     const std::string_view cell = cell_of(row, column);
@@ -95,7 +95,7 @@ ColumnCells::ColumnCells(const std::vector<Row>& rows, std::size_t column, const
 
 std::size_t ColumnCells::readable(const FieldDescriptor& field) const {
   return static_cast<std::size_t>(
-      std::ranges::count_if(sample_, [&](const std::string& cell) { return reads(field, cell, roll_); }));
+      std::ranges::count_if(sample_, [&](const std::string& cell) { return reads(field, cell, participants_); }));
 }
 
 bool ColumnCells::may_be(const FieldDescriptor& field) const {

@@ -15,7 +15,7 @@ namespace kimberlite::registers {
 class ColumnCells {
  public:
   /// `column` counts from 0. REQUIRES: `rows` and `participants` outlive this object.
-  ColumnCells(const std::vector<Row>& rows, std::size_t column, const Roll& roll);
+  ColumnCells(const std::vector<Row>& rows, std::size_t column, const ParticipantNames& participants);
 
   /// Returns the first cell that is not empty, or an empty string.
   [[nodiscard]] const std::string& example() const { return example_; }
@@ -38,7 +38,7 @@ class ColumnCells {
 
   const std::vector<Row>& rows_;
   std::size_t column_;
-  const Roll& roll_;
+  const ParticipantNames& participants_;
   std::vector<std::string> sample_;
   std::string example_;
 };

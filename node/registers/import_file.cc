@@ -93,14 +93,14 @@ std::string_view not_ndjson(std::string_view text) {
   return "no line is a JSON object; for CSV the name ends in .csv, or give --format csv";
 }
 
-void read_events(ImportFile& file, const Roll& roll, bool of_sheet) {
+void read_events(ImportFile& file, const ParticipantNames& participants, bool of_sheet) {
   for (ImportLine& line : file.lines) read_around(line);
   const Notations notations = notations_of(file.lines);
   TypedFields typed;
   for (ImportLine& line : file.lines) {
     read_event(line, notations, of_sheet, typed);
     if (!line.event) continue;
-    if (std::string notice = state_countries(roll, *line.event); !notice.empty())
+    if (std::string notice = state_countries(participants, *line.event); !notice.empty())
       file.notices.insert(std::move(notice));
   }
 }
@@ -114,10 +114,11 @@ Question which_sheet(const Table& table) {
 Result<void> read_register(ImportFile& file, Table table, const ReadingOptions& options) {
   const std::vector<std::string> labels = column_labels(table.names);
   TRY_ASSIGN(auto known, options.known ? options.known(labels) : RegisterMap());
-  TRY_ASSIGN(
-      auto proposal,
-      propose(table.names, table.rows,
-              {.event = options.event, .known = std::move(known), .roll = options.roll, .party = options.party}));
+  TRY_ASSIGN(auto proposal, propose(table.names, table.rows,
+                                    {.event = options.event,
+                                     .known = std::move(known),
+                                     .participants = options.participants,
+                                     .party = options.party}));
   RegisterReading& reading = file.register_read.emplace();
   reading.map = std::move(proposal.map);
   reading.questions = std::move(proposal.questions);
@@ -127,7 +128,7 @@ Result<void> read_register(ImportFile& file, Table table, const ReadingOptions& 
     const auto row = std::ranges::find_if(table.rows, [&](const Row& one) { return !cell_text(one, column).empty(); });
     reading.examples.push_back(row == table.rows.end() ? "" : cell_text(*row, column));
   }
-  RegisterRows rows = read_register_rows(std::move(table), reading.map, options.roll);
+  RegisterRows rows = read_register_rows(std::move(table), reading.map, options.participants);
   reading.questions.insert(reading.questions.end(), std::make_move_iterator(rows.questions.begin()),
                            std::make_move_iterator(rows.questions.end()));
   reading.left_out = std::move(rows.left_out);
@@ -153,7 +154,7 @@ Result<void> read_sheet(ImportFile& file, std::string_view bytes, const ReadingO
   TRY_ASSIGN(auto sheet, read_event_sheet(*std::move(table)));
   file.lines = std::move(sheet.lines);
   file.unread = std::move(sheet.unread);
-  read_events(file, options.roll, true);
+  read_events(file, options.participants, true);
   return {};
 }
 
@@ -184,7 +185,7 @@ Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& opt
     file.lines = read_ndjson(text);
     if (!file.lines.empty() && !has_object_line(text))
       return fail(Reason::BAD_REQUEST, "file", std::string(not_ndjson(text)));
-    read_events(file, options.roll, false);
+    read_events(file, options.participants, false);
   }
   const bool waits = file.register_read && file.register_read->must_be_answered();
   if (file.lines.empty() && !waits) return fail(Reason::BAD_REQUEST, "file", "there is no event in it");

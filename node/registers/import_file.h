@@ -32,10 +32,10 @@ using KnownColumns = std::function<Result<RegisterMap>(const std::vector<std::st
 
 struct ReadingOptions {
   ImportFormat format = ImportFormat::kSheet;
-  TableSource source;  ///< its file name and encoding also apply to NDJSON
-  std::string event;   ///< the event that each register row becomes; empty: inferred from the columns
-  std::string party;   ///< code of the participant whose office keeps the register; empty if unknown
-  Roll roll;           ///< empty if unknown
+  TableSource source;             ///< its file name and encoding also apply to NDJSON
+  std::string event;              ///< the event that each register row becomes; empty: inferred from the columns
+  std::string party;              ///< code of the participant whose office keeps the register; empty if unknown
+  ParticipantNames participants;  ///< empty if unknown
   KnownColumns known;
 };
 

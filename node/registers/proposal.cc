@@ -76,7 +76,7 @@ class Proposer {
     const std::vector<std::string> labels = column_labels(names);
     for (std::size_t at = 0; at < names.size(); ++at)
       columns_.push_back({labels[at], meaning_of_heading(names[at]), column_key(names[at]),
-                          ColumnCells(rows, at, hints.roll), "", false});
+                          ColumnCells(rows, at, hints.participants), "", false});
   }
 
   Proposal run() {
@@ -307,8 +307,8 @@ bool are_others(const std::vector<Row>& rows, const RegisterMap& map, const std:
   }());
   if (number == labels.end()) return false;
   const std::string example =
-      ColumnCells(rows, static_cast<std::size_t>(number - labels.begin()), hints.roll).certificate();
-  const auto exporter = country_of(example.substr(0, 2), hints.roll);
+      ColumnCells(rows, static_cast<std::size_t>(number - labels.begin()), hints.participants).certificate();
+  const auto exporter = country_of(example.substr(0, 2), hints.participants);
   return exporter && exporter->code != hints.party;
 }
 

@@ -16,9 +16,9 @@ namespace kimberlite::registers {
 
 /// Optional context for mapping a register's columns.
 struct Hints {
-  std::string event;  ///< the event that each row becomes; empty: inferred from the columns
-  RegisterMap known;  ///< the user's earlier answers, possibly for other registers; may be empty
-  Roll roll;          ///< empty if unknown
+  std::string event;              ///< the event that each row becomes; empty: inferred from the columns
+  RegisterMap known;              ///< the user's earlier answers, possibly for other registers; may be empty
+  ParticipantNames participants;  ///< empty if unknown
   /// The participant whose office keeps the register, or empty if unknown. Certificates of other participants are read
   /// as arrivals.
   std::string party;

@@ -53,10 +53,10 @@ void add_to_totals(const v1::Event& event, Totals& totals) {
 
 class RegisterReader {
  public:
-  RegisterReader(Table& table, const RegisterMap& map, const Roll& roll)
+  RegisterReader(Table& table, const RegisterMap& map, const ParticipantNames& participants)
       : table_(table),
         map_(map),
-        roll_(roll),
+        participants_(participants),
         event_(*event_kind_named(map.event)),
         columns_(table, map, event_, result_.questions),
         sums_(columns_.with_sums(), columns_.notations(), map.totals) {}
@@ -199,7 +199,7 @@ class RegisterReader {
     }
     line.event = std::make_shared<v1::Event>(with_complete_goods(*event));
     typed_.keep_names(line);
-    if (std::string notice = state_countries(roll_, *line.event); !notice.empty())
+    if (std::string notice = state_countries(participants_, *line.event); !notice.empty())
       result_.notices.insert(std::move(notice));
   }
 
@@ -212,7 +212,8 @@ class RegisterReader {
       return Error{Reason::MALFORMED_NUMBER, column.key, number_fault(cell)};
     const bool is_country = option.form() == v1::FieldOption::CODE;
     const bool is_trader = option.form() == v1::FieldOption::HOLDER;
-    if (is_country ? country_of(cell, roll_).has_value() : !is_trader || is_holder_code(plain_code(option, cell)))
+    if (is_country ? country_of(cell, participants_).has_value()
+                   : !is_trader || is_holder_code(plain_code(option, cell)))
       return std::nullopt;
     if (unknown_.size() < kUnknownCodesMax && unknown_.insert(cell).second) {
       result_.questions.push_back({"values",
@@ -231,7 +232,7 @@ class RegisterReader {
 
   Table& table_;
   const RegisterMap& map_;
-  const Roll& roll_;
+  const ParticipantNames& participants_;
   const EventKind& event_;
   RegisterRows result_;
   RegisterColumns columns_;
@@ -243,8 +244,8 @@ class RegisterReader {
 
 }  // namespace
 
-RegisterRows read_register_rows(Table table, const RegisterMap& map, const Roll& roll) {
-  return RegisterReader(table, map, roll).run();
+RegisterRows read_register_rows(Table table, const RegisterMap& map, const ParticipantNames& participants) {
+  return RegisterReader(table, map, participants).run();
 }
 
 }  // namespace kimberlite::registers

@@ -44,6 +44,6 @@ struct RegisterRows {
 
 /// Converts the rows to events. Consecutive rows with the same number, and rows without a number below them, form one
 /// event. An error in any of these rows fails the whole event. REQUIRES: `map.event` is a known event.
-RegisterRows read_register_rows(Table table, const RegisterMap& map, const Roll& roll);
+RegisterRows read_register_rows(Table table, const RegisterMap& map, const ParticipantNames& participants);
 
 }  // namespace kimberlite::registers

@@ -34,23 +34,24 @@ const Countries& known_countries() {
 }
 
 /// Returns the code of the country that the text names, without mapping member states, or "" if it is unknown.
-std::string named_code(std::string_view text, const Roll& roll) {
+std::string named_code(std::string_view text, const ParticipantNames& participants) {
   const std::string key = name_key(text);
   if (key.empty()) return "";
   if (const auto known = known_countries().codes.find(key); known != known_countries().codes.end())
     return known->second == kUnion ? std::string(kCommunity) : known->second;
   if (std::string code = capitals(key); is_participant_code(code)) return code;
-  const auto called = std::ranges::find_if(roll, [&](const auto& entry) { return name_key(entry.second) == key; });
-  return called == roll.end() ? "" : called->first;
+  const auto called =
+      std::ranges::find_if(participants, [&](const auto& entry) { return name_key(entry.second) == key; });
+  return called == participants.end() ? "" : called->first;
 }
 
 }  // namespace
 
-std::optional<Country> country_of(std::string_view text, const Roll& roll) {
-  const std::string code = named_code(text, roll);
+std::optional<Country> country_of(std::string_view text, const ParticipantNames& participants) {
+  const std::string code = named_code(text, participants);
   if (code.empty()) return std::nullopt;
-  const std::string_view europe = roll.contains(std::string(kUnion)) ? kUnion : kCommunity;
-  if (roll.contains(code) || !roll.contains(std::string(europe))) return Country{code, ""};
+  const std::string_view europe = participants.contains(std::string(kUnion)) ? kUnion : kCommunity;
+  if (participants.contains(code) || !participants.contains(std::string(europe))) return Country{code, ""};
   if (code == kUnion || code == kCommunity) return Country{std::string(europe), ""};
   return known_countries().member_states.contains(code) ? Country{std::string(europe), code} : Country{code, ""};
 }
@@ -59,11 +60,11 @@ bool is_known_country(std::string_view code) {
   return known_countries().names.contains(std::string(code));
 }
 
-std::string signature_notice(const Country& country, const Roll& roll) {
+std::string signature_notice(const Country& country, const ParticipantNames& participants) {
   const auto& names = known_countries().names;
   const auto state = names.find(country.signs_for);
-  const auto participant = roll.find(country.code);
-  if (state == names.end() || participant == roll.end()) return "";
+  const auto participant = participants.find(country.code);
+  if (state == names.end() || participant == participants.end()) return "";
   return country.signs_for + ": the " + participant->second + " signs for " + state->second;
 }
 

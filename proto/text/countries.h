@@ -10,7 +10,7 @@
 namespace kimberlite {
 
 /// The names of the participants by code: "BW" -> "Botswana".
-using Roll = std::map<std::string, std::string>;
+using ParticipantNames = std::map<std::string, std::string>;
 
 struct Country {
   std::string code;       ///< such as "IN"; for a member state, the code of the European Community
@@ -21,13 +21,13 @@ struct Country {
 /// Resolves an ISO 3166-1 code (IN, IND or 356), a participant's name, or a name from countries.json, ignoring case.
 /// Returns nullopt if the text is unknown. If `participants` is empty, member states are not mapped to the European
 /// Community.
-std::optional<Country> country_of(std::string_view text, const Roll& roll);
+std::optional<Country> country_of(std::string_view text, const ParticipantNames& participants);
 
 /// Returns true if countries.json lists this code.
 bool is_known_country(std::string_view code);
 
 /// Returns a note such as "BE: the European Community signs for Belgium", or "" if the country signs for itself.
-std::string signature_notice(const Country& country, const Roll& roll);
+std::string signature_notice(const Country& country, const ParticipantNames& participants);
 
 /// The content of countries.json, embedded by the build.
 extern const std::string_view kCountriesFile;

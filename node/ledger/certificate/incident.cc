@@ -25,7 +25,7 @@ namespace {
 constexpr std::ptrdiff_t kReportsEachMax = 4;
 
 Result<void> check_incident(const Context& context, const v1::IncidentReport& event) {
-  if (!on_roll(context, context.signer.party()))
+  if (!is_member(context, context.signer.party()))
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({context.signer.party(), " is not on the roll at this time"}));
   if (!is_root_key(context.signer) && !is_importing_body(context.signer))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",
@@ -59,7 +59,7 @@ Result<void> close_reports(const Context& context, const v1::IncidentClose& even
   bool all_closed = true;
   for (v1::IncidentEntry& report : *record.mutable_reports()) {
     const std::string exporter = claimed_exporter(context, record, report);
-    const bool exporter_spoke = answered(record, exporter, report.at_ms()) || !on_roll(context, exporter);
+    const bool exporter_spoke = answered(record, exporter, report.at_ms()) || !is_member(context, exporter);
     if (report.closed_ms() == 0 && answered(record, report.reporter(), report.at_ms()) && exporter_spoke)
       report.set_closed_ms(context.now.value);
     all_closed = all_closed && report.closed_ms() != 0;

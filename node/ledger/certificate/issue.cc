@@ -24,7 +24,7 @@ namespace {
 
 Result<void> check_exporter(const Context& context, const v1::CertificateIssue& event) {
   const std::string& exporter = context.signer.party();
-  if (!on_roll(context, exporter))
+  if (!is_member(context, exporter))
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({exporter, " is not on the roll at this time"}));
   TRY(require_exporting_body(context.signer));
   TRY(require_own_body(context.signer, event.body()));
@@ -48,7 +48,7 @@ Result<void> check_importer(const Context& context, const v1::CertificateIssue& 
   const std::string& importer = event.importer();
   if (importer == context.signer.party())
     return fail(Reason::INTRA_PARTICIPANT, "importer", concat({"exporter and importer are both ", importer}));
-  if (!on_roll(context, importer))
+  if (!is_member(context, importer))
     return fail(Reason::IMPORTER_NOT_PARTICIPANT, "importer", concat({importer, " is not on the roll at this time"}));
   if (const auto bar = trade_bar(context, importer))
     return fail(Reason::IMPORTER_EMBARGOED, "importer",

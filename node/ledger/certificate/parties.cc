@@ -17,12 +17,12 @@ namespace kimberlite::ledger {
 Result<void> require_may_trade(const Context& context, const v1::CertificateRecord& certificate) {
   const std::string exporter = standing_for(context, certificate.exporter());
   const std::string importer = standing_for(context, certificate.importer());
-  if (!on_roll(context, exporter))
+  if (!is_member(context, exporter))
     return fail(Reason::NOT_A_PARTICIPANT, "number", concat({exporter, " is not on the roll at this time"}));
   if (const auto bar = trade_bar(context, exporter))
     return fail(Reason::EXPORTER_EMBARGOED, "number",
                 concat({"the measure ", bar->id(), " bars ", exporter, " from trade"}));
-  if (!on_roll(context, importer))
+  if (!is_member(context, importer))
     return fail(Reason::IMPORTER_NOT_PARTICIPANT, "number", concat({importer, " is not on the roll at this time"}));
   if (const auto bar = trade_bar(context, importer))
     return fail(Reason::IMPORTER_EMBARGOED, "number",

@@ -85,7 +85,7 @@ Result<void> apply(Context& context, const v1::CertificateNote& event) {
   if (Result<v1::CertificateRecord> certificate = load_certificate(context, event.number()); !certificate)
     return std::unexpected(certificate.error());
   const std::string& party = context.signer.party();
-  if (!on_roll(context, party) && context.signer.kind() != v1::KEY_KIND_OBSERVER)
+  if (!is_member(context, party) && context.signer.kind() != v1::KEY_KIND_OBSERVER)
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({party, " is not on the roll at this time"}));
   std::string key = key_of<v1::NotesRecord>(event.number());
   auto record = context.transaction.load<v1::NotesRecord>(key).value_or(v1::NotesRecord());

@@ -21,7 +21,7 @@ v1::ChairRecord load_chair(const Context& context) {
 
 Result<void> check_eligible(const Context& context, const std::string& code) {
   const auto refuse = [&](std::string_view why) { return fail(Reason::NOT_ELIGIBLE, "code", concat({code, why})); };
-  if (!on_roll(context, code)) return refuse(" is not on the roll at this time");
+  if (!is_member(context, code)) return refuse(" is not on the roll at this time");
   if (const auto measure = trade_bar(context, code)) return refuse(concat({" is under the measure ", measure->id()}));
   return {};
 }

@@ -24,7 +24,7 @@ void store(Context& context, const v1::LicenceRecord& licence) {
 }  // namespace
 
 Result<void> require_exporting_office(const Context& context) {
-  if (!on_roll(context, context.signer.party()))
+  if (!is_member(context, context.signer.party()))
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({context.signer.party(), " is not on the roll at this time"}));
   return require_exporting_body(context.signer);
 }

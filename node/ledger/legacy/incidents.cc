@@ -20,7 +20,7 @@ Result<void> close_incident_by_newest_report(Context& context, const v1::Inciden
   if (has_answered(party)) return fail(Reason::EXISTS_ALREADY, "number", concat({party, " answered before"}));
   add_answer(context, event, record);
   // An exporter that is not a member has no key to respond with.
-  if (has_answered(reporter) && (has_answered(exporter) || !on_roll(context, exporter)))
+  if (has_answered(reporter) && (has_answered(exporter) || !is_member(context, exporter)))
     record.set_closed_ms(context.now.value);
   context.transaction.store(key_of<v1::IncidentRecord>(event.number()), record);
   return {};

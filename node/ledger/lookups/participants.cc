@@ -12,28 +12,28 @@
 
 namespace kimberlite::ledger {
 
-bool on_roll(const Context& context, std::string_view code) {
+bool is_member(const Context& context, std::string_view code) {
   const auto participant = context.transaction.find<v1::ParticipantRecord>(code);
   return participant && participant->admitted_ms() <= context.now.value && participant->withdrawn_ms() == 0;
 }
 
 // The state has no list of members, so this tries every two-letter code.
-int participants_on_roll(const Context& context) {
+int member_count(const Context& context) {
   int count = 0;
   for (char first = 'A'; first <= 'Z'; ++first)
-    for (char second = 'A'; second <= 'Z'; ++second) count += on_roll(context, std::string{first, second}) ? 1 : 0;
+    for (char second = 'A'; second <= 'Z'; ++second) count += is_member(context, std::string{first, second}) ? 1 : 0;
   return count;
 }
 
 Result<void> require_participant(const Context& context) {
   const std::string& party = context.signer.party();
-  if (!on_roll(context, party))
+  if (!is_member(context, party))
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({party, " is not on the roll at this time"}));
   return require_root(context.signer);
 }
 
 Result<void> require_speaker(const Context& context) {
-  if (context.signer.kind() == v1::KEY_KIND_DELEGATE && on_roll(context, context.signer.party())) return {};
+  if (context.signer.kind() == v1::KEY_KIND_DELEGATE && is_member(context, context.signer.party())) return {};
   return require_participant(context);
 }
 

@@ -12,10 +12,10 @@
 namespace kimberlite::ledger {
 
 /// Returns true if the participant has been admitted by the ledger's time and has not left the scheme.
-bool on_roll(const Context& context, std::string_view code);
+bool is_member(const Context& context, std::string_view code);
 
 /// Returns the number of participants that are members now.
-int participants_on_roll(const Context& context);
+int member_count(const Context& context);
 
 /// Fails with NOT_A_PARTICIPANT unless the signer's party is a member, and with SIGNER_NOT_AUTHORISED unless its root
 /// key signs.

@@ -9,8 +9,8 @@
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/measures/events.h"
+#include "node/ledger/membership/departure.h"
 #include "node/ledger/motions/motions.h"
-#include "node/ledger/roll/departure.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 
@@ -59,7 +59,7 @@ Result<void> check_adopted(const v1::MeasureImpose& event) {
 /// short, which every trade of its stones has to read.
 Result<void> check_own(const Context& context, const v1::MeasureImpose& event) {
   if (!is_own(context, event)) return {};
-  if (!on_roll(context, event.target()))
+  if (!is_member(context, event.target()))
     return fail(Reason::NOT_A_PARTICIPANT, "target", concat({event.target(), " is not on the roll at this time"}));
   if (const auto standing = self_suspension(context, event.target()))
     return fail(Reason::DUPLICATE_MEASURE, "target",
@@ -100,8 +100,8 @@ Result<void> apply(Context& context, const v1::MeasureImpose& event) {
   }
   store_measure(context, event);
   const bool leaves = context.has(RulesFeature::kRemovalEndsMembership) && event.kind() == v1::MEASURE_KIND_REMOVAL &&
-                      on_roll(context, event.target());
-  return leaves ? leave_roll(context, event.target(), v1::ROLL_EXIT_REMOVAL, event.id()) : Result<void>();
+                      is_member(context, event.target());
+  return leaves ? end_membership(context, event.target(), v1::ROLL_EXIT_REMOVAL, event.id()) : Result<void>();
 }
 
 }  // namespace kimberlite::ledger

@@ -16,7 +16,7 @@ Result<void> apply(Context& context, const v1::MeasureLift& event) {
   TRY_ASSIGN(v1::MeasureRecord measure, standing_measure(context, event.id()));
   TRY(require_its_organ(context, measure));
   if (context.has(RulesFeature::kRemovalEndsMembership) && measure.kind() == v1::MEASURE_KIND_REMOVAL &&
-      !on_roll(context, measure.target()))
+      !is_member(context, measure.target()))
     return fail(Reason::WRONG_STATE, "id",
                 concat({measure.target(), " left the roll by it: participant.admit brings it back and ends it"}));
   if (measure.imposed_by() != kSecurityCouncil) TRY(use_adopted_motion(context, event));

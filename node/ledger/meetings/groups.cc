@@ -10,7 +10,7 @@ namespace kimberlite::ledger {
 Result<void> apply(Context& context, const v1::GroupAppoint& event) {
   TRY(require_chair(context));
   const auto check = [&](const std::string& code, std::string_view field) -> Result<void> {
-    if (on_roll(context, code)) return {};
+    if (is_member(context, code)) return {};
     return fail(Reason::NOT_A_PARTICIPANT, std::string(field), concat({code, " is not on the roll at this time"}));
   };
   TRY(check(event.chair(), "chair"));

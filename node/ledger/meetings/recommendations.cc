@@ -70,7 +70,7 @@ Result<void> apply(Context& context, const v1::RecommendationMake& event) {
   if (context.transaction.contains(key_of<v1::RecommendationRecord>(event.id())))
     return fail(Reason::EXISTS_ALREADY, "id", concat({"the recommendation ", event.id(), " is on the ledger"}));
   const bool to_all = context.has(RulesFeature::kRecommendationsToAll) && event.owner() == kAll;
-  if (!to_all && !on_roll(context, event.owner()) &&
+  if (!to_all && !is_member(context, event.owner()) &&
       !context.transaction.contains(key_of<v1::GroupRecord>(event.owner())))
     return fail(Reason::NOT_FOUND, "owner",
                 concat({event.owner(), " is neither a participant on the roll nor a working group"}));

@@ -45,11 +45,11 @@ Result<int> supports_in_meeting(const Context& context, const std::string& id, T
   if (closes.value > meeting.ends_ms())
     return fail(Reason::BAD_DATES, "closes_ms", concat({id, " ends at ", format_time(TimeMs{meeting.ends_ms()})}));
   const auto present =
-      std::ranges::count_if(meeting.signed_in(), [&](const std::string& party) { return on_roll(context, party); });
-  const int roll = participants_on_roll(context);
-  if (present * 2 <= roll)
+      std::ranges::count_if(meeting.signed_in(), [&](const std::string& party) { return is_member(context, party); });
+  const int members = member_count(context);
+  if (present * 2 <= members)
     return fail(Reason::WRONG_STATE, "meeting",
-                concat({std::to_string(present), " of ", std::to_string(roll),
+                concat({std::to_string(present), " of ", std::to_string(members),
                         " participants have signed in; a meeting decides with more than half of them"}));
   return static_cast<int>(present / 2) + 1;
 }

@@ -65,7 +65,7 @@ std::string party_concerned(const Context& context, const std::string& subject) 
 
 int supports_needed(const Context& context) {
   const v1::Parameters& parameters = context.network.parameters();
-  return parameters.has_written_quorum() ? parameters.written_quorum() : participants_on_roll(context) / 2 + 1;
+  return parameters.has_written_quorum() ? parameters.written_quorum() : member_count(context) / 2 + 1;
 }
 
 /// Returns the number of supporters that the motion needs. Motions that were opened under old rules versions do not

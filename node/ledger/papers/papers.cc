@@ -7,7 +7,7 @@
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/registries.h"
-#include "node/ledger/roll/dated_register.h"
+#include "node/ledger/membership/dated_register.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"
 #include "node/ledger/text.h"
@@ -72,7 +72,7 @@ Result<void> apply(Context& context, const v1::SpecimenPublish& event) {
 }
 
 Result<void> apply(Context& context, const v1::PrefixRegister& event) {
-  if (!on_roll(context, event.participant()))
+  if (!is_member(context, event.participant()))
     return fail(Reason::NOT_A_PARTICIPANT, "participant", concat({event.participant(), " is not on the roll"}));
   const bool own = signed_by_root_of(context, event.participant());
   if (!own && !require_impartial_chair(context, event.participant()))

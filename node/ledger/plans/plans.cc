@@ -35,7 +35,7 @@ Result<void> check_state(const v1::PlanRecord& plan, v1::PlanState wanted, std::
 Result<void> check_monitors(const Context& context, const v1::PlanPropose& event) {
   for (const std::string& party : event.monitors()) {
     if (party == context.signer.party()) return fail(Reason::NOT_ELIGIBLE, "monitors", "nobody watches its own plan");
-    if (!on_roll(context, party) && !context.transaction.contains(key_of<v1::ObserverRecord>(party)))
+    if (!is_member(context, party) && !context.transaction.contains(key_of<v1::ObserverRecord>(party)))
       return fail(Reason::NOT_FOUND, "monitors", concat({party, " is neither on the roll nor an observer"}));
   }
   return {};

@@ -27,7 +27,8 @@ Result<void> apply(Context& context, const v1::StatsQuery& event) {
   TRY(require_participant(context));
   if (context.transaction.contains(key_of<v1::StatisticsQueryRecord>(event.id())))
     return fail(Reason::EXISTS_ALREADY, "id", concat({"the question ", event.id(), " is on the ledger"}));
-  if (!on_roll(context, event.addressee()) && !context.transaction.contains(key_of<v1::GroupRecord>(event.addressee())))
+  if (!is_member(context, event.addressee()) &&
+      !context.transaction.contains(key_of<v1::GroupRecord>(event.addressee())))
     return fail(Reason::NOT_FOUND, "addressee",
                 concat({event.addressee(), " is neither a participant on the roll nor a working group"}));
   if (speaks_for(context, event.addressee()))

@@ -229,7 +229,7 @@ Result<void> apply(Context& context, const v1::ReportComment& event) {
 
 Result<void> apply(Context& context, const v1::NoticeNonreporting& event) {
   TRY(require_chair(context));
-  if (!on_roll(context, event.target()))
+  if (!is_member(context, event.target()))
     return fail(Reason::NOT_A_PARTICIPANT, "target", concat({event.target(), " is not on the roll at this time"}));
   for (int index = 0; index < event.periods_size(); ++index) {
     const std::string& period = event.periods(index);

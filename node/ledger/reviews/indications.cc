@@ -40,7 +40,7 @@ Result<void> apply(Context& context, const v1::IndicationRaise& event) {
   if (!speaks_for_its_party(context)) return refuse_signer(context.signer, "a participant's root key or an observer");
   if (context.transaction.contains(key_of<v1::IndicationRecord>(event.id())))
     return fail(Reason::EXISTS_ALREADY, "id", concat({"the indication ", event.id(), " is on the ledger"}));
-  if (!on_roll(context, event.about()))
+  if (!is_member(context, event.about()))
     return fail(Reason::NOT_A_PARTICIPANT, "about", concat({event.about(), " is not on the roll at this time"}));
   if (event.about() == context.signer.party())
     return fail(Reason::NOT_ELIGIBLE, "about", "nobody raises an indication about itself");

@@ -28,7 +28,7 @@ Result<void> check_destination(const Context& context, const v1::ReviewCall& eve
     return fail(Reason::FIELD_OUT_OF_RANGE, "kind", "a visit is invited by the participant itself (review.invite)");
   if (context.transaction.contains(key_of<v1::ReviewRecord>(event.id())))
     return fail(Reason::EXISTS_ALREADY, "id", concat({"the review ", event.id(), " is on the ledger"}));
-  if (on_roll(context, event.participant()) || (applies && event.kind() == v1::REVIEW_KIND_EXPERTS)) return {};
+  if (is_member(context, event.participant()) || (applies && event.kind() == v1::REVIEW_KIND_EXPERTS)) return {};
   return fail(Reason::NOT_A_PARTICIPANT, "participant", concat({event.participant(), " is not on the roll"}));
 }
 
@@ -130,7 +130,7 @@ Result<void> apply(Context& context, const v1::ReviewCall& event) {
   record.set_participant(event.participant());
   record.set_kind(event.kind());
   // An applicant is not a member yet. Its application counts as its consent to the review.
-  record.set_state(on_roll(context, event.participant()) ? v1::REVIEW_STATE_CALLED : v1::REVIEW_STATE_INVITED);
+  record.set_state(is_member(context, event.participant()) ? v1::REVIEW_STATE_CALLED : v1::REVIEW_STATE_INVITED);
   record.set_from_day(event.from_day());
   record.set_to_day(event.to_day());
   record.set_indication(event.indication());

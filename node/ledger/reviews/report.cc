@@ -19,12 +19,12 @@ namespace {
 
 constexpr int kCommentsMax = 20;
 
-bool is_member(const v1::ReviewRecord& record, const std::string& party) {
+bool is_team_member(const v1::ReviewRecord& record, const std::string& party) {
   return std::ranges::find(record.governments(), party) != record.governments().end() ||
          std::ranges::find(record.observers(), party) != record.observers().end();
 }
 
-int members_of(const v1::ReviewRecord& record) {
+int team_size(const v1::ReviewRecord& record) {
   return record.governments_size() + record.observers_size();
 }
 
@@ -33,10 +33,10 @@ int members_of(const v1::ReviewRecord& record) {
 Result<void> check_heard(const Context& context, const v1::ReviewRecord& record) {
   const TimeMs end{record.reported_ms() + kReviewCommentDays * kDayMs};
   if (context.now.value >= end.value) return {};
-  const bool all_signed = record.signatures_size() == members_of(record);
+  const bool all_signed = record.signatures_size() == team_size(record);
   // An applicant without a key cannot comment, so the report does not wait for it.
   const bool is_mute = context.has(RulesFeature::kNoWaitForKeylessApplicant) &&
-                       !on_roll(context, record.participant()) && !applied_with_key(context, record.participant());
+                       !is_member(context, record.participant()) && !applied_with_key(context, record.participant());
   if (all_signed && (record.commented() || is_mute)) return {};
   return fail(Reason::PERIOD_NOT_ENDED, "id",
               concat({all_signed ? record.participant() : "the team", " has until ", format_time(end),
@@ -47,9 +47,9 @@ Result<void> check_heard(const Context& context, const v1::ReviewRecord& record)
 Result<void> check_carried(const v1::ReviewRecord& record) {
   const auto agree = std::ranges::count_if(
       record.signatures(), [](const v1::ReviewSignature& signature) { return signature.dissent().empty(); });
-  if (2 * agree > members_of(record)) return {};
+  if (2 * agree > team_size(record)) return {};
   return fail(Reason::WRONG_STATE, "id",
-              concat({std::to_string(agree), " of ", std::to_string(members_of(record)),
+              concat({std::to_string(agree), " of ", std::to_string(team_size(record)),
                       " members agree. More than half must: file a text that they sign"}));
 }
 
@@ -81,7 +81,7 @@ Result<void> apply(Context& context, const v1::ReviewSign& event) {
   TRY_ASSIGN(auto record, find_review(context, event.id()));
   TRY(check_state(record, v1::REVIEW_STATE_REPORTED));
   const std::string& party = context.signer.party();
-  if (!speaks_for_its_party(context) || !is_member(record, party))
+  if (!speaks_for_its_party(context) || !is_team_member(record, party))
     return refuse_signer(context.signer, "a member of the team, other than its leader,");
   if (event.digest() != record.digest())
     return fail(Reason::WRONG_STATE, "digest", "the leader put another text before the team: read that one first");

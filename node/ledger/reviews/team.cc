@@ -7,9 +7,9 @@
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
+#include "node/ledger/membership/participant_events.h"
 #include "node/ledger/reviews/review_record.h"
 #include "node/ledger/reviews/reviews.h"
-#include "node/ledger/roll/membership.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 
@@ -36,7 +36,7 @@ Result<void> check_impartial(const v1::ReviewRecord& record, std::set<std::strin
 Result<void> check_governments(const Context& context, const v1::ReviewRecord& record, const v1::ReviewTeam& event,
                                std::set<std::string>& team) {
   const auto check = [&](const std::string& code, std::string_view field) -> Result<void> {
-    if (on_roll(context, code)) return check_impartial(record, team, code, field);
+    if (is_member(context, code)) return check_impartial(record, team, code, field);
     return fail(Reason::NOT_A_PARTICIPANT, std::string(field), concat({code, " is not on the roll at this time"}));
   };
   TRY(check(event.leader(), "leader"));

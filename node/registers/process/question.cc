@@ -105,9 +105,9 @@ Result<ReadingOptions> options_of(const json::object& question, std::string_view
       .party = text_at(question, "party")};
   if (!options.event.empty() && event_kind_named(options.event) == nullptr)
     return fail(Reason::BAD_REQUEST, "event", "there is no event \"" + options.event + "\"");
-  if (const auto* roll = question.if_contains("roll"); roll != nullptr && roll->is_object())
-    for (const auto& [code, name] : roll->get_object())
-      if (name.is_string()) options.roll.emplace(code, name.get_string());
+  if (const auto* participants = question.if_contains("roll"); participants != nullptr && participants->is_object())
+    for (const auto& [code, name] : participants->get_object())
+      if (name.is_string()) options.participants.emplace(code, name.get_string());
   if (const auto* known = question.if_contains("map"); known != nullptr && known->is_object()) {
     auto map = register_map_from_json(known->get_object());
     TRY(map);

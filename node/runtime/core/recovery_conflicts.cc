@@ -7,7 +7,7 @@
 #include "consensus/messages.h"
 #include "kimberlite/v1/rescue.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/roll/signing_key.h"
+#include "node/ledger/membership/signing_key.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/transaction.h"
 #include "node/runtime/machine/log.h"

@@ -139,7 +139,7 @@ bool used_a_motion(const Step& step, const std::string& subject) {
   });
 }
 
-void check_roll(const Step& step, Violations& found) {
+void check_membership(const Step& step, Violations& found) {
   const auto before = read<v1::ParticipantRecord>(step.before, "participant/");
   for (const auto& [code, after] : read<v1::ParticipantRecord>(step.after, "participant/")) {
     const auto earlier = before.find(code);
@@ -197,7 +197,7 @@ void check_prefixes(const Step& step, Violations& found) {
 Violations check(const Step& step) {
   Violations found;
   if (!step.accepted && step.before != step.after) found.emplace_back("a refused event changed something");
-  check_roll(step, found);
+  check_membership(step, found);
   check_motions(step, found);
   check_chair(step, found);
   check_prefixes(step, found);

@@ -6,7 +6,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/roll/validators.h"
+#include "node/ledger/membership/validators.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/voting_set.h"
 #include "tests/world/ledger.h"

@@ -28,8 +28,9 @@ json::value number_meaning(const std::string& text) {
 }
 
 json::value country_meaning(const std::string& text) {
-  static const Roll kRoll{{"BW", "Botswana"}, {"EC", "European Community"}, {"HR", "Croatia"}, {"KI", "Kimberland"}};
-  const auto country = country_of(text, kRoll);
+  static const ParticipantNames kParticipantNames{
+      {"BW", "Botswana"}, {"EC", "European Community"}, {"HR", "Croatia"}, {"KI", "Kimberland"}};
+  const auto country = country_of(text, kParticipantNames);
   if (!country) return nullptr;
   return country->signs_for.empty() ? json::value(country->code) : json::array{country->code, country->signs_for};
 }

@@ -20,7 +20,8 @@ namespace {
 
 using ::testing::HasSubstr;
 
-const Roll kRoll{{"AO", "Angola"}, {"BW", "Botswana"}, {"EC", "European Community"}, {"IN", "India"}};
+const ParticipantNames kParticipantNames{
+    {"AO", "Angola"}, {"BW", "Botswana"}, {"EC", "European Community"}, {"IN", "India"}};
 
 /// The header row for most cases. It uses headings like those of the template.
 constexpr std::string_view kNames = "Certificate number,Destination,Country of origin,Carats,Value,Parcels,HS code\n";
@@ -40,7 +41,7 @@ std::string words(const v1::CertificateIssue& issue) {
 /// Imports a register, and returns one line for each certificate, error ("!"), question ("?", or "??" if it blocks
 /// signing) and skipped row ("-").
 std::string read(std::string_view text, ReadingOptions options = {}) {
-  options.roll = kRoll;
+  options.participants = kParticipantNames;
   const auto file = read_import(text, options);
   if (!file) return file.error().to_string();
   std::string all;
@@ -184,9 +185,10 @@ TEST(Register, EmptyCellsBelowFullOnesAreAskedAbout) {
 
 TEST(Register, ReadsForeignCertificatesAsArrivals) {
   const std::string text = "Certificate,Exporting country,Carats,HS code\nBW-0000001,BW,12.5,710231\n";
-  const auto file = test::must(read_import(text, {.party = "IN", .roll = kRoll}));
+  const auto file = test::must(read_import(text, {.party = "IN", .participants = kParticipantNames}));
   EXPECT_EQ(file->register_read->map.event, "receipt.confirm");
-  EXPECT_EQ(test::must(read_import(text, {.party = "BW", .roll = kRoll}))->register_read->map.event, "cert.issue");
+  EXPECT_EQ(test::must(read_import(text, {.party = "BW", .participants = kParticipantNames}))->register_read->map.event,
+            "cert.issue");
 }
 
 TEST(Register, CanBeReadAsDifferentEvents) {

@@ -3,7 +3,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/lines.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/roll/membership.h"
+#include "node/ledger/membership/participant_events.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 

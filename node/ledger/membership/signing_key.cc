@@ -1,10 +1,10 @@
-#include "node/ledger/roll/signing_key.h"
+#include "node/ledger/membership/signing_key.h"
 
 #include <optional>
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/roll/succession.h"
+#include "node/ledger/membership/succession.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/civil_time.h"

@@ -7,9 +7,9 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/roll/dated_register.h"
-#include "node/ledger/roll/departure.h"
-#include "node/ledger/roll/membership.h"
+#include "node/ledger/membership/dated_register.h"
+#include "node/ledger/membership/departure.h"
+#include "node/ledger/membership/participant_events.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 
@@ -18,7 +18,7 @@ namespace {
 
 Result<void> check_merger(const Context& context, const v1::ParticipantMerge& event) {
   for (const auto& [field, code] : {std::pair("code", &event.code()), std::pair("into", &event.into())})
-    if (!on_roll(context, *code))
+    if (!is_member(context, *code))
       return fail(Reason::NOT_A_PARTICIPANT, field, concat({*code, " is not on the roll at this time"}));
   if (event.code() == event.into())
     return fail(Reason::FIELD_OUT_OF_RANGE, "into", concat({event.code(), " cannot become part of itself"}));
@@ -30,7 +30,7 @@ Result<void> check_merger(const Context& context, const v1::ParticipantMerge& ev
 
 Result<void> merge(Context& context, const v1::ParticipantMerge& event) {
   const std::string decision = concat({"part of ", event.into()});
-  TRY(leave_roll(context, event.code(), v1::ROLL_EXIT_MERGER, decision));
+  TRY(end_membership(context, event.code(), v1::ROLL_EXIT_MERGER, decision));
   auto ended = context.transaction.find<v1::ParticipantRecord>(event.code());
   auto goes_on = context.transaction.find<v1::ParticipantRecord>(event.into());
   ended->set_successor(event.into());

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "kimberlite/v1/roll.pb.h"
-#include "node/ledger/roll/standing.h"
+#include "node/ledger/membership/status.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/voting_set.h"
 #include "tests/world/ledger.h"
@@ -176,14 +176,14 @@ TEST(MembershipStatus, IsDerivedForAnyDay) {
   world.advance_days(10);
   accept(world, root("EC"), back);
   const v1::ParticipantRecord za = participant(world, "ZA");
-  EXPECT_EQ(standing_at(za, {}, TimeMs{before.value - 1}), Standing::kActive);
-  EXPECT_EQ(standing_at(za, {}, removed), Standing::kRemoved);
-  EXPECT_EQ(standing_at(za, {}, world.now()), Standing::kActive);
+  EXPECT_EQ(membership_status_at(za, {}, TimeMs{before.value - 1}), MembershipStatus::kActive);
+  EXPECT_EQ(membership_status_at(za, {}, removed), MembershipStatus::kRemoved);
+  EXPECT_EQ(membership_status_at(za, {}, world.now()), MembershipStatus::kActive);
   const auto ghana = world.state().record<v1::MeasureRecord>("measure/M-GH-2006A");
-  EXPECT_EQ(standing_at(participant(world, "GH"), {ghana}, world.now()), Standing::kMonitored);
-  EXPECT_EQ(standing_at(participant(world, "LR"), {}, world.now()), Standing::kNotAdmitted);
-  EXPECT_FALSE(may_trade(Standing::kRemoved));
-  EXPECT_EQ(standing_name(Standing::kMonitored), "monitored");
+  EXPECT_EQ(membership_status_at(participant(world, "GH"), {ghana}, world.now()), MembershipStatus::kMonitored);
+  EXPECT_EQ(membership_status_at(participant(world, "LR"), {}, world.now()), MembershipStatus::kNotAdmitted);
+  EXPECT_FALSE(may_trade(MembershipStatus::kRemoved));
+  EXPECT_EQ(membership_status_name(MembershipStatus::kMonitored), "monitored");
 }
 
 }  // namespace

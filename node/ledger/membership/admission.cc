@@ -1,4 +1,4 @@
-#include "node/ledger/roll/admission.h"
+#include "node/ledger/membership/admission.h"
 
 #include <algorithm>
 #include <optional>
@@ -15,14 +15,14 @@
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/registries.h"
+#include "node/ledger/membership/candidates.h"
+#include "node/ledger/membership/dated_register.h"
+#include "node/ledger/membership/events.h"
+#include "node/ledger/membership/new_key.h"
+#include "node/ledger/membership/participant_events.h"
+#include "node/ledger/membership/removal.h"
+#include "node/ledger/membership/succession.h"
 #include "node/ledger/motions/motions.h"
-#include "node/ledger/roll/candidates.h"
-#include "node/ledger/roll/dated_register.h"
-#include "node/ledger/roll/events.h"
-#include "node/ledger/roll/membership.h"
-#include "node/ledger/roll/new_key.h"
-#include "node/ledger/roll/removal.h"
-#include "node/ledger/roll/succession.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/formats.h"
@@ -64,7 +64,7 @@ Result<void> check_other_keys(const Context& context, const v1::ParticipantAdmit
 
 Result<void> take_territories(Context& context, const v1::ParticipantAdmit& event) {
   const std::string& parent = event.splits_from();
-  if (!parent.empty() && !on_roll(context, parent))
+  if (!parent.empty() && !is_member(context, parent))
     return fail(Reason::NOT_A_PARTICIPANT, "splits_from", concat({parent, " is not on the roll at this time"}));
   // Include the participant's own code, because a merger may have assigned that territory to another participant.
   std::set<std::string> territories(event.territories().begin(), event.territories().end());
@@ -72,7 +72,7 @@ Result<void> take_territories(Context& context, const v1::ParticipantAdmit& even
   for (const std::string& territory : territories) {
     const std::string holder = territory_holder(context, territory);
     if (holder == event.code()) continue;
-    if (holder != parent && on_roll(context, holder))
+    if (holder != parent && is_member(context, holder))
       return fail(Reason::EXISTS_ALREADY, "territories", concat({territory, " is a territory of ", holder}));
     give_territory(context, territory, event.code());
   }
@@ -129,7 +129,7 @@ void store_admission(Context& context, const v1::ParticipantAdmit& event, std::o
 Result<void> check_candidate(const Context& context, const v1::ParticipantAdmit& event) {
   if (context.has(RulesFeature::kAdmissionNeedsMemberStates) && event.member_states() == 0)
     return fail(Reason::MISSING_FIELD, "member_states", "a participant stands for at least one state");
-  if (on_roll(context, event.code()))
+  if (is_member(context, event.code()))
     return fail(Reason::ALREADY_ON_ROLL, "code", concat({event.code(), " is on the roll"}));
   TRY(require_chair(context));
   if (const auto bar = admission_bar(context, event.code()))

@@ -1,4 +1,4 @@
-#include "node/ledger/roll/balance.h"
+#include "node/ledger/membership/balance.h"
 
 #include <algorithm>
 #include <string>

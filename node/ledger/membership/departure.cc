@@ -1,4 +1,4 @@
-#include "node/ledger/roll/departure.h"
+#include "node/ledger/membership/departure.h"
 
 #include <string>
 #include <utility>
@@ -7,16 +7,16 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/roll/candidates.h"
-#include "node/ledger/roll/events.h"
-#include "node/ledger/roll/validators.h"
+#include "node/ledger/membership/candidates.h"
+#include "node/ledger/membership/events.h"
+#include "node/ledger/membership/validators.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::ledger {
 
-Result<void> leave_roll(Context& context, const std::string& code, v1::RollExit how, const std::string& decision) {
+Result<void> end_membership(Context& context, const std::string& code, v1::RollExit how, const std::string& decision) {
   std::string key = key_of<v1::ParticipantRecord>(code);
   auto record = context.transaction.load<v1::ParticipantRecord>(key);
   KIMBERLITE_ASSERT(record, "a participant on the roll");
@@ -34,9 +34,9 @@ Result<void> leave_roll(Context& context, const std::string& code, v1::RollExit 
 Result<void> apply(Context& context, const v1::ParticipantWithdraw& event) {
   TRY(require_root(context.signer));
   const std::string& participant = context.signer.party();
-  if (!on_roll(context, participant))
+  if (!is_member(context, participant))
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({participant, " is not on the roll now"}));
-  return leave_roll(context, participant, v1::ROLL_EXIT_WITHDRAWAL, event.cause());
+  return end_membership(context, participant, v1::ROLL_EXIT_WITHDRAWAL, event.cause());
 }
 
 }  // namespace kimberlite::ledger

@@ -5,8 +5,8 @@
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/working_groups.h"
-#include "node/ledger/roll/membership.h"
-#include "node/ledger/roll/new_key.h"
+#include "node/ledger/membership/new_key.h"
+#include "node/ledger/membership/participant_events.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 
@@ -43,7 +43,7 @@ void end_application_key(Context& context, const std::string& code, const std::s
 
 Result<void> apply(Context& context, const v1::RollApply& event) {
   TRY(require_chair(context));
-  if (on_roll(context, event.code()))
+  if (is_member(context, event.code()))
     return fail(Reason::ALREADY_ON_ROLL, "code", concat({event.code(), " is on the roll"}));
   if (!event.root_key().empty()) TRY(register_applicant(context, event));
   v1::ApplicationRecord record;

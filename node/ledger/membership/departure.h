@@ -12,6 +12,6 @@ namespace kimberlite::ledger {
 /// Ends the participant's membership, and removes its node from the validator set as soon as the set allows it. Under
 /// old rules versions, fails with the error of remove_validator() if the node cannot be removed at once. REQUIRES: the
 /// participant is a member.
-Result<void> leave_roll(Context& context, const std::string& code, v1::RollExit how, const std::string& decision);
+Result<void> end_membership(Context& context, const std::string& code, v1::RollExit how, const std::string& decision);
 
 }  // namespace kimberlite::ledger

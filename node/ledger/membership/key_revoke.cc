@@ -5,9 +5,9 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/lookups/key_roles.h"
-#include "node/ledger/roll/events.h"
-#include "node/ledger/roll/new_key.h"
-#include "node/ledger/roll/succession.h"
+#include "node/ledger/membership/events.h"
+#include "node/ledger/membership/new_key.h"
+#include "node/ledger/membership/succession.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 

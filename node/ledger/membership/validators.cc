@@ -1,4 +1,4 @@
-#include "node/ledger/roll/validators.h"
+#include "node/ledger/membership/validators.h"
 
 #include <algorithm>
 #include <string>
@@ -131,7 +131,7 @@ Result<void> remove_validator(Context& context, const std::string& participant) 
 void remove_departed(Context& context) {
   const v1::ValidatorsRecord set = load_set(context);
   for (const v1::ValidatorEntry& entry : set.validators())
-    if (!on_roll(context, entry.participant()) && !remove_validator(context, entry.participant())) return;
+    if (!is_member(context, entry.participant()) && !remove_validator(context, entry.participant())) return;
 }
 
 }  // namespace kimberlite::ledger

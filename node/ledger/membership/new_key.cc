@@ -1,4 +1,4 @@
-#include "node/ledger/roll/new_key.h"
+#include "node/ledger/membership/new_key.h"
 
 #include <utility>
 

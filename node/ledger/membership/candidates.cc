@@ -1,11 +1,11 @@
-#include "node/ledger/roll/candidates.h"
+#include "node/ledger/membership/candidates.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "kimberlite/v1/roll.pb.h"
 #include "node/ledger/lookups/key_roles.h"
-#include "node/ledger/roll/validators.h"
+#include "node/ledger/membership/validators.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/assert.h"

@@ -1,4 +1,4 @@
-#include "node/ledger/roll/dated_register.h"
+#include "node/ledger/membership/dated_register.h"
 
 #include <optional>
 #include <utility>

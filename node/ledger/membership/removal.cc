@@ -1,4 +1,4 @@
-#include "node/ledger/roll/removal.h"
+#include "node/ledger/membership/removal.h"
 
 #include <utility>
 

@@ -10,7 +10,7 @@
 
 namespace kimberlite::ledger {
 
-enum class Standing {
+enum class MembershipStatus {
   kNotAdmitted,
   kActive,
   kMonitored,  ///< Production may be exported only with an expert's co-approval.
@@ -24,14 +24,14 @@ enum class Standing {
 };
 
 /// Returns the name of a status, such as "self_suspended".
-std::string_view standing_name(Standing standing);
+std::string_view membership_status_name(MembershipStatus status);
 /// Returns true if a participant with this status may export and import.
-bool may_trade(Standing standing);
+bool may_trade(MembershipStatus status);
 
 /// Returns the participant's status at `time`. `measures` holds all measures on the participant, in any order. If
 /// several are in force, the most severe one determines the status.
-Standing standing_at(const v1::ParticipantRecord& participant, const std::vector<v1::MeasureRecord>& measures,
-                     TimeMs time);
+MembershipStatus membership_status_at(const v1::ParticipantRecord& participant,
+                                      const std::vector<v1::MeasureRecord>& measures, TimeMs time);
 
 /// Returns the participant that was Chair at `time`. For times before the record starts, returns the first recorded
 /// Chair.

@@ -1,4 +1,4 @@
-#include "node/ledger/roll/succession.h"
+#include "node/ledger/membership/succession.h"
 
 #include <cstdint>
 #include <string>

@@ -5,9 +5,9 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/roll/candidates.h"
-#include "node/ledger/roll/events.h"
-#include "node/ledger/roll/validators.h"
+#include "node/ledger/membership/candidates.h"
+#include "node/ledger/membership/events.h"
+#include "node/ledger/membership/validators.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 
@@ -16,7 +16,7 @@ namespace kimberlite::ledger {
 Result<void> apply(Context& context, const v1::NodeRegister& event) {
   TRY(require_root(context.signer));
   const std::string& participant = context.signer.party();
-  if (!on_roll(context, participant))
+  if (!is_member(context, participant))
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({participant, " is not on the roll now"}));
   if (context.transaction.contains(signing_key_key(event.public_key())))
     return fail(Reason::KEY_EXISTS, "public_key", "this key is registered already: a key is registered once, for ever");

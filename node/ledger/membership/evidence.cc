@@ -7,7 +7,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/roll/events.h"
+#include "node/ledger/membership/events.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/assert.h"
@@ -19,7 +19,7 @@ namespace {
 
 Result<void> check_reporter(const Context& context) {
   const v1::KeyRecord& signer = context.signer;
-  if (!on_roll(context, signer.party()))
+  if (!is_member(context, signer.party()))
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({signer.party(), " is not on the roll at this time"}));
   if (!is_root_key(signer) && signer.kind() != v1::KEY_KIND_BODY)
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",

@@ -5,8 +5,8 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/roll/events.h"
-#include "node/ledger/roll/new_key.h"
+#include "node/ledger/membership/events.h"
+#include "node/ledger/membership/new_key.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/ed25519.h"
@@ -56,7 +56,7 @@ Result<void> apply(Context& context, const v1::KeyRegister& event) {
   TRY(check_kind_and_roles(context, event));
   if (event.to_ms() != 0 && event.to_ms() <= event.from_ms())
     return fail(Reason::BAD_DATES, "to_ms", "a delegation ends after it begins");
-  if (context.has(RulesFeature::kKeyRegistrationNeedsMembership) && !on_roll(context, context.signer.party()))
+  if (context.has(RulesFeature::kKeyRegistrationNeedsMembership) && !is_member(context, context.signer.party()))
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({context.signer.party(), " is not on the roll at this time"}));
   TRY(check_proof(context, event));
   std::string key = signing_key_key(event.public_key());

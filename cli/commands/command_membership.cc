@@ -1,0 +1,107 @@
+// The command `roll show`, which lists each participant's membership status and powers on a given day.
+#include <CLI/CLI.hpp>
+#include <boost/json.hpp>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "cli/commands/commands.h"
+#include "cli/nodes/any_node.h"
+#include "cli/nodes/record_pages.h"
+#include "cli/terminal/context.h"
+#include "cli/terminal/table.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/ledger/membership/status.h"
+#include "proto/base/civil_time.h"
+#include "proto/text/typed_value.h"
+
+namespace kimberlite::cli {
+
+namespace {
+
+namespace json = boost::json;
+
+template <typename Record, typename Visit>
+Result<void> for_each_parsed_record(const Context& context, const ClientConfig& config, const std::string& prefix,
+                                    Visit visit) {
+  return each_record(config, context.timeout_ms(), prefix, [&](const std::string&, const std::string& value) {
+    Record record;
+    if (record.ParseFromString(value)) visit(std::move(record));
+    return true;
+  });
+}
+
+/// Returns the last millisecond of `day`, or the current ledger time if `day` is empty.
+Result<TimeMs> requested_time(const Context& context, const ClientConfig& config, const std::string& day) {
+  if (!day.empty()) {
+    const auto parsed = typed_day(day);
+    if (!parsed) return fail(parsed.error().reason, "--on", parsed.error().message);
+    return TimeMs{(*parsed + 1) * kDayMs - 1};
+  }
+  TRY_ASSIGN(const auto status,
+             ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  return TimeMs{status.ledger_time_ms()};
+}
+
+std::string powers_of(ledger::MembershipStatus membership_status, bool is_chair) {
+  std::string powers = ledger::may_trade(membership_status) ? "trades" : "";
+  if (membership_status < ledger::MembershipStatus::kWithdrawn &&
+      membership_status != ledger::MembershipStatus::kNotAdmitted)
+    powers += powers.empty() ? "decides" : ", decides";
+  return is_chair ? powers + ", presides" : powers;
+}
+
+ExitCode show_membership(const Context& context, const std::string& day) {
+  const auto config = load_client_config(context.options);
+  if (!config) return context.report(config.error());
+  const auto time = requested_time(context, *config, day);
+  if (!time) return context.report(time.error());
+  std::map<std::string, std::vector<v1::MeasureRecord>> measures;
+  auto read = for_each_parsed_record<v1::MeasureRecord>(context, *config, "measure/", [&](v1::MeasureRecord measure) {
+    measures[measure.target()].push_back(std::move(measure));
+  });
+  if (!read) return context.report(read.error());
+  v1::ChairRecord chair;
+  const auto chair_state =
+      ask_any_node(*config, context.timeout_ms(), [](NodeClient& node) { return node.state("chair"); });
+  if (!chair_state) return context.report(chair_state.error());
+  chair.ParseFromString(chair_state->value());
+
+  Table table({"code", "name", "standing", "powers"});
+  std::uint64_t member_count = 0;
+  read = for_each_parsed_record<v1::ParticipantRecord>(
+      context, *config, "participant/", [&](const v1::ParticipantRecord& one) {
+        const ledger::MembershipStatus membership_status =
+            ledger::membership_status_at(one, measures[one.code()], *time);
+        if (membership_status == ledger::MembershipStatus::kNotAdmitted) return;
+        member_count += membership_status < ledger::MembershipStatus::kWithdrawn ? 1 : 0;
+        const std::string powers = powers_of(membership_status, ledger::chair_at(chair, *time) == one.code());
+        const std::string name(ledger::membership_status_name(membership_status));
+        if (context.options.json) {
+          context.out << json::object{{"code", one.code()},
+                                      {"name", one.name()},
+                                      {"standing", name},
+                                      {"powers", powers}}
+                      << '\n';
+        } else {
+          table.add({one.code(), one.name(), name, powers});
+        }
+      });
+  if (!read) return context.report(read.error());
+  if (context.options.json) return ExitCode::kOk;
+  table.print(context.out);
+  context.out << '\n' << grouped(member_count) << " on the roll at " << format_time(*time) << '\n';
+  return ExitCode::kOk;
+}
+
+}  // namespace
+
+void add_membership_command(CLI::App& app, Context& context) {
+  auto* show = app.get_subcommand("roll")->add_subcommand("show", "Show who stood where on a day, with which powers");
+  const auto day = std::make_shared<std::string>();
+  show->add_option("--on", *day, "the day (default: now)")->type_name("DATE");
+  show->callback([&context, day] { context.action = [&context, day] { return show_membership(context, *day); }; });
+}
+
+}  // namespace kimberlite::cli
