@@ -10,6 +10,7 @@
 #include "cli/event/agreement.h"
 #include "cli/home/files.h"
 #include "cli/home/token_key.h"
+#include "cli/import/dry_run_ledger.h"
 #include "cli/import/earlier_versions.h"
 #include "cli/import/event_identity.h"
 #include "cli/import/home_registers.h"
@@ -18,7 +19,6 @@
 #include "cli/import/line_completion.h"
 #include "cli/import/newcomers.h"
 #include "cli/import/register_report.h"
-#include "cli/import/rehearsal.h"
 #include "cli/nodes/any_node.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
@@ -224,9 +224,9 @@ ExitCode check(const Context& context, ImportArguments& arguments, Prepared& pre
   if (!journal) return context.report(journal.error());
   state_ids(prepared.file, arguments.options.default_actor, status->rules());
   NodeClient node(*answers, context.timeout_ms());
-  Rehearsal rehearsal(node, genesis->chain_id, *status);
+  DryRunLedger dry_run(node, genesis->chain_id, *status);
   arguments.options.pace = 0;
-  Outcome outcome = run_import(context, arguments, prepared.file, *genesis, rehearsal, *config, *journal,
+  Outcome outcome = run_import(context, arguments, prepared.file, *genesis, dry_run, *config, *journal,
                                TimeMs{status->ledger_time_ms()});
   if (outcome.stopped_by) return context.report(*outcome.stopped_by);
   return tell(context, arguments, prepared, check_of(std::move(outcome.report)));

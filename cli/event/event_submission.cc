@@ -14,8 +14,8 @@
 #include "cli/home/file_values.h"
 #include "cli/home/files.h"
 #include "cli/home/signing.h"
+#include "cli/import/dry_run_ledger.h"
 #include "cli/import/line_completion.h"
-#include "cli/import/rehearsal.h"
 #include "cli/import/validator_change.h"
 #include "cli/nodes/any_node.h"
 #include "kimberlite/v1/event.pb.h"
@@ -207,7 +207,7 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
   if (!context_.options.json)
     for (const guidance::Doubt& doubt : doubts_) context_.err << "warning: " << doubt.text << '\n';
   if (!is_routine_event(event)) warn_about_quorum(party, envelope);
-  if (dry_run_) return rehearse(envelope);
+  if (dry_run_) return run_dry_run(envelope);
   if (!save_.empty()) {
     TRY(replace_file(save_, envelope.bytes));
     saved_ = true;
@@ -260,7 +260,7 @@ Result<Verdict> EventSubmission::submit_once(const SignedBytes& envelope, const 
   return verdict;
 }
 
-Result<Verdict> EventSubmission::rehearse(const SignedBytes& envelope) {
+Result<Verdict> EventSubmission::run_dry_run(const SignedBytes& envelope) {
   std::optional<NodeAddress> answers;
   const auto status = ask_any_node(config_, context_.timeout_ms(), [&](NodeClient& node) {
     answers = node.address();
@@ -268,7 +268,7 @@ Result<Verdict> EventSubmission::rehearse(const SignedBytes& envelope) {
   });
   TRY(status);
   NodeClient node(*answers, context_.timeout_ms());
-  return Rehearsal(node, genesis_.chain_id, *status).submit(envelope, {});
+  return DryRunLedger(node, genesis_.chain_id, *status).submit(envelope, {});
 }
 
 std::string EventSubmission::outlook() {

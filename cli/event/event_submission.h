@@ -89,7 +89,7 @@ class EventSubmission {
   /// Submits the envelope. If an equivalent earlier envelope has no known outcome, resends that one instead, so that
   /// the event takes effect only once.
   Result<Verdict> submit_once(const SignedBytes& envelope, const std::string& party);
-  Result<Verdict> rehearse(const SignedBytes& envelope);
+  Result<Verdict> run_dry_run(const SignedBytes& envelope);
 
   const Context& context_;
   GenesisDocument genesis_;

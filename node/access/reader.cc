@@ -141,7 +141,7 @@ Result<std::optional<std::string>> shown_record(const Reader& reader, std::strin
   return serialize_canonical(*record);
 }
 
-Result<void> may_try(const Reader& reader, std::string_view key) {
+Result<void> may_dry_run(const Reader& reader, std::string_view key) {
   if (reader.sight == Sight::kEverything) return {};
   if (!reader.key) return may_read_log(reader);
   if (reader.key->hex() == key) return {};

@@ -50,7 +50,7 @@ Result<std::optional<std::string>> shown_record(const Reader& reader, std::strin
                                                 std::optional<std::string> value);
 /// Checks that the reader may dry-run an event signed by `key`, given in hex. Members may use any key, because they can
 /// read everything. Other readers may use only their own key.
-Result<void> may_try(const Reader& reader, std::string_view key);
+Result<void> may_dry_run(const Reader& reader, std::string_view key);
 /// Checks that the reader may list the records whose keys start with `prefix`. The caller must still pass each record
 /// through redacted_record().
 Result<void> may_list_records(const Reader& reader, std::string_view prefix);

@@ -53,9 +53,9 @@ std::vector<std::string> missing_fields(const EventContent& event) {
 }
 
 /// Dry-runs events for one signing key against one ledger state.
-class Trial {
+class ActionFinder {
  public:
-  Trial(const StateReader& state, const ledger::BlockPlace& place, const PublicKey& key, v1::KeyRecord signer)
+  ActionFinder(const StateReader& state, const ledger::BlockPlace& place, const PublicKey& key, v1::KeyRecord signer)
       : state_(state),
         place_(place),
         key_(key),
@@ -63,7 +63,7 @@ class Trial {
         now_(ledger::ledger_time(state, place.time_ms)) {}
 
   /// Returns the action for `event`, or nullopt if the rules would reject the event whatever the signer fills in.
-  [[nodiscard]] std::optional<Action> of(const EventKind& event, const json::object& in_key) const {
+  [[nodiscard]] std::optional<Action> action_for(const EventKind& event, const json::object& in_key) const {
     json::object typed{{"action", event.name}};
     typed.insert(in_key.begin(), in_key.end());
     const auto begun = event_from_json(typed);
@@ -71,7 +71,7 @@ class Trial {
     const v1::Event completed =
         complete(state_, now_, {.holder = signer_.holder(), .day = day_of(now_)}, *begun, typed).event;
     const auto content = open_event(completed);
-    if (!content || !takes(*content, in_key)) return std::nullopt;
+    if (!content || !could_be_accepted(*content, in_key)) return std::nullopt;
     Action action{&event, event_to_json(completed), missing_fields(*content)};
     action.values.erase("action");
     return action;
@@ -81,14 +81,14 @@ class Trial {
   [[nodiscard]] std::optional<Action> decided_by(std::string_view motion) const {
     const auto proposal = load<v1::ProposalRecord>(state_, ledger::key_of<v1::ProposalRecord>(motion));
     v1::Event event;
-    if (!proposal || !event.ParseFromString(proposal->event()) || !applied(event)) return std::nullopt;
+    if (!proposal || !event.ParseFromString(proposal->event()) || !dry_run(event)) return std::nullopt;
     Action action{.event = open_event(event)->kind, .values = event_to_json(event), .missing = {}, .is_decided = true};
     action.values.erase("action");
     return action;
   }
 
  private:
-  [[nodiscard]] std::expected<ledger::Applied, ledger::Refusal> applied(const v1::Event& event) const {
+  [[nodiscard]] std::expected<ledger::Applied, ledger::Refusal> dry_run(const v1::Event& event) const {
     auto envelope = std::make_unique<v1::Envelope>();
     envelope->set_participant(signer_.party());
     envelope->set_not_after_ms(now_.value);
@@ -96,11 +96,11 @@ class Trial {
     return ledger::apply_envelope(state_, place_, OpenedEnvelope(std::string(), Digest{}, key_, std::move(envelope)));
   }
 
-  [[nodiscard]] bool takes(const EventContent& event, const json::object& in_key) const {
+  [[nodiscard]] bool could_be_accepted(const EventContent& event, const json::object& in_key) const {
     const std::unique_ptr<google::protobuf::Message> tried(event.message->New());
     tried->CopyFrom(*event.message);
     put_stand_ins(*tried, now_);
-    const auto outcome = applied(make_event(*tried));
+    const auto outcome = dry_run(make_event(*tried));
     if (outcome) return true;
     // The signer can fix an error in any field except those that come from the record's key.
     const std::string& field = outcome.error().field;
@@ -159,7 +159,7 @@ std::vector<Action> actions_on(const StateReader& state, const ledger::BlockPlac
                                const PublicKey& key) {
   auto signer = load<v1::KeyRecord>(state, ledger::signing_key_key(key.view()));
   if (!signer) return {};
-  const Trial trial(state, place, key, *std::move(signer));
+  const ActionFinder finder(state, place, key, *std::move(signer));
   const auto certificate = record.starts_with(ledger::key_of<v1::CertificateRecord>())
                                ? load<v1::CertificateRecord>(state, record)
                                : std::nullopt;
@@ -167,12 +167,12 @@ std::vector<Action> actions_on(const StateReader& state, const ledger::BlockPlac
   std::vector<Action> actions;
   std::vector<Action> others;
   if (const std::string motions = ledger::key_of<v1::MotionRecord>(); record.starts_with(motions))
-    if (auto decided = trial.decided_by(record.substr(motions.size()))) actions.push_back(*std::move(decided));
+    if (auto decided = finder.decided_by(record.substr(motions.size()))) actions.push_back(*std::move(decided));
   for (const EventKind& event : event_kinds()) {
     const json::object in_key = fields_in_key(event, record);
     if (in_key.empty() || !fits_state(event, certificate)) continue;
     const bool is_next = std::ranges::find(steps, &event, &Next::event) != steps.end();
-    if (auto action = trial.of(event, in_key)) (is_next ? actions : others).push_back(*std::move(action));
+    if (auto action = finder.action_for(event, in_key)) (is_next ? actions : others).push_back(*std::move(action));
   }
   std::ranges::move(others, std::back_inserter(actions));
   return actions;

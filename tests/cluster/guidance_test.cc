@@ -63,7 +63,7 @@ class Guidance : public OneNetwork {
   }
 
   /// Runs the command with --dry-run, and returns its JSON output.
-  json::object tried(std::vector<std::string> command, const std::string& party) {
+  json::object dry_run(std::vector<std::string> command, const std::string& party) {
     command.insert(command.begin(), "--json");
     command.insert(command.end(), {"--as", party, "--dry-run"});
     const auto printed = network_.run_cli(command);
@@ -167,8 +167,8 @@ TEST_F(Guidance, EveryInterfaceFillsInTheSameDefaults) {
                         : signed_by == Option::TRADER ? network_.wallet().trader(party, "IN-TRADER-01")
                                                       : network_.wallet().body(party, party + "-AUTHORITY");
     std::map<std::string, json::object> ways;
-    ways["command"] = tried(command_of(kind, event), party).at("event").as_object();
-    ways["send"] = tried({"send", json::serialize(event)}, party).at("event").as_object();
+    ways["command"] = dry_run(command_of(kind, event), party).at("event").as_object();
+    ways["send"] = dry_run({"send", json::serialize(event)}, party).at("event").as_object();
     const json::array answer = completed(network_, test::must(signer)->key->public_key().hex(), {event});
     ways["program"] = answer.at(0).at("event").as_object();
     const auto file = file_of(event, party);
@@ -257,8 +257,8 @@ TEST_F(Guidance, EveryInterfaceGivesTheSameWarnings) {
   };
   for (const auto& [event, party, doubts] : cases) {
     const EventKind& kind = *event_kind_named(event.at("action").as_string());
-    EXPECT_EQ(names(tried(command_of(kind, event), party).at("doubts")), doubts) << event;
-    EXPECT_EQ(names(tried({"send", json::serialize(event)}, party).at("doubts")), doubts) << event;
+    EXPECT_EQ(names(dry_run(command_of(kind, event), party).at("doubts")), doubts) << event;
+    EXPECT_EQ(names(dry_run({"send", json::serialize(event)}, party).at("doubts")), doubts) << event;
     EXPECT_EQ(names(completed(network_, party, {event}).at(0).at("doubts")), doubts) << event;
     const auto checked = done(network_, {"--json", "import", "--check", file_of(event, party).string()});
     EXPECT_EQ(names(json::parse(checked.output).at("doubts")), doubts) << checked.output;

@@ -310,7 +310,7 @@ TEST_F(Readers, EveryGrpcMethodEnforcesAccess) {
 }
 
 TEST_F(Readers, DryRunIsLimitedToTheAccessTokensScope) {
-  const auto try_as = [](Asker asker, Asker would_sign, const v1::Event& event) {
+  const auto dry_run_as = [](Asker asker, Asker would_sign, const v1::Event& event) {
     v1::Envelope envelope;
     envelope.set_chain_id(std::string(network_->genesis().chain_id.view()));
     envelope.set_participant(signer(would_sign).party);
@@ -330,18 +330,18 @@ TEST_F(Readers, DryRunIsLimitedToTheAccessTokensScope) {
   // Any key may sign this event for any certificate.
   const auto accepted = [](const auto& reply) { return reply->body.find("\"accepted\":true") != std::string::npos; };
   for (const Asker own : {kObserver, kNamedTrader, kOtherTrader, kOffice}) {
-    const auto reply = try_as(own, own, seen_twice);
+    const auto reply = dry_run_as(own, own, seen_twice);
     ASSERT_TRUE(reply && accepted(reply)) << kAskerNames.at(own) << ": " << reply->body;
     const bool reads = own == kNamedTrader || own == kOffice;
     EXPECT_EQ(told_by(reply) == Told::kPrice, reads) << kAskerNames.at(own) << ": " << reply->body;
     EXPECT_EQ(reply->body.find("BW-TRADER-01") != std::string::npos, own != kOtherTrader) << reply->body;
   }
-  EXPECT_TRUE(accepted(try_as(kOffice, kObserver, seen_twice))) << "members read everything anyway";
+  EXPECT_TRUE(accepted(dry_run_as(kOffice, kObserver, seen_twice))) << "members read everything anyway";
   for (const Asker other : {kNobody, kEnded, kObserver, kOtherTrader})
-    EXPECT_EQ(told_by(try_as(other, kOffice, seen_twice)), Told::kRefused) << kAskerNames.at(other);
+    EXPECT_EQ(told_by(dry_run_as(other, kOffice, seen_twice)), Told::kRefused) << kAskerNames.at(other);
   v1::Event received;
   received.mutable_receipt_acknowledge()->set_number(kNumber);
-  const auto refused = try_as(kOtherTrader, kOtherTrader, received);
+  const auto refused = dry_run_as(kOtherTrader, kOtherTrader, received);
   EXPECT_NE(refused->body.find("NOT_THE_IMPORTER"), std::string::npos) << refused->body;
   EXPECT_EQ(refused->body.find("IN-TRADER-01"), std::string::npos) << "nor who is: " << refused->body;
 }

@@ -118,20 +118,20 @@ TEST_F(Registers, RefusedOrMalformedRowDoesNotAffectOtherRows) {
                         {"try", true},
                         {"events", json::array{issue(first, "10.00"), issue(first, "11.00"), issue(second, "ten"),
                                                issue(third, "12.00"), ship}}};
-  const auto judged = [&] { return told(post("/v1/complete", question, "events")); };
-  EXPECT_THAT(judged(), testing::ElementsAre("", "DUPLICATE_NUMBER number", "BAD_AMOUNT carats", "", ""));
+  const auto dry_run_results = [&] { return told(post("/v1/complete", question, "events")); };
+  EXPECT_THAT(dry_run_results(), testing::ElementsAre("", "DUPLICATE_NUMBER number", "BAD_AMOUNT carats", "", ""));
   commit(network_, "BW", first);
-  EXPECT_EQ(judged()[0], "DUPLICATE_NUMBER number") << "used for another parcel";
+  EXPECT_EQ(dry_run_results()[0], "DUPLICATE_NUMBER number") << "used for another parcel";
   const auto issued = json::serialize(issue(third, "12.00"));
   done(network_, {"send", issued, "--as", "BW"});
-  EXPECT_EQ(judged()[3], "on the ledger");
+  EXPECT_EQ(dry_run_results()[3], "on the ledger");
 
   question["key"] = "BW";
-  EXPECT_THROW(judged(), std::runtime_error) << "the ledger asks which key signs";
+  EXPECT_THROW(dry_run_results(), std::runtime_error) << "the ledger asks which key signs";
   question["try"] = "no";
-  EXPECT_THROW(judged(), std::runtime_error);
+  EXPECT_THROW(dry_run_results(), std::runtime_error);
   question["try"] = false;
-  EXPECT_THROW(judged(), std::runtime_error) << "who tries nothing is told what he has to correct";
+  EXPECT_THROW(dry_run_results(), std::runtime_error) << "who tries nothing is told what he has to correct";
 }
 
 TEST_F(Registers, BatchResponsesKeepTheRequestOrder) {

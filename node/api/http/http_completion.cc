@@ -38,21 +38,22 @@ struct TypedEvent {
 };
 
 struct Asked {
-  std::string key;                    ///< a public key in hex, or a party's code
-  std::optional<PublicKey> tried_by;  ///< the signing key; set only for a dry run
+  std::string key;                       ///< a public key in hex, or a party's code
+  std::optional<PublicKey> dry_run_key;  ///< the signing key; set only for a dry run
   std::int32_t day{};
   std::vector<TypedEvent> events;
 };
 
 Result<Asked> read_asked(const std::string& body) {
   TRY_ASSIGN(auto object, parse_object(body, "body"));
-  Asked asked{.key = text_at(object, "key"), .tried_by = {}, .day = 0, .events = {}};
+  Asked asked{.key = text_at(object, "key"), .dry_run_key = {}, .day = 0, .events = {}};
   const auto key = from_hex(asked.key);
-  const auto* tries = object.if_contains("try");
-  if (tries != nullptr && !tries->is_bool()) return fail(Reason::BAD_REQUEST, "try", "true or false, without quotes");
-  if (tries != nullptr && tries->get_bool()) {
-    asked.tried_by = key ? PublicKey::from_bytes(*key) : std::nullopt;
-    if (!asked.tried_by)
+  const auto* dry_run_flag = object.if_contains("try");
+  if (dry_run_flag != nullptr && !dry_run_flag->is_bool())
+    return fail(Reason::BAD_REQUEST, "try", "true or false, without quotes");
+  if (dry_run_flag != nullptr && dry_run_flag->get_bool()) {
+    asked.dry_run_key = key ? PublicKey::from_bytes(*key) : std::nullopt;
+    if (!asked.dry_run_key)
       return fail(Reason::BAD_REQUEST, "key", "the public key that signs, 64 hex digits: a trial needs it");
   }
   if (key && key->size() == PublicKey::kSize)
@@ -71,7 +72,7 @@ Result<Asked> read_asked(const std::string& body) {
     const std::string place = "events[" + std::to_string(asked.events.size()) + "]";
     if (!one.is_object()) return fail(Reason::BAD_REQUEST, place, R"(an object such as {"action":"cert.ship"})");
     auto event = event_from_json(one.get_object());
-    if (!event && !asked.tried_by)
+    if (!event && !asked.dry_run_key)
       return fail(event.error().reason, place + "." + event.error().field, event.error().message);
     asked.events.push_back({std::move(one.get_object()), std::move(event)});
   }
@@ -100,9 +101,9 @@ class ShownState : public StateReader {
 };
 
 /// An overlay on the state that applies events in order, each in its own envelope, without storing anything.
-class TriedState : public StateReader {
+class DryRunState : public StateReader {
  public:
-  TriedState(const storage::Snapshot& snapshot, const v1::GetStatusResponse& status)
+  DryRunState(const storage::Snapshot& snapshot, const v1::GetStatusResponse& status)
       : snapshot_(snapshot),
         place_(guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()},
                                     Epoch{status.epoch()})),
@@ -168,13 +169,13 @@ HttpAnswer completion_answer(const HttpParts& parts, const HttpQuestion& questio
   const auto asked = read_asked(question.body);
   const std::string key = asked ? asked->key : "";
   const auto reader =
-      parts.reader(question.caller, [&](const access::Reader& asks) { return access::may_try(asks, key); });
+      parts.reader(question.caller, [&](const access::Reader& asks) { return access::may_dry_run(asks, key); });
   if (!reader) return refusal_answer(reader.error());
   if (!asked) return refusal_answer(asked.error());
   return waited(parts.status, [&](const v1::GetStatusResponse& status) {
     const auto snapshot = parts.snapshot();
-    TriedState tried(*snapshot, status);
-    const ShownState state(tried, *reader);
+    DryRunState dry_run_state(*snapshot, status);
+    const ShownState state(dry_run_state, *reader);
     v1::KeyRecord signer;
     if (const auto record = state.get("key/" + key)) signer.ParseFromString(*record);
     const guidance::Office office{.holder = signer.holder(), .day = asked->day};
@@ -202,8 +203,8 @@ HttpAnswer completion_answer(const HttpParts& parts, const HttpQuestion& questio
           {"event", event_to_json(completed.event)},
           {"filled", std::move(filled)},
           {"doubts", guidance::doubts_to_json(guidance::doubts_about(state, completed.event, ask_usual))}};
-      if (asked->tried_by) {
-        const auto taken = tried.apply(completed.event, signer.party(), *asked->tried_by);
+      if (asked->dry_run_key) {
+        const auto taken = dry_run_state.apply(completed.event, signer.party(), *asked->dry_run_key);
         if (!taken && guidance::is_on_ledger(ShownState(*snapshot, *reader), *event))
           answer["on_ledger"] = true;
         else if (!taken && !status.progressing())

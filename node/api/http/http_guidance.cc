@@ -157,7 +157,7 @@ HttpAnswer actions_answer(const HttpParts& parts, const HttpQuestion& question) 
   const auto snapshot = parts.snapshot();
   std::optional<std::string> value;
   const auto may = [&](const access::Reader& reader) -> Result<void> {
-    if (!hex.empty()) TRY(access::may_try(reader, hex));
+    if (!hex.empty()) TRY(access::may_dry_run(reader, hex));
     TRY_ASSIGN(auto shown, access::shown_record(reader, record, snapshot->get(record)));
     value = std::move(shown);
     return {};

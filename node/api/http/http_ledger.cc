@@ -144,7 +144,7 @@ HttpAnswer trial_answer(const HttpParts& parts, const HttpQuestion& question) {
   if (!asked) return refusal_answer(asked.error());
   const std::string key = asked->conditions.empty() ? "" : asked->conditions.front().value;
   const auto reader =
-      parts.reader(question.caller, [&](const access::Reader& asks) { return access::may_try(asks, key); });
+      parts.reader(question.caller, [&](const access::Reader& asks) { return access::may_dry_run(asks, key); });
   if (!reader) return refusal_answer(reader.error());
   const auto envelope = unsigned_envelope(question.body, key);
   if (!envelope) return refusal_answer(envelope.error());
@@ -199,7 +199,7 @@ HttpAnswer code_answer(const HttpQuestion& question) {
 }  // namespace
 
 bool takes_posts(std::string_view path) {
-  return path == kEnvelopePath || path == kEnvelopesPath || path == kTrialPath || path == kCompletePath ||
+  return path == kEnvelopePath || path == kEnvelopesPath || path == kDryRunPath || path == kCompletePath ||
          path == kRegisterPath || path == kNotesPath;
 }
 
@@ -209,7 +209,7 @@ std::optional<HttpAnswer> ledger_answer(const HttpParts& parts, const HttpQuesti
   if (path == "/v1/status")
     return waited(parts.status,
                   [](const auto& status) { return json_answer(message_to_json(status, all_fields(status))); });
-  if (path == kTrialPath && question.posts) return trial_answer(parts, question);
+  if (path == kDryRunPath && question.posts) return trial_answer(parts, question);
   if (path == kCompletePath && question.posts) return completion_answer(parts, question);
   if (path == kRegisterPath && question.posts) return register_answer(parts, question);
   if (path == kEnvelopesPath && question.posts) return envelopes_answer(parts, question);

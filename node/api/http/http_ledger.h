@@ -26,7 +26,7 @@ namespace kimberlite::api {
 inline constexpr std::string_view kEnvelopePath = "/v1/envelope";
 inline constexpr std::string_view kEnvelopesPath = "/v1/envelopes";
 /// The path that dry-runs an unsigned envelope payload.
-inline constexpr std::string_view kTrialPath = "/v1/trial";
+inline constexpr std::string_view kDryRunPath = "/v1/trial";
 
 /// Returns true if `path` accepts POST requests.
 bool takes_posts(std::string_view path);

@@ -42,14 +42,15 @@ Result<void> check_content(const Context& context, const v1::MotionOpen& motion,
 
 /// Applies the event at the time `closes` to a copy of the transaction. Discards the writes, but counts the work
 /// towards the envelope's limit.
-Result<void> try_out(Context& context, const EventContent& event, TimeMs closes) {
+Result<void> dry_run_proposal(Context& context, const EventContent& event, TimeMs closes) {
   Transaction transaction = context.transaction;
-  Context then{transaction,        context.network, context.signer, context.envelope_id, context.chain_id, closes,
-               context.block_time, context.rules,   context.epoch,  context.is_recovery, event.kind->name};
+  Context future_context{transaction,     context.network,    context.signer, context.envelope_id, context.chain_id,
+                         closes,          context.block_time, context.rules,  context.epoch,       context.is_recovery,
+                         event.kind->name};
   const Decision decision{context.now};
-  Result<void> tried = apply_decided(then, event, &decision);
+  Result<void> dry_run = apply_decided(future_context, event, &decision);
   context.transaction.count_work_of(transaction);
-  return tried;
+  return dry_run;
 }
 
 }  // namespace
@@ -60,13 +61,13 @@ Result<std::string> put_proposal(Context& context, const v1::MotionOpen& motion)
   const Result<EventContent> content = open_event(event);
   KIMBERLITE_ASSERT(content, "the envelope was opened, with all that its events hold");
   if (Result<void> sound = check_content(context, motion, *content); !sound) return std::unexpected(sound.error());
-  const Result<void> tried = try_out(context, *content, TimeMs{motion.closes_ms()});
-  const bool passes = tried || std::ranges::find(kPassing, tried.error().reason) != kPassing.end();
-  if (!passes) return within(*content, tried.error());
+  const Result<void> dry_run = dry_run_proposal(context, *content, TimeMs{motion.closes_ms()});
+  const bool passes = dry_run || std::ranges::find(kPassing, dry_run.error().reason) != kPassing.end();
+  if (!passes) return within(*content, dry_run.error());
 
   v1::ProposalRecord proposal;
   proposal.set_event(motion.event());
-  if (!tried) proposal.set_hindrance(std::string(reason_name(tried.error().reason)));
+  if (!dry_run) proposal.set_hindrance(std::string(reason_name(dry_run.error().reason)));
   context.transaction.store(key_of<v1::ProposalRecord>(motion.id()), proposal);
   return decided_subject(*content);
 }

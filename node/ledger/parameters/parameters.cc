@@ -31,8 +31,8 @@ Result<void> apply(Context& context, const v1::RuleChange& event) {
   if (const std::uint32_t since = parameter_since(event.parameter()); since > context.rules)
     return fail(Reason::FIELD_OUT_OF_RANGE, "parameter",
                 concat({event.parameter(), " comes with number ", std::to_string(since), " of the rules"}));
-  v1::Parameters trial = context.network.parameters();
-  TRY(set_parameter(trial, event.parameter(), event.value()));
+  v1::Parameters changed = context.network.parameters();
+  TRY(set_parameter(changed, event.parameter(), event.value()));
   const v1::Parameters& parameters = context.network.parameters();
   const std::int32_t days = parameters.has_rule_notice_days() ? parameters.rule_notice_days() : kRuleNoticeDaysDefault;
   const TimeMs announced = context.decision == nullptr ? context.now : context.decision->opened;

@@ -354,7 +354,7 @@ void Execution::drop_oldest_rival(const Digest& needed) {
   if (victim != blocks_.end()) forget(victim);
 }
 
-Execution::Trial Execution::trial(const OpenedEnvelope& envelope, TimeMs now) const {
+Execution::DryRunResult Execution::dry_run(const OpenedEnvelope& envelope, TimeMs now) const {
   const Digest tip = newest();
   const TimeMs time = std::max(now, TimeMs{time_of(tip).value + 1});
   auto on_tip = ledger::apply_envelope(*state_of(tip), {time, voters_on_child_of(tip).epoch}, envelope);

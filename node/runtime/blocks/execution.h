@@ -82,7 +82,7 @@ struct BlockTemplate {
 
 /// Budget for the dry runs of one task on the core thread, in bytes of records read and written. A task that exceeds it
 /// stops, so that other tasks can run.
-inline constexpr std::uint64_t kTrialWorkBytesMax = 4UL * 1024 * 1024;
+inline constexpr std::uint64_t kDryRunWorkBytesMax = 4UL * 1024 * 1024;
 
 class Execution {
  public:
@@ -126,13 +126,13 @@ class Execution {
   /// of `block.state->map_update()`. Fails with STATE_ROOT_DIFFERS if the root does not match the record.
   static Result<void> complete(const ExecutedBlock& block, storage::MapUpdate update);
 
-  struct Trial {
+  struct DryRunResult {
     std::optional<ledger::Refusal> refusal;
     std::uint64_t work_bytes{};
   };
   /// Dry-runs an envelope as if it were in a block with timestamp `now`. The result has a refusal only if both the
   /// newest executed state and the final state reject the envelope.
-  [[nodiscard]] Trial trial(const OpenedEnvelope& envelope, TimeMs now) const;
+  [[nodiscard]] DryRunResult dry_run(const OpenedEnvelope& envelope, TimeMs now) const;
   /// Returns true if an undecided block on any branch contains this envelope.
   [[nodiscard]] bool undecided_has(const Digest& id) const;
   /// Returns the envelope's position in the final log, or nullopt if it is not final.

@@ -8,7 +8,8 @@
 
 namespace kimberlite::runtime {
 
-Pool::Added Pool::add(EnvelopePtr envelope, Height checked_at, std::optional<std::size_t> untried_from, bool needed) {
+Pool::Added Pool::add(EnvelopePtr envelope, Height checked_at, std::optional<std::size_t> unvalidated_from,
+                      bool needed) {
   const Digest id = envelope->id();
   if (by_id_.contains(id)) return Added::kKnown;
   const std::size_t size = envelope->signed_bytes().size();
@@ -17,13 +18,13 @@ Pool::Added Pool::add(EnvelopePtr envelope, Height checked_at, std::optional<std
   ++share.envelopes;
   share.bytes += size;
   const std::uint64_t arrival = ++arrivals_;
-  entries_.push_back({std::move(envelope), checked_at, arrival, untried_from, needed});
+  entries_.push_back({std::move(envelope), checked_at, arrival, unvalidated_from, needed});
   const auto entry = std::prev(entries_.end());
   by_id_.emplace(id, entry);
   bytes_ += size;
-  if (untried_from) {
-    untried_by_arrival_.emplace(arrival, entry);
-    untried_bytes_ += size;
+  if (unvalidated_from) {
+    unvalidated_by_arrival_.emplace(arrival, entry);
+    unvalidated_bytes_ += size;
   } else {
     ++work_;
   }
@@ -59,7 +60,7 @@ EnvelopePtr Pool::find(const Digest& id) const {
   return it == by_id_.end() ? nullptr : it->second->envelope;
 }
 
-bool Pool::is_doubtful(const Digest& id) const {
+bool Pool::needs_dry_run(const Digest& id) const {
   const auto it = by_id_.find(id);
   return it != by_id_.end() && !it->second->decided && !it->second->is_work();
 }
@@ -69,7 +70,7 @@ void Pool::remove(const Digest& id) {
   if (it == by_id_.end()) return;
   const auto entry = it->second;
   if (entry->is_work()) --work_;
-  end_trial(*entry);
+  clear_unvalidated(*entry);
   end_doubt(*entry);
   const std::size_t size = entry->envelope->signed_bytes().size();
   bytes_ -= size;
@@ -80,17 +81,17 @@ void Pool::remove(const Digest& id) {
   by_id_.erase(it);
 }
 
-std::optional<Pool::Untried> Pool::next_untried() const {
-  if (untried_by_arrival_.empty()) return std::nullopt;
-  const Entry& oldest = *untried_by_arrival_.begin()->second;
-  return Untried{oldest.envelope, *oldest.untried_from, oldest.needed};
+std::optional<Pool::Unvalidated> Pool::next_unvalidated() const {
+  if (unvalidated_by_arrival_.empty()) return std::nullopt;
+  const Entry& oldest = *unvalidated_by_arrival_.begin()->second;
+  return Unvalidated{oldest.envelope, *oldest.unvalidated_from, oldest.needed};
 }
 
-void Pool::trust(const Digest& id) {
+void Pool::mark_valid(const Digest& id) {
   const auto it = by_id_.find(id);
   if (it == by_id_.end()) return;
   update(*it->second, [this](Entry& entry) {
-    end_trial(entry);
+    clear_unvalidated(entry);
     end_doubt(entry);
     entry.blocked = false;
   });
@@ -100,7 +101,7 @@ void Pool::block(const Digest& id) {
   const auto it = by_id_.find(id);
   if (it == by_id_.end()) return;
   update(*it->second, [this](Entry& entry) {
-    end_trial(entry);
+    clear_unvalidated(entry);
     entry.blocked = true;
   });
 }
@@ -122,7 +123,7 @@ void Pool::decide(const Digest& id) {
   const auto it = by_id_.find(id);
   if (it == by_id_.end()) return;
   update(*it->second, [this](Entry& entry) {
-    end_trial(entry);
+    clear_unvalidated(entry);
     entry.decided = true;
   });
 }
@@ -134,11 +135,11 @@ void Pool::update(Entry& entry, Change change) {
   if (entry.is_work()) ++work_;
 }
 
-void Pool::end_trial(Entry& entry) {
-  if (!entry.untried_from) return;
-  entry.untried_from.reset();
-  untried_by_arrival_.erase(entry.arrival);
-  untried_bytes_ -= entry.envelope->signed_bytes().size();
+void Pool::clear_unvalidated(Entry& entry) {
+  if (!entry.unvalidated_from) return;
+  entry.unvalidated_from.reset();
+  unvalidated_by_arrival_.erase(entry.arrival);
+  unvalidated_bytes_ -= entry.envelope->signed_bytes().size();
 }
 
 void Pool::end_doubt(Entry& entry) {
@@ -159,10 +160,10 @@ std::vector<EnvelopePtr> Pool::on_final(Height height) {
     else if (entry.checked_at.value + 2 <= height.value)
       waiting.push_back(&entry);
   }
-  if (waiting.size() > kRetriedMax) {
+  if (waiting.size() > kRevalidatedMax) {
     const auto longest = [](const Entry* entry) { return std::pair(entry->checked_at, entry->arrival); };
-    std::ranges::nth_element(waiting, waiting.begin() + kRetriedMax, {}, longest);
-    waiting.resize(kRetriedMax);
+    std::ranges::nth_element(waiting, waiting.begin() + kRevalidatedMax, {}, longest);
+    waiting.resize(kRevalidatedMax);
   }
   stale.insert(stale.end(), waiting.begin(), waiting.end());
   std::ranges::sort(stale, {}, &Entry::arrival);

@@ -30,15 +30,15 @@ inline constexpr std::size_t kPoolBytesMax = 64 * 1024 * 1024;
 inline constexpr std::size_t kNeededBytesMax = 4 * 1024 * 1024;
 inline constexpr std::size_t kNeededEnvelopesMax = 4'096;
 /// Limits on the number and total bytes of unvalidated envelopes. Beyond them, each envelope is dry-run on arrival.
-inline constexpr std::size_t kUntriedMax = 8'000;
-inline constexpr std::size_t kUntriedBytesMax = 16 * 1024 * 1024;
+inline constexpr std::size_t kUnvalidatedMax = 8'000;
+inline constexpr std::size_t kUnvalidatedBytesMax = 16 * 1024 * 1024;
 /// Maximum number of envelopes kept per peer although they failed the local dry run. They may become valid after a
 /// pending block.
 inline constexpr std::size_t kDoubtedEachMax = 256;
 
 /// Maximum number of old envelopes that are revalidated after each block. Without a limit, revalidating a backlog would
 /// slow the node down and make the backlog grow.
-inline constexpr std::size_t kRetriedMax = 16;
+inline constexpr std::size_t kRevalidatedMax = 16;
 
 class Pool {
  public:
@@ -50,7 +50,7 @@ class Pool {
     return add(std::move(envelope), checked_at, std::nullopt, false);
   }
   /// Appends an envelope from `peer` that has had no dry run. `arrived_at` is the current final height.
-  Added add_untried(EnvelopePtr envelope, Height arrived_at, std::size_t peer) {
+  Added add_unvalidated(EnvelopePtr envelope, Height arrived_at, std::size_t peer) {
     return add(std::move(envelope), arrived_at, peer, false);
   }
   /// Like add_unvalidated(), but for an envelope of the proposal being verified, which may exceed the pool's capacity.
@@ -65,23 +65,23 @@ class Pool {
   void make_room_for(const std::vector<Digest>& wanted);
   [[nodiscard]] EnvelopePtr find(const Digest& id) const;
   /// Returns true if the envelope is in the pool and is unvalidated or blocked.
-  [[nodiscard]] bool is_doubtful(const Digest& id) const;
+  [[nodiscard]] bool needs_dry_run(const Digest& id) const;
   void remove(const Digest& id);
 
   /// An envelope from a peer that has had no dry run yet.
-  struct Untried {
+  struct Unvalidated {
     EnvelopePtr envelope;
     std::size_t peer;
     bool needed;  ///< true if a proposal was waiting for the envelope when it arrived
   };
   /// Returns the oldest unvalidated envelope, or nullopt if there is none.
-  [[nodiscard]] std::optional<Untried> next_untried() const;
+  [[nodiscard]] std::optional<Unvalidated> next_unvalidated() const;
   /// Returns true if the unvalidated envelopes have reached their count or size limit.
-  [[nodiscard]] bool crowded() const {
-    return untried_by_arrival_.size() >= kUntriedMax || untried_bytes_ >= kUntriedBytesMax;
+  [[nodiscard]] bool unvalidated_limit_reached() const {
+    return unvalidated_by_arrival_.size() >= kUnvalidatedMax || unvalidated_bytes_ >= kUnvalidatedBytesMax;
   }
   /// Records that the envelope passed a dry run, which overrides any earlier failure.
-  void trust(const Digest& id);
+  void mark_valid(const Digest& id);
 
   /// Records that the envelope failed while this node built a block. It does not count as work until it passes a dry
   /// run.
@@ -115,20 +115,20 @@ class Pool {
     EnvelopePtr envelope;
     Height checked_at;
     std::uint64_t arrival;
-    std::optional<std::size_t> untried_from;  // the sending peer, while the envelope is unvalidated
+    std::optional<std::size_t> unvalidated_from;  // the sending peer, while the envelope is unvalidated
     bool needed{};
     std::optional<std::size_t> doubted_from{};  // the peer charged with the failed dry run
     bool blocked{};
     bool decided{};
-    [[nodiscard]] bool is_work() const { return !blocked && !decided && !untried_from; }
+    [[nodiscard]] bool is_work() const { return !blocked && !decided && !unvalidated_from; }
   };
   using Entries = std::list<Entry>;
-  Added add(EnvelopePtr envelope, Height checked_at, std::optional<std::size_t> untried_from, bool needed);
+  Added add(EnvelopePtr envelope, Height checked_at, std::optional<std::size_t> unvalidated_from, bool needed);
   [[nodiscard]] bool fits(std::size_t bytes, bool needed) const;
   /// Applies `change` to an entry and keeps the count of valid envelopes up to date.
   template <typename Change>
   void update(Entry& entry, Change change);
-  void end_trial(Entry& entry);
+  void clear_unvalidated(Entry& entry);
   void end_doubt(Entry& entry);
 
   [[nodiscard]] bool has_its_share(const OpenedEnvelope& envelope) const;
@@ -147,8 +147,8 @@ class Pool {
   Entries entries_;
   // Never iterated, because the order is not deterministic.
   std::unordered_map<Digest, Entries::iterator, DigestHash> by_id_;
-  std::map<std::uint64_t, Entries::iterator> untried_by_arrival_;
-  std::size_t untried_bytes_{};
+  std::map<std::uint64_t, Entries::iterator> unvalidated_by_arrival_;
+  std::size_t unvalidated_bytes_{};
 };
 
 }  // namespace kimberlite::runtime

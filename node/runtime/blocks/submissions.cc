@@ -9,8 +9,8 @@ void Submissions::wait(const Digest& id, SteadyTime deadline, SubmitCallback cal
   by_id_.emplace(id, it);
 }
 
-void Submissions::resolve(const Digest& id, const SubmitResult& result, Height judged_at) {
-  if (result.outcome == Outcome::kRefused && by_id_.contains(id)) remember(id, result.refusal, judged_at);
+void Submissions::resolve(const Digest& id, const SubmitResult& result, Height validated_at) {
+  if (result.outcome == Outcome::kRefused && by_id_.contains(id)) remember(id, result.refusal, validated_at);
   notify(id, result);
 }
 
@@ -52,14 +52,14 @@ std::optional<ledger::Refusal> Submissions::remembered_refusal(const Digest& id)
   return it->second.refusal;
 }
 
-std::optional<ledger::Refusal> Submissions::standing_refusal(const Digest& id, Height now) const {
+std::optional<ledger::Refusal> Submissions::current_refusal(const Digest& id, Height now) const {
   const auto it = refusals_.find(id);
   if (it == refusals_.end() || it->second.at != now) return std::nullopt;
   return it->second.refusal;
 }
 
-void Submissions::remember(const Digest& id, const ledger::Refusal& refusal, Height judged_at) {
-  if (!refusals_.insert_or_assign(id, Judgement{refusal, judged_at}).second) return;
+void Submissions::remember(const Digest& id, const ledger::Refusal& refusal, Height validated_at) {
+  if (!refusals_.insert_or_assign(id, CachedRefusal{refusal, validated_at}).second) return;
   refusals_in_order_.push_back(id);
   if (refusals_in_order_.size() > kRefusalsRemembered) {
     refusals_.erase(refusals_in_order_.front());

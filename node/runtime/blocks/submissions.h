@@ -44,18 +44,18 @@ class Submissions {
   void wait(const Digest& id, SteadyTime deadline, SubmitCallback callback);
   /// Delivers `result` to all clients that wait for the envelope. Caches a rejection if at least one client was
   /// waiting. `validated_at` is the final height at which the result was determined.
-  void resolve(const Digest& id, const SubmitResult& result, Height judged_at);
+  void resolve(const Digest& id, const SubmitResult& result, Height validated_at);
   /// Delivers `result` to all clients that wait for the envelope, without caching it.
   void notify(const Digest& id, const SubmitResult& result);
   /// Caches the rejection of an envelope that a client submitted to this node. Do not call it for envelopes that came
   /// only from peers: they may have arrived before an envelope that they depend on.
-  void remember(const Digest& id, const ledger::Refusal& refusal, Height judged_at);
+  void remember(const Digest& id, const ledger::Refusal& refusal, Height validated_at);
   /// Calls back with kPending every client whose deadline is at or before `now`.
   void expire(SteadyTime now);
   [[nodiscard]] std::optional<SteadyTime> next_deadline() const;
   [[nodiscard]] std::optional<ledger::Refusal> remembered_refusal(const Digest& id) const;
   /// Returns the cached rejection only if it was determined at the final height `now`.
-  [[nodiscard]] std::optional<ledger::Refusal> standing_refusal(const Digest& id, Height now) const;
+  [[nodiscard]] std::optional<ledger::Refusal> current_refusal(const Digest& id, Height now) const;
   [[nodiscard]] std::size_t waiting() const { return waiting_.size(); }
 
  private:
@@ -66,11 +66,11 @@ class Submissions {
 
   std::multimap<SteadyTime, Waiter> waiting_;
   std::multimap<Digest, std::multimap<SteadyTime, Waiter>::iterator> by_id_;
-  struct Judgement {
+  struct CachedRefusal {
     ledger::Refusal refusal;
     Height at;
   };
-  std::map<Digest, Judgement> refusals_;
+  std::map<Digest, CachedRefusal> refusals_;
   std::deque<Digest> refusals_in_order_;
 };
 

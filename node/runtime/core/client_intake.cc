@@ -19,15 +19,15 @@ void ClientIntake::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallb
   }
   const auto refused = [&callback](ledger::Refusal refusal) { callback({Outcome::kRefused, {}, std::move(refusal)}); };
   const Height now = parts_.execution.final_state().tip().height;
-  if (auto refusal = submissions_.standing_refusal(id, now)) return refused(unavailable_if_stale().value_or(*refusal));
+  if (auto refusal = submissions_.current_refusal(id, now)) return refused(unavailable_if_stale().value_or(*refusal));
   if (draining_) return refused({Reason::UNAVAILABLE, 0, "node", "this node is stopping"});
   if (submissions_.waiting() >= parts_.submissions_max)
     return refused({Reason::OVERLOADED, 0, "submissions", "as many clients wait as the node allows"});
   if (auto refusal = parts_.too_early(*envelope)) return refused(unavailable_if_stale().value_or(*refusal));
   // An envelope that is already pooled still needs a dry run if it came from a peer and is unvalidated or blocked.
   Pool& pool = parts_.pool;
-  if (!pool.find(id) || (pool.is_doubtful(id) && !parts_.execution.undecided_has(id))) {
-    if (auto refusal = parts_.execution.trial(*envelope, wall_now_ms()).refusal) {
+  if (!pool.find(id) || (pool.needs_dry_run(id) && !parts_.execution.undecided_has(id))) {
+    if (auto refusal = parts_.execution.dry_run(*envelope, wall_now_ms()).refusal) {
       if (auto unavailable = unavailable_if_stale()) return refused(*std::move(unavailable));
       parts_.metrics.envelope_refused(reason_name(refusal->reason));
       refusal = told(*envelope, *std::move(refusal));
@@ -38,7 +38,7 @@ void ClientIntake::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallb
     }
     if (pool.add(envelope, now) == Pool::Added::kFull)
       return refused({Reason::OVERLOADED, 0, "pool", "as many envelopes wait as the node allows"});
-    pool.trust(id);
+    pool.mark_valid(id);
     gossip(std::move(envelope));
   }
   submitted_.try_emplace(id, NodeClock::now());
@@ -94,42 +94,42 @@ void ClientIntake::on_final(const ExecutedBlock& block) {
   parts_.metrics.events_final(events);
 }
 
-void ClientIntake::judge_pool(Height final_height) {
+void ClientIntake::revalidate_pool(Height final_height) {
   const auto stale = parts_.pool.on_final(final_height);
-  unjudged_.assign(stale.begin(), stale.end());
-  judge_some();
+  revalidation_queue_.assign(stale.begin(), stale.end());
+  revalidate_batch();
 }
 
 // Revalidates queued envelopes until the dry run budget is spent, and posts a task for the rest.
-void ClientIntake::judge_some() {
+void ClientIntake::revalidate_batch() {
   std::uint64_t work_bytes = 0;
-  while (!unjudged_.empty() && work_bytes <= kTrialWorkBytesMax) {
-    const EnvelopePtr envelope = std::move(unjudged_.front());
-    unjudged_.pop_front();
+  while (!revalidation_queue_.empty() && work_bytes <= kDryRunWorkBytesMax) {
+    const EnvelopePtr envelope = std::move(revalidation_queue_.front());
+    revalidation_queue_.pop_front();
     if (!parts_.pool.find(envelope->id())) continue;
     if (parts_.execution.undecided_has(envelope->id()))
-      parts_.pool.trust(envelope->id());  // keep the envelope, because its block may not become final
+      parts_.pool.mark_valid(envelope->id());  // keep the envelope, because its block may not become final
     else if (parts_.execution.final_location(envelope->id()))
       parts_.pool.remove(envelope->id());
     else
-      work_bytes += judge(envelope);
+      work_bytes += revalidate(envelope);
   }
-  if (unjudged_.empty() || std::exchange(judging_posted_, true)) return;
+  if (revalidation_queue_.empty() || std::exchange(revalidation_posted_, true)) return;
   boost::asio::post(parts_.context, [this] {
-    judging_posted_ = false;
+    revalidation_posted_ = false;
     if (stopped_) return;
-    judge_some();
+    revalidate_batch();
     parts_.pool_changed();
   });
 }
 
-std::uint64_t ClientIntake::judge(const EnvelopePtr& envelope) {
-  const auto trial = parts_.execution.trial(*envelope, wall_now_ms());
-  if (trial.refusal)
-    refuse(envelope, *trial.refusal);
+std::uint64_t ClientIntake::revalidate(const EnvelopePtr& envelope) {
+  const auto dry_run = parts_.execution.dry_run(*envelope, wall_now_ms());
+  if (dry_run.refusal)
+    refuse(envelope, *dry_run.refusal);
   else
-    parts_.pool.trust(envelope->id());
-  return trial.work_bytes;
+    parts_.pool.mark_valid(envelope->id());
+  return dry_run.work_bytes;
 }
 
 ledger::Refusal ClientIntake::told(const OpenedEnvelope& envelope, ledger::Refusal refusal) const {

@@ -54,9 +54,9 @@ class ClientIntake {
   /// visible to readers.
   void on_final(const ExecutedBlock& block);
   /// Revalidates the envelopes that Pool::on_final() selects for this height. May continue in later tasks.
-  void judge_pool(Height final_height);
+  void revalidate_pool(Height final_height);
   /// Dry-runs a pooled envelope again, and rejects it if it fails. Returns the bytes of records read and written.
-  std::uint64_t judge(const EnvelopePtr& envelope);
+  std::uint64_t revalidate(const EnvelopePtr& envelope);
   /// Responds to all waiting clients with kPending. Later submissions are rejected with UNAVAILABLE.
   void drain();
   [[nodiscard]] bool draining() const { return draining_; }
@@ -66,7 +66,7 @@ class ClientIntake {
  private:
   void gossip(EnvelopePtr envelope);
   void send_gossip();
-  void judge_some();
+  void revalidate_batch();
   /// Removes the details from a rejection that the envelope's signer is not allowed to read.
   [[nodiscard]] ledger::Refusal told(const OpenedEnvelope& envelope, ledger::Refusal refusal) const;
   /// Returns UNAVAILABLE if the final state may be stale.
@@ -82,8 +82,8 @@ class ClientIntake {
   std::vector<EnvelopePtr> gossip_;  // the envelopes of the next gossip batch
   SteadyTime last_gossip_{};
   Timer gossip_timer_;
-  std::deque<EnvelopePtr> unjudged_;
-  bool judging_posted_{};
+  std::deque<EnvelopePtr> revalidation_queue_;
+  bool revalidation_posted_{};
   bool draining_{};
   bool stopped_{};
 };

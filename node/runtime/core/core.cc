@@ -347,13 +347,13 @@ void Core::wake_at(std::optional<TimeMs> time) {
 void Core::update_work() {
   std::uint64_t work_bytes = 0;
   while (!pool_.has_work()) {
-    const auto untried = pool_.next_untried();
-    if (!untried) break;
-    if (work_bytes > kTrialWorkBytesMax || work_update_posted_) {
+    const auto unvalidated = pool_.next_unvalidated();
+    if (!unvalidated) break;
+    if (work_bytes > kDryRunWorkBytesMax || work_update_posted_) {
       update_work_later();
       break;
     }
-    work_bytes += try_envelope(*untried);
+    work_bytes += dry_run_envelope(*unvalidated);
   }
   const bool work = pool_.has_work() || heartbeat_due_;
   if (work && !told_work_) last_progress_ = NodeClock::now();

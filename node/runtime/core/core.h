@@ -271,9 +271,9 @@ class Core {
   void receive(std::size_t peer, const consensus::Message& message, Epoch spoken);
   void send(const consensus::Outgoing& outgoing);
   bool encode_proposal(const consensus::Proposal& proposal, v1::Proposal& out) const;
-  std::optional<std::uint64_t> take_envelope(const Pool::Untried& untried, bool may_try);
+  std::optional<std::uint64_t> take_envelope(const Pool::Unvalidated& unvalidated, bool may_dry_run);
   void take_envelopes(std::size_t peer, const EnvelopesFrame& frame);
-  std::uint64_t try_envelope(const Pool::Untried& untried);
+  std::uint64_t dry_run_envelope(const Pool::Unvalidated& unvalidated);
   void forward_pool(consensus::ValidatorIndex leader);
 
   Parts parts_;

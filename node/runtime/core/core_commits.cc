@@ -43,7 +43,7 @@ void Core::on_committed(const std::vector<ExecutedPtr>& blocks,
     consider_checkpoint(block->header, block->range.root(), block->ref().closes_epoch);
   }
   log_event(Level::kDebug, "blocks_final", {{"height", height.value}, {"log_size", snapshot->tip().log_size.value}});
-  intake_.judge_pool(height);
+  intake_.revalidate_pool(height);
   forget_decided();
   retry_waiting();
   answers_.log_grew();

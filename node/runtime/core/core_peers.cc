@@ -255,7 +255,7 @@ void Core::take_envelopes(std::size_t peer, const EnvelopesFrame& frame) {
     if (pool_.find(id) || execution_.final_location(id)) continue;
     if (is_too_early(*envelope)) continue;
     const bool needed = wanted != nullptr && wanted->asked.contains(id);
-    const auto spent = take_envelope({envelope, peer, needed}, work_bytes <= kTrialWorkBytesMax);
+    const auto spent = take_envelope({envelope, peer, needed}, work_bytes <= kDryRunWorkBytesMax);
     if (!spent) {
       parts_.metrics.peer_message_refused(reason_name(Reason::OVERLOADED));
       continue;
@@ -270,30 +270,30 @@ void Core::take_envelopes(std::size_t peer, const EnvelopesFrame& frame) {
 
 // Adds a peer's envelope to the pool, and dry-runs it if too many are unvalidated. Returns the cost of that dry run in
 // bytes, or nullopt if the envelope was dropped because the pool is full or no dry run is allowed.
-std::optional<std::uint64_t> Core::take_envelope(const Pool::Untried& untried, bool may_try) {
+std::optional<std::uint64_t> Core::take_envelope(const Pool::Unvalidated& unvalidated, bool may_dry_run) {
   const Height height = execution_.final_state().tip().height;
-  const bool crowded = pool_.crowded();
-  if (crowded && !untried.needed && !may_try) return std::nullopt;
-  const auto added = untried.needed ? pool_.add_needed(untried.envelope, height, untried.peer)
-                                    : pool_.add_untried(untried.envelope, height, untried.peer);
+  const bool crowded = pool_.unvalidated_limit_reached();
+  if (crowded && !unvalidated.needed && !may_dry_run) return std::nullopt;
+  const auto added = unvalidated.needed ? pool_.add_needed(unvalidated.envelope, height, unvalidated.peer)
+                                        : pool_.add_unvalidated(unvalidated.envelope, height, unvalidated.peer);
   if (added == Pool::Added::kFull) return std::nullopt;
-  return crowded && may_try ? try_envelope(untried) : 0;
+  return crowded && may_dry_run ? dry_run_envelope(unvalidated) : 0;
 }
 
 // Dry-runs a peer's envelope and returns the cost in bytes. A failing envelope is kept, up to a limit per peer, because
 // a proposal may still need it.
-std::uint64_t Core::try_envelope(const Pool::Untried& untried) {
-  const Digest& id = untried.envelope->id();
-  const auto trial = execution_.trial(*untried.envelope, wall_now_ms());
-  if (!trial.refusal) {
-    pool_.trust(id);
-  } else if (untried.needed || pool_.doubted(untried.peer) < kDoubtedEachMax) {
-    pool_.doubt(id, untried.peer);
+std::uint64_t Core::dry_run_envelope(const Pool::Unvalidated& unvalidated) {
+  const Digest& id = unvalidated.envelope->id();
+  const auto dry_run = execution_.dry_run(*unvalidated.envelope, wall_now_ms());
+  if (!dry_run.refusal) {
+    pool_.mark_valid(id);
+  } else if (unvalidated.needed || pool_.doubted(unvalidated.peer) < kDoubtedEachMax) {
+    pool_.doubt(id, unvalidated.peer);
   } else {
     pool_.remove(id);
     parts_.metrics.peer_message_refused(reason_name(Reason::OVERLOADED));
   }
-  return trial.work_bytes;
+  return dry_run.work_bytes;
 }
 
 // Revalidates the pool and forwards it to the leader. An envelope that has become invalid would otherwise count as work
@@ -301,8 +301,8 @@ std::uint64_t Core::try_envelope(const Pool::Untried& untried) {
 void Core::forward_pool(consensus::ValidatorIndex leader) {
   std::uint64_t work_bytes = 0;
   for (const auto& envelope : pool_.workable(kForwardEnvelopesMax)) {
-    if (work_bytes > kTrialWorkBytesMax) break;
-    if (!execution_.undecided_has(envelope->id())) work_bytes += intake_.judge(envelope);
+    if (work_bytes > kDryRunWorkBytesMax) break;
+    if (!execution_.undecided_has(envelope->id())) work_bytes += intake_.revalidate(envelope);
   }
   update_work();
   if (const auto peer = membership_.peer_of(leader)) lines_.send_envelopes(peer, pool_.in_order(kForwardEnvelopesMax));

@@ -47,7 +47,7 @@ bool Proposals::build(const consensus::BuildRequest& request, bool heartbeat) {
     // With no undecided blocks, the envelopes were rejected on the final state itself, so their submitters can get that
     // result now.
     const auto& tip = parts_.execution.final_state().tip();
-    if (parts_.execution.newest() == tip.block) parts_.intake.judge_pool(tip.height);
+    if (parts_.execution.newest() == tip.block) parts_.intake.revalidate_pool(tip.height);
     parts_.answer(consensus::Built{request.view, std::nullopt});
     return true;
   }

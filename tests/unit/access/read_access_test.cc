@@ -80,7 +80,7 @@ TEST_F(ReadAccessTest, AnApplicantReadsOnlyOpenRecordsAndItsOwnReviews) {
   EXPECT_THAT(test::error_of(reads("certificate/BW-0000001")).message, HasSubstr("KE is not admitted yet"));
   EXPECT_FALSE(may_read_log(applicant));
   EXPECT_FALSE(may_list_records(applicant, "certificate/"));
-  EXPECT_FALSE(may_try(applicant, root("BW").public_key().hex()));
+  EXPECT_FALSE(may_dry_run(applicant, root("BW").public_key().hex()));
   v1::ReviewRecord review;
   for (const std::string reviewed : {"KE", "BW"}) {
     review.set_participant(reviewed);

@@ -102,8 +102,8 @@ std::vector<Right> rights() {
 std::vector<std::string> taken_away(const World& world) {
   std::vector<std::string> names;
   for (const Right& right : rights()) {
-    World trial = world;
-    if (!trial.submit(right.signer, said(right.event)).accepted()) names.push_back(right.name);
+    World copy = world;
+    if (!copy.submit(right.signer, said(right.event)).accepted()) names.push_back(right.name);
   }
   return names;
 }

@@ -302,8 +302,8 @@ TEST_F(ExecutionTest, CommittedBlocksLeaveTheTreeAndTheirChildrenStay) {
   EXPECT_FALSE(builder_.execution->find(first->digest));
   EXPECT_TRUE(builder_.execution->find(second->digest));
   EXPECT_TRUE(builder_.execution->final_location(first->envelopes[0]->id()));
-  EXPECT_TRUE(builder_.execution->trial(*envelope(1), wall_now_ms()).refusal);
-  EXPECT_FALSE(builder_.execution->trial(*envelope(3), wall_now_ms()).refusal);
+  EXPECT_TRUE(builder_.execution->dry_run(*envelope(1), wall_now_ms()).refusal);
+  EXPECT_FALSE(builder_.execution->dry_run(*envelope(3), wall_now_ms()).refusal);
   const auto third = test::must(build({envelope(3)}));
   EXPECT_EQ(third->header.height.value, 3U);
 }

@@ -41,17 +41,17 @@ TEST(Pool, KeepsOrderAndTakesEachIdOnce) {
 TEST(Pool, PeerEnvelopeNeedsADryRunUntilMarkedValid) {
   Pool pool(10);
   const Digest id = envelope(1)->id();
-  EXPECT_FALSE(pool.is_doubtful(id)) << "it is not here";
-  pool.add_untried(envelope(1), Height{1}, 7);
-  EXPECT_TRUE(pool.is_doubtful(id));
+  EXPECT_FALSE(pool.needs_dry_run(id)) << "it is not here";
+  pool.add_unvalidated(envelope(1), Height{1}, 7);
+  EXPECT_TRUE(pool.needs_dry_run(id));
   pool.doubt(id, 7);
-  EXPECT_TRUE(pool.is_doubtful(id));
-  pool.trust(id);
-  EXPECT_FALSE(pool.is_doubtful(id));
+  EXPECT_TRUE(pool.needs_dry_run(id));
+  pool.mark_valid(id);
+  EXPECT_FALSE(pool.needs_dry_run(id));
   pool.block(id);
-  EXPECT_TRUE(pool.is_doubtful(id));
+  EXPECT_TRUE(pool.needs_dry_run(id));
   pool.decide(id);
-  EXPECT_FALSE(pool.is_doubtful(id)) << "it is in a block that is final";
+  EXPECT_FALSE(pool.needs_dry_run(id)) << "it is in a block that is final";
 }
 
 TEST(Pool, RefusesWhenFull) {
@@ -70,7 +70,7 @@ TEST(Pool, HalfFullPoolLimitsEachParticipantToAQuarter) {
   EXPECT_EQ(pool.add(envelope_of("BW", 5), Height{}), Pool::Added::kFull);
   EXPECT_EQ(pool.add_needed(envelope_of("BW", 5), Height{}, 7), Pool::Added::kNew) << "a proposal names it";
   for (std::uint16_t i = 6; i <= 7; ++i) EXPECT_EQ(pool.add(envelope_of("IN", i), Height{}), Pool::Added::kNew);
-  EXPECT_EQ(pool.add_untried(envelope_of("IN", 8), Height{}, 7), Pool::Added::kFull);
+  EXPECT_EQ(pool.add_unvalidated(envelope_of("IN", 8), Height{}, 7), Pool::Added::kFull);
   EXPECT_EQ(pool.add(envelope_of("ZA", 9), Height{}), Pool::Added::kNew);
   for (std::uint16_t i = 1; i <= 4; ++i) pool.remove(envelope_of("BW", i)->id());
   EXPECT_EQ(pool.add(envelope_of("BW", 10), Height{}), Pool::Added::kNew);
@@ -99,7 +99,7 @@ TEST(Pool, EvictsTheEnvelopesOfAFailedProposal) {
   std::uint16_t lost = 100;
   while (pool.add_needed(envelope(lost), Height{}, 7) == Pool::Added::kNew) ++lost;
   ASSERT_EQ(pool.size(), 2 + kNeededEnvelopesMax);
-  pool.trust(envelope(100)->id());
+  pool.mark_valid(envelope(100)->id());
   pool.doubt(envelope(101)->id(), 7);
 
   EXPECT_EQ(pool.add_needed(envelope(3), Height{}, 8), Pool::Added::kFull);
@@ -147,7 +147,7 @@ TEST(Pool, CountsPrecheckFailuresPerPeer) {
   EXPECT_EQ(pool.doubted(7), 1U);
   EXPECT_EQ(pool.on_final(Height{1}).size(), 2U);
   EXPECT_FALSE(pool.has_work()) << "before they are tried again";
-  pool.trust(envelope(2)->id());
+  pool.mark_valid(envelope(2)->id());
   EXPECT_TRUE(pool.has_work());
   EXPECT_EQ(pool.doubted(7), 0U);
   EXPECT_EQ(pool.doubted(8), 1U);
@@ -167,7 +167,7 @@ TEST(Pool, BlockedAndDecidedEnvelopesAreNoWork) {
   pool.remove(envelope(2)->id());
   EXPECT_EQ(pool.on_final(Height{1}).size(), 1U);
   EXPECT_FALSE(pool.has_work()) << "until it passes a trial";
-  pool.trust(envelope(1)->id());
+  pool.mark_valid(envelope(1)->id());
   EXPECT_TRUE(pool.has_work());
   pool.remove(envelope(1)->id());
   EXPECT_FALSE(pool.has_work());
@@ -194,7 +194,7 @@ TEST(Pool, RevalidatesBlockedAndStaleEnvelopes) {
   const auto first = pool.on_final(Height{6});
   ASSERT_EQ(first.size(), 1U);
   EXPECT_EQ(first[0]->id().bytes[0], 2);
-  pool.trust(envelope(2)->id());
+  pool.mark_valid(envelope(2)->id());
   const auto second = pool.on_final(Height{7});
   ASSERT_EQ(second.size(), 1U);
   EXPECT_EQ(second[0]->id().bytes[0], 1);
@@ -203,69 +203,69 @@ TEST(Pool, RevalidatesBlockedAndStaleEnvelopes) {
 // Revalidating a whole backlog after each block would cost more than executing the blocks, and halve the throughput
 // under overload.
 TEST(Pool, RevalidatesABacklogInBoundedBatches) {
-  constexpr std::size_t kBacklog = 3 * kRetriedMax;
+  constexpr std::size_t kBacklog = 3 * kRevalidatedMax;
   Pool pool(2 * kBacklog);
   for (std::uint16_t i = 0; i < kBacklog; ++i) pool.add(envelope(i), Height{5});
   for (std::uint16_t i = 0; i < kBacklog; ++i) pool.add(envelope(kBacklog + i), Height{6});
   for (std::uint16_t i = 0; i < kBacklog; ++i) pool.block(envelope(i)->id());
   EXPECT_EQ(pool.on_final(Height{7}).size(), kBacklog) << "a submitter waits for the answer about each";
-  for (std::uint16_t i = 0; i < kBacklog; ++i) pool.trust(envelope(i)->id());
+  for (std::uint16_t i = 0; i < kBacklog; ++i) pool.mark_valid(envelope(i)->id());
   std::set<Digest> seen;
-  for (std::uint64_t height = 8; height < 8 + kBacklog / kRetriedMax; ++height) {
+  for (std::uint64_t height = 8; height < 8 + kBacklog / kRevalidatedMax; ++height) {
     const auto again = pool.on_final(Height{height});
-    ASSERT_EQ(again.size(), kRetriedMax);
+    ASSERT_EQ(again.size(), kRevalidatedMax);
     for (const auto& one : again) EXPECT_TRUE(seen.insert(one->id()).second) << "the others have waited longer";
   }
 }
 
 TEST(Pool, UnvalidatedEnvelopesAreNoWork) {
   Pool pool(10);
-  for (std::uint16_t i = 1; i <= 4; ++i) EXPECT_EQ(pool.add_untried(envelope(i), Height{}, 7), Pool::Added::kNew);
+  for (std::uint16_t i = 1; i <= 4; ++i) EXPECT_EQ(pool.add_unvalidated(envelope(i), Height{}, 7), Pool::Added::kNew);
   EXPECT_FALSE(pool.has_work());
   EXPECT_EQ(pool.in_order(10).size(), 4U) << "a leader may put it in a block";
-  ASSERT_TRUE(pool.next_untried());
-  EXPECT_EQ(pool.next_untried()->envelope->id(), envelope(1)->id());
-  EXPECT_EQ(pool.next_untried()->peer, 7U);
+  ASSERT_TRUE(pool.next_unvalidated());
+  EXPECT_EQ(pool.next_unvalidated()->envelope->id(), envelope(1)->id());
+  EXPECT_EQ(pool.next_unvalidated()->peer, 7U);
   pool.doubt(envelope(1)->id(), 7);
-  EXPECT_EQ(pool.next_untried()->envelope->id(), envelope(2)->id());
-  pool.trust(envelope(2)->id());
+  EXPECT_EQ(pool.next_unvalidated()->envelope->id(), envelope(2)->id());
+  pool.mark_valid(envelope(2)->id());
   EXPECT_TRUE(pool.has_work());
   pool.decide(envelope(2)->id());
   EXPECT_FALSE(pool.has_work());
   pool.block(envelope(3)->id());  // a failure while building a block counts as a dry run
-  EXPECT_EQ(pool.next_untried()->envelope->id(), envelope(4)->id());
+  EXPECT_EQ(pool.next_unvalidated()->envelope->id(), envelope(4)->id());
   pool.remove(envelope(4)->id());
-  EXPECT_FALSE(pool.next_untried());
+  EXPECT_FALSE(pool.next_unvalidated());
   EXPECT_FALSE(pool.has_work());
 }
 
 TEST(Pool, TracksWhetherAProposalNeedsAnUnvalidatedEnvelope) {
   Pool pool(10);
   pool.add_needed(envelope(1), Height{}, 7);
-  EXPECT_TRUE(pool.next_untried()->needed);
+  EXPECT_TRUE(pool.next_unvalidated()->needed);
   EXPECT_FALSE(pool.has_work());
 }
 
 TEST(Pool, LimitsUnvalidatedEnvelopes) {
   Pool pool(10'000);
   std::uint16_t number = 0;
-  for (std::size_t i = 0; i < kUntriedMax; ++i) {
-    EXPECT_FALSE(pool.crowded()) << i;
-    pool.add_untried(envelope(++number), Height{}, 7);
+  for (std::size_t i = 0; i < kUnvalidatedMax; ++i) {
+    EXPECT_FALSE(pool.unvalidated_limit_reached()) << i;
+    pool.add_unvalidated(envelope(++number), Height{}, 7);
   }
-  EXPECT_TRUE(pool.crowded());
-  pool.trust(envelope(1)->id());
-  EXPECT_FALSE(pool.crowded());
-  pool.add_untried(envelope(++number, kUntriedBytesMax), Height{}, 8);
+  EXPECT_TRUE(pool.unvalidated_limit_reached());
+  pool.mark_valid(envelope(1)->id());
+  EXPECT_FALSE(pool.unvalidated_limit_reached());
+  pool.add_unvalidated(envelope(++number, kUnvalidatedBytesMax), Height{}, 8);
   pool.remove(envelope(2)->id());
-  EXPECT_TRUE(pool.crowded()) << "by their bytes";
+  EXPECT_TRUE(pool.unvalidated_limit_reached()) << "by their bytes";
   pool.remove(envelope(number)->id());
-  EXPECT_FALSE(pool.crowded());
+  EXPECT_FALSE(pool.unvalidated_limit_reached());
 }
 
 TEST(Pool, RevalidatesStaleUnvalidatedEnvelopes) {
   Pool pool(10);
-  pool.add_untried(envelope(1), Height{5}, 7);
+  pool.add_unvalidated(envelope(1), Height{5}, 7);
   EXPECT_TRUE(pool.on_final(Height{6}).empty());
   EXPECT_EQ(pool.on_final(Height{7}).size(), 1U);
   EXPECT_FALSE(pool.has_work());

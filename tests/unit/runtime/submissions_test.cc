@@ -52,11 +52,11 @@ TEST(Submissions, BoundsTheRefusalCache) {
 TEST(Submissions, CachedRefusalAppliesUntilTheStateChanges) {
   Submissions submissions;
   submissions.remember(id(1), {Reason::UNKNOWN_CERTIFICATE, 0, "number", "not there yet"}, Height{3});
-  EXPECT_TRUE(submissions.standing_refusal(id(1), Height{3}));
-  EXPECT_FALSE(submissions.standing_refusal(id(1), Height{4})) << "what it lacked may have come";
+  EXPECT_TRUE(submissions.current_refusal(id(1), Height{3}));
+  EXPECT_FALSE(submissions.current_refusal(id(1), Height{4})) << "what it lacked may have come";
   EXPECT_TRUE(submissions.remembered_refusal(id(1))) << "who asks by id is told the last word";
   submissions.remember(id(1), {Reason::DUPLICATE_NUMBER, 0, "number", "used"}, Height{4});
-  EXPECT_EQ(submissions.standing_refusal(id(1), Height{4})->reason, Reason::DUPLICATE_NUMBER);
+  EXPECT_EQ(submissions.current_refusal(id(1), Height{4})->reason, Reason::DUPLICATE_NUMBER);
 }
 
 // A peer may send an envelope before one that it depends on. Caching that rejection would give a later submission a

@@ -18,10 +18,10 @@
 
 namespace kimberlite::cli {
 
-class Rehearsal : public EventJudge {
+class DryRunLedger : public EventJudge {
  public:
   /// `status` is the node's current status. REQUIRES: `node` outlives this object.
-  Rehearsal(NodeClient& node, const Digest& chain_id, const v1::GetStatusResponse& status);
+  DryRunLedger(NodeClient& node, const Digest& chain_id, const v1::GetStatusResponse& status);
 
   void send(SignedBytes envelope, std::string_view party) override;
   /// Returns the predicted verdicts. A result is an error if the node does not respond, or MALFORMED if it returns an
@@ -31,15 +31,15 @@ class Rehearsal : public EventJudge {
   [[nodiscard]] Result<void> check_records_current() const override { return records_current_; }
 
  private:
-  Result<Verdict> judge(const SignedBytes& envelope);
+  Result<Verdict> apply_rules(const SignedBytes& envelope);
 
   RemoteState state_;
   Digest chain_id_;
   std::string node_name_;
   Result<void> records_current_;
-  ledger::BlockPlace place_;
+  ledger::BlockPlace next_block_;
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
-  std::vector<Judged> judged_;
+  std::vector<Judged> results_;
 };
 
 }  // namespace kimberlite::cli

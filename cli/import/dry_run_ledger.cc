@@ -1,4 +1,4 @@
-#include "cli/import/rehearsal.h"
+#include "cli/import/dry_run_ledger.h"
 
 #include <algorithm>
 #include <utility>
@@ -9,7 +9,7 @@
 
 namespace kimberlite::cli {
 
-Rehearsal::Rehearsal(NodeClient& node, const Digest& chain_id, const v1::GetStatusResponse& status)
+DryRunLedger::DryRunLedger(NodeClient& node, const Digest& chain_id, const v1::GetStatusResponse& status)
     : state_([&node](const std::string& key) { return node.value(key); },
              [&node](const std::string& prefix) {
                auto records = node.values(prefix);
@@ -18,18 +18,18 @@ Rehearsal::Rehearsal(NodeClient& node, const Digest& chain_id, const v1::GetStat
       chain_id_(chain_id),
       node_name_(node.address().name),
       records_current_(check_ready(status)),
-      place_(guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()},
-                                  Epoch{status.epoch()})) {}
+      next_block_(guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()},
+                                       Epoch{status.epoch()})) {}
 
-void Rehearsal::send(SignedBytes envelope, std::string_view /*party*/) {
-  judged_.push_back({envelope.id, judge(envelope)});
+void DryRunLedger::send(SignedBytes envelope, std::string_view /*party*/) {
+  results_.push_back({envelope.id, apply_rules(envelope)});
 }
 
-std::vector<Judged> Rehearsal::next() {
-  return std::exchange(judged_, {});
+std::vector<Judged> DryRunLedger::next() {
+  return std::exchange(results_, {});
 }
 
-Result<Verdict> Rehearsal::judge(const SignedBytes& envelope) {
+Result<Verdict> DryRunLedger::apply_rules(const SignedBytes& envelope) {
   Verdict verdict{.id = envelope.id, .node = node_name_, .height = 0, .log_index = 0, .refusal = {}};
   const auto opened = open_envelope(envelope.bytes, chain_id_);
   if (!opened) {
@@ -39,7 +39,8 @@ Result<Verdict> Rehearsal::judge(const SignedBytes& envelope) {
   }
   const auto elapsed = std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - start_);
   const auto applied = state_.read([&](const StateReader& records) {
-    return ledger::apply_envelope(records, {TimeMs{place_.time_ms.value + elapsed.count()}, place_.epoch}, **opened);
+    return ledger::apply_envelope(records, {TimeMs{next_block_.time_ms.value + elapsed.count()}, next_block_.epoch},
+                                  **opened);
   });
   TRY(applied);
   if (*applied) {
@@ -52,7 +53,7 @@ Result<Verdict> Rehearsal::judge(const SignedBytes& envelope) {
   return verdict;
 }
 
-Result<std::optional<std::string>> Rehearsal::record(const std::string& key, std::string_view /*party*/) {
+Result<std::optional<std::string>> DryRunLedger::record(const std::string& key, std::string_view /*party*/) {
   return state_.read([&](const StateReader& records) { return records.get(key); });
 }
 
