@@ -15,8 +15,8 @@
 #include "cli/audit/mirror.h"
 #include "cli/audit/table_file.h"
 #include "cli/commands/commands.h"
+#include "cli/home/access_key.h"
 #include "cli/home/home.h"
-#include "cli/home/reader_key.h"
 #include "cli/recovery/recovery_report.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/progress.h"
@@ -48,7 +48,7 @@ Result<std::unique_ptr<TileSource>> open_any_node(const Context& context) {
   Error problem{Reason::BAD_REQUEST, "--http", "name the node's HTTP address, or a folder with --tiles"};
   for (const NodeAddress& node : config.default_first()) {
     if (node.http.empty()) continue;
-    auto source = open_tiles(node.http, context.timeout_ms(), node.reader, node.tls);
+    auto source = open_tiles(node.http, context.timeout_ms(), node.access_key, node.tls);
     if (!source) return source;
     const auto note = (*source)->get("checkpoint");
     if (note || note.error().reason != Reason::UNAVAILABLE) return source;
@@ -69,9 +69,9 @@ Result<std::unique_ptr<TileSource>> open_source(const Context& context, const Au
   const std::string& place = options.tiles.empty() ? context.options.http : options.tiles;
   if (place.empty()) return open_any_node(context);
   const auto genesis = load_home_genesis(context.options);
-  const auto reader = genesis ? load_reader(context.options, *genesis) : nullptr;
-  return reader ? open_tiles(place, context.timeout_ms(), *reader, context.options.tls)
-                : std::unexpected(reader.error());
+  const auto access_key = genesis ? load_access_key(context.options, *genesis) : nullptr;
+  return access_key ? open_tiles(place, context.timeout_ms(), *access_key, context.options.tls)
+                    : std::unexpected(access_key.error());
 }
 
 /// Fetches the genesis document from the tile source. Fails with WRONG_NETWORK if it does not match --fingerprint.

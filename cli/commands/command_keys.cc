@@ -140,7 +140,8 @@ ExitCode show_keys(const Context& context, std::vector<std::string> files) {
 ExitCode who_am_i(const Context& context) {
   auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
-  for (NodeAddress& node : config->nodes) node.reader.reset();  // Looking up a known public key needs no access token.
+  for (NodeAddress& node : config->nodes)
+    node.access_key.reset();  // Looking up a known public key needs no access token.
   Table table({"party", "holder", "kind", "may", "file"});
   json::array list;
   for (const std::string& file : home_key_files(context.options.home)) {

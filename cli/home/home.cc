@@ -8,8 +8,8 @@
 #include <sstream>
 #include <utility>
 
+#include "cli/home/access_key.h"
 #include "cli/home/files.h"
-#include "cli/home/reader_key.h"
 #include "proto/base/host_port.h"
 
 namespace kimberlite::cli {
@@ -172,16 +172,16 @@ Result<ClientConfig> chosen_nodes(const GlobalOptions& options) {
 
 }  // namespace
 
-Result<ClientConfig> load_client_config(const GlobalOptions& options, bool shows_key) {
+Result<ClientConfig> load_client_config(const GlobalOptions& options, bool with_access_key) {
   auto config = chosen_nodes(options);
   std::error_code status;
   if (!config || !std::filesystem::exists(home_genesis(options), status)) return config;
   const auto genesis = load_home_genesis(options);
   if (!genesis) return fail(Reason::BAD_CONFIGURATION, genesis.error().field, genesis.error().message);
   config->chain_id = genesis->chain_id;
-  if (!shows_key) return config;
-  TRY_ASSIGN(const auto reader, load_reader(options, *genesis));
-  for (NodeAddress& node : config->nodes) node.reader = reader;
+  if (!with_access_key) return config;
+  TRY_ASSIGN(const auto access_key, load_access_key(options, *genesis));
+  for (NodeAddress& node : config->nodes) node.access_key = access_key;
   return config;
 }
 

@@ -17,18 +17,18 @@
 
 namespace kimberlite::cli {
 
-class ReaderKey;
+class AccessKey;
 
 /// The `tls` setting that selects the system's CA certificates instead of a file.
 inline constexpr std::string_view kSystemTrust = "system";
 
 /// How to connect to one node.
 struct NodeAddress {
-  std::string name;                              ///< the code of the node's participant
-  std::string grpc;                              ///< host:port
-  std::string http;                              ///< host:port
-  std::string tls = {};                          ///< CA certificate file, or kSystemTrust; empty for plaintext
-  std::shared_ptr<const ReaderKey> reader = {};  ///< signs access tokens; null for anonymous requests
+  std::string name;                                  ///< the code of the node's participant
+  std::string grpc;                                  ///< host:port
+  std::string http;                                  ///< host:port
+  std::string tls = {};                              ///< CA certificate file, or kSystemTrust; empty for plaintext
+  std::shared_ptr<const AccessKey> access_key = {};  ///< signs access tokens; null for anonymous requests
   friend bool operator==(const NodeAddress&, const NodeAddress&) = default;
 };
 
@@ -59,7 +59,7 @@ std::string format_client_config(const ClientConfig& config);
 /// selected.
 ///
 /// Fails with BAD_CONFIGURATION if no node is configured or a file is invalid, or with the errors of read_file.
-Result<ClientConfig> load_client_config(const GlobalOptions& options, bool shows_key = true);
+Result<ClientConfig> load_client_config(const GlobalOptions& options, bool with_access_key = true);
 /// Reads and validates a genesis document.
 Result<GenesisDocument> load_genesis(const std::filesystem::path& file);
 /// Loads genesis.json from the home folder. Fails with BAD_CONFIGURATION if it is missing.

@@ -11,12 +11,12 @@
 #include "cli/home/wallet.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
+#include "proto/access_token.h"
 #include "proto/base/assert.h"
 #include "proto/base/printable.h"
 #include "proto/envelope.h"
 #include "proto/event.h"
 #include "proto/key_file.h"
-#include "proto/read_pass.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -134,7 +134,7 @@ Result<Signature> ConsoleKeys::sign(std::string_view public_key, std::string_vie
     log << "signed as " << entry.party << (entry.holder.empty() ? "" : "/" + entry.holder) << ": " << description
         << '\n'
         << std::flush;
-  } else if (tag != kReadPassTag) {
+  } else if (tag != kAccessTokenTag) {
     return fail(Reason::BAD_REQUEST, "message", "it is neither an envelope nor a pass to read");
   }
   return entry.key.sign(message);

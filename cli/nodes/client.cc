@@ -9,8 +9,8 @@
 #include <type_traits>
 #include <utility>
 
+#include "cli/home/access_key.h"
 #include "cli/home/files.h"
-#include "cli/home/reader_key.h"
 #include "cli/nodes/call_error.h"
 #include "kimberlite/v1/service.grpc.pb.h"
 #include "proto/base/encoding.h"
@@ -69,8 +69,8 @@ struct NodeClient::Stubs {
   std::int64_t clock_ahead_ms{};  ///< how far the node's clock is ahead of this machine's
 
   /// Attaches an access token to the call. Fails if the key cannot sign.
-  Result<void> show_reader(grpc::ClientContext& context, const NodeAddress& address, std::int64_t timeout_ms) {
-    if (!address.reader) return {};
+  Result<void> attach_access_token(grpc::ClientContext& context, const NodeAddress& address, std::int64_t timeout_ms) {
+    if (!address.access_key) return {};
     std::call_once(asked_for_name, [&] {
       grpc::ClientContext first;
       set_deadline(first, timeout_ms);
@@ -80,8 +80,8 @@ struct NodeClient::Stubs {
       if (status.clock() == v1::CLOCK_WALL) clock_ahead_ms = node_clock_ahead_ms(TimeMs{status.ledger_time_ms()});
     });
     if (name.empty()) return {};
-    TRY_ASSIGN(const auto pass, address.reader->authorization(name, clock_ahead_ms));
-    context.AddMetadata("authorization", pass);
+    TRY_ASSIGN(const auto authorization, address.access_key->authorization(name, clock_ahead_ms));
+    context.AddMetadata("authorization", authorization);
     return {};
   }
 
@@ -95,7 +95,7 @@ struct NodeClient::Stubs {
                       std::to_string(kRequestBytesMax) + ": shorten it");
     }
     grpc::ClientContext context;
-    if constexpr (std::is_same_v<Stub, v1::Ledger::Stub>) TRY(show_reader(context, address, timeout_ms));
+    if constexpr (std::is_same_v<Stub, v1::Ledger::Stub>) TRY(attach_access_token(context, address, timeout_ms));
     set_deadline(context, timeout_ms);
     Response response;
     const grpc::Status status = (stub.*method)(&context, request, &response);
@@ -273,7 +273,7 @@ Result<void> NodeClient::watch(std::uint64_t from_index, const std::function<boo
                                const std::stop_token& cancel) {
   grpc::ClientContext context;
   const std::stop_callback on_cancel(cancel, [&context] { context.TryCancel(); });
-  TRY(stubs_->show_reader(context, address_, timeout_ms_));
+  TRY(stubs_->attach_access_token(context, address_, timeout_ms_));
   v1::WatchRequest request;
   request.set_from_index(from_index);
   const auto stream = stubs_->ledger->Watch(&context, request);

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string_view>
 
-#include "cli/home/reader_key.h"
+#include "cli/home/access_key.h"
 #include "cli/nodes/node_connection.h"
 #include "node/tables/answer.h"
 #include "proto/base/civil_time.h"
@@ -37,18 +37,18 @@ std::optional<Error> refusal_of_page(const std::string& body) {
 
 }  // namespace
 
-HttpGet::HttpGet(const std::string& host_port, std::int64_t timeout_ms, std::shared_ptr<const ReaderKey> reader,
+HttpGet::HttpGet(const std::string& host_port, std::int64_t timeout_ms, std::shared_ptr<const AccessKey> access_key,
                  std::string tls)
     : authority_(host_port),
       server_(parse_http_authority(host_port)),
       timeout_ms_(timeout_ms),
-      reader_(std::move(reader)),
+      access_key_(std::move(access_key)),
       tls_(std::move(tls)) {}
 
 HttpGet::~HttpGet() = default;
 
 void HttpGet::ask_whose_node() {
-  if (!reader_ || node_) return;
+  if (!access_key_ || node_) return;
   node_.emplace();  // Prevents recursion: the status request below is sent without an access token.
   boost::system::error_code no_json;
   const auto status = boost::json::parse(get("/v1/status").value_or("{}"), no_json);
@@ -95,8 +95,8 @@ Result<std::string> HttpGet::get_once(const std::string& target, const Take& tak
   request.set(http::field::user_agent, "kimberlite/" + std::string(release_version()));
   request.set(http::field::accept_encoding, take ? "identity" : "gzip, identity");
   if (node_ && !node_->empty()) {
-    TRY_ASSIGN(const auto pass, reader_->authorization(*node_, node_clock_ahead_ms_));
-    request.set(http::field::authorization, pass);
+    TRY_ASSIGN(const auto authorization, access_key_->authorization(*node_, node_clock_ahead_ms_));
+    request.set(http::field::authorization, authorization);
   }
   boost::system::error_code error;
   connection_->expires_after(timeout_ms_);

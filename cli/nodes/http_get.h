@@ -18,13 +18,13 @@ inline constexpr std::uint64_t kHttpBodyBytesMax = 64UL * 1024 * 1024;
 inline constexpr int kHttpInterimAnswersMax = 16;
 
 class NodeConnection;
-class ReaderKey;
+class AccessKey;
 
 class HttpGet {
  public:
   /// Connects on first use. `host_port` is, for example, "127.0.0.1:7301" or "[::1]:7301"; the port defaults to 80, or
   /// 443 with TLS. `access_key` signs access tokens and may be null. `tls` has the meaning of NodeAddress::tls.
-  HttpGet(const std::string& host_port, std::int64_t timeout_ms, std::shared_ptr<const ReaderKey> reader = {},
+  HttpGet(const std::string& host_port, std::int64_t timeout_ms, std::shared_ptr<const AccessKey> access_key = {},
           std::string tls = {});
   ~HttpGet();
   HttpGet(const HttpGet&) = delete;
@@ -49,7 +49,7 @@ class HttpGet {
   std::string authority_;
   std::optional<HttpAuthority> server_;  ///< nullopt if authority_ is not a valid address
   std::int64_t timeout_ms_;
-  std::shared_ptr<const ReaderKey> reader_;
+  std::shared_ptr<const AccessKey> access_key_;
   std::string tls_;
   std::optional<std::string> node_;  ///< the participant code that the node reports; empty if unknown
   std::int64_t node_clock_ahead_ms_{};

@@ -44,7 +44,7 @@ Result<Answer> ask_nodes(const Context& context, const Ask& ask,
   std::optional<Answer> stale;
   for (const NodeAddress& node : config.default_first()) {
     if (node.http.empty()) continue;
-    HttpGet http(node.http, context.timeout_ms(), node.reader, node.tls);
+    HttpGet http(node.http, context.timeout_ms(), node.access_key, node.tls);
     Result<Answer> answer = ask(http);
     if (answer && is_stale && is_stale(*answer)) {
       if (!stale) stale = *std::move(answer);

@@ -29,10 +29,10 @@ class FolderTiles : public TileSource {
 class HttpTiles : public TileSource {
  public:
   HttpTiles(const std::string& host_port, std::string prefix, std::int64_t timeout_ms,
-            std::shared_ptr<const ReaderKey> reader, const std::string& tls)
+            std::shared_ptr<const AccessKey> access_key, const std::string& tls)
       : name_(std::string(tls.empty() ? kHttpScheme : kHttpsScheme) + host_port + prefix),
         prefix_(std::move(prefix)),
-        http_(host_port, timeout_ms, std::move(reader), tls) {}
+        http_(host_port, timeout_ms, std::move(access_key), tls) {}
   Result<std::string> get(const std::string& path) override {
     auto bytes = http_.get(prefix_ + "/" + path);
     if (!bytes && bytes.error().reason == Reason::NOT_FOUND && path == kGenesisFile) {
@@ -52,7 +52,7 @@ class HttpTiles : public TileSource {
 }  // namespace
 
 Result<std::unique_ptr<TileSource>> open_tiles(const std::string& url_or_folder, std::int64_t timeout_ms,
-                                               std::shared_ptr<const ReaderKey> reader, std::string tls) {
+                                               std::shared_ptr<const AccessKey> access_key, std::string tls) {
   std::error_code status;
   if (std::filesystem::is_directory(url_or_folder, status)) return std::make_unique<FolderTiles>(url_or_folder);
   const bool has_scheme = url_or_folder.find("://") != std::string::npos;
@@ -66,7 +66,8 @@ Result<std::unique_ptr<TileSource>> open_tiles(const std::string& url_or_folder,
   std::string prefix = url->target;
   while (prefix.ends_with('/')) prefix.pop_back();
   if (url->scheme == "https" && tls.empty()) tls = kSystemTrust;
-  return std::make_unique<HttpTiles>(url->server.to_string(), std::move(prefix), timeout_ms, std::move(reader), tls);
+  return std::make_unique<HttpTiles>(url->server.to_string(), std::move(prefix), timeout_ms, std::move(access_key),
+                                     tls);
 }
 
 }  // namespace kimberlite::cli

@@ -11,7 +11,7 @@
 
 namespace kimberlite::cli {
 
-class ReaderKey;
+class AccessKey;
 
 class TileSource {
  public:
@@ -27,6 +27,6 @@ class TileSource {
 /// BAD_REQUEST for anything else. `access_key` signs access tokens and may be null. `tls` has the meaning of
 /// NodeAddress::tls, and defaults to the system's CA certificates for https.
 Result<std::unique_ptr<TileSource>> open_tiles(const std::string& url_or_folder, std::int64_t timeout_ms,
-                                               std::shared_ptr<const ReaderKey> reader = {}, std::string tls = {});
+                                               std::shared_ptr<const AccessKey> access_key = {}, std::string tls = {});
 
 }  // namespace kimberlite::cli

@@ -70,34 +70,34 @@ bool is_member(std::string_view party, const StateReader& state, TimeMs block_ti
 }
 
 // Caches verified tokens, because event streams and the web console send the same token many times.
-Result<ReadPass> ReadAccess::opened(const std::string& text) const {
+Result<AccessToken> ReadAccess::verify_token(const std::string& text) const {
   {
     const std::lock_guard lock(mutex_);
     if (const auto known = verified_.find(text); known != verified_.end()) return known->second;
   }
-  auto pass = open_read_pass(text, rules_.chain_id);
-  if (!pass) return refuse(pass.error().message);
+  auto token = open_access_token(text, rules_.chain_id);
+  if (!token) return refuse(token.error().message);
   const std::lock_guard lock(mutex_);
-  if (verified_.size() >= kVerifiedPassesMax) verified_.clear();
-  verified_.emplace(text, *pass);
-  return pass;
+  if (verified_.size() >= kVerifiedTokensMax) verified_.clear();
+  verified_.emplace(text, *token);
+  return token;
 }
 
-Result<Reader> ReadAccess::holder_of(const std::string& text, const Moment& moment) const {
-  TRY_ASSIGN(const auto pass, opened(text));
-  if (pass.node != rules_.node)
-    return refuse("it is for the node of " + pass.node + ", this is that of " + rules_.node);
-  if (pass.until <= moment.now)
-    return refuse("it ended at " + format_time(pass.until) + ", this node's clock stands at " +
+Result<Reader> ReadAccess::token_holder(const std::string& text, const Moment& moment) const {
+  TRY_ASSIGN(const auto token, verify_token(text));
+  if (token.node != rules_.node)
+    return refuse("it is for the node of " + token.node + ", this is that of " + rules_.node);
+  if (token.until <= moment.now)
+    return refuse("it ended at " + format_time(token.until) + ", this node's clock stands at " +
                   format_time(moment.now));
-  if (pass.until.value > moment.now.value + kReadPassMs + kClocksDifferMs)
-    return refuse("it holds until " + format_time(pass.until) +
+  if (token.until.value > moment.now.value + kAccessTokenLifetimeMs + kClocksDifferMs)
+    return refuse("it holds until " + format_time(token.until) +
                   ", and at most 15 minutes are allowed: look at this machine's clock");
-  auto reader = holder_of_key(pass.key, pass.party, moment.state, moment.block_time);
+  auto reader = holder_of_key(token.key, token.party, moment.state, moment.block_time);
   if (!reader) return reader;
-  reader->until = pass.until;
+  reader->until = token.until;
   const bool is_government = reader->sight == Sight::kEverything || reader->sight == Sight::kOwnApplication;
-  reader->is_at_home = is_government && pass.party == rules_.node;
+  reader->is_at_home = is_government && token.party == rules_.node;
   return reader;
 }
 
@@ -114,7 +114,8 @@ Reader ReadAccess::stranger(const Caller& caller, const Moment& moment) const {
 
 Result<Reader> ReadAccess::reader(const Caller& caller, const Moment& moment) const {
   // An invalid token is rejected even if the caller would have been allowed to read without a token.
-  Result<Reader> reader = caller.pass.empty() ? stranger(caller, moment) : holder_of(caller.pass, moment);
+  Result<Reader> reader =
+      caller.access_token.empty() ? stranger(caller, moment) : token_holder(caller.access_token, moment);
   if (!reader || !rules_.is_public) return reader;
   reader->sight = Sight::kEverything;
   reader->until = {};

@@ -14,10 +14,10 @@
 #include "node/access/own_names.h"
 #include "node/access/reader.h"
 #include "node/access/reader_addresses.h"
+#include "proto/access_token.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/digest.h"
-#include "proto/read_pass.h"
 #include "proto/state_reader.h"
 
 namespace kimberlite::access {
@@ -25,12 +25,12 @@ namespace kimberlite::access {
 /// How far a client's clock may be ahead of the node's clock.
 inline constexpr std::int64_t kClocksDifferMs = 2LL * 60 * 1'000;
 /// The capacity of the cache of verified access tokens. The cache is cleared when it is full.
-inline constexpr std::size_t kVerifiedPassesMax = 1'024;
+inline constexpr std::size_t kVerifiedTokensMax = 1'024;
 
 /// What the server knows about the sender of a request.
 struct Caller {
   boost::asio::ip::address address;
-  std::string pass = {};   ///< The access token (proto/read_pass.h), or empty if none was sent.
+  std::string access_token = {};  ///< The access token (proto/access_token.h), or empty if none was sent.
   std::string host = {};   ///< The requested host name without its port. Empty on ports that browsers cannot use.
   bool forwarded = false;  ///< True if the request declares that a proxy forwarded it.
 };
@@ -59,14 +59,14 @@ class ReadAccess {
   [[nodiscard]] Result<Reader> reader(const Caller& caller, const Moment& moment) const;
 
  private:
-  [[nodiscard]] Result<ReadPass> opened(const std::string& pass) const;
-  [[nodiscard]] Result<Reader> holder_of(const std::string& pass, const Moment& moment) const;
+  [[nodiscard]] Result<AccessToken> verify_token(const std::string& token) const;
+  [[nodiscard]] Result<Reader> token_holder(const std::string& token, const Moment& moment) const;
   [[nodiscard]] Reader stranger(const Caller& caller, const Moment& moment) const;
 
   const Rules rules_;
   mutable std::mutex mutex_;
   /// Verified access tokens, indexed by their encoded text.
-  mutable std::map<std::string, ReadPass, std::less<>> verified_;
+  mutable std::map<std::string, AccessToken, std::less<>> verified_;
 };
 
 /// Returns the reader that holds `key`. Fails with PASS_REFUSED, giving the cause, if the key is not valid for `party`

@@ -12,7 +12,7 @@
 #include "node/api/ledger_messages.h"
 #include "node/api/state_page.h"
 #include "node/runtime/machine/give_way.h"
-#include "proto/read_pass.h"
+#include "proto/access_token.h"
 
 namespace kimberlite::api {
 namespace {
@@ -46,7 +46,7 @@ access::Caller caller_of(const grpc::CallbackServerContext& context) {
   const auto shown = fields.find("authorization");
   if (shown == fields.end()) return caller;
   const std::string_view text(shown->second.data(), shown->second.size());
-  if (text.starts_with(kBearer)) caller.pass = text.substr(kBearer.size());
+  if (text.starts_with(kBearer)) caller.access_token = text.substr(kBearer.size());
   return caller;
 }
 
@@ -146,12 +146,12 @@ grpc::ServerUnaryReactor* LedgerService::ListState(grpc::CallbackServerContext* 
 grpc::ServerWriteReactor<v1::WatchResponse>* LedgerService::Watch(grpc::CallbackServerContext* context,
                                                                   const v1::WatchRequest* request) {
   const access::Caller caller = caller_of(*context);
-  StreamReader reader(caller, [this](const auto& asks, const auto& may) { return node_.reader(asks, may); });
-  if (const Result<void> may = reader.may_read(); !may)
+  StreamAuthorizer authorizer(caller, [this](const auto& asks, const auto& may) { return node_.reader(asks, may); });
+  if (const Result<void> may = authorizer.may_read(); !may)
     return refuse_stream<grpc::ServerWriteReactor<v1::WatchResponse>>(*context, may.error());
   const auto seat = streams_.take(caller.address, 1, [context] { context->TryCancel(); });
   if (!seat) return refuse_stream<grpc::ServerWriteReactor<v1::WatchResponse>>(*context, streams_taken("watch"));
-  return new WatchReactor(*context, node_, store_thread_, streams_, *seat, std::move(reader),
+  return new WatchReactor(*context, node_, store_thread_, streams_, *seat, std::move(authorizer),
                           LogIndex{request->from_index()});
 }
 

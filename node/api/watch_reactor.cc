@@ -9,7 +9,7 @@
 namespace kimberlite::api {
 
 WatchReactor::WatchReactor(grpc::CallbackServerContext& context, runtime::Node& node, boost::asio::thread_pool& thread,
-                           Seats& streams, Seats::Id seat, StreamReader reader, LogIndex from)
+                           Seats& streams, Seats::Id seat, StreamAuthorizer authorizer, LogIndex from)
     : context_(context),
       node_(node),
       thread_(thread),
@@ -17,7 +17,7 @@ WatchReactor::WatchReactor(grpc::CallbackServerContext& context, runtime::Node& 
       seat_(seat),
       self_(this),
       next_(from.value),
-      reader_(std::move(reader)) {
+      authorizer_(std::move(authorizer)) {
   listener_ = node_.add_listener([weak = std::weak_ptr<WatchReactor>(self_)] {
     if (auto self = weak.lock()) self->wake(self);
   });
@@ -38,7 +38,7 @@ void WatchReactor::advance() {
     const auto snapshot = node_.snapshot();
     if (next_ >= snapshot->tip().log_size.value) return;
     // Check access after taking the snapshot, so that a client never receives the block that revoked its access.
-    if (const Result<void> may = reader_.may_read(); !may) return end(may.error());
+    if (const Result<void> may = authorizer_.may_read(); !may) return end(may.error());
     auto leaves = snapshot->leaves(LogIndex{next_}, kWatchPageLeaves, kWatchPageBytes);
     if (!leaves) return end(leaves.error());
     for (auto& leaf : *leaves) page_.push_back(std::move(leaf));

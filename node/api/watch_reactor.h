@@ -10,7 +10,7 @@
 
 #include "kimberlite/v1/service.grpc.pb.h"
 #include "node/api/seats.h"
-#include "node/api/stream_reader.h"
+#include "node/api/stream_authorizer.h"
 #include "node/runtime/daemon/node.h"
 
 namespace kimberlite::api {
@@ -24,7 +24,7 @@ class WatchReactor final : public grpc::ServerWriteReactor<v1::WatchResponse> {
   /// The reactor deletes itself and releases `slot` when gRPC is done with it. `context` must outlive it. `authorizer`
   /// must have passed its first check.
   WatchReactor(grpc::CallbackServerContext& context, runtime::Node& node, boost::asio::thread_pool& thread,
-               Seats& streams, Seats::Id seat, StreamReader reader, LogIndex from);
+               Seats& streams, Seats::Id seat, StreamAuthorizer authorizer, LogIndex from);
 
   void OnWriteDone(bool ok) override;
   void OnCancel() override;
@@ -44,7 +44,7 @@ class WatchReactor final : public grpc::ServerWriteReactor<v1::WatchResponse> {
   std::uint64_t listener_{};
   std::mutex mutex_;
   std::uint64_t next_;
-  StreamReader reader_;
+  StreamAuthorizer authorizer_;
   std::deque<std::string> page_;
   v1::WatchResponse current_;
   bool writing_{};

@@ -9,7 +9,7 @@
 #include <memory>
 #include <string>
 
-#include "cli/home/reader_key.h"
+#include "cli/home/access_key.h"
 #include "tests/cluster/cluster_test.h"
 #include "tests/cluster/daemon_network.h"
 #include "tests/cluster/new_rules.h"
@@ -107,7 +107,7 @@ TEST(OldNetwork, ARecoveredLogKeepsItsRootsAndNotes) {
   EXPECT_EQ(audited.at("log_root").as_string(), kStoredLogRoot);
   EXPECT_EQ(audited.at("state_root").as_string(), kStoredStateRoot);
 
-  const auto office = std::make_shared<const cli::ReaderKey>("BW", network.folder() / "keys/BW/body-BW-AUTHORITY.key",
+  const auto office = std::make_shared<const cli::AccessKey>("BW", network.folder() / "keys/BW/body-BW-AUTHORITY.key",
                                                              network.genesis().chain_id);
   const auto notes = cli::HttpGet(network.address("BW").http, kHttpMs, office).get("/v1/office-notes?about=BW-0000001");
   ASSERT_TRUE(notes) << notes.error().to_string();

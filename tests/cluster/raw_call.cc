@@ -6,7 +6,7 @@
 #include <chrono>
 #include <vector>
 
-#include "proto/read_pass.h"
+#include "proto/access_token.h"
 
 namespace kimberlite::cluster {
 namespace {
@@ -31,11 +31,11 @@ std::string flatten(const grpc::ByteBuffer& buffer) {
 }  // namespace
 
 RawAnswer raw_call(const std::string& address, const std::string& method, const std::string& request,
-                   const std::string& pass) {
+                   const std::string& access_token) {
   grpc::GenericStub stub(grpc::CreateChannel(address, grpc::InsecureChannelCredentials()));
   grpc::ClientContext context;
   context.set_deadline(std::chrono::system_clock::now() + kPatience);
-  if (!pass.empty()) context.AddMetadata("authorization", std::string(kBearer) + pass);
+  if (!access_token.empty()) context.AddMetadata("authorization", std::string(kBearer) + access_token);
   grpc::CompletionQueue queue;
   const auto call = stub.PrepareCall(&context, method, &queue);
   call->StartCall(nullptr);

@@ -15,6 +15,6 @@ struct RawAnswer {
 /// Calls `method`, such as "/kimberlite.v1.Ledger/Submit", with one message, and reads the first response. Attaches
 /// `access_token` unless it is empty.
 RawAnswer raw_call(const std::string& address, const std::string& method, const std::string& request,
-                   const std::string& pass = "");
+                   const std::string& access_token = "");
 
 }  // namespace kimberlite::cluster

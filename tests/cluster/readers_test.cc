@@ -17,7 +17,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/tables/schema_tables.h"
-#include "proto/read_pass.h"
+#include "proto/access_token.h"
 #include "proto/schema.h"
 #include "proto/text/event_json.h"
 #include "tests/cluster/cluster_test.h"
@@ -157,16 +157,16 @@ class Readers : public testing::Test {
       return wallet.trader("IN", asker == kNamedTrader ? "IN-TRADER-01" : "IN-TRADER-02").value();
     return wallet.body("EC", "EC-AUTHORITY").value();
   }
-  static std::string pass(Asker asker, const std::string& node) {
+  static std::string access_token(Asker asker, const std::string& node) {
     if (asker == kNobody) return "";
     const auto now = std::chrono::system_clock::now().time_since_epoch();
     const std::int64_t now_ms = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
     const cli::Signer reader = signer(asker);
-    return sign_read_pass(*reader.key, network_->genesis().chain_id, reader.party, node,
-                          TimeMs{now_ms + (asker == kEnded ? -1 : kReadPassMs / 2)});
+    return sign_access_token(*reader.key, network_->genesis().chain_id, reader.party, node,
+                             TimeMs{now_ms + (asker == kEnded ? -1 : kAccessTokenLifetimeMs / 2)});
   }
   static std::pair<std::string, std::string> authorization(Asker asker, const std::string& node) {
-    return {"Authorization", asker == kNobody ? "" : std::string(kBearer) + pass(asker, node)};
+    return {"Authorization", asker == kNobody ? "" : std::string(kBearer) + access_token(asker, node)};
   }
 
   /// Sends a POST with `body`, or a GET if `body` is null.
@@ -297,14 +297,14 @@ TEST_F(Readers, EveryGrpcMethodEnforcesAccess) {
       const auto row = kCalls.find(call);
       ASSERT_NE(row, kCalls.end()) << "who may call " << call << "?";
       for (const Asker asker : {kNobody, kOtherTrader}) {
-        const auto answer = raw_call(grpc, call, "", pass(asker, "BW"));
+        const auto answer = raw_call(grpc, call, "", access_token(asker, "BW"));
         EXPECT_EQ(answer.status == kPermissionDenied, row->second) << call << " has status " << answer.status;
         EXPECT_EQ(answer.reason == "NOT_A_PARTICIPANT", row->second) << call << ": " << answer.reason;
         EXPECT_TRUE(!row->second || answer.bytes.empty()) << call;
       }
-      EXPECT_EQ(raw_call(grpc, call, "", pass(kEnded, "BW")).reason == "PASS_REFUSED", row->second) << call;
+      EXPECT_EQ(raw_call(grpc, call, "", access_token(kEnded, "BW")).reason == "PASS_REFUSED", row->second) << call;
       if (row->first.ends_with("/Watch")) continue;  // An authorized Watch never returns.
-      EXPECT_NE(raw_call(grpc, call, "", pass(kOffice, "BW")).status, kPermissionDenied) << call;
+      EXPECT_NE(raw_call(grpc, call, "", access_token(kOffice, "BW")).status, kPermissionDenied) << call;
     }
   }
 }
@@ -374,8 +374,8 @@ TEST_F(Readers, OnlyTheNodesOwnParticipantMayUploadRegisters) {
   };
   const auto send_with = [&](const cli::Signer& reader) {
     const auto now = std::chrono::system_clock::now().time_since_epoch();
-    const TimeMs until{std::chrono::duration_cast<std::chrono::milliseconds>(now).count() + kReadPassMs / 2};
-    const auto shown = sign_read_pass(*reader.key, network_->genesis().chain_id, reader.party, "BW", until);
+    const TimeMs until{std::chrono::duration_cast<std::chrono::milliseconds>(now).count() + kAccessTokenLifetimeMs / 2};
+    const auto shown = sign_access_token(*reader.key, network_->genesis().chain_id, reader.party, "BW", until);
     return send("BW", {{"Authorization", std::string(kBearer) + shown}}).status;
   };
   cli::Wallet& wallet = network_->wallet();

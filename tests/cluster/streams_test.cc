@@ -8,9 +8,9 @@
 #include <thread>
 #include <tuple>
 
-#include "cli/home/reader_key.h"
+#include "cli/home/access_key.h"
 #include "kimberlite/v1/event.pb.h"
-#include "proto/read_pass.h"
+#include "proto/access_token.h"
 #include "tests/cluster/cluster_test.h"
 
 namespace kimberlite::cluster {
@@ -34,11 +34,12 @@ class Streams : public testing::Test {
   }
   /// Streams the log from index `from`, and returns once the first leaf or an error has arrived. The future yields the
   /// whole output after the node ends the stream.
-  std::future<std::string> follow(const std::string& pass, int from) const {
+  std::future<std::string> follow(const std::string& access_token, int from) const {
     const std::filesystem::path told = told_from(from);
     const std::string command =
-        "curl --silent --no-buffer --noproxy '*' --max-time 60 --header 'Authorization: Bearer " + pass + "' 'http://" +
-        network_.address("BW").http + "/v1/log?from=" + std::to_string(from) + "' > '" + told.string() + "'";
+        "curl --silent --no-buffer --noproxy '*' --max-time 60 --header 'Authorization: Bearer " + access_token +
+        "' 'http://" + network_.address("BW").http + "/v1/log?from=" + std::to_string(from) + "' > '" + told.string() +
+        "'";
     auto ended = std::async(std::launch::async, [command, told] {
       std::ignore = std::system(command.c_str());
       return read(told);
@@ -49,9 +50,9 @@ class Streams : public testing::Test {
     }));
     return ended;
   }
-  std::string pass(TimeMs until) {
+  std::string access_token(TimeMs until) {
     const auto office = network_.wallet().body("EC", "EC-AUTHORITY").value();
-    return sign_read_pass(*office.key, network_.genesis().chain_id, office.party, "BW", until);
+    return sign_access_token(*office.key, network_.genesis().chain_id, office.party, "BW", until);
   }
   void revoke_office() {
     v1::Event event;
@@ -72,7 +73,7 @@ TEST_F(Streams, EndWhenTheTokenExpiresAndResumeWithANewOne) {
   // Double the token's lifetime until the stream can start before it expires, even on a slow machine.
   for (std::int64_t holds_ms = 1'000; read(told_from(0)).find("\nid: ") == std::string::npos; holds_ms *= 2) {
     until = TimeMs{wall_now().value + holds_ms};
-    told = follow(pass(until), 0);
+    told = follow(access_token(until), 0);
   }
   ASSERT_TRUE(wait_until(kPatienceMs, [&] { return wall_now() >= until; }));
   commit(network_, "BW", 2);
@@ -82,7 +83,7 @@ TEST_F(Streams, EndWhenTheTokenExpiresAndResumeWithANewOne) {
   EXPECT_NE(first.find("event: ended\ndata: {\"reason\":\"UNAVAILABLE\",\"field\":\"pass\""), std::string::npos)
       << first;
 
-  auto again = follow(pass(TimeMs{wall_now().value + kReadPassMs / 2}), 2);
+  auto again = follow(access_token(TimeMs{wall_now().value + kAccessTokenLifetimeMs / 2}), 2);
   EXPECT_TRUE(wait_until(kPatienceMs, [&] { return read(told_from(2)).find("BW-0000002") != std::string::npos; }));
   network_.kill_all();
   again.get();
@@ -90,12 +91,12 @@ TEST_F(Streams, EndWhenTheTokenExpiresAndResumeWithANewOne) {
 
 TEST_F(Streams, EndWithAReasonWhenTheKeyIsRevoked) {
   commit(network_, "BW", 1);
-  auto told = follow(pass(TimeMs{wall_now().value + kReadPassMs / 2}), 0);
+  auto told = follow(access_token(TimeMs{wall_now().value + kAccessTokenLifetimeMs / 2}), 0);
   const auto genesis = cli::load_home_genesis({.home = network_.folder().string()});
   const auto reader =
-      test::must(cli::load_reader({.home = network_.folder().string(), .read_as = "EC/EC-AUTHORITY"}, *genesis));
+      test::must(cli::load_access_key({.home = network_.folder().string(), .read_as = "EC/EC-AUTHORITY"}, *genesis));
   cli::NodeAddress address = network_.address("BW");
-  address.reader = *reader;
+  address.access_key = *reader;
   std::promise<void> began;
   std::vector<std::string> leaves;
   auto watched = std::async(std::launch::async, [&] {

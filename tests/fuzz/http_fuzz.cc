@@ -6,10 +6,10 @@
 #include "node/api/http/internal/http_request.h"
 #include "node/guidance/actions.h"
 #include "node/tables/question.h"
+#include "proto/access_token.h"
 #include "proto/base/assert.h"
 #include "proto/base/gzip.h"
 #include "proto/base/http_url.h"
-#include "proto/read_pass.h"
 #include "proto/schema.h"
 
 namespace {
@@ -54,8 +54,8 @@ void check_record_key(const std::string& key) {
   }
 }
 
-void check_pass(const std::string& text, const std::string& signed_pass) {
-  KIMBERLITE_ASSERT(text == signed_pass || !open_read_pass(text, Digest{}), "only what was signed is a pass");
+void check_access_token(const std::string& text, const std::string& signed_token) {
+  KIMBERLITE_ASSERT(text == signed_token || !open_access_token(text, Digest{}), "only what was signed is a pass");
 }
 
 }  // namespace
@@ -71,9 +71,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_question(fuzz::edited("certificates?issued.from=2007-02-01&importer=B%57&order=-issued&limit=5", data, size));
   check_record_key(text);
   check_record_key(fuzz::edited("annual-report/BW-2007", data, size));
-  static const std::string pass = sign_read_pass(SecretKey::generate(), Digest{}, "BW", "EC", TimeMs{1});
-  check_pass(text, pass);
-  check_pass(fuzz::edited(pass, data, size), pass);
+  static const std::string token = sign_access_token(SecretKey::generate(), Digest{}, "BW", "EC", TimeMs{1});
+  check_access_token(text, token);
+  check_access_token(fuzz::edited(token, data, size), token);
   check_url(fuzz::edited("http://[2001:db8::1]:7300/logs/kp?x", data, size));
   for (const std::string& bytes : {text, fuzz::edited(packed, data, size)}) {
     const auto opened = gunzip(bytes, kOpenedMax);

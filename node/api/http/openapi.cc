@@ -192,12 +192,14 @@ json::object openapi_document() {
     if (path.is_null()) path = json::object();
     path.get_object()[operation.method] = operation_to_json(operation);
   }
-  const json::object pass{{"type", "http"}, {"scheme", "bearer"}, {"description", "A SignedReadPass in base64"}};
-  return {{"openapi", "3.0.3"},
-          {"info", json::object{{"title", "Kimberlite"}, {"version", release_version()}}},
-          {"security", json::array{json::object(), json::object{{"pass", json::array()}}}},
-          {"paths", std::move(paths)},
-          {"components", json::object{{"securitySchemes", json::object{{"pass", pass}}}, {"schemas", schemas()}}}};
+  const json::object bearer_scheme{
+      {"type", "http"}, {"scheme", "bearer"}, {"description", "A SignedReadPass in base64"}};
+  return {
+      {"openapi", "3.0.3"},
+      {"info", json::object{{"title", "Kimberlite"}, {"version", release_version()}}},
+      {"security", json::array{json::object(), json::object{{"pass", json::array()}}}},
+      {"paths", std::move(paths)},
+      {"components", json::object{{"securitySchemes", json::object{{"pass", bearer_scheme}}}, {"schemas", schemas()}}}};
 }
 
 }  // namespace kimberlite::api

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/home/reader_key.h"
+#include "cli/home/access_key.h"
 #include "cli/home/stored_key.h"
 #include "kimberlite/v1/service.pb.h"
 #include "proto/base/civil_time.h"
@@ -30,8 +30,8 @@ TEST(Applicant, ReadsItsApplicationAndReviewsAndNothingElse) {
                    day, "--to-date", day, "-y"});
 
   cli::NodeAddress address = network.address("BW");
-  address.reader = std::make_shared<const cli::ReaderKey>("KE", key_file, network.genesis().chain_id);
-  cli::HttpGet http(address.http, kHttpMs, address.reader);
+  address.access_key = std::make_shared<const cli::AccessKey>("KE", key_file, network.genesis().chain_id);
+  cli::HttpGet http(address.http, kHttpMs, address.access_key);
   cli::HttpGet member(address.http, kHttpMs);
   ASSERT_TRUE(wait_until(kPatienceMs, [&] { return member.get("/v1/reviews").value_or("").contains("RM-IN"); }));
   for (const char* own : {"/v1/record/review/RM-KE", "/v1/proof/review/RM-KE", "/v1/reviews"}) {

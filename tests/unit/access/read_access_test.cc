@@ -10,8 +10,8 @@
 
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
+#include "proto/access_token.h"
 #include "proto/base/encoding.h"
-#include "proto/read_pass.h"
 #include "tests/world/events.h"
 #include "tests/world/keys.h"
 #include "tests/world/ledger.h"
@@ -27,13 +27,14 @@ constexpr TimeMs kNow{1'800'000'000'000};
 
 class ReadAccessTest : public testing::Test {
  protected:
-  [[nodiscard]] static std::string pass(const test::Signer& signer, const std::string& node = "BW",
-                                        std::int64_t holds_ms = kReadPassMs, const Digest& network = world_chain_id()) {
-    return sign_read_pass(*signer.key, network, signer.party, node, TimeMs{kNow.value + holds_ms});
+  [[nodiscard]] static std::string make_token(const test::Signer& signer, const std::string& node = "BW",
+                                              std::int64_t holds_ms = kAccessTokenLifetimeMs,
+                                              const Digest& network = world_chain_id()) {
+    return sign_access_token(*signer.key, network, signer.party, node, TimeMs{kNow.value + holds_ms});
   }
-  [[nodiscard]] Result<Reader> reader(const std::string& shown, bool is_public = false,
+  [[nodiscard]] Result<Reader> reader(const std::string& token, bool is_public = false,
                                       const std::string& address = "192.0.2.1") const {
-    return reader({boost::asio::ip::make_address(address), shown}, {ReaderAddresses::parse("10.0.0.0/8").value()},
+    return reader({boost::asio::ip::make_address(address), token}, {ReaderAddresses::parse("10.0.0.0/8").value()},
                   is_public);
   }
   [[nodiscard]] Result<Reader> reader(const Caller& caller, std::vector<ReaderAddresses> readers,
@@ -42,9 +43,9 @@ class ReadAccessTest : public testing::Test {
         {is_public, world_chain_id(), "BW", std::move(readers), OwnNames({"ledger.example", "0.0.0.0"}, "")});
     return access.reader(caller, {world_.state(), world_.now(), now});
   }
-  void expect_refused(const std::string& shown, const std::string& why) const {
+  void expect_refused(const std::string& token, const std::string& why) const {
     for (const bool is_public : {false, true}) {
-      const Error error = test::error_of(reader(shown, is_public));
+      const Error error = test::error_of(reader(token, is_public));
       EXPECT_EQ(error.reason, Reason::PASS_REFUSED);
       EXPECT_THAT(error.message, HasSubstr(why));
     }
@@ -55,10 +56,10 @@ class ReadAccessTest : public testing::Test {
 
 TEST_F(ReadAccessTest, KeyKindDeterminesAccessScope) {
   for (const test::Signer& member : {root("BW"), body("EC"), node("AE")})
-    EXPECT_EQ(reader(pass(member))->sight, Sight::kEverything);
-  EXPECT_EQ(reader(pass(observer("WDC")))->sight, Sight::kWithoutValues);
-  EXPECT_EQ(reader(pass(observer("WDC")))->participant, "WDC");
-  const auto own = reader(pass(trader("EC")));
+    EXPECT_EQ(reader(make_token(member))->sight, Sight::kEverything);
+  EXPECT_EQ(reader(make_token(observer("WDC")))->sight, Sight::kWithoutValues);
+  EXPECT_EQ(reader(make_token(observer("WDC")))->participant, "WDC");
+  const auto own = reader(make_token(trader("EC")));
   ASSERT_TRUE(own) << own.error().to_string();
   EXPECT_EQ(own->sight, Sight::kOwnParcels);
   EXPECT_EQ(own->participant, "EC");
@@ -73,7 +74,7 @@ v1::Event application_of(const test::Signer& applicant) {
 TEST_F(ReadAccessTest, AnApplicantReadsOnlyOpenRecordsAndItsOwnReviews) {
   accept(world_, root("EC"), application_of(root("KE")));
   accept(world_, body("BW"), production(world_, kNumber, "EC"));
-  const Reader applicant = reader(pass(root("KE"))).value();
+  const Reader applicant = reader(make_token(root("KE"))).value();
   EXPECT_EQ(applicant.sight, Sight::kOwnApplication);
   const auto reads = [&](const std::string& key) { return shown_record(applicant, key, world_.state().get(key)); };
   EXPECT_TRUE(reads("application/KE"));
@@ -93,25 +94,25 @@ TEST_F(ReadAccessTest, AParticipantReadsEverythingOnlyFromTheDayOfItsAdmission) 
   participant.set_admitted_ms(world_.now().value + kDayMs);
   world_.state().put("participant/IN", participant);
   for (const test::Signer& key : {root("IN"), body("IN"), node("IN")})
-    EXPECT_EQ(reader(pass(key))->sight, Sight::kOwnApplication);
-  EXPECT_EQ(reader(pass(root("IN")), true)->sight, Sight::kEverything) << "a public log is open to everybody";
+    EXPECT_EQ(reader(make_token(key))->sight, Sight::kOwnApplication);
+  EXPECT_EQ(reader(make_token(root("IN")), true)->sight, Sight::kEverything) << "a public log is open to everybody";
   world_.advance_days(1);
-  EXPECT_EQ(reader(pass(root("IN")))->sight, Sight::kEverything);
+  EXPECT_EQ(reader(make_token(root("IN")))->sight, Sight::kEverything);
 }
 
 TEST_F(ReadAccessTest, AFormerParticipantThatAppliesAgainIsAnApplicant) {
   accept(world_, root("AE"), withdraw());
-  expect_refused(pass(root("AE")), "left the scheme");
+  expect_refused(make_token(root("AE")), "left the scheme");
   accept(world_, root("EC"), application_of(root("AE")));
-  EXPECT_EQ(reader(pass(root("AE"))).value().sight, Sight::kOwnApplication);
-  EXPECT_FALSE(reader(pass(body("AE"))));
+  EXPECT_EQ(reader(make_token(root("AE"))).value().sight, Sight::kOwnApplication);
+  EXPECT_FALSE(reader(make_token(body("AE"))));
 }
 
 TEST_F(ReadAccessTest, AddressDeterminesScopeWithoutAToken) {
   EXPECT_EQ(reader("")->sight, Sight::kOpenRecords);
   EXPECT_EQ(reader("", false, "10.1.2.3")->sight, Sight::kEverything);
   EXPECT_EQ(reader("", true)->sight, Sight::kEverything);
-  EXPECT_EQ(reader(pass(trader("EC")), false, "10.1.2.3")->sight, Sight::kOwnParcels)
+  EXPECT_EQ(reader(make_token(trader("EC")), false, "10.1.2.3")->sight, Sight::kOwnParcels)
       << "who shows a key is its holder";
 }
 
@@ -131,8 +132,9 @@ TEST_F(ReadAccessTest, TrustsAProxyOnlyIfItsAddressIsConfigured) {
 }
 
 TEST_F(ReadAccessTest, UnknownHostNameMakesTheCallerAnonymous) {
-  const auto asked_as = [&](const std::string& host, const std::string& pass = "") {
-    return reader({boost::asio::ip::make_address("127.0.0.1"), pass, host}, {ReaderAddresses::programs_here()}).value();
+  const auto asked_as = [&](const std::string& host, const std::string& token_text = "") {
+    return reader({boost::asio::ip::make_address("127.0.0.1"), token_text, host}, {ReaderAddresses::programs_here()})
+        .value();
   };
   for (const char* own : {"127.0.0.1", "192.0.2.7", "::1", "localhost", "LocalHost.", "ledger.example", ""})
     EXPECT_EQ(asked_as(own).sight, Sight::kEverything) << own;
@@ -143,19 +145,21 @@ TEST_F(ReadAccessTest, UnknownHostNameMakesTheCallerAnonymous) {
     const Error error = test::error_of(may_read_log(stranger));
     EXPECT_THAT(error.message, HasSubstr(std::string("does not know the name '") + foreign));
   }
-  EXPECT_EQ(asked_as("rebound.example", pass(root("BW"))).sight, Sight::kEverything) << "a key is known by any name";
+  EXPECT_EQ(asked_as("rebound.example", make_token(root("BW"))).sight, Sight::kEverything)
+      << "a key is known by any name";
   EXPECT_EQ(asked_as("node.bw.example").sight, Sight::kEverything) << "its name on the roll";
   EXPECT_EQ(asked_as("node.ec.example").sight, Sight::kOpenRecords) << "another participant chooses his own names";
 }
 
 TEST_F(ReadAccessTest, OwnOfficesAndLocalProgramsAreLocal) {
   for (const bool is_public : {false, true}) {
-    for (const test::Signer& own : {root("BW"), body("BW")}) EXPECT_TRUE(reader(pass(own), is_public)->is_at_home);
+    for (const test::Signer& own : {root("BW"), body("BW")})
+      EXPECT_TRUE(reader(make_token(own), is_public)->is_at_home);
     for (const test::Signer& other : {root("EC"), body("EC"), trader("BW"), observer("WDC")})
-      EXPECT_FALSE(reader(pass(other), is_public)->is_at_home);
+      EXPECT_FALSE(reader(make_token(other), is_public)->is_at_home);
     const auto calls = [&](const std::string& address, const std::string& host = "", bool forwarded = false) {
       const Caller caller{
-          .address = boost::asio::ip::make_address(address), .pass = "", .host = host, .forwarded = forwarded};
+          .address = boost::asio::ip::make_address(address), .access_token = "", .host = host, .forwarded = forwarded};
       return reader(caller, {ReaderAddresses::parse("local").value(), ReaderAddresses::parse("10.0.0.0/8").value()},
                     is_public)
           ->is_at_home;
@@ -168,25 +172,26 @@ TEST_F(ReadAccessTest, OwnOfficesAndLocalProgramsAreLocal) {
 }
 
 TEST_F(ReadAccessTest, TokenSetsTheReadersExpiry) {
-  const std::string shown = pass(root("BW"));
-  EXPECT_EQ(reader(shown)->until.value, kNow.value + kReadPassMs);
-  EXPECT_EQ(reader(shown)->key, root("BW").key->public_key());
-  EXPECT_EQ(reader(shown, true)->until.value, 0) << "where everybody reads it does not matter";
+  const std::string token = make_token(root("BW"));
+  EXPECT_EQ(reader(token)->until.value, kNow.value + kAccessTokenLifetimeMs);
+  EXPECT_EQ(reader(token)->key, root("BW").key->public_key());
+  EXPECT_EQ(reader(token, true)->until.value, 0) << "where everybody reads it does not matter";
 }
 
 TEST_F(ReadAccessTest, RejectsInvalidTokenWithItsCause) {
   expect_refused("no pass", "base64");
-  expect_refused(pass(root("BW"), "BW", kReadPassMs, sha256("another network")), "it is for the network");
-  expect_refused(pass(root("BW"), "EC"), "it is for the node of EC, this is that of BW");
-  expect_refused(pass(root("BW"), "BW", 0), "it ended at");
-  expect_refused(pass(root("BW"), "BW", 2 * kReadPassMs), "at most 15 minutes");
-  expect_refused(pass({"BW", &key_named("nobody's")}), "is registered on this network");
-  expect_refused(pass({"EC", root("BW").key}), "belongs to BW");
-  std::string bytes = from_base64(pass(root("BW"))).value();
+  expect_refused(make_token(root("BW"), "BW", kAccessTokenLifetimeMs, sha256("another network")),
+                 "it is for the network");
+  expect_refused(make_token(root("BW"), "EC"), "it is for the node of EC, this is that of BW");
+  expect_refused(make_token(root("BW"), "BW", 0), "it ended at");
+  expect_refused(make_token(root("BW"), "BW", 2 * kAccessTokenLifetimeMs), "at most 15 minutes");
+  expect_refused(make_token({"BW", &key_named("nobody's")}), "is registered on this network");
+  expect_refused(make_token({"EC", root("BW").key}), "belongs to BW");
+  std::string bytes = from_base64(make_token(root("BW"))).value();
   bytes.back() = static_cast<char>(bytes.back() ^ 1);
   expect_refused(to_base64(bytes), "signature");
   accept(world_, root("EC"), revoke(trader("EC")));
-  expect_refused(pass(trader("EC")), "was revoked");
+  expect_refused(make_token(trader("EC")), "was revoked");
 }
 
 TEST(ReaderTest, ScopeDeterminesReadableRecords) {
@@ -224,10 +229,10 @@ TEST(ReaderTest, ObserversReadRecordsWithoutTheirDollars) {
   certificate.add_hs_lines()->set_value_cents(987'654);
   certificate.mutable_acknowledgement()->set_value_cents(987'654);
   const std::string whole = certificate.SerializeAsString();
-  const auto shown = shown_record({Sight::kWithoutValues, "WDC"}, "certificate/BW-0000001", whole);
-  ASSERT_TRUE(shown && *shown);
+  const auto token = shown_record({Sight::kWithoutValues, "WDC"}, "certificate/BW-0000001", whole);
+  ASSERT_TRUE(token && *token);
   v1::CertificateRecord read;
-  ASSERT_TRUE(read.ParseFromString(**shown));
+  ASSERT_TRUE(read.ParseFromString(**token));
   EXPECT_EQ(read.weight_centicarats(), 12'345);
   EXPECT_EQ(read.ShortDebugString().find("987654"), std::string::npos) << read.ShortDebugString();
   EXPECT_EQ(*shown_record({Sight::kEverything}, "certificate/BW-0000001", whole), whole);

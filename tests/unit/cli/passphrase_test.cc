@@ -11,12 +11,12 @@
 #include <iostream>
 #include <sstream>
 
+#include "cli/home/access_key.h"
 #include "cli/home/files.h"
-#include "cli/home/reader_key.h"
 #include "cli/home/stored_key.h"
 #include "cli/run.h"
 #include "kimberlite/v1/genesis.pb.h"
-#include "proto/read_pass.h"
+#include "proto/access_token.h"
 #include "terminal.h"
 #include "tests/unit/cli/test_log.h"
 #include "tests/world/keys.h"
@@ -226,18 +226,19 @@ TEST_F(Passphrase, AccessTokenPrefersUnprotectedKey) {
   ASSERT_TRUE(save_new_key(keys / "root.key", test::key_named("root"), &passphrase));
   ASSERT_TRUE(save_new_key(keys / "body-BW-AUTHORITY.key", test::key_named("body"), &passphrase));
   ASSERT_TRUE(save_new_key(keys / "trader-BW-T.key", test::key_named("trader")));
-  const auto reader = [&]() -> Result<PublicKey> {
-    const auto loaded = load_reader({.home = folder_.path().string()}, document);
-    TRY_ASSIGN(const auto pass, (*loaded)->authorization("AE"));
-    return open_read_pass(pass.substr(kBearer.size()), document.chain_id)->key;
+  const auto token_signer = [&]() -> Result<PublicKey> {
+    const auto loaded = load_access_key({.home = folder_.path().string()}, document);
+    TRY_ASSIGN(const auto header, (*loaded)->authorization("AE"));
+    return open_access_token(header.substr(kBearer.size()), document.chain_id)->key;
   };
-  EXPECT_EQ(reader(), test::key_named("trader").public_key());
+  EXPECT_EQ(token_signer(), test::key_named("trader").public_key());
   std::filesystem::remove(keys / "trader-BW-T.key");
   take_passphrases_from(source("correct house"));
-  ASSERT_FALSE(reader());
-  EXPECT_EQ(reader().error().field, (keys / "body-BW-AUTHORITY.key").string()) << "the one with which an office works";
+  ASSERT_FALSE(token_signer());
+  EXPECT_EQ(token_signer().error().field, (keys / "body-BW-AUTHORITY.key").string())
+      << "the one with which an office works";
   take_passphrases_from(source("correct horse"));
-  EXPECT_EQ(reader(), test::key_named("body").public_key());
+  EXPECT_EQ(token_signer(), test::key_named("body").public_key());
 }
 
 TEST_F(Passphrase, LeavesNoCopyInMemory) {

@@ -10,8 +10,8 @@
 
 #include "node/api/caller.h"
 #include "node/api/http/http_ledger.h"
+#include "proto/access_token.h"
 #include "proto/base/http_url.h"
-#include "proto/read_pass.h"
 
 namespace kimberlite::api {
 namespace {
@@ -71,7 +71,7 @@ bool takes_gzip(const HttpRequest& request) {
   return any;
 }
 
-std::string pass_of(const HttpRequest& request) {
+std::string bearer_token(const HttpRequest& request) {
   const auto shown = request[http::field::authorization];
   const std::string_view text(shown.data(), shown.size());
   return std::string(text.starts_with(kBearer) ? text.substr(kBearer.size()) : "");
@@ -95,7 +95,7 @@ std::expected<HttpQuestion, HttpAnswer> read_question(const HttpRequest& request
                       .user_agent = std::string(request[http::field::user_agent]),
                       .takes_gzip = takes_gzip(request),
                       .caller = {.address = {},
-                                 .pass = pass_of(request),
+                                 .access_token = bearer_token(request),
                                  .host = std::move(place->host),
                                  .forwarded = is_forwarded(request)},
                       .forwarded_for = std::string(request["X-Forwarded-For"]),

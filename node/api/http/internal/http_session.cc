@@ -322,8 +322,8 @@ void HttpSession::finish_answer() {
 }
 
 void HttpSession::start_events(const HttpQuestion& question, const HttpRequest& request) {
-  follower_.emplace(question.caller, shared_.parts.reader);
-  const Result<void> may = follower_->may_read();
+  authorizer_.emplace(question.caller, shared_.parts.reader);
+  const Result<void> may = authorizer_->may_read();
   const LogSize now = shared_.parts.snapshot()->tip().log_size;
   auto events = LogEvents::asked_by(question, now);
   if (!may || !events)
@@ -340,7 +340,7 @@ void HttpSession::start_events(const HttpQuestion& question, const HttpRequest& 
 void HttpSession::write_events() {
   const auto snapshot = shared_.parts.snapshot();
   if (events_->has_more(*snapshot))
-    if (const Result<void> may = follower_->may_read(); !may) return end_events(may.error());
+    if (const Result<void> may = authorizer_->may_read(); !may) return end_events(may.error());
   auto text = events_->next(*snapshot);
   if (!text) return end_events(text.error());
   if (text->empty() && std::chrono::steady_clock::now() - event_time_ > kSilenceMax) *text = ":\n\n";

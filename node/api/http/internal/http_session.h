@@ -22,7 +22,7 @@
 #include "node/api/http/internal/http_stream.h"
 #include "node/api/http/log_events.h"
 #include "node/api/seats.h"
-#include "node/api/stream_reader.h"
+#include "node/api/stream_authorizer.h"
 #include "node/registers/process/reader_process.h"
 
 namespace kimberlite::api {
@@ -81,11 +81,11 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   std::optional<boost::beast::http::request_parser<boost::beast::http::string_body>> body_;
   Response response_;
   std::optional<Serializer> serializer_;
-  std::function<Result<std::string>()> rest_;  ///< produces the chunks of a streamed download
-  std::string file_piece_;                     ///< the chunk being sent
-  std::optional<LogEvents> events_;            ///< set while an event stream is open
-  std::optional<StreamReader> follower_;       ///< rechecks the event stream's access rights
-  std::string event_text_;                     ///< the events being sent
+  std::function<Result<std::string>()> rest_;   ///< produces the chunks of a streamed download
+  std::string file_piece_;                      ///< the chunk being sent
+  std::optional<LogEvents> events_;             ///< set while an event stream is open
+  std::optional<StreamAuthorizer> authorizer_;  ///< rechecks the event stream's access rights
+  std::string event_text_;                      ///< the events being sent
   boost::asio::steady_timer event_timer_;
   std::chrono::steady_clock::time_point event_time_;  ///< time of the last write to the event stream
   boost::asio::ip::address client_;

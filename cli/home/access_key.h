@@ -23,10 +23,10 @@ namespace kimberlite::cli {
 /// simulated.
 std::int64_t node_clock_ahead_ms(TimeMs node_time);
 
-class ReaderKey {
+class AccessKey {
  public:
   /// The key in `file` is loaded on first use, because loading may prompt for a passphrase.
-  ReaderKey(std::string party, std::filesystem::path file, Digest chain_id)
+  AccessKey(std::string party, std::filesystem::path file, Digest chain_id)
       : party_(std::move(party)), file_(std::move(file)), chain_id_(chain_id) {}
 
   /// Returns the "authorization" header for a request to the node of participant `node`: a new signed access token. The
@@ -44,6 +44,6 @@ class ReaderKey {
 
 /// Returns the key that --read-as names, and fails with BAD_REQUEST if it is missing. Without --read-as, picks a key
 /// from the home folder, preferring one without a passphrase. Returns null if the log is public or there is no key.
-Result<std::shared_ptr<const ReaderKey>> load_reader(const GlobalOptions& options, const GenesisDocument& genesis);
+Result<std::shared_ptr<const AccessKey>> load_access_key(const GlobalOptions& options, const GenesisDocument& genesis);
 
 }  // namespace kimberlite::cli

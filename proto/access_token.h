@@ -14,13 +14,13 @@
 namespace kimberlite {
 
 /// The maximum lifetime of an access token.
-inline constexpr std::int64_t kReadPassMs = 15LL * 60 * 1'000;
+inline constexpr std::int64_t kAccessTokenLifetimeMs = 15LL * 60 * 1'000;
 /// The signature tag of an access token.
-inline constexpr std::string_view kReadPassTag = "kimberlite/v1/read-pass";
+inline constexpr std::string_view kAccessTokenTag = "kimberlite/v1/read-pass";
 /// The prefix of an access token in the "Authorization" header.
 inline constexpr std::string_view kBearer = "Bearer ";
 
-struct ReadPass {
+struct AccessToken {
   PublicKey key;      ///< the key that signed the token
   std::string party;  ///< the party that the key claims to belong to
   std::string node;   ///< the participant whose node the token is for
@@ -28,10 +28,10 @@ struct ReadPass {
 };
 
 /// Returns a signed access token as base64 text.
-std::string sign_read_pass(const SecretKey& key, const Digest& chain_id, std::string_view party, std::string_view node,
-                           TimeMs until);
+std::string sign_access_token(const SecretKey& key, const Digest& chain_id, std::string_view party,
+                              std::string_view node, TimeMs until);
 /// Parses an access token, and verifies its signature and network. It does not check the expiry, node or party. Fails
 /// with MALFORMED, WRONG_NETWORK, BAD_SIGNATURE or an error of parse_strict.
-Result<ReadPass> open_read_pass(std::string_view text, const Digest& chain_id);
+Result<AccessToken> open_access_token(std::string_view text, const Digest& chain_id);
 
 }  // namespace kimberlite

@@ -10,23 +10,24 @@
 
 namespace kimberlite::api {
 
-class StreamReader {
+class StreamAuthorizer {
  public:
-  using Ask = std::function<Result<access::Reader>(const access::Caller&, const access::Check&)>;
+  using Authorize = std::function<Result<access::Reader>(const access::Caller&, const access::Check&)>;
 
   /// `authorize` authenticates a caller and applies an access check, like `runtime::Node::reader`.
-  StreamReader(access::Caller caller, Ask ask) : caller_(std::move(caller)), ask_(std::move(ask)) {}
+  StreamAuthorizer(access::Caller caller, Authorize authorize)
+      : caller_(std::move(caller)), authorize_(std::move(authorize)) {}
 
   /// Checks that the client may read the log now. Fails with UNAVAILABLE if its access token has expired; the client
   /// should reconnect with a new token. Any other error, such as a revoked key, is permanent.
   Result<void> may_read();
 
  private:
-  [[nodiscard]] bool has_ended() const;
+  [[nodiscard]] bool token_has_expired() const;
 
   access::Caller caller_;
-  Ask ask_;
-  TimeMs until_{};  ///< 0 if the client needs no access token
+  Authorize authorize_;
+  TimeMs token_expiry_{};  ///< 0 if the client needs no access token
 };
 
 }  // namespace kimberlite::api

@@ -1,4 +1,4 @@
-#include "cli/home/reader_key.h"
+#include "cli/home/access_key.h"
 
 #include <algorithm>
 #include <chrono>
@@ -9,19 +9,19 @@
 
 #include "cli/home/wallet.h"
 #include "kimberlite/v1/genesis.pb.h"
+#include "proto/access_token.h"
 #include "proto/base/civil_time.h"
-#include "proto/read_pass.h"
 
 namespace kimberlite::cli {
 namespace {
 
 /// Lifetime of an access token. It is below the nodes' limit, to tolerate clock skew.
-constexpr std::int64_t kHoldsMs = kReadPassMs * 2 / 3;
+constexpr std::int64_t kTokenLifetimeMs = kAccessTokenLifetimeMs * 2 / 3;
 /// Limit on the clock correction, so that a node that reports a false time cannot obtain a token for the distant
 /// future.
 constexpr std::int64_t kClockCorrectionMaxMs = kDayMs;
 
-struct KeyPlace {
+struct KeyLocation {
   std::string party;
   std::filesystem::path file;
 };
@@ -32,7 +32,7 @@ TimeMs wall_time() {
 }
 
 /// Finds the key file for a --read-as value such as "BW", "EC/EC-BE-ANTWERP" or "IN/IN-T-0007".
-Result<KeyPlace> place_named(const std::filesystem::path& keys, const std::string& text) {
+Result<KeyLocation> locate_named_key(const std::filesystem::path& keys, const std::string& text) {
   const std::size_t slash = text.find('/');
   const std::string party = text.substr(0, slash);
   const std::string holder = slash == std::string::npos ? "" : text.substr(slash + 1);
@@ -42,19 +42,19 @@ Result<KeyPlace> place_named(const std::filesystem::path& keys, const std::strin
   if (!holder.empty() && !std::filesystem::exists(file, status)) file = keys / party / ("trader-" + holder + ".key");
   if (!std::filesystem::exists(file, status))
     return fail(Reason::BAD_REQUEST, file.string(), "there is no such key file here");
-  return KeyPlace{party, file};
+  return KeyLocation{party, file};
 }
 
 /// Ranks a key file for signing access tokens; lower is better. Keys without a passphrase come first. Among keys that
 /// need unlocking, an office key comes before the root key. Returns nullopt for other keys, such as node and recovery
 /// keys.
-std::optional<int> rank(const std::filesystem::path& file) {
+std::optional<int> key_preference(const std::filesystem::path& file) {
   const std::string name = file.filename().string();
   const bool own = name == "root.key" || name == "observer.key";
   const bool body = name.starts_with("body-");
   if (!name.ends_with(".key") || !(own || body || name.starts_with("trader-"))) return std::nullopt;
-  std::ostringstream said_when_it_is_opened;
-  const auto stored = read_stored_key(file, said_when_it_is_opened);
+  std::ostringstream ignored_warnings;
+  const auto stored = read_stored_key(file, ignored_warnings);
   if (stored && stored->is_closed()) return body ? 3 : own ? 4 : 5;
   return own ? 0 : body ? 1 : 2;
 }
@@ -67,18 +67,18 @@ bool is_founder(const v1::Genesis& genesis, const std::string& party) {
 
 /// Returns the best key in the home folder for signing access tokens. Among keys of equal rank a founder's key wins,
 /// because another party may not be admitted yet.
-std::optional<KeyPlace> first_of_home(const std::filesystem::path& keys, const v1::Genesis& genesis) {
-  std::set<std::tuple<int, bool, std::string, std::filesystem::path>> places;
+std::optional<KeyLocation> default_key_location(const std::filesystem::path& keys, const v1::Genesis& genesis) {
+  std::set<std::tuple<int, bool, std::string, std::filesystem::path>> candidates;
   std::error_code status;
   for (const auto& folder : std::filesystem::directory_iterator(keys, status)) {
     const std::string party = folder.path().filename().string();
     for (const auto& file : std::filesystem::directory_iterator(folder.path(), status))
-      if (const auto ranked = rank(file.path()))
-        places.emplace(*ranked, !is_founder(genesis, party), party, file.path());
+      if (const auto ranked = key_preference(file.path()))
+        candidates.emplace(*ranked, !is_founder(genesis, party), party, file.path());
   }
-  if (places.empty()) return std::nullopt;
-  const auto& [key_rank, joined_later, party, file] = *places.begin();
-  return KeyPlace{party, file};
+  if (candidates.empty()) return std::nullopt;
+  const auto& [key_rank, joined_later, party, file] = *candidates.begin();
+  return KeyLocation{party, file};
 }
 
 }  // namespace
@@ -88,23 +88,23 @@ std::int64_t node_clock_ahead_ms(TimeMs node_time) {
   return std::clamp(node_time.value, now_ms - kClockCorrectionMaxMs, now_ms + kClockCorrectionMaxMs) - now_ms;
 }
 
-Result<std::string> ReaderKey::authorization(std::string_view node, std::int64_t clock_ahead_ms) const {
+Result<std::string> AccessKey::authorization(std::string_view node, std::int64_t clock_ahead_ms) const {
   std::call_once(opened_, [this] { key_.emplace(load_key(file_)); });
   if (!*key_) return std::unexpected(key_->error());
-  const TimeMs until{wall_time().value + clock_ahead_ms + kHoldsMs};
-  return std::string(kBearer) + sign_read_pass(**key_, chain_id_, party_, node, until);
+  const TimeMs until{wall_time().value + clock_ahead_ms + kTokenLifetimeMs};
+  return std::string(kBearer) + sign_access_token(**key_, chain_id_, party_, node, until);
 }
 
-Result<std::shared_ptr<const ReaderKey>> load_reader(const GlobalOptions& options, const GenesisDocument& genesis) {
+Result<std::shared_ptr<const AccessKey>> load_access_key(const GlobalOptions& options, const GenesisDocument& genesis) {
   const bool members = genesis.genesis->log_readers() == v1::LOG_READERS_MEMBERS;
   if (options.read_as.empty() && !members) return nullptr;
   const std::filesystem::path keys = std::filesystem::path(options.home) / "keys";
   if (options.read_as.empty()) {
-    const auto first = first_of_home(keys, *genesis.genesis);
-    return first ? std::make_shared<const ReaderKey>(first->party, first->file, genesis.chain_id) : nullptr;
+    const auto first = default_key_location(keys, *genesis.genesis);
+    return first ? std::make_shared<const AccessKey>(first->party, first->file, genesis.chain_id) : nullptr;
   }
-  TRY_ASSIGN(const auto named, place_named(keys, options.read_as));
-  return std::make_shared<const ReaderKey>(named.party, named.file, genesis.chain_id);
+  TRY_ASSIGN(const auto named, locate_named_key(keys, options.read_as));
+  return std::make_shared<const AccessKey>(named.party, named.file, genesis.chain_id);
 }
 
 }  // namespace kimberlite::cli
