@@ -232,7 +232,7 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
                                 "` shows the digest of that, `kimberlite keys show` that of a file. The root key can "
                                 "name this one (`kimberlite key seal`)";
   if (verdict && !verdict->refusal && action_ == "key.replace")
-    if (auto moved = wallet_.put_sealed_in_place(party); !moved) context_.err << moved.error().to_string() << '\n';
+    if (auto moved = wallet_.promote_recovery_key(party); !moved) context_.err << moved.error().to_string() << '\n';
   return verdict;
 }
 

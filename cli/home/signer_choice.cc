@@ -103,7 +103,7 @@ Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event&
     case v1::EventOption::NODE:
       return wallet_.in_file(party, body);
     case v1::EventOption::SEALED_KEY:
-      return wallet_.sealed(party);
+      return wallet_.recovery_key(party);
     case v1::EventOption::TRADER:
       return body.empty() ? wallet_.only(party, "trader") : wallet_.trader(party, body);
     default:

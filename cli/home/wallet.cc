@@ -48,7 +48,7 @@ std::string Wallet::own_file(const std::string& party) const {
   return std::filesystem::exists(keys_ / party / "observer.key", status) ? "observer.key" : "root.key";
 }
 
-Result<void> Wallet::put_sealed_in_place(const std::string& party) {
+Result<void> Wallet::promote_recovery_key(const std::string& party) {
   const auto folder = keys_ / party;
   const std::string own = own_file(party);
   std::error_code status;

@@ -47,10 +47,10 @@ class Wallet {
   /// Returns the file name of the party's top-level key.
   [[nodiscard]] std::string own_file(const std::string& party) const;
   /// Returns the recovery key, which can replace the party's top-level key.
-  Result<Signer> sealed(const std::string& party) { return signer(party, "next.key"); }
+  Result<Signer> recovery_key(const std::string& party) { return signer(party, "next.key"); }
   /// Renames the recovery key's file to that of the top-level key, after the ledger has accepted the replacement. The
   /// old key is kept as replaced-<N>.key.
-  Result<void> put_sealed_in_place(const std::string& party);
+  Result<void> promote_recovery_key(const std::string& party);
   /// Returns the party's only key of `kind`: "body", "trader" or "delegate". Fails with BAD_REQUEST if there are none
   /// or several.
   Result<Signer> only(const std::string& party, const std::string& kind);

@@ -110,8 +110,8 @@ Result<v1::ParticipantAdmit> keys_of(const std::string& code, const Newcomer& ne
     return {};
   };
   TRY(make("root.key", *keys.mutable_root_key()));
-  TRY_ASSIGN(const auto sealed, wallet.find_or_make(code, "next.key", keep));
-  keys.set_next_root_digest(std::string(sha256(sealed.key->public_key().view()).view()));
+  TRY_ASSIGN(const auto recovery_key, wallet.find_or_make(code, "next.key", keep));
+  keys.set_next_root_digest(std::string(sha256(recovery_key.key->public_key().view()).view()));
   const auto make_all = [&](const std::set<std::string>& names, const std::string& prefix, auto& list) -> Result<void> {
     for (const std::string& name : names) {
       v1::NamedKey& key = *list.Add();

@@ -90,9 +90,9 @@ void put_root_key(Writer& writer, const v1::GenesisParticipant& participant) {
   record.set_next_digest(participant.next_root_digest());
   writer.put(signing_key_key(participant.root_key()), record);
   if (participant.next_root_digest().empty()) return;
-  v1::SealedKeyRecord sealed;
-  sealed.set_public_key(participant.root_key());
-  writer.put(key_of<v1::SealedKeyRecord>(to_hex(participant.next_root_digest())), sealed);
+  v1::SealedKeyRecord recovery;
+  recovery.set_public_key(participant.root_key());
+  writer.put(key_of<v1::SealedKeyRecord>(to_hex(participant.next_root_digest())), recovery);
 }
 
 /// Writes one record for each trader, with the number of its keys.

@@ -18,10 +18,10 @@
 #include "node/ledger/membership/candidates.h"
 #include "node/ledger/membership/dated_register.h"
 #include "node/ledger/membership/events.h"
+#include "node/ledger/membership/key_recovery.h"
 #include "node/ledger/membership/new_key.h"
 #include "node/ledger/membership/participant_events.h"
 #include "node/ledger/membership/removal.h"
-#include "node/ledger/membership/succession.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
@@ -178,8 +178,8 @@ Result<void> apply(Context& context, const v1::ParticipantAdmit& event) {
   }
   if (!event.next_root_digest().empty()) {
     const auto root = context.transaction.load<v1::KeyRecord>(signing_key_key(event.root_key()));
-    Result<void> sealed = seal_successor(context, *root, event.next_root_digest());
-    if (!sealed) return fail(sealed.error().reason, "next_root_digest", sealed.error().message);
+    Result<void> stored = set_recovery_key(context, *root, event.next_root_digest());
+    if (!stored) return fail(stored.error().reason, "next_root_digest", stored.error().message);
   }
   end_removal(context, event.code(), event.decision());
   store_admission(context, event, std::move(before));

@@ -2,8 +2,8 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/membership/candidates.h"
+#include "node/ledger/membership/key_recovery.h"
 #include "node/ledger/membership/participant_events.h"
-#include "node/ledger/membership/succession.h"
 #include "node/ledger/subjects.h"
 
 namespace kimberlite::ledger {

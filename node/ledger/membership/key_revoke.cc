@@ -6,8 +6,8 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/membership/events.h"
+#include "node/ledger/membership/key_recovery.h"
 #include "node/ledger/membership/new_key.h"
-#include "node/ledger/membership/succession.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 
@@ -16,7 +16,7 @@ namespace kimberlite::ledger {
 Result<void> apply(Context& context, const v1::KeyRevoke& event) {
   std::string key = signing_key_key(event.public_key());
   std::optional<v1::KeyRecord> record = context.transaction.load<v1::KeyRecord>(key);
-  if (record && keep_own_key(context, *record)) return {};
+  if (record && veto_assigned_key(context, *record)) return {};
   TRY(require_root(context.signer));
   if (!record) return fail(Reason::UNKNOWN_KEY, "public_key", "no such key is registered on this network");
   if (record->party() != context.signer.party())

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/membership/succession.h"
+#include "node/ledger/membership/key_recovery.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
@@ -14,7 +14,7 @@ namespace kimberlite::ledger {
 Result<v1::KeyRecord> key_in_force(const Transaction& transaction, const PublicKey& key, std::string_view party,
                                    TimeMs now) {
   std::optional<v1::KeyRecord> record = transaction.load<v1::KeyRecord>(signing_key_key(key.view()));
-  if (!record) record = sealed_key(transaction, key, now);
+  if (!record) record = find_recovery_key(transaction, key, now);
   if (!record)
     return fail(Reason::UNKNOWN_KEY, "public_key", concat({"no key ", key.hex(), " is registered on this network"}));
   if (record->revoked_ms() != 0)

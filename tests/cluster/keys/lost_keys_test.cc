@@ -77,9 +77,9 @@ TEST_F(LostKeys, MisregisteredRecoveryKeyIsDetectedAndFixed) {
 
   done({"key", "seal", file("next.key"), "--as", "BW"});
   EXPECT_TRUE(comes_to_tell(on_the_ledger, digest));
-  const std::string sealed = public_key("next.key");
+  const std::string recovery_key = public_key("next.key");
   done({"key", "replace", file("next-again.key"), "--as", "BW"});
-  EXPECT_EQ(public_key("root.key"), sealed);
+  EXPECT_EQ(public_key("root.key"), recovery_key);
 }
 
 }  // namespace

@@ -147,7 +147,7 @@ TEST(Authorization, ParticipantCanLeaveMinimalValidatorSet) {
 
 TEST(Authorization, OwnerRecoversStolenKeyDuringDelay) {
   World world = rules_3_world();
-  const auto seal = [](const std::string& next) {
+  const auto name_recovery_key = [](const std::string& next) {
     return said({{"action", "key.seal"}, {"next_digest", sha256(key_named(next).public_key().view()).hex()}});
   };
   const auto take_over = [](const std::string& next) {
@@ -155,12 +155,12 @@ TEST(Authorization, OwnerRecoversStolenKeyDuringDelay) {
   };
   const Signer owner{"BW", &key_named("BW sealed")};
   const Signer thief{"BW", &key_named("thief")};
-  accept(world, root("BW"), seal("BW sealed"));
-  accept(world, root("BW"), seal("thief"));  // The thief signs with the stolen root key.
+  accept(world, root("BW"), name_recovery_key("BW sealed"));
+  accept(world, root("BW"), name_recovery_key("thief"));  // The thief signs with the stolen root key.
   expect_refused(world, thief, take_over("thief next"), Reason::UNKNOWN_KEY);
   World late = world;
   accept(world, owner, take_over("BW next"));
-  expect_refused(world, root("BW"), seal("thief"), Reason::KEY_REVOKED);
+  expect_refused(world, root("BW"), name_recovery_key("thief"), Reason::KEY_REVOKED);
   late.advance_days(14);
   expect_refused(late, owner, take_over("BW next"), Reason::UNKNOWN_KEY);
   accept(late, thief, take_over("thief next"));

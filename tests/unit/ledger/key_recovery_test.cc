@@ -13,16 +13,16 @@ namespace {
 
 using namespace kimberlite::test;
 
-std::string digest_of(const std::string& key_name) {
+std::string key_digest(const std::string& key_name) {
   return sha256(key_named(key_name).public_key().view()).hex();
 }
 
-v1::Event seal(const std::string& next) {
-  return with(R"({"action":"key.seal"})", {{"next_digest", digest_of(next)}});
+v1::Event name_recovery_key(const std::string& next) {
+  return with(R"({"action":"key.seal"})", {{"next_digest", key_digest(next)}});
 }
 
 v1::Event take_over(const std::string& next) {
-  return with(R"({"action":"key.replace"})", {{"next_digest", digest_of(next)}});
+  return with(R"({"action":"key.replace"})", {{"next_digest", key_digest(next)}});
 }
 
 v1::Event assign(const Signer& lost, const std::string& new_key, const std::string& motion) {
@@ -34,31 +34,31 @@ v1::Event assign(const Signer& lost, const std::string& new_key, const std::stri
 
 TEST(KeyRecovery, RecoveryKeyReplacesStolenKey) {
   World world = new_world();
-  const Signer sealed{"BW", &key_named("BW sealed")};
-  expect_refused(world, sealed, take_over("BW third"), Reason::UNKNOWN_KEY);
-  accept(world, root("BW"), seal("BW sealed"));
-  expect_refused(world, root("ZA"), seal("BW sealed"), Reason::EXISTS_ALREADY);
-  expect_refused(world, sealed, register_body("BW", "BW-NEW"), Reason::SIGNER_NOT_AUTHORISED);
+  const Signer recovery_key{"BW", &key_named("BW sealed")};
+  expect_refused(world, recovery_key, take_over("BW third"), Reason::UNKNOWN_KEY);
+  accept(world, root("BW"), name_recovery_key("BW sealed"));
+  expect_refused(world, root("ZA"), name_recovery_key("BW sealed"), Reason::EXISTS_ALREADY);
+  expect_refused(world, recovery_key, register_body("BW", "BW-NEW"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("BW"), take_over("BW third"), Reason::SIGNER_NOT_AUTHORISED);
-  accept(world, sealed, take_over("BW third"));
+  accept(world, recovery_key, take_over("BW third"));
   expect_refused(world, root("BW"), register_body("BW", "BW-NEW"), Reason::KEY_REVOKED);
-  accept(world, sealed, register_body("BW", "BW-NEW"));
+  accept(world, recovery_key, register_body("BW", "BW-NEW"));
   accept(world, {"BW", &key_named("BW third")}, take_over("BW fourth"));
 }
 
 TEST(KeyRecovery, LatestRecoveryKeyCountsUnderVersion2) {
   World world = new_world(2);
-  accept(world, root("BW"), seal("BW sealed"), seal("BW other"));
+  accept(world, root("BW"), name_recovery_key("BW sealed"), name_recovery_key("BW other"));
   expect_refused(world, {"BW", &key_named("BW sealed")}, take_over("BW third"), Reason::UNKNOWN_KEY);
   accept(world, {"BW", &key_named("BW other")}, take_over("BW third"));
 }
 
 TEST(KeyRecovery, ObserversAndSecurityCouncilHaveRecoveryKeys) {
   World world = new_world();
-  expect_refused(world, body("BW"), seal("x"), Reason::SIGNER_NOT_AUTHORISED);
-  accept(world, observer("WDC"), seal("WDC sealed"));
+  expect_refused(world, body("BW"), name_recovery_key("x"), Reason::SIGNER_NOT_AUTHORISED);
+  accept(world, observer("WDC"), name_recovery_key("WDC sealed"));
   accept(world, {"WDC", &key_named("WDC sealed")}, take_over("WDC third"));
-  accept(world, sanctions(), seal("UNSC sealed"));
+  accept(world, sanctions(), name_recovery_key("UNSC sealed"));
   const Signer council{"UNSC", &key_named("UNSC sealed")};
   accept(world, council, take_over("UNSC third"), impose("M-NEW", "ZA", v1::MEASURE_KIND_EMBARGO_ORIGIN, "UNSC"));
 }
@@ -112,11 +112,11 @@ TEST(KeyProofs, ProvenRegistrationReplacesUnprovenOne) {
 // The recovery key's veto starts with rules version 3; version 2 must not change.
 TEST(KeyRecovery, RecoveryKeyHasNoVetoUnderVersion2) {
   World world(small_genesis(2));
-  const Signer sealed{"BW", &key_named("BW sealed")};
-  accept(world, root("BW"), seal("BW sealed"));
+  const Signer recovery_key{"BW", &key_named("BW sealed")};
+  accept(world, root("BW"), name_recovery_key("BW sealed"));
   accept(world, root("EC"), assign(root("BW"), "BW new", world.adopt("key:BW")));
   const v1::Event revoke = with(R"({"action":"key.revoke"})", {{"public_key", key_named("BW new").public_key().hex()}});
-  expect_refused(world, sealed, revoke, Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, recovery_key, revoke, Reason::SIGNER_NOT_AUTHORISED);
   accept(world, root("BW"), revoke);
 }
 

@@ -1,4 +1,4 @@
-#include "node/ledger/membership/succession.h"
+#include "node/ledger/membership/key_recovery.h"
 
 #include <cstdint>
 #include <string>
@@ -18,7 +18,7 @@
 namespace kimberlite::ledger {
 namespace {
 
-bool has_successor(const v1::KeyRecord& key) {
+bool is_top_level_key(const v1::KeyRecord& key) {
   return key.kind() == v1::KEY_KIND_ROOT || key.kind() == v1::KEY_KIND_OBSERVER || key.kind() == v1::KEY_KIND_CLOCK ||
          key.kind() == v1::KEY_KIND_SANCTIONS;
 }
@@ -27,7 +27,7 @@ void store_key(Context& context, const v1::KeyRecord& record) {
   context.transaction.store(signing_key_key(record.public_key()), record);
 }
 
-std::int64_t delay_ms(const Context& context) {
+std::int64_t key_delay_ms(const Context& context) {
   const v1::Parameters& parameters = context.network.parameters();
   return (parameters.has_key_delay_days() ? parameters.key_delay_days() : kKeyDelayDaysDefault) * kDayMs;
 }
@@ -39,33 +39,33 @@ const std::string& next_digest(const v1::KeyRecord& key, TimeMs now) {
 
 /// Returns the unrevoked key that once named `digest` as its recovery key. That key may have named a different one
 /// since.
-std::optional<v1::KeyRecord> key_that_sealed(const Transaction& transaction, std::string_view digest) {
-  const auto sealed = transaction.find<v1::SealedKeyRecord>(to_hex(digest));
-  if (!sealed) return std::nullopt;
-  auto key = transaction.load<v1::KeyRecord>(signing_key_key(sealed->public_key()));
+std::optional<v1::KeyRecord> find_key_recovered_by(const Transaction& transaction, std::string_view digest) {
+  const auto recovery = transaction.find<v1::SealedKeyRecord>(to_hex(digest));
+  if (!recovery) return std::nullopt;
+  auto key = transaction.load<v1::KeyRecord>(signing_key_key(recovery->public_key()));
   return key && key->revoked_ms() == 0 ? std::move(key) : std::nullopt;
 }
 
 /// Stores `key` and an index record from the recovery key's digest to it. Fails with EXISTS_ALREADY if that digest is
 /// in use.
-Result<void> store_seal(Context& context, const v1::KeyRecord& key, const std::string& digest) {
-  const auto owner = key_that_sealed(context.transaction, digest);
+Result<void> store_with_recovery_key(Context& context, const v1::KeyRecord& key, const std::string& digest) {
+  const auto owner = find_key_recovered_by(context.transaction, digest);
   if (owner && (owner->next_digest() == digest || owner->later_digest() == digest))
     return fail(Reason::EXISTS_ALREADY, "next_digest", "this sealed key is somebody's already");
   store_key(context, key);
-  v1::SealedKeyRecord sealed;
-  sealed.set_public_key(key.public_key());
-  context.transaction.store(key_of<v1::SealedKeyRecord>(to_hex(digest)), sealed);
+  v1::SealedKeyRecord recovery;
+  recovery.set_public_key(key.public_key());
+  context.transaction.store(key_of<v1::SealedKeyRecord>(to_hex(digest)), recovery);
   return {};
 }
 
 /// Schedules a change of recovery key. The previous recovery key stays valid during the delay, so that the owner can
 /// still recover if a thief made the change.
-Result<void> seal_later(Context& context, v1::KeyRecord key, const std::string& digest) {
+Result<void> schedule_recovery_key_change(Context& context, v1::KeyRecord key, const std::string& digest) {
   key.set_next_digest(next_digest(key, context.now));
   key.set_later_digest(digest);
-  key.set_later_from_ms(context.now.value + delay_ms(context));
-  return store_seal(context, key, digest);
+  key.set_later_from_ms(context.now.value + key_delay_ms(context));
+  return store_with_recovery_key(context, key, digest);
 }
 
 /// Revokes the pending replacement of `key`, if it has one.
@@ -89,28 +89,28 @@ v1::KeyRecord successor_of(const v1::KeyRecord& key, const std::string& public_k
 
 }  // namespace
 
-std::optional<v1::KeyRecord> sealed_key(const Transaction& transaction, const PublicKey& key, TimeMs now) {
+std::optional<v1::KeyRecord> find_recovery_key(const Transaction& transaction, const PublicKey& key, TimeMs now) {
   const Digest digest = sha256(key.view());
-  const auto current = key_that_sealed(transaction, digest.view());
+  const auto current = find_key_recovered_by(transaction, digest.view());
   if (!current || next_digest(*current, now) != digest.view()) return std::nullopt;
-  v1::KeyRecord sealed = successor_of(*current, std::string(key.view()), 0);
-  sealed.set_kind(v1::KEY_KIND_SEALED);
-  return sealed;
+  v1::KeyRecord recovery = successor_of(*current, std::string(key.view()), 0);
+  recovery.set_kind(v1::KEY_KIND_SEALED);
+  return recovery;
 }
 
-Result<void> seal_successor(Context& context, v1::KeyRecord key, const std::string& next_digest) {
+Result<void> set_recovery_key(Context& context, v1::KeyRecord key, const std::string& next_digest) {
   key.set_next_digest(next_digest);
-  return store_seal(context, key, next_digest);
+  return store_with_recovery_key(context, key, next_digest);
 }
 
 Result<void> apply(Context& context, const v1::KeySeal& event) {
-  if (!has_successor(context.signer))
+  if (!is_top_level_key(context.signer))
     return fail(
         Reason::SIGNER_NOT_AUTHORISED, "",
         concat({"the key that registers others seals its successor; ", describe_signer(context.signer), " is none"}));
   if (context.has(RulesFeature::kDelayedRecoveryKeyChange) && !context.signer.next_digest().empty())
-    return seal_later(context, context.signer, event.next_digest());
-  return seal_successor(context, context.signer, event.next_digest());
+    return schedule_recovery_key_change(context, context.signer, event.next_digest());
+  return set_recovery_key(context, context.signer, event.next_digest());
 }
 
 Result<void> apply(Context& context, const v1::KeyReplace& event) {
@@ -124,13 +124,13 @@ Result<void> apply(Context& context, const v1::KeyReplace& event) {
   old->set_revoked_ms(context.now.value);
   old->set_successor(next.public_key());
   store_key(context, *old);
-  return seal_successor(context, next, event.next_digest());
+  return set_recovery_key(context, next, event.next_digest());
 }
 
 Result<void> apply(Context& context, const v1::KeyAssign& event) {
   TRY(require_chair_on(context, event.party()));
   auto old = context.transaction.load<v1::KeyRecord>(signing_key_key(event.replaces()));
-  if (!old || !has_successor(*old) || old->party() != event.party() || old->revoked_ms() != 0)
+  if (!old || !is_top_level_key(*old) || old->party() != event.party() || old->revoked_ms() != 0)
     return fail(Reason::UNKNOWN_KEY, "replaces", concat({"this is no key of ", event.party(), " in force"}));
   if (context.transaction.contains(signing_key_key(event.public_key())))
     return fail(Reason::KEY_EXISTS, "public_key", "this key is registered already: a key is registered once, for ever");
@@ -138,7 +138,7 @@ Result<void> apply(Context& context, const v1::KeyAssign& event) {
     return fail(Reason::WRONG_STATE, "replaces", "another key is on its way already to take this one's place");
   TRY(use_adopted_motion(context, event));
 
-  const std::int64_t begin_ms = context.now.value + delay_ms(context);
+  const std::int64_t begin_ms = context.now.value + key_delay_ms(context);
   store_key(context, successor_of(*old, event.public_key(), begin_ms));
   old->set_to_ms(begin_ms);
   old->set_successor(event.public_key());
@@ -146,7 +146,7 @@ Result<void> apply(Context& context, const v1::KeyAssign& event) {
   return {};
 }
 
-bool keep_own_key(Context& context, const v1::KeyRecord& successor) {
+bool veto_assigned_key(Context& context, const v1::KeyRecord& successor) {
   v1::KeyRecord own = context.signer;
   if (context.has(RulesFeature::kRecoveryKeyVetoesAssignedKey)) {
     // Only the recovery key has the veto, because a thief may hold the old key as well.

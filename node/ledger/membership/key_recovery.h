@@ -16,11 +16,11 @@ namespace kimberlite::ledger {
 
 /// Returns a temporary record for an unregistered key if it is the recovery key of an unrevoked key at `now`. The
 /// record has the kind KEY_KIND_SEALED, and `replaces` names the key that it can replace.
-std::optional<v1::KeyRecord> sealed_key(const Transaction& transaction, const PublicKey& key, TimeMs now);
+std::optional<v1::KeyRecord> find_recovery_key(const Transaction& transaction, const PublicKey& key, TimeMs now);
 
 /// Stores `key` with `next_digest` as the digest of its recovery key. Fails with EXISTS_ALREADY if that recovery key is
 /// already in use.
-Result<void> seal_successor(Context& context, v1::KeyRecord key, const std::string& next_digest);
+Result<void> set_recovery_key(Context& context, v1::KeyRecord key, const std::string& next_digest);
 
 /// Handles `key.seal`, which names the signer's recovery key. If it already has one, the new key replaces it only after
 /// `key_delay_days`. Fails with SIGNER_NOT_AUTHORISED (not a top-level key) or EXISTS_ALREADY (the recovery key is
@@ -37,6 +37,6 @@ Result<void> apply(Context& context, const v1::KeyAssign& event);
 
 /// Cancels the pending replacement by `successor` if the signer has the veto, so that the old key stays valid. Returns
 /// true if it did. The veto belongs to the old key's recovery key or, under old rules versions, to the old key itself.
-bool keep_own_key(Context& context, const v1::KeyRecord& successor);
+bool veto_assigned_key(Context& context, const v1::KeyRecord& successor);
 
 }  // namespace kimberlite::ledger
