@@ -233,7 +233,7 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
   const bool by_trader = event.signed_by() == v1::EventOption::TRADER;
   if (verb.group.empty() || by_trader) {
     command
-        ->add_option("--body", arguments->body,
+        ->add_option("--body", arguments->holder,
                      !by_trader                   ? "body that signs (default: the party's first with that role)"
                      : is_about_certificate(verb) ? "trader that signs (default: the one that the certificate names)"
                                                   : "trader that signs (default: whose key the home has)")
@@ -283,7 +283,7 @@ void add_event_commands(CLI::App& app, Context& context) {
   send->add_option("EVENT", arguments->raw, R"({"action":"key.revoke","public_key":"..."})")->required();
   send->add_option("--as", arguments->party, "party on whose behalf to sign (default: \"actor\" of the event)")
       ->type_name("CODE");
-  send->add_option("--body", arguments->body, "body or trader that signs")->type_name("NAME");
+  send->add_option("--body", arguments->holder, "body or trader that signs")->type_name("NAME");
   add_manners(*send, *arguments);
   send->callback([&context, arguments] {
     context.action = [&context, arguments] { return submit_one(context, &EventSubmission::submit_raw, *arguments); };

@@ -39,7 +39,7 @@ constexpr std::size_t kDigestShown = 12;
 /// Command-line arguments of `kimberlite evidence`.
 struct EvidenceArguments {
   std::string reporter;  ///< --report: the participant that reports; empty to submit nothing
-  std::string body;      ///< --body: the office that signs the report
+  std::string office;    ///< --body: the office that signs the report
 };
 
 std::string_view kind_name(v1::VoteKind kind) {
@@ -137,7 +137,7 @@ Result<void> report_proven(const Context& context, const ClientConfig& config, c
     if (!kept.fault.empty() || !keys.insert(kept.pair.node_key()).second) continue;
     v1::Event event;
     *event.mutable_evidence_report()->mutable_pair() = kept.pair;
-    TRY_ASSIGN(const auto signer, choice.choose(arguments.reporter, event, arguments.body));
+    TRY_ASSIGN(const auto signer, choice.choose(arguments.reporter, event, arguments.office));
     TRY_ASSIGN(
         const auto verdict,
         submitter.submit(sign_event(genesis.chain_id, signer, event, not_after, random_nonce()), arguments.reporter));
@@ -237,7 +237,7 @@ void add_evidence_command(CLI::App& app, Context& context) {
   auto* report =
       command->add_option("--report", arguments->reporter, "put what is proven on the ledger, as this participant")
           ->type_name("CODE");
-  command->add_option("--body", arguments->body, "body that signs the report (default: the participant's first)")
+  command->add_option("--body", arguments->office, "body that signs the report (default: the participant's first)")
       ->type_name("NAME")
       ->needs(report);
   command->callback(

@@ -39,7 +39,7 @@ struct OfferArguments {
   std::string address;
   std::string node_key;
   std::string prefix;
-  std::vector<std::string> bodies;
+  std::vector<std::string> offices;
   std::vector<std::string> traders;
   std::vector<std::string> lots;
   std::string out;
@@ -93,9 +93,9 @@ Result<void> add_keys(Wallet& wallet, const OfferArguments& arguments, v1::Genes
   participant.set_root_key(root);
   TRY_ASSIGN(const auto next, own_key(wallet, code, "next.key"));
   participant.set_next_root_digest(std::string(sha256(next).view()));
-  for (const std::string& body : arguments.bodies) {
+  for (const std::string& office : arguments.offices) {
     v1::GenesisKey& entry = *participant.add_bodies();
-    TRY(add_holder(wallet, code, "body", body, entry));
+    TRY(add_holder(wallet, code, "body", office, entry));
     entry.set_exporting(true);
     entry.set_importing(true);
   }
@@ -132,7 +132,7 @@ Result<void> write_offer(const Context& context, const OfferArguments& arguments
 }
 
 ExitCode make_offer(const Context& context, OfferArguments arguments) {
-  if (arguments.bodies.empty()) arguments.bodies.push_back(arguments.code + "-AUTHORITY");
+  if (arguments.offices.empty()) arguments.offices.push_back(arguments.code + "-AUTHORITY");
   const std::string file = arguments.out.empty() ? arguments.code + ".offer" : arguments.out;
   if (const auto written = write_offer(context, arguments, file); !written) return context.report(written.error());
   if (context.options.json) {
@@ -327,7 +327,7 @@ void add_offer(CLI::App& app, Context& context) {
   command->add_option("--node-key", arguments->node_key, "public key of the node, if it was made on the node's machine")
       ->type_name("KEY");
   command
-      ->add_option("--body", arguments->bodies,
+      ->add_option("--body", arguments->offices,
                    "an office that exports and imports, with its public key if it has one; repeat (default: "
                    "CODE-AUTHORITY)")
       ->type_name("NAME[:KEY]");

@@ -113,8 +113,8 @@ Result<std::string> EventSubmission::party_for(const EventVerb& verb, const Even
   if (!arguments.proposal.motion.empty() && arguments.party.empty())
     return fail(Reason::BAD_REQUEST, "--as", "name the participant that proposes it");
   const Option::Signer signer = verb.event->option->signed_by();
-  const bool by_importing_body = signer == Option::IMPORTING_BODY && !verb.about_no_certificate;
-  if (by_importing_body || (signer == Option::TRADER && is_about_certificate(verb))) {
+  const bool by_importing_office = signer == Option::IMPORTING_BODY && !verb.about_no_certificate;
+  if (by_importing_office || (signer == Option::TRADER && is_about_certificate(verb))) {
     TRY_ASSIGN(const auto certificate, completion_.certificate(config_.default_node, arguments.first));
     return arguments.party.empty() ? certificate.importer() : arguments.party;
   }
@@ -322,7 +322,7 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
     fields = motion_on(*std::move(fields), arguments.proposal, context_, config_, rules_, ledger_time_);
   TRY(fields);
   TRY_ASSIGN(auto event, event_from_json(*fields));
-  const auto envelope = sign(party, event, *fields, arguments.body);
+  const auto envelope = sign(party, event, *fields, arguments.holder);
   return envelope ? submit_signed(party, event, *envelope) : std::unexpected(envelope.error());
 }
 
@@ -335,7 +335,7 @@ Result<Verdict> EventSubmission::submit_raw(const EventArguments& arguments) {
   const std::string party = !arguments.party.empty() ? arguments.party : actor == nullptr ? "" : json_text(*actor);
   if (party.empty()) return fail(Reason::BAD_REQUEST, "--as", "name the party that signs");
   TRY(learn_ledger_time());
-  const auto envelope = sign(party, event, object, arguments.body);
+  const auto envelope = sign(party, event, object, arguments.holder);
   return envelope ? submit_signed(party, event, *envelope) : std::unexpected(envelope.error());
 }
 

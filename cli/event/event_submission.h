@@ -27,7 +27,7 @@ namespace kimberlite::cli {
 struct EventArguments {
   std::string first;                                      ///< the positional argument: the event's first field
   std::string party;                                      ///< --as
-  std::string body;                                       ///< --body: the office or trader that signs
+  std::string holder;                                     ///< --body: the office or trader that signs
   std::map<std::string, std::string> texts;               ///< single-valued options, by flag
   std::map<std::string, std::vector<std::string>> lists;  ///< repeated options, by flag
   std::map<std::string, bool> switches;                   ///< boolean options, by flag

@@ -51,12 +51,12 @@ Result<KeyLocation> locate_named_key(const std::filesystem::path& keys, const st
 std::optional<int> key_preference(const std::filesystem::path& file) {
   const std::string name = file.filename().string();
   const bool own = name == "root.key" || name == "observer.key";
-  const bool body = name.starts_with("body-");
-  if (!name.ends_with(".key") || !(own || body || name.starts_with("trader-"))) return std::nullopt;
+  const bool is_office = name.starts_with("body-");
+  if (!name.ends_with(".key") || !(own || is_office || name.starts_with("trader-"))) return std::nullopt;
   std::ostringstream ignored_warnings;
   const auto stored = read_stored_key(file, ignored_warnings);
-  if (stored && stored->is_closed()) return body ? 3 : own ? 4 : 5;
-  return own ? 0 : body ? 1 : 2;
+  if (stored && stored->is_closed()) return is_office ? 3 : own ? 4 : 5;
+  return own ? 0 : is_office ? 1 : 2;
 }
 
 bool is_founder(const v1::Genesis& genesis, const std::string& party) {

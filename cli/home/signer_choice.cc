@@ -14,15 +14,16 @@ namespace kimberlite::cli {
 namespace {
 
 /// Returns the party's first office with the role in the genesis document, preferring one whose key is in the wallet.
-Result<std::string> first_body(const GenesisDocument& genesis, const Wallet& wallet, const std::string& party,
-                               BodyRole role) {
+Result<std::string> first_office(const GenesisDocument& genesis, const Wallet& wallet, const std::string& party,
+                                 OfficeRole role) {
   std::string first;
   for (const auto& participant : genesis.genesis->participants()) {
     if (participant.code() != party) continue;
-    for (const auto& body : participant.bodies()) {
-      if (role != BodyRole::kAny && !(role == BodyRole::kExporting ? body.exporting() : body.importing())) continue;
-      if (wallet.holds(party, body.holder())) return body.holder();
-      if (first.empty()) first = body.holder();
+    for (const auto& office : participant.bodies()) {
+      if (role != OfficeRole::kAny && !(role == OfficeRole::kExporting ? office.exporting() : office.importing()))
+        continue;
+      if (wallet.holds(party, office.holder())) return office.holder();
+      if (first.empty()) first = office.holder();
     }
   }
   if (!first.empty()) return first;
@@ -64,25 +65,26 @@ bool is_routine_event(const v1::Event& event) {
          signer == Option::TRADER || signer == Option::CLOCK;
 }
 
-Result<Signer> SignerChoice::body_with_role(const std::string& party, BodyRole role, const std::string& number) {
-  if (const auto issued = issuing_body_.find(number); role != BodyRole::kImporting && issued != issuing_body_.end()) {
-    if (auto signer = wallet_.body(party, issued->second)) return signer;
+Result<Signer> SignerChoice::office_with_role(const std::string& party, OfficeRole role, const std::string& number) {
+  if (const auto issued = issuing_office_.find(number);
+      role != OfficeRole::kImporting && issued != issuing_office_.end()) {
+    if (auto signer = wallet_.office(party, issued->second)) return signer;
   }
   const auto& participants = genesis_.genesis->participants();
   const bool in_genesis = std::ranges::find(participants, party, &v1::GenesisParticipant::code) != participants.end();
   if (!in_genesis && wallet_.holds(party)) return wallet_.only(party, "body");  // The party joined after genesis.
-  const auto body = first_body(genesis_, wallet_, party, role);
-  return body ? wallet_.body(party, *body) : std::unexpected(body.error());
+  const auto office = first_office(genesis_, wallet_, party, role);
+  return office ? wallet_.office(party, *office) : std::unexpected(office.error());
 }
 
-Result<Signer> SignerChoice::choose(const std::string& party, const v1::Event& event, const std::string& body) {
+Result<Signer> SignerChoice::choose(const std::string& party, const v1::Event& event, const std::string& holder) {
   TRY(check_no_pin_rejected());
-  auto signer = find_key(party, event, body);
+  auto signer = find_key(party, event, holder);
   TRY(check_no_pin_rejected());  // find_key may have fallen back to another key after a rejected PIN.
   return signer;
 }
 
-Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event& event, const std::string& body) {
+Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event& event, const std::string& holder) {
   const std::string number = event_certificate_number(event);
   const EventKind* kind = event_kind_named(event_name(event));
   KIMBERLITE_ASSERT(kind != nullptr, "an event that was read here");
@@ -101,22 +103,22 @@ Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event&
       return delegate ? delegate : own;
     }
     case v1::EventOption::NODE:
-      return wallet_.in_file(party, body);
+      return wallet_.in_file(party, holder);
     case v1::EventOption::SEALED_KEY:
       return wallet_.recovery_key(party);
     case v1::EventOption::TRADER:
-      return body.empty() ? wallet_.only(party, "trader") : wallet_.trader(party, body);
+      return holder.empty() ? wallet_.only(party, "trader") : wallet_.trader(party, holder);
     default:
       break;
   }
-  if (!body.empty()) return wallet_.body(party, body);
+  if (!holder.empty()) return wallet_.office(party, holder);
   const auto signed_by = kind->option->signed_by();
-  const BodyRole role = signed_by == v1::EventOption::EXPORTING_BODY ? BodyRole::kExporting
-                        : signed_by == v1::EventOption::ANY_BODY     ? BodyRole::kAny
-                                                                     : BodyRole::kImporting;
+  const OfficeRole role = signed_by == v1::EventOption::EXPORTING_BODY ? OfficeRole::kExporting
+                          : signed_by == v1::EventOption::ANY_BODY     ? OfficeRole::kAny
+                                                                       : OfficeRole::kImporting;
   auto signer =
-      stated != nullptr && !stated->empty() ? wallet_.body(party, *stated) : body_with_role(party, role, number);
-  if (signer && event.has_certificate_issue()) issuing_body_[number] = signer->holder;
+      stated != nullptr && !stated->empty() ? wallet_.office(party, *stated) : office_with_role(party, role, number);
+  if (signer && event.has_certificate_issue()) issuing_office_[number] = signer->holder;
   return signer;
 }
 

@@ -17,7 +17,7 @@ class Event;
 
 namespace cli {
 
-enum class BodyRole { kExporting, kImporting, kAny };
+enum class OfficeRole { kExporting, kImporting, kAny };
 
 /// Returns the participant that owns the certificate number's prefix in the genesis document, or "" if there is none.
 std::string exporter_of(const GenesisDocument& genesis, std::string_view number);
@@ -38,15 +38,15 @@ class SignerChoice {
   /// - the party's first office with the required role.
   ///
   /// Fails with BAD_REQUEST if the key or the office does not exist, or if any hardware token has rejected a PIN.
-  Result<Signer> choose(const std::string& party, const v1::Event& event, const std::string& body = {});
+  Result<Signer> choose(const std::string& party, const v1::Event& event, const std::string& holder = {});
 
  private:
-  Result<Signer> find_key(const std::string& party, const v1::Event& event, const std::string& body);
-  Result<Signer> body_with_role(const std::string& party, BodyRole role, const std::string& number);
+  Result<Signer> find_key(const std::string& party, const v1::Event& event, const std::string& holder);
+  Result<Signer> office_with_role(const std::string& party, OfficeRole role, const std::string& number);
 
   Wallet& wallet_;
   const GenesisDocument& genesis_;
-  std::map<std::string, std::string> issuing_body_;  ///< certificate number -> office chosen here to issue it
+  std::map<std::string, std::string> issuing_office_;  ///< certificate number -> office chosen here to issue it
 };
 
 }  // namespace cli

@@ -26,8 +26,8 @@ bool Wallet::holds(const std::string& party) const {
          std::filesystem::is_directory(keys_ / party, status);
 }
 
-bool Wallet::holds(const std::string& party, const std::string& body) const {
-  const std::string file = "body-" + body + ".key";
+bool Wallet::holds(const std::string& party, const std::string& office) const {
+  const std::string file = "body-" + office + ".key";
   std::error_code status;
   return cache_.contains(party + "/" + file) || std::filesystem::exists(keys_ / party / file, status);
 }

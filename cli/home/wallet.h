@@ -33,8 +33,8 @@ class Wallet {
 
   /// These methods return one specific key. Each fails with BAD_REQUEST, naming the file, if the key is missing.
   Result<Signer> root(const std::string& participant) { return signer(participant, "root.key"); }
-  Result<Signer> body(const std::string& participant, const std::string& body) {
-    return signer(participant, "body-" + body + ".key");
+  Result<Signer> office(const std::string& participant, const std::string& office) {
+    return signer(participant, "body-" + office + ".key");
   }
   Result<Signer> trader(const std::string& participant, const std::string& pseudonym) {
     return signer(participant, "trader-" + pseudonym + ".key");
@@ -61,7 +61,7 @@ class Wallet {
   Result<Signer> find_or_make(const std::string& party, const std::string& file, bool keep);
   /// These return whether the wallet has any key of the party, or the key of one of its offices.
   [[nodiscard]] bool holds(const std::string& party) const;
-  [[nodiscard]] bool holds(const std::string& party, const std::string& body) const;
+  [[nodiscard]] bool holds(const std::string& party, const std::string& office) const;
   /// Returns the sorted codes of the parties that have a key folder.
   [[nodiscard]] std::vector<std::string> parties() const;
 

@@ -20,7 +20,7 @@ namespace {
 constexpr int kTradersUsual = 3;
 
 struct Newcomer {
-  std::set<std::string> bodies;
+  std::set<std::string> offices;
   std::set<std::string> traders;
 };
 using Newcomers = std::map<std::string, Newcomer>;
@@ -87,15 +87,15 @@ void read_names(const ImportFile& file, Newcomers& newcomers) {
     if (!line.event) continue;
     if (line.event->has_certificate_issue()) {
       const v1::CertificateIssue& issue = line.event->certificate_issue();
-      add(newcomers, line.actor, &Newcomer::bodies, issue.body());
+      add(newcomers, line.actor, &Newcomer::offices, issue.body());
       add(newcomers, line.actor, &Newcomer::traders, issue.exporter_trader());
       add(newcomers, issue.importer(), &Newcomer::traders, issue.importer_trader());
     }
     if (line.event->has_receipt_confirm())
-      add(newcomers, line.actor, &Newcomer::bodies, line.event->receipt_confirm().body());
+      add(newcomers, line.actor, &Newcomer::offices, line.event->receipt_confirm().body());
   }
   for (auto& [code, newcomer] : newcomers) {
-    if (newcomer.bodies.empty()) newcomer.bodies.insert(code + "-AUTHORITY");
+    if (newcomer.offices.empty()) newcomer.offices.insert(code + "-AUTHORITY");
     if (!newcomer.traders.empty()) continue;
     for (int number = 1; number <= kTradersUsual; ++number)
       newcomer.traders.insert(code + "-TRADER-0" + std::to_string(number));
@@ -120,7 +120,7 @@ Result<v1::ParticipantAdmit> keys_of(const std::string& code, const Newcomer& ne
     }
     return {};
   };
-  TRY(make_all(newcomer.bodies, "body-", *keys.mutable_bodies()));
+  TRY(make_all(newcomer.offices, "body-", *keys.mutable_bodies()));
   TRY(make_all(newcomer.traders, "trader-", *keys.mutable_traders()));
   keys.set_receipt_policy(v1::RECEIPT_POLICY_AUTHORITY_ONLY);
   return keys;

@@ -118,7 +118,7 @@ void print_genesis_summary(const v1::Genesis& genesis, std::ostream& out) {
   Table table({"code", "name", "role", ">states", "node", "offices", ">traders", ">stock ct", "root key"});
   for (const auto& participant : genesis.participants()) {
     std::vector<std::string> offices;
-    for (const auto& body : participant.bodies()) offices.push_back(body.holder());
+    for (const auto& office : participant.bodies()) offices.push_back(office.holder());
     std::int64_t stock = 0;
     for (const auto& lot : genesis.lots())
       if (lot.holder() == participant.code()) stock += lot.weight_centicarats();

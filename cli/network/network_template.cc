@@ -77,7 +77,7 @@ class ParticipantReader {
     code_ = code == nullptr ? "" : json_text(*code);
     const auto prefix = take(table_, "prefix");
     const auto validator = take(table_, "validator");
-    TRY(expand_bodies());
+    TRY(expand_offices());
     TRY(expand_traders());
     if (auto policy = take(table_, "receipt_policy"))
       table_["receipt_policies"] = json::array{json::object{{"policy", std::move(*policy)}}};
@@ -94,13 +94,13 @@ class ParticipantReader {
   }
 
  private:
-  Result<void> expand_bodies() {
-    auto* bodies = table_.if_contains("bodies");
-    if (bodies == nullptr) return {};
-    if (!bodies->is_array())
+  Result<void> expand_offices() {
+    auto* offices = table_.if_contains("bodies");
+    if (offices == nullptr) return {};
+    if (!offices->is_array())
       return fail(Reason::BAD_CONFIGURATION, path_ + ".bodies", "expected a list of {code, exporting, importing}");
-    for (auto& body : bodies->get_array()) {
-      if (auto* entry = body.if_object()) {
+    for (auto& office : offices->get_array()) {
+      if (auto* entry = office.if_object()) {
         if (auto name = take(*entry, "code")) (*entry)["holder"] = std::move(*name);
       }
     }
@@ -215,10 +215,10 @@ void add_simple_participant(v1::Genesis& genesis, const KnownParticipant& known)
   participant.set_name(std::string(known.name));
   participant.set_member_states(1);
   participant.set_role(std::string(known.role));
-  auto& body = *participant.add_bodies();
-  body.set_holder(code + "-AUTHORITY");
-  body.set_exporting(true);
-  body.set_importing(true);
+  auto& office = *participant.add_bodies();
+  office.set_holder(code + "-AUTHORITY");
+  office.set_exporting(true);
+  office.set_importing(true);
   for (std::size_t number = 1; number <= kSimpleTraders; ++number)
     participant.add_traders()->set_holder(trader_name(code, number));
   participant.add_receipt_policies()->set_policy(v1::RECEIPT_POLICY_AUTHORITY_ONLY);

@@ -45,8 +45,8 @@ NewKeys fill_keys(v1::Genesis& genesis, const std::set<std::string>& validators,
     participant.set_root_key(make_key(keys, folder + "root.key", participant.root_key()));
     if (has_feature(genesis.rules(), RulesFeature::kRecoveryKeys) && is_here && participant.next_root_digest().empty())
       participant.set_next_root_digest(std::string(sha256(make_key(keys, folder + "next.key")).view()));
-    for (auto& body : *participant.mutable_bodies())
-      body.set_public_key(make_key(keys, folder + "body-" + body.holder() + ".key", body.public_key()));
+    for (auto& office : *participant.mutable_bodies())
+      office.set_public_key(make_key(keys, folder + "body-" + office.holder() + ".key", office.public_key()));
     for (auto& trader : *participant.mutable_traders())
       trader.set_public_key(make_key(keys, folder + "trader-" + trader.holder() + ".key", trader.public_key()));
     if (validators.contains(participant.code()) && participant.node_key().empty()) {

@@ -119,8 +119,8 @@ void put_participant(Writer& writer, const v1::GenesisParticipant& participant) 
   writer.put(key_of<v1::ParticipantRecord>(participant.code()), record);
   put_root_key(writer, participant);
   put_plain_key(writer, participant.node_key(), v1::KEY_KIND_NODE, participant.code());
-  for (const v1::GenesisKey& body : participant.bodies())
-    put_delegated_key(writer, body, v1::KEY_KIND_BODY, participant.code());
+  for (const v1::GenesisKey& office : participant.bodies())
+    put_delegated_key(writer, office, v1::KEY_KIND_BODY, participant.code());
   for (const v1::GenesisKey& trader : participant.traders())
     put_delegated_key(writer, trader, v1::KEY_KIND_TRADER, participant.code());
 }

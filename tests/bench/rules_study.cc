@@ -74,7 +74,7 @@ std::vector<EnvelopePtr> work(const Digest& chain_id, std::size_t first, std::si
       steps[3].push_back(test::confirm(number, "EC"));
     }
     for (std::size_t step = 0; step < steps.size(); ++step)
-      envelopes.push_back(envelope_of(chain_id, test::body(step < 2 ? "BW" : "EC"), std::move(steps[step])));
+      envelopes.push_back(envelope_of(chain_id, test::office_key(step < 2 ? "BW" : "EC"), std::move(steps[step])));
   }
   return envelopes;
 }

@@ -123,7 +123,7 @@ class Trade {
     add(office(consignment.importer), events, now, envelopes);
   }
 
-  cli::Signer office(const std::string& code) { return network_.wallet().body(code, code + "-AUTHORITY").value(); }
+  cli::Signer office(const std::string& code) { return network_.wallet().office(code, code + "-AUTHORITY").value(); }
 
   cluster::DaemonNetwork& network_;
   Load load_;

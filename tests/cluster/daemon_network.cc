@@ -403,7 +403,7 @@ std::string DaemonNetwork::sign(const cli::Signer& signer, const v1::Event& even
 
 std::string DaemonNetwork::issue(const std::string& code, const std::string& importer, std::uint64_t number,
                                  std::size_t count) {
-  const auto signer = wallet_.body(code, code + "-AUTHORITY");
+  const auto signer = wallet_.office(code, code + "-AUTHORITY");
   if (!signer) give_up(signer.error().to_string());
   v1::Envelope envelope;
   envelope.set_chain_id(std::string(network_.genesis.chain_id.view()));

@@ -165,7 +165,7 @@ TEST_F(Guidance, EveryInterfaceFillsInTheSameDefaults) {
     const std::string party = signed_by == Option::EXPORTING_BODY ? "BW" : signed_by == Option::CHAIR ? "EC" : "IN";
     const auto signer = signed_by == Option::CHAIR    ? network_.wallet().root(party)
                         : signed_by == Option::TRADER ? network_.wallet().trader(party, "IN-TRADER-01")
-                                                      : network_.wallet().body(party, party + "-AUTHORITY");
+                                                      : network_.wallet().office(party, party + "-AUTHORITY");
     std::map<std::string, json::object> ways;
     ways["command"] = dry_run(command_of(kind, event), party).at("event").as_object();
     ways["send"] = dry_run({"send", json::serialize(event)}, party).at("event").as_object();
@@ -350,7 +350,7 @@ TEST(GuidanceOfRules, UsesTheActiveRulesVersionOnAReplayNetwork) {
   ReadyNetwork network({.clock = "replay", .begin = parse_time("2007-01-01T00:00:00Z").value(), .rules = 1});
   ASSERT_TRUE(wait_rules_known(network, "BW", 2, kPatienceMs));
   done(network, issue_command());
-  const auto office = network.wallet().body("BW", "BW-AUTHORITY").value();
+  const auto office = network.wallet().office("BW", "BW-AUTHORITY").value();
   const auto may_note = [&] {
     const auto answer = cli::HttpGet(network.address("BW").http, kHttpMs)
                             .get("/v1/actions?record=certificate/BW-0000001&key=" + office.key->public_key().hex());

@@ -72,15 +72,15 @@ class HostileClients : public OneNetwork {
   }
 
   void prepare() {
-    submit(body("BW"), DaemonNetwork::issue_event("BW", "IN", kKnownNumber));
-    submit(body("BW"), test::ship("BW-0000001"));
-    v1::Event registered = test::register_body("BW", "BW-AUTHORITY");
+    submit(office("BW"), DaemonNetwork::issue_event("BW", "IN", kKnownNumber));
+    submit(office("BW"), test::ship("BW-0000001"));
+    v1::Event registered = test::register_office("BW", "BW-AUTHORITY");
     registered.mutable_key_register()->set_public_key(std::string(revoked_.public_key().view()));
     submit(*network_.wallet().root("BW"), registered);
     submit(*network_.wallet().root("BW"), test::revoke({"BW", &revoked_}));
   }
 
-  cli::Signer body(const std::string& code) { return *network_.wallet().body(code, code + "-AUTHORITY"); }
+  cli::Signer office(const std::string& code) { return *network_.wallet().office(code, code + "-AUTHORITY"); }
 
   void submit(const cli::Signer& signer, const v1::Event& event) {
     const auto answer = test::must(network_.client("BW").submit(network_.sign(signer, event), kPatienceMs));
@@ -104,9 +104,9 @@ class HostileClients : public OneNetwork {
     const std::string payload = serialize_canonical(envelope);
     return request_of(signed_bytes(payload, key, payload));
   }
-  std::string sealed(const v1::Envelope& envelope) { return sealed(envelope, *body("BW").key); }
+  std::string sealed(const v1::Envelope& envelope) { return sealed(envelope, *office("BW").key); }
   std::string sealed_payload(const std::string& payload) {
-    return request_of(signed_bytes(payload, *body("BW").key, payload));
+    return request_of(signed_bytes(payload, *office("BW").key, payload));
   }
   /// Returns a signed request for a valid certificate issue that `modify` has changed.
   std::string spoilt(const std::function<void(v1::CertificateIssue&)>& spoil) {
@@ -115,7 +115,7 @@ class HostileClients : public OneNetwork {
     return sealed(envelope);
   }
   std::string confirm(const std::string& code, const std::string& number) {
-    return sealed(draft(code, test::confirm(number, code)), *body(code).key);
+    return sealed(draft(code, test::confirm(number, code)), *office(code).key);
   }
 
   /// Sends the request twice, and expects a refusal with `reason` both times.
@@ -153,7 +153,7 @@ class HostileClients : public OneNetwork {
       EXPECT_EQ(after->state_root(), before->state_root()) << code;
       EXPECT_EQ(after->pool_envelopes(), 0U) << code;
     }
-    submit(body("BW"), DaemonNetwork::issue_event("BW", "IN", next_number()));
+    submit(office("BW"), DaemonNetwork::issue_event("BW", "IN", next_number()));
     EXPECT_TRUE(network_.wait_equal(before->final_height() + 1, kPatienceMs)) << network_.describe();
   }
 
@@ -180,7 +180,7 @@ TEST_F(HostileClients, RejectsMalformedEnvelopes) {
       {"truncated payload", "MALFORMED", sealed_payload(payload.substr(0, payload.size() / 2))},
       {"nothing", "MISSING_FIELD", ""},
       {"unknown field of the signed envelope", "UNKNOWN_FIELD",
-       request_of(signed_bytes(payload, *body("BW").key, payload) + std::string(kUnknownField))},
+       request_of(signed_bytes(payload, *office("BW").key, payload) + std::string(kUnknownField))},
       {"unknown field of the payload", "UNKNOWN_FIELD", sealed_payload(payload + std::string(kUnknownField))},
       {"over 60,000 bytes", "ENVELOPE_TOO_LARGE", sealed_payload(std::string(60'001, 'x'))},
       {"257 events", "TOO_MANY_EVENTS", sealed(many)},
@@ -205,7 +205,7 @@ TEST_F(HostileClients, RejectsBadSignersAndExpiryTimes) {
   v1::Envelope party = good();
   party.set_participant("IN");
   const std::string payload = serialize_canonical(good());
-  std::string forged = signed_bytes(payload, *body("BW").key, payload);
+  std::string forged = signed_bytes(payload, *office("BW").key, payload);
   forged.back() = static_cast<char>(forged.back() ^ 1);
   expect_all_refused({
       {"wrong network", "WRONG_NETWORK", sealed(other_network)},
@@ -216,7 +216,7 @@ TEST_F(HostileClients, RejectsBadSignersAndExpiryTimes) {
       {"another participant's key", "WRONG_PARTY", sealed(party)},
       {"the root key in a body's place", "SIGNER_NOT_AUTHORISED", sealed(good(), *network_.wallet().root("BW")->key)},
       {"a signature over other bytes", "BAD_SIGNATURE",
-       request_of(signed_bytes(payload, *body("BW").key, payload + "x"))},
+       request_of(signed_bytes(payload, *office("BW").key, payload + "x"))},
       {"a signature with one bit flipped", "BAD_SIGNATURE", request_of(forged)},
   });
 }
@@ -270,7 +270,7 @@ TEST_F(HostileClients, ReplayedEnvelopeGetsTheFirstResult) {
 // could reach a quorum. One client could then halt the network until the envelopes expired.
 TEST_F(HostileClients, OnePayloadSignedTwiceIsTwoEnvelopes) {
   const std::string first = network_.issue("EC", "IN", next_number());
-  const auto signer = test::must(network_.wallet().body("EC", "EC-AUTHORITY"));
+  const auto signer = test::must(network_.wallet().office("EC", "EC-AUTHORITY"));
   const std::string second = sign_again(first, *signer->key);
   ASSERT_NE(first, second);
   ASSERT_TRUE(open_envelope(second, network_.genesis().chain_id));
@@ -307,7 +307,7 @@ TEST_F(HostileClients, HoldingAllStreamsDoesNotLockOutOtherClients) {
     const auto newcomer =
         network_.client("IN").watch(0, [&](const v1::WatchResponse&) { return ++others_leaves < all; });
     EXPECT_TRUE(newcomer) << newcomer.error().to_string();
-    submit(body("BW"), DaemonNetwork::issue_event("BW", "IN", next_number()));
+    submit(office("BW"), DaemonNetwork::issue_event("BW", "IN", next_number()));
     return true;
   });
   EXPECT_TRUE(read) << "who was there before goes on: " << read.error().to_string();
@@ -367,7 +367,7 @@ TEST_F(HostileClients, OversizedAndUnknownCalls) {
             "BAD_REQUEST");
   EXPECT_EQ(raw_call(node, "/kimberlite.v1.Ledger/GetState", "").reason, "BAD_REQUEST");
   EXPECT_EQ(raw_call(node, "/kimberlite.v1.Ledger/ListState", "\x18\xff\xff\x03").reason, "BAD_REQUEST");
-  submit(body("BW"), DaemonNetwork::issue_event("BW", "IN", next_number()));
+  submit(office("BW"), DaemonNetwork::issue_event("BW", "IN", next_number()));
 }
 
 }  // namespace

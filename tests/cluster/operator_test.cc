@@ -311,7 +311,7 @@ TEST_F(RunningNetwork, ImportResumesAfterItsEnvelopeExpired) {
   const auto file = network_.folder() / "events.ndjson";
   write(file, text);
   const Digest digest = registers::read_import(text, {.format = registers::ImportFormat::kNdjson})->digest;
-  const auto signer = test::must(network_.wallet().body("BW", "BW-AUTHORITY"));
+  const auto signer = test::must(network_.wallet().office("BW", "BW-AUTHORITY"));
   const auto old = cli::sign_event(network_.genesis().chain_id, *signer, event, TimeMs{1}, cli::random_nonce());
   const auto kept = "events.ndjson-" + digest.hex().substr(0, 16) + ".kimberlite-import";
   {
@@ -469,7 +469,7 @@ TEST_F(RunningNetwork, TxFindsARefusalOnAnotherNode) {
   const auto config = test::must(cli::load_client_config({.home = network_.folder().string()}));
   const std::string other =
       *std::ranges::find_if(network_.codes(), [&](const auto& code) { return code != config->default_node; });
-  const std::string envelope = network_.sign(*network_.wallet().body("BW", "BW-AUTHORITY"), test::ship("BW-0000077"));
+  const std::string envelope = network_.sign(*network_.wallet().office("BW", "BW-AUTHORITY"), test::ship("BW-0000077"));
   const auto answer = test::must(network_.client(other).submit(envelope, kPatienceMs));
   ASSERT_EQ(answer->outcome(), v1::OUTCOME_REFUSED);
   const auto told = done(network_, {"--json", "tx", cli::id_of_signed_bytes(envelope).hex()}, 1);

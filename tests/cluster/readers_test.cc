@@ -138,7 +138,7 @@ class Readers : public testing::Test {
     v1::Event event = DaemonNetwork::issue_event("BW", "IN", 1);
     event.mutable_certificate_issue()->set_value_cents(kPriceCents);
     event.mutable_certificate_issue()->mutable_hs_lines(0)->set_value_cents(kPriceCents);
-    const auto office = network_->wallet().body("BW", "BW-AUTHORITY").value();
+    const auto office = network_->wallet().office("BW", "BW-AUTHORITY").value();
     const auto issued = network_->client("BW").submit(network_->sign(office, event), kPatienceMs);
     ASSERT_TRUE(issued && issued->outcome() == v1::OUTCOME_FINAL);
     ASSERT_TRUE(network_->wait_equal(1, kPatienceMs)) << network_->describe();
@@ -155,7 +155,7 @@ class Readers : public testing::Test {
     if (asker == kObserver) return wallet.observer("WDC").value();
     if (asker == kNamedTrader || asker == kOtherTrader)
       return wallet.trader("IN", asker == kNamedTrader ? "IN-TRADER-01" : "IN-TRADER-02").value();
-    return wallet.body("EC", "EC-AUTHORITY").value();
+    return wallet.office("EC", "EC-AUTHORITY").value();
   }
   static std::string access_token(Asker asker, const std::string& node) {
     if (asker == kNobody) return "";
@@ -379,7 +379,7 @@ TEST_F(Readers, OnlyTheNodesOwnParticipantMayUploadRegisters) {
     return send("BW", {{"Authorization", std::string(kBearer) + shown}}).status;
   };
   cli::Wallet& wallet = network_->wallet();
-  EXPECT_EQ(send_with(wallet.body("BW", "BW-AUTHORITY").value()), 200U);
+  EXPECT_EQ(send_with(wallet.office("BW", "BW-AUTHORITY").value()), 200U);
   EXPECT_EQ(send_with(wallet.root("BW").value()), 200U);
   EXPECT_EQ(send_with(wallet.trader("BW", "BW-TRADER-01").value()), 403U);
   for (const Asker other : {kNobody, kObserver, kNamedTrader, kOtherTrader, kOffice}) {

@@ -112,7 +112,7 @@ TEST_F(Registers, RefusedOrMalformedRowDoesNotAffectOtherRows) {
   const std::uint64_t third = next_number();
   json::object ship{{"action", "cert.ship"}, {"seals", json::array{"S1"}}};
   ship["number"] = test::certificate_number("BW", third);
-  const auto office = network_.wallet().body("BW", "BW-AUTHORITY").value();
+  const auto office = network_.wallet().office("BW", "BW-AUTHORITY").value();
   json::object question{{"key", office.key->public_key().hex()},
                         {"day", format_date(day_of(TimeMs{time(nullptr) * 1'000}))},
                         {"try", true},

@@ -51,12 +51,12 @@ class Streams : public testing::Test {
     return ended;
   }
   std::string access_token(TimeMs until) {
-    const auto office = network_.wallet().body("EC", "EC-AUTHORITY").value();
+    const auto office = network_.wallet().office("EC", "EC-AUTHORITY").value();
     return sign_access_token(*office.key, network_.genesis().chain_id, office.party, "BW", until);
   }
   void revoke_office() {
     v1::Event event;
-    const auto office = network_.wallet().body("EC", "EC-AUTHORITY").value();
+    const auto office = network_.wallet().office("EC", "EC-AUTHORITY").value();
     event.mutable_key_revoke()->set_public_key(std::string(office.key->public_key().view()));
     const auto revoked =
         network_.client("EC").submit(network_.sign(network_.wallet().root("EC").value(), event), kPatienceMs);

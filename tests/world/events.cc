@@ -26,7 +26,7 @@ v1::CertificateIssue issue(std::int32_t today, const std::string& number, const 
   const std::string exporter = number.substr(0, 2);
   v1::CertificateIssue event;
   event.set_number(number);
-  event.set_body(usual_body(exporter));
+  event.set_body(default_office(exporter));
   event.set_importer(importer);
   event.set_weight_centicarats(weight);
   event.set_value_cents(value);
@@ -178,7 +178,7 @@ v1::Event acknowledge(const std::string& number, std::int64_t weight) {
 
 v1::Event confirm(const std::string& number, const std::string& importer, std::int64_t weight) {
   return with(R"({"action":"receipt.confirm","usd":"1000000.00","parcels":2})", {{"number", number},
-                                                                                 {"body", usual_body(importer)},
+                                                                                 {"body", default_office(importer)},
                                                                                  {"weight_centicarats", weight},
                                                                                  {"exporter", number.substr(0, 2)}});
 }
@@ -242,9 +242,9 @@ v1::Event appoint(const std::string& group, const std::string& chair) {
   return with(R"({"action":"group.appoint","name":"Working Group"})", {{"group", group}, {"chair", chair}});
 }
 
-v1::Event register_body(const std::string& participant, const std::string& holder) {
+v1::Event register_office(const std::string& participant, const std::string& holder) {
   return with(R"({"action":"key.register","kind":"body","exporting":true,"importing":true})",
-              {{"public_key", body(participant, holder).public_key().hex()}, {"holder", holder}});
+              {{"public_key", office_key(participant, holder).public_key().hex()}, {"holder", holder}});
 }
 
 v1::Event revoke(const Signer& signer) {

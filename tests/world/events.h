@@ -83,7 +83,7 @@ v1::Event lift(const std::string& id);
 v1::Event advance_clock(TimeMs to);
 v1::Event report_evidence(const v1::EvidencePair& pair);
 v1::Event appoint(const std::string& group, const std::string& chair);
-v1::Event register_body(const std::string& participant, const std::string& holder);
+v1::Event register_office(const std::string& participant, const std::string& holder);
 v1::Event revoke(const Signer& signer);
 /// Returns a `node.register`. An empty address keeps the participant's current one.
 v1::Event register_node(const PublicKey& key, const std::string& address = "");

@@ -17,17 +17,19 @@ v1::Genesis new_genesis(const std::string& network_name, TimeMs begin) {
 
 v1::GenesisParticipant& add_participant(v1::Genesis& genesis, const std::string& code, const ParticipantKeys& keys) {
   v1::GenesisParticipant& participant = *genesis.add_participants();
-  fill(participant,
-       {{"code", code},
-        {"name", "Participant " + code},
-        {"member_states", 1},
-        {"role", "both"},
-        {"root_key", keys.root.hex()},
-        {"node_key", keys.node.hex()},
-        {"node_address", "node." + code + ".example:7000"},
-        {"bodies",
-         {{{"holder", usual_body(code)}, {"public_key", keys.body.hex()}, {"exporting", true}, {"importing", true}}}},
-        {"traders", {{{"holder", usual_trader(code)}, {"public_key", keys.trader.hex()}}}}});
+  fill(participant, {{"code", code},
+                     {"name", "Participant " + code},
+                     {"member_states", 1},
+                     {"role", "both"},
+                     {"root_key", keys.root.hex()},
+                     {"node_key", keys.node.hex()},
+                     {"node_address", "node." + code + ".example:7000"},
+                     {"bodies",
+                      {{{"holder", default_office(code)},
+                        {"public_key", keys.office.hex()},
+                        {"exporting", true},
+                        {"importing", true}}}},
+                     {"traders", {{{"holder", usual_trader(code)}, {"public_key", keys.trader.hex()}}}}});
   fill(*genesis.add_prefixes(), {{"prefix", code}, {"participant", code}});
   return participant;
 }
@@ -35,7 +37,7 @@ v1::GenesisParticipant& add_participant(v1::Genesis& genesis, const std::string&
 v1::GenesisParticipant& add_participant(v1::Genesis& genesis, const std::string& code) {
   return add_participant(
       genesis, code,
-      {root(code).public_key(), node(code).public_key(), body(code).public_key(), trader(code).public_key()});
+      {root(code).public_key(), node(code).public_key(), office_key(code).public_key(), trader(code).public_key()});
 }
 
 void add_observer(v1::Genesis& genesis, const std::string& code, const PublicKey& key) {

@@ -20,7 +20,7 @@ v1::Genesis new_genesis(const std::string& network_name, TimeMs begin = kGenesis
 struct ParticipantKeys {
   PublicKey root;
   PublicKey node;
-  PublicKey body;
+  PublicKey office;
   PublicKey trader;
 };
 

@@ -32,8 +32,8 @@ Signer node(const std::string& participant) {
   return {participant, &key_named(participant + "/node")};
 }
 
-Signer body(const std::string& participant, const std::string& holder) {
-  return {participant, &key_named(participant + "/body/" + (holder.empty() ? usual_body(participant) : holder))};
+Signer office_key(const std::string& participant, const std::string& holder) {
+  return {participant, &key_named(participant + "/body/" + (holder.empty() ? default_office(participant) : holder))};
 }
 
 Signer trader(const std::string& participant, const std::string& holder) {
@@ -52,7 +52,7 @@ Signer clock_signer() {
   return {"CLOCK", &key_named("clock")};
 }
 
-std::string usual_body(const std::string& participant) {
+std::string default_office(const std::string& participant) {
   return participant + "-AUTHORITY";
 }
 

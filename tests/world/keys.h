@@ -26,7 +26,7 @@ struct Signer {
 Signer root(const std::string& participant);
 Signer node(const std::string& participant);
 /// Returns the signer for one of the participant's offices. The default office both exports and imports.
-Signer body(const std::string& participant, const std::string& holder = "");
+Signer office_key(const std::string& participant, const std::string& holder = "");
 /// Returns the signer for one of the participant's traders, by default the first.
 Signer trader(const std::string& participant, const std::string& holder = "");
 Signer observer(const std::string& code);
@@ -34,7 +34,7 @@ Signer sanctions();
 Signer clock_signer();
 
 /// Returns the name of the participant's default office, such as "BW-AUTHORITY".
-std::string usual_body(const std::string& participant);
+std::string default_office(const std::string& participant);
 /// Returns the name of the participant's default trader, such as "BW-TRADER-01".
 std::string usual_trader(const std::string& participant);
 

@@ -25,9 +25,9 @@ namespace {
 constexpr std::int64_t kHourMs = 3600 * 1000;
 
 /// Returns the genesis entry for an additional office of EC.
-boost::json::object office(const std::string& holder, boost::json::object fields) {
+boost::json::object genesis_office_entry(const std::string& holder, boost::json::object fields) {
   fields["holder"] = holder;
-  fields["public_key"] = body("EC", holder).public_key().hex();
+  fields["public_key"] = office_key("EC", holder).public_key().hex();
   return fields;
 }
 
@@ -119,13 +119,13 @@ v1::Genesis small_genesis(std::uint32_t rules) {
   add_member(genesis, "BW");
   add_member(genesis, "EC");
   const boost::json::object both{{"exporting", true}, {"importing", true}};
-  boost::json::object ended = office("EC-ENDED", both);
+  boost::json::object ended = genesis_office_entry("EC-ENDED", both);
   ended["to"] = "2007-03-01T12:00:00Z";
-  boost::json::object coming = office("EC-COMING", both);
+  boost::json::object coming = genesis_office_entry("EC-COMING", both);
   coming["from"] = "2007-03-01T12:00:00.001Z";
-  fill(*genesis.mutable_participants(1),
-       {{"bodies",
-         {office("EC-EXPORT", {{"exporting", true}}), office("EC-IMPORT", {{"importing", true}}), ended, coming}}});
+  fill(*genesis.mutable_participants(1), {{"bodies",
+                                           {genesis_office_entry("EC-EXPORT", {{"exporting", true}}),
+                                            genesis_office_entry("EC-IMPORT", {{"importing", true}}), ended, coming}}});
   genesis.mutable_prefixes(1)->set_to_ms(parse_time("2013-07-01T00:00:00Z")->value);
   add_member(genesis, "IN", nullptr);
   add_member(genesis, "AE", "importer_suffices");
@@ -250,12 +250,12 @@ std::vector<v1::CertificateState> all_states(std::uint32_t rules) {
 
 std::string certificate_in(World& world, v1::CertificateState state) {
   if (state == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL) {
-    accept(world, body("GH"), production(world, "GH-0000001", "EC"));
+    accept(world, office_key("GH"), production(world, "GH-0000001", "EC"));
     return "GH-0000001";
   }
   const std::string number = "BW-0000001";
-  const auto by_exporter = [&world](const v1::Event& event) { accept(world, body("BW"), event); };
-  const auto by_importer = [&world](const v1::Event& event) { accept(world, body("EC"), event); };
+  const auto by_exporter = [&world](const v1::Event& event) { accept(world, office_key("BW"), event); };
+  const auto by_importer = [&world](const v1::Event& event) { accept(world, office_key("EC"), event); };
   by_exporter(event_of(production(world, number, "EC")));
   if (state == v1::CERTIFICATE_STATE_VOIDED) by_exporter(void_certificate(number));
   if (state == v1::CERTIFICATE_STATE_EXPIRED) {

@@ -27,7 +27,7 @@ constexpr std::ptrdiff_t kReportsEachMax = 4;
 Result<void> check_incident(const Context& context, const v1::IncidentReport& event) {
   if (!is_member(context, context.signer.party()))
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({context.signer.party(), " is not on the roll at this time"}));
-  if (!is_root_key(context.signer) && !is_importing_body(context.signer))
+  if (!is_root_key(context.signer) && !is_importing_office(context.signer))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",
                 concat({"a root key or a body delegated to import must sign, not ", describe_signer(context.signer)}));
   if (context.transaction.contains(key_of<v1::CertificateRecord>(event.number())))

@@ -26,8 +26,8 @@ Result<void> check_exporter(const Context& context, const v1::CertificateIssue& 
   const std::string& exporter = context.signer.party();
   if (!is_member(context, exporter))
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({exporter, " is not on the roll at this time"}));
-  TRY(require_exporting_body(context.signer));
-  TRY(require_own_body(context.signer, event.body()));
+  TRY(require_exporting_office(context.signer));
+  TRY(require_named_office(context.signer, event.body()));
   if (const auto bar = trade_bar(context, exporter))
     return fail(Reason::EXPORTER_EMBARGOED, "", concat({"the measure ", bar->id(), " bars ", exporter, " from trade"}));
   return {};

@@ -57,7 +57,7 @@ Result<void> require_no_excess(const Context& context, const v1::CertificateReco
 }
 
 void confirm_with(const Context& context, v1::CertificateRecord& certificate, const ReceivedFigures& figures,
-                  std::string_view body) {
+                  std::string_view office) {
   KIMBERLITE_ASSERT(!exceeds_declared(context, certificate, figures.weight_centicarats), "excess is never confirmed");
   certificate.set_state(is_incomplete(context, certificate, figures) ? v1::CERTIFICATE_STATE_CONFIRMED_SHORT
                                                                      : v1::CERTIFICATE_STATE_CONFIRMED);
@@ -65,7 +65,7 @@ void confirm_with(const Context& context, v1::CertificateRecord& certificate, co
   certificate.set_received_centicarats(figures.weight_centicarats);
   certificate.set_received_value_cents(figures.value_cents);
   certificate.set_received_parcels(figures.parcels);
-  certificate.set_receiving_body(std::string(body));
+  certificate.set_receiving_body(std::string(office));
 }
 
 void clear_receipt(v1::CertificateRecord& certificate) {

@@ -39,7 +39,7 @@ Result<void> require_no_excess(const Context& context, const v1::CertificateReco
 /// Marks the certificate as confirmed, in full or short, and stores the figures. `office` is the confirming office, or
 /// empty if the importing trader confirms alone. REQUIRES: the weight is not in excess.
 void confirm_with(const Context& context, v1::CertificateRecord& certificate, const ReceivedFigures& figures,
-                  std::string_view body);
+                  std::string_view office);
 
 /// Removes the received figures from the certificate.
 void clear_receipt(v1::CertificateRecord& certificate);

@@ -37,13 +37,13 @@ Result<void> require_acknowledgement(const Context& context, const v1::Certifica
 /// receipt counts as checked; otherwise the goods go on hold. Fails with WRONG_STATE if that would undo carats that
 /// were already re-exported.
 Result<void> check_importers_receipt(const Context& context, v1::CertificateRecord& certificate,
-                                     const ReceivedFigures& figures, const std::string& body) {
+                                     const ReceivedFigures& figures, const std::string& office) {
   const std::int32_t tolerance = context.network.parameters().tolerance_basis_points();
   const std::int64_t stated = certificate.received_centicarats();
   const bool agrees = !exceeds_tolerance(figures.weight_centicarats, stated, tolerance) &&
                       !below_tolerance(figures.weight_centicarats, stated, tolerance);
   if (agrees && figures.weight_centicarats >= certificate.drawn_centicarats()) {
-    confirm_with(context, certificate, figures, body);
+    confirm_with(context, certificate, figures, office);
     certificate.set_unchecked(false);
     return {};
   }
@@ -60,7 +60,7 @@ Result<void> check_importers_receipt(const Context& context, v1::CertificateReco
 
 Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
-  TRY(require_own_body(context.signer, event.body()));
+  TRY(require_named_office(context.signer, event.body()));
   TRY(require_unconfirmed(context, certificate));
   const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels()};
   TRY(require_figures(context, figures));

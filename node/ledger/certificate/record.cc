@@ -28,7 +28,7 @@ Result<v1::CertificateRecord> load_as_exporter(const Context& context, std::stri
   if (!stands_for(context, context.signer.party(), certificate->exporter()))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
                 concat({"the exporter ", certificate->exporter(), " must sign, not ", context.signer.party()}));
-  TRY(require_exporting_body(context.signer));
+  TRY(require_exporting_office(context.signer));
   return certificate;
 }
 
@@ -38,14 +38,14 @@ Result<v1::CertificateRecord> load_as_importer(const Context& context, std::stri
   if (!stands_for(context, context.signer.party(), certificate->importer()))
     return fail(Reason::NOT_IMPORTING_AUTHORITY, "number",
                 concat({"the destination ", certificate->importer(), " must sign, not ", context.signer.party()}));
-  TRY(require_importing_body(context.signer));
+  TRY(require_importing_office(context.signer));
   return certificate;
 }
 
 Result<void> require_either_side(const Context& context, const v1::CertificateRecord& certificate) {
   const std::string& party = context.signer.party();
-  if (stands_for(context, party, certificate.exporter())) return require_exporting_body(context.signer);
-  if (stands_for(context, party, certificate.importer())) return require_importing_body(context.signer);
+  if (stands_for(context, party, certificate.exporter())) return require_exporting_office(context.signer);
+  if (stands_for(context, party, certificate.importer())) return require_importing_office(context.signer);
   return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
               concat({"the exporter ", certificate.exporter(), " or the destination ", certificate.importer(),
                       " must sign, not ", party}));

@@ -23,10 +23,10 @@ void store(Context& context, const v1::LicenceRecord& licence) {
 
 }  // namespace
 
-Result<void> require_exporting_office(const Context& context) {
+Result<void> require_member_exporting_office(const Context& context) {
   if (!is_member(context, context.signer.party()))
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({context.signer.party(), " is not on the roll at this time"}));
-  return require_exporting_body(context.signer);
+  return require_exporting_office(context.signer);
 }
 
 Result<v1::LicenceRecord> own_licence(const Context& context, const std::string& id, std::string_view field) {
@@ -53,7 +53,7 @@ Result<v1::LicenceRecord> licensed(const Context& context, const std::string& id
 }
 
 Result<void> apply(Context& context, const v1::LicenceGrant& event) {
-  TRY(require_exporting_office(context));
+  TRY(require_member_exporting_office(context));
   if (context.transaction.contains(key_of<v1::LicenceRecord>(event.id())))
     return fail(Reason::EXISTS_ALREADY, "id", concat({"the licence ", event.id(), " is on the ledger"}));
   if (event.until_day() < day_of(context.now))
@@ -71,7 +71,7 @@ Result<void> apply(Context& context, const v1::LicenceGrant& event) {
 }
 
 Result<void> apply(Context& context, const v1::LicenceRevoke& event) {
-  TRY(require_exporting_office(context));
+  TRY(require_member_exporting_office(context));
   TRY_ASSIGN(auto licence, own_licence(context, event.id(), "id"));
   if (licence.revoked_ms() != 0)
     return fail(Reason::WRONG_STATE, "id", concat({"the licence ", event.id(), " was revoked"}));
@@ -82,7 +82,7 @@ Result<void> apply(Context& context, const v1::LicenceRevoke& event) {
 }
 
 Result<void> apply(Context& context, const v1::LicenceInspect& event) {
-  TRY(require_exporting_office(context));
+  TRY(require_member_exporting_office(context));
   TRY_ASSIGN(auto licence, own_licence(context, event.id(), "id"));
   if (licence.inspections_size() >= kInspectionsMax)
     return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kInspectionsMax), " inspections fit"}));

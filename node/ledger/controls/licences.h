@@ -13,7 +13,7 @@ namespace kimberlite::ledger {
 
 /// Fails with NOT_A_PARTICIPANT unless the signer's party is a member, and with SIGNER_NOT_AUTHORISED unless an
 /// exporting office signs.
-Result<void> require_exporting_office(const Context& context);
+Result<void> require_member_exporting_office(const Context& context);
 /// Loads a licence of the signer's participant. Fails with NOT_FOUND or WRONG_PARTY, and reports the error on `field`.
 Result<v1::LicenceRecord> own_licence(const Context& context, const std::string& id, std::string_view field);
 /// Loads a licence of the signer's participant that is valid now. Fails with NOT_FOUND, WRONG_PARTY, WRONG_STATE

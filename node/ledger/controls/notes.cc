@@ -94,7 +94,7 @@ bool is_production(const v1::CertificateRecord& certificate) {
 }  // namespace
 
 Result<void> apply(Context& context, const v1::ProductionNote& event) {
-  TRY(require_exporting_office(context));
+  TRY(require_member_exporting_office(context));
   TRY(check_new(context, event.id()));
   TRY_ASSIGN(const auto miner, licensed(context, event.licence(), {"mine", "digger"}));
   if (event.weight_centicarats() <= 0) return fail(Reason::BAD_AMOUNT, "weight_centicarats", "carats are positive");
@@ -114,7 +114,7 @@ Result<void> apply(Context& context, const v1::ProductionNote& event) {
 }
 
 Result<void> apply(Context& context, const v1::PurchaseNote& event) {
-  TRY(require_exporting_office(context));
+  TRY(require_member_exporting_office(context));
   TRY(check_new(context, event.id()));
   TRY_ASSIGN(const auto buyer, licensed(context, event.licence(), {"buyer", "exporter"}));
   TRY_ASSIGN(const auto carats, draw(context, event.sources()));
@@ -149,7 +149,7 @@ Result<void> apply(Context& context, const v1::PurchaseSign& event) {
 }
 
 Result<void> apply(Context& context, const v1::ExportNote& event) {
-  TRY(require_exporting_office(context));
+  TRY(require_member_exporting_office(context));
   TRY_ASSIGN(const auto certificate, own_export(context, event.number()));
   const bool waits = certificate.state() == v1::CERTIFICATE_STATE_ISSUED ||
                      certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL;
@@ -171,7 +171,7 @@ Result<void> apply(Context& context, const v1::ExportNote& event) {
 }
 
 Result<void> apply(Context& context, const v1::ExportRelease& event) {
-  TRY(require_exporting_office(context));
+  TRY(require_member_exporting_office(context));
   TRY_ASSIGN(const auto certificate, own_export(context, event.number()));
   auto exported = note_of_goods(context, certificate);
   if (!exported) return fail(Reason::NOT_FOUND, "number", concat({"the goods of ", event.number(), " were not noted"}));

@@ -34,10 +34,10 @@ std::string_view kind_name(v1::KeyKind kind) {
 bool is_root_key(const v1::KeyRecord& key) {
   return key.kind() == v1::KEY_KIND_ROOT;
 }
-bool is_exporting_body(const v1::KeyRecord& key) {
+bool is_exporting_office(const v1::KeyRecord& key) {
   return key.kind() == v1::KEY_KIND_BODY && key.exporting();
 }
-bool is_importing_body(const v1::KeyRecord& key) {
+bool is_importing_office(const v1::KeyRecord& key) {
   return key.kind() == v1::KEY_KIND_BODY && key.importing();
 }
 
@@ -45,13 +45,13 @@ bool is_registered_by_event(const v1::KeyRecord& key) {
   return key.kind() == v1::KEY_KIND_BODY || key.kind() == v1::KEY_KIND_TRADER || key.kind() == v1::KEY_KIND_DELEGATE;
 }
 
-Result<void> require_exporting_body(const v1::KeyRecord& key) {
-  if (!is_exporting_body(key)) return refuse_signer(key, "a body delegated to export");
+Result<void> require_exporting_office(const v1::KeyRecord& key) {
+  if (!is_exporting_office(key)) return refuse_signer(key, "a body delegated to export");
   return {};
 }
 
-Result<void> require_importing_body(const v1::KeyRecord& key) {
-  if (!is_importing_body(key)) return refuse_signer(key, "a body delegated to import");
+Result<void> require_importing_office(const v1::KeyRecord& key) {
+  if (!is_importing_office(key)) return refuse_signer(key, "a body delegated to import");
   return {};
 }
 
@@ -60,10 +60,10 @@ Result<void> require_root(const v1::KeyRecord& key) {
   return {};
 }
 
-Result<void> require_own_body(const v1::KeyRecord& key, std::string_view body) {
-  if (key.holder() != body)
+Result<void> require_named_office(const v1::KeyRecord& key, std::string_view office) {
+  if (key.holder() != office)
     return fail(Reason::SIGNER_NOT_AUTHORISED, "body",
-                concat({"the event names the body ", body, ", the key is that of ", key.holder()}));
+                concat({"the event names the body ", office, ", the key is that of ", key.holder()}));
   return {};
 }
 

@@ -16,21 +16,21 @@ namespace kimberlite::ledger {
 /// Returns true for a participant's root key.
 bool is_root_key(const v1::KeyRecord& key);
 /// Returns true for an office that may sign export events, such as issuing, voiding and shipping.
-bool is_exporting_body(const v1::KeyRecord& key);
+bool is_exporting_office(const v1::KeyRecord& key);
 /// Returns true for an office that may sign import events, such as confirming, holding and seizing.
-bool is_importing_body(const v1::KeyRecord& key);
+bool is_importing_office(const v1::KeyRecord& key);
 
 /// Returns true for the keys that a root key registers and revokes: those of offices, traders and delegates.
 bool is_registered_by_event(const v1::KeyRecord& key);
 
 /// Fails with SIGNER_NOT_AUTHORISED unless the key belongs to an exporting office.
-Result<void> require_exporting_body(const v1::KeyRecord& key);
+Result<void> require_exporting_office(const v1::KeyRecord& key);
 /// Fails with SIGNER_NOT_AUTHORISED unless the key belongs to an importing office.
-Result<void> require_importing_body(const v1::KeyRecord& key);
+Result<void> require_importing_office(const v1::KeyRecord& key);
 /// Fails with SIGNER_NOT_AUTHORISED unless the key is a participant's root key.
 Result<void> require_root(const v1::KeyRecord& key);
 /// Fails with SIGNER_NOT_AUTHORISED unless the key belongs to `office`, the office that the event names.
-Result<void> require_own_body(const v1::KeyRecord& key, std::string_view body);
+Result<void> require_named_office(const v1::KeyRecord& key, std::string_view office);
 
 /// Returns a SIGNER_NOT_AUTHORISED error with the message "<who> must sign, not <key>".
 Result<void> refuse_signer(const v1::KeyRecord& key, std::string_view who);

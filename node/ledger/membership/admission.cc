@@ -57,7 +57,7 @@ Result<void> check_other_keys(const Context& context, const v1::ParticipantAdmit
     return fail(Reason::KEY_EXISTS, std::string(field), "this key is registered already, or named twice");
   };
   if (!event.node_key().empty()) TRY(check(event.node_key(), "node_key"));
-  for (const v1::NamedKey& body : event.bodies()) TRY(check(body.public_key(), "bodies"));
+  for (const v1::NamedKey& office : event.bodies()) TRY(check(office.public_key(), "bodies"));
   for (const v1::NamedKey& trader : event.traders()) TRY(check(trader.public_key(), "traders"));
   return {};
 }
@@ -184,8 +184,8 @@ Result<void> apply(Context& context, const v1::ParticipantAdmit& event) {
   end_removal(context, event.code(), event.decision());
   store_admission(context, event, std::move(before));
   give_prefix(context, prefix_of(event), event.code());
-  for (const v1::NamedKey& body : event.bodies())
-    register_key(context, body.public_key(), v1::KEY_KIND_BODY, event.code(), body.holder());
+  for (const v1::NamedKey& office : event.bodies())
+    register_key(context, office.public_key(), v1::KEY_KIND_BODY, event.code(), office.holder());
   for (const v1::NamedKey& trader : event.traders())
     register_key(context, trader.public_key(), v1::KEY_KIND_TRADER, event.code(), trader.holder());
   return event.node_key().empty() ? Result<void>() : add_candidate(context, node_of(event));

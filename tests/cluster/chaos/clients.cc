@@ -33,7 +33,7 @@ Clients::Clients(Stage& stage, std::uint64_t seed) : stage_(stage), codes_(stage
   std::vector<cli::Signer> signers;
   for (const auto& code : codes_) {
     addresses_.push_back(stage.network().address(code));
-    const auto signer = stage.network().wallet().body(code, code + "-AUTHORITY");
+    const auto signer = stage.network().wallet().office(code, code + "-AUTHORITY");
     if (!signer) throw std::runtime_error(signer.error().to_string());
     signers.push_back(*signer);
   }

@@ -68,7 +68,7 @@ v1::Genesis Cast::document() const {
   for (NodeId id = 0; id < options_.founders; ++id) {
     const Player& player = players_[id];
     auto& participant = test::add_participant(
-        genesis, player.code, {player.root.public_key(), player.node_key, player.body.public_key(), player.trader});
+        genesis, player.code, {player.root.public_key(), player.node_key, player.office.public_key(), player.trader});
     participant.set_admitted_ms(1);
     participant.set_node_address(address(id));
     participant.mutable_traders(0)->set_private_digest(std::string(32, 'd'));
@@ -93,13 +93,13 @@ v1::Event Cast::production(NodeId exporter, NodeId importer, TimeMs now) const {
 }
 
 std::string Cast::issue(NodeId exporter, NodeId importer, TimeMs now) {
-  return sign(exporter, players_[exporter].body, production(exporter, importer, now), now);
+  return sign(exporter, players_[exporter].office, production(exporter, importer, now), now);
 }
 
 std::pair<std::string, std::string> Cast::issue_twice(NodeId exporter, NodeId importer, TimeMs now) {
   const v1::Event event = production(exporter, importer, now);
-  std::string first = sign(exporter, players_[exporter].body, event, now);
-  return {std::move(first), sign(exporter, players_[exporter].body, event, now)};
+  std::string first = sign(exporter, players_[exporter].office, event, now);
+  return {std::move(first), sign(exporter, players_[exporter].office, event, now)};
 }
 
 std::string Cast::register_node(NodeId id, const PublicKey& key, TimeMs now) {

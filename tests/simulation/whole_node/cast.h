@@ -75,7 +75,7 @@ class Cast {
   struct Player {
     std::string code;
     SecretKey root;
-    SecretKey body;
+    SecretKey office;
     PublicKey trader;
     PublicKey node_key;
   };

@@ -55,7 +55,7 @@ class ReadAccessTest : public testing::Test {
 };
 
 TEST_F(ReadAccessTest, KeyKindDeterminesAccessScope) {
-  for (const test::Signer& member : {root("BW"), body("EC"), node("AE")})
+  for (const test::Signer& member : {root("BW"), office_key("EC"), node("AE")})
     EXPECT_EQ(reader(make_token(member))->sight, Sight::kEverything);
   EXPECT_EQ(reader(make_token(observer("WDC")))->sight, Sight::kWithoutValues);
   EXPECT_EQ(reader(make_token(observer("WDC")))->participant, "WDC");
@@ -73,7 +73,7 @@ v1::Event application_of(const test::Signer& applicant) {
 
 TEST_F(ReadAccessTest, AnApplicantReadsOnlyOpenRecordsAndItsOwnReviews) {
   accept(world_, root("EC"), application_of(root("KE")));
-  accept(world_, body("BW"), production(world_, kNumber, "EC"));
+  accept(world_, office_key("BW"), production(world_, kNumber, "EC"));
   const Reader applicant = reader(make_token(root("KE"))).value();
   EXPECT_EQ(applicant.sight, Sight::kOwnApplication);
   const auto reads = [&](const std::string& key) { return shown_record(applicant, key, world_.state().get(key)); };
@@ -93,7 +93,7 @@ TEST_F(ReadAccessTest, AParticipantReadsEverythingOnlyFromTheDayOfItsAdmission) 
   auto participant = world_.state().record<v1::ParticipantRecord>("participant/IN");
   participant.set_admitted_ms(world_.now().value + kDayMs);
   world_.state().put("participant/IN", participant);
-  for (const test::Signer& key : {root("IN"), body("IN"), node("IN")})
+  for (const test::Signer& key : {root("IN"), office_key("IN"), node("IN")})
     EXPECT_EQ(reader(make_token(key))->sight, Sight::kOwnApplication);
   EXPECT_EQ(reader(make_token(root("IN")), true)->sight, Sight::kEverything) << "a public log is open to everybody";
   world_.advance_days(1);
@@ -105,7 +105,7 @@ TEST_F(ReadAccessTest, AFormerParticipantThatAppliesAgainIsAnApplicant) {
   expect_refused(make_token(root("AE")), "left the scheme");
   accept(world_, root("EC"), application_of(root("AE")));
   EXPECT_EQ(reader(make_token(root("AE"))).value().sight, Sight::kOwnApplication);
-  EXPECT_FALSE(reader(make_token(body("AE"))));
+  EXPECT_FALSE(reader(make_token(office_key("AE"))));
 }
 
 TEST_F(ReadAccessTest, AddressDeterminesScopeWithoutAToken) {
@@ -153,9 +153,9 @@ TEST_F(ReadAccessTest, UnknownHostNameMakesTheCallerAnonymous) {
 
 TEST_F(ReadAccessTest, OwnOfficesAndLocalProgramsAreLocal) {
   for (const bool is_public : {false, true}) {
-    for (const test::Signer& own : {root("BW"), body("BW")})
+    for (const test::Signer& own : {root("BW"), office_key("BW")})
       EXPECT_TRUE(reader(make_token(own), is_public)->is_at_home);
-    for (const test::Signer& other : {root("EC"), body("EC"), trader("BW"), observer("WDC")})
+    for (const test::Signer& other : {root("EC"), office_key("EC"), trader("BW"), observer("WDC")})
       EXPECT_FALSE(reader(make_token(other), is_public)->is_at_home);
     const auto calls = [&](const std::string& address, const std::string& host = "", bool forwarded = false) {
       const Caller caller{

@@ -23,7 +23,7 @@ class RefusalTest : public testing::Test {
     auto network = world_.state().record<v1::NetworkRecord>("network");
     network.set_log_readers(readers);
     world_.state().put("network", network);
-    accept(world_, body("BW"), production(world_, kNumber, "EC"), ship(kNumber));
+    accept(world_, office_key("BW"), production(world_, kNumber, "EC"), ship(kNumber));
   }
 
   ledger::Refusal told(const test::Signer& signer, const v1::Event& event) {
@@ -48,9 +48,9 @@ TEST_F(RefusalTest, HidesPartiesOfAnotherTradersCertificate) {
 }
 
 TEST_F(RefusalTest, AFormerParticipantLearnsNothingAboutACertificate) {
-  EXPECT_THAT(told(body("AE"), confirm(kNumber, "BW")).message, HasSubstr("EC"));
+  EXPECT_THAT(told(office_key("AE"), confirm(kNumber, "BW")).message, HasSubstr("EC"));
   accept(world_, root("AE"), withdraw());
-  EXPECT_THAT(told(body("AE"), confirm(kNumber, "BW")).message, Not(HasSubstr("EC")));
+  EXPECT_THAT(told(office_key("AE"), confirm(kNumber, "BW")).message, Not(HasSubstr("EC")));
 }
 
 TEST_F(RefusalTest, AnApplicantLearnsOnlyAboutItsOwnReviews) {
@@ -68,7 +68,7 @@ TEST_F(RefusalTest, AnApplicantLearnsOnlyAboutItsOwnReviews) {
 }
 
 TEST_F(RefusalTest, KeepsMessageIfSignerMayReadTheRecord) {
-  EXPECT_THAT(told(body("AE"), confirm(kNumber, "BW")).message, HasSubstr("EC"));
+  EXPECT_THAT(told(office_key("AE"), confirm(kNumber, "BW")).message, HasSubstr("EC"));
   accept(world_, trader("EC"), acknowledge(kNumber));
   EXPECT_THAT(told(trader("EC"), acknowledge(kNumber)).message, HasSubstr("acknowledged this certificate before"));
 }

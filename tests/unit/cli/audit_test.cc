@@ -55,7 +55,7 @@ TestLog small_log() {
   TestLog log(test_genesis());
   log.add_block({log.advance_clock(1'167'700'000'000)});
   log.add_block({log.issue("BW-0000001")});
-  log.add_block({log.sign(test::body("BW"), test::ship("BW-0000001"))});
+  log.add_block({log.sign(test::office_key("BW"), test::ship("BW-0000001"))});
   log.add_block({});
   return log;
 }
@@ -267,7 +267,7 @@ TEST(Audit, EveryFieldOfABlockRecordIsChecked) {
 TEST(Audit, DetectsLoggedEnvelopeThatBreaksTheRules) {
   TestLog log(test_genesis());
   log.add_block({log.advance_clock(1'167'700'000'000)});
-  log.add_block({log.sign(test::body("BW"), test::ship("BW-0000009"))}, true);
+  log.add_block({log.sign(test::office_key("BW"), test::ship("BW-0000009"))}, true);
   MemoryTiles tiles = tiles_of(log);
   const Finding finding = audit(tiles, log.genesis()).findings.at(0);
   EXPECT_EQ(finding.link, "rule");

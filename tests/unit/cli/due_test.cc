@@ -26,7 +26,7 @@ class DueTest : public testing::Test {
   DueTest() {
     TestLog log(test_genesis());
     log.add_block({log.issue("BW-0000001")});
-    log.add_block({log.sign(test::body("BW"), test::ship("BW-0000001")), log.issue("BW-0000002")});
+    log.add_block({log.sign(test::office_key("BW"), test::ship("BW-0000001")), log.issue("BW-0000002")});
     log.add_block({log.advance_clock(parse_time("2007-06-10T12:00:00Z")->value)});
     const std::string folder = folder_.path().string();
     log.write(folder_.path() / "tiles");

@@ -63,7 +63,7 @@ TEST_F(KeptPlaces, ResumedAuditMatchesFullAudit) {
   std::size_t verified = log.leaves().size();
   // Grow the log within a bundle, not at all, to the end of a bundle, and by several bundles.
   for (const std::size_t leaves : {10U, 10U, 256U, 700U}) {
-    if (leaves == 10U && verified < leaves) log.add_block({log.sign(test::body("BW"), test::ship("BW-0000001"))});
+    if (leaves == 10U && verified < leaves) log.add_block({log.sign(test::office_key("BW"), test::ship("BW-0000001"))});
     while (log.leaves().size() < leaves) log.add_block({});
     const AuditReport report = audit(log);
     EXPECT_EQ(report.continued_from.value, verified);

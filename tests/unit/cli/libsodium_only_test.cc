@@ -25,7 +25,7 @@ TEST(LibsodiumOnly, AnAuditBuildsNoTablesWithTheOption) {
                      {"--tiles", folder.path().string(), "--fingerprint", log.genesis().chain_id.hex()});
     std::ostringstream said;
     EXPECT_EQ(run(arguments, said, said), ExitCode::kOk) << said.str();
-    return frequent_signers().find(test::body("BW").key->public_key()) != nullptr;
+    return frequent_signers().find(test::office_key("BW").key->public_key()) != nullptr;
   };
   EXPECT_FALSE(audit_uses_tables({"audit", "--libsodium-only"}));
   EXPECT_TRUE(audit_uses_tables({"audit"}));

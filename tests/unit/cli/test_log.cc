@@ -52,7 +52,7 @@ std::string TestLog::advance_clock(std::int64_t to_ms) {
 
 std::string TestLog::issue(const std::string& number) {
   const std::int32_t today = day_of(ledger::ledger_time(*state_, TimeMs{time_ms_}));
-  return sign(test::body("BW"), test::event_of(test::production(today, number, "EC")));
+  return sign(test::office_key("BW"), test::event_of(test::production(today, number, "EC")));
 }
 
 void TestLog::add_leaf(const std::string& leaf) {

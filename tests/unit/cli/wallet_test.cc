@@ -82,7 +82,7 @@ TEST(KeyFile, RejectsMalformedText) {
 TEST(Wallet, MissingKeysAreNamed) {
   const TemporaryFolder folder;
   Wallet wallet(folder.path());
-  const Error error = test::error_of(wallet.body("BW", "BW-AUTHORITY"));
+  const Error error = test::error_of(wallet.office("BW", "BW-AUTHORITY"));
   EXPECT_EQ(error.reason, Reason::BAD_REQUEST) << "NOT_FOUND is what the ledger says";
   EXPECT_NE(error.field.find("BW/body-BW-AUTHORITY.key"), std::string::npos);
 }
@@ -97,8 +97,8 @@ class SignerChoiceTest : public ::testing::Test {
     }
   }
 
-  std::string signer_of(const std::string& party, const v1::Event& event, const std::string& body = {}) {
-    const auto signer = choice_.choose(party, event, body);
+  std::string signer_of(const std::string& party, const v1::Event& event, const std::string& holder = {}) {
+    const auto signer = choice_.choose(party, event, holder);
     if (!signer) return signer.error().to_string();
     for (const auto& entry : std::filesystem::recursive_directory_iterator(folder_.path()))
       if (entry.is_regular_file() && load_key(entry.path())->public_key() == signer->key->public_key())

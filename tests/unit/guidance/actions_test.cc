@@ -65,8 +65,8 @@ TEST(Actions, CoverEveryEventAllowedInAState) {
     std::set<std::string, std::less<>> found;
     for (const int days : {0, 61}) {
       world.advance_days(days);
-      for (const Signer& signer : {body(certificate.exporter()), body(certificate.importer()), observer("WDC"),
-                                   trader(certificate.importer(), certificate.importer_trader())}) {
+      for (const Signer& signer : {office_key(certificate.exporter()), office_key(certificate.importer()),
+                                   observer("WDC"), trader(certificate.importer(), certificate.importer_trader())}) {
         for (const Action& action : offered(world, signer, "certificate/" + number)) {
           found.emplace(action.event->name);
           EXPECT_EQ(text_at(action.values, action.event->name == "cert.replace" ? "replaces" : "number"), number);
@@ -85,17 +85,17 @@ TEST(Actions, CoverEveryEventAllowedInAState) {
 TEST(Actions, DependOnTheSigningKey) {
   World world(small_genesis(rules_known()));
   const std::string record = "certificate/" + certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
-  const auto importer = names(offered(world, body("EC"), record));
+  const auto importer = names(offered(world, office_key("EC"), record));
   EXPECT_EQ(importer.front(), "cert.arrive") << "what has to follow stands first";
   EXPECT_THAT(importer, Contains("receipt.confirm"));
-  EXPECT_THAT(names(offered(world, body("BW"), record)), Not(Contains("cert.arrive")));
-  EXPECT_THAT(names(offered(world, body("IN"), record)), Not(Contains("cert.lost")));
+  EXPECT_THAT(names(offered(world, office_key("BW"), record)), Not(Contains("cert.arrive")));
+  EXPECT_THAT(names(offered(world, office_key("IN"), record)), Not(Contains("cert.lost")));
 }
 
 TEST(Actions, PrefillDeclaredValuesAndListMissingFields) {
   World world(small_genesis(rules_known()));
   const std::string record = "certificate/" + certificate_in(world, v1::CERTIFICATE_STATE_ARRIVED);
-  for (const Action& action : offered(world, body("EC"), record)) {
+  for (const Action& action : offered(world, office_key("EC"), record)) {
     if (action.event->name == "receipt.confirm") EXPECT_TRUE(action.values.contains("carats"));
     if (action.event->name == "receipt.refuse") EXPECT_THAT(action.missing, ElementsAre("cause"));
   }
@@ -108,14 +108,14 @@ TEST(Actions, ExistForRecordsOtherThanCertificates) {
       R"({"action":"motion.open","id":"MO-1","subject":"in words: what is to be done","closes":"2007-04-01T12:00:00Z"})");
   EXPECT_THAT(names(offered(world, root("EC"), "motion/MO-1")), Contains("motion.support"));
   EXPECT_THAT(names(offered(world, root("EC"), "motion/MO-1")), Not(Contains("motion.withdraw_objection")));
-  EXPECT_THAT(names(offered(world, body("EC"), "motion/MO-1")), ElementsAre());
+  EXPECT_THAT(names(offered(world, office_key("EC"), "motion/MO-1")), ElementsAre());
 }
 
 TEST(Actions, FollowTheRulesVersionInForce) {
   for (std::uint32_t rules = 1; rules <= rules_known(); ++rules) {
     World world(small_genesis(rules));
     const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_ISSUED);
-    const auto all = names(offered(world, body("BW"), "certificate/" + number));
+    const auto all = names(offered(world, office_key("BW"), "certificate/" + number));
     EXPECT_THAT(all, Contains("cert.ship")) << rules;
     EXPECT_EQ(std::ranges::find(all, "cert.note") != all.end(), rules > 1) << rules;
   }

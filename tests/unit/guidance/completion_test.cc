@@ -77,14 +77,14 @@ TEST_F(Completion, CorrectionUpdatesASingleHsLine) {
       object(R"({"action":"cert.correct","number":"BW-0000001","carats":"9999.00","cause":"typo"})");
   const auto completed = complete(world_.state(), world_.now(), {}, event_from_json(typed).value(), typed);
   EXPECT_EQ(completed.filled.at("hs").at(0).at("carats").as_string(), "9999.00");
-  test::accept(world_, test::body("BW"), completed.event);
+  test::accept(world_, test::office_key("BW"), completed.event);
 }
 
 TEST_F(Completion, ReplacementCopiesTheLostCertificate) {
   test::certificate_in(world_, v1::CERTIFICATE_STATE_LOST);
   const json::object typed = object(R"({"action":"cert.replace","number":"BW-0000002","replaces":"BW-0000001"})");
   const Office office{.holder = "", .day = world_.today()};
-  test::accept(world_, test::body("BW"),
+  test::accept(world_, test::office_key("BW"),
                complete(world_.state(), world_.now(), office, event_from_json(typed).value(), typed).event);
 }
 

@@ -56,7 +56,7 @@ TEST(OnLedger, MatchesReceiptWithTheSameFigures) {
 TEST(OnLedger, IssueDoesNotMatchAReplacement) {
   World world = test::new_world();
   test::certificate_in(world, v1::CERTIFICATE_STATE_LOST);
-  test::accept(world, test::body("BW"), test::replace(world, "BW-0000002", kNumber, "EC"));
+  test::accept(world, test::office_key("BW"), test::replace(world, "BW-0000002", kNumber, "EC"));
   EXPECT_FALSE(known(world, test::production(world, "BW-0000002", "EC")));
   EXPECT_TRUE(known(world, test::production(world, kNumber, "EC")));
 }

@@ -53,7 +53,7 @@ TEST(PrintedCertificates, NamesSignerAndTimeOfTheStateChange) {
   const TimeMs held = world.now();
   world.advance_days(3);
   // A correction does not change the state, so the verdict must still name the importer's hold.
-  ASSERT_EQ(world.submit(body("BW"), correct(number, kWeight + 5)).verdict(), "accepted");
+  ASSERT_EQ(world.submit(office_key("BW"), correct(number, kWeight + 5)).verdict(), "accepted");
   const PaperJudgement judgement = judged(world, number);
   EXPECT_EQ(judgement.verdict, v1::PAPER_VERDICT_HELD);
   EXPECT_EQ(judgement.party, "EC");
@@ -104,7 +104,7 @@ TEST(PrintedCertificates, WithAnotherWeightIsCorrectedOnlyIfTheLedgerHeldThatWei
     const std::string number = certificate_in(ledger.world, v1::CERTIFICATE_STATE_HELD);
     for (std::int64_t corrections = 0; corrections <= 3; ++corrections) {
       const std::int64_t current = kWeight + 10 * corrections;
-      if (corrections > 0) accept(ledger.world, body("BW"), correct(number, current));
+      if (corrections > 0) accept(ledger.world, office_key("BW"), correct(number, current));
       EXPECT_EQ(ledger.verdict(number, current), v1::PAPER_VERDICT_HELD);
       for (std::int64_t earlier = kWeight; earlier < current; earlier += 10)
         EXPECT_EQ(ledger.verdict(number, earlier), v1::PAPER_VERDICT_CORRECTED) << earlier;
@@ -119,9 +119,9 @@ TEST(PrintedCertificates, AReplacementKeepsTheWeightWithWhichItWasIssued) {
   World& world = ledger.world;
   const std::string lost_number = certificate_in(world, v1::CERTIFICATE_STATE_LOST);
   const std::string number = "BW-0000777";
-  accept(world, body("BW"), replace(world, number, lost_number, "EC"));
-  accept(world, body("EC"), arrive(number), hold(number));
-  accept(world, body("BW"), correct(number, kWeight + 10), correct(number, kWeight + 20));
+  accept(world, office_key("BW"), replace(world, number, lost_number, "EC"));
+  accept(world, office_key("EC"), arrive(number), hold(number));
+  accept(world, office_key("BW"), correct(number, kWeight + 10), correct(number, kWeight + 20));
   EXPECT_EQ(ledger.verdict(number, kWeight), v1::PAPER_VERDICT_CORRECTED);
   EXPECT_EQ(ledger.verdict(number, kWeight + 5), v1::PAPER_VERDICT_ALTERED);
 }
@@ -131,10 +131,10 @@ TEST(PrintedCertificates, AWeightOfAnotherCertificateInTheSameEnvelopeIsAltered)
   World& world = ledger.world;
   const std::vector<v1::Event> both{event_of(production(world, kNumber, "EC")),
                                     event_of(production(world, "BW-0000002", "EC", 2 * kWeight))};
-  ASSERT_EQ(world.submit(body("BW"), both).verdict(), "accepted");
-  accept(world, body("BW"), ship(kNumber));
-  accept(world, body("EC"), arrive(kNumber), hold(kNumber));
-  accept(world, body("BW"), correct(kNumber, kWeight + 10), correct(kNumber, kWeight + 20));
+  ASSERT_EQ(world.submit(office_key("BW"), both).verdict(), "accepted");
+  accept(world, office_key("BW"), ship(kNumber));
+  accept(world, office_key("EC"), arrive(kNumber), hold(kNumber));
+  accept(world, office_key("BW"), correct(kNumber, kWeight + 10), correct(kNumber, kWeight + 20));
   EXPECT_EQ(ledger.verdict(kNumber, kWeight), v1::PAPER_VERDICT_CORRECTED);
   EXPECT_EQ(ledger.verdict(kNumber, 2 * kWeight), v1::PAPER_VERDICT_ALTERED);
 }
@@ -151,7 +151,7 @@ TEST(PrintedCertificates, WarnsIfASecondCopyWasReported) {
   World world(small_genesis(rules_known()));
   const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const Said report = R"({"action":"cert.second_paper","found":"IN PORT"})";
-  accept(world, body("EC"), with(report, {{"number", number}}));
+  accept(world, office_key("EC"), with(report, {{"number", number}}));
   EXPECT_EQ(judged(world, number).verdict, v1::PAPER_VERDICT_SECOND_PAPER);
 }
 

@@ -20,7 +20,7 @@ Signer importer_of(const std::string& participant) {
 
 World shipped(const std::string& importer) {
   World world;
-  accept(world, body("BW"), production(world, kNumber, importer), ship(kNumber));
+  accept(world, office_key("BW"), production(world, kNumber, importer), ship(kNumber));
   return world;
 }
 
@@ -31,12 +31,12 @@ std::string state_of(const World& world, const std::string& number = kNumber) {
 TEST(ReceiptAcknowledge, GuardsInOrder) {
   World world;
   expect_refused(world, trader("EC", "EC-TRADER-02"), acknowledge(kNumber, 0), Reason::UNKNOWN_CERTIFICATE);
-  accept(world, body("BW"), production(world, kNumber, "EC"));
+  accept(world, office_key("BW"), production(world, kNumber, "EC"));
   expect_refused(world, trader("EC", "EC-TRADER-02"), acknowledge(kNumber, 0), Reason::NOT_THE_IMPORTER);
   expect_refused(world, trader("IN", "IN-TRADER-01"), acknowledge(kNumber, 0), Reason::NOT_THE_IMPORTER);
-  expect_refused(world, body("EC"), acknowledge(kNumber, 0), Reason::NOT_THE_IMPORTER);
+  expect_refused(world, office_key("EC"), acknowledge(kNumber, 0), Reason::NOT_THE_IMPORTER);
   expect_refused(world, importer_of("EC"), acknowledge(kNumber, 0), Reason::NOT_SHIPPED);
-  accept(world, body("BW"), ship(kNumber));
+  accept(world, office_key("BW"), ship(kNumber));
   expect_refused(world, importer_of("EC"), acknowledge(kNumber, 0), Reason::BAD_AMOUNT);
   accept(world, importer_of("EC"), acknowledge(kNumber, kWeight * 3));
   expect_refused(world, importer_of("EC"), acknowledge(kNumber, 0), Reason::ALREADY_ACKNOWLEDGED);
@@ -45,14 +45,14 @@ TEST(ReceiptAcknowledge, GuardsInOrder) {
 TEST(ReceiptAcknowledge, NotTheImporterAndAlreadyAcknowledgedComeBeforeTheState) {
   World world = shipped("EC");
   accept(world, importer_of("EC"), acknowledge(kNumber));
-  accept(world, body("EC"), refuse(kNumber));
+  accept(world, office_key("EC"), refuse(kNumber));
   expect_refused(world, importer_of("EC"), acknowledge(kNumber), Reason::ALREADY_ACKNOWLEDGED);
   expect_refused(world, trader("EC", "EC-TRADER-02"), acknowledge(kNumber), Reason::NOT_THE_IMPORTER);
 }
 
 TEST(ReceiptAcknowledge, WrongStateComesBeforeAmounts) {
   World world = shipped("EC");
-  accept(world, body("EC"), refuse(kNumber));
+  accept(world, office_key("EC"), refuse(kNumber));
   expect_refused(world, importer_of("EC"), acknowledge(kNumber, 0), Reason::WRONG_STATE);
 }
 
@@ -73,7 +73,7 @@ TEST(AuthorityOnly, AcknowledgementHasNoEffectAndConfirmNeedsNone) {
     World world = shipped("EC");
     accept(world, importer_of("EC"), acknowledge(kNumber, weight));
     EXPECT_EQ(state_of(world), "SHIPPED");
-    accept(world, body("EC"), confirm(kNumber, "EC"));
+    accept(world, office_key("EC"), confirm(kNumber, "EC"));
   }
 }
 
@@ -82,7 +82,7 @@ TEST(ImporterThenAuthority, AgreementIsRecordedOnly) {
     World world = shipped("IN");
     accept(world, importer_of("IN"), acknowledge(kNumber, weight));
     EXPECT_EQ(state_of(world), "SHIPPED");
-    accept(world, body("IN"), confirm(kNumber, "IN"));
+    accept(world, office_key("IN"), confirm(kNumber, "IN"));
     EXPECT_EQ(state_of(world), "CONFIRMED");
   }
 }
@@ -92,17 +92,17 @@ TEST(ImporterThenAuthority, DifferenceBeyondToleranceHoldsTheGoods) {
     World world = shipped("IN");
     accept(world, importer_of("IN"), acknowledge(kNumber, weight));
     EXPECT_EQ(state_of(world), "HELD");
-    accept(world, body("IN"), confirm(kNumber, "IN"));
+    accept(world, office_key("IN"), confirm(kNumber, "IN"));
     EXPECT_EQ(state_of(world), "CONFIRMED");
   }
 }
 
 TEST(ImporterThenAuthority, ConfirmWithCauseNeedsNoAcknowledgement) {
   World world = shipped("IN");
-  expect_refused(world, body("IN"), confirm(kNumber, "IN"), Reason::ACKNOWLEDGEMENT_MISSING);
+  expect_refused(world, office_key("IN"), confirm(kNumber, "IN"), Reason::ACKNOWLEDGEMENT_MISSING);
   v1::Event event = confirm(kNumber, "IN");
   event.mutable_receipt_confirm()->set_cause("IMPORTER_GONE");
-  accept(world, body("IN"), event);
+  accept(world, office_key("IN"), event);
   EXPECT_EQ(state_of(world), "CONFIRMED");
 }
 
@@ -134,7 +134,7 @@ TEST(ImporterSuffices, ExcessIsNeverConfirmedByTheImporterAlone) {
 
 TEST(ImporterSuffices, AcknowledgementDoesNotEndHold) {
   World world = shipped("AE");
-  accept(world, body("AE"), hold(kNumber));
+  accept(world, office_key("AE"), hold(kNumber));
   accept(world, importer_of("AE"), acknowledge(kNumber));
   EXPECT_EQ(state_of(world), "HELD");
   EXPECT_EQ(world.state().certificate(kNumber).received_centicarats(), 0);
@@ -142,57 +142,57 @@ TEST(ImporterSuffices, AcknowledgementDoesNotEndHold) {
 
 TEST(ImporterSuffices, AuthorityMayStillConfirmAlone) {
   World world = shipped("AE");
-  accept(world, body("AE"), confirm(kNumber, "AE"));
+  accept(world, office_key("AE"), confirm(kNumber, "AE"));
   EXPECT_FALSE(world.state().certificate(kNumber).unchecked());
 }
 
 TEST(ImporterSuffices, CheckThatAgreesClearsTheFlagOnce) {
   World world = shipped("AE");
   accept(world, importer_of("AE"), acknowledge(kNumber));
-  accept(world, body("AE"), confirm(kNumber, "AE", kWeight - 100));
+  accept(world, office_key("AE"), confirm(kNumber, "AE", kWeight - 100));
   const v1::CertificateRecord record = world.state().certificate(kNumber);
   EXPECT_FALSE(record.unchecked());
   EXPECT_EQ(record.received_centicarats(), kWeight - 100);
   EXPECT_EQ(record.receiving_body(), "AE-AUTHORITY");
-  expect_refused(world, body("AE"), confirm(kNumber, "AE"), Reason::ALREADY_CONFIRMED);
+  expect_refused(world, office_key("AE"), confirm(kNumber, "AE"), Reason::ALREADY_CONFIRMED);
 }
 
 TEST(ImporterSuffices, CheckThatDisagreesHoldsTheGoods) {
   World world = shipped("AE");
   accept(world, importer_of("AE"), acknowledge(kNumber));
-  accept(world, body("AE"), confirm(kNumber, "AE", kWeight / 2));
+  accept(world, office_key("AE"), confirm(kNumber, "AE", kWeight / 2));
   EXPECT_EQ(state_of(world), "HELD");
   const v1::CertificateRecord record = world.state().certificate(kNumber);
   EXPECT_FALSE(record.unchecked());
   EXPECT_EQ(record.received_centicarats(), 0);
   EXPECT_EQ(record.received_ms(), 0);
-  accept(world, body("AE"), confirm(kNumber, "AE", kWeight / 2));
+  accept(world, office_key("AE"), confirm(kNumber, "AE", kWeight / 2));
   EXPECT_EQ(state_of(world), "CONFIRMED_SHORT");
 }
 
 TEST(ImporterSuffices, OfficeCheckRefusesExcess) {
   World world = shipped("AE");
   accept(world, importer_of("AE"), acknowledge(kNumber));
-  expect_refused(world, body("AE"), confirm(kNumber, "AE", kWeight * 2), Reason::EXCESS_OVER_TOLERANCE);
-  accept(world, body("AE"), hold(kNumber));
+  expect_refused(world, office_key("AE"), confirm(kNumber, "AE", kWeight * 2), Reason::EXCESS_OVER_TOLERANCE);
+  accept(world, office_key("AE"), hold(kNumber));
   EXPECT_EQ(state_of(world), "HELD");
 }
 
 TEST(ImporterSuffices, ReceiptCannotBeUndoneAfterReexport) {
   World world = shipped("AE");
   accept(world, importer_of("AE"), acknowledge(kNumber));
-  accept(world, body("AE"), reexport(world, "AE-0000001", "EC", {{kNumber, kWeight - 100}}, "BW"));
-  expect_refused(world, body("AE"), hold(kNumber), Reason::WRONG_STATE);
-  expect_refused(world, body("AE"), confirm(kNumber, "AE", kWeight / 2), Reason::WRONG_STATE);
-  expect_refused(world, body("AE"), confirm(kNumber, "AE", kWeight - 101), Reason::WRONG_STATE);
-  accept(world, body("AE"), confirm(kNumber, "AE", kWeight - 100));
+  accept(world, office_key("AE"), reexport(world, "AE-0000001", "EC", {{kNumber, kWeight - 100}}, "BW"));
+  expect_refused(world, office_key("AE"), hold(kNumber), Reason::WRONG_STATE);
+  expect_refused(world, office_key("AE"), confirm(kNumber, "AE", kWeight / 2), Reason::WRONG_STATE);
+  expect_refused(world, office_key("AE"), confirm(kNumber, "AE", kWeight - 101), Reason::WRONG_STATE);
+  accept(world, office_key("AE"), confirm(kNumber, "AE", kWeight - 100));
   EXPECT_FALSE(world.state().certificate(kNumber).unchecked());
 }
 
 TEST(ImporterSuffices, ReceiptConfirmedByOfficeCannotBeHeld) {
   World world = shipped("AE");
-  accept(world, body("AE"), confirm(kNumber, "AE"));
-  expect_refused(world, body("AE"), hold(kNumber), Reason::WRONG_STATE);
+  accept(world, office_key("AE"), confirm(kNumber, "AE"));
+  expect_refused(world, office_key("AE"), hold(kNumber), Reason::WRONG_STATE);
 }
 
 TEST(ReceiptPolicy, TakesEffectAtItsStartTime) {
@@ -205,8 +205,8 @@ TEST(ReceiptPolicy, TakesEffectAtItsStartTime) {
   }
   World world(genesis);
   world.advance_days(89);
-  accept(world, body("BW"), production(world, kNumber, "IN"), ship(kNumber));
-  expect_refused(world, body("IN"), confirm(kNumber, "IN"), Reason::ACKNOWLEDGEMENT_MISSING);
+  accept(world, office_key("BW"), production(world, kNumber, "IN"), ship(kNumber));
+  expect_refused(world, office_key("IN"), confirm(kNumber, "IN"), Reason::ACKNOWLEDGEMENT_MISSING);
   world.advance_days(1);
   accept(world, importer_of("IN"), acknowledge(kNumber));
   EXPECT_EQ(state_of(world), "CONFIRMED");

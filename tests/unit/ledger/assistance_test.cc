@@ -60,7 +60,7 @@ TEST(Assistance, RunsFromNeedToClose) {
   accept(world, root("ZA"), need("R-1"));
   expect_refused(world, root("ZA"), need("R-1"), Reason::EXISTS_ALREADY);
   expect_refused(world, root("ZA"), offer(world.today() + 9), Reason::NOT_ELIGIBLE);
-  expect_refused(world, body("IN"), offer(world.today() + 9), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("IN"), offer(world.today() + 9), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("IN"), offer(world.today() - 1), Reason::BAD_DATES);
   expect_refused(world, root("IN"), with(offer(world.today()), {{"value_cents", -1}}), Reason::BAD_AMOUNT);
   accept(world, root("IN"), offer(world.today()));
@@ -103,7 +103,7 @@ bool help_is_given(const World& world, const v1::NeedRecord& need) {
 constexpr std::array kProgressOfIt{"open", "accepted", "in_progress", "done", "verified", "rejected"};
 
 void act_on_need(World& world, std::mt19937_64& random, std::map<std::string, int>& accepted) {
-  const std::vector<Signer> signers{root("ZA"), root("ZA"), root("IN"), root("EC"), observer("WDC"), body("ZA")};
+  const std::vector<Signer> signers{root("ZA"), root("ZA"), root("IN"), root("EC"), observer("WDC"), office_key("ZA")};
   const Signer& signer = signers[random() % signers.size()];
   const auto play = [&](const std::string& name, const Said& said) {
     if (world.submit(signer, said).accepted()) ++accepted[name];

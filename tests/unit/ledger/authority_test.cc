@@ -26,7 +26,7 @@ TEST(Envelope, NotAfterIsCheckedByTheLedgersClock) {
   World world;
   const std::int64_t now = world.now().value;
   const auto verdict = [&world](std::int64_t not_after_ms) {
-    return world.submit_until(root("BW"), {register_body("BW", "NEW-" + std::to_string(not_after_ms))}, not_after_ms);
+    return world.submit_until(root("BW"), {register_office("BW", "NEW-" + std::to_string(not_after_ms))}, not_after_ms);
   };
   EXPECT_EQ(verdict(now - 1).verdict(), "ENVELOPE_EXPIRED");
   EXPECT_EQ(verdict(now - 1).refusal->field, "not_after_ms");
@@ -46,56 +46,57 @@ TEST(Envelope, NotAfterComesBeforeTheKey) {
 TEST(Envelope, KeyMustBeKnownInForceAndOfTheParty) {
   World world;
   expect_refused(world, {"BW", &key_named("stranger")}, good_issue(world), Reason::UNKNOWN_KEY, "public_key");
-  expect_refused(world, body("EC", "EC-COMING"), issue_by(world, "EC-COMING"), Reason::KEY_NOT_YET_VALID, "public_key");
-  expect_refused(world, body("EC", "EC-ENDED"), issue_by(world, "EC-ENDED"), Reason::KEY_EXPIRED, "public_key");
-  expect_refused(world, {"ZA", body("BW").key}, good_issue(world), Reason::WRONG_PARTY, "participant");
-  accept(world, root("EC"), revoke(body("EC", "EC-COMING")), revoke(body("EC", "EC-ENDED")));
-  expect_refused(world, body("EC", "EC-COMING"), issue_by(world, "EC-COMING"), Reason::KEY_REVOKED);
-  expect_refused(world, {"ZA", body("EC", "EC-ENDED").key}, issue_by(world, "EC-ENDED"), Reason::KEY_REVOKED);
+  expect_refused(world, office_key("EC", "EC-COMING"), issue_by(world, "EC-COMING"), Reason::KEY_NOT_YET_VALID,
+                 "public_key");
+  expect_refused(world, office_key("EC", "EC-ENDED"), issue_by(world, "EC-ENDED"), Reason::KEY_EXPIRED, "public_key");
+  expect_refused(world, {"ZA", office_key("BW").key}, good_issue(world), Reason::WRONG_PARTY, "participant");
+  accept(world, root("EC"), revoke(office_key("EC", "EC-COMING")), revoke(office_key("EC", "EC-ENDED")));
+  expect_refused(world, office_key("EC", "EC-COMING"), issue_by(world, "EC-COMING"), Reason::KEY_REVOKED);
+  expect_refused(world, {"ZA", office_key("EC", "EC-ENDED").key}, issue_by(world, "EC-ENDED"), Reason::KEY_REVOKED);
 }
 
 TEST(Envelope, ValidityPeriodIsHalfOpen) {
   World world;
   world.set_time(TimeMs{world.now().value - 1});
-  accept(world, body("EC", "EC-ENDED"), issue_by(world, "EC-ENDED"));
+  accept(world, office_key("EC", "EC-ENDED"), issue_by(world, "EC-ENDED"));
   World later;
   later.set_time(TimeMs{later.now().value + 1});
-  accept(later, body("EC", "EC-COMING"), issue_by(later, "EC-COMING"));
+  accept(later, office_key("EC", "EC-COMING"), issue_by(later, "EC-COMING"));
 }
 
 TEST(Envelope, IsAtomic) {
   World world;
   const StateChanges before = world.state().records();
-  const Outcome outcome = world.submit(body("BW"), {good_issue(world), ship(kNumber), ship(kNumber)});
+  const Outcome outcome = world.submit(office_key("BW"), {good_issue(world), ship(kNumber), ship(kNumber)});
   EXPECT_EQ(outcome.verdict(), "WRONG_STATE");
   EXPECT_EQ(outcome.refusal->event_index, 2U);
   EXPECT_EQ(outcome.refusal->field, "events[2].certificate_ship.number");
   EXPECT_EQ(world.state().changed_since(before), std::vector<std::string>{});
-  EXPECT_TRUE(world.submit(body("BW"), {good_issue(world), ship(kNumber)}).accepted());
+  EXPECT_TRUE(world.submit(office_key("BW"), {good_issue(world), ship(kNumber)}).accepted());
   EXPECT_EQ(world.state().certificate(kNumber).history_size(), 2);
 }
 
 TEST(Envelope, EventWithoutKindIsRefused) {
   World world;
-  expect_refused(world, body("BW"), v1::Event(), Reason::MISSING_FIELD, "events[0].kind");
+  expect_refused(world, office_key("BW"), v1::Event(), Reason::MISSING_FIELD, "events[0].kind");
 }
 
 TEST(KeyRegister, OfficeKeySignsUntilRevoked) {
   World world;
-  accept(world, root("EC"), register_body("EC", "EC-NEW"));
-  const auto record = world.state().record<v1::KeyRecord>("key/" + body("EC", "EC-NEW").public_key().hex());
+  accept(world, root("EC"), register_office("EC", "EC-NEW"));
+  const auto record = world.state().record<v1::KeyRecord>("key/" + office_key("EC", "EC-NEW").public_key().hex());
   EXPECT_EQ(record.kind(), v1::KEY_KIND_BODY);
   EXPECT_EQ(record.party(), "EC");
   EXPECT_EQ(record.holder(), "EC-NEW");
-  accept(world, body("EC", "EC-NEW"), issue_by(world, "EC-NEW"));
-  accept(world, root("EC"), revoke(body("EC", "EC-NEW")));
-  expect_refused(world, body("EC", "EC-NEW"), ship("EC-0000001"), Reason::KEY_REVOKED);
-  accept(world, body("EC"), ship("EC-0000001"));  // The certificate that the revoked key issued stays valid.
+  accept(world, office_key("EC", "EC-NEW"), issue_by(world, "EC-NEW"));
+  accept(world, root("EC"), revoke(office_key("EC", "EC-NEW")));
+  expect_refused(world, office_key("EC", "EC-NEW"), ship("EC-0000001"), Reason::KEY_REVOKED);
+  accept(world, office_key("EC"), ship("EC-0000001"));  // The certificate that the revoked key issued stays valid.
 }
 
 TEST(KeyRegister, TraderKeyCannotHaveOfficeRoles) {
   World world;
-  v1::Event event = with(register_body("EC", "EC-TRADER-03"),
+  v1::Event event = with(register_office("EC", "EC-TRADER-03"),
                          {{"public_key", trader("EC", "EC-TRADER-03").public_key().hex()}, {"kind", "trader"}});
   for (const char* power : {"exporting", "importing"}) {
     expect_refused(world, root("EC"), event, Reason::FIELD_OUT_OF_RANGE,
@@ -107,8 +108,8 @@ TEST(KeyRegister, TraderKeyCannotHaveOfficeRoles) {
 
 TEST(KeyRegister, Guards) {
   World world;
-  const v1::Event good = register_body("EC", "EC-NEW");
-  expect_refused(world, body("EC"), good, Reason::SIGNER_NOT_AUTHORISED);
+  const v1::Event good = register_office("EC", "EC-NEW");
+  expect_refused(world, office_key("EC"), good, Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, trader("EC", "EC-TRADER-01"), good, Reason::SIGNER_NOT_AUTHORISED);
   for (const v1::KeyKind kind : {v1::KEY_KIND_UNSPECIFIED, v1::KEY_KIND_ROOT, v1::KEY_KIND_NODE, v1::KEY_KIND_OBSERVER,
                                  v1::KEY_KIND_CLOCK, v1::KEY_KIND_SANCTIONS}) {
@@ -123,20 +124,20 @@ TEST(KeyRegister, Guards) {
 
 TEST(KeyRegister, KeyCannotBeRegisteredTwice) {
   World world;
-  accept(world, root("EC"), register_body("EC", "EC-NEW"));
-  expect_refused(world, root("EC"), register_body("EC", "EC-NEW"), Reason::KEY_EXISTS);
-  accept(world, root("EC"), revoke(body("EC", "EC-NEW")));
-  expect_refused(world, root("EC"), register_body("EC", "EC-NEW"), Reason::KEY_EXISTS);
-  const v1::Event taken = register_body("EC", "EC-NEW");
+  accept(world, root("EC"), register_office("EC", "EC-NEW"));
+  expect_refused(world, root("EC"), register_office("EC", "EC-NEW"), Reason::KEY_EXISTS);
+  accept(world, root("EC"), revoke(office_key("EC", "EC-NEW")));
+  expect_refused(world, root("EC"), register_office("EC", "EC-NEW"), Reason::KEY_EXISTS);
+  const v1::Event taken = register_office("EC", "EC-NEW");
   expect_refused(world, root("ZA"), taken, Reason::KEY_EXISTS);
   expect_refused(world, root("ZA"), with(taken, {{"public_key", node("BW").public_key().hex()}}), Reason::KEY_EXISTS);
 }
 
 TEST(KeyRevoke, Guards) {
   World world;
-  expect_refused(world, body("EC"), revoke(body("EC", "EC-EXPORT")), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("EC"), revoke(office_key("EC", "EC-EXPORT")), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("EC"), revoke({"EC", &key_named("stranger")}), Reason::UNKNOWN_KEY);
-  expect_refused(world, root("EC"), revoke(body("BW")), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, root("EC"), revoke(office_key("BW")), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("EC"), revoke(root("EC")), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("EC"), revoke(node("EC")), Reason::SIGNER_NOT_AUTHORISED);
   accept(world, root("EC"), revoke(trader("EC", "EC-TRADER-01")));
@@ -158,7 +159,7 @@ TEST(MeasureImpose, OnlySecurityCouncilImposesOriginEmbargo) {
   EXPECT_EQ(record.imposed_by(), "UNSC");
   EXPECT_EQ(record.from_ms(), world.now().value);
   EXPECT_EQ(record.to_ms(), 0);
-  expect_refused(world, body("ZA"), production(world, "ZA-0000001", "EC"), Reason::EXPORTER_EMBARGOED);
+  expect_refused(world, office_key("ZA"), production(world, "ZA-0000001", "EC"), Reason::EXPORTER_EMBARGOED);
 }
 
 TEST(MeasureImpose, OtherKindsNeedChairAndMotion) {
@@ -167,7 +168,7 @@ TEST(MeasureImpose, OtherKindsNeedChairAndMotion) {
     World world;
     const v1::Event event = with(impose("M-X", "ZA", kind, "PLENARY"), {{"motion", "MO-2007-06"}});
     expect_refused(world, root("BW"), event, Reason::NOT_CHAIR);
-    expect_refused(world, body("EC"), event, Reason::NOT_CHAIR);  // Only the Chair's root key counts.
+    expect_refused(world, office_key("EC"), event, Reason::NOT_CHAIR);  // Only the Chair's root key counts.
     expect_refused(world, sanctions(), event, Reason::NOT_CHAIR);
     expect_refused(world, root("EC"), impose("M-CI-1643", "ZA", kind, "PLENARY"), Reason::DUPLICATE_MEASURE);
     expect_refused(world, root("EC"), event, Reason::NO_ADOPTED_MOTION, "events[0].measure_impose.motion");
@@ -177,14 +178,15 @@ TEST(MeasureImpose, OtherKindsNeedChairAndMotion) {
 TEST(MeasureImpose, ParticipantSuspendsItself) {
   World world;
   expect_refused(world, root("ZA"), impose("M-X", "BW", v1::MEASURE_KIND_SELF_SUSPENSION, "ZA"), Reason::NOT_CHAIR);
-  expect_refused(world, body("ZA"), impose("M-X", "ZA", v1::MEASURE_KIND_SELF_SUSPENSION, "ZA"), Reason::NOT_CHAIR);
+  expect_refused(world, office_key("ZA"), impose("M-X", "ZA", v1::MEASURE_KIND_SELF_SUSPENSION, "ZA"),
+                 Reason::NOT_CHAIR);
   expect_refused(world, root("ZA"), impose("M-X", "ZA", v1::MEASURE_KIND_SELF_SUSPENSION, "PLENARY"),
                  Reason::SIGNER_NOT_AUTHORISED);
   accept(world, root("ZA"), impose("M-X", "ZA", v1::MEASURE_KIND_SELF_SUSPENSION, "ZA"));
   expect_refused(world, root("ZA"), impose("M-Y", "ZA", v1::MEASURE_KIND_SELF_SUSPENSION, "ZA"),
                  Reason::DUPLICATE_MEASURE, "events[0].measure_impose.target");
-  expect_refused(world, body("ZA"), production(world, "ZA-0000001", "EC"), Reason::EXPORTER_EMBARGOED);
-  expect_refused(world, body("ZA"), lift("M-X"), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("ZA"), production(world, "ZA-0000001", "EC"), Reason::EXPORTER_EMBARGOED);
+  expect_refused(world, office_key("ZA"), lift("M-X"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("BW"), lift("M-X"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("ZA"), lift("M-X"), Reason::NO_ADOPTED_MOTION);  // Lifting needs a motion.
   expect_refused(world, root("EC"), lift("M-X"), Reason::NO_ADOPTED_MOTION);
@@ -201,19 +203,19 @@ TEST(MeasureLift, OnlyImposingAuthorityLifts) {
   accept(world, sanctions(), lift("M-CI-1643"));
   EXPECT_EQ(world.state().record<v1::MeasureRecord>("measure/M-CI-1643").decision(), "S/RES/1753 (2007)");
   expect_refused(world, sanctions(), lift("M-CI-1643"), Reason::NO_SUCH_MEASURE);
-  accept(world, body("CI"), production(world, "CI-0000001", "EC"));
+  accept(world, office_key("CI"), production(world, "CI-0000001", "EC"));
 }
 
 TEST(MeasureLift, MeasuresApplyFromTheirLogPosition) {
   World world;
   // All events have the same timestamp, so their order in the log decides.
-  accept(world, body("ZA"), production(world, "ZA-0000001", "EC"));
+  accept(world, office_key("ZA"), production(world, "ZA-0000001", "EC"));
   accept(world, sanctions(), impose("M-X", "ZA", v1::MEASURE_KIND_EMBARGO_ORIGIN, "UNSC"));
-  expect_refused(world, body("ZA"), ship("ZA-0000001"), Reason::EXPORTER_EMBARGOED);
+  expect_refused(world, office_key("ZA"), ship("ZA-0000001"), Reason::EXPORTER_EMBARGOED);
   accept(world, sanctions(), lift("M-X"));
   // Lifting the measure does not revive the refused shipment.
   EXPECT_EQ(world.state().certificate("ZA-0000001").state(), v1::CERTIFICATE_STATE_ISSUED);
-  accept(world, body("ZA"), ship("ZA-0000001"));
+  accept(world, office_key("ZA"), ship("ZA-0000001"));
 }
 
 v1::Genesis replay_genesis() {
@@ -230,7 +232,7 @@ TEST(ClockAdvance, MovesLedgerTimeOnReplayNetwork) {
   const TimeMs march = *parse_time("2007-03-01T09:30:00Z");
   accept(world, clock_signer(), advance_clock(march));
   EXPECT_EQ(world.now(), march);
-  accept(world, body("BW"), good_issue(world));
+  accept(world, office_key("BW"), good_issue(world));
   EXPECT_EQ(world.state().certificate(kNumber).issued_ms(), march.value);
 }
 
@@ -247,7 +249,7 @@ TEST(ClockAdvance, NeverGoesBack) {
 TEST(ClockAdvance, RequiresClockKey) {
   World world(replay_genesis());
   const v1::Event later = advance_clock(TimeMs{world.now().value + 1});
-  for (const Signer& signer : {root("EC"), body("EC"), node("EC"), sanctions(), observer("WDC")})
+  for (const Signer& signer : {root("EC"), office_key("EC"), node("EC"), sanctions(), observer("WDC")})
     expect_refused(world, signer, later, Reason::CLOCK_NOT_ALLOWED);
   World wall;
   expect_refused(wall, root("EC"), advance_clock(TimeMs{wall.now().value + 1}), Reason::CLOCK_NOT_ALLOWED);
@@ -256,7 +258,7 @@ TEST(ClockAdvance, RequiresClockKey) {
 TEST(ClockAdvance, ClockKeyCannotSignOtherEvents) {
   World world(replay_genesis());
   expect_refused(world, clock_signer(), good_issue(world), Reason::NOT_A_PARTICIPANT);
-  expect_refused(world, clock_signer(), register_body("EC", "EC-NEW"), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, clock_signer(), register_office("EC", "EC-NEW"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, clock_signer(), impose("M-X", "ZA", v1::MEASURE_KIND_EMBARGO_ORIGIN, "UNSC"),
                  Reason::SIGNER_NOT_AUTHORISED);
 }
@@ -278,7 +280,7 @@ TEST(GenesisState, HoldsEveryRecordOfTheDocument) {
   };
   EXPECT_EQ(key_kind(root("BW").public_key()), v1::KEY_KIND_ROOT);
   EXPECT_EQ(key_kind(node("BW").public_key()), v1::KEY_KIND_NODE);
-  EXPECT_EQ(key_kind(body("BW").public_key()), v1::KEY_KIND_BODY);
+  EXPECT_EQ(key_kind(office_key("BW").public_key()), v1::KEY_KIND_BODY);
   EXPECT_EQ(key_kind(trader("BW", "BW-TRADER-01").public_key()), v1::KEY_KIND_TRADER);
   EXPECT_EQ(key_kind(observer("WDC").public_key()), v1::KEY_KIND_OBSERVER);
   EXPECT_EQ(key_kind(sanctions().public_key()), v1::KEY_KIND_SANCTIONS);

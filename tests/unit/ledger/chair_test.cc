@@ -91,7 +91,7 @@ TEST(Chair, MotionReplacesUnresponsiveChair) {
   World world(chaired_genesis());
   expect_refused(world, root("GH"), hand_over("BW", "MO-1"), Reason::NO_ADOPTED_MOTION);
   adopt(world, "MO-1", "chair:BW", "BW");
-  expect_refused(world, body("GH"), hand_over("BW", "MO-1"), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("GH"), hand_over("BW", "MO-1"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, observer("WDC"), hand_over("BW", "MO-1"), Reason::NOT_A_PARTICIPANT);
   expect_refused(world, root("GH"), hand_over("AE", "MO-1"), Reason::NO_ADOPTED_MOTION);
   accept(world, root("GH"), hand_over("BW", "MO-1"));

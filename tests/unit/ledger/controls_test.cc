@@ -60,8 +60,8 @@ v1::Event released(const std::string& number) {
 /// Returns a world in which BW has licensed a digger, a buyer and an exporter, and 500 carats have been mined.
 World mining_world() {
   World world(small_genesis(2));
-  accept(world, body("BW"), licence(world, "BW-L-1", "digger"), licence(world, "BW-L-2", "buyer"));
-  accept(world, body("BW"), licence(world, "BW-L-3", "exporter"), mined(world, "BW-P-1", "BW-L-1", 50'000));
+  accept(world, office_key("BW"), licence(world, "BW-L-1", "digger"), licence(world, "BW-L-2", "buyer"));
+  accept(world, office_key("BW"), licence(world, "BW-L-3", "exporter"), mined(world, "BW-P-1", "BW-L-1", 50'000));
   return world;
 }
 
@@ -72,93 +72,93 @@ std::int64_t drawn(const World& world, const std::string& note) {
 TEST(Controls, NotesRequireValidLicence) {
   World world = mining_world();
   expect_refused(world, root("BW"), licence(world, "BW-L-4", "mine"), Reason::SIGNER_NOT_AUTHORISED);
-  expect_refused(world, body("BW"), licence(world, "BW-L-1", "mine"), Reason::EXISTS_ALREADY);
-  expect_refused(world, body("ZA"), revocation("BW-L-1"), Reason::WRONG_PARTY);
-  expect_refused(world, body("BW"), mined(world, "BW-P-1", "BW-L-1", 1), Reason::EXISTS_ALREADY);
-  expect_refused(world, body("BW"), mined(world, "BW-P-2", "BW-L-9", 1), Reason::NOT_FOUND);
-  expect_refused(world, body("BW"), mined(world, "BW-P-2", "BW-L-2", 1), Reason::WRONG_STATE);
-  expect_refused(world, body("BW"), mined(world, "BW-P-2", "BW-L-1", 0), Reason::BAD_AMOUNT);
-  accept(world, body("BW"), revocation("BW-L-1"));
-  expect_refused(world, body("BW"), revocation("BW-L-1"), Reason::WRONG_STATE);
-  expect_refused(world, body("BW"), mined(world, "BW-P-2", "BW-L-1", 1), Reason::WRONG_STATE);
+  expect_refused(world, office_key("BW"), licence(world, "BW-L-1", "mine"), Reason::EXISTS_ALREADY);
+  expect_refused(world, office_key("ZA"), revocation("BW-L-1"), Reason::WRONG_PARTY);
+  expect_refused(world, office_key("BW"), mined(world, "BW-P-1", "BW-L-1", 1), Reason::EXISTS_ALREADY);
+  expect_refused(world, office_key("BW"), mined(world, "BW-P-2", "BW-L-9", 1), Reason::NOT_FOUND);
+  expect_refused(world, office_key("BW"), mined(world, "BW-P-2", "BW-L-2", 1), Reason::WRONG_STATE);
+  expect_refused(world, office_key("BW"), mined(world, "BW-P-2", "BW-L-1", 0), Reason::BAD_AMOUNT);
+  accept(world, office_key("BW"), revocation("BW-L-1"));
+  expect_refused(world, office_key("BW"), revocation("BW-L-1"), Reason::WRONG_STATE);
+  expect_refused(world, office_key("BW"), mined(world, "BW-P-2", "BW-L-1", 1), Reason::WRONG_STATE);
   world.advance_days(101);
-  expect_refused(world, body("BW"), bought("BW-B-1", "BW-L-2", {{"BW-P-1", 1}}), Reason::WRONG_STATE);
+  expect_refused(world, office_key("BW"), bought("BW-B-1", "BW-L-2", {{"BW-P-1", 1}}), Reason::WRONG_STATE);
 }
 
 TEST(Controls, PurchasesCannotExceedMinedWeight) {
   World world = mining_world();
-  expect_refused(world, body("BW"), bought("BW-B-1", "BW-L-2", {}), Reason::BAD_AMOUNT);
-  expect_refused(world, body("BW"), bought("BW-B-1", "BW-L-2", {{"BW-P-9", 1}}), Reason::NOT_FOUND);
-  expect_refused(world, body("BW"), bought("BW-B-1", "BW-L-2", {{"BW-P-1", 50'001}}), Reason::SOURCE_OVERDRAWN);
-  expect_refused(world, body("BW"), bought("BW-B-1", "BW-L-2", {{"BW-P-1", 30'000}, {"BW-P-1", 20'001}}),
+  expect_refused(world, office_key("BW"), bought("BW-B-1", "BW-L-2", {}), Reason::BAD_AMOUNT);
+  expect_refused(world, office_key("BW"), bought("BW-B-1", "BW-L-2", {{"BW-P-9", 1}}), Reason::NOT_FOUND);
+  expect_refused(world, office_key("BW"), bought("BW-B-1", "BW-L-2", {{"BW-P-1", 50'001}}), Reason::SOURCE_OVERDRAWN);
+  expect_refused(world, office_key("BW"), bought("BW-B-1", "BW-L-2", {{"BW-P-1", 30'000}, {"BW-P-1", 20'001}}),
                  Reason::SOURCE_OVERDRAWN);
-  accept(world, body("BW"), bought("BW-B-1", "BW-L-2", {{"BW-P-1", 30'000}}));
-  expect_refused(world, body("BW"), bought("BW-B-2", "BW-L-3", {{"BW-P-1", 20'001}}), Reason::SOURCE_OVERDRAWN);
-  accept(world, body("BW"), bought("BW-B-2", "BW-L-3", {{"BW-P-1", 20'000}, {"BW-B-1", 30'000}}));
+  accept(world, office_key("BW"), bought("BW-B-1", "BW-L-2", {{"BW-P-1", 30'000}}));
+  expect_refused(world, office_key("BW"), bought("BW-B-2", "BW-L-3", {{"BW-P-1", 20'001}}), Reason::SOURCE_OVERDRAWN);
+  accept(world, office_key("BW"), bought("BW-B-2", "BW-L-3", {{"BW-P-1", 20'000}, {"BW-B-1", 30'000}}));
   EXPECT_EQ(drawn(world, "BW-P-1"), 50'000);
 }
 
 TEST(Controls, BuyerSignatureCanBeRequired) {
   World world = mining_world();
-  accept(world, body("BW"), with(licence(world, "BW-L-5", "buyer"), {{"holder", usual_trader("BW")}}));
-  accept(world, body("BW"), bought("BW-B-1", "BW-L-5", {{"BW-P-1", 10'000}}));
-  accept(world, body("BW"), bought("BW-B-2", "BW-L-3", {{"BW-B-1", 1'000}}));
+  accept(world, office_key("BW"), with(licence(world, "BW-L-5", "buyer"), {{"holder", usual_trader("BW")}}));
+  accept(world, office_key("BW"), bought("BW-B-1", "BW-L-5", {{"BW-P-1", 10'000}}));
+  accept(world, office_key("BW"), bought("BW-B-2", "BW-L-3", {{"BW-B-1", 1'000}}));
   accept(world, root("BW"),
          with(R"({"action":"controls.require","buyers_sign":true})", {{"from_ms", world.now().value + 1}}));
   world.advance_days(1);
 
-  accept(world, body("BW"), bought("BW-B-3", "BW-L-5", {{"BW-P-1", 10'000}}));
-  accept(world, body("BW"), bought("BW-B-4", "BW-L-3", {{"BW-B-1", 1'000}}));
-  expect_refused(world, body("BW"), bought("BW-B-5", "BW-L-3", {{"BW-B-3", 1'000}}), Reason::WRONG_STATE);
+  accept(world, office_key("BW"), bought("BW-B-3", "BW-L-5", {{"BW-P-1", 10'000}}));
+  accept(world, office_key("BW"), bought("BW-B-4", "BW-L-3", {{"BW-B-1", 1'000}}));
+  expect_refused(world, office_key("BW"), bought("BW-B-5", "BW-L-3", {{"BW-B-3", 1'000}}), Reason::WRONG_STATE);
   expect_refused(world, trader("BW"), signed_by_buyer("BW-B-9"), Reason::NOT_FOUND);
   expect_refused(world, trader("BW"), signed_by_buyer("BW-B-4"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, trader("ZA"), signed_by_buyer("BW-B-3"), Reason::SIGNER_NOT_AUTHORISED);
-  expect_refused(world, body("BW"), signed_by_buyer("BW-B-3"), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("BW"), signed_by_buyer("BW-B-3"), Reason::SIGNER_NOT_AUTHORISED);
   accept(world, trader("BW"), signed_by_buyer("BW-B-3"));
   expect_refused(world, trader("BW"), signed_by_buyer("BW-B-3"), Reason::WRONG_STATE);
-  accept(world, body("BW"), bought("BW-B-5", "BW-L-3", {{"BW-B-3", 1'000}}));
+  accept(world, office_key("BW"), bought("BW-B-5", "BW-L-3", {{"BW-B-3", 1'000}}));
 }
 
 TEST(Controls, ExportNoteCanBeRequiredForShipment) {
   World world = mining_world();
   const v1::CertificateIssue issue = production(world, "BW-0000001", "EC");
   const std::int64_t carats = issue.weight_centicarats();
-  accept(world, body("BW"), mined(world, "BW-P-2", "BW-L-1", carats), issue);
+  accept(world, office_key("BW"), mined(world, "BW-P-2", "BW-L-1", carats), issue);
   const v1::Event require = with(R"({"action":"controls.require"})", {{"from_ms", world.now().value}});
-  expect_refused(world, body("BW"), require, Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("BW"), require, Reason::SIGNER_NOT_AUTHORISED);
   accept(world, root("BW"), require);
-  expect_refused(world, body("BW"), ship("BW-0000001"), Reason::NOT_FOUND);
-  expect_refused(world, body("BW"), exported("BW-0000001", {{"BW-P-2", carats - 1}}), Reason::SOURCES_NOT_EQUAL);
+  expect_refused(world, office_key("BW"), ship("BW-0000001"), Reason::NOT_FOUND);
+  expect_refused(world, office_key("BW"), exported("BW-0000001", {{"BW-P-2", carats - 1}}), Reason::SOURCES_NOT_EQUAL);
   EXPECT_EQ(drawn(world, "BW-P-2"), 0);
-  accept(world, body("BW"), exported("BW-0000001", {{"BW-P-2", carats}}));
-  expect_refused(world, body("BW"), exported("BW-0000001", {{"BW-P-1", carats}}), Reason::EXISTS_ALREADY);
-  accept(world, body("BW"), ship("BW-0000001"));
-  expect_refused(world, body("BW"), released("BW-0000001"), Reason::WRONG_STATE);
+  accept(world, office_key("BW"), exported("BW-0000001", {{"BW-P-2", carats}}));
+  expect_refused(world, office_key("BW"), exported("BW-0000001", {{"BW-P-1", carats}}), Reason::EXISTS_ALREADY);
+  accept(world, office_key("BW"), ship("BW-0000001"));
+  expect_refused(world, office_key("BW"), released("BW-0000001"), Reason::WRONG_STATE);
 }
 
 TEST(Controls, VoidedCertificateReleasesCaratsOnce) {
   World world = mining_world();
   const v1::CertificateIssue issue = production(world, "BW-0000001", "EC");
   const std::int64_t carats = issue.weight_centicarats();
-  accept(world, body("BW"), mined(world, "BW-P-2", "BW-L-1", carats), issue);
-  accept(world, body("BW"), exported("BW-0000001", {{"BW-P-2", carats}}), void_certificate("BW-0000001"));
-  accept(world, body("BW"), released("BW-0000001"));
+  accept(world, office_key("BW"), mined(world, "BW-P-2", "BW-L-1", carats), issue);
+  accept(world, office_key("BW"), exported("BW-0000001", {{"BW-P-2", carats}}), void_certificate("BW-0000001"));
+  accept(world, office_key("BW"), released("BW-0000001"));
   EXPECT_EQ(drawn(world, "BW-P-2"), 0);
-  expect_refused(world, body("BW"), released("BW-0000001"), Reason::WRONG_STATE);
+  expect_refused(world, office_key("BW"), released("BW-0000001"), Reason::WRONG_STATE);
 }
 
 TEST(Controls, GoodsThatCameBackCanBeExportedAgain) {
   World world = mining_world();
   const v1::CertificateIssue issue = production(world, "BW-0000001", "EC");
-  accept(world, body("BW"), mined(world, "BW-P-2", "BW-L-1", issue.weight_centicarats()), issue);
-  accept(world, body("BW"), exported("BW-0000001", {{"BW-P-2", issue.weight_centicarats()}}), ship("BW-0000001"));
-  accept(world, body("BW"), lost("BW-0000001"), replace(world, "BW-0000002", "BW-0000001", "EC"));
-  accept(world, body("EC"), refuse("BW-0000002"));
-  expect_refused(world, body("BW"), released("BW-0000002"), Reason::WRONG_STATE);
-  accept(world, body("EC"), technical_issue("BW-0000002", "EC-T000001"));
-  accept(world, body("BW"), technical_close("BW-0000002", "EC-T000001"), released("BW-0000002"));
+  accept(world, office_key("BW"), mined(world, "BW-P-2", "BW-L-1", issue.weight_centicarats()), issue);
+  accept(world, office_key("BW"), exported("BW-0000001", {{"BW-P-2", issue.weight_centicarats()}}), ship("BW-0000001"));
+  accept(world, office_key("BW"), lost("BW-0000001"), replace(world, "BW-0000002", "BW-0000001", "EC"));
+  accept(world, office_key("EC"), refuse("BW-0000002"));
+  expect_refused(world, office_key("BW"), released("BW-0000002"), Reason::WRONG_STATE);
+  accept(world, office_key("EC"), technical_issue("BW-0000002", "EC-T000001"));
+  accept(world, office_key("BW"), technical_close("BW-0000002", "EC-T000001"), released("BW-0000002"));
   EXPECT_EQ(drawn(world, "BW-P-2"), 0);
-  expect_refused(world, body("BW"), released("BW-0000002"), Reason::WRONG_STATE);
+  expect_refused(world, office_key("BW"), released("BW-0000002"), Reason::WRONG_STATE);
 }
 
 v1::Event conviction(const World& world, const std::string& trader) {
@@ -170,7 +170,7 @@ constexpr const char* kQuash = R"({"action":"conviction.quash","id":"CV-BW-1","c
 
 TEST(Controls, ConvictionsAreReportedAndQuashed) {
   World world = mining_world();
-  expect_refused(world, body("BW"), conviction(world, ""), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("BW"), conviction(world, ""), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("BW"), conviction(world, "NOBODY"), Reason::UNKNOWN_TRADER);
   accept(world, root("BW"), conviction(world, usual_trader("BW")));
   expect_refused(world, root("BW"), conviction(world, ""), Reason::EXISTS_ALREADY);
@@ -192,21 +192,21 @@ TEST(Controls, NothingIsCertifiedFromAClosedArea) {
   const auto mined_in = [&](const std::string& number, const std::string& zone) {
     return with(production(world, number, "EC"), {{"zone", zone}});
   };
-  accept(world, body("BW"), with(licence(world, "BW-L-4", "digger"), {{"area", "BW-ORAPA"}}));
-  accept(world, body("BW"), mined_in("BW-0000001", "BW-ORAPA"));
+  accept(world, office_key("BW"), with(licence(world, "BW-L-4", "digger"), {{"area", "BW-ORAPA"}}));
+  accept(world, office_key("BW"), mined_in("BW-0000001", "BW-ORAPA"));
 
-  expect_refused(world, body("BW"), closed("BW-ORAPA"), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("BW"), closed("BW-ORAPA"), Reason::SIGNER_NOT_AUTHORISED);
   accept(world, root("BW"), closed("BW-ORAPA"));
   expect_refused(world, root("BW"), closed("BW-ORAPA"), Reason::EXISTS_ALREADY);
-  expect_refused(world, body("BW"), ship("BW-0000001"), Reason::ZONE_NOT_ALLOWED);
-  expect_refused(world, body("BW"), mined_in("BW-0000002", "BW-ORAPA"), Reason::ZONE_NOT_ALLOWED);
-  expect_refused(world, body("BW"), mined_in("BW-0000002", ""), Reason::ZONE_NOT_ALLOWED);
-  expect_refused(world, body("BW"), mined(world, "BW-P-2", "BW-L-4", 1), Reason::ZONE_NOT_ALLOWED);
-  accept(world, body("BW"), mined_in("BW-0000002", "BW-JWANENG"));
+  expect_refused(world, office_key("BW"), ship("BW-0000001"), Reason::ZONE_NOT_ALLOWED);
+  expect_refused(world, office_key("BW"), mined_in("BW-0000002", "BW-ORAPA"), Reason::ZONE_NOT_ALLOWED);
+  expect_refused(world, office_key("BW"), mined_in("BW-0000002", ""), Reason::ZONE_NOT_ALLOWED);
+  expect_refused(world, office_key("BW"), mined(world, "BW-P-2", "BW-L-4", 1), Reason::ZONE_NOT_ALLOWED);
+  accept(world, office_key("BW"), mined_in("BW-0000002", "BW-JWANENG"));
 
   expect_refused(world, root("BW"), opened("BW-JWANENG"), Reason::NOT_FOUND);
   accept(world, root("BW"), opened("BW-ORAPA"));
-  accept(world, body("BW"), ship("BW-0000001"), mined_in("BW-0000003", ""), mined(world, "BW-P-2", "BW-L-4", 1));
+  accept(world, office_key("BW"), ship("BW-0000001"), mined_in("BW-0000003", ""), mined(world, "BW-P-2", "BW-L-4", 1));
 }
 
 /// Returns true if each note's drawn weight equals the sum of the draws on it, and does not exceed the note's weight.
@@ -241,7 +241,7 @@ TEST(Controls, RandomHistoriesConserveCarats) {
   const auto number = [&] { return "BW-000000" + std::to_string(upto(9)); };
   std::map<std::string, int> accepted;
   const auto play = [&](const std::string& name, const Said& said) {
-    if (world.submit(body("BW"), said).accepted()) ++accepted[name];
+    if (world.submit(office_key("BW"), said).accepted()) ++accepted[name];
   };
   constexpr int kSteps = 3'000;
   for (int step = 0; step < kSteps; ++step) {

@@ -35,7 +35,7 @@ std::string record_key() {
 TEST(EvidenceReport, RecordsEquivocationWithoutPenalty) {
   World world;
   const StateChanges before = world.state().records();
-  accept(world, body("EC"), votes());
+  accept(world, office_key("EC"), votes());
   EXPECT_EQ(world.state().changed_since(before), std::vector{record_key()});
   const auto record = world.state().record<v1::EvidenceRecord>(record_key());
   EXPECT_EQ(record.participant(), "AE");

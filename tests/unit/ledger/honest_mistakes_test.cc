@@ -22,7 +22,7 @@ constexpr const char* kSecondPaper =
 /// Returns a world in which BW has shipped two parcels to EC.
 World world_with_goods(std::uint32_t rules = ledger::rules_known()) {
   World world = new_world(rules);
-  accept(world, body("BW"), production(world, kPaper, "EC"), ship(kPaper));
+  accept(world, office_key("BW"), production(world, kPaper, "EC"), ship(kPaper));
   return world;
 }
 
@@ -33,52 +33,52 @@ v1::CertificateState state(const World& world) {
 TEST(HonestMistakes, UnregisteredTraderIsCheckedLast) {
   World world = new_world();
   v1::Event issue = with(production(world, kPaper, "EC"), {{"importer_trader", "EC-TRADER-1O"}});
-  expect_refused(world, body("BW"), issue, Reason::UNKNOWN_TRADER, "events[0].certificate_issue.importer_trader");
+  expect_refused(world, office_key("BW"), issue, Reason::UNKNOWN_TRADER, "events[0].certificate_issue.importer_trader");
   issue = with(issue, {{"exporter_trader", "NOBODY"}});
-  expect_refused(world, body("BW"), issue, Reason::UNKNOWN_TRADER, "events[0].certificate_issue.exporter_trader");
-  expect_refused(world, body("BW"), with(issue, {{"origin", "ZA"}}), Reason::ORIGIN_NOT_PROVEN);
+  expect_refused(world, office_key("BW"), issue, Reason::UNKNOWN_TRADER, "events[0].certificate_issue.exporter_trader");
+  expect_refused(world, office_key("BW"), with(issue, {{"origin", "ZA"}}), Reason::ORIGIN_NOT_PROVEN);
   World earlier;  // This network started with rules version 1, so it has no trader registry.
-  accept(earlier, body("BW"), with(production(earlier, kPaper, "EC"), {{"importer_trader", "EC-TRADER-1O"}}));
+  accept(earlier, office_key("BW"), with(production(earlier, kPaper, "EC"), {{"importer_trader", "EC-TRADER-1O"}}));
 }
 
 TEST(HonestMistakes, TraderWithAllKeysRevokedIsUnknown) {
   World world = new_world();
   accept(world, root("EC"), revoke(trader("EC")));
-  expect_refused(world, body("BW"), production(world, kPaper, "EC"), Reason::UNKNOWN_TRADER);
+  expect_refused(world, office_key("BW"), production(world, kPaper, "EC"), Reason::UNKNOWN_TRADER);
 }
 
 TEST(HonestMistakes, MissingParcelMakesReceiptShort) {
   World world = world_with_goods(2);
-  accept(world, body("EC"), with(confirm(kPaper, "EC"), {{"parcels", 1}}));
+  accept(world, office_key("EC"), with(confirm(kPaper, "EC"), {{"parcels", 1}}));
   EXPECT_EQ(state(world), v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
-  accept(world, body("EC"), supplement(kPaper, 1));
+  accept(world, office_key("EC"), supplement(kPaper, 1));
   EXPECT_EQ(state(world), v1::CERTIFICATE_STATE_CONFIRMED);
 }
 
 TEST(HonestMistakes, ExtraParcelsAreAccepted) {
   World world = world_with_goods();
-  accept(world, body("EC"), with(confirm(kPaper, "EC"), {{"parcels", 3}}));
+  accept(world, office_key("EC"), with(confirm(kPaper, "EC"), {{"parcels", 3}}));
   EXPECT_EQ(state(world), v1::CERTIFICATE_STATE_CONFIRMED);
 }
 
 TEST(HonestMistakes, ConfirmingOfficeCanWithdrawReceiptWithinOneDay) {
   World world = world_with_goods();
-  expect_refused(world, body("EC"), kTakeBack, Reason::WRONG_STATE);
-  accept(world, body("EC"), confirm(kPaper, "EC"));
-  expect_refused(world, body("EC", "EC-IMPORT"), kTakeBack, Reason::SIGNER_NOT_AUTHORISED);
-  expect_refused(world, body("BW"), kTakeBack, Reason::NOT_IMPORTING_AUTHORITY);
-  accept(world, body("EC"), kTakeBack);
+  expect_refused(world, office_key("EC"), kTakeBack, Reason::WRONG_STATE);
+  accept(world, office_key("EC"), confirm(kPaper, "EC"));
+  expect_refused(world, office_key("EC", "EC-IMPORT"), kTakeBack, Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("BW"), kTakeBack, Reason::NOT_IMPORTING_AUTHORITY);
+  accept(world, office_key("EC"), kTakeBack);
   EXPECT_EQ(state(world), v1::CERTIFICATE_STATE_ARRIVED);
   EXPECT_EQ(world.state().certificate(kPaper).received_centicarats(), 0);
-  accept(world, body("EC"), confirm(kPaper, "EC"));
+  accept(world, office_key("EC"), confirm(kPaper, "EC"));
   world.advance_days(2);
-  expect_refused(world, body("EC"), kTakeBack, Reason::TOO_LATE);
+  expect_refused(world, office_key("EC"), kTakeBack, Reason::TOO_LATE);
 }
 
 TEST(HonestMistakes, ReceiptCannotBeWithdrawnAfterReexport) {
   World world = world_with_goods();
-  accept(world, body("EC"), confirm(kPaper, "EC"), reexport(world, "EC-0000001", "AE", {{kPaper, 1}}, "BW"));
-  expect_refused(world, body("EC"), kTakeBack, Reason::WRONG_STATE);
+  accept(world, office_key("EC"), confirm(kPaper, "EC"), reexport(world, "EC-0000001", "AE", {{kPaper, 1}}, "BW"));
+  expect_refused(world, office_key("EC"), kTakeBack, Reason::WRONG_STATE);
 }
 
 TEST(HonestMistakes, DuplicateReportMarksGenuineCertificate) {
@@ -88,7 +88,7 @@ TEST(HonestMistakes, DuplicateReportMarksGenuineCertificate) {
   EXPECT_EQ(world.state().record<v1::IncidentRecord>(std::string("incident/") + kPaper).reports_size(), 1);
   for (int again = 0; again < 3; ++again) accept(world, trader("AE"), kSecondPaper);
   expect_refused(world, trader("AE"), kSecondPaper, Reason::RECORD_FULL);
-  accept(world, body("IN"), kSecondPaper);
+  accept(world, office_key("IN"), kSecondPaper);
 }
 
 v1::Event closing(const std::string& number) {
@@ -103,15 +103,15 @@ TEST(HonestMistakes, ReporterAndClaimedExporterCloseIncident) {
   };
   const std::string forged = "ZA-9999999";
   expect_refused(world, root("ZA"), closing(forged), Reason::NOT_FOUND);
-  accept(world, body("EC"), incident(forged));
-  expect_refused(world, body("EC"), closing(forged), Reason::SIGNER_NOT_AUTHORISED);
+  accept(world, office_key("EC"), incident(forged));
+  expect_refused(world, office_key("EC"), closing(forged), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("IN"), closing(forged), Reason::SIGNER_NOT_AUTHORISED);
   accept(world, root("ZA"), closing(forged));
   expect_refused(world, root("ZA"), closing(forged), Reason::EXISTS_ALREADY);
   EXPECT_EQ(record(forged).closed_ms(), 0);
   accept(world, root("EC"), closing(forged));
   EXPECT_EQ(record(forged).closed_ms(), world.now().value);
-  accept(world, body("IN"), incident(forged));
+  accept(world, office_key("IN"), incident(forged));
   EXPECT_EQ(record(forged).closed_ms(), 0) << "another paper turned up";
 
   accept(world, trader("AE"), kSecondPaper);
@@ -127,22 +127,22 @@ TEST(HonestMistakes, CertificateFromOutageCanBeEnteredLate) {
     return with(production(world, number, "EC"),
                 {{"issue_day", day}, {"expiry_day", day + kValidityDays}, {"late_cause", cause}});
   };
-  expect_refused(world, body("BW"), written(20, kPaper, ""), Reason::BAD_DATES);
-  accept(world, body("BW"), written(20, kPaper, "no power in Gaborone for three weeks"));
+  expect_refused(world, office_key("BW"), written(20, kPaper, ""), Reason::BAD_DATES);
+  accept(world, office_key("BW"), written(20, kPaper, "no power in Gaborone for three weeks"));
   EXPECT_FALSE(world.state().certificate(kPaper).late_cause().empty());
-  expect_refused(world, body("BW"), written(40, "BW-0000002", "no power in Gaborone for three weeks"),
+  expect_refused(world, office_key("BW"), written(40, "BW-0000002", "no power in Gaborone for three weeks"),
                  Reason::BAD_DATES);
 }
 
 TEST(HonestMistakes, ClosingCertificateNeedsBothSides) {
   World world = world_with_goods();
-  expect_refused(world, body("EC"), close_certificate(kPaper), Reason::WRONG_STATE);
-  accept(world, body("BW"), lost(kPaper));
-  expect_refused(world, body("AE"), close_certificate(kPaper), Reason::SIGNER_NOT_AUTHORISED);
-  accept(world, body("EC"), close_certificate(kPaper));
-  expect_refused(world, body("EC"), close_certificate(kPaper), Reason::EXISTS_ALREADY);
+  expect_refused(world, office_key("EC"), close_certificate(kPaper), Reason::WRONG_STATE);
+  accept(world, office_key("BW"), lost(kPaper));
+  expect_refused(world, office_key("AE"), close_certificate(kPaper), Reason::SIGNER_NOT_AUTHORISED);
+  accept(world, office_key("EC"), close_certificate(kPaper));
+  expect_refused(world, office_key("EC"), close_certificate(kPaper), Reason::EXISTS_ALREADY);
   EXPECT_EQ(state(world), v1::CERTIFICATE_STATE_LOST);
-  accept(world, body("BW"), close_certificate(kPaper));
+  accept(world, office_key("BW"), close_certificate(kPaper));
   EXPECT_EQ(state(world), v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW);
 }
 
@@ -156,32 +156,33 @@ TEST(HonestMistakes, LateEvidenceChangesNoCertificate) {
 // If corrections added up, eight steps of 10% would turn 100 ct into 214 ct.
 TEST(Authorization, CorrectionsDoNotAddUp) {
   World world = world_with_goods();
-  accept(world, body("EC"), hold(kPaper));
-  accept(world, body("BW"), correct(kPaper, kWeight * 11 / 10));
-  expect_refused(world, body("BW"), correct(kPaper, kWeight * 12 / 10), Reason::CORRECTION_TOO_LARGE);
-  accept(world, body("BW"), correct(kPaper, kWeight * 9 / 10));
+  accept(world, office_key("EC"), hold(kPaper));
+  accept(world, office_key("BW"), correct(kPaper, kWeight * 11 / 10));
+  expect_refused(world, office_key("BW"), correct(kPaper, kWeight * 12 / 10), Reason::CORRECTION_TOO_LARGE);
+  accept(world, office_key("BW"), correct(kPaper, kWeight * 9 / 10));
 }
 
 TEST(Authorization, SuspendedExporterCannotReplaceCertificate) {
   World world = world_with_goods();
-  accept(world, body("BW"), lost(kPaper));
+  accept(world, office_key("BW"), lost(kPaper));
   world.impose("M-X", "BW", v1::MEASURE_KIND_SUSPENSION);
-  expect_refused(world, body("BW"), replace(world, "BW-0000002", kPaper, "EC"), Reason::EXPORTER_EMBARGOED);
+  expect_refused(world, office_key("BW"), replace(world, "BW-0000002", kPaper, "EC"), Reason::EXPORTER_EMBARGOED);
 }
 
 TEST(Authorization, TechnicalNumberNeedsOwnPrefix) {
   World world = world_with_goods();
-  accept(world, body("EC"), refuse(kPaper));
-  expect_refused(world, body("EC"), technical_issue(kPaper, "IN-T000001"), Reason::PREFIX_MISMATCH);
-  accept(world, body("EC"), technical_issue(kPaper, "EC-T000001"));
+  accept(world, office_key("EC"), refuse(kPaper));
+  expect_refused(world, office_key("EC"), technical_issue(kPaper, "IN-T000001"), Reason::PREFIX_MISMATCH);
+  accept(world, office_key("EC"), technical_issue(kPaper, "EC-T000001"));
 }
 
 TEST(Authorization, ControlCharactersInTextAreRefused) {
   World world = world_with_goods();
   for (const char* text : {"seal\x1b[2Jbroken", "two\nlines", "\u202Egnorw"})
-    expect_refused(world, body("EC"), with(hold(kPaper), {{"cause", text}}), Reason::FIELD_OUT_OF_RANGE,
+    expect_refused(world, office_key("EC"), with(hold(kPaper), {{"cause", text}}), Reason::FIELD_OUT_OF_RANGE,
                    "events[0].receipt_hold.cause");
-  accept(world, body("EC"), with(hold(kPaper), {{"cause", "scellé brisé, \xd9\x85\xd9\x83\xd8\xb3\xd9\x88\xd8\xb1"}}));
+  accept(world, office_key("EC"),
+         with(hold(kPaper), {{"cause", "scellé brisé, \xd9\x85\xd9\x83\xd8\xb3\xd9\x88\xd8\xb1"}}));
 }
 
 }  // namespace

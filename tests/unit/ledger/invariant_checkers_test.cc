@@ -31,7 +31,7 @@ v1::CertificateRecord& record_in(Snapshot& snapshot, const std::string& number) 
 }
 
 Attempted issue_step(World& world) {
-  return {body("BW"), event_of(production(world, kNumber, "EC"))};
+  return {office_key("BW"), event_of(production(world, kNumber, "EC"))};
 }
 
 Attempted step_from(World& world, v1::CertificateState state, const Signer& signer, const v1::Event& event) {
@@ -40,15 +40,15 @@ Attempted step_from(World& world, v1::CertificateState state, const Signer& sign
 }
 
 Attempted confirm_step(World& world) {
-  return step_from(world, v1::CERTIFICATE_STATE_SHIPPED, body("EC"), confirm(kNumber, "EC"));
+  return step_from(world, v1::CERTIFICATE_STATE_SHIPPED, office_key("EC"), confirm(kNumber, "EC"));
 }
 
 Attempted ship_step(World& world) {
-  return step_from(world, v1::CERTIFICATE_STATE_ISSUED, body("BW"), ship(kNumber));
+  return step_from(world, v1::CERTIFICATE_STATE_ISSUED, office_key("BW"), ship(kNumber));
 }
 
 Attempted reexport_step(World& world) {
-  return {body("EC"), event_of(reexport(world, "EC-0000001", "AE", {{"OPEN-EC-ZA", 500}}, "ZA"))};
+  return {office_key("EC"), event_of(reexport(world, "EC-0000001", "AE", {{"OPEN-EC-ZA", 500}}, "ZA"))};
 }
 
 void add_measure(Snapshot& snapshot, const std::string& target, v1::MeasureKind kind) {
@@ -60,7 +60,7 @@ void add_measure(Snapshot& snapshot, const std::string& target, v1::MeasureKind 
 Attempted shipped_at_gh_step(World& world) {
   certificate_in(world, v1::CERTIFICATE_STATE_PENDING_COAPPROVAL);
   accept(world, observer("WDC"), coapprove("GH-0000001"));
-  return Attempted{body("GH"), ship("GH-0000001")};
+  return Attempted{office_key("GH"), ship("GH-0000001")};
 }
 
 Attempted acknowledged_step(World& world) {
@@ -73,12 +73,12 @@ Attempted imposed_step(World& world) {
 }
 
 Attempted refused_ship_step(World& world) {
-  return step_from(world, v1::CERTIFICATE_STATE_SHIPPED, body("BW"), ship(kNumber));
+  return step_from(world, v1::CERTIFICATE_STATE_SHIPPED, office_key("BW"), ship(kNumber));
 }
 
 Attempted replaced_step(World& world) {
   certificate_in(world, v1::CERTIFICATE_STATE_LOST);
-  return Attempted{body("BW"), replace(world, "BW-0000002", kNumber, "EC")};
+  return Attempted{office_key("BW"), replace(world, "BW-0000002", kNumber, "EC")};
 }
 
 /// Returns corruptions of certificate numbers and trading parties.
@@ -123,9 +123,9 @@ std::vector<Corruption> corrupted_carats() {
 /// Returns corruptions of signers and state transitions.
 std::vector<Corruption> corrupted_lives() {
   return {
-      {9, "the exporter confirms", confirm_step, [](Step& step) { step.signer = body("BW"); }},
+      {9, "the exporter confirms", confirm_step, [](Step& step) { step.signer = office_key("BW"); }},
       {9, "a root key confirms", confirm_step, [](Step& step) { step.signer = root("EC"); }},
-      {9, "an exporting body confirms", confirm_step, [](Step& step) { step.signer = body("EC", "EC-EXPORT"); }},
+      {9, "an exporting body confirms", confirm_step, [](Step& step) { step.signer = office_key("EC", "EC-EXPORT"); }},
       {10, "shipped after void", ship_step,
        [](Step& step) { record_in(step.before, kNumber).set_state(v1::CERTIFICATE_STATE_VOIDED); }},
       {10, "confirmed again", confirm_step,
@@ -157,8 +157,8 @@ std::vector<Corruption> corrupted_order() {
       {17, "changed in passing", ship_step,
        [](Step& step) { step.after.measures.at("M-CI-1643").set_to_ms(step.now.value); }},
       {18, "unknown key", ship_step, [](Step& step) { step.before.keys.clear(); }},
-      {18, "ended delegation", ship_step, [](Step& step) { step.signer = body("EC", "EC-ENDED"); }},
-      {18, "coming delegation", ship_step, [](Step& step) { step.signer = body("EC", "EC-COMING"); }},
+      {18, "ended delegation", ship_step, [](Step& step) { step.signer = office_key("EC", "EC-ENDED"); }},
+      {18, "coming delegation", ship_step, [](Step& step) { step.signer = office_key("EC", "EC-COMING"); }},
       {18, "another party", ship_step, [](Step& step) { step.signer.party = "ZA"; }},
       {19, "counted twice", replaced_step,
        [](Step& step) { record_in(step.after, kNumber).set_state(v1::CERTIFICATE_STATE_LOST); }},
@@ -199,7 +199,7 @@ TEST(CaratsOracleTest, DetectsStateThatDiffersFromOracle) {
   World world;
   CaratsOracle oracle(small_genesis());
   const v1::Event issue = event_of(reexport(world, "EC-0000001", "ZA", {{"OPEN-EC-2007", 500}}));
-  accept(world, body("EC"), issue);
+  accept(world, office_key("EC"), issue);
   EXPECT_FALSE(oracle.differences(world.state()).empty());  // The oracle has not seen the event yet.
   oracle.accepted(issue);
   EXPECT_TRUE(oracle.differences(world.state()).empty());

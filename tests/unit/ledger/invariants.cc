@@ -226,18 +226,18 @@ std::string sides_of(const v1::Event& event) {
   return found == kSides.end() ? "" : found->second;
 }
 
-Violations right_body_signs(const Step& step) {
+Violations right_office_signs(const Step& step) {
   const std::string sides = sides_of(step.event);
   if (!step.accepted || sides.empty()) return {};
   const v1::CertificateRecord* certificate = find(step.after, acted_on(step.event));
   const auto key = step.before.keys.find(std::string(step.signer.public_key().view()));
   if (certificate == nullptr || key == step.before.keys.end()) return {"certificate or key unknown"};
   const v1::KeyRecord& signer = key->second;
-  const bool is_body = signer.kind() == v1::KEY_KIND_BODY;
+  const bool is_office = signer.kind() == v1::KEY_KIND_BODY;
   const bool as_exporter =
-      sides.contains('E') && is_body && signer.exporting() && signer.party() == certificate->exporter();
+      sides.contains('E') && is_office && signer.exporting() && signer.party() == certificate->exporter();
   const bool as_importer =
-      sides.contains('I') && is_body && signer.importing() && signer.party() == certificate->importer();
+      sides.contains('I') && is_office && signer.importing() && signer.party() == certificate->importer();
   if (as_exporter || as_importer) return {};
   return {std::string(event_name(step.event)) + " by " + signer.party() + " " + signer.holder()};
 }
@@ -378,7 +378,7 @@ const std::vector<Invariant>& invariants() {
       {6, "LotsAreConserved", lots_are_conserved},
       {7, "CaratsAreConserved", carats_are_conserved},
       {8, "OriginIsProven", origin_is_proven},
-      {9, "RightBodySigns", right_body_signs},
+      {9, "RightBodySigns", right_office_signs},
       {10, "FinalStatesStay", final_states_stay},
       {11, "ReceivedWithinTolerance", received_within_tolerance},
       {12, "MonitoredExportsAreCoapproved", monitored_exports_are_coapproved},

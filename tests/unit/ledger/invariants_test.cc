@@ -98,7 +98,7 @@ TEST(Invariants, RandomHistoriesReachEveryEventAndEveryState) {
 /// Returns a random sequence of events on one certificate, generated in a separate world.
 std::vector<Attempted> life_of(const std::string& number, const v1::Event& issue, const std::vector<Choice>& choices) {
   World world;
-  std::vector<Attempted> events = {{body(number.substr(0, 2)), issue}};
+  std::vector<Attempted> events = {{office_key(number.substr(0, 2)), issue}};
   accept(world, events.front().signer, issue);
   for (const Choice& choice : choices) {
     events.push_back(attempt_on(world, number, choice));
@@ -171,9 +171,9 @@ RC_GTEST_PROP(Invariants, KeyValidityDependsOnlyOnLedgerTime, ()) {
   const auto from = now + *rc::gen::inRange<std::int64_t>(-3, 4);
   const auto to = from + *rc::gen::inRange<std::int64_t>(1, 5);
   const auto claimed = now + *rc::gen::inRange<std::int64_t>(0, 7 * kDayMs);
-  accept(world, root("BW"), with(register_body("BW", "BW-NEW"), {{"from_ms", from}, {"to_ms", to}}));
+  accept(world, root("BW"), with(register_office("BW", "BW-NEW"), {{"from_ms", from}, {"to_ms", to}}));
   const v1::Event issue = with(production(world, "BW-0000001", "EC"), {{"body", "BW-NEW"}});
-  const Outcome outcome = world.submit_until(body("BW", "BW-NEW"), {issue}, claimed);
+  const Outcome outcome = world.submit_until(office_key("BW", "BW-NEW"), {issue}, claimed);
   RC_ASSERT(outcome.accepted() == (from <= now && now < to));
 }
 
@@ -181,11 +181,12 @@ RC_GTEST_PROP(Invariants, VoidedCertificateLeavesNoTraceInTotals, ()) {
   const auto first = *rc::gen::inRange<std::int64_t>(1, 100'000'001);
   const auto second = *rc::gen::inRange<std::int64_t>(1, 100'000'001);
   World both;
-  accept(both, body("EC"), reexport(both, "EC-0000001", "AE", {{"OPEN-EC-2007", first}}));
-  accept(both, body("EC"), void_certificate("EC-0000001"));
+  accept(both, office_key("EC"), reexport(both, "EC-0000001", "AE", {{"OPEN-EC-2007", first}}));
+  accept(both, office_key("EC"), void_certificate("EC-0000001"));
   World alone;
   for (World* world : {&both, &alone})
-    accept(*world, body("EC"), reexport(*world, "EC-0000002", "AE", {{"OPEN-EC-2007", second}}), ship("EC-0000002"));
+    accept(*world, office_key("EC"), reexport(*world, "EC-0000002", "AE", {{"OPEN-EC-2007", second}}),
+           ship("EC-0000002"));
   const Snapshot left(both.state());
   const Snapshot right(alone.state());
   RC_ASSERT(left.lots.at("OPEN-EC-2007").drawn_centicarats() == right.lots.at("OPEN-EC-2007").drawn_centicarats());
@@ -197,10 +198,11 @@ RC_GTEST_PROP(Invariants, ReplacementCountsOnce, ()) {
   World replaced;
   World kept;
   for (World* world : {&replaced, &kept})
-    accept(*world, body("EC"), reexport(*world, "EC-0000001", "ZA", {{"OPEN-EC-2007", weight}}), ship("EC-0000001"));
-  accept(replaced, body("EC"), lost("EC-0000001"), replace(replaced, "EC-0000002", "EC-0000001", "ZA", weight));
-  accept(replaced, body("ZA"), confirm("EC-0000002", "ZA", weight));
-  accept(kept, body("ZA"), confirm("EC-0000001", "ZA", weight));
+    accept(*world, office_key("EC"), reexport(*world, "EC-0000001", "ZA", {{"OPEN-EC-2007", weight}}),
+           ship("EC-0000001"));
+  accept(replaced, office_key("EC"), lost("EC-0000001"), replace(replaced, "EC-0000002", "EC-0000001", "ZA", weight));
+  accept(replaced, office_key("ZA"), confirm("EC-0000002", "ZA", weight));
+  accept(kept, office_key("ZA"), confirm("EC-0000001", "ZA", weight));
   const Snapshot left(replaced.state());
   const Snapshot right(kept.state());
   RC_ASSERT(left.lots.at("OPEN-EC-2007").drawn_centicarats() == right.lots.at("OPEN-EC-2007").drawn_centicarats());

@@ -24,14 +24,14 @@ namespace {
 /// one way.
 struct Attempt {
   World world;
-  Signer signer = body("EC");
+  Signer signer = office_key("EC");
   v1::CertificateIssue issue;
 
   Attempt() {
-    accept(world, body("BW"), production(world, "BW-0000001", "EC"));  // A source that is not confirmed.
-    accept(world, body("BW"), production(world, "BW-0000002", "ZA"));  // A source that ZA holds.
-    accept(world, body("BW"), ship("BW-0000002"));
-    accept(world, body("ZA"), confirm("BW-0000002", "ZA"));
+    accept(world, office_key("BW"), production(world, "BW-0000001", "EC"));  // A source that is not confirmed.
+    accept(world, office_key("BW"), production(world, "BW-0000002", "ZA"));  // A source that ZA holds.
+    accept(world, office_key("BW"), ship("BW-0000002"));
+    accept(world, office_key("ZA"), confirm("BW-0000002", "ZA"));
     issue = reexport(world, "EC-0000009", "AE", {{"OPEN-EC-ZA", kWeight}}, "ZA");
   }
 
@@ -53,8 +53,8 @@ std::vector<Breaker> breakers() {
   return {
       {Reason::NOT_A_PARTICIPANT,
        [](Attempt& attempt) {
-         attempt.signer = body("LR");
-         attempt.issue.set_body(usual_body("LR"));
+         attempt.signer = office_key("LR");
+         attempt.issue.set_body(default_office("LR"));
        }},
       {Reason::SIGNER_NOT_AUTHORISED, [](Attempt& attempt) { attempt.signer = root(attempt.signer.party); }},
       {Reason::EXPORTER_EMBARGOED,
@@ -129,7 +129,7 @@ TEST(CertIssue, RefusalNamesTheFieldWithinTheEnvelope) {
   Attempt attempt;
   attempt.add_draw("AO-7777777", 1);
   const Outcome outcome = attempt.world.submit(
-      body("EC"),
+      office_key("EC"),
       {event_of(reexport(attempt.world, "EC-0000008", "AE", {{"OPEN-EC-2007", 5}})), event_of(attempt.issue)});
   ASSERT_FALSE(outcome.accepted());
   EXPECT_EQ(outcome.refusal->event_index, 1U);
@@ -138,7 +138,7 @@ TEST(CertIssue, RefusalNamesTheFieldWithinTheEnvelope) {
 
 TEST(CertIssue, WritesTheWholeRecord) {
   World world;
-  accept(world, body("BW"), with(production(world, "BW-0000001", "EC"), {{"private_digest", digest_of('d')}}));
+  accept(world, office_key("BW"), with(production(world, "BW-0000001", "EC"), {{"private_digest", digest_of('d')}}));
   const v1::CertificateRecord record = world.state().certificate("BW-0000001");
   EXPECT_EQ(record.state(), v1::CERTIFICATE_STATE_ISSUED);
   EXPECT_EQ(record.exporter(), "BW");
@@ -168,12 +168,12 @@ TEST(CertIssue, SignerMustBeTheNamedExportingOffice) {
   const auto issue = [&world](const std::string& holder) {
     return with(reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", 5}}), {{"body", holder}});
   };
-  expect_refused(world, body("EC", "EC-IMPORT"), issue("EC-IMPORT"), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("EC", "EC-IMPORT"), issue("EC-IMPORT"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, trader("EC", "EC-TRADER-01"), issue("EC-TRADER-01"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, node("EC"), issue(""), Reason::SIGNER_NOT_AUTHORISED);
-  expect_refused(world, body("EC"), issue("EC-EXPORT"), Reason::SIGNER_NOT_AUTHORISED,
+  expect_refused(world, office_key("EC"), issue("EC-EXPORT"), Reason::SIGNER_NOT_AUTHORISED,
                  "events[0].certificate_issue.body");
-  accept(world, body("EC", "EC-EXPORT"), issue("EC-EXPORT"));
+  accept(world, office_key("EC", "EC-EXPORT"), issue("EC-EXPORT"));
 }
 
 TEST(CertIssue, ObserverCannotIssue) {
@@ -184,11 +184,11 @@ TEST(CertIssue, ObserverCannotIssue) {
 TEST(CertIssue, CandidateMayIssueFromTheInstantOfItsAdmission) {
   World world;
   world.set_time(TimeMs{parse_time("2007-05-04T00:00:00Z")->value - 1});
-  expect_refused(world, body("LR"), production(world, "LR-0000001", "EC"), Reason::NOT_A_PARTICIPANT);
-  expect_refused(world, body("BW"), production(world, "BW-0000001", "LR"), Reason::IMPORTER_NOT_PARTICIPANT);
+  expect_refused(world, office_key("LR"), production(world, "LR-0000001", "EC"), Reason::NOT_A_PARTICIPANT);
+  expect_refused(world, office_key("BW"), production(world, "BW-0000001", "LR"), Reason::IMPORTER_NOT_PARTICIPANT);
   world.set_time(*parse_time("2007-05-04T00:00:00Z"));
-  accept(world, body("LR"), production(world, "LR-0000001", "EC"));
-  accept(world, body("BW"), production(world, "BW-0000001", "LR"));
+  accept(world, office_key("LR"), production(world, "LR-0000001", "EC"));
+  accept(world, office_key("BW"), production(world, "BW-0000001", "LR"));
 }
 
 TEST(CertIssue, PrefixFollowsTheDatedRegistry) {
@@ -197,10 +197,10 @@ TEST(CertIssue, PrefixFollowsTheDatedRegistry) {
   const auto issue = [&world](const char* number) {
     return with(reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", 5}}), {{"number", number}});
   };
-  expect_refused(world, body("EC"), issue("EU-0000001"), Reason::PREFIX_MISMATCH);
+  expect_refused(world, office_key("EC"), issue("EU-0000001"), Reason::PREFIX_MISMATCH);
   world.set_time(*parse_time("2013-07-01T00:00:00Z"));
-  expect_refused(world, body("EC"), issue("EC-0000001"), Reason::PREFIX_MISMATCH);
-  accept(world, body("EC"), issue("EU-0000001"));
+  expect_refused(world, office_key("EC"), issue("EC-0000001"), Reason::PREFIX_MISMATCH);
+  accept(world, office_key("EC"), issue("EU-0000001"));
 }
 
 TEST(CertIssue, EveryKindOfTradeBarCounts) {
@@ -208,8 +208,8 @@ TEST(CertIssue, EveryKindOfTradeBarCounts) {
                                      v1::MEASURE_KIND_REMOVAL, v1::MEASURE_KIND_SELF_SUSPENSION}) {
     World world;
     world.impose("M-X", "ZA", kind);
-    expect_refused(world, body("ZA"), production(world, "ZA-0000001", "EC"), Reason::EXPORTER_EMBARGOED);
-    expect_refused(world, body("BW"), production(world, "BW-0000001", "ZA"), Reason::IMPORTER_EMBARGOED);
+    expect_refused(world, office_key("ZA"), production(world, "ZA-0000001", "EC"), Reason::EXPORTER_EMBARGOED);
+    expect_refused(world, office_key("BW"), production(world, "BW-0000001", "ZA"), Reason::IMPORTER_EMBARGOED);
   }
 }
 
@@ -218,7 +218,7 @@ TEST(CertIssue, OnlyAnEmbargoOnTheOriginBarsTheOrigin) {
                                      v1::MEASURE_KIND_SELF_SUSPENSION, v1::MEASURE_KIND_MONITORED_EXPORT}) {
     World world;
     world.impose("M-X", "ZA", kind);
-    accept(world, body("EC"), reexport(world, "EC-0000001", "AE", {{"OPEN-EC-ZA", 5}}, "ZA"));
+    accept(world, office_key("EC"), reexport(world, "EC-0000001", "AE", {{"OPEN-EC-ZA", 5}}, "ZA"));
   }
 }
 
@@ -227,15 +227,15 @@ TEST(CertIssue, EmbargoedOriginCannotBeMixedIn) {
   World world;
   const std::vector<Draw> both = {{"OPEN-EC-ZA", 500}, {"OPEN-EC-2007", 1}};
   world.impose("M-X", "ZA", v1::MEASURE_KIND_EMBARGO_ORIGIN, "UNSC");
-  expect_refused(world, body("EC"), reexport(world, "EC-0000001", "AE", both, ""), Reason::ORIGIN_EMBARGOED,
+  expect_refused(world, office_key("EC"), reexport(world, "EC-0000001", "AE", both, ""), Reason::ORIGIN_EMBARGOED,
                  "events[0].certificate_issue.sources[0].number");
-  accept(world, body("EC"), reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", 1}}));
+  accept(world, office_key("EC"), reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", 1}}));
 }
 
 TEST(CertIssue, BadAmounts) {
   World world;
   const auto expect_bad = [&world](const Said& issue, const std::string& field) {
-    expect_refused(world, body("BW"), issue, Reason::BAD_AMOUNT, "events[0].certificate_issue." + field);
+    expect_refused(world, office_key("BW"), issue, Reason::BAD_AMOUNT, "events[0].certificate_issue." + field);
   };
   const v1::CertificateIssue good = production(world, "BW-0000001", "EC");
   const std::vector<std::pair<std::string, std::vector<std::int64_t>>> bad{
@@ -269,7 +269,7 @@ TEST(CertIssue, LargestAmountsAreAccepted) {
   issue.set_value_cents(9'999'999'999'999'999);
   issue.mutable_hs_lines(0)->set_value_cents(9'999'999'999'999'999);
   issue.set_parcels(65'535);
-  accept(world, body("BW"), issue);
+  accept(world, office_key("BW"), issue);
 }
 
 TEST(CertIssue, HsLines) {
@@ -287,12 +287,13 @@ TEST(CertIssue, HsLines) {
     }
     return event_of(issue);
   };
-  expect_refused(world, body("BW"), with_lines({}), Reason::HS_SUM_MISMATCH, "events[0].certificate_issue.hs_lines");
-  expect_refused(world, body("BW"), with_lines({{"710231", kWeight - 1}}), Reason::HS_SUM_MISMATCH);
-  expect_refused(world, body("BW"), with_lines({{"710231", kWeight - 5}, {"710231", 5}}), Reason::HS_NOT_ROUGH,
+  expect_refused(world, office_key("BW"), with_lines({}), Reason::HS_SUM_MISMATCH,
+                 "events[0].certificate_issue.hs_lines");
+  expect_refused(world, office_key("BW"), with_lines({{"710231", kWeight - 1}}), Reason::HS_SUM_MISMATCH);
+  expect_refused(world, office_key("BW"), with_lines({{"710231", kWeight - 5}, {"710231", 5}}), Reason::HS_NOT_ROUGH,
                  "events[0].certificate_issue.hs_lines[1].code");
-  expect_refused(world, body("BW"), with_lines({{"710239", kWeight}}), Reason::HS_NOT_ROUGH);
-  accept(world, body("BW"), with_lines({{"710210", kWeight - 5}, {"710221", 5}}));
+  expect_refused(world, office_key("BW"), with_lines({{"710239", kWeight}}), Reason::HS_NOT_ROUGH);
+  accept(world, office_key("BW"), with_lines({{"710210", kWeight - 5}, {"710221", 5}}));
 }
 
 TEST(CertIssue, Dates) {
@@ -301,12 +302,12 @@ TEST(CertIssue, Dates) {
     return with(production(world, "BW-0000001", "EC"),
                 {{"issue_day", world.today() + issue_offset}, {"expiry_day", world.today() + validity}});
   };
-  expect_refused(world, body("BW"), dated(-1, 30), Reason::BAD_DATES, "events[0].certificate_issue.issue_day");
-  expect_refused(world, body("BW"), dated(1, 30), Reason::BAD_DATES, "events[0].certificate_issue.issue_day");
-  expect_refused(world, body("BW"), dated(0, 0), Reason::BAD_DATES, "events[0].certificate_issue.expiry_day");
-  expect_refused(world, body("BW"), dated(0, -5), Reason::BAD_DATES);
-  expect_refused(world, body("BW"), dated(0, 61), Reason::VALIDITY_TOO_LONG);
-  accept(world, body("BW"), dated(0, 60));
+  expect_refused(world, office_key("BW"), dated(-1, 30), Reason::BAD_DATES, "events[0].certificate_issue.issue_day");
+  expect_refused(world, office_key("BW"), dated(1, 30), Reason::BAD_DATES, "events[0].certificate_issue.issue_day");
+  expect_refused(world, office_key("BW"), dated(0, 0), Reason::BAD_DATES, "events[0].certificate_issue.expiry_day");
+  expect_refused(world, office_key("BW"), dated(0, -5), Reason::BAD_DATES);
+  expect_refused(world, office_key("BW"), dated(0, 61), Reason::VALIDITY_TOO_LONG);
+  accept(world, office_key("BW"), dated(0, 60));
 }
 
 TEST(CertIssue, IssueDateMayDifferByTheNetworksSlack) {
@@ -318,28 +319,28 @@ TEST(CertIssue, IssueDateMayDifferByTheNetworksSlack) {
     return with(production(world, "BW-0000001", "EC"),
                 {{"issue_day", world.today() + issued}, {"expiry_day", world.today() + expires}});
   };
-  expect_refused(world, body("BW"), dated(2, 20), Reason::BAD_DATES);
-  expect_refused(world, body("BW"), dated(1, 1), Reason::BAD_DATES);
-  expect_refused(world, body("BW"), dated(1, 32), Reason::VALIDITY_TOO_LONG);
-  accept(world, body("BW"), dated(1, 31));
+  expect_refused(world, office_key("BW"), dated(2, 20), Reason::BAD_DATES);
+  expect_refused(world, office_key("BW"), dated(1, 1), Reason::BAD_DATES);
+  expect_refused(world, office_key("BW"), dated(1, 32), Reason::VALIDITY_TOO_LONG);
+  accept(world, office_key("BW"), dated(1, 31));
 }
 
 TEST(CertIssue, ProductionOriginatesInATerritoryOfTheExporter) {
   World world;
   // The territory registry assigns Greenland to EC.
-  accept(world, body("EC"), with(production(world, "EC-0000001", "AE"), {{"origin", "GL"}}));
+  accept(world, office_key("EC"), with(production(world, "EC-0000001", "AE"), {{"origin", "GL"}}));
   for (const char* origin : {"", "ZA", "GL"})
-    expect_refused(world, body("BW"), with(production(world, "BW-0000001", "EC"), {{"origin", origin}}),
+    expect_refused(world, office_key("BW"), with(production(world, "BW-0000001", "EC"), {{"origin", origin}}),
                    Reason::ORIGIN_NOT_PROVEN, "events[0].certificate_issue.origin");
   const v1::CertificateIssue drawn = reexport(world, "EC-0000002", "AE", {{"OPEN-EC-2007", kWeight}}, "EC");
-  expect_refused(world, body("EC"), with(drawn, {{"basis", "production"}}), Reason::ORIGIN_NOT_PROVEN,
+  expect_refused(world, office_key("EC"), with(drawn, {{"basis", "production"}}), Reason::ORIGIN_NOT_PROVEN,
                  "events[0].certificate_issue.sources");
 }
 
 TEST(CertIssue, MonitoredProductionWaitsForTheNamedExperts) {
   World world;
   world.impose("M-LATER", "GH", v1::MEASURE_KIND_MONITORED_EXPORT, "PLENARY", {"GW"});
-  accept(world, body("GH"), production(world, "GH-0000001", "EC"));
+  accept(world, office_key("GH"), production(world, "GH-0000001", "EC"));
   const v1::CertificateRecord record = world.state().certificate("GH-0000001");
   EXPECT_EQ(record.state(), v1::CERTIFICATE_STATE_PENDING_COAPPROVAL);
   ASSERT_EQ(record.approvers_size(), 1);
@@ -353,7 +354,7 @@ TEST(CertIssue, MonitoringDoesNotCoverReexports) {
   lot.set_holder("GH");
   lot.set_weight_centicarats(10'000);
   World world(genesis);
-  accept(world, body("GH"), reexport(world, "GH-0000001", "EC", {{"OPEN-GH-2007", 10'000}}));
+  accept(world, office_key("GH"), reexport(world, "GH-0000001", "EC", {{"OPEN-GH-2007", 10'000}}));
   EXPECT_EQ(world.state().certificate("GH-0000001").state(), v1::CERTIFICATE_STATE_ISSUED);
 }
 
@@ -362,7 +363,7 @@ TEST(CertIssue, SourcesAreCheckedInListOrder) {
   attempt.issue.clear_sources();
   attempt.add_draw("OPEN-EC-2007", 100'000'001);
   attempt.add_draw("AO-7777777", 1);
-  expect_refused(attempt.world, body("EC"), attempt.issue, Reason::SOURCE_OVERDRAWN,
+  expect_refused(attempt.world, office_key("EC"), attempt.issue, Reason::SOURCE_OVERDRAWN,
                  "events[0].certificate_issue.sources[0].weight_centicarats");
 }
 
@@ -371,40 +372,42 @@ TEST(CertIssue, DrawsMustBePositive) {
   for (const std::int64_t weight : {std::int64_t{0}, std::int64_t{-1}, INT64_MIN}) {
     v1::CertificateIssue issue = reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", kWeight}});
     issue.mutable_sources(0)->set_weight_centicarats(weight);
-    expect_refused(world, body("EC"), issue, Reason::SOURCE_OVERDRAWN);
+    expect_refused(world, office_key("EC"), issue, Reason::SOURCE_OVERDRAWN);
   }
 }
 
 TEST(CertIssue, SourceNamedTwiceIsDrawnTwice) {
   World world;
   const std::int64_t all = 100'000'000;
-  expect_refused(world, body("EC"), reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", all}, {"OPEN-EC-2007", 1}}),
+  expect_refused(world, office_key("EC"),
+                 reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", all}, {"OPEN-EC-2007", 1}}),
                  Reason::SOURCE_OVERDRAWN, "events[0].certificate_issue.sources[1].weight_centicarats");
-  accept(world, body("EC"), reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", all - 1}, {"OPEN-EC-2007", 1}}));
+  accept(world, office_key("EC"),
+         reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", all - 1}, {"OPEN-EC-2007", 1}}));
   EXPECT_EQ(world.state().lot("OPEN-EC-2007").drawn_centicarats(), all);
 }
 
 // Each draw reads and writes the whole record of its source, including the history.
 TEST(CertIssue, RepeatedDrawsOnLargeRecordAreTooCostly) {
   World world;
-  accept(world, body("BW"), production(world, "BW-0000001", "EC"), ship("BW-0000001"));
-  accept(world, body("EC"), confirm("BW-0000001", "EC"));
+  accept(world, office_key("BW"), production(world, "BW-0000001", "EC"), ship("BW-0000001"));
+  accept(world, office_key("EC"), confirm("BW-0000001", "EC"));
   v1::CertificateRecord large = world.state().certificate("BW-0000001");
   while (large.ByteSizeLong() < kRecordBytesMax / 2) large.add_history()->set_cause(std::string(100, 'x'));
   world.state().put(large);
   const std::size_t draws_max = kEnvelopeWorkBytesMax / (2 * large.ByteSizeLong());
 
   const std::vector<Draw> many(draws_max + 10, {"BW-0000001", 1});
-  const Outcome refused = world.submit(body("EC"), event_of(reexport(world, "EC-0000001", "AE", many, "BW")));
+  const Outcome refused = world.submit(office_key("EC"), event_of(reexport(world, "EC-0000001", "AE", many, "BW")));
   ASSERT_FALSE(refused.accepted());
   EXPECT_EQ(refused.refusal->reason, Reason::TOO_COSTLY);
   EXPECT_LT(refused.refusal->work_bytes, kEnvelopeWorkBytesMax + 3 * large.ByteSizeLong()) << "given up at once";
   const std::vector<Draw> some(draws_max * 3 / 4, {"BW-0000001", 1});
-  accept(world, body("EC"), reexport(world, "EC-0000001", "AE", some, "BW"));
-  accept(world, body("EC"), reexport(world, "EC-0000002", "AE", some, "BW"));
+  accept(world, office_key("EC"), reexport(world, "EC-0000001", "AE", some, "BW"));
+  accept(world, office_key("EC"), reexport(world, "EC-0000002", "AE", some, "BW"));
 
   // Returning the carats reads each source only once, so it stays within the work limit.
-  accept(world, body("EC"), void_certificate("EC-0000001"), void_certificate("EC-0000002"));
+  accept(world, office_key("EC"), void_certificate("EC-0000001"), void_certificate("EC-0000002"));
   EXPECT_EQ(world.state().certificate("BW-0000001").drawn_centicarats(), 0);
 }
 
@@ -416,28 +419,28 @@ TEST(CertIssue, VoidingOneCertificateIsNeverTooCostly) {
   std::vector<Draw> draws;
   for (int i = 0; i < kSources; ++i) {
     const std::string number = concat({"BW-", std::to_string(1'000'000 + i)});
-    accept(world, body("BW"), production(world, number, "EC"), ship(number));
-    accept(world, body("EC"), confirm(number, "EC"));
+    accept(world, office_key("BW"), production(world, number, "EC"), ship(number));
+    accept(world, office_key("EC"), confirm(number, "EC"));
     draws.push_back({number, 1});
   }
-  accept(world, body("EC"), reexport(world, "EC-0000001", "AE", draws, "BW"));
-  accept(world, body("EC"), reexport(world, "EC-0000002", "AE", draws, "BW"));
+  accept(world, office_key("EC"), reexport(world, "EC-0000001", "AE", draws, "BW"));
+  accept(world, office_key("EC"), reexport(world, "EC-0000002", "AE", draws, "BW"));
   for (const Draw& draw : draws) {
     v1::CertificateRecord large = world.state().certificate(draw.number);
     large.add_history()->set_cause(std::string(kRecordBytesMax / 2, 'x'));
     world.state().put(large);
   }
-  const Outcome both = world.submit(body("EC"), {void_certificate("EC-0000001"), void_certificate("EC-0000002")});
+  const Outcome both = world.submit(office_key("EC"), {void_certificate("EC-0000001"), void_certificate("EC-0000002")});
   ASSERT_FALSE(both.accepted());
   EXPECT_EQ(both.refusal->reason, Reason::TOO_COSTLY);
   EXPECT_EQ(both.refusal->event_index, 1U);
-  accept(world, body("EC"), void_certificate("EC-0000001"), void_certificate("EC-0000002"));
+  accept(world, office_key("EC"), void_certificate("EC-0000001"), void_certificate("EC-0000002"));
   EXPECT_EQ(world.state().certificate(draws.front().number).drawn_centicarats(), 0);
 }
 
 TEST(CertIssue, ReexportWithoutSourcesIsRefused) {
   World world;
-  expect_refused(world, body("EC"),
+  expect_refused(world, office_key("EC"),
                  with(reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", kWeight}}), {{"sources", nullptr}}),
                  Reason::SOURCES_NOT_EQUAL);
 }
@@ -446,10 +449,10 @@ TEST(CertIssue, OriginIsPrintedExactlyWhenTheSourcesShareIt) {
   World world;
   const std::vector<Draw> one = {{"OPEN-EC-ZA", 10}};
   const std::vector<Draw> two = {{"OPEN-EC-ZA", 10}, {"OPEN-EC-2007", 10}};
-  expect_refused(world, body("EC"), reexport(world, "EC-0000001", "AE", one, ""), Reason::ORIGIN_NOT_PROVEN);
-  expect_refused(world, body("EC"), reexport(world, "EC-0000001", "AE", two, "ZA"), Reason::ORIGIN_NOT_PROVEN);
-  accept(world, body("EC"), reexport(world, "EC-0000001", "AE", one, "ZA"));
-  accept(world, body("EC"), reexport(world, "EC-0000002", "AE", two, ""));
+  expect_refused(world, office_key("EC"), reexport(world, "EC-0000001", "AE", one, ""), Reason::ORIGIN_NOT_PROVEN);
+  expect_refused(world, office_key("EC"), reexport(world, "EC-0000001", "AE", two, "ZA"), Reason::ORIGIN_NOT_PROVEN);
+  accept(world, office_key("EC"), reexport(world, "EC-0000001", "AE", one, "ZA"));
+  accept(world, office_key("EC"), reexport(world, "EC-0000002", "AE", two, ""));
 }
 
 TEST(CertIssue, SecondDrawOfOneEnvelopeSeesTheFirst) {
@@ -458,7 +461,7 @@ TEST(CertIssue, SecondDrawOfOneEnvelopeSeesTheFirst) {
   const std::vector<v1::Event> both = {event_of(reexport(world, "EC-0000001", "AE", {{"OPEN-EC-2007", all}})),
                                        event_of(reexport(world, "EC-0000002", "AE", {{"OPEN-EC-2007", 1}}))};
   const StateChanges before = world.state().records();
-  const Outcome outcome = world.submit(body("EC"), both);
+  const Outcome outcome = world.submit(office_key("EC"), both);
   EXPECT_EQ(outcome.verdict(), "SOURCE_OVERDRAWN");
   EXPECT_EQ(world.state().changed_since(before),
             std::vector<std::string>{});  // The envelope's first event is not applied either.
@@ -467,19 +470,20 @@ TEST(CertIssue, SecondDrawOfOneEnvelopeSeesTheFirst) {
 // Follows carats through two imports, two re-exports and a returned shipment.
 TEST(CertIssue, WorkedExampleOfTheScheme) {
   World world;
-  accept(world, body("BW"), production(world, "BW-0001501", "EC", 800'000), ship("BW-0001501"));
-  accept(world, body("EC"), confirm("BW-0001501", "EC", 797'500));
+  accept(world, office_key("BW"), production(world, "BW-0001501", "EC", 800'000), ship("BW-0001501"));
+  accept(world, office_key("EC"), confirm("BW-0001501", "EC", 797'500));
   EXPECT_EQ(world.state().certificate("BW-0001501").state(), v1::CERTIFICATE_STATE_CONFIRMED);
-  accept(world, body("ZA"), production(world, "ZA-0002200", "EC", 2'000'000), ship("ZA-0002200"));
-  accept(world, body("EC"), confirm("ZA-0002200", "EC", 1'900'000));
+  accept(world, office_key("ZA"), production(world, "ZA-0002200", "EC", 2'000'000), ship("ZA-0002200"));
+  accept(world, office_key("EC"), confirm("ZA-0002200", "EC", 1'900'000));
   EXPECT_EQ(world.state().certificate("ZA-0002200").state(), v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
-  accept(world, body("EC"), reexport(world, "EC-0003050", "IN", {{"BW-0001501", 400'000}, {"ZA-0002200", 600'000}}));
-  accept(world, body("EC"), reexport(world, "EC-0003051", "AE", {{"BW-0001501", 397'500}}, "BW"));
-  expect_refused(world, body("EC"), reexport(world, "EC-0003052", "AE", {{"ZA-0002200", 1'300'001}}, "ZA"),
+  accept(world, office_key("EC"),
+         reexport(world, "EC-0003050", "IN", {{"BW-0001501", 400'000}, {"ZA-0002200", 600'000}}));
+  accept(world, office_key("EC"), reexport(world, "EC-0003051", "AE", {{"BW-0001501", 397'500}}, "BW"));
+  expect_refused(world, office_key("EC"), reexport(world, "EC-0003052", "AE", {{"ZA-0002200", 1'300'001}}, "ZA"),
                  Reason::SOURCE_OVERDRAWN);
-  accept(world, body("EC"), ship("EC-0003050"));
-  accept(world, body("IN"), refuse("EC-0003050"), technical_issue("EC-0003050", "IN-T000017"));
-  accept(world, body("EC"), technical_close("EC-0003050", "IN-T000017"));
+  accept(world, office_key("EC"), ship("EC-0003050"));
+  accept(world, office_key("IN"), refuse("EC-0003050"), technical_issue("EC-0003050", "IN-T000017"));
+  accept(world, office_key("EC"), technical_close("EC-0003050", "IN-T000017"));
   const auto balance = [&world](const std::string& number) {
     const v1::CertificateRecord record = world.state().certificate(number);
     return record.received_centicarats() - record.drawn_centicarats();

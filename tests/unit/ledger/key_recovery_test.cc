@@ -38,11 +38,11 @@ TEST(KeyRecovery, RecoveryKeyReplacesStolenKey) {
   expect_refused(world, recovery_key, take_over("BW third"), Reason::UNKNOWN_KEY);
   accept(world, root("BW"), name_recovery_key("BW sealed"));
   expect_refused(world, root("ZA"), name_recovery_key("BW sealed"), Reason::EXISTS_ALREADY);
-  expect_refused(world, recovery_key, register_body("BW", "BW-NEW"), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, recovery_key, register_office("BW", "BW-NEW"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("BW"), take_over("BW third"), Reason::SIGNER_NOT_AUTHORISED);
   accept(world, recovery_key, take_over("BW third"));
-  expect_refused(world, root("BW"), register_body("BW", "BW-NEW"), Reason::KEY_REVOKED);
-  accept(world, recovery_key, register_body("BW", "BW-NEW"));
+  expect_refused(world, root("BW"), register_office("BW", "BW-NEW"), Reason::KEY_REVOKED);
+  accept(world, recovery_key, register_office("BW", "BW-NEW"));
   accept(world, {"BW", &key_named("BW third")}, take_over("BW fourth"));
 }
 
@@ -55,7 +55,7 @@ TEST(KeyRecovery, LatestRecoveryKeyCountsUnderVersion2) {
 
 TEST(KeyRecovery, ObserversAndSecurityCouncilHaveRecoveryKeys) {
   World world = new_world();
-  expect_refused(world, body("BW"), name_recovery_key("x"), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("BW"), name_recovery_key("x"), Reason::SIGNER_NOT_AUTHORISED);
   accept(world, observer("WDC"), name_recovery_key("WDC sealed"));
   accept(world, {"WDC", &key_named("WDC sealed")}, take_over("WDC third"));
   accept(world, sanctions(), name_recovery_key("UNSC sealed"));
@@ -67,21 +67,21 @@ TEST(KeyRecovery, OldKeyCanVetoAssignedKeyDuringDelay) {
   World world = new_world(2);
   const Signer given{"BW", &key_named("BW given")};
   expect_refused(world, root("IN"), assign(root("BW"), "BW given", ""), Reason::NOT_CHAIR);
-  expect_refused(world, root("EC"), assign(body("BW"), "BW given", ""), Reason::UNKNOWN_KEY);
+  expect_refused(world, root("EC"), assign(office_key("BW"), "BW given", ""), Reason::UNKNOWN_KEY);
   expect_refused(world, root("EC"), assign(root("BW"), "BW given", ""), Reason::NO_ADOPTED_MOTION);
   accept(world, root("EC"), assign(root("BW"), "BW given", world.adopt("key:BW")));
   expect_refused(world, root("EC"), assign(root("BW"), "BW other", world.adopt("key:BW")), Reason::WRONG_STATE);
-  expect_refused(world, given, register_body("BW", "BW-NEW"), Reason::KEY_NOT_YET_VALID);
+  expect_refused(world, given, register_office("BW", "BW-NEW"), Reason::KEY_NOT_YET_VALID);
 
   accept(world, root("BW"), revoke(given));  // The old key was not lost after all.
   world.advance_days(14);
-  accept(world, root("BW"), register_body("BW", "BW-NEW"));
-  expect_refused(world, given, register_body("BW", "BW-NEW2"), Reason::KEY_REVOKED);
+  accept(world, root("BW"), register_office("BW", "BW-NEW"));
+  expect_refused(world, given, register_office("BW", "BW-NEW2"), Reason::KEY_REVOKED);
 
   accept(world, root("EC"), assign(root("BW"), "BW second", world.adopt("key:BW")));
   world.advance_days(14);
-  accept(world, {"BW", &key_named("BW second")}, register_body("BW", "BW-NEW2"));
-  expect_refused(world, root("BW"), register_body("BW", "BW-NEW3"), Reason::KEY_EXPIRED);
+  accept(world, {"BW", &key_named("BW second")}, register_office("BW", "BW-NEW2"));
+  expect_refused(world, root("BW"), register_office("BW", "BW-NEW3"), Reason::KEY_EXPIRED);
 }
 
 TEST(KeyRecovery, TheViceChairSignsForTheChairsOwnKey) {
@@ -93,20 +93,20 @@ TEST(KeyRecovery, TheViceChairSignsForTheChairsOwnKey) {
 TEST(KeyProofs, ProvenRegistrationReplacesUnprovenOne) {
   World world = new_world();
   accept(world, root("ZA"),
-         with(register_body("ZA", "ZA-NEW"), {{"public_key", body("BW", "BW-NEW").public_key().hex()}}));
-  v1::Event own = register_body("BW", "BW-NEW");
+         with(register_office("ZA", "ZA-NEW"), {{"public_key", office_key("BW", "BW-NEW").public_key().hex()}}));
+  v1::Event own = register_office("BW", "BW-NEW");
   expect_refused(world, root("BW"), own, Reason::KEY_EXISTS);
   const auto prove = [&](const std::string& participant) {
     const std::string claim = key_claim(world_chain_id().view(), participant, "BW-NEW");
     own.mutable_key_register()->set_proof(
-        std::string(body("BW", "BW-NEW").key->sign_tagged(kKeyClaimTag, claim).view()));
+        std::string(office_key("BW", "BW-NEW").key->sign_tagged(kKeyClaimTag, claim).view()));
   };
   prove("ZA");
   expect_refused(world, root("BW"), own, Reason::PROOF_INVALID, "events[0].key_register.proof");
   prove("BW");
   accept(world, root("BW"), own);
   expect_refused(world, root("BW"), own, Reason::KEY_EXISTS);
-  accept(world, body("BW", "BW-NEW"), with(production(world, "BW-0000001", "EC"), {{"body", "BW-NEW"}}));
+  accept(world, office_key("BW", "BW-NEW"), with(production(world, "BW-0000001", "EC"), {{"body", "BW-NEW"}}));
 }
 
 // The recovery key's veto starts with rules version 3; version 2 must not change.

@@ -73,9 +73,9 @@ TEST(Parameters, ChangeByMotionAfterNotice) {
   const v1::Event change = with(early, {{"from_ms", world.now().value + 90 * kDayMs}});
   expect_refused(world, root("EC"), change, Reason::NO_ADOPTED_MOTION);
   accept(world, root("EC"), with(change, {{"motion", world.adopt("rule:validity_days=30")}}));
-  accept(world, body("BW"), production(world, "BW-0000001", "EC"));  // The old limit of 60 days still applies.
+  accept(world, office_key("BW"), production(world, "BW-0000001", "EC"));  // The old limit of 60 days still applies.
   world.advance_days(90);
-  expect_refused(world, body("BW"), production(world, "BW-0000002", "EC"), Reason::VALIDITY_TOO_LONG);
+  expect_refused(world, office_key("BW"), production(world, "BW-0000002", "EC"), Reason::VALIDITY_TOO_LONG);
   EXPECT_EQ(world.state().record<v1::NetworkRecord>("network").parameters().validity_days(), kValidityDays)
       << "the record keeps what genesis said, and the change beside it";
 }

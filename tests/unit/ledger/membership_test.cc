@@ -21,7 +21,7 @@ boost::json::object named(const std::string& holder, const Signer& signer) {
 /// Returns an admission with one office and one trader that names `motion`.
 v1::Event admit_whole(const std::string& code, const std::string& motion) {
   return with(admit(code, false), {{"motion", motion},
-                                   {"bodies", {named(usual_body(code), body(code))}},
+                                   {"bodies", {named(default_office(code), office_key(code))}},
                                    {"traders", {named(usual_trader(code), trader(code))}}});
 }
 
@@ -40,9 +40,9 @@ v1::Event merge(const std::string& code, const std::string& into) {
 TEST(Membership, AdmittedParticipantCanTradeAtOnce) {
   World world = new_world();
   accept(world, root("EC"), admit_whole("NA", world.adopt("admit:NA")));
-  accept(world, body("NA"), production(world, "NA-0000001", "EC"), ship("NA-0000001"));
-  accept(world, body("EC"), confirm("NA-0000001", "EC"));
-  accept(world, body("BW"), production(world, "BW-0000001", "NA"));
+  accept(world, office_key("NA"), production(world, "NA-0000001", "EC"), ship("NA-0000001"));
+  accept(world, office_key("EC"), confirm("NA-0000001", "EC"));
+  accept(world, office_key("BW"), production(world, "BW-0000001", "NA"));
 }
 
 TEST(Membership, TheFirstFailingGuardGivesTheReason) {
@@ -58,13 +58,13 @@ TEST(Membership, TheFirstFailingGuardGivesTheReason) {
   const v1::Event good = admit_whole("TR", world.adopt("admit:TR"));
   expect_refused(world, root("EC"), with(good, {{"root_key", root("BW").public_key().hex()}}), Reason::KEY_EXISTS,
                  "events[0].participant_admit.root_key");
-  expect_refused(world, root("EC"), with(good, {{"traders", {named(usual_trader("TR"), body("TR"))}}}),
+  expect_refused(world, root("EC"), with(good, {{"traders", {named(usual_trader("TR"), office_key("TR"))}}}),
                  Reason::KEY_EXISTS, "events[0].participant_admit.traders");
 }
 
 TEST(Membership, NonMemberCannotIssue) {
   World world = new_world();
-  expect_refused(world, body("CG"), production(world, "CG-0000001", "EC"), Reason::NOT_A_PARTICIPANT);
+  expect_refused(world, office_key("CG"), production(world, "CG-0000001", "EC"), Reason::NOT_A_PARTICIPANT);
 }
 
 TEST(Membership, RemovalDropsValidatorAndReadmissionEndsRemoval) {
@@ -73,7 +73,7 @@ TEST(Membership, RemovalDropsValidatorAndReadmissionEndsRemoval) {
   EXPECT_EQ(participant(world, "ZA").left_by(), v1::ROLL_EXIT_REMOVAL);
   EXPECT_FALSE(voting_set(world.state()).validators.index_of(node("ZA").public_key()));
   world.begin_next_epoch();
-  expect_refused(world, body("ZA"), production(world, "ZA-0000001", "EC"), Reason::NOT_A_PARTICIPANT);
+  expect_refused(world, office_key("ZA"), production(world, "ZA-0000001", "EC"), Reason::NOT_A_PARTICIPANT);
   expect_refused(world, root("EC"), with(lift("M-REMOVAL"), {{"motion", world.adopt("lift:M-REMOVAL")}}),
                  Reason::WRONG_STATE);
 
@@ -85,26 +85,26 @@ TEST(Membership, RemovalDropsValidatorAndReadmissionEndsRemoval) {
   EXPECT_NE(world.state().record<v1::MeasureRecord>("measure/M-REMOVAL").to_ms(), 0);
   ASSERT_EQ(participant(world, "ZA").past_size(), 1);
   EXPECT_EQ(participant(world, "ZA").past(0).left_by(), v1::ROLL_EXIT_REMOVAL);
-  accept(world, body("ZA"), production(world, "ZA-0000001", "EC"));
+  accept(world, office_key("ZA"), production(world, "ZA-0000001", "EC"));
 }
 
 TEST(Membership, SuccessorReceivesAndShipsAfterMerger) {
   World world = new_world(2);
-  accept(world, body("BW"), production(world, "BW-0000001", "ZA"), ship("BW-0000001"));
-  accept(world, body("ZA"), production(world, "ZA-0000001", "AE"));
+  accept(world, office_key("BW"), production(world, "BW-0000001", "ZA"), ship("BW-0000001"));
+  accept(world, office_key("ZA"), production(world, "ZA-0000001", "AE"));
   expect_refused(world, root("AE"), merge("ZA", "EC"), Reason::SIGNER_NOT_AUTHORISED);
   accept(world, root("ZA"), merge("ZA", "EC"));
   expect_refused(world, root("ZA"), merge("ZA", "EC"), Reason::EXISTS_ALREADY);
   expect_refused(world, root("IN"), merge("ZA", "IN"), Reason::WRONG_STATE);
-  expect_refused(world, body("EC"), confirm("BW-0000001", "EC"), Reason::NOT_IMPORTING_AUTHORITY);
+  expect_refused(world, office_key("EC"), confirm("BW-0000001", "EC"), Reason::NOT_IMPORTING_AUTHORITY);
   accept(world, root("EC"), merge("ZA", "EC"));  // EC is also the Chair.
 
   EXPECT_EQ(participant(world, "ZA").successor(), "EC");
   EXPECT_EQ(participant(world, "EC").member_states(), 2U);
-  accept(world, body("EC"), confirm("BW-0000001", "EC"), ship("ZA-0000001"));
-  accept(world, body("EC"), reexport(world, "EC-0000001", "AE", {{"BW-0000001", 100}}, "BW"));
-  expect_refused(world, body("ZA"), production(world, "ZA-0000002", "AE"), Reason::NOT_A_PARTICIPANT);
-  accept(world, body("EC"), with(production(world, "EC-0000002", "AE"), {{"origin", "ZA"}}));
+  accept(world, office_key("EC"), confirm("BW-0000001", "EC"), ship("ZA-0000001"));
+  accept(world, office_key("EC"), reexport(world, "EC-0000001", "AE", {{"BW-0000001", 100}}, "BW"));
+  expect_refused(world, office_key("ZA"), production(world, "ZA-0000002", "AE"), Reason::NOT_A_PARTICIPANT);
+  accept(world, office_key("EC"), with(production(world, "EC-0000002", "AE"), {{"origin", "ZA"}}));
 }
 
 TEST(Membership, SplitMovesTerritoryToNewParticipant) {
@@ -112,7 +112,7 @@ TEST(Membership, SplitMovesTerritoryToNewParticipant) {
   const v1::Event greenland = admit_whole("GL", world.adopt("admit:GL"));
   expect_refused(world, root("EC"), greenland, Reason::EXISTS_ALREADY, "events[0].participant_admit.territories");
   accept(world, root("EC"), with(greenland, {{"splits_from", "EC"}}));
-  accept(world, body("GL"), production(world, "GL-0000001", "EC"));
+  accept(world, office_key("GL"), production(world, "GL-0000001", "EC"));
 }
 
 TEST(Membership, ViceChairPresidesAfterChairLeaves) {
@@ -121,7 +121,7 @@ TEST(Membership, ViceChairPresidesAfterChairLeaves) {
   world.begin_next_epoch();
   expect_refused(world, root("EC"), admit_whole("NA", world.adopt("admit:NA")), Reason::NOT_CHAIR);
   accept(world, root("IN"), admit_whole("NA", world.adopt("admit:NA")));
-  expect_refused(world, root("EC"), register_body("EC", "EC-NEW"), Reason::NOT_A_PARTICIPANT);
+  expect_refused(world, root("EC"), register_office("EC", "EC-NEW"), Reason::NOT_A_PARTICIPANT);
 }
 
 TEST(Membership, ObserverIsAdmittedAndLeaves) {
@@ -159,10 +159,10 @@ TEST(Membership, ImporterDeclaresRecognitionAndReceiptPolicy) {
   EXPECT_EQ(world.state().record<v1::RecognitionRecord>("recognition/AE-LR").from_ms(), 0);
   expect_refused(world, root("AE"), R"({"action":"recognition.declare","participant":"XX"})", Reason::NOT_FOUND);
 
-  accept(world, body("BW"), production(world, "BW-0000001", "IN"), ship("BW-0000001"));
-  expect_refused(world, body("IN"), confirm("BW-0000001", "IN"), Reason::ACKNOWLEDGEMENT_MISSING);
+  accept(world, office_key("BW"), production(world, "BW-0000001", "IN"), ship("BW-0000001"));
+  expect_refused(world, office_key("IN"), confirm("BW-0000001", "IN"), Reason::ACKNOWLEDGEMENT_MISSING);
   accept(world, root("IN"), R"({"action":"participant.receipts","policy":"authority_only"})");
-  accept(world, body("IN"), confirm("BW-0000001", "IN"));
+  accept(world, office_key("IN"), confirm("BW-0000001", "IN"));
 }
 
 TEST(MembershipStatus, IsDerivedForAnyDay) {

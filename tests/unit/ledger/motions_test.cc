@@ -115,7 +115,7 @@ TEST(Motions, DefaultQuorumIsMajorityOfMembers) {
 TEST(Motions, GuardsOnSignerPeriodAndId) {
   World world(genesis_with_quorum(0));
   expect_refused(world, observer("WDC"), open(world, "x"), Reason::NOT_A_PARTICIPANT);
-  expect_refused(world, body("BW"), open(world, "x"), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("BW"), open(world, "x"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("BW"), open(world, "x", 9), Reason::PERIOD_TOO_SHORT, "events[0].motion_open.closes_ms");
   expect_refused(world, root("BW"), object(), Reason::UNKNOWN_MOTION);
   expect_refused(world, root("EC"), close("adopted"), Reason::UNKNOWN_MOTION);
@@ -123,7 +123,7 @@ TEST(Motions, GuardsOnSignerPeriodAndId) {
   expect_refused(world, root("EC"), open(world, "y"), Reason::DUPLICATE_MOTION);
   for (const Said& event : {Said(object()), Said(kSupport), Said(kWithdrawObjection)}) {
     expect_refused(world, observer("WDC"), event, Reason::NOT_A_PARTICIPANT);
-    expect_refused(world, body("BW"), event, Reason::SIGNER_NOT_AUTHORISED);
+    expect_refused(world, office_key("BW"), event, Reason::SIGNER_NOT_AUTHORISED);
   }
 }
 

@@ -61,7 +61,7 @@ TEST(Footprints, AreComparedByTwoExperts) {
   expect_refused(world, root("IN"), footprint(world), Reason::SIGNER_NOT_AUTHORISED);
   accept(world, root("BW"), footprint(world));
   expect_refused(world, root("BW"), footprint(world), Reason::EXISTS_ALREADY);
-  accept(world, body("BW"), production(world, "BW-0000001", "EC"));
+  accept(world, office_key("BW"), production(world, "BW-0000001", "EC"));
 
   accept(world, root("EC"), with(appoint("WGDE", "ZA"), {{"observers", {"WDC"}}}));
   expect_refused(world, root("BW"), kComparison, Reason::SIGNER_NOT_AUTHORISED);
@@ -97,11 +97,12 @@ bool finding_takes_two(const World& world, const v1::ComparisonRecord& compariso
 
 TEST(Footprints, InvariantsHoldInRandomHistories) {
   std::mt19937_64 random(7);
-  const std::vector<Signer> signers{root("BW"), root("ZA"), root("IN"), observer("WDC"), observer("GW"), body("ZA")};
+  const std::vector<Signer> signers{root("BW"),      root("ZA"),     root("IN"),
+                                    observer("WDC"), observer("GW"), office_key("ZA")};
   int confirmed = 0;
   for (int count = 0; count < 200; ++count) {
     World world(small_genesis(2));
-    accept(world, body("BW"), production(world, "BW-0000001", "EC"));
+    accept(world, office_key("BW"), production(world, "BW-0000001", "EC"));
     const auto goods = world.state().certificate("BW-0000001").SerializeAsString();
     std::set<std::string> group;  // The current members of the group of diamond experts.
     for (int step = 0; step < 100; ++step) {

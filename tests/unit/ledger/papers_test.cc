@@ -30,7 +30,7 @@ v1::Event numbered(const World& world, const std::string& number) {
 TEST(SpecimensAndPrefixes, LaterSpecimenCannotBeBackdated) {
   World world = new_world();
   const std::int32_t today = world.today();
-  expect_refused(world, body("BW"), specimen('a', today - 900), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("BW"), specimen('a', today - 900), Reason::SIGNER_NOT_AUTHORISED);
   accept(world, root("BW"), specimen('a', today - 900));
   expect_refused(world, root("BW"), specimen('a', today + 20), Reason::EXISTS_ALREADY);
   expect_refused(world, root("BW"), specimen('b', today - 1), Reason::BAD_DATES);
@@ -44,15 +44,15 @@ TEST(SpecimensAndPrefixes, LaterSpecimenCannotBeBackdated) {
 
 TEST(SpecimensAndPrefixes, PrefixNeedsParticipantAndChair) {
   World world = new_world();
-  expect_refused(world, body("BW"), numbered(world, "BT-0000001"), Reason::PREFIX_MISMATCH);
+  expect_refused(world, office_key("BW"), numbered(world, "BT-0000001"), Reason::PREFIX_MISMATCH);
   expect_refused(world, root("ZA"), prefix("BT", "BW"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("BW"), prefix("ZA", "BW"), Reason::PREFIX_TAKEN);
   expect_refused(world, root("BW"), prefix("BW", "BW"), Reason::EXISTS_ALREADY);
   accept(world, root("BW"), prefix("BT", "BW"));
   expect_refused(world, root("BW"), prefix("BT", "BW"), Reason::EXISTS_ALREADY);
-  expect_refused(world, body("BW"), numbered(world, "BT-0000001"), Reason::PREFIX_MISMATCH);
+  expect_refused(world, office_key("BW"), numbered(world, "BT-0000001"), Reason::PREFIX_MISMATCH);
   accept(world, root("EC"), prefix("BT", "BW"));
-  accept(world, body("BW"), numbered(world, "BT-0000001"), numbered(world, "BW-0000001"));
+  accept(world, office_key("BW"), numbered(world, "BT-0000001"), numbered(world, "BW-0000001"));
   expect_refused(world, root("ZA"), prefix("BT", "ZA"), Reason::PREFIX_TAKEN);
 }
 

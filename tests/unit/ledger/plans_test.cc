@@ -89,8 +89,8 @@ TEST(Plans, MonitorsInspectExportsBeforeTheyAreShipped) {
   World world(small_genesis(2));
   accept(world, root("GH"), plan(world));
   accept(world, root("EC"), kAgree);
-  accept(world, body("GH"), production(world, "GH-0000001", "EC"));
-  accept(world, body("BW"), production(world, "BW-0000001", "EC"));
+  accept(world, office_key("GH"), production(world, "GH-0000001", "EC"));
+  accept(world, office_key("BW"), production(world, "BW-0000001", "EC"));
   expect_refused(world, observer("WDC"), inspect("GH-0000009"), Reason::UNKNOWN_CERTIFICATE);
   expect_refused(world, observer("WDC"), inspect("BW-0000001"), Reason::WRONG_PARTY);
   expect_refused(world, root("IN"), inspect("GH-0000001"), Reason::SIGNER_NOT_AUTHORISED);
@@ -128,7 +128,7 @@ bool inspection_is_watched(const World& world, const v1::InspectionRecord& inspe
 
 /// Submits one random event from a random signer, which may not be authorized.
 void act_on_plan(World& world, std::mt19937_64& random, std::map<std::string, int>& accepted) {
-  const std::vector<Signer> signers{root("GH"), root("BW"), root("EC"), root("IN"), observer("WDC"), body("GH")};
+  const std::vector<Signer> signers{root("GH"), root("BW"), root("EC"), root("IN"), observer("WDC"), office_key("GH")};
   const std::size_t who = random() % signers.size();
   const auto play = [&](const std::string& name, const Said& said) {
     const bool accepts = world.submit(signers[who], said).accepted();
@@ -152,7 +152,7 @@ void act_on_plan(World& world, std::mt19937_64& random, std::map<std::string, in
       if (random() % 8 == 0) world.submit(root("EC"), appoint("WGM", random() % 2 == 0 ? "GH" : "IN"));
       break;
     case 3:
-      world.submit(body(number.substr(0, 2)), event_of(production(world, number, "EC")));
+      world.submit(office_key(number.substr(0, 2)), event_of(production(world, number, "EC")));
       break;
     case 4:
       play("inspect", inspect(number));

@@ -34,18 +34,18 @@ std::vector<Signer> all_signers() {
   std::vector<Signer> signers = {sanctions(),
                                  observer("WDC"),
                                  observer("GW"),
-                                 body("EC", "EC-IMPORT"),
-                                 body("EC", "EC-EXPORT"),
-                                 body("EC", "EC-ENDED"),
-                                 body("EC", "EC-COMING"),
+                                 office_key("EC", "EC-IMPORT"),
+                                 office_key("EC", "EC-EXPORT"),
+                                 office_key("EC", "EC-ENDED"),
+                                 office_key("EC", "EC-COMING"),
                                  {"BW", &key_named("stranger")},
-                                 {"ZA", body("BW").key},
-                                 body("LR"),
-                                 body("CI"),
+                                 {"ZA", office_key("BW").key},
+                                 office_key("LR"),
+                                 office_key("CI"),
                                  node("EC")};
   for (const std::string& nation : traders_nations()) {
     signers.push_back(root(nation));
-    signers.push_back(body(nation));
+    signers.push_back(office_key(nation));
     signers.push_back(trader(nation, nation + "-TRADER-01"));
   }
   return signers;
@@ -90,10 +90,10 @@ Attempted random_issue(const World& world, const Choice& choice) {
   const std::string importer = choice[2] % 29 == 0 ? "LR" : pick(traders_nations(), choice[2]);
   const std::string number = number_of(exporter, choice[3]);
   const bool produces = exporter == "BW" || exporter == "GH" || (exporter == "ZA" && choice[4] % 2 == 0);
-  if (!produces) return {body(exporter), random_reexport(world, number, importer, choice)};
+  if (!produces) return {office_key(exporter), random_reexport(world, number, importer, choice)};
   v1::CertificateIssue issue = production(world, number, importer, 1000 + choice[5]);
   if (choice[4] % 13 == 0) issue.set_value_cents(kValue + 1);
-  return {body(exporter), event_of(issue)};
+  return {office_key(exporter), event_of(issue)};
 }
 
 /// Returns a received weight at or near one of the tolerance limits.
@@ -163,11 +163,11 @@ Attempted attempt_on(const World& world, const v1::CertificateRecord& certificat
   if (certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL && side < 6)
     return {observer(side < 5 ? "WDC" : "GW"), coapprove(certificate.number())};
   if (certificate.state() == v1::CERTIFICATE_STATE_HELD && side == 1)
-    return {body(certificate.exporter()), random_correction(certificate, choice)};
+    return {office_key(certificate.exporter()), random_correction(certificate, choice)};
   if (shipped && side == 0) return acknowledge_by_importer(certificate, choice);
   const bool importer = shipped ? side < 8 : side == 9;
-  if (importer) return {body(certificate.importer()), pick(importers_events(certificate, choice), choice[3])};
-  return {body(certificate.exporter()), pick(exporters_events(world, certificate, choice), choice[3])};
+  if (importer) return {office_key(certificate.importer()), pick(importers_events(certificate, choice), choice[3])};
+  return {office_key(certificate.exporter()), pick(exporters_events(world, certificate, choice), choice[3])};
 }
 
 Attempted random_authority_event(const Choice& choice) {
@@ -181,13 +181,13 @@ Attempted random_authority_event(const Choice& choice) {
     case 2:
       return {root("EC"), impose(id, nation, v1::MEASURE_KIND_SUSPENSION, "PLENARY")};
     case 3:
-      return {root(nation), register_body(nation, "NEW-" + std::to_string(choice[4] % 3))};
+      return {root(nation), register_office(nation, "NEW-" + std::to_string(choice[4] % 3))};
     case 4:
-      return {root(nation), revoke(body(nation, "NEW-" + std::to_string(choice[4] % 3)))};
+      return {root(nation), revoke(office_key(nation, "NEW-" + std::to_string(choice[4] % 3)))};
     case 5:
-      return {body(nation), incident("AO-000000" + std::to_string(choice[4] % 3))};
+      return {office_key(nation), incident("AO-000000" + std::to_string(choice[4] % 3))};
     case 6:
-      return {body(nation), report_evidence(votes_of_ae('a', choice[4] % 2 == 0 ? 'a' : 'b'))};
+      return {office_key(nation), report_evidence(votes_of_ae('a', choice[4] % 2 == 0 ? 'a' : 'b'))};
     default:
       return {sanctions(), lift(id)};
   }

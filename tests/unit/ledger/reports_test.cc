@@ -78,7 +78,7 @@ TEST(Reports, SecondReportOfPeriodNeedsCause) {
   negative.mutable_exports()->set_weight_centicarats(-1);
   negative.mutable_imports();
   expect_refused(world, root("BW"), negative, Reason::BAD_AMOUNT, "events[0].stats_trade.exports");
-  expect_refused(world, body("BW"), trade("2007Q2"), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("BW"), trade("2007Q2"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, observer("WDC"), trade("2007Q2"), Reason::NOT_A_PARTICIPANT);
   accept(world, root("BW"), trade("2007Q2", 0));  // A report of zero is valid.
   expect_refused(world, root("BW"), trade("2007Q2"), Reason::ALREADY_REPORTED, path);
@@ -116,7 +116,7 @@ TEST(Reports, AnnualReportKeepsOneCommentPerParty) {
   accept(world, root("BW"), annual(2006));
   expect_refused(world, root("BW"), annual(2006), Reason::ALREADY_REPORTED);
   accept(world, root("BW"), annual(2006, "an annex was missing"));
-  expect_refused(world, body("EC"), comment("BW", "no"), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("EC"), comment("BW", "no"), Reason::SIGNER_NOT_AUTHORISED);
   accept(world, observer("WDC"), comment("BW", "first"), comment("BW", "second"));
   accept(world, root("EC"), comment("BW", "third"));
   const auto report = world.state().record<v1::AnnualReportRecord>("annual-report/BW-2006");

@@ -100,7 +100,7 @@ TEST(Reviews, VisitRunsFromInvitationToPublication) {
   expect_refused(world, root("BW"), report(), Reason::PERIOD_NOT_ENDED);
   world.advance_days(20);
   expect_refused(world, root("ZA"), report(), Reason::SIGNER_NOT_AUTHORISED);
-  expect_refused(world, body("BW"), report(), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("BW"), report(), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("ZA"), comment(), Reason::WRONG_STATE);
   accept(world, root("BW"), report());
   expect_refused(world, root("BW"), comment(), Reason::SIGNER_NOT_AUTHORISED);
@@ -128,7 +128,7 @@ TEST(Reviews, PublicationNeedsMajorityOfTeam) {
   World world = reported_world();
   expect_refused(world, root("BW"), sign(), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("ZA"), sign(), Reason::SIGNER_NOT_AUTHORISED);
-  expect_refused(world, body("IN"), sign(), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("IN"), sign(), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("IN"), sign("", 's'), Reason::WRONG_STATE, "events[0].review_sign.digest");
   accept(world, root("IN"), sign());
   accept(world, root("AE"), sign());
@@ -176,7 +176,7 @@ TEST(Reviews, TeamExcludesPartiesWithConflictOfInterest) {
   expect_refused(world, root("EC"), team("BW", {"IN"}, {"WDC", "XYZ"}), Reason::NOT_FOUND);
   accept(world, root("EC"), team("BW", {"IN", "AE"}, {"WDC", "GW"}));
   expect_refused(world, root("ZA"), kRecuse, Reason::SIGNER_NOT_AUTHORISED);
-  expect_refused(world, body("IN"), kRecuse, Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("IN"), kRecuse, Reason::SIGNER_NOT_AUTHORISED);
   accept(world, root("IN"), kRecuse);
   accept(world, root("BW"), kRecuse);
   EXPECT_EQ(visit(world).state(), v1::REVIEW_STATE_INVITED);
@@ -236,7 +236,7 @@ TEST(Reviews, MissionNeedsMotionAndConsent) {
 
 TEST(Reviews, IndicationIsNotAssessedByItsSubject) {
   World world = reviewing_world();
-  expect_refused(world, body("BW"), indication("GH"), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("BW"), indication("GH"), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("GH"), indication("GH"), Reason::NOT_ELIGIBLE);
   accept(world, observer("GW"), indication("GH"));
   expect_refused(world, root("BW"), indication("GH"), Reason::EXISTS_ALREADY);

@@ -31,7 +31,7 @@ TEST(RulesVersion, DefaultsToVersion1) {
 TEST(RulesVersion, OnlyChairStartsHigherVersion) {
   World world;
   expect_refused(world, root("BW"), begin(2), Reason::NOT_CHAIR);
-  expect_refused(world, body("EC"), begin(2), Reason::NOT_CHAIR);
+  expect_refused(world, office_key("EC"), begin(2), Reason::NOT_CHAIR);
   expect_refused(world, root("EC"), begin(1), Reason::EXISTS_ALREADY, "events[0].rules_begin.number");
   accept(world, root("EC"), begin(2));
   expect_refused(world, root("EC"), begin(2), Reason::EXISTS_ALREADY);
@@ -50,19 +50,19 @@ TEST(RulesVersion, FieldOfLaterVersionIsRefusedUntilThen) {
   World world;
   const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
   const v1::Event event = with(supplement(number, 1), {{"id", "S-1"}});
-  expect_refused(world, body("EC"), event, Reason::NOT_YET_IN_FORCE, "events[0].receipt_supplement");
+  expect_refused(world, office_key("EC"), event, Reason::NOT_YET_IN_FORCE, "events[0].receipt_supplement");
   accept(world, root("EC"), begin(2));
   world.set_time(TimeMs{world.now().value + 1});
-  accept(world, body("EC"), event);
-  expect_refused(world, body("EC"), event, Reason::EXISTS_ALREADY, "events[0].receipt_supplement.id");
-  accept(world, body("EC"), with(event, {{"id", "S-2"}}));
+  accept(world, office_key("EC"), event);
+  expect_refused(world, office_key("EC"), event, Reason::EXISTS_ALREADY, "events[0].receipt_supplement.id");
+  accept(world, office_key("EC"), with(event, {{"id", "S-2"}}));
 }
 
 TEST(RulesVersion, UnsupportedVersionRefusesEnvelopes) {
   World world;
   accept(world, root("EC"), begin(rules_known() + 1));  // Accepted, so that the state matches that of newer releases.
   world.set_time(TimeMs{world.now().value + 1});
-  const Outcome outcome = world.submit(root("EC"), register_body("EC", "EC-NEW"));
+  const Outcome outcome = world.submit(root("EC"), register_office("EC", "EC-NEW"));
   EXPECT_EQ(outcome.verdict(), "RULES_TOO_NEW");
   EXPECT_NE(outcome.refusal->message.find("release 9.9.9 knows them"), std::string::npos) << outcome.refusal->message;
 }

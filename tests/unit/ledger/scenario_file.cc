@@ -60,7 +60,7 @@ ScenarioLine read_line(const Json& json, TimeMs time) {
   line.time = time;
   line.actor = text_at(json, "actor");
   line.action = text_at(json, "action");
-  line.body = text_at(json, "body");
+  line.office = text_at(json, "body");
   line.expected = text_at(json, "expect") == "accepted" ? "accepted" : text_at(json, "reason");
   if (event_kind_named(line.action) == nullptr) return line;
   auto event = event_from_json(json);

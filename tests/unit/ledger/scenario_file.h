@@ -18,7 +18,7 @@ struct ScenarioLine {
   TimeMs time;
   std::string actor;               ///< A participant's or an observer's code, or "UNSC".
   std::string action;              ///< The event's name, such as "cert.ship".
-  std::string body;                ///< The office that signs, or "" if the line names none.
+  std::string office;              ///< The office that signs, or "" if the line names none.
   std::optional<v1::Event> event;  ///< Not set if the ledger has no such event.
   std::string expected;            ///< The expected verdict: "accepted" or a reason code.
 };

@@ -54,23 +54,23 @@ std::int64_t first_instant_ms(const std::string& date) {
   return parse_date(padded).value() * kDayMs;
 }
 
-void add_dated_body(v1::GenesisParticipant& participant, const std::string& holder, std::int64_t from_ms,
-                    std::int64_t to_ms) {
+void add_dated_office(v1::GenesisParticipant& participant, const std::string& holder, std::int64_t from_ms,
+                      std::int64_t to_ms) {
   v1::GenesisKey& key = *participant.add_bodies();
   fill(key, {{"holder", holder},
-             {"public_key", body(participant.code(), holder).public_key().hex()},
+             {"public_key", office_key(participant.code(), holder).public_key().hex()},
              {"exporting", true},
              {"importing", true}});
   key.set_from_ms(from_ms);
   key.set_to_ms(to_ms);
 }
 
-void add_bodies(v1::GenesisParticipant& participant) {
-  if (participant.code() != "EC") return add_dated_body(participant, authority_of(participant.code()), 0, 0);
+void add_offices(v1::GenesisParticipant& participant) {
+  if (participant.code() != "EC") return add_dated_office(participant, authority_of(participant.code()), 0, 0);
   for (const CsvRow& office : read_csv("eu-authorities.csv")) {
     const std::string& to = office.at("valid_to");
-    add_dated_body(participant, office.at("body_code"), first_instant_ms(office.at("valid_from")),
-                   to.empty() ? 0 : first_instant_ms(to) + kDayMs);
+    add_dated_office(participant, office.at("body_code"), first_instant_ms(office.at("valid_from")),
+                     to.empty() ? 0 : first_instant_ms(to) + kDayMs);
   }
 }
 
@@ -88,7 +88,7 @@ void add_participant(v1::Genesis& genesis, const CsvRow& row) {
   participant.set_role(row.at("role"));
   participant.set_admitted_ms(first_instant_ms(row.at("admitted")));
   participant.set_root_key(root(participant.code()).public_bytes());
-  add_bodies(participant);
+  add_offices(participant);
   add_traders(participant);
   participant.add_receipt_policies()->set_policy(participant.code() == "IN" ? v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY
                                                                             : v1::RECEIPT_POLICY_AUTHORITY_ONLY);
@@ -106,7 +106,7 @@ std::string authority_of(const std::string& participant) {
       {"US", "USKPA"},          {"ZA", "SADB"},  {"CF", "BECDOR"}, {"GN", "BNE"},  {"IL", "DIAMOND-CONTROLLER"},
       {"RU", "GOKHRAN-CUSTOMS"}};
   const auto named = kNamed.find(participant);
-  return named == kNamed.end() ? usual_body(participant) : named->second;
+  return named == kNamed.end() ? default_office(participant) : named->second;
 }
 
 std::vector<std::string> trader_names(const std::string& participant) {

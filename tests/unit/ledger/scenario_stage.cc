@@ -12,7 +12,7 @@ Signer signer_of(const ScenarioLine& line) {
     return observer(line.actor);  // All observers except GW have three-letter codes.
   const v1::EventOption::Signer signer = event_kind_named(line.action)->option->signed_by();
   if (signer == v1::EventOption::OWN_KEY || signer == v1::EventOption::CHAIR) return root(line.actor);
-  return body(line.actor, line.body.empty() ? authority_of(line.actor) : line.body);
+  return office_key(line.actor, line.office.empty() ? authority_of(line.actor) : line.office);
 }
 
 v1::Genesis genesis_of(std::uint32_t rules) {
@@ -29,7 +29,7 @@ void give_keys(v1::ParticipantAdmit& admission) {
   admission.set_receipt_policy(v1::RECEIPT_POLICY_AUTHORITY_ONLY);
   v1::NamedKey& office = *admission.add_bodies();
   office.set_holder(authority_of(code));
-  office.set_public_key(body(code, office.holder()).public_bytes());
+  office.set_public_key(office_key(code, office.holder()).public_bytes());
   for (const std::string& name : trader_names(code)) {
     v1::NamedKey& trading = *admission.add_traders();
     trading.set_holder(name);

@@ -169,9 +169,9 @@ std::vector<TableRow> table() {
 Signer signer_of(const TableRow& row, const v1::CertificateRecord& certificate) {
   switch (row.side) {
     case Side::kExporter:
-      return body(certificate.exporter());
+      return office_key(certificate.exporter());
     case Side::kImporter:
-      return body(certificate.importer());
+      return office_key(certificate.importer());
     case Side::kExpert:
       return observer("WDC");
     case Side::kTrader:

@@ -54,9 +54,9 @@ TEST(Validators, NodeKeyCannotBeRegisteredTwice) {
 TEST(Validators, OnlyRootKeyChangesTheNode) {
   World world;
   expect_refused(world, node("BW"), register_node("BW/node2"), Reason::SIGNER_NOT_AUTHORISED);
-  expect_refused(world, body("BW"), register_node("BW/node2"), Reason::SIGNER_NOT_AUTHORISED);
-  expect_refused(world, body("BW"), retire_node(), Reason::SIGNER_NOT_AUTHORISED);
-  expect_refused(world, body("BW"), withdraw(), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("BW"), register_node("BW/node2"), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("BW"), retire_node(), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("BW"), withdraw(), Reason::SIGNER_NOT_AUTHORISED);
 }
 
 TEST(Validators, FutureMemberCannotRegisterNode) {
@@ -111,7 +111,7 @@ TEST(Validators, RetiringNodeKeepsMembership) {
   EXPECT_FALSE(in_set(world, "BW/node"));
   world.begin_next_epoch();
   expect_refused(world, root("BW"), retire_node(), Reason::NO_VOTING_NODE);
-  accept(world, body("BW"), production(world, "BW-0000001", "EC"));
+  accept(world, office_key("BW"), production(world, "BW-0000001", "EC"));
   expect_refused(world, root("BW"), register_node("BW/node2"), Reason::MISSING_FIELD,
                  "events[0].node_register.node_address");
   accept(world, root("BW"), register_node("BW/node2", "node.example:7000"));
@@ -146,7 +146,7 @@ TEST(Participants, TheChairAdmitsWithRootKeyAndNode) {
   accept(world, root("EC"), admit("NA"));
   EXPECT_TRUE(in_set(world, "NA/node"));
   EXPECT_EQ(set_of(world).addresses.at("NA"), "node.NA.example:7000");
-  accept(world, root("NA"), register_body("NA", "NA-AUTHORITY"));
+  accept(world, root("NA"), register_office("NA", "NA-AUTHORITY"));
   world.begin_next_epoch();
   expect_refused(world, root("EC"), admit("NA"), Reason::PARTICIPANT_EXISTS, "events[0].participant_admit.code");
 }
@@ -160,7 +160,7 @@ TEST(Participants, AdmissionWithoutNodeKeepsValidatorSet) {
 TEST(Participants, OnlyTheChairAdmits) {
   World world;
   expect_refused(world, root("BW"), admit("NA"), Reason::NOT_CHAIR);
-  expect_refused(world, body("EC"), admit("NA"), Reason::NOT_CHAIR);
+  expect_refused(world, office_key("EC"), admit("NA"), Reason::NOT_CHAIR);
 }
 
 TEST(Participants, AdmissionRequiresUnusedKeys) {
@@ -176,7 +176,7 @@ TEST(Participants, WithdrawnParticipantCannotImportOrVote) {
   World world;
   accept(world, root("ZA"), withdraw());
   EXPECT_FALSE(in_set(world, "ZA/node"));
-  expect_refused(world, body("BW"), production(world, "BW-0000001", "ZA"), Reason::IMPORTER_NOT_PARTICIPANT);
+  expect_refused(world, office_key("BW"), production(world, "BW-0000001", "ZA"), Reason::IMPORTER_NOT_PARTICIPANT);
   world.begin_next_epoch();
   expect_refused(world, root("ZA"), withdraw(), Reason::NOT_A_PARTICIPANT);
   expect_refused(world, root("EC"), admit("ZA"), Reason::PARTICIPANT_EXISTS);

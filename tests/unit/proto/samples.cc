@@ -12,12 +12,12 @@ constexpr std::int32_t kSampleDay = 13'515;
 
 void add_numbered(v1::Genesis& genesis, const std::string& code, unsigned char node) {
   const auto key = [node](int role) { return sample_key(static_cast<unsigned char>(node + role)).public_key(); };
-  add_participant(genesis, code, {.root = key(10), .node = key(0), .body = key(20), .trader = key(30)})
+  add_participant(genesis, code, {.root = key(10), .node = key(0), .office = key(20), .trader = key(30)})
       .set_node_address("node-" + std::to_string(node) + ".example:7100");
 }
 
 v1::Event key_event() {
-  v1::Event event = register_body("EC", "EC-BE-ANTWERP");
+  v1::Event event = register_office("EC", "EC-BE-ANTWERP");
   event.mutable_key_register()->set_from_ms(kGenesisTime.value);
   event.mutable_key_register()->set_private_digest(std::string(Digest::kSize, '\x0d'));
   return event;
@@ -108,7 +108,7 @@ std::vector<v1::Event> sample_events() {
   const std::string technical = "IN-T000017";
   return {advance_clock(kGenesisTime),
           key_event(),
-          revoke(body("EC")),
+          revoke(office_key("EC")),
           register_node("BW/node2", "node.gov.bw:7000"),
           retire_node(),
           admit("NA"),

@@ -53,7 +53,7 @@ TEST(Decisions, AnyMemberSubmitsExactlyTheAdoptedEvent) {
   expect_refused(world, root("EC"), said(other), Reason::NO_ADOPTED_MOTION, "events[0].measure_impose.motion");
   expect_refused(world, root("EC"), said(suspension("GH")), Reason::NO_ADOPTED_MOTION);
   expect_refused(world, observer("WDC"), said(suspension()), Reason::NOT_A_PARTICIPANT);
-  expect_refused(world, body("AE"), said(suspension()), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("AE"), said(suspension()), Reason::SIGNER_NOT_AUTHORISED);
   accept(world, root("AE"), said(suspension()));
   EXPECT_EQ(world.state().record<v1::MotionRecord>("motion/MO-1").used_for(), "measure.impose");
   expect_refused(world, root("AE"), said(suspension()), Reason::NO_ADOPTED_MOTION);
@@ -141,7 +141,7 @@ TEST(Decisions, DelegateActsInMotionsButCannotRegisterKeys) {
   accept(world, root("BW"), named({{"to", until}}));
   accept(world, delegate, propose(world, suspension()), support(), on_motion("object"));
   accept(world, delegate, said({{"action", "motion.withdraw_objection"}, {"id", kMotion}}));
-  expect_refused(world, delegate, register_body("BW", "BW-NEW"), Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, delegate, register_office("BW", "BW-NEW"), Reason::SIGNER_NOT_AUTHORISED);
   world.advance_days(kDays);
   accept(world, delegate, close(), said(suspension()));
   world.advance_days(30);

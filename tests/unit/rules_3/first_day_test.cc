@@ -24,7 +24,7 @@ boost::json::object admission(const std::string& key) {
           {"root_key", key_named(key).public_key().hex()},
           {"decision", "adopted"},
           {"motion", "MO-1"},
-          {"bodies", {{{"holder", "CG-BODY"}, {"public_key", body("CG", "CG-BODY").public_key().hex()}}}},
+          {"bodies", {{{"holder", "CG-BODY"}, {"public_key", office_key("CG", "CG-BODY").public_key().hex()}}}},
           {"stock", {{{"lot", "OPEN-CG"}, {"origin", "CG"}, {"carats", "1000.00"}}}}};
 }
 
@@ -32,7 +32,7 @@ TEST(Joining, NewParticipantEntersStockAndCertificatesInTransit) {
   World world = rules_3_world();
   decide(world, admission("CG root"));
   EXPECT_EQ(world.state().lot("OPEN-CG").holder(), "CG");
-  const Signer office = body("CG", "CG-BODY");
+  const Signer office = office_key("CG", "CG-BODY");
   const auto paper = [&](const std::string& number, int days_ago) {
     v1::CertificateIssue issue = production(world, number, "EC");
     issue.set_body("CG-BODY");
@@ -110,10 +110,10 @@ TEST(Joining, ApplicantKeyIsRevokedAtAdmission) {
                {"authorities", "a ministry"},
                {"root_key", key_named("CG applies").public_key().hex()}}));
   const Signer applicant{"CG", &key_named("CG applies")};
-  expect_refused(world, applicant, register_body("CG", "CG-BODY"), Reason::NOT_A_PARTICIPANT);
+  expect_refused(world, applicant, register_office("CG", "CG-BODY"), Reason::NOT_A_PARTICIPANT);
   decide(world, admission("CG root"));
-  expect_refused(world, applicant, register_body("CG", "CG-NEW"), Reason::KEY_REVOKED);
-  accept(world, {"CG", &key_named("CG root")}, register_body("CG", "CG-NEW"));
+  expect_refused(world, applicant, register_office("CG", "CG-NEW"), Reason::KEY_REVOKED);
+  accept(world, {"CG", &key_named("CG root")}, register_office("CG", "CG-NEW"));
 }
 
 TEST(Joining, VisitWithTeamCanBePostponed) {

@@ -40,7 +40,7 @@ World played_world(std::uint32_t rules) {
   genesis.mutable_parameters()->set_written_quorum(0);
   World world(genesis);
   certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
-  accept(world, body("IN"), incident(kForged));
+  accept(world, office_key("IN"), incident(kForged));
   accept(world, observer("WDC"),
          said({{"action", "indication.raise"}, {"id", "I-1"}, {"about", "GH"}, {"source", "observer"}, {"text", "x"}}));
   return world;

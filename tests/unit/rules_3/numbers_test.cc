@@ -21,21 +21,21 @@ v1::Event eight_digits(const std::string& prefix) {
 
 TEST(CertificateNumbers, DigitCountFollowsRegistry) {
   World world = rules_3_world();
-  expect_refused(world, body("BW"), numbered(world, "BW-00000001"), Reason::MALFORMED_NUMBER,
+  expect_refused(world, office_key("BW"), numbered(world, "BW-00000001"), Reason::MALFORMED_NUMBER,
                  "events[0].certificate_issue.number");
-  accept(world, body("BW"), numbered(world, "BW-0000001"));
+  accept(world, office_key("BW"), numbered(world, "BW-0000001"));
   accept(world, root("BW"), eight_digits("BW"));
   expect_refused(world, root("BW"), eight_digits("BW"), Reason::EXISTS_ALREADY);
-  accept(world, body("BW"), numbered(world, "BW-0000002"));  // The Chair has not agreed yet.
+  accept(world, office_key("BW"), numbered(world, "BW-0000002"));  // The Chair has not agreed yet.
   accept(world, root("EC"), eight_digits("BW"));
-  expect_refused(world, body("BW"), numbered(world, "BW-0000003"), Reason::MALFORMED_NUMBER);
-  accept(world, body("BW"), numbered(world, "BW-00000001"), numbered(world, "BW-12345678"));
-  expect_refused(world, body("BW"), numbered(world, "BW-00000001"), Reason::DUPLICATE_NUMBER);
+  expect_refused(world, office_key("BW"), numbered(world, "BW-0000003"), Reason::MALFORMED_NUMBER);
+  accept(world, office_key("BW"), numbered(world, "BW-00000001"), numbered(world, "BW-12345678"));
+  expect_refused(world, office_key("BW"), numbered(world, "BW-00000001"), Reason::DUPLICATE_NUMBER);
 }
 
 TEST(CertificateNumbers, EightDigitsAreTypingErrorBeforeVersion3) {
   World world(small_genesis(2));
-  const Outcome outcome = world.submit(body("BW"), std::vector{numbered(world, "BW-00000001")});
+  const Outcome outcome = world.submit(office_key("BW"), std::vector{numbered(world, "BW-00000001")});
   ASSERT_TRUE(outcome.refusal);
   EXPECT_EQ(outcome.refusal->reason, Reason::MALFORMED_NUMBER);
   EXPECT_NE(outcome.refusal->message.find("did you mean BW-0000001?"), std::string::npos) << outcome.refusal->message;
@@ -49,8 +49,8 @@ TEST(CertificateNumbers, CannotEqualLotName) {
   world.set_time(TimeMs{world.now().value + 1});
   accept(world, root("BW"), eight_digits("BW"));
   accept(world, root("EC"), eight_digits("BW"));
-  expect_refused(world, body("BW"), numbered(world, "BW-12345678"), Reason::DUPLICATE_NUMBER);
-  accept(world, body("BW"), numbered(world, "BW-12345679"));
+  expect_refused(world, office_key("BW"), numbered(world, "BW-12345678"), Reason::DUPLICATE_NUMBER);
+  accept(world, office_key("BW"), numbered(world, "BW-12345679"));
 }
 
 }  // namespace

@@ -32,7 +32,7 @@ TEST(Authorization, OnlyKeyKindsListedInSchemaMaySign) {
   World world = rules_3_world();
   const std::vector<std::pair<v1::EventOption::Signer, Signer>> signers{
       {v1::EventOption::TRADER, trader("BW", "BW-TRADER-02")},
-      {v1::EventOption::ANY_BODY, body("BW")},
+      {v1::EventOption::ANY_BODY, office_key("BW")},
       {v1::EventOption::OWN_KEY, root("BW")},
   };
   for (const EventKind& kind : event_kinds()) {
@@ -41,8 +41,8 @@ TEST(Authorization, OnlyKeyKindsListedInSchemaMaySign) {
     for (const auto& [as, signer] : signers) {
       const auto& option = *kind.option;
       const auto covers = [&](int named) {
-        const bool is_body = named == v1::EventOption::EXPORTING_BODY || named == v1::EventOption::IMPORTING_BODY;
-        return named == as || (is_body && as == v1::EventOption::ANY_BODY) ||
+        const bool is_office = named == v1::EventOption::EXPORTING_BODY || named == v1::EventOption::IMPORTING_BODY;
+        return named == as || (is_office && as == v1::EventOption::ANY_BODY) ||
                (named == v1::EventOption::CHAIR && as == v1::EventOption::OWN_KEY);
       };
       if (covers(option.signed_by()) || std::ranges::any_of(option.also_signed_by(), covers)) continue;
@@ -76,7 +76,7 @@ TEST(Authorization, ThirdPartyCannotCloseOthersReports) {
   World world = rules_3_world();
   const std::string number = "BW-0777777";
   const v1::Event report = incident(number);
-  accept(world, body("IN"), report);
+  accept(world, office_key("IN"), report);
   accept(world, root("GH"), with(report, {{"claimed_exporter", "GH"}}));
   const v1::Event answer = said({{"action", "cert.close_incident"}, {"number", number}, {"text", "all is well"}});
   accept(world, root("GH"), answer);
@@ -180,7 +180,7 @@ TEST(Authorization, RecoveryKeyVetoesAssignedKey) {
   expect_refused(world, root("BW"), refuse, Reason::SIGNER_NOT_AUTHORISED);
   accept(world, {"BW", &key_named("BW sealed")}, refuse);
   world.advance_days(20);
-  accept(world, root("BW"), register_body("BW", "BW-NEW"));
+  accept(world, root("BW"), register_office("BW", "BW-NEW"));
 }
 
 TEST(Authorization, WriteQuotaStopsFloodAndRefills) {
@@ -205,7 +205,7 @@ TEST(Authorization, RestrictedRecordGetsNewSaltOnEachWrite) {
   certificate_in(world, v1::CERTIFICATE_STATE_ISSUED);
   const std::string issued = world.state().certificate(kNumber).salt();
   EXPECT_EQ(issued.size(), 16U);
-  accept(world, body("BW"), ship(kNumber));
+  accept(world, office_key("BW"), ship(kNumber));
   EXPECT_NE(world.state().certificate(kNumber).salt(), issued);
   EXPECT_FALSE(message_to_json(world.state().certificate(kNumber)).contains("salt"));
   EXPECT_EQ(serialize_canonical(world.state().certificate(kNumber)),
@@ -225,7 +225,8 @@ TEST(Authorization, ReportsHaveLimitsAndSupplementsNeedId) {
   accept(world, root("BW"), production("2007H1", "100000000000.00"));
 
   certificate_in(world, v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
-  expect_refused(world, body("EC"), supplement(kNumber, 1), Reason::MISSING_FIELD, "events[0].receipt_supplement.id");
+  expect_refused(world, office_key("EC"), supplement(kNumber, 1), Reason::MISSING_FIELD,
+                 "events[0].receipt_supplement.id");
 }
 
 TEST(Authorization, RecommendationNeedsIndependentVerifier) {

@@ -169,7 +169,7 @@ TEST_F(ExecutionTest, BlocksKnownToBeFinalReachTheSameStateWithOneMapUpdate) {
 TEST_F(ExecutionTest, AFinalBlockBuildsOnOthersThatAreStoredMeanwhile) {
   const std::string number = test::certificate_number("BW", 1);
   const auto signed_by = [&](const std::string& party, const v1::Event& event) {
-    return *test::must(open_envelope(network_.sign(test::body(party), event), network_.genesis().chain_id));
+    return *test::must(open_envelope(network_.sign(test::office_key(party), event), network_.genesis().chain_id));
   };
   const EnvelopePtr shipped = signed_by("BW", test::ship(number));
   const EnvelopePtr arrived = signed_by("EC", test::arrive(number));

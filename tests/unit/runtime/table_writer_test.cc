@@ -126,7 +126,8 @@ class TableWriterTest : public testing::Test {
     for (std::uint64_t number = 1; number <= kCertificates; ++number) {
       ASSERT_EQ(network_->submit("BW", network_->issue("BW", "IN", number)).outcome, Outcome::kFinal);
       const std::string shipped = test::certificate_number("BW", number);
-      ASSERT_EQ(network_->submit("BW", network_->sign(test::body("BW"), test::ship(shipped))).outcome, Outcome::kFinal);
+      ASSERT_EQ(network_->submit("BW", network_->sign(test::office_key("BW"), test::ship(shipped))).outcome,
+                Outcome::kFinal);
     }
     ASSERT_TRUE(network_->wait_equal(2 * kCertificates));
     for (const std::string& code : kFour) network_->stop(code);

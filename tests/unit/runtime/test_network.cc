@@ -79,7 +79,7 @@ std::string TestNetwork::sign(const test::Signer& signer, const v1::Event& event
 
 std::string TestNetwork::issue(const std::string& code, const std::string& importer, std::uint64_t number) {
   const auto today = day_of(wall_now_ms());
-  return sign(test::body(code),
+  return sign(test::office_key(code),
               test::event_of(test::production(today, test::certificate_number(code, number), importer, kWeight)));
 }
 
@@ -88,7 +88,7 @@ std::string TestNetwork::reexport(const std::string& code, const std::string& im
   std::vector<test::Draw> draws;
   for (const auto& source : sources) draws.push_back({source, kWeight / static_cast<std::int64_t>(sources.size())});
   const auto today = day_of(wall_now_ms());
-  return sign(test::body(code),
+  return sign(test::office_key(code),
               test::event_of(test::reexport(today, test::certificate_number(code, number), importer, draws, "EC")));
 }
 

@@ -72,7 +72,7 @@ struct Play {
 
 /// Returns a step that issues a certificate for the exporter's own production, with EC as importer.
 Act issued(const std::string& number) {
-  return {body(number.substr(0, 2)), [number](World& world) { return Said(production(world, number, "EC")); }};
+  return {office_key(number.substr(0, 2)), [number](World& world) { return Said(production(world, number, "EC")); }};
 }
 
 /// Returns the steps of `before` followed by `acts`.
@@ -83,7 +83,7 @@ std::vector<Act> after(std::vector<Act> before, const std::vector<Act>& acts) {
 
 /// Returns the steps in which BW issues a certificate and ships it to EC.
 std::vector<Act> shipped() {
-  return {issued(kNumber), {body("BW"), ship(kNumber)}};
+  return {issued(kNumber), {office_key("BW"), ship(kNumber)}};
 }
 
 const char* const kInvite = R"({"action":"review.invite","id":"RV-1","round":2})";
@@ -170,34 +170,36 @@ void play_certificates(Plays& all) {
   all["to approve"] = {"WDC", monitored, "cert.issue", approved};
   all["waits for an expert"] = {"GH", monitored, "cert.issue", approved};
   all["to void"] = {
-      "GH", monitored, "cert.deny", {issued(monitored), denied, {body("GH"), void_certificate(monitored)}}};
+      "GH", monitored, "cert.deny", {issued(monitored), denied, {office_key("GH"), void_certificate(monitored)}}};
   all["to ship"] = {"BW", kNumber, "cert.issue", shipped()};
-  all["to expire"] = {"BW", kNumber, "", {issued(kNumber), Act(kValidityDays + 1), {body("BW"), expire(kNumber)}}};
+  all["to expire"] = {
+      "BW", kNumber, "", {issued(kNumber), Act(kValidityDays + 1), {office_key("BW"), expire(kNumber)}}};
 
-  const Act arrived{body("EC"), arrive(kNumber)};
-  const Act confirmed{body("EC"), confirm(kNumber, "EC")};
-  const Act held{body("EC"), hold(kNumber)};
+  const Act arrived{office_key("EC"), arrive(kNumber)};
+  const Act confirmed{office_key("EC"), confirm(kNumber, "EC")};
+  const Act held{office_key("EC"), hold(kNumber)};
   all["to arrive"] = {"EC", kNumber, "cert.ship", after(shipped(), {arrived})};
   all["to confirm"] = {"EC", kNumber, "cert.arrive", after(shipped(), {arrived, confirmed})};
   all["held"] = {"EC", kNumber, "receipt.hold", after(shipped(), {held, confirmed})};
-  const Act corrected{body("BW"), correct(kNumber, kWeight * 95 / 100)};
+  const Act corrected{office_key("BW"), correct(kNumber, kWeight * 95 / 100)};
   all["to correct"] = {"BW", kNumber, "receipt.hold", after(shipped(), {held, corrected})};
-  const Act part{body("EC"), confirm(kNumber, "EC", kWeight * 9 / 10)};
-  const Act rest{body("EC"), supplement(kNumber, kWeight / 10)};
+  const Act part{office_key("EC"), confirm(kNumber, "EC", kWeight * 9 / 10)};
+  const Act rest{office_key("EC"), supplement(kNumber, kWeight / 10)};
   all["rest to come"] = {"EC", kNumber, "receipt.confirm", after(shipped(), {part, rest})};
-  const Act refused{body("EC"), refuse(kNumber)};
-  const Act returned{body("EC"), technical_issue(kNumber, "EC-T000001")};
-  const Act closed{body("BW"), technical_close(kNumber, "EC-T000001")};
+  const Act refused{office_key("EC"), refuse(kNumber)};
+  const Act returned{office_key("EC"), technical_issue(kNumber, "EC-T000001")};
+  const Act closed{office_key("BW"), technical_close(kNumber, "EC-T000001")};
   all["to send back"] = {"EC", kNumber, "receipt.refuse", after(shipped(), {refused, returned})};
   all["to take back"] = {"BW", kNumber, "tech.issue", after(shipped(), {refused, returned, closed})};
-  const std::vector<Act> seizure{{body("EC"), seize(kNumber)}, {body("EC"), release(kNumber)}};
+  const std::vector<Act> seizure{{office_key("EC"), seize(kNumber)}, {office_key("EC"), release(kNumber)}};
   all["seized"] = {"EC", kNumber, "cert.seize", after(shipped(), seizure)};
 
-  const std::vector<Act> both{{body("EC"), close_certificate(kNumber)}, {body("BW"), close_certificate(kNumber)}};
+  const std::vector<Act> both{{office_key("EC"), close_certificate(kNumber)},
+                              {office_key("BW"), close_certificate(kNumber)}};
   all["to close"] = {"BW", kNumber, "cert.close", after(shipped(), after({refused}, both))};
 
   const std::string forged = "GH-9999999";
-  const std::vector<Act> answered{{body("EC"), incident(forged)}, {root("GH"), kAnswerIncident}};
+  const std::vector<Act> answered{{office_key("EC"), incident(forged)}, {root("GH"), kAnswerIncident}};
   all["incident to answer"] = {"GH", forged, "incident.report", answered};
   all["incident to close"] = {"EC", forged, "cert.close_incident", after(answered, {{root("EC"), kAnswerIncident}})};
 }
@@ -262,12 +264,12 @@ void play_decisions(Plays& all) {
   all["application to assess"] = {"EC", "NA", "roll.apply", {{root("EC"), apply}, {root("EC"), assess}}};
   all["merger to agree"] = {"EC", "ZA", "participant.merge", {{root("ZA"), kMerge}, {root("EC"), kMerge}}};
 
-  const Signer key = body("ZA", "ZA-PORT-2007");
-  all["key to renew"] = {
-      "ZA",
-      key.public_key().hex(),
-      "key.register",
-      {delegated(body("ZA", "ZA-PORT-OLD"), 10), delegated(key, 20), delegated(body("ZA", "ZA-PORT-2008"), 400)}};
+  const Signer key = office_key("ZA", "ZA-PORT-2007");
+  all["key to renew"] = {"ZA",
+                         key.public_key().hex(),
+                         "key.register",
+                         {delegated(office_key("ZA", "ZA-PORT-OLD"), 10), delegated(key, 20),
+                          delegated(office_key("ZA", "ZA-PORT-2008"), 400)}};
 
   const Act need{root("ZA"), R"({"action":"assistance.need","id":"TA-1","kind":"training","text":"for offices"})"};
   const char* offer = R"({"action":"assistance.offer","id":"TA-1","text":"a course","usd":"9000.00"})";
@@ -390,8 +392,8 @@ TEST(Duties, OfAGroupFallToItsChair) {
 
 TEST(Duties, OfAMergedParticipantFallToItsSuccessor) {
   PlayedTables played(genesis());
-  play(played, {{body("BW"), [](World& world) { return Said(production(world, kNumber, "ZA")); }},
-                {body("BW"), ship(kNumber)}});
+  play(played, {{office_key("BW"), [](World& world) { return Said(production(world, kNumber, "ZA")); }},
+                {office_key("BW"), ship(kNumber)}});
   EXPECT_EQ(who(played, kNumber), Lines{"ZA to arrive"});
   play(played, {{root("ZA"), kMerge}, {root("EC"), kMerge}});
   EXPECT_EQ(who(played, kNumber), Lines{"EC to arrive"});
@@ -433,9 +435,9 @@ TEST(Duties, AssignAnAdoptedDecisionToItsAuthor) {
 TEST(Duties, TrackEachIncidentReportSeparately) {
   PlayedTables played(small_genesis(3));
   const std::string forged = "GH-9999999";
-  play(played, {{body("EC"), incident(forged)}, Act(1), {root("GH"), kAnswerIncident}, Act(1)});
+  play(played, {{office_key("EC"), incident(forged)}, Act(1), {root("GH"), kAnswerIncident}, Act(1)});
   EXPECT_EQ(who(played, forged), Lines{"EC incident to close"});
-  play(played, {{body("AE"), incident(forged)}});
+  play(played, {{office_key("AE"), incident(forged)}});
   EXPECT_EQ(who(played, forged), (Lines{"EC incident to close", "GH incident to answer"}))
       << "a second paper turned up";
   play(played, {Act(1), {root("GH"), kAnswerIncident}, {root("EC"), kAnswerIncident}});

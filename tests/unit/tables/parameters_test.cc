@@ -77,8 +77,8 @@ TEST(ParametersNow, MatchTheLedgerRules) {
 
 TEST(ParametersNow, DetermineTheReceiptDeadline) {
   PlayedTables played(small_genesis(2));
-  accept(played.world, body("BW"), event_of(production(played.world, kNumber, "EC")));
-  accept(played.world, body("BW"), ship(kNumber));
+  accept(played.world, office_key("BW"), event_of(production(played.world, kNumber, "EC")));
+  accept(played.world, office_key("BW"), ship(kNumber));
   change(played.world, "confirmation_clock_days", 45, 90);
   const std::string due = "SELECT due FROM today WHERE about = '" + std::string(kNumber) + "'";
   EXPECT_EQ(played.rows(due), std::vector<std::string>{"2007-01-31"});
