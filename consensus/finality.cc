@@ -24,8 +24,8 @@ void Replica::Impl::commit_final() {
   // The height in the certificate is untrusted. It only selects between fetching blocks and catching up by range.
   const std::uint64_t height = path ? path->back().height.value : finalization.height.value;
   const bool too_far = too_high(Height{height});
-  const std::int64_t patience_ms = path ? kFetchPatienceDeltas * config_.delta_ms : config_.delta_ms;
-  if (!too_far && now_ < later(*commit_stuck_since_, patience_ms)) return;
+  const std::int64_t timeout_ms = path ? kFetchTimeoutDeltas * config_.delta_ms : config_.delta_ms;
+  if (!too_far && now_ < later(*commit_stuck_since_, timeout_ms)) return;
   actions_.catch_up = finalization;
   catching_up_ = true;
 }
@@ -109,8 +109,8 @@ void Replica::Impl::plan_fetches() {
     // Wait longer before fetching a body that is being verified. Still fetch eventually: a Byzantine leader may
     // withhold the block's envelopes to use up the next leader's time.
     const bool in_turn = verifying_.contains(digest) && !missing.tried;
-    const std::int64_t patience_ms = in_turn ? std::max<std::int64_t>(1, config_.delta_ms / 2) : short_delay_ms();
-    const TimeMs due = missing.asked ? later(*missing.asked, retry_ms()) : later(missing.since, patience_ms);
+    const std::int64_t timeout_ms = in_turn ? std::max<std::int64_t>(1, config_.delta_ms / 2) : short_delay_ms();
+    const TimeMs due = missing.asked ? later(*missing.asked, retry_ms()) : later(missing.since, timeout_ms);
     if (now_ >= due) {
       missing.asked = now_;
       actions_.fetch.push_back(FetchBlock{digest, voters});

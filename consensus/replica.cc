@@ -193,7 +193,7 @@ void Replica::Impl::note_deadlines() {
   if (has_work_ && leader_of(view_) == config_.self) note_deadline(round_.build_again_at);
   if (commit_stuck_since_ && !catching_up_) {
     note_deadline(later(*commit_stuck_since_, config_.delta_ms));
-    note_deadline(later(*commit_stuck_since_, kFetchPatienceDeltas * config_.delta_ms));
+    note_deadline(later(*commit_stuck_since_, kFetchTimeoutDeltas * config_.delta_ms));
   }
 }
 

@@ -74,7 +74,7 @@ std::string ask(Stream& stream, boost::beast::tcp_stream& line, asio::io_context
 
 /// Returns the body of the local node's /readyz response, or an empty string if the node does not respond.
 std::string readiness(const runtime::Configuration& configuration) {
-  constexpr std::chrono::seconds kPatience{10};
+  constexpr std::chrono::seconds kTimeout{10};
   const auto address = parse_host_port(configuration.listen_http, "listen.http");
   if (!address) return {};
   const bool everywhere = address->host == "0.0.0.0" || address->host == "::";
@@ -87,7 +87,7 @@ std::string readiness(const runtime::Configuration& configuration) {
   asio::ssl::context tls(asio::ssl::context::tls_client);
   asio::ssl::stream<boost::beast::tcp_stream> stream(context, tls);
   boost::beast::tcp_stream& line = stream.next_layer();
-  line.expires_after(kPatience);
+  line.expires_after(kTimeout);
   line.connect(endpoints, error);
   if (error) return {};
   if (configuration.tls_certificate_file.empty()) return ask(line, line, context);

@@ -131,7 +131,7 @@ Result<void> report_proven(const Context& context, const ClientConfig& config, c
   const TimeMs not_after{status.ledger_time_ms() + kNotAfterMs};
   Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
   SignerChoice choice(wallet, genesis);
-  Submitter submitter(config, context.timeout_ms(), context.timeout_ms() * kPatienceFactor);
+  Submitter submitter(config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor);
   std::set<std::string> keys;
   for (auto& [bytes, kept] : all.pairs) {
     if (!kept.fault.empty() || !keys.insert(kept.pair.node_key()).second) continue;

@@ -243,7 +243,7 @@ ExitCode send_all(const Context& context, const ImportArguments& arguments, Prep
   const auto status = ask_any_node(*config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
   if (!status) return context.report(status.error());
   state_ids(prepared.file, arguments.options.default_actor, status->rules());
-  Submitter submitter(*config, context.timeout_ms(), context.timeout_ms() * kPatienceFactor);
+  Submitter submitter(*config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor);
   const Outcome outcome = run_import(context, arguments, prepared.file, *genesis, submitter, *config, *journal,
                                      TimeMs{status->ledger_time_ms()});
   if (context.options.json)

@@ -83,7 +83,7 @@ EventSubmission::EventSubmission(const Context& context, ClientConfig config, Ge
       wallet_(std::filesystem::path(context.options.home) / "keys", context.err),
       choice_(wallet_, genesis_),
       config_(config),
-      submitter_(std::move(config), context.timeout_ms(), context.timeout_ms() * kPatienceFactor),
+      submitter_(std::move(config), context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor),
       unanswered_(std::filesystem::path(context.options.home) / "unanswered"),
       completion_(submitter_, usual_by_tables(config_)) {}
 
@@ -236,8 +236,8 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
   return verdict;
 }
 
-Result<Verdict> EventSubmission::submit_patiently(const SignedBytes& envelope, const std::string& party) {
-  const std::int64_t seconds = context_.timeout_ms() * kPatienceFactor / 1000;
+Result<Verdict> EventSubmission::submit_and_wait(const SignedBytes& envelope, const std::string& party) {
+  const std::int64_t seconds = context_.timeout_ms() * kSubmitTimeoutFactor / 1000;
   const LongWait wait(context_.err, "not final yet; waiting up to " + std::to_string(seconds) +
                                         " s for the other nodes. `kimberlite status` tells who is away");
   return submitter_.submit(envelope, party);
@@ -246,7 +246,7 @@ Result<Verdict> EventSubmission::submit_patiently(const SignedBytes& envelope, c
 Result<Verdict> EventSubmission::submit_once(const SignedBytes& envelope, const std::string& party) {
   if (const auto before = unanswered_.same_as(envelope)) {
     context_.err << "The same was signed before, and had no answer yet. It is sent again as it was, and counts once.\n";
-    auto verdict = submit_patiently(*before, party);
+    auto verdict = submit_and_wait(*before, party);
     if (!verdict) return verdict;
     unanswered_.forget(envelope);
     // An expired envelope was never accepted, because the ledger recognizes accepted envelopes of any age. Send the new
@@ -255,7 +255,7 @@ Result<Verdict> EventSubmission::submit_once(const SignedBytes& envelope, const 
   }
   if (const auto kept = unanswered_.keep(envelope); !kept)
     context_.err << "warning: " << kept.error().to_string() << ". If no answer comes, ask before you send it again\n";
-  auto verdict = submit_patiently(envelope, party);
+  auto verdict = submit_and_wait(envelope, party);
   if (verdict) unanswered_.forget(envelope);
   return verdict;
 }

@@ -85,7 +85,7 @@ class EventSubmission {
   void warn_about_quorum(const std::string& party, const SignedBytes& envelope);
   void warn(std::string text);
   Result<Verdict> submit_signed(const std::string& party, const v1::Event& event, const SignedBytes& envelope);
-  Result<Verdict> submit_patiently(const SignedBytes& envelope, const std::string& party);
+  Result<Verdict> submit_and_wait(const SignedBytes& envelope, const std::string& party);
   /// Submits the envelope. If an equivalent earlier envelope has no known outcome, resends that one instead, so that
   /// the event takes effect only once.
   Result<Verdict> submit_once(const SignedBytes& envelope, const std::string& party);

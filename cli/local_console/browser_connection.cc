@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::size_t kRequestHeadBytesMax = 16 * 1024;
 /// Timeout for reading a request and for writing each chunk. Browsers also open speculative connections that stay idle.
-constexpr std::chrono::seconds kPatience{30};
+constexpr std::chrono::seconds kBrowserTimeout{30};
 
 constexpr std::size_t kDrainedPieceBytes = 64 * 1024;
 constexpr int kDrainedPiecesMax = 256;
@@ -31,7 +31,7 @@ constexpr int kDrainedPiecesMax = 256;
 template <typename Start>
 error_code BrowserConnection::run_with_timeout(const Start& start) {
   error_code outcome;
-  stream_.expires_after(kPatience);
+  stream_.expires_after(kBrowserTimeout);
   start([&](const error_code& error, std::size_t) { outcome = error; });
   io_.restart();
   io_.run();

@@ -40,8 +40,8 @@ Result<void> check_ready(const v1::GetStatusResponse& status) {
   return std::unexpected(stale_node_error(status.why()));
 }
 
-Submitter::Submitter(ClientConfig config, std::int64_t timeout_ms, std::int64_t patience_ms)
-    : config_(std::move(config)), timeout_ms_(timeout_ms), patience_ms_(patience_ms) {
+Submitter::Submitter(ClientConfig config, std::int64_t timeout_ms, std::int64_t submit_timeout_ms)
+    : config_(std::move(config)), timeout_ms_(timeout_ms), submit_timeout_ms_(submit_timeout_ms) {
   for (const auto& address : config_.nodes)
     nodes_[address.name].client = std::make_unique<NodeClient>(address, timeout_ms);
 }
@@ -111,7 +111,7 @@ void Submitter::height_known(Node& node, const Result<v1::GetStatusResponse>& st
 
 void Submitter::send(SignedBytes envelope, std::string_view party) {
   try_next(std::make_shared<Sent>(std::move(envelope), std::string(party),
-                                  Clock::now() + std::chrono::milliseconds(patience_ms_), kBackOffMin,
+                                  Clock::now() + std::chrono::milliseconds(submit_timeout_ms_), kBackOffMin,
                                   nodes_.size() > 1));
 }
 

@@ -29,7 +29,7 @@
 namespace kimberlite::cli {
 
 /// Total timeout for submitting one envelope through all nodes, as a multiple of the timeout for one call.
-inline constexpr std::int64_t kPatienceFactor = 6;
+inline constexpr std::int64_t kSubmitTimeoutFactor = 6;
 /// Maximum number of envelopes in flight. A node allows twice as many concurrent calls on one connection.
 inline constexpr std::size_t kUnderWayMax = 512;
 
@@ -90,7 +90,7 @@ class EventJudge {
 class Submitter : public EventJudge {
  public:
   /// `timeout_ms` limits one call. `submit_timeout_ms` limits all attempts to submit one envelope.
-  Submitter(ClientConfig config, std::int64_t timeout_ms, std::int64_t patience_ms);
+  Submitter(ClientConfig config, std::int64_t timeout_ms, std::int64_t submit_timeout_ms);
 
   void send(SignedBytes envelope, std::string_view party) override;
   /// A result is UNAVAILABLE, with the envelope id in the message, if there is no final verdict within
@@ -153,7 +153,7 @@ class Submitter : public EventJudge {
 
   ClientConfig config_;
   std::int64_t timeout_ms_;
-  std::int64_t patience_ms_;
+  std::int64_t submit_timeout_ms_;
   std::map<std::string, Node> nodes_;
   std::uint64_t height_ = 0;
   std::uint64_t detours_ = 0;

@@ -8,7 +8,9 @@ namespace kimberlite::cli {
 
 UsualOf usual_by_tables(const ClientConfig& config) {
   const NodeAddress node = config.default_first().front();
-  auto http = node.http.empty() ? nullptr : std::make_shared<HttpGet>(node.http, kUsualMs, node.access_key, node.tls);
+  auto http = node.http.empty()
+                  ? nullptr
+                  : std::make_shared<HttpGet>(node.http, kUsualFiguresTimeoutMs, node.access_key, node.tls);
   return [http](const std::string& exporter) mutable -> std::optional<tables::UsualFigures> {
     if (!http) return std::nullopt;
     const auto body = http->get("/v1/" + tables::to_target(tables::usual_question(exporter)));

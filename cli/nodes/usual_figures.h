@@ -13,7 +13,7 @@
 namespace kimberlite::cli {
 
 /// Timeout of the query. It is short, because the figures are only advisory.
-inline constexpr std::int64_t kUsualMs = 2'000;
+inline constexpr std::int64_t kUsualFiguresTimeoutMs = 2'000;
 
 /// Returns an exporter's typical figures, or nullopt if they are unavailable. After a failure the node is not queried
 /// again.

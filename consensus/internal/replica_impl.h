@@ -24,7 +24,7 @@
 namespace kimberlite::consensus {
 
 /// Timeout, in multiples of Δ, for fetching the bodies of a final chain. After it the replica catches up by log range.
-inline constexpr std::int64_t kFetchPatienceDeltas = 8;
+inline constexpr std::int64_t kFetchTimeoutDeltas = 8;
 
 class Replica::Impl {
  public:

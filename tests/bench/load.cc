@@ -64,11 +64,11 @@ struct Answers {
 // One gRPC connection with a single SubmitMany stream.
 class Client final : public grpc::ClientBidiReactor<v1::SubmitRequest, v1::SubmitResponse> {
  public:
-  Client(const std::string& address, std::chrono::seconds patience, Answers& answers) : answers_(answers) {
+  Client(const std::string& address, std::chrono::seconds timeout, Answers& answers) : answers_(answers) {
     grpc::ChannelArguments arguments;
     arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);  // Gives each client its own connection.
     stub_ = v1::Ledger::NewStub(grpc::CreateCustomChannel(address, grpc::InsecureChannelCredentials(), arguments));
-    context_.set_deadline(std::chrono::system_clock::now() + patience);
+    context_.set_deadline(std::chrono::system_clock::now() + timeout);
     stub_->async()->SubmitMany(&context_, this);
     AddHold();  // Required because writes start on the load's thread, outside gRPC's callbacks.
     StartRead(&response_);
@@ -168,7 +168,7 @@ LoadResult Load::one_by_one(std::size_t count) {
   for (std::size_t i = 0; i < count; ++i) {
     const auto due = Clock::now();
     const auto answer = network_.client(shape_.codes[i % shape_.codes.size()])
-                            .submit(envelopes[i], std::chrono::milliseconds(shape_.patience).count());
+                            .submit(envelopes[i], std::chrono::milliseconds(shape_.timeout).count());
     answers.add(answer.value_or(v1::SubmitResponse()), due);
   }
   return answers.result(start, 0);
@@ -190,7 +190,7 @@ LoadResult Load::open_loop(const std::vector<std::string>& envelopes, double rat
   std::vector<std::unique_ptr<Client>> clients;
   for (std::size_t i = 0; i < shape_.clients; ++i) {
     const std::string address = network_.address(shape_.codes[i % shape_.codes.size()]).grpc;
-    clients.push_back(std::make_unique<Client>(address, length + shape_.patience, answers));
+    clients.push_back(std::make_unique<Client>(address, length + shape_.timeout, answers));
   }
   const auto start = Clock::now();
   for (std::size_t i = 0; i < envelopes.size(); ++i) {

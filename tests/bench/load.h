@@ -16,11 +16,11 @@ namespace kimberlite::bench {
 
 /// Options of a load generator.
 struct LoadShape {
-  std::vector<std::string> codes;     ///< The nodes that receive submissions. Empty means all nodes.
-  std::size_t clients = 8;            ///< Number of connections, spread over those nodes.
-  std::uint64_t first_number = 1;     ///< Serial number of the first certificate to issue.
-  std::size_t events = 1;             ///< Events per envelope.
-  std::chrono::seconds patience{30};  ///< Later responses count as missing.
+  std::vector<std::string> codes;    ///< The nodes that receive submissions. Empty means all nodes.
+  std::size_t clients = 8;           ///< Number of connections, spread over those nodes.
+  std::uint64_t first_number = 1;    ///< Serial number of the first certificate to issue.
+  std::size_t events = 1;            ///< Events per envelope.
+  std::chrono::seconds timeout{30};  ///< Later responses count as missing.
 };
 
 struct LoadResult {

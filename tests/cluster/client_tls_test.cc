@@ -56,11 +56,11 @@ TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
   const auto answers = [&](const std::filesystem::path& trusted) {
     return cli::HttpGet(address.http, kHttpMs, nullptr, trusted).get("/livez").has_value();
   };
-  ASSERT_TRUE(wait_until(kPatienceMs, [&] { return answers(address.tls); }));
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return answers(address.tls); }));
   EXPECT_FALSE(cli::HttpGet(address.http, kHttpMs).get("/livez")) << "in the clear";
   // The certificate expires tomorrow, so the node must warn.
   constexpr const char* kEnds = "the certificate that clients are shown ends on ";
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     return cli::HttpGet(address.http, kHttpMs, nullptr, address.tls).get("/readyz").value_or("").find(kEnds) !=
            std::string::npos;
   }));
@@ -68,7 +68,7 @@ TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
   EXPECT_EQ(checked.exit_code, 0);
   EXPECT_NE(checked.output.find(kEnds), std::string::npos) << checked.output;
   EXPECT_FALSE(answers(folder / "other.pem")) << "a certificate that the client does not trust";
-  const auto status = test::must(cli::NodeClient(address, kPatienceMs).status());
+  const auto status = test::must(cli::NodeClient(address, kWaitTimeoutMs).status());
   EXPECT_EQ(status->participant(), "BW");
   EXPECT_FALSE(cli::NodeClient(network.address("BW"), kHttpMs).status()) << "in the clear";
 
@@ -78,7 +78,7 @@ TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
                              std::filesystem::copy_options::overwrite_existing);
   std::filesystem::copy_file(folder / "other.pem", folder / "tls.pem",
                              std::filesystem::copy_options::overwrite_existing);
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] { return answers(folder / "other.pem"); })) << "renewed";
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return answers(folder / "other.pem"); })) << "renewed";
 }
 
 }  // namespace

@@ -20,13 +20,13 @@
 namespace kimberlite::cluster {
 
 /// Timeout for anything that a test expects to happen eventually.
-inline constexpr std::int64_t kPatienceMs = 90'000;
+inline constexpr std::int64_t kWaitTimeoutMs = 90'000;
 inline constexpr std::int64_t kHttpMs = 30'000;
 
 /// Starts all nodes and waits until they are ready. On timeout, throws std::runtime_error with their status.
 inline void start_ready(DaemonNetwork& network) {
   network.start_all();
-  if (!network.wait_all_ready(kPatienceMs)) throw std::runtime_error("not ready: " + network.describe());
+  if (!network.wait_all_ready(kWaitTimeoutMs)) throw std::runtime_error("not ready: " + network.describe());
 }
 
 /// A network whose nodes are all started, ready, and able to serve table queries.
@@ -36,7 +36,7 @@ class ReadyNetwork : public DaemonNetwork {
     start_ready(*this);
     for (const std::string& code : codes()) {
       cli::HttpGet http(address(code).http, kHttpMs);
-      if (!wait_until(kPatienceMs, [&] { return http.get("/v1/participants?limit=1").has_value(); }))
+      if (!wait_until(kWaitTimeoutMs, [&] { return http.get("/v1/participants?limit=1").has_value(); }))
         throw std::runtime_error("no tables: " + code);
     }
   }
@@ -75,7 +75,7 @@ inline void write(const std::filesystem::path& file, const std::string& bytes) {
 
 /// Issues a certificate from BW to IN through `node`, and asserts that it becomes final.
 inline void commit(DaemonNetwork& network, const std::string& node, std::uint64_t number) {
-  const auto answer = network.client(node).submit(network.issue("BW", "IN", number), kPatienceMs);
+  const auto answer = network.client(node).submit(network.issue("BW", "IN", number), kWaitTimeoutMs);
   ASSERT_TRUE(answer) << answer.error().to_string();
   ASSERT_EQ(answer->outcome(), v1::OUTCOME_FINAL) << answer->refusal().reason();
 }

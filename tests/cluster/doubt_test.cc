@@ -31,7 +31,7 @@ TEST(Warnings, IsolatedNodeReportsUnknownRatherThanNotIssued) {
   commit(network, "BW", 1);
   for (const char* code : {"AE", "BW", "IN"}) network.signal(code, SIGTERM);
   network.start("EC");
-  ASSERT_TRUE(network.wait_ready("EC", kPatienceMs, false));
+  ASSERT_TRUE(network.wait_ready("EC", kWaitTimeoutMs, false));
   EXPECT_THAT(told(network, "EC", "/v1/check?number=BW-0000001"), HasSubstr("\"genuine\":\"unknown\""));
 
   const std::string& node = network.address("EC").grpc;
@@ -41,7 +41,7 @@ TEST(Warnings, IsolatedNodeReportsUnknownRatherThanNotIssued) {
     std::vector<std::string> command{"--node", node, "--http", http};
     command.insert(command.end(), question.begin(), question.end());
     std::string output;
-    EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+    EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
       output = network.run_cli(command).output;
       return output.find("being made") == std::string::npos;
     }));
@@ -64,12 +64,12 @@ TEST(Warnings, WrongClockIsReportedByItsNodeAndByPeers) {
   commit(network, "BW", 1);
 
   clock->set_ahead(kHourMs);
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     return told(network, "AE", "/readyz").find("this node's clock is 60 min ahead") != std::string::npos;
   })) << told(network, "AE", "/readyz");
   // The other nodes detect the offset with the next block.
   std::uint64_t number = 1;
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     commit(network, "BW", ++number);
     return told(network, "BW", "/readyz").find("the clock of AE is 60 min ahead") != std::string::npos;
   })) << told(network, "BW", "/readyz");
@@ -78,7 +78,7 @@ TEST(Warnings, WrongClockIsReportedByItsNodeAndByPeers) {
   EXPECT_THAT(network.run_cli({"status"}).output, HasSubstr("cannot vote: its clock is 60 min ahead"));
 
   clock->set_ahead(0);
-  EXPECT_TRUE(network.wait_ready("AE", kPatienceMs)) << network.describe();
+  EXPECT_TRUE(network.wait_ready("AE", kWaitTimeoutMs)) << network.describe();
 }
 
 TEST(Warnings, UnreachablePeerPortIsReported) {
@@ -97,7 +97,7 @@ TEST(Warnings, UnreachablePeerPortIsReported) {
     const auto status = network.client(called).status();
     return status && !status->warnings().empty() ? status->warnings(status->warnings_size() - 1) : std::string();
   };
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] { return !warning().empty(); }));
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return !warning().empty(); }));
   EXPECT_THAT(warning(), testing::EndsWith("Can they reach its port at " + address + "?"));
 }
 

@@ -63,14 +63,14 @@ void expect_whole(DaemonNetwork& network, Load& load) {
   EXPECT_TRUE(load.refusals().empty()) << load.refusals().front();
   ASSERT_FALSE(load.final_answers().empty());
   // Envelopes that got no response also become final, so the pools must drain.
-  ASSERT_TRUE(wait_until(kPatienceMs, [&] {
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     for (const auto& code : network.codes()) {
       const auto status = network.client(code).status();
       if (!status || status->pool_envelopes() > 0) return false;
     }
     return true;
   })) << network.describe();
-  ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   expect_kept(network, load.final_answers());
   const std::size_t total = count_final(network.client(network.codes().front()), load.ids());
   EXPECT_GE(total, load.final_answers().size());
@@ -84,12 +84,12 @@ TEST(Cluster, CommitsOnFourNodes) {
   for (int round = 0; round < 3; ++round) {
     for (const auto& code : network.codes()) {
       const std::string envelope = network.issue(code, code == "BW" ? "IN" : "BW", ++number);
-      const auto answer = test::must(network.client(code).submit(envelope, kPatienceMs));
+      const auto answer = test::must(network.client(code).submit(envelope, kWaitTimeoutMs));
       ASSERT_EQ(answer->outcome(), v1::OUTCOME_FINAL) << answer->refusal().reason();
       answers.push_back({cli::id_of_signed_bytes(envelope), answer->height(), answer->log_index()});
     }
   }
-  ASSERT_TRUE(network.wait_equal(answers.back().height, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(answers.back().height, kWaitTimeoutMs)) << network.describe();
   expect_kept(network, answers);
   expect_audit(network, answers.size());
 }
@@ -106,7 +106,7 @@ TEST(Cluster, KilledNodeCatchesUp) {
       << said.output;
   network.start(victim);
   ASSERT_TRUE(load.wait_more(20)) << network.describe();
-  ASSERT_TRUE(network.wait_ready(victim, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_ready(victim, kWaitTimeoutMs)) << network.describe();
   expect_whole(network, load);
 }
 
@@ -127,7 +127,7 @@ TEST(Cluster, TwoOfFourDown) {
   Load load(network, 1, 40);
   ASSERT_TRUE(load.wait_more(40));
   load.stop();
-  ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   const auto& codes = network.codes();
   auto& survivor = network.client(codes[0]);
   const auto before = test::must(survivor.status());
@@ -138,7 +138,7 @@ TEST(Cluster, TwoOfFourDown) {
   const Digest id = cli::id_of_signed_bytes(envelope);
   const auto answer = survivor.submit(envelope, 5'000);
   EXPECT_TRUE(!answer || answer->outcome() == v1::OUTCOME_PENDING);
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     const auto status = survivor.status();
     return status && !status->progressing() && status->why().find(codes[2]) != std::string::npos &&
            status->why().find(codes[3]) != std::string::npos;
@@ -157,14 +157,14 @@ TEST(Cluster, TwoOfFourDown) {
   network.start(codes[2]);
   network.start(codes[3]);
   for (const auto& code : codes) {
-    EXPECT_TRUE(wait_until(kPatienceMs,
+    EXPECT_TRUE(wait_until(kWaitTimeoutMs,
                            [&] {
                              const auto found = network.client(code).envelope(id);
                              return found && found->outcome() == v1::OUTCOME_FINAL;
                            }))
         << code << network.describe();
   }
-  ASSERT_TRUE(network.wait_equal(before->final_height() + 1, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(before->final_height() + 1, kWaitTimeoutMs)) << network.describe();
   expect_kept(network, load.final_answers());
   expect_audit(network, load.final_answers().size() + 1);
 }
@@ -195,7 +195,7 @@ TEST(Cluster, RandomKillLoop) {
     network.signal(victim, number);
     ASSERT_TRUE(load.wait_more(during)) << network.describe();
     network.start(victim);
-    ASSERT_TRUE(network.wait_ready(victim, kPatienceMs)) << network.describe();
+    ASSERT_TRUE(network.wait_ready(victim, kWaitTimeoutMs)) << network.describe();
   }
   expect_whole(network, load);
 }

@@ -221,7 +221,7 @@ TEST_F(Guidance, OmittedReceiptFiguresDefaultToTheFullShipment) {
 TEST_F(Guidance, EveryInterfaceGivesTheSameWarnings) {
   const std::string parcel = shipped();
   const auto usual = [&] { return network_.run_cli({"--json", "ask", "usual", "exporter=BW"}).output; };
-  ASSERT_TRUE(wait_until(kPatienceMs, [&] { return usual().find("\"carat_cents\":10000") != std::string::npos; }))
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return usual().find("\"carat_cents\":10000") != std::string::npos; }))
       << usual();
   const auto issue = [&](const std::string& carats, const std::string& usd) {
     json::object event =
@@ -336,7 +336,7 @@ TEST(Guidance2007, ChangedParametersApplyInEveryInterface) {
   EXPECT_NE(network.run_cli(longer).output.find("VALIDITY_TOO_LONG"), std::string::npos);
   EXPECT_EQ(validity(), 30);
   json::object now;
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     now = row();
     return std::ranges::all_of(changed, [&](const auto& one) {
       const auto* value = now.if_contains(one.first);
@@ -348,7 +348,7 @@ TEST(Guidance2007, ChangedParametersApplyInEveryInterface) {
 // A replay network's clock is in the past, but rules versions are activated by block time, which is current.
 TEST(GuidanceOfRules, UsesTheActiveRulesVersionOnAReplayNetwork) {
   ReadyNetwork network({.clock = "replay", .begin = parse_time("2007-01-01T00:00:00Z").value(), .rules = 1});
-  ASSERT_TRUE(wait_rules_known(network, "BW", 2, kPatienceMs));
+  ASSERT_TRUE(wait_rules_known(network, "BW", 2, kWaitTimeoutMs));
   done(network, issue_command());
   const auto office = network.wallet().office("BW", "BW-AUTHORITY").value();
   const auto may_note = [&] {
@@ -374,7 +374,7 @@ TEST_F(Guidance, ThePublicCheckKnowsEveryEarlierWeightAndNoOther) {
     const json::value answer = json::parse(http.get("/v1/check?number=" + number + "&carats=" + carats).value());
     return json::value_to<std::string>(answer.at("rows").at(0).at("weight"));
   };
-  ASSERT_TRUE(wait_until(kPatienceMs, [&] {
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     return http.get("/v1/check?number=" + number + "&carats=102.00").value_or("").contains(R"("weight":"valid")");
   }));
   for (const char* earlier : {"100.00", "101.00"}) EXPECT_EQ(verdict(earlier), "corrected") << earlier;

@@ -42,7 +42,7 @@ TEST_F(RunningNetwork, HealthAndReflection) {
 TEST(Operator, HttpEndpointsServeLogMetricsAndHealth) {
   ReadyNetwork network;
   commit(network, "BW", 1);
-  ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   const auto status = test::must(network.client("BW").status());
   const std::string width = std::to_string(status->log_size());
   cli::HttpGet http(network.address("BW").http, kHttpMs);
@@ -70,7 +70,7 @@ TEST(Operator, HttpEndpointsServeLogMetricsAndHealth) {
 
   network.signal("EC", SIGKILL);
   network.signal("IN", SIGKILL);
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     const auto readiness = http.get("/readyz");
     return !readiness && readiness.error().message.find("503") != std::string::npos;
   }));
@@ -91,7 +91,7 @@ TEST(Operator, StalledNetworkIsReportedAlthoughAllNodesRespond) {
     network.signal(code, SIGTERM);
     ASSERT_TRUE(std::filesystem::remove(network.journal_file(code)));
     network.start(code);
-    ASSERT_TRUE(network.wait_ready(code, kPatienceMs, false));
+    ASSERT_TRUE(network.wait_ready(code, kWaitTimeoutMs, false));
   }
   // A newly connected peer counts as voting until it reports otherwise, so wait until all four nodes have both reports.
   const auto knows_both = [&](const char* code) {
@@ -101,7 +101,7 @@ TEST(Operator, StalledNetworkIsReportedAlthoughAllNodesRespond) {
                      }) == 2;
   };
   for (const char* code : {"AE", "BW", "EC", "IN"})
-    ASSERT_TRUE(wait_until(kPatienceMs, [&] { return knows_both(code); })) << code << "\n" << network.describe();
+    ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return knows_both(code); })) << code << "\n" << network.describe();
   const auto readiness = cli::HttpGet(network.address("BW").http, kHttpMs).get("/readyz");
   EXPECT_NE(test::error_of(readiness).message.find("EC (does not vote) IN (does not vote)"), std::string::npos);
   const auto shown = done(network, {"status"}, kExitStandsStill);

@@ -68,7 +68,7 @@ class HostileClients : public OneNetwork {
  protected:
   void SetUp() override {
     if (network_.client("BW").status()->final_height() == 0) prepare();
-    ASSERT_TRUE(network_.wait_equal(4, kPatienceMs)) << network_.describe();
+    ASSERT_TRUE(network_.wait_equal(4, kWaitTimeoutMs)) << network_.describe();
   }
 
   void prepare() {
@@ -83,7 +83,7 @@ class HostileClients : public OneNetwork {
   cli::Signer office(const std::string& code) { return *network_.wallet().office(code, code + "-AUTHORITY"); }
 
   void submit(const cli::Signer& signer, const v1::Event& event) {
-    const auto answer = test::must(network_.client("BW").submit(network_.sign(signer, event), kPatienceMs));
+    const auto answer = test::must(network_.client("BW").submit(network_.sign(signer, event), kWaitTimeoutMs));
     ASSERT_EQ(answer->outcome(), v1::OUTCOME_FINAL) << answer->refusal().reason() << answer->refusal().message();
   }
 
@@ -154,7 +154,7 @@ class HostileClients : public OneNetwork {
       EXPECT_EQ(after->pool_envelopes(), 0U) << code;
     }
     submit(office("BW"), DaemonNetwork::issue_event("BW", "IN", next_number()));
-    EXPECT_TRUE(network_.wait_equal(before->final_height() + 1, kPatienceMs)) << network_.describe();
+    EXPECT_TRUE(network_.wait_equal(before->final_height() + 1, kWaitTimeoutMs)) << network_.describe();
   }
 
   const SecretKey& revoked_ = test::key_named("a revoked key");
@@ -251,12 +251,12 @@ TEST_F(HostileClients, RejectsEventsThatBreakTheRules) {
 
 TEST_F(HostileClients, ReplayedEnvelopeGetsTheFirstResult) {
   const std::string envelope = network_.issue("EC", "IN", next_number());
-  const auto first = test::must(network_.client("EC").submit(envelope, kPatienceMs));
+  const auto first = test::must(network_.client("EC").submit(envelope, kWaitTimeoutMs));
   ASSERT_EQ(first->outcome(), v1::OUTCOME_FINAL);
-  ASSERT_TRUE(network_.wait_equal(first->height(), kPatienceMs)) << network_.describe();
+  ASSERT_TRUE(network_.wait_equal(first->height(), kWaitTimeoutMs)) << network_.describe();
   const auto before = test::must(network_.client("BW").status());
   for (const auto& code : network_.codes()) {
-    const auto again = test::must(network_.client(code).submit(envelope, kPatienceMs));
+    const auto again = test::must(network_.client(code).submit(envelope, kWaitTimeoutMs));
     EXPECT_EQ(again->outcome(), v1::OUTCOME_FINAL) << code;
     EXPECT_EQ(again->height(), first->height()) << code;
     EXPECT_EQ(again->log_index(), first->log_index()) << code;
@@ -279,7 +279,7 @@ TEST_F(HostileClients, OnePayloadSignedTwiceIsTwoEnvelopes) {
   for (const auto& code : network_.codes()) outcomes[code] = v1::OUTCOME_UNSPECIFIED;
   for (auto& [code, outcome] : outcomes) {
     clients.emplace_back([&, this, envelope = clients.size() % 2 == 0 ? first : second] {
-      const auto answer = network_.client(code).submit(envelope, kPatienceMs);
+      const auto answer = network_.client(code).submit(envelope, kWaitTimeoutMs);
       if (answer) outcome = answer->outcome();
     });
   }
@@ -290,7 +290,7 @@ TEST_F(HostileClients, OnePayloadSignedTwiceIsTwoEnvelopes) {
     accepted += outcome == v1::OUTCOME_FINAL ? 1 : 0;
   }
   EXPECT_EQ(accepted, 2) << "the number is used once, by one of the two";
-  const auto next = test::must(network_.client("BW").submit(network_.issue("BW", "IN", next_number()), kPatienceMs));
+  const auto next = test::must(network_.client("BW").submit(network_.issue("BW", "IN", next_number()), kWaitTimeoutMs));
   EXPECT_EQ(next->outcome(), v1::OUTCOME_FINAL);
 }
 
@@ -337,7 +337,7 @@ TEST_F(HostileClients, EvictedStreamEndsWithOverloaded) {
 TEST_F(HostileClients, ConnectionThatNeverReadsIsClosed) {
   SilentCaller silent(kCrowdsAddress, network_.address("IN").grpc, Silence::kSocket, kGetGenesis,
                       api::kGrpcCallsEachMax);
-  EXPECT_TRUE(silent.wait_ended(std::chrono::milliseconds(kPatienceMs)));
+  EXPECT_TRUE(silent.wait_ended(std::chrono::milliseconds(kWaitTimeoutMs)));
 }
 
 TEST_F(HostileClients, UnreadResponsesDoNotBlockOtherClients) {

@@ -34,7 +34,7 @@ class HostilePeers : public testing::Test {
   /// Connects to the target as the attacker and exchanges Hello messages. Retries while the target backs off.
   std::unique_ptr<net::RawPeer> establish(const Liar& liar) {
     std::unique_ptr<net::RawPeer> peer;
-    wait_until(kPatienceMs, [&] { return (peer = liar.connect(target_, std::chrono::seconds(30))) != nullptr; });
+    wait_until(kWaitTimeoutMs, [&] { return (peer = liar.connect(target_, std::chrono::seconds(30))) != nullptr; });
     return peer;
   }
 
@@ -54,7 +54,7 @@ class HostilePeers : public testing::Test {
   /// Waits until the target has stored `pairs` pairs of evidence. Then checks that the metric, `kimberlite evidence`
   /// and `kimberlite status` report them.
   void expect_evidence(std::size_t pairs) {
-    EXPECT_TRUE(wait_until(kPatienceMs, [&] {  // The metric rises before the evidence is stored.
+    EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {  // The metric rises before the evidence is stored.
       const auto kept = network_.client(target_).evidence();
       return kept && kept->size() == pairs;
     }));
@@ -71,7 +71,7 @@ class HostilePeers : public testing::Test {
     network_.signal(target_, SIGKILL);
     network_.start(target_);
     network_.start(attacker_);
-    ASSERT_TRUE(network_.wait_all_ready(kPatienceMs)) << network_.describe();
+    ASSERT_TRUE(network_.wait_all_ready(kWaitTimeoutMs)) << network_.describe();
   }
 
   ReadyNetwork network_;
@@ -93,9 +93,9 @@ TEST_F(HostilePeers, RejectsUnauthenticatedConnections) {
   }
   expect_serving(1);
   EXPECT_TRUE(
-      wait_until(kPatienceMs, [&] { return metric(network_, target_, "kimberlite_connections_refused") >= 6; }));
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] { return metric(network_, target_, "kimberlite_peers_connected") == 3; }));
-  EXPECT_TRUE(network_.wait_equal(1, kPatienceMs)) << network_.describe();
+      wait_until(kWaitTimeoutMs, [&] { return metric(network_, target_, "kimberlite_connections_refused") >= 6; }));
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return metric(network_, target_, "kimberlite_peers_connected") == 3; }));
+  EXPECT_TRUE(network_.wait_equal(1, kWaitTimeoutMs)) << network_.describe();
 }
 
 TEST_F(HostilePeers, HalfOpenConnections) {
@@ -107,10 +107,10 @@ TEST_F(HostilePeers, HalfOpenConnections) {
   }
   for (std::uint64_t number = 1; number <= 5; ++number) expect_serving(number);
   // Readiness needs only a quorum, so the third peer may still have to connect during the flood.
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] { return metric(network_, target_, "kimberlite_peers_connected") == 3; }));
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return metric(network_, target_, "kimberlite_peers_connected") == 3; }));
   EXPECT_TRUE(
-      wait_until(kPatienceMs, [&] { return metric(network_, target_, "kimberlite_connections_refused") >= 1; }));
-  EXPECT_TRUE(network_.wait_equal(1, kPatienceMs)) << network_.describe();
+      wait_until(kWaitTimeoutMs, [&] { return metric(network_, target_, "kimberlite_connections_refused") >= 1; }));
+  EXPECT_TRUE(network_.wait_equal(1, kWaitTimeoutMs)) << network_.describe();
 }
 
 TEST_F(HostilePeers, ValidatorThatBreaksTheProtocol) {
@@ -162,8 +162,8 @@ TEST_F(HostilePeers, ValidatorThatBreaksTheProtocol) {
   EXPECT_GE(metric(network_, target_, "kimberlite_peer_messages_refused_total{reason=\"BAD_SIGNATURE\"}"), 1);
 
   network_.start(attacker_);
-  ASSERT_TRUE(network_.wait_ready(attacker_, kPatienceMs)) << network_.describe();
-  EXPECT_TRUE(network_.wait_equal(number, kPatienceMs)) << network_.describe();
+  ASSERT_TRUE(network_.wait_ready(attacker_, kWaitTimeoutMs)) << network_.describe();
+  EXPECT_TRUE(network_.wait_equal(number, kWaitTimeoutMs)) << network_.describe();
 }
 
 /// A peer that is far ahead may be honest, so the node counts the votes that it cannot use but stays connected.
@@ -175,7 +175,7 @@ TEST_F(HostilePeers, VotesForDistantViewsAreIgnoredWithoutPenalty) {
   const std::string counted = "kimberlite_peer_messages_refused_total{reason=\"FIELD_OUT_OF_RANGE\"}";
   for (double refused = 2; refused <= 4; refused += 2) {
     vote_twice(*peer, liar, 1'000'000);
-    EXPECT_TRUE(wait_until(kPatienceMs, [&] { return metric(network_, target_, counted) == refused; }));
+    EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return metric(network_, target_, counted) == refused; }));
   }
   EXPECT_EQ(metric(network_, target_, "kimberlite_peer_faults"), 0);
   EXPECT_EQ(metric(network_, target_, "kimberlite_evidence"), 0);
@@ -245,7 +245,7 @@ TEST_F(HostilePeers, EvidenceOfOneKeyIsBounded) {
   EXPECT_EQ(metric(network_, target_, "kimberlite_evidence"), kKept);
   network_.signal(target_, SIGKILL);
   network_.start(target_);
-  ASSERT_TRUE(network_.wait_all_ready(kPatienceMs)) << network_.describe();
+  ASSERT_TRUE(network_.wait_all_ready(kWaitTimeoutMs)) << network_.describe();
   EXPECT_EQ(metric(network_, target_, "kimberlite_evidence"), kKept);
 }
 

@@ -30,7 +30,7 @@ std::vector<std::string> commands() {
 TEST(HttpDocument, EveryExampleCommandWorks) {
   ReadyNetwork network;
   commit(network, "BW", 1);
-  ASSERT_TRUE(wait_until(kPatienceMs, [&] { return network.run_cli({"trace", "BW-0000001"}).exit_code == 0; }));
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return network.run_cli({"trace", "BW-0000001"}).exit_code == 0; }));
   const std::vector<std::string> all = commands();
   ASSERT_GT(all.size(), 10U);
   for (std::string command : all) {

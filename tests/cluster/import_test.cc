@@ -83,19 +83,20 @@ TEST(Import, SendsNoDuplicatesAfterClientOrNodeCrash) {
     return status ? status->log_size() : 0;
   };
   const pid_t first = network.start_cli({"import", file.string()});
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] { return on_ledger("AE") > 200; })) << read(network.log_file("kimberlite"));
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return on_ledger("AE") > 200; }))
+      << read(network.log_file("kimberlite"));
   kill(first, SIGKILL);
   waitpid(first, nullptr, 0);
 
   const std::uint64_t before = on_ledger("AE");
   const pid_t second = network.start_cli({"import", file.string()});
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] { return on_ledger("AE") > before + 200; }));
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return on_ledger("AE") > before + 200; }));
   network.signal("IN", SIGKILL);  // The import submits all lines through this node.
   int status = 0;
   waitpid(second, &status, 0);
   EXPECT_EQ(status, 0) << read(network.log_file("kimberlite"));
 
-  ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   const auto audit = done(network, {"--json", "audit", "--tiles", "http://" + network.address("AE").http});
   EXPECT_EQ(boost::json::parse(audit.output).at("envelopes").to_number<int>(), kLines);
 }
@@ -129,7 +130,7 @@ TEST(Import, AcceptsStatisticsPublishedBeforeGenesis) {
   };
   EXPECT_EQ(accepted("production-published.csv"), 10);
   EXPECT_EQ(accepted("visits-published.csv"), 0) << "nobody here was visited";
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     return network.run_cli({"ask", "published", "participant=BW", "year=2009"}).output.find("17,734") !=
            std::string::npos;
   })) << network.run_cli({"ask", "published"}).output;

@@ -21,7 +21,7 @@ namespace kimberlite::cluster {
 namespace {
 
 constexpr std::chrono::milliseconds kBetweenAttempts{20};
-constexpr std::chrono::seconds kFloodPatience{2};
+constexpr std::chrono::seconds kFloodTimeout{2};
 
 std::string_view tag_of(v1::VoteKind kind) {
   if (kind == v1::VOTE_KIND_NOTARIZE) return kNotarizeTag;
@@ -82,9 +82,9 @@ Liar::Liar(DaemonNetwork& network, std::string code)
   if (network.runs(code_)) network.signal(code_, SIGKILL);
 }
 
-std::unique_ptr<net::RawPeer> Liar::connect(const std::string& node, std::chrono::seconds patience) const {
+std::unique_ptr<net::RawPeer> Liar::connect(const std::string& node, std::chrono::seconds timeout) const {
   try {
-    auto peer = std::make_unique<net::RawPeer>(port_of(network_.peer_address(node)), 0, "127.0.0.1", patience);
+    auto peer = std::make_unique<net::RawPeer>(port_of(network_.peer_address(node)), 0, "127.0.0.1", timeout);
     const bool greeted = peer->handshake(tls_.native_handle()) && peer->greet(network_.genesis().chain_id);
     return greeted ? std::move(peer) : nullptr;
   } catch (const std::system_error&) {
@@ -94,7 +94,7 @@ std::unique_ptr<net::RawPeer> Liar::connect(const std::string& node, std::chrono
 
 void Liar::flood(const std::string& node, const Flood& flood, const std::stop_token& stop, Effort& effort) const {
   while (!stop.stop_requested()) {
-    const auto peer = connect(node, kFloodPatience);
+    const auto peer = connect(node, kFloodTimeout);
     if (!peer) {
       std::this_thread::sleep_for(kBetweenAttempts);
       continue;

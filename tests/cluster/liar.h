@@ -56,7 +56,7 @@ class Liar {
 
   /// Connects to `node` and exchanges Hello messages. Returns null if the node refuses, as it does for a while after a
   /// protocol violation.
-  [[nodiscard]] std::unique_ptr<net::RawPeer> connect(const std::string& node, std::chrono::seconds patience) const;
+  [[nodiscard]] std::unique_ptr<net::RawPeer> connect(const std::string& node, std::chrono::seconds timeout) const;
   /// Floods `node` until `stop` is requested, reconnecting as necessary.
   void flood(const std::string& node, const Flood& flood, const std::stop_token& stop, Effort& effort) const;
 

@@ -14,8 +14,8 @@ namespace {
 
 TEST(Members, OnlyAuthorizedReadersGetEntriesAndState) {
   ReadyNetwork network({.members_only = true});
-  test::must(network.client("BW").submit(network.issue("BW", "IN", 1), kPatienceMs));
-  ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();
+  test::must(network.client("BW").submit(network.issue("BW", "IN", 1), kWaitTimeoutMs));
+  ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   done(network, {"show", "BW-0000001"});
   done(network, {"audit"});
 
@@ -23,7 +23,7 @@ TEST(Members, OnlyAuthorizedReadersGetEntriesAndState) {
   const auto configuration = network.configuration("BW");
   write(configuration, read(configuration) + "\n[access]\nreaders = [\"192.0.2.1\"]\n");
   network.start("BW");
-  ASSERT_TRUE(network.wait_ready("BW", kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_ready("BW", kWaitTimeoutMs)) << network.describe();
   cli::HttpGet http(network.address("BW").http, kHttpMs);
   ASSERT_FALSE(http.get("/v1/certificates"));
   const auto metrics = test::must(http.get("/metrics"));
@@ -41,7 +41,7 @@ TEST(Members, OnlyAuthorizedReadersGetEntriesAndState) {
     EXPECT_EQ(printed.exit_code, 0) << printed.output;
     return std::ranges::count(printed.output, '\n') - 1;
   };
-  ASSERT_TRUE(wait_until(kPatienceMs, [&] { return rows("EC", "certificates") == 1; })) << "tables follow the log";
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return rows("EC", "certificates") == 1; })) << "tables follow the log";
   EXPECT_EQ(rows("IN/IN-TRADER-01", "certificates"), 1) << "it names him";
   EXPECT_EQ(rows("IN/IN-TRADER-02", "certificates"), 0);
   EXPECT_EQ(rows("WDC", "certificates"), 1);

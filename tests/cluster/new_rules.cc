@@ -56,8 +56,8 @@ std::string rules_begin(DaemonNetwork& network, std::uint32_t number) {
 
 std::string verdict(DaemonNetwork& network, const std::string& code, const std::string& envelope) {
   std::string said;
-  wait_until(kPatienceMs, [&] {
-    const auto answer = network.client(code).submit(envelope, kPatienceMs);
+  wait_until(kWaitTimeoutMs, [&] {
+    const auto answer = network.client(code).submit(envelope, kWaitTimeoutMs);
     if (!answer) {
       said = answer.error().to_string();
       return answer.error().reason != Reason::UNAVAILABLE;

@@ -28,7 +28,7 @@ class OldNetworkTest : public testing::TestWithParam<const char*> {
   }
 
   void commit(const std::string& through, std::uint64_t number) {
-    const auto answer = test::must(network_.client(through).submit(network_.issue("BW", "EC", number), kPatienceMs));
+    const auto answer = test::must(network_.client(through).submit(network_.issue("BW", "EC", number), kWaitTimeoutMs));
     ASSERT_EQ(answer->outcome(), v1::OUTCOME_FINAL) << answer->refusal().message() << network_.describe();
   }
 
@@ -36,11 +36,11 @@ class OldNetworkTest : public testing::TestWithParam<const char*> {
 };
 
 TEST_P(OldNetworkTest, IsOpenedAuditedAndContinued) {
-  ASSERT_TRUE(network_.wait_all_ready(kPatienceMs)) << network_.describe();
+  ASSERT_TRUE(network_.wait_all_ready(kWaitTimeoutMs)) << network_.describe();
   const auto shown = network_.run_cli({"show", "BW-0000001"});
   EXPECT_NE(shown.output.find("arrived"), std::string::npos) << shown.output;
   for (const auto& code : network_.codes()) {
-    EXPECT_TRUE(wait_until(kPatienceMs,
+    EXPECT_TRUE(wait_until(kWaitTimeoutMs,
                            [&] {
                              const auto status = network_.client(code).status();
                              return status && status->validator() && status->epoch() == 2;
@@ -53,9 +53,9 @@ TEST_P(OldNetworkTest, IsOpenedAuditedAndContinued) {
     network_.signal(away, SIGKILL);
     commit(away == "AE" ? "BW" : "AE", ++number);
     network_.start(away);
-    ASSERT_TRUE(network_.wait_ready(away, kPatienceMs)) << network_.describe();
+    ASSERT_TRUE(network_.wait_ready(away, kWaitTimeoutMs)) << network_.describe();
   }
-  ASSERT_TRUE(network_.wait_equal(1, kPatienceMs)) << network_.describe();
+  ASSERT_TRUE(network_.wait_equal(1, kWaitTimeoutMs)) << network_.describe();
   done(network_, {"audit"});
 }
 
@@ -63,8 +63,8 @@ TEST_P(OldNetworkTest, IsOpenedAuditedAndContinued) {
 TEST(OldNetwork, ActivatesTheNextRulesVersionWithOpenMotionAndReview) {
   DaemonNetwork network({.archive = KIMBERLITE_SOURCE_DIR "/tests/data/networks/rules-2.tgz"});
   network.start_all();
-  ASSERT_TRUE(network.wait_all_ready(kPatienceMs)) << network.describe();
-  ASSERT_TRUE(wait_rules_known(network, "BW", 3, kPatienceMs));
+  ASSERT_TRUE(network.wait_all_ready(kWaitTimeoutMs)) << network.describe();
+  ASSERT_TRUE(wait_rules_known(network, "BW", 3, kWaitTimeoutMs));
   ASSERT_EQ(verdict(network, "BW", rules_begin(network, 3)), "final");
   done(network, {"motion", "support", "MO-1", "--as", "IN"});
   done(network, {"motion", "withdraw-objection", "MO-1", "--as", "AE"});
@@ -101,7 +101,7 @@ TEST(OldNetwork, StoredProofsVerifyOnBothSidesOfARecovery) {
 TEST(OldNetwork, ARecoveredLogKeepsItsRootsAndNotes) {
   DaemonNetwork network({.archive = kRecoveredNetwork});
   network.start("BW");  // without a quorum, no block is added
-  ASSERT_TRUE(network.wait_equal(kStoredHeight, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(kStoredHeight, kWaitTimeoutMs)) << network.describe();
   const auto audited = boost::json::parse(done(network, {"--json", "audit"}).output);
   EXPECT_TRUE(audited.at("verified").as_bool());
   EXPECT_EQ(audited.at("log_root").as_string(), kStoredLogRoot);
@@ -119,9 +119,9 @@ TEST(OldNetwork, AnEmptyNodeFollowsAStoredRecoveryAndProvesAcrossIt) {
   DaemonNetwork network({.archive = kRecoveredNetwork});
   std::filesystem::remove_all(network.node_folder("ZA") / "data");
   network.start_all();
-  ASSERT_TRUE(network.wait_ready("BW", kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_ready("BW", kWaitTimeoutMs)) << network.describe();
   commit(network, "BW", kFirstFreeNumber);
-  ASSERT_TRUE(network.wait_equal(kStoredHeight + 1, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(kStoredHeight + 1, kWaitTimeoutMs)) << network.describe();
   const std::string proof = (network.folder() / "new.proof").string();
   done(network, {"--node", network.address("ZA").grpc, "prove", "BW-0000002", "--out", proof});
   EXPECT_NE(proven_log_root(network, "new.proof", 2), kStoredLogRoot);

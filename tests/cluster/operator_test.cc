@@ -52,7 +52,7 @@ TEST(Operator, DoctorReportsMissingQuorumAndStoppedNode) {
     EXPECT_NE(well.find("ok    " + subject), std::string::npos) << well;
   network.signal("AE", SIGTERM);
   network.signal("IN", SIGTERM);
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     const auto printed = DaemonNetwork::run_daemon(doctor);
     return printed.exit_code == 1 && printed.output.contains("MEND  node         reaches 2 votes of 4");
   }));
@@ -63,13 +63,13 @@ TEST(Operator, DoctorReportsMissingQuorumAndStoppedNode) {
 TEST(Operator, TheNodeCreatesItsNotesFileAndReportsDamageToIt) {
   ReadyNetwork network({.nodes = 2, .voters = 1});
   const std::filesystem::path notes = network.node_folder("BW") / "data" / "notes.sqlite";
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] { return read(notes).contains("CREATE TABLE notes"); }));
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return read(notes).contains("CREATE TABLE notes"); }));
   network.signal("BW", SIGTERM);
   write(notes, std::string(4'096, 'x'));
   network.start("BW");
   const std::string warning = "notes.sqlite cannot be opened";
-  ASSERT_TRUE(wait_until(kPatienceMs, [&] { return read(network.log_file("BW")).contains(warning); }));
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return read(network.log_file("BW")).contains(warning); }));
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     return DaemonNetwork::run_daemon({"doctor", "--config", network.configuration("BW").string()})
         .output.contains(warning);
   }));
@@ -84,10 +84,10 @@ TEST(Operator, UnderAServiceManagerANodeWaitsForItsPort) {
   ip::tcp::acceptor taken(context, {ip::address_v4::loopback(), port});
   network.set_launch("BW", {.environment = {"NOTIFY_SOCKET=/nowhere"}});
   network.start_all();
-  ASSERT_TRUE(wait_until(kPatienceMs, [&] { return read(network.log_file("BW")).contains("start_waits"); }));
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return read(network.log_file("BW")).contains("start_waits"); }));
   EXPECT_NE(read(network.log_file("BW")).find("cannot listen on " + http), std::string::npos);
   taken.close();
-  EXPECT_TRUE(network.wait_ready("BW", kPatienceMs));
+  EXPECT_TRUE(network.wait_ready("BW", kWaitTimeoutMs));
 }
 
 // The node must start anyway, because the key may be registered in blocks that it has not seen yet.
@@ -95,7 +95,7 @@ TEST(Operator, NodeWithUnregisteredKeyFollowsAndReportsIt) {
   DaemonNetwork network({});
   write(network.folder() / "nodes" / "BW" / "node.key", std::string(format_key(SecretKey::generate()).view()));
   network.start("BW");
-  ASSERT_TRUE(network.wait_ready("BW", kPatienceMs, false));
+  ASSERT_TRUE(network.wait_ready("BW", kWaitTimeoutMs, false));
   const auto status = test::must(network.client("BW").status());
   EXPECT_FALSE(status->validator());
   EXPECT_NE(status->why().find("UNKNOWN_KEY"), std::string::npos) << status->why();
@@ -110,7 +110,7 @@ TEST(Operator, RefusesToStartWithAnotherParticipantsKey) {
 TEST(Operator, RefusesToStartWithAnotherNetworksStore) {
   DaemonNetwork network({});
   network.start("BW");
-  ASSERT_TRUE(network.wait_ready("BW", kPatienceMs, false));
+  ASSERT_TRUE(network.wait_ready("BW", kWaitTimeoutMs, false));
   network.signal("BW", SIGTERM);
   const DaemonNetwork other({});
   const auto data = std::filesystem::path("nodes") / "BW" / "data";
@@ -130,7 +130,7 @@ TEST(Operator, CleanStopAndQuickRestart) {
   }
   start_ready(network);
   commit(network, "EC", 2);
-  EXPECT_TRUE(network.wait_equal(2, kPatienceMs)) << network.describe();
+  EXPECT_TRUE(network.wait_equal(2, kWaitTimeoutMs)) << network.describe();
 }
 
 TEST(Operator, LostJournalMakesAFollower) {
@@ -139,7 +139,7 @@ TEST(Operator, LostJournalMakesAFollower) {
   network.signal("IN", SIGTERM);
   ASSERT_TRUE(std::filesystem::remove(network.journal_file("IN")));
   network.start("IN");
-  ASSERT_TRUE(network.wait_ready("IN", kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_ready("IN", kWaitTimeoutMs)) << network.describe();
   const auto status = test::must(network.client("IN").status());
   EXPECT_FALSE(status->validator());
   EXPECT_NE(status->why().find("JOURNAL_MISSING"), std::string::npos) << status->why();
@@ -147,11 +147,11 @@ TEST(Operator, LostJournalMakesAFollower) {
   // The status and the metrics must show the problem, although the node responds and is up to date.
   const auto shown = network.run_cli({"status"});
   EXPECT_NE(shown.output.find("JOURNAL_MISSING"), std::string::npos) << shown.output;
-  const auto metrics = test::must(cli::HttpGet(network.address("IN").http, kPatienceMs).get("/metrics"));
+  const auto metrics = test::must(cli::HttpGet(network.address("IN").http, kWaitTimeoutMs).get("/metrics"));
   EXPECT_NE(metrics->find("kimberlite_votes 0"), std::string::npos);
   // The node still accepts submissions and follows the log.
   commit(network, "IN", 2);
-  EXPECT_TRUE(network.wait_equal(2, kPatienceMs)) << network.describe();
+  EXPECT_TRUE(network.wait_equal(2, kWaitTimeoutMs)) << network.describe();
 }
 
 TEST(Operator, ReportsAllConfigurationErrorsAtOnce) {
@@ -223,12 +223,12 @@ TEST(Operator, InterruptedImportResumes) {
     return page ? page->items_size() : -1;
   };
   const pid_t import = network.start_cli({"import", file.string(), "--pace", "5"});
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] { return on_ledger() >= 3; })) << read(network.log_file("kimberlite"));
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return on_ledger() >= 3; })) << read(network.log_file("kimberlite"));
   kill(import, SIGKILL);
   waitpid(import, nullptr, 0);
   done(network, {"import", file.string()});
   EXPECT_EQ(on_ledger(), kLines);
-  ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   done(network, {"import", file.string()});
   const auto audit = done(network, {"--json", "audit", "--tiles", "http://" + network.address("AE").http});
   EXPECT_EQ(boost::json::parse(audit.output).at("envelopes").to_number<int>(), kLines);
@@ -445,7 +445,7 @@ TEST(Operator, CommandsRejectANodeOfAnotherNetwork) {
   DaemonNetwork theirs({});
   const std::string node = theirs.codes().front();
   theirs.start(node);
-  ASSERT_TRUE(theirs.wait_ready(node, kPatienceMs, false));
+  ASSERT_TRUE(theirs.wait_ready(node, kWaitTimeoutMs, false));
   const DaemonNetwork ours({});
   const std::string address = theirs.address(node).grpc;
   for (const std::vector<std::string>& command : std::vector<std::vector<std::string>>{{"show", "participant/BW"},
@@ -470,7 +470,7 @@ TEST_F(RunningNetwork, TxFindsARefusalOnAnotherNode) {
   const std::string other =
       *std::ranges::find_if(network_.codes(), [&](const auto& code) { return code != config->default_node; });
   const std::string envelope = network_.sign(*network_.wallet().office("BW", "BW-AUTHORITY"), test::ship("BW-0000077"));
-  const auto answer = test::must(network_.client(other).submit(envelope, kPatienceMs));
+  const auto answer = test::must(network_.client(other).submit(envelope, kWaitTimeoutMs));
   ASSERT_EQ(answer->outcome(), v1::OUTCOME_REFUSED);
   const auto told = done(network_, {"--json", "tx", cli::id_of_signed_bytes(envelope).hex()}, 1);
   EXPECT_EQ(boost::json::parse(told.output).at("reason").as_string(), "UNKNOWN_CERTIFICATE") << told.output;
@@ -530,7 +530,7 @@ TEST_F(RunningNetwork, InvalidProofIsNotWritten) {
 TEST(Operator, AuditFailsOverFromAnOfflineNode) {
   ReadyNetwork network;
   commit(network, "BW", 1);
-  ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   const auto config = test::must(cli::load_client_config({.home = network.folder().string()}));
   network.signal(config->default_node, SIGKILL);
   const auto audited = done(network, {"--json", "audit"});
@@ -542,7 +542,7 @@ TEST(Operator, AuditFailsOverFromAnOfflineNode) {
 TEST(Operator, SubmissionFailsOverFromAnOfflineNode) {
   ReadyNetwork network;
   commit(network, "BW", 1);
-  ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   network.signal("BW", SIGKILL);
   done(network, {"ship", "BW-0000001", "--seal", "A1,A2", "--seal", "A3"});
   const auto shown = done(network, {"--json", "show", "BW-0000001"});

@@ -13,7 +13,7 @@ namespace {
 
 TEST(Plenary, AdoptsMotionsDuringAMeetingAndAnyParticipantCarriesThemOut) {
   ReadyNetwork network({.clock = "replay", .begin = *parse_time("2006-11-06T08:00:00Z")});
-  ASSERT_TRUE(wait_rules_known(network, "BW", 3, kPatienceMs));
+  ASSERT_TRUE(wait_rules_known(network, "BW", 3, kWaitTimeoutMs));
   const auto type = [&](const std::vector<std::string>& words) {
     const auto printed = network.run_cli(words);
     EXPECT_EQ(printed.exit_code, 0) << words.front() << " " << words[1] << ": " << printed.output;
@@ -28,7 +28,7 @@ TEST(Plenary, AdoptsMotionsDuringAMeetingAndAnyParticipantCarriesThemOut) {
   const auto is_asked = [&] {  // True once the tables have caught up.
     return network.run_cli({"today", "IN"}).output.find("0 of 2 supports") != std::string::npos;
   };
-  EXPECT_TRUE(wait_until(kPatienceMs, is_asked));
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, is_asked));
   for (const char* code : {"BW", "IN"}) type({"motion", "support", "MO-2006-01", "--as", code});
   type({"clock", "advance", "2006-11-06T09:00:00Z"});
   type({"motion", "close", "MO-2006-01", "--result", "adopted", "--as", "IN"});
@@ -48,7 +48,7 @@ TEST(Plenary, AdoptsMotionsDuringAMeetingAndAnyParticipantCarriesThemOut) {
   decide("MO-2006-02",
          {"participant", "admit", "LR", "--name", "Liberia", "--member-states", "1", "--role", "producer", "--root-key",
           test::key_named("LR root").public_key().hex(), "--decision", "adopted", "--stock", "OPEN-LR:LR:1000.00"});
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     const std::string stock = network.run_cli({"ask", "stock", "participant=LR"}).output;
     return stock.find("2006-11-06T10:00:00Z  1,000.00") != std::string::npos;
   }));
@@ -62,7 +62,7 @@ TEST(Plenary, AdoptsMotionsDuringAMeetingAndAnyParticipantCarriesThemOut) {
 TEST(Plenary, StatusShowsTheWriteQuota) {
   ReadyNetwork network;
   EXPECT_EQ(network.run_cli({"status"}).output.find("may write"), std::string::npos);
-  ASSERT_TRUE(wait_rules_known(network, "BW", 3, kPatienceMs));
+  ASSERT_TRUE(wait_rules_known(network, "BW", 3, kWaitTimeoutMs));
   ASSERT_EQ(verdict(network, "BW", rules_begin(network, 3)), "final");
   const std::string status = network.run_cli({"status"}).output;
   EXPECT_NE(status.find("BW may write 273,750,000 bytes now, and 750,000 more each day."), std::string::npos) << status;

@@ -11,7 +11,7 @@
 namespace kimberlite::cluster {
 namespace {
 
-constexpr std::chrono::seconds kPatience{60};
+constexpr std::chrono::seconds kCallTimeout{60};
 
 /// Waits for the pending operation, and returns whether it succeeded.
 bool done(grpc::CompletionQueue& queue) {
@@ -34,7 +34,7 @@ RawAnswer raw_call(const std::string& address, const std::string& method, const 
                    const std::string& access_token) {
   grpc::GenericStub stub(grpc::CreateChannel(address, grpc::InsecureChannelCredentials()));
   grpc::ClientContext context;
-  context.set_deadline(std::chrono::system_clock::now() + kPatience);
+  context.set_deadline(std::chrono::system_clock::now() + kCallTimeout);
   if (!access_token.empty()) context.AddMetadata("authorization", std::string(kBearer) + access_token);
   grpc::CompletionQueue queue;
   const auto call = stub.PrepareCall(&context, method, &queue);

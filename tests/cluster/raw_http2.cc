@@ -82,8 +82,8 @@ SilentCaller::SilentCaller(const char* from, const std::string& address, Silence
   const auto port = static_cast<std::uint16_t>(std::stoul(address.substr(colon + 1)));
   socket_.open(ip::tcp::v4());
   socket_.set_option(boost::asio::socket_base::receive_buffer_size(kSmallBufferBytes));
-  constexpr timeval kTakesWithin{60, 0};
-  ::setsockopt(socket_.native_handle(), SOL_SOCKET, SO_RCVTIMEO, &kTakesWithin, sizeof kTakesWithin);
+  constexpr timeval kReceiveTimeout{60, 0};
+  ::setsockopt(socket_.native_handle(), SOL_SOCKET, SO_RCVTIMEO, &kReceiveTimeout, sizeof kReceiveTimeout);
   socket_.bind({ip::make_address(from), 0});
   socket_.connect({ip::make_address(address.substr(0, colon)), port});
   boost::asio::write(socket_, boost::asio::buffer(kPreface + settings(silence) + calls(method, count)));

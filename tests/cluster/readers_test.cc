@@ -139,11 +139,11 @@ class Readers : public testing::Test {
     event.mutable_certificate_issue()->set_value_cents(kPriceCents);
     event.mutable_certificate_issue()->mutable_hs_lines(0)->set_value_cents(kPriceCents);
     const auto office = network_->wallet().office("BW", "BW-AUTHORITY").value();
-    const auto issued = network_->client("BW").submit(network_->sign(office, event), kPatienceMs);
+    const auto issued = network_->client("BW").submit(network_->sign(office, event), kWaitTimeoutMs);
     ASSERT_TRUE(issued && issued->outcome() == v1::OUTCOME_FINAL);
-    ASSERT_TRUE(network_->wait_equal(1, kPatienceMs)) << network_->describe();
+    ASSERT_TRUE(network_->wait_equal(1, kWaitTimeoutMs)) << network_->describe();
     for (const std::string& code : network_->codes())
-      ASSERT_TRUE(wait_until(kPatienceMs, [&] {
+      ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] {
         const auto row = ask(code, "/v1/certificates", {authorization(kOffice, code)});
         return row && row->body.find(kNumber) != std::string::npos;
       }));
@@ -426,7 +426,7 @@ TEST_F(Readers, ProxiedClientsAreNotTrustedAsLocal) {
   std::FILE* proxy = popen(start.c_str(), "re");
   ASSERT_NE(proxy, nullptr);
   const auto serves = [&] { return std::filesystem::exists(folder / "nginx.pid"); };
-  ASSERT_TRUE(wait_until(kPatienceMs, serves)) << read(folder / "log");
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, serves)) << read(folder / "log");
   for (const auto& [code, port] :
        {std::pair{"IN", ports.first()}, {"AE", static_cast<std::uint16_t>(ports.first() + 1)}}) {
     ASSERT_EQ(ask_port(port, "/livez", {})->status, 200U) << read(folder / "log");

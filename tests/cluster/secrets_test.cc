@@ -22,13 +22,13 @@ TEST(Secrets, ACrashLeavesNoCoreDump) {
   ASSERT_EQ(setrlimit(RLIMIT_CORE, &whole), 0);
   DaemonNetwork network({});
   network.start("BW");
-  EXPECT_TRUE(network.wait_ready("BW", kPatienceMs, false));
+  EXPECT_TRUE(network.wait_ready("BW", kWaitTimeoutMs, false));
   rlimit of_node{};
   EXPECT_EQ(prlimit(network.pid("BW"), RLIMIT_CORE, nullptr, &of_node), 0);
   EXPECT_EQ(of_node.rlim_cur, 1U) << "0 does not count where dumps go to a program";
   network.signal("BW", SIGSEGV);
   std::optional<int> end;
-  ASSERT_TRUE(wait_until(kPatienceMs, [&] { return (end = network.collect_end("BW")).has_value(); }));
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return (end = network.collect_end("BW")).has_value(); }));
   EXPECT_TRUE(WIFSIGNALED(*end) && !WCOREDUMP(*end)) << *end;
   EXPECT_EQ(setrlimit(RLIMIT_CORE, &before), 0);
 }

@@ -40,11 +40,11 @@ TEST(SnapshotJoin, ResumesAfterKillsAndEventuallyVotes) {
     if (code != joiner) network.start(code);
   for (const auto& code : network.codes()) {
     if (code == joiner) continue;
-    ASSERT_TRUE(network.wait_ready(code, kPatienceMs)) << network.describe();
+    ASSERT_TRUE(network.wait_ready(code, kWaitTimeoutMs)) << network.describe();
   }
   std::uint64_t number = 0;
   const auto commit = [&](const std::string& through) {
-    const auto answer = test::must(network.client(through).submit(network.issue("BW", "EC", ++number), kPatienceMs));
+    const auto answer = test::must(network.client(through).submit(network.issue("BW", "EC", ++number), kWaitTimeoutMs));
     ASSERT_EQ(answer->outcome(), v1::OUTCOME_FINAL) << answer->refusal().message() << network.describe();
   };
   const std::string& other = network.codes().front();
@@ -58,9 +58,9 @@ TEST(SnapshotJoin, ResumesAfterKillsAndEventuallyVotes) {
     if (network.runs(joiner)) network.signal(joiner, SIGKILL);
   }
   network.start(joiner);
-  ASSERT_TRUE(network.wait_ready(joiner, kPatienceMs)) << network.describe() << read(network.log_file(joiner));
+  ASSERT_TRUE(network.wait_ready(joiner, kWaitTimeoutMs)) << network.describe() << read(network.log_file(joiner));
   EXPECT_GE(first_height(read(network.log_file(joiner))), std::uint64_t{kEveryBlocks}) << "it began from genesis";
-  ASSERT_TRUE(network.wait_equal(kBlocks, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(kBlocks, kWaitTimeoutMs)) << network.describe();
   network.signal(other, SIGTERM);
   commit(joiner);  // Only three of four nodes run, so this needs the joiner's vote.
 }

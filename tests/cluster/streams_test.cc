@@ -44,7 +44,7 @@ class Streams : public testing::Test {
       std::ignore = std::system(command.c_str());
       return read(told);
     });
-    EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+    EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
       const std::string text = read(told);
       return text.find("\nid: ") != std::string::npos || text.find("\"reason\"") != std::string::npos;
     }));
@@ -59,7 +59,7 @@ class Streams : public testing::Test {
     const auto office = network_.wallet().office("EC", "EC-AUTHORITY").value();
     event.mutable_key_revoke()->set_public_key(std::string(office.key->public_key().view()));
     const auto revoked =
-        network_.client("EC").submit(network_.sign(network_.wallet().root("EC").value(), event), kPatienceMs);
+        network_.client("EC").submit(network_.sign(network_.wallet().root("EC").value(), event), kWaitTimeoutMs);
     ASSERT_TRUE(revoked && revoked->outcome() == v1::OUTCOME_FINAL);
   }
 
@@ -75,7 +75,7 @@ TEST_F(Streams, EndWhenTheTokenExpiresAndResumeWithANewOne) {
     until = TimeMs{wall_now().value + holds_ms};
     told = follow(access_token(until), 0);
   }
-  ASSERT_TRUE(wait_until(kPatienceMs, [&] { return wall_now() >= until; }));
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return wall_now() >= until; }));
   commit(network_, "BW", 2);
   const std::string first = told.get();
   EXPECT_NE(first.find("BW-0000001"), std::string::npos) << first;
@@ -84,7 +84,7 @@ TEST_F(Streams, EndWhenTheTokenExpiresAndResumeWithANewOne) {
       << first;
 
   auto again = follow(access_token(TimeMs{wall_now().value + kAccessTokenLifetimeMs / 2}), 2);
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] { return read(told_from(2)).find("BW-0000002") != std::string::npos; }));
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return read(told_from(2)).find("BW-0000002") != std::string::npos; }));
   network_.kill_all();
   again.get();
 }
@@ -100,7 +100,7 @@ TEST_F(Streams, EndWithAReasonWhenTheKeyIsRevoked) {
   std::promise<void> began;
   std::vector<std::string> leaves;
   auto watched = std::async(std::launch::async, [&] {
-    return cli::NodeClient(address, kPatienceMs).watch(0, [&](const v1::WatchResponse& response) {
+    return cli::NodeClient(address, kWaitTimeoutMs).watch(0, [&](const v1::WatchResponse& response) {
       if (leaves.empty()) began.set_value();
       leaves.push_back(response.leaf());
       return leaves.back().find("BW-0000002") == std::string::npos;

@@ -28,7 +28,7 @@ StreamResult submit_many(const std::string& address, const std::vector<std::stri
                          std::size_t answers_wanted) {
   const auto stub = v1::Ledger::NewStub(grpc::CreateChannel(address, grpc::InsecureChannelCredentials()));
   grpc::ClientContext context;
-  context.set_deadline(std::chrono::system_clock::now() + std::chrono::milliseconds(kPatienceMs));
+  context.set_deadline(std::chrono::system_clock::now() + std::chrono::milliseconds(kWaitTimeoutMs));
   const auto stream = stub->SubmitMany(&context);
   std::jthread writer([&] {
     for (const std::string& envelope : envelopes) {
@@ -96,7 +96,7 @@ TEST_F(SubmissionStreams, EnvelopesBecomeFinalAfterTheClientCancels) {
   for (int i = 0; i < 50; ++i) envelopes.push_back(network_.issue("BW", "IN", next_number()));
   const auto [answers, status] = submit_many(network_.address("BW").grpc, envelopes, 1);
   EXPECT_EQ(status.error_code(), grpc::StatusCode::CANCELLED);
-  const auto again = test::must(network_.client("BW").submit(envelopes.front(), kPatienceMs));
+  const auto again = test::must(network_.client("BW").submit(envelopes.front(), kWaitTimeoutMs));
   EXPECT_EQ(again->outcome(), v1::OUTCOME_FINAL);
   commit(network_, "BW", next_number());
 }

@@ -44,13 +44,13 @@ class Tables : public testing::Test {
  protected:
   /// Checks that the node's tables equal those that a fresh audit builds.
   void expect_equal_to_audit(const std::string& when) {
-    ASSERT_TRUE(network_.wait_equal(1, kPatienceMs)) << network_.describe();
+    ASSERT_TRUE(network_.wait_equal(1, kWaitTimeoutMs)) << network_.describe();
     const auto file = network_.folder() / ("audited " + when + ".sqlite");
     done(network_, {"audit", "--sqlite", file.string()});
     const std::vector<std::string> expected = rows_of(file);
     EXPECT_TRUE(std::ranges::binary_search(expected, std::string("prefixes|BW"))) << when;
     std::vector<std::string> differing;
-    wait_until(kPatienceMs, [&] {
+    wait_until(kWaitTimeoutMs, [&] {
       differing.clear();
       std::ranges::set_symmetric_difference(rows_of(kept_), expected, std::back_inserter(differing));
       return differing.empty();
@@ -87,7 +87,7 @@ TEST_F(Tables, MatchTheAuditAfterCrashDeletionAndDamage) {
 
 TEST_F(Tables, ServeQueriesOverHttp) {
   commit(network_, "BW", 1);
-  const bool shown = wait_until(kPatienceMs, [&] {
+  const bool shown = wait_until(kWaitTimeoutMs, [&] {
     const auto today = network_.run_cli({"today", "bw", "--csv"});
     return today.exit_code == 0 && today.output.find("BW,to ship,BW-0000001,") != std::string::npos;
   });
@@ -109,17 +109,17 @@ TEST_F(Tables, ServeQueriesOverHttp) {
 
 TEST_F(Tables, RecordRefusalsPerNode) {
   commit(network_, "BW", 1);
-  const auto again = test::must(network_.client("BW").submit(network_.issue("BW", "IN", 1), kPatienceMs));
+  const auto again = test::must(network_.client("BW").submit(network_.issue("BW", "IN", 1), kWaitTimeoutMs));
   EXPECT_EQ(again->refusal().reason(), "DUPLICATE_NUMBER");
   std::string odd;
-  wait_until(kPatienceMs, [&] {
+  wait_until(kWaitTimeoutMs, [&] {
     odd = network_.run_cli({"ask", "refusals_odd", "--csv"}).output;
     return odd.find("A11,BW,") != std::string::npos;
   });
   EXPECT_NE(odd.find("numbers_used_again,1,BW-0000001"), std::string::npos) << odd;
   const std::string other = network_.address("IN").grpc;
   EXPECT_TRUE(
-      wait_until(kPatienceMs, [&] { return network_.run_cli({"ask", "tables", "--node", other}).exit_code == 0; }));
+      wait_until(kWaitTimeoutMs, [&] { return network_.run_cli({"ask", "tables", "--node", other}).exit_code == 0; }));
   EXPECT_EQ(network_.run_cli({"ask", "refusals", "--csv", "--node", other}).exit_code, 7) << "another node saw nothing";
   expect_equal_to_audit("after a refusal");
 }
@@ -134,7 +134,7 @@ TEST_F(Tables, AlertOnNewAnomalies) {
   });
   // Each certificate skips a number, which is an anomaly.
   std::uint64_t number = 1;
-  wait_until(kPatienceMs, [&] {
+  wait_until(kWaitTimeoutMs, [&] {
     if (!told) commit(network_, "BW", number += 2);
     return told.load();
   });
@@ -150,7 +150,7 @@ TEST_F(Tables, AlertOnRootKeyUse) {
     told = true;
   });
   int motions = 0;
-  wait_until(kPatienceMs, [&] {
+  wait_until(kWaitTimeoutMs, [&] {
     if (!told) EXPECT_EQ(verdict(network_, "IN", motion(network_, "IN", "MO-" + std::to_string(++motions))), "final");
     return told.load();
   });

@@ -39,7 +39,7 @@ class Tampering : public testing::Test {
  protected:
   void SetUp() override {
     for (std::uint64_t number = 1; number <= 12; ++number) commit(network_, "BW", number);
-    ASSERT_TRUE(network_.wait_equal(1, kPatienceMs)) << network_.describe();
+    ASSERT_TRUE(network_.wait_equal(1, kWaitTimeoutMs)) << network_.describe();
   }
 
   DaemonNetwork::Printed audit(const std::filesystem::path& copy) const {
@@ -51,7 +51,7 @@ class Tampering : public testing::Test {
   std::string complete_checkpoint(const std::string& code) const {
     const std::string line = "\n\u2014 " + network_.genesis().genesis->network_name() + " ";
     std::string note;
-    EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+    EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
       note = cli::HttpGet(network_.address(code).http, kHttpMs).get("/checkpoint").value_or("");
       std::size_t signatures = 0;
       for (std::size_t at = 0; (at = note.find(line, at)) != std::string::npos; at += line.size()) ++signatures;
@@ -118,7 +118,7 @@ TEST_F(Tampering, MirrorKeepsBothCheckpointsOfAFork) {
   for (const int envelopes : {3, 20}) {
     SCOPED_TRACE(std::to_string(envelopes) + " more");
     for (int i = 0; i < envelopes; ++i) commit(network_, "BW", ++number);
-    ASSERT_TRUE(network_.wait_equal(1, kPatienceMs)) << network_.describe();
+    ASSERT_TRUE(network_.wait_equal(1, kWaitTimeoutMs)) << network_.describe();
     const std::string shown = complete_checkpoint("EC");
     const auto refused = mirror();
     EXPECT_EQ(refused.exit_code, kVerificationFailed) << refused.output;

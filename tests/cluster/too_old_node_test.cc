@@ -23,7 +23,7 @@ TEST(TooOldNode, BlocksActivationOfNewRulesWhileConnected) {
   const std::string& through = network.codes().back();
   network.upgrade(late);  // This build supports one rules version fewer than the others.
   start_ready(network);
-  ASSERT_TRUE(wait_rules_known(network, through, 3, kPatienceMs));
+  ASSERT_TRUE(wait_rules_known(network, through, 3, kWaitTimeoutMs));
   EXPECT_EQ(verdict(network, through, rules_begin(network, 4)), "NODES_NOT_READY");
 }
 
@@ -31,7 +31,7 @@ TEST(TooOldNode, ExitsWithAReasonAndResumesAfterUpgrade) {
   ReadyNetwork network({.daemon = KIMBERLITED_NEXT_PATH});
   const std::string& late = network.codes().front();
   const std::string& through = network.codes().back();
-  ASSERT_TRUE(wait_rules_known(network, through, 4, kPatienceMs));
+  ASSERT_TRUE(wait_rules_known(network, through, 4, kWaitTimeoutMs));
   network.signal(late, SIGKILL);
   ASSERT_EQ(verdict(network, through, rules_begin(network, 4)), "final");
   ASSERT_EQ(verdict(network, through, network.issue("BW", "EC", 1)), "final");
@@ -41,7 +41,7 @@ TEST(TooOldNode, ExitsWithAReasonAndResumesAfterUpgrade) {
   const auto ends = [&] {
     network.start(late);
     std::optional<int> ended;
-    wait_until(kPatienceMs, [&] { return (ended = network.collect_end(late)).has_value(); });
+    wait_until(kWaitTimeoutMs, [&] { return (ended = network.collect_end(late)).has_value(); });
     return ended && WIFEXITED(*ended) ? WEXITSTATUS(*ended) : -1;
   };
   for (int start = 1; start <= 2; ++start) {
@@ -54,9 +54,9 @@ TEST(TooOldNode, ExitsWithAReasonAndResumesAfterUpgrade) {
 
   network.set_launch(late, {});
   network.start(late);
-  ASSERT_TRUE(network.wait_ready(late, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_ready(late, kWaitTimeoutMs)) << network.describe();
   EXPECT_EQ(verdict(network, late, network.issue("BW", "EC", 2)), "final");
-  ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
 }
 
 }  // namespace

@@ -45,12 +45,12 @@ TEST(Upgrade, BothBuildsAgreeUnderBothRulesVersions) {
     ASSERT_EQ(network.signal(code, SIGTERM), 0) << code;
     network.upgrade(code);
     network.start(code);
-    ASSERT_TRUE(network.wait_ready(code, kPatienceMs)) << code << network.describe();
+    ASSERT_TRUE(network.wait_ready(code, kWaitTimeoutMs)) << code << network.describe();
     ASSERT_TRUE(load.wait_more(kBetweenSteps)) << code << network.describe();
     EXPECT_EQ(verdict(network, code, meeting_convened(network, code, "AT-" + code)), expected) << code;
     done(network, {"status"});
     if (code == halfway) {
-      ASSERT_TRUE(wait_rules_known(network, code, kRulesAfterUpgrade, kPatienceMs)) << network.describe();
+      ASSERT_TRUE(wait_rules_known(network, code, kRulesAfterUpgrade, kWaitTimeoutMs)) << network.describe();
       ASSERT_EQ(verdict(network, code, rules_begin(network, kRulesAfterUpgrade)), "final");
       ASSERT_TRUE(load.wait_more(kBetweenSteps)) << code << network.describe();
       expected = "final";
@@ -62,7 +62,7 @@ TEST(Upgrade, BothBuildsAgreeUnderBothRulesVersions) {
 
   load.stop();
   EXPECT_EQ(load.refusals(), std::vector<std::string>{});
-  ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   for (const auto& code : network.codes()) EXPECT_EQ(peer_faults(network, code), "kimberlite_peer_faults 0") << code;
   for (const auto& code : network.codes()) {
     const auto note = cli::HttpGet(network.address(code).http, kHttpMs).get("/checkpoint");

@@ -16,16 +16,16 @@
 namespace kimberlite::bounds {
 namespace {
 
-constexpr std::int64_t kPatienceMs = 60'000;
+constexpr std::int64_t kWaitTimeoutMs = 60'000;
 constexpr std::int64_t kHttpMs = 20'000;
-constexpr std::chrono::seconds kAnswerWithin{5};
+constexpr std::chrono::seconds kResponseTimeout{5};
 constexpr std::chrono::milliseconds kSampleEvery{50};
 constexpr std::uint64_t kTargetFirstNumber = 5'000'000;  // Avoids the other clients' certificate numbers.
 constexpr std::uint64_t kBigFirstNumber = 8'000'000;
 constexpr std::size_t kBigEnvelopes = 24;
 constexpr std::size_t kBigEvents = 250;
 constexpr double kBigRate = 1'000;
-constexpr std::chrono::seconds kBigWithin{60};
+constexpr std::chrono::seconds kBigBlockTimeout{60};
 constexpr double kWarmUpSeconds = 3;
 constexpr int kCalmTries = 5;
 constexpr std::uint64_t kCapacityFirstNumber = 7'000'000;
@@ -91,15 +91,16 @@ Campaign::Campaign(const CampaignOptions& options)
     : options_(options), network_({.nodes = options.nodes, .daemon = options.daemon}), scene_{.network = network_} {
   std::signal(SIGPIPE, SIG_IGN);  // The nodes close connections that this process is writing to.
   network_.start_all();
-  if (!network_.wait_all_ready(kPatienceMs)) throw std::runtime_error("the network is not ready" + network_.describe());
+  if (!network_.wait_all_ready(kWaitTimeoutMs))
+    throw std::runtime_error("the network is not ready" + network_.describe());
   write_big_block();
   choose_liars();
-  const std::chrono::seconds patience = kAnswerWithin;
+  const std::chrono::seconds timeout = kResponseTimeout;
   others_load_ = std::make_unique<bench::Load>(
-      network_, bench::LoadShape{.codes = scene_.honest, .clients = 2 * scene_.honest.size(), .patience = patience});
+      network_, bench::LoadShape{.codes = scene_.honest, .clients = 2 * scene_.honest.size(), .timeout = timeout});
   target_load_ = std::make_unique<bench::Load>(
-      network_, bench::LoadShape{
-                    .codes = {scene_.target}, .clients = 2, .first_number = kTargetFirstNumber, .patience = patience});
+      network_,
+      bench::LoadShape{.codes = {scene_.target}, .clients = 2, .first_number = kTargetFirstNumber, .timeout = timeout});
   rate_ = options_.load * measure_capacity();
   serve(kWarmUpSeconds);
 }
@@ -120,7 +121,7 @@ void Campaign::choose_liars() {
 // Writes a large block, which any participant may do. A small request for it then causes a large response.
 void Campaign::write_big_block() {
   bench::Load load(network_,
-                   {.codes = {}, .first_number = kBigFirstNumber, .events = kBigEvents, .patience = kBigWithin});
+                   {.codes = {}, .first_number = kBigFirstNumber, .events = kBigEvents, .timeout = kBigBlockTimeout});
   const auto result = load.open_loop(load.sign(kBigEnvelopes), kBigRate);
   if (result.final_count < kBigEnvelopes) throw std::runtime_error("large envelopes did not become final");
   std::size_t bytes = 0;
@@ -227,7 +228,7 @@ Campaign::Served Campaign::play_out(const Attack& attack, Sample& sample) {
   const auto begin = std::chrono::steady_clock::now();
   {
     std::jthread watching([&](const std::stop_token& stop) {
-      cli::NodeClient client(network_.address(scene_.honest.front()), kPatienceMs);
+      cli::NodeClient client(network_.address(scene_.honest.front()), kWaitTimeoutMs);
       while (!stop.stop_requested()) {
         if (const auto status = client.status()) scene_.view = status->view();
         sample.files_peak = std::max(sample.files_peak, cluster::open_files(target));
@@ -250,7 +251,7 @@ Campaign::Served Campaign::play_out(const Attack& attack, Sample& sample) {
 }
 
 void Campaign::settle(Sample& sample) {
-  sample.equal = network_.wait_equal(1, kPatienceMs);
+  sample.equal = network_.wait_equal(1, kWaitTimeoutMs);
   if (!sample.equal) std::printf("%s\n", network_.describe().c_str());
   sample.lost = count_lost();
 }

@@ -18,7 +18,7 @@ constexpr std::size_t kGrpcConnections = 2'000;
 constexpr std::size_t kWatchConnections = 300;
 constexpr std::size_t kStreamsEach = 10;
 constexpr int kSmallBufferBytes = 4 * 1024;
-constexpr std::chrono::seconds kPatience{2};
+constexpr std::chrono::seconds kSocketTimeout{2};
 constexpr std::chrono::milliseconds kBetweenRounds{100};
 /// Maximum number of connections opened per round.
 constexpr std::size_t kReplacedARound = 50;
@@ -28,7 +28,7 @@ const std::string kHalfAHello("\x16\x03\x01\x02\x00\x01", 6);
 /// Opens a connection, sends `payload` and then stays idle. Returns null if the connection fails.
 std::unique_ptr<net::RawPeer> silent(std::uint16_t port, const std::string& words) {
   try {
-    auto peer = std::make_unique<net::RawPeer>(port, kSmallBufferBytes, "127.0.0.1", kPatience);
+    auto peer = std::make_unique<net::RawPeer>(port, kSmallBufferBytes, "127.0.0.1", kSocketTimeout);
     if (!words.empty()) peer->write_plain(words);
     return peer;
   } catch (const std::system_error&) {

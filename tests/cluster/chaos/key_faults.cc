@@ -19,7 +19,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::int64_t kKeyPatienceMs = 60'000;
+constexpr std::int64_t kKeyTimeoutMs = 60'000;
 /// Number of blocks that a node votes for after its backup is taken.
 constexpr std::uint64_t kBlocksForgotten = 5;
 
@@ -38,7 +38,7 @@ Result<void> must_not_vote(Stage& stage, std::size_t node) {
 Result<void> wait_retired(Stage& stage, std::size_t node, const std::function<Result<void>()>& meanwhile) {
   Result<void> held;
   std::string why;
-  const bool retired = cluster::wait_until(kKeyPatienceMs, [&] {
+  const bool retired = cluster::wait_until(kKeyTimeoutMs, [&] {
     held = meanwhile();
     const auto status = status_of(stage, node);
     why = status ? status->why() : status.error().to_string();
@@ -61,7 +61,7 @@ Result<void> must_notice(Stage& stage, std::size_t node) {
 /// Checks that a node with a retired key still follows the log.
 Result<void> must_follow(Stage& stage, std::size_t node) {
   TRY_ASSIGN(const auto others, status_of(stage, (node + 1) % stage.nodes()));
-  const bool follows = cluster::wait_until(kKeyPatienceMs, [&] {
+  const bool follows = cluster::wait_until(kKeyTimeoutMs, [&] {
     const auto status = status_of(stage, node);
     return status && status->final_height() >= others.final_height();
   });
@@ -87,7 +87,7 @@ Result<void> wait_for_own_block(Stage& stage, std::size_t node) {
   TRY_ASSIGN(const auto begin, client.status());
   std::uint64_t next = begin.log_size();
   bool found = false;
-  cluster::wait_until(kKeyPatienceMs, [&] {
+  cluster::wait_until(kKeyTimeoutMs, [&] {
     const auto status = client.status();
     if (!status || status->log_size() <= next) return false;
     const auto read = client.watch(next, [&](const v1::WatchResponse& response) {
@@ -149,7 +149,7 @@ std::uint64_t height_without(Stage& stage, const std::vector<std::size_t>& pause
 /// Lets the node vote for a few blocks, and then restores its backup. REQUIRES: no block above `height` can be final
 /// without this node's vote, so that every later certificate contains its signature.
 Result<void> roll_back(Stage& stage, std::size_t node, std::uint64_t height, const fs::path& backup) {
-  const bool voted = cluster::wait_until(kKeyPatienceMs, [&] {
+  const bool voted = cluster::wait_until(kKeyTimeoutMs, [&] {
     const auto status = status_of(stage, node);
     return status && status->final_height() >= height + kBlocksForgotten;
   });
@@ -173,7 +173,7 @@ Result<ActiveFault> put_backup_back(Stage& stage, Chance& chance) {
   drawn.pop_back();
   const std::string& code = stage.code(node);
   const auto backup = back_up(stage, node);
-  if (!stage.network().wait_ready(code, kKeyPatienceMs)) return fail(Reason::UNAVAILABLE, code, "not ready in time");
+  if (!stage.network().wait_ready(code, kKeyTimeoutMs)) return fail(Reason::UNAVAILABLE, code, "not ready in time");
   for (const auto paused : drawn) stage.network().signal(stage.code(paused), SIGSTOP);
   auto noticed = roll_back(stage, node, height_without(stage, drawn), backup);
   if (noticed) noticed = must_notice(stage, node);

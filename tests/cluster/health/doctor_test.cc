@@ -22,7 +22,7 @@ std::string doctor_report(const DaemonNetwork& network) {
 
 void create_store(DaemonNetwork& network) {
   network.start("BW");
-  ASSERT_TRUE(network.wait_ready("BW", kPatienceMs, false));
+  ASSERT_TRUE(network.wait_ready("BW", kWaitTimeoutMs, false));
   network.signal("BW", SIGKILL);
 }
 
@@ -69,7 +69,7 @@ TEST(Doctor, NamesAWorkingRemedyForTheStoreOfAnotherNetwork) {
 
   fs::rename(store, network.folder() / "moved");
   network.start("BW");
-  EXPECT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();
+  EXPECT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
 }
 
 TEST(Doctor, FindsAKeyThatTheServiceUserCannotRead) {

@@ -25,20 +25,20 @@ using testing::HasSubstr;
 /// Waits until the response to `path`, or the message of its error, contains the text.
 bool eventually_serves(const DaemonNetwork& network, const std::string& code, const std::string& path,
                        const std::string& text) {
-  return wait_until(kPatienceMs, [&] {
+  return wait_until(kWaitTimeoutMs, [&] {
     const auto response = cli::HttpGet(network.address(code).http, kHttpMs).get(path);
     return (response ? *response : response.error().message).contains(text);
   });
 }
 
 bool eventually_logs(const DaemonNetwork& network, const std::string& code, const std::string& text) {
-  return wait_until(kPatienceMs, [&] { return read(network.log_file(code)).contains(text); });
+  return wait_until(kWaitTimeoutMs, [&] { return read(network.log_file(code)).contains(text); });
 }
 
 TEST(PartialFailure, AHungValidatorCountsAsOfflineAndIsNamed) {
   ReadyNetwork network;
   commit(network, "BW", 1);
-  ASSERT_TRUE(network.wait_equal(1, kPatienceMs));
+  ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs));
   network.signal("AE", SIGSTOP);
   ASSERT_TRUE(eventually_serves(network, "BW", "/metrics", "kimberlite_validator_away{participant=\"AE\"} 1"));
   // The others were idle for just as long, but they responded to the probes.
@@ -80,13 +80,13 @@ TEST(PartialFailure, TheGrpcPortRecoversAfterRunningOutOfFileDescriptors) {
   EXPECT_FALSE(responds());
   EXPECT_TRUE(eventually_logs(network, "BW", "Too many open files"));
   ASSERT_EQ(prlimit(network.pid("BW"), RLIMIT_NOFILE, &normal, nullptr), 0);
-  EXPECT_TRUE(wait_until(kPatienceMs, responds));
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, responds));
 }
 
 TEST(PartialFailure, SighupIsLoggedAndIgnored) {
   DaemonNetwork network({});
   network.start("BW");
-  ASSERT_TRUE(network.wait_ready("BW", kPatienceMs, false));
+  ASSERT_TRUE(network.wait_ready("BW", kWaitTimeoutMs, false));
   network.signal("BW", SIGHUP);
   ASSERT_TRUE(eventually_logs(network, "BW", "sighup_ignored"));
   EXPECT_TRUE(network.client("BW").status());
@@ -108,7 +108,7 @@ class FullLogPipe {
 
   /// Reads until the text has arrived. Returns false if it does not.
   bool delivers(const std::string& text) {
-    return wait_until(kPatienceMs, [&] {
+    return wait_until(kWaitTimeoutMs, [&] {
       std::array<char, 4'096> piece{};
       for (ssize_t size = 0; (size = ::read(pipe_, piece.data(), piece.size())) > 0;)
         received_.append(piece.data(), static_cast<std::size_t>(size));
@@ -126,7 +126,7 @@ TEST(PartialFailure, AFullLogPipeBlocksNeitherVotesNorShutdown) {
   const FullLogPipe pipe(network.log_file("AE"));
   network.set_launch("AE", {.environment = {"GRPC_VERBOSITY=debug"}});  // makes gRPC write lines of its own
   for (const char* code : {"AE", "BW", "EC"}) network.start(code);
-  ASSERT_TRUE(network.wait_ready("AE", kPatienceMs));
+  ASSERT_TRUE(network.wait_ready("AE", kWaitTimeoutMs));
   commit(network, "AE", 1);
   EXPECT_TRUE(eventually_serves(network, "AE", "/metrics", "\nkimberlite_log_lines_dropped_total 0\n"));
   EXPECT_EQ(network.signal("AE", SIGTERM), 0);
@@ -136,7 +136,7 @@ TEST(PartialFailure, QueuedLogLinesArriveWhenTheReaderResumes) {
   DaemonNetwork network({});
   FullLogPipe pipe(network.log_file("AE"));
   network.start("AE");
-  ASSERT_TRUE(network.wait_ready("AE", kPatienceMs, false));
+  ASSERT_TRUE(network.wait_ready("AE", kWaitTimeoutMs, false));
   EXPECT_TRUE(pipe.delivers("serving"));
   EXPECT_EQ(network.signal("AE", SIGTERM), 0);
   EXPECT_TRUE(pipe.delivers("stopped"));

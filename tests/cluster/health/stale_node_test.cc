@@ -27,7 +27,7 @@ class CutOffNode : public testing::Test {
  protected:
   void SetUp() override {
     commit(network_, "BW", 9);
-    ASSERT_TRUE(network_.wait_equal(1, kPatienceMs));
+    ASSERT_TRUE(network_.wait_equal(1, kWaitTimeoutMs));
     network_.signal("IN", SIGTERM);
     // The node moves to another port and looks for its peers at its old one.
     const std::string vacated = network_.peer_address("IN");
@@ -35,7 +35,7 @@ class CutOffNode : public testing::Test {
     write(network_.configuration("IN"), settings.replace(settings.find(vacated), vacated.size(), "127.0.0.1:0"));
     network_.set_peers("IN", {{"AE", vacated}, {"BW", vacated}, {"EC", vacated}});
     network_.start("IN");
-    ASSERT_TRUE(network_.wait_ready("IN", kPatienceMs, false));
+    ASSERT_TRUE(network_.wait_ready("IN", kWaitTimeoutMs, false));
     commit(network_, "BW", 1);
 
     const auto file = network_.folder() / "client.toml";
@@ -62,7 +62,7 @@ class CutOffNode : public testing::Test {
 
   /// Waits until a command that runs in the background has printed the text.
   bool prints(const std::string& text) {
-    return wait_until(kPatienceMs, [&] { return read(network_.log_file("kimberlite")).contains(text); });
+    return wait_until(kWaitTimeoutMs, [&] { return read(network_.log_file("kimberlite")).contains(text); });
   }
 
   [[nodiscard]] auto in_background(const std::vector<std::string>& command) {
@@ -77,7 +77,7 @@ class CutOffNode : public testing::Test {
 
 TEST_F(CutOffNode, RespondsUnavailableInsteadOfRejecting) {
   const std::string bytes = shipment();
-  const Error error = test::error_of(network_.client("IN").submit(bytes, kPatienceMs));
+  const Error error = test::error_of(network_.client("IN").submit(bytes, kWaitTimeoutMs));
   EXPECT_EQ(error.reason, Reason::UNAVAILABLE);
   EXPECT_THAT(error.message, HasSubstr("waits for AE BW EC"));
 
@@ -112,8 +112,8 @@ TEST_F(CutOffNode, CommandsUseAnotherNode) {
   done(network_, {"ship", "BW-0000001", "--seal", "S1"});
   done(network_, {"confirm", "BW-0000001", "--cause", "the importer has no key"});
   EXPECT_THAT(done(network_, {"show", "BW-0000001"}).output, HasSubstr("S1"));
-  EXPECT_TRUE(
-      wait_until(kPatienceMs, [&] { return network_.run_cli({"ask", "certificates"}).output.contains("BW-0000001"); }));
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs,
+                         [&] { return network_.run_cli({"ask", "certificates"}).output.contains("BW-0000001"); }));
 
   commit(network_, "BW", 2);
   done(network_, {"ship", "BW-0000002", "--seal", "S2"});
@@ -135,7 +135,7 @@ TEST_F(CutOffNode, TheLocalConsoleRelaysToAnotherNode) {
   const std::string output = read(network_.log_file("kimberlite"));
   const std::size_t host = output.find("127.0.0.1:");
   cli::HttpGet console(output.substr(host, output.find('/', host) - host), kHttpMs);
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] { return console.get("/v1/record/certificate/BW-0000001").has_value(); }));
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return console.get("/v1/record/certificate/BW-0000001").has_value(); }));
 }
 
 }  // namespace

@@ -32,11 +32,11 @@ class EpochsTest : public ::testing::Test {
     network_.signal(code, stop_signal);
     std::filesystem::rename(new_key, key_file(code));
     network_.start(code);
-    ASSERT_TRUE(network_.wait_ready(code, kPatienceMs)) << network_.describe();
+    ASSERT_TRUE(network_.wait_ready(code, kWaitTimeoutMs)) << network_.describe();
   }
 
   void expect_votes(const std::string& code, std::uint64_t epoch) {
-    EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+    EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
       const auto status = network_.client(code).status();
       return status && status->validator() && status->epoch() == epoch;
     })) << network_.describe();
@@ -59,7 +59,7 @@ TEST_F(EpochsTest, OneCommandReplacesAKey) {
   EXPECT_FALSE(std::filesystem::exists(next));
   network_.signal("BW", SIGTERM);
   network_.start("BW");
-  ASSERT_TRUE(network_.wait_ready("BW", kPatienceMs)) << network_.describe();
+  ASSERT_TRUE(network_.wait_ready("BW", kWaitTimeoutMs)) << network_.describe();
   expect_votes("BW", 2);
   commit("BW");
 }
@@ -72,7 +72,7 @@ TEST_F(EpochsTest, KeysAreReplacedAndTheLogIsAuditedAcrossEpochs) {
   replace_key("EC", SIGKILL);
   expect_votes("EC", 3);
   commit("IN");
-  ASSERT_TRUE(network_.wait_equal(5, kPatienceMs)) << network_.describe();
+  ASSERT_TRUE(network_.wait_equal(5, kWaitTimeoutMs)) << network_.describe();
 
   done(network_, {"audit"});
   const auto proven = done(network_, {"prove", "BW-0000001", "--out", (network_.folder() / "proof").string()});
@@ -114,7 +114,7 @@ TEST_F(EpochsTest, ANewKeyRestoresVotingAfterALostJournal) {
   network_.signal("IN", SIGKILL);
   ASSERT_TRUE(std::filesystem::remove(network_.journal_file("IN")));
   network_.start("IN");
-  ASSERT_TRUE(network_.wait_ready("IN", kPatienceMs)) << network_.describe();
+  ASSERT_TRUE(network_.wait_ready("IN", kWaitTimeoutMs)) << network_.describe();
   replace_key("IN", SIGTERM);
   expect_votes("IN", 2);
   network_.signal("AE", SIGKILL);

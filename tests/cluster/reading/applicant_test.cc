@@ -33,7 +33,7 @@ TEST(Applicant, ReadsItsApplicationAndReviewsAndNothingElse) {
   address.access_key = std::make_shared<const cli::AccessKey>("KE", key_file, network.genesis().chain_id);
   cli::HttpGet http(address.http, kHttpMs, address.access_key);
   cli::HttpGet member(address.http, kHttpMs);
-  ASSERT_TRUE(wait_until(kPatienceMs, [&] { return member.get("/v1/reviews").value_or("").contains("RM-IN"); }));
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return member.get("/v1/reviews").value_or("").contains("RM-IN"); }));
   for (const char* own : {"/v1/record/review/RM-KE", "/v1/proof/review/RM-KE", "/v1/reviews"}) {
     const std::string body = http.get(own).value_or("refused");
     EXPECT_THAT(body, HasSubstr("RM-KE")) << own;

@@ -44,7 +44,7 @@ class DownloadThroughNginx : public testing::Test {
         "-nodes -keyout tls.key -out tls.pem -subj /CN=ledger.example && program=$(" KIMBERLITE_SOURCE_DIR
         "/tests/cluster/debian-program nginx usr/sbin/nginx) && exec \"$program\" -p \"$PWD\" -c nginx.conf";
     nginx_.reset(popen(command.c_str(), "re"));
-    ASSERT_TRUE(wait_until(kPatienceMs, [&] { return std::filesystem::exists(folder_ + "/nginx.pid"); }))
+    ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return std::filesystem::exists(folder_ + "/nginx.pid"); }))
         << read(folder_ + "/nginx.log");
   }
 
@@ -52,17 +52,17 @@ class DownloadThroughNginx : public testing::Test {
   void start_node() {
     start_ready(network_);
     cli::HttpGet http(network_.address("BW").http, kHttpMs);
-    EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+    EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
       const auto list = http.get("/v1/");
       return list && !list->contains("numbers1");
     }));
     // Readers can open a new file before the node's writer has checked it, and that check would drop the test's view.
     // A block in the tables shows that the writer has finished.
     const auto submitted =
-        test::must(network_.client("BW").submit(network_.issue("BW", "EC", views_ + 1), kPatienceMs));
+        test::must(network_.client("BW").submit(network_.issue("BW", "EC", views_ + 1), kWaitTimeoutMs));
     const std::string target = "/v1/tables?wait_for=" + std::to_string(submitted->height());
     EXPECT_GT(submitted->height(), 0U);
-    EXPECT_TRUE(wait_until(kPatienceMs, [&] { return http.get(target).has_value(); }));
+    EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return http.get(target).has_value(); }));
   }
 
   /// Downloads a view with this many rows, where -1 means that it never ends. If `signal` is not 0, the node receives

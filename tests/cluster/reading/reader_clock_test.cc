@@ -23,7 +23,7 @@ TEST(ReaderClock, MayBeWrongByUpToADay) {
   };
   done(network,
        {"key", "revoke", network.wallet().trader("BW", "BW-TRADER-01")->key->public_key().hex(), "--as", "BW", "-y"});
-  ASSERT_TRUE(network.wait_equal(1, kPatienceMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   constexpr std::int64_t kHourMs = 3'600'000;
   for (const std::int64_t hours : {1, -1}) {
     clock.set_ahead(hours * kHourMs);

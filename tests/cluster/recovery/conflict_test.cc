@@ -48,7 +48,7 @@ class RecoveryConflict : public RecoveryFixture {
     return all;
   }
   bool comes_to_warn(const std::string& code, const std::string& text) {
-    return wait_until(kPatienceMs, [&] { return warnings(code).contains(text); });
+    return wait_until(kWaitTimeoutMs, [&] { return warnings(code).contains(text); });
   }
   Result<std::string> get(const std::string& code, const std::string& target) const {
     return cli::HttpGet(network_.address(code).http, kHttpMs).get(target);
@@ -94,7 +94,7 @@ TEST_F(RecoveryConflict, ANodeWithADiscardedBlockHaltsAndBothSidesKeepEvidence) 
   std::filesystem::rename(data("EC") / "store", file("discarded store"));
   std::filesystem::remove_all(data("EC") / "tables");
   start(network_.codes());
-  ASSERT_TRUE(network_.wait_equal(3, kPatienceMs)) << network_.describe();
+  ASSERT_TRUE(network_.wait_equal(3, kWaitTimeoutMs)) << network_.describe();
   EXPECT_FALSE(test::must(network_.client("EC").value("certificate/BW-0000002"))->has_value());
   stop({"EC"});
   start({"EC"});
@@ -124,7 +124,7 @@ TEST_F(RecoveryConflict, AnOperatorCanDecideForTheNodesOwnLog) {
   start({"EC"});
   // Each peer sends the recovery when it connects. It then disconnects, because EC signs a checkpoint of another log.
   for (const std::string code : {"AE", "IN"})
-    ASSERT_TRUE(wait_until(kPatienceMs, [&] {
+    ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] {
       return read(network_.log_file("EC")).substr(restart).contains("peer_connected participant=" + code);
     }));
   EXPECT_TRUE(test::must(network_.client("EC").status())->validator());
@@ -157,7 +157,7 @@ TEST_F(RecoveryConflict, TwoRecoveriesOfOneEpochHaltBothSidesAndNameDoubleSigner
   start({"AE", "IN"});
   for (const std::string code : {"AE", "IN"}) {
     expect_halted(code);
-    EXPECT_TRUE(wait_until(kPatienceMs, [&] {
+    EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
       return read(network_.log_file(code)).contains("epoch_ended_twice epoch=1 signed_both=\"AE IN\"");
     }));
   }

@@ -68,7 +68,7 @@ TEST_F(RecoveryProcedure, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
   start({"BW", "AE", "IN"});
   for (const std::string& code : network_.codes()) EXPECT_TRUE(comes_to_vote_in(code, 2)) << network_.describe();
   // The new validators make a block without any event. Only a proof from that block on depends on the recovery.
-  ASSERT_TRUE(network_.wait_equal(5, kPatienceMs)) << network_.describe();
+  ASSERT_TRUE(network_.wait_equal(5, kWaitTimeoutMs)) << network_.describe();
   cli({"--timeout", "60", "prove", "BW-0000001", "--out", file("proof")});
   finalize("IN", 4);
   network_.signal("BW", SIGKILL);
@@ -85,7 +85,8 @@ TEST_F(RecoveryProcedure, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
     EXPECT_EQ(recovery.at("signers").at(2).at("participant").as_string(), "IN");
   }
   EXPECT_THAT(cli({"ask", "root_key_uses", "participant=IN", "--tables", file("audited")}), HasSubstr("recovery"));
-  EXPECT_TRUE(wait_until(kPatienceMs, [&] { return network_.run_cli({"today", "IN"}).output.contains("1 recovery"); }));
+  EXPECT_TRUE(
+      wait_until(kWaitTimeoutMs, [&] { return network_.run_cli({"today", "IN"}).output.contains("1 recovery"); }));
   EXPECT_THAT(cli({"ask", "root_key_uses", "participant=EC"}), Not(HasSubstr("recovery"))) << "EC did not sign";
 }
 

@@ -46,12 +46,12 @@ class RecoveryFixture : public ::testing::Test {
   /// Starts the nodes and waits until they respond, whether or not they have a quorum.
   void start(const Words& codes) {
     for (const std::string& code : codes) network_.start(code);
-    for (const std::string& code : codes) ASSERT_TRUE(network_.wait_ready(code, kPatienceMs, false)) << code;
+    for (const std::string& code : codes) ASSERT_TRUE(network_.wait_ready(code, kWaitTimeoutMs, false)) << code;
   }
   /// Finalizes one block with certificate `number`, and waits until every running node has it.
   void finalize(const std::string& code, std::uint64_t number) {
     commit(network_, code, number);
-    ASSERT_TRUE(network_.wait_equal(test::must(network_.client(code).status())->final_height(), kPatienceMs))
+    ASSERT_TRUE(network_.wait_equal(test::must(network_.client(code).status())->final_height(), kWaitTimeoutMs))
         << network_.describe();
   }
 
@@ -104,7 +104,7 @@ class RecoveryFixture : public ::testing::Test {
   }
 
   bool comes_to_vote_in(const std::string& code, std::uint64_t epoch) {
-    return wait_until(kPatienceMs, [&] {
+    return wait_until(kWaitTimeoutMs, [&] {
       const auto status = network_.client(code).status();
       return status && status->epoch() == epoch && status->validator();
     });

@@ -19,7 +19,7 @@ constexpr std::uint64_t kSeed = 1;
 constexpr std::int64_t kDeltaMs = 1000;
 constexpr std::int64_t kPacketMs = 10;
 /// Virtual time after which an `until` command fails.
-constexpr std::int64_t kPatienceMs = 300'000;
+constexpr std::int64_t kWaitTimeoutMs = 300'000;
 /// An idle cluster has kSettleMs to go quiet, and must then stay quiet for kQuietMs.
 constexpr std::int64_t kSettleMs = 60'000;
 constexpr std::int64_t kQuietMs = 600'000;
@@ -199,7 +199,7 @@ void Stage::run(Words& words) {
 }
 
 void Stage::until(Words& words) {
-  const std::int64_t end_ms = deployment_->world.now_ms() + kPatienceMs;
+  const std::int64_t end_ms = deployment_->world.now_ms() + kWaitTimeoutMs;
   const Words wanted = words;
   while (true) {
     words = wanted;

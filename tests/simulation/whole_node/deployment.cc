@@ -25,7 +25,7 @@ constexpr std::int64_t kRestlessMs = 60'000;
 // offer.
 constexpr std::uint64_t kSnapshotSyncsDraw = 1869;
 constexpr std::uint64_t kSnapshotSyncPerMille = 700;
-constexpr std::int64_t kPatienceMs = 30'000;
+constexpr std::int64_t kSnapshotWaitMs = 30'000;
 constexpr std::uint64_t kJournalBytes[] = {512 * 1024, 1024 * 1024, 4096 * 1024};
 constexpr std::uint64_t kKeptPerMille[] = {0, 300, 900};
 
@@ -135,7 +135,7 @@ bool Deployment::is_offered(NodeId to) const {
 // Simulates deploy/OPERATE.md: if a joining node is offered no useful snapshot, its operator gives it the other nodes'
 // current keys. If that does not help either, the node syncs from genesis.
 void Deployment::look_after(NodeId id) {
-  world.after(kPatienceMs, [this, id, life = nodes_[id]->life()] {
+  world.after(kSnapshotWaitMs, [this, id, life = nodes_[id]->life()] {
     Node& one = *nodes_[id];
     if (!one.joining() || one.life() != life) return;
     if (is_offered(id)) return look_after(id);

@@ -14,9 +14,9 @@ namespace kimberlite::api {
 
 HttpClient::HttpClient(std::uint16_t port, const char* from)
     : socket_(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
-  constexpr timeval kPatience{30, 0};
-  ::setsockopt(socket_, SOL_SOCKET, SO_RCVTIMEO, &kPatience, sizeof kPatience);
-  ::setsockopt(socket_, SOL_SOCKET, SO_SNDTIMEO, &kPatience, sizeof kPatience);
+  constexpr timeval kTimeout{30, 0};
+  ::setsockopt(socket_, SOL_SOCKET, SO_RCVTIMEO, &kTimeout, sizeof kTimeout);
+  ::setsockopt(socket_, SOL_SOCKET, SO_SNDTIMEO, &kTimeout, sizeof kTimeout);
   sockaddr_in source{};
   source.sin_family = AF_INET;
   EXPECT_EQ(::inet_pton(AF_INET, from, &source.sin_addr), 1);

@@ -22,7 +22,7 @@ namespace asio = boost::asio;
 using asio::ip::tcp;
 using ::testing::HasSubstr;
 
-constexpr std::int64_t kPatienceMs = 30'000;
+constexpr std::int64_t kHttpTimeoutMs = 30'000;
 
 /// A server that sends a fixed response to one request and then closes the connection.
 class OneAnswer {
@@ -61,7 +61,7 @@ std::string ok(const std::string& headers, const std::string& body) {
 
 TEST(HttpGet, SendsHostUserAgentAndAcceptEncoding) {
   OneAnswer server("127.0.0.1", ok("", "body"));
-  EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kPatienceMs).get("/checkpoint"), "body");
+  EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).get("/checkpoint"), "body");
   EXPECT_THAT(server.request(), HasSubstr("GET /checkpoint HTTP/1.1\r\n"));
   EXPECT_THAT(server.request(), HasSubstr("\r\nHost: 127.0.0.1:" + server.port() + "\r\n"));
   EXPECT_THAT(server.request(), HasSubstr("\r\nAccept-Encoding: gzip, identity\r\n"));
@@ -73,7 +73,7 @@ TEST(HttpGet, SendsHostUserAgentAndAcceptEncoding) {
 TEST(HttpGet, SendsRequestInOneWrite) {
   for (int time = 0; time < 10; ++time) {
     OneAnswer server("127.0.0.1", ok("", "body"));
-    EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kPatienceMs).get("/checkpoint"), "body");
+    EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).get("/checkpoint"), "body");
     EXPECT_FALSE(server.request().empty());
     EXPECT_EQ(server.pieces(), 1);
   }
@@ -83,7 +83,7 @@ TEST(HttpGet, AcceptsBracketedIpv6Addresses) {
   for (const std::string scheme : {"http://", "HTTP://", ""}) {
     OneAnswer server("::1", ok("", "body"));
     const auto tiles =
-        test::must(open_tiles(scheme + "[::1]:" + server.port() + (scheme.empty() ? "" : "/logs/kp/"), kPatienceMs));
+        test::must(open_tiles(scheme + "[::1]:" + server.port() + (scheme.empty() ? "" : "/logs/kp/"), kHttpTimeoutMs));
     EXPECT_EQ((*tiles)->get("checkpoint"), "body");
     EXPECT_THAT(server.request(), HasSubstr("\r\nHost: [::1]:" + server.port() + "\r\n"));
   }
@@ -91,13 +91,13 @@ TEST(HttpGet, AcceptsBracketedIpv6Addresses) {
 
 TEST(HttpGet, AcceptsLegacyIpv6AddressesWithoutBrackets) {
   OneAnswer server("::1", ok("", "body"));
-  const auto tiles = test::must(open_tiles("::1:" + server.port(), kPatienceMs));
+  const auto tiles = test::must(open_tiles("::1:" + server.port(), kHttpTimeoutMs));
   EXPECT_EQ((*tiles)->get("checkpoint"), "body");
 }
 
 TEST(HttpGet, RejectsInvalidAddressesWithoutConnecting) {
   for (const char* text : {"ws://node.example", "ftp://node.example", "node.example", "http://", "nothing/here"})
-    EXPECT_EQ(test::error_of(open_tiles(text, kPatienceMs)).reason, Reason::BAD_REQUEST) << text;
+    EXPECT_EQ(test::error_of(open_tiles(text, kHttpTimeoutMs)).reason, Reason::BAD_REQUEST) << text;
 }
 
 TEST(HttpGet, ReportsTruncatedStream) {
@@ -105,9 +105,10 @@ TEST(HttpGet, ReportsTruncatedStream) {
   for (const bool whole : {true, false}) {
     OneAnswer server("127.0.0.1", head + (whole ? "0\r\n\r\n" : ""));
     std::string taken;
-    const auto read = HttpGet("127.0.0.1:" + server.port(), kPatienceMs).read("/v1/events?format=csv", [&](auto piece) {
-      taken += piece;
-    });
+    const auto read =
+        HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).read("/v1/events?format=csv", [&](auto piece) {
+          taken += piece;
+        });
     EXPECT_EQ(taken, "hello");
     EXPECT_EQ(read.has_value(), whole);
   }
@@ -116,9 +117,9 @@ TEST(HttpGet, ReportsTruncatedStream) {
 TEST(HttpGet, DecompressesGzipResponses) {
   const std::string body(100'000, 'x');
   OneAnswer server("127.0.0.1", ok("Content-Encoding: gzip\r\n", gzip(body)));
-  EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kPatienceMs).get("/tile/entries/000"), body);
+  EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).get("/tile/entries/000"), body);
   OneAnswer damaged("127.0.0.1", ok("Content-Encoding: gzip\r\n", gzip(body).substr(0, 50)));
-  EXPECT_EQ(test::error_of(HttpGet("127.0.0.1:" + damaged.port(), kPatienceMs).get("/tile/entries/000")).reason,
+  EXPECT_EQ(test::error_of(HttpGet("127.0.0.1:" + damaged.port(), kHttpTimeoutMs).get("/tile/entries/000")).reason,
             Reason::UNAVAILABLE);
 }
 
@@ -126,20 +127,20 @@ TEST(HttpGet, DecompressesGzipResponses) {
 TEST(HttpGet, SkipsInterimResponses) {
   const std::string hint = "HTTP/1.1 103 Early Hints\r\nLink: </style.css>\r\n\r\n";
   OneAnswer server("127.0.0.1", "HTTP/1.1 100 Continue\r\n\r\n" + hint + ok("", "body"));
-  EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kPatienceMs).get("/checkpoint"), "body");
+  EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).get("/checkpoint"), "body");
   std::string endless;
   for (int i = 0; i <= 2 * kHttpInterimAnswersMax; ++i) endless += hint;
   OneAnswer talker("127.0.0.1", endless);
-  const Error error = test::error_of(HttpGet("127.0.0.1:" + talker.port(), kPatienceMs).get("/checkpoint"));
+  const Error error = test::error_of(HttpGet("127.0.0.1:" + talker.port(), kHttpTimeoutMs).get("/checkpoint"));
   EXPECT_THAT(error.message, HasSubstr("interim"));
 }
 
 TEST(HttpGet, ReadsChunkedAndCloseDelimitedBodies) {
   OneAnswer chunked("127.0.0.1",
                     "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nbo\r\n2\r\ndy\r\n0\r\n\r\n");
-  EXPECT_EQ(HttpGet("127.0.0.1:" + chunked.port(), kPatienceMs).get("/checkpoint"), "body");
+  EXPECT_EQ(HttpGet("127.0.0.1:" + chunked.port(), kHttpTimeoutMs).get("/checkpoint"), "body");
   OneAnswer to_the_end("127.0.0.1", "HTTP/1.0 200 OK\r\n\r\nbody");
-  EXPECT_EQ(HttpGet("127.0.0.1:" + to_the_end.port(), kPatienceMs).get("/checkpoint"), "body");
+  EXPECT_EQ(HttpGet("127.0.0.1:" + to_the_end.port(), kHttpTimeoutMs).get("/checkpoint"), "body");
 }
 
 }  // namespace

@@ -37,10 +37,10 @@ std::string framed(std::string_view payload) {
   return std::string(header.data(), header.size()).append(payload);
 }
 
-RawPeer::RawPeer(std::uint16_t port, int receive_buffer, const char* source, std::chrono::seconds patience) {
+RawPeer::RawPeer(std::uint16_t port, int receive_buffer, const char* source, std::chrono::seconds timeout) {
   std::signal(SIGPIPE, SIG_IGN);  // a test may write to a connection that the node has closed
   check(socket_ = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0), "socket");
-  const timeval time{patience.count(), 0};
+  const timeval time{timeout.count(), 0};
   ::setsockopt(socket_, SOL_SOCKET, SO_RCVTIMEO, &time, sizeof time);
   ::setsockopt(socket_, SOL_SOCKET, SO_SNDTIMEO, &time, sizeof time);
   if (receive_buffer > 0) ::setsockopt(socket_, SOL_SOCKET, SO_RCVBUF, &receive_buffer, sizeof receive_buffer);

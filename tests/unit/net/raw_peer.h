@@ -29,7 +29,7 @@ class RawPeer {
   /// Connects to `port` on 127.0.0.1 from the loopback address `source`. A non-zero `receive_buffer` sets the kernel's
   /// receive buffer size in bytes. Throws std::system_error on failure.
   explicit RawPeer(std::uint16_t port, int receive_buffer = 0, const char* source = "127.0.0.1",
-                   std::chrono::seconds patience = std::chrono::seconds(30));
+                   std::chrono::seconds timeout = std::chrono::seconds(30));
   RawPeer(const RawPeer&) = delete;
   RawPeer& operator=(const RawPeer&) = delete;
   ~RawPeer();

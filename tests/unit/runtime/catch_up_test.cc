@@ -80,7 +80,7 @@ struct Behind {
     CatchUp catch_up(network.genesis().chain_id, execution, core, workers.get_executor(), 1, std::move(parts));
     running = &catch_up;
     catch_up.start({.kind = consensus::VoteKind::kFinalize, .block = target.digest});
-    core.run_for(std::chrono::milliseconds(kPatienceMs));
+    core.run_for(std::chrono::milliseconds(kTestTimeoutMs));
     workers.join();
   }
 

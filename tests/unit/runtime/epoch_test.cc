@@ -52,7 +52,7 @@ TEST_F(EpochTest, AReplacedKeyBeginsAnEpochAndVotesInIt) {
     const auto peers = network_.node(code).status().peers;
     return peers.size() == 3 && std::ranges::all_of(peers, &net::PeerState::connected);
   };
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kPatienceMs);
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
   while (!std::ranges::all_of(kFour, has_all_peers) && std::chrono::steady_clock::now() < deadline)
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
   EXPECT_TRUE(std::ranges::all_of(kFour, has_all_peers)) << "the old key, which never comes back, is waited for";

@@ -80,7 +80,7 @@ TEST(Node, FinalEnvelopeIsReadableWhenTheClientIsNotified) {
   for (std::uint64_t number = 1; number <= 5; ++number) {
     const auto envelope = test::must(open_envelope(network.issue("BW", "EC", number), network.genesis().chain_id));
     std::promise<std::pair<SubmitResult, std::uint64_t>> answered;
-    network.node("BW").submit(*envelope, std::chrono::steady_clock::now() + std::chrono::milliseconds(kPatienceMs),
+    network.node("BW").submit(*envelope, std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs),
                               [&](const SubmitResult& result) {
                                 answered.set_value({result, network.node("BW").snapshot()->tip().log_size.value});
                               });
@@ -152,7 +152,7 @@ TEST(Node, NonVotingValidatorCountsAsOffline) {
     std::filesystem::remove_all(network.configuration(code).data_dir);
     network.start(code);
   }
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kPatienceMs);
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
   const auto knows = [&](const std::string& code) {
     const CoreStatus status = network.node(code).status().core;
     return !status.progressing && status.away == emptied &&
@@ -173,7 +173,7 @@ TEST(Node, APeerThatRefusesOurKeyIsNamedAsTheReason) {
   while (key.public_key() > test::node("EC").key->public_key()) key = SecretKey::generate();
   network.set_node_key("BW", key);
   network.start_all();
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kPatienceMs);
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
   const auto why = [&] { return network.node("BW").status().core.why; };
   constexpr const char* kWanted = "EC (the other side refuses this node's key)";
   while (why().find(kWanted) == std::string::npos && std::chrono::steady_clock::now() < deadline)
@@ -253,7 +253,7 @@ TEST(Node, AJournalOfZerosMakesAFollower) {
 // hundreds of blocks, because the others skip a leader that is behind.
 void submit_until_proposed_by(TestNetwork& network, const std::string& code, std::uint64_t& number) {
   const auto begun = network.node("BW").snapshot()->tip().height;
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kPatienceMs);
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
   for (bool proposed = false; !proposed;) {
     ASSERT_LT(std::chrono::steady_clock::now(), deadline) << "every node leads in its turn; " << describe(network);
     ASSERT_EQ(network.submit("BW", network.issue("BW", "EC", ++number)).outcome, Outcome::kFinal) << describe(network);
@@ -281,7 +281,7 @@ TEST(Node, WipedNodeThatProposedBeforeNeverVotesAgain) {
       EXPECT_FALSE(status.core.votes);
       return status.core.role.find("JOURNAL_ROLLED_BACK") != std::string::npos;
     };
-    const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kPatienceMs);
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
     while (!told() && std::chrono::steady_clock::now() < deadline)
       std::this_thread::sleep_for(std::chrono::milliseconds(20));
     EXPECT_TRUE(told()) << network.node("AE").status().core.role;
@@ -306,7 +306,7 @@ TEST(Node, WipedNodeLearnsOfItsOwnVotesFromPeers) {
   const auto waits_for_votes = [&] {
     return network.node("AE").status().core.replica.why.starts_with("waiting for votes");
   };
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kPatienceMs);
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
   // AE is the only peer left, so a signature that BW verifies from now on is AE's vote.
   const auto verified_by_bw = [&] {
     constexpr std::string_view kMetric = "\nkimberlite_signatures_verified_total ";

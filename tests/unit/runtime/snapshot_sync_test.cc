@@ -141,11 +141,11 @@ class SnapshotSyncTest : public ::testing::Test {
     constexpr std::int64_t kStepMs = 50;
     core_.restart();
     boost::asio::post(core_, [this] { sync_->start(); });
-    for (std::int64_t ms = 0; ms < kPatienceMs && !condition(); ms += kStepMs)
+    for (std::int64_t ms = 0; ms < kTestTimeoutMs && !condition(); ms += kStepMs)
       core_.run_for(std::chrono::milliseconds(kStepMs));
   }
   // Starts the sync. Returns true if it creates the store within `ms`.
-  bool run(std::int64_t ms = kPatienceMs) {
+  bool run(std::int64_t ms = kTestTimeoutMs) {
     result_.reset();
     core_.restart();
     boost::asio::post(core_, [this] { sync_->start(); });

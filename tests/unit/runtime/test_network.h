@@ -21,7 +21,7 @@ namespace kimberlite::runtime {
 inline const std::vector<std::string> kFour = {"AE", "BW", "EC", "IN"};
 
 /// Default timeout for events that a test expects to happen.
-inline constexpr std::int64_t kPatienceMs = 120'000;
+inline constexpr std::int64_t kTestTimeoutMs = 120'000;
 
 class TestNetwork {
  public:
@@ -54,13 +54,14 @@ class TestNetwork {
   /// Creates the configuration for an additional node, whose participant is not in the genesis document.
   void add_node(const std::string& code, const SecretKey& key);
   /// Waits until every running node is in this epoch. Returns false on timeout.
-  bool wait_epoch(std::uint64_t epoch, std::int64_t timeout_ms = kPatienceMs);
+  bool wait_epoch(std::uint64_t epoch, std::int64_t timeout_ms = kTestTimeoutMs);
   /// Waits until the node is voting. Returns false on timeout.
-  bool wait_votes(const std::string& code, std::int64_t timeout_ms = kPatienceMs);
+  bool wait_votes(const std::string& code, std::int64_t timeout_ms = kTestTimeoutMs);
   /// Submits an envelope to a node and waits for the result.
-  SubmitResult submit(const std::string& code, std::string_view signed_envelope, std::int64_t timeout_ms = kPatienceMs);
+  SubmitResult submit(const std::string& code, std::string_view signed_envelope,
+                      std::int64_t timeout_ms = kTestTimeoutMs);
   /// Waits until all running nodes have the same tip, at `height` or above. Returns false on timeout.
-  bool wait_equal(std::uint64_t height, std::int64_t timeout_ms = kPatienceMs);
+  bool wait_equal(std::uint64_t height, std::int64_t timeout_ms = kTestTimeoutMs);
 
  private:
   std::string next_address();

@@ -21,7 +21,7 @@ using Clock = std::chrono::steady_clock;
 
 constexpr std::uint16_t kPort = 7'000;
 constexpr int kQuietMs = 300;
-constexpr int kPatienceMs = 10'000;
+constexpr int kWaitTimeoutMs = 10'000;
 
 sockaddr_in address_of(std::size_t node) {
   sockaddr_in address{};
@@ -66,9 +66,9 @@ class Packets : public testing::Test {
   }
 
   /// Returns the next datagram, or "(nothing)" on timeout.
-  [[nodiscard]] std::string hear(std::size_t node, int patience_ms = kPatienceMs) const {
+  [[nodiscard]] std::string hear(std::size_t node, int timeout_ms = kWaitTimeoutMs) const {
     pollfd wait{sockets_[node], POLLIN, 0};
-    if (poll(&wait, 1, patience_ms) != 1) return "(nothing)";
+    if (poll(&wait, 1, timeout_ms) != 1) return "(nothing)";
     std::array<char, 64> buffer{};
     const auto size = recv(sockets_[node], buffer.data(), buffer.size(), 0);
     return {buffer.data(), static_cast<std::size_t>(size)};
