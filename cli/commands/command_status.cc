@@ -14,7 +14,7 @@
 #include "cli/nodes/remote_state.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
-#include "node/guidance/balance.h"
+#include "node/guidance/write_quota.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/base/printable.h"
@@ -31,7 +31,7 @@ constexpr std::size_t kRootDigits = 12;
 struct NodeAnswer {
   NodeAddress address;
   Result<v1::GetStatusResponse> status;
-  std::optional<guidance::Balance> balance;  ///< write quota of the node's participant
+  std::optional<guidance::WriteQuota> write_quota;  ///< write quota of the node's participant
 };
 
 json::object to_json(const NodeAnswer& answer) {
@@ -96,7 +96,7 @@ json::object to_json(const NodeAnswer& answer) {
   object["tables_old"] = status.tables_old();
   object["synced_writes"] = status.synced_writes();
   object["peer_bytes_sent"] = status.peer_bytes_sent();
-  if (answer.balance) object["balance_bytes"] = answer.balance->bytes;
+  if (answer.write_quota) object["balance_bytes"] = answer.write_quota->bytes;
   return object;
 }
 
@@ -181,10 +181,10 @@ void print(const Context& context, const std::vector<NodeAnswer>& answers) {
       for (const auto& warning : answer.status->warnings())
         context.out << "WARNING of " << printable(answer.status->participant()) << ": " << printable(warning) << '\n';
   for (const auto& answer : answers)
-    if (answer.balance)
+    if (answer.write_quota)
       context.out << printable(answer.status->participant()) << " may write "
-                  << grouped(static_cast<std::uint64_t>(answer.balance->bytes)) << " bytes now, and "
-                  << grouped(static_cast<std::uint64_t>(answer.balance->daily_bytes)) << " more each day.\n";
+                  << grouped(static_cast<std::uint64_t>(answer.write_quota->bytes)) << " bytes now, and "
+                  << grouped(static_cast<std::uint64_t>(answer.write_quota->daily_bytes)) << " more each day.\n";
   print_named(context.out, answers, &v1::GetStatusResponse::away,
               "cannot vote now: its node is not reached, or has no vote");
   print_named(context.out, answers, &v1::GetStatusResponse::skipped_leaders,
@@ -195,13 +195,13 @@ void print(const Context& context, const std::vector<NodeAnswer>& answers) {
 }
 
 /// Returns the write quota of the node's participant, or nullopt if there is none or the node does not respond.
-std::optional<guidance::Balance> balance_of(NodeClient& node, const Result<v1::GetStatusResponse>& status) {
+std::optional<guidance::WriteQuota> fetch_write_quota(NodeClient& node, const Result<v1::GetStatusResponse>& status) {
   if (!status || !has_feature(status->rules(), RulesFeature::kWriteQuota)) return std::nullopt;
   RemoteState state([&](const std::string& key) { return node.value(key); });
-  const auto balance = state.read([&](const StateReader& records) {
-    return guidance::balance_of(records, status->participant(), TimeMs{status->ledger_time_ms()});
+  const auto write_quota = state.read([&](const StateReader& records) {
+    return guidance::write_quota_of(records, status->participant(), TimeMs{status->ledger_time_ms()});
   });
-  return balance ? *balance : std::nullopt;
+  return write_quota ? *write_quota : std::nullopt;
 }
 
 ExitCode show_status(const Context& context) {
@@ -212,8 +212,8 @@ ExitCode show_status(const Context& context) {
     NodeClient node(address, context.timeout_ms());
     const auto ours = node.serves(config->chain_id);
     auto status = ours ? node.status() : std::unexpected(ours.error());
-    const auto balance = balance_of(node, status);
-    answers.push_back({address, std::move(status), balance});
+    const auto write_quota = fetch_write_quota(node, status);
+    answers.push_back({address, std::move(status), write_quota});
   }
   if (context.options.json) {
     json::array list;

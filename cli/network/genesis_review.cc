@@ -10,7 +10,7 @@
 #include "cli/network/network_template.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/membership/balance.h"
+#include "node/ledger/membership/write_quota.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
@@ -34,7 +34,7 @@ boost::json::object effective_fields(v1::Genesis genesis) {
   parameters.set_receipt_withdrawal_hours(kReceiptWithdrawalHoursDefault);
   parameters.set_late_entry_days(kLateEntryDaysDefault);
   parameters.set_rule_notice_days(kRuleNoticeDaysDefault);
-  parameters.set_daily_kilobytes(static_cast<std::int32_t>(ledger::daily_bytes(network) / kKilobyte));
+  parameters.set_daily_kilobytes(static_cast<std::int32_t>(ledger::daily_quota_bytes(network) / kKilobyte));
   parameters.MergeFrom(genesis.parameters());
   *genesis.mutable_parameters() = std::move(parameters);
   genesis.set_rules(std::max(genesis.rules(), kFirstRulesVersion));

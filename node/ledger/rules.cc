@@ -10,8 +10,8 @@
 #include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/context.h"
 #include "node/ledger/dispatch.h"
-#include "node/ledger/membership/balance.h"
 #include "node/ledger/membership/signing_key.h"
+#include "node/ledger/membership/write_quota.h"
 #include "node/ledger/parameters/parameters.h"
 #include "node/ledger/rules_number/rules_number.h"
 #include "node/ledger/state_key.h"
@@ -118,7 +118,8 @@ std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const B
 
   if (has_feature(rules, RulesFeature::kSaltedRecords)) transaction.salt_with(signature_of(envelope));
   if (has_feature(rules, RulesFeature::kWriteQuota))
-    if (Result<void> spent = spend(transaction, network, content.participant(), envelope.signed_bytes().size(), now);
+    if (Result<void> spent =
+            charge_quota(transaction, network, content.participant(), envelope.signed_bytes().size(), now);
         !spent)
       return refuse(std::move(spent.error()));
 

@@ -11,7 +11,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
 #include "kimberlite/v1/roll.pb.h"
-#include "node/guidance/balance.h"
+#include "node/guidance/write_quota.h"
 #include "node/ledger/lines.h"
 #include "proto/event.h"
 #include "proto/schema.h"
@@ -190,7 +190,7 @@ TEST(Authorization, WriteQuotaStopsFloodAndRefills) {
   int accepted = 0;
   while (world.submit(root("GH"), flood).accepted()) ++accepted;
   EXPECT_EQ(accepted, 8) << "of the 365 kB of a year";
-  const auto balance = [&] { return guidance::balance_of(world.state(), "GH", world.now()); };
+  const auto balance = [&] { return guidance::write_quota_of(world.state(), "GH", world.now()); };
   EXPECT_LT(balance()->bytes, 41'000);
   EXPECT_EQ(balance()->daily_bytes, 1'000);
   EXPECT_EQ(world.submit(root("GH"), flood).verdict(), "BALANCE_SPENT");

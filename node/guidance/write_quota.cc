@@ -1,21 +1,21 @@
-#include "node/guidance/balance.h"
+#include "node/guidance/write_quota.h"
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
-#include "node/ledger/membership/balance.h"
+#include "node/ledger/membership/write_quota.h"
 #include "node/ledger/parameters/parameters.h"
 #include "node/ledger/transaction.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::guidance {
 
-std::optional<Balance> balance_of(const StateReader& state, std::string_view party, TimeMs ledger_time) {
+std::optional<WriteQuota> write_quota_of(const StateReader& state, std::string_view party, TimeMs ledger_time) {
   const ledger::Transaction records(state);
   v1::NetworkRecord network = ledger::load_network(records);
   ledger::bring_in_changes(network, ledger_time);
-  const std::int64_t daily = ledger::daily_bytes(network);
+  const std::int64_t daily = ledger::daily_quota_bytes(network);
   if (!has_feature(network.rules().number(), RulesFeature::kWriteQuota) || daily == 0) return std::nullopt;
-  return Balance{ledger::balance(records, network, party, ledger_time), daily};
+  return WriteQuota{ledger::remaining_quota(records, network, party, ledger_time), daily};
 }
 
 }  // namespace kimberlite::guidance

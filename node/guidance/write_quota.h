@@ -11,13 +11,13 @@
 
 namespace kimberlite::guidance {
 
-struct Balance {
+struct WriteQuota {
   std::int64_t bytes{};        ///< The bytes that the party may write now.
   std::int64_t daily_bytes{};  ///< The bytes that are added each day, up to a total of one year's worth.
 };
 
 /// Returns the party's write quota, or nullopt if the network sets no limit or its rules version has no write quota.
 /// REQUIRES: the genesis state is applied.
-std::optional<Balance> balance_of(const StateReader& state, std::string_view party, TimeMs ledger_time);
+std::optional<WriteQuota> write_quota_of(const StateReader& state, std::string_view party, TimeMs ledger_time);
 
 }  // namespace kimberlite::guidance
