@@ -35,8 +35,8 @@ ExitCode tell(const Context& context, EventSubmission& submission, const Verdict
                         {"envelope_id", verdict.id.hex()},
                         {"node", verdict.node},
                         {"event", event_to_json(submission.event())},
-                        {"doubts", guidance::doubts_to_json(submission.doubts())}};
-    if (const auto& warnings = submission.warnings(); !warnings.empty())
+                        {"doubts", guidance::warnings_to_json(submission.event_warnings())}};
+    if (const auto& warnings = submission.safety_warnings(); !warnings.empty())
       object["warnings"] = json::array(warnings.begin(), warnings.end());
     if (verdict.refusal) {
       object["reason"] = verdict.refusal->reason;

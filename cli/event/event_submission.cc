@@ -161,7 +161,7 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   if (!signer) return std::unexpected(whose_key(party, signer.error()));
   TRY_ASSIGN(auto completed, completion_.complete(*signer, ledger_time_, event, typed));
   event = std::move(completed);
-  doubts_ = completion_.doubts(*signer, event);
+  event_warnings_ = completion_.warnings_about(*signer, event);
   TRY(claim_key(party, event));
   event_ = event;
   action_ = event_name(event);
@@ -171,7 +171,7 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
 
 void EventSubmission::warn(std::string text) {
   context_.err << "warning: " << printable(text) << '\n';
-  warnings_.push_back(std::move(text));
+  safety_warnings_.push_back(std::move(text));
 }
 
 void EventSubmission::show_to_signer(const std::string& party, const v1::Event& event) {
@@ -205,7 +205,8 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
                                                const SignedBytes& envelope) {
   show_to_signer(party, event);
   if (!context_.options.json)
-    for (const guidance::Doubt& doubt : doubts_) context_.err << "warning: " << doubt.text << '\n';
+    for (const guidance::EventWarning& event_warning : event_warnings_)
+      context_.err << "warning: " << event_warning.text << '\n';
   if (!is_routine_event(event)) warn_about_quorum(party, envelope);
   if (dry_run_) return run_dry_run(envelope);
   if (!save_.empty()) {

@@ -19,7 +19,7 @@
 #include "cli/nodes/submitter.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/event.pb.h"
-#include "node/guidance/doubts.h"
+#include "node/guidance/warnings.h"
 
 namespace kimberlite::cli {
 
@@ -58,9 +58,9 @@ class EventSubmission {
   /// Returns the event as it was signed, including the defaults that were filled in.
   [[nodiscard]] const v1::Event& event() const { return event_; }
   /// Returns the warnings about unusual values in the event.
-  [[nodiscard]] const std::vector<guidance::Doubt>& doubts() const { return doubts_; }
+  [[nodiscard]] const std::vector<guidance::EventWarning>& event_warnings() const { return event_warnings_; }
   /// Returns the other warnings that were printed before sending, such as that the event stops the network.
-  [[nodiscard]] const std::vector<std::string>& warnings() const { return warnings_; }
+  [[nodiscard]] const std::vector<std::string>& safety_warnings() const { return safety_warnings_; }
   /// Returns whether the user declined at the confirmation prompt.
   [[nodiscard]] bool declined() const { return declined_; }
   /// Returns whether the envelope was written to a file instead of being sent.
@@ -102,8 +102,8 @@ class EventSubmission {
   std::string action_;
   std::string number_;
   v1::Event event_;
-  std::vector<guidance::Doubt> doubts_;
-  std::vector<std::string> warnings_;
+  std::vector<guidance::EventWarning> event_warnings_;
+  std::vector<std::string> safety_warnings_;
   std::optional<v1::GetStatusResponse> status_;  ///< nullopt if the event is signed offline, for --save
   TimeMs ledger_time_;
   std::uint32_t rules_{1};  ///< the network's current rules version

@@ -31,7 +31,7 @@ Result<v1::Event> EventCompletion::complete(const Signer& signer, TimeMs ledger_
   });
 }
 
-std::vector<guidance::Doubt> EventCompletion::doubts(const Signer& signer, const v1::Event& event) {
+std::vector<guidance::EventWarning> EventCompletion::warnings_about(const Signer& signer, const v1::Event& event) {
   const auto usual = [&] {
     const auto [known, is_new] = usual_.try_emplace(signer.party);
     if (is_new) known->second = usual_of_(signer.party);
@@ -39,9 +39,9 @@ std::vector<guidance::Doubt> EventCompletion::doubts(const Signer& signer, const
       return guidance::Usual{figures.carat_cents, figures.weight_centicarats};
     });
   };
-  auto doubts =
-      read(signer.party, [&](const StateReader& state) { return guidance::doubts_about(state, event, usual); });
-  return doubts ? *std::move(doubts) : std::vector<guidance::Doubt>();
+  auto warnings =
+      read(signer.party, [&](const StateReader& state) { return guidance::warnings_about(state, event, usual); });
+  return warnings ? *std::move(warnings) : std::vector<guidance::EventWarning>();
 }
 
 Result<v1::ReceiptPolicy> EventCompletion::receipt_policy(const std::string& party, TimeMs ledger_time) {

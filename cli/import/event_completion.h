@@ -15,7 +15,7 @@
 #include "cli/nodes/submitter.h"
 #include "cli/nodes/usual_figures.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/doubts.h"
+#include "node/guidance/warnings.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 
@@ -36,7 +36,7 @@ class EventCompletion {
   Result<v1::Event> complete(const Signer& signer, TimeMs ledger_time, const v1::Event& event,
                              const boost::json::object& typed, std::optional<std::int32_t> written = {});
   /// Returns warnings about unusual values in a completed event. Returns none if the necessary records cannot be read.
-  std::vector<guidance::Doubt> doubts(const Signer& signer, const v1::Event& event);
+  std::vector<guidance::EventWarning> warnings_about(const Signer& signer, const v1::Event& event);
   /// Returns the policy that determines who confirms the party's receipts. Fails with the errors of the nodes.
   Result<v1::ReceiptPolicy> receipt_policy(const std::string& party, TimeMs ledger_time);
   /// Returns the certificate's record. Fails with the errors of the nodes, or with UNKNOWN_CERTIFICATE if it does not

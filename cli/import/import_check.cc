@@ -47,7 +47,7 @@ json::object ImportCheck::to_json() const {
           {"left_out", left_out},
           {"other_times", other_times},
           {"faults", std::move(list)},
-          {"doubts", doubts_to_json(doubtful)}};
+          {"doubts", line_warnings_to_json(lines_with_warnings)}};
 }
 
 void ImportCheck::print(std::ostream& out) const {
@@ -57,9 +57,9 @@ void ImportCheck::print(std::ostream& out) const {
         << " are of events that this program does not know, or lack a key here, and are left out\n";
   }
   if (other_times > 0) out << other_times_notice(other_times);
-  print_doubts(doubtful, out);
+  print_line_warnings(lines_with_warnings, out);
   if (faults.empty()) return;
-  if (!doubtful.empty()) out << "\nThese cannot be sent:\n";
+  if (!lines_with_warnings.empty()) out << "\nThese cannot be sent:\n";
   Table table{{">line", "event", "reason", "field", "message"}};
   for (const auto& fault : faults)
     table.add({std::to_string(fault.line), fault.action, fault.reason, fault.field, fault.message});
@@ -71,7 +71,7 @@ ImportCheck check_of(ImportReport report) {
                     .left_out = report.left_out,
                     .other_times = report.other_times,
                     .faults = std::move(report.differing),
-                    .doubtful = std::move(report.doubtful)};
+                    .lines_with_warnings = std::move(report.lines_with_warnings)};
   for (LineResult& fault : check.faults) {
     if (fault.reason.empty() && fault.outcome != LineOutcome::kAccepted)
       fault.reason = reason_name(Reason::BAD_REQUEST);

@@ -19,7 +19,7 @@ struct ImportCheck {
   std::uint64_t left_out = 0;     ///< skipped lines; see ImportReport::left_out
   std::uint64_t other_times = 0;  ///< see ImportReport::time_mismatches
   std::vector<LineResult> faults;
-  std::vector<LineResult> doubtful;  ///< valid lines with unusual values
+  std::vector<LineResult> lines_with_warnings;  ///< valid lines with unusual values
 
   [[nodiscard]] boost::json::object to_json() const;
   void print(std::ostream& out) const;

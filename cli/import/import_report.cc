@@ -48,28 +48,28 @@ void tell_rest(std::size_t lines, std::ostream& out) {
 
 }  // namespace
 
-json::array doubts_to_json(const std::vector<LineResult>& doubtful) {
+json::array line_warnings_to_json(const std::vector<LineResult>& lines_with_warnings) {
   json::array list;
-  for (const LineResult& result : doubtful)
-    for (json::value& doubt : guidance::doubts_to_json(result.doubts)) {
+  for (const LineResult& result : lines_with_warnings)
+    for (json::value& warning : guidance::warnings_to_json(result.warnings)) {
       json::object line{{"line", result.line}, {"action", result.action}, {"number", result.subject}};
-      for (auto& [key, value] : doubt.get_object()) line[key] = std::move(value);
+      for (auto& [key, value] : warning.get_object()) line[key] = std::move(value);
       list.push_back(std::move(line));
     }
   return list;
 }
 
-void print_doubts(const std::vector<LineResult>& doubtful, std::ostream& out) {
-  if (doubtful.empty()) return;
+void print_line_warnings(const std::vector<LineResult>& lines_with_warnings, std::ostream& out) {
+  if (lines_with_warnings.empty()) return;
   out << "\nLook at these lines once more:\n";
   Table table({">line", "event", "number", "what looks odd"});
-  for (const LineResult& result : doubtful | std::views::take(kLinesShown)) {
+  for (const LineResult& result : lines_with_warnings | std::views::take(kLinesShown)) {
     std::vector<std::string> texts;
-    for (const guidance::Doubt& doubt : result.doubts) texts.push_back(doubt.text);
+    for (const guidance::EventWarning& warning : result.warnings) texts.push_back(warning.text);
     table.add({std::to_string(result.line), result.action, result.subject, absl::StrJoin(texts, " ")});
   }
   table.print(out);
-  tell_rest(doubtful.size(), out);
+  tell_rest(lines_with_warnings.size(), out);
 }
 
 std::string other_times_notice(std::uint64_t lines) {
@@ -103,7 +103,7 @@ void ImportReport::add(LineResult result) {
   }
   const bool unsent = result.outcome == LineOutcome::kNotUnderstood || result.outcome == LineOutcome::kNoKey;
   left_out += unsent && !result.differs ? 1 : 0;
-  if (result.outcome == LineOutcome::kAccepted && !result.doubts.empty()) doubtful.push_back(result);
+  if (result.outcome == LineOutcome::kAccepted && !result.warnings.empty()) lines_with_warnings.push_back(result);
   if (result.differs) differing.push_back(std::move(result));
 }
 
@@ -137,7 +137,7 @@ json::object ImportReport::to_json() const {
           {"not_understood", counts_to_json(not_understood)},
           {"without_key", counts_to_json(without_key)},
           {"differing", std::move(list)},
-          {"doubts", doubts_to_json(doubtful)},
+          {"doubts", line_warnings_to_json(lines_with_warnings)},
           {"seconds", seconds}};
 }
 
@@ -170,7 +170,7 @@ void ImportReport::print(std::ostream& out) const {
     table.print(out);
     tell_rest(differing.size(), out);
   }
-  print_doubts(doubtful, out);
+  print_line_warnings(lines_with_warnings, out);
   if (!finished) out << "\nNot all lines were done: run the same command again, it submits only what is missing.\n";
 }
 

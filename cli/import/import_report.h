@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "cli/terminal/exit_code.h"
-#include "node/guidance/doubts.h"
+#include "node/guidance/warnings.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::cli {
@@ -32,16 +32,16 @@ struct LineResult {
   bool on_ledger = false;  ///< whether it was refused only because it was already on the ledger
   std::string expected;    ///< "accepted", "refused" or "refused REASON"
   bool differs = false;    ///< whether the outcome differs from `expected`
-  std::vector<guidance::Doubt> doubts;
+  std::vector<guidance::EventWarning> warnings;
 
   /// Returns "field: message", or only the message if there is no field.
   [[nodiscard]] std::string text() const { return (field.empty() ? "" : field + ": ") + message; }
 };
 
 /// Returns one JSON object per warning, with the keys "line", "action", "number", "doubt", "values" and "text".
-boost::json::array doubts_to_json(const std::vector<LineResult>& doubtful);
+boost::json::array line_warnings_to_json(const std::vector<LineResult>& lines_with_warnings);
 /// Prints an empty line and a table of the warnings. Prints nothing if there are none.
-void print_doubts(const std::vector<LineResult>& doubtful, std::ostream& out);
+void print_line_warnings(const std::vector<LineResult>& lines_with_warnings, std::ostream& out);
 
 /// Returns a notice that this many lines state a time other than the one that the ledger records.
 std::string other_times_notice(std::uint64_t lines);
@@ -61,7 +61,7 @@ struct ImportReport {
   /// lines with an unknown event or no key that are skipped without error, because they have an `expect` value
   std::uint64_t left_out{};
   std::vector<LineResult> differing;
-  std::vector<LineResult> doubtful;  ///< accepted lines with unusual values
+  std::vector<LineResult> lines_with_warnings;  ///< accepted lines with unusual values
   std::uint64_t lines{};
   double seconds{};
   bool finished = false;  ///< false if the import stopped before the last line

@@ -101,7 +101,7 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
   add_refused();
   report_.finished = !stopped_by_;
   std::ranges::sort(report_.differing, {}, &LineResult::line);
-  std::ranges::sort(report_.doubtful, {}, &LineResult::line);
+  std::ranges::sort(report_.lines_with_warnings, {}, &LineResult::line);
   report_.detours = judge_.detours();
   report_.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start_).count();
   return std::move(report_);
@@ -202,7 +202,7 @@ Result<void> Importer::begin(LineOrder::Line index, registers::ImportLine& line)
   // The line's time is the default for a certificate's issue date.
   const auto written = line.time.transform(day_of);
   TRY_ASSIGN(auto event, completion_.complete(*signer, ledger_now(), *line.event, *line.typed, written));
-  result.doubts = completion_.doubts(*signer, event);
+  result.warnings = completion_.warnings_about(*signer, event);
   TRY_ASSIGN(auto before, acknowledgement_before(line, result.party, event));
   TRY(check_no_pin_rejected());
   if (options_.on_filled_digest && !is_routine_event(event) &&
@@ -329,7 +329,7 @@ void Importer::add_refused() {
     }
     if (result.on_ledger) {
       result.outcome = LineOutcome::kAccepted;
-      result.doubts.clear();
+      result.warnings.clear();
     }
     add(*line, std::move(result));
   }

@@ -10,7 +10,7 @@
 
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/event.pb.h"
-#include "node/guidance/doubts.h"
+#include "node/guidance/warnings.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/event.h"
@@ -28,19 +28,20 @@ class NoLedger : public StateReader {
   [[nodiscard]] std::optional<std::string> get(std::string_view /*key*/) const override { return std::nullopt; }
 };
 
-void print_odd(const std::vector<registers::ImportLine>& lines, std::ostream& out) {
+void print_register_warnings(const std::vector<registers::ImportLine>& lines, std::ostream& out) {
   std::vector<const v1::Event*> events;
   for (const auto& line : lines)
     if (line.event) events.push_back(line.event.get());
   const guidance::Usual usual = guidance::usual_among(events);
-  std::size_t odd = 0;
+  std::size_t warning_count = 0;
   for (const auto& line : lines) {
     if (!line.event) continue;
-    for (const auto& doubt : guidance::doubts_about(NoLedger(), *line.event, [&] { return std::optional(usual); }))
-      if (++odd <= kRowsShown)
-        out << "  line " << line.number << ", " << event_certificate_number(*line.event) << ": " << doubt.text << '\n';
+    for (const auto& warning : guidance::warnings_about(NoLedger(), *line.event, [&] { return std::optional(usual); }))
+      if (++warning_count <= kRowsShown)
+        out << "  line " << line.number << ", " << event_certificate_number(*line.event) << ": " << warning.text
+            << '\n';
   }
-  if (odd > kRowsShown) out << "  and " << odd - kRowsShown << " more\n";
+  if (warning_count > kRowsShown) out << "  and " << warning_count - kRowsShown << " more\n";
 }
 
 /// Prints the skipped rows grouped by reason, such as "2 cancelled (line 5, 9)".
@@ -91,7 +92,7 @@ void print_totals(const ImportFile& file, std::ostream& out) {
   }
   out << (totals.agreeing > 0 ? ". The register's own sums agree.\n" : "\n");
   print_left_out(reading.left_out, out);
-  print_odd(file.lines, out);
+  print_register_warnings(file.lines, out);
 }
 
 void print_questions(const registers::RegisterReading& reading, const std::filesystem::path& file, std::ostream& out) {

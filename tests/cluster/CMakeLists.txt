@@ -13,7 +13,7 @@ add_executable(kimberlited_next $<TARGET_OBJECTS:kimberlited> rules_of_next_rele
 target_link_libraries(kimberlited_next PRIVATE kimberlite_warnings kimberlite_api CLI11::CLI11 absl::synchronization)
 
 add_executable(cluster_tests
-  client_tls_test.cc chaos/node_clock.cc doubt_test.cc
+  client_tls_test.cc chaos/node_clock.cc health/warnings_test.cc
   faults_test.cc follow_test.cc guidance_test.cc
   health_test.cc hostile_clients_test.cc hostile_peers_test.cc
   http_document_test.cc import_test.cc liar.cc

@@ -240,7 +240,7 @@ TEST_F(Guidance, EveryInterfaceGivesTheSameWarnings) {
   struct Case {
     json::object event;
     std::string party;
-    std::string doubts;
+    std::string warnings;
   };
   const std::vector<Case> cases{
       {issue("100.00", "10000.00"), "BW", ""},
@@ -250,21 +250,21 @@ TEST_F(Guidance, EveryInterfaceGivesTheSameWarnings) {
       {receipt("receipt.acknowledge", "9.90"), "IN", "less value "},
       {receipt("receipt.acknowledge", "100.00"), "IN", ""},
   };
-  const auto names = [](const json::value& doubts) {
+  const auto names = [](const json::value& warnings) {
     std::string all;
-    for (const auto& doubt : doubts.as_array()) all.append(doubt.at("doubt").as_string()).append(" ");
+    for (const auto& warning : warnings.as_array()) all.append(warning.at("doubt").as_string()).append(" ");
     return all;
   };
-  for (const auto& [event, party, doubts] : cases) {
+  for (const auto& [event, party, warnings] : cases) {
     const EventKind& kind = *event_kind_named(event.at("action").as_string());
-    EXPECT_EQ(names(dry_run(command_of(kind, event), party).at("doubts")), doubts) << event;
-    EXPECT_EQ(names(dry_run({"send", json::serialize(event)}, party).at("doubts")), doubts) << event;
-    EXPECT_EQ(names(completed(network_, party, {event}).at(0).at("doubts")), doubts) << event;
+    EXPECT_EQ(names(dry_run(command_of(kind, event), party).at("doubts")), warnings) << event;
+    EXPECT_EQ(names(dry_run({"send", json::serialize(event)}, party).at("doubts")), warnings) << event;
+    EXPECT_EQ(names(completed(network_, party, {event}).at(0).at("doubts")), warnings) << event;
     const auto checked = done(network_, {"--json", "import", "--check", file_of(event, party).string()});
-    EXPECT_EQ(names(json::parse(checked.output).at("doubts")), doubts) << checked.output;
+    EXPECT_EQ(names(json::parse(checked.output).at("doubts")), warnings) << checked.output;
   }
   const auto imported = done(network_, {"--json", "import", file_of(cases[1].event, "BW").string()});
-  EXPECT_EQ(names(json::parse(imported.output).at("doubts")), cases[1].doubts) << imported.output;
+  EXPECT_EQ(names(json::parse(imported.output).at("doubts")), cases[1].warnings) << imported.output;
   const auto told = done(network_, {"import", "--check", file_of(cases[2].event, "BW").string()});
   EXPECT_NE(told.output.find("A carat costs US$ 1000.00 here"), std::string::npos) << told.output;
 }

@@ -12,9 +12,9 @@
 #include "node/access/refusal.h"
 #include "node/api/http/waited.h"
 #include "node/guidance/completion.h"
-#include "node/guidance/doubts.h"
 #include "node/guidance/next_block.h"
 #include "node/guidance/on_ledger.h"
+#include "node/guidance/warnings.h"
 #include "node/ledger/rules.h"
 #include "node/tables/rows.h"
 #include "node/tables/usual.h"
@@ -202,7 +202,7 @@ HttpAnswer completion_answer(const HttpParts& parts, const HttpQuestion& questio
       json::object answer{
           {"event", event_to_json(completed.event)},
           {"filled", std::move(filled)},
-          {"doubts", guidance::doubts_to_json(guidance::doubts_about(state, completed.event, ask_usual))}};
+          {"doubts", guidance::warnings_to_json(guidance::warnings_about(state, completed.event, ask_usual))}};
       if (asked->dry_run_key) {
         const auto taken = dry_run_state.apply(completed.event, signer.party(), *asked->dry_run_key);
         if (!taken && guidance::is_on_ledger(ShownState(*snapshot, *reader), *event))

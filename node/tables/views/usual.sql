@@ -1,5 +1,5 @@
 -- Each exporter's median price and weight over its last 50 certificates that were not voided. They are used to warn
--- about outliers before signing (node/guidance/doubts.h).
+-- about outliers before signing (node/guidance/warnings.h).
 CREATE VIEW usual AS
 SELECT code AS exporter,
        (SELECT price FROM (

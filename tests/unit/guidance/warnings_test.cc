@@ -1,5 +1,5 @@
 // Tests the warnings about unusual events. tests/cluster/guidance_test.cc checks that all clients show them.
-#include "node/guidance/doubts.h"
+#include "node/guidance/warnings.h"
 
 #include <absl/strings/str_join.h>
 #include <gtest/gtest.h>
@@ -10,22 +10,22 @@ namespace kimberlite::guidance {
 namespace {
 
 /// Returns the names of the warnings, separated by spaces.
-std::string names(const std::vector<Doubt>& doubts) {
+std::string names(const std::vector<EventWarning>& warnings) {
   std::vector<std::string> all;
-  for (const Doubt& doubt : doubts) all.emplace_back(doubt.name);
+  for (const EventWarning& warning : warnings) all.emplace_back(warning.name);
   return absl::StrJoin(all, " ");
 }
 
-std::string doubts_of(const test::World& world, const test::Said& said, std::optional<Usual> usual = {}) {
-  return names(doubts_about(world.state(), said.event, [&] { return usual; }));
+std::string warning_names(const test::World& world, const test::Said& said, std::optional<Usual> usual = {}) {
+  return names(warnings_about(world.state(), said.event, [&] { return usual; }));
 }
 
 TEST(Warnings, FlagOutlyingPriceOrWeight) {
   const test::World world = test::new_world();
   constexpr Usual kUsual{.carat_cents = 100'00, .weight_centicarats = 1'000'00};
   const auto issue = [&](std::int64_t carats, std::int64_t dollars) {
-    return doubts_of(world, test::production(world, "BW-0000001", "EC", carats * 100), std::nullopt) +
-           doubts_of(
+    return warning_names(world, test::production(world, "BW-0000001", "EC", carats * 100), std::nullopt) +
+           warning_names(
                world,
                test::with(test::production(world, "BW-0000001", "EC", carats * 100), {{"value_cents", dollars * 100}}),
                kUsual);
@@ -44,13 +44,13 @@ TEST(Warnings, FlagReceiptThatDiffersFromDeclaration) {
   test::World world = test::new_world();
   test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const std::int64_t declared = test::kWeight;
-  EXPECT_EQ(doubts_of(world, test::confirm("BW-0000001", "EC")), "");
+  EXPECT_EQ(warning_names(world, test::confirm("BW-0000001", "EC")), "");
   for (const test::Said& receipt : {test::Said(test::confirm("BW-0000001", "EC", declared - 1)),
                                     test::Said(test::acknowledge("BW-0000001", declared - 1))})
-    EXPECT_EQ(doubts_of(world, receipt), "less value");
+    EXPECT_EQ(warning_names(world, receipt), "less value");
   const v1::Event more = test::acknowledge("BW-0000001", declared + 1);
-  EXPECT_EQ(doubts_of(world, test::with(more, {{"value_cents", test::kValue + 5}})), "more");
-  EXPECT_EQ(doubts_of(world, test::confirm("BW-0000009", "EC")), "") << "nothing is declared";
+  EXPECT_EQ(warning_names(world, test::with(more, {{"value_cents", test::kValue + 5}})), "more");
+  EXPECT_EQ(warning_names(world, test::confirm("BW-0000009", "EC")), "") << "nothing is declared";
 }
 
 TEST(Warnings, AddSupplementToEarlierReceipt) {
@@ -58,17 +58,17 @@ TEST(Warnings, AddSupplementToEarlierReceipt) {
   test::certificate_in(world, v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
   const v1::CertificateRecord short_one = world.state().certificate("BW-0000001");
   const std::int64_t rest = short_one.weight_centicarats() - short_one.received_centicarats();
-  EXPECT_EQ(doubts_of(world, test::supplement("BW-0000001", rest)), "");
-  EXPECT_EQ(doubts_of(world, test::supplement("BW-0000001", rest - 1)), "less");
-  EXPECT_EQ(doubts_of(world, test::supplement("BW-0000001", 10 * rest)), "more");
+  EXPECT_EQ(warning_names(world, test::supplement("BW-0000001", rest)), "");
+  EXPECT_EQ(warning_names(world, test::supplement("BW-0000001", rest - 1)), "less");
+  EXPECT_EQ(warning_names(world, test::supplement("BW-0000001", 10 * rest)), "more");
 }
 
 TEST(Warnings, AreSentencesWithTheirFigures) {
   test::World world = test::new_world();
   test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const v1::Event receipt = test::with(test::acknowledge("BW-0000001", test::kWeight - 1234), {{"usd", "5.00"}});
-  const auto doubts = doubts_about(world.state(), receipt, [] { return std::nullopt; });
-  EXPECT_EQ(boost::json::serialize(doubts_to_json(doubts)),
+  const auto warnings = warnings_about(world.state(), receipt, [] { return std::nullopt; });
+  EXPECT_EQ(boost::json::serialize(warnings_to_json(warnings)),
             R"([{"doubt":"less","values":{"less":"12.34"},"text":"That is 12.34 ct less than declared."}])");
 }
 

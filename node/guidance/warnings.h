@@ -24,7 +24,7 @@ struct Usual {
 /// Returns the medians of the certificates that `events` issue, or zeros if there are fewer than five.
 Usual usual_among(const std::vector<const v1::Event*>& events);
 
-struct Doubt {
+struct EventWarning {
   std::string_view name;       ///< The kind of warning, such as "price".
   boost::json::object values;  ///< The figures that appear in `text`, by name.
   std::string text;            ///< The warning as an English sentence.
@@ -32,12 +32,12 @@ struct Doubt {
 
 /// Returns the medians of the signing exporter, or nullopt if they are unknown or the client may not read them. It is
 /// called once, and only for an event that states a price.
-using AskUsual = std::function<std::optional<Usual>()>;
+using UsualLookup = std::function<std::optional<Usual>()>;
 
 /// Returns the warnings about `event`. `state` is the state before the event.
-std::vector<Doubt> doubts_about(const StateReader& state, const v1::Event& event, const AskUsual& usual);
+std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Event& event, const UsualLookup& usual);
 
 /// Returns the warnings in their API form: [{"doubt": "price", "values": {...}, "text": "..."}, ...].
-boost::json::array doubts_to_json(const std::vector<Doubt>& doubts);
+boost::json::array warnings_to_json(const std::vector<EventWarning>& warnings);
 
 }  // namespace kimberlite::guidance

@@ -1,0 +1,113 @@
+#include "node/guidance/warnings.h"
+
+#include <algorithm>
+#include <type_traits>
+#include <utility>
+
+#include "kimberlite/v1/state.pb.h"
+#include "node/ledger/transaction.h"
+#include "proto/base/decimal.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+namespace json = boost::json;
+
+/// A price causes a warning if it is above or below the median by more than this factor.
+constexpr std::int64_t kPriceFactor = 5;
+/// A weight causes a warning from this multiple of the median. A lost decimal point multiplies it by 10 or 100.
+constexpr std::int64_t kWeightFactor = 10;
+
+struct Figures {
+  std::int64_t weight_centicarats{};
+  std::int64_t value_cents{};
+};
+
+template <typename Event>
+Figures figures_of(const Event& event) {
+  return {event.weight_centicarats(), event.value_cents()};
+}
+
+EventWarning make_warning(std::string_view name,
+                          std::initializer_list<std::pair<std::string_view, std::int64_t>> hundredths,
+                          std::string_view begin, std::string_view middle = {}, std::string_view end = {}) {
+  EventWarning result{name, {}, std::string(begin)};
+  std::string_view next = middle;
+  for (const auto& [value, number] : hundredths) {
+    const std::string text = format_hundredths(number);
+    result.values[value] = text;
+    result.text.append(text).append(std::exchange(next, end));
+  }
+  return result;
+}
+
+void add_unusual(const Figures& figures, const std::optional<Usual>& usual, std::vector<EventWarning>& warnings) {
+  if (!usual || figures.weight_centicarats <= 0) return;
+  const std::int64_t price = figures.value_cents * 100 / figures.weight_centicarats;
+  if (usual->carat_cents > 0 &&
+      (price > kPriceFactor * usual->carat_cents || price * kPriceFactor < usual->carat_cents))
+    warnings.push_back(make_warning("price", {{"price", price}, {"usual", usual->carat_cents}}, "A carat costs US$ ",
+                                    " here, usual are ", ". Is every decimal point in its place?"));
+  if (usual->weight_centicarats > 0 && figures.weight_centicarats >= kWeightFactor * usual->weight_centicarats)
+    warnings.push_back(make_warning("weight",
+                                    {{"carats", figures.weight_centicarats}, {"usual", usual->weight_centicarats}}, "",
+                                    " ct, usual are ", " ct. Is the decimal point in its place?"));
+}
+
+/// Adds warnings if the received figures differ from the declared ones. A supplement adds to the weight received
+/// before.
+template <typename Receipt>
+void add_differences(const StateReader& state, const Receipt& receipt, std::vector<EventWarning>& warnings) {
+  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(receipt.number());
+  if (!certificate) return;
+  constexpr bool kAdds = std::is_same_v<Receipt, v1::ReceiptSupplement>;
+  const std::int64_t received = receipt.weight_centicarats() + (kAdds ? certificate->received_centicarats() : 0);
+  const std::int64_t less = certificate->weight_centicarats() - received;
+  if (less == 0) return;
+  warnings.push_back(less > 0 ? make_warning("less", {{"less", less}}, "That is ", " ct less than declared.")
+                              : make_warning("more", {{"more", -less}}, "That is ", " ct more than declared."));
+  if (!kAdds && receipt.value_cents() == certificate->value_cents())
+    warnings.push_back(
+        make_warning("value", {{"usd", receipt.value_cents()}}, "The value is still the declared one, US$ ", "."));
+}
+
+}  // namespace
+
+Usual usual_among(const std::vector<const v1::Event*>& events) {
+  constexpr std::size_t kFewest = 5;
+  std::vector<std::int64_t> prices;
+  std::vector<std::int64_t> weights;
+  for (const v1::Event* event : events) {
+    const Figures figures = figures_of(event->certificate_issue());
+    if (figures.weight_centicarats <= 0) continue;
+    prices.push_back(figures.value_cents * 100 / figures.weight_centicarats);
+    weights.push_back(figures.weight_centicarats);
+  }
+  const auto median = [](std::vector<std::int64_t>& values) {
+    if (values.size() < kFewest) return std::int64_t{0};
+    const auto middle = values.begin() + static_cast<std::ptrdiff_t>(values.size() / 2);
+    std::ranges::nth_element(values, middle);
+    return *middle;
+  };
+  return {median(prices), median(weights)};
+}
+
+std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Event& event,
+                                         const UsualLookup& lookup_usual) {
+  std::vector<EventWarning> warnings;
+  if (event.has_certificate_issue()) add_unusual(figures_of(event.certificate_issue()), lookup_usual(), warnings);
+  if (event.has_certificate_correct()) add_unusual(figures_of(event.certificate_correct()), lookup_usual(), warnings);
+  if (event.has_receipt_confirm()) add_differences(state, event.receipt_confirm(), warnings);
+  if (event.has_receipt_acknowledge()) add_differences(state, event.receipt_acknowledge(), warnings);
+  if (event.has_receipt_supplement()) add_differences(state, event.receipt_supplement(), warnings);
+  return warnings;
+}
+
+json::array warnings_to_json(const std::vector<EventWarning>& warnings) {
+  json::array list;
+  for (const EventWarning& warning : warnings)
+    list.push_back(json::object{{"doubt", warning.name}, {"values", warning.values}, {"text", warning.text}});
+  return list;
+}
+
+}  // namespace kimberlite::guidance
