@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "cli/commands/commands.h"
-#include "cli/nodes/doubt.h"
+#include "cli/nodes/stale_warning.h"
 #include "cli/nodes/table_questions.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
@@ -85,7 +85,7 @@ ExitCode due(const Context& context, const std::string& wanted, const std::strin
   if (!made) return context.report(made.error());
   const auto all = late_duties(context, wanted, file);
   if (!all) return context.report(all.error());
-  say_doubt(context, made->doubt);
+  warn_if_stale(context, made->stale_reason);
   std::vector<Row> state = rows_of(*made);
   print(context, *all, state.empty() ? "" : state.front()["clock"].substr(0, kDateBytes));
   return ExitCode::kOk;

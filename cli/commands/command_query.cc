@@ -17,9 +17,9 @@
 #include "cli/event/parameters_now.h"
 #include "cli/event/referenced_records.h"
 #include "cli/nodes/any_node.h"
-#include "cli/nodes/doubt.h"
 #include "cli/nodes/record_pages.h"
 #include "cli/nodes/remote_state.h"
+#include "cli/nodes/stale_warning.h"
 #include "cli/nodes/table_questions.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
@@ -244,7 +244,7 @@ ExitCode list(const Context& context, const ListOptions& options) {
       named ? *named : each_record(*config, context.timeout_ms(), std::string(wanted.kind->prefix), take);
   if (!listed)
     return context.report(listed.error(), shown > 0 ? ExitCode::kPartlyDone : exit_code_of(listed.error().reason));
-  say_doubt(context, doubt_about_nodes(context, *config));
+  warn_if_stale(context, node_stale_reason(context, *config));
   if (!context.options.json) {
     Table table(std::move(headers));
     std::ranges::sort(rows);  // Key order is unhelpful for records that are keyed by a hex string.

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "cli/commands/commands.h"
-#include "cli/nodes/doubt.h"
+#include "cli/nodes/stale_warning.h"
 #include "cli/nodes/table_questions.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
@@ -93,7 +93,7 @@ Result<Question> question_of(const TableOptions& options, std::string_view colum
 
 void print(const Context& context, const Answer& answer, std::string_view nothing) {
   if (answer.rows.empty() && !nothing.empty()) {
-    context.out << (answer.doubt.empty() ? nothing : "This node cannot tell.") << '\n';
+    context.out << (answer.stale_reason.empty() ? nothing : "This node cannot tell.") << '\n';
     return;
   }
   std::vector<std::string> headers;
@@ -160,7 +160,7 @@ ExitCode run_question(const Context& context, const TableOptions& options, std::
   if (nowhere && column == "number" && !options.offset)
     if (const auto read = check_is_read(context, options); !read) return context.report(read.error());
   if (!answer) return refused(answer.error());
-  say_doubt(context, answer->doubt);
+  warn_if_stale(context, answer->stale_reason);
   if (options.csv)
     context.out << tables::to_csv(*answer);
   else if (context.options.json)

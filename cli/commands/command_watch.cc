@@ -11,8 +11,8 @@
 
 #include "cli/commands/commands.h"
 #include "cli/commands/watch_alerts.h"
-#include "cli/nodes/doubt.h"
 #include "cli/nodes/follow.h"
+#include "cli/nodes/stale_warning.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
 #include "proto/base/printable.h"
@@ -31,26 +31,26 @@ struct WatchOptions {
 };
 
 /// Interval between checks that the node is still up to date.
-constexpr std::chrono::seconds kLookEvery{10};
+constexpr std::chrono::seconds kStalenessCheckInterval{10};
 
 /// Starts a thread that prints a note whenever the node becomes stale or recovers. Without the note, a disconnected
 /// node would look like an idle network. `output_mutex` guards context.err.
-std::jthread tell_silences_apart(const Context& context, const ClientConfig& config, std::mutex& writes) {
-  return std::jthread([&context, &config, &writes](const std::stop_token& over) {
+std::jthread start_staleness_monitor(const Context& context, const ClientConfig& config, std::mutex& output_mutex) {
+  return std::jthread([&context, &config, &output_mutex](const std::stop_token& stop) {
     std::mutex mutex;
     std::condition_variable_any ended;
     std::unique_lock lock(mutex);
-    std::string told;
+    std::string last_reported;
     do {
-      const std::string doubt = doubt_about_nodes(context, config);
-      if (doubt != told) {
-        const std::lock_guard writing(writes);
-        say_doubt(context, doubt);
-        if (doubt.empty()) context.err << "NOTE: the node knows what is final again\n";
+      const std::string stale_reason = node_stale_reason(context, config);
+      if (stale_reason != last_reported) {
+        const std::lock_guard writing(output_mutex);
+        warn_if_stale(context, stale_reason);
+        if (stale_reason.empty()) context.err << "NOTE: the node knows what is final again\n";
         context.err << std::flush;
       }
-      told = doubt;
-    } while (!ended.wait_for(lock, over, kLookEvery, [&] { return over.stop_requested(); }));
+      last_reported = stale_reason;
+    } while (!ended.wait_for(lock, stop, kStalenessCheckInterval, [&] { return stop.stop_requested(); }));
   });
 }
 
@@ -78,7 +78,7 @@ ExitCode watch(const Context& context, const WatchOptions& options) {
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
   std::uint64_t seen = 0;
-  std::mutex writes;
+  std::mutex output_mutex;
   const auto each = [&](const v1::WatchResponse& response) {
     const json::object leaf = leaf_to_json(response.index(), response.leaf());
     if (context.options.json)
@@ -88,10 +88,10 @@ ExitCode watch(const Context& context, const WatchOptions& options) {
     return context.out.good() && (options.count == 0 || ++seen < options.count);
   };
   const auto interrupted = [&](const Error& why, std::uint64_t next) {
-    const std::lock_guard writing(writes);
+    const std::lock_guard writing(output_mutex);
     context.err << "interrupted: " << printable(why.to_string()) << " Going on from leaf " << next << '\n';
   };
-  const std::jthread looks = tell_silences_apart(context, *config, writes);
+  const std::jthread monitor = start_staleness_monitor(context, *config, output_mutex);
   const auto followed = follow_log(*config, context.timeout_ms(), options.from, {each, interrupted});
   return followed ? ExitCode::kOk : context.report(followed.error());
 }

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "cli/home/wallet.h"
-#include "cli/nodes/doubt.h"
+#include "cli/nodes/stale_warning.h"
 #include "cli/nodes/table_questions.h"
 #include "node/tables/anomaly_figures.h"
 #include "proto/base/formats.h"
@@ -81,7 +81,7 @@ ExitCode watch_alerts(const Context& context, std::uint64_t count) {
   const std::vector<Look> looks = looks_of(context, *indicators);
   std::set<std::string> seen;       // identities of the alerts seen so far
   std::set<std::string> looked_at;  // queries polled at least once; the first poll raises no alerts
-  std::string doubt;
+  std::string stale_reason;
   for (std::uint64_t told = 0;;) {
     const auto begin = Clock::now();
     for (const auto& [name, question] : looks) {
@@ -93,7 +93,7 @@ ExitCode watch_alerts(const Context& context, std::uint64_t count) {
         context.err << "interrupted: " << printable(found.error().to_string()) << '\n';
         continue;
       }
-      if (found->doubt != doubt) say_doubt(context, doubt = found->doubt);
+      if (found->stale_reason != stale_reason) warn_if_stale(context, stale_reason = found->stale_reason);
       const bool news = !looked_at.insert(name).second;
       const tables::Answer plain = tables::without_anomaly_figures(*found);
       for (std::size_t row = 0; row < found->rows.size(); ++row) {

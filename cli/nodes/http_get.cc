@@ -127,8 +127,8 @@ Result<std::string> HttpGet::get_once(const std::string& target, const Take& tak
     if (error) return unavailable("no answer: " + error.message());
   }
   if (!response.keep_alive()) connection_.reset();
-  const auto doubt = response.find(std::string(tables::kDoubtField));
-  doubt_ = doubt == response.end() ? std::string() : std::string(doubt->value());
+  const auto stale_header = response.find(std::string(tables::kStaleHeader));
+  stale_reason_ = stale_header == response.end() ? std::string() : std::string(stale_header->value());
   // Some servers compress responses even if the client did not request it, which C2SP tlog-tiles allows.
   if (beast::iequals(response[http::field::content_encoding], "gzip")) {
     auto opened = gunzip(response.body(), kHttpBodyBytesMax);

@@ -35,7 +35,7 @@ class HttpGet {
   /// invalid `host_port`. These errors have the URL as their `field`, and may quote the start of the response.
   Result<std::string> get(const std::string& target);
   /// Returns the node's reason why its last response may be stale, or "" if it gave none.
-  [[nodiscard]] const std::string& doubt() const { return doubt_; }
+  [[nodiscard]] const std::string& stale_reason() const { return stale_reason_; }
   /// read() passes the body of a 200 response to such a handler as it arrives, without a size limit. It fails as get()
   /// does, possibly after part of the body was delivered.
   using Take = std::function<void(std::string_view piece)>;
@@ -54,7 +54,7 @@ class HttpGet {
   std::optional<std::string> node_;  ///< the participant code that the node reports; empty if unknown
   std::int64_t node_clock_ahead_ms_{};
   std::unique_ptr<NodeConnection> connection_;
-  std::string doubt_;
+  std::string stale_reason_;
 };
 
 }  // namespace kimberlite::cli

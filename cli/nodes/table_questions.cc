@@ -63,12 +63,12 @@ Result<tables::Answer> ask_tables(const Context& context, const tables::Question
   if (!file.empty()) return ask_file(file, question);
   // Each node lists only the events that it rejected itself, so another node's list is no substitute.
   const auto is_stale = [&](const tables::Answer& answer) {
-    return !answer.doubt.empty() && !question.table.starts_with("refusals");
+    return !answer.stale_reason.empty() && !question.table.starts_with("refusals");
   };
   const auto ask = [&](HttpGet& http) {
     const auto body = http.get("/v1/" + tables::to_target(question));
     auto answer = body ? tables::answer_of_json(*body) : std::unexpected(body.error());
-    if (answer) answer->doubt = http.doubt();
+    if (answer) answer->stale_reason = http.stale_reason();
     return answer;
   };
   return ask_nodes<tables::Answer>(context, ask, is_stale);

@@ -12,7 +12,7 @@
 namespace kimberlite::tables {
 
 /// The HTTP header in which a node explains why a result may be stale.
-inline constexpr std::string_view kDoubtField = "Kimberlite-Doubt";
+inline constexpr std::string_view kStaleHeader = "Kimberlite-Doubt";
 
 struct Answer {
   std::vector<std::string> columns;
@@ -22,11 +22,11 @@ struct Answer {
     bool is_number{};
   };
   std::vector<std::vector<Cell>> rows;
-  bool more{};               ///< True if more rows follow this page.
-  std::string next = {};     ///< The query for the next page, or empty if there is none.
-  std::uint64_t height = 0;  ///< The block height that the result reflects, or 0 if unknown.
-  std::string time = {};     ///< The ledger time at that height.
-  std::string doubt = {};    ///< Why the node may be missing final blocks. Empty if it seems up to date.
+  bool more{};                    ///< True if more rows follow this page.
+  std::string next = {};          ///< The query for the next page, or empty if there is none.
+  std::uint64_t height = 0;       ///< The block height that the result reflects, or 0 if unknown.
+  std::string time = {};          ///< The ledger time at that height.
+  std::string stale_reason = {};  ///< Why the node may be missing final blocks. Empty if it seems up to date.
 };
 
 /// Returns the result as a JSON object: {"columns": ["number", ...], "rows": [{"number": "BW-0000001", ...}], "more":

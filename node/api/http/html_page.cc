@@ -200,7 +200,7 @@ std::string index_of(std::string_view network_name, const storage::Tip& tip) {
 std::string table_page(std::string_view network_name, const tables::Question& question, const tables::Answer& answer) {
   std::string body =
       navigation(question, answer) + "<p>" + escape_html(network_name) + ", as of " + escape_html(answer.time);
-  if (!answer.doubt.empty()) body += ". It may be old: " + escape_html(answer.doubt);
+  if (!answer.stale_reason.empty()) body += ". It may be old: " + escape_html(answer.stale_reason);
   for (const tables::Condition& condition : question.conditions) {
     using Kind = tables::Condition::Kind;
     const std::string_view sign = condition.kind == Kind::kEquals ? " "

@@ -69,7 +69,7 @@ std::string network_name(const HttpParts& parts) {
 HttpAnswer dated(const Answer& answer, std::string_view content_type) {
   HttpAnswer page{200, content_type, kNeverCached, false, ""};
   page.fields = {{"Kimberlite-Height", std::to_string(answer.height)}, {"Kimberlite-Time", answer.time}};
-  if (!answer.doubt.empty()) page.fields.emplace_back(tables::kDoubtField, answer.doubt);
+  if (!answer.stale_reason.empty()) page.fields.emplace_back(tables::kStaleHeader, answer.stale_reason);
   if (!answer.next.empty()) page.fields.emplace_back("Link", "<" + answer.next + ">; rel=\"next\"");
   return page;
 }
@@ -178,7 +178,7 @@ HttpAnswer row_answer(const HttpParts& parts, const access::Reader& reader, cons
   const bool whole = question.limit == tables::kAllRows;
   auto answer = whole ? file->rows->next(kPieceRows) : file->rows->page();
   if (!answer) return failed(answer.error());
-  answer->doubt = doubt_about_tables(parts);
+  answer->stale_reason = doubt_about_tables(parts);
   if (question.format == Format::kAtom) {
     auto feed = feed_of(parts, *file->database, *answer);
     return feed ? *std::move(feed) : failed(feed.error());

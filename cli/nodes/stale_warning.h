@@ -11,9 +11,9 @@
 namespace kimberlite::cli {
 
 /// Prints the warning with the reason `why`. Does nothing if `why` is empty.
-void say_doubt(const Context& context, std::string_view why);
+void warn_if_stale(const Context& context, std::string_view why);
 /// Returns the reason that the responding node gives for not being up to date. Returns "" if it is current or no node
 /// responds.
-std::string doubt_about_nodes(const Context& context, const ClientConfig& config);
+std::string node_stale_reason(const Context& context, const ClientConfig& config);
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,4 @@
-#include "cli/nodes/doubt.h"
+#include "cli/nodes/stale_warning.h"
 
 #include <ostream>
 
@@ -7,12 +7,12 @@
 
 namespace kimberlite::cli {
 
-void say_doubt(const Context& context, std::string_view why) {
+void warn_if_stale(const Context& context, std::string_view why) {
   if (!why.empty())
     context.err << "NOTE: this may be old, ask another node (--node HOST:PORT): " << printable(why) << '\n';
 }
 
-std::string doubt_about_nodes(const Context& context, const ClientConfig& config) {
+std::string node_stale_reason(const Context& context, const ClientConfig& config) {
   const auto status = ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
   return status && !status->progressing() ? status->why() : std::string();
 }
