@@ -12,7 +12,7 @@
 
 #include "cli/commands/commands.h"
 #include "cli/nodes/stale_warning.h"
-#include "cli/nodes/table_questions.h"
+#include "cli/nodes/table_queries.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
 
@@ -27,21 +27,21 @@ constexpr std::size_t kDateBytes = 10;  // length of "2007-01-31"
 /// A query result row: the cell texts by column name.
 using Row = std::map<std::string, std::string>;
 
-std::vector<Row> rows_of(const tables::Answer& answer) {
+std::vector<Row> rows_of(const tables::QueryResult& result) {
   std::vector<Row> rows;
-  for (const auto& cells : answer.rows) {
+  for (const auto& cells : result.rows) {
     Row& row = rows.emplace_back();
-    for (std::size_t column = 0; column < cells.size(); ++column) row[answer.columns[column]] = cells[column].text;
+    for (std::size_t column = 0; column < cells.size(); ++column) row[result.columns[column]] = cells[column].text;
   }
   return rows;
 }
 
-Result<std::vector<Row>> late_duties(const Context& context, const std::string& wanted, const std::string& file) {
-  tables::Question question{.table = "today", .conditions = {{"days_late", "1", tables::Condition::Kind::kFrom}}};
-  if (!wanted.empty()) question.conditions.push_back({"participant", wanted});
-  question.order = "due";
-  TRY_ASSIGN(const auto answer, ask_for_all(context, std::move(question), file));
-  std::vector<Row> all = rows_of(answer);
+Result<std::vector<Row>> overdue_duties(const Context& context, const std::string& wanted, const std::string& file) {
+  tables::Query query{.table = "today", .conditions = {{"days_late", "1", tables::Condition::Kind::kFrom}}};
+  if (!wanted.empty()) query.conditions.push_back({"participant", wanted});
+  query.order = "due";
+  TRY_ASSIGN(const auto result, query_all_rows(context, std::move(query), file));
+  std::vector<Row> all = rows_of(result);
   std::ranges::sort(all, {}, [](const Row& duty) {
     return std::tie(duty.at("due"), duty.at("participant"), duty.at("duty"), duty.at("about"));
   });
@@ -50,19 +50,19 @@ Result<std::vector<Row>> late_duties(const Context& context, const std::string& 
 
 /// Returns a duty's "report" value for JSON output: the kind of record, the event that submits a report, "receipt" if
 /// the importer is late, or "certificate" if the exporter is.
-std::string report_of(const Row& duty) {
+std::string report_kind(const Row& duty) {
   if (!duty.at("record").empty()) return duty.at("record");
   const std::string& event = duty.at("event");
   if (duty.at("duty").starts_with("report of ")) return event;
   return event == "cert.arrive" || event == "receipt.confirm" ? "receipt" : "certificate";
 }
 
-void print(const Context& context, const std::vector<Row>& all, const std::string& day) {
+void print_overdue(const Context& context, const std::vector<Row>& all, const std::string& day) {
   Table table({"participant", "what", "about", "due", ">days late", "next", "remarks"});
   for (const Row& one : all)
     if (context.options.json)
       context.out << json::object{{"participant", one.at("participant")},
-                                  {"report", report_of(one)},
+                                  {"report", report_kind(one)},
                                   {"period", one.at("about")},
                                   {"due", one.at("due")},
                                   {"days_late", std::stoll(one.at("days_late"))},
@@ -78,16 +78,16 @@ void print(const Context& context, const std::vector<Row>& all, const std::strin
               << " overdue on " << day << '\n';
 }
 
-ExitCode due(const Context& context, const std::string& wanted, const std::string& file) {
+ExitCode show_overdue(const Context& context, const std::string& wanted, const std::string& file) {
   if (!wanted.empty())
     if (const auto known = check_party(context, wanted, file); !known) return context.report(known.error());
-  const auto made = ask_tables(context, {.table = "tables"}, file);
-  if (!made) return context.report(made.error());
-  const auto all = late_duties(context, wanted, file);
+  const auto table_info = query_tables(context, {.table = "tables"}, file);
+  if (!table_info) return context.report(table_info.error());
+  const auto all = overdue_duties(context, wanted, file);
   if (!all) return context.report(all.error());
-  warn_if_stale(context, made->stale_reason);
-  std::vector<Row> state = rows_of(*made);
-  print(context, *all, state.empty() ? "" : state.front()["clock"].substr(0, kDateBytes));
+  warn_if_stale(context, table_info->stale_reason);
+  std::vector<Row> state = rows_of(*table_info);
+  print_overdue(context, *all, state.empty() ? "" : state.front()["clock"].substr(0, kDateBytes));
   return ExitCode::kOk;
 }
 
@@ -102,8 +102,9 @@ void add_due_command(CLI::App& app, Context& context) {
   });
   command->add_option("--tables", *file, "a file that `kimberlite audit --sqlite` wrote (default: ask a node)")
       ->check(CLI::ExistingFile);
-  command->callback(
-      [&context, wanted, file] { context.action = [&context, wanted, file] { return due(context, *wanted, *file); }; });
+  command->callback([&context, wanted, file] {
+    context.action = [&context, wanted, file] { return show_overdue(context, *wanted, *file); };
+  });
 }
 
 }  // namespace kimberlite::cli

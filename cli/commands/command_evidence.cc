@@ -66,14 +66,14 @@ std::string describe(const v1::CheckpointSignature& checkpoint) {
 }
 
 /// Display texts for a pair of conflicting signatures.
-struct Words {
+struct PairDescription {
   std::string epoch;  ///< empty for checkpoints, which have no epoch
   std::string view;
   std::string first;
   std::string second;
 };
 
-Words words_of(const v1::EvidencePair& pair) {
+PairDescription describe_pair(const v1::EvidencePair& pair) {
   if (pair.has_first_checkpoint())
     return {"", "", describe(pair.first_checkpoint()), describe(pair.second_checkpoint())};
   return {std::to_string(pair.first().epoch()), std::to_string(pair.first().view()), describe(pair.first()),
@@ -81,7 +81,7 @@ Words words_of(const v1::EvidencePair& pair) {
 }
 
 /// A pair of conflicting signatures, the nodes that store it, and the result of verifying it.
-struct Kept {
+struct StoredEvidence {
   v1::EvidencePair pair;
   std::vector<std::string> nodes;
   std::string fault;   ///< why verification failed; empty if the pair is valid
@@ -89,22 +89,23 @@ struct Kept {
 };
 
 /// The evidence collected from all configured nodes.
-struct Gathered {
-  std::map<std::string, Kept> pairs;  ///< keyed by the serialized pair
-  EpochSets epochs;                   ///< the longest verified epoch history from any node
-  std::size_t silent = 0;             ///< number of nodes that did not respond
+struct CollectedEvidence {
+  std::map<std::string, StoredEvidence> pairs;  ///< keyed by the serialized pair
+  EpochSets epochs;                             ///< the longest verified epoch history from any node
+  std::size_t unreachable = 0;                  ///< number of nodes that did not respond
   std::size_t unproven = 0;
   std::vector<ReportedConflict> conflicts = {};
 };
 
-void ask(const Context& context, const NodeAddress& address, const GenesisDocument& genesis, Gathered& all) {
+void collect_evidence(const Context& context, const NodeAddress& address, const GenesisDocument& genesis,
+                      CollectedEvidence& all) {
   NodeClient node(address, context.timeout_ms());
-  const auto ours = node.serves(genesis.chain_id);
+  const auto ours = node.check_network(genesis.chain_id);
   const auto pairs = ours ? node.evidence() : std::unexpected(ours.error());
   const auto conflicts = pairs ? node.recovery_conflicts() : std::unexpected(pairs.error());
   const auto chain = conflicts ? node.epochs() : std::unexpected(conflicts.error());
   if (!chain) {
-    ++all.silent;
+    ++all.unreachable;
     context.err << address.name
                 << (chain.error().reason == Reason::WRONG_NETWORK ? " is not of this network: " : " does not answer: ")
                 << printable(chain.error().message) << '\n';
@@ -117,26 +118,26 @@ void ask(const Context& context, const NodeAddress& address, const GenesisDocume
   for (const auto& conflict : *conflicts)
     all.conflicts.push_back(verify_conflict(conflict, address.name, genesis, *chain));
   for (const auto& pair : *pairs) {
-    Kept& kept = all.pairs[pair.SerializeAsString()];
-    kept.pair = pair;
-    kept.nodes.push_back(address.name);
+    StoredEvidence& evidence = all.pairs[pair.SerializeAsString()];
+    evidence.pair = pair;
+    evidence.nodes.push_back(address.name);
   }
 }
 
 /// Submits one verified pair for each node key. The ledger refuses further evidence against the same key.
 Result<void> report_proven(const Context& context, const ClientConfig& config, const GenesisDocument& genesis,
-                           const EvidenceArguments& arguments, Gathered& all) {
+                           const EvidenceArguments& arguments, CollectedEvidence& all) {
   TRY_ASSIGN(const auto status,
-             ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
   const TimeMs not_after{status.ledger_time_ms() + kNotAfterMs};
   Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
   SignerChoice choice(wallet, genesis);
   Submitter submitter(config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor);
   std::set<std::string> keys;
-  for (auto& [bytes, kept] : all.pairs) {
-    if (!kept.fault.empty() || !keys.insert(kept.pair.node_key()).second) continue;
+  for (auto& [bytes, evidence] : all.pairs) {
+    if (!evidence.fault.empty() || !keys.insert(evidence.pair.node_key()).second) continue;
     v1::Event event;
-    *event.mutable_evidence_report()->mutable_pair() = kept.pair;
+    *event.mutable_evidence_report()->mutable_pair() = evidence.pair;
     TRY_ASSIGN(const auto signer, choice.choose(arguments.reporter, event, arguments.office));
     TRY_ASSIGN(
         const auto verdict,
@@ -144,51 +145,52 @@ Result<void> report_proven(const Context& context, const ClientConfig& config, c
     const auto& refusal = verdict.refusal;
     if (refusal && refusal->reason != reason_name(Reason::KNOWN_EVIDENCE))
       return fail(reason_from_name(refusal->reason).value_or(Reason::BAD_REQUEST), "--report", refusal->message);
-    kept.ledger = refusal ? refusal->message : "since block " + std::to_string(verdict.height);
+    evidence.ledger = refusal ? refusal->message : "since block " + std::to_string(verdict.height);
   }
   return {};
 }
 
-void print_table(const Context& context, const Gathered& all, std::size_t nodes) {
-  const std::size_t answered = nodes - all.silent;
-  if (answered == 0) return;
+void print_table(const Context& context, const CollectedEvidence& all, std::size_t nodes) {
+  const std::size_t responding = nodes - all.unreachable;
+  if (responding == 0) return;
   if (all.pairs.empty()) {
-    context.out << "No validator was seen to contradict itself, by " << answered << " of " << nodes << " nodes.\n";
+    context.out << "No validator was seen to contradict itself, by " << responding << " of " << nodes << " nodes.\n";
     return;
   }
   Table table({"participant", ">epoch", ">view", "first", "second", "proven", "kept by"});
-  for (const auto& [bytes, kept] : all.pairs) {
-    const Words words = words_of(kept.pair);
-    table.add({kept.pair.participant(), words.epoch, words.view, words.first, words.second,
-               kept.fault.empty() ? "yes" : "NO: " + kept.fault, absl::StrJoin(kept.nodes, " ")});
+  for (const auto& [bytes, evidence] : all.pairs) {
+    const PairDescription description = describe_pair(evidence.pair);
+    table.add({evidence.pair.participant(), description.epoch, description.view, description.first, description.second,
+               evidence.fault.empty() ? "yes" : "NO: " + evidence.fault, absl::StrJoin(evidence.nodes, " ")});
   }
   table.print(context.out);
   if (all.unproven < all.pairs.size()) {
     context.out
         << "\nProven: two signatures by one key that no honest node makes. Its owner runs it twice, or cheats.\n";
   }
-  for (const auto& [bytes, kept] : all.pairs)
-    if (!kept.ledger.empty())
-      context.out << "\nOn the ledger as evidence/" << to_hex(kept.pair.node_key()) << ": " << kept.ledger << '\n';
+  for (const auto& [bytes, evidence] : all.pairs)
+    if (!evidence.ledger.empty())
+      context.out << "\nOn the ledger as evidence/" << to_hex(evidence.pair.node_key()) << ": " << evidence.ledger
+                  << '\n';
   if (all.unproven > 0) context.out << "\nWhat is not proven accuses nobody but the nodes that keep it.\n";
 }
 
-void print_json(const Context& context, const Gathered& all) {
+void print_json(const Context& context, const CollectedEvidence& all) {
   json::array list;
-  for (const auto& [bytes, kept] : all.pairs) {
-    const v1::Vote& vote = kept.pair.first();
-    const Words words = words_of(kept.pair);
-    list.push_back(json::object{{"participant", kept.pair.participant()},
-                                {"node_key", to_hex(kept.pair.node_key())},
-                                {"kind", kept.pair.has_first_checkpoint() ? "checkpoints" : "votes"},
+  for (const auto& [bytes, evidence] : all.pairs) {
+    const v1::Vote& vote = evidence.pair.first();
+    const PairDescription description = describe_pair(evidence.pair);
+    list.push_back(json::object{{"participant", evidence.pair.participant()},
+                                {"node_key", to_hex(evidence.pair.node_key())},
+                                {"kind", evidence.pair.has_first_checkpoint() ? "checkpoints" : "votes"},
                                 {"epoch", vote.epoch()},
                                 {"view", vote.view()},
-                                {"first", words.first},
-                                {"second", words.second},
-                                {"proven", kept.fault.empty()},
-                                {"fault", kept.fault},
-                                {"kept_by", absl::StrJoin(kept.nodes, " ")},
-                                {"ledger", kept.ledger},
+                                {"first", description.first},
+                                {"second", description.second},
+                                {"proven", evidence.fault.empty()},
+                                {"fault", evidence.fault},
+                                {"kept_by", absl::StrJoin(evidence.nodes, " ")},
+                                {"ledger", evidence.ledger},
                                 {"pair", to_hex(bytes)}});
   }
   for (const ReportedConflict& conflict : all.conflicts) list.push_back(conflict_to_json(conflict));
@@ -202,11 +204,11 @@ ExitCode show_evidence(const Context& context, const EvidenceArguments& argument
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
   auto first_epoch = walk_epochs(*genesis, std::string_view());
   if (!first_epoch) return context.report(first_epoch.error());
-  Gathered all{.pairs = {}, .epochs = *std::move(first_epoch)};
-  for (const auto& address : config->nodes) ask(context, address, *genesis, all);
-  for (auto& [bytes, kept] : all.pairs) {
-    if (const auto held = check_evidence(kept.pair, all.epochs, *genesis); !held) {
-      kept.fault = held.error().message;
+  CollectedEvidence all{.pairs = {}, .epochs = *std::move(first_epoch)};
+  for (const auto& address : config->nodes) collect_evidence(context, address, *genesis, all);
+  for (auto& [bytes, evidence] : all.pairs) {
+    if (const auto verified = check_evidence(evidence.pair, all.epochs, *genesis); !verified) {
+      evidence.fault = verified.error().message;
       ++all.unproven;
     }
   }
@@ -214,15 +216,15 @@ ExitCode show_evidence(const Context& context, const EvidenceArguments& argument
     const auto reported = report_proven(context, *config, *genesis, arguments, all);
     if (!reported) return context.report(reported.error());
   }
-  if (context.options.json && all.silent < config->nodes.size())
+  if (context.options.json && all.unreachable < config->nodes.size())
     print_json(context, all);
   else if (!context.options.json)
     print_table(context, all, config->nodes.size());
   if (!context.options.json) print_conflicts(context.out, all.conflicts);
   const auto is_unproven = [](const ReportedConflict& conflict) { return !conflict.fault.empty(); };
   if (all.unproven > 0 || std::ranges::any_of(all.conflicts, is_unproven)) return ExitCode::kVerificationFailed;
-  if (all.silent == config->nodes.size()) return ExitCode::kUnreachable;
-  return all.silent == 0 ? ExitCode::kOk : ExitCode::kPartlyDone;
+  if (all.unreachable == config->nodes.size()) return ExitCode::kUnreachable;
+  return all.unreachable == 0 ? ExitCode::kOk : ExitCode::kPartlyDone;
 }
 
 }  // namespace

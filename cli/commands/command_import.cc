@@ -169,7 +169,7 @@ struct Outcome {
 /// Adds callbacks that print to standard error the records whose digests a line signs, and a warning if a line would
 /// leave the network without a quorum.
 ImportOptions with_notices(ImportOptions options, const Context& context, const ClientConfig& config) {
-  options.on_filled_digest = [&context](std::uint64_t line, const v1::Event& event, const RemoteState::Ask& read) {
+  options.on_filled_digest = [&context](std::uint64_t line, const v1::Event& event, const RemoteState::Fetch& read) {
     const auto referenced = records_referenced_by(event, read);
     if (!referenced)
       context.err << "warning: line " << line << ": " << printable(referenced.error().to_string()) << '\n';
@@ -180,7 +180,7 @@ ImportOptions with_notices(ImportOptions options, const Context& context, const 
     }
   };
   options.on_validator_change = [&context, &config](std::uint64_t line, const ValidatorChange& change) {
-    const auto status = ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
+    const auto status = call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
     if (const auto warning = status ? quorum_warning(change, *status) : std::nullopt)
       context.err << "warning: line " << line << ": " << *warning << '\n';
   };
@@ -196,7 +196,7 @@ Outcome run_import(const Context& context, const ImportArguments& arguments, Imp
   if (!newcomers) return {{}, newcomers.error()};
   if (*newcomers > 0 && !arguments.check)
     context.err << "Participants that the file admits, and whose keys are in the home now: " << *newcomers << '\n';
-  Importer importer(genesis, wallet, judge, usual_by_tables(config), journal, ledger_time,
+  Importer importer(genesis, wallet, judge, make_usual_figures_lookup(config), journal, ledger_time,
                     with_notices(arguments.options, context, config));
   Progress progress(context.err, "lines", selected_lines(file, arguments.options), Progress::terminal());
   ImportReport report = importer.run(file, [&](std::uint64_t done) { progress.update(done); });
@@ -211,9 +211,9 @@ ExitCode check(const Context& context, ImportArguments& arguments, Prepared& pre
   complete_lines(prepared.file, *genesis, arguments.options.default_actor);
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
-  std::optional<NodeAddress> answers;
-  const auto status = ask_any_node(*config, context.timeout_ms(), [&](NodeClient& node) {
-    answers = node.address();
+  std::optional<NodeAddress> responding_node;
+  const auto status = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) {
+    responding_node = node.address();
     return node.status();
   });
   if (!status) return check_without_ledger(context, arguments, prepared, genesis, status.error().to_string());
@@ -223,7 +223,7 @@ ExitCode check(const Context& context, ImportArguments& arguments, Prepared& pre
   auto journal = open_journal(context, arguments, prepared.file, *genesis);
   if (!journal) return context.report(journal.error());
   state_ids(prepared.file, arguments.options.default_actor, status->rules());
-  NodeClient node(*answers, context.timeout_ms());
+  NodeClient node(*responding_node, context.timeout_ms());
   DryRunLedger dry_run(node, genesis->chain_id, *status);
   arguments.options.pace = 0;
   Outcome outcome = run_import(context, arguments, prepared.file, *genesis, dry_run, *config, *journal,
@@ -240,7 +240,7 @@ ExitCode send_all(const Context& context, const ImportArguments& arguments, Prep
   complete_lines(prepared.file, *genesis, arguments.options.default_actor);
   auto journal = open_journal(context, arguments, prepared.file, *genesis);
   if (!journal) return context.report(journal.error());
-  const auto status = ask_any_node(*config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
+  const auto status = call_any_node(*config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
   if (!status) return context.report(status.error());
   state_ids(prepared.file, arguments.options.default_actor, status->rules());
   Submitter submitter(*config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor);

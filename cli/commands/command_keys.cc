@@ -148,7 +148,7 @@ ExitCode who_am_i(const Context& context) {
     const auto key = shown_key(file, context.err);
     if (!key) return context.report(key.error());
     const std::string name = "key/" + key->hex();
-    const auto value = ask_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.state(name); });
+    const auto value = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.state(name); });
     if (!value) return context.report(value.error());
     v1::KeyRecord record;
     // A recovery key, or a key of another network.

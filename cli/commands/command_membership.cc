@@ -40,7 +40,7 @@ Result<TimeMs> requested_time(const Context& context, const ClientConfig& config
     return TimeMs{(*parsed + 1) * kDayMs - 1};
   }
   TRY_ASSIGN(const auto status,
-             ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
   return TimeMs{status.ledger_time_ms()};
 }
 
@@ -64,7 +64,7 @@ ExitCode show_membership(const Context& context, const std::string& day) {
   if (!read) return context.report(read.error());
   v1::ChairRecord chair;
   const auto chair_state =
-      ask_any_node(*config, context.timeout_ms(), [](NodeClient& node) { return node.state("chair"); });
+      call_any_node(*config, context.timeout_ms(), [](NodeClient& node) { return node.state("chair"); });
   if (!chair_state) return context.report(chair_state.error());
   chair.ParseFromString(chair_state->value());
 

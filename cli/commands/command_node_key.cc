@@ -43,7 +43,7 @@ struct NodeReplaceArguments {
 /// Returns a view of the ledger that reads each record once, from any node.
 RemoteState ledger_view(const Context& context, const ClientConfig& config) {
   return RemoteState([&context, &config](const std::string& key) {
-    return ask_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
+    return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
   });
 }
 
@@ -87,7 +87,7 @@ Result<void> check_is_node_key(RemoteState& state, const ledger::VotingSet& set,
 Result<void> confirm_if_network_stops(const Context& context, const ClientConfig& config, const ValidatorChange& change,
                                       bool yes) {
   TRY_ASSIGN(const auto status,
-             ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
   const auto warning = quorum_warning(change, status);
   if (!warning) return {};
   context.err << "warning: " << *warning << '\n';
@@ -127,7 +127,7 @@ Result<void> wait_final_everywhere(const Context& context, const ClientConfig& c
   std::uint64_t height = 0;
   for (int look = 0; look < kLooksMax; ++look) {
     TRY_ASSIGN(const auto status,
-               ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+               call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
     if (height == 0) height = status.final_height();
     late.clear();
     for (const auto& validator : status.validators())

@@ -149,7 +149,7 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
   const auto key = state_key_of(options.key);
   if (!key) return context.report(key.error(), ExitCode::kUsage);
-  const auto proof = ask_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.prove(*key); });
+  const auto proof = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.prove(*key); });
   if (!proof) return context.report(proof.error());
   if (proof->key() != *key) {
     return context.report(

@@ -20,7 +20,7 @@
 #include "cli/nodes/record_pages.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/stale_warning.h"
-#include "cli/nodes/table_questions.h"
+#include "cli/nodes/table_queries.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
 #include "cli/terminal/record_table.h"
@@ -72,11 +72,11 @@ void print_record(const Context& context, const json::object& record) {
 }
 
 /// Returns certificate_notes() at the ledger's current time. Returns nothing for other records or if no node responds.
-std::vector<std::string> notes_on(const Context& context, const ClientConfig& config, const std::string& key,
-                                  const std::string& value) {
+std::vector<std::string> fetch_certificate_notes(const Context& context, const ClientConfig& config,
+                                                 const std::string& key, const std::string& value) {
   v1::CertificateRecord certificate;
   if (!key.starts_with(kCertificateKey) || !certificate.ParseFromString(value)) return {};
-  const auto status = ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
+  const auto status = call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
   if (!status) return {};
   const TimeMs now{status->ledger_time_ms()};
   const auto parameters = parameters_now(context, config, now);
@@ -87,10 +87,10 @@ std::vector<std::string> notes_on(const Context& context, const ClientConfig& co
 /// Returns the verdict on the printed certificate with this number, or nullopt if no node responds.
 std::optional<guidance::PaperJudgement> judge_paper(const Context& context, const ClientConfig& config,
                                                     const std::string& number) {
-  const auto status = ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
+  const auto status = call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
   if (!status) return std::nullopt;
   RemoteState state([&](const std::string& key) {
-    return ask_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
+    return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
   });
   const auto judgement = state.read([&](const StateReader& records) {
     return guidance::judge_paper(records, TimeMs{status->block_time_ms()},
@@ -101,10 +101,11 @@ std::optional<guidance::PaperJudgement> judge_paper(const Context& context, cons
 
 /// Returns the advice to append to the error for an unknown certificate number, including whether an incident was
 /// reported for it.
-std::string reported_as(const Context& context, const ClientConfig& config, const std::string& key) {
+std::string unknown_certificate_advice(const Context& context, const ClientConfig& config, const std::string& key) {
   if (!key.starts_with(kCertificateKey)) return {};
   const std::string incident = "incident/" + key.substr(kCertificateKey.size());
-  const auto value = ask_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(incident); });
+  const auto value =
+      call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(incident); });
   if (!value) return {};
   return value->found()
              ? ": nobody issued this certificate, and it was REPORTED AS AN INCIDENT; see `kimberlite show " +
@@ -118,7 +119,7 @@ ExitCode show(const Context& context, const std::string& typed) {
   if (!config) return context.report(config.error());
   const auto key = state_key_of(typed);
   if (!key) return context.report(key.error(), ExitCode::kUsage);
-  const auto value = ask_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.state(*key); });
+  const auto value = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.state(*key); });
   if (!value) return context.report(value.error());
   std::optional<guidance::PaperJudgement> paper;
   if (key->starts_with(kCertificateKey)) paper = judge_paper(context, *config, key->substr(kCertificateKey.size()));
@@ -128,23 +129,23 @@ ExitCode show(const Context& context, const std::string& typed) {
                                   guidance::filled_in(paper->text, *paper) + " It may have been issued since"});
     return context.report(Error{Reason::NOT_FOUND, *key,
                                 "the ledger holds nothing under this key at height " + std::to_string(value->height()) +
-                                    reported_as(context, *config, *key)});
+                                    unknown_certificate_advice(context, *config, *key)});
   }
   const auto message = parse_state_value(*key, value->value());
   if (!message) return context.report(message.error());
   const auto behind = records_behind(*key, [&](const std::string& other) {
-    return ask_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.value(other); });
+    return call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.value(other); });
   });
   if (!behind) return context.report(behind.error());
-  const std::vector<std::string> notes = notes_on(context, *config, *key, value->value());
+  const std::vector<std::string> notes = fetch_certificate_notes(context, *config, *key, value->value());
   if (context.options.json) {
-    json::object answer{{"key", *key}, {"height", value->height()}, {"record", record_to_json(**message)}};
+    json::object response{{"key", *key}, {"height", value->height()}, {"record", record_to_json(**message)}};
     json::object referenced;
     for (const ReferencedRecord& other : *behind) referenced[other.key] = record_to_json(*other.record);
-    if (!referenced.empty()) answer["referenced"] = std::move(referenced);
-    if (paper) answer["paper"] = to_json(*paper);
-    if (!notes.empty()) answer["notes"] = json::array(notes.begin(), notes.end());
-    context.out << answer << '\n';
+    if (!referenced.empty()) response["referenced"] = std::move(referenced);
+    if (paper) response["paper"] = to_json(*paper);
+    if (!notes.empty()) response["notes"] = json::array(notes.begin(), notes.end());
+    context.out << response << '\n';
   } else {
     if (paper) say_verdict(context.out, *paper);
     for (const std::string& note : notes) context.out << "NOTE: " << note << '\n';
@@ -183,7 +184,7 @@ Result<void> check_participant(const Context& context, const ClientConfig& confi
   if (code.empty()) return {};
   const std::string key = "participant/" + code;
   TRY_ASSIGN(const auto value,
-             ask_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(key); }));
+             call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(key); }));
   return value.found() ? Result<void>()
                        : fail(Reason::NOT_FOUND, code, "no participant has this code; `kimberlite list participants`");
 }
@@ -191,23 +192,24 @@ Result<void> check_participant(const Context& context, const ClientConfig& confi
 /// Finds the matching certificates with a table query and fetches them one by one, which is much faster than scanning
 /// all certificates. Returns nullopt if the caller must scan instead: there is no filter, no small limit, or the query
 /// failed.
-std::optional<Result<void>> each_named(const Context& context, const ClientConfig& config, const ListOptions& options,
-                                       const std::function<bool(const std::string&, const std::string&)>& each) {
-  tables::Question question{.table = std::string(kCertificates), .order = "key", .limit = options.limit};
+std::optional<Result<void>> for_each_table_match(
+    const Context& context, const ClientConfig& config, const ListOptions& options,
+    const std::function<bool(const std::string&, const std::string&)>& each) {
+  tables::Query query{.table = std::string(kCertificates), .order = "key", .limit = options.limit};
   for (const auto& [column, value] :
        {std::pair("state", &options.state), {"exporter", &options.exporter}, {"importer", &options.importer}})
-    if (!value->empty()) question.conditions.push_back({column, *value});
-  if (question.conditions.empty() || options.limit == 0 || options.limit > tables::kRowsMax) return std::nullopt;
+    if (!value->empty()) query.conditions.push_back({column, *value});
+  if (query.conditions.empty() || options.limit == 0 || options.limit > tables::kRowsMax) return std::nullopt;
   TRY_ASSIGN(const auto status,
-             ask_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
-  question.wait_for = status.final_height();
-  const auto named = ask_tables(context, question);
+             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  query.wait_for = status.final_height();
+  const auto named = query_tables(context, query);
   if (!named) return std::nullopt;
   const auto number = std::ranges::find(named->columns, "key") - named->columns.begin();
   for (const auto& row : named->rows) {
     const std::string key = "certificate/" + row.at(number).text;
     TRY_ASSIGN(const auto value,
-               ask_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(key); }));
+               call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(key); }));
     if (value.found() && !each(key, value.value())) break;
   }
   return Result<void>();
@@ -228,7 +230,7 @@ ExitCode list(const Context& context, const ListOptions& options) {
   for (const RecordColumn& column : wanted.columns) headers.push_back(column.header);
   std::vector<std::vector<std::string>> rows;
   std::uint64_t shown = 0;
-  const auto take = [&](const std::string& key, const std::string& value) {
+  const auto handle_record = [&](const std::string& key, const std::string& value) {
     const auto message = parse_state_value(key, value);
     json::object record = message ? record_to_json(**message) : json::object{};
     if (!is_wanted(options, record)) return true;
@@ -239,9 +241,9 @@ ExitCode list(const Context& context, const ListOptions& options) {
       std::ranges::move(rows_of(wanted, key, record), std::back_inserter(rows));
     return options.limit == 0 || shown < options.limit;
   };
-  const auto named = each_named(context, *config, options, take);
+  const auto named = for_each_table_match(context, *config, options, handle_record);
   const auto listed =
-      named ? *named : each_record(*config, context.timeout_ms(), std::string(wanted.kind->prefix), take);
+      named ? *named : each_record(*config, context.timeout_ms(), std::string(wanted.kind->prefix), handle_record);
   if (!listed)
     return context.report(listed.error(), shown > 0 ? ExitCode::kPartlyDone : exit_code_of(listed.error().reason));
   warn_if_stale(context, node_stale_reason(context, *config));
@@ -266,46 +268,46 @@ Result<v1::GetEnvelopeResponse> find_envelope(const ClientConfig& config, std::i
   Result<v1::GetEnvelopeResponse> unknown = v1::GetEnvelopeResponse();
   for (const auto& address : config.default_first()) {
     NodeClient node(address, timeout_ms);
-    const auto ours = node.serves(config.chain_id);
-    auto answer = ours ? node.envelope(id) : std::unexpected(ours.error());
-    if (answer && answer->outcome() != v1::OUTCOME_UNKNOWN) return answer;
-    if (!answer && unknown) unknown = std::move(answer);
+    const auto ours = node.check_network(config.chain_id);
+    auto response = ours ? node.envelope(id) : std::unexpected(ours.error());
+    if (response && response->outcome() != v1::OUTCOME_UNKNOWN) return response;
+    if (!response && unknown) unknown = std::move(response);
   }
   return unknown;
 }
 
-ExitCode what_became_of(const Context& context, const std::string& id_text) {
+ExitCode show_envelope_outcome(const Context& context, const std::string& id_text) {
   const auto id = Digest::from_hex(id_text);
   if (!id) return context.report(Error{Reason::BAD_REQUEST, "ID", "an envelope id has 64 hexadecimal digits"});
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
-  const auto answer = find_envelope(*config, context.timeout_ms(), *id);
-  if (!answer) return context.report(answer.error());
+  const auto response = find_envelope(*config, context.timeout_ms(), *id);
+  if (!response) return context.report(response.error());
   const std::map<int, std::string> words{
       {v1::OUTCOME_FINAL, "accepted"}, {v1::OUTCOME_REFUSED, "refused"}, {v1::OUTCOME_PENDING, "pending"}};
-  const auto word = words.find(answer->outcome());
+  const auto word = words.find(response->outcome());
   const std::string outcome = word == words.end() ? "unknown" : word->second;
-  const auto& refusal = answer->refusal();
+  const auto& refusal = response->refusal();
   if (context.options.json) {
-    context.out << json::object{{"envelope_id", id->hex()},    {"outcome", outcome},
-                                {"height", answer->height()},  {"log_index", answer->log_index()},
-                                {"reason", refusal.reason()},  {"field", refusal.field()},
+    context.out << json::object{{"envelope_id", id->hex()},     {"outcome", outcome},
+                                {"height", response->height()}, {"log_index", response->log_index()},
+                                {"reason", refusal.reason()},   {"field", refusal.field()},
                                 {"message", refusal.message()}}
                 << '\n';
   } else {
     FieldList fields;
     fields.add("envelope", id->hex());
     fields.add("outcome", outcome);
-    if (answer->outcome() == v1::OUTCOME_FINAL) {
-      fields.add("block", std::to_string(answer->height()));
-      fields.add("leaf", std::to_string(answer->log_index()));
+    if (response->outcome() == v1::OUTCOME_FINAL) {
+      fields.add("block", std::to_string(response->height()));
+      fields.add("leaf", std::to_string(response->log_index()));
     }
     fields.add("reason", refusal.reason());
     fields.add("field", refusal.field());
     fields.add("message", refusal.message());
     fields.print(context.out);
   }
-  switch (answer->outcome()) {
+  switch (response->outcome()) {
     case v1::OUTCOME_FINAL:
       return ExitCode::kOk;
     case v1::OUTCOME_REFUSED:
@@ -352,7 +354,7 @@ void add_query_commands(CLI::App& app, Context& context) {
   auto* tx = app.add_subcommand("tx", "Tell what became of an envelope")->group("Questions");
   const auto id = std::make_shared<std::string>();
   tx->add_option("ID", *id, "envelope id, 64 hexadecimal digits")->required();
-  tx->callback([&context, id] { context.action = [&context, id] { return what_became_of(context, *id); }; });
+  tx->callback([&context, id] { context.action = [&context, id] { return show_envelope_outcome(context, *id); }; });
 }
 
 }  // namespace kimberlite::cli

@@ -25,12 +25,12 @@ namespace json = boost::json;
 /// The smallest network that tolerates one offline node.
 constexpr std::size_t kSandboxNodes = 4;
 constexpr std::chrono::seconds kReadyMax{60};
-constexpr std::int64_t kAnswerMs = 1'000;
-constexpr timespec kBetweenLooks{.tv_sec = 0, .tv_nsec = 100'000'000};
+constexpr std::int64_t kReadyCheckTimeoutMs = 1'000;
+constexpr timespec kSignalPollInterval{.tv_sec = 0, .tv_nsec = 100'000'000};
 
 /// Blocks SIGINT, SIGTERM and SIGHUP and returns that set, so that the caller can poll for them and stop the nodes
 /// cleanly.
-sigset_t hold_signals() {
+sigset_t block_stop_signals() {
   sigset_t signals;
   sigemptyset(&signals);
   for (const int number : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&signals, number);
@@ -38,8 +38,8 @@ sigset_t hold_signals() {
   return signals;
 }
 
-bool told_to_stop(const sigset_t& signals) {
-  return sigtimedwait(&signals, nullptr, &kBetweenLooks) > 0;
+bool wait_for_stop_signal(const sigset_t& signals) {
+  return sigtimedwait(&signals, nullptr, &kSignalPollInterval) > 0;
 }
 
 /// Returns the client configuration of the network in `folder`. Creates the network if it does not exist.
@@ -59,12 +59,12 @@ Result<ClientConfig> open_sandbox(const std::filesystem::path& folder) {
 Result<bool> wait_ready(const ClientConfig& config, NodeProcesses& processes, const sigset_t& signals) {
   const auto until = std::chrono::steady_clock::now() + kReadyMax;
   for (const NodeAddress& node : config.nodes) {
-    for (HttpGet http(node.http, kAnswerMs);;) {
+    for (HttpGet http(node.http, kReadyCheckTimeoutMs);;) {
       const auto ready = http.get("/readyz");
       if (ready) break;
       TRY(processes.check());
       if (std::chrono::steady_clock::now() > until) return std::unexpected(ready.error());
-      if (told_to_stop(signals)) return false;
+      if (wait_for_stop_signal(signals)) return false;
     }
   }
   return true;
@@ -101,7 +101,7 @@ ExitCode run_sandbox(const Context& context, const std::string& out, const std::
   const std::filesystem::path folder = std::filesystem::absolute(out).lexically_normal();
   const auto config = open_sandbox(folder);
   if (!config) return context.report(config.error(), ExitCode::kUsage);
-  const sigset_t signals = hold_signals();
+  const sigset_t signals = block_stop_signals();
   NodeProcesses processes;
   for (const NodeAddress& node : config->nodes)
     if (const auto started = processes.start(node.name, folder / "nodes" / node.name); !started)
@@ -110,7 +110,7 @@ ExitCode run_sandbox(const Context& context, const std::string& out, const std::
   if (!ready) return context.report(ready.error());
   if (!*ready) return ExitCode::kOk;
   print_sandbox(context, *config, folder, example);
-  while (!told_to_stop(signals))
+  while (!wait_for_stop_signal(signals))
     if (const auto all = processes.check(); !all) return context.report(all.error());
   return ExitCode::kOk;
 }

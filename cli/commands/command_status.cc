@@ -28,19 +28,19 @@ namespace json = boost::json;
 
 constexpr std::size_t kRootDigits = 12;
 
-struct NodeAnswer {
+struct NodeStatusResponse {
   NodeAddress address;
   Result<v1::GetStatusResponse> status;
   std::optional<guidance::WriteQuota> write_quota;  ///< write quota of the node's participant
 };
 
-json::object to_json(const NodeAnswer& answer) {
-  json::object object{{"node", answer.address.name}, {"grpc", answer.address.grpc}};
-  if (!answer.status) {
-    object["error"] = answer.status.error().to_string();
+json::object to_json(const NodeStatusResponse& response) {
+  json::object object{{"node", response.address.name}, {"grpc", response.address.grpc}};
+  if (!response.status) {
+    object["error"] = response.status.error().to_string();
     return object;
   }
-  const auto& status = *answer.status;
+  const auto& status = *response.status;
   json::array peers;
   for (const auto& peer : status.peers()) {
     peers.push_back(json::object{
@@ -67,9 +67,9 @@ json::object to_json(const NodeAnswer& answer) {
   object["peers"] = std::move(peers);
   object["software"] = status.software();
   object["evidence"] = status.evidence();
-  json::array away;
-  for (const auto& participant : status.away()) away.emplace_back(participant);
-  object["away"] = std::move(away);
+  json::array offline;
+  for (const auto& participant : status.away()) offline.emplace_back(participant);
+  object["away"] = std::move(offline);
   json::array skipped;
   for (const auto& leader : status.skipped_leaders()) skipped.emplace_back(leader);
   object["skipped_leaders"] = std::move(skipped);
@@ -96,20 +96,20 @@ json::object to_json(const NodeAnswer& answer) {
   object["tables_old"] = status.tables_old();
   object["synced_writes"] = status.synced_writes();
   object["peer_bytes_sent"] = status.peer_bytes_sent();
-  if (answer.write_quota) object["balance_bytes"] = answer.write_quota->bytes;
+  if (response.write_quota) object["balance_bytes"] = response.write_quota->bytes;
   return object;
 }
 
 using Names = google::protobuf::RepeatedPtrField<std::string>;
 
 /// Prints `sentence` for each participant in the status field `named`, with the nodes that report it.
-void print_named(std::ostream& out, const std::vector<NodeAnswer>& answers,
-                 const Names& (v1::GetStatusResponse::*named)() const, std::string_view sentence) {
-  std::map<std::string, std::string> told_by;
-  for (const auto& answer : answers)
-    if (answer.status)
-      for (const auto& name : (*answer.status.*named)()) told_by[name] += " " + answer.status->participant();
-  for (const auto& [name, nodes] : told_by)
+void print_reported_participants(std::ostream& out, const std::vector<NodeStatusResponse>& responses,
+                                 const Names& (v1::GetStatusResponse::*named)() const, std::string_view sentence) {
+  std::map<std::string, std::string> reported_by;
+  for (const auto& response : responses)
+    if (response.status)
+      for (const auto& name : (*response.status.*named)()) reported_by[name] += " " + response.status->participant();
+  for (const auto& [name, nodes] : reported_by)
     out << printable(name) << " " << sentence << " (seen by" << printable(nodes) << ").\n";
 }
 
@@ -133,25 +133,25 @@ void print_validators(std::ostream& out, const v1::GetStatusResponse& status) {
   for (const auto& one : status.validators()) {
     const bool is_behind = one.final_height() < status.final_height();
     const std::string condition = one.away() ? "cannot vote: " + one.why() : is_behind ? "votes, is behind" : "votes";
-    const bool spoke = !one.software().empty();
-    table.add({one.participant(), spoke ? grouped(one.final_height()) : "", one.software(),
-               spoke ? std::to_string(one.rules()) : "", condition});
+    const bool has_reported = !one.software().empty();
+    table.add({one.participant(), has_reported ? grouped(one.final_height()) : "", one.software(),
+               has_reported ? std::to_string(one.rules()) : "", condition});
   }
   out << "\nAs " << printable(status.participant()) << " knows them:\n";
   table.print(out);
 }
 
-void print(const Context& context, const std::vector<NodeAnswer>& answers) {
+void print_status_table(const Context& context, const std::vector<NodeStatusResponse>& responses) {
   Table table({"node", ">height", ">leaves", "state root", ">view", ">checkpoint", ">peers", ">pool", "ledger time",
                "condition"});
-  for (const auto& answer : answers) {
-    if (!answer.status) {
-      const Error& why = answer.status.error();
-      table.add({answer.address.name, "", "", "", "", "", "", "", "",
+  for (const auto& response : responses) {
+    if (!response.status) {
+      const Error& why = response.status.error();
+      table.add({response.address.name, "", "", "", "", "", "", "", "",
                  (why.reason == Reason::WRONG_NETWORK ? "" : "does not answer: ") + why.message});
       continue;
     }
-    const auto& status = *answer.status;
+    const auto& status = *response.status;
     const auto connected =
         std::count_if(status.peers().begin(), status.peers().end(), [](const auto& peer) { return peer.connected(); });
     table.add({status.participant(), grouped(status.final_height()), grouped(status.log_size()),
@@ -161,36 +161,39 @@ void print(const Context& context, const std::vector<NodeAnswer>& answers) {
                format_time(TimeMs{status.ledger_time_ms()}), status.why().empty() ? "progressing" : status.why()});
   }
   table.print(context.out);
-  const auto first =
-      std::find_if(answers.begin(), answers.end(), [](const auto& answer) { return answer.status.has_value(); });
-  if (first != answers.end()) {
+  const auto first = std::find_if(responses.begin(), responses.end(),
+                                  [](const auto& response) { return response.status.has_value(); });
+  if (first != responses.end()) {
     context.out << "\nnetwork " << printable(first->status->network_name()) << ", chain id "
                 << to_hex(first->status->chain_id())
                 << (first->status->clock() == v1::CLOCK_REPLAY
                         ? ", REPLAY clock: a past time is lived through, not today"
                         : "")
                 << ", epoch " << first->status->epoch() << ", rules " << std::max(first->status->rules(), 1U) << '\n';
-    const auto newest = std::ranges::max_element(
-        answers, {}, [](const NodeAnswer& answer) { return answer.status ? answer.status->rules_known() : 0; });
+    const auto newest = std::ranges::max_element(responses, {}, [](const NodeStatusResponse& response) {
+      return response.status ? response.status->rules_known() : 0;
+    });
     print_rules(context.out, *newest->status);
     print_validators(context.out, *first->status);
     context.out << '\n';
   }
-  for (const auto& answer : answers)
-    if (answer.status)
-      for (const auto& warning : answer.status->warnings())
-        context.out << "WARNING of " << printable(answer.status->participant()) << ": " << printable(warning) << '\n';
-  for (const auto& answer : answers)
-    if (answer.write_quota)
-      context.out << printable(answer.status->participant()) << " may write "
-                  << grouped(static_cast<std::uint64_t>(answer.write_quota->bytes)) << " bytes now, and "
-                  << grouped(static_cast<std::uint64_t>(answer.write_quota->daily_bytes)) << " more each day.\n";
-  print_named(context.out, answers, &v1::GetStatusResponse::away,
-              "cannot vote now: its node is not reached, or has no vote");
-  print_named(context.out, answers, &v1::GetStatusResponse::skipped_leaders,
-              "gets no time in its next turn as leader: it was silent, or proposed nothing when there was work");
-  const bool evidence = std::any_of(answers.begin(), answers.end(),
-                                    [](const auto& answer) { return answer.status && answer.status->evidence() > 0; });
+  for (const auto& response : responses)
+    if (response.status)
+      for (const auto& warning : response.status->warnings())
+        context.out << "WARNING of " << printable(response.status->participant()) << ": " << printable(warning) << '\n';
+  for (const auto& response : responses)
+    if (response.write_quota)
+      context.out << printable(response.status->participant()) << " may write "
+                  << grouped(static_cast<std::uint64_t>(response.write_quota->bytes)) << " bytes now, and "
+                  << grouped(static_cast<std::uint64_t>(response.write_quota->daily_bytes)) << " more each day.\n";
+  print_reported_participants(context.out, responses, &v1::GetStatusResponse::away,
+                              "cannot vote now: its node is not reached, or has no vote");
+  print_reported_participants(
+      context.out, responses, &v1::GetStatusResponse::skipped_leaders,
+      "gets no time in its next turn as leader: it was silent, or proposed nothing when there was work");
+  const bool evidence = std::any_of(responses.begin(), responses.end(), [](const auto& response) {
+    return response.status && response.status->evidence() > 0;
+  });
   if (evidence) context.out << "A validator contradicted itself: see `kimberlite evidence`.\n";
 }
 
@@ -207,27 +210,28 @@ std::optional<guidance::WriteQuota> fetch_write_quota(NodeClient& node, const Re
 ExitCode show_status(const Context& context) {
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
-  std::vector<NodeAnswer> answers;
+  std::vector<NodeStatusResponse> responses;
   for (const auto& address : config->nodes) {
     NodeClient node(address, context.timeout_ms());
-    const auto ours = node.serves(config->chain_id);
+    const auto ours = node.check_network(config->chain_id);
     auto status = ours ? node.status() : std::unexpected(ours.error());
     const auto write_quota = fetch_write_quota(node, status);
-    answers.push_back({address, std::move(status), write_quota});
+    responses.push_back({address, std::move(status), write_quota});
   }
   if (context.options.json) {
     json::array list;
-    for (const auto& answer : answers) list.push_back(to_json(answer));
+    for (const auto& response : responses) list.push_back(to_json(response));
     context.out << list << '\n';
   } else {
-    print(context, answers);
+    print_status_table(context, responses);
   }
-  const auto answered =
-      std::count_if(answers.begin(), answers.end(), [](const auto& answer) { return answer.status.has_value(); });
-  if (answered == 0) return context.report(answers.front().status.error());
-  if (answered < std::ssize(answers)) return ExitCode::kPartlyDone;
-  const bool moves = std::ranges::any_of(answers, [](const auto& answer) { return answer.status->progressing(); });
-  return moves ? ExitCode::kOk : ExitCode::kStandsStill;
+  const auto responding = std::count_if(responses.begin(), responses.end(),
+                                        [](const auto& response) { return response.status.has_value(); });
+  if (responding == 0) return context.report(responses.front().status.error());
+  if (responding < std::ssize(responses)) return ExitCode::kPartlyDone;
+  const bool progressing =
+      std::ranges::any_of(responses, [](const auto& response) { return response.status->progressing(); });
+  return progressing ? ExitCode::kOk : ExitCode::kStandsStill;
 }
 
 }  // namespace

@@ -15,21 +15,21 @@
 
 #include "cli/commands/commands.h"
 #include "cli/nodes/stale_warning.h"
-#include "cli/nodes/table_questions.h"
+#include "cli/nodes/table_queries.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
 #include "node/tables/anomaly_figures.h"
-#include "node/tables/answer.h"
 #include "node/tables/csv.h"
-#include "node/tables/question.h"
+#include "node/tables/query.h"
+#include "node/tables/query_result.h"
 #include "proto/base/printable.h"
 
 namespace kimberlite::cli {
 
 namespace {
 
-using tables::Answer;
-using tables::Question;
+using tables::Query;
+using tables::QueryResult;
 
 struct TableOptions {
   std::string table;
@@ -43,7 +43,7 @@ struct TableOptions {
 };
 
 /// A common query that has its own command.
-struct Shortcut {
+struct QueryShortcut {
   std::string_view name;
   std::string_view about;
   std::string_view table;
@@ -52,10 +52,10 @@ struct Shortcut {
   std::string_view argument_about;
   bool required;
   std::string_view order;
-  std::string_view nothing;  ///< text to print if there are no rows
+  std::string_view empty_message;  ///< text to print if there are no rows
 };
 
-constexpr Shortcut kShortcuts[] = {
+constexpr QueryShortcut kShortcuts[] = {
     {"today", "What somebody has to do now, soonest first", "today", "participant", "PARTICIPANT",
      "only this one's (default: all)", false, "due", "There is nothing to do."},
     {"trace", "Where the carats of a certificate came from, and where they went", tables::kTrace, "number", "NUMBER",
@@ -72,7 +72,7 @@ constexpr Shortcut kShortcuts[] = {
      "a participant or a pair, e.g. BW or BW/EC (default: all)", false, "", "Nothing looks odd."},
 };
 
-Result<Question> question_of(const TableOptions& options, std::string_view column) {
+Result<Query> build_query(const TableOptions& options, std::string_view column) {
   std::string target = options.table;
   char separator = '?';
   for (const std::string& condition : options.conditions) {
@@ -81,44 +81,44 @@ Result<Question> question_of(const TableOptions& options, std::string_view colum
     for (const char c : condition) plain += c == '&' ? "%26" : c == '%' ? "%25" : c == '+' ? "%2b" : std::string(1, c);
     target.append(1, std::exchange(separator, '&')).append(plain);
   }
-  auto question = tables::parse_question(target);
-  if (!question) return question;
+  auto query = tables::parse_query(target);
+  if (!query) return query;
   if (!options.subject.empty())
-    question->conditions.insert(question->conditions.begin(), {std::string(column), options.subject});
-  if (!options.order.empty()) question->order = options.order;
-  question->limit = options.limit.value_or(tables::kRowsDefault);
-  question->offset = options.offset.value_or(0);
-  return question;
+    query->conditions.insert(query->conditions.begin(), {std::string(column), options.subject});
+  if (!options.order.empty()) query->order = options.order;
+  query->limit = options.limit.value_or(tables::kRowsDefault);
+  query->offset = options.offset.value_or(0);
+  return query;
 }
 
-void print(const Context& context, const Answer& answer, std::string_view nothing) {
-  if (answer.rows.empty() && !nothing.empty()) {
-    context.out << (answer.stale_reason.empty() ? nothing : "This node cannot tell.") << '\n';
+void print(const Context& context, const QueryResult& result, std::string_view empty_message) {
+  if (result.rows.empty() && !empty_message.empty()) {
+    context.out << (result.stale_reason.empty() ? empty_message : "This node cannot tell.") << '\n';
     return;
   }
   std::vector<std::string> headers;
-  for (std::size_t column = 0; column < answer.columns.size(); ++column)
-    headers.push_back((tables::has_numbers(answer, column) ? ">" : "") + tables::readable_name(answer.columns[column]));
+  for (std::size_t column = 0; column < result.columns.size(); ++column)
+    headers.push_back((tables::has_numbers(result, column) ? ">" : "") + tables::readable_name(result.columns[column]));
   Table table(std::move(headers));
-  for (std::size_t row = 0; row < answer.rows.size(); ++row) {
+  for (std::size_t row = 0; row < result.rows.size(); ++row) {
     std::vector<std::string> cells;
-    for (std::size_t column = 0; column < answer.columns.size(); ++column)
-      cells.push_back(tables::readable_cell(answer, row, column));
+    for (std::size_t column = 0; column < result.columns.size(); ++column)
+      cells.push_back(tables::readable_cell(result, row, column));
     table.add(std::move(cells));
   }
   if (!table.empty()) table.print(context.out);
-  context.out << (table.empty() ? "" : "\n") << grouped(answer.rows.size())
-              << (answer.rows.size() == 1 ? " row" : " rows")
-              << (answer.more ? "; there are more: --offset, or a higher --limit" : "") << '\n';
+  context.out << (table.empty() ? "" : "\n") << grouped(result.rows.size())
+              << (result.rows.size() == 1 ? " row" : " rows")
+              << (result.more ? "; there are more: --offset, or a higher --limit" : "") << '\n';
 }
 
 /// Fails with NOT_A_PARTICIPANT if the certificate exists but is outside the caller's access scope, where it would
 /// otherwise appear to be missing. Whether a certificate is genuine is public information.
-Result<void> check_is_read(const Context& context, const TableOptions& options) {
-  Question question;
-  question.table = tables::kCheck;
-  question.conditions.emplace_back("number", options.subject);
-  TRY_ASSIGN(const auto checked, ask_tables(context, question, options.file));
+Result<void> check_certificate_visible(const Context& context, const TableOptions& options) {
+  Query query;
+  query.table = tables::kCheck;
+  query.conditions.emplace_back("number", options.subject);
+  TRY_ASSIGN(const auto checked, query_tables(context, query, options.file));
   const auto genuine = std::ranges::find(checked.columns, "genuine");
   if (genuine == checked.columns.end() || checked.rows.empty()) return {};
   if (checked.rows.front().at(genuine - checked.columns.begin()).text != "yes") return {};
@@ -129,7 +129,7 @@ Result<void> check_is_read(const Context& context, const TableOptions& options) 
 
 /// Prints what the participant's root key signed in the last 30 days, so that its owner notices a stolen key.
 void print_root_key_uses(const Context& context, const TableOptions& options) {
-  const auto uses = ask_tables(
+  const auto uses = query_tables(
       context, {.table = "root_key_uses", .conditions = {{"participant", options.subject}}, .sums = "action"},
       options.file);
   if (!uses || uses->rows.empty()) return;
@@ -141,10 +141,10 @@ void print_root_key_uses(const Context& context, const TableOptions& options) {
 }
 
 /// Runs a table query and prints the result. Text output shows `empty_message`, if set, in place of a count of 0 rows.
-ExitCode run_question(const Context& context, const TableOptions& options, std::string_view column,
-                      std::string_view nothing) {
-  const auto question = question_of(options, column);
-  if (!question) return context.report(question.error(), ExitCode::kUsage);
+ExitCode run_query(const Context& context, const TableOptions& options, std::string_view column,
+                   std::string_view empty_message) {
+  const auto query = build_query(options, column);
+  if (!query) return context.report(query.error(), ExitCode::kUsage);
   const auto refused = [&](const Error& why) {
     const bool no_party = why.reason == Reason::BAD_REQUEST && column == "participant" && !options.subject.empty();
     const auto known = no_party ? check_party(context, options.subject, options.file) : Result<void>();
@@ -152,27 +152,27 @@ ExitCode run_question(const Context& context, const TableOptions& options, std::
   };
   // Stream an unlimited CSV export. A query about one certificate is small, and needs the visibility check below.
   if (options.csv && !options.limit && !options.offset && column != "number") {
-    const auto written = write_csv(context, *question, options.file);
+    const auto written = write_csv(context, *query, options.file);
     return written ? ExitCode::kOk : refused(written.error());
   }
-  const auto answer = ask_tables(context, *question, options.file);
-  const bool nowhere = answer ? answer->rows.empty() : answer.error().reason == Reason::NOT_FOUND;
-  if (nowhere && column == "number" && !options.offset)
-    if (const auto read = check_is_read(context, options); !read) return context.report(read.error());
-  if (!answer) return refused(answer.error());
-  warn_if_stale(context, answer->stale_reason);
+  const auto result = query_tables(context, *query, options.file);
+  const bool no_rows = result ? result->rows.empty() : result.error().reason == Reason::NOT_FOUND;
+  if (no_rows && column == "number" && !options.offset)
+    if (const auto read = check_certificate_visible(context, options); !read) return context.report(read.error());
+  if (!result) return refused(result.error());
+  warn_if_stale(context, result->stale_reason);
   if (options.csv)
-    context.out << tables::to_csv(*answer);
+    context.out << tables::to_csv(*result);
   else if (context.options.json)
-    for (const std::string& row : tables::to_json_lines(*answer)) context.out << row << '\n';
+    for (const std::string& row : tables::to_json_lines(*result)) context.out << row << '\n';
   else
-    print(context, options.table == "anomalies" ? tables::without_anomaly_figures(*answer) : *answer,
-          options.offset ? "" : nothing);
+    print(context, options.table == "anomalies" ? tables::without_anomaly_figures(*result) : *result,
+          options.offset ? "" : empty_message);
   if (options.table == "today" && column == "participant" && !options.subject.empty() && !options.csv &&
       !context.options.json)
     print_root_key_uses(context, options);
-  if (answer->more && (options.csv || context.options.json))
-    context.err << "These are " << grouped(answer->rows.size())
+  if (result->more && (options.csv || context.options.json))
+    context.err << "These are " << grouped(result->rows.size())
                 << " rows, and there are more: --offset, or --csv alone\n";
   return ExitCode::kOk;
 }
@@ -192,7 +192,7 @@ void add_options(CLI::App& command, TableOptions& options) {
 }  // namespace
 
 void add_table_commands(CLI::App& app, Context& context) {
-  for (const Shortcut& shortcut : kShortcuts) {
+  for (const QueryShortcut& shortcut : kShortcuts) {
     auto* command = app.add_subcommand(std::string(shortcut.name), std::string(shortcut.about))->group("Questions");
     const auto options = std::make_shared<TableOptions>();
     options->table = shortcut.table;
@@ -203,7 +203,7 @@ void add_table_commands(CLI::App& app, Context& context) {
     add_options(*command, *options);
     command->callback([&context, options, &shortcut] {
       context.action = [&context, options, &shortcut] {
-        return run_question(context, *options, shortcut.column, shortcut.nothing);
+        return run_query(context, *options, shortcut.column, shortcut.empty_message);
       };
     });
   }
@@ -215,9 +215,8 @@ void add_table_commands(CLI::App& app, Context& context) {
   command->add_option("CONDITION", options->conditions, "column=value, column.from=value or column.to=value");
   command->add_option("--order", options->order, "column to sort by; -column: from the last on");
   add_options(*command, *options);
-  command->callback([&context, options] {
-    context.action = [&context, options] { return run_question(context, *options, "", ""); };
-  });
+  command->callback(
+      [&context, options] { context.action = [&context, options] { return run_query(context, *options, "", ""); }; });
 }
 
 }  // namespace kimberlite::cli

@@ -11,7 +11,7 @@
 
 #include "cli/home/wallet.h"
 #include "cli/nodes/stale_warning.h"
-#include "cli/nodes/table_questions.h"
+#include "cli/nodes/table_queries.h"
 #include "node/tables/anomaly_figures.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
@@ -24,85 +24,86 @@ using Clock = std::chrono::steady_clock;
 /// Minimum pause between polling rounds. After a slow round the pause is longer, so that the polling uses at most a
 /// tenth of the node's time.
 constexpr std::chrono::seconds kPause{2};
-constexpr int kPauseRounds = 9;
+constexpr int kPauseFactor = 9;
 /// Returns a key that identifies an alert across polls. It omits the value and detail, which keep changing, except that
 /// the alerts of indicators A10 and A20 can be told apart only by their detail.
-std::string identity(const tables::Answer& answer, std::size_t row, const std::string& indicator) {
+std::string alert_identity(const tables::QueryResult& result, std::size_t row, const std::string& indicator) {
   const bool by_detail = indicator == "A10" || indicator == "A20";
   std::string all;
-  for (std::size_t column = 0; column < answer.columns.size(); ++column) {
-    const std::string& name = answer.columns[column];
-    if (name != "value" && (name != "detail" || by_detail)) all += answer.rows[row][column].text + "|";
+  for (std::size_t column = 0; column < result.columns.size(); ++column) {
+    const std::string& name = result.columns[column];
+    if (name != "value" && (name != "detail" || by_detail)) all += result.rows[row][column].text + "|";
   }
   return all;
 }
 
-std::string line_of(const Context& context, const tables::Answer& answer, std::size_t row) {
+std::string format_alert(const Context& context, const tables::QueryResult& result, std::size_t row) {
   if (context.options.json) {
-    tables::Answer one{.columns = answer.columns, .rows = {answer.rows[row]}};
+    tables::QueryResult one{.columns = result.columns, .rows = {result.rows[row]}};
     return tables::to_json_lines(one).front();
   }
   std::string line;
-  for (const tables::Answer::Cell& cell : answer.rows[row]) line += (line.empty() ? "" : "  ") + printable(cell.text);
+  for (const tables::QueryResult::Cell& cell : result.rows[row])
+    line += (line.empty() ? "" : "  ") + printable(cell.text);
   return line;
 }
 
 /// A query that is polled for alerts.
-struct Look {
+struct AlertQuery {
   std::string name;
-  tables::Question question;
+  tables::Query query;
 };
 
 /// Returns one query per anomaly indicator, and one for the root key uses of each participant with keys in the home
 /// folder. The latter reveal a stolen root key.
-std::vector<Look> looks_of(const Context& context, const tables::Answer& indicators) {
-  std::vector<Look> looks;
+std::vector<AlertQuery> alert_queries(const Context& context, const tables::QueryResult& indicators) {
+  std::vector<AlertQuery> queries;
   for (const auto& indicator : indicators.rows) {
     const std::string& name = indicator.front().text;
-    looks.push_back({name, {.table = "anomalies", .conditions = {{"indicator", name}}}});
+    queries.push_back({name, {.table = "anomalies", .conditions = {{"indicator", name}}}});
   }
   for (const std::string& party : Wallet(std::filesystem::path(context.options.home) / "keys").parties())
     if (is_participant_code(party))
-      looks.push_back({"root key of " + party, {.table = "root_key_uses", .conditions = {{"participant", party}}}});
-  return looks;
+      queries.push_back({"root key of " + party, {.table = "root_key_uses", .conditions = {{"participant", party}}}});
+  return queries;
 }
 
 }  // namespace
 
 ExitCode watch_alerts(const Context& context, std::uint64_t count) {
-  auto indicators = ask_tables(context, {.table = "indicators"});
+  auto indicators = query_tables(context, {.table = "indicators"});
   // A node that has just started builds its tables before it can serve queries.
-  while (!indicators && are_being_made(indicators.error())) {
+  while (!indicators && tables_are_building(indicators.error())) {
     context.err << "interrupted: " << printable(indicators.error().to_string()) << '\n';
     std::this_thread::sleep_for(kPause);
-    indicators = ask_tables(context, {.table = "indicators"});
+    indicators = query_tables(context, {.table = "indicators"});
   }
   if (!indicators) return context.report(indicators.error());
-  const std::vector<Look> looks = looks_of(context, *indicators);
-  std::set<std::string> seen;       // identities of the alerts seen so far
-  std::set<std::string> looked_at;  // queries polled at least once; the first poll raises no alerts
+  const std::vector<AlertQuery> queries = alert_queries(context, *indicators);
+  std::set<std::string> seen;           // identities of the alerts seen so far
+  std::set<std::string> polled_before;  // queries polled at least once; the first poll raises no alerts
   std::string stale_reason;
-  for (std::uint64_t told = 0;;) {
+  for (std::uint64_t printed = 0;;) {
     const auto begin = Clock::now();
-    for (const auto& [name, question] : looks) {
-      const auto found = ask_for_all(context, question);
-      const bool passes =
+    for (const auto& [name, query] : queries) {
+      const auto found = query_all_rows(context, query);
+      const bool can_continue =
           found || (found.error().reason != Reason::NOT_A_PARTICIPANT && found.error().reason != Reason::PASS_REFUSED);
-      if (!passes) return context.report(found.error());
+      if (!can_continue) return context.report(found.error());
       if (!found) {
         context.err << "interrupted: " << printable(found.error().to_string()) << '\n';
         continue;
       }
       if (found->stale_reason != stale_reason) warn_if_stale(context, stale_reason = found->stale_reason);
-      const bool news = !looked_at.insert(name).second;
-      const tables::Answer plain = tables::without_anomaly_figures(*found);
+      const bool is_later_poll = !polled_before.insert(name).second;
+      const tables::QueryResult plain = tables::without_anomaly_figures(*found);
       for (std::size_t row = 0; row < found->rows.size(); ++row) {
-        if (!seen.insert(identity(plain, row, name)).second || !news) continue;
-        context.out << line_of(context, context.options.json ? *found : plain, row) << '\n' << std::flush;
-        if (!context.out.good() || ++told == count) return ExitCode::kOk;
+        if (!seen.insert(alert_identity(plain, row, name)).second || !is_later_poll) continue;
+        context.out << format_alert(context, context.options.json ? *found : plain, row) << '\n' << std::flush;
+        if (!context.out.good() || ++printed == count) return ExitCode::kOk;
       }
     }
-    std::this_thread::sleep_for(std::max<Clock::duration>(kPause, kPauseRounds * (Clock::now() - begin)));
+    std::this_thread::sleep_for(std::max<Clock::duration>(kPause, kPauseFactor * (Clock::now() - begin)));
   }
 }
 

@@ -85,10 +85,11 @@ EventSubmission::EventSubmission(const Context& context, ClientConfig config, Ge
       config_(config),
       submitter_(std::move(config), context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor),
       unanswered_(std::filesystem::path(context.options.home) / "unanswered"),
-      completion_(submitter_, usual_by_tables(config_)) {}
+      completion_(submitter_, make_usual_figures_lookup(config_)) {}
 
 Result<std::string> EventSubmission::chair() {
-  const auto value = ask_any_node(config_, context_.timeout_ms(), [](NodeClient& node) { return node.state("chair"); });
+  const auto value =
+      call_any_node(config_, context_.timeout_ms(), [](NodeClient& node) { return node.state("chair"); });
   v1::ChairRecord record;
   TRY(value);
   if (!value->found() || !record.ParseFromString(value->value()))
@@ -101,7 +102,7 @@ Result<std::string> EventSubmission::chair() {
 std::string EventSubmission::exporter(const std::string& number) {
   if (std::string known = exporter_of(genesis_, number); !known.empty()) return known;
   const std::string key = "prefix/" + number.substr(0, number.find('-'));
-  const auto value = ask_any_node(config_, context_.timeout_ms(), [&](NodeClient& node) { return node.state(key); });
+  const auto value = call_any_node(config_, context_.timeout_ms(), [&](NodeClient& node) { return node.state(key); });
   v1::DatedRegister dated;
   if (!value || !value->found() || !dated.ParseFromString(value->value()) || dated.holders().empty()) return "";
   return dated.holders().rbegin()->participant();
@@ -130,7 +131,7 @@ Result<std::string> EventSubmission::party_for(const EventVerb& verb, const Even
 }
 
 Result<void> EventSubmission::learn_ledger_time() {
-  const auto status = ask_any_node(config_, context_.timeout_ms(), [](NodeClient& node) { return node.status(); });
+  const auto status = call_any_node(config_, context_.timeout_ms(), [](NodeClient& node) { return node.status(); });
   // With --save, an event may be signed offline. In that case the local clock substitutes for the ledger's time.
   const bool alone = !status && !save_.empty() && genesis_.genesis->clock() != v1::CLOCK_REPLAY;
   if (!status && !alone) return std::unexpected(status.error());
@@ -175,7 +176,7 @@ void EventSubmission::warn(std::string text) {
 }
 
 void EventSubmission::show_to_signer(const std::string& party, const v1::Event& event) {
-  if (context_.options.json || (!asks_ && is_routine_event(event))) return;
+  if (context_.options.json || (!prompts_user_ && is_routine_event(event))) return;
   const auto referenced =
       records_referenced_by(event, [&](const std::string& key) -> Result<std::optional<std::string>> {
         if (!status_) return fail(Reason::UNAVAILABLE, key, "no node responds");
@@ -184,7 +185,7 @@ void EventSubmission::show_to_signer(const std::string& party, const v1::Event& 
   if (!referenced) {
     print_for_signer(context_, party, event, {});
     warn("the record that this event refers to cannot be shown: " + referenced.error().to_string());
-  } else if (asks_ || untyped_ || !referenced->empty()) {
+  } else if (prompts_user_ || untyped_ || !referenced->empty()) {
     print_for_signer(context_, party, event, *referenced);
   }
 }
@@ -214,7 +215,7 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
     saved_ = true;
     return fail(Reason::BAD_REQUEST, "", "nothing was sent");
   }
-  declined_ = asks_ && !confirm_sending(context_);
+  declined_ = prompts_user_ && !confirm_sending(context_);
   if (declined_) return fail(Reason::BAD_REQUEST, "", "nothing was sent");
   const std::string trouble = trader_trouble(party, event);
   auto verdict = submit_once(envelope, party);
@@ -262,13 +263,13 @@ Result<Verdict> EventSubmission::submit_once(const SignedBytes& envelope, const 
 }
 
 Result<Verdict> EventSubmission::run_dry_run(const SignedBytes& envelope) {
-  std::optional<NodeAddress> answers;
-  const auto status = ask_any_node(config_, context_.timeout_ms(), [&](NodeClient& node) {
-    answers = node.address();
+  std::optional<NodeAddress> responding_node;
+  const auto status = call_any_node(config_, context_.timeout_ms(), [&](NodeClient& node) {
+    responding_node = node.address();
     return node.status();
   });
   TRY(status);
-  NodeClient node(*answers, context_.timeout_ms());
+  NodeClient node(*responding_node, context_.timeout_ms());
   return DryRunLedger(node, genesis_.chain_id, *status).submit(envelope, {});
 }
 
@@ -303,7 +304,7 @@ void EventSubmission::take_manners(const EventArguments& arguments) {
   dry_run_ = arguments.dry_run;
   save_ = arguments.save;
   quorum_checked_ = arguments.quorum_checked;
-  asks_ = !arguments.yes && !dry_run_ && save_.empty() && !context_.options.json && on_terminal();
+  prompts_user_ = !arguments.yes && !dry_run_ && save_.empty() && !context_.options.json && on_terminal();
 }
 
 Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments arguments) {

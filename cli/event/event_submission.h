@@ -107,7 +107,7 @@ class EventSubmission {
   std::optional<v1::GetStatusResponse> status_;  ///< nullopt if the event is signed offline, for --save
   TimeMs ledger_time_;
   std::uint32_t rules_{1};  ///< the network's current rules version
-  bool asks_{};             ///< whether the user must confirm before sending
+  bool prompts_user_{};     ///< whether the user must confirm before sending
   bool dry_run_{};
   bool declined_{};
   bool quorum_checked_{};

@@ -8,7 +8,7 @@ namespace kimberlite::cli {
 
 Result<v1::Parameters> parameters_now(const Context& context, const ClientConfig& config, TimeMs now) {
   RemoteState state([&](const std::string& key) {
-    return ask_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
+    return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
   });
   return state.read([&](const StateReader& records) { return guidance::parameters_in_force(records, now); });
 }

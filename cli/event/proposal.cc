@@ -49,8 +49,8 @@ Result<boost::json::object> motion_on(boost::json::object event, const ProposalA
 
 Result<boost::json::object> event_of_motion(const std::string& motion, const Context& context,
                                             const ClientConfig& config) {
-  TRY_ASSIGN(const auto value, ask_any_node(config, context.timeout_ms(),
-                                            [&](NodeClient& node) { return node.state("proposal/" + motion); }));
+  TRY_ASSIGN(const auto value, call_any_node(config, context.timeout_ms(),
+                                             [&](NodeClient& node) { return node.state("proposal/" + motion); }));
   v1::ProposalRecord proposal;
   v1::Event event;
   if (!value.found() || !proposal.ParseFromString(value.value()) || !event.ParseFromString(proposal.event()))

@@ -18,7 +18,7 @@ namespace kimberlite::cli {
 namespace {
 
 /// Appends the record under `key`, if there is one.
-Result<void> append_record(const std::string& key, const RemoteState::Ask& read,
+Result<void> append_record(const std::string& key, const RemoteState::Fetch& read,
                            std::vector<ReferencedRecord>& records) {
   if (key.empty()) return {};
   TRY_ASSIGN(const auto value, read(key));
@@ -53,7 +53,7 @@ Result<void> check_signed_digests(const EventContent& event, const ReferencedRec
 
 }  // namespace
 
-Result<std::vector<ReferencedRecord>> records_behind(const std::string& key, const RemoteState::Ask& read) {
+Result<std::vector<ReferencedRecord>> records_behind(const std::string& key, const RemoteState::Fetch& read) {
   constexpr std::string_view kMotionPrefix = "motion/";
   std::vector<ReferencedRecord> records;
   if (!key.starts_with(kMotionPrefix)) return records;
@@ -64,7 +64,7 @@ Result<std::vector<ReferencedRecord>> records_behind(const std::string& key, con
   return records;
 }
 
-Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& event, const RemoteState::Ask& read) {
+Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& event, const RemoteState::Fetch& read) {
   TRY_ASSIGN(const auto content, open_event(event));
   const auto* motion = dynamic_cast<const v1::MotionOpen*>(content.message);
   const std::string key = motion != nullptr ? record_of_proposed_event(motion->event()) : needed_record(content);

@@ -29,11 +29,11 @@ struct ReferencedRecord {
 /// that opens a motion, returns the record that the proposed event acts on. Omits records that do not exist. Fails with
 /// the errors of `read`, with MALFORMED, or with WRONG_STATE if the event signs a digest of another version of the
 /// record.
-Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& event, const RemoteState::Ask& read);
+Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& event, const RemoteState::Fetch& read);
 
 /// For the key of a motion, returns its proposal and the record that the proposed event acts on. Returns nothing for
 /// other keys. Fails with the errors of `read`, or with MALFORMED.
-Result<std::vector<ReferencedRecord>> records_behind(const std::string& key, const RemoteState::Ask& read);
+Result<std::vector<ReferencedRecord>> records_behind(const std::string& key, const RemoteState::Fetch& read);
 
 /// Returns the fields of a record to print: those that are set, and every field of a proposed event.
 boost::json::object displayed_fields(const google::protobuf::Message& record);

@@ -34,12 +34,12 @@ std::string fault_of(std::string_view passphrase) {
   return "";
 }
 
-Result<SecretText> ask(const std::string& question, const std::string& file) {
+Result<SecretText> prompt_for_secret(const std::string& prompt, const std::string& file) {
   std::string typed(kPassphraseBytesMax + 1, '\0');
-  const bool asked = readpassphrase(question.c_str(), typed.data(), typed.size(), RPP_REQUIRE_TTY) != nullptr;
+  const bool prompted = readpassphrase(prompt.c_str(), typed.data(), typed.size(), RPP_REQUIRE_TTY) != nullptr;
   typed.resize(std::strlen(typed.c_str()));
   SecretText text(std::move(typed));
-  if (!asked)
+  if (!prompted)
     return fail(Reason::BAD_REQUEST, file,
                 "there is no terminal to ask for its passphrase; name a file that holds the passphrase with "
                 "--passphrase-file");
@@ -67,7 +67,8 @@ class Passphrases {
   Result<SecretText> pin(const std::string& file, bool last_try) {
     const std::lock_guard lock(mutex_);
     const std::string warning = last_try ? "One more wrong PIN locks this token. " : "";
-    if (source_.empty()) return ask(warning + "PIN of the token that " + printable(file) + " names: ", file);
+    if (source_.empty())
+      return prompt_for_secret(warning + "PIN of the token that " + printable(file) + " names: ", file);
     if (last_try)
       return fail(Reason::BAD_REQUEST, file,
                   "one more wrong PIN locks the token, so the PIN in " + source_ +
@@ -96,9 +97,9 @@ class Passphrases {
   }
 
   static Result<SecretKey> open_by_person(const ProtectedKey& key, const std::string& file) {
-    const std::string question = "Passphrase of " + printable(file) + ": ";
+    const std::string prompt = "Passphrase of " + printable(file) + ": ";
     for (int tries = 0; tries < kPassphraseTriesMax; ++tries) {
-      TRY_ASSIGN(const auto typed, ask((tries == 0 ? "" : "That does not open it. ") + question, file));
+      TRY_ASSIGN(const auto typed, prompt_for_secret((tries == 0 ? "" : "That does not open it. ") + prompt, file));
       if (auto opened = open_protected_key(key, typed.view())) return *std::move(opened);
     }
     return fail(Reason::BAD_REQUEST, file, "none of these passphrases opens the key");
@@ -113,15 +114,15 @@ class Passphrases {
   static Result<SecretText> choose_by_person(const std::string& file) {
     std::string before;
     for (int tries = 0; tries < kPassphraseTriesMax; ++tries) {
-      auto typed = ask(before + "New passphrase of " + printable(file) + ", at least " +
-                           std::to_string(kPassphraseCharactersMin) + " characters: ",
-                       file);
+      auto typed = prompt_for_secret(before + "New passphrase of " + printable(file) + ", at least " +
+                                         std::to_string(kPassphraseCharactersMin) + " characters: ",
+                                     file);
       if (!typed) return typed;
       if (const std::string fault = fault_of(typed->view()); !fault.empty()) {
         before = "Another one, please: " + fault + ". ";
         continue;
       }
-      TRY_ASSIGN(const auto again, ask("The same once more: ", file));
+      TRY_ASSIGN(const auto again, prompt_for_secret("The same once more: ", file));
       if (again.view() == typed->view()) return typed;
       before = "These were two different ones. ";
     }

@@ -147,8 +147,8 @@ Result<void> log_in(const TokenKey& token, const std::string& uri, const std::st
     return std::unexpected(*logins.rejection);
   };
   CK_TOKEN_INFO info{};
-  if (const CK_RV answer = token.module->C_GetTokenInfo(token.slot, &info); answer != CKR_OK)
-    return refused(uri, std::string("the token does not report its state: ") + p11_kit_strerror(answer));
+  if (const CK_RV status = token.module->C_GetTokenInfo(token.slot, &info); status != CKR_OK)
+    return refused(uri, std::string("the token does not report its state: ") + p11_kit_strerror(status));
   if ((info.flags & CKF_USER_PIN_LOCKED) != 0)
     return reject("the token's PIN is locked. Unlock it with the tool that came with the token");
   const std::pair place(token.module, token.slot);
@@ -161,12 +161,12 @@ Result<void> log_in(const TokenKey& token, const std::string& uri, const std::st
     return std::unexpected(logins.without_pin.emplace(place, pin.error()).first->second);
   }
   std::string typed(pin->view());
-  const CK_RV answer = token.module->C_Login(token.session, CKU_USER, reinterpret_cast<unsigned char*>(typed.data()),
+  const CK_RV status = token.module->C_Login(token.session, CKU_USER, reinterpret_cast<unsigned char*>(typed.data()),
                                              static_cast<CK_ULONG>(typed.size()));
   const SecretText wiped(std::move(typed));
-  if (answer == CKR_OK || answer == CKR_USER_ALREADY_LOGGED_IN) return {};
+  if (status == CKR_OK || status == CKR_USER_ALREADY_LOGGED_IN) return {};
   return reject(
-      std::string("the token refuses the PIN: ") + p11_kit_strerror(answer) +
+      std::string("the token refuses the PIN: ") + p11_kit_strerror(status) +
       ". It was tried once. Check it before you run the command again, because a few wrong PINs lock a token");
 }
 
@@ -188,12 +188,12 @@ Signature sign(const TokenKey& token, CK_OBJECT_HANDLE key, std::string_view mes
   Signature signature;
   CK_ULONG size = Signature::kSize;
   std::string bytes(message);
-  CK_RV answer = token.module->C_SignInit(token.session, &mechanism, key);
-  if (answer == CKR_OK)
-    answer = token.module->C_Sign(token.session, reinterpret_cast<unsigned char*>(bytes.data()),
+  CK_RV status = token.module->C_SignInit(token.session, &mechanism, key);
+  if (status == CKR_OK)
+    status = token.module->C_Sign(token.session, reinterpret_cast<unsigned char*>(bytes.data()),
                                   static_cast<CK_ULONG>(bytes.size()), signature.bytes.data(), &size);
-  if (answer != CKR_OK || !verify_signature(token.public_key, message, signature))
-    throw std::runtime_error(std::string("the token did not sign: ") + p11_kit_strerror(answer));
+  if (status != CKR_OK || !verify_signature(token.public_key, message, signature))
+    throw std::runtime_error(std::string("the token did not sign: ") + p11_kit_strerror(status));
   return signature;
 }
 

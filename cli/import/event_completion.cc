@@ -17,7 +17,7 @@ constexpr std::string_view kCertificates = "certificate/";
 
 }  // namespace
 
-EventCompletion::EventCompletion(EventJudge& judge, UsualOf usual_of)
+EventCompletion::EventCompletion(EventJudge& judge, UsualFiguresLookup usual_of)
     : judge_(judge),
       state_([this, &judge](const std::string& key) { return judge.record(key, party_); },
              [this, &judge](const std::string& prefix) { return judge.records(prefix, party_); }),
@@ -65,13 +65,13 @@ Result<bool> EventCompletion::is_on_ledger(const std::string& party, const v1::E
 
 void EventCompletion::taken(const v1::Event& event) {
   const auto records = records_concerned(event);
-  if (records.empty()) state_.forget({});
-  for (const std::string& record : records) state_.forget(std::string(kCertificates) + record);
+  if (records.empty()) state_.invalidate({});
+  for (const std::string& record : records) state_.invalidate(std::string(kCertificates) + record);
 }
 
 void EventCompletion::forget_certificates() {
   forgotten_ = std::chrono::steady_clock::now();
-  state_.forget(kCertificates);
+  state_.invalidate(kCertificates);
 }
 
 }  // namespace kimberlite::cli

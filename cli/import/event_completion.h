@@ -27,7 +27,7 @@ inline constexpr std::chrono::seconds kCertificatesKept{5};
 class EventCompletion {
  public:
   /// REQUIRES: `backend` outlives this object.
-  EventCompletion(EventJudge& judge, UsualOf usual_of);
+  EventCompletion(EventJudge& judge, UsualFiguresLookup usual_of);
   EventCompletion(const EventCompletion&) = delete;
   EventCompletion& operator=(const EventCompletion&) = delete;
 
@@ -61,7 +61,7 @@ class EventCompletion {
   std::string party_;                                     ///< the party whose node serves the current read
   std::chrono::steady_clock::time_point forgotten_ = {};  ///< when the certificate cache was last cleared
   RemoteState state_;
-  UsualOf usual_of_;
+  UsualFiguresLookup usual_of_;
   std::map<std::string, std::optional<tables::UsualFigures>> usual_;  ///< cached figures, by exporter
 };
 

@@ -57,7 +57,7 @@ bool can_be_acknowledged(const v1::CertificateRecord& certificate) {
 
 }  // namespace
 
-Importer::Importer(const GenesisDocument& genesis, Wallet& wallet, EventJudge& judge, UsualOf usual_of,
+Importer::Importer(const GenesisDocument& genesis, Wallet& wallet, EventJudge& judge, UsualFiguresLookup usual_of,
                    ImportJournal& journal, TimeMs ledger_time, ImportOptions options)
     : genesis_(genesis),
       wallet_(wallet),

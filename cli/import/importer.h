@@ -37,7 +37,7 @@ struct ImportOptions {
   std::uint64_t pace = 0;  ///< maximum lines per second, sent one at a time; 0 for no limit
   /// Optional. Called before signing a line into which the import has filled the digest of a record, such as a review's
   /// findings. The last argument reads the ledger.
-  std::function<void(std::uint64_t line, const v1::Event&, const RemoteState::Ask&)> on_filled_digest = {};
+  std::function<void(std::uint64_t line, const v1::Event&, const RemoteState::Fetch&)> on_filled_digest = {};
   /// Optional. Called before sending a line that changes the validator set.
   std::function<void(std::uint64_t line, const ValidatorChange&)> on_validator_change = {};
 };
@@ -45,8 +45,8 @@ struct ImportOptions {
 class Importer {
  public:
   /// `ledger_time` is the ledger's current time. REQUIRES: all references outlive this object.
-  Importer(const GenesisDocument& genesis, Wallet& wallet, EventJudge& judge, UsualOf usual_of, ImportJournal& journal,
-           TimeMs ledger_time, ImportOptions options);
+  Importer(const GenesisDocument& genesis, Wallet& wallet, EventJudge& judge, UsualFiguresLookup usual_of,
+           ImportJournal& journal, TimeMs ledger_time, ImportOptions options);
 
   /// Imports the file, and calls `progress` with the number of finished lines. If an error ends the import early,
   /// stopped_by() returns it. Frees the events of finished lines in `file`, because a file may have a million lines.

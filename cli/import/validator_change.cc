@@ -21,7 +21,7 @@ ValidatorSet with_replaced_key(const ValidatorSet& validators, const Validator& 
 }
 
 Result<std::optional<ValidatorChange>> predict_validator_change(const SignedBytes& envelope, const Digest& chain_id,
-                                                                TimeMs ledger_time, const RemoteState::Ask& read) {
+                                                                TimeMs ledger_time, const RemoteState::Fetch& read) {
   const auto opened = open_envelope(envelope.bytes, chain_id);
   if (!opened) return std::nullopt;
   RemoteState state(read);

@@ -27,7 +27,7 @@ ValidatorSet with_replaced_key(const ValidatorSet& validators, const Validator& 
 /// it. Registering a new key for a validator counts as the replacement that it prepares. Fails with the errors of
 /// `read`.
 Result<std::optional<ValidatorChange>> predict_validator_change(const SignedBytes& envelope, const Digest& chain_id,
-                                                                TimeMs ledger_time, const RemoteState::Ask& read);
+                                                                TimeMs ledger_time, const RemoteState::Fetch& read);
 
 /// Returns a warning if fewer than a quorum of the new validators would be online, and nullopt otherwise. `status`
 /// names the validators that are offline now. A validator with a new key is offline until its node runs with that key.

@@ -197,18 +197,18 @@ class ConsoleServer {
     const auto slot = registers::take_reader_place();
     if (!slot) return reject_and_drain(browser, error_response(head, http::status::service_unavailable, slot.error()));
     error_code error;
-    const ConsoleRequest request = browser.read_body(registers::kQuestionBytesMax, error);
+    const ConsoleRequest request = browser.read_body(registers::kReaderRequestBytesMax, error);
     if (error == http::error::body_limit)
-      return reject_and_drain(browser, too_large_response(request, registers::kQuestionBytesMax));
+      return reject_and_drain(browser, too_large_response(request, registers::kReaderRequestBytesMax));
     if (error) return;
-    auto response = registers::ask_reader(request.body());
+    auto response = registers::run_reader_process(request.body());
     if (!response) {
       const bool later = response.error().reason == Reason::UNAVAILABLE;
       const auto status = later ? http::status::service_unavailable : http::status::bad_request;
       browser.write(error_response(request, status, response.error()));
       return;
     }
-    const auto status = registers::is_refusal(*response) ? http::status::bad_request : http::status::ok;
+    const auto status = registers::is_error_response(*response) ? http::status::bad_request : http::status::ok;
     browser.write(make_response(status, "application/json", *std::move(response)));
   }
 

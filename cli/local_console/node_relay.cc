@@ -56,7 +56,7 @@ std::unexpected<Error> unreadable(const std::string& why) {
 Result<void> read_head(NodeConnection& node, boost::beast::flat_buffer& buffer, std::optional<ResponseParser>& parser,
                        bool has_body) {
   node.expires_after(kHeadTimeoutMs);
-  for (int interim = 0; interim <= kHttpInterimAnswersMax; ++interim) {
+  for (int interim = 0; interim <= kHttpInterimResponsesMax; ++interim) {
     parser.emplace();
     parser->header_limit(kHeadBytesMax);
     parser->body_limit(boost::none);  // The body is streamed, not buffered.

@@ -15,7 +15,7 @@
 namespace kimberlite::cli {
 
 /// Returns whether the error is specific to one node: the node is offline, overloaded or denies read access.
-inline bool another_may_answer(Reason reason) {
+inline bool should_try_another_node(Reason reason) {
   return reason == Reason::UNAVAILABLE || reason == Reason::OVERLOADED || reason == Reason::NOT_A_PARTICIPANT;
 }
 
@@ -32,13 +32,13 @@ inline Result<bool> reports_not_ready(NodeClient& node, const ClientConfig& conf
 /// Runs `call(NodeClient&)` on the default node, and then on each other node until one returns a result or an error
 /// that is not specific to that node. Nodes that are not ready are tried last. If all nodes fail, returns the first
 /// error. Fails with WRONG_NETWORK, without running `call`, on reaching a node of another network.
-template <typename Ask>
-auto ask_any_node(const ClientConfig& config, std::int64_t timeout_ms, const Ask& ask) {
-  using Answer = std::invoke_result_t<Ask, NodeClient&>;
-  std::optional<Answer> result;
-  const auto settles = [&result](Answer answer) {
-    const bool definite = answer || !another_may_answer(answer.error().reason);
-    if (definite || !result) result = std::move(answer);
+template <typename Call>
+auto call_any_node(const ClientConfig& config, std::int64_t timeout_ms, const Call& call) {
+  using Response = std::invoke_result_t<Call, NodeClient&>;
+  std::optional<Response> result;
+  const auto record_response = [&result](Response response) {
+    const bool definite = response || !should_try_another_node(response.error().reason);
+    if (definite || !result) result = std::move(response);
     return definite;
   };
   std::vector<std::unique_ptr<NodeClient>> not_ready;
@@ -47,11 +47,11 @@ auto ask_any_node(const ClientConfig& config, std::int64_t timeout_ms, const Ask
     const auto stale = reports_not_ready(*node, config);
     if (stale && *stale)
       not_ready.push_back(std::move(node));
-    else if (settles(stale ? ask(*node) : Answer(std::unexpected(stale.error()))))
+    else if (record_response(stale ? call(*node) : Response(std::unexpected(stale.error()))))
       return *std::move(result);
   }
   for (const auto& node : not_ready)
-    if (settles(ask(*node))) break;
+    if (record_response(call(*node))) break;
   return *std::move(result);
 }
 

@@ -26,8 +26,8 @@ constexpr int kReconnectMaxMs = 500;
 constexpr int kConnectTimeoutMs = 5'000;
 /// Keepalive interval, which lets an idle stream detect a dead connection. Nodes treat more than one ping a minute as
 /// abuse.
-constexpr int kPingEveryMs = 90'000;
-constexpr int kPongWithinMs = 20'000;
+constexpr int kPingIntervalMs = 90'000;
+constexpr int kPingTimeoutMs = 20'000;
 
 void set_deadline(grpc::ClientContext& context, std::int64_t timeout_ms) {
   context.set_deadline(std::chrono::system_clock::now() + std::chrono::milliseconds(timeout_ms));
@@ -49,8 +49,8 @@ std::shared_ptr<grpc::Channel> connect(const NodeAddress& address) {
   arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, kConnectTimeoutMs);
   arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, kReconnectMaxMs);
   arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
-  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, kPingEveryMs);
-  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kPongWithinMs);
+  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, kPingIntervalMs);
+  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kPingTimeoutMs);
   arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);  // 0 means unlimited.
   return grpc::CreateCustomChannel(address.grpc, credentials_of(address.tls), arguments);
 }
@@ -64,23 +64,23 @@ struct NodeClient::Stubs {
   std::shared_ptr<grpc::Channel> channel;
   std::unique_ptr<v1::Ledger::Stub> ledger;
   std::unique_ptr<v1::Node::Stub> node;
-  std::once_flag asked_for_name;
-  std::string name;               ///< the participant code that the node reports; empty if unknown
+  std::once_flag name_requested;
+  std::string participant;        ///< the participant code that the node reports; empty if unknown
   std::int64_t clock_ahead_ms{};  ///< how far the node's clock is ahead of this machine's
 
   /// Attaches an access token to the call. Fails if the key cannot sign.
   Result<void> attach_access_token(grpc::ClientContext& context, const NodeAddress& address, std::int64_t timeout_ms) {
     if (!address.access_key) return {};
-    std::call_once(asked_for_name, [&] {
+    std::call_once(name_requested, [&] {
       grpc::ClientContext first;
       set_deadline(first, timeout_ms);
       v1::GetStatusResponse status;
       if (!node->GetStatus(&first, {}, &status).ok()) return;
-      name = status.participant();
+      participant = status.participant();
       if (status.clock() == v1::CLOCK_WALL) clock_ahead_ms = node_clock_ahead_ms(TimeMs{status.ledger_time_ms()});
     });
-    if (name.empty()) return {};
-    TRY_ASSIGN(const auto authorization, address.access_key->authorization(name, clock_ahead_ms));
+    if (participant.empty()) return {};
+    TRY_ASSIGN(const auto authorization, address.access_key->authorization(participant, clock_ahead_ms));
     context.AddMetadata("authorization", authorization);
     return {};
   }
@@ -109,11 +109,11 @@ namespace {
 /// Starts an asynchronous call without an access token, by calling start(context, request, response, done).
 template <typename Response, typename Request, typename Start>
 void begin_call(const std::shared_ptr<grpc::Channel>& channel, Request request, std::int64_t timeout_ms,
-                const std::string& address, const Start& start, std::function<void(Result<Response>)> answered) {
+                const std::string& address, const Start& start, std::function<void(Result<Response>)> completion) {
   // gRPC shares one completion queue among all callback calls, and frees it with the last channel even if its threads
   // still use it. Avoid that race by leaking one channel per template instance.
-  static const auto* const kStays = new std::shared_ptr<grpc::Channel>(channel);
-  static_cast<void>(kStays);
+  static const auto* const kPinnedChannel = new std::shared_ptr<grpc::Channel>(channel);
+  static_cast<void>(kPinnedChannel);
 
   struct Call {
     grpc::ClientContext context;
@@ -124,7 +124,7 @@ void begin_call(const std::shared_ptr<grpc::Channel>& channel, Request request, 
   call->request = std::move(request);
   set_deadline(call->context, timeout_ms);
   start(&call->context, &call->request, &call->response,
-        [call, address, answered = std::move(answered)](const grpc::Status& status) {
+        [call, address, answered = std::move(completion)](const grpc::Status& status) {
           answered(status.ok() ? Result<Response>(std::move(call->response))
                                : std::unexpected(error_of_call(status, address)));
         });
@@ -138,26 +138,26 @@ NodeClient::NodeClient(const NodeAddress& address, std::int64_t timeout_ms)
 NodeClient::~NodeClient() = default;
 
 Result<v1::SubmitResponse> NodeClient::submit(const std::string& signed_bytes, std::int64_t timeout_ms) {
-  const auto answer = std::make_shared<std::promise<Result<v1::SubmitResponse>>>();
-  submit(signed_bytes, timeout_ms, [answer](auto answered) { answer->set_value(std::move(answered)); });
-  return answer->get_future().get();
+  const auto result = std::make_shared<std::promise<Result<v1::SubmitResponse>>>();
+  submit(signed_bytes, timeout_ms, [result](auto completion) { result->set_value(std::move(completion)); });
+  return result->get_future().get();
 }
 
 void NodeClient::submit(const std::string& signed_bytes, std::int64_t timeout_ms,
-                        std::function<void(Result<v1::SubmitResponse>)> answered) {
+                        std::function<void(Result<v1::SubmitResponse>)> completion) {
   if (signed_bytes.size() > kEnvelopeBytesMax) {
-    return answered(fail(Reason::ENVELOPE_TOO_LARGE, "envelope",
-                         "it has " + std::to_string(signed_bytes.size()) + " bytes, at most " +
-                             std::to_string(kEnvelopeBytesMax) +
-                             " are allowed: shorten the texts and lists of a single event"));
+    return completion(fail(Reason::ENVELOPE_TOO_LARGE, "envelope",
+                           "it has " + std::to_string(signed_bytes.size()) + " bytes, at most " +
+                               std::to_string(kEnvelopeBytesMax) +
+                               " are allowed: shorten the texts and lists of a single event"));
   }
   v1::SubmitRequest request;
   if (!request.mutable_envelope()->ParseFromString(signed_bytes))
-    return answered(fail(Reason::MALFORMED, "envelope", "these bytes are not a signed envelope"));
-  const auto start = [this](auto* context, const auto* asked, auto* response, auto done) {
-    stubs_->ledger->async()->Submit(context, asked, response, std::move(done));
+    return completion(fail(Reason::MALFORMED, "envelope", "these bytes are not a signed envelope"));
+  const auto start = [this](auto* context, const auto* sent_request, auto* response, auto done) {
+    stubs_->ledger->async()->Submit(context, sent_request, response, std::move(done));
   };
-  begin_call(stubs_->channel, std::move(request), timeout_ms, address_.grpc, start, std::move(answered));
+  begin_call(stubs_->channel, std::move(request), timeout_ms, address_.grpc, start, std::move(completion));
 }
 
 Result<v1::GetEnvelopeResponse> NodeClient::envelope(const Digest& id) {
@@ -175,10 +175,10 @@ Result<v1::GetStateResponse> NodeClient::state(const std::string& key) {
 }
 
 Result<std::optional<std::string>> NodeClient::value(const std::string& key) {
-  auto answer = state(key);
-  if (answer && answer->found()) return std::move(*answer->mutable_value());
-  if (answer || answer.error().reason == Reason::NOT_FOUND) return std::nullopt;
-  return std::unexpected(answer.error());
+  auto result = state(key);
+  if (result && result->found()) return std::move(*result->mutable_value());
+  if (result || result.error().reason == Reason::NOT_FOUND) return std::nullopt;
+  return std::unexpected(result.error());
 }
 
 Result<StateChanges> NodeClient::values(const std::string& prefix) {
@@ -217,27 +217,27 @@ Result<v1::GetStatusResponse> NodeClient::status() {
                                              timeout_ms_, address_);
 }
 
-void NodeClient::status(std::function<void(Result<v1::GetStatusResponse>)> answered) {
-  const auto start = [this](auto* context, const auto* asked, auto* response, auto done) {
-    stubs_->node->async()->GetStatus(context, asked, response, std::move(done));
+void NodeClient::status(std::function<void(Result<v1::GetStatusResponse>)> completion) {
+  const auto start = [this](auto* context, const auto* sent_request, auto* response, auto done) {
+    stubs_->node->async()->GetStatus(context, sent_request, response, std::move(done));
   };
-  begin_call(stubs_->channel, v1::GetStatusRequest(), timeout_ms_, address_.grpc, start, std::move(answered));
+  begin_call(stubs_->channel, v1::GetStatusRequest(), timeout_ms_, address_.grpc, start, std::move(completion));
 }
 
-Result<void> NodeClient::serves(const std::optional<Digest>& chain_id) {
+Result<void> NodeClient::check_network(const std::optional<Digest>& chain_id) {
   if (chain_id) TRY(checked_status(chain_id));
   return {};
 }
 
 Result<v1::GetStatusResponse> NodeClient::checked_status(const std::optional<Digest>& chain_id) {
-  auto answer = status();
-  if (answer && chain_id && answer->chain_id() != chain_id->view()) {
+  auto result = status();
+  if (result && chain_id && result->chain_id() != chain_id->view()) {
     return fail(Reason::WRONG_NETWORK, address_.grpc,
-                "this node serves the network with chain id " + to_hex(answer->chain_id()) +
+                "this node serves the network with chain id " + to_hex(result->chain_id()) +
                     ", the genesis document of the home makes " + chain_id->hex() +
                     "; if it was saved anew, get it again, for every byte of it counts");
   }
-  return answer;
+  return result;
 }
 
 Result<std::vector<v1::EvidencePair>> NodeClient::evidence() {

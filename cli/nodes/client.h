@@ -37,7 +37,7 @@ class NodeClient {
   /// Submits asynchronously. Calls `completion` exactly once, on this thread or a gRPC thread, even if this object is
   /// destroyed first.
   void submit(const std::string& signed_bytes, std::int64_t timeout_ms,
-              std::function<void(Result<v1::SubmitResponse>)> answered);
+              std::function<void(Result<v1::SubmitResponse>)> completion);
   Result<v1::GetEnvelopeResponse> envelope(const Digest& id);
   Result<v1::GetStateResponse> state(const std::string& key);
   /// Returns the serialized record for `key`, or nullopt if the ledger has none.
@@ -48,10 +48,10 @@ class NodeClient {
   Result<v1::StateProof> prove(const std::string& key);
   Result<v1::GetStatusResponse> status();
   /// Requests the status asynchronously. Calls `completion` as the asynchronous submit() does.
-  void status(std::function<void(Result<v1::GetStatusResponse>)> answered);
+  void status(std::function<void(Result<v1::GetStatusResponse>)> completion);
   /// Checks that the node serves the network with this chain id, and does nothing if `chain_id` is unset. Fails with
   /// WRONG_NETWORK or the errors of status().
-  Result<void> serves(const std::optional<Digest>& chain_id);
+  Result<void> check_network(const std::optional<Digest>& chain_id);
   /// Returns the node's status. Fails with WRONG_NETWORK if `chain_id` is set and the node serves another network.
   Result<v1::GetStatusResponse> checked_status(const std::optional<Digest>& chain_id);
   /// Returns all evidence of equivocation that the node stores, unverified.

@@ -47,7 +47,7 @@ std::jthread monitor_node(const ClientConfig& config, std::int64_t timeout_ms, s
 
 Result<void> follow_log(const ClientConfig& config, std::int64_t timeout_ms, std::optional<std::uint64_t> from,
                         const Follower& follower) {
-  TRY_ASSIGN(const auto status, ask_any_node(config, timeout_ms, [](NodeClient& node) { return node.status(); }));
+  TRY_ASSIGN(const auto status, call_any_node(config, timeout_ms, [](NodeClient& node) { return node.status(); }));
   std::uint64_t next = from.value_or(status.log_size());
   const auto nodes = config.default_first();
   std::size_t at = 0;
@@ -59,7 +59,7 @@ Result<void> follow_log(const ClientConfig& config, std::int64_t timeout_ms, std
       return follower.each(response);
     };
     NodeClient node(nodes[at], timeout_ms);
-    const auto ours = node.serves(config.chain_id);
+    const auto ours = node.check_network(config.chain_id);
     const auto begun = std::chrono::steady_clock::now();
     std::optional<std::size_t> better;
     const auto watch = [&] {
@@ -75,7 +75,7 @@ Result<void> follow_log(const ClientConfig& config, std::int64_t timeout_ms, std
       continue;
     }
     const Reason why = watched.error().reason;
-    if (!another_may_answer(why)) return watched;
+    if (!should_try_another_node(why)) return watched;
     // A node ends the stream when the access token expires. Reconnect to the same node with a new token.
     if (why == Reason::UNAVAILABLE && std::chrono::steady_clock::now() - begun >= kFollowAgain) {
       in_vain.clear();

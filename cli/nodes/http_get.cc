@@ -8,7 +8,7 @@
 
 #include "cli/home/access_key.h"
 #include "cli/nodes/node_connection.h"
-#include "node/tables/answer.h"
+#include "node/tables/query_result.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/gzip.h"
 #include "proto/base/printable.h"
@@ -26,7 +26,7 @@ namespace {
 constexpr std::size_t kPieceBytes = 64UL * 1024;
 
 /// Parses a node's JSON error response. Returns nullopt for any other body.
-std::optional<Error> refusal_of_page(const std::string& body) {
+std::optional<Error> parse_error_body(const std::string& body) {
   boost::system::error_code no_json;
   const auto value = boost::json::parse(body, no_json);
   if (no_json || !value.is_object()) return std::nullopt;
@@ -47,7 +47,7 @@ HttpGet::HttpGet(const std::string& host_port, std::int64_t timeout_ms, std::sha
 
 HttpGet::~HttpGet() = default;
 
-void HttpGet::ask_whose_node() {
+void HttpGet::fetch_node_identity() {
   if (!access_key_ || node_) return;
   node_.emplace();  // Prevents recursion: the status request below is sent without an access token.
   boost::system::error_code no_json;
@@ -60,7 +60,7 @@ void HttpGet::ask_whose_node() {
 }
 
 Result<std::string> HttpGet::get(const std::string& target) {
-  ask_whose_node();
+  fetch_node_identity();
   const bool fresh = !connection_;
   auto body = get_once(target, {});
   if (!body && body.error().reason == Reason::UNAVAILABLE && !fresh) {
@@ -71,14 +71,14 @@ Result<std::string> HttpGet::get(const std::string& target) {
 }
 
 // Uses a new connection and never retries, because chunks that were already delivered cannot be withdrawn.
-Result<void> HttpGet::read(const std::string& target, const Take& take) {
-  ask_whose_node();
+Result<void> HttpGet::read(const std::string& target, const ChunkHandler& on_chunk) {
+  fetch_node_identity();
   connection_.reset();
-  const auto rest = get_once(target, take);
+  const auto rest = get_once(target, on_chunk);
   return rest ? Result<void>() : std::unexpected(rest.error());
 }
 
-Result<std::string> HttpGet::get_once(const std::string& target, const Take& take) {
+Result<std::string> HttpGet::get_once(const std::string& target, const ChunkHandler& on_chunk) {
   const std::string url = (tls_.empty() ? "http://" : "https://") + authority_ + target;
   const auto unavailable = [&](const std::string& what) {
     connection_.reset();
@@ -93,7 +93,7 @@ Result<std::string> HttpGet::get_once(const std::string& target, const Take& tak
   http::request<http::empty_body> request(http::verb::get, target, 11);
   request.set(http::field::host, authority_);
   request.set(http::field::user_agent, "kimberlite/" + std::string(release_version()));
-  request.set(http::field::accept_encoding, take ? "identity" : "gzip, identity");
+  request.set(http::field::accept_encoding, on_chunk ? "identity" : "gzip, identity");
   if (node_ && !node_->empty()) {
     TRY_ASSIGN(const auto authorization, access_key_->authorization(*node_, node_clock_ahead_ms_));
     request.set(http::field::authorization, authorization);
@@ -105,9 +105,9 @@ Result<std::string> HttpGet::get_once(const std::string& target, const Take& tak
   http::response<http::string_body> response;
   beast::flat_buffer buffer;
   for (int interim = 0; response.result_int() / 100 == 1 || interim == 0; ++interim) {
-    if (interim > kHttpInterimAnswersMax) return unavailable("no answer but interim ones");
+    if (interim > kHttpInterimResponsesMax) return unavailable("no answer but interim ones");
     http::response_parser<http::buffer_body> parser;
-    parser.body_limit(take ? boost::none : boost::optional<std::uint64_t>(kHttpBodyBytesMax));
+    parser.body_limit(on_chunk ? boost::none : boost::optional<std::uint64_t>(kHttpBodyBytesMax));
     connection_->expires_after(timeout_ms_);
     http::read_header(*connection_, buffer, parser, error);
     response.base() = parser.get().base();
@@ -119,8 +119,8 @@ Result<std::string> HttpGet::get_once(const std::string& target, const Take& tak
       http::read(*connection_, buffer, parser, error);
       if (error == http::error::need_buffer) error = {};
       const std::size_t bytes = sizeof piece - parser.get().body().size;
-      if (take && response.result() == http::status::ok)
-        take({piece, bytes});
+      if (on_chunk && response.result() == http::status::ok)
+        on_chunk({piece, bytes});
       else
         response.body().append(piece, bytes);
     }
@@ -136,17 +136,17 @@ Result<std::string> HttpGet::get_once(const std::string& target, const Take& tak
     response.body() = *std::move(opened);
   }
   if (response.result() == http::status::ok) return std::move(response.body());
-  if (auto refusal = refusal_of_page(response.body())) return std::unexpected(*std::move(refusal));
+  if (auto refusal = parse_error_body(response.body())) return std::unexpected(*std::move(refusal));
   if (response.result() == http::status::not_found || response.result() == http::status::gone)
     return fail(Reason::NOT_FOUND, url, "the node has nothing there");
   // Quote the start of the body, which may explain the failure, for example that only members may read the log.
-  constexpr std::size_t kSentenceBytesMax = 200;
-  std::string answered = "the node answered " + std::to_string(response.result_int());
-  std::string_view sentence = beginning_of(response.body(), kSentenceBytesMax);
-  while (!sentence.empty() && static_cast<unsigned char>(sentence.back()) <= ' ') sentence.remove_suffix(1);
-  if (!sentence.empty()) answered += ": " + printable(sentence);
+  constexpr std::size_t kExcerptBytesMax = 200;
+  std::string message = "the node answered " + std::to_string(response.result_int());
+  std::string_view excerpt = beginning_of(response.body(), kExcerptBytesMax);
+  while (!excerpt.empty() && static_cast<unsigned char>(excerpt.back()) <= ' ') excerpt.remove_suffix(1);
+  if (!excerpt.empty()) message += ": " + printable(excerpt);
   const bool client_error = response.result_int() / 100 == 4;
-  return fail(client_error ? Reason::BAD_REQUEST : Reason::UNAVAILABLE, url, answered);
+  return fail(client_error ? Reason::BAD_REQUEST : Reason::UNAVAILABLE, url, message);
 }
 
 }  // namespace kimberlite::cli

@@ -15,7 +15,7 @@ namespace kimberlite::cli {
 
 inline constexpr std::uint64_t kHttpBodyBytesMax = 64UL * 1024 * 1024;
 /// Maximum number of interim (1xx) responses before the final response.
-inline constexpr int kHttpInterimAnswersMax = 16;
+inline constexpr int kHttpInterimResponsesMax = 16;
 
 class NodeConnection;
 class AccessKey;
@@ -38,13 +38,13 @@ class HttpGet {
   [[nodiscard]] const std::string& stale_reason() const { return stale_reason_; }
   /// read() passes the body of a 200 response to such a handler as it arrives, without a size limit. It fails as get()
   /// does, possibly after part of the body was delivered.
-  using Take = std::function<void(std::string_view piece)>;
-  Result<void> read(const std::string& target, const Take& take);
+  using ChunkHandler = std::function<void(std::string_view piece)>;
+  Result<void> read(const std::string& target, const ChunkHandler& on_chunk);
 
  private:
   /// Makes one request without retrying. Passes the body to `on_chunk` if that is set, and returns it otherwise.
-  Result<std::string> get_once(const std::string& target, const Take& take);
-  void ask_whose_node();
+  Result<std::string> get_once(const std::string& target, const ChunkHandler& on_chunk);
+  void fetch_node_identity();
 
   std::string authority_;
   std::optional<HttpAuthority> server_;  ///< nullopt if authority_ is not a valid address

@@ -16,7 +16,7 @@ namespace {
 // Runs one asynchronous operation to completion, because Beast's timeouts do not apply to synchronous operations.
 // Returns the number of bytes transferred.
 template <typename Start>
-std::size_t finish(boost::asio::io_context& io, error_code& error, const Start& start) {
+std::size_t run_to_completion(boost::asio::io_context& io, error_code& error, const Start& start) {
   std::size_t moved = 0;
   start([&](const error_code& outcome, std::size_t bytes) {
     error = outcome;
@@ -36,13 +36,13 @@ Result<void> NodeConnection::open(const HttpAuthority& server, const std::string
   const auto endpoints = resolver.resolve(server.host, port, error);
   expires_after(timeout_ms);
   if (!error) {
-    finish(io_, error, [&](auto done) {
+    run_to_completion(io_, error, [&](auto done) {
       stream_.async_connect(endpoints, [done](const error_code& outcome, const auto&) { done(outcome, 0); });
     });
   }
   if (error) return fail(Reason::UNAVAILABLE, server.to_string(), "cannot connect: " + error.message());
   expires_after(timeout_ms);
-  if (!tls.empty()) error = encrypt(server.host, tls);
+  if (!tls.empty()) error = start_tls(server.host, tls);
   if (error) return fail(Reason::UNAVAILABLE, server.to_string(), "no TLS: " + error.message());
   return {};
 }
@@ -52,19 +52,19 @@ void NodeConnection::expires_after(std::int64_t timeout_ms) {
 }
 
 std::size_t NodeConnection::read(const std::vector<boost::asio::mutable_buffer>& buffers, error_code& error) {
-  return finish(io_, error, [&](auto done) {
+  return run_to_completion(io_, error, [&](auto done) {
     encrypted_ ? encrypted_->async_read_some(buffers, done) : stream_.async_read_some(buffers, done);
   });
 }
 
 std::size_t NodeConnection::write(const std::vector<boost::asio::const_buffer>& buffers, error_code& error) {
-  return finish(io_, error, [&](auto done) {
+  return run_to_completion(io_, error, [&](auto done) {
     encrypted_ ? encrypted_->async_write_some(buffers, done) : stream_.async_write_some(buffers, done);
   });
 }
 
 // Performs the TLS handshake, and verifies that the certificate matches `host` and is signed by a CA that `tls` trusts.
-error_code NodeConnection::encrypt(const std::string& host, const std::string& tls) {
+error_code NodeConnection::start_tls(const std::string& host, const std::string& tls) {
   error_code error;
   if (tls == kSystemTrust)
     trusted_.set_default_verify_paths(error);
@@ -74,9 +74,9 @@ error_code NodeConnection::encrypt(const std::string& host, const std::string& t
   encrypted_.emplace(stream_, trusted_);
   encrypted_->set_verify_mode(ssl::verify_peer, error);
   encrypted_->set_verify_callback(ssl::host_name_verification(host), error);
-  std::string asked = host;  // Server Name Indication (SNI)
-  SSL_ctrl(encrypted_->native_handle(), SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, asked.data());
-  finish(io_, error, [&](auto done) {
+  std::string server_name = host;  // Server Name Indication (SNI)
+  SSL_ctrl(encrypted_->native_handle(), SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, server_name.data());
+  run_to_completion(io_, error, [&](auto done) {
     encrypted_->async_handshake(ssl::stream_base::client, [done](const error_code& outcome) { done(outcome, 0); });
   });
   return error;

@@ -45,7 +45,7 @@ class NodeConnection {
   std::size_t read(const std::vector<boost::asio::mutable_buffer>& buffers, boost::system::error_code& error);
   // Writes all buffers in one operation. With separate small writes, Nagle's algorithm would delay the second.
   std::size_t write(const std::vector<boost::asio::const_buffer>& buffers, boost::system::error_code& error);
-  boost::system::error_code encrypt(const std::string& host, const std::string& tls);
+  boost::system::error_code start_tls(const std::string& host, const std::string& tls);
 
   boost::asio::io_context io_;
   boost::beast::tcp_stream stream_{io_};

@@ -15,7 +15,7 @@ Result<void> each_record(const ClientConfig& config, std::int64_t timeout_ms, co
                          const std::function<bool(const std::string& key, const std::string& value)>& each) {
   std::string page_token;
   do {
-    TRY_ASSIGN(const auto page, ask_any_node(config, timeout_ms, [&](NodeClient& node) {
+    TRY_ASSIGN(const auto page, call_any_node(config, timeout_ms, [&](NodeClient& node) {
                  return node.list(prefix, page_token, kPageSize);
                }));
     for (const auto& item : page.items())

@@ -17,21 +17,21 @@
 namespace kimberlite::cli {
 
 /// Maximum number of cached records. The cache is cleared when it is full.
-inline constexpr std::size_t kRecordsKeptMax = 20'000;
+inline constexpr std::size_t kCachedRecordsMax = 20'000;
 /// A series is the set of certificate numbers that differ only in this many final digits.
 inline constexpr std::size_t kSeriesDigits = 3;
 /// Number of certificates of one series that are fetched individually before the whole series is prefetched.
-inline constexpr std::size_t kAskedSinglyMax = 16;
+inline constexpr std::size_t kSingleFetchesMax = 16;
 
 class RemoteState {
  public:
   /// Fetches the value of a key. Returns nullopt if the ledger has no such record, or an error if no node responds.
-  using Ask = std::function<Result<std::optional<std::string>>(const std::string& key)>;
+  using Fetch = std::function<Result<std::optional<std::string>>(const std::string& key)>;
   /// Fetches all records whose keys start with `prefix`. Returns nullopt on failure.
   using List = std::function<std::optional<StateChanges>(const std::string& prefix)>;
 
   /// If `list` is empty, every record is fetched individually.
-  explicit RemoteState(Ask ask, List list = {}) : records_(std::move(ask), std::move(list)) {}
+  explicit RemoteState(Fetch fetch, List list = {}) : records_(std::move(fetch), std::move(list)) {}
 
   /// Calls `read(const StateReader&)` and returns its result. If a fetch fails, aborts `read` and returns that error,
   /// so that an offline node is not mistaken for a missing record. Fails with MALFORMED if a value does not parse as
@@ -40,7 +40,7 @@ class RemoteState {
   auto read(const Read& read) -> Result<std::invoke_result_t<Read, const StateReader&>> {
     try {
       return read(records_);
-    } catch (const NoAnswer& missing) {
+    } catch (const FetchFailed& missing) {
       return std::unexpected(missing.error);
     }
   }
@@ -48,28 +48,28 @@ class RemoteState {
   /// Applies local changes, which from then on take precedence over the nodes' records.
   void apply(const StateChanges& changes);
   /// Drops the cached records whose keys start with `prefix`, so that the next read fetches them again.
-  void forget(std::string_view prefix);
+  void invalidate(std::string_view prefix);
 
  private:
   /// Exception that aborts the caller's function when a record cannot be fetched. read() catches it.
-  struct NoAnswer {
+  struct FetchFailed {
     Error error;
   };
 
   class Records : public StateReader {
    public:
-    Records(Ask ask, List list) : ask_(std::move(ask)), list_(std::move(list)) {}
+    Records(Fetch fetch, List list) : fetch_(std::move(fetch)), list_(std::move(list)) {}
     [[nodiscard]] std::optional<std::string> get(std::string_view key) const override;
 
    private:
     friend class RemoteState;
-    void read_series(const std::string& key) const;
+    void prefetch_series(const std::string& key) const;
 
-    Ask ask_;
+    Fetch fetch_;
     List list_;
     StateChanges changes_;
-    mutable std::map<std::string, std::optional<std::string>, std::less<>> known_;
-    mutable std::map<std::string, std::size_t> asked_singly_;  ///< number of individual fetches, by series
+    mutable std::map<std::string, std::optional<std::string>, std::less<>> cache_;
+    mutable std::map<std::string, std::size_t> single_fetches_;  ///< number of individual fetches, by series
   };
 
   Records records_;

@@ -6,16 +6,16 @@
 
 namespace kimberlite::cli {
 
-UsualOf usual_by_tables(const ClientConfig& config) {
+UsualFiguresLookup make_usual_figures_lookup(const ClientConfig& config) {
   const NodeAddress node = config.default_first().front();
   auto http = node.http.empty()
                   ? nullptr
                   : std::make_shared<HttpGet>(node.http, kUsualFiguresTimeoutMs, node.access_key, node.tls);
   return [http](const std::string& exporter) mutable -> std::optional<tables::UsualFigures> {
     if (!http) return std::nullopt;
-    const auto body = http->get("/v1/" + tables::to_target(tables::usual_question(exporter)));
-    const auto answer = body ? tables::answer_of_json(*body) : std::unexpected(body.error());
-    if (answer) return tables::usual_figures(*answer);
+    const auto body = http->get("/v1/" + tables::to_target(tables::usual_query(exporter)));
+    const auto result = body ? tables::query_result_from_json(*body) : std::unexpected(body.error());
+    if (result) return tables::usual_figures(*result);
     http.reset();
     return std::nullopt;
   };

@@ -17,7 +17,7 @@ inline constexpr std::int64_t kUsualFiguresTimeoutMs = 2'000;
 
 /// Returns an exporter's typical figures, or nullopt if they are unavailable. After a failure the node is not queried
 /// again.
-using UsualOf = std::function<std::optional<tables::UsualFigures>(const std::string& exporter)>;
-UsualOf usual_by_tables(const ClientConfig& config);
+using UsualFiguresLookup = std::function<std::optional<tables::UsualFigures>(const std::string& exporter)>;
+UsualFiguresLookup make_usual_figures_lookup(const ClientConfig& config);
 
 }  // namespace kimberlite::cli

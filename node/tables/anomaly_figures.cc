@@ -4,7 +4,7 @@
 
 namespace kimberlite::tables {
 
-Answer without_anomaly_figures(Answer anomalies) {
+QueryResult without_anomaly_figures(QueryResult anomalies) {
   const auto level = std::ranges::find(anomalies.columns, "level");
   if (level == anomalies.columns.end()) return anomalies;
   anomalies.columns.erase(level + 1, anomalies.columns.end());

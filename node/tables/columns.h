@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "node/tables/question.h"
+#include "node/tables/query.h"
 #include "node/tables/sqlite.h"
 #include "node/tables/table_policy.h"
 #include "proto/base/error.h"

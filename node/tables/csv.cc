@@ -46,16 +46,16 @@ void add_text(std::string& text, std::string_view cell) {
 
 }  // namespace
 
-std::string Csv::header(const Answer& answer) const {
+std::string Csv::header(const QueryResult& result) const {
   std::string text(for_people_ ? kByteOrderMark : "");
-  for (std::size_t column = 0; column < answer.columns.size(); ++column) {
+  for (std::size_t column = 0; column < result.columns.size(); ++column) {
     if (column > 0) text += ',';
-    add_text(text, for_people_ ? readable_name(answer.columns[column]) : answer.columns[column]);
+    add_text(text, for_people_ ? readable_name(result.columns[column]) : result.columns[column]);
   }
   return text + "\r\n";
 }
 
-void Csv::add_cell(std::string& text, std::string_view column, const Answer::Cell& cell) const {
+void Csv::add_cell(std::string& text, std::string_view column, const QueryResult::Cell& cell) const {
   if (cell.is_number) {
     text += for_people_ ? decimal_cell(column, cell) : cell.text;
     return;
@@ -65,21 +65,21 @@ void Csv::add_cell(std::string& text, std::string_view column, const Answer::Cel
   add_text(text, name == names_.end() ? cell.text : name->second);
 }
 
-std::string Csv::rows(const Answer& answer) const {
+std::string Csv::rows(const QueryResult& result) const {
   std::string text;
-  for (const auto& row : answer.rows) {
+  for (const auto& row : result.rows) {
     for (std::size_t column = 0; column < row.size(); ++column) {
       if (column > 0) text += ',';
-      add_cell(text, answer.columns[column], row[column]);
+      add_cell(text, result.columns[column], row[column]);
     }
     text += "\r\n";
   }
   return text;
 }
 
-std::string to_csv(const Answer& answer) {
+std::string to_csv(const QueryResult& result) {
   const Csv csv;
-  return csv.header(answer) + csv.rows(answer);
+  return csv.header(result) + csv.rows(result);
 }
 
 }  // namespace kimberlite::tables

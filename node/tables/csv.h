@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "node/tables/answer.h"
+#include "node/tables/query_result.h"
 
 namespace kimberlite::tables {
 
@@ -20,19 +20,19 @@ class Csv {
   explicit Csv(PartyNames names) : for_people_(true), names_(std::move(names)) {}
 
   /// Returns the header line.
-  [[nodiscard]] std::string header(const Answer& answer) const;
+  [[nodiscard]] std::string header(const QueryResult& result) const;
   /// Returns one line for each row. Text that a spreadsheet would run as a formula is prefixed with an apostrophe,
   /// regardless of which separator the spreadsheet uses.
-  [[nodiscard]] std::string rows(const Answer& answer) const;
+  [[nodiscard]] std::string rows(const QueryResult& result) const;
 
  private:
-  void add_cell(std::string& text, std::string_view column, const Answer::Cell& cell) const;
+  void add_cell(std::string& text, std::string_view column, const QueryResult::Cell& cell) const;
 
   bool for_people_{};
   PartyNames names_;
 };
 
 /// Returns the header and all rows, with amounts in hundredths.
-std::string to_csv(const Answer& answer);
+std::string to_csv(const QueryResult& result);
 
 }  // namespace kimberlite::tables

@@ -20,7 +20,7 @@ namespace kimberlite::tables {
 namespace {
 
 /// The time limit for one page, or for one chunk of a streamed result.
-constexpr std::chrono::seconds kAnswerTime{10};
+constexpr std::chrono::seconds kQueryTimeout{10};
 /// The suffix of the names of columns that hold dollar amounts.
 constexpr std::string_view kCents = "cents";
 
@@ -118,11 +118,11 @@ Result<Statement> all_tables(Database& database, const Visibility& visibility) {
 }
 
 /// Returns how each column of `statement`, which computes the result of `question`, appears to the reader.
-std::vector<ColumnAccess> result_access(const Statement& statement, const Question& question, bool is_list,
+std::vector<ColumnAccess> result_access(const Statement& statement, const Query& query, bool is_list,
                                         const Visibility& visibility) {
   std::vector<ColumnAccess> all;
   for (int column = 0; column < statement.columns(); ++column) {
-    const ColumnAccess declared = visibility.column_access(question.table, statement.name(column));
+    const ColumnAccess declared = visibility.column_access(query.table, statement.name(column));
     // Only a `List` can select an undeclared column of the data. In other statements such a column is synthetic, like
     // the row count of a sum.
     all.push_back(declared == ColumnAccess::kAbsent && !is_list ? ColumnAccess::kVisible : declared);
@@ -151,8 +151,8 @@ bool adds_up(const std::string& column) {
 }
 
 /// The state that is collected while a query is translated into SQL.
-struct Query {
-  const Question& question;
+struct SqlBuilder {
+  const Query& query;
   std::vector<TableColumn> columns;
   std::vector<std::variant<std::string, std::int64_t>> values = {};  ///< The values to bind to the parameters.
   std::vector<std::size_t> place = {};  ///< The columns that identify a row's position for paging.
@@ -161,76 +161,76 @@ struct Query {
 };
 
 /// Returns a statement that counts and totals the rows that `from` selects. It uses total(), which cannot overflow.
-Result<std::string> sums_of(Query& query, const std::string& from) {
+Result<std::string> sums_of(SqlBuilder& builder, const std::string& from) {
   std::string groups;
   std::vector<TableColumn> shown;
-  for (std::string_view rest = *query.question.sums; !rest.empty();) {
+  for (std::string_view rest = *builder.query.sums; !rest.empty();) {
     const std::string name(rest.substr(0, rest.find(',')));
     rest.remove_prefix(std::min(rest.size(), name.size() + 1));
-    TRY_ASSIGN(const auto column, column_named(query.columns, query.question.table, name));
+    TRY_ASSIGN(const auto column, column_named(builder.columns, builder.query.table, name));
     groups += (groups.empty() ? "\"" : ", \"") + name + "\"";
     shown.push_back(*column);
   }
   std::string text = "SELECT " + groups + (groups.empty() ? "" : ", ") + "count(*) AS \"rows\"";
   shown.push_back({.name = "rows"});
-  for (const TableColumn& column : query.columns) {
+  for (const TableColumn& column : builder.columns) {
     if (!adds_up(column.name)) continue;
     text += ", CAST(total(\"" + column.name + "\") AS INTEGER) AS \"" + column.name + "\"";
     shown.push_back({.name = column.name});
   }
-  query.columns = std::move(shown);
+  builder.columns = std::move(shown);
   return text + from + (groups.empty() ? "" : " GROUP BY " + groups);
 }
 
 /// Returns the ORDER BY clause. It sorts by the requested column and then by the primary key, which gives each row a
 /// unique position for paging.
-Result<std::string> order_of(Query& query) {
-  const std::string& order = query.question.order;
+Result<std::string> order_of(SqlBuilder& builder) {
+  const std::string& order = builder.query.order;
   const bool descending = order.starts_with('-');
   const std::string_view direction = descending ? " DESC" : "";
   std::string text;
   if (!order.empty()) {
-    TRY_ASSIGN(const auto column, column_named(query.columns, query.question.table, order.substr(descending ? 1 : 0)));
-    query.place.push_back(column - query.columns.data());
-    text = " ORDER BY " + query.name(query.place.back()) + std::string(direction) + " NULLS LAST";
-  } else if (!query.question.conditions.empty()) {
+    TRY_ASSIGN(const auto column, column_named(builder.columns, builder.query.table, order.substr(descending ? 1 : 0)));
+    builder.place.push_back(column - builder.columns.data());
+    text = " ORDER BY " + builder.name(builder.place.back()) + std::string(direction) + " NULLS LAST";
+  } else if (!builder.query.conditions.empty()) {
     return text;  // Leave the order to SQLite, so that it can use the best index.
   }
   std::vector<std::size_t> keys;
-  for (std::size_t column = 0; column < query.columns.size(); ++column)
-    if (query.columns[column].key_place > 0) keys.push_back(column);
-  if (keys.empty()) query.place.clear();
-  std::ranges::sort(keys, {}, [&](std::size_t column) { return query.columns[column].key_place; });
+  for (std::size_t column = 0; column < builder.columns.size(); ++column)
+    if (builder.columns[column].key_place > 0) keys.push_back(column);
+  if (keys.empty()) builder.place.clear();
+  std::ranges::sort(keys, {}, [&](std::size_t column) { return builder.columns[column].key_place; });
   for (const std::size_t key : keys) {
-    text.append(text.empty() ? " ORDER BY " : ", ").append(query.name(key)).append(direction);
-    query.place.push_back(key);
+    text.append(text.empty() ? " ORDER BY " : ", ").append(builder.name(key)).append(direction);
+    builder.place.push_back(key);
   }
   return text;
 }
 
 /// Returns the condition that selects the rows after the cursor `after`. The unary plus before a column stops SQLite
 /// from using this condition to choose an index, which would force it to sort rows that are already in order.
-Result<std::string> behind(Query& query) {
+Result<std::string> behind(SqlBuilder& builder) {
   boost::system::error_code error;
-  const boost::json::value after = boost::json::parse(query.question.after, error);
-  if (error || !after.is_array() || after.as_array().size() != query.place.size() || query.place.empty())
+  const boost::json::value after = boost::json::parse(builder.query.after, error);
+  if (error || !after.is_array() || after.as_array().size() != builder.place.size() || builder.place.empty())
     return fail(Reason::BAD_REQUEST, "after", "take it from the link `next` of an answer, with the rest of the link");
-  const std::string sign = query.question.order.starts_with('-') ? " < " : " > ";
+  const std::string sign = builder.query.order.starts_with('-') ? " < " : " > ";
   std::string text;
-  for (std::size_t at = query.place.size(); at-- > 0;) {
+  for (std::size_t at = builder.place.size(); at-- > 0;) {
     const boost::json::value& value = after.as_array()[at];
-    const std::string name = "+" + query.name(query.place[at]);
+    const std::string name = "+" + builder.name(builder.place[at]);
     const std::string deeper = text.empty() ? "0" : text;
     if (value.is_null()) {  // NULLs sort last.
       text = absl::StrCat("(", name, " IS NULL AND ", deeper, ")");
       continue;
     }
     if (value.is_int64())
-      query.values.emplace_back(value.as_int64());
+      builder.values.emplace_back(value.as_int64());
     else
-      query.values.emplace_back(value.is_string() ? std::string(value.as_string()) : "");
-    const std::string parameter = "?" + std::to_string(query.values.size());
-    const bool is_key = query.columns[query.place[at]].key_place > 0;
+      builder.values.emplace_back(value.is_string() ? std::string(value.as_string()) : "");
+    const std::string parameter = "?" + std::to_string(builder.values.size());
+    const bool is_key = builder.columns[builder.place[at]].key_place > 0;
     const std::string or_none = is_key ? "" : absl::StrCat(" OR ", name, " IS NULL");
     text = absl::StrCat("(", name, sign, parameter, or_none, " OR (", name, " = ", parameter, " AND ", deeper, "))");
     // A key is never NULL, so a plain range condition lets SQLite skip the earlier rows.
@@ -239,96 +239,96 @@ Result<std::string> behind(Query& query) {
   return text;
 }
 
-Result<std::string> statement_of(Query& query) {
+Result<std::string> statement_of(SqlBuilder& builder) {
   // The table and column names are safe to embed in SQL, because they are checked against the schema.
-  std::string from = " FROM \"" + query.question.table + "\"";
+  std::string from = " FROM \"" + builder.query.table + "\"";
   std::string_view separator = " WHERE ";
-  for (const Condition& condition : query.question.conditions) {
-    TRY_ASSIGN(const auto column, column_named(query.columns, query.question.table, condition.column));
-    TRY_ASSIGN(auto comparison, compare(*column, condition, query.values.size() + 1));
-    query.values.emplace_back(std::move(comparison.value));
+  for (const Condition& condition : builder.query.conditions) {
+    TRY_ASSIGN(const auto column, column_named(builder.columns, builder.query.table, condition.column));
+    TRY_ASSIGN(auto comparison, compare(*column, condition, builder.values.size() + 1));
+    builder.values.emplace_back(std::move(comparison.value));
     from.append(separator).append(comparison.sql);
     separator = " AND ";
   }
-  if (query.question.sums) {
-    const auto sums = sums_of(query, from);
+  if (builder.query.sums) {
+    const auto sums = sums_of(builder, from);
     if (!sums) return sums;
-    const auto order = order_of(query);
-    query.place.clear();
+    const auto order = order_of(builder);
+    builder.place.clear();
     return order ? Result<std::string>(*sums + *order) : order;
   }
-  const auto order = order_of(query);
+  const auto order = order_of(builder);
   if (!order) return order;
-  if (!query.question.after.empty()) {
-    const auto rest = behind(query);
+  if (!builder.query.after.empty()) {
+    const auto rest = behind(builder);
     if (!rest) return rest;
     from.append(separator).append(*rest);
   }
   std::vector<std::string> selected;
-  selected.reserve(query.columns.size());
-  for (std::size_t column = 0; column < query.columns.size(); ++column) selected.push_back(query.name(column));
+  selected.reserve(builder.columns.size());
+  for (std::size_t column = 0; column < builder.columns.size(); ++column) selected.push_back(builder.name(column));
   return "SELECT " + absl::StrJoin(selected, ", ") + from + *order;
 }
 
 }  // namespace
 
-Result<Rows> Rows::open(Database& database, Question question, const Visibility& visibility) {
-  database.give_up_after(kAnswerTime);
+Result<Rows> Rows::open(Database& database, Query query, const Visibility& visibility) {
+  database.give_up_after(kQueryTimeout);
   // Stepping this statement starts a read transaction, so all later reads see the same snapshot.
   TRY_ASSIGN(auto as_of, database.prepare("SELECT height, clock FROM main.tables"));
   TRY_ASSIGN(const auto made, as_of.step());
   if (!made) return fail(Reason::STORE_IO, "tables", "nothing was added to them yet");
-  const auto* list = std::ranges::find(kLists, question.table, &List::name);
+  const auto* list = std::ranges::find(kLists, query.table, &List::name);
   const bool is_list = list != std::end(kLists);
   const auto rows = [&](Result<Statement> statement, std::vector<std::size_t> place = {}) -> Result<Rows> {
     TRY(statement);
-    Rows all(database, std::move(question), std::move(as_of), *std::move(statement), std::move(place));
-    all.access_ = result_access(all.statement_, all.question_, is_list, visibility);
+    Rows all(database, std::move(query), std::move(as_of), *std::move(statement), std::move(place));
+    all.access_ = result_access(all.statement_, all.query_, is_list, visibility);
     TRY_ASSIGN(const auto found, all.statement_.step());
     all.waits_ = found;
     return all;
   };
-  if ((is_list || question.table.empty()) && question.limit != kAllRows) question.limit = kRowsMax;
-  if (question.table.empty()) return rows(all_tables(database, visibility));
+  if ((is_list || query.table.empty()) && query.limit != kAllRows) query.limit = kRowsMax;
+  if (query.table.empty()) return rows(all_tables(database, visibility));
   if (is_list) {
-    if (question.conditions.size() != 1 || question.conditions[0].column != list->takes || !question.order.empty())
+    if (query.conditions.size() != 1 || query.conditions[0].column != list->takes || !query.order.empty())
       return fail(Reason::BAD_REQUEST, std::string(list->takes),
-                  question.table + " takes " + std::string(list->what) + " and nothing else");
-    const std::string value = question.conditions[0].value;
+                  query.table + " takes " + std::string(list->what) + " and nothing else");
+    const std::string value = query.conditions[0].value;
     return rows(list->rows(database, value));
   }
-  TRY_ASSIGN(auto columns, columns_of(database, question.table, visibility));
-  Query query{question, columns};
-  TRY_ASSIGN(const auto text, statement_of(query));
+  TRY_ASSIGN(auto columns, columns_of(database, query.table, visibility));
+  SqlBuilder builder{query, columns};
+  TRY_ASSIGN(const auto text, statement_of(builder));
   auto statement = database.prepare(text + " LIMIT ? OFFSET ?");
   TRY(statement);
   int next = 0;
-  for (const auto& value : query.values) {
+  for (const auto& value : builder.values) {
     const std::int64_t* number = std::get_if<std::int64_t>(&value);
     number != nullptr ? statement->bind(next++, *number)
                       : statement->bind(next++, std::string_view(std::get<std::string>(value)));
   }
   // Fetch one extra row to detect whether another page follows.
-  statement->bind(next, question.limit == kAllRows ? -1 : static_cast<std::int64_t>(question.limit) + 1);
-  statement->bind(next + 1, static_cast<std::int64_t>(question.offset));
-  auto all = rows(std::move(statement), std::move(query.place));
-  if (!all || all->waits_ || all->question_.offset > 0 || !all->question_.after.empty()) return all;
-  for (const Condition& condition : all->question_.conditions)
-    TRY(explain_nothing(database, all->question_.table, **column_named(columns, all->question_.table, condition.column),
+  statement->bind(next, query.limit == kAllRows ? -1 : static_cast<std::int64_t>(query.limit) + 1);
+  statement->bind(next + 1, static_cast<std::int64_t>(query.offset));
+  auto all = rows(std::move(statement), std::move(builder.place));
+  if (!all || all->waits_ || all->query_.offset > 0 || !all->query_.after.empty()) return all;
+  for (const Condition& condition : all->query_.conditions)
+    TRY(explain_nothing(database, all->query_.table, **column_named(columns, all->query_.table, condition.column),
                         condition));
   return all;
 }
 
-Result<Answer> Rows::next(std::size_t count) {
-  database_->give_up_after(kAnswerTime);
-  Answer answer;
-  answer.height = static_cast<std::uint64_t>(as_of_.number(0));
-  answer.time = as_of_.text(1);
+Result<QueryResult> Rows::next(std::size_t count) {
+  database_->give_up_after(kQueryTimeout);
+  QueryResult result;
+  result.height = static_cast<std::uint64_t>(as_of_.number(0));
+  result.time = as_of_.text(1);
   const int columns = statement_.columns();
   for (int column = 0; column < columns; ++column)
-    if (access_[column] != ColumnAccess::kAbsent) answer.columns.push_back(statement_.name(column));
-  while (waits_ && answer.rows.size() < count) {
-    std::vector<Answer::Cell>& row = answer.rows.emplace_back();
+    if (access_[column] != ColumnAccess::kAbsent) result.columns.push_back(statement_.name(column));
+  while (waits_ && result.rows.size() < count) {
+    std::vector<QueryResult::Cell>& row = result.rows.emplace_back();
     row.reserve(columns);
     for (int column = 0; column < columns; ++column) {
       if (access_[column] == ColumnAccess::kAbsent) continue;
@@ -341,42 +341,41 @@ Result<Answer> Rows::next(std::size_t count) {
     TRY_ASSIGN(const auto more, statement_.step());
     waits_ = more;
   }
-  answer.more = waits_;
-  return answer;
+  result.more = waits_;
+  return result;
 }
 
 // Prefers a cursor to an offset, because rows that are inserted between two requests would shift an offset.
-Question Rows::following(const Answer& answer) const {
-  Question question = question_;
-  question.wait_for = 0;
+Query Rows::following(const QueryResult& result) const {
+  Query query = query_;
+  query.wait_for = 0;
   if (place_.empty()) {
-    question.offset += question.limit;
-    return question;
+    query.offset += query.limit;
+    return query;
   }
   boost::json::array place;
   for (const std::size_t column : place_) {
-    const Answer::Cell& cell = answer.rows.back()[column];
+    const QueryResult::Cell& cell = result.rows.back()[column];
     std::int64_t number = 0;
     std::from_chars(cell.text.data(), cell.text.data() + cell.text.size(), number);
     place.push_back(cell.is_null     ? boost::json::value()
                     : cell.is_number ? boost::json::value(number)
                                      : boost::json::value(cell.text));
   }
-  question.offset = 0;
-  question.after = boost::json::serialize(place);
-  return question;
+  query.offset = 0;
+  query.after = boost::json::serialize(place);
+  return query;
 }
 
-Result<Answer> Rows::page() {
-  auto answer = next(std::min(question_.limit, kRowsMax));
-  const bool has_pages =
-      std::ranges::find(kLists, question_.table, &List::name) == std::end(kLists) && question_.limit > 0;
-  if (answer && answer->more && has_pages) answer->next = to_target(following(*answer));
-  return answer;
+Result<QueryResult> Rows::page() {
+  auto result = next(std::min(query_.limit, kRowsMax));
+  const bool has_pages = std::ranges::find(kLists, query_.table, &List::name) == std::end(kLists) && query_.limit > 0;
+  if (result && result->more && has_pages) result->next = to_target(following(*result));
+  return result;
 }
 
-Result<Answer> ask(Database& database, const Question& question) {
-  auto rows = Rows::open(database, question);
+Result<QueryResult> run_query(Database& database, const Query& query) {
+  auto rows = Rows::open(database, query);
   return rows ? rows->page() : std::unexpected(rows.error());
 }
 

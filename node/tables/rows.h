@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "node/tables/answer.h"
-#include "node/tables/question.h"
+#include "node/tables/query.h"
+#include "node/tables/query_result.h"
 #include "node/tables/sqlite.h"
 #include "node/tables/table_policy.h"
 #include "proto/base/error.h"
@@ -23,24 +23,23 @@ class Rows {
   /// - NOT_FOUND if the table does not exist.
   /// - BAD_REQUEST if a column does not exist or cannot hold a condition's value.
   /// - OVERLOADED if the query takes too long.
-  static Result<Rows> open(Database& database, Question question,
-                           const Visibility& visibility = Visibility::of_file_owner());
+  static Result<Rows> open(Database& database, Query query, const Visibility& visibility = Visibility::of_file_owner());
   /// Returns up to `count` further rows. Fails with OVERLOADED, STORE_IO or STORE_CORRUPT.
-  Result<Answer> next(std::size_t count);
+  Result<QueryResult> next(std::size_t count);
   /// Returns the page that the query requests, with the query for the next page. REQUIRES: the query has a limit.
-  Result<Answer> page();
+  Result<QueryResult> page();
 
  private:
-  Rows(Database& database, Question question, Statement as_of, Statement statement, std::vector<std::size_t> place)
+  Rows(Database& database, Query query, Statement as_of, Statement statement, std::vector<std::size_t> place)
       : database_(&database),
-        question_(std::move(question)),
+        query_(std::move(query)),
         as_of_(std::move(as_of)),
         statement_(std::move(statement)),
         place_(std::move(place)) {}
-  [[nodiscard]] Question following(const Answer& answer) const;
+  [[nodiscard]] Query following(const QueryResult& result) const;
 
   Database* database_;
-  Question question_;
+  Query query_;
   Statement as_of_;  ///< Stays unfinished to hold the read transaction, and so the snapshot, open.
   Statement statement_;
   std::vector<std::size_t> place_;    ///< The columns that identify a row's position for paging. May be empty.
@@ -49,6 +48,6 @@ class Rows {
 };
 
 /// Runs a query without access checks, and returns one page of rows. Fails like Rows::open().
-Result<Answer> ask(Database& database, const Question& question);
+Result<QueryResult> run_query(Database& database, const Query& query);
 
 }  // namespace kimberlite::tables

@@ -99,10 +99,10 @@ Result<void> create_reader_table(Database& database, const Reader& reader) {
 
 }  // namespace
 
-Result<void> may_ask(const Reader& reader, const Question& question) {
-  if (question.table.empty()) return {};
-  if (Visibility(reader.sight).has_table(question.table)) {
-    if (row_rule(question.table, reader.sight).kind != RowRule::Kind::kDenied) return {};
+Result<void> may_query(const Reader& reader, const Query& query) {
+  if (query.table.empty()) return {};
+  if (Visibility(reader.sight).has_table(query.table)) {
+    if (row_rule(query.table, reader.sight).kind != RowRule::Kind::kDenied) return {};
   } else if (reader.sight == Sight::kEverything || has_derived_views(reader.sight)) {
     // read_as() fails with NOT_FOUND and suggests similar names, which helps more than a request for another key.
     return {};
@@ -125,9 +125,9 @@ Result<void> narrow(Database& database, const Reader& reader) {
   return database.run(statements + "COMMIT");
 }
 
-Result<Rows> read_as(Database& database, const Reader& reader, const Question& question) {
-  TRY(may_ask(reader, question));
-  return Rows::open(database, question, Visibility(reader.sight));
+Result<Rows> read_as(Database& database, const Reader& reader, const Query& query) {
+  TRY(may_query(reader, query));
+  return Rows::open(database, query, Visibility(reader.sight));
 }
 
 }  // namespace kimberlite::tables

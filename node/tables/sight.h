@@ -3,7 +3,7 @@
 #pragma once
 
 #include "node/access/reader.h"
-#include "node/tables/question.h"
+#include "node/tables/query.h"
 #include "node/tables/rows.h"
 #include "node/tables/sqlite.h"
 #include "proto/base/error.h"
@@ -11,7 +11,7 @@
 namespace kimberlite::tables {
 
 /// Fails with NOT_A_PARTICIPANT, naming the kind of key required, if the reader may not query the table.
-Result<void> may_ask(const access::Reader& reader, const Question& question);
+Result<void> may_query(const access::Reader& reader, const Query& query);
 
 /// Restricts a connection to the rows and values that `reader` may see. Call it once for each connection. It does not
 /// protect the tables that may_query() rejects for the reader.
@@ -19,6 +19,6 @@ Result<void> narrow(Database& database, const access::Reader& reader);
 
 /// Starts a query on behalf of `reader`. REQUIRES: apply_row_filter() was called for this reader on the connection.
 /// Fails like may_query() and Rows::open().
-Result<Rows> read_as(Database& database, const access::Reader& reader, const Question& question);
+Result<Rows> read_as(Database& database, const access::Reader& reader, const Query& query);
 
 }  // namespace kimberlite::tables

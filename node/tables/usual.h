@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <string>
 
-#include "node/tables/answer.h"
-#include "node/tables/question.h"
+#include "node/tables/query.h"
+#include "node/tables/query_result.h"
 
 namespace kimberlite::tables {
 
@@ -17,8 +17,8 @@ struct UsualFigures {
 };
 
 /// Returns the query for one exporter's medians.
-Question usual_question(const std::string& exporter);
+Query usual_query(const std::string& exporter);
 /// Extracts the medians from the result of usual_query().
-UsualFigures usual_figures(const Answer& answer);
+UsualFigures usual_figures(const QueryResult& result);
 
 }  // namespace kimberlite::tables

@@ -16,7 +16,7 @@ namespace {
 constexpr int kRepeats = 5;
 
 /// Typical queries of users and of the web console, as {report label, query}.
-constexpr const char* kQuestions[][2] = {
+constexpr const char* kTableQueries[][2] = {
     {"what a participant has to do", "today?participant=AH&order=due"},
     {"what it received since yesterday", "certificates?importer=AH&received.from=2007-12-26&limit=1000"},
     {"a page of its certificates", "certificates?exporter=AH&issued.from=2007-03-01&order=-issued"},
@@ -78,12 +78,12 @@ void fill(tables::Database& database, std::size_t certificates) {
 }
 
 /// Returns the median time to open the database and run the query, in milliseconds.
-double time_of(const std::filesystem::path& file, const std::string& target) {
+double median_query_ms(const std::filesystem::path& file, const std::string& target) {
   std::vector<double> times;
   for (int i = 0; i < kRepeats; ++i) {
     const auto begin = std::chrono::steady_clock::now();
     auto database = tables::Database::open(file, tables::Database::Mode::kRead);
-    const auto answer = tables::ask(*database, *tables::parse_question(target));
+    const auto answer = tables::run_query(*database, *tables::parse_query(target));
     times.push_back(std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - begin).count());
     KIMBERLITE_ASSERT(answer && !answer->rows.empty(), target);
   }
@@ -114,11 +114,11 @@ bool study_tables(const TablesStudy& study, Text& text) {
   }
   text.line("%s", header.c_str());
   text.line("%s", rule.c_str());
-  for (const auto& [name, target] : kQuestions) {
+  for (const auto& [name, target] : kTableQueries) {
     std::string row = "| " + std::string(name) + " |";
     for (const auto& file : files) {
       char cell[32];
-      std::snprintf(cell, sizeof cell, " %.1f |", time_of(file, target));
+      std::snprintf(cell, sizeof cell, " %.1f |", median_query_ms(file, target));
       row += cell;
     }
     text.line("%s", row.c_str());

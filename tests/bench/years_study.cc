@@ -36,7 +36,7 @@ constexpr double kAtOnce = 100'000;  ///< Envelopes per second; high enough to s
 constexpr std::int64_t kBeginsMs = 60'000;
 constexpr std::int64_t kTablesMs = 3'600'000;
 constexpr std::int64_t kAnswerMs = 600'000;
-constexpr int kTimesAsked = 9;
+constexpr int kQueryRepeats = 9;
 constexpr double kMebibytes = 1024 * 1024;
 
 /// A batch of certificates from one exporter to one importer.
@@ -139,18 +139,18 @@ double milliseconds_since(Clock::time_point start) {
 
 /// Returns the median response time in milliseconds, or a negative value if a request fails.
 double answer_ms(cli::HttpGet& http, const std::string& target) {
-  std::array<double, kTimesAsked> times{};
+  std::array<double, kQueryRepeats> times{};
   for (double& time : times) {
     const auto start = Clock::now();
     if (!http.get(target)) return -1;
     time = milliseconds_since(start);
   }
   std::ranges::sort(times);
-  return times[kTimesAsked / 2];
+  return times[kQueryRepeats / 2];
 }
 
 /// Typical queries of the public, an office and the web console, as {report label, HTTP target}.
-constexpr const char* kAsked[][2] = {
+constexpr const char* kHttpQueries[][2] = {
     {"the public check of a paper", "/v1/check?number=BW-0000007"},
     {"what a participant has to do", "/v1/today?participant=BW&order=due"},
     {"where carats came from and went", "/v1/trace?number=BW-0000007"},
@@ -224,7 +224,7 @@ bool study_years(const YearsStudy& study, Text& text) {
 
   text.line("| asked of the node | ms |");
   text.line("|---|---:|");
-  for (const auto& [name, target] : kAsked) {
+  for (const auto& [name, target] : kHttpQueries) {
     const double time = answer_ms(http, target);
     if (time < 0) {
       text.line("no answer to %s: %s", target, http.get(target).error().to_string().c_str());

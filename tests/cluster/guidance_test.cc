@@ -312,8 +312,8 @@ TEST(Guidance2007, ChangedParametersApplyInEveryInterface) {
   done(network, {"import", (network.folder() / "motions.ndjson").string()});
 
   const auto row = [&] {
-    const auto asked = done(network, {"--json", "ask", "parameters_now"});
-    return json::parse(asked.output.substr(0, asked.output.find('\n'))).as_object();
+    const auto queried = done(network, {"--json", "ask", "parameters_now"});
+    return json::parse(queried.output.substr(0, queried.output.find('\n'))).as_object();
   };
   const auto issue = [&] {
     std::vector<std::string> command = issue_command();

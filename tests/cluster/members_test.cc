@@ -52,11 +52,11 @@ TEST(Members, OnlyAuthorizedReadersGetEntriesAndState) {
   const auto foreign = as("IN/IN-TRADER-02", {"show", "BW-0000001"});
   EXPECT_NE(foreign.exit_code, 0);
   EXPECT_NE(foreign.output.find("a trader that the certificate names"), std::string::npos) << foreign.output;
-  for (const char* question : {"history", "trace"}) {
-    const auto hidden = as("IN/IN-TRADER-02", {question, "BW-0000001"});
-    EXPECT_EQ(hidden.exit_code, 1) << question;
+  for (const char* query : {"history", "trace"}) {
+    const auto hidden = as("IN/IN-TRADER-02", {query, "BW-0000001"});
+    EXPECT_EQ(hidden.exit_code, 1) << query;
     EXPECT_NE(hidden.output.find("is on the ledger, and not for this reader"), std::string::npos) << hidden.output;
-    const auto nowhere = as("IN/IN-TRADER-02", {question, "BW-0000009"});
+    const auto nowhere = as("IN/IN-TRADER-02", {query, "BW-0000009"});
     EXPECT_EQ(nowhere.output.find("is on the ledger, and"), std::string::npos) << nowhere.output;
   }
   const auto own_keys = network.run_cli({"whoami", "--node", bw});

@@ -25,17 +25,17 @@ namespace kimberlite::cluster {
 namespace {
 
 namespace json = boost::json;
-using registers::ask_reader;
+using registers::run_reader_process;
 using testing::HasSubstr;
 
 /// Runs a shell script in place of the register reader process.
 class RegisterReader : public testing::Test {
  protected:
-  Result<std::string> ask(const std::string& script, std::chrono::seconds time = std::chrono::minutes(2)) {
+  Result<std::string> run_reader(const std::string& script, std::chrono::seconds time = std::chrono::minutes(2)) {
     const auto program = folder_.path() / "reader";
     write(program, "#!/bin/sh\n" + script + "\n");
     std::filesystem::permissions(program, std::filesystem::perms::owner_all);
-    return ask_reader("{}\n", {.time = time, .program = program.string()});
+    return run_reader_process("{}\n", {.time = time, .program = program.string()});
   }
 
  private:
@@ -44,33 +44,34 @@ class RegisterReader : public testing::Test {
 
 TEST_F(RegisterReader, EnforcesItsMemoryLimit) {
   const registers::ReaderLimits limits{.memory_mb = 16, .program = KIMBERLITE_CLI_PATH};
-  const std::string question = "{\"file\":\"register.csv\"}\nnumber,carats\nBW-0000009,1.00\n";
-  EXPECT_THAT(test::must(ask_reader(question, limits)).value(), HasSubstr("\"lines\":["));
-  const Error error = test::error_of(ask_reader(question + std::string(32UL * 1024 * 1024, 'x'), limits));
+  const std::string request = "{\"file\":\"register.csv\"}\nnumber,carats\nBW-0000009,1.00\n";
+  EXPECT_THAT(test::must(run_reader_process(request, limits)).value(), HasSubstr("\"lines\":["));
+  const Error error = test::error_of(run_reader_process(request + std::string(32UL * 1024 * 1024, 'x'), limits));
   EXPECT_EQ(error.reason, Reason::BAD_REQUEST);
   EXPECT_THAT(error.message, HasSubstr("takes more than 16 MB to read"));
 }
 
 TEST_F(RegisterReader, InheritsNoFileDescriptors) {
   const int inherited = ::open("/dev/null", O_RDONLY);
-  EXPECT_EQ(test::must(ask("exec ls /proc/self/fd")).value(), "0\n1\n2\n3\n") << "the last is the folder that ls reads";
+  EXPECT_EQ(test::must(run_reader("exec ls /proc/self/fd")).value(), "0\n1\n2\n3\n")
+      << "the last is the folder that ls reads";
   ::close(inherited);
 }
 
 TEST_F(RegisterReader, ReportsEveryKindOfFailure) {
-  EXPECT_THAT(test::error_of(ask("exec sleep 60", std::chrono::seconds(1))).message,
+  EXPECT_THAT(test::error_of(run_reader("exec sleep 60", std::chrono::seconds(1))).message,
               HasSubstr("takes more than 1 seconds to read"));
-  EXPECT_THAT(test::error_of(ask("echo '{\"lines\":['; kill -SEGV $$")).message, HasSubstr("or is damaged"));
-  EXPECT_THAT(test::error_of(ask("exec yes")).message, HasSubstr("takes more than 64 MB to show"));
-  EXPECT_EQ(test::error_of(ask_reader("{}\n", {.program = "/nothing"})).reason, Reason::UNAVAILABLE);
+  EXPECT_THAT(test::error_of(run_reader("echo '{\"lines\":['; kill -SEGV $$")).message, HasSubstr("or is damaged"));
+  EXPECT_THAT(test::error_of(run_reader("exec yes")).message, HasSubstr("takes more than 64 MB to show"));
+  EXPECT_EQ(test::error_of(run_reader_process("{}\n", {.program = "/nothing"})).reason, Reason::UNAVAILABLE);
 }
 
 class Registers : public OneNetwork {
  protected:
-  [[nodiscard]] json::array post(const std::string& path, const json::object& question, const char* key) const {
+  [[nodiscard]] json::array post(const std::string& path, const json::object& request, const char* key) const {
     const std::string& http = network_.address("BW").http;
     api::HttpClient client(static_cast<std::uint16_t>(std::stoi(http.substr(http.rfind(':') + 1))));
-    const std::string body = json::serialize(question);
+    const std::string body = json::serialize(request);
     client.send("POST " + path + " HTTP/1.1\r\nHost: " + http + "\r\nContent-Length: " + std::to_string(body.size()) +
                 "\r\n\r\n" + body);
     const auto reply = test::must(client.read());
@@ -113,12 +114,12 @@ TEST_F(Registers, RefusedOrMalformedRowDoesNotAffectOtherRows) {
   json::object ship{{"action", "cert.ship"}, {"seals", json::array{"S1"}}};
   ship["number"] = test::certificate_number("BW", third);
   const auto office = network_.wallet().office("BW", "BW-AUTHORITY").value();
-  json::object question{{"key", office.key->public_key().hex()},
-                        {"day", format_date(day_of(TimeMs{time(nullptr) * 1'000}))},
-                        {"try", true},
-                        {"events", json::array{issue(first, "10.00"), issue(first, "11.00"), issue(second, "ten"),
-                                               issue(third, "12.00"), ship}}};
-  const auto dry_run_results = [&] { return told(post("/v1/complete", question, "events")); };
+  json::object request{{"key", office.key->public_key().hex()},
+                       {"day", format_date(day_of(TimeMs{time(nullptr) * 1'000}))},
+                       {"try", true},
+                       {"events", json::array{issue(first, "10.00"), issue(first, "11.00"), issue(second, "ten"),
+                                              issue(third, "12.00"), ship}}};
+  const auto dry_run_results = [&] { return told(post("/v1/complete", request, "events")); };
   EXPECT_THAT(dry_run_results(), testing::ElementsAre("", "DUPLICATE_NUMBER number", "BAD_AMOUNT carats", "", ""));
   commit(network_, "BW", first);
   EXPECT_EQ(dry_run_results()[0], "DUPLICATE_NUMBER number") << "used for another parcel";
@@ -126,11 +127,11 @@ TEST_F(Registers, RefusedOrMalformedRowDoesNotAffectOtherRows) {
   done(network_, {"send", issued, "--as", "BW"});
   EXPECT_EQ(dry_run_results()[3], "on the ledger");
 
-  question["key"] = "BW";
+  request["key"] = "BW";
   EXPECT_THROW(dry_run_results(), std::runtime_error) << "the ledger asks which key signs";
-  question["try"] = "no";
+  request["try"] = "no";
   EXPECT_THROW(dry_run_results(), std::runtime_error);
-  question["try"] = false;
+  request["try"] = false;
   EXPECT_THROW(dry_run_results(), std::runtime_error) << "who tries nothing is told what he has to correct";
 }
 
@@ -143,8 +144,8 @@ TEST_F(Registers, BatchResponsesKeepTheRequestOrder) {
     if (at == kAltered) envelope.back() = static_cast<char>(envelope.back() ^ 1);
     envelopes.emplace_back(to_base64(envelope));
   }
-  const json::object question{{"envelopes", envelopes}};
-  const json::array answers = post("/v1/envelopes", question, "envelopes");
+  const json::object request{{"envelopes", envelopes}};
+  const json::array answers = post("/v1/envelopes", request, "envelopes");
   ASSERT_EQ(answers.size(), kCertificates);
   for (std::size_t at = 0; at < kCertificates; ++at) {
     const std::string id = envelope_id(from_base64(envelopes[at].as_string()).value()).hex();
@@ -152,7 +153,7 @@ TEST_F(Registers, BatchResponsesKeepTheRequestOrder) {
     EXPECT_EQ(json_text(answers[at].at("outcome")), at == kAltered ? "refused" : "final") << at;
   }
   EXPECT_EQ(json_text(answers[kAltered].at("refusal").at("reason")), "BAD_SIGNATURE");
-  EXPECT_EQ(post("/v1/envelopes", question, "envelopes"), answers) << "the same bytes again do no harm";
+  EXPECT_EQ(post("/v1/envelopes", request, "envelopes"), answers) << "the same bytes again do no harm";
 }
 
 }  // namespace

@@ -5,7 +5,7 @@
 #include "edits.h"
 #include "node/api/http/internal/http_request.h"
 #include "node/guidance/actions.h"
-#include "node/tables/question.h"
+#include "node/tables/query.h"
 #include "proto/access_token.h"
 #include "proto/base/assert.h"
 #include "proto/base/gzip.h"
@@ -24,9 +24,9 @@ void check_request(const std::string& bytes) {
   boost::beast::error_code error;
   parser.put(boost::asio::buffer(bytes), error);
   if (error || !parser.is_header_done()) return;
-  const auto question = api::read_question(parser.get());
-  KIMBERLITE_ASSERT(question || question.error().status >= 400, "a refusal has a status");
-  KIMBERLITE_ASSERT(!question || question->target.starts_with('/'), "a question has a path");
+  const auto request = api::read_question(parser.get());
+  KIMBERLITE_ASSERT(request || request.error().status >= 400, "a refusal has a status");
+  KIMBERLITE_ASSERT(!request || request->target.starts_with('/'), "a question has a path");
 }
 
 void check_url(const std::string& text) {
@@ -38,11 +38,11 @@ void check_url(const std::string& text) {
   }
 }
 
-void check_question(const std::string& text) {
-  const auto question = tables::parse_question(text);
-  if (!question) return;
-  const std::string target = tables::to_target(*question);
-  const auto again = tables::parse_question(target);
+void check_query(const std::string& text) {
+  const auto query = tables::parse_query(text);
+  if (!query) return;
+  const std::string target = tables::to_target(*query);
+  const auto again = tables::parse_query(target);
   KIMBERLITE_ASSERT(again && tables::to_target(*again) == target, "a question reads back");
 }
 
@@ -67,8 +67,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_request(fuzz::edited(
       "GET http://[::1]:7300/tile/0/000 HTTP/1.1\r\nHost: n\r\nAccept-Encoding: gzip;q=0, *\r\n\r\n", data, size));
   check_url(text);
-  check_question(text);
-  check_question(fuzz::edited("certificates?issued.from=2007-02-01&importer=B%57&order=-issued&limit=5", data, size));
+  check_query(text);
+  check_query(fuzz::edited("certificates?issued.from=2007-02-01&importer=B%57&order=-issued&limit=5", data, size));
   check_record_key(text);
   check_record_key(fuzz::edited("annual-report/BW-2007", data, size));
   static const std::string token = sign_access_token(SecretKey::generate(), Digest{}, "BW", "EC", TimeMs{1});

@@ -6,7 +6,7 @@
 #include "edits.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/registers/failed_rows.h"
-#include "node/registers/process/question.h"
+#include "node/registers/process/reader_request.h"
 #include "proto/base/assert.h"
 #include "proto/base/json_object.h"
 #include "proto/text/event_json.h"
@@ -78,7 +78,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   KIMBERLITE_ASSERT(map || !map.error().message.empty(), "a fault of a map is told");
   check(fuzz::edited(kNdjson, data, size), ndjson);
   check(fuzz::edited(kCsv, data, size), {});
-  const std::string answer = registers::answer_question("{\"file\":\"a.csv\"}\n" + fuzz::edited(kRegister, data, size));
-  KIMBERLITE_ASSERT(parse_object(answer, "answer").has_value(), "pages get JSON");
+  const std::string response =
+      registers::handle_reader_request("{\"file\":\"a.csv\"}\n" + fuzz::edited(kRegister, data, size));
+  KIMBERLITE_ASSERT(parse_object(response, "answer").has_value(), "pages get JSON");
   return 0;
 }

@@ -24,7 +24,7 @@ constexpr std::uint64_t kCount = 5;
 struct Sample {
   std::vector<std::string> leaves;
   Digest root;
-  std::string answer;  // a serialised v1::LogRange
+  std::string response;  // a serialised v1::LogRange
 };
 
 Sample make_sample() {
@@ -47,7 +47,7 @@ Sample make_sample() {
   for (const Digest& peak : *log_peaks(LogSize{kFirst}, read)) message.add_before(std::string(peak.view()));
   for (const Digest& node : *consistency_proof(LogSize{kFirst + kCount}, LogSize{kLeaves}, read))
     message.add_consistency(std::string(node.view()));
-  sample.answer = message.SerializeAsString();
+  sample.response = message.SerializeAsString();
   return sample;
 }
 
@@ -56,7 +56,7 @@ Sample make_sample() {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   static const Sample sample = make_sample();
   v1::LogRange message;
-  if (!message.ParseFromString(fuzz::edited(sample.answer, data, size))) return 0;
+  if (!message.ParseFromString(fuzz::edited(sample.response, data, size))) return 0;
   const auto range = runtime::open_range(message);
   if (!range || range->target.value != kLeaves || !runtime::verify_range(*range, sample.root)) return 0;
   for (std::size_t i = 0; i < range->leaves.size(); ++i)

@@ -22,7 +22,7 @@ std::string id_of(std::string_view what) {
 
 }  // namespace
 
-std::string atom_feed(std::string_view network_name, const tables::Answer& duties,
+std::string atom_feed(std::string_view network_name, const tables::QueryResult& duties,
                       const std::vector<std::string>& since) {
   const std::string network(network_name);
   std::string feed =

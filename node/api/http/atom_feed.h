@@ -5,13 +5,13 @@
 #include <string_view>
 #include <vector>
 
-#include "node/tables/answer.h"
+#include "node/tables/query_result.h"
 
 namespace kimberlite::api {
 
 /// Returns the feed for `duties`, which are rows of the view `today`. `since` has one timestamp per row: when the duty
 /// arose. A duty keeps its entry id for as long as it is pending.
-std::string atom_feed(std::string_view network_name, const tables::Answer& duties,
+std::string atom_feed(std::string_view network_name, const tables::QueryResult& duties,
                       const std::vector<std::string>& since);
 
 }  // namespace kimberlite::api

@@ -60,7 +60,7 @@ std::string title_of(std::string_view table) {
   return tables::readable_name(table);
 }
 
-std::string link(const tables::Question& question, std::string_view text) {
+std::string link(const tables::Query& question, std::string_view text) {
   return "<a href=\"/v1/" + escape_html(tables::to_target(question)) + "\">" + escape_html(text) + "</a>";
 }
 
@@ -71,12 +71,12 @@ std::string link_to_page(std::string_view table, std::string_view text) {
 }
 
 /// Returns the navigation bar: links to common tables, to this query as CSV, and to the previous and next page.
-std::string navigation(const tables::Question& question, const tables::Answer& answer) {
+std::string navigation(const tables::Query& question, const tables::QueryResult& answer) {
   std::string html = "<nav><p><a href=\"/\">Node</a>";
   for (const char* table : {"today", "certificates", "flows", "summary", "anomalies"})
     html += link_to_page(table, table);
   html += "</p><p>";
-  tables::Question other = question;
+  tables::Query other = question;
   other.format = tables::Format::kSheet;
   other.limit = tables::kAllRows;
   other.offset = 0;
@@ -97,12 +97,12 @@ constexpr std::string_view kYearbook = "yearbook";
 /// A result with this column is split into one section per value.
 constexpr std::string_view kSection = "section";
 
-std::size_t column_named(const tables::Answer& answer, std::string_view name) {
+std::size_t column_named(const tables::QueryResult& answer, std::string_view name) {
   return static_cast<std::size_t>(std::ranges::find(answer.columns, name) - answer.columns.begin());
 }
 
 /// Returns the participant's code as a link to its annual report, or as plain text if the row has no year.
-std::string link_to_year(const tables::Answer& answer, std::size_t row, const std::string& participant) {
+std::string link_to_year(const tables::QueryResult& answer, std::size_t row, const std::string& participant) {
   const std::size_t year = column_named(answer, "year");
   if (year == answer.columns.size() || participant == "all") return escape_html(participant);
   return link({.table = std::string(kYearbook),
@@ -113,8 +113,8 @@ std::string link_to_year(const tables::Answer& answer, std::size_t row, const st
 }
 
 /// Renders one table cell. A certificate number links to the trace of its goods.
-std::string cell_of(const tables::Answer& answer, std::size_t row, std::size_t column) {
-  const tables::Answer::Cell& cell = answer.rows[row][column];
+std::string cell_of(const tables::QueryResult& answer, std::size_t row, std::size_t column) {
+  const tables::QueryResult::Cell& cell = answer.rows[row][column];
   const std::string text = tables::readable_cell(answer, row, column);
   if (cell.is_number) return "<td class=\"number\">" + escape_html(text) + "</td>";
   const std::string& name = answer.columns[column];
@@ -129,7 +129,7 @@ std::string cell_of(const tables::Answer& answer, std::size_t row, std::size_t c
 
 /// Renders rows [`first`, `end`) and the columns from `column` on. For a subset of the rows, omits columns that are
 /// NULL in all of them.
-std::string table_of(const tables::Answer& answer, std::size_t column, std::size_t first, std::size_t end) {
+std::string table_of(const tables::QueryResult& answer, std::size_t column, std::size_t first, std::size_t end) {
   std::vector<std::size_t> shown;
   for (; column < answer.columns.size(); ++column) {
     bool says_something = end - first == answer.rows.size();
@@ -197,7 +197,8 @@ std::string index_of(std::string_view network_name, const storage::Tip& tip) {
   return body + "</ul>\n" + std::string(kEndpoints);
 }
 
-std::string table_page(std::string_view network_name, const tables::Question& question, const tables::Answer& answer) {
+std::string table_page(std::string_view network_name, const tables::Query& question,
+                       const tables::QueryResult& answer) {
   std::string body =
       navigation(question, answer) + "<p>" + escape_html(network_name) + ", as of " + escape_html(answer.time);
   if (!answer.stale_reason.empty()) body += ". It may be old: " + escape_html(answer.stale_reason);

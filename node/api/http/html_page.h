@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "node/tables/answer.h"
-#include "node/tables/question.h"
+#include "node/tables/query.h"
+#include "node/tables/query_result.h"
 #include "storage/store.h"
 
 namespace kimberlite::api {
@@ -20,6 +20,6 @@ std::string html_page(std::string_view title, std::string_view body);
 std::string index_of(std::string_view network_name, const storage::Tip& tip);
 
 /// Renders a query result as a printable HTML page.
-std::string table_page(std::string_view network_name, const tables::Question& question, const tables::Answer& answer);
+std::string table_page(std::string_view network_name, const tables::Query& question, const tables::QueryResult& answer);
 
 }  // namespace kimberlite::api

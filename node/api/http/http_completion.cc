@@ -153,7 +153,7 @@ std::optional<guidance::Usual> usual_of(const HttpParts& parts, const access::Re
   if (reader.sight != access::Sight::kEverything) return std::nullopt;
   const auto database = parts.waiting_tables->borrow(parts.tables(), {}, {});
   const auto answer =
-      database ? tables::ask(**database, tables::usual_question(exporter)) : std::unexpected(database.error());
+      database ? tables::run_query(**database, tables::usual_query(exporter)) : std::unexpected(database.error());
   if (!answer) {
     const Error& why = answer.error();
     if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) parts.doubt_tables(why);

@@ -28,14 +28,14 @@ namespace kimberlite::api {
 namespace {
 
 namespace json = boost::json;
-using tables::Answer;
+using tables::QueryResult;
 
 struct PaperAsked {
   std::string number;
   std::optional<std::int64_t> stated_centicarats;
 };
 
-Result<PaperAsked> paper_asked(const tables::Question& question) {
+Result<PaperAsked> paper_asked(const tables::Query& question) {
   PaperAsked asked;
   for (const tables::Condition& condition : question.conditions) {
     if (condition.column == "number") {
@@ -81,10 +81,10 @@ class Row {
     answer_.rows.front().push_back({std::move(value), empty, false});
   }
   void add(std::string name, TimeMs time) { add(std::move(name), time.value == 0 ? "" : format_time(time)); }
-  Answer take() && { return std::move(answer_); }
+  QueryResult take() && { return std::move(answer_); }
 
  private:
-  Answer answer_{{}, {{}}, false};
+  QueryResult answer_{{}, {{}}, false};
 };
 
 template <typename Enum>
@@ -94,7 +94,7 @@ std::string name_of(Enum value) {
 
 }  // namespace
 
-Result<Answer> checked_paper(const HttpParts& parts, const tables::Question& question) {
+Result<QueryResult> checked_paper(const HttpParts& parts, const tables::Query& question) {
   TRY_ASSIGN(const auto asked, paper_asked(question));
   const auto snapshot = parts.snapshot();
   const TimeMs block_time = snapshot->tip().block_time_ms;
@@ -144,7 +144,7 @@ Result<Answer> checked_paper(const HttpParts& parts, const tables::Question& que
 }
 
 HttpAnswer actions_answer(const HttpParts& parts, const HttpQuestion& question) {
-  const auto asked = tables::parse_question(question.target);
+  const auto asked = tables::parse_query(question.target);
   if (!asked) return refusal_answer(asked.error());
   std::string record;
   std::string hex;

@@ -19,7 +19,7 @@
 #include "node/api/ledger_messages.h"
 #include "node/guidance/next_block.h"
 #include "node/ledger/rules.h"
-#include "node/tables/question.h"
+#include "node/tables/query.h"
 #include "proto/base/encoding.h"
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
@@ -77,7 +77,7 @@ const auto kAsJson = [](const auto& message) { return json_answer(message_to_jso
 
 /// Returns true if the client requested HTTP status 422 for refused envelopes, with "/v1/envelope?refused=422".
 Result<bool> wants_status(const std::string& target) {
-  TRY_ASSIGN(const auto asked, tables::parse_question(target));
+  TRY_ASSIGN(const auto asked, tables::parse_query(target));
   if (asked.conditions.empty()) return false;
   const auto& [name, value, kind] = asked.conditions.front();
   if (name == "refused" && (value == "200" || value == "422")) return value == "422";
@@ -140,7 +140,7 @@ Result<EnvelopePtr> unsigned_envelope(const std::string& payload, std::string_vi
 }
 
 HttpAnswer trial_answer(const HttpParts& parts, const HttpQuestion& question) {
-  const auto asked = tables::parse_question(question.target);
+  const auto asked = tables::parse_query(question.target);
   if (!asked) return refusal_answer(asked.error());
   const std::string key = asked->conditions.empty() ? "" : asked->conditions.front().value;
   const auto reader =
@@ -177,7 +177,7 @@ HttpAnswer trial_answer(const HttpParts& parts, const HttpQuestion& question) {
 HttpAnswer code_answer(const HttpQuestion& question) {
   constexpr std::size_t kTextMax = 1'000;
   constexpr int kQuiet = 4;  // width of the blank margin that scanners need, in modules
-  const auto asked = tables::parse_question(question.target);
+  const auto asked = tables::parse_query(question.target);
   const std::string text = asked && !asked->conditions.empty() ? asked->conditions.front().value : "";
   if (text.empty() || text.size() > kTextMax || text.find('\0') != std::string::npos)
     return refusal_answer({Reason::BAD_REQUEST, "text", "1 to 1,000 bytes, such as /v1/code?text=BW-0002601"});

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "node/tables/notes.h"
-#include "node/tables/question.h"
+#include "node/tables/query.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
@@ -67,7 +67,7 @@ json::object to_json(const Note& note) {
 Result<json::object> answer_of(tables::Notes& notes, const HttpQuestion& question, const PublicKey& key) {
   if (!question.posts) {
     TRY_ASSIGN(const auto asked,
-               tables::parse_question(std::string_view(question.target).substr(std::string_view("/v1/").size())));
+               tables::parse_query(std::string_view(question.target).substr(std::string_view("/v1/").size())));
     const std::string about = asked.conditions.empty() ? "" : asked.conditions.front().value;
     TRY(check_about(about));
     TRY_ASSIGN(const auto found, notes.about(about));

@@ -117,7 +117,7 @@ HttpParts http_parts_of(runtime::Node& node) {
           .refusals = [&node] { return node.refusals(); },
           .doubt_tables = [&node](const Error& why) { node.doubt_tables(why); },
           .notes = [&node] { return node.notes(); },
-          .read_register = [](std::string_view question) { return registers::ask_reader(question); },
+          .read_register = [](std::string_view question) { return registers::run_reader_process(question); },
           .status = [&node] { return status(node); },
           .submit = [&node](const std::string& signed_envelope) { return submit(node, signed_envelope); },
           .submit_many = [&node](const auto& signed_envelopes) { return submit_many(node, signed_envelopes); },

@@ -63,7 +63,8 @@ struct HttpParts {
   std::function<void(const Error& why)> doubt_tables;
   /// Returns the path of the SQLite file with the office notes.
   std::function<std::filesystem::path()> notes;
-  /// Parses an uploaded register in a separate process and returns the JSON result, like `registers::ask_reader`.
+  /// Parses an uploaded register in a separate process and returns the JSON result, like
+  /// `registers::run_reader_process`.
   std::function<Result<std::string>(std::string_view question)> read_register;
 
   std::function<Result<v1::GetStatusResponse>()> status;

@@ -39,7 +39,7 @@ std::optional<HttpAnswer> register_refusal(const HttpParts& parts, const access:
 HttpAnswer register_answer(const HttpParts& parts, const HttpQuestion& question) {
   auto answer = parts.read_register(question.body);
   if (!answer) return refusal_answer(answer.error());
-  const unsigned status = registers::is_refusal(*answer) ? 400 : 200;
+  const unsigned status = registers::is_error_response(*answer) ? 400 : 200;
   return {status, "application/json", kNeverKept, false, *std::move(answer)};
 }
 

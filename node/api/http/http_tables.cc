@@ -29,9 +29,9 @@ namespace kimberlite::api {
 namespace {
 
 using std::chrono::steady_clock;
-using tables::Answer;
 using tables::Format;
-using tables::Question;
+using tables::Query;
+using tables::QueryResult;
 
 /// Content-Security-Policy of server-rendered pages: inline styles, and no scripts.
 constexpr std::string_view kPagePolicy =
@@ -40,7 +40,7 @@ constexpr std::string_view kPagePolicy =
 /// How often a request with `wait_for` polls the height of the tables.
 constexpr std::chrono::milliseconds kLookEvery{20};
 
-bool is_csv(const Question& question) {
+bool is_csv(const Query& question) {
   return question.format == Format::kCsv || question.format == Format::kSheet;
 }
 
@@ -66,7 +66,7 @@ std::string network_name(const HttpParts& parts) {
 
 /// Returns a response with an empty body, and with headers for the result's height and time, a staleness warning and
 /// the next page.
-HttpAnswer dated(const Answer& answer, std::string_view content_type) {
+HttpAnswer dated(const QueryResult& answer, std::string_view content_type) {
   HttpAnswer page{200, content_type, kNeverCached, false, ""};
   page.fields = {{"Kimberlite-Height", std::to_string(answer.height)}, {"Kimberlite-Time", answer.time}};
   if (!answer.stale_reason.empty()) page.fields.emplace_back(tables::kStaleHeader, answer.stale_reason);
@@ -75,7 +75,7 @@ HttpAnswer dated(const Answer& answer, std::string_view content_type) {
 }
 
 /// Renders the result in the format that the query requests: CSV, JSON or HTML.
-HttpAnswer written(const HttpParts& parts, const Question& question, const tables::Csv& csv, const Answer& answer) {
+HttpAnswer written(const HttpParts& parts, const Query& question, const tables::Csv& csv, const QueryResult& answer) {
   HttpAnswer page = dated(answer, "application/json");
   if (is_csv(question)) {
     page.content_type = "text/csv; charset=utf-8";
@@ -91,7 +91,7 @@ HttpAnswer written(const HttpParts& parts, const Question& question, const table
 }
 
 /// Renders rows of the view `today` as an Atom feed.
-Result<HttpAnswer> feed_of(const HttpParts& parts, tables::Database& database, const Answer& answer) {
+Result<HttpAnswer> feed_of(const HttpParts& parts, tables::Database& database, const QueryResult& answer) {
   TRY_ASSIGN(auto newest, database.prepare("SELECT max(at) FROM events WHERE number = ?"));
   const auto about = std::ranges::find(answer.columns, "about") - answer.columns.begin();
   const auto due = std::ranges::find(answer.columns, "due") - answer.columns.begin();
@@ -117,7 +117,7 @@ std::string doubt_about_tables(const HttpParts& parts) {
 }
 
 /// Handles /v1/check: the verdict on a certificate, from the current state.
-HttpAnswer check_answer(const HttpParts& parts, const Question& question) {
+HttpAnswer check_answer(const HttpParts& parts, const Query& question) {
   auto checked = checked_paper(parts, question);
   if (!checked) return refusal_answer(checked.error());
   const auto snapshot = parts.snapshot();
@@ -146,7 +146,8 @@ Result<void> until_tables_have(const HttpParts& parts, std::uint64_t height) {
   std::uint64_t found = 0;
   for (;; std::this_thread::sleep_for(kLookEvery)) {
     const auto database = parts.waiting_tables->borrow(parts.tables(), {}, {});
-    const auto answer = database ? tables::ask(**database, {.table = "tables"}) : std::unexpected(database.error());
+    const auto answer =
+        database ? tables::run_query(**database, {.table = "tables"}) : std::unexpected(database.error());
     if (answer) found = answer->height;
     if (found >= height) return {};
     if (steady_clock::now() > latest)
@@ -155,7 +156,7 @@ Result<void> until_tables_have(const HttpParts& parts, std::uint64_t height) {
   }
 }
 
-HttpAnswer row_answer(const HttpParts& parts, const access::Reader& reader, const Question& question) {
+HttpAnswer row_answer(const HttpParts& parts, const access::Reader& reader, const Query& question) {
   static std::counting_semaphore<kTableAnswersMax> turns(kTableAnswersMax);
   if (!turns.try_acquire())
     return refusal_answer({Reason::OVERLOADED, "tables", "too many questions are being answered; ask again"});
@@ -192,11 +193,11 @@ HttpAnswer row_answer(const HttpParts& parts, const access::Reader& reader, cons
 
 HttpAnswer table_answer(const HttpParts& parts, const HttpQuestion& question) {
   static GuessLimit guesses;
-  const auto asked = tables::parse_question(std::string_view(question.target).substr(kLedger.size()));
+  const auto asked = tables::parse_query(std::string_view(question.target).substr(kLedger.size()));
   if (!asked) return refusal_answer(asked.error());
   if (asked->format == Format::kAtom && asked->table != "today")
     return refusal_answer({Reason::BAD_REQUEST, "format", "atom is the feed of today: /v1/today?format=atom"});
-  const auto may = [&](const access::Reader& reader) { return tables::may_ask(reader, *asked); };
+  const auto may = [&](const access::Reader& reader) { return tables::may_query(reader, *asked); };
   const auto reader = parts.reader(question.caller, may);
   if (!reader) return refusal_answer(reader.error());
   const bool is_outsider =

@@ -3,7 +3,7 @@
 #include <boost/json.hpp>
 #include <charconv>
 
-#include "node/tables/question.h"
+#include "node/tables/query.h"
 #include "proto/text/leaf_json.h"
 
 namespace kimberlite::api {
@@ -31,7 +31,7 @@ Result<LogEvents> LogEvents::asked_by(const HttpQuestion& question, LogSize now)
     const auto last = index_in(question.last_event);
     return last ? Result<LogEvents>(LogEvents(*last + 1)) : std::unexpected(last.error());
   }
-  TRY_ASSIGN(const auto asked, tables::parse_question(question.target));
+  TRY_ASSIGN(const auto asked, tables::parse_query(question.target));
   if (asked.conditions.empty()) return LogEvents(now.value);
   const tables::Condition& condition = asked.conditions.front();
   const auto from = index_in(condition.column == "from" ? condition.value : "");

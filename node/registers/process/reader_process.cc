@@ -18,7 +18,7 @@
 #include <fstream>
 #include <semaphore>
 
-#include "node/registers/process/question.h"
+#include "node/registers/process/reader_request.h"
 #include "proto/key_file.h"
 
 namespace kimberlite::registers {
@@ -79,15 +79,15 @@ std::optional<pid_t> start_reader(const ReaderLimits& limits, int input, int out
 enum class End { kWhole, kTooLong, kTooLate };
 
 /// Reads into `response` until the child closes its output, the deadline passes or the size limit is exceeded.
-End read_answer(int output, Clock::time_point deadline, std::string& answer) {
+End read_response(int output, Clock::time_point deadline, std::string& response) {
   std::string piece(kReadAtOnceBytes, '\0');
-  while (answer.size() <= kAnswerBytesMax) {
+  while (response.size() <= kReaderResponseBytesMax) {
     const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - Clock::now()).count();
     pollfd wanted{output, POLLIN, 0};
     if (left <= 0 || ::poll(&wanted, 1, static_cast<int>(left)) == 0) return End::kTooLate;
     const ssize_t bytes = ::read(output, piece.data(), piece.size());
     if (bytes == 0) return End::kWhole;
-    answer.append(piece, 0, static_cast<std::size_t>(std::max<ssize_t>(bytes, 0)));
+    response.append(piece, 0, static_cast<std::size_t>(std::max<ssize_t>(bytes, 0)));
   }
   return End::kTooLong;
 }
@@ -138,13 +138,13 @@ Result<ReaderPlace> take_reader_place() {
               std::to_string(kReadersMax) + " other files are being read: try again in a moment");
 }
 
-Result<std::string> ask_reader(std::string_view question, const ReaderLimits& limits) {
+Result<std::string> run_reader_process(std::string_view request, const ReaderLimits& limits) {
   const auto deadline = Clock::now() + limits.time;
 
   const int input = ::memfd_create("question", MFD_CLOEXEC);
   const absl::Cleanup close_input = [input] { ::close(input); };
   std::array<int, 2> pipe{-1, -1};
-  if (input < 0 || !write_all(input, question) || ::lseek(input, 0, SEEK_SET) != 0 ||
+  if (input < 0 || !write_all(input, request) || ::lseek(input, 0, SEEK_SET) != 0 ||
       ::pipe2(pipe.data(), O_CLOEXEC) != 0)
     return no_process();
   const auto [output, readers_end] = pipe;
@@ -153,20 +153,20 @@ Result<std::string> ask_reader(std::string_view question, const ReaderLimits& li
   ::close(readers_end);
   if (!reader) return no_process();
 
-  std::string answer;
-  const End end = read_answer(output, deadline, answer);
+  std::string response;
+  const End end = read_response(output, deadline, response);
   if (end != End::kWhole) ::kill(*reader, SIGKILL);
   int status = 0;
   while (::waitpid(*reader, &status, 0) < 0 && errno == EINTR) continue;
   if (end == End::kTooLate || (WIFSIGNALED(status) && WTERMSIG(status) == SIGXCPU))
     return takes_too_much(std::to_string(limits.time.count()) + " seconds to read");
-  if (end == End::kTooLong) return takes_too_much(std::to_string(kAnswerBytesMax / kMegabyte) + " MB to show");
+  if (end == End::kTooLong) return takes_too_much(std::to_string(kReaderResponseBytesMax / kMegabyte) + " MB to show");
   if (status != 0) return takes_too_much(std::to_string(limits.memory_mb) + " MB to read, or is damaged");
-  return answer;
+  return response;
 }
 
-bool is_refusal(std::string_view answer) {
-  return answer.starts_with(R"({"reason":)");
+bool is_error_response(std::string_view response) {
+  return response.starts_with(R"({"reason":)");
 }
 
 std::optional<int> run_as_reader(int argc, char** argv) {
@@ -179,8 +179,8 @@ std::optional<int> run_as_reader(int argc, char** argv) {
   ::setrlimit(RLIMIT_FSIZE, &no_files);
   leave_no_core_dump();
   try {
-    const auto question = input_bytes();
-    return question && write_all(STDOUT_FILENO, answer_question(*question)) ? EXIT_SUCCESS : EXIT_FAILURE;
+    const auto request = input_bytes();
+    return request && write_all(STDOUT_FILENO, handle_reader_request(*request)) ? EXIT_SUCCESS : EXIT_FAILURE;
   } catch (const std::exception&) {
     return EXIT_FAILURE;
   }

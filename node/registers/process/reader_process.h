@@ -17,9 +17,9 @@ namespace kimberlite::registers {
 /// The maximum number of files that are uploaded and parsed at the same time.
 inline constexpr int kReadersMax = 4;
 /// The maximum size of a request: the file and the line of JSON before it.
-inline constexpr std::size_t kQuestionBytesMax = kFileBytesMax + 1024 * 1024;
+inline constexpr std::size_t kReaderRequestBytesMax = kFileBytesMax + 1024 * 1024;
 /// The maximum size of a response.
-inline constexpr std::size_t kAnswerBytesMax = kFileBytesMax;
+inline constexpr std::size_t kReaderResponseBytesMax = kFileBytesMax;
 
 /// Resource limits for parsing one file. Only tests change the defaults.
 struct ReaderLimits {
@@ -36,9 +36,9 @@ Result<ReaderPlace> take_reader_place();
 
 /// Runs handle_reader_request in a child process and returns its response. Fails with BAD_REQUEST if the child exceeds
 /// a limit or crashes, and with UNAVAILABLE if it cannot be started. REQUIRES: the caller holds a ReaderSlot.
-Result<std::string> ask_reader(std::string_view question, const ReaderLimits& limits = {});
+Result<std::string> run_reader_process(std::string_view request, const ReaderLimits& limits = {});
 /// Returns true if a response of the reader process reports that the whole file is unreadable.
-bool is_refusal(std::string_view answer);
+bool is_error_response(std::string_view response);
 
 /// Every program that uses run_reader_process must call this first in main(). In the child process, it handles the
 /// request on standard input and returns the exit status, which main() must return at once. In any other process, it

@@ -18,7 +18,7 @@ std::string many(const v1::PeerMessage& message, std::size_t count) {
   return out;
 }
 
-Flood asking(const v1::PeerMessage& message, bool reads) {
+Flood request_flood(const v1::PeerMessage& message, bool reads) {
   return {.next = [bytes = many(message, kRequestsAtOnce)] { return bytes; }, .reads = reads};
 }
 
@@ -55,8 +55,8 @@ Flood envelope_requests(const Scene& scene, bool reads) {
           .reads = reads};
 }
 
-Attack questions(std::string_view name, std::string_view meaning,
-                 std::function<Flood(const Scene&, const Liar&)> flood) {
+Attack request_attack(std::string_view name, std::string_view meaning,
+                      std::function<Flood(const Scene&, const Liar&)> flood) {
   return {.name = name, .meaning = meaning, .reached = {Bound::kReceived, Bound::kToSend}, .flood = std::move(flood)};
 }
 
@@ -64,20 +64,20 @@ Attack questions(std::string_view name, std::string_view meaning,
 
 std::vector<Attack> request_attacks() {
   return {
-      questions("blocks-unread", "requests for a block of about 1 MiB; the answers are not read",
-                [](const Scene& scene, const Liar&) { return asking(block_request(scene), false); }),
-      questions("blocks-read", "the same; the answers are read",
-                [](const Scene& scene, const Liar&) { return asking(block_request(scene), true); }),
-      questions("ranges-unread", "requests for the log; the answers are not read",
-                [](const Scene& scene, const Liar&) { return asking(range_request(scene), false); }),
-      questions("ranges-read", "the same; the answers are read",
-                [](const Scene& scene, const Liar&) { return asking(range_request(scene), true); }),
-      questions("certificates-asked", "requests of 10 bytes for 64 certificates each",
-                [](const Scene&, const Liar&) { return asking(certificate_request(), true); }),
-      questions("envelopes-asked", "requests for one large envelope, 4,096 times each",
-                [](const Scene& scene, const Liar&) { return envelope_requests(scene, true); }),
-      questions("envelopes-unread", "the same; the answers are not read",
-                [](const Scene& scene, const Liar&) { return envelope_requests(scene, false); }),
+      request_attack("blocks-unread", "requests for a block of about 1 MiB; the answers are not read",
+                     [](const Scene& scene, const Liar&) { return request_flood(block_request(scene), false); }),
+      request_attack("blocks-read", "the same; the answers are read",
+                     [](const Scene& scene, const Liar&) { return request_flood(block_request(scene), true); }),
+      request_attack("ranges-unread", "requests for the log; the answers are not read",
+                     [](const Scene& scene, const Liar&) { return request_flood(range_request(scene), false); }),
+      request_attack("ranges-read", "the same; the answers are read",
+                     [](const Scene& scene, const Liar&) { return request_flood(range_request(scene), true); }),
+      request_attack("certificates-asked", "requests of 10 bytes for 64 certificates each",
+                     [](const Scene&, const Liar&) { return request_flood(certificate_request(), true); }),
+      request_attack("envelopes-asked", "requests for one large envelope, 4,096 times each",
+                     [](const Scene& scene, const Liar&) { return envelope_requests(scene, true); }),
+      request_attack("envelopes-unread", "the same; the answers are not read",
+                     [](const Scene& scene, const Liar&) { return envelope_requests(scene, false); }),
   };
 }
 

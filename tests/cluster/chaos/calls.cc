@@ -64,7 +64,8 @@ bool look_as(Stage& stage, const Call& begun, cli::NodeClient& client) {
 
 EnvelopeCall submit(Stage& stage, std::size_t node, cli::NodeClient& client, const std::string& envelope,
                     std::int64_t timeout_ms) {
-  EnvelopeCall call{.call = begin(stage, node), .question = Question::kSubmit, .id = cli::id_of_signed_bytes(envelope)};
+  EnvelopeCall call{
+      .call = begin(stage, node), .operation = Operation::kSubmit, .id = cli::id_of_signed_bytes(envelope)};
   take(call, client.submit(envelope, timeout_ms));
   end(stage, call.call);
   stage.recorder().add(call);
@@ -72,14 +73,14 @@ EnvelopeCall submit(Stage& stage, std::size_t node, cli::NodeClient& client, con
 }
 
 void find(Stage& stage, std::size_t node, cli::NodeClient& client, const Digest& id) {
-  EnvelopeCall call{.call = begin(stage, node), .question = Question::kFind, .id = id};
+  EnvelopeCall call{.call = begin(stage, node), .operation = Operation::kFind, .id = id};
   take(call, client.envelope(id));
   end(stage, call.call);
   stage.recorder().add(std::move(call));
 }
 
 void find_state(Stage& stage, std::size_t node, cli::NodeClient& client, const Digest& id, const std::string& number) {
-  EnvelopeCall call{.call = begin(stage, node), .question = Question::kState, .id = id};
+  EnvelopeCall call{.call = begin(stage, node), .operation = Operation::kState, .id = id};
   const auto state = client.state(ledger::key_of<v1::CertificateRecord>(number));
   end(stage, call.call);
   call.answer = !state ? Answer::kFailed : state->found() ? Answer::kFinal : Answer::kUnknown;

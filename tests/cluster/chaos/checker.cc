@@ -79,7 +79,7 @@ class Judge {
   void events_were_submitted() {
     std::unordered_set<Digest, DigestHash> submitted;
     for (const auto& call : history_.envelopes)
-      if (call.question == Question::kSubmit) submitted.insert(call.id);
+      if (call.operation == Operation::kSubmit) submitted.insert(call.id);
     for (const auto& [id, place] : places_)
       if (!submitted.contains(id) && !place.by_node)
         found(Violation::kInventedEvent, id.hex() + " at " + std::to_string(place.log_index));
@@ -95,7 +95,7 @@ class Judge {
           found(Violation::kLostEvent, call.id.hex() + ", final at " + name(call.call.node));
         continue;
       }
-      if (call.question == Question::kState) continue;
+      if (call.operation == Operation::kState) continue;
       if (call.height == place->second.height && call.log_index == place->second.log_index) continue;
       found(Violation::kFalseFinality, name(call.call.node) + " says that " + call.id.hex() + " is at height " +
                                            std::to_string(call.height) + ", index " + std::to_string(call.log_index) +
@@ -136,8 +136,8 @@ class Judge {
     std::unordered_map<Digest, std::int64_t, DigestHash> first_invoked;
     std::vector<std::pair<std::int64_t, std::uint64_t>> answered;  // Pairs of response time and log index.
     for (const auto& call : history_.envelopes) {
-      if (call.question == Question::kState) continue;
-      if (call.question == Question::kSubmit) {
+      if (call.operation == Operation::kState) continue;
+      if (call.operation == Operation::kSubmit) {
         auto& first = first_invoked.try_emplace(call.id, call.call.invoked_us).first->second;
         first = std::min(first, call.call.invoked_us);
       }

@@ -37,7 +37,7 @@ std::map<std::size_t, std::vector<std::int64_t>> Recorder::finals_between(std::i
   {
     const std::lock_guard lock(mutex_);
     for (const auto& call : history_.envelopes) {
-      if (call.question != Question::kSubmit || call.answer != Answer::kFinal) continue;
+      if (call.operation != Operation::kSubmit || call.answer != Answer::kFinal) continue;
       if (call.call.answered_us < from_us || call.call.answered_us > to_us) continue;
       times[call.call.node].push_back(call.call.answered_us);
     }

@@ -30,7 +30,7 @@ struct Call {
   std::int64_t answered_us{};
 };
 
-enum class Question : std::uint8_t {
+enum class Operation : std::uint8_t {
   kSubmit,  ///< Submits an envelope.
   kFind,    ///< Queries an envelope's outcome.
   kState,   ///< Queries whether the state contains the envelope's certificate.
@@ -47,7 +47,7 @@ enum class Answer : std::uint8_t {
 /// A call that concerns one envelope.
 struct EnvelopeCall {
   Call call;
-  Question question{};
+  Operation operation{};
   Digest id;
   Answer answer{};
   std::uint64_t height{};

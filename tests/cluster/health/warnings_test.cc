@@ -37,9 +37,9 @@ TEST(Warnings, IsolatedNodeReportsUnknownRatherThanNotIssued) {
   const std::string& node = network.address("EC").grpc;
   const std::string& http = network.address("EC").http;
   // A node without any block rebuilds its tables at startup, so retry until they are ready.
-  const auto asked = [&](const std::vector<std::string>& question) {
+  const auto run_query = [&](const std::vector<std::string>& query) {
     std::vector<std::string> command{"--node", node, "--http", http};
-    command.insert(command.end(), question.begin(), question.end());
+    command.insert(command.end(), query.begin(), query.end());
     std::string output;
     EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
       output = network.run_cli(command).output;
@@ -47,12 +47,12 @@ TEST(Warnings, IsolatedNodeReportsUnknownRatherThanNotIssued) {
     }));
     return output;
   };
-  EXPECT_THAT(asked({"show", "BW-0000001"}), Not(HasSubstr("nobody issued")));
-  const std::string today = asked({"today", "EC"});
+  EXPECT_THAT(run_query({"show", "BW-0000001"}), Not(HasSubstr("nobody issued")));
+  const std::string today = run_query({"today", "EC"});
   EXPECT_THAT(today, HasSubstr("This node cannot tell."));
   EXPECT_THAT(today, HasSubstr("waits for AE BW"));
-  EXPECT_THAT(asked({"due"}), HasSubstr("this may be old"));
-  EXPECT_THAT(asked({"list", "certificates"}), HasSubstr("this may be old"));
+  EXPECT_THAT(run_query({"due"}), HasSubstr("this may be old"));
+  EXPECT_THAT(run_query({"list", "certificates"}), HasSubstr("this may be old"));
 }
 
 TEST(Warnings, WrongClockIsReportedByItsNodeAndByPeers) {

@@ -36,9 +36,9 @@ class LostKeys : public ::testing::Test {
 
   /// Repeats the query until its output contains `text`, or no longer contains it if `present` is false. The tables lag
   /// behind the log.
-  bool comes_to_tell(const std::vector<std::string>& question, const std::string& text, bool told = true) const {
+  bool comes_to_tell(const std::vector<std::string>& query, const std::string& text, bool told = true) const {
     return wait_until(kWaitTimeoutMs, [&] {
-      const auto printed = said(question);
+      const auto printed = said(query);
       return printed.exit_code == 0 && (printed.output.find(text) != std::string::npos) == told;
     });
   }

@@ -9,8 +9,8 @@ namespace {
 
 using testing::HasSubstr;
 
-tables::Answer duties(const std::string& days_late) {
-  tables::Answer answer;
+tables::QueryResult duties(const std::string& days_late) {
+  tables::QueryResult answer;
   answer.columns = {"participant", "duty", "about", "due", "partner", "record", "days_late", "next"};
   answer.time = "2026-12-24T06:00:00Z";
   answer.rows = {{{"BW"}, {"to ship"}, {"BW-0000001"}, {"2026-12-31"}, {"IN"}, {"", true}, {days_late}, {"Ship it"}},

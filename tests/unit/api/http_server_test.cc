@@ -189,7 +189,7 @@ TEST_F(HttpServerTest, OnlyRegistersMayBeLarge) {
   EXPECT_EQ(client.read(true)->status, 100U) << "curl waits for that";
   client.send(std::string(kLarge, 'x'));
   EXPECT_EQ(client.read()->body, std::to_string(kLarge));
-  for (const auto& [path, bytes] : {std::pair{"/v1/register", registers::kQuestionBytesMax + 1},
+  for (const auto& [path, bytes] : {std::pair{"/v1/register", registers::kReaderRequestBytesMax + 1},
                                     {"/v1/envelopes", kHttpPostBytesMax + 1},
                                     {"/v1/complete", kHttpPostBytesMax + 1}}) {
     HttpClient announced(server->port());

@@ -31,10 +31,10 @@ class DueTest : public testing::Test {
     const std::string folder = folder_.path().string();
     log.write(folder_.path() / "tiles");
     std::ofstream(folder_.path() / "genesis.json", std::ios::binary) << log.genesis().bytes;
-    EXPECT_EQ(asked({"--home", folder, "audit", "--tiles", folder + "/tiles", "--sqlite", file_}), ExitCode::kOk);
+    EXPECT_EQ(run_command({"--home", folder, "audit", "--tiles", folder + "/tiles", "--sqlite", file_}), ExitCode::kOk);
   }
 
-  ExitCode asked(const std::vector<std::string>& arguments) {
+  ExitCode run_command(const std::vector<std::string>& arguments) {
     out_.str("");
     err_.str("");
     return run(arguments, out_, err_);
@@ -42,7 +42,7 @@ class DueTest : public testing::Test {
   /// Runs the command with --json, and returns "participant report period due days_late next" for each output line.
   std::vector<std::string> lines(std::vector<std::string> arguments) {
     arguments.insert(arguments.begin(), "--json");
-    EXPECT_EQ(asked(arguments), ExitCode::kOk) << err_.str();
+    EXPECT_EQ(run_command(arguments), ExitCode::kOk) << err_.str();
     std::vector<std::string> all;
     std::istringstream printed(out_.str());
     for (std::string line; std::getline(printed, line);) {
@@ -72,12 +72,12 @@ TEST_F(DueTest, ListsOverdueDutiesOldestFirst) {
 }
 
 TEST_F(DueTest, PrintsOverdueCountAsText) {
-  EXPECT_EQ(asked({"due", "EC", "--tables", file_}), ExitCode::kOk);
+  EXPECT_EQ(run_command({"due", "EC", "--tables", file_}), ExitCode::kOk);
   EXPECT_THAT(out_.str(), HasSubstr("to arrive"));
   EXPECT_THAT(out_.str(), HasSubstr("\n\n2 things are overdue on 2007-06-10\n"));
-  EXPECT_EQ(asked({"due", "WDC", "--tables", file_}), ExitCode::kOk);
+  EXPECT_EQ(run_command({"due", "WDC", "--tables", file_}), ExitCode::kOk);
   EXPECT_EQ(out_.str(), "0 things are overdue on 2007-06-10\n") << "an observer";
-  EXPECT_EQ(asked({"due", "XX", "--tables", file_}), ExitCode::kNotFound);
+  EXPECT_EQ(run_command({"due", "XX", "--tables", file_}), ExitCode::kNotFound);
   EXPECT_THAT(err_.str(), HasSubstr("XX is not on the roll"));
 }
 

@@ -25,16 +25,16 @@ using ::testing::HasSubstr;
 constexpr std::int64_t kHttpTimeoutMs = 30'000;
 
 /// A server that sends a fixed response to one request and then closes the connection.
-class OneAnswer {
+class OneShotServer {
  public:
-  OneAnswer(const std::string& address, std::string answer)
+  OneShotServer(const std::string& address, std::string response)
       : acceptor_(context_, tcp::endpoint(asio::ip::make_address(address), 0)),
-        answer_(std::move(answer)),
+        response_(std::move(response)),
         thread_([this] {
           tcp::socket socket = acceptor_.accept();
           for (std::string piece(8192, '\0'); !request_.ends_with("\r\n\r\n"); ++pieces_)
             request_.append(piece, 0, socket.read_some(asio::buffer(piece)));
-          asio::write(socket, asio::buffer(answer_));
+          asio::write(socket, asio::buffer(response_));
         }) {}
 
   [[nodiscard]] std::string port() const { return std::to_string(acceptor_.local_endpoint().port()); }
@@ -49,7 +49,7 @@ class OneAnswer {
  private:
   asio::io_context context_;
   tcp::acceptor acceptor_;
-  std::string answer_;
+  std::string response_;
   std::string request_;
   int pieces_{};
   std::jthread thread_;
@@ -60,7 +60,7 @@ std::string ok(const std::string& headers, const std::string& body) {
 }
 
 TEST(HttpGet, SendsHostUserAgentAndAcceptEncoding) {
-  OneAnswer server("127.0.0.1", ok("", "body"));
+  OneShotServer server("127.0.0.1", ok("", "body"));
   EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).get("/checkpoint"), "body");
   EXPECT_THAT(server.request(), HasSubstr("GET /checkpoint HTTP/1.1\r\n"));
   EXPECT_THAT(server.request(), HasSubstr("\r\nHost: 127.0.0.1:" + server.port() + "\r\n"));
@@ -72,7 +72,7 @@ TEST(HttpGet, SendsHostUserAgentAndAcceptEncoding) {
 // together by chance.
 TEST(HttpGet, SendsRequestInOneWrite) {
   for (int time = 0; time < 10; ++time) {
-    OneAnswer server("127.0.0.1", ok("", "body"));
+    OneShotServer server("127.0.0.1", ok("", "body"));
     EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).get("/checkpoint"), "body");
     EXPECT_FALSE(server.request().empty());
     EXPECT_EQ(server.pieces(), 1);
@@ -81,7 +81,7 @@ TEST(HttpGet, SendsRequestInOneWrite) {
 
 TEST(HttpGet, AcceptsBracketedIpv6Addresses) {
   for (const std::string scheme : {"http://", "HTTP://", ""}) {
-    OneAnswer server("::1", ok("", "body"));
+    OneShotServer server("::1", ok("", "body"));
     const auto tiles =
         test::must(open_tiles(scheme + "[::1]:" + server.port() + (scheme.empty() ? "" : "/logs/kp/"), kHttpTimeoutMs));
     EXPECT_EQ((*tiles)->get("checkpoint"), "body");
@@ -90,7 +90,7 @@ TEST(HttpGet, AcceptsBracketedIpv6Addresses) {
 }
 
 TEST(HttpGet, AcceptsLegacyIpv6AddressesWithoutBrackets) {
-  OneAnswer server("::1", ok("", "body"));
+  OneShotServer server("::1", ok("", "body"));
   const auto tiles = test::must(open_tiles("::1:" + server.port(), kHttpTimeoutMs));
   EXPECT_EQ((*tiles)->get("checkpoint"), "body");
 }
@@ -102,23 +102,23 @@ TEST(HttpGet, RejectsInvalidAddressesWithoutConnecting) {
 
 TEST(HttpGet, ReportsTruncatedStream) {
   const std::string head = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n";
-  for (const bool whole : {true, false}) {
-    OneAnswer server("127.0.0.1", head + (whole ? "0\r\n\r\n" : ""));
-    std::string taken;
+  for (const bool complete : {true, false}) {
+    OneShotServer server("127.0.0.1", head + (complete ? "0\r\n\r\n" : ""));
+    std::string received;
     const auto read =
         HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).read("/v1/events?format=csv", [&](auto piece) {
-          taken += piece;
+          received += piece;
         });
-    EXPECT_EQ(taken, "hello");
-    EXPECT_EQ(read.has_value(), whole);
+    EXPECT_EQ(received, "hello");
+    EXPECT_EQ(read.has_value(), complete);
   }
 }
 
 TEST(HttpGet, DecompressesGzipResponses) {
   const std::string body(100'000, 'x');
-  OneAnswer server("127.0.0.1", ok("Content-Encoding: gzip\r\n", gzip(body)));
+  OneShotServer server("127.0.0.1", ok("Content-Encoding: gzip\r\n", gzip(body)));
   EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).get("/tile/entries/000"), body);
-  OneAnswer damaged("127.0.0.1", ok("Content-Encoding: gzip\r\n", gzip(body).substr(0, 50)));
+  OneShotServer damaged("127.0.0.1", ok("Content-Encoding: gzip\r\n", gzip(body).substr(0, 50)));
   EXPECT_EQ(test::error_of(HttpGet("127.0.0.1:" + damaged.port(), kHttpTimeoutMs).get("/tile/entries/000")).reason,
             Reason::UNAVAILABLE);
 }
@@ -126,20 +126,20 @@ TEST(HttpGet, DecompressesGzipResponses) {
 /// RFC 9110, section 15.2: a client must skip interim responses, even unexpected ones.
 TEST(HttpGet, SkipsInterimResponses) {
   const std::string hint = "HTTP/1.1 103 Early Hints\r\nLink: </style.css>\r\n\r\n";
-  OneAnswer server("127.0.0.1", "HTTP/1.1 100 Continue\r\n\r\n" + hint + ok("", "body"));
+  OneShotServer server("127.0.0.1", "HTTP/1.1 100 Continue\r\n\r\n" + hint + ok("", "body"));
   EXPECT_EQ(HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).get("/checkpoint"), "body");
   std::string endless;
-  for (int i = 0; i <= 2 * kHttpInterimAnswersMax; ++i) endless += hint;
-  OneAnswer talker("127.0.0.1", endless);
+  for (int i = 0; i <= 2 * kHttpInterimResponsesMax; ++i) endless += hint;
+  OneShotServer talker("127.0.0.1", endless);
   const Error error = test::error_of(HttpGet("127.0.0.1:" + talker.port(), kHttpTimeoutMs).get("/checkpoint"));
   EXPECT_THAT(error.message, HasSubstr("interim"));
 }
 
 TEST(HttpGet, ReadsChunkedAndCloseDelimitedBodies) {
-  OneAnswer chunked("127.0.0.1",
-                    "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nbo\r\n2\r\ndy\r\n0\r\n\r\n");
+  OneShotServer chunked("127.0.0.1",
+                        "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nbo\r\n2\r\ndy\r\n0\r\n\r\n");
   EXPECT_EQ(HttpGet("127.0.0.1:" + chunked.port(), kHttpTimeoutMs).get("/checkpoint"), "body");
-  OneAnswer to_the_end("127.0.0.1", "HTTP/1.0 200 OK\r\n\r\nbody");
+  OneShotServer to_the_end("127.0.0.1", "HTTP/1.0 200 OK\r\n\r\nbody");
   EXPECT_EQ(HttpGet("127.0.0.1:" + to_the_end.port(), kHttpTimeoutMs).get("/checkpoint"), "body");
 }
 

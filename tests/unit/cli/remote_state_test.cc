@@ -17,29 +17,29 @@ class RemoteStateTest : public testing::Test {
     return state_.read([&](const StateReader& records) { return records.get(key); });
   }
 
-  Result<std::optional<std::string>> answer_;
-  int asked_ = 0;
+  Result<std::optional<std::string>> response_;
+  int fetches_ = 0;
   RemoteState state_{[this](const std::string&) {
-    ++asked_;
-    return answer_;
+    ++fetches_;
+    return response_;
   }};
 };
 
 TEST_F(RemoteStateTest, FetchesEachRecordOnce) {
   v1::ChairRecord chair;
   chair.set_chair("EC");
-  answer_ = chair.SerializeAsString();
+  response_ = chair.SerializeAsString();
   EXPECT_EQ(*get("chair"), chair.SerializeAsString());
   EXPECT_EQ(*get("chair"), chair.SerializeAsString());
-  EXPECT_EQ(asked_, 1);
-  answer_ = std::nullopt;
+  EXPECT_EQ(fetches_, 1);
+  response_ = std::nullopt;
   EXPECT_EQ(*get("certificate/BW-0000001"), std::nullopt);
   EXPECT_EQ(*get("certificate/BW-0000001"), std::nullopt);
-  EXPECT_EQ(asked_, 2) << "that there is none is an answer";
-  state_.forget("certificate/");
+  EXPECT_EQ(fetches_, 2) << "that there is none is an answer";
+  state_.invalidate("certificate/");
   EXPECT_EQ(*get("certificate/BW-0000001"), std::nullopt);
   EXPECT_EQ(*get("chair"), chair.SerializeAsString());
-  EXPECT_EQ(asked_, 3);
+  EXPECT_EQ(fetches_, 3);
   state_.apply({{"certificate/BW-0000001", "as changed here"}});
   EXPECT_EQ(*get("certificate/BW-0000001"), "as changed here");
 }
@@ -50,11 +50,11 @@ TEST(RemoteSeries, IsPrefetchedAfterSeveralSingleFetches) {
   certificate.set_number("BW-0007500");
   const std::string key = "certificate/BW-0007500";
   const std::string value = certificate.SerializeAsString();
-  std::size_t asked = 0;
+  std::size_t fetches = 0;
   std::vector<std::string> listed;
   RemoteState state(
       [&](const std::string& name) -> Result<std::optional<std::string>> {
-        ++asked;
+        ++fetches;
         return name == key ? std::optional(value) : std::nullopt;
       },
       [&](const std::string& prefix) {
@@ -67,19 +67,19 @@ TEST(RemoteSeries, IsPrefetchedAfterSeveralSingleFetches) {
     });
   };
   for (int number = 7'000; number < 8'000; ++number) EXPECT_EQ(has(number), number == 7'500);
-  EXPECT_EQ(asked, kAskedSinglyMax);
+  EXPECT_EQ(fetches, kSingleFetchesMax);
   EXPECT_EQ(listed, std::vector<std::string>{"certificate/BW-0007"});
-  state.forget(key);
+  state.invalidate(key);
   EXPECT_TRUE(has(7'500));
-  EXPECT_EQ(asked, kAskedSinglyMax + 1);
+  EXPECT_EQ(fetches, kSingleFetchesMax + 1);
 }
 
 TEST_F(RemoteStateTest, DistinguishesFetchErrorFromMissingRecord) {
-  answer_ = fail(Reason::UNAVAILABLE, "node", "away");
+  response_ = fail(Reason::UNAVAILABLE, "node", "away");
   EXPECT_EQ(get("chair").error().reason, Reason::UNAVAILABLE);
-  answer_ = "\xff";
+  response_ = "\xff";
   EXPECT_EQ(get("chair").error().reason, Reason::MALFORMED);
-  answer_ = std::nullopt;
+  response_ = std::nullopt;
   EXPECT_EQ(*get("chair"), std::nullopt) << "faults are not kept";
 }
 

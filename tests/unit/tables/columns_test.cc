@@ -18,30 +18,30 @@ using testing::HasSubstr;
 class Columns : public testing::Test {
  protected:
   std::size_t count(const std::string& target) {
-    const auto answer = ask(database_, parse_question(target + "&sums=").value());
-    EXPECT_TRUE(answer) << target << ": " << answer.error().to_string();
-    return answer ? std::stoull(answer->rows.at(0).at(0).text) : 0;
+    const auto result = run_query(database_, parse_query(target + "&sums=").value());
+    EXPECT_TRUE(result) << target << ": " << result.error().to_string();
+    return result ? std::stoull(result->rows.at(0).at(0).text) : 0;
   }
   std::string refusal(const std::string& target) {
-    const auto answer = ask(database_, parse_question(target).value());
-    if (answer) return std::to_string(answer->rows.size()) + " rows";
-    EXPECT_EQ(answer.error().reason, Reason::BAD_REQUEST);
-    return answer.error().message;
+    const auto result = run_query(database_, parse_query(target).value());
+    if (result) return std::to_string(result->rows.size()) + " rows";
+    EXPECT_EQ(result.error().reason, Reason::BAD_REQUEST);
+    return result.error().message;
   }
 
   Database database_ = Database::open(test::year_tables(), Database::Mode::kRead).value();
 };
 
 TEST_F(Columns, AcceptEveryStoredValueInConditions) {
-  const Answer tables = ask(database_, {}).value();
+  const QueryResult tables = run_query(database_, {}).value();
   ASSERT_GT(tables.rows.size(), 100U);
   for (const auto& table : tables.rows) {
     const std::string& name = table[0].text;
     const auto columns = columns_of(database_, name, Visibility::of_file_owner()).value();
-    const auto answer = ask(database_, {.table = name, .limit = 50});
-    ASSERT_TRUE(answer) << name << ": " << answer.error().to_string();
-    ASSERT_EQ(answer->columns.size(), columns.size());
-    for (const auto& row : answer->rows)
+    const auto result = run_query(database_, {.table = name, .limit = 50});
+    ASSERT_TRUE(result) << name << ": " << result.error().to_string();
+    ASSERT_EQ(result->columns.size(), columns.size());
+    for (const auto& row : result->rows)
       for (std::size_t at = 0; at < row.size(); ++at) {
         if (row[at].is_null) continue;
         const auto may = compare(columns[at], {columns[at].name, row[at].text}, 1);
@@ -62,7 +62,7 @@ TEST_F(Columns, RejectImpossibleValues) {
 }
 
 TEST_F(Columns, MatchADateAsTheWholeDay) {
-  const Answer any = ask(database_, {.table = "events", .order = "-at", .limit = 1}).value();
+  const QueryResult any = run_query(database_, {.table = "events", .order = "-at", .limit = 1}).value();
   const std::string time = any.rows[0][3].text;
   const std::string day = time.substr(0, 10);
   ASSERT_GT(time.size(), day.size());

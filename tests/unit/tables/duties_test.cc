@@ -207,12 +207,12 @@ void play_certificates(Plays& all) {
 void play_reports_and_reviews(Plays& all) {
   const char* trade = R"({"action":"stats.trade","period":"2007Q1","exports":{},"imports":{}})";
   const char* production = R"({"action":"stats.production","period":"2007H1","carats":"1.00"})";
-  const char* answer = R"({"action":"stats.answer","id":"SQ-1","text":"goods of 2006"})";
+  const char* result = R"({"action":"stats.answer","id":"SQ-1","text":"goods of 2006"})";
   all["report of trade"] = {"BW", "2007Q1", "", {issued(kNumber), Act(100), {root("BW"), trade}}};
   all["report of production"] = {"BW", "2007H1", "", {issued(kNumber), Act(200), {root("BW"), production}}};
   all["report of year"] = {
       "BW", "2007", "", {issued(kNumber), Act(370), {root("BW"), R"({"action":"report.annual","year":2007})"}}};
-  all["question on statistics"] = {"BW", "SQ-1", "stats.query", {{root("EC"), kQuestion}, {root("BW"), answer}}};
+  all["question on statistics"] = {"BW", "SQ-1", "stats.query", {{root("EC"), kQuestion}, {root("BW"), result}}};
 
   const char* call = R"({"action":"review.call","id":"RM-1","kind":"monitoring","participant":"GH"})";
   const Act called{root("EC"), dated(call, {{"from_date", 10}, {"to_date", 14}})};

@@ -32,8 +32,8 @@ class FewRecords : public testing::Test {
   }
 
   /// Runs an SQL query with `about` as its parameter. Returns the first three columns of each row, separated by spaces.
-  Lines lines_of(const std::string& question, const std::string& about) {
-    auto rows = database_->prepare(question);
+  Lines lines_of(const std::string& sql, const std::string& about) {
+    auto rows = database_->prepare(sql);
     if (!rows) return {rows.error().to_string()};
     rows->bind(0, about);
     Lines all;

@@ -271,9 +271,9 @@ TEST_F(IndicatorsTest, ATraceDoesNotWalkEveryPath) {
     }
     before = now;
   }
-  const auto answer = ask(*database_, {.table = std::string(kTrace), .conditions = {{"number", before[0]}}});
-  ASSERT_TRUE(answer) << answer.error().to_string();
-  EXPECT_EQ(answer->rows.size(), 1U + (kLevels - 1) * kEach);
+  const auto result = run_query(*database_, {.table = std::string(kTrace), .conditions = {{"number", before[0]}}});
+  ASSERT_TRUE(result) << result.error().to_string();
+  EXPECT_EQ(result->rows.size(), 1U + (kLevels - 1) * kEach);
 }
 
 }  // namespace

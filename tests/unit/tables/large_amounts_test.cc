@@ -30,12 +30,12 @@ TEST(LargeAmounts, DoNotOverflowAnyQuery) {
   Result<void> done = database.run(statements);
   if (done) done = count_anew(database);
   ASSERT_TRUE(done) << done.error().to_string();
-  const Answer tables = ask(database, {}).value();
+  const QueryResult tables = run_query(database, {}).value();
   for (const auto& table : tables.rows) {
     auto rows = Rows::open(database, {.table = table[0].text, .limit = kAllRows});
     ASSERT_TRUE(rows) << table[0].text << ": " << rows.error().to_string();
-    for (auto answer = rows->next(kRowsMax); !answer || !answer->rows.empty(); answer = rows->next(kRowsMax))
-      ASSERT_TRUE(answer) << table[0].text << ": " << answer.error().to_string();
+    for (auto result = rows->next(kRowsMax); !result || !result->rows.empty(); result = rows->next(kRowsMax))
+      ASSERT_TRUE(result) << table[0].text << ": " << result.error().to_string();
   }
 }
 

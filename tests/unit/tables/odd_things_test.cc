@@ -233,8 +233,8 @@ class OddThingsTest : public testing::Test {
   }
 
   /// Runs an SQL query and returns its rows, sorted, with a comma after each cell.
-  std::vector<std::string> rows(const std::string& question) {
-    auto statement = database_->prepare(question);
+  std::vector<std::string> rows(const std::string& sql) {
+    auto statement = database_->prepare(sql);
     if (!statement) return {statement.error().to_string()};
     std::vector<std::string> all;
     auto more = statement->step();

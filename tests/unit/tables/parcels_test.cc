@@ -15,10 +15,12 @@ namespace {
 
 class ParcelsTest : public testing::Test {
  protected:
-  Answer answer(const std::string& target) { return *test::must(ask(database_, parse_question(target).value())); }
+  QueryResult result_of(const std::string& target) {
+    return *test::must(run_query(database_, parse_query(target).value()));
+  }
   /// Returns the distinct values of one column of a query's result.
   std::set<std::string> column(const std::string& target, const std::string& name) {
-    const Answer all = answer(target);
+    const QueryResult all = result_of(target);
     const auto at = std::ranges::find(all.columns, name) - all.columns.begin();
     std::set<std::string> values;
     for (const auto& row : all.rows) values.insert(row.at(at).text);
@@ -39,23 +41,23 @@ TEST_F(ParcelsTest, AreFoundByNumberSealOrTrader) {
   const std::string trader = *column("parcels?number=BW-0002601", "importer_trader").begin();
   EXPECT_TRUE(column("search?text=" + trader, "number").contains("BW-0002601"));
   EXPECT_TRUE(column("search?text=%25", "number").empty()) << "no text has a meaning of its own";
-  EXPECT_FALSE(ask(database_, parse_question("search?text=BW&state=held").value()));
+  EXPECT_FALSE(run_query(database_, parse_query("search?text=BW&state=held").value()));
 }
 
 // As in the ledger rules, the stock is the received weight minus the weight already drawn.
 TEST_F(ParcelsTest, StockIsReceivedMinusDrawnWeight) {
   std::int64_t left = 0;
   for (const char* state : {"confirmed", "confirmed_short"}) {
-    const Answer sums = answer("certificates?importer=EC&sums=&state=" + std::string(state));
+    const QueryResult sums = result_of("certificates?importer=EC&sums=&state=" + std::string(state));
     const auto sum = [&](const char* name) {
       return std::stoll(sums.rows.at(0).at(std::ranges::find(sums.columns, name) - sums.columns.begin()).text);
     };
     left += sum("received_centicarats") - sum("drawn_centicarats");
   }
-  const Answer lots = answer("lots?holder=EC");
+  const QueryResult lots = result_of("lots?holder=EC");
   ASSERT_FALSE(lots.rows.empty());
   for (const auto& row : lots.rows) left += std::stoll(row.at(4).text) - std::stoll(row.at(5).text);
-  EXPECT_EQ(answer("stock?participant=EC&sums=").rows.at(0).at(1).text, std::to_string(left));
+  EXPECT_EQ(result_of("stock?participant=EC&sums=").rows.at(0).at(1).text, std::to_string(left));
   EXPECT_FALSE(column("stock?limit=1000", "left_centicarats").contains("0"));
 }
 

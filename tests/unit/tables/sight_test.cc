@@ -29,32 +29,32 @@ Database opened() {
   return *std::move(database);
 }
 
-Answer answer_of(Database& database, const std::string& target) {
-  auto answer = ask(database, parse_question(target).value());
-  EXPECT_TRUE(answer) << target << ": " << answer.error().to_string();
-  return answer.value_or(Answer{});
+QueryResult query_page(Database& database, const std::string& target) {
+  auto result = run_query(database, parse_query(target).value());
+  EXPECT_TRUE(result) << target << ": " << result.error().to_string();
+  return result.value_or(QueryResult{});
 }
 
 std::vector<std::string> all_tables(Database& database) {
   std::vector<std::string> names;
-  const Answer tables = ask(database, {}).value();
+  const QueryResult tables = run_query(database, {}).value();
   for (const auto& row : tables.rows) names.push_back(row[0].text);
   return names;
 }
 
 /// Returns the first rows of each table that the reader may query.
-std::vector<std::pair<std::string, Answer>> everything(Database& database, const Reader& reader) {
-  std::vector<std::pair<std::string, Answer>> all;
+std::vector<std::pair<std::string, QueryResult>> everything(Database& database, const Reader& reader) {
+  std::vector<std::pair<std::string, QueryResult>> all;
   for (const std::string& name : all_tables(database))
-    if (may_ask(reader, {.table = name})) all.emplace_back(name, answer_of(database, name + "?limit=300"));
+    if (may_query(reader, {.table = name})) all.emplace_back(name, query_page(database, name + "?limit=300"));
   return all;
 }
 
 /// Returns every certificate number that is the entire content of a cell.
-std::set<std::string> numbers_in(const std::vector<std::pair<std::string, Answer>>& tables) {
+std::set<std::string> numbers_in(const std::vector<std::pair<std::string, QueryResult>>& tables) {
   std::set<std::string> numbers;
-  for (const auto& [name, answer] : tables)
-    for (const auto& row : answer.rows)
+  for (const auto& [name, result] : tables)
+    for (const auto& row : result.rows)
       for (const auto& cell : row)
         if (is_certificate_number(cell.text)) numbers.insert(cell.text);
   return numbers;
@@ -62,7 +62,7 @@ std::set<std::string> numbers_in(const std::vector<std::pair<std::string, Answer
 
 TEST(RowFilter, TraderSeesOnlyOwnCertificates) {
   Database whole = opened();
-  const Answer busiest = answer_of(whole, "certificates?importer=IN&limit=1");
+  const QueryResult busiest = query_page(whole, "certificates?importer=IN&limit=1");
   ASSERT_EQ(busiest.rows.size(), 1U);
   const auto trader = std::ranges::find(busiest.columns, "importer_trader") - busiest.columns.begin();
   const Reader reader{Sight::kOwnParcels, "IN", busiest.rows[0][trader].text};
@@ -70,33 +70,35 @@ TEST(RowFilter, TraderSeesOnlyOwnCertificates) {
 
   // Collect the numbers that the trader may see: its own certificates, their sources and their replacements.
   std::set<std::string> own;
-  const Answer his = answer_of(whole, "certificates?importer=IN&importer_trader=" + reader.trader + "&limit=1000");
-  const Answer sold = answer_of(whole, "certificates?exporter=IN&exporter_trader=" + reader.trader + "&limit=1000");
+  const QueryResult his =
+      query_page(whole, "certificates?importer=IN&importer_trader=" + reader.trader + "&limit=1000");
+  const QueryResult sold =
+      query_page(whole, "certificates?exporter=IN&exporter_trader=" + reader.trader + "&limit=1000");
   ASSERT_GT(his.rows.size(), 3U);
-  for (const Answer& answer : {his, sold})
-    for (const auto& row : answer.rows) {
+  for (const QueryResult& result : {his, sold})
+    for (const auto& row : result.rows) {
       for (const auto& cell : row)
         if (is_certificate_number(cell.text)) own.insert(cell.text);
-      const Answer sources = answer_of(whole, "certificates_sources?limit=1000&key=" + row[0].text);
+      const QueryResult sources = query_page(whole, "certificates_sources?limit=1000&key=" + row[0].text);
       for (const auto& source : sources.rows)
         for (const auto& cell : source) own.insert(cell.text);
     }
 
   Database database = opened();
   ASSERT_TRUE(narrow(database, reader));
-  EXPECT_EQ(answer_of(database, "certificates?limit=1000").rows.size(), his.rows.size() + sold.rows.size());
+  EXPECT_EQ(query_page(database, "certificates?limit=1000").rows.size(), his.rows.size() + sold.rows.size());
   const std::set<std::string> seen = numbers_in(everything(database, reader));
   EXPECT_GE(seen.size(), his.rows.size());
   std::vector<std::string> foreign;
   std::ranges::set_difference(seen, own, std::back_inserter(foreign));
   EXPECT_TRUE(foreign.empty()) << foreign.size() << " such as " << foreign.front();
   EXPECT_GT(numbers_in(everything(whole, reader)).size(), own.size()) << "without it he would see more";
-  EXPECT_FALSE(answer_of(database, "flows").rows.empty()) << "his own trade";
+  EXPECT_FALSE(query_page(database, "flows").rows.empty()) << "his own trade";
   for (const char* owed : {"report_duties", "scheme_duties"}) {
-    EXPECT_FALSE(answer_of(whole, owed).rows.empty());
-    EXPECT_TRUE(answer_of(database, owed).rows.empty()) << "governments owe it, not traders";
+    EXPECT_FALSE(query_page(whole, owed).rows.empty());
+    EXPECT_TRUE(query_page(database, owed).rows.empty()) << "governments owe it, not traders";
   }
-  const auto motions = may_ask(reader, {.table = "motions"});
+  const auto motions = may_query(reader, {.table = "motions"});
   ASSERT_FALSE(motions);
   EXPECT_THAT(motions.error().message, HasSubstr("the key of a participant or observer"));
 }
@@ -132,23 +134,23 @@ TEST(RowFilter, AnObserverSeesNoDollarsOfACertificate) {
   const std::set<std::string> told{"published", "dollars", "anomalies", "anomalies_without_values"};
   std::size_t differ = 0;
   for (const std::string& name : all_tables(database)) {
-    if (told.contains(name) || !may_ask(reader, {.table = name})) continue;
+    if (told.contains(name) || !may_query(reader, {.table = name})) continue;
     const bool of_one = name == kCheck || name == kTrace;
-    const Question question = parse_question(name + "?limit=1000" + (of_one ? "&number=BW-0002601" : "")).value();
-    const auto answer = read_as(database, reader, question)->page();
-    ASSERT_TRUE(answer) << name << ": " << answer.error().to_string();
-    EXPECT_EQ(answer->columns, ask(whole, question)->columns) << name;
-    EXPECT_EQ(to_csv(*answer), to_csv(read_as(other, reader, question)->page().value()))
+    const Query parsed_query = parse_query(name + "?limit=1000" + (of_one ? "&number=BW-0002601" : "")).value();
+    const auto result = read_as(database, reader, parsed_query)->page();
+    ASSERT_TRUE(result) << name << ": " << result.error().to_string();
+    EXPECT_EQ(result->columns, run_query(whole, parsed_query)->columns) << name;
+    EXPECT_EQ(to_csv(*result), to_csv(read_as(other, reader, parsed_query)->page().value()))
         << name << " depends on prices";
-    differ += to_csv(ask(whole, question).value()) != to_csv(*answer) ? 1 : 0;
-    for (std::size_t column = 0; column < answer->columns.size(); ++column)
-      for (const auto& row : answer->rows)
-        EXPECT_TRUE(!answer->columns[column].ends_with("cents") || row[column].is_null) << name;
+    differ += to_csv(run_query(whole, parsed_query).value()) != to_csv(*result) ? 1 : 0;
+    for (std::size_t column = 0; column < result->columns.size(); ++column)
+      for (const auto& row : result->rows)
+        EXPECT_TRUE(!result->columns[column].ends_with("cents") || row[column].is_null) << name;
   }
   EXPECT_GT(differ, 20U) << "members see more in many of them";
-  EXPECT_EQ(answer_of(database, "certificates?limit=1000").rows.size(), 1'000U);
-  const Answer odd = answer_of(database, "anomalies?limit=1000");
-  EXPECT_EQ(odd.rows.size(), answer_of(whole, "anomalies?limit=1000").rows.size());
+  EXPECT_EQ(query_page(database, "certificates?limit=1000").rows.size(), 1'000U);
+  const QueryResult odd = query_page(database, "anomalies?limit=1000");
+  EXPECT_EQ(odd.rows.size(), query_page(whole, "anomalies?limit=1000").rows.size());
   for (const auto& row : odd.rows)
     for (const auto& cell : row) EXPECT_EQ(cell.text.find("USD"), std::string::npos) << cell.text;
 }
@@ -158,7 +160,7 @@ TEST(RowFilter, ReleasedDollarTotalsIgnoreLateCorrections) {
   const std::filesystem::path file = folder.path() / "tables.sqlite";
   std::filesystem::copy_file(test::year_tables(), file);
   Database database = Database::open(file, Database::Mode::kWrite).value();
-  const Answer lines = answer_of(database, "dollars?limit=1000&order=quarter");
+  const QueryResult lines = query_page(database, "dollars?limit=1000&order=quarter");
   ASSERT_GT(lines.rows.size(), 10U);
   EXPECT_EQ(lines.columns,
             (std::vector<std::string>{"participant", "flow", "quarter", "certificates", "cents", "first_quarter"}));
@@ -167,7 +169,7 @@ TEST(RowFilter, ReleasedDollarTotalsIgnoreLateCorrections) {
     EXPECT_LE(row[2].text, "2007Q3") << "on 31 March 2008 the last quarter may still change";
   }
   const auto sums = [&](const std::string& view) {
-    return to_csv(answer_of(database, view + "?participant=BW&flow=export&quarter=2007Q1"));
+    return to_csv(query_page(database, view + "?participant=BW&flow=export&quarter=2007Q1"));
   };
   EXPECT_NE(sums("dollars").find("BW,export,2007Q1,"), std::string::npos);
 
@@ -185,7 +187,7 @@ TEST(RowFilter, ReleasedDollarTotalsIgnoreLateCorrections) {
                      number + "'");
     ASSERT_TRUE(done) << done.error().to_string();
   };
-  const Answer shipped = answer_of(database, "exports?exporter=BW&quarter=2007Q1&limit=2");
+  const QueryResult shipped = query_page(database, "exports?exporter=BW&quarter=2007Q1&limit=2");
   ASSERT_EQ(shipped.rows.size(), 2U);
   const std::string before = sums("dollars");
   const std::string all_before = sums("flows");
@@ -229,7 +231,7 @@ TEST(RowFilter, ObserverSeesUnpublishedReportsOnlyOfOwnTeam) {
     auto database = Database::open(file, Database::Mode::kRead).value();
     EXPECT_TRUE(narrow(database, reader));
     const std::string place = table.starts_with("event") ? "log_index.from=1000001" : "key.from=RV-&key.to=RV-Z";
-    return answer_of(database, table + "?" + place).rows.size();
+    return query_page(database, table + "?" + place).rows.size();
   };
   for (const char* table : {"reviews_findings", "reviews_comments", "reviews_signatures", "event_review_report",
                             "event_review_report_findings", "event_review_comment", "event_review_sign"}) {
@@ -252,15 +254,16 @@ TEST(RowFilter, AnApplicantSeesOnlyOpenTablesAndItsOwnReviews) {
   const Reader applicant{Sight::kOwnApplication, "KE"};
   ASSERT_TRUE(narrow(database, applicant));
   std::size_t own_rows = 0;
-  for (const auto& [name, answer] : everything(database, applicant)) {
-    if (may_ask({}, {.table = name})) continue;
-    for (const auto& row : answer.rows) {
+  for (const auto& [name, result] : everything(database, applicant)) {
+    if (may_query({}, {.table = name})) continue;
+    for (const auto& row : result.rows) {
       EXPECT_EQ(row.at(name == "today" ? 2 : 0).text, "RV-OBSERVER") << name;
       ++own_rows;
     }
   }
   EXPECT_EQ(own_rows, 6U) << "the review, its finding, comment, signature and observer, and the duty to comment";
-  for (const std::string_view list : {kTrace, kSearch}) EXPECT_FALSE(may_ask(applicant, {.table = std::string(list)}));
+  for (const std::string_view list : {kTrace, kSearch})
+    EXPECT_FALSE(may_query(applicant, {.table = std::string(list)}));
 }
 
 TEST(RowFilter, AnonymousClientSeesPublicTables) {
@@ -269,21 +272,21 @@ TEST(RowFilter, AnonymousClientSeesPublicTables) {
   ASSERT_TRUE(narrow(database, anybody));
   std::vector<std::string> open;
   for (const std::string& name : all_tables(database))
-    if (may_ask(anybody, {.table = name})) open.push_back(name);
+    if (may_query(anybody, {.table = name})) open.push_back(name);
   EXPECT_THAT(open, testing::IsSupersetOf(
                         {"participants", "measures", "decisions", "published", "indicators", "issuing_keys"}));
   for (const std::string& name : open) {
     EXPECT_FALSE(name.starts_with("certificates") || name.starts_with("event") || name.starts_with("statistics"))
         << name;
-    const Answer answer = answer_of(database, name + "?limit=1");
-    for (const std::string& column : answer.columns) EXPECT_FALSE(column.ends_with("_trader")) << name << "." << column;
+    const QueryResult result = query_page(database, name + "?limit=1");
+    for (const std::string& column : result.columns) EXPECT_FALSE(column.ends_with("_trader")) << name << "." << column;
   }
-  const Answer known = answer_of(database, "check?number=BW-0002601");
+  const QueryResult known = query_page(database, "check?number=BW-0002601");
   EXPECT_EQ(known.rows.at(0).at(1).text, "yes");
-  EXPECT_EQ(answer_of(database, "check?number=bw0002601").rows.at(0).at(1).text, "yes");
-  EXPECT_FALSE(ask(database, parse_question("check?number=BW-2601").value()));
-  EXPECT_EQ(answer_of(database, "check?number=BW-9999999").rows.at(0).at(1).text, "no");
-  EXPECT_FALSE(ask(database, {.table = "check"})) << "one at a time";
+  EXPECT_EQ(query_page(database, "check?number=bw0002601").rows.at(0).at(1).text, "yes");
+  EXPECT_FALSE(run_query(database, parse_query("check?number=BW-2601").value()));
+  EXPECT_EQ(query_page(database, "check?number=BW-9999999").rows.at(0).at(1).text, "no");
+  EXPECT_FALSE(run_query(database, {.table = "check"})) << "one at a time";
 }
 
 }  // namespace

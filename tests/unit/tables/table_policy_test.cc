@@ -35,7 +35,7 @@ class TablePolicyTest : public FewRecords {
   std::string query_as(const Reader& reader, const std::string& target) {
     Database database = Database::open(folder_.path() / "tables.sqlite", Database::Mode::kRead).value();
     EXPECT_TRUE(narrow(database, reader));
-    auto rows = read_as(database, reader, parse_question(target).value());
+    auto rows = read_as(database, reader, parse_query(target).value());
     return rows ? to_csv(rows->page().value()) : rows.error().to_string();
   }
 
@@ -51,8 +51,8 @@ TEST_F(TablePolicyTest, DeclaresExactlyTheExistingTablesAndColumns) {
   std::set<std::string> existing;
   const auto add_columns = [&](const std::string& table, const std::string& condition) {
     existing.insert(table);
-    const Answer answer = ask(*database_, parse_question(table + condition).value()).value();
-    for (const std::string& column : answer.columns) existing.insert(table + "." + column);
+    const QueryResult result = run_query(*database_, parse_query(table + condition).value()).value();
+    for (const std::string& column : result.columns) existing.insert(table + "." + column);
   };
   for (const Part& part : all_parts()) {
     if (part.kind != "table" && part.kind != "view") continue;
@@ -109,7 +109,7 @@ TEST(TablePolicies, AgreeWithTheAccessRulesForRecords) {
   const Visibility observer(Sight::kWithoutValues);
   for (const RecordKind& kind : record_kinds())
     for (const MessageTable& table : record_tables(kind)) {
-      EXPECT_EQ(may_ask({}, {.table = table.name}).has_value(), kind.option->open()) << table.name;
+      EXPECT_EQ(may_query({}, {.table = table.name}).has_value(), kind.option->open()) << table.name;
       for (const Column& column : table.columns)
         EXPECT_EQ(observer.column_access(table.name, column.name) == ColumnAccess::kMasked,
                   access::is_dollar_field(*column.path.back()))

@@ -26,15 +26,15 @@ class WaitingTablesTest : public ::testing::Test {
 
   /// Returns the query's result as CSV, or the name of the reason code if it fails.
   static std::string read(Database& database, const Reader& reader, const std::string& target) {
-    auto rows = read_as(database, reader, parse_question(target).value());
-    const auto answer = rows ? rows->page() : std::unexpected(rows.error());
-    return answer ? to_csv(*answer) : std::string(reason_name(answer.error().reason));
+    auto rows = read_as(database, reader, parse_query(target).value());
+    const auto result = rows ? rows->page() : std::unexpected(rows.error());
+    return result ? to_csv(*result) : std::string(reason_name(result.error().reason));
   }
-  std::string ask_waiting(const Reader& reader, const std::string& target) {
+  std::string query_pooled(const Reader& reader, const std::string& target) {
     const auto database = waiting_.borrow(file_, refusals_, reader);
     return database ? read(**database, reader, target) : database.error().to_string();
   }
-  std::string ask_anew(const Reader& reader, const std::string& target) const {
+  std::string query_unpooled(const Reader& reader, const std::string& target) const {
     auto database = Database::open(file_, Database::Mode::kRead).value();
     const auto ready =
         reader.sight == Sight::kEverything ? add_refusals(database, refusals_) : narrow(database, reader);
@@ -50,29 +50,29 @@ class WaitingTablesTest : public ::testing::Test {
 TEST_F(WaitingTablesTest, KeepsEachReadersRowFilter) {
   std::vector<Reader> readers{{Sight::kEverything}, {Sight::kWithoutValues}, {Sight::kOpenRecords}};
   auto database = Database::open(file_, Database::Mode::kRead).value();
-  const Answer traders = ask(database, parse_question("certificates?importer=IN&limit=40").value()).value();
+  const QueryResult traders = run_query(database, parse_query("certificates?importer=IN&limit=40").value()).value();
   const auto trader = std::ranges::find(traders.columns, "importer_trader") - traders.columns.begin();
   for (const std::size_t row : {0U, 39U}) readers.push_back({Sight::kOwnParcels, "IN", traders.rows[row][trader].text});
   ASSERT_NE(readers[3].trader, readers[4].trader);
   for (const char* target : {"certificates?limit=50", "reviews"})
     for (const Reader& reader : readers)
-      EXPECT_EQ(ask_waiting(reader, target), ask_anew(reader, target)) << target << ", " << reader.trader;
+      EXPECT_EQ(query_pooled(reader, target), query_unpooled(reader, target)) << target << ", " << reader.trader;
 }
 
 // The files change when a node rebuilds corrupt tables, and when it refuses an event for the first time.
 TEST_F(WaitingTablesTest, NoticesNewAndReplacedFiles) {
   const Reader reader{Sight::kEverything};
-  const std::string before = ask_waiting(reader, "participants");
-  EXPECT_EQ(ask_waiting(reader, "refusals"), "NOT_FOUND");
+  const std::string before = query_pooled(reader, "participants");
+  EXPECT_EQ(query_pooled(reader, "refusals"), "NOT_FOUND");
   ASSERT_TRUE(Refusals::open(refusals_));
-  EXPECT_NE(ask_waiting(reader, "refusals"), "NOT_FOUND");
+  EXPECT_NE(query_pooled(reader, "refusals"), "NOT_FOUND");
 
   const std::filesystem::path other = folder_.path() / "other.sqlite";
   std::filesystem::copy_file(file_, other);
   ASSERT_TRUE(Database::open(other, Database::Mode::kWrite)->run("UPDATE participants SET name = 'Another name'"));
   remove_database(file_);
   std::filesystem::rename(other, file_);
-  EXPECT_NE(ask_waiting(reader, "participants"), before);
+  EXPECT_NE(query_pooled(reader, "participants"), before);
 }
 
 }  // namespace

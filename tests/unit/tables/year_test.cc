@@ -164,13 +164,13 @@ TEST_F(YearTest, EventsLeadBackToTheLog) {
 
 TEST_F(YearTest, TracedSourcesAddUpToTheWeight) {
   auto database = Database::open(file(), Database::Mode::kRead);
-  Question question{.table = std::string(kTrace), .conditions = {{"number", ""}}};
+  Query parsed_query{.table = std::string(kTrace), .conditions = {{"number", ""}}};
   for (const std::string& number : rows("SELECT number FROM draws GROUP BY number ORDER BY count(*) DESC LIMIT 20")) {
-    question.conditions[0].value = number;
-    const auto answer = ask(*database, question);
-    ASSERT_TRUE(answer) << answer.error().to_string();
+    parsed_query.conditions[0].value = number;
+    const auto result = run_query(*database, parsed_query);
+    ASSERT_TRUE(result) << result.error().to_string();
     std::int64_t drawn = 0;
-    for (const auto& row : answer->rows)
+    for (const auto& row : result->rows)
       if (row[1].text == "-1") drawn += std::stoll(row[3].text);
     const std::string weight =
         rows("SELECT weight_centicarats FROM certificates WHERE number = '" + number + "'").at(0);

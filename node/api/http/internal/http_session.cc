@@ -32,7 +32,7 @@ constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
 /// Limits on discarding unread request data before a connection is closed. Closing with unread data would reset the
 /// connection, and the client could lose the error response.
 constexpr std::chrono::milliseconds kLingerTimeout{2'000};
-constexpr std::size_t kLingerBytesMax = registers::kQuestionBytesMax;
+constexpr std::size_t kLingerBytesMax = registers::kReaderRequestBytesMax;
 /// Text responses up to this size are not compressed.
 constexpr std::size_t kCompressedFrom = 1'000;
 /// How often an event stream polls for new leaves, and how long it may be idle before it sends a comment line to detect
@@ -186,7 +186,7 @@ void HttpSession::on_request(const error_code& error) {
 void HttpSession::start_body(HttpQuestion question) {
   const HttpRequest request = parser_->get();
   const bool is_register = std::string_view(question.target).substr(0, question.target.find('?')) == kRegisterPath;
-  const std::size_t bytes_max = is_register ? registers::kQuestionBytesMax : kHttpPostBytesMax;
+  const std::size_t bytes_max = is_register ? registers::kReaderRequestBytesMax : kHttpPostBytesMax;
   registers::ReaderPlace place;
   if (is_register) {
     if (auto refusal = register_refusal(shared_.parts, question.caller))

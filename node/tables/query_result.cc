@@ -1,4 +1,4 @@
-#include "node/tables/answer.h"
+#include "node/tables/query_result.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -11,39 +11,39 @@ namespace {
 /// Column name suffixes of amounts that are stored in hundredths, each with the unit that is displayed.
 constexpr std::pair<std::string_view, std::string_view> kHundredths[] = {{"centicarats", "ct"}, {"cents", "USD"}};
 
-boost::json::object object_of(const Answer& answer, const std::vector<Answer::Cell>& row) {
+boost::json::object object_of(const QueryResult& result, const std::vector<QueryResult::Cell>& row) {
   boost::json::object object;
   for (std::size_t column = 0; column < row.size(); ++column) {
-    const Answer::Cell& cell = row[column];
+    const QueryResult::Cell& cell = row[column];
     if (cell.is_null) continue;
     std::int64_t number = 0;
     const auto [end, error] = std::from_chars(cell.text.data(), cell.text.data() + cell.text.size(), number);
     const bool whole = cell.is_number && error == std::errc() && end == cell.text.data() + cell.text.size();
-    object[answer.columns[column]] = whole ? boost::json::value(number) : boost::json::value(cell.text);
+    object[result.columns[column]] = whole ? boost::json::value(number) : boost::json::value(cell.text);
   }
   return object;
 }
 
 }  // namespace
 
-std::vector<std::string> to_json_lines(const Answer& answer) {
+std::vector<std::string> to_json_lines(const QueryResult& result) {
   std::vector<std::string> lines;
-  for (const auto& row : answer.rows) lines.push_back(boost::json::serialize(object_of(answer, row)));
+  for (const auto& row : result.rows) lines.push_back(boost::json::serialize(object_of(result, row)));
   return lines;
 }
 
-std::string to_json(const Answer& answer) {
+std::string to_json(const QueryResult& result) {
   boost::json::array rows;
-  for (const auto& row : answer.rows) rows.push_back(object_of(answer, row));
-  boost::json::array columns(answer.columns.begin(), answer.columns.end());
-  boost::json::object object{{"columns", std::move(columns)}, {"rows", std::move(rows)}, {"more", answer.more}};
-  if (!answer.next.empty()) object["next"] = answer.next;
-  if (answer.height != 0) object["height"] = answer.height;
-  if (!answer.time.empty()) object["time"] = answer.time;
+  for (const auto& row : result.rows) rows.push_back(object_of(result, row));
+  boost::json::array columns(result.columns.begin(), result.columns.end());
+  boost::json::object object{{"columns", std::move(columns)}, {"rows", std::move(rows)}, {"more", result.more}};
+  if (!result.next.empty()) object["next"] = result.next;
+  if (result.height != 0) object["height"] = result.height;
+  if (!result.time.empty()) object["time"] = result.time;
   return boost::json::serialize(object);
 }
 
-Result<Answer> answer_of_json(std::string_view json) {
+Result<QueryResult> query_result_from_json(std::string_view json) {
   boost::system::error_code error;
   const boost::json::value read = boost::json::parse(json, error);
   const auto wrong = [] { return fail(Reason::BAD_REQUEST, "answer", "the node's answer is no table"); };
@@ -55,19 +55,19 @@ Result<Answer> answer_of_json(std::string_view json) {
   const boost::json::value* height = read.as_object().if_contains("height");
   const boost::json::value* time = read.as_object().if_contains("time");
   if (columns == nullptr || !columns->is_array() || rows == nullptr || !rows->is_array()) return wrong();
-  Answer answer;
-  answer.more = more != nullptr && more->is_bool() && more->as_bool();
-  if (next != nullptr && next->is_string()) answer.next = next->as_string();
-  if (height != nullptr && height->is_number()) answer.height = height->to_number<std::uint64_t>(error);
-  if (time != nullptr && time->is_string()) answer.time = time->as_string();
+  QueryResult result;
+  result.more = more != nullptr && more->is_bool() && more->as_bool();
+  if (next != nullptr && next->is_string()) result.next = next->as_string();
+  if (height != nullptr && height->is_number()) result.height = height->to_number<std::uint64_t>(error);
+  if (time != nullptr && time->is_string()) result.time = time->as_string();
   for (const boost::json::value& column : columns->as_array()) {
     if (!column.is_string()) return wrong();
-    answer.columns.emplace_back(column.as_string());
+    result.columns.emplace_back(column.as_string());
   }
   for (const boost::json::value& row : rows->as_array()) {
     if (!row.is_object()) return wrong();
-    std::vector<Answer::Cell> cells;
-    for (const std::string& column : answer.columns) {
+    std::vector<QueryResult::Cell> cells;
+    for (const std::string& column : result.columns) {
       const boost::json::value* cell = row.as_object().if_contains(column);
       if (cell == nullptr)
         cells.push_back({"", true, false});
@@ -76,13 +76,13 @@ Result<Answer> answer_of_json(std::string_view json) {
       else
         cells.push_back({boost::json::serialize(*cell), false, true});
     }
-    answer.rows.push_back(std::move(cells));
+    result.rows.push_back(std::move(cells));
   }
-  return answer;
+  return result;
 }
 
-bool has_numbers(const Answer& answer, std::size_t column) {
-  return std::ranges::any_of(answer.rows, [column](const auto& row) { return row[column].is_number; });
+bool has_numbers(const QueryResult& result, std::size_t column) {
+  return std::ranges::any_of(result.rows, [column](const auto& row) { return row[column].is_number; });
 }
 
 std::string readable_name(std::string_view column) {
@@ -93,7 +93,7 @@ std::string readable_name(std::string_view column) {
   return name;
 }
 
-std::string decimal_cell(std::string_view column, const Answer::Cell& cell) {
+std::string decimal_cell(std::string_view column, const QueryResult::Cell& cell) {
   const bool amount = column.ends_with(kHundredths[0].first) || column.ends_with(kHundredths[1].first);
   if (!cell.is_number || !amount) return cell.text;
   const bool negative = cell.text.starts_with('-');
@@ -103,9 +103,9 @@ std::string decimal_cell(std::string_view column, const Answer::Cell& cell) {
   return (negative ? "-" : "") + digits;
 }
 
-std::string readable_cell(const Answer& answer, std::size_t row, std::size_t column) {
-  const Answer::Cell& cell = answer.rows[row][column];
-  std::string text = decimal_cell(answer.columns[column], cell);
+std::string readable_cell(const QueryResult& result, std::size_t row, std::size_t column) {
+  const QueryResult::Cell& cell = result.rows[row][column];
+  std::string text = decimal_cell(result.columns[column], cell);
   if (text == cell.text) return text;
   const std::size_t first = text.starts_with('-') ? 1 : 0;
   for (std::size_t at = text.size() - 3; at > first + 3; at -= 3) text.insert(at - 3, ",");

@@ -33,7 +33,7 @@ struct Condition {
   enum class Kind { kEquals, kFrom, kTo } kind = Kind::kEquals;  ///< Ranges include both ends.
 };
 
-struct Question {
+struct Query {
   std::string table;
   std::vector<Condition> conditions;
   std::string order;  ///< The column to sort by, with a leading '-' for descending order. Empty for the table's order.
@@ -49,9 +49,9 @@ struct Question {
 
 /// Parses a query such as "certificates?exporter=BW&issued.from=2007-02-01&order=-issued&limit=50&format=csv". Fails
 /// with BAD_REQUEST.
-Result<Question> parse_question(std::string_view target);
+Result<Query> parse_query(std::string_view target);
 /// Returns the URL form of a query, which parse_query() accepts.
-std::string to_target(const Question& question);
+std::string to_target(const Query& query);
 
 /// A virtual table that traces the carats of the certificate `number`. Its direct and indirect sources have a negative
 /// `depth`, and the certificates drawn from it have a positive one.

@@ -51,6 +51,6 @@ namespace kimberlite::registers {
 /// - {"file": ..., "problems": [{"line": 6, "text": "..."}]} returns those rows with their errors, for correction.
 ///
 /// If the whole file is unreadable, the response is {"reason": "BAD_REQUEST", "field": "file", "message": "..."}.
-std::string answer_question(std::string_view question);
+std::string handle_reader_request(std::string_view request);
 
 }  // namespace kimberlite::registers

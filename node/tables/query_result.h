@@ -14,7 +14,7 @@ namespace kimberlite::tables {
 /// The HTTP header in which a node explains why a result may be stale.
 inline constexpr std::string_view kStaleHeader = "Kimberlite-Doubt";
 
-struct Answer {
+struct QueryResult {
   std::vector<std::string> columns;
   struct Cell {
     std::string text;
@@ -31,18 +31,18 @@ struct Answer {
 
 /// Returns the result as a JSON object: {"columns": ["number", ...], "rows": [{"number": "BW-0000001", ...}], "more":
 /// true, "next": "certificates?...", "height": 12, "time": "2007-01-31T12:00:00Z"}. Rows omit NULL cells.
-std::string to_json(const Answer& answer);
+std::string to_json(const QueryResult& result);
 /// Returns one JSON object for each row.
-std::vector<std::string> to_json_lines(const Answer& answer);
+std::vector<std::string> to_json_lines(const QueryResult& result);
 /// Parses the output of to_json(). Fails with BAD_REQUEST if `json` has another shape.
-Result<Answer> answer_of_json(std::string_view json);
+Result<QueryResult> query_result_from_json(std::string_view json);
 /// Returns true if any cell of the column is a number. Such columns are aligned to the right.
-bool has_numbers(const Answer& answer, std::size_t column);
+bool has_numbers(const QueryResult& result, std::size_t column);
 /// Returns a column's heading for people: "weight ct" for "weight_centicarats", "value USD" for "value_cents".
 std::string readable_name(std::string_view column);
 /// Formats centicarats and cents as a decimal such as "1234.56". Returns other cells unchanged.
-std::string decimal_cell(std::string_view column, const Answer::Cell& cell);
+std::string decimal_cell(std::string_view column, const QueryResult::Cell& cell);
 /// Like decimal_cell(), but with thousands separators: "1,234.56".
-std::string readable_cell(const Answer& answer, std::size_t row, std::size_t column);
+std::string readable_cell(const QueryResult& result, std::size_t row, std::size_t column);
 
 }  // namespace kimberlite::tables

@@ -5,23 +5,23 @@
 #include <string>
 
 #include "cli/terminal/context.h"
-#include "node/tables/answer.h"
-#include "node/tables/question.h"
+#include "node/tables/query.h"
+#include "node/tables/query_result.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::cli {
 
 /// Runs the query on `file`, or if that is empty, on the default node with failover to the others. Fails with the
 /// query's errors, with BAD_REQUEST if no HTTP address is configured, or with UNAVAILABLE if no node responds.
-Result<tables::Answer> ask_tables(const Context& context, const tables::Question& question,
-                                  const std::string& file = "");
+Result<tables::QueryResult> query_tables(const Context& context, const tables::Query& query,
+                                         const std::string& file = "");
 /// Like query_tables, but fetches all pages of the result, up to 100,000 rows.
-Result<tables::Answer> ask_for_all(const Context& context, tables::Question question, const std::string& file = "");
+Result<tables::QueryResult> query_all_rows(const Context& context, tables::Query query, const std::string& file = "");
 /// Streams all rows of the result to standard output as CSV. The rows come from a single state of the ledger.
-Result<void> write_csv(const Context& context, tables::Question question, const std::string& file);
+Result<void> write_csv(const Context& context, tables::Query query, const std::string& file);
 /// Fails with NOT_FOUND unless `code` belongs to a participant or an observer.
 Result<void> check_party(const Context& context, const std::string& code, const std::string& file = "");
 /// Returns whether the error means that the node is still building its tables.
-bool are_being_made(const Error& refusal);
+bool tables_are_building(const Error& refusal);
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,4 @@
-#include "node/tables/question.h"
+#include "node/tables/query.h"
 
 #include <algorithm>
 #include <charconv>
@@ -48,11 +48,11 @@ Result<std::size_t> count_of(const std::string& name, const std::string& text, s
 
 }  // namespace
 
-Result<Question> parse_question(std::string_view target) {
-  Question question;
+Result<Query> parse_query(std::string_view target) {
+  Query query;
   bool pages = false;
   const std::size_t mark = target.find('?');
-  question.table = target.substr(0, mark);
+  query.table = target.substr(0, mark);
   std::string_view rest = mark == std::string_view::npos ? "" : target.substr(mark + 1);
   while (!rest.empty()) {
     const std::string_view part = rest.substr(0, rest.find('&'));
@@ -63,22 +63,22 @@ Result<Question> parse_question(std::string_view target) {
     auto value = decoded(part.substr(equals + 1));
     if (!name || !value) return std::unexpected(name ? value.error() : name.error());
     if (*name == "order") {
-      question.order = *std::move(value);
+      query.order = *std::move(value);
     } else if (*name == "sums") {
-      question.sums = *std::move(value);
+      query.sums = *std::move(value);
     } else if (*name == "after") {
-      question.after = *std::move(value);
+      query.after = *std::move(value);
     } else if (*name == "wait_for") {
       TRY_ASSIGN(const auto height, count_of(*name, *value, std::numeric_limits<std::int64_t>::max()));
-      question.wait_for = height;
+      query.wait_for = height;
     } else if (*name == "format") {
       const auto known = std::ranges::find(kFormats, *value, &std::pair<std::string_view, Format>::first);
       if (known == std::end(kFormats)) return fail(Reason::BAD_REQUEST, "format", "json, csv, sheet, html or atom");
-      question.format = known->second;
+      query.format = known->second;
     } else if (*name == "limit" || *name == "offset") {
       constexpr std::size_t kOffsetMax = 100'000'000;
       TRY_ASSIGN(const auto count, count_of(*name, *value, *name == "limit" ? kRowsMax : kOffsetMax));
-      (*name == "limit" ? question.limit : question.offset) = count;
+      (*name == "limit" ? query.limit : query.offset) = count;
       pages = true;
     } else {
       Condition condition{*std::move(name), *std::move(value)};
@@ -88,17 +88,17 @@ Result<Question> parse_question(std::string_view target) {
         condition.column.resize(condition.column.size() - suffix.size());
         condition.kind = kind;
       }
-      if (question.conditions.size() == kConditionsMax)
+      if (query.conditions.size() == kConditionsMax)
         return fail(Reason::BAD_REQUEST, "query", "at most " + std::to_string(kConditionsMax) + " conditions");
-      question.conditions.push_back(std::move(condition));
+      query.conditions.push_back(std::move(condition));
     }
   }
-  if (!pages) question.limit = default_limit(question.format);
-  return question;
+  if (!pages) query.limit = default_limit(query.format);
+  return query;
 }
 
-std::string to_target(const Question& question) {
-  std::string target = question.table;
+std::string to_target(const Query& query) {
+  std::string target = query.table;
   char separator = '?';
   const auto add = [&](std::string_view name, std::string_view value) {
     target.append(1, std::exchange(separator, '&')).append(name).append("=");
@@ -108,21 +108,21 @@ std::string to_target(const Question& question) {
       target += plain ? std::string(1, c) : "%" + to_hex(std::string_view(&c, 1));
     }
   };
-  for (const Condition& condition : question.conditions) {
+  for (const Condition& condition : query.conditions) {
     const bool exact = condition.kind == Condition::Kind::kEquals;
     const std::string_view suffix = exact ? "" : condition.kind == Condition::Kind::kFrom ? kFrom : kTo;
     add(condition.column + std::string(suffix), condition.value);
   }
-  if (!question.order.empty()) add("order", question.order);
-  if (question.sums) add("sums", *question.sums);
-  if (!question.after.empty()) add("after", question.after);
-  if (question.wait_for != 0) add("wait_for", std::to_string(question.wait_for));
-  const bool all = question.limit == kAllRows;
-  if (!all && (question.limit != kRowsDefault || default_limit(question.format) == kAllRows))
-    add("limit", std::to_string(question.limit));
-  if (question.offset != 0) add("offset", std::to_string(question.offset));
+  if (!query.order.empty()) add("order", query.order);
+  if (query.sums) add("sums", *query.sums);
+  if (!query.after.empty()) add("after", query.after);
+  if (query.wait_for != 0) add("wait_for", std::to_string(query.wait_for));
+  const bool all = query.limit == kAllRows;
+  if (!all && (query.limit != kRowsDefault || default_limit(query.format) == kAllRows))
+    add("limit", std::to_string(query.limit));
+  if (query.offset != 0) add("offset", std::to_string(query.offset));
   for (const auto& [name, format] : kFormats)
-    if (format == question.format && format != Format::kJson) add("format", name);
+    if (format == query.format && format != Format::kJson) add("format", name);
   return target;
 }
 

@@ -1,4 +1,4 @@
-#include "node/registers/process/question.h"
+#include "node/registers/process/reader_request.h"
 
 #include <boost/json.hpp>
 #include <utility>
@@ -74,7 +74,7 @@ json::array list_of(const List& list) {
   return all;
 }
 
-void tell_register(const RegisterReading& reading, json::object& answer) {
+void add_register_details(const RegisterReading& reading, json::object& response) {
   const EventKind& event = *event_kind_named(reading.map.event);
   json::array columns;
   for (std::size_t at = 0; at < reading.map.columns.size(); ++at) {
@@ -83,32 +83,31 @@ void tell_register(const RegisterReading& reading, json::object& answer) {
   }
   json::array left_out;
   for (const auto& [line, why] : reading.left_out) left_out.push_back(json::object{{"line", line}, {"why", why}});
-  answer["event"] = reading.map.event;
-  answer["map"] = register_map_to_json(reading.map);
-  answer["columns"] = std::move(columns);
-  answer["fields"] = json::value_from(column_fields(event));
-  answer["missing"] = json::value_from(reading.map.missing());
-  answer["questions"] = list_of(reading.questions);
-  answer["left_out"] = std::move(left_out);
-  answer["totals"] = to_json(reading.totals, event);
+  response["event"] = reading.map.event;
+  response["map"] = register_map_to_json(reading.map);
+  response["columns"] = std::move(columns);
+  response["fields"] = json::value_from(column_fields(event));
+  response["missing"] = json::value_from(reading.map.missing());
+  response["questions"] = list_of(reading.questions);
+  response["left_out"] = std::move(left_out);
+  response["totals"] = to_json(reading.totals, event);
 }
 
 json::object csv_file(const std::string& name, std::string text) {
   return {{"file", name}, {"csv", std::move(text)}};
 }
 
-Result<ReadingOptions> options_of(const json::object& question, std::string_view bytes) {
-  ReadingOptions options{
-      .format = format_of(text_at(question, "file"), bytes),
-      .source = {text_at(question, "file"), text_at(question, "encoding"), text_at(question, "sheet")},
-      .event = text_at(question, "event"),
-      .party = text_at(question, "party")};
+Result<ReadingOptions> options_of(const json::object& request, std::string_view bytes) {
+  ReadingOptions options{.format = format_of(text_at(request, "file"), bytes),
+                         .source = {text_at(request, "file"), text_at(request, "encoding"), text_at(request, "sheet")},
+                         .event = text_at(request, "event"),
+                         .party = text_at(request, "party")};
   if (!options.event.empty() && event_kind_named(options.event) == nullptr)
     return fail(Reason::BAD_REQUEST, "event", "there is no event \"" + options.event + "\"");
-  if (const auto* participants = question.if_contains("roll"); participants != nullptr && participants->is_object())
+  if (const auto* participants = request.if_contains("roll"); participants != nullptr && participants->is_object())
     for (const auto& [code, name] : participants->get_object())
       if (name.is_string()) options.participants.emplace(code, name.get_string());
-  if (const auto* known = question.if_contains("map"); known != nullptr && known->is_object()) {
+  if (const auto* known = request.if_contains("map"); known != nullptr && known->is_object()) {
     auto map = register_map_from_json(known->get_object());
     TRY(map);
     options.known = [map = *std::move(map)](const auto&) { return map; };
@@ -132,29 +131,29 @@ std::string name_of_rest(const std::string& file) {
   return "rest of " + file.substr(0, file.rfind('.')) + ".csv";
 }
 
-Result<json::object> answer_to(const json::object& question, std::string_view bytes) {
-  if (question.contains("template")) return csv_file("register.csv", template_text());
-  TRY_ASSIGN(const auto options, options_of(question, bytes));
+Result<json::object> build_response(const json::object& request, std::string_view bytes) {
+  if (request.contains("template")) return csv_file("register.csv", template_text());
+  TRY_ASSIGN(const auto options, options_of(request, bytes));
   TRY_ASSIGN(const auto file, read_import(bytes, options));
-  if (const auto* problems = question.if_contains("problems"); problems != nullptr && problems->is_array())
-    return csv_file(name_of_rest(text_at(question, "file")),
+  if (const auto* problems = request.if_contains("problems"); problems != nullptr && problems->is_array())
+    return csv_file(name_of_rest(text_at(request, "file")),
                     failed_rows(bytes, options, file, problems_of(problems->get_array())));
-  json::object answer{{"sheet", file.sheet}, {"sheets", json::value_from(file.sheets)}, {"event", ""}};
-  if (file.register_read) tell_register(*file.register_read, answer);
-  if (!file.unread.empty()) answer["unread"] = json::value_from(file.unread);
-  answer["notices"] = json::value_from(file.notices);
-  answer["lines"] = list_of(file.lines);
-  return answer;
+  json::object response{{"sheet", file.sheet}, {"sheets", json::value_from(file.sheets)}, {"event", ""}};
+  if (file.register_read) add_register_details(*file.register_read, response);
+  if (!file.unread.empty()) response["unread"] = json::value_from(file.unread);
+  response["notices"] = json::value_from(file.notices);
+  response["lines"] = list_of(file.lines);
+  return response;
 }
 
 }  // namespace
 
-std::string answer_question(std::string_view question) {
-  const std::string_view asked = question.substr(0, question.find('\n'));
-  question.remove_prefix(std::min(question.size(), asked.size() + 1));
-  auto object = parse_object(asked, "question");
-  auto answer = object ? answer_to(*object, question) : std::unexpected(object.error());
-  return json::serialize(answer ? *answer : to_json(answer.error())) + "\n";
+std::string handle_reader_request(std::string_view request) {
+  const std::string_view header_line = request.substr(0, request.find('\n'));
+  request.remove_prefix(std::min(request.size(), header_line.size() + 1));
+  auto object = parse_object(header_line, "question");
+  auto response = object ? build_response(*object, request) : std::unexpected(object.error());
+  return json::serialize(response ? *response : to_json(response.error())) + "\n";
 }
 
 }  // namespace kimberlite::registers
