@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <memory>
 
+#include "cli/commands/certificate_verdict.h"
 #include "cli/commands/commands.h"
-#include "cli/commands/paper_verdict.h"
 #include "cli/home/files.h"
 #include "cli/nodes/any_node.h"
 #include "cli/recovery/recovery_report.h"
@@ -40,16 +40,17 @@ struct VerifyOptions {
 };
 
 /// Returns the verdict on the proven certificate as of the proof's block, or nullopt if the key is not a certificate's.
-std::optional<guidance::PaperJudgement> paper_judgement(const ProvenState& proven, const GenesisDocument& genesis) {
+std::optional<guidance::CertificateAssessment> assess_proven_certificate(const ProvenState& proven,
+                                                                         const GenesisDocument& genesis) {
   v1::CertificateRecord certificate;
   const RecordKind* kind = record_kind_of_key(proven.key);
   if (kind == nullptr || kind->type != v1::CertificateRecord::descriptor()) return std::nullopt;
   if (!proven.value || !certificate.ParseFromString(*proven.value))
-    return guidance::judgement_on(v1::PAPER_VERDICT_NOT_ISSUED);
+    return guidance::assessment_with(v1::PAPER_VERDICT_NOT_ISSUED);
   // A block record lacks a replay network's simulated time, so use the time of the certificate's last event.
   const auto& history = certificate.history();
   const bool replays = genesis.genesis->clock() == v1::CLOCK_REPLAY && !history.empty();
-  return guidance::judge_record(certificate, replays ? TimeMs{history.rbegin()->at_ms()} : proven.block_time_ms);
+  return guidance::assess_record(certificate, replays ? TimeMs{history.rbegin()->at_ms()} : proven.block_time_ms);
 }
 
 json::object proven_to_json(const ProvenState& proven, const GenesisDocument& genesis) {
@@ -69,7 +70,7 @@ json::object proven_to_json(const ProvenState& proven, const GenesisDocument& ge
                       {"checkpoint_root", proven.checkpoint.checkpoint.root.hex()},
                       {"signers", std::move(signers)},
                       {"recoveries", recoveries_to_json(proven.recoveries)}};
-  if (const auto judgement = paper_judgement(proven, genesis)) object["paper"] = to_json(*judgement);
+  if (const auto assessment = assess_proven_certificate(proven, genesis)) object["paper"] = to_json(*assessment);
   if (proven.value) {
     if (const auto message = parse_state_value(proven.key, *proven.value)) object["record"] = record_to_json(**message);
   }
@@ -101,8 +102,8 @@ void print_proven(const Context& context, const ProvenState& proven, const Genes
   if (genesis.genesis->clock() == v1::CLOCK_REPLAY)
     context.out << "This is a replay network: a past time is lived through, not today.\n";
   context.out << '\n';
-  if (const auto judgement = paper_judgement(proven, genesis)) {
-    say_verdict(context.out, *judgement);
+  if (const auto assessment = assess_proven_certificate(proven, genesis)) {
+    print_verdict(context.out, *assessment);
     context.out << '\n';
   }
   if (!proven.value) {

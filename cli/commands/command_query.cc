@@ -12,8 +12,8 @@
 #include <utility>
 
 #include "cli/commands/certificate_notes.h"
+#include "cli/commands/certificate_verdict.h"
 #include "cli/commands/commands.h"
-#include "cli/commands/paper_verdict.h"
 #include "cli/event/parameters_now.h"
 #include "cli/event/referenced_records.h"
 #include "cli/nodes/any_node.h"
@@ -85,18 +85,20 @@ std::vector<std::string> fetch_certificate_notes(const Context& context, const C
 }
 
 /// Returns the verdict on the printed certificate with this number, or nullopt if no node responds.
-std::optional<guidance::PaperJudgement> judge_paper(const Context& context, const ClientConfig& config,
-                                                    const std::string& number) {
+std::optional<guidance::CertificateAssessment> fetch_certificate_verdict(const Context& context,
+                                                                         const ClientConfig& config,
+                                                                         const std::string& number) {
   const auto status = call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
   if (!status) return std::nullopt;
   RemoteState state([&](const std::string& key) {
     return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
   });
-  const auto judgement = state.read([&](const StateReader& records) {
-    return guidance::judge_paper(records, TimeMs{status->block_time_ms()},
-                                 {.number = number, .stated_centicarats = {}, .hears_all = status->progressing()});
+  const auto assessment = state.read([&](const StateReader& records) {
+    return guidance::assess_printed_certificate(
+        records, TimeMs{status->block_time_ms()},
+        {.number = number, .stated_centicarats = {}, .is_state_current = status->progressing()});
   });
-  return judgement ? std::optional(*judgement) : std::nullopt;
+  return assessment ? std::optional(*assessment) : std::nullopt;
 }
 
 /// Returns the advice to append to the error for an unknown certificate number, including whether an incident was
@@ -121,12 +123,14 @@ ExitCode show(const Context& context, const std::string& typed) {
   if (!key) return context.report(key.error(), ExitCode::kUsage);
   const auto value = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.state(*key); });
   if (!value) return context.report(value.error());
-  std::optional<guidance::PaperJudgement> paper;
-  if (key->starts_with(kCertificateKey)) paper = judge_paper(context, *config, key->substr(kCertificateKey.size()));
+  std::optional<guidance::CertificateAssessment> assessment;
+  if (key->starts_with(kCertificateKey))
+    assessment = fetch_certificate_verdict(context, *config, key->substr(kCertificateKey.size()));
   if (!value->found()) {
-    if (paper && paper->verdict == v1::PAPER_VERDICT_CANNOT_TELL)
-      return context.report(Error{Reason::UNAVAILABLE, *key,
-                                  guidance::filled_in(paper->text, *paper) + " It may have been issued since"});
+    if (assessment && assessment->verdict == v1::PAPER_VERDICT_CANNOT_TELL)
+      return context.report(
+          Error{Reason::UNAVAILABLE, *key,
+                guidance::fill_placeholders(assessment->text, *assessment) + " It may have been issued since"});
     return context.report(Error{Reason::NOT_FOUND, *key,
                                 "the ledger holds nothing under this key at height " + std::to_string(value->height()) +
                                     unknown_certificate_advice(context, *config, *key)});
@@ -143,13 +147,13 @@ ExitCode show(const Context& context, const std::string& typed) {
     json::object referenced;
     for (const ReferencedRecord& other : *behind) referenced[other.key] = record_to_json(*other.record);
     if (!referenced.empty()) response["referenced"] = std::move(referenced);
-    if (paper) response["paper"] = to_json(*paper);
+    if (assessment) response["paper"] = to_json(*assessment);
     if (!notes.empty()) response["notes"] = json::array(notes.begin(), notes.end());
     context.out << response << '\n';
   } else {
-    if (paper) say_verdict(context.out, *paper);
+    if (assessment) print_verdict(context.out, *assessment);
     for (const std::string& note : notes) context.out << "NOTE: " << note << '\n';
-    if (paper || !notes.empty()) context.out << '\n';
+    if (assessment || !notes.empty()) context.out << '\n';
     print_record(context, displayed_fields(**message));
     if (!behind->empty()) context.out << '\n';
     for (const ReferencedRecord& other : *behind) print_referenced_record(other, context.out);

@@ -8,7 +8,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/actions.h"
-#include "node/guidance/paper.h"
+#include "node/guidance/printed_certificate.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::cli {
@@ -43,8 +43,8 @@ std::string next_step(std::string_view event) {
 }
 
 std::string next_step(const v1::CertificateRecord& certificate) {
-  const guidance::PaperJudgement judgement = guidance::judge_record(certificate, {});
-  std::string text = certificate.number() + ": " + guidance::filled_in(judgement.text, judgement);
+  const guidance::CertificateAssessment assessment = guidance::assess_record(certificate, {});
+  std::string text = certificate.number() + ": " + guidance::fill_placeholders(assessment.text, assessment);
   const std::int64_t less = certificate.weight_centicarats() - certificate.received_centicarats();
   if (certificate.received_ms() != 0 && less > 0) text += " That was " + format_hundredths(less) + " ct short.";
   for (const guidance::Next& step : guidance::next_steps(certificate))

@@ -12,7 +12,7 @@
 #include "node/api/http/waited.h"
 #include "node/guidance/actions.h"
 #include "node/guidance/next_block.h"
-#include "node/guidance/paper.h"
+#include "node/guidance/printed_certificate.h"
 #include "node/guidance/weight_history.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
@@ -106,12 +106,13 @@ Result<QueryResult> checked_paper(const HttpParts& parts, const tables::Query& q
   if (asked.stated_centicarats && *asked.stated_centicarats != certificate.weight_centicarats())
     earlier = guidance::weight_history(certificate, [&](const Digest& id) { return logged_envelope(*snapshot, id); });
   TRY(earlier);
-  const guidance::PaperJudgement judgement = guidance::judge_paper(*snapshot, block_time,
-                                                                   {.number = asked.number,
-                                                                    .stated_centicarats = asked.stated_centicarats,
-                                                                    .hears_all = hears_all,
-                                                                    .earlier_centicarats = *earlier});
-  const v1::VerdictOption& words = guidance::words_of(judgement.verdict);
+  const guidance::CertificateAssessment judgement =
+      guidance::assess_printed_certificate(*snapshot, block_time,
+                                           {.number = asked.number,
+                                            .stated_centicarats = asked.stated_centicarats,
+                                            .is_state_current = hears_all,
+                                            .earlier_centicarats = *earlier});
+  const v1::VerdictOption& words = guidance::verdict_texts(judgement.verdict);
 
   TimeMs changed;
   TimeMs corrected;
@@ -129,14 +130,14 @@ Result<QueryResult> checked_paper(const HttpParts& parts, const tables::Query& q
   row.add("verdict", name_of(judgement.verdict));
   row.add("colour", absl::AsciiStrToLower(v1::VerdictOption::Colour_Name(words.colour())));
   row.add("title", words.title());
-  row.add("text", guidance::filled_in(judgement.text, judgement));
-  row.add("order", guidance::filled_in(words.order(), judgement));
+  row.add("text", guidance::fill_placeholders(judgement.text, judgement));
+  row.add("order", guidance::fill_placeholders(words.order(), judgement));
   row.add("participant", judgement.party);
-  row.add("office", judgement.who);
+  row.add("office", judgement.signer);
   row.add("day", judgement.at.value == 0 ? "" : format_date(day_of(judgement.at)));
   row.add("corrected", corrected);
   if (found && asked.stated_centicarats)
-    row.add("weight", name_of(guidance::judge_weight(certificate, *asked.stated_centicarats, *earlier).verdict));
+    row.add("weight", name_of(guidance::assess_weight(certificate, *asked.stated_centicarats, *earlier).verdict));
   // Also return the texts with their placeholders unfilled, so that clients can translate them.
   row.add("text_words", judgement.text);
   row.add("order_words", words.order());

@@ -1,4 +1,4 @@
-#include "node/guidance/paper.h"
+#include "node/guidance/printed_certificate.h"
 
 #include <algorithm>
 #include <ranges>
@@ -40,17 +40,18 @@ const v1::HistoryLine* step_into_state(const v1::CertificateRecord& certificate)
   return within;
 }
 
-PaperJudgement judgement(v1::PaperVerdict verdict, const v1::HistoryLine* step = nullptr, std::string text = {}) {
-  PaperJudgement result{.verdict = verdict, .text = std::move(text), .party = {}, .who = {}, .at = {}};
-  if (result.text.empty()) result.text = words_of(verdict).text();
+CertificateAssessment make_assessment(v1::PaperVerdict verdict, const v1::HistoryLine* step = nullptr,
+                                      std::string text = {}) {
+  CertificateAssessment result{.verdict = verdict, .text = std::move(text), .party = {}, .signer = {}, .at = {}};
+  if (result.text.empty()) result.text = verdict_texts(verdict).text();
   if (step == nullptr) return result;
   result.party = step->by();
-  result.who = step->holder().empty() ? step->by() : step->holder();
+  result.signer = step->holder().empty() ? step->by() : step->holder();
   result.at = TimeMs{step->at_ms()};
   return result;
 }
 
-void add(PaperJudgement& worst, PaperJudgement other) {
+void keep_worse(CertificateAssessment& worst, CertificateAssessment other) {
   if (other.verdict > worst.verdict) worst = std::move(other);
 }
 
@@ -62,63 +63,64 @@ bool has_open_incident(const StateReader& state, std::string_view number) {
 
 }  // namespace
 
-const v1::VerdictOption& words_of(v1::PaperVerdict verdict) {
+const v1::VerdictOption& verdict_texts(v1::PaperVerdict verdict) {
   return v1::PaperVerdict_descriptor()->FindValueByNumber(verdict)->options().GetExtension(v1::says);
 }
 
 // Printed copies with an earlier weight stay in circulation after a correction, and are not forgeries.
-PaperJudgement judge_weight(const v1::CertificateRecord& certificate, std::int64_t stated_centicarats,
-                            const std::vector<std::int64_t>& earlier_centicarats) {
-  if (stated_centicarats == certificate.weight_centicarats()) return judgement(v1::PAPER_VERDICT_VALID);
+CertificateAssessment assess_weight(const v1::CertificateRecord& certificate, std::int64_t stated_centicarats,
+                                    const std::vector<std::int64_t>& earlier_centicarats) {
+  if (stated_centicarats == certificate.weight_centicarats()) return make_assessment(v1::PAPER_VERDICT_VALID);
   if (std::ranges::find(earlier_centicarats, stated_centicarats) != earlier_centicarats.end())
     for (const v1::HistoryLine& line : std::views::reverse(certificate.history()))
-      if (line.event() == "cert.correct") return judgement(v1::PAPER_VERDICT_CORRECTED, &line);
-  return judgement(v1::PAPER_VERDICT_ALTERED);
+      if (line.event() == "cert.correct") return make_assessment(v1::PAPER_VERDICT_CORRECTED, &line);
+  return make_assessment(v1::PAPER_VERDICT_ALTERED);
 }
 
-PaperJudgement judgement_on(v1::PaperVerdict verdict) {
-  return judgement(verdict);
+CertificateAssessment assessment_with(v1::PaperVerdict verdict) {
+  return make_assessment(verdict);
 }
 
-PaperJudgement judge_record(const v1::CertificateRecord& certificate, TimeMs now) {
+CertificateAssessment assess_record(const v1::CertificateRecord& certificate, TimeMs now) {
   const v1::StateOption& meaning = meaning_of(certificate.state());
-  PaperJudgement worst = judgement(meaning.verdict(), step_into_state(certificate), meaning.text());
+  CertificateAssessment worst = make_assessment(meaning.verdict(), step_into_state(certificate), meaning.text());
   // Only unshipped certificates expire. Goods that were shipped in time may arrive after the expiry date.
   if (may_follow("cert.expire", certificate.state()) && day_of(now) > certificate.expiry_day()) {
-    PaperJudgement expired = judgement(v1::PAPER_VERDICT_EXPIRED);
+    CertificateAssessment expired = make_assessment(v1::PAPER_VERDICT_EXPIRED);
     expired.at = TimeMs{certificate.expiry_day() * kDayMs};
-    add(worst, std::move(expired));
+    keep_worse(worst, std::move(expired));
   }
   return worst;
 }
 
-PaperJudgement judge_paper(const StateReader& state, TimeMs block_time, const PaperQuestion& question) {
+CertificateAssessment assess_printed_certificate(const StateReader& state, TimeMs block_time,
+                                                 const PrintedCertificate& printed) {
   const TimeMs now = ledger::ledger_time(state, block_time);
-  PaperJudgement unheard = judgement(v1::PAPER_VERDICT_CANNOT_TELL);
-  unheard.at = now;
+  CertificateAssessment inconclusive = make_assessment(v1::PAPER_VERDICT_CANNOT_TELL);
+  inconclusive.at = now;
   v1::CertificateRecord certificate;
-  const auto value = state.get(ledger::key_of<v1::CertificateRecord>(question.number));
+  const auto value = state.get(ledger::key_of<v1::CertificateRecord>(printed.number));
   if (!value || !certificate.ParseFromString(*value))
-    return question.hears_all ? judgement(v1::PAPER_VERDICT_NOT_ISSUED) : unheard;
+    return printed.is_state_current ? make_assessment(v1::PAPER_VERDICT_NOT_ISSUED) : inconclusive;
 
-  PaperJudgement worst = judge_record(certificate, now);
-  if (!question.hears_all) add(worst, std::move(unheard));
+  CertificateAssessment worst = assess_record(certificate, now);
+  if (!printed.is_state_current) keep_worse(worst, std::move(inconclusive));
   if (may_follow("cert.ship", certificate.state()) && !ledger::check_may_trade(state, block_time, certificate))
-    add(worst, judgement(v1::PAPER_VERDICT_NOT_CLEARED));
-  if (certificate.second_papers() > 0 && has_open_incident(state, question.number))
-    add(worst, judgement(v1::PAPER_VERDICT_SECOND_PAPER));
-  if (question.stated_centicarats)
-    add(worst, judge_weight(certificate, *question.stated_centicarats, question.earlier_centicarats));
+    keep_worse(worst, make_assessment(v1::PAPER_VERDICT_NOT_CLEARED));
+  if (certificate.second_papers() > 0 && has_open_incident(state, printed.number))
+    keep_worse(worst, make_assessment(v1::PAPER_VERDICT_SECOND_PAPER));
+  if (printed.stated_centicarats)
+    keep_worse(worst, assess_weight(certificate, *printed.stated_centicarats, printed.earlier_centicarats));
   return worst;
 }
 
-std::string filled_in(std::string_view text, const PaperJudgement& judgement) {
+std::string fill_placeholders(std::string_view text, const CertificateAssessment& assessment) {
   std::string sentence(text);
   const auto fill = [&sentence](std::string_view place, const std::string& value) {
     if (const std::size_t at = sentence.find(place); at != std::string::npos) sentence.replace(at, place.size(), value);
   };
-  fill("{who}", judgement.who);
-  fill("{day}", judgement.at.value == 0 ? "" : format_date(day_of(judgement.at)));
+  fill("{who}", assessment.signer);
+  fill("{day}", assessment.at.value == 0 ? "" : format_date(day_of(assessment.at)));
   return sentence;
 }
 

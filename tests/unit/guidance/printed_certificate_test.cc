@@ -1,5 +1,5 @@
 // Tests the verdict on a printed certificate in every state. The most severe finding determines the verdict.
-#include "node/guidance/paper.h"
+#include "node/guidance/printed_certificate.h"
 
 #include <gtest/gtest.h>
 
@@ -17,14 +17,16 @@ namespace {
 using namespace test;
 using ledger::rules_known;
 
-PaperJudgement judged(const World& world, const std::string& number, std::optional<std::int64_t> stated = {},
-                      bool hears_all = true) {
-  return judge_paper(world.state(), world.now(),
-                     {.number = number, .stated_centicarats = stated, .hears_all = hears_all});
+CertificateAssessment assess(const World& world, const std::string& number, std::optional<std::int64_t> stated = {},
+                             bool is_state_current = true) {
+  return assess_printed_certificate(
+      world.state(), world.now(),
+      {.number = number, .stated_centicarats = stated, .is_state_current = is_state_current});
 }
 
-std::string said(const PaperJudgement& judgement) {
-  return filled_in(judgement.text, judgement) + " " + filled_in(words_of(judgement.verdict).order(), judgement);
+std::string full_text(const CertificateAssessment& assessment) {
+  return fill_placeholders(assessment.text, assessment) + " " +
+         fill_placeholders(verdict_texts(assessment.verdict).order(), assessment);
 }
 
 TEST(PrintedCertificates, HasTheSchemasVerdictForItsState) {
@@ -33,15 +35,15 @@ TEST(PrintedCertificates, HasTheSchemasVerdictForItsState) {
     SCOPED_TRACE(v1::CertificateState_Name(state));
     World world(small_genesis(rules_known()));
     const std::string number = certificate_in(world, state);
-    const PaperJudgement judgement = judged(world, number);
+    const CertificateAssessment assessment = assess(world, number);
     const auto& meaning =
         v1::CertificateState_descriptor()->FindValueByNumber(state)->options().GetExtension(v1::means);
-    EXPECT_EQ(judgement.verdict, meaning.verdict());
-    EXPECT_FALSE(judgement.text.empty());
-    EXPECT_EQ(said(judgement).find('{'), std::string::npos) << said(judgement);
-    EXPECT_EQ(said(judgement).find("  "), std::string::npos) << "a place is empty: " << said(judgement);
-    EXPECT_EQ(judge_record(world.state().certificate(number), world.now()).verdict, judgement.verdict);
-    verdicts.insert(judgement.verdict);
+    EXPECT_EQ(assessment.verdict, meaning.verdict());
+    EXPECT_FALSE(assessment.text.empty());
+    EXPECT_EQ(full_text(assessment).find('{'), std::string::npos) << full_text(assessment);
+    EXPECT_EQ(full_text(assessment).find("  "), std::string::npos) << "a place is empty: " << full_text(assessment);
+    EXPECT_EQ(assess_record(world.state().certificate(number), world.now()).verdict, assessment.verdict);
+    verdicts.insert(assessment.verdict);
   }
   EXPECT_TRUE(verdicts.contains(v1::PAPER_VERDICT_VALID));
   EXPECT_TRUE(verdicts.contains(v1::PAPER_VERDICT_SEIZED));
@@ -54,25 +56,25 @@ TEST(PrintedCertificates, NamesSignerAndTimeOfTheStateChange) {
   world.advance_days(3);
   // A correction does not change the state, so the verdict must still name the importer's hold.
   ASSERT_EQ(world.submit(office_key("BW"), correct(number, kWeight + 5)).verdict(), "accepted");
-  const PaperJudgement judgement = judged(world, number);
-  EXPECT_EQ(judgement.verdict, v1::PAPER_VERDICT_HELD);
-  EXPECT_EQ(judgement.party, "EC");
-  EXPECT_EQ(judgement.who, std::string("EC-AUTHORITY"));
-  EXPECT_EQ(judgement.at, held);
+  const CertificateAssessment assessment = assess(world, number);
+  EXPECT_EQ(assessment.verdict, v1::PAPER_VERDICT_HELD);
+  EXPECT_EQ(assessment.party, "EC");
+  EXPECT_EQ(assessment.signer, std::string("EC-AUTHORITY"));
+  EXPECT_EQ(assessment.at, held);
 }
 
 TEST(PrintedCertificates, ExpiresByDateUnlessShipped) {
   World world(small_genesis(rules_known()));
   const std::string issued = certificate_in(world, v1::CERTIFICATE_STATE_ISSUED);
   world.advance_days(60);
-  EXPECT_EQ(judged(world, issued).verdict, v1::PAPER_VERDICT_VALID);
+  EXPECT_EQ(assess(world, issued).verdict, v1::PAPER_VERDICT_VALID);
   world.advance_days(1);
-  EXPECT_EQ(judged(world, issued).verdict, v1::PAPER_VERDICT_EXPIRED);
+  EXPECT_EQ(assess(world, issued).verdict, v1::PAPER_VERDICT_EXPIRED);
 
   World other(small_genesis(rules_known()));
   const std::string shipped = certificate_in(other, v1::CERTIFICATE_STATE_SHIPPED);
   other.advance_days(61);
-  EXPECT_EQ(judged(other, shipped).verdict, v1::PAPER_VERDICT_VALID) << "what left in time may arrive later";
+  EXPECT_EQ(assess(other, shipped).verdict, v1::PAPER_VERDICT_VALID) << "what left in time may arrive later";
 }
 
 /// A ledger that keeps its accepted envelopes, as a node's log does.
@@ -87,8 +89,8 @@ class LoggedWorld {
   [[nodiscard]] v1::PaperVerdict verdict(const std::string& number, std::int64_t stated) const {
     const auto lookup = [this](const Digest& id) -> Result<v1::Envelope> { return log_.at(id); };
     const auto earlier = weight_history(world.state().certificate(number), lookup).value();
-    const PaperQuestion question{.number = number, .stated_centicarats = stated, .earlier_centicarats = earlier};
-    return judge_paper(world.state(), world.now(), question).verdict;
+    const PrintedCertificate printed{.number = number, .stated_centicarats = stated, .earlier_centicarats = earlier};
+    return assess_printed_certificate(world.state(), world.now(), printed).verdict;
   }
 
   World world;
@@ -144,7 +146,7 @@ TEST(PrintedCertificates, OfAnExporterThatMayNotTradeIsNotCleared) {
   const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_ISSUED);
   ASSERT_EQ(world.submit(root("BW"), impose("M-BW", "BW", v1::MEASURE_KIND_SELF_SUSPENSION, "BW")).verdict(),
             "accepted");
-  EXPECT_EQ(judged(world, number).verdict, v1::PAPER_VERDICT_NOT_CLEARED);
+  EXPECT_EQ(assess(world, number).verdict, v1::PAPER_VERDICT_NOT_CLEARED);
 }
 
 TEST(PrintedCertificates, WarnsIfASecondCopyWasReported) {
@@ -152,22 +154,22 @@ TEST(PrintedCertificates, WarnsIfASecondCopyWasReported) {
   const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const Said report = R"({"action":"cert.second_paper","found":"IN PORT"})";
   accept(world, office_key("EC"), with(report, {{"number", number}}));
-  EXPECT_EQ(judged(world, number).verdict, v1::PAPER_VERDICT_SECOND_PAPER);
+  EXPECT_EQ(assess(world, number).verdict, v1::PAPER_VERDICT_SECOND_PAPER);
 }
 
 TEST(PrintedCertificates, IsReportedAsNotIssuedOnlyFromCurrentState) {
   const World world(small_genesis(rules_known()));
-  EXPECT_EQ(judged(world, "BW-0999999").verdict, v1::PAPER_VERDICT_NOT_ISSUED);
-  EXPECT_EQ(judged(world, "BW-0999999", {}, false).verdict, v1::PAPER_VERDICT_CANNOT_TELL);
+  EXPECT_EQ(assess(world, "BW-0999999").verdict, v1::PAPER_VERDICT_NOT_ISSUED);
+  EXPECT_EQ(assess(world, "BW-0999999", {}, false).verdict, v1::PAPER_VERDICT_CANNOT_TELL);
 }
 
 TEST(PrintedCertificates, IsNotReportedAsValidFromStaleState) {
   World world(small_genesis(rules_known()));
   const std::string shipped = certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
-  EXPECT_EQ(judged(world, shipped, {}, false).verdict, v1::PAPER_VERDICT_CANNOT_TELL);
+  EXPECT_EQ(assess(world, shipped, {}, false).verdict, v1::PAPER_VERDICT_CANNOT_TELL);
   World other(small_genesis(rules_known()));
   const std::string used = certificate_in(other, v1::CERTIFICATE_STATE_CONFIRMED);
-  EXPECT_EQ(judged(other, used, {}, false).verdict, v1::PAPER_VERDICT_USED) << "that does not change any more";
+  EXPECT_EQ(assess(other, used, {}, false).verdict, v1::PAPER_VERDICT_USED) << "that does not change any more";
 }
 
 }  // namespace

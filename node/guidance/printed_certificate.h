@@ -15,40 +15,42 @@
 
 namespace kimberlite::guidance {
 
-struct PaperJudgement {
+struct CertificateAssessment {
   v1::PaperVerdict verdict{};
   std::string text;   ///< The schema's description of what happened, with the placeholders {who} and {day} unfilled.
   std::string party;  ///< The participant whose event led to the verdict, or empty if there is none.
-  std::string who;    ///< The office or trader that signed the event, or the participant's code if it used its own key.
-  TimeMs at;          ///< The time of the event, or 0 if there is none.
+  std::string
+      signer;  ///< The office or trader that signed the event, or the participant's code if it used its own key.
+  TimeMs at;   ///< The time of the event, or 0 if there is none.
 };
 
 /// Returns an assessment with `verdict` and its default text, for verdicts that do not come from a certificate's state.
-PaperJudgement judgement_on(v1::PaperVerdict verdict);
+CertificateAssessment assessment_with(v1::PaperVerdict verdict);
 
 /// Assesses a certificate from its record alone, as contained in a proof. `now` is the ledger time.
-PaperJudgement judge_record(const v1::CertificateRecord& certificate, TimeMs now);
+CertificateAssessment assess_record(const v1::CertificateRecord& certificate, TimeMs now);
 
 /// A request to assess a printed certificate.
-struct PaperQuestion {
+struct PrintedCertificate {
   std::string_view number;
   std::optional<std::int64_t> stated_centicarats;  ///< The printed weight, or nullopt if it was not entered.
   /// False if the node's state may be stale. The node then reports neither "valid" nor "not issued".
-  bool hears_all = true;
+  bool is_state_current = true;
   std::vector<std::int64_t> earlier_centicarats = {};  ///< The certificate's past weights (weight_history.h).
 };
 
 /// Assesses a certificate against the full state, which also has measures and incident reports. `block_time` is the
 /// time of the block that produced `state`.
-PaperJudgement judge_paper(const StateReader& state, TimeMs block_time, const PaperQuestion& question);
+CertificateAssessment assess_printed_certificate(const StateReader& state, TimeMs block_time,
+                                                 const PrintedCertificate& printed);
 
 /// Returns VALID for the current weight, CORRECTED for one of `earlier_centicarats`, and ALTERED for any other.
-PaperJudgement judge_weight(const v1::CertificateRecord& certificate, std::int64_t stated_centicarats,
-                            const std::vector<std::int64_t>& earlier_centicarats);
+CertificateAssessment assess_weight(const v1::CertificateRecord& certificate, std::int64_t stated_centicarats,
+                                    const std::vector<std::int64_t>& earlier_centicarats);
 
 /// Returns `text` with its placeholders filled in, such as "The goods came to EC-BE-ANTWERP on 2007-01-05."
-std::string filled_in(std::string_view text, const PaperJudgement& judgement);
+std::string fill_placeholders(std::string_view text, const CertificateAssessment& assessment);
 /// Returns the schema's colour, title and instruction for a verdict.
-const v1::VerdictOption& words_of(v1::PaperVerdict verdict);
+const v1::VerdictOption& verdict_texts(v1::PaperVerdict verdict);
 
 }  // namespace kimberlite::guidance

@@ -4,14 +4,14 @@
 #include <boost/json/object.hpp>
 #include <iosfwd>
 
-#include "node/guidance/paper.h"
+#include "node/guidance/printed_certificate.h"
 
 namespace kimberlite::cli {
 
 /// Prints one line with the verdict's title, its explanation and the instruction for the officer.
-void say_verdict(std::ostream& out, const guidance::PaperJudgement& judgement);
+void print_verdict(std::ostream& out, const guidance::CertificateAssessment& assessment);
 
 /// Returns an object with the keys "verdict", "title", "text" and "order", with the same values as /v1/check.
-boost::json::object to_json(const guidance::PaperJudgement& judgement);
+boost::json::object to_json(const guidance::CertificateAssessment& assessment);
 
 }  // namespace kimberlite::cli
