@@ -26,7 +26,7 @@ void Replica::Impl::raise(ValidatorIndex validator, View reached) {
   if (reached <= peer.reached) return;
   peer.reached = reached;
   if (reached <= view_ || !config_.self) return;
-  peer.to_be_asked = true;
+  peer.needs_pull = true;
   if (!pull_at_) pull_at_ = later(now_, short_delay_ms());
 }
 
@@ -105,8 +105,8 @@ void Replica::Impl::pull_certificates() {
   std::vector<ValidatorIndex> ahead;
   for (ValidatorIndex validator = 0; validator < peers_.size(); ++validator) {
     Peer& peer = peers_[validator];
-    if (peer.reached > view_ && (surely_behind || peer.to_be_asked)) ahead.push_back(validator);
-    peer.to_be_asked = false;
+    if (peer.reached > view_ && (surely_behind || peer.needs_pull)) ahead.push_back(validator);
+    peer.needs_pull = false;
   }
   std::sort(ahead.begin(), ahead.end(), [&](ValidatorIndex a, ValidatorIndex b) {
     return peers_[a].reached != peers_[b].reached ? peers_[a].reached > peers_[b].reached : a < b;
@@ -119,7 +119,7 @@ void Replica::Impl::pull_certificates() {
   if (surely_behind) pull_at_ = later(now_, config_.delta_ms);
 }
 
-void Replica::Impl::ask_for_wanted(ValidatorIndex peer) {
+void Replica::Impl::request_missing_certificates(ValidatorIndex peer) {
   if (peer == config_.self) return;
   if (round_.wanted_above) send(peer, QuorumCertificateRequest{config_.epoch, *round_.wanted_above, false});
   if (round_.wants_finalization) send(peer, QuorumCertificateRequest{config_.epoch, certificates_.final_view(), true});
@@ -127,39 +127,39 @@ void Replica::Impl::ask_for_wanted(ValidatorIndex peer) {
 
 // A response consists of many certificates, one per message. Rate-limit further requests so that each arriving
 // certificate does not trigger a request for the next gap.
-std::optional<TimeMs> Replica::Impl::wanted_due() const {
-  if (!round_.wanted_above || round_.asked_above == round_.wanted_above) return std::nullopt;
-  return round_.asked_at ? later(*round_.asked_at, short_delay_ms()) : now_;
+std::optional<TimeMs> Replica::Impl::certificate_request_due() const {
+  if (!round_.wanted_above || round_.requested_above == round_.wanted_above) return std::nullopt;
+  return round_.requested_at ? later(*round_.requested_at, short_delay_ms()) : now_;
 }
 
-void Replica::Impl::ask_once() {
+void Replica::Impl::send_initial_requests() {
   // The leader has the missing certificates because it built on them. If we are the leader, request them from the
   // signers of the certificate by which we entered this view.
   const bool leads = leader_of(view_) == config_.self;
-  if (const auto due = wanted_due(); due && now_ >= *due) {
-    round_.asked_above = round_.wanted_above;
-    round_.asked_at = now_;
+  if (const auto due = certificate_request_due(); due && now_ >= *due) {
+    round_.requested_above = round_.wanted_above;
+    round_.requested_at = now_;
     const QuorumCertificateRequest request{config_.epoch, *round_.wanted_above, false};
     if (!leads) send(leader_of(view_), request);
     if (leads && entered_by_)
       for (std::size_t i = 0; i <= weak_quorum(validators_) && i < entered_by_->validators.size(); ++i)
         if (entered_by_->validators[i] != config_.self) send(entered_by_->validators[i], request);
   }
-  if (round_.wants_finalization && !round_.asked_finalization) {
-    round_.asked_finalization = true;
+  if (round_.wants_finalization && !round_.requested_finalization) {
+    round_.requested_finalization = true;
     if (!leads) send(leader_of(view_), QuorumCertificateRequest{config_.epoch, certificates_.final_view(), true});
   }
-  if (tip_late(config_.delta_ms) && asked_final_for_ != tip_view_) {  // rule 14
-    asked_final_for_ = tip_view_;
+  if (tip_late(config_.delta_ms) && finalization_requested_for_ != tip_view_) {  // rule 14
+    finalization_requested_for_ = tip_view_;
     send(std::nullopt, QuorumCertificateRequest{config_.epoch, certificates_.final_view(), true});
   }
 }
 
 // ---- serving requests (rules 14, 15) --------------------------------------------------------------------------------
 
-void Replica::Impl::answer(const QuorumCertificateRequest& request, ValidatorIndex to) {
+void Replica::Impl::serve_certificate_request(const QuorumCertificateRequest& request, ValidatorIndex to) {
   const QuorumCertificate* finalization = certificates_.finalization();
-  std::size_t left = kCertificatesPerAnswer;
+  std::size_t left = kCertificatesPerResponse;
   if (finalization != nullptr && finalization->view > request.from_view) {
     send(to, *finalization);
     --left;
@@ -217,8 +217,8 @@ void Replica::Impl::retry() {
   send_votes(std::nullopt);
   for (ValidatorIndex validator = 0; validator < peers_.size(); ++validator)
     if (validator != config_.self && peers_[validator].reached < view_) send_position(validator);
-  ask_for_wanted(leader_of(view_));
-  ask_for_wanted(static_cast<ValidatorIndex>(retries_ % validators_));
+  request_missing_certificates(leader_of(view_));
+  request_missing_certificates(static_cast<ValidatorIndex>(retries_ % validators_));
   if (tip_late(config_.delta_ms))
     send(std::nullopt, QuorumCertificateRequest{config_.epoch, certificates_.final_view(), true});
 }

@@ -110,12 +110,13 @@ void Replica::Impl::plan_fetches() {
     // withhold the block's envelopes to use up the next leader's time.
     const bool in_turn = verifying_.contains(digest) && !missing.tried;
     const std::int64_t timeout_ms = in_turn ? std::max<std::int64_t>(1, config_.delta_ms / 2) : short_delay_ms();
-    const TimeMs due = missing.asked ? later(*missing.asked, retry_ms()) : later(missing.since, timeout_ms);
+    const TimeMs due =
+        missing.requested_at ? later(*missing.requested_at, retry_ms()) : later(missing.since, timeout_ms);
     if (now_ >= due) {
-      missing.asked = now_;
+      missing.requested_at = now_;
       actions_.fetch.push_back(FetchBlock{digest, voters});
     }
-    note_deadline(missing.asked ? later(*missing.asked, retry_ms()) : due);
+    note_deadline(missing.requested_at ? later(*missing.requested_at, retry_ms()) : due);
   }
 }
 

@@ -22,7 +22,7 @@ struct QuorumCertificateRequest {
   View from_view;
   bool finalization_only{};  ///< request only the newest finalization
 };
-inline constexpr std::size_t kCertificatesPerAnswer = 64;
+inline constexpr std::size_t kCertificatesPerResponse = 64;
 
 using Message = std::variant<VoteMessage, QuorumCertificate, Proposal, QuorumCertificateRequest>;
 

@@ -67,7 +67,7 @@ void Replica::Impl::settle() {
     consider_proposal();
     nullify_if_due();
   } while (changed_);
-  ask_once();
+  send_initial_requests();
   plan_fetches();
   forward_certificates();
   pull_certificates();
@@ -114,7 +114,7 @@ void Replica::Impl::on_message(const Proposal& proposal, std::optional<Validator
 }
 
 void Replica::Impl::on_message(const QuorumCertificateRequest& request, std::optional<ValidatorIndex> from) {
-  if (from && from != config_.self) answer(request, *from);
+  if (from && from != config_.self) serve_certificate_request(request, *from);
 }
 
 void Replica::Impl::on(const Tick& /*input*/) {}
@@ -184,7 +184,7 @@ void Replica::Impl::note_deadlines() {
   note_deadline(retry_at_);
   note_deadline(forward_at_);
   note_deadline(pull_at_);
-  note_deadline(wanted_due());
+  note_deadline(certificate_request_due());
   if (round_.invalid) note_deadline(invalid_due());
   if (tip_view_ > certificates_.final_view() && config_.self) {
     note_deadline(later(tip_since_, config_.delta_ms));

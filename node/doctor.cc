@@ -56,7 +56,7 @@ class Report {
 };
 
 template <typename Stream>
-std::string ask(Stream& stream, boost::beast::tcp_stream& line, asio::io_context& context) {
+std::string get_readyz(Stream& stream, boost::beast::tcp_stream& line, asio::io_context& context) {
   http::request<http::string_body> request{http::verb::get, "/readyz", 11};
   request.set(http::field::host, "localhost");
   http::response<http::string_body> response;
@@ -90,9 +90,9 @@ std::string readiness(const runtime::Configuration& configuration) {
   line.expires_after(kTimeout);
   line.connect(endpoints, error);
   if (error) return {};
-  if (configuration.tls_certificate_file.empty()) return ask(line, line, context);
+  if (configuration.tls_certificate_file.empty()) return get_readyz(line, line, context);
   stream.handshake(asio::ssl::stream_base::client, error);
-  return error ? std::string() : ask(stream, line, context);
+  return error ? std::string() : get_readyz(stream, line, context);
 }
 
 /// Returns a warning if the kernel reports that the clock is not synchronised, and otherwise an empty string.

@@ -20,7 +20,7 @@ struct Peer {
   View heard;                ///< highest view in which a vote by the peer was seen
   std::uint8_t doubt{};      ///< turns lost, minus turns that ended in a certified block (rule 22)
   bool out_of_reach{};       ///< there is no connection to the peer
-  bool to_be_asked{};        ///< the peer reported a view above ours since our last request
+  bool needs_pull{};         ///< the peer reported a view above ours since our last request
   bool owed_certificate{};   ///< the peer voted in a past view and needs our latest certificate
   bool owed_finalization{};  ///< the peer voted without knowing our newest finalization
 };

@@ -47,16 +47,16 @@ class Replica::Impl {
     TimeMs entered_at;                     ///< start of the delay before nullifying an invalid proposal (rule 6)
     bool skipped{};                        ///< the leader's timeout was set to zero (rules 11, 22)
     std::optional<Proposal> own_proposal;
-    std::optional<View> wanted_above;  ///< certificates above this view are needed to proceed
-    std::optional<View> asked_above;   ///< value of `wanted_above` in the last request
-    std::optional<TimeMs> asked_at;    ///< time of the last request
-    bool wants_finalization{};         ///< the proposal is too high above our last final block
-    bool asked_finalization{};
+    std::optional<View> wanted_above;     ///< certificates above this view are needed to proceed
+    std::optional<View> requested_above;  ///< value of `wanted_above` in the last request
+    std::optional<TimeMs> requested_at;   ///< time of the last request
+    bool wants_finalization{};            ///< the proposal is too high above our last final block
+    bool requested_finalization{};
   };
   /// A block body that must be fetched.
   struct Missing {
     TimeMs since;
-    std::optional<TimeMs> asked;
+    std::optional<TimeMs> requested_at;
     bool tried{};  ///< verification of the block's proposal was already requested
   };
   enum class Check { kReady, kWaiting, kInvalid };
@@ -131,10 +131,10 @@ class Replica::Impl {
   void forward_certificates();
   void pull_certificates();
   void retry();
-  void ask_for_wanted(ValidatorIndex peer);
-  [[nodiscard]] std::optional<TimeMs> wanted_due() const;
-  void ask_once();
-  void answer(const QuorumCertificateRequest& request, ValidatorIndex to);
+  void request_missing_certificates(ValidatorIndex peer);
+  [[nodiscard]] std::optional<TimeMs> certificate_request_due() const;
+  void send_initial_requests();
+  void serve_certificate_request(const QuorumCertificateRequest& request, ValidatorIndex to);
   void send_position(ValidatorIndex to);
   void show_own_votes(ValidatorIndex peer);  // sends a peer its own newest votes
   void send_votes(std::optional<ValidatorIndex> to);
@@ -186,7 +186,7 @@ class Replica::Impl {
 
   View tip_view_;  ///< newest view with a certified block
   TimeMs tip_since_;
-  View asked_final_for_;  ///< `tip_view_` when the finalization was last requested
+  View finalization_requested_for_;  ///< `tip_view_` when the finalization was last requested
 
   bool catching_up_{};
   std::optional<TimeMs> commit_stuck_since_;

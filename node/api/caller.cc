@@ -26,7 +26,7 @@ bool is_private(const boost::asio::ip::address& address) {
 
 }  // namespace
 
-boost::asio::ip::address asker_of(const boost::asio::ip::address& caller, std::string_view forwarded_for) {
+boost::asio::ip::address client_address(const boost::asio::ip::address& caller, std::string_view forwarded_for) {
   if (!is_private(caller)) return caller;
   std::string_view last = forwarded_for.substr(forwarded_for.rfind(',') + 1);
   while (last.starts_with(' ')) last.remove_prefix(1);

@@ -18,6 +18,6 @@ boost::asio::ip::address caller_of(std::string_view peer);
 /// Returns the address to which rate limits apply. If `caller` is a loopback or private address, it is trusted as the
 /// operator's proxy, and the last address in `forwarded_for` (the X-Forwarded-For header) is used. Otherwise returns
 /// `caller`.
-boost::asio::ip::address asker_of(const boost::asio::ip::address& caller, std::string_view forwarded_for);
+boost::asio::ip::address client_address(const boost::asio::ip::address& caller, std::string_view forwarded_for);
 
 }  // namespace kimberlite::api

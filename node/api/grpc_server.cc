@@ -33,7 +33,8 @@ std::shared_ptr<grpc::ServerCredentials> credentials_of(const CertificateFiles& 
 
 class RunningServer final : public GrpcServer {
  public:
-  explicit RunningServer(runtime::Node& node) : served_(node), ledger_(node, answers_), node_(node, answers_) {}
+  explicit RunningServer(runtime::Node& node)
+      : served_(node), ledger_(node, response_slots_), node_(node, response_slots_) {}
 
   ~RunningServer() override {
     listener_.reset();
@@ -88,7 +89,7 @@ class RunningServer final : public GrpcServer {
   }
 
   runtime::Node& served_;
-  Seats answers_{kGrpcAnswerBytesMax};
+  Seats response_slots_{kGrpcResponseBytesMax};
   LedgerService ledger_;
   NodeService node_;
   std::unique_ptr<grpc::experimental::ExternalConnectionAcceptor> acceptor_;

@@ -52,7 +52,8 @@ access::Caller caller_of(const grpc::CallbackServerContext& context) {
 
 }  // namespace
 
-LedgerService::LedgerService(runtime::Node& node, Seats& answers) : node_(node), answers_(answers) {}
+LedgerService::LedgerService(runtime::Node& node, Seats& response_slots)
+    : node_(node), response_slots_(response_slots) {}
 
 grpc::ServerUnaryReactor* LedgerService::Submit(grpc::CallbackServerContext* context, const grpc::ByteBuffer* request,
                                                 grpc::ByteBuffer* response) {
@@ -60,7 +61,7 @@ grpc::ServerUnaryReactor* LedgerService::Submit(grpc::CallbackServerContext* con
   Submission submission = open_submission(*request, node_.genesis().chain_id);
   if (!submission.envelope) return refuse(*context, submission.envelope.error());
   auto* reactor = context->DefaultReactor();
-  node_.submit(*std::move(submission.envelope), answer_by(*context),
+  node_.submit(*std::move(submission.envelope), response_deadline(*context),
                [context, response, reactor, id = submission.id](const runtime::SubmitResult& result) {
                  if (const auto error = service_error(result)) return reactor->Finish(to_status(*error, *context));
                  bool owned = false;
@@ -108,8 +109,8 @@ grpc::ServerUnaryReactor* LedgerService::GetState(grpc::CallbackServerContext* c
   response->set_found(value.has_value());
   if (value) response->set_value(*std::move(value));
   response->set_height(snapshot->tip().height.value);
-  auto* reactor = new CountedAnswer(*context, answers_);
-  reactor->answer(*response);
+  auto* reactor = new CountedResponse(*context, response_slots_);
+  reactor->respond(*response);
   return reactor;
 }
 
@@ -138,15 +139,16 @@ grpc::ServerUnaryReactor* LedgerService::ListState(grpc::CallbackServerContext* 
     out.set_value(**std::move(shown));
   }
   response->set_height(snapshot->tip().height.value);
-  auto* reactor = new CountedAnswer(*context, answers_);
-  reactor->answer(*response);
+  auto* reactor = new CountedResponse(*context, response_slots_);
+  reactor->respond(*response);
   return reactor;
 }
 
 grpc::ServerWriteReactor<v1::WatchResponse>* LedgerService::Watch(grpc::CallbackServerContext* context,
                                                                   const v1::WatchRequest* request) {
   const access::Caller caller = caller_of(*context);
-  StreamAuthorizer authorizer(caller, [this](const auto& asks, const auto& may) { return node_.reader(asks, may); });
+  StreamAuthorizer authorizer(
+      caller, [this](const auto& stream_caller, const auto& may) { return node_.reader(stream_caller, may); });
   if (const Result<void> may = authorizer.may_read(); !may)
     return refuse_stream<grpc::ServerWriteReactor<v1::WatchResponse>>(*context, may.error());
   const auto seat = streams_.take(caller.address, 1, [context] { context->TryCancel(); });
@@ -166,13 +168,13 @@ grpc::ServerUnaryReactor* LedgerService::Prove(grpc::CallbackServerContext* cont
     return refuse(*context, {Reason::BAD_REQUEST, "key", kKeyWanted});
   if (at->tip().height.value == 0)
     return refuse(*context, {Reason::UNAVAILABLE, "checkpoint", "no block is final yet, so nothing is signed"});
-  auto* reactor = new CountedAnswer(*context, answers_);
+  auto* reactor = new CountedResponse(*context, response_slots_);
   const auto prove = [this, response, reactor, at, key = request->key()](const runtime::Checkpoints::Note& note) {
     runtime::give_way();
     auto proof = state_proof(*at, *node_.snapshot(), note, key);
     if (!proof) return reactor->refuse(proof.error());
     *response->mutable_proof() = *std::move(proof);
-    reactor->answer(*response);
+    reactor->respond(*response);
   };
   // This callback usually runs on the network thread, which must keep reading votes, so build the proof on
   // `store_thread_`.

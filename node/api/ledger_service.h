@@ -5,7 +5,7 @@
 #include <boost/asio/thread_pool.hpp>
 
 #include "kimberlite/v1/service.grpc.pb.h"
-#include "node/api/counted_answer.h"
+#include "node/api/counted_response.h"
 #include "node/api/seats.h"
 #include "node/api/submission.h"
 #include "node/api/watch_reactor.h"
@@ -24,7 +24,7 @@ using LedgerCalls = SubmissionCalls<v1::Ledger::WithCallbackMethod_GetEnvelope<
 class LedgerService final : public LedgerCalls {
  public:
   /// `node` and `response_slots` must outlive the service.
-  LedgerService(runtime::Node& node, Seats& answers);
+  LedgerService(runtime::Node& node, Seats& response_slots);
 
   grpc::ServerUnaryReactor* Submit(grpc::CallbackServerContext* context, const grpc::ByteBuffer* request,
                                    grpc::ByteBuffer* response) override;
@@ -43,7 +43,7 @@ class LedgerService final : public LedgerCalls {
 
  private:
   runtime::Node& node_;
-  Seats& answers_;
+  Seats& response_slots_;
   boost::asio::thread_pool store_thread_{1};  ///< runs the long store reads of Watch and Prove
   Seats streams_{kStreamsMax};                ///< open Watch and SubmitMany streams
 };

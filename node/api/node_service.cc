@@ -18,9 +18,9 @@ constexpr int kEvidencePageMax = 500;
 grpc::ServerUnaryReactor* NodeService::GetStatus(grpc::CallbackServerContext* context, const v1::GetStatusRequest*,
                                                  v1::GetStatusResponse* response) {
   auto* reactor = context->DefaultReactor();
-  node_.status([this, context, response, reactor](const Result<runtime::NodeStatus>& answer) {
-    if (!answer) return reactor->Finish(to_status(answer.error(), *context));
-    *response = status_response(node_, *answer);
+  node_.status([this, context, response, reactor](const Result<runtime::NodeStatus>& status) {
+    if (!status) return reactor->Finish(to_status(status.error(), *context));
+    *response = status_response(node_, *status);
     reactor->Finish(grpc::Status::OK);
   });
   return reactor;
@@ -29,16 +29,16 @@ grpc::ServerUnaryReactor* NodeService::GetStatus(grpc::CallbackServerContext* co
 grpc::ServerUnaryReactor* NodeService::GetGenesis(grpc::CallbackServerContext* context, const v1::GetGenesisRequest*,
                                                   v1::GetGenesisResponse* response) {
   response->set_document(node_.genesis().bytes);
-  auto* reactor = new CountedAnswer(*context, answers_);
-  reactor->answer(*response);
+  auto* reactor = new CountedResponse(*context, response_slots_);
+  reactor->respond(*response);
   return reactor;
 }
 
 grpc::ServerUnaryReactor* NodeService::GetEpochs(grpc::CallbackServerContext* context, const v1::GetEpochsRequest*,
                                                  v1::EpochChain* response) {
   add_epoch_links(*node_.snapshot(), LogSize{std::numeric_limits<std::uint64_t>::max()}, *response->mutable_links());
-  auto* reactor = new CountedAnswer(*context, answers_);
-  reactor->answer(*response);
+  auto* reactor = new CountedResponse(*context, response_slots_);
+  reactor->respond(*response);
   return reactor;
 }
 
@@ -57,8 +57,8 @@ grpc::ServerUnaryReactor* NodeService::GetEvidence(grpc::CallbackServerContext* 
   if (request->page_token() == 0)
     for (const std::string& conflict : node_.recovery_conflicts())
       KIMBERLITE_ASSERT(response->add_recovery_conflicts()->ParseFromString(conflict), "a stored conflict parses");
-  auto* reactor = new CountedAnswer(*context, answers_);
-  reactor->answer(*response);
+  auto* reactor = new CountedResponse(*context, response_slots_);
+  reactor->respond(*response);
   return reactor;
 }
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "kimberlite/v1/service.grpc.pb.h"
-#include "node/api/counted_answer.h"
+#include "node/api/counted_response.h"
 #include "node/runtime/daemon/node.h"
 
 namespace kimberlite::api {
@@ -10,7 +10,7 @@ namespace kimberlite::api {
 class NodeService final : public v1::Node::CallbackService {
  public:
   /// `node` and `response_slots` must outlive the service.
-  NodeService(runtime::Node& node, Seats& answers) : node_(node), answers_(answers) {}
+  NodeService(runtime::Node& node, Seats& response_slots) : node_(node), response_slots_(response_slots) {}
 
   grpc::ServerUnaryReactor* GetStatus(grpc::CallbackServerContext* context, const v1::GetStatusRequest* request,
                                       v1::GetStatusResponse* response) override;
@@ -23,7 +23,7 @@ class NodeService final : public v1::Node::CallbackService {
 
  private:
   runtime::Node& node_;
-  Seats& answers_;
+  Seats& response_slots_;
 };
 
 }  // namespace kimberlite::api

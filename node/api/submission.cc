@@ -24,7 +24,7 @@ Submission open_submission(const grpc::ByteBuffer& request, const Digest& chain_
   return {id, std::move(envelope)};
 }
 
-runtime::SteadyTime answer_by(const grpc::CallbackServerContext& context) {
+runtime::SteadyTime response_deadline(const grpc::CallbackServerContext& context) {
   const auto now = std::chrono::steady_clock::now();
   const auto left = context.deadline() - std::chrono::system_clock::now();
   const auto wait = std::min<std::chrono::nanoseconds>(left - std::chrono::milliseconds(kSubmitMarginMs),
@@ -56,41 +56,41 @@ void SubmissionStream::submit() {
     const std::lock_guard lock(mutex_);
     ++waiting_;
   }
-  if (!submission.envelope) return answer(not_taken(submission.id, submission.envelope.error()));
-  node_.submit(*std::move(submission.envelope), answer_by(context_),
+  if (!submission.envelope) return respond(not_taken(submission.id, submission.envelope.error()));
+  node_.submit(*std::move(submission.envelope), response_deadline(context_),
                [self = self_, id = submission.id](const runtime::SubmitResult& result) {
                  const auto error = service_error(result);
-                 self->answer(error ? not_taken(id, *error) : submit_response(id, result));
+                 self->respond(error ? not_taken(id, *error) : submit_response(id, result));
                });
 }
 
-void SubmissionStream::answer(v1::SubmitResponse response) {
+void SubmissionStream::respond(v1::SubmitResponse response) {
   const std::lock_guard lock(mutex_);
-  answers_.push_back(std::move(response));
-  if (answers_.size() == 1) write_next();
+  responses_.push_back(std::move(response));
+  if (responses_.size() == 1) write_next();
 }
 
 void SubmissionStream::OnWriteDone(bool ok) {
   const std::lock_guard lock(mutex_);
   if (!ok) return finish(grpc::Status::CANCELLED);
-  answers_.pop_front();
+  responses_.pop_front();
   --waiting_;
   if (all_read_ && waiting_ == 0) return finish(grpc::Status::OK);
-  if (!answers_.empty()) write_next();
+  if (!responses_.empty()) write_next();
   read_next();
 }
 
 // Writes the first queued response. If more are queued, lets gRPC buffer the write and send them together.
 void SubmissionStream::write_next() {
   if (finished_) return;
-  answer_.Clear();
+  write_buffer_.Clear();
   bool owned = false;
   const grpc::Status written =
-      grpc::SerializationTraits<v1::SubmitResponse>::Serialize(answers_.front(), &answer_, &owned);
+      grpc::SerializationTraits<v1::SubmitResponse>::Serialize(responses_.front(), &write_buffer_, &owned);
   KIMBERLITE_ASSERT(written.ok(), "a response in memory serialises");
   grpc::WriteOptions options;
-  if (answers_.size() > 1) options.set_buffer_hint();
-  StartWrite(&answer_, options);
+  if (responses_.size() > 1) options.set_buffer_hint();
+  StartWrite(&write_buffer_, options);
 }
 
 void SubmissionStream::read_next() {

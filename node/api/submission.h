@@ -30,7 +30,7 @@ struct Submission {
 Submission open_submission(const grpc::ByteBuffer& request, const Digest& chain_id);
 
 /// Returns the time at which to respond with "pending", so that the response arrives before the call's deadline.
-runtime::SteadyTime answer_by(const grpc::CallbackServerContext& context);
+runtime::SteadyTime response_deadline(const grpc::CallbackServerContext& context);
 
 /// One SubmitMany stream.
 class SubmissionStream final : public grpc::ServerBidiReactor<grpc::ByteBuffer, grpc::ByteBuffer> {
@@ -46,7 +46,7 @@ class SubmissionStream final : public grpc::ServerBidiReactor<grpc::ByteBuffer, 
 
  private:
   void submit();
-  void answer(v1::SubmitResponse response);
+  void respond(v1::SubmitResponse response);
   /// The next three functions require `mutex_` to be held.
   void write_next();
   void read_next();
@@ -59,8 +59,8 @@ class SubmissionStream final : public grpc::ServerBidiReactor<grpc::ByteBuffer, 
   std::shared_ptr<SubmissionStream> self_;  ///< keeps the stream alive until OnDone(); accessed only in gRPC reactions
   grpc::ByteBuffer request_;
   std::mutex mutex_;
-  std::deque<v1::SubmitResponse> answers_;  ///< the first response is being written from `write_buffer_`
-  grpc::ByteBuffer answer_;
+  std::deque<v1::SubmitResponse> responses_;  ///< the first response is being written from `write_buffer_`
+  grpc::ByteBuffer write_buffer_;
   std::size_t waiting_{};  ///< number of envelopes that were read and whose response is not yet written
   bool reading_{};
   bool all_read_{};

@@ -28,10 +28,10 @@ double percentile(std::vector<double>& sorted, double share) {
 }
 
 // Collects the responses and latencies of one run. add() is thread-safe.
-struct Answers {
+struct ResponseCollector {
   std::mutex mutex;
   std::vector<double> latencies_ms;
-  std::vector<cluster::FinalAnswer> finals;
+  std::vector<cluster::FinalResponse> finals;
   std::size_t other{};
   Clock::time_point last;
 
@@ -64,7 +64,8 @@ struct Answers {
 // One gRPC connection with a single SubmitMany stream.
 class Client final : public grpc::ClientBidiReactor<v1::SubmitRequest, v1::SubmitResponse> {
  public:
-  Client(const std::string& address, std::chrono::seconds timeout, Answers& answers) : answers_(answers) {
+  Client(const std::string& address, std::chrono::seconds timeout, ResponseCollector& responses)
+      : responses_(responses) {
     grpc::ChannelArguments arguments;
     arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);  // Gives each client its own connection.
     stub_ = v1::Ledger::NewStub(grpc::CreateCustomChannel(address, grpc::InsecureChannelCredentials(), arguments));
@@ -90,7 +91,7 @@ class Client final : public grpc::ClientBidiReactor<v1::SubmitRequest, v1::Submi
     RemoveHold();
     lock.lock();
     changed_.wait(lock, [this] { return done_; });
-    for (const auto& [id, due] : due_) answers_.add({}, due);
+    for (const auto& [id, due] : due_) responses_.add({}, due);
   }
 
   void OnWriteDone(bool ok) override {
@@ -112,7 +113,7 @@ class Client final : public grpc::ClientBidiReactor<v1::SubmitRequest, v1::Submi
     const auto due = found->second;
     due_.erase(found);
     lock.unlock();
-    answers_.add(response_, due);
+    responses_.add(response_, due);
     StartRead(&response_);
   }
   void OnDone(const grpc::Status& /*status*/) override {
@@ -129,7 +130,7 @@ class Client final : public grpc::ClientBidiReactor<v1::SubmitRequest, v1::Submi
     StartWrite(&requests_.front(), options);
   }
 
-  Answers& answers_;
+  ResponseCollector& responses_;
   std::unique_ptr<v1::Ledger::Stub> stub_;
   grpc::ClientContext context_;
   v1::SubmitResponse response_;
@@ -163,15 +164,15 @@ std::vector<std::string> Load::sign(std::size_t count) {
 
 LoadResult Load::one_by_one(std::size_t count) {
   const auto envelopes = sign(count);
-  Answers answers;
+  ResponseCollector responses;
   const auto start = Clock::now();
   for (std::size_t i = 0; i < count; ++i) {
     const auto due = Clock::now();
-    const auto answer = network_.client(shape_.codes[i % shape_.codes.size()])
-                            .submit(envelopes[i], std::chrono::milliseconds(shape_.timeout).count());
-    answers.add(answer.value_or(v1::SubmitResponse()), due);
+    const auto response = network_.client(shape_.codes[i % shape_.codes.size()])
+                              .submit(envelopes[i], std::chrono::milliseconds(shape_.timeout).count());
+    responses.add(response.value_or(v1::SubmitResponse()), due);
   }
-  return answers.result(start, 0);
+  return responses.result(start, 0);
 }
 
 LoadResult Load::open_loop(double rate, double seconds) {
@@ -185,12 +186,12 @@ LoadResult Load::open_loop(const std::vector<std::string>& envelopes, double rat
     if (!requests[i].mutable_envelope()->ParseFromString(envelopes[i])) throw std::runtime_error("own envelope");
     ids.push_back(envelope_id(envelopes[i]));
   }
-  Answers answers;
+  ResponseCollector responses;
   const auto length = std::chrono::seconds(static_cast<std::int64_t>(static_cast<double>(envelopes.size()) / rate) + 1);
   std::vector<std::unique_ptr<Client>> clients;
   for (std::size_t i = 0; i < shape_.clients; ++i) {
     const std::string address = network_.address(shape_.codes[i % shape_.codes.size()]).grpc;
-    clients.push_back(std::make_unique<Client>(address, length + shape_.timeout, answers));
+    clients.push_back(std::make_unique<Client>(address, length + shape_.timeout, responses));
   }
   const auto start = Clock::now();
   for (std::size_t i = 0; i < envelopes.size(); ++i) {
@@ -200,7 +201,7 @@ LoadResult Load::open_loop(const std::vector<std::string>& envelopes, double rat
     clients[i % clients.size()]->submit(std::move(requests[i]), ids[i], due);
   }
   for (const auto& client : clients) client->end();
-  return answers.result(start, rate);
+  return responses.result(start, rate);
 }
 
 }  // namespace kimberlite::bench

@@ -83,9 +83,9 @@ double median_query_ms(const std::filesystem::path& file, const std::string& tar
   for (int i = 0; i < kRepeats; ++i) {
     const auto begin = std::chrono::steady_clock::now();
     auto database = tables::Database::open(file, tables::Database::Mode::kRead);
-    const auto answer = tables::run_query(*database, *tables::parse_query(target));
+    const auto result = tables::run_query(*database, *tables::parse_query(target));
     times.push_back(std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - begin).count());
-    KIMBERLITE_ASSERT(answer && !answer->rows.empty(), target);
+    KIMBERLITE_ASSERT(result && !result->rows.empty(), target);
   }
   std::ranges::sort(times);
   return times[kRepeats / 2];

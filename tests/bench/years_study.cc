@@ -35,7 +35,7 @@ constexpr std::size_t kConsignmentsBeforeKill = 50;
 constexpr double kAtOnce = 100'000;  ///< Envelopes per second; high enough to saturate the node.
 constexpr std::int64_t kBeginsMs = 60'000;
 constexpr std::int64_t kTablesMs = 3'600'000;
-constexpr std::int64_t kAnswerMs = 600'000;
+constexpr std::int64_t kResponseTimeoutMs = 600'000;
 constexpr int kQueryRepeats = 9;
 constexpr double kMebibytes = 1024 * 1024;
 
@@ -65,8 +65,8 @@ class Trade {
     if (!alone_) return load_.open_loop(envelopes, kAtOnce).final_count == envelopes.size();
     auto& client = network_.client(codes_.front());
     return std::ranges::all_of(envelopes, [&client](const std::string& envelope) {
-      const auto answer = client.submit(envelope, kAnswerMs);
-      return answer && answer->outcome() == v1::OUTCOME_FINAL;
+      const auto response = client.submit(envelope, kResponseTimeoutMs);
+      return response && response->outcome() == v1::OUTCOME_FINAL;
     });
   }
 
@@ -138,7 +138,7 @@ double milliseconds_since(Clock::time_point start) {
 }
 
 /// Returns the median response time in milliseconds, or a negative value if a request fails.
-double answer_ms(cli::HttpGet& http, const std::string& target) {
+double median_response_ms(cli::HttpGet& http, const std::string& target) {
   std::array<double, kQueryRepeats> times{};
   for (double& time : times) {
     const auto start = Clock::now();
@@ -159,7 +159,7 @@ constexpr const char* kHttpQueries[][2] = {
 };
 
 bool read_all(cluster::DaemonNetwork& network, const std::string& code, const char* format, Text& text) {
-  cli::HttpGet http(network.address(code).http, kAnswerMs);
+  cli::HttpGet http(network.address(code).http, kResponseTimeoutMs);
   const std::uint64_t before = cluster::memory_of(network.pid(code)).resident_bytes;
   cluster::forget_peak(network.pid(code));
   std::size_t lines = 0;
@@ -203,7 +203,7 @@ bool study_years(const YearsStudy& study, Text& text) {
   }
   text.line("%zu certificates, final after %.0f s", consignments * kParcelsTogether,
             milliseconds_since(filling) / 1000);
-  cli::HttpGet http(network.address(code).http, kAnswerMs);
+  cli::HttpGet http(network.address(code).http, kResponseTimeoutMs);
   if (!wait_for_tables(network, code, http)) return false;
   text.line("in the tables after %.0f s; the node's memory at most %.0f MiB", milliseconds_since(filling) / 1000,
             static_cast<double>(cluster::memory_of(network.pid(code)).resident_peak_bytes) / kMebibytes);
@@ -225,7 +225,7 @@ bool study_years(const YearsStudy& study, Text& text) {
   text.line("| asked of the node | ms |");
   text.line("|---|---:|");
   for (const auto& [name, target] : kHttpQueries) {
-    const double time = answer_ms(http, target);
+    const double time = median_response_ms(http, target);
     if (time < 0) {
       text.line("no answer to %s: %s", target, http.get(target).error().to_string().c_str());
       return false;

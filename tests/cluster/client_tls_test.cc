@@ -53,10 +53,10 @@ TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
 
   cli::NodeAddress address = network.address("BW");
   address.tls = folder / "tls.pem";
-  const auto answers = [&](const std::filesystem::path& trusted) {
+  const auto responds = [&](const std::filesystem::path& trusted) {
     return cli::HttpGet(address.http, kHttpMs, nullptr, trusted).get("/livez").has_value();
   };
-  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return answers(address.tls); }));
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return responds(address.tls); }));
   EXPECT_FALSE(cli::HttpGet(address.http, kHttpMs).get("/livez")) << "in the clear";
   // The certificate expires tomorrow, so the node must warn.
   constexpr const char* kEnds = "the certificate that clients are shown ends on ";
@@ -67,18 +67,18 @@ TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
   const auto checked = DaemonNetwork::run_daemon({"check", "--config", configuration});
   EXPECT_EQ(checked.exit_code, 0);
   EXPECT_NE(checked.output.find(kEnds), std::string::npos) << checked.output;
-  EXPECT_FALSE(answers(folder / "other.pem")) << "a certificate that the client does not trust";
+  EXPECT_FALSE(responds(folder / "other.pem")) << "a certificate that the client does not trust";
   const auto status = test::must(cli::NodeClient(address, kWaitTimeoutMs).status());
   EXPECT_EQ(status->participant(), "BW");
   EXPECT_FALSE(cli::NodeClient(network.address("BW"), kHttpMs).status()) << "in the clear";
 
   write(folder / "tls.pem", "damaged");
-  EXPECT_FALSE(answers(folder / "tls.pem"));
+  EXPECT_FALSE(responds(folder / "tls.pem"));
   std::filesystem::copy_file(folder / "other.key", folder / "tls.key",
                              std::filesystem::copy_options::overwrite_existing);
   std::filesystem::copy_file(folder / "other.pem", folder / "tls.pem",
                              std::filesystem::copy_options::overwrite_existing);
-  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return answers(folder / "other.pem"); })) << "renewed";
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return responds(folder / "other.pem"); })) << "renewed";
 }
 
 }  // namespace

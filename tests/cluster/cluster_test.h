@@ -75,9 +75,9 @@ inline void write(const std::filesystem::path& file, const std::string& bytes) {
 
 /// Issues a certificate from BW to IN through `node`, and asserts that it becomes final.
 inline void commit(DaemonNetwork& network, const std::string& node, std::uint64_t number) {
-  const auto answer = network.client(node).submit(network.issue("BW", "IN", number), kWaitTimeoutMs);
-  ASSERT_TRUE(answer) << answer.error().to_string();
-  ASSERT_EQ(answer->outcome(), v1::OUTCOME_FINAL) << answer->refusal().reason();
+  const auto response = network.client(node).submit(network.issue("BW", "IN", number), kWaitTimeoutMs);
+  ASSERT_TRUE(response) << response.error().to_string();
+  ASSERT_EQ(response->outcome(), v1::OUTCOME_FINAL) << response->refusal().reason();
 }
 
 /// A fixture whose tests share one running network. Tests may add events, but must otherwise leave it unchanged.

@@ -32,7 +32,7 @@
 namespace kimberlite::cluster {
 namespace {
 
-constexpr std::int64_t kAnswerMs = 30'000;
+constexpr std::int64_t kResponseTimeoutMs = 30'000;
 constexpr std::size_t kByzantineMin = 4;  // With fewer validators, genesis must set `development`.
 constexpr int kCopyPortOffset = 50;       // Falls between the nodes' ports and the next port range.
 constexpr std::string_view kPeerKeys = "\n[peer_keys]\n";
@@ -43,7 +43,7 @@ constexpr std::string_view kPeerKeys = "\n[peer_keys]\n";
 
 /// Returns the log size of the node's published checkpoint, or nullopt if there is none.
 std::optional<LogSize> shown_size(const std::string& http) {
-  const auto bytes = cli::HttpGet(http, kAnswerMs).get("/checkpoint");
+  const auto bytes = cli::HttpGet(http, kResponseTimeoutMs).get("/checkpoint");
   const auto note = bytes ? parse_note(*bytes) : std::unexpected(bytes.error());
   const auto checkpoint = note ? Checkpoint::from_text(note->text) : std::unexpected(note.error());
   return checkpoint ? std::optional(checkpoint->size) : std::nullopt;
@@ -215,7 +215,7 @@ std::string DaemonNetwork::peer_address(const std::string& code) const {
 
 cli::NodeClient& DaemonNetwork::client(const std::string& code) {
   auto& client = clients_[code];
-  if (!client) client = std::make_unique<cli::NodeClient>(address(code), kAnswerMs);
+  if (!client) client = std::make_unique<cli::NodeClient>(address(code), kResponseTimeoutMs);
   return *client;
 }
 

@@ -30,17 +30,17 @@ std::size_t count_final(cli::NodeClient& node, const std::vector<Digest>& ids) {
 }
 
 /// Checks that every node has each finalized envelope at its reported position.
-void expect_kept(DaemonNetwork& network, const std::vector<FinalAnswer>& answers) {
+void expect_kept(DaemonNetwork& network, const std::vector<FinalResponse>& responses) {
   std::set<std::uint64_t> places;
-  for (const auto& answer : answers)
-    EXPECT_TRUE(places.insert(answer.log_index).second) << "two envelopes at " << answer.log_index;
+  for (const auto& response : responses)
+    EXPECT_TRUE(places.insert(response.log_index).second) << "two envelopes at " << response.log_index;
   for (const auto& code : network.codes()) {
-    for (const auto& answer : answers) {
-      const auto found = network.client(code).envelope(answer.id);
+    for (const auto& response : responses) {
+      const auto found = network.client(code).envelope(response.id);
       ASSERT_TRUE(found) << code << ": " << found.error().to_string();
-      ASSERT_EQ(found->outcome(), v1::OUTCOME_FINAL) << code << " lost " << answer.id.hex();
-      EXPECT_EQ(found->height(), answer.height) << code;
-      EXPECT_EQ(found->log_index(), answer.log_index) << code;
+      ASSERT_EQ(found->outcome(), v1::OUTCOME_FINAL) << code << " lost " << response.id.hex();
+      EXPECT_EQ(found->height(), response.height) << code;
+      EXPECT_EQ(found->log_index(), response.log_index) << code;
     }
   }
 }
@@ -61,7 +61,7 @@ void expect_audit(DaemonNetwork& network, std::size_t envelopes) {
 void expect_whole(DaemonNetwork& network, Load& load) {
   load.stop();
   EXPECT_TRUE(load.refusals().empty()) << load.refusals().front();
-  ASSERT_FALSE(load.final_answers().empty());
+  ASSERT_FALSE(load.final_responses().empty());
   // Envelopes that got no response also become final, so the pools must drain.
   ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     for (const auto& code : network.codes()) {
@@ -71,27 +71,27 @@ void expect_whole(DaemonNetwork& network, Load& load) {
     return true;
   })) << network.describe();
   ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
-  expect_kept(network, load.final_answers());
+  expect_kept(network, load.final_responses());
   const std::size_t total = count_final(network.client(network.codes().front()), load.ids());
-  EXPECT_GE(total, load.final_answers().size());
+  EXPECT_GE(total, load.final_responses().size());
   expect_audit(network, total);
 }
 
 TEST(Cluster, CommitsOnFourNodes) {
   ReadyNetwork network;
-  std::vector<FinalAnswer> answers;
+  std::vector<FinalResponse> responses;
   std::uint64_t number = 0;
   for (int round = 0; round < 3; ++round) {
     for (const auto& code : network.codes()) {
       const std::string envelope = network.issue(code, code == "BW" ? "IN" : "BW", ++number);
-      const auto answer = test::must(network.client(code).submit(envelope, kWaitTimeoutMs));
-      ASSERT_EQ(answer->outcome(), v1::OUTCOME_FINAL) << answer->refusal().reason();
-      answers.push_back({cli::id_of_signed_bytes(envelope), answer->height(), answer->log_index()});
+      const auto response = test::must(network.client(code).submit(envelope, kWaitTimeoutMs));
+      ASSERT_EQ(response->outcome(), v1::OUTCOME_FINAL) << response->refusal().reason();
+      responses.push_back({cli::id_of_signed_bytes(envelope), response->height(), response->log_index()});
     }
   }
-  ASSERT_TRUE(network.wait_equal(answers.back().height, kWaitTimeoutMs)) << network.describe();
-  expect_kept(network, answers);
-  expect_audit(network, answers.size());
+  ASSERT_TRUE(network.wait_equal(responses.back().height, kWaitTimeoutMs)) << network.describe();
+  expect_kept(network, responses);
+  expect_audit(network, responses.size());
 }
 
 TEST(Cluster, KilledNodeCatchesUp) {
@@ -136,8 +136,8 @@ TEST(Cluster, TwoOfFourDown) {
 
   const std::string envelope = network.issue(codes[0], codes[1], 1'000);
   const Digest id = cli::id_of_signed_bytes(envelope);
-  const auto answer = survivor.submit(envelope, 5'000);
-  EXPECT_TRUE(!answer || answer->outcome() == v1::OUTCOME_PENDING);
+  const auto response = survivor.submit(envelope, 5'000);
+  EXPECT_TRUE(!response || response->outcome() == v1::OUTCOME_PENDING);
   EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     const auto status = survivor.status();
     return status && !status->progressing() && status->why().find(codes[2]) != std::string::npos &&
@@ -165,8 +165,8 @@ TEST(Cluster, TwoOfFourDown) {
         << code << network.describe();
   }
   ASSERT_TRUE(network.wait_equal(before->final_height() + 1, kWaitTimeoutMs)) << network.describe();
-  expect_kept(network, load.final_answers());
-  expect_audit(network, load.final_answers().size() + 1);
+  expect_kept(network, load.final_responses());
+  expect_audit(network, load.final_responses().size() + 1);
 }
 
 TEST(Cluster, AllKilledAtOnce) {

@@ -14,7 +14,7 @@
 namespace kimberlite::cluster {
 namespace {
 
-constexpr std::int64_t kAnswerMs = 10'000;
+constexpr std::int64_t kResponseTimeoutMs = 10'000;
 
 class Follow : public testing::Test {
  protected:
@@ -52,7 +52,7 @@ TEST_F(Follow, FailsOverToAnotherNode) {
     return take(response, 2);
   };
   const auto interrupted = [](const Error& why, std::uint64_t) { ADD_FAILURE() << why.to_string(); };
-  const auto followed = cli::follow_log(config_, kAnswerMs, 0, {each, interrupted});
+  const auto followed = cli::follow_log(config_, kResponseTimeoutMs, 0, {each, interrupted});
   EXPECT_TRUE(followed) << followed.error().to_string();
 }
 
@@ -69,7 +69,7 @@ TEST_F(Follow, WaitsForNodesToComeBack) {
     start_ready(network_);
     commit(2);
   };
-  const auto followed = cli::follow_log(config_, kAnswerMs, 0, {each, interrupted});
+  const auto followed = cli::follow_log(config_, kResponseTimeoutMs, 0, {each, interrupted});
   EXPECT_TRUE(followed) << followed.error().to_string();
   EXPECT_GE(interruptions, 1);
 }
@@ -79,7 +79,7 @@ TEST_F(Follow, FailsIfNoNodeEverResponded) {
   const auto each = [](const v1::WatchResponse&) { return false; };
   const auto interrupted = [](const Error& why, std::uint64_t) { ADD_FAILURE() << why.to_string(); };
   for (const std::optional<std::uint64_t> from : {std::optional<std::uint64_t>(0), std::optional<std::uint64_t>()}) {
-    const Error error = test::error_of(cli::follow_log(config_, kAnswerMs, from, {each, interrupted}));
+    const Error error = test::error_of(cli::follow_log(config_, kResponseTimeoutMs, from, {each, interrupted}));
     EXPECT_EQ(error.reason, Reason::UNAVAILABLE) << error.to_string();
   }
 }

@@ -67,9 +67,9 @@ class Guidance : public OneNetwork {
     command.insert(command.begin(), "--json");
     command.insert(command.end(), {"--as", party, "--dry-run"});
     const auto printed = network_.run_cli(command);
-    const std::string answer = printed.output.substr(0, printed.output.find('\n'));
-    if (answer.empty() || answer[0] != '{') throw std::runtime_error(command[1] + ": " + printed.output);
-    return json::parse(answer).as_object();
+    const std::string response = printed.output.substr(0, printed.output.find('\n'));
+    if (response.empty() || response[0] != '{') throw std::runtime_error(command[1] + ": " + printed.output);
+    return json::parse(response).as_object();
   }
 
   /// Writes an import file that contains only this event, and returns its path.
@@ -169,8 +169,8 @@ TEST_F(Guidance, EveryInterfaceFillsInTheSameDefaults) {
     std::map<std::string, json::object> ways;
     ways["command"] = dry_run(command_of(kind, event), party).at("event").as_object();
     ways["send"] = dry_run({"send", json::serialize(event)}, party).at("event").as_object();
-    const json::array answer = completed(network_, test::must(signer)->key->public_key().hex(), {event});
-    ways["program"] = answer.at(0).at("event").as_object();
+    const json::array response = completed(network_, test::must(signer)->key->public_key().hex(), {event});
+    ways["program"] = response.at(0).at("event").as_object();
     const auto file = file_of(event, party);
     std::ignore = network_.run_cli({"import", file.string()});
     const Digest digest = registers::read_import(read(file), {.format = registers::ImportFormat::kNdjson})->digest;
@@ -352,10 +352,10 @@ TEST(GuidanceOfRules, UsesTheActiveRulesVersionOnAReplayNetwork) {
   done(network, issue_command());
   const auto office = network.wallet().office("BW", "BW-AUTHORITY").value();
   const auto may_note = [&] {
-    const auto answer = cli::HttpGet(network.address("BW").http, kHttpMs)
-                            .get("/v1/actions?record=certificate/BW-0000001&key=" + office.key->public_key().hex());
-    if (!answer) throw std::runtime_error(answer.error().to_string());
-    return answer->find("cert.note") != std::string::npos;
+    const auto response = cli::HttpGet(network.address("BW").http, kHttpMs)
+                              .get("/v1/actions?record=certificate/BW-0000001&key=" + office.key->public_key().hex());
+    if (!response) throw std::runtime_error(response.error().to_string());
+    return response->find("cert.note") != std::string::npos;
   };
   EXPECT_FALSE(may_note());
   done(network, {"rules", "begin", "2"});
@@ -371,8 +371,8 @@ TEST_F(Guidance, ThePublicCheckKnowsEveryEarlierWeightAndNoOther) {
          {"correct", number, "--carats", carats, "--hs", "710231:" + carats + ":10000.00", "--cause", "typo"});
   cli::HttpGet http(network_.address("BW").http, kHttpMs);
   const auto verdict = [&](const std::string& carats) {
-    const json::value answer = json::parse(http.get("/v1/check?number=" + number + "&carats=" + carats).value());
-    return json::value_to<std::string>(answer.at("rows").at(0).at("weight"));
+    const json::value response = json::parse(http.get("/v1/check?number=" + number + "&carats=" + carats).value());
+    return json::value_to<std::string>(response.at("rows").at(0).at("weight"));
   };
   ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     return http.get("/v1/check?number=" + number + "&carats=102.00").value_or("").contains(R"("weight":"valid")");
@@ -387,8 +387,8 @@ TEST_F(Guidance, ThePublicCheckAcceptsANumberAsPeopleTypeIt) {
   const std::string digits = test::certificate_number("BW", serial).substr(3);
   cli::HttpGet http(network_.address("BW").http, kHttpMs);
   for (const char* prefix : {"BW-", "BW", "bw+", "BW%2F", "%20BW%E2%80%93"}) {
-    const std::string answer = http.get("/v1/check?number=" + (prefix + digits)).value();
-    EXPECT_TRUE(answer.contains(R"("number":"BW-)" + digits + R"(","genuine":"yes")")) << prefix << answer;
+    const std::string response = http.get("/v1/check?number=" + (prefix + digits)).value();
+    EXPECT_TRUE(response.contains(R"("number":"BW-)" + digits + R"(","genuine":"yes")")) << prefix << response;
   }
   const Error too_short = test::error_of(http.get("/v1/check?number=BW-" + std::to_string(serial)));
   EXPECT_EQ(too_short.reason, Reason::MALFORMED_NUMBER);

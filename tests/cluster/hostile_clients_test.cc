@@ -15,7 +15,7 @@
 #include "cli/home/signing.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
-#include "node/api/counted_answer.h"
+#include "node/api/counted_response.h"
 #include "node/api/grpc_server.h"
 #include "node/api/watch_reactor.h"
 #include "proto/envelope.h"
@@ -83,8 +83,8 @@ class HostileClients : public OneNetwork {
   cli::Signer office(const std::string& code) { return *network_.wallet().office(code, code + "-AUTHORITY"); }
 
   void submit(const cli::Signer& signer, const v1::Event& event) {
-    const auto answer = test::must(network_.client("BW").submit(network_.sign(signer, event), kWaitTimeoutMs));
-    ASSERT_EQ(answer->outcome(), v1::OUTCOME_FINAL) << answer->refusal().reason() << answer->refusal().message();
+    const auto reply = test::must(network_.client("BW").submit(network_.sign(signer, event), kWaitTimeoutMs));
+    ASSERT_EQ(reply->outcome(), v1::OUTCOME_FINAL) << reply->refusal().reason() << reply->refusal().message();
   }
 
   v1::Envelope draft(const std::string& party, const v1::Event& event) const {
@@ -121,11 +121,11 @@ class HostileClients : public OneNetwork {
   /// Sends the request twice, and expects a refusal with `reason` both times.
   void expect_refused(const std::string& code, const std::string& request, const std::string& reason) {
     for (int attempt = 0; attempt < 2; ++attempt) {
-      const auto answer = raw_call(network_.address(code).grpc, kSubmit, request);
+      const auto reply = raw_call(network_.address(code).grpc, kSubmit, request);
       v1::SubmitResponse response;
-      ASSERT_TRUE(response.ParseFromString(answer.bytes));
-      const std::string given = answer.status == 0 ? response.refusal().reason() : answer.reason;
-      EXPECT_EQ(given, reason) << "status " << answer.status;
+      ASSERT_TRUE(response.ParseFromString(reply.bytes));
+      const std::string given = reply.status == 0 ? response.refusal().reason() : reply.reason;
+      EXPECT_EQ(given, reason) << "status " << reply.status;
       EXPECT_NE(response.outcome(), v1::OUTCOME_FINAL);
     }
   }
@@ -279,8 +279,8 @@ TEST_F(HostileClients, OnePayloadSignedTwiceIsTwoEnvelopes) {
   for (const auto& code : network_.codes()) outcomes[code] = v1::OUTCOME_UNSPECIFIED;
   for (auto& [code, outcome] : outcomes) {
     clients.emplace_back([&, this, envelope = clients.size() % 2 == 0 ? first : second] {
-      const auto answer = network_.client(code).submit(envelope, kWaitTimeoutMs);
-      if (answer) outcome = answer->outcome();
+      const auto reply = network_.client(code).submit(envelope, kWaitTimeoutMs);
+      if (reply) outcome = reply->outcome();
     });
   }
   for (auto& client : clients) client.join();
@@ -341,17 +341,17 @@ TEST_F(HostileClients, ConnectionThatNeverReadsIsClosed) {
 }
 
 TEST_F(HostileClients, UnreadResponsesDoNotBlockOtherClients) {
-  constexpr std::size_t kAnswersAtOnce = api::kGrpcAnswerBytesMax / api::kGrpcAnswerBytesMin;
-  static_assert(kAnswersAtOnce <= api::kGrpcCallsEachMax);
+  constexpr std::size_t kResponsesAtOnce = api::kGrpcResponseBytesMax / api::kGrpcResponseBytesMin;
+  static_assert(kResponsesAtOnce <= api::kGrpcCallsEachMax);
   const auto& node = network_.address("IN").grpc;
   SilentCaller waits(kCrowdsAddress, node, Silence::kWindows, kGetGenesis, api::kGrpcCallsEachMax);
-  ASSERT_TRUE(waits.wait_begun(kAnswersAtOnce));
-  const auto expect_answers = [&] {
-    for (std::size_t i = 0; i < kAnswersAtOnce / 8; ++i) test::must(network_.client("IN").genesis());
+  ASSERT_TRUE(waits.wait_begun(kResponsesAtOnce));
+  const auto expect_responses = [&] {
+    for (std::size_t i = 0; i < kResponsesAtOnce / 8; ++i) test::must(network_.client("IN").genesis());
   };
-  expect_answers();
+  expect_responses();
   SilentCaller takes_nothing(kCrowdsAddress, node, Silence::kSocket, kGetGenesis, api::kGrpcCallsEachMax);
-  expect_answers();
+  expect_responses();
 }
 
 TEST_F(HostileClients, OversizedAndUnknownCalls) {

@@ -29,8 +29,8 @@ Load::~Load() {
 }
 
 bool Load::wait_more(std::size_t count, std::int64_t timeout_ms) const {
-  const std::size_t wanted = std::min(answered_ + count, signed_.size());
-  return wait_until(timeout_ms, [&] { return answered_ >= wanted; });
+  const std::size_t wanted = std::min(completed_ + count, signed_.size());
+  return wait_until(timeout_ms, [&] { return completed_ >= wanted; });
 }
 
 void Load::stop() {
@@ -51,13 +51,14 @@ void Load::run(std::size_t client) {
 }
 
 bool Load::submit(cli::NodeClient& node, std::size_t index) {
-  const auto answer = node.submit(signed_[index], kSubmitMs);
-  if (!answer) return false;
+  const auto response = node.submit(signed_[index], kSubmitMs);
+  if (!response) return false;
   const std::lock_guard lock(mutex_);
-  if (answer->outcome() == v1::OUTCOME_REFUSED) refusals_.push_back(answer->refusal().reason());
-  if (answer->outcome() == v1::OUTCOME_FINAL) final_.push_back({ids_[index], answer->height(), answer->log_index()});
-  const bool done = answer->outcome() == v1::OUTCOME_FINAL || answer->outcome() == v1::OUTCOME_REFUSED;
-  if (done) ++answered_;
+  if (response->outcome() == v1::OUTCOME_REFUSED) refusals_.push_back(response->refusal().reason());
+  if (response->outcome() == v1::OUTCOME_FINAL)
+    final_.push_back({ids_[index], response->height(), response->log_index()});
+  const bool done = response->outcome() == v1::OUTCOME_FINAL || response->outcome() == v1::OUTCOME_REFUSED;
+  if (done) ++completed_;
   return done;
 }
 

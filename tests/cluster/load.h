@@ -16,7 +16,7 @@
 namespace kimberlite::cluster {
 
 /// A node's report that an envelope is final at a log position.
-struct FinalAnswer {
+struct FinalResponse {
   Digest id;
   std::uint64_t height{};
   std::uint64_t log_index{};
@@ -35,7 +35,7 @@ class Load {
   /// Stops the clients after their current submissions.
   void stop();
   /// Returns all final responses. REQUIRES: stop() was called.
-  [[nodiscard]] const std::vector<FinalAnswer>& final_answers() const { return final_; }
+  [[nodiscard]] const std::vector<FinalResponse>& final_responses() const { return final_; }
   /// Returns the reasons of all refusals, which should be none. REQUIRES: stop() was called.
   [[nodiscard]] const std::vector<std::string>& refusals() const { return refusals_; }
   /// Returns the ids of all envelopes, including those not yet submitted.
@@ -49,10 +49,10 @@ class Load {
   std::vector<Digest> ids_;
   std::vector<cli::NodeAddress> nodes_;
   std::atomic<std::size_t> next_{};
-  std::atomic<std::size_t> answered_{};
+  std::atomic<std::size_t> completed_{};
   std::atomic<bool> stopping_{};
   std::mutex mutex_;
-  std::vector<FinalAnswer> final_;
+  std::vector<FinalResponse> final_;
   std::vector<std::string> refusals_;
   std::vector<std::thread> threads_;
 };

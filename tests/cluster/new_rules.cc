@@ -57,12 +57,12 @@ std::string rules_begin(DaemonNetwork& network, std::uint32_t number) {
 std::string verdict(DaemonNetwork& network, const std::string& code, const std::string& envelope) {
   std::string said;
   wait_until(kWaitTimeoutMs, [&] {
-    const auto answer = network.client(code).submit(envelope, kWaitTimeoutMs);
-    if (!answer) {
-      said = answer.error().to_string();
-      return answer.error().reason != Reason::UNAVAILABLE;
+    const auto response = network.client(code).submit(envelope, kWaitTimeoutMs);
+    if (!response) {
+      said = response.error().to_string();
+      return response.error().reason != Reason::UNAVAILABLE;
     }
-    said = answer->outcome() == v1::OUTCOME_FINAL ? "final" : answer->refusal().reason();
+    said = response->outcome() == v1::OUTCOME_FINAL ? "final" : response->refusal().reason();
     return true;
   });
   return said;

@@ -28,8 +28,9 @@ class OldNetworkTest : public testing::TestWithParam<const char*> {
   }
 
   void commit(const std::string& through, std::uint64_t number) {
-    const auto answer = test::must(network_.client(through).submit(network_.issue("BW", "EC", number), kWaitTimeoutMs));
-    ASSERT_EQ(answer->outcome(), v1::OUTCOME_FINAL) << answer->refusal().message() << network_.describe();
+    const auto response =
+        test::must(network_.client(through).submit(network_.issue("BW", "EC", number), kWaitTimeoutMs));
+    ASSERT_EQ(response->outcome(), v1::OUTCOME_FINAL) << response->refusal().message() << network_.describe();
   }
 
   DaemonNetwork network_;

@@ -470,8 +470,8 @@ TEST_F(RunningNetwork, TxFindsARefusalOnAnotherNode) {
   const std::string other =
       *std::ranges::find_if(network_.codes(), [&](const auto& code) { return code != config->default_node; });
   const std::string envelope = network_.sign(*network_.wallet().office("BW", "BW-AUTHORITY"), test::ship("BW-0000077"));
-  const auto answer = test::must(network_.client(other).submit(envelope, kWaitTimeoutMs));
-  ASSERT_EQ(answer->outcome(), v1::OUTCOME_REFUSED);
+  const auto response = test::must(network_.client(other).submit(envelope, kWaitTimeoutMs));
+  ASSERT_EQ(response->outcome(), v1::OUTCOME_REFUSED);
   const auto told = done(network_, {"--json", "tx", cli::id_of_signed_bytes(envelope).hex()}, 1);
   EXPECT_EQ(boost::json::parse(told.output).at("reason").as_string(), "UNKNOWN_CERTIFICATE") << told.output;
 }

@@ -30,8 +30,8 @@ std::string flatten(const grpc::ByteBuffer& buffer) {
 
 }  // namespace
 
-RawAnswer raw_call(const std::string& address, const std::string& method, const std::string& request,
-                   const std::string& access_token) {
+RawResponse raw_call(const std::string& address, const std::string& method, const std::string& request,
+                     const std::string& access_token) {
   grpc::GenericStub stub(grpc::CreateChannel(address, grpc::InsecureChannelCredentials()));
   grpc::ClientContext context;
   context.set_deadline(std::chrono::system_clock::now() + kCallTimeout);
@@ -43,13 +43,13 @@ RawAnswer raw_call(const std::string& address, const std::string& method, const 
   const grpc::Slice slice(request);
   call->WriteLast(grpc::ByteBuffer(&slice, 1), grpc::WriteOptions(), nullptr);
   done(queue);
-  grpc::ByteBuffer answer;
-  call->Read(&answer, nullptr);
-  const bool answered = done(queue);
+  grpc::ByteBuffer response;
+  call->Read(&response, nullptr);
+  const bool responded = done(queue);
   grpc::Status status;
   call->Finish(&status, nullptr);
   done(queue);
-  RawAnswer out{status.error_code(), {}, answered ? flatten(answer) : std::string()};
+  RawResponse out{status.error_code(), {}, responded ? flatten(response) : std::string()};
   const auto& trailers = context.GetServerTrailingMetadata();
   if (const auto reason = trailers.find("kimberlite-reason"); reason != trailers.end())
     out.reason.assign(reason->second.data(), reason->second.size());

@@ -193,9 +193,9 @@ class Readers : public testing::Test {
   /// Returns a query target for every table and view, by name.
   static std::map<std::string, std::string> tables() {
     const auto list = ask("BW", "/v1/", {authorization(kOffice, "BW")});
-    const boost::json::value answer = boost::json::parse(list->body);
+    const boost::json::value response = boost::json::parse(list->body);
     std::map<std::string, std::string> all;
-    for (const auto& row : answer.at("rows").as_array()) {
+    for (const auto& row : response.at("rows").as_array()) {
       const std::string name(row.at("table").as_string());
       const bool of_one = name == "check" || name == "trace";
       all.emplace(name, "/v1/" + name + (of_one ? std::string("?number=") + kNumber : ""));
@@ -297,10 +297,10 @@ TEST_F(Readers, EveryGrpcMethodEnforcesAccess) {
       const auto row = kCalls.find(call);
       ASSERT_NE(row, kCalls.end()) << "who may call " << call << "?";
       for (const Asker asker : {kNobody, kOtherTrader}) {
-        const auto answer = raw_call(grpc, call, "", access_token(asker, "BW"));
-        EXPECT_EQ(answer.status == kPermissionDenied, row->second) << call << " has status " << answer.status;
-        EXPECT_EQ(answer.reason == "NOT_A_PARTICIPANT", row->second) << call << ": " << answer.reason;
-        EXPECT_TRUE(!row->second || answer.bytes.empty()) << call;
+        const auto response = raw_call(grpc, call, "", access_token(asker, "BW"));
+        EXPECT_EQ(response.status == kPermissionDenied, row->second) << call << " has status " << response.status;
+        EXPECT_EQ(response.reason == "NOT_A_PARTICIPANT", row->second) << call << ": " << response.reason;
+        EXPECT_TRUE(!row->second || response.bytes.empty()) << call;
       }
       EXPECT_EQ(raw_call(grpc, call, "", access_token(kEnded, "BW")).reason == "PASS_REFUSED", row->second) << call;
       if (row->first.ends_with("/Watch")) continue;  // An authorized Watch never returns.
@@ -444,10 +444,10 @@ TEST_F(Readers, PublicCheckIsRateLimited) {
     return ask("BW", "/v1/check?number=BW-0000001", {{"X-Forwarded-For", from}, authorization(asker, "BW")})->status;
   };
   constexpr int kGuessesMax = 10'000;
-  int answered = 0;
-  while (answered < kGuessesMax && check("203.0.113.7", kNobody) == 200) ++answered;
-  EXPECT_GE(answered, 1'000);
-  EXPECT_LT(answered, kGuessesMax);
+  int responded = 0;
+  while (responded < kGuessesMax && check("203.0.113.7", kNobody) == 200) ++responded;
+  EXPECT_GE(responded, 1'000);
+  EXPECT_LT(responded, kGuessesMax);
   EXPECT_EQ(check("203.0.113.8", kNobody), 200U) << "others behind the same proxy do not notice";
   EXPECT_EQ(check("203.0.113.7", kOffice), 200U) << "nor does who has a key";
 }

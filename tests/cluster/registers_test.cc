@@ -145,15 +145,15 @@ TEST_F(Registers, BatchResponsesKeepTheRequestOrder) {
     envelopes.emplace_back(to_base64(envelope));
   }
   const json::object request{{"envelopes", envelopes}};
-  const json::array answers = post("/v1/envelopes", request, "envelopes");
-  ASSERT_EQ(answers.size(), kCertificates);
+  const json::array responses = post("/v1/envelopes", request, "envelopes");
+  ASSERT_EQ(responses.size(), kCertificates);
   for (std::size_t at = 0; at < kCertificates; ++at) {
     const std::string id = envelope_id(from_base64(envelopes[at].as_string()).value()).hex();
-    EXPECT_EQ(json_text(answers[at].at("envelope_id")), id) << at;
-    EXPECT_EQ(json_text(answers[at].at("outcome")), at == kAltered ? "refused" : "final") << at;
+    EXPECT_EQ(json_text(responses[at].at("envelope_id")), id) << at;
+    EXPECT_EQ(json_text(responses[at].at("outcome")), at == kAltered ? "refused" : "final") << at;
   }
-  EXPECT_EQ(json_text(answers[kAltered].at("refusal").at("reason")), "BAD_SIGNATURE");
-  EXPECT_EQ(post("/v1/envelopes", request, "envelopes"), answers) << "the same bytes again do no harm";
+  EXPECT_EQ(json_text(responses[kAltered].at("refusal").at("reason")), "BAD_SIGNATURE");
+  EXPECT_EQ(post("/v1/envelopes", request, "envelopes"), responses) << "the same bytes again do no harm";
 }
 
 }  // namespace

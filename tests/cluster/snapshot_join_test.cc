@@ -44,8 +44,9 @@ TEST(SnapshotJoin, ResumesAfterKillsAndEventuallyVotes) {
   }
   std::uint64_t number = 0;
   const auto commit = [&](const std::string& through) {
-    const auto answer = test::must(network.client(through).submit(network.issue("BW", "EC", ++number), kWaitTimeoutMs));
-    ASSERT_EQ(answer->outcome(), v1::OUTCOME_FINAL) << answer->refusal().message() << network.describe();
+    const auto response =
+        test::must(network.client(through).submit(network.issue("BW", "EC", ++number), kWaitTimeoutMs));
+    ASSERT_EQ(response->outcome(), v1::OUTCOME_FINAL) << response->refusal().message() << network.describe();
   };
   const std::string& other = network.codes().front();
   ASSERT_NE(other, joiner);

@@ -24,7 +24,7 @@ void check_request(const std::string& bytes) {
   boost::beast::error_code error;
   parser.put(boost::asio::buffer(bytes), error);
   if (error || !parser.is_header_done()) return;
-  const auto request = api::read_question(parser.get());
+  const auto request = api::parse_request(parser.get());
   KIMBERLITE_ASSERT(request || request.error().status >= 400, "a refusal has a status");
   KIMBERLITE_ASSERT(!request || request->target.starts_with('/'), "a question has a path");
 }

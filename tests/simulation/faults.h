@@ -25,7 +25,7 @@ enum class Fault : std::uint8_t {
   kSelectiveSend,     ///< Byzantine: a message is sent to only some peers
   kNoProposal,        ///< Byzantine: a proposal is built but not sent
   kLateReveal,        ///< Byzantine: withheld content is sent much later
-  kNoAnswer,          ///< Byzantine: a request is ignored
+  kNoResponse,        ///< Byzantine: a request is ignored
   kBadProposal,       ///< Byzantine: a proposal that breaks a rule, or another leader's with altered content
   kBadCertificate,    ///< Byzantine: a certificate with altered signers, signatures or subject
   kFalseRange,        ///< Byzantine: a log range that does not match its proof

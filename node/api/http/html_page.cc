@@ -43,7 +43,7 @@ participants' keys.</p>
 )";
 
 /// The most commonly queried tables, with their titles.
-constexpr std::pair<std::string_view, std::string_view> kQuestions[] = {
+constexpr std::pair<std::string_view, std::string_view> kFeaturedTables[] = {
     {"today", "What somebody has to do now"},
     {"certificates", "Certificates"},
     {"flows", "Exports and imports by quarter and partner"},
@@ -55,13 +55,13 @@ constexpr std::pair<std::string_view, std::string_view> kQuestions[] = {
 };
 
 std::string title_of(std::string_view table) {
-  for (const auto& [name, title] : kQuestions)
+  for (const auto& [name, title] : kFeaturedTables)
     if (name == table) return std::string(title);
   return tables::readable_name(table);
 }
 
-std::string link(const tables::Query& question, std::string_view text) {
-  return "<a href=\"/v1/" + escape_html(tables::to_target(question)) + "\">" + escape_html(text) + "</a>";
+std::string link(const tables::Query& query, std::string_view text) {
+  return "<a href=\"/v1/" + escape_html(tables::to_target(query)) + "\">" + escape_html(text) + "</a>";
 }
 
 /// Returns a link to the HTML page of a table. The table `today` is sorted by due date.
@@ -71,24 +71,24 @@ std::string link_to_page(std::string_view table, std::string_view text) {
 }
 
 /// Returns the navigation bar: links to common tables, to this query as CSV, and to the previous and next page.
-std::string navigation(const tables::Query& question, const tables::QueryResult& answer) {
+std::string navigation(const tables::Query& query, const tables::QueryResult& result) {
   std::string html = "<nav><p><a href=\"/\">Node</a>";
   for (const char* table : {"today", "certificates", "flows", "summary", "anomalies"})
     html += link_to_page(table, table);
   html += "</p><p>";
-  tables::Query other = question;
+  tables::Query other = query;
   other.format = tables::Format::kSheet;
   other.limit = tables::kAllRows;
   other.offset = 0;
   other.after.clear();
   html += link(other, "for a spreadsheet (CSV)");
-  other = question;
+  other = query;
   other.format = tables::Format::kHtml;
-  if (question.offset > 0) {
-    other.offset = question.offset - std::min(question.offset, question.limit);
+  if (query.offset > 0) {
+    other.offset = query.offset - std::min(query.offset, query.limit);
     html += link(other, "earlier rows");
   }
-  if (!answer.next.empty()) html += "<a href=\"/v1/" + escape_html(answer.next) + "\">more rows</a>";
+  if (!result.next.empty()) html += "<a href=\"/v1/" + escape_html(result.next) + "\">more rows</a>";
   return html + "</p></nav>";
 }
 
@@ -97,28 +97,28 @@ constexpr std::string_view kYearbook = "yearbook";
 /// A result with this column is split into one section per value.
 constexpr std::string_view kSection = "section";
 
-std::size_t column_named(const tables::QueryResult& answer, std::string_view name) {
-  return static_cast<std::size_t>(std::ranges::find(answer.columns, name) - answer.columns.begin());
+std::size_t column_named(const tables::QueryResult& result, std::string_view name) {
+  return static_cast<std::size_t>(std::ranges::find(result.columns, name) - result.columns.begin());
 }
 
 /// Returns the participant's code as a link to its annual report, or as plain text if the row has no year.
-std::string link_to_year(const tables::QueryResult& answer, std::size_t row, const std::string& participant) {
-  const std::size_t year = column_named(answer, "year");
-  if (year == answer.columns.size() || participant == "all") return escape_html(participant);
+std::string link_to_year(const tables::QueryResult& result, std::size_t row, const std::string& participant) {
+  const std::size_t year = column_named(result, "year");
+  if (year == result.columns.size() || participant == "all") return escape_html(participant);
   return link({.table = std::string(kYearbook),
-               .conditions = {{"participant", participant}, {"year", answer.rows[row][year].text}},
+               .conditions = {{"participant", participant}, {"year", result.rows[row][year].text}},
                .limit = tables::kRowsMax,
                .format = tables::Format::kHtml},
               participant);
 }
 
 /// Renders one table cell. A certificate number links to the trace of its goods.
-std::string cell_of(const tables::QueryResult& answer, std::size_t row, std::size_t column) {
-  const tables::QueryResult::Cell& cell = answer.rows[row][column];
-  const std::string text = tables::readable_cell(answer, row, column);
+std::string cell_of(const tables::QueryResult& result, std::size_t row, std::size_t column) {
+  const tables::QueryResult::Cell& cell = result.rows[row][column];
+  const std::string text = tables::readable_cell(result, row, column);
   if (cell.is_number) return "<td class=\"number\">" + escape_html(text) + "</td>";
-  const std::string& name = answer.columns[column];
-  if (name == "participant") return "<td>" + link_to_year(answer, row, text) + "</td>";
+  const std::string& name = result.columns[column];
+  if (name == "participant") return "<td>" + link_to_year(result, row, text) + "</td>";
   const bool certificate = is_certificate_number(text) && (name == "number" || name == "about" || name == "source");
   if (!certificate) return "<td>" + escape_html(text) + "</td>";
   return "<td>" +
@@ -129,22 +129,22 @@ std::string cell_of(const tables::QueryResult& answer, std::size_t row, std::siz
 
 /// Renders rows [`first`, `end`) and the columns from `column` on. For a subset of the rows, omits columns that are
 /// NULL in all of them.
-std::string table_of(const tables::QueryResult& answer, std::size_t column, std::size_t first, std::size_t end) {
+std::string table_of(const tables::QueryResult& result, std::size_t column, std::size_t first, std::size_t end) {
   std::vector<std::size_t> shown;
-  for (; column < answer.columns.size(); ++column) {
-    bool says_something = end - first == answer.rows.size();
-    for (std::size_t row = first; row < end; ++row) says_something |= !answer.rows[row][column].is_null;
+  for (; column < result.columns.size(); ++column) {
+    bool says_something = end - first == result.rows.size();
+    for (std::size_t row = first; row < end; ++row) says_something |= !result.rows[row][column].is_null;
     if (says_something) shown.push_back(column);
   }
   std::string html = "<table>\n<thead><tr>";
   for (const std::size_t each : shown) {
-    html += std::string(tables::has_numbers(answer, each) ? "<th class=\"number\">" : "<th>") +
-            escape_html(tables::readable_name(answer.columns[each])) + "</th>";
+    html += std::string(tables::has_numbers(result, each) ? "<th class=\"number\">" : "<th>") +
+            escape_html(tables::readable_name(result.columns[each])) + "</th>";
   }
   html += "</tr></thead>\n<tbody>\n";
   for (std::size_t row = first; row < end; ++row) {
     html += "<tr>";
-    for (const std::size_t each : shown) html += cell_of(answer, row, each);
+    for (const std::size_t each : shown) html += cell_of(result, row, each);
     html += "</tr>\n";
   }
   return html + "</tbody>\n</table>\n";
@@ -190,19 +190,18 @@ std::string index_of(std::string_view network_name, const storage::Tip& tip) {
                      std::to_string(tip.log_size.value) + " entries in " + std::to_string(tip.height.value) + " blocks";
   if (tip.height.value > 0) body += ", the newest of " + format_time(tip.block_time_ms);
   body += ".</p>\n<ul>\n";
-  for (const auto& [table, title] : kQuestions) {
+  for (const auto& [table, title] : kFeaturedTables) {
     if (table == tables::kTrace) break;  // this table and the following ones need a certificate number
     body += "<li>" + link_to_page(table, title) + "</li>\n";
   }
   return body + "</ul>\n" + std::string(kEndpoints);
 }
 
-std::string table_page(std::string_view network_name, const tables::Query& question,
-                       const tables::QueryResult& answer) {
+std::string table_page(std::string_view network_name, const tables::Query& query, const tables::QueryResult& result) {
   std::string body =
-      navigation(question, answer) + "<p>" + escape_html(network_name) + ", as of " + escape_html(answer.time);
-  if (!answer.stale_reason.empty()) body += ". It may be old: " + escape_html(answer.stale_reason);
-  for (const tables::Condition& condition : question.conditions) {
+      navigation(query, result) + "<p>" + escape_html(network_name) + ", as of " + escape_html(result.time);
+  if (!result.stale_reason.empty()) body += ". It may be old: " + escape_html(result.stale_reason);
+  for (const tables::Condition& condition : query.conditions) {
     using Kind = tables::Condition::Kind;
     const std::string_view sign = condition.kind == Kind::kEquals ? " "
                                   : condition.kind == Kind::kFrom ? " from "
@@ -211,22 +210,22 @@ std::string table_page(std::string_view network_name, const tables::Query& quest
         "; " + escape_html(tables::readable_name(condition.column)) + std::string(sign) + escape_html(condition.value);
   }
   body += "</p>\n";
-  if (answer.rows.empty()) return html_page(title_of(question.table), body + "<p>There is nothing.</p>\n");
-  const std::size_t section = column_named(answer, kSection);
-  if (section == answer.columns.size())
-    return html_page(title_of(question.table), body + table_of(answer, 0, 0, answer.rows.size()));
+  if (result.rows.empty()) return html_page(title_of(query.table), body + "<p>There is nothing.</p>\n");
+  const std::size_t section = column_named(result, kSection);
+  if (section == result.columns.size())
+    return html_page(title_of(query.table), body + table_of(result, 0, 0, result.rows.size()));
   const auto name_of = [&](std::size_t row) {
-    return answer.rows[row][column_named(answer, "name")].text + ", " +
-           answer.rows[row][column_named(answer, "year")].text;
+    return result.rows[row][column_named(result, "name")].text + ", " +
+           result.rows[row][column_named(result, "year")].text;
   };
-  for (std::size_t row = 0, end = 0; row < answer.rows.size(); row = end) {
+  for (std::size_t row = 0, end = 0; row < result.rows.size(); row = end) {
     const auto same = [&](std::size_t other) {
-      return answer.rows[other][section].text == answer.rows[row][section].text && name_of(other) == name_of(row);
+      return result.rows[other][section].text == result.rows[row][section].text && name_of(other) == name_of(row);
     };
-    while (end < answer.rows.size() && same(end)) ++end;
+    while (end < result.rows.size() && same(end)) ++end;
     if (row != 0 && name_of(row) != name_of(row - 1)) body += "<h1>" + escape_html(name_of(row)) + "</h1>\n";
-    body += "<section><h2>" + escape_html(answer.rows[row][section].text) + "</h2>\n" +
-            table_of(answer, section + 1, row, end) + "</section>\n";
+    body += "<section><h2>" + escape_html(result.rows[row][section].text) + "</h2>\n" +
+            table_of(result, section + 1, row, end) + "</section>\n";
   }
   body += "<p class=\"signature\">For the authority: ______________________________ Date: ______________</p>\n";
   return html_page(name_of(0), body);

@@ -20,6 +20,6 @@ std::string html_page(std::string_view title, std::string_view body);
 std::string index_of(std::string_view network_name, const storage::Tip& tip);
 
 /// Renders a query result as a printable HTML page.
-std::string table_page(std::string_view network_name, const tables::Query& question, const tables::QueryResult& answer);
+std::string table_page(std::string_view network_name, const tables::Query& query, const tables::QueryResult& result);
 
 }  // namespace kimberlite::api

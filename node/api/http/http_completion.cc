@@ -37,51 +37,51 @@ struct TypedEvent {
   Result<v1::Event> event;  ///< holds an error only in a dry run, where a malformed event does not fail the others
 };
 
-struct Asked {
+struct CompletionRequest {
   std::string key;                       ///< a public key in hex, or a party's code
   std::optional<PublicKey> dry_run_key;  ///< the signing key; set only for a dry run
   std::int32_t day{};
   std::vector<TypedEvent> events;
 };
 
-Result<Asked> read_asked(const std::string& body) {
+Result<CompletionRequest> parse_completion_request(const std::string& body) {
   TRY_ASSIGN(auto object, parse_object(body, "body"));
-  Asked asked{.key = text_at(object, "key"), .dry_run_key = {}, .day = 0, .events = {}};
-  const auto key = from_hex(asked.key);
+  CompletionRequest parsed{.key = text_at(object, "key"), .dry_run_key = {}, .day = 0, .events = {}};
+  const auto key = from_hex(parsed.key);
   const auto* dry_run_flag = object.if_contains("try");
   if (dry_run_flag != nullptr && !dry_run_flag->is_bool())
     return fail(Reason::BAD_REQUEST, "try", "true or false, without quotes");
   if (dry_run_flag != nullptr && dry_run_flag->get_bool()) {
-    asked.dry_run_key = key ? PublicKey::from_bytes(*key) : std::nullopt;
-    if (!asked.dry_run_key)
+    parsed.dry_run_key = key ? PublicKey::from_bytes(*key) : std::nullopt;
+    if (!parsed.dry_run_key)
       return fail(Reason::BAD_REQUEST, "key", "the public key that signs, 64 hex digits: a trial needs it");
   }
   if (key && key->size() == PublicKey::kSize)
-    asked.key = to_hex(*key);
-  else if (!is_party_code(asked.key))
+    parsed.key = to_hex(*key);
+  else if (!is_party_code(parsed.key))
     return fail(Reason::BAD_REQUEST, "key", "the public key that signs, 64 hex digits, or its party, such as BW");
   const auto day = parse_date(text_at(object, "day"));
   if (!day) return fail(Reason::BAD_REQUEST, "day", "the civil day where the signer is, such as 2007-01-31");
-  asked.day = *day;
+  parsed.day = *day;
   auto* events = object.if_contains("events");
   if (events == nullptr || !events->is_array() || events->get_array().size() > kCompletedEventsMax)
     return fail(
         Reason::BAD_REQUEST, "events",
         "a list of at most " + std::to_string(kCompletedEventsMax) + R"( events such as {"action":"cert.ship"})");
   for (json::value& one : events->get_array()) {
-    const std::string place = "events[" + std::to_string(asked.events.size()) + "]";
+    const std::string place = "events[" + std::to_string(parsed.events.size()) + "]";
     if (!one.is_object()) return fail(Reason::BAD_REQUEST, place, R"(an object such as {"action":"cert.ship"})");
     auto event = event_from_json(one.get_object());
-    if (!event && !asked.dry_run_key)
+    if (!event && !parsed.dry_run_key)
       return fail(event.error().reason, place + "." + event.error().field, event.error().message);
-    asked.events.push_back({std::move(one.get_object()), std::move(event)});
+    parsed.events.push_back({std::move(one.get_object()), std::move(event)});
   }
-  return asked;
+  return parsed;
 }
 
-std::vector<const v1::Event*> events_of(const Asked& asked) {
+std::vector<const v1::Event*> events_of(const CompletionRequest& parsed) {
   std::vector<const v1::Event*> events;
-  for (const TypedEvent& one : asked.events)
+  for (const TypedEvent& one : parsed.events)
     if (one.event) events.push_back(&*one.event);
   return events;
 }
@@ -152,43 +152,43 @@ std::optional<guidance::Usual> usual_of(const HttpParts& parts, const access::Re
                                         const std::string& exporter) {
   if (reader.sight != access::Sight::kEverything) return std::nullopt;
   const auto database = parts.waiting_tables->borrow(parts.tables(), {}, {});
-  const auto answer =
+  const auto result =
       database ? tables::run_query(**database, tables::usual_query(exporter)) : std::unexpected(database.error());
-  if (!answer) {
-    const Error& why = answer.error();
+  if (!result) {
+    const Error& why = result.error();
     if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) parts.doubt_tables(why);
     return std::nullopt;
   }
-  const tables::UsualFigures figures = tables::usual_figures(*answer);
+  const tables::UsualFigures figures = tables::usual_figures(*result);
   return guidance::Usual{figures.carat_cents, figures.weight_centicarats};
 }
 
 }  // namespace
 
-HttpAnswer completion_answer(const HttpParts& parts, const HttpQuestion& question) {
-  const auto asked = read_asked(question.body);
-  const std::string key = asked ? asked->key : "";
-  const auto reader =
-      parts.reader(question.caller, [&](const access::Reader& asks) { return access::may_dry_run(asks, key); });
-  if (!reader) return refusal_answer(reader.error());
-  if (!asked) return refusal_answer(asked.error());
+ApiResponse handle_completion(const HttpParts& parts, const ApiRequest& request) {
+  const auto parsed = parse_completion_request(request.body);
+  const std::string key = parsed ? parsed->key : "";
+  const auto reader = parts.reader(
+      request.caller, [&](const access::Reader& caller_identity) { return access::may_dry_run(caller_identity, key); });
+  if (!reader) return error_response(reader.error());
+  if (!parsed) return error_response(parsed.error());
   return waited(parts.status, [&](const v1::GetStatusResponse& status) {
     const auto snapshot = parts.snapshot();
     DryRunState dry_run_state(*snapshot, status);
     const ShownState state(dry_run_state, *reader);
     v1::KeyRecord signer;
     if (const auto record = state.get("key/" + key)) signer.ParseFromString(*record);
-    const guidance::Office office{.holder = signer.holder(), .day = asked->day};
+    const guidance::Office office{.holder = signer.holder(), .day = parsed->day};
     std::optional<std::optional<guidance::Usual>> usual;
-    const auto ask_usual = [&] {
+    const auto load_usual = [&] {
       if (usual) return *usual;
       usual = usual_of(parts, *reader, signer.party().empty() ? key : signer.party());
       // A new exporter has no price history, so compare the events in this request with each other.
-      if (*usual && (*usual)->carat_cents == 0) *usual = guidance::usual_among(events_of(*asked));
+      if (*usual && (*usual)->carat_cents == 0) *usual = guidance::usual_among(events_of(*parsed));
       return *usual;
     };
     json::array events;
-    for (const auto& [typed, event] : asked->events) {
+    for (const auto& [typed, event] : parsed->events) {
       if (!event) {
         events.push_back(json::object{{"event", typed},
                                       {"filled", json::array()},
@@ -199,23 +199,23 @@ HttpAnswer completion_answer(const HttpParts& parts, const HttpQuestion& questio
       const auto completed = guidance::complete(state, TimeMs{status.ledger_time_ms()}, office, *event, typed);
       json::array filled;
       for (const auto& field : completed.filled) filled.emplace_back(field.key());
-      json::object answer{
+      json::object result{
           {"event", event_to_json(completed.event)},
           {"filled", std::move(filled)},
-          {"doubts", guidance::warnings_to_json(guidance::warnings_about(state, completed.event, ask_usual))}};
-      if (asked->dry_run_key) {
-        const auto taken = dry_run_state.apply(completed.event, signer.party(), *asked->dry_run_key);
+          {"doubts", guidance::warnings_to_json(guidance::warnings_about(state, completed.event, load_usual))}};
+      if (parsed->dry_run_key) {
+        const auto taken = dry_run_state.apply(completed.event, signer.party(), *parsed->dry_run_key);
         if (!taken && guidance::is_on_ledger(ShownState(*snapshot, *reader), *event))
-          answer["on_ledger"] = true;
+          result["on_ledger"] = true;
         else if (!taken && !status.progressing())
-          return refusal_answer(stale_node_error(status.why()));
+          return error_response(stale_node_error(status.why()));
         else if (!taken)
-          answer["refusal"] = refusal_to_json(taken.error());
+          result["refusal"] = refusal_to_json(taken.error());
       }
-      events.push_back(std::move(answer));
+      events.push_back(std::move(result));
     }
-    const json::object answer{{"events", std::move(events)}};
-    return HttpAnswer{200, "application/json", kNeverCached, false, json::serialize(answer) + "\n"};
+    const json::object result{{"events", std::move(events)}};
+    return ApiResponse{200, "application/json", kNeverCached, false, json::serialize(result) + "\n"};
   });
 }
 

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <string_view>
 
-#include "node/api/http/http_answer.h"
+#include "node/api/http/http_handler.h"
 
 namespace kimberlite::api {
 
@@ -22,6 +22,6 @@ inline constexpr std::size_t kCompletedEventsMax = 1'000;
 /// instead.
 ///
 /// Access is checked as for a dry run, and the response contains only data that the caller may read.
-HttpAnswer completion_answer(const HttpParts& parts, const HttpQuestion& question);
+ApiResponse handle_completion(const HttpParts& parts, const ApiRequest& request);
 
 }  // namespace kimberlite::api

@@ -30,29 +30,29 @@ namespace {
 namespace json = boost::json;
 using tables::QueryResult;
 
-struct PaperAsked {
+struct CheckRequest {
   std::string number;
   std::optional<std::int64_t> stated_centicarats;
 };
 
-Result<PaperAsked> paper_asked(const tables::Query& question) {
-  PaperAsked asked;
-  for (const tables::Condition& condition : question.conditions) {
+Result<CheckRequest> parse_check_request(const tables::Query& query) {
+  CheckRequest check;
+  for (const tables::Condition& condition : query.conditions) {
     if (condition.column == "number") {
-      asked.number = typed_number(condition.value).number;
-      if (asked.number.empty() && !condition.value.empty())
+      check.number = typed_number(condition.value).number;
+      if (check.number.empty() && !condition.value.empty())
         return fail(Reason::MALFORMED_NUMBER, "number", number_fault(condition.value));
     } else if (condition.column == "carats") {
       const auto weight = parse_hundredths(condition.value);
       if (!weight) return fail(Reason::BAD_AMOUNT, "carats", "the weight on the paper in carats, such as 490.00");
-      asked.stated_centicarats = *weight;
+      check.stated_centicarats = *weight;
     } else {
       return fail(Reason::BAD_REQUEST, condition.column, "check takes number=BW-0000001 and carats=490.00");
     }
   }
-  if (asked.number.empty())
+  if (check.number.empty())
     return fail(Reason::BAD_REQUEST, "number", "the number on the paper, such as number=BW-0000001");
-  return asked;
+  return check;
 }
 
 /// Fails with UNAVAILABLE if this node cannot read the envelope from its log.
@@ -76,15 +76,15 @@ Result<v1::Envelope> logged_envelope(const storage::Snapshot& snapshot, const Di
 class Row {
  public:
   void add(std::string name, std::string value) {
-    answer_.columns.push_back(std::move(name));
+    result_.columns.push_back(std::move(name));
     const bool empty = value.empty();
-    answer_.rows.front().push_back({std::move(value), empty, false});
+    result_.rows.front().push_back({std::move(value), empty, false});
   }
   void add(std::string name, TimeMs time) { add(std::move(name), time.value == 0 ? "" : format_time(time)); }
-  QueryResult take() && { return std::move(answer_); }
+  QueryResult take() && { return std::move(result_); }
 
  private:
-  QueryResult answer_{{}, {{}}, false};
+  QueryResult result_{{}, {{}}, false};
 };
 
 template <typename Enum>
@@ -94,22 +94,22 @@ std::string name_of(Enum value) {
 
 }  // namespace
 
-Result<QueryResult> checked_paper(const HttpParts& parts, const tables::Query& question) {
-  TRY_ASSIGN(const auto asked, paper_asked(question));
+Result<QueryResult> checked_paper(const HttpParts& parts, const tables::Query& query) {
+  TRY_ASSIGN(const auto check, parse_check_request(query));
   const auto snapshot = parts.snapshot();
   const TimeMs block_time = snapshot->tip().block_time_ms;
   const bool hears_all = parts.readiness().ready;
   v1::CertificateRecord certificate;
-  const auto value = snapshot->get(ledger::key_of<v1::CertificateRecord>(asked.number));
+  const auto value = snapshot->get(ledger::key_of<v1::CertificateRecord>(check.number));
   const bool found = value && certificate.ParseFromString(*value);
   Result<std::vector<std::int64_t>> earlier;
-  if (asked.stated_centicarats && *asked.stated_centicarats != certificate.weight_centicarats())
+  if (check.stated_centicarats && *check.stated_centicarats != certificate.weight_centicarats())
     earlier = guidance::weight_history(certificate, [&](const Digest& id) { return logged_envelope(*snapshot, id); });
   TRY(earlier);
   const guidance::CertificateAssessment judgement =
       guidance::assess_printed_certificate(*snapshot, block_time,
-                                           {.number = asked.number,
-                                            .stated_centicarats = asked.stated_centicarats,
+                                           {.number = check.number,
+                                            .stated_centicarats = check.stated_centicarats,
                                             .is_state_current = hears_all,
                                             .earlier_centicarats = *earlier});
   const v1::VerdictOption& words = guidance::verdict_texts(judgement.verdict);
@@ -121,7 +121,7 @@ Result<QueryResult> checked_paper(const HttpParts& parts, const tables::Query& q
     if (line.event() == "cert.correct") corrected = changed;
   }
   Row row;
-  row.add("number", asked.number);
+  row.add("number", check.number);
   row.add("genuine", found ? "yes" : hears_all ? "no" : "unknown");
   row.add("state", found ? name_of(certificate.state()) : "");
   row.add("issued", TimeMs{certificate.issued_ms()});
@@ -136,22 +136,22 @@ Result<QueryResult> checked_paper(const HttpParts& parts, const tables::Query& q
   row.add("office", judgement.signer);
   row.add("day", judgement.at.value == 0 ? "" : format_date(day_of(judgement.at)));
   row.add("corrected", corrected);
-  if (found && asked.stated_centicarats)
-    row.add("weight", name_of(guidance::assess_weight(certificate, *asked.stated_centicarats, *earlier).verdict));
+  if (found && check.stated_centicarats)
+    row.add("weight", name_of(guidance::assess_weight(certificate, *check.stated_centicarats, *earlier).verdict));
   // Also return the texts with their placeholders unfilled, so that clients can translate them.
   row.add("text_words", judgement.text);
   row.add("order_words", words.order());
   return std::move(row).take();
 }
 
-HttpAnswer actions_answer(const HttpParts& parts, const HttpQuestion& question) {
-  const auto asked = tables::parse_query(question.target);
-  if (!asked) return refusal_answer(asked.error());
+ApiResponse handle_actions(const HttpParts& parts, const ApiRequest& request) {
+  const auto query = tables::parse_query(request.target);
+  if (!query) return error_response(query.error());
   std::string record;
   std::string hex;
-  for (const tables::Condition& condition : asked->conditions) {
+  for (const tables::Condition& condition : query->conditions) {
     if (condition.column != "record" && condition.column != "key")
-      return refusal_answer(
+      return error_response(
           {Reason::BAD_REQUEST, condition.column, "actions takes record=certificate/NUMBER and key=HEX"});
     (condition.column == "record" ? record : hex) = condition.value;
   }
@@ -163,11 +163,11 @@ HttpAnswer actions_answer(const HttpParts& parts, const HttpQuestion& question) 
     value = std::move(shown);
     return {};
   };
-  if (const auto reader = parts.reader(question.caller, may); !reader) return refusal_answer(reader.error());
-  if (!value) return refusal_answer({Reason::NOT_FOUND, "record", "the ledger holds nothing under this key"});
+  if (const auto reader = parts.reader(request.caller, may); !reader) return error_response(reader.error());
+  if (!value) return error_response({Reason::NOT_FOUND, "record", "the ledger holds nothing under this key"});
   const auto bytes = from_hex(hex);
   const auto key = bytes ? PublicKey::from_bytes(*bytes) : std::nullopt;
-  if (!hex.empty() && !key) return refusal_answer({Reason::BAD_REQUEST, "key", "a public key has 64 hex digits"});
+  if (!hex.empty() && !key) return error_response({Reason::BAD_REQUEST, "key", "a public key has 64 hex digits"});
 
   json::array next;
   v1::CertificateRecord certificate;
@@ -185,8 +185,8 @@ HttpAnswer actions_answer(const HttpParts& parts, const HttpQuestion& question) 
                                        {"values", std::move(action.values)},
                                        {"missing", json::array(action.missing.begin(), action.missing.end())},
                                        {"decided", action.is_decided}});
-    const json::object answer{{"record", record}, {"next", std::move(next)}, {"actions", std::move(actions)}};
-    return HttpAnswer{200, "application/json", kNeverCached, false, json::serialize(answer) + "\n"};
+    const json::object response{{"record", record}, {"next", std::move(next)}, {"actions", std::move(actions)}};
+    return ApiResponse{200, "application/json", kNeverCached, false, json::serialize(response) + "\n"};
   });
 }
 

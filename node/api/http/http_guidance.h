@@ -8,7 +8,7 @@
 
 #include <string_view>
 
-#include "node/api/http/http_answer.h"
+#include "node/api/http/http_handler.h"
 #include "node/tables/query.h"
 
 namespace kimberlite::api {
@@ -17,8 +17,8 @@ inline constexpr std::string_view kActionsPath = "/v1/actions";
 
 /// Returns the verdict on a certificate as a single row. Reads the state instead of the tables, because the state is
 /// checksummed and never lags. Fails with BAD_REQUEST, MALFORMED_NUMBER or BAD_AMOUNT for invalid parameters.
-Result<tables::QueryResult> checked_paper(const HttpParts& parts, const tables::Query& question);
+Result<tables::QueryResult> checked_paper(const HttpParts& parts, const tables::Query& query);
 
-HttpAnswer actions_answer(const HttpParts& parts, const HttpQuestion& question);
+ApiResponse handle_actions(const HttpParts& parts, const ApiRequest& request);
 
 }  // namespace kimberlite::api

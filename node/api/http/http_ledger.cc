@@ -35,7 +35,7 @@ namespace {
 
 namespace json = boost::json;
 
-HttpAnswer json_answer(const json::object& object) {
+ApiResponse json_response(const json::object& object) {
   return {200, "application/json", kNeverCached, false, json::serialize(object) + "\n"};
 }
 
@@ -47,7 +47,7 @@ std::vector<int> all_fields(const google::protobuf::Message& message) {
   return numbers;
 }
 
-HttpAnswer record_answer(const HttpParts& parts, const HttpQuestion& question, const std::string& key) {
+ApiResponse handle_record(const HttpParts& parts, const ApiRequest& request, const std::string& key) {
   const auto snapshot = parts.snapshot();
   std::optional<std::string> value;
   const auto may = [&](const access::Reader& reader) -> Result<void> {
@@ -55,47 +55,47 @@ HttpAnswer record_answer(const HttpParts& parts, const HttpQuestion& question, c
     value = std::move(shown);
     return {};
   };
-  if (const auto reader = parts.reader(question.caller, may); !reader) return refusal_answer(reader.error());
-  if (!value) return refusal_answer({Reason::NOT_FOUND, key, "the ledger holds nothing under this key"});
+  if (const auto reader = parts.reader(request.caller, may); !reader) return error_response(reader.error());
+  if (!value) return error_response({Reason::NOT_FOUND, key, "the ledger holds nothing under this key"});
   const auto record = parse_state_value(key, *value);
-  if (!record) return refusal_answer(record.error());
-  return json_answer({{"key", key}, {"height", snapshot->tip().height.value}, {"record", record_to_json(**record)}});
+  if (!record) return error_response(record.error());
+  return json_response({{"key", key}, {"height", snapshot->tip().height.value}, {"record", record_to_json(**record)}});
 }
 
-HttpAnswer proof_answer(const HttpParts& parts, const HttpQuestion& question, const std::string& key) {
+ApiResponse handle_proof(const HttpParts& parts, const ApiRequest& request, const std::string& key) {
   const auto may = [&](const access::Reader& reader) {
     return may_read_record(reader, key, parts.snapshot()->get(key));
   };
-  if (const auto reader = parts.reader(question.caller, may); !reader) return refusal_answer(reader.error());
+  if (const auto reader = parts.reader(request.caller, may); !reader) return error_response(reader.error());
   return waited([&] { return parts.prove(key); },
                 [](const v1::StateProof& proof) {
-                  return HttpAnswer{200, "application/octet-stream", kNeverCached, false, serialize_canonical(proof)};
+                  return ApiResponse{200, "application/octet-stream", kNeverCached, false, serialize_canonical(proof)};
                 });
 }
 
-const auto kAsJson = [](const auto& message) { return json_answer(message_to_json(message)); };
+const auto kAsJson = [](const auto& message) { return json_response(message_to_json(message)); };
 
 /// Returns true if the client requested HTTP status 422 for refused envelopes, with "/v1/envelope?refused=422".
 Result<bool> wants_status(const std::string& target) {
-  TRY_ASSIGN(const auto asked, tables::parse_query(target));
-  if (asked.conditions.empty()) return false;
-  const auto& [name, value, kind] = asked.conditions.front();
+  TRY_ASSIGN(const auto query, tables::parse_query(target));
+  if (query.conditions.empty()) return false;
+  const auto& [name, value, kind] = query.conditions.front();
   if (name == "refused" && (value == "200" || value == "422")) return value == "422";
   return fail(Reason::BAD_REQUEST, "refused", "the status of a refusal: 200 or 422");
 }
 
-HttpAnswer envelope_answer(const HttpParts& parts, const HttpQuestion& question, std::string_view id) {
+ApiResponse handle_envelope(const HttpParts& parts, const ApiRequest& request, std::string_view id) {
   constexpr unsigned kUnprocessable = 422;
-  const auto wants = wants_status(question.target);
-  if (!wants) return refusal_answer(wants.error());
+  const auto wants = wants_status(request.target);
+  if (!wants) return error_response(wants.error());
   const auto written = [&](const auto& response) {
-    HttpAnswer answer = kAsJson(response);
-    if (*wants && response.outcome() == v1::OUTCOME_REFUSED) answer.status = kUnprocessable;
-    return answer;
+    ApiResponse http_response = kAsJson(response);
+    if (*wants && response.outcome() == v1::OUTCOME_REFUSED) http_response.status = kUnprocessable;
+    return http_response;
   };
-  if (question.posts) return waited([&] { return parts.submit(question.body); }, written);
+  if (request.posts) return waited([&] { return parts.submit(request.body); }, written);
   const auto digest = Digest::from_hex(id);
-  if (!digest) return refusal_answer({Reason::BAD_REQUEST, "envelope", "an envelope's id has 64 hex digits"});
+  if (!digest) return error_response({Reason::BAD_REQUEST, "envelope", "an envelope's id has 64 hex digits"});
   return waited([&] { return parts.find(*digest); }, written);
 }
 
@@ -116,15 +116,15 @@ Result<std::vector<std::string>> read_envelopes(const std::string& body) {
   return envelopes;
 }
 
-HttpAnswer envelopes_answer(const HttpParts& parts, const HttpQuestion& question) {
+ApiResponse handle_envelopes(const HttpParts& parts, const ApiRequest& request) {
   const auto submit = [&]() -> Result<std::vector<v1::SubmitResponse>> {
-    TRY_ASSIGN(const auto envelopes, read_envelopes(question.body));
+    TRY_ASSIGN(const auto envelopes, read_envelopes(request.body));
     return parts.submit_many(envelopes);
   };
-  return waited(submit, [](const std::vector<v1::SubmitResponse>& answers) {
+  return waited(submit, [](const std::vector<v1::SubmitResponse>& responses) {
     json::array list;
-    for (const v1::SubmitResponse& answer : answers) list.push_back(message_to_json(answer));
-    return json_answer({{"envelopes", std::move(list)}});
+    for (const v1::SubmitResponse& response : responses) list.push_back(message_to_json(response));
+    return json_response({{"envelopes", std::move(list)}});
   });
 }
 
@@ -139,30 +139,30 @@ Result<EnvelopePtr> unsigned_envelope(const std::string& payload, std::string_vi
   return std::make_shared<const OpenedEnvelope>(std::string(), Digest{}, *signer, std::move(envelope));
 }
 
-HttpAnswer trial_answer(const HttpParts& parts, const HttpQuestion& question) {
-  const auto asked = tables::parse_query(question.target);
-  if (!asked) return refusal_answer(asked.error());
-  const std::string key = asked->conditions.empty() ? "" : asked->conditions.front().value;
-  const auto reader =
-      parts.reader(question.caller, [&](const access::Reader& asks) { return access::may_dry_run(asks, key); });
-  if (!reader) return refusal_answer(reader.error());
-  const auto envelope = unsigned_envelope(question.body, key);
-  if (!envelope) return refusal_answer(envelope.error());
+ApiResponse handle_dry_run(const HttpParts& parts, const ApiRequest& request) {
+  const auto query = tables::parse_query(request.target);
+  if (!query) return error_response(query.error());
+  const std::string key = query->conditions.empty() ? "" : query->conditions.front().value;
+  const auto reader = parts.reader(
+      request.caller, [&](const access::Reader& caller_identity) { return access::may_dry_run(caller_identity, key); });
+  if (!reader) return error_response(reader.error());
+  const auto envelope = unsigned_envelope(request.body, key);
+  if (!envelope) return error_response(envelope.error());
   return waited(parts.status, [&](const v1::GetStatusResponse& status) {
     const auto snapshot = parts.snapshot();
     const auto place =
         guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()}, Epoch{status.epoch()});
     const auto applied = ledger::apply_envelope(*snapshot, place, **envelope);
     if (!applied) {
-      if (!status.progressing()) return refusal_answer(stale_node_error(status.why()));
+      if (!status.progressing()) return error_response(stale_node_error(status.why()));
       const ledger::Refusal refusal =
           access::told_refusal(*snapshot, snapshot->tip().block_time_ms, **envelope, applied.error());
-      json::object answer{{"reason", reason_name(refusal.reason)},
+      json::object result{{"reason", reason_name(refusal.reason)},
                           {"field", printable(refusal.field)},
                           {"message", printable(refusal.message)}};
-      answer["refusal"] = json::object(answer);
-      answer["accepted"] = false;
-      return json_answer(answer);
+      result["refusal"] = json::object(result);
+      result["accepted"] = false;
+      return json_response(result);
     }
     json::object records;
     for (const auto& [name, value] : applied->changes) {
@@ -170,20 +170,20 @@ HttpAnswer trial_answer(const HttpParts& parts, const HttpQuestion& question) {
       if (!shown || !*shown) continue;
       if (const auto record = parse_state_value(name, **shown)) records[name] = record_to_json(**record);
     }
-    return json_answer({{"accepted", true}, {"records", std::move(records)}});
+    return json_response({{"accepted", true}, {"records", std::move(records)}});
   });
 }
 
-HttpAnswer code_answer(const HttpQuestion& question) {
+ApiResponse handle_qr_code(const ApiRequest& request) {
   constexpr std::size_t kTextMax = 1'000;
   constexpr int kQuiet = 4;  // width of the blank margin that scanners need, in modules
-  const auto asked = tables::parse_query(question.target);
-  const std::string text = asked && !asked->conditions.empty() ? asked->conditions.front().value : "";
+  const auto query = tables::parse_query(request.target);
+  const std::string text = query && !query->conditions.empty() ? query->conditions.front().value : "";
   if (text.empty() || text.size() > kTextMax || text.find('\0') != std::string::npos)
-    return refusal_answer({Reason::BAD_REQUEST, "text", "1 to 1,000 bytes, such as /v1/code?text=BW-0002601"});
+    return error_response({Reason::BAD_REQUEST, "text", "1 to 1,000 bytes, such as /v1/code?text=BW-0002601"});
   const std::unique_ptr<QRcode, decltype(&QRcode_free)> code(QRcode_encodeString8bit(text.c_str(), 0, QR_ECLEVEL_M),
                                                              QRcode_free);
-  if (!code) return refusal_answer({Reason::UNAVAILABLE, "text", "no drawing could be made"});
+  if (!code) return error_response({Reason::UNAVAILABLE, "text", "no drawing could be made"});
   const std::string size = std::to_string(code->width + 2 * kQuiet);
   std::string drawing =
       "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + size + " " + size +
@@ -203,31 +203,32 @@ bool takes_posts(std::string_view path) {
          path == kRegisterPath || path == kNotesPath;
 }
 
-std::optional<HttpAnswer> ledger_answer(const HttpParts& parts, const HttpQuestion& question, std::string_view path) {
+std::optional<ApiResponse> handle_ledger_request(const HttpParts& parts, const ApiRequest& request,
+                                                 std::string_view path) {
   constexpr std::string_view kRecords = "/v1/record/";
   constexpr std::string_view kProofs = "/v1/proof/";
   if (path == "/v1/status")
     return waited(parts.status,
-                  [](const auto& status) { return json_answer(message_to_json(status, all_fields(status))); });
-  if (path == kDryRunPath && question.posts) return trial_answer(parts, question);
-  if (path == kCompletePath && question.posts) return completion_answer(parts, question);
-  if (path == kRegisterPath && question.posts) return register_answer(parts, question);
-  if (path == kEnvelopesPath && question.posts) return envelopes_answer(parts, question);
-  if (path == kNotesPath) return notes_answer(parts, question);
-  if (path == kActionsPath) return actions_answer(parts, question);
-  if (path == "/v1/code") return code_answer(question);
-  if (path == "/v1/schema") return json_answer(schema_to_json());
-  if (path == kOpenApiPath) return json_answer(openapi_document());
+                  [](const auto& status) { return json_response(message_to_json(status, all_fields(status))); });
+  if (path == kDryRunPath && request.posts) return handle_dry_run(parts, request);
+  if (path == kCompletePath && request.posts) return handle_completion(parts, request);
+  if (path == kRegisterPath && request.posts) return handle_register(parts, request);
+  if (path == kEnvelopesPath && request.posts) return handle_envelopes(parts, request);
+  if (path == kNotesPath) return handle_notes(parts, request);
+  if (path == kActionsPath) return handle_actions(parts, request);
+  if (path == "/v1/code") return handle_qr_code(request);
+  if (path == "/v1/schema") return json_response(schema_to_json());
+  if (path == kOpenApiPath) return json_response(openapi_document());
   if (path.starts_with(kEnvelopePath)) {
     path.remove_prefix(kEnvelopePath.size());
     if (path.empty() || path.starts_with('/'))
-      return envelope_answer(parts, question, path.substr(path.empty() ? 0 : 1));
+      return handle_envelope(parts, request, path.substr(path.empty() ? 0 : 1));
   }
   const bool record = path.starts_with(kRecords);
   if (!record && !path.starts_with(kProofs)) return std::nullopt;
   const std::string key(path.substr(record ? kRecords.size() : kProofs.size()));
-  if (key.empty() || key.size() > kKeyBytesMax) return refusal_answer({Reason::BAD_REQUEST, "key", kKeyWanted});
-  return record ? record_answer(parts, question, key) : proof_answer(parts, question, key);
+  if (key.empty() || key.size() > kKeyBytesMax) return error_response({Reason::BAD_REQUEST, "key", kKeyWanted});
+  return record ? handle_record(parts, request, key) : handle_proof(parts, request, key);
 }
 
 }  // namespace kimberlite::api

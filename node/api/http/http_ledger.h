@@ -18,7 +18,7 @@
 #include <optional>
 #include <string_view>
 
-#include "node/api/http/http_answer.h"
+#include "node/api/http/http_handler.h"
 
 namespace kimberlite::api {
 
@@ -32,6 +32,7 @@ inline constexpr std::string_view kDryRunPath = "/v1/trial";
 bool takes_posts(std::string_view path);
 
 /// Handles a request for one of the endpoints listed in this file. Returns nullopt for any other path.
-std::optional<HttpAnswer> ledger_answer(const HttpParts& parts, const HttpQuestion& question, std::string_view path);
+std::optional<ApiResponse> handle_ledger_request(const HttpParts& parts, const ApiRequest& request,
+                                                 std::string_view path);
 
 }  // namespace kimberlite::api

@@ -64,18 +64,18 @@ json::object to_json(const Note& note) {
   return object;
 }
 
-Result<json::object> answer_of(tables::Notes& notes, const HttpQuestion& question, const PublicKey& key) {
-  if (!question.posts) {
-    TRY_ASSIGN(const auto asked,
-               tables::parse_query(std::string_view(question.target).substr(std::string_view("/v1/").size())));
-    const std::string about = asked.conditions.empty() ? "" : asked.conditions.front().value;
+Result<json::object> apply_notes_request(tables::Notes& notes, const ApiRequest& request, const PublicKey& key) {
+  if (!request.posts) {
+    TRY_ASSIGN(const auto query,
+               tables::parse_query(std::string_view(request.target).substr(std::string_view("/v1/").size())));
+    const std::string about = query.conditions.empty() ? "" : query.conditions.front().value;
     TRY(check_about(about));
     TRY_ASSIGN(const auto found, notes.about(about));
     json::array list;
     for (const Note& note : found) list.push_back(to_json(note));
     return json::object{{"notes", std::move(list)}};
   }
-  TRY_ASSIGN(const auto posted, parse_object(question.body, "body"));
+  TRY_ASSIGN(const auto posted, parse_object(request.body, "body"));
   if (const auto* removed = posted.if_contains("remove")) {
     if (!removed->is_int64()) return fail(Reason::BAD_REQUEST, "remove", "the id of a note, without quotes");
     TRY(notes.remove(removed->get_int64()));
@@ -87,7 +87,7 @@ Result<json::object> answer_of(tables::Notes& notes, const HttpQuestion& questio
   return id ? Result<json::object>(json::object{{"id", *id}}) : std::unexpected(id.error());
 }
 
-/// refusal_answer() reports storage errors as tables that are being rebuilt. Notes cannot be rebuilt.
+/// error_response() reports storage errors as tables that are being rebuilt. Notes cannot be rebuilt.
 Error error_for_client(const Error& error) {
   if (error.reason != Reason::STORE_IO && error.reason != Reason::STORE_CORRUPT) return error;
   return {Reason::UNAVAILABLE, "notes",
@@ -96,16 +96,16 @@ Error error_for_client(const Error& error) {
 
 }  // namespace
 
-HttpAnswer notes_answer(const HttpParts& parts, const HttpQuestion& question) {
-  const auto reader = parts.reader(question.caller, [](const access::Reader& who) {
+ApiResponse handle_notes(const HttpParts& parts, const ApiRequest& request) {
+  const auto reader = parts.reader(request.caller, [](const access::Reader& who) {
     return who.is_at_home && who.key ? Result<void>()
                                      : access::not_for(who, "notes", "an office of this node's participant");
   });
-  if (!reader) return refusal_answer(reader.error());
+  if (!reader) return error_response(reader.error());
   auto notes = tables::Notes::open(parts.notes());
-  const auto answer = notes ? answer_of(*notes, question, *reader->key) : std::unexpected(notes.error());
-  if (!answer) return refusal_answer(error_for_client(answer.error()));
-  return {200, "application/json", kNeverKept, false, json::serialize(*answer) + "\n"};
+  const auto result = notes ? apply_notes_request(*notes, request, *reader->key) : std::unexpected(notes.error());
+  if (!result) return error_response(error_for_client(result.error()));
+  return {200, "application/json", kNeverKept, false, json::serialize(*result) + "\n"};
 }
 
 }  // namespace kimberlite::api

@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "node/api/http/http_answer.h"
+#include "node/api/http/http_handler.h"
 
 namespace kimberlite::api {
 
@@ -12,6 +12,6 @@ inline constexpr std::string_view kNotesPath = "/v1/office-notes";
 
 /// GET with `about` lists notes. POST {about, text, picture} adds a note, and POST {remove} deletes one. Returns 403
 /// unless the caller uses a key of one of the participant's offices.
-HttpAnswer notes_answer(const HttpParts& parts, const HttpQuestion& question);
+ApiResponse handle_notes(const HttpParts& parts, const ApiRequest& request);
 
 }  // namespace kimberlite::api

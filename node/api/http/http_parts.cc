@@ -18,14 +18,14 @@ constexpr std::chrono::milliseconds kWait{kHttpWaitMs};
 
 /// Calls `start` with a callback, and blocks until any thread passes a value to that callback. Fails with UNAVAILABLE
 /// after kWait.
-template <typename Answer, typename Ask>
-Result<Answer> wait_for(const std::string& what, const Ask& ask) {
-  const auto told = std::make_shared<std::promise<Answer>>();
-  auto answer = told->get_future();
-  ask([told](const Answer& given) { told->set_value(given); });
-  if (answer.wait_for(kWait) != std::future_status::ready)
+template <typename Value, typename Start>
+Result<Value> wait_for(const std::string& what, const Start& start) {
+  const auto promise = std::make_shared<std::promise<Value>>();
+  auto future = promise->get_future();
+  start([promise](const Value& given) { promise->set_value(given); });
+  if (future.wait_for(kWait) != std::future_status::ready)
     return fail(Reason::UNAVAILABLE, what, "the node has no answer yet");
-  return answer.get();
+  return future.get();
 }
 
 Result<v1::SubmitResponse> submit(runtime::Node& node, const std::string& signed_envelope) {
@@ -33,8 +33,8 @@ Result<v1::SubmitResponse> submit(runtime::Node& node, const std::string& signed
   const Digest id = envelope->id();
   // The node's deadline is slightly shorter than our timeout, so that a slow envelope is reported as pending.
   const auto deadline = runtime::NodeClock::now() + kWait * 9 / 10;
-  TRY_ASSIGN(const auto result, wait_for<runtime::SubmitResult>("envelope", [&](auto told) {
-               node.submit(std::move(envelope), deadline, std::move(told));
+  TRY_ASSIGN(const auto result, wait_for<runtime::SubmitResult>("envelope", [&](auto on_result) {
+               node.submit(std::move(envelope), deadline, std::move(on_result));
              }));
   if (auto error = service_error(result)) return std::unexpected(*std::move(error));
   return submit_response(id, result);
@@ -45,18 +45,18 @@ Result<std::vector<v1::SubmitResponse>> submit_many(runtime::Node& node,
   const auto deadline = runtime::NodeClock::now() + kWait * 9 / 10;
   std::vector<std::future<runtime::SubmitResult>> results;
   for (const std::string& signed_envelope : signed_envelopes) {
-    const auto told = std::make_shared<std::promise<runtime::SubmitResult>>();
-    results.push_back(told->get_future());
+    const auto promise = std::make_shared<std::promise<runtime::SubmitResult>>();
+    results.push_back(promise->get_future());
     auto envelope = open_envelope(signed_envelope, node.genesis().chain_id);
     if (envelope) {
-      node.submit(*std::move(envelope), deadline, [told](const auto& result) { told->set_value(result); });
+      node.submit(*std::move(envelope), deadline, [promise](const auto& result) { promise->set_value(result); });
     } else {
       const Error& why = envelope.error();
-      told->set_value({runtime::Outcome::kRefused, {}, {why.reason, 0, why.field, why.message}});
+      promise->set_value({runtime::Outcome::kRefused, {}, {why.reason, 0, why.field, why.message}});
     }
   }
   const auto latest = std::chrono::steady_clock::now() + kWait;
-  std::vector<v1::SubmitResponse> answers;
+  std::vector<v1::SubmitResponse> responses;
   for (std::size_t at = 0; at < results.size(); ++at) {
     runtime::SubmitResult result;  // the default outcome is pending
     if (results[at].wait_until(latest) == std::future_status::ready) result = results[at].get();
@@ -64,14 +64,14 @@ Result<std::vector<v1::SubmitResponse>> submit_many(runtime::Node& node,
     if (error && error->reason == Reason::UNAVAILABLE) return std::unexpected(*error);
     // Report an overloaded node as "pending", so that the client submits the envelope again.
     if (error) result = {};
-    answers.push_back(submit_response(envelope_id(signed_envelopes[at]), result));
+    responses.push_back(submit_response(envelope_id(signed_envelopes[at]), result));
   }
-  return answers;
+  return responses;
 }
 
 Result<v1::GetEnvelopeResponse> find(runtime::Node& node, const Digest& id) {
   TRY_ASSIGN(const auto result,
-             wait_for<runtime::SubmitResult>("envelope", [&](auto told) { node.find(id, std::move(told)); }));
+             wait_for<runtime::SubmitResult>("envelope", [&](auto on_result) { node.find(id, std::move(on_result)); }));
   if (auto error = service_error(result)) return std::unexpected(*std::move(error));
   return envelope_response(result);
 }
@@ -81,8 +81,8 @@ Result<v1::StateProof> prove(runtime::Node& node, const std::string& key) {
   if (at->tip().height.value == 0)
     return fail(Reason::UNAVAILABLE, "checkpoint", "no block is final yet, so nothing is signed");
   bool waits = true;
-  const auto note = wait_for<runtime::Checkpoints::Note>("checkpoint", [&](auto told) {
-    waits = node.checkpoints().when_covered(at->tip().log_size, std::move(told));
+  const auto note = wait_for<runtime::Checkpoints::Note>("checkpoint", [&](auto on_result) {
+    waits = node.checkpoints().when_covered(at->tip().log_size, std::move(on_result));
     if (!waits) return;
   });
   if (!waits) return fail(Reason::OVERLOADED, "checkpoint", "as many proofs wait as the node allows");
@@ -117,7 +117,7 @@ HttpParts http_parts_of(runtime::Node& node) {
           .refusals = [&node] { return node.refusals(); },
           .doubt_tables = [&node](const Error& why) { node.doubt_tables(why); },
           .notes = [&node] { return node.notes(); },
-          .read_register = [](std::string_view question) { return registers::run_reader_process(question); },
+          .read_register = [](std::string_view request) { return registers::run_reader_process(request); },
           .status = [&node] { return status(node); },
           .submit = [&node](const std::string& signed_envelope) { return submit(node, signed_envelope); },
           .submit_many = [&node](const auto& signed_envelopes) { return submit_many(node, signed_envelopes); },

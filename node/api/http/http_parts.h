@@ -65,7 +65,7 @@ struct HttpParts {
   std::function<std::filesystem::path()> notes;
   /// Parses an uploaded register in a separate process and returns the JSON result, like
   /// `registers::run_reader_process`.
-  std::function<Result<std::string>(std::string_view question)> read_register;
+  std::function<Result<std::string>(std::string_view request)> read_register;
 
   std::function<Result<v1::GetStatusResponse>()> status;
   /// Submits a serialised SignedEnvelope.

@@ -21,26 +21,26 @@ std::string name_on_roll(const StateReader& state, const std::string& participan
 
 }  // namespace
 
-std::optional<HttpAnswer> register_refusal(const HttpParts& parts, const access::Caller& caller) {
+std::optional<ApiResponse> register_refusal(const HttpParts& parts, const access::Caller& caller) {
   const auto reader = parts.reader(caller, [](const access::Reader&) { return Result<void>(); });
-  if (!reader) return refusal_answer(reader.error());
+  if (!reader) return error_response(reader.error());
   if (reader->is_at_home) return std::nullopt;
   return waited(parts.status, [&](const v1::GetStatusResponse& status) {
     const std::string name = name_on_roll(*parts.snapshot(), status.participant());
-    HttpAnswer answer =
-        refusal_answer({Reason::WRONG_PARTY, "participant",
+    ApiResponse response =
+        error_response({Reason::WRONG_PARTY, "participant",
                         "this is the node of " + name + ", which reads registers with a key of " + name +
                             "'s offices alone: open the pages of your own node, or `kimberlite desk`"});
-    answer.status = kForbidden;
-    return answer;
+    response.status = kForbidden;
+    return response;
   });
 }
 
-HttpAnswer register_answer(const HttpParts& parts, const HttpQuestion& question) {
-  auto answer = parts.read_register(question.body);
-  if (!answer) return refusal_answer(answer.error());
-  const unsigned status = registers::is_error_response(*answer) ? 400 : 200;
-  return {status, "application/json", kNeverKept, false, *std::move(answer)};
+ApiResponse handle_register(const HttpParts& parts, const ApiRequest& request) {
+  auto response = parts.read_register(request.body);
+  if (!response) return error_response(response.error());
+  const unsigned status = registers::is_error_response(*response) ? 400 : 200;
+  return {status, "application/json", kNeverKept, false, *std::move(response)};
 }
 
 }  // namespace kimberlite::api

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string_view>
 
-#include "node/api/http/http_answer.h"
+#include "node/api/http/http_handler.h"
 #include "node/registers/process/reader_process.h"
 
 namespace kimberlite::api {
@@ -16,10 +16,10 @@ inline constexpr std::string_view kRegisterPath = "/v1/register";
 
 /// Returns an error response if the caller may not upload a register, and nullopt otherwise. Call it before reading the
 /// body. Registers name an office's customers, so a node accepts them only from its own participant.
-std::optional<HttpAnswer> register_refusal(const HttpParts& parts, const access::Caller& caller);
+std::optional<ApiResponse> register_refusal(const HttpParts& parts, const access::Caller& caller);
 
 /// Returns the parser's result, 400 if the file is unreadable, or 503 if the parser is unavailable. REQUIRES:
 /// check_register_upload() returned nullopt.
-HttpAnswer register_answer(const HttpParts& parts, const HttpQuestion& question);
+ApiResponse handle_register(const HttpParts& parts, const ApiRequest& request);
 
 }  // namespace kimberlite::api

@@ -25,15 +25,15 @@ inline constexpr std::int64_t kHttpIdleTimeoutMs = 30'000;
 inline constexpr std::int64_t kHttpRegisterTimeoutMs = 120'000;
 /// Maximum total size of the responses being sent. Beyond it, either another connection is closed or the new response
 /// is replaced by a 503 (see slot_pool.h).
-inline constexpr std::size_t kHttpAnswerBytesMax = 128 * 1024 * 1024;
+inline constexpr std::size_t kHttpResponseBytesMax = 128 * 1024 * 1024;
 
 /// Number of HTTP threads. It exceeds the combined limits on table queries, downloads, blocking requests and register
 /// parsing, so that a thread remains free for tiles and health checks.
 inline constexpr int kHttpThreads = 18;
-inline constexpr int kTableAnswersMax = 6;  // as many requests as one browser sends in parallel
+inline constexpr int kTableQueriesMax = 6;  // as many requests as one browser sends in parallel
 inline constexpr int kTableFilesMax = 3;    // concurrent downloads of all rows, which are read while they are sent
-inline constexpr int kWaitingAnswersMax = 4;
-static_assert(kTableAnswersMax + kTableFilesMax + kWaitingAnswersMax + registers::kReadersMax < kHttpThreads);
+inline constexpr int kBlockingRequestsMax = 4;
+static_assert(kTableQueriesMax + kTableFilesMax + kBlockingRequestsMax + registers::kReadersMax < kHttpThreads);
 
 class HttpServer {
  public:

@@ -40,8 +40,8 @@ constexpr std::string_view kPagePolicy =
 /// How often a request with `wait_for` polls the height of the tables.
 constexpr std::chrono::milliseconds kLookEvery{20};
 
-bool is_csv(const Query& question) {
-  return question.format == Format::kCsv || question.format == Format::kSheet;
+bool is_csv(const Query& query) {
+  return query.format == Format::kCsv || query.format == Format::kSheet;
 }
 
 /// The state of a streamed CSV download, kept until its last chunk is sent.
@@ -54,8 +54,8 @@ struct TableFile {
 
 Result<std::string> next_piece(TableFile& file) {
   if (steady_clock::now() > file.ends) return fail(Reason::OVERLOADED, "tables", "the file took too long");
-  const auto answer = file.rows->next(kPieceRows);
-  return answer ? Result<std::string>(file.csv.rows(*answer)) : std::unexpected(answer.error());
+  const auto result = file.rows->next(kPieceRows);
+  return result ? Result<std::string>(file.csv.rows(*result)) : std::unexpected(result.error());
 }
 
 std::string network_name(const HttpParts& parts) {
@@ -66,47 +66,47 @@ std::string network_name(const HttpParts& parts) {
 
 /// Returns a response with an empty body, and with headers for the result's height and time, a staleness warning and
 /// the next page.
-HttpAnswer dated(const QueryResult& answer, std::string_view content_type) {
-  HttpAnswer page{200, content_type, kNeverCached, false, ""};
-  page.fields = {{"Kimberlite-Height", std::to_string(answer.height)}, {"Kimberlite-Time", answer.time}};
-  if (!answer.stale_reason.empty()) page.fields.emplace_back(tables::kStaleHeader, answer.stale_reason);
-  if (!answer.next.empty()) page.fields.emplace_back("Link", "<" + answer.next + ">; rel=\"next\"");
+ApiResponse dated(const QueryResult& result, std::string_view content_type) {
+  ApiResponse page{200, content_type, kNeverCached, false, ""};
+  page.fields = {{"Kimberlite-Height", std::to_string(result.height)}, {"Kimberlite-Time", result.time}};
+  if (!result.stale_reason.empty()) page.fields.emplace_back(tables::kStaleHeader, result.stale_reason);
+  if (!result.next.empty()) page.fields.emplace_back("Link", "<" + result.next + ">; rel=\"next\"");
   return page;
 }
 
 /// Renders the result in the format that the query requests: CSV, JSON or HTML.
-HttpAnswer written(const HttpParts& parts, const Query& question, const tables::Csv& csv, const QueryResult& answer) {
-  HttpAnswer page = dated(answer, "application/json");
-  if (is_csv(question)) {
+ApiResponse written(const HttpParts& parts, const Query& query, const tables::Csv& csv, const QueryResult& result) {
+  ApiResponse page = dated(result, "application/json");
+  if (is_csv(query)) {
     page.content_type = "text/csv; charset=utf-8";
-    page.body = csv.header(answer) + csv.rows(answer);
-  } else if (question.format == Format::kJson) {
-    page.body = tables::to_json(answer);
+    page.body = csv.header(result) + csv.rows(result);
+  } else if (query.format == Format::kJson) {
+    page.body = tables::to_json(result);
   } else {
     page.content_type = "text/html; charset=utf-8";
     page.policy = kPagePolicy;
-    page.body = table_page(network_name(parts), question, answer);
+    page.body = table_page(network_name(parts), query, result);
   }
   return page;
 }
 
 /// Renders rows of the view `today` as an Atom feed.
-Result<HttpAnswer> feed_of(const HttpParts& parts, tables::Database& database, const QueryResult& answer) {
+Result<ApiResponse> feed_of(const HttpParts& parts, tables::Database& database, const QueryResult& result) {
   TRY_ASSIGN(auto newest, database.prepare("SELECT max(at) FROM events WHERE number = ?"));
-  const auto about = std::ranges::find(answer.columns, "about") - answer.columns.begin();
-  const auto due = std::ranges::find(answer.columns, "due") - answer.columns.begin();
+  const auto about = std::ranges::find(result.columns, "about") - result.columns.begin();
+  const auto due = std::ranges::find(result.columns, "due") - result.columns.begin();
   std::vector<std::string> since;
-  for (const auto& row : answer.rows) {
+  for (const auto& row : result.rows) {
     newest.bind(0, std::string_view(row.at(about).text));
     TRY(newest.step());
     // Date each entry by its certificate's newest event. Other duties use their due date, or else the result's time.
     since.push_back(!newest.is_null(0)         ? newest.text(0)
-                    : row.at(due).text.empty() ? answer.time
+                    : row.at(due).text.empty() ? result.time
                                                : row.at(due).text + "T00:00:00Z");
     newest.reset();
   }
-  HttpAnswer page = dated(answer, "application/atom+xml; charset=utf-8");
-  page.body = atom_feed(network_name(parts), answer, since);
+  ApiResponse page = dated(result, "application/atom+xml; charset=utf-8");
+  page.body = atom_feed(network_name(parts), result, since);
   return page;
 }
 
@@ -117,13 +117,13 @@ std::string doubt_about_tables(const HttpParts& parts) {
 }
 
 /// Handles /v1/check: the verdict on a certificate, from the current state.
-HttpAnswer check_answer(const HttpParts& parts, const Query& question) {
-  auto checked = checked_paper(parts, question);
-  if (!checked) return refusal_answer(checked.error());
+ApiResponse handle_check(const HttpParts& parts, const Query& query) {
+  auto checked = checked_paper(parts, query);
+  if (!checked) return error_response(checked.error());
   const auto snapshot = parts.snapshot();
   checked->height = snapshot->tip().height.value;
   checked->time = format_time(ledger::ledger_time(*snapshot, snapshot->tip().block_time_ms));
-  return written(parts, question, {}, *checked);
+  return written(parts, query, {}, *checked);
 }
 
 /// Returns the names of all participants and observers, for the spreadsheet format.
@@ -146,9 +146,9 @@ Result<void> until_tables_have(const HttpParts& parts, std::uint64_t height) {
   std::uint64_t found = 0;
   for (;; std::this_thread::sleep_for(kLookEvery)) {
     const auto database = parts.waiting_tables->borrow(parts.tables(), {}, {});
-    const auto answer =
+    const auto result =
         database ? tables::run_query(**database, {.table = "tables"}) : std::unexpected(database.error());
-    if (answer) found = answer->height;
+    if (result) found = result->height;
     if (found >= height) return {};
     if (steady_clock::now() > latest)
       return fail(Reason::UNAVAILABLE, "wait_for",
@@ -156,65 +156,65 @@ Result<void> until_tables_have(const HttpParts& parts, std::uint64_t height) {
   }
 }
 
-HttpAnswer row_answer(const HttpParts& parts, const access::Reader& reader, const Query& question) {
-  static std::counting_semaphore<kTableAnswersMax> turns(kTableAnswersMax);
+ApiResponse run_table_query(const HttpParts& parts, const access::Reader& reader, const Query& query) {
+  static std::counting_semaphore<kTableQueriesMax> turns(kTableQueriesMax);
   if (!turns.try_acquire())
-    return refusal_answer({Reason::OVERLOADED, "tables", "too many questions are being answered; ask again"});
+    return error_response({Reason::OVERLOADED, "tables", "too many questions are being answered; ask again"});
   const absl::Cleanup leave = [] { turns.release(); };
   const auto failed = [&](const Error& why) {
     if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) parts.doubt_tables(why);
-    return refusal_answer(why);
+    return error_response(why);
   };
   auto database = parts.waiting_tables->borrow(parts.tables(), parts.refusals(), reader);
   if (!database) return failed(database.error());
   const auto file = std::make_shared<TableFile>(*std::move(database));
-  if (question.format == Format::kSheet) {
+  if (query.format == Format::kSheet) {
     auto names = party_names(*file->database);
     if (!names) return failed(names.error());
     file->csv = tables::Csv(*std::move(names));
   }
-  auto rows = tables::read_as(*file->database, reader, question);
+  auto rows = tables::read_as(*file->database, reader, query);
   if (!rows) return failed(rows.error());
   file->rows = *std::move(rows);
-  const bool whole = question.limit == tables::kAllRows;
-  auto answer = whole ? file->rows->next(kPieceRows) : file->rows->page();
-  if (!answer) return failed(answer.error());
-  answer->stale_reason = doubt_about_tables(parts);
-  if (question.format == Format::kAtom) {
-    auto feed = feed_of(parts, *file->database, *answer);
+  const bool whole = query.limit == tables::kAllRows;
+  auto result = whole ? file->rows->next(kPieceRows) : file->rows->page();
+  if (!result) return failed(result.error());
+  result->stale_reason = doubt_about_tables(parts);
+  if (query.format == Format::kAtom) {
+    auto feed = feed_of(parts, *file->database, *result);
     return feed ? *std::move(feed) : failed(feed.error());
   }
-  HttpAnswer page = written(parts, question, file->csv, *answer);
-  if (whole && answer->more) page.rest = [file] { return next_piece(*file); };
+  ApiResponse page = written(parts, query, file->csv, *result);
+  if (whole && result->more) page.rest = [file] { return next_piece(*file); };
   return page;
 }
 
 }  // namespace
 
-HttpAnswer table_answer(const HttpParts& parts, const HttpQuestion& question) {
+ApiResponse handle_table_query(const HttpParts& parts, const ApiRequest& request) {
   static GuessLimit guesses;
-  const auto asked = tables::parse_query(std::string_view(question.target).substr(kLedger.size()));
-  if (!asked) return refusal_answer(asked.error());
-  if (asked->format == Format::kAtom && asked->table != "today")
-    return refusal_answer({Reason::BAD_REQUEST, "format", "atom is the feed of today: /v1/today?format=atom"});
-  const auto may = [&](const access::Reader& reader) { return tables::may_query(reader, *asked); };
-  const auto reader = parts.reader(question.caller, may);
-  if (!reader) return refusal_answer(reader.error());
+  const auto query = tables::parse_query(std::string_view(request.target).substr(kLedger.size()));
+  if (!query) return error_response(query.error());
+  if (query->format == Format::kAtom && query->table != "today")
+    return error_response({Reason::BAD_REQUEST, "format", "atom is the feed of today: /v1/today?format=atom"});
+  const auto may = [&](const access::Reader& reader) { return tables::may_query(reader, *query); };
+  const auto reader = parts.reader(request.caller, may);
+  if (!reader) return error_response(reader.error());
   const bool is_outsider =
       reader->sight == access::Sight::kOpenRecords || reader->sight == access::Sight::kOwnApplication;
-  if (is_outsider && asked->table == tables::kCheck &&
-      !guesses.take(asker_of(question.caller.address, question.forwarded_for)))
-    return refusal_answer(
+  if (is_outsider && query->table == tables::kCheck &&
+      !guesses.take(client_address(request.caller.address, request.forwarded_for)))
+    return error_response(
         {Reason::OVERLOADED, "number",
          "more numbers were checked from your address than anybody holds papers: wait some seconds, or "
          "read with a key"});
-  if (asked->table == tables::kCheck) return check_answer(parts, *asked);
-  if (asked->wait_for == 0) return row_answer(parts, *reader, *asked);
-  const auto ask = [&]() -> Result<bool> {
-    const Result<void> came = until_tables_have(parts, asked->wait_for);
+  if (query->table == tables::kCheck) return handle_check(parts, *query);
+  if (query->wait_for == 0) return run_table_query(parts, *reader, *query);
+  const auto wait_for_tables = [&]() -> Result<bool> {
+    const Result<void> came = until_tables_have(parts, query->wait_for);
     return came ? Result<bool>(true) : std::unexpected(came.error());
   };
-  return waited(ask, [&](bool) { return row_answer(parts, *reader, *asked); });
+  return waited(wait_for_tables, [&](bool) { return run_table_query(parts, *reader, *query); });
 }
 
 }  // namespace kimberlite::api

@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "node/api/http/http_answer.h"
+#include "node/api/http/http_handler.h"
 
 namespace kimberlite::api {
 
@@ -15,6 +15,6 @@ inline constexpr std::size_t kPieceRows = 1'000;
 /// Time limit for a streamed download. While its read transaction is open, SQLite's write-ahead log keeps growing.
 inline constexpr std::int64_t kTableFileMs = 600'000;
 
-HttpAnswer table_answer(const HttpParts& parts, const HttpQuestion& question);
+ApiResponse handle_table_query(const HttpParts& parts, const ApiRequest& request);
 
 }  // namespace kimberlite::api

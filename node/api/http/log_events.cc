@@ -25,15 +25,15 @@ Result<std::uint64_t> index_in(std::string_view text) {
 
 }  // namespace
 
-Result<LogEvents> LogEvents::asked_by(const HttpQuestion& question, LogSize now) {
-  if (question.last_event == kBeforeFirstLeaf) return LogEvents(0);
-  if (!question.last_event.empty()) {
-    const auto last = index_in(question.last_event);
+Result<LogEvents> LogEvents::from_request(const ApiRequest& request, LogSize now) {
+  if (request.last_event == kBeforeFirstLeaf) return LogEvents(0);
+  if (!request.last_event.empty()) {
+    const auto last = index_in(request.last_event);
     return last ? Result<LogEvents>(LogEvents(*last + 1)) : std::unexpected(last.error());
   }
-  TRY_ASSIGN(const auto asked, tables::parse_query(question.target));
-  if (asked.conditions.empty()) return LogEvents(now.value);
-  const tables::Condition& condition = asked.conditions.front();
+  TRY_ASSIGN(const auto query, tables::parse_query(request.target));
+  if (query.conditions.empty()) return LogEvents(now.value);
+  const tables::Condition& condition = query.conditions.front();
   const auto from = index_in(condition.column == "from" ? condition.value : "");
   return from ? Result<LogEvents>(LogEvents(*from)) : std::unexpected(from.error());
 }
@@ -64,7 +64,7 @@ Result<std::string> LogEvents::next(const storage::Snapshot& snapshot) {
 }
 
 std::string LogEvents::last(const Error& why) {
-  return "event: ended\ndata: " + refusal_answer(why).body + "\n";
+  return "event: ended\ndata: " + error_response(why).body + "\n";
 }
 
 }  // namespace kimberlite::api

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "node/api/http/http_answer.h"
+#include "node/api/http/http_handler.h"
 #include "proto/base/error.h"
 #include "proto/digest.h"
 #include "storage/store.h"
@@ -20,7 +20,7 @@ class LogEvents {
  public:
   /// Returns a stream that starts after Last-Event-ID if the request has that header, else at the parameter `from`,
   /// else at the next new leaf. Fails with BAD_REQUEST if the position is not a number.
-  static Result<LogEvents> asked_by(const HttpQuestion& question, LogSize now);
+  static Result<LogEvents> from_request(const ApiRequest& request, LogSize now);
 
   [[nodiscard]] bool has_more(const storage::Snapshot& snapshot) const { return next_ < snapshot.tip().log_size.value; }
   /// Returns the opening event "log", with the chain id, the log size and the start index. Its id is the preceding

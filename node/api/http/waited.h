@@ -5,20 +5,20 @@
 
 #include <semaphore>
 
-#include "node/api/http/http_answer.h"
+#include "node/api/http/http_handler.h"
 
 namespace kimberlite::api {
 
 /// Calls the blocking function `fetch` and formats its result with `write`. Each call site allows kBlockingRequestsMax
 /// concurrent calls; further calls get an OVERLOADED response.
-template <typename Ask, typename Write>
-HttpAnswer waited(const Ask& ask, const Write& write) {
-  static std::counting_semaphore<kWaitingAnswersMax> turns(kWaitingAnswersMax);
+template <typename Fetch, typename Write>
+ApiResponse waited(const Fetch& fetch, const Write& write) {
+  static std::counting_semaphore<kBlockingRequestsMax> turns(kBlockingRequestsMax);
   if (!turns.try_acquire())
-    return refusal_answer({Reason::OVERLOADED, "node", "too many answers are being waited for; try again"});
+    return error_response({Reason::OVERLOADED, "node", "too many answers are being waited for; try again"});
   const absl::Cleanup leave = [] { turns.release(); };
-  const auto answer = ask();
-  return answer ? write(*answer) : refusal_answer(answer.error());
+  const auto result = fetch();
+  return result ? write(*result) : error_response(result.error());
 }
 
 }  // namespace kimberlite::api

@@ -61,14 +61,14 @@ Core::Core(Parts parts)
                .writer = store_writer_,
                .execution = execution_,
                .pool = pool_}),
-      answers_({.lines = lines_,
-                .pool = pool_,
-                .execution = execution_,
-                .store = parts_.store,
-                .snapshots = parts_.snapshots,
-                .context = parts_.context,
-                .workers = parts_.workers,
-                .bodies = bodies_}),
+      request_handler_({.lines = lines_,
+                        .pool = pool_,
+                        .execution = execution_,
+                        .store = parts_.store,
+                        .snapshots = parts_.snapshots,
+                        .context = parts_.context,
+                        .workers = parts_.workers,
+                        .bodies = bodies_}),
       body_fetch_({.lines = lines_,
                    .membership = membership_,
                    .execution = execution_,
@@ -90,7 +90,7 @@ Core::Core(Parts parts)
                   .delta_ms = parts_.delta_ms,
                   .undecided_bytes_max = parts_.undecided_bytes_max,
                   .executed = [this](const ExecutedPtr& block) { block_executed(block); },
-                  .answer = [this](consensus::Input answer) { step(std::move(answer)); },
+                  .respond = [this](consensus::Input input) { step(std::move(input)); },
                   .build_now =
                       [this](const consensus::BuildRequest& request) {
                         if (!stopping_) build(request);
@@ -126,10 +126,10 @@ Core::Core(Parts parts)
       started_(last_progress_) {
   CatchUp::Parts outside;
   outside.request_block = [this](const consensus::QuorumCertificate& finalization, std::size_t attempt) {
-    body_fetch_.ask(finalization, attempt);
+    body_fetch_.request_finalized_block(finalization, attempt);
   };
   outside.request_range = [this](std::size_t peer, LogIndex first, std::uint64_t count, LogSize target) {
-    ask_for_range(peer, first, count, target);
+    request_range(peer, first, count, target);
   };
   outside.punish = [this](std::size_t peer, const Error& why) { punish(peer, why); };
   outside.commit = [this](std::vector<ExecutedPtr> blocks,

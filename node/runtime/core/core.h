@@ -37,7 +37,7 @@
 #include "node/runtime/peers/peer_lines.h"
 #include "node/runtime/sync/body_fetch.h"
 #include "node/runtime/sync/catch_up.h"
-#include "node/runtime/sync/peer_answers.h"
+#include "node/runtime/sync/peer_request_handler.h"
 #include "node/runtime/sync/state_snapshots.h"
 #include "proto/epoch_chain.h"
 #include "proto/genesis.h"
@@ -261,7 +261,7 @@ class Core {
   void take_proposal(std::size_t peer, ProposalFrame frame);
   void retry_waiting();
   void fetch(const consensus::FetchBlock& request);
-  void ask_for_range(std::size_t peer, LogIndex first, std::uint64_t count, LogSize target);
+  void request_range(std::size_t peer, LogIndex first, std::uint64_t count, LogSize target);
   void on_body(std::size_t peer, BlockFrame body);
   void block_executed(const ExecutedPtr& block);
   void forget_decided();
@@ -296,7 +296,7 @@ class Core {
   ClientIntake intake_;
   VotingRight right_;
   UndecidedBodies bodies_;
-  PeerAnswers answers_;
+  PeerRequestHandler request_handler_;
   BodyFetch body_fetch_;
   Proposals proposals_;
   CommitPipeline commits_;

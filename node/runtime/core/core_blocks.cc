@@ -18,7 +18,7 @@ void Core::block_executed(const ExecutedPtr& block) {
 // Retries the proposals and fetched blocks that were waiting for a parent or for envelopes.
 void Core::retry_waiting() {
   proposals_.retry();
-  if (body_fetch_.try_waiting()) retry_waiting();
+  if (body_fetch_.execute_waiting()) retry_waiting();
 }
 
 void Core::fetch(const consensus::FetchBlock& request) {
@@ -26,11 +26,11 @@ void Core::fetch(const consensus::FetchBlock& request) {
 }
 
 void Core::on_body(std::size_t peer, BlockFrame body) {
-  if (catch_up_->on_block(body)) body_fetch_.answered(peer);
-  if (body_fetch_.take(peer, std::move(body))) retry_waiting();
+  if (catch_up_->on_block(body)) body_fetch_.prefer_peer(peer);
+  if (body_fetch_.on_body(peer, std::move(body))) retry_waiting();
 }
 
-void Core::ask_for_range(std::size_t peer, LogIndex first, std::uint64_t count, LogSize target) {
+void Core::request_range(std::size_t peer, LogIndex first, std::uint64_t count, LogSize target) {
   v1::PeerMessage message;
   message.mutable_log_range_request()->set_first_index(first.value);
   message.mutable_log_range_request()->set_target_size(target.value);

@@ -46,7 +46,7 @@ void Core::on_committed(const std::vector<ExecutedPtr>& blocks,
   intake_.revalidate_pool(height);
   forget_decided();
   retry_waiting();
-  answers_.log_grew();
+  request_handler_.on_log_extended();
   arm_heartbeat();
   update_work();
 }

@@ -12,7 +12,7 @@
 #include "node/runtime/machine/clock.h"
 #include "node/runtime/machine/log.h"
 #include "node/runtime/peers/codec.h"
-#include "node/runtime/peers/range_answer.h"
+#include "node/runtime/peers/range_response.h"
 #include "proto/base/assert.h"
 #include "proto/envelope.h"
 #include "proto/rules_features.h"
@@ -67,7 +67,7 @@ void Core::greet(std::size_t peer) {
 void Core::peer_disconnected(std::size_t peer, const Error& why) {
   const bool was_connected = lines_.reaches(peer);
   lines_.disconnected(peer);
-  answers_.disconnected(peer);
+  request_handler_.disconnected(peer);
   epochs_.reset_peer(peer);
   PeerNote& note = notes_[peer];
   note = note.without_connection();
@@ -156,7 +156,7 @@ void Core::deliver(std::size_t peer, PeerInput input) {
                  [&](BlockFrame& frame) { on_body(peer, std::move(frame)); },
                  [&](LogRangeFrame& frame) { catch_up_->on_range(peer, std::move(frame)); },
                  [&](const StandingFrame& frame) { notes_[peer].votes = frame.votes; },
-                 [&](const auto& request) { answers_.answer(peer, request); },
+                 [&](const auto& request) { request_handler_.handle(peer, request); },
              },
              input);
 }
@@ -254,14 +254,14 @@ void Core::take_envelopes(std::size_t peer, const EnvelopesFrame& frame) {
     const Digest& id = envelope->id();
     if (pool_.find(id) || execution_.final_location(id)) continue;
     if (is_too_early(*envelope)) continue;
-    const bool needed = wanted != nullptr && wanted->asked.contains(id);
+    const bool needed = wanted != nullptr && wanted->requested.contains(id);
     const auto spent = take_envelope({envelope, peer, needed}, work_bytes <= kDryRunWorkBytesMax);
     if (!spent) {
       parts_.metrics.peer_message_refused(reason_name(Reason::OVERLOADED));
       continue;
     }
     work_bytes += *spent;
-    if (needed) wanted->asked.erase(id);
+    if (needed) wanted->requested.erase(id);
   }
   retry_waiting();
   update_work();

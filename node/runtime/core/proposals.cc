@@ -33,7 +33,7 @@ bool Proposals::build(const consensus::BuildRequest& request, bool heartbeat) {
   build_timer_.cancel();
   const auto self = parts_.right.place();
   if (!self || !parts_.bodies.recall(request.parent.digest)) {
-    parts_.answer(consensus::Built{request.view, std::nullopt});
+    parts_.respond(consensus::Built{request.view, std::nullopt});
     return true;
   }
   if (let_envelopes_come(request)) return false;
@@ -48,14 +48,14 @@ bool Proposals::build(const consensus::BuildRequest& request, bool heartbeat) {
     // result now.
     const auto& tip = parts_.execution.final_state().tip();
     if (parts_.execution.newest() == tip.block) parts_.intake.revalidate_pool(tip.height);
-    parts_.answer(consensus::Built{request.view, std::nullopt});
+    parts_.respond(consensus::Built{request.view, std::nullopt});
     return true;
   }
   Entry entry{.record_leaf = block->record_leaf};
   for (const auto& envelope : block->envelopes) entry.envelopes.ids.push_back(envelope->id());
   remember({block->digest, *self}, std::move(entry));
   parts_.executed(block);
-  parts_.answer(consensus::Built{request.view, block->ref()});
+  parts_.respond(consensus::Built{request.view, block->ref()});
   return true;
 }
 
@@ -108,19 +108,19 @@ void Proposals::verify(const consensus::VerifyRequest& request) {
     // executed.
     const bool known = parts_.bodies.recall(request.block.digest);
     if (const auto block = known ? parts_.execution.find(request.block.digest) : nullptr) parts_.executed(block);
-    parts_.answer(consensus::Verified{request.view, request.block.digest, known});
+    parts_.respond(consensus::Verified{request.view, request.block.digest, known});
     return;
   }
   it->second.verify = request;
   it->second.gathers = false;
-  it->second.envelopes.asked.clear();
+  it->second.envelopes.requested.clear();
   it->second.lacks.reset();
   try_verify(key);
 }
 
-void Proposals::answer_verify(Entry& entry, bool valid) {
+void Proposals::respond_to_verify(Entry& entry, bool valid) {
   const auto request = *std::exchange(entry.verify, std::nullopt);
-  parts_.answer(consensus::Verified{request.view, request.block.digest, valid});
+  parts_.respond(consensus::Verified{request.view, request.block.digest, valid});
 }
 
 // Executes the proposal and delivers the result, if its parent and all its envelopes are available.
@@ -129,7 +129,7 @@ void Proposals::try_verify(const Key& key) {
   if (!entry.verify) return;
   if (const auto known = parts_.execution.find(key.block)) {
     parts_.executed(known);
-    answer_verify(entry, true);
+    respond_to_verify(entry, true);
     return;
   }
   const auto header = decode_block_leaf(entry.record_leaf);
@@ -149,11 +149,11 @@ void Proposals::try_verify(const Key& key) {
   if (!block) {
     log_event(Level::kWarn, "proposal_refused", {{"participant", proposer}, {"reason", block.error().to_string()}});
     parts_.metrics.peer_message_refused(reason_name(block.error().reason));
-    answer_verify(entry, false);
+    respond_to_verify(entry, false);
     return;
   }
   parts_.executed(*block);
-  answer_verify(entry, true);
+  respond_to_verify(entry, true);
   parts_.retry_all();
 }
 
@@ -169,7 +169,8 @@ bool Proposals::gather(const Key& key, Entry& entry, std::vector<EnvelopePtr>& e
       continue;
     }
     entry.lacks = id;
-    if (entry.envelopes.asked.insert(id).second) request.mutable_envelope_request()->add_ids(std::string(id.view()));
+    if (entry.envelopes.requested.insert(id).second)
+      request.mutable_envelope_request()->add_ids(std::string(id.view()));
   }
   if (envelopes.size() == entry.envelopes.ids.size()) return true;
   entry.gathers = true;

@@ -58,7 +58,7 @@ class Proposals {
     std::int64_t delta_ms{};
     std::uint64_t undecided_bytes_max{};  ///< above this many bytes, blocks are limited to one envelope
     std::function<void(const ExecutedPtr& block)> executed;  ///< called when a block has been executed
-    std::function<void(consensus::Input)> answer;            ///< delivers a build or verify result to consensus
+    std::function<void(consensus::Input)> respond;           ///< delivers a build or verify result to consensus
     std::function<void(const consensus::BuildRequest& request)> build_now;  ///< called when the batching delay ends
     std::function<void()> retry_all;  ///< retries all waiting proposals and fetched blocks
   };
@@ -83,7 +83,7 @@ class Proposals {
   /// The envelopes of a proposal.
   struct Envelopes {
     std::vector<Digest> ids;
-    std::unordered_set<Digest, DigestHash> asked;  ///< the ids requested from the leader and not yet received
+    std::unordered_set<Digest, DigestHash> requested;  ///< the ids requested from the leader and not yet received
   };
   /// Returns the envelopes of the newest proposal whose verification is waiting for missing envelopes, or null if there
   /// is none.
@@ -116,7 +116,7 @@ class Proposals {
   void try_verify(const Key& key);
   bool gather(const Key& key, Entry& entry, std::vector<EnvelopePtr>& envelopes);
   void wait_for_time(std::int64_t wait_ms);
-  void answer_verify(Entry& entry, bool valid);
+  void respond_to_verify(Entry& entry, bool valid);
 
   Parts parts_;
   std::map<Key, Entry> proposals_;

@@ -9,7 +9,7 @@
 
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/peers/codec.h"
-#include "node/runtime/peers/range_answer.h"
+#include "node/runtime/peers/range_response.h"
 #include "proto/block.h"
 
 namespace kimberlite::runtime {

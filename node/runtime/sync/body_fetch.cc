@@ -22,10 +22,10 @@ bool BodyFetch::fetch(const consensus::FetchBlock& request) {
   Fetch& fetch = fetches_[request.digest];
   fetch.voters = request.voters;
   fetch.rounds = 0;
-  ask_for(request.digest);
+  request_body(request.digest);
   bool executed = fetch.body && fetch_parent(*fetch.body, request.voters);
   arm_timer();
-  executed = try_fetched(request.digest) || executed;  // the parent may have arrived since the last attempt
+  executed = try_execute(request.digest) || executed;  // the parent may have arrived since the last attempt
   return executed;
 }
 
@@ -39,25 +39,25 @@ bool BodyFetch::fetch_parent(const BlockFrame& body, const std::vector<consensus
   return fetch({header->parent, voters});
 }
 
-void BodyFetch::ask_for(const Digest& block) {
+void BodyFetch::request_body(const Digest& block) {
   Fetch& fetch = fetches_.at(block);
   if (fetch.body) return;
-  const auto peer = who_has(fetch.voters, fetch.refused, fetch.attempts);
+  const auto peer = choose_peer(fetch.voters, fetch.refused, fetch.attempts);
   if (!peer) return;
   ++fetch.attempts;
-  fetch.asked.insert(*peer);
-  ask_peer(*peer, block);
+  fetch.requested.insert(*peer);
+  send_request(*peer, block);
 }
 
-void BodyFetch::ask(const consensus::QuorumCertificate& finalization, std::size_t attempt) {
-  if (const auto peer = who_has(finalization.validators, {}, attempt)) ask_peer(*peer, finalization.block);
+void BodyFetch::request_finalized_block(const consensus::QuorumCertificate& finalization, std::size_t attempt) {
+  if (const auto peer = choose_peer(finalization.validators, {}, attempt)) send_request(*peer, finalization.block);
 }
 
 // Chooses the peer for an attempt. Voters come first, but they may be unresponsive, so all connected peers get a turn.
 // Among equals, the last peer that responded is preferred, so an unresponsive peer costs one timeout in total rather
 // than one per block.
-std::optional<std::size_t> BodyFetch::who_has(const std::vector<consensus::ValidatorIndex>& voters,
-                                              const std::set<std::size_t>& refused, std::size_t attempt) const {
+std::optional<std::size_t> BodyFetch::choose_peer(const std::vector<consensus::ValidatorIndex>& voters,
+                                                  const std::set<std::size_t>& refused, std::size_t attempt) const {
   if (parts_.lines.peers().empty()) return std::nullopt;
   std::set<std::size_t> voted;
   for (const auto voter : voters)
@@ -69,7 +69,7 @@ std::optional<std::size_t> BodyFetch::who_has(const std::vector<consensus::Valid
   return peers[attempt % peers.size()];
 }
 
-void BodyFetch::ask_peer(std::size_t peer, const Digest& block) const {
+void BodyFetch::send_request(std::size_t peer, const Digest& block) const {
   v1::PeerMessage message;
   message.mutable_block_request()->set_digest(std::string(block.view()));
   parts_.lines.send(peer, net::Priority::kProposal, message);
@@ -88,31 +88,31 @@ void BodyFetch::arm_timer() {
     const std::size_t rounds_max = kFetchRoundsMin + parts_.lines.peers().size();
     for (auto& [digest, fetch] : fetches_) ++fetch.rounds;
     std::erase_if(fetches_, [rounds_max](const auto& item) { return item.second.rounds > rounds_max; });
-    for (const auto& [digest, fetch] : fetches_) ask_for(digest);
+    for (const auto& [digest, fetch] : fetches_) request_body(digest);
     arm_timer();
   });
 }
 
-bool BodyFetch::take(std::size_t peer, BlockFrame body) {
+bool BodyFetch::on_body(std::size_t peer, BlockFrame body) {
   const auto it = fetches_.find(body.digest);
-  if (it == fetches_.end() || it->second.body || it->second.asked.erase(peer) == 0 || body.unreadable) return false;
+  if (it == fetches_.end() || it->second.body || it->second.requested.erase(peer) == 0 || body.unreadable) return false;
   const Digest digest = body.digest;
   const auto voters = it->second.voters;
   it->second.body_from = peer;
   it->second.body = std::move(body);
   const bool parent_came = fetch_parent(*it->second.body, voters);
-  return try_fetched(digest) || parent_came;
+  return try_execute(digest) || parent_came;
 }
 
 // A block can come before its parent in this pass, so the caller repeats the call while it returns true.
-bool BodyFetch::try_waiting() {
+bool BodyFetch::execute_waiting() {
   std::vector<Digest> waiting;
   for (const auto& [digest, fetch] : fetches_)
     if (fetch.body) waiting.push_back(digest);
-  return std::ranges::count_if(waiting, [this](const Digest& digest) { return try_fetched(digest); }) > 0;
+  return std::ranges::count_if(waiting, [this](const Digest& digest) { return try_execute(digest); }) > 0;
 }
 
-bool BodyFetch::try_fetched(const Digest& digest) {
+bool BodyFetch::try_execute(const Digest& digest) {
   const auto it = fetches_.find(digest);
   if (it == fetches_.end() || !it->second.body) return false;
   const auto header = decode_block_leaf(it->second.body->record_leaf);
@@ -148,7 +148,7 @@ void BodyFetch::refuse(const Digest& digest, std::size_t peer, const Error& why)
     parts_.punish(peer, why);
   else
     parts_.metrics.peer_message_refused(reason_name(why.reason));
-  if (fetch.refused.insert(peer).second) ask_for(digest);
+  if (fetch.refused.insert(peer).second) request_body(digest);
 }
 
 void BodyFetch::forget_decided() {

@@ -49,13 +49,13 @@ class BodyFetch {
   /// children.
   bool fetch(const consensus::FetchBlock& request);
   /// Handles a body from a peer, and ignores it if it was not requested. Returns true if a block was executed.
-  bool take(std::size_t peer, BlockFrame body);
+  bool on_body(std::size_t peer, BlockFrame body);
   /// Executes the downloaded blocks whose parents have become available. Returns true if any block was executed.
-  bool try_waiting();
+  bool execute_waiting();
   /// Sends one request for a finalized block, on behalf of catch-up. Each value of `attempt` selects a different peer.
-  void ask(const consensus::QuorumCertificate& finalization, std::size_t attempt);
+  void request_finalized_block(const consensus::QuorumCertificate& finalization, std::size_t attempt);
   /// Records that the peer delivered a block, so that it is tried first for the next one.
-  void answered(std::size_t peer) { last_peer_ = peer; }
+  void prefer_peer(std::size_t peer) { last_peer_ = peer; }
   /// Cancels the fetches of blocks that have become final.
   void forget_decided();
   void clear() { fetches_.clear(); }
@@ -65,19 +65,19 @@ class BodyFetch {
   struct Fetch {
     std::vector<consensus::ValidatorIndex> voters;
     std::size_t attempts{};
-    std::size_t rounds{};            // timeouts since consensus last requested the block
-    std::set<std::size_t> asked;     // peers with an outstanding request; bodies from others are ignored
-    std::set<std::size_t> refused;   // peers that sent an invalid body
-    std::optional<BlockFrame> body;  // the downloaded body, while it waits for its parent
-    std::size_t body_from{};         // the peer that sent `body`
+    std::size_t rounds{};             // timeouts since consensus last requested the block
+    std::set<std::size_t> requested;  // peers with an outstanding request; bodies from others are ignored
+    std::set<std::size_t> refused;    // peers that sent an invalid body
+    std::optional<BlockFrame> body;   // the downloaded body, while it waits for its parent
+    std::size_t body_from{};          // the peer that sent `body`
   };
   bool fetch_parent(const BlockFrame& body, const std::vector<consensus::ValidatorIndex>& voters);
-  void ask_for(const Digest& block);
-  void ask_peer(std::size_t peer, const Digest& block) const;
-  [[nodiscard]] std::optional<std::size_t> who_has(const std::vector<consensus::ValidatorIndex>& voters,
-                                                   const std::set<std::size_t>& refused, std::size_t attempt) const;
+  void request_body(const Digest& block);
+  void send_request(std::size_t peer, const Digest& block) const;
+  [[nodiscard]] std::optional<std::size_t> choose_peer(const std::vector<consensus::ValidatorIndex>& voters,
+                                                       const std::set<std::size_t>& refused, std::size_t attempt) const;
   void arm_timer();
-  bool try_fetched(const Digest& digest);
+  bool try_execute(const Digest& digest);
   void refuse(const Digest& digest, std::size_t peer, const Error& why);
 
   Parts parts_;

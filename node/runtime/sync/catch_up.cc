@@ -120,7 +120,7 @@ void CatchUp::pump() {
 
 void CatchUp::open_segments() {
   while (opening_.size() < kSegmentsOpenMax) {
-    auto leaves = fetch_.take();
+    auto leaves = fetch_.pop_segment();
     if (!leaves) return;
     open(*std::move(leaves));
   }
@@ -216,7 +216,7 @@ void CatchUp::finish() {
     target_.reset();
     finishing_ = false;
     log_event(Level::kInfo, "catch_up_done", {{"height", block.height.value}});
-    answer(block, target);
+    report_caught_up(block, target);
   });
 }
 
@@ -227,10 +227,10 @@ void CatchUp::end_early(const BlockHeader& header) {
   const consensus::BlockRef block{target.block, header.parent, header.height, header.view,
                                   !header.next_validators.is_zero()};
   forget();
-  answer(block, target);
+  report_caught_up(block, target);
 }
 
-void CatchUp::answer(const consensus::BlockRef& block, const consensus::QuorumCertificate& finalization) {
+void CatchUp::report_caught_up(const consensus::BlockRef& block, const consensus::QuorumCertificate& finalization) {
   parts_.caught_up(block, finalization);
   if (next_ && !target_) start(*std::exchange(next_, std::nullopt), next_end_);
 }

@@ -97,7 +97,7 @@ class CatchUp {
   void commit(const std::optional<consensus::QuorumCertificate>& finalization, std::function<void()> done);
   void finish();
   void end_early(const BlockHeader& header);
-  void answer(const consensus::BlockRef& block, const consensus::QuorumCertificate& finalization);
+  void report_caught_up(const consensus::BlockRef& block, const consensus::QuorumCertificate& finalization);
   void forget();
 
   Digest chain_id_;

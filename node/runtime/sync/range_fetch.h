@@ -17,7 +17,7 @@
 
 #include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/peer_inbox.h"
-#include "node/runtime/sync/fetch_pace.h"
+#include "node/runtime/sync/fetch_pacer.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/digest.h"
@@ -35,8 +35,8 @@ inline constexpr std::size_t kSegmentsPerPeerMax = 2;
 inline constexpr std::size_t kSegmentBytesMax = 64 * 1024 * 1024;
 /// Initial and maximum backoff for a peer that timed out. The backoff ends early if the peer responds in time or no
 /// other peer is available. It doubles each time the peer times out while others respond.
-inline constexpr std::int64_t kRangeRestMs = 10'000;
-inline constexpr std::int64_t kRangeRestMaxMs = 320'000;
+inline constexpr std::int64_t kRangeBackoffMs = 10'000;
+inline constexpr std::int64_t kRangeBackoffMaxMs = 320'000;
 
 /// Verifies that `range` is part of the log with `range.target` leaves and this root. Fails with MALFORMED (wrong
 /// number of peaks), PROOF_TRUNCATED (no leaves), FIELD_OUT_OF_RANGE (beyond the target), or an error of
@@ -63,7 +63,7 @@ class RangeFetch {
   void on_range(std::size_t peer, LogRangeFrame range);
   /// Removes and returns the leaves of the next segment, in log order. Returns nullopt if that segment is incomplete or
   /// the fetch is finished.
-  std::optional<std::vector<std::string>> take();
+  std::optional<std::vector<std::string>> pop_segment();
   /// Returns true once pop_segment() has returned every leaf up to the target.
   [[nodiscard]] bool finished() const { return next_taken_ == target_.value; }
 
@@ -72,30 +72,30 @@ class RangeFetch {
   struct Segment {
     LogIndex first;
     std::uint64_t count{};
-    std::vector<std::string> leaves;   // the verified leaves received so far
-    std::optional<std::size_t> asked;  // the peer with the outstanding request, if any
-    Time asked_at;
+    std::vector<std::string> leaves;            // the verified leaves received so far
+    std::optional<std::size_t> requested_from;  // the peer with the outstanding request, if any
+    Time requested_at;
     // For each peer whose response is still acceptable, when it was first sent the request. Cleared when leaves arrive.
-    std::map<std::size_t, Time> first_asked;
+    std::map<std::size_t, Time> first_requested_at;
 
     [[nodiscard]] bool complete() const { return leaves.size() == count; }
-    [[nodiscard]] LogIndex wanted() const { return LogIndex{first.value + leaves.size()}; }
+    [[nodiscard]] LogIndex first_missing() const { return LogIndex{first.value + leaves.size()}; }
   };
   struct PeerState {
-    std::size_t asked{};  // the number of outstanding segment requests
-    Time asked_last;
-    Time rests_until;
-    std::int64_t rest_ms{};  // the length of the last backoff; reset by a full response
+    std::size_t in_flight{};  // the number of outstanding segment requests
+    Time last_requested_at;
+    Time backoff_until;
+    std::int64_t backoff_ms{};  // the length of the last backoff; reset by a full response
   };
   /// Starts a backoff for the peer. If `longer` is set, it lasts twice as long as the previous one.
-  static void rest(PeerState& peer, bool longer);
-  void ask();
+  static void back_off(PeerState& peer, bool longer);
+  void send_requests();
   void add_segments();
-  void ask_for(Segment& segment, std::size_t peer);
+  void request_segment(Segment& segment, std::size_t peer);
   /// Stops waiting for the segment's outstanding request. A late response is still accepted.
-  void pass_over(Segment& segment);
-  static bool is_in_full(const Segment& segment, const LogRangeFrame& range);
-  void take_answer(Segment& segment, std::size_t peer, LogRangeFrame range);
+  void release_request(Segment& segment);
+  static bool is_full_response(const Segment& segment, const LogRangeFrame& range);
+  void accept_response(Segment& segment, std::size_t peer, LogRangeFrame range);
   [[nodiscard]] std::optional<std::size_t> choose_peer() const;
   void arm_timer();
   void on_timer();
@@ -104,12 +104,12 @@ class RangeFetch {
   Parts parts_;
   LogSize target_;
   Digest root_;
-  std::uint64_t next_cut_{};    // the first leaf not yet assigned to a segment
-  std::uint64_t next_taken_{};  // the first leaf that pop_segment() has not returned
+  std::uint64_t next_segment_start_{};  // the first leaf not yet assigned to a segment
+  std::uint64_t next_taken_{};          // the first leaf that pop_segment() has not returned
   std::deque<Segment> segments_;
   std::size_t bytes_{};  // the total size of the buffered leaves
   std::map<std::size_t, PeerState> peers_;
-  FetchPace pace_{kSegmentsMax};
+  FetchPacer pacer_{kSegmentsMax};
   std::set<std::size_t> liars_;
 };
 

@@ -52,8 +52,8 @@ SnapshotSync::SnapshotSync(const GenesisDocument& genesis, storage::StoreImport&
 void SnapshotSync::start() {
   log_event(Level::kInfo, "snapshot_sync_started",
             {{"leaves", import_.log_size().value}, {"resumed", import_.manifest() ? "yes" : "no"}});
-  offers_asked_at_ = logged_at_ = now();
-  ask_for_offers();
+  offers_requested_at_ = logged_at_ = now();
+  request_offers();
   arm_timer();
 }
 
@@ -92,23 +92,23 @@ void SnapshotSync::arm_timer() {
 }
 
 void SnapshotSync::on_timer() {
-  if (now() - offers_asked_at_ >= ms(kOfferIntervalMs)) ask_for_offers();
+  if (now() - offers_requested_at_ >= ms(kOfferIntervalMs)) request_offers();
   if (!target_) {
     if (!offers_.empty() && now() - first_offer_at_ >= ms(kOfferWaitMs)) choose();
     return log_waiting();
   }
   if (!offering_peers().empty()) target_offered_at_ = now();
   if (leads_nowhere()) return drop_target(std::nullopt);
-  if (!fetching_) return pass_over_late_links();
-  pass_over_late_chunks();
-  ask_for_chunks();
+  if (!fetching_) return expire_link_request();
+  expire_chunk_requests();
+  request_chunks();
   log_progress();
 }
 
 // ---- Choosing a snapshot ----
 
-void SnapshotSync::ask_for_offers() {
-  offers_asked_at_ = now();
+void SnapshotSync::request_offers() {
+  offers_requested_at_ = now();
   for (const std::size_t peer : parts_.connected_peers()) {
     const auto offer = offers_.find(peer);
     if (offer == offers_.end() ||
@@ -142,7 +142,7 @@ void SnapshotSync::on_offer(std::size_t peer, const v1::SnapshotOffer& message) 
   const auto standing = offers_.find(peer);
   if (standing != offers_.end() && is_target(standing->second) && !is_target(offer)) ++failures_[peer];
   offers_.insert_or_assign(peer, std::move(offer));
-  if (fetching_) ask_for_chunks();
+  if (fetching_) request_chunks();
 }
 
 // Returns true if the offer has the target's block and chunk depth.
@@ -176,7 +176,7 @@ void SnapshotSync::choose() {
             {{"height", target_->header.height.value},
              {"epoch", target_->header.epoch.value},
              {"offers", std::uint64_t{offers_.size()}}});
-  ask_for_links();
+  restart_link_download();
 }
 
 // Once all chunks have arrived, the target is never abandoned: its block is final, so every node can serve the log.
@@ -215,10 +215,10 @@ void SnapshotSync::drop_target(const std::optional<Error>& lie) {
     offer = offers_.erase(offer);
   }
   target_.reset();
-  links_asked_.reset();
+  link_request_.reset();
   fetching_ = false;
   wanted_.clear();
-  asked_.clear();
+  chunk_requests_.clear();
   fetch_.stop();
   first_offer_at_ = now();
 }
@@ -227,23 +227,23 @@ void SnapshotSync::drop_target(const std::optional<Error>& lie) {
 
 // Starts downloading the epoch links from the next offering peer. All links come from one peer, so an invalid link
 // identifies the faulty peer.
-void SnapshotSync::ask_for_links() {
+void SnapshotSync::restart_link_download() {
   links_.clear();
   sets_ = {{genesis_.validators}, {}, {}};
-  links_asked_.reset();
+  link_request_.reset();
   const auto peers = offering_peers();
   if (peers.empty()) return;
-  links_asked_ = Asked{peers[link_attempts_++ % peers.size()], now()};
+  link_request_ = PendingRequest{peers[link_attempts_++ % peers.size()], now()};
   request_links();
 }
 
-void SnapshotSync::pass_over_late_links() {
-  if (!links_asked_) return ask_for_links();  // no offering peer was connected at the last attempt
-  const bool gone = !is_connected(links_asked_->peer);
+void SnapshotSync::expire_link_request() {
+  if (!link_request_) return restart_link_download();  // no offering peer was connected at the last attempt
+  const bool gone = !is_connected(link_request_->peer);
   // Cap the timeout: links come from one peer at a time, so that peer could inflate the timeout by responding slowly.
-  if (!gone && now() - links_asked_->at < std::min(links_pace_.wait(), ms(kFirstAnswerWaitMaxMs))) return;
-  if (!gone) links_pace_.passed_over(links_asked_->at);
-  ask_for_links();
+  if (!gone && now() - link_request_->at < std::min(links_pacer_.timeout(), ms(kBackoffTimeoutMaxMs))) return;
+  if (!gone) links_pacer_.on_timeout(link_request_->at);
+  restart_link_download();
 }
 
 bool SnapshotSync::is_connected(std::size_t peer) const {
@@ -252,22 +252,22 @@ bool SnapshotSync::is_connected(std::size_t peer) const {
 }
 
 void SnapshotSync::request_links() {
-  links_asked_->at = now();
+  link_request_->at = now();
   v1::PeerMessage message;
   message.mutable_epoch_links_request()->set_first_epoch(links_.size() + 1);
-  parts_.send(links_asked_->peer, message);
+  parts_.send(link_request_->peer, message);
 }
 
 // Verifies each link on arrival, so that a forged link is detected immediately and never stored.
 void SnapshotSync::on_links(std::size_t peer, const v1::EpochLinks& message) {
-  if (!links_asked_ || links_asked_->peer != peer || message.first_epoch() != links_.size() + 1) return;
-  links_pace_.answered(links_asked_->at, now());
+  if (!link_request_ || link_request_->peer != peer || message.first_epoch() != links_.size() + 1) return;
+  links_pacer_.on_response(link_request_->at, now());
   for (v1::EpochLink link : message.links()) {
     if (auto walked = extend_walk(genesis_, sets_, link); !walked) {
       liars_.insert(peer);
       offers_.erase(peer);
       parts_.punish(peer, walked.error());
-      return ask_for_links();
+      return restart_link_download();
     }
     link.DiscardUnknownFields();
     links_.push_back(serialize_canonical(link));
@@ -287,7 +287,7 @@ void SnapshotSync::on_links(std::size_t peer, const v1::EpochLinks& message) {
 void SnapshotSync::end_walk() {
   // The links do not reach the offer's epoch. Another peer is tried after the timeout.
   if (sets_.of(target_->header.epoch) == nullptr) return;
-  links_asked_.reset();
+  link_request_.reset();
   if (auto verified = verify_target(); !verified) return drop_target(verified.error());
   parts_.validators(sets_.sets.back());
   begin();
@@ -323,11 +323,11 @@ void SnapshotSync::begin() {
   fetching_ = true;
   progress_at_ = now();
   const std::pair chosen{target_->block, target_->manifest.depth};
-  if (std::exchange(first_asked_of_, chosen) != chosen) first_asked_.clear();
+  if (std::exchange(requested_snapshot_, chosen) != chosen) first_requested_at_.clear();
   const auto missing = import_.missing();
   wanted_ = {missing.begin(), missing.end()};
   if (wanted_.empty()) return fetch_log();
-  ask_for_chunks();
+  request_chunks();
 }
 
 // Chooses the offering peer with the fewest outstanding chunk requests, and among equals the least recently used, so
@@ -336,12 +336,12 @@ std::optional<std::size_t> SnapshotSync::choose_peer() const {
   std::optional<std::size_t> best;
   std::pair<std::size_t, Time> least{kChunksPerPeerMax, Time{}};
   for (const std::size_t peer : offering_peers()) {
-    const auto rest = rests_until_.find(peer);
-    if (liars_.contains(peer) || (rest != rests_until_.end() && rest->second > now())) continue;
-    const auto asked = static_cast<std::size_t>(
-        std::ranges::count_if(asked_, [peer](const auto& one) { return one.second.peer == peer; }));
-    const auto last = asked_last_.find(peer);
-    const std::pair rank{asked, last == asked_last_.end() ? Time{} : last->second};
+    const auto backoff = backoff_until_.find(peer);
+    if (liars_.contains(peer) || (backoff != backoff_until_.end() && backoff->second > now())) continue;
+    const auto pending = static_cast<std::size_t>(
+        std::ranges::count_if(chunk_requests_, [peer](const auto& one) { return one.second.peer == peer; }));
+    const auto last = last_requested_at_.find(peer);
+    const std::pair rank{pending, last == last_requested_at_.end() ? Time{} : last->second};
     if (rank >= least) continue;
     least = rank;
     best = peer;
@@ -349,15 +349,15 @@ std::optional<std::size_t> SnapshotSync::choose_peer() const {
   return best;
 }
 
-void SnapshotSync::ask_for_chunks() {
+void SnapshotSync::request_chunks() {
   for (const std::uint32_t chunk : wanted_) {
-    if (asked_.size() >= pace_.asked_max()) return;
-    if (asked_.contains(chunk)) continue;
+    if (chunk_requests_.size() >= pacer_.window()) return;
+    if (chunk_requests_.contains(chunk)) continue;
     const auto peer = choose_peer();
     if (!peer) return;
-    asked_[chunk] = {*peer, now()};
-    first_asked_[chunk].try_emplace(*peer, now());
-    asked_last_[*peer] = now();
+    chunk_requests_[chunk] = {*peer, now()};
+    first_requested_at_[chunk].try_emplace(*peer, now());
+    last_requested_at_[*peer] = now();
     v1::PeerMessage message;
     message.mutable_state_chunk_request()->set_height(target_->header.height.value);
     message.mutable_state_chunk_request()->set_chunk(chunk);
@@ -365,52 +365,52 @@ void SnapshotSync::ask_for_chunks() {
   }
 }
 
-void SnapshotSync::pass_over_late_chunks() {
+void SnapshotSync::expire_chunk_requests() {
   std::optional<Time> oldest;  // the send time of the oldest request that timed out
-  std::erase_if(asked_, [&](const auto& one) {
+  std::erase_if(chunk_requests_, [&](const auto& one) {
     const auto& [peer, at] = one.second;
     if (!is_connected(peer)) {
-      first_asked_[one.first].erase(peer);  // a disconnected peer will never respond
+      first_requested_at_[one.first].erase(peer);  // a disconnected peer will never respond
       return true;
     }
-    if (now() - at < pace_.wait()) return false;
+    if (now() - at < pacer_.timeout()) return false;
     oldest = std::min(oldest.value_or(at), at);
     // Back off and request a new offer, because the peer may have replaced its snapshot.
-    if (std::exchange(rests_until_[peer], now() + ms(kChunkRestMs)) <= now()) peer_connected(peer);
+    if (std::exchange(backoff_until_[peer], now() + ms(kChunkBackoffMs)) <= now()) peer_connected(peer);
     return true;
   });
-  if (oldest) pace_.passed_over(*oldest);
+  if (oldest) pacer_.on_timeout(*oldest);
 }
 
-std::optional<SnapshotSync::Time> SnapshotSync::asked_at(std::uint32_t chunk, std::size_t peer) const {
-  const auto asked = first_asked_.find(chunk);
-  if (asked == first_asked_.end()) return std::nullopt;
-  const auto at = asked->second.find(peer);
-  return at == asked->second.end() ? std::nullopt : std::optional(at->second);
+std::optional<SnapshotSync::Time> SnapshotSync::first_request_time(std::uint32_t chunk, std::size_t peer) const {
+  const auto pending = first_requested_at_.find(chunk);
+  if (pending == first_requested_at_.end()) return std::nullopt;
+  const auto at = pending->second.find(peer);
+  return at == pending->second.end() ? std::nullopt : std::optional(at->second);
 }
 
 void SnapshotSync::on_chunk(std::size_t peer, const v1::StateChunk& message) {
   if (!fetching_ || message.height() != target_->header.height.value) return;
-  const auto first_asked = asked_at(message.chunk(), peer);
-  if (!first_asked) return;  // the chunk was not requested from this peer, or has already arrived
+  const auto first_requested = first_request_time(message.chunk(), peer);
+  if (!first_requested) return;  // the chunk was not requested from this peer, or has already arrived
   std::vector<storage::StateItem> items;
   for (const auto& entry : message.items()) items.push_back({entry.key(), entry.value()});
   if (auto put = import_.put_chunk(message.chunk(), items); !put) {
     if (is_of_the_disk(put.error())) return finish(put);
-    const auto asked = asked_.find(message.chunk());
-    if (asked != asked_.end() && asked->second.peer == peer) asked_.erase(asked);
-    first_asked_[message.chunk()].erase(peer);
+    const auto pending = chunk_requests_.find(message.chunk());
+    if (pending != chunk_requests_.end() && pending->second.peer == peer) chunk_requests_.erase(pending);
+    first_requested_at_[message.chunk()].erase(peer);
     liars_.insert(peer);
     parts_.punish(peer, put.error());
   } else {
-    if (pace_.answered(*first_asked, now())) rests_until_.erase(peer);
-    asked_.erase(message.chunk());  // the outstanding request may be another peer's
-    first_asked_.erase(message.chunk());
+    if (pacer_.on_response(*first_requested, now())) backoff_until_.erase(peer);
+    chunk_requests_.erase(message.chunk());  // the outstanding request may be another peer's
+    first_requested_at_.erase(message.chunk());
     wanted_.erase(message.chunk());
     progress_at_ = now();
   }
   if (wanted_.empty()) return fetch_log();
-  ask_for_chunks();
+  request_chunks();
 }
 
 // Starts downloading the log up to the snapshot's block. REQUIRES: all chunks have been imported.
@@ -422,7 +422,7 @@ void SnapshotSync::fetch_log() {
 }
 
 void SnapshotSync::take_leaves() {
-  while (auto leaves = fetch_.take())
+  while (auto leaves = fetch_.pop_segment())
     if (auto appended = import_.append(*leaves); !appended) return finish(appended);
   if (import_.log_size().value == import_.header().record_index().value) {
     const std::vector<std::string> record = {import_.manifest()->record_leaf};

@@ -22,7 +22,7 @@
 #include "consensus/types.h"
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/machine/timer.h"
-#include "node/runtime/sync/fetch_pace.h"
+#include "node/runtime/sync/fetch_pacer.h"
 #include "node/runtime/sync/range_fetch.h"
 #include "proto/epoch_chain.h"
 #include "proto/genesis.h"
@@ -46,10 +46,10 @@ inline constexpr std::int64_t kSnapshotStuckMs = 60'000;
 /// sync forever.
 inline constexpr std::int64_t kSnapshotSoleMs = 600'000;
 /// Backoff for a peer whose chunk request timed out.
-inline constexpr std::int64_t kChunkRestMs = 10'000;
+inline constexpr std::int64_t kChunkBackoffMs = 10'000;
 /// Maximum number of outstanding chunk requests, per peer and in total.
 inline constexpr std::size_t kChunksPerPeerMax = 2;
-inline constexpr std::size_t kChunksAskedMax = 16;
+inline constexpr std::size_t kChunksInFlightMax = 16;
 
 class SnapshotSync {
  public:
@@ -80,7 +80,7 @@ class SnapshotSync {
     consensus::QuorumCertificate finalization;
     Time came_at;
   };
-  struct Asked {
+  struct PendingRequest {
     std::size_t peer{};
     Time at;
   };
@@ -89,9 +89,9 @@ class SnapshotSync {
   void on_offer(std::size_t peer, const v1::SnapshotOffer& message);
   void on_links(std::size_t peer, const v1::EpochLinks& message);
   void on_chunk(std::size_t peer, const v1::StateChunk& message);
-  void ask_for_offers();
+  void request_offers();
   void choose();
-  void ask_for_links();
+  void restart_link_download();
   void request_links();
   void end_walk();
   [[nodiscard]] Result<void> verify_target() const;
@@ -100,14 +100,14 @@ class SnapshotSync {
   [[nodiscard]] bool holds_up_others() const;
   void begin();
   void drop_target(const std::optional<Error>& lie);
-  void ask_for_chunks();
+  void request_chunks();
   [[nodiscard]] std::optional<std::size_t> choose_peer() const;
   [[nodiscard]] std::vector<std::size_t> offering_peers() const;
   [[nodiscard]] bool is_connected(std::size_t peer) const;
-  void pass_over_late_links();
-  void pass_over_late_chunks();
+  void expire_link_request();
+  void expire_chunk_requests();
   /// Returns when the chunk was first requested from this peer, or nullopt if no response is expected from it.
-  [[nodiscard]] std::optional<Time> asked_at(std::uint32_t chunk, std::size_t peer) const;
+  [[nodiscard]] std::optional<Time> first_request_time(std::uint32_t chunk, std::size_t peer) const;
   void fetch_log();
   void take_leaves();
   void finish(Result<void> result);
@@ -122,7 +122,7 @@ class SnapshotSync {
 
   std::map<std::size_t, Offer> offers_;
   Time first_offer_at_;
-  Time offers_asked_at_;
+  Time offers_requested_at_;
   std::optional<Offer> target_;
   Time target_offered_at_;               // the last time that a connected peer offered the target
   Time progress_at_;                     // the last time that the target's download made progress
@@ -130,20 +130,20 @@ class SnapshotSync {
   Time chosen_at_;
   std::vector<std::string> links_;  // the verified epoch links, serialised
   EpochSets sets_;                  // the validator sets that `links_` proves
-  std::optional<Asked> links_asked_;
+  std::optional<PendingRequest> link_request_;
   std::size_t link_attempts_{};
   std::size_t longest_walk_{};  // the most links that any attempt has verified for this target
   bool fetching_{};             // true once the target is verified and the import has begun
   std::set<std::uint32_t> wanted_;
-  std::map<std::uint32_t, Asked> asked_;
+  std::map<std::uint32_t, PendingRequest> chunk_requests_;
   std::map<std::uint32_t, std::map<std::size_t, Time>>
       // For each missing chunk, when it was first requested from each peer. Includes requests that timed out.
-      first_asked_;
-  std::pair<Digest, unsigned> first_asked_of_;  // the block and depth that `first_requested_at_` refers to
-  std::map<std::size_t, Time> asked_last_;      // the time of each peer's last chunk request
-  FetchPace pace_{kChunksAskedMax};
-  FetchPace links_pace_{1};
-  std::map<std::size_t, Time> rests_until_;
+      first_requested_at_;
+  std::pair<Digest, unsigned> requested_snapshot_;  // the block and depth that `first_requested_at_` refers to
+  std::map<std::size_t, Time> last_requested_at_;   // the time of each peer's last chunk request
+  FetchPacer pacer_{kChunksInFlightMax};
+  FetchPacer links_pacer_{1};
+  std::map<std::size_t, Time> backoff_until_;
   std::set<std::size_t> liars_;
   Time logged_at_;
   bool finished_{};

@@ -74,8 +74,8 @@ std::string StateSnapshots::chunk(Height height, std::uint32_t chunk) const {
     entry.set_key(item.key);
     entry.set_value(item.value);
   }
-  std::string answer = message.SerializeAsString();
-  if (answer.size() <= net::kFrameBytesMax) return answer;
+  std::string response = message.SerializeAsString();
+  if (response.size() <= net::kFrameBytesMax) return response;
   log_event(Level::kWarn, "snapshot_damaged", {{"why", "a chunk fits no frame: join by sync.from = \"genesis\""}});
   return {};
 }

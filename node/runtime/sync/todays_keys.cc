@@ -11,7 +11,7 @@
 namespace kimberlite::runtime {
 namespace {
 
-std::string ask_from(std::size_t first_epoch) {
+std::string epoch_links_request(std::size_t first_epoch) {
   v1::PeerMessage message;
   message.mutable_epoch_links_request()->set_first_epoch(first_epoch);
   return serialize_canonical(message);
@@ -28,11 +28,11 @@ TodaysKeys::~TodaysKeys() {
 }
 
 void TodaysKeys::look(const std::vector<std::string>& addresses) {
-  if (addresses.empty()) return asked_at_.reset();
+  if (addresses.empty()) return last_attempt_at_.reset();
   const auto now = NodeClock::now();
-  if (!asked_at_) asked_at_ = now;
-  if (busy_ || now - *asked_at_ < std::chrono::milliseconds(kInquiryEveryMs)) return;
-  asked_at_ = now;
+  if (!last_attempt_at_) last_attempt_at_ = now;
+  if (busy_ || now - *last_attempt_at_ < std::chrono::milliseconds(kInquiryEveryMs)) return;
+  last_attempt_at_ = now;
   busy_ = true;
   boost::asio::post(thread_, [this, address = addresses[attempts_++ % addresses.size()]] {
     walk(address);
@@ -43,8 +43,8 @@ void TodaysKeys::look(const std::vector<std::string>& addresses) {
 void TodaysKeys::walk(const std::string& address) {
   EpochSets known{{genesis_.validators}, {}, {}};
   Result<void> walked;
-  const auto answer =
-      inquiry_.ask(address, key_, ask_from(1), [&](const std::string& frame) -> std::optional<std::string> {
+  const auto response = inquiry_.send_request(
+      address, key_, epoch_links_request(1), [&](const std::string& frame) -> std::optional<std::string> {
         v1::PeerMessage message;
         // Skip other messages, such as those that a peer sends on connecting.
         if (!message.ParseFromString(frame) || !message.has_epoch_links()) return "";
@@ -53,9 +53,9 @@ void TodaysKeys::walk(const std::string& address) {
         for (const v1::EpochLink& link : links.links())
           if (walked = extend_walk(genesis_, known, link); !walked) return std::nullopt;
         const bool more = links.links_size() > 0 && known.closed.size() < links.epochs_ended();
-        return more ? std::optional(ask_from(known.sets.size())) : std::nullopt;
+        return more ? std::optional(epoch_links_request(known.sets.size())) : std::nullopt;
       });
-  const Result<void>& outcome = answer ? walked : answer;
+  const Result<void>& outcome = response ? walked : response;
   if (!outcome) {
     log_event(Level::kDebug, "keys_not_found", {{"address", address}, {"why", outcome.error().to_string()}});
     return;

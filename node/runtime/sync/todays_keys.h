@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "node/net/inquiry.h"
+#include "node/net/one_shot_client.h"
 #include "node/runtime/machine/timer.h"
 #include "proto/epoch_chain.h"
 #include "proto/genesis.h"
@@ -42,9 +42,9 @@ class TodaysKeys {
   const GenesisDocument& genesis_;
   const SecretKey& key_;
   Found found_;
-  net::Inquiry inquiry_;
+  net::OneShotClient inquiry_;
   std::size_t attempts_{};
-  std::optional<NodeClock::time_point> asked_at_;  ///< or the time when the list first became non-empty
+  std::optional<NodeClock::time_point> last_attempt_at_;  ///< or the time when the list first became non-empty
   std::atomic<bool> busy_{};
   boost::asio::thread_pool thread_{1};
 };

@@ -264,10 +264,10 @@ std::uint64_t Campaign::count_lost() {
     chaos::NodeLog& log = logs_.try_emplace(code, chaos::NodeLog{code, {}}).first->second;
     if (const auto read = chaos::read_on(network_.client(code), log); !read)
       throw std::runtime_error(read.error().to_string());
-    lost += static_cast<std::uint64_t>(std::ranges::count_if(finals_, [&log](const cluster::FinalAnswer& answer) {
-      const bool there = answer.log_index < log.leaves.size();
-      return !there || log.leaves[answer.log_index].envelope != answer.id ||
-             log.leaves[answer.log_index].height != answer.height;
+    lost += static_cast<std::uint64_t>(std::ranges::count_if(finals_, [&log](const cluster::FinalResponse& response) {
+      const bool there = response.log_index < log.leaves.size();
+      return !there || log.leaves[response.log_index].envelope != response.id ||
+             log.leaves[response.log_index].height != response.height;
     }));
   }
   finals_.clear();

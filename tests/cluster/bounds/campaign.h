@@ -60,7 +60,7 @@ class Campaign {
   std::unique_ptr<bench::Load> others_load_;
   std::unique_ptr<bench::Load> target_load_;
   std::map<std::string, chaos::NodeLog> logs_;  ///< Each node's log, as far as it has been read.
-  std::vector<cluster::FinalAnswer> finals_;    ///< FINAL responses not yet checked against the logs.
+  std::vector<cluster::FinalResponse> finals_;  ///< FINAL responses not yet checked against the logs.
 };
 
 }  // namespace kimberlite::bounds

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "consensus/replica.h"
-#include "node/api/counted_answer.h"
+#include "node/api/counted_response.h"
 #include "node/api/grpc_server.h"
 #include "node/api/http/http_server.h"
 #include "node/api/seats.h"
@@ -69,12 +69,12 @@ std::vector<BoundLine> bound_lines(std::size_t validators, std::size_t liars) {
       {Bound::kRefusals, "refusals remembered", "kRefusalsRemembered, 512 bytes each",
        runtime::kRefusalsRemembered * kRecordBytes},
       {Bound::kHttp, "HTTP answers and connections",
-       "(1 + kLeavingFactor) x (kHttpAnswerBytesMax + kHttpConnectionsMax x 2 kHttpRequestBytesMax)",
-       kSeatsFactor * (api::kHttpAnswerBytesMax + api::kHttpConnectionsMax * 2 * api::kHttpRequestBytesMax)},
+       "(1 + kLeavingFactor) x (kHttpResponseBytesMax + kHttpConnectionsMax x 2 kHttpRequestBytesMax)",
+       kSeatsFactor * (api::kHttpResponseBytesMax + api::kHttpConnectionsMax * 2 * api::kHttpRequestBytesMax)},
       {Bound::kWatch, "gRPC streams", "(1 + kLeavingFactor) x kStreamsMax x 2 kWatchPageBytes",
        kSeatsFactor * api::kStreamsMax * 2 * api::kWatchPageBytes},
-      {Bound::kGrpc, "gRPC connections and answers", "kGrpcBytesMax + (1 + kLeavingFactor) x kGrpcAnswerBytesMax",
-       api::kGrpcBytesMax + kSeatsFactor * api::kGrpcAnswerBytesMax},
+      {Bound::kGrpc, "gRPC connections and answers", "kGrpcBytesMax + (1 + kLeavingFactor) x kGrpcResponseBytesMax",
+       api::kGrpcBytesMax + kSeatsFactor * api::kGrpcResponseBytesMax},
       {Bound::kTree, "final blocks that the tables lack", "kTableBytesMax, x 4 opened",
        kOpenedFactor * runtime::kTableBytesMax},
       {Bound::kStore, "caches of the store", "kBlockCacheBytes + 2 kWriteBufferBytes",

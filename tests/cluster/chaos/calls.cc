@@ -9,29 +9,29 @@
 namespace kimberlite::chaos {
 namespace {
 
-Answer answer_of(v1::Outcome outcome) {
+CallOutcome outcome_of(v1::Outcome outcome) {
   switch (outcome) {
     case v1::OUTCOME_FINAL:
-      return Answer::kFinal;
+      return CallOutcome::kFinal;
     case v1::OUTCOME_REFUSED:
-      return Answer::kRefused;
+      return CallOutcome::kRefused;
     case v1::OUTCOME_PENDING:
-      return Answer::kPending;
+      return CallOutcome::kPending;
     default:
-      return Answer::kUnknown;
+      return CallOutcome::kUnknown;
   }
 }
 
 /// Copies the outcome from a Submit or GetEnvelope response into `call`.
 template <typename Response>
 void take(EnvelopeCall& call, const Result<Response>& response) {
-  call.answer = response ? answer_of(response->outcome()) : Answer::kFailed;
+  call.outcome = response ? outcome_of(response->outcome()) : CallOutcome::kFailed;
   if (!response) return;
   call.height = response->height();
   call.log_index = response->log_index();
   call.reason = response->refusal().reason();
   // OVERLOADED is not a verdict on the envelope; it asks the client to retry.
-  if (call.answer == Answer::kRefused && call.reason == "OVERLOADED") call.answer = Answer::kFailed;
+  if (call.outcome == CallOutcome::kRefused && call.reason == "OVERLOADED") call.outcome = CallOutcome::kFailed;
 }
 
 Call begin(Stage& stage, std::size_t node) {
@@ -39,7 +39,7 @@ Call begin(Stage& stage, std::size_t node) {
 }
 
 void end(Stage& stage, Call& call) {
-  call.answered_us = now_us();
+  call.completed_us = now_us();
   if (stage.life(call.node) != call.life) call.life = kBetweenLives;
 }
 
@@ -83,7 +83,7 @@ void find_state(Stage& stage, std::size_t node, cli::NodeClient& client, const D
   EnvelopeCall call{.call = begin(stage, node), .operation = Operation::kState, .id = id};
   const auto state = client.state(ledger::key_of<v1::CertificateRecord>(number));
   end(stage, call.call);
-  call.answer = !state ? Answer::kFailed : state->found() ? Answer::kFinal : Answer::kUnknown;
+  call.outcome = !state ? CallOutcome::kFailed : state->found() ? CallOutcome::kFinal : CallOutcome::kUnknown;
   stage.recorder().add(std::move(call));
 }
 

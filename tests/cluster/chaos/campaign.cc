@@ -238,7 +238,7 @@ void Campaign::judge() {
   const History history = stage_.recorder().copy();
   report_.calls = history.envelopes.size() + history.statuses.size();
   report_.finals = static_cast<std::uint64_t>(std::ranges::count_if(history.envelopes, [](const EnvelopeCall& call) {
-    return call.operation == Operation::kSubmit && call.answer == Answer::kFinal;
+    return call.operation == Operation::kSubmit && call.outcome == CallOutcome::kFinal;
   }));
   std::set<PublicKey> accused;
   for (const auto& call : history.statuses) accused.insert(call.accused.begin(), call.accused.end());

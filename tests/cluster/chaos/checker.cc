@@ -88,7 +88,7 @@ class Judge {
   void finality_is_true() {
     std::unordered_set<Digest, DigestHash> lost;
     for (const auto& call : history_.envelopes) {
-      if (call.answer != Answer::kFinal) continue;
+      if (call.outcome != CallOutcome::kFinal) continue;
       const auto place = places_.find(call.id);
       if (place == places_.end()) {
         if (lost.insert(call.id).second)
@@ -106,7 +106,7 @@ class Judge {
 
   void nothing_is_refused() {
     for (const auto& call : history_.envelopes) {
-      if (call.answer != Answer::kRefused) continue;
+      if (call.outcome != CallOutcome::kRefused) continue;
       found(Violation::kRefused, name(call.call.node) + " refused " + call.id.hex() + ": " + call.reason);
     }
   }
@@ -115,12 +115,12 @@ class Judge {
   void reads_are_not_stale() {
     std::map<std::pair<std::size_t, Life>, std::unordered_map<Digest, std::int64_t, DigestHash>> shown;
     for (const auto& call : history_.envelopes) {
-      if (call.answer != Answer::kFinal || call.call.life == kBetweenLives) continue;
-      auto& since = shown[{call.call.node, call.call.life}].try_emplace(call.id, call.call.answered_us).first->second;
-      since = std::min(since, call.call.answered_us);
+      if (call.outcome != CallOutcome::kFinal || call.call.life == kBetweenLives) continue;
+      auto& since = shown[{call.call.node, call.call.life}].try_emplace(call.id, call.call.completed_us).first->second;
+      since = std::min(since, call.call.completed_us);
     }
     for (const auto& call : history_.envelopes) {
-      if (call.answer != Answer::kPending && call.answer != Answer::kUnknown) continue;
+      if (call.outcome != CallOutcome::kPending && call.outcome != CallOutcome::kUnknown) continue;
       const auto known = shown.find({call.call.node, call.call.life});
       if (known == shown.end()) continue;
       const auto since = known->second.find(call.id);
@@ -134,7 +134,7 @@ class Judge {
   // Checks linearizability: an envelope submitted after another was reported final must follow it in the log.
   void order_follows_time() {
     std::unordered_map<Digest, std::int64_t, DigestHash> first_invoked;
-    std::vector<std::pair<std::int64_t, std::uint64_t>> answered;  // Pairs of response time and log index.
+    std::vector<std::pair<std::int64_t, std::uint64_t>> responded;  // Pairs of response time and log index.
     for (const auto& call : history_.envelopes) {
       if (call.operation == Operation::kState) continue;
       if (call.operation == Operation::kSubmit) {
@@ -142,10 +142,10 @@ class Judge {
         first = std::min(first, call.call.invoked_us);
       }
       const auto place = places_.find(call.id);
-      if (call.answer == Answer::kFinal && place != places_.end())
-        answered.emplace_back(call.call.answered_us, place->second.log_index);
+      if (call.outcome == CallOutcome::kFinal && place != places_.end())
+        responded.emplace_back(call.call.completed_us, place->second.log_index);
     }
-    std::ranges::sort(answered);
+    std::ranges::sort(responded);
     std::vector<std::pair<std::int64_t, Digest>> invoked;
     for (const auto& [id, time] : first_invoked)
       if (places_.contains(id)) invoked.emplace_back(time, id);
@@ -153,8 +153,8 @@ class Judge {
     std::size_t next = 0;
     std::uint64_t behind = 0;  // Log indices below this were final before `time`.
     for (const auto& [time, id] : invoked) {
-      for (; next < answered.size() && answered[next].first < time; ++next)
-        behind = std::max(behind, answered[next].second + 1);
+      for (; next < responded.size() && responded[next].first < time; ++next)
+        behind = std::max(behind, responded[next].second + 1);
       const auto index = places_.at(id).log_index;
       if (index >= behind) continue;
       found(Violation::kOutOfOrder, id.hex() + " stands at " + std::to_string(index) + " although " +
@@ -185,14 +185,14 @@ class Judge {
     for (const auto& call : history_.statuses)
       if (call.call.life != kBetweenLives) lives[{call.call.node, call.call.life}].push_back(&call);
     for (auto& [life, calls] : lives) {
-      auto by_answer = calls;
+      auto by_completion = calls;
       std::ranges::sort(calls, {}, [](const auto* call) { return call->call.invoked_us; });
-      std::ranges::sort(by_answer, {}, [](const auto* call) { return call->call.answered_us; });
+      std::ranges::sort(by_completion, {}, [](const auto* call) { return call->call.completed_us; });
       std::size_t next = 0;
       std::uint64_t highest = 0;
       for (const auto* call : calls) {
-        for (; by_answer[next]->call.answered_us < call->call.invoked_us; ++next)
-          highest = std::max(highest, by_answer[next]->final_height);
+        for (; by_completion[next]->call.completed_us < call->call.invoked_us; ++next)
+          highest = std::max(highest, by_completion[next]->final_height);
         if (call->final_height >= highest) continue;
         found(Violation::kBackwards, name(life.first) + " was at height " + std::to_string(highest) + " and says " +
                                          std::to_string(call->final_height) + " later");
@@ -205,7 +205,7 @@ class Judge {
     for (const auto& call : history_.statuses) {
       for (const auto& key : call.accused) {
         const auto excused = history_.excused.find(key);
-        if (excused != history_.excused.end() && excused->second <= call.call.answered_us) continue;
+        if (excused != history_.excused.end() && excused->second <= call.call.completed_us) continue;
         if (!told.emplace(call.call.node, key).second) continue;
         found(Violation::kEvidence, name(call.call.node) + " keeps conflicting votes of " + key.hex());
       }

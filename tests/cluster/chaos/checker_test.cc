@@ -30,19 +30,19 @@ class Checker : public testing::Test {
       }
       const auto begin = static_cast<std::int64_t>(height) * 100;
       const std::size_t node = height % 2;
-      add(Operation::kSubmit, node, begin, begin + 50, height, Answer::kFinal);
-      add(Operation::kFind, node, begin + 55, begin + 60, height, Answer::kFinal);
-      add(Operation::kState, node, begin + 55, begin + 60, height, Answer::kFinal);
+      add(Operation::kSubmit, node, begin, begin + 50, height, CallOutcome::kFinal);
+      add(Operation::kFind, node, begin + 55, begin + 60, height, CallOutcome::kFinal);
+      add(Operation::kState, node, begin + 55, begin + 60, height, CallOutcome::kFinal);
       look(node, begin + 70, height);
     }
     logs_.back().leaves.resize(2 * kBlocks - 2);  // One node is a block behind.
   }
 
-  void add(Operation operation, std::size_t node, std::int64_t invoked, std::int64_t answered, std::uint64_t number,
-           Answer answer) {
+  void add(Operation operation, std::size_t node, std::int64_t invoked, std::int64_t responded, std::uint64_t number,
+           CallOutcome outcome) {
     EnvelopeCall call{
-        .call = {node, 0, invoked, answered}, .operation = operation, .id = id_of(number), .answer = answer};
-    if (answer == Answer::kFinal && operation != Operation::kState) {
+        .call = {node, 0, invoked, responded}, .operation = operation, .id = id_of(number), .outcome = outcome};
+    if (outcome == CallOutcome::kFinal && operation != Operation::kState) {
       call.height = number;
       call.log_index = 2 * (number - 1);
     }
@@ -69,14 +69,14 @@ class Checker : public testing::Test {
 };
 
 TEST_F(Checker, CorrectRunPasses) {
-  add(Operation::kFind, 2, 310, 320, 3, Answer::kUnknown);   // A different node may lag.
-  add(Operation::kSubmit, 0, 700, 750, 7, Answer::kFailed);  // Never finalized, and never reported as final.
+  add(Operation::kFind, 2, 310, 320, 3, CallOutcome::kUnknown);   // A different node may lag.
+  add(Operation::kSubmit, 0, 700, 750, 7, CallOutcome::kFailed);  // Never finalized, and never reported as final.
   const Verdict verdict = check(history_, logs_);
   EXPECT_EQ(verdict.total(), 0U) << verdict.sentences.front();
 }
 
 TEST_F(Checker, LostEvent) {
-  add(Operation::kSubmit, 0, 700, 750, 7, Answer::kFinal);
+  add(Operation::kSubmit, 0, 700, 750, 7, CallOutcome::kFinal);
   expect_only(Violation::kLostEvent);
 }
 
@@ -119,30 +119,30 @@ TEST_F(Checker, FalseFinalityHeight) {
 }
 
 TEST_F(Checker, StaleFind) {
-  add(Operation::kFind, 1, 200, 210, 1, Answer::kUnknown);
+  add(Operation::kFind, 1, 200, 210, 1, CallOutcome::kUnknown);
   expect_only(Violation::kStaleRead);
 }
 
 TEST_F(Checker, StaleState) {
-  add(Operation::kState, 1, 200, 210, 1, Answer::kUnknown);
+  add(Operation::kState, 1, 200, 210, 1, CallOutcome::kUnknown);
   expect_only(Violation::kStaleRead);
 }
 
 TEST_F(Checker, PendingAfterFinalIsStale) {
-  add(Operation::kSubmit, 1, 200, 210, 1, Answer::kPending);
+  add(Operation::kSubmit, 1, 200, 210, 1, CallOutcome::kPending);
   expect_only(Violation::kStaleRead);
 }
 
 TEST_F(Checker, ReadFromAnotherIncarnationIsNotStale) {
-  add(Operation::kFind, 1, 200, 210, 1, Answer::kUnknown);
+  add(Operation::kFind, 1, 200, 210, 1, CallOutcome::kUnknown);
   history_.envelopes.back().call.life = 1;
-  add(Operation::kFind, 1, 220, 230, 1, Answer::kUnknown);
+  add(Operation::kFind, 1, 220, 230, 1, CallOutcome::kUnknown);
   history_.envelopes.back().call.life = kBetweenLives;
   EXPECT_EQ(check(history_, logs_).total(), 0U);
 }
 
 TEST_F(Checker, ReadThatOverlapsIsNotStale) {
-  add(Operation::kFind, 1, 140, 145, 1, Answer::kUnknown);
+  add(Operation::kFind, 1, 140, 145, 1, CallOutcome::kUnknown);
   EXPECT_EQ(check(history_, logs_).total(), 0U);
 }
 
@@ -163,12 +163,12 @@ TEST_F(Checker, HeightDecreases) {
 
 TEST_F(Checker, LaterSubmissionOrderedEarlier) {
   for (auto& call : history_.envelopes)
-    if (call.id == id_of(2)) call.call.invoked_us += 500, call.call.answered_us += 500;
+    if (call.id == id_of(2)) call.call.invoked_us += 500, call.call.completed_us += 500;
   expect_only(Violation::kOutOfOrder);
 }
 
 TEST_F(Checker, Refused) {
-  add(Operation::kSubmit, 0, 700, 750, 7, Answer::kRefused);
+  add(Operation::kSubmit, 0, 700, 750, 7, CallOutcome::kRefused);
   expect_only(Violation::kRefused);
 }
 
@@ -180,14 +180,14 @@ TEST_F(Checker, Evidence) {
 TEST_F(Checker, AllowsEvidenceAgainstAnExcusedKey) {
   const PublicKey key = SecretKey::generate().public_key();
   history_.statuses.back().accused.insert(key);
-  history_.excused[key] = history_.statuses.back().call.answered_us;
+  history_.excused[key] = history_.statuses.back().call.completed_us;
   EXPECT_EQ(check(history_, logs_).total(), 0U);
 }
 
 TEST_F(Checker, EvidenceFromBeforeTheFault) {
   const PublicKey key = SecretKey::generate().public_key();
   history_.statuses.front().accused.insert(key);
-  history_.excused[key] = history_.statuses.back().call.answered_us;
+  history_.excused[key] = history_.statuses.back().call.completed_us;
   expect_only(Violation::kEvidence);
 }
 
@@ -198,7 +198,8 @@ TEST_F(Checker, EvidenceAgainstAnotherKey) {
 }
 
 TEST_F(Checker, MessagesAreBoundedAndCountsAreNot) {
-  for (std::uint64_t i = 0; i < 3 * kSentencesMax; ++i) add(Operation::kSubmit, 0, 700, 750, 1000 + i, Answer::kFinal);
+  for (std::uint64_t i = 0; i < 3 * kSentencesMax; ++i)
+    add(Operation::kSubmit, 0, 700, 750, 1000 + i, CallOutcome::kFinal);
   const Verdict verdict = check(history_, logs_);
   EXPECT_EQ(verdict.counts.at(Violation::kLostEvent), 3 * kSentencesMax);
   EXPECT_EQ(verdict.sentences.size(), kSentencesMax);

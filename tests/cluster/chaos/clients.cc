@@ -62,7 +62,7 @@ void Clients::write(std::size_t home, const cli::Signer& signer) {
                             .envelope = stage_.network().sign(signer, event)};
     certificate.id = cli::id_of_signed_bytes(certificate.envelope);
     const auto is_final = [&](std::size_t node) {
-      return submit(stage_, node, *nodes[node], certificate.envelope, kSubmitMs).answer == Answer::kFinal;
+      return submit(stage_, node, *nodes[node], certificate.envelope, kSubmitMs).outcome == CallOutcome::kFinal;
     };
     for (std::size_t node = home; !is_final(node); node = (node + 1) % nodes.size()) {
       if (stopping_) return;

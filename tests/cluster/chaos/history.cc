@@ -37,12 +37,12 @@ std::map<std::size_t, std::vector<std::int64_t>> Recorder::finals_between(std::i
   {
     const std::lock_guard lock(mutex_);
     for (const auto& call : history_.envelopes) {
-      if (call.operation != Operation::kSubmit || call.answer != Answer::kFinal) continue;
-      if (call.call.answered_us < from_us || call.call.answered_us > to_us) continue;
-      times[call.call.node].push_back(call.call.answered_us);
+      if (call.operation != Operation::kSubmit || call.outcome != CallOutcome::kFinal) continue;
+      if (call.call.completed_us < from_us || call.call.completed_us > to_us) continue;
+      times[call.call.node].push_back(call.call.completed_us);
     }
   }
-  for (auto& [node, answered] : times) std::ranges::sort(answered);
+  for (auto& [node, responded] : times) std::ranges::sort(responded);
   return times;
 }
 

@@ -27,7 +27,7 @@ struct Call {
   std::size_t node{};
   Life life{};
   std::int64_t invoked_us{};
-  std::int64_t answered_us{};
+  std::int64_t completed_us{};
 };
 
 enum class Operation : std::uint8_t {
@@ -36,7 +36,7 @@ enum class Operation : std::uint8_t {
   kState,   ///< Queries whether the state contains the envelope's certificate.
 };
 
-enum class Answer : std::uint8_t {
+enum class CallOutcome : std::uint8_t {
   kFinal,    ///< Final. The call has a log position, except for kState.
   kRefused,  ///< Refused. The call has a reason.
   kPending,  ///< Known but not final.
@@ -49,7 +49,7 @@ struct EnvelopeCall {
   Call call;
   Operation operation{};
   Digest id;
-  Answer answer{};
+  CallOutcome outcome{};
   std::uint64_t height{};
   std::uint64_t log_index{};
   std::string reason;  ///< The reason code, for kRefused.

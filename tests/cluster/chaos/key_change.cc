@@ -9,7 +9,7 @@ namespace kimberlite::chaos {
 namespace {
 
 constexpr std::int64_t kRegisterMs = 60'000;
-constexpr std::int64_t kRegisterAnswerMs = 3'000;
+constexpr std::int64_t kRegisterResponseMs = 3'000;
 constexpr std::int64_t kVotesMs = 60'000;
 
 /// Submits the key's registration to the other nodes in turn, until it is final or refused.
@@ -19,15 +19,15 @@ Result<void> register_key(Stage& stage, std::size_t node, const PublicKey& key) 
   TRY_ASSIGN(const auto root, network.wallet().root(code));
   const std::string envelope = network.sign(root, test::register_node(key));
   std::size_t through = node;
-  EnvelopeCall answer;
+  EnvelopeCall call;
   const bool decided = cluster::wait_until(kRegisterMs, [&] {
     through = (through + 1) % stage.nodes();
     if (through == node) return false;
-    answer = submit(stage, through, network.client(stage.code(through)), envelope, kRegisterAnswerMs);
-    return answer.answer == Answer::kFinal || answer.answer == Answer::kRefused;
+    call = submit(stage, through, network.client(stage.code(through)), envelope, kRegisterResponseMs);
+    return call.outcome == CallOutcome::kFinal || call.outcome == CallOutcome::kRefused;
   });
-  if (decided && answer.answer == Answer::kFinal) return {};
-  return fail(Reason::UNAVAILABLE, code, "its new key is not registered: " + answer.reason);
+  if (decided && call.outcome == CallOutcome::kFinal) return {};
+  return fail(Reason::UNAVAILABLE, code, "its new key is not registered: " + call.reason);
 }
 
 }  // namespace
@@ -48,7 +48,7 @@ Result<void> replace_key(Stage& stage, std::size_t node) {
   network.start(code);
   std::string why;
   const bool votes = cluster::wait_until(kVotesMs, [&] {
-    cli::NodeClient client(network.address(code), kQuickAnswerMs);
+    cli::NodeClient client(network.address(code), kQuickResponseMs);
     const auto status = client.status();
     why = status ? status->why() : status.error().to_string();
     return status && status->validator();

@@ -11,7 +11,7 @@
 namespace kimberlite::chaos {
 
 /// A short timeout for calls to a node that may be down.
-inline constexpr std::int64_t kQuickAnswerMs = 1'000;
+inline constexpr std::int64_t kQuickResponseMs = 1'000;
 
 /// Kills the node if it is running, and ignores its exit status.
 void stop(Stage& stage, std::size_t node);

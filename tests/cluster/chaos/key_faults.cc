@@ -24,7 +24,7 @@ constexpr std::int64_t kKeyTimeoutMs = 60'000;
 constexpr std::uint64_t kBlocksForgotten = 5;
 
 Result<v1::GetStatusResponse> status_of(Stage& stage, std::size_t node) {
-  return cli::NodeClient(stage.network().address(stage.code(node)), kQuickAnswerMs).status();
+  return cli::NodeClient(stage.network().address(stage.code(node)), kQuickResponseMs).status();
 }
 
 /// Fails if the node reports that it is a validator. A node that does not respond passes.
@@ -215,7 +215,7 @@ Result<ActiveFault> run_twice(Stage& stage, Chance& /*random*/) {
   return ActiveFault{.what = describe("two processes with the key of", stage, {node}),
                      .affected = {node},
                      .tick = [&stage, node, copy]() -> Result<void> {
-                       cli::NodeClient client(copy, kQuickAnswerMs);
+                       cli::NodeClient client(copy, kQuickResponseMs);
                        look_at_double(stage, node, client);
                        auto runs = must_run(stage, stage.code(node));
                        return runs ? must_run(stage, copy.name) : runs;

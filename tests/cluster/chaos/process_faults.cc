@@ -89,7 +89,7 @@ Result<void> begin_new_rules(Stage& stage, std::size_t node) {
   for (const auto& envelope : {cluster::rules_begin(network, cluster::kRulesAfterUpgrade),
                                cluster::meeting_convened(network, code, "FIRST")}) {
     const auto call = submit(stage, node, network.client(code), envelope, kReadyMs);
-    if (call.answer != Answer::kFinal) return fail(Reason::UNAVAILABLE, code, "new rules: " + call.reason);
+    if (call.outcome != CallOutcome::kFinal) return fail(Reason::UNAVAILABLE, code, "new rules: " + call.reason);
   }
   return {};
 }

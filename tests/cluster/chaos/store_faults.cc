@@ -92,7 +92,7 @@ Result<ActiveFault> lose_store(Stage& stage, Chance& chance) {
 // A node without its journal must not vote. The journal is restored afterwards, and is still complete because the node
 // cast no vote in between.
 Result<ActiveFault> lose_journal(Stage& stage, Chance& chance) {
-  constexpr std::int64_t kAnswerMs = 30'000;
+  constexpr std::int64_t kResponseTimeoutMs = 30'000;
   const auto node = chance.some(1, stage.nodes()).front();
   const std::string& code = stage.code(node);
   const auto journal = stage.network().journal_file(code);
@@ -100,7 +100,7 @@ Result<ActiveFault> lose_journal(Stage& stage, Chance& chance) {
   stage.network().signal(code, SIGKILL);
   fs::rename(journal, aside);
   stage.network().start(code);
-  if (!stage.network().wait_ready(code, kAnswerMs, false))
+  if (!stage.network().wait_ready(code, kResponseTimeoutMs, false))
     return fail(Reason::JOURNAL_MISSING, code, "does not serve readers without its journal");
   const auto status = stage.network().client(code).status();
   if (!status || status->why().find("JOURNAL_MISSING") == std::string::npos) {

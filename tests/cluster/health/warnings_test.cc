@@ -21,8 +21,8 @@ using testing::Not;
 /// Returns the response body for `path`, or the error message if the request fails.
 std::string told(const DaemonNetwork& network, const std::string& code, const std::string& path) {
   cli::HttpGet http(network.address(code).http, kHttpMs);
-  const auto answer = http.get(path);
-  return answer ? *answer : answer.error().message;
+  const auto response = http.get(path);
+  return response ? *response : response.error().message;
 }
 
 TEST(Warnings, IsolatedNodeReportsUnknownRatherThanNotIssued) {

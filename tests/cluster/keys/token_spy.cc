@@ -19,9 +19,9 @@ CK_RV counted_login(CK_SESSION_HANDLE session, CK_USER_TYPE user, unsigned char*
 
 CK_RV flagged_token_info(CK_SLOT_ID slot, CK_TOKEN_INFO* info) {
   constexpr int kDecimal = 10;
-  const CK_RV answer = real_module->C_GetTokenInfo(slot, info);
+  const CK_RV response = real_module->C_GetTokenInfo(slot, info);
   if (const char* flags = std::getenv("TOKEN_SPY_FLAGS")) info->flags |= std::strtoul(flags, nullptr, kDecimal);
-  return answer;
+  return response;
 }
 
 }  // namespace

@@ -138,8 +138,8 @@ TEST_F(RecoveryProcedure, ANodeDoesNotVoteAfterItsStatement) {
   statements({"BW", "EC"});
   start({"BW", "EC", "IN"});
   constexpr std::int64_t kLongMs = 8'000;
-  const auto answer = network_.client("IN").submit(network_.issue("BW", "IN", 9), kLongMs);
-  EXPECT_TRUE(!answer || answer->outcome() == v1::OUTCOME_PENDING);
+  const auto response = network_.client("IN").submit(network_.issue("BW", "IN", 9), kLongMs);
+  EXPECT_TRUE(!response || response->outcome() == v1::OUTCOME_PENDING);
   const auto status = test::must(network_.client("BW").status());
   EXPECT_EQ(status->final_height(), 3U);
   EXPECT_FALSE(status->validator());

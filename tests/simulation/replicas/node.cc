@@ -324,15 +324,15 @@ void Node::execute_waiting() {
 
 void Node::fetch(const FetchBlock& request) {
   fetching_[request.digest] = request.voters;
-  ask_for_body(request.digest, request.voters);
+  request_body(request.digest, request.voters);
 }
 
 /// Requests the body `digest`, or if that is only waiting for its parent, the nearest missing ancestor.
-void Node::ask_for_body(const Digest& digest, const std::vector<ValidatorIndex>& voters) {
+void Node::request_body(const Digest& digest, const std::vector<ValidatorIndex>& voters) {
   if (is_executed(digest)) return;
   if (waiting_.contains(digest)) {
     execute_waiting();
-    return ask_for_body(cluster_.blocks.at(digest).ref.parent, voters);
+    return request_body(cluster_.blocks.at(digest).ref.parent, voters);
   }
   fetching_[digest] = voters;
   const std::uint64_t first = cluster_.world.random().below(voters.size());
@@ -346,17 +346,17 @@ void Node::on_packet(NodeId from, const BodyRequest& packet) {
   const std::uint64_t at = cluster_.blocks.at(packet.digest).ref.height.value;
   const bool final_here = at <= disk_.log.size() && disk_.log[at - 1] == packet.digest;
   if ((final_here || disk_.bodies.contains(packet.digest)) && serves(packet.digest))
-    send_to(from, BodyAnswer{packet.digest});
+    send_to(from, BodyResponse{packet.digest});
 }
 
-void Node::on_packet(NodeId /*from*/, const BodyAnswer& packet) {
+void Node::on_packet(NodeId /*from*/, const BodyResponse& packet) {
   const auto fetch = fetching_.find(packet.digest);
   if (fetch == fetching_.end() || is_executed(packet.digest)) return;
   const auto voters = fetch->second;
   fetching_.erase(fetch);
   waiting_.insert(packet.digest);
   execute_waiting();
-  if (waiting_.contains(packet.digest)) ask_for_body(cluster_.blocks.at(packet.digest).ref.parent, voters);
+  if (waiting_.contains(packet.digest)) request_body(cluster_.blocks.at(packet.digest).ref.parent, voters);
 }
 
 // ---- the final log ------------------------------------------------------------------------------------------------
@@ -394,15 +394,15 @@ void Node::commit(std::vector<BlockRef> blocks, QuorumCertificate finalization) 
 void Node::catch_up(const QuorumCertificate& target) {
   KIMBERLITE_ASSERT(!catching_up_, "one catch-up at a time");
   catching_up_ = target;
-  ask_for_log(target);
+  request_log(target);
 }
 
-void Node::ask_for_log(const QuorumCertificate& target) {
+void Node::request_log(const QuorumCertificate& target) {
   if (!catching_up_ || *catching_up_ != target) return;
   const auto& signers = target.validators;
   const NodeId signer = signers[cluster_.world.random().below(signers.size())];
   if (signer != id_) send_to(signer, LogRequest{target});
-  later(cluster_.delta_ms / 2, [this, target] { ask_for_log(target); });
+  later(cluster_.delta_ms / 2, [this, target] { request_log(target); });
 }
 
 void Node::on_packet(NodeId from, const LogRequest& packet) {
@@ -411,10 +411,10 @@ void Node::on_packet(NodeId from, const LogRequest& packet) {
   if (at > disk_.log.size() || disk_.log[at - 1] != wanted) return;
   const bool further =
       disk_.finalization->epoch == packet.target.epoch && disk_.finalization->view > packet.target.view;
-  send_to(from, further ? LogAnswer{disk_.log.back(), *disk_.finalization} : LogAnswer{wanted, packet.target});
+  send_to(from, further ? LogResponse{disk_.log.back(), *disk_.finalization} : LogResponse{wanted, packet.target});
 }
 
-void Node::on_packet(NodeId /*from*/, const LogAnswer& packet) {
+void Node::on_packet(NodeId /*from*/, const LogResponse& packet) {
   if (!catching_up_ || packet.finalization.epoch != catching_up_->epoch ||
       packet.finalization.view < catching_up_->view)
     return;
@@ -425,18 +425,19 @@ void Node::on_packet(NodeId /*from*/, const LogAnswer& packet) {
   later(store_free_at_ms_ - now_ms, [this, packet] { caught_up(packet); });
 }
 
-void Node::caught_up(const LogAnswer& answer) {
+void Node::caught_up(const LogResponse& response) {
   std::vector<Digest> blocks;
-  for (Digest at = answer.tip; cluster_.blocks.at(at).ref.height > height(); at = cluster_.blocks.at(at).ref.parent)
+  for (Digest at = response.tip; cluster_.blocks.at(at).ref.height > height(); at = cluster_.blocks.at(at).ref.parent)
     blocks.push_back(at);
   std::reverse(blocks.begin(), blocks.end());
   for (const Digest& digest : blocks) append_final(digest);
-  disk_.finalization = answer.finalization;
+  disk_.finalization = response.finalization;
   disk_.kept.clear();
-  const BlockRef tip = cluster_.blocks.at(answer.tip).ref;
-  if (cluster_.blocks.at(answer.tip).closes) disk_.closings.emplace(answer.finalization.epoch, answer.finalization);
-  declared_tip_ = answer.tip;
-  step(CaughtUp{tip, answer.finalization});
+  const BlockRef tip = cluster_.blocks.at(response.tip).ref;
+  if (cluster_.blocks.at(response.tip).closes)
+    disk_.closings.emplace(response.finalization.epoch, response.finalization);
+  declared_tip_ = response.tip;
+  step(CaughtUp{tip, response.finalization});
   if (up()) begin_epoch_if_closed();
   if (up()) advance_durable();
   if (up()) execute_waiting();

@@ -178,7 +178,7 @@ class Node {
   void fetch(const consensus::FetchBlock& request);
   void executed(const Digest& digest);
   void execute_waiting();
-  void ask_for_body(const Digest& digest, const std::vector<consensus::ValidatorIndex>& voters);
+  void request_body(const Digest& digest, const std::vector<consensus::ValidatorIndex>& voters);
   [[nodiscard]] bool is_executed(const Digest& digest) const;
   [[nodiscard]] bool is_valid(const ModelBlock& block) const;
   [[nodiscard]] bool in_chain(const Digest& tip, EventId event) const;
@@ -186,14 +186,14 @@ class Node {
   void commit(std::vector<consensus::BlockRef> blocks, consensus::QuorumCertificate finalization);
   void append_final(const Digest& digest);
   void catch_up(const consensus::QuorumCertificate& target);
-  void ask_for_log(const consensus::QuorumCertificate& target);
-  void caught_up(const LogAnswer& answer);
+  void request_log(const consensus::QuorumCertificate& target);
+  void caught_up(const LogResponse& response);
   // node_epochs.cc
   [[nodiscard]] consensus::Config config() const;
   [[nodiscard]] Digest last_closing() const;
   void begin_epoch_if_closed();
   void on_other_epoch(NodeId from, Epoch spoken, const consensus::Message& message);
-  void ask_how_epoch_ended(NodeId peer);
+  void request_epoch_closing(NodeId peer);
   void send_closing(NodeId to, Epoch epoch);
 
   void add_to_pool(const std::vector<EventId>& events);
@@ -202,9 +202,9 @@ class Node {
   void on_packet(NodeId from, const consensus::Message& message);
   void on_packet(NodeId from, const PoolEvents& packet);
   void on_packet(NodeId from, const BodyRequest& packet);
-  void on_packet(NodeId from, const BodyAnswer& packet);
+  void on_packet(NodeId from, const BodyResponse& packet);
   void on_packet(NodeId from, const LogRequest& packet);
-  void on_packet(NodeId from, const LogAnswer& packet);
+  void on_packet(NodeId from, const LogResponse& packet);
 
   Cluster& cluster_;
   NodeId id_;

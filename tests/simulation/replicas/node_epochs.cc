@@ -54,7 +54,7 @@ void Node::begin_epoch_if_closed() {
       if (up()) on_packet(peer, message);
   if (!up()) return;
   for (const auto& [peer, spoken] : spoken_)
-    if (spoken >= epoch()) ask_how_epoch_ended(peer);
+    if (spoken >= epoch()) request_epoch_closing(peer);
   later(std::max<std::int64_t>(cluster_.delta_ms / 4, 1), [this, begun = epoch()] {
     for (NodeId peer = 0; peer < cluster_.validators.size(); ++peer)
       if (peer != id_ && spoken_[peer] < begun) send_closing(peer, Epoch{begun.value - 1});
@@ -75,10 +75,10 @@ void Node::on_other_epoch(NodeId from, Epoch spoken, const Message& message) {
     waiting.push_back(message);
     if (waiting.size() > kNextEpochMessagesMax) waiting.pop_front();
   }
-  ask_how_epoch_ended(from);
+  request_epoch_closing(from);
 }
 
-void Node::ask_how_epoch_ended(NodeId peer) {
+void Node::request_epoch_closing(NodeId peer) {
   send_to(peer, Message{QuorumCertificateRequest{replica_->epoch(), replica_->status().final_view, true}});
 }
 

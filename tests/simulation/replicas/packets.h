@@ -17,17 +17,17 @@ struct PoolEvents {
 struct BodyRequest {
   Digest digest;
 };
-struct BodyAnswer {
+struct BodyResponse {
   Digest digest;
 };
 struct LogRequest {
   consensus::QuorumCertificate target;  ///< requests the log at least up to this block
 };
-struct LogAnswer {
+struct LogResponse {
   Digest tip;
   consensus::QuorumCertificate finalization;
 };
-using Packet = std::variant<consensus::Message, PoolEvents, BodyRequest, BodyAnswer, LogRequest, LogAnswer>;
+using Packet = std::variant<consensus::Message, PoolEvents, BodyRequest, BodyResponse, LogRequest, LogResponse>;
 using PacketPtr = std::shared_ptr<const Packet>;
 using ModelWorld = PacketWorld<Packet>;
 

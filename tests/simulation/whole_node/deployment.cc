@@ -382,11 +382,11 @@ std::optional<NodeId> Deployment::any_open() {
 }
 
 void Deployment::hand_in(NodeId at, const std::string& envelope,
-                         std::function<void(const runtime::SubmitResult&)> answered) {
+                         std::function<void(const runtime::SubmitResult&)> on_result) {
   const Digest id = (*open_envelope(envelope, cast.genesis().chain_id))->id();
   world.note(at, simulation::mix(id.bytes[0], id.bytes[1]), [&] { return "CLIENT hands in " + id.hex().substr(0, 8); });
-  nodes_[at]->submit(envelope, [this, at, id, answered = std::move(answered)](const runtime::SubmitResult& result) {
-    oracle.answered(at, id, result);
+  nodes_[at]->submit(envelope, [this, at, id, answered = std::move(on_result)](const runtime::SubmitResult& result) {
+    oracle.responded(at, id, result);
     if (result.outcome == runtime::Outcome::kRefused) {
       world.note(at, id.bytes[0], [&] {
         return "REFUSES " + id.hex().substr(0, 8) + ": " + std::string(reason_name(result.refusal.reason)) + " " +

@@ -147,7 +147,7 @@ class Deployment final : public simulation::Target {
   [[nodiscard]] bool is_held(const Digest& envelope) const;
   void insist(const Digest& envelope);
   /// Submits an envelope to a node. The result goes to the oracle first, and then to `on_result`.
-  void hand_in(NodeId at, const std::string& envelope, std::function<void(const runtime::SubmitResult&)> answered);
+  void hand_in(NodeId at, const std::string& envelope, std::function<void(const runtime::SubmitResult&)> on_result);
 
   DeploymentOptions options_;
   std::vector<std::unique_ptr<Node>> nodes_;

@@ -26,11 +26,11 @@ constexpr std::size_t kEnvelopesMax = 20'000;
 
 Result<EnvelopePtr> wrapped_open_envelope(std::string_view signed_bytes, const Digest& chain_id) {
   if (Trusting::in(Trust::kSignatures)) return real_open_envelope(signed_bytes, chain_id);
-  static std::unordered_map<std::string, Result<EnvelopePtr>> answers;
-  const auto question = sha256(chain_id.view(), signed_bytes);
-  if (const auto known = answers.find(std::string(question.view())); known != answers.end()) return known->second;
-  if (answers.size() >= kEnvelopesMax) answers.clear();
-  return answers.emplace(question.view(), real_open_envelope(signed_bytes, chain_id)).first->second;
+  static std::unordered_map<std::string, Result<EnvelopePtr>> cache;
+  const auto cache_key = sha256(chain_id.view(), signed_bytes);
+  if (const auto known = cache.find(std::string(cache_key.view())); known != cache.end()) return known->second;
+  if (cache.size() >= kEnvelopesMax) cache.clear();
+  return cache.emplace(cache_key.view(), real_open_envelope(signed_bytes, chain_id)).first->second;
 }
 
 }  // namespace kimberlite::whole_node

@@ -102,7 +102,8 @@ bool judges_words(Deployment& calm) {
   good = says("keeps evidence against the honest node",
               [&] { calm.oracle.check_evidence(speaker, {pair.SerializeAsString()}); }) &&
          good;
-  return says("reports 00000000 final, and it is not there", [&] { calm.oracle.answered(speaker, Digest{}, final); }) &&
+  return says("reports 00000000 final, and it is not there",
+              [&] { calm.oracle.responded(speaker, Digest{}, final); }) &&
          good;
 }
 

@@ -331,10 +331,10 @@ void Node::stall_disk(std::int64_t ms) {
 
 // ---- Clients and peers ----
 
-void Node::submit(const std::string& signed_envelope, runtime::SubmitCallback answered) {
+void Node::submit(const std::string& signed_envelope, runtime::SubmitCallback on_result) {
   auto envelope = open_envelope(signed_envelope, setting_.cast.genesis().chain_id);
   KIMBERLITE_ASSERT(envelope, "an envelope of the cast is well-formed");
-  run([this, envelope = *std::move(envelope), answered = std::move(answered)] {
+  run([this, envelope = *std::move(envelope), answered = std::move(on_result)] {
     const auto deadline = runtime::NodeClock::now() + std::chrono::milliseconds(kSubmitWaitMs);
     process_->core().submit(envelope, deadline, answered);
   });

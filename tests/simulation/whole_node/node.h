@@ -106,7 +106,7 @@ class Node final : public Terminal {
   [[nodiscard]] const Disk& disk() const { return disk_; }
 
   /// Submits a client's envelope. `on_result` is called once, unless the process ends first. REQUIRES: started().
-  void submit(const std::string& signed_envelope, runtime::SubmitCallback answered);
+  void submit(const std::string& signed_envelope, runtime::SubmitCallback on_result);
 
   [[nodiscard]] NodeId id() const { return id_; }
   /// Returns whether the core is running. Peers may connect slightly earlier.

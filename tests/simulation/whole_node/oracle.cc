@@ -223,7 +223,7 @@ void Oracle::check_checkpoint(NodeId node, const v1::CheckpointSignature& signat
                               " that is not on the final log");
 }
 
-void Oracle::answered(NodeId node, const Digest& envelope, const runtime::SubmitResult& result) const {
+void Oracle::responded(NodeId node, const Digest& envelope, const runtime::SubmitResult& result) const {
   if (result.outcome != runtime::Outcome::kFinal || distrusts(node)) return;
   const auto index = log_.find(envelope);
   if (index != result.location.index)

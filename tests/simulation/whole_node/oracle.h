@@ -44,7 +44,7 @@ class Oracle {
   /// Called when a node that runs with `key` sends a frame.
   void sent(NodeId node, const PublicKey& key, const std::shared_ptr<const std::string>& frame);
   /// Called when a node reports an envelope's outcome to a client.
-  void answered(NodeId node, const Digest& envelope, const runtime::SubmitResult& result) const;
+  void responded(NodeId node, const Digest& envelope, const runtime::SubmitResult& result) const;
   /// Called when a node reports a recovery that conflicts with a final block. From an honest node this is always a
   /// failure: a violation of S1 if the report is correct, and a false alarm if not.
   void found_conflict(NodeId node) const;

@@ -18,7 +18,7 @@ int wrapped_verify(const unsigned char* signature, const unsigned char* message,
 namespace {
 
 /// The cache is cleared when it reaches this size.
-constexpr std::size_t kAnswersMax = 1'000'000;
+constexpr std::size_t kCachedResultsMax = 1'000'000;
 
 std::string_view text(const unsigned char* bytes, std::size_t size) {
   return {reinterpret_cast<const char*>(bytes), size};
@@ -31,11 +31,11 @@ int wrapped_verify(const unsigned char* signature, const unsigned char* message,
   using kimberlite::whole_node::Trust;
   using kimberlite::whole_node::Trusting;
   if (Trusting::in(Trust::kSignatures)) return 0;
-  static std::unordered_map<std::string, int> answers;
-  const auto question = kimberlite::sha256(text(key, crypto_sign_PUBLICKEYBYTES), text(signature, crypto_sign_BYTES),
-                                           text(message, message_bytes));
-  if (answers.size() >= kAnswersMax) answers.clear();
-  const auto [answer, fresh] = answers.emplace(question.view(), 0);
-  if (fresh) answer->second = real_verify(signature, message, message_bytes, key);
-  return answer->second;
+  static std::unordered_map<std::string, int> cache;
+  const auto cache_key = kimberlite::sha256(text(key, crypto_sign_PUBLICKEYBYTES), text(signature, crypto_sign_BYTES),
+                                            text(message, message_bytes));
+  if (cache.size() >= kCachedResultsMax) cache.clear();
+  const auto [entry, fresh] = cache.emplace(cache_key.view(), 0);
+  if (fresh) entry->second = real_verify(signature, message, message_bytes, key);
+  return entry->second;
 }

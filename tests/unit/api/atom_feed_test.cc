@@ -10,12 +10,12 @@ namespace {
 using testing::HasSubstr;
 
 tables::QueryResult duties(const std::string& days_late) {
-  tables::QueryResult answer;
-  answer.columns = {"participant", "duty", "about", "due", "partner", "record", "days_late", "next"};
-  answer.time = "2026-12-24T06:00:00Z";
-  answer.rows = {{{"BW"}, {"to ship"}, {"BW-0000001"}, {"2026-12-31"}, {"IN"}, {"", true}, {days_late}, {"Ship it"}},
+  tables::QueryResult result;
+  result.columns = {"participant", "duty", "about", "due", "partner", "record", "days_late", "next"};
+  result.time = "2026-12-24T06:00:00Z";
+  result.rows = {{{"BW"}, {"to ship"}, {"BW-0000001"}, {"2026-12-31"}, {"IN"}, {"", true}, {days_late}, {"Ship it"}},
                  {{"BW"}, {"motion"}, {"M<O>&1"}, {"", true}, {"EC"}, {"motion"}, {"0"}, {"Say what you think"}}};
-  return answer;
+  return result;
 }
 
 std::string first_id(const std::string& feed) {

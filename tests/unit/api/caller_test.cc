@@ -18,18 +18,18 @@ TEST(Caller, UnparsablePeerGivesUnspecifiedAddress) {
 }
 
 TEST(ClientAddress, TrustsForwardedForOnlyFromPrivateAddresses) {
-  const auto asker = [](const char* caller, const char* forwarded_for) {
-    return asker_of(boost::asio::ip::make_address(caller), forwarded_for).to_string();
+  const auto client_of = [](const char* caller, const char* forwarded_for) {
+    return client_address(boost::asio::ip::make_address(caller), forwarded_for).to_string();
   };
   for (const char* proxy :
        {"127.0.0.1", "::1", "::ffff:127.0.0.1", "10.2.0.7", "172.16.3.4", "192.168.1.1", "fd12::7"}) {
-    EXPECT_EQ(asker(proxy, "203.0.113.9"), "203.0.113.9") << proxy;
-    EXPECT_EQ(asker(proxy, "192.0.2.1, 203.0.113.9"), "203.0.113.9") << "the client can forge earlier entries";
-    EXPECT_EQ(asker(proxy, ""), proxy);
-    EXPECT_EQ(asker(proxy, "unknown"), proxy);
+    EXPECT_EQ(client_of(proxy, "203.0.113.9"), "203.0.113.9") << proxy;
+    EXPECT_EQ(client_of(proxy, "192.0.2.1, 203.0.113.9"), "203.0.113.9") << "the client can forge earlier entries";
+    EXPECT_EQ(client_of(proxy, ""), proxy);
+    EXPECT_EQ(client_of(proxy, "unknown"), proxy);
   }
   for (const char* stranger : {"198.51.100.7", "172.32.0.1", "2001:db8::7"})
-    EXPECT_EQ(asker(stranger, "203.0.113.9"), stranger) << "a public client must not choose its own address";
+    EXPECT_EQ(client_of(stranger, "203.0.113.9"), stranger) << "a public client must not choose its own address";
 }
 
 }  // namespace

@@ -66,7 +66,7 @@ std::optional<HttpReply> HttpClient::read(bool to_head) {
   return reply;
 }
 
-std::optional<HttpReply> HttpClient::ask(const std::string& method, const std::string& target) {
+std::optional<HttpReply> HttpClient::send_request(const std::string& method, const std::string& target) {
   if (!send(method + " " + target + " HTTP/1.1\r\nHost: node\r\n\r\n")) return std::nullopt;
   return read(method == "HEAD");
 }

@@ -29,7 +29,7 @@ class HttpClient {
   /// Reads the next response, or returns nullopt if the connection ends first. With `to_head`, reads no body.
   std::optional<HttpReply> read(bool to_head = false);
   /// Sends "METHOD target HTTP/1.1" and reads the reply.
-  std::optional<HttpReply> ask(const std::string& method, const std::string& target);
+  std::optional<HttpReply> send_request(const std::string& method, const std::string& target);
   /// Reads until `text` arrives or the connection ends, and returns everything received.
   std::string read_until(std::string_view text);
   /// Waits for the server to close the connection. Returns false on a timeout.

@@ -26,9 +26,9 @@ class HttpNotesTest : public testing::Test {
       return allowed ? Result<access::Reader>(reader_) : std::unexpected(allowed.error());
     };
   }
-  HttpAnswer get(const std::string& about) { return answer_to(parts_, {"/v1/office-notes?about=" + about}); }
-  HttpAnswer post(const std::string& body) {
-    return answer_to(parts_, {.target = "/v1/office-notes", .posts = true, .body = body});
+  ApiResponse get(const std::string& about) { return handle_request(parts_, {"/v1/office-notes?about=" + about}); }
+  ApiResponse post(const std::string& body) {
+    return handle_request(parts_, {.target = "/v1/office-notes", .posts = true, .body = body});
   }
 
   LogFixture log_{1};
@@ -72,9 +72,9 @@ TEST_F(HttpNotesTest, RejectsInvalidNoteAndNamesTheField) {
            {R"({"about":"BW-0002601","picture":"?"})", "picture"},
            {R"({"remove":"1"})", "remove"},
            {"[]", "body"}}) {
-    const HttpAnswer answer = post(body);
-    EXPECT_EQ(answer.status, 400U) << body.substr(0, 60);
-    EXPECT_THAT(answer.body, HasSubstr("\"field\":\"" + field + "\"")) << body.substr(0, 60);
+    const ApiResponse response = post(body);
+    EXPECT_EQ(response.status, 400U) << body.substr(0, 60);
+    EXPECT_THAT(response.body, HasSubstr("\"field\":\"" + field + "\"")) << body.substr(0, 60);
   }
 }
 
@@ -95,9 +95,9 @@ TEST_F(HttpNotesTest, ReportsAndKeepsACorruptFile) {
   EXPECT_GT(std::filesystem::file_size(parts_.notes()), 0U);
   const std::string damaged(4'096, 'x');
   std::ofstream(parts_.notes()) << damaged;
-  const HttpAnswer answer = get("BW-0002601");
-  EXPECT_EQ(answer.status, 503U);
-  EXPECT_THAT(answer.body, HasSubstr("notes file"));
+  const ApiResponse response = get("BW-0002601");
+  EXPECT_EQ(response.status, 503U);
+  EXPECT_THAT(response.body, HasSubstr("notes file"));
   EXPECT_THAT(tables::notes_file_warning(parts_.notes()), HasSubstr("restore the file from a backup"));
   EXPECT_EQ(std::filesystem::file_size(parts_.notes()), damaged.size());
 }

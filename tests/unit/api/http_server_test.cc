@@ -32,7 +32,7 @@ class HttpServerTest : public testing::Test {
     return *std::move(server);
   }
   static bool alive(HttpClient& client) {
-    const auto reply = client.ask("GET", "/livez");
+    const auto reply = client.send_request("GET", "/livez");
     return reply && reply->status == 200;
   }
 };
@@ -40,7 +40,7 @@ class HttpServerTest : public testing::Test {
 TEST_F(HttpServerTest, OneConnectionCarriesManyRequests) {
   HttpClient client(server_->port());
   for (int i = 0; i < 20; ++i) {
-    const auto reply = client.ask("GET", "/checkpoint");
+    const auto reply = client.send_request("GET", "/checkpoint");
     ASSERT_TRUE(reply.has_value()) << i;
     EXPECT_EQ(reply->status, 200U);
     EXPECT_EQ(reply->body, "note, cosigned\n");
@@ -56,7 +56,7 @@ TEST_F(HttpServerTest, RespondsToPipelinedRequestsInOrder) {
 
 TEST_F(HttpServerTest, HeadersOfATile) {
   HttpClient client(server_->port());
-  const auto reply = test::must(client.ask("GET", "/tile/0/000"));
+  const auto reply = test::must(client.send_request("GET", "/tile/0/000"));
   EXPECT_EQ(reply->status, 200U);
   EXPECT_EQ(reply->body.size(), 8192U);
   EXPECT_EQ(reply->headers.at("content-type"), "application/octet-stream");
@@ -66,15 +66,15 @@ TEST_F(HttpServerTest, HeadersOfATile) {
 
 TEST_F(HttpServerTest, PrivateResponsesCarryNoCrossOriginHeader) {
   HttpClient client(server_->port());
-  EXPECT_FALSE(client.ask("GET", "/metrics")->headers.contains("access-control-allow-origin"));
+  EXPECT_FALSE(client.send_request("GET", "/metrics")->headers.contains("access-control-allow-origin"));
 }
 
 TEST_F(HttpServerTest, HeadReturnsHeadersWithoutBody) {
   HttpClient client(server_->port());
-  const auto head = test::must(client.ask("HEAD", "/tile/0/000"));
+  const auto head = test::must(client.send_request("HEAD", "/tile/0/000"));
   EXPECT_EQ(head->status, 200U);
   EXPECT_EQ(head->headers.at("content-length"), "8192");
-  EXPECT_EQ(client.ask("GET", "/livez")->body, "alive\n");  // no stray body in between
+  EXPECT_EQ(client.send_request("GET", "/livez")->body, "alive\n");  // no stray body in between
 }
 
 /// Creates a tables file whose table `notes` has `count` rows.
@@ -92,14 +92,14 @@ TEST_F(HttpServerTest, DownloadHasAllRowsAndPageLinksToTheNext) {
   write_notes(log_.parts(), 25'000);
   HttpClient client(server_->port());
   const auto lines = [](const HttpReply& reply) { return std::ranges::count(reply.body, '\n'); };
-  const auto page = test::must(client.ask("GET", "/v1/notes?format=csv&limit=10"));
+  const auto page = test::must(client.send_request("GET", "/v1/notes?format=csv&limit=10"));
   EXPECT_EQ(lines(*page), 11);
   EXPECT_THAT(page->headers.at("link"), HasSubstr("<notes?"));
   EXPECT_EQ(page->headers.at("kimberlite-height"), "12");
   client.send("GET /v1/notes?format=csv HTTP/1.0\r\n\r\n");
   EXPECT_GT(client.read_to_end(), 25'000U * 30);
   HttpClient second(server_->port());
-  EXPECT_EQ(second.ask("HEAD", "/v1/notes?format=csv")->headers.at("transfer-encoding"), "chunked");
+  EXPECT_EQ(second.send_request("HEAD", "/v1/notes?format=csv")->headers.at("transfer-encoding"), "chunked");
   EXPECT_TRUE(alive(second)) << "the connection goes on";
   second.send("GET /v1/notes?format=csv HTTP/1.1\r\nHost: n\r\nConnection: close\r\n\r\n");
   EXPECT_GT(second.read_to_end(), 25'000U * 30);
@@ -136,7 +136,7 @@ TEST_F(HttpServerTest, AClientThatReconnectsBeforeItsFirstLeafMissesNone) {
 TEST_F(HttpServerTest, RejectsOtherMethodsWithAllowHeader) {
   for (const char* method : {"POST", "PUT", "DELETE", "OPTIONS", "PATCH", "TRACE"}) {
     HttpClient client(server_->port());
-    const auto reply = client.ask(method, "/checkpoint");
+    const auto reply = client.send_request(method, "/checkpoint");
     ASSERT_TRUE(reply.has_value()) << method;
     EXPECT_EQ(reply->status, 405U) << method;
     EXPECT_EQ(reply->headers.at("allow"), "GET, HEAD");
@@ -145,7 +145,7 @@ TEST_F(HttpServerTest, RejectsOtherMethodsWithAllowHeader) {
 
 TEST_F(HttpServerTest, UnknownMethodReturns501) {
   HttpClient client(server_->port());
-  EXPECT_EQ(client.ask("FETCH", "/checkpoint")->status, 501U);
+  EXPECT_EQ(client.send_request("FETCH", "/checkpoint")->status, 501U);
 }
 
 TEST_F(HttpServerTest, RejectsUnexpectedBodyAndCloses) {
@@ -182,7 +182,7 @@ std::string post_head(const std::string& path, std::size_t bytes, const std::str
 }
 
 TEST_F(HttpServerTest, OnlyRegistersMayBeLarge) {
-  const auto server = start(with_reader(log_.parts(), [](auto question) { return std::to_string(question.size()); }));
+  const auto server = start(with_reader(log_.parts(), [](auto body) { return std::to_string(body.size()); }));
   constexpr std::size_t kLarge = 10UL * 1024 * 1024;
   HttpClient client(server->port());
   client.send(post_head("/v1/register", kLarge, "Expect: 100-continue\r\n"));
@@ -298,7 +298,7 @@ TEST_F(HttpServerTest, AcceptsAbsoluteTargets) {
 TEST_F(HttpServerTest, ResponsesHaveADateHeader) {
   HttpClient client(server_->port());
   for (const char* target : {"/livez", "/nothing", "/tile/0/000"}) {
-    const std::string date = client.ask("GET", target)->headers.at("date");
+    const std::string date = client.send_request("GET", target)->headers.at("date");
     std::tm read{};
     const char* end = strptime(date.c_str(), "%a, %d %b %Y %H:%M:%S GMT", &read);
     ASSERT_TRUE(end != nullptr && *end == '\0') << date;
@@ -369,37 +369,37 @@ TEST_F(HttpServerTest, PartialRequestDoesNotCountAsProgress) {
 TEST_F(HttpServerTest, EvictsUnreadResponsesForOtherClients) {
   // Each response is a quarter of the limit, and stays in the server's memory until its client reads it.
   HttpParts parts = log_.parts();
-  parts.metrics = [] { return std::string(kHttpAnswerBytesMax / 4, 'm'); };
+  parts.metrics = [] { return std::string(kHttpResponseBytesMax / 4, 'm'); };
   const auto server = start(std::move(parts));
-  const auto ask = [&](const char* from) {
+  const auto request_metrics = [&](const char* from) {
     auto client = std::make_unique<HttpClient>(server->port(), from);
     client->send("GET /metrics HTTP/1.1\r\nHost: n\r\nConnection: close\r\n\r\n");
     const auto head = client->read(true);
     return std::pair{std::move(client), head.has_value() ? head->status : 0};
   };
-  auto [alone, first] = ask("127.0.0.2");
+  auto [alone, first] = request_metrics("127.0.0.2");
   ASSERT_EQ(first, 200U);
   std::vector<std::unique_ptr<HttpClient>> slow;
   for (int i = 0; i < 3; ++i) {
-    auto [client, status] = ask("127.0.0.1");
+    auto [client, status] = request_metrics("127.0.0.1");
     ASSERT_EQ(status, 200U);
     slow.push_back(std::move(client));
   }
-  auto [late, status] = ask("127.0.0.3");
+  auto [late, status] = request_metrics("127.0.0.3");
   ASSERT_EQ(status, 200U);
-  EXPECT_EQ(late->read_to_end(), kHttpAnswerBytesMax / 4);
-  EXPECT_EQ(alone->read_to_end(), kHttpAnswerBytesMax / 4);
-  const auto whole = [](const auto& client) { return client->read_to_end() == kHttpAnswerBytesMax / 4; };
+  EXPECT_EQ(late->read_to_end(), kHttpResponseBytesMax / 4);
+  EXPECT_EQ(alone->read_to_end(), kHttpResponseBytesMax / 4);
+  const auto whole = [](const auto& client) { return client->read_to_end() == kHttpResponseBytesMax / 4; };
   EXPECT_EQ(std::ranges::count_if(slow, whole), 2) << "one was cut off";
 }
 
 TEST_F(HttpServerTest, RejectsResponseLargerThanTheByteLimit) {
   HttpParts parts = log_.parts();
-  parts.metrics = [] { return std::string(kHttpAnswerBytesMax + 1, 'm'); };
+  parts.metrics = [] { return std::string(kHttpResponseBytesMax + 1, 'm'); };
   const auto server = start(std::move(parts));
   HttpClient client(server->port());
-  EXPECT_EQ(client.ask("GET", "/metrics")->status, 503U);
-  EXPECT_EQ(client.ask("GET", "/livez")->status, 200U);
+  EXPECT_EQ(client.send_request("GET", "/metrics")->status, 503U);
+  EXPECT_EQ(client.send_request("GET", "/livez")->status, 200U);
 }
 
 TEST_F(HttpServerTest, ConcurrentClientsGetTheirOwnResponses) {
@@ -410,7 +410,7 @@ TEST_F(HttpServerTest, ConcurrentClientsGetTheirOwnResponses) {
       HttpClient client(server_->port());
       for (unsigned i = 0; i < 100; ++i) {
         const unsigned width = 1 + (thread * 100 + i) % 44;
-        const auto reply = client.ask("GET", "/tile/0/001.p/" + std::to_string(width));
+        const auto reply = client.send_request("GET", "/tile/0/001.p/" + std::to_string(width));
         if (!reply || reply->status != 200 || reply->body.size() != width * 32) ++wrong;
       }
     });
@@ -421,7 +421,7 @@ TEST_F(HttpServerTest, ConcurrentClientsGetTheirOwnResponses) {
 
 TEST_F(HttpServerTest, StoppingEndsConnections) {
   HttpClient idle(server_->port());
-  EXPECT_EQ(idle.ask("GET", "/livez")->status, 200U);
+  EXPECT_EQ(idle.send_request("GET", "/livez")->status, 200U);
   server_.reset();
   EXPECT_TRUE(idle.closed());
 }

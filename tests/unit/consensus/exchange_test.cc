@@ -166,8 +166,8 @@ TEST(Rule15Response, IsBounded) {
   for (std::uint64_t view = 1; view <= 200; ++view) bench.certificate(VoteKind::kNullify, view, {});
   const auto answer = sent<QuorumCertificate>(
       bench.step(Received{bench.others()[0], QuorumCertificateRequest{Epoch{1}, View{0}, false}}));
-  EXPECT_EQ(answer.size(), kCertificatesPerAnswer);
-  EXPECT_EQ(answer.back().second.view, View{kCertificatesPerAnswer - 1});
+  EXPECT_EQ(answer.size(), kCertificatesPerResponse);
+  EXPECT_EQ(answer.back().second.view, View{kCertificatesPerResponse - 1});
 }
 
 TEST(PeerConnected, ExchangesPositionAndVotes) {

@@ -16,7 +16,7 @@
 #include "kimberlite/v1/peer.pb.h"
 #include "node/ledger/genesis_state.h"
 #include "node/runtime/machine/clock.h"
-#include "node/runtime/peers/range_answer.h"
+#include "node/runtime/peers/range_response.h"
 #include "proto/base/assert.h"
 #include "proto/block.h"
 #include "tests/unit/runtime/test_network.h"
@@ -62,16 +62,16 @@ struct Behind {
 
   Behind() {
     parts.connected_peers = [] { return std::vector<std::size_t>{0}; };
-    parts.request_block = [this](const consensus::QuorumCertificate&, std::size_t) { answer_with_target(); };
+    parts.request_block = [this](const consensus::QuorumCertificate&, std::size_t) { respond_with_target(); };
     parts.request_range = [this](std::size_t, LogIndex from, std::uint64_t count, LogSize size) {
       before_range();
       v1::PeerMessage message;
-      ASSERT_TRUE(message.ParseFromString(answer_range(*source->snapshot(), {from, size, count})));
+      ASSERT_TRUE(message.ParseFromString(build_range_response(*source->snapshot(), {from, size, count})));
       boost::asio::post(core, [this, range = *open_range(message.log_range())] { running->on_range(0, range); });
     };
   }
 
-  void answer_with_target() {
+  void respond_with_target() {
     boost::asio::post(core, [this] { running->on_block(target); });
   }
 
@@ -133,7 +133,7 @@ TEST(CatchUp, IgnoresDuplicateTargetBlockWhileCommitting) {
       boost::asio::post(behind.core, done);
       return;
     }
-    behind.answer_with_target();
+    behind.respond_with_target();
     disk.expires_after(std::chrono::milliseconds(500));
     disk.async_wait([&, blocks, done](const boost::system::error_code&) {
       ASSERT_TRUE(Execution::complete(*blocks.back(), blocks.back()->state->map_update()));

@@ -6,7 +6,7 @@
 #include "kimberlite/v1/consensus.pb.h"
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/peers/peer_inbox.h"
-#include "node/runtime/peers/range_answer.h"
+#include "node/runtime/peers/range_response.h"
 #include "tests/world/must.h"
 
 namespace kimberlite::runtime {

@@ -35,16 +35,16 @@ BlockHeader header(CoreBench& bench, std::int64_t ahead_ms = 0) {
 }
 
 /// Returns the recipient of the node's last block request, if that request was for `block`.
-std::optional<consensus::ValidatorIndex> asked_for(CoreBench& bench, const Digest& block) {
+std::optional<consensus::ValidatorIndex> peer_requested_for(CoreBench& bench, const Digest& block) {
   const auto request = bench.heard(v1::PeerMessage::kBlockRequest);
   if (!request || request->second.block_request().digest() != block.view()) return std::nullopt;
   return request->first;
 }
 
 /// Waits until the node requests the block, and responds with `body`.
-void answer_with(CoreBench& bench, const Digest& block, const v1::PeerMessage& body) {
-  ASSERT_TRUE(bench.pass_until([&] { return asked_for(bench, block).has_value(); }));
-  bench.say(*asked_for(bench, block), body);
+void respond_with(CoreBench& bench, const Digest& block, const v1::PeerMessage& body) {
+  ASSERT_TRUE(bench.pass_until([&] { return peer_requested_for(bench, block).has_value(); }));
+  bench.say(*peer_requested_for(bench, block), body);
 }
 
 v1::PeerMessage body_of(const std::string& record_leaf, const std::vector<EnvelopePtr>& envelopes) {
@@ -88,7 +88,7 @@ void send_a_false_body(CoreBench& bench) {
   const auto all = envelopes(bench, 2);
   const auto block = bench.build({View{1}, wall_now_ms(), "BW"}, {all[0]});
   bench.say(bench.bystander(), bench.certificate(VoteKind::kNotarize, View{1}, block->digest));
-  answer_with(bench, block->digest, body_of(block->record_leaf, {all[1]}));
+  respond_with(bench, block->digest, body_of(block->record_leaf, {all[1]}));
 }
 
 /// The body matches the record, but the record's state root is wrong. The sender may be an honest peer that did not
@@ -98,7 +98,7 @@ void send_the_body_of_a_false_block(CoreBench& bench) {
   block.state_root = sha256("false");
   const std::string leaf = encode_block_leaf(block);
   bench.say(bench.bystander(), bench.certificate(VoteKind::kNotarize, View{1}, block_digest(leaf)));
-  answer_with(bench, block_digest(leaf), body_of(leaf, {}));
+  respond_with(bench, block_digest(leaf), body_of(leaf, {}));
 }
 
 void send_a_false_range(CoreBench& bench) {
@@ -107,7 +107,7 @@ void send_a_false_range(CoreBench& bench) {
   far.first_index = LogIndex{1};
   const std::string leaf = encode_block_leaf(far);
   bench.say(bench.bystander(), bench.certificate(VoteKind::kFinalize, View{1}, block_digest(leaf), far.height));
-  answer_with(bench, block_digest(leaf), body_of(leaf, {}));
+  respond_with(bench, block_digest(leaf), body_of(leaf, {}));
   const auto asked = test::must(bench.heard(v1::PeerMessage::kLogRangeRequest));
   v1::PeerMessage message;
   message.mutable_log_range()->set_target_size(asked->second.log_range_request().target_size());
@@ -155,14 +155,14 @@ TEST(Core, UnresponsivePeerCostsOnlyOneTimeout) {
     const auto block = bench.build({view, time, "BW"}, {});
     const Height far{100};  // a false height that triggers a catch-up
     bench.say(bench.bystander(), bench.certificate(VoteKind::kFinalize, view, block->digest, far));
-    const auto asked = test::must(asked_for(bench, block->digest));
+    const auto asked = test::must(peer_requested_for(bench, block->digest));
     if (answers) {
       EXPECT_EQ(asked, answers);
     } else {
-      ASSERT_TRUE(bench.pass_until([&] { return asked_for(bench, block->digest) != asked; }));
-      answers = asked_for(bench, block->digest);
+      ASSERT_TRUE(bench.pass_until([&] { return peer_requested_for(bench, block->digest) != asked; }));
+      answers = peer_requested_for(bench, block->digest);
     }
-    answer_with(bench, block->digest, body_of(block->record_leaf, {}));
+    respond_with(bench, block->digest, body_of(block->record_leaf, {}));
     ASSERT_EQ(bench.core().status().replica.final_height, block->header.height);
   }
 }
@@ -178,7 +178,7 @@ TEST(Core, DefersRangeRequestsUntilTheLeavesAreFinal) {
     request.mutable_log_range_request()->set_count(next.log_size().value);
     bench.say(bench.bystander(), request);
     EXPECT_FALSE(bench.heard(v1::PeerMessage::kLogRange));
-    const auto given_up = NodeClock::now() + std::chrono::milliseconds(kAnswerWaitMinMs);
+    const auto given_up = NodeClock::now() + std::chrono::milliseconds(kResponseTimeoutMinMs);
     ASSERT_TRUE(in_time || bench.pass_until([&] { return NodeClock::now() > given_up; }));
     bench.say(bench.leader(View{1}), bench.proposal(next, {}));
     bench.say(bench.leader(View{1}),
@@ -242,7 +242,7 @@ TEST(Core, BoundsTheDiskUsageOfUndecidedBlocks) {
 
   // A block that this node rejected is still accepted once the other validators finalize it.
   bench.say(bench.bystander(), bench.certificate(VoteKind::kFinalize, refused->header.view, refused->digest));
-  answer_with(bench, refused->digest, body_of(refused->record_leaf, all));
+  respond_with(bench, refused->digest, body_of(refused->record_leaf, all));
   EXPECT_TRUE(bench.pass_until([&] { return on_disk() == 0; }));
   EXPECT_EQ(bench.core().status().replica.final_height, Height{1});
 }

@@ -24,7 +24,7 @@ class Log {
   [[nodiscard]] LogSize size() const { return range_.size(); }
   [[nodiscard]] Digest root() const { return range_.root(); }
   [[nodiscard]] const std::vector<std::string>& leaves() const { return leaves_; }
-  [[nodiscard]] LogRangeFrame answer(LogIndex first, std::uint64_t count) const {
+  [[nodiscard]] LogRangeFrame response(LogIndex first, std::uint64_t count) const {
     const NodeReader read = [this](unsigned level, std::uint64_t index) -> Result<Digest> {
       return nodes_.at({level, index});
     };
@@ -63,7 +63,7 @@ class RangeFetchTest : public ::testing::Test {
     fetch.start(first, log.size(), log.root());
   }
   /// Responds to requests, oldest first, until none remain. If `make` returns nullopt, that request gets no response.
-  void answer_all(const std::function<std::optional<LogRangeFrame>(const Request&)>& make) {
+  void respond_to_all(const std::function<std::optional<LogRangeFrame>(const Request&)>& make) {
     while (!requests.empty()) {
       const Request request = requests.front();
       requests.erase(requests.begin());
@@ -71,14 +71,14 @@ class RangeFetchTest : public ::testing::Test {
       drain();
     }
   }
-  void answer_honestly() {
-    answer_all([this](const Request& request) { return log.answer(request.first, request.count); });
+  void respond_honestly() {
+    respond_to_all([this](const Request& request) { return log.response(request.first, request.count); });
   }
   void drain() {
-    while (auto leaves = fetch.take()) std::ranges::move(*leaves, std::back_inserter(taken));
+    while (auto leaves = fetch.pop_segment()) std::ranges::move(*leaves, std::back_inserter(taken));
   }
   /// Runs timer ticks until a request is sent, or until a tick limit is reached.
-  void run_until_asked() {
+  void run_until_requested() {
     constexpr int kTicksMax = 480;
     for (int tick = 0; tick < kTicksMax && requests.empty(); ++tick) {
       core_.restart();
@@ -86,17 +86,17 @@ class RangeFetchTest : public ::testing::Test {
     }
   }
   /// Responds correctly to each request after `delay`, until the fetch finishes. Returns false if it never finishes.
-  bool answer_later(
+  bool respond_after_delay(
       const std::function<NodeClock::duration()>& delay,
       const std::function<bool(const Request&)>& answers = [](const Request&) { return true; }) {
     constexpr int kStepsMax = 100'000;
     for (int step = 0; step < kStepsMax && !fetch.finished(); ++step) {
       for (const Request& request : std::exchange(requests, {})) {
-        ++questions;
+        ++request_count;
         if (!answers(request)) continue;
         const auto timer = std::make_shared<Timer>(core_, NodeClock::now() + delay());
         timer->async_wait([this, request, timer](const auto&) {
-          fetch.on_range(request.peer, log.answer(request.first, request.count));
+          fetch.on_range(request.peer, log.response(request.first, request.count));
         });
       }
       core_.restart();
@@ -127,18 +127,18 @@ class RangeFetchTest : public ::testing::Test {
   std::map<std::size_t, Reason> punished;
   std::vector<std::string> taken;
   int told_ready = 0;
-  int questions = 0;
+  int request_count = 0;
   RangeFetch fetch;
 };
 
 TEST_F(RangeFetchTest, FetchesInParallelAndReturnsLeavesInOrder) {
   start({0, 1, 2});
-  ASSERT_EQ(requests.size(), kAskedAtFirst);
+  ASSERT_EQ(requests.size(), kInitialWindow);
   std::ranges::reverse(requests);
   std::size_t most = 0;
-  answer_all([&](const Request& request) {
+  respond_to_all([&](const Request& request) {
     most = std::max(most, requests.size() + 1);
-    return log.answer(request.first, request.count);
+    return log.response(request.first, request.count);
   });
   expect_all();
   EXPECT_EQ(most, 3 * kSegmentsPerPeerMax);
@@ -149,7 +149,7 @@ TEST_F(RangeFetchTest, FetchesInParallelAndReturnsLeavesInOrder) {
 TEST_F(RangeFetchTest, BeginsInTheMiddle) {
   constexpr std::uint64_t kFirst = 1'234;
   start({0}, LogIndex{kFirst});
-  answer_honestly();
+  respond_honestly();
   EXPECT_TRUE(fetch.finished());
   EXPECT_EQ(taken, std::vector(log.leaves().begin() + kFirst, log.leaves().end()));
 }
@@ -162,8 +162,8 @@ TEST_F(RangeFetchTest, NothingToFetchIsFinished) {
 
 TEST_F(RangeFetchTest, ReassemblesPartialResponses) {
   start({0, 1});
-  answer_all([this](const Request& request) {
-    return log.answer(request.first, std::min<std::uint64_t>(request.count, 500));
+  respond_to_all([this](const Request& request) {
+    return log.response(request.first, std::min<std::uint64_t>(request.count, 500));
   });
   expect_all();
 }
@@ -171,17 +171,17 @@ TEST_F(RangeFetchTest, ReassemblesPartialResponses) {
 TEST_F(RangeFetchTest, BoundsTheSegmentsBufferedBehindAMissingOne) {
   start({0, 1, 2, 3, 4, 5, 6, 7, 8, 9});
   std::optional<Request> first;
-  answer_all([&](const Request& request) -> std::optional<LogRangeFrame> {
+  respond_to_all([&](const Request& request) -> std::optional<LogRangeFrame> {
     EXPECT_LT(request.first.value, kSegmentsMax * kSegmentLeaves);
-    if (request.first.value > 0) return log.answer(request.first, request.count);
+    if (request.first.value > 0) return log.response(request.first, request.count);
     first = request;
     return std::nullopt;
   });
   EXPECT_TRUE(taken.empty());
-  fetch.on_range(first->peer, log.answer(first->first, first->count));
+  fetch.on_range(first->peer, log.response(first->first, first->count));
   drain();
   EXPECT_EQ(taken.size(), kSegmentsMax * kSegmentLeaves);
-  answer_honestly();
+  respond_honestly();
   expect_all();
 }
 
@@ -198,7 +198,7 @@ TEST_F(RangeFetchTest, DetectsEachCorruptResponseAndKeepsValidSegments) {
       {"two leaves in another order", [](LogRangeFrame& frame) { std::swap(frame.leaves[0], frame.leaves[1]); }},
       {"no leaves", [](LogRangeFrame& frame) { frame.leaves.clear(); }},
       {"more leaves than asked for",
-       [this](LogRangeFrame& frame) { frame = log.answer(frame.first, frame.leaves.size() + 1); }},
+       [this](LogRangeFrame& frame) { frame = log.response(frame.first, frame.leaves.size() + 1); }},
       {"another peak", [](LogRangeFrame& frame) { frame.before.front() = leaf_hash("other"); }},
       {"a peak too few", [](LogRangeFrame& frame) { frame.before.pop_back(); }},
       {"a proof cut short", [](LogRangeFrame& frame) { frame.consistency.pop_back(); }},
@@ -212,9 +212,9 @@ TEST_F(RangeFetchTest, DetectsEachCorruptResponseAndKeepsValidSegments) {
     requests.clear();
     start({0, kLiar, 2});
     std::map<std::uint64_t, int> asked;
-    answer_all([&](const Request& request) {
+    respond_to_all([&](const Request& request) {
       ++asked[request.first.value];
-      auto answer = log.answer(request.first, request.count);
+      auto answer = log.response(request.first, request.count);
       if (request.peer == kLiar && request.first.value > 0) lie.spoil(answer);
       return answer;
     });
@@ -231,14 +231,14 @@ TEST_F(RangeFetchTest, BacksOffFromAnUnresponsivePeer) {
   start({kSilent, 1});
   const auto answer = [this](const Request& request) -> std::optional<LogRangeFrame> {
     if (request.peer == kSilent) return std::nullopt;
-    return log.answer(request.first, request.count);
+    return log.response(request.first, request.count);
   };
-  answer_all(answer);
+  respond_to_all(answer);
   EXPECT_FALSE(fetch.finished());
-  run_until_asked();
+  run_until_requested();
   EXPECT_FALSE(requests.empty());
   EXPECT_TRUE(std::ranges::none_of(requests, [](const Request& request) { return request.peer == kSilent; }));
-  answer_all(answer);
+  respond_to_all(answer);
   expect_all();
   EXPECT_TRUE(punished.empty()) << "silence proves nothing";
 }
@@ -247,28 +247,28 @@ TEST_F(RangeFetchTest, BacksOffFromAnUnresponsivePeer) {
 TEST_F(RangeFetchTest, AcceptsLateResponses) {
   const LeapingTime time;
   start({0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11});
-  ASSERT_TRUE(answer_later([] { return std::chrono::milliseconds(3'000); }));
+  ASSERT_TRUE(respond_after_delay([] { return std::chrono::milliseconds(3'000); }));
   expect_all();
   EXPECT_TRUE(punished.empty());
-  EXPECT_LT(questions, 2 * 41) << "and few of the 41 segments are asked for twice";
+  EXPECT_LT(request_count, 2 * 41) << "and few of the 41 segments are asked for twice";
 }
 
 TEST_F(RangeFetchTest, AcceptsALateResponseAfterRetryingWithAnotherPeer) {
   const LeapingTime time;
   start({0, 1, 2, 3, 4, 5, 6, 7});
   const auto first = std::exchange(requests, {});
-  run_until_asked();
+  run_until_requested();
   ASSERT_FALSE(requests.empty());
   ASSERT_EQ(requests.front().first, LogIndex{});
   EXPECT_NE(requests.front().peer, first.front().peer);
-  fetch.on_range(first.front().peer, log.answer(first.front().first, first.front().count));
+  fetch.on_range(first.front().peer, log.response(first.front().first, first.front().count));
   drain();
   EXPECT_EQ(taken.size(), kSegmentLeaves);
   const Request second = requests.front();
-  fetch.on_range(second.peer, log.answer(second.first, second.count));
+  fetch.on_range(second.peer, log.response(second.first, second.count));
   drain();
   EXPECT_EQ(taken.size(), kSegmentLeaves) << "what is here already is ignored";
-  answer_honestly();
+  respond_honestly();
   expect_all();
   EXPECT_TRUE(punished.empty());
 }
@@ -283,8 +283,8 @@ TEST_F(RangeFetchTest, UnresponsivePeersDoNotStallTheDownload) {
     for (std::size_t peer = 0; peer < 3 * silent; ++peer) peers.push_back(peer);
     start(peers);
     const auto begun = NodeClock::now();
-    ASSERT_TRUE(answer_later([] { return std::chrono::milliseconds(200); },
-                             [silent](const Request& request) { return request.peer >= silent; }));
+    ASSERT_TRUE(respond_after_delay([] { return std::chrono::milliseconds(200); },
+                                    [silent](const Request& request) { return request.peer >= silent; }));
     expect_all();
     EXPECT_LT(NodeClock::now() - begun, std::chrono::seconds(20));
   }
@@ -295,12 +295,12 @@ TEST_F(RangeFetchTest, LatePartialResponseDoesNotInvalidateAFullOne) {
   start({0, 1, 2, 3, 4, 5, 6, 7});
   const Request late = requests.front();
   requests.clear();
-  run_until_asked();
+  run_until_requested();
   const Request asked = requests.front();
   ASSERT_EQ(asked.first, late.first);
   ASSERT_NE(asked.peer, late.peer);
-  fetch.on_range(late.peer, log.answer(late.first, 1));
-  fetch.on_range(asked.peer, log.answer(asked.first, asked.count));
+  fetch.on_range(late.peer, log.response(late.first, 1));
+  fetch.on_range(asked.peer, log.response(asked.first, asked.count));
   drain();
   EXPECT_EQ(taken.size(), kSegmentLeaves);
 }
@@ -311,15 +311,15 @@ TEST_F(RangeFetchTest, TimelyPartialResponseDoesNotInvalidateALateFullOne) {
   start({0, 1, 2, 3, 4, 5, 6, 7});
   const Request late = requests.front();
   requests.clear();
-  run_until_asked();
+  run_until_requested();
   const Request miser = requests.front();
   ASSERT_EQ(miser.first, late.first);
   ASSERT_NE(miser.peer, late.peer);
-  fetch.on_range(miser.peer, log.answer(miser.first, 1));
-  fetch.on_range(late.peer, log.answer(late.first, late.count));
+  fetch.on_range(miser.peer, log.response(miser.first, 1));
+  fetch.on_range(late.peer, log.response(late.first, late.count));
   drain();
   EXPECT_EQ(taken.size(), kSegmentLeaves);
-  answer_honestly();
+  respond_honestly();
   expect_all();
 }
 
@@ -329,12 +329,12 @@ TEST_F(RangeFetchTest, AvoidsDuplicateRequestsOnASlowLink) {
   constexpr std::chrono::milliseconds kOneAnswer{5'000};
   start({0, 1, 2});
   NodeClock::time_point line_is_free = NodeClock::now();
-  ASSERT_TRUE(answer_later([&] {
+  ASSERT_TRUE(respond_after_delay([&] {
     line_is_free = std::max(line_is_free, NodeClock::now()) + kOneAnswer;
     return line_is_free - NodeClock::now();
   }));
   expect_all();
-  EXPECT_LT(questions, 2 * 41);
+  EXPECT_LT(request_count, 2 * 41);
 }
 
 // A peer that sends one valid leaf per timely response would stall the whole download on its segment.
@@ -342,9 +342,9 @@ TEST_F(RangeFetchTest, BacksOffFromAPeerThatTricklesLeaves) {
   constexpr std::size_t kMiser = 0;
   start({kMiser, 1});
   int asked = 0;
-  answer_all([&](const Request& request) {
+  respond_to_all([&](const Request& request) {
     asked += request.peer == kMiser ? 1 : 0;
-    return log.answer(request.first, request.peer == kMiser ? 1 : request.count);
+    return log.response(request.first, request.peer == kMiser ? 1 : request.count);
   });
   expect_all();
   EXPECT_LE(asked, static_cast<int>(kSegmentsPerPeerMax));
@@ -354,14 +354,14 @@ TEST_F(RangeFetchTest, BacksOffFromAPeerThatTricklesLeaves) {
 TEST_F(RangeFetchTest, IgnoresUnsolicitedResponses) {
   start({0, 1});
   const Request request = requests.front();
-  fetch.on_range(7, log.answer(request.first, request.count));
-  fetch.on_range(request.peer, log.answer(LogIndex{request.first.value + 5}, 10));
+  fetch.on_range(7, log.response(request.first, request.count));
+  fetch.on_range(request.peer, log.response(LogIndex{request.first.value + 5}, 10));
   const Log other(5'000);
-  fetch.on_range(request.peer, other.answer(LogIndex{}, 10));
+  fetch.on_range(request.peer, other.response(LogIndex{}, 10));
   drain();
   EXPECT_TRUE(taken.empty());
   EXPECT_TRUE(punished.empty());
-  answer_honestly();
+  respond_honestly();
   expect_all();
 }
 

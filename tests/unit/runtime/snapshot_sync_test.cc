@@ -13,7 +13,7 @@
 #include "node/ledger/genesis_state.h"
 #include "node/runtime/daemon/node.h"
 #include "node/runtime/peers/codec.h"
-#include "node/runtime/peers/range_answer.h"
+#include "node/runtime/peers/range_response.h"
 #include "node/runtime/sync/state_snapshots.h"
 #include "proto/base/assert.h"
 #include "storage/state_snapshot.h"
@@ -97,7 +97,7 @@ class SnapshotSyncTest : public ::testing::Test {
     sync_ = std::make_unique<SnapshotSync>(
         network_->genesis(), *import_, core_,
         SnapshotSync::Parts{
-            .send = [this](std::size_t peer, const v1::PeerMessage& message) { answer(peer, message); },
+            .send = [this](std::size_t peer, const v1::PeerMessage& message) { respond(peer, message); },
             .punish = [this](std::size_t peer, const Error& why) { punished_.emplace(peer, why.reason); },
             .connected_peers = [this] { return connected_; },
             .validators = [this](const ValidatorSet& validators) { validators_ = validators; },
@@ -115,8 +115,8 @@ class SnapshotSyncTest : public ::testing::Test {
     punished_.clear();
   }
   // Builds an honest peer's response, passes it through `tamper_`, and delivers it asynchronously after `delay_`.
-  void answer(std::size_t peer, const v1::PeerMessage& request) {
-    ++asked_[request.kind_case()];
+  void respond(std::size_t peer, const v1::PeerMessage& request) {
+    ++requests_by_kind_[request.kind_case()];
     std::string bytes;
     StateSnapshots& offered = peer == 0 && offered_by_first_ ? *offered_by_first_ : *offered_;
     if (request.has_snapshot_request()) bytes = offered.offer();
@@ -126,8 +126,8 @@ class SnapshotSyncTest : public ::testing::Test {
       bytes = offered.chunk(Height{request.state_chunk_request().height()}, request.state_chunk_request().chunk());
     if (request.has_log_range_request()) {
       const auto& range = request.log_range_request();
-      bytes = answer_range(*store_->snapshot(),
-                           {LogIndex{range.first_index()}, LogSize{range.target_size()}, range.count()});
+      bytes = build_range_response(*store_->snapshot(),
+                                   {LogIndex{range.first_index()}, LogSize{range.target_size()}, range.count()});
     }
     auto message = std::make_shared<v1::PeerMessage>();
     ASSERT_TRUE(message->ParseFromString(bytes));
@@ -187,7 +187,7 @@ class SnapshotSyncTest : public ::testing::Test {
   std::function<bool(std::size_t peer, v1::PeerMessage&)> spoil_;     // returns false to drop the response
   std::function<NodeClock::duration(const v1::PeerMessage&)> delay_;  // returns the response's latency
   std::map<std::size_t, Reason> punished_;
-  std::map<int, int> asked_;
+  std::map<int, int> requests_by_kind_;
   std::optional<ValidatorSet> validators_;
   std::optional<Result<void>> result_;
 };
@@ -197,7 +197,7 @@ TEST_F(SnapshotSyncTest, CreatesTheSameStoreAsItsPeers) {
   EXPECT_TRUE(punished_.empty());
   ASSERT_TRUE(validators_);
   EXPECT_EQ(validators_->digest(), validators_of_link(*store_->snapshot()->epoch_link(Epoch{1})).digest());
-  EXPECT_GT(asked_[v1::PeerMessage::kStateChunkRequest], 1) << "there are several chunks";
+  EXPECT_GT(requests_by_kind_[v1::PeerMessage::kStateChunkRequest], 1) << "there are several chunks";
   expect_same_store();
 }
 
@@ -314,7 +314,7 @@ TEST_F(SnapshotSyncTest, AcceptsLateResponses) {
   EXPECT_TRUE(punished_.empty());
   const auto offered = storage::StateSnapshot::newest(network_->folder() / "offered");
   const int chunks = 1 << (4 * offered->manifest().depth);
-  EXPECT_LE(asked_[v1::PeerMessage::kStateChunkRequest], 2 * chunks) << "and few are asked for twice";
+  EXPECT_LE(requests_by_kind_[v1::PeerMessage::kStateChunkRequest], 2 * chunks) << "and few are asked for twice";
   expect_same_store();
 }
 
@@ -326,7 +326,7 @@ TEST_F(SnapshotSyncTest, AcceptsAChunkAfterItsTimeout) {
     return !message.has_state_chunk() || given.insert(message.state_chunk().chunk()).second;
   };
   delay_ = [](const v1::PeerMessage& message) -> NodeClock::duration {
-    return std::chrono::milliseconds(message.has_state_chunk() ? kAnswerWaitMinMs + 1'000 : 0);
+    return std::chrono::milliseconds(message.has_state_chunk() ? kResponseTimeoutMinMs + 1'000 : 0);
   };
   ASSERT_TRUE(run(20'000));
   EXPECT_TRUE(punished_.empty());
@@ -358,7 +358,7 @@ TEST_F(SnapshotSyncTest, DoesNotWaitForADisconnectedPeer) {
   };
   const auto begun = NodeClock::now();
   ASSERT_TRUE(run());
-  EXPECT_LT(NodeClock::now() - begun, std::chrono::milliseconds(kOfferWaitMs + kAnswerWaitMinMs));
+  EXPECT_LT(NodeClock::now() - begun, std::chrono::milliseconds(kOfferWaitMs + kResponseTimeoutMinMs));
   expect_same_store();
 }
 
@@ -425,7 +425,7 @@ TEST_F(SnapshotSyncTest, StopsAtTheFirstForgedLink) {
   ASSERT_TRUE(run());
   EXPECT_EQ(punished_.size(), 1U);
   EXPECT_TRUE(punished_.contains(0));
-  EXPECT_EQ(asked_[v1::PeerMessage::kEpochLinksRequest], 2) << "of the liar once, and of another";
+  EXPECT_EQ(requests_by_kind_[v1::PeerMessage::kEpochLinksRequest], 2) << "of the liar once, and of another";
   expect_same_store();
 }
 
@@ -566,18 +566,18 @@ TEST_F(SnapshotSyncTest, ResumesAfterACrashWithoutRefetching) {
   ASSERT_FALSE(result_);
   const auto missing = import_->missing().size();
   ASSERT_GT(missing, 0U);
-  asked_.clear();
+  requests_by_kind_.clear();
   spoil_ = [](std::size_t, v1::PeerMessage& message) { return !message.has_log_range(); };
   begin();
   run_until([&] { return import_->missing().empty(); });
   ASSERT_FALSE(result_);
   ASSERT_TRUE(import_->missing().empty());
-  EXPECT_EQ(static_cast<std::size_t>(asked_[v1::PeerMessage::kStateChunkRequest]), missing);
-  asked_.clear();
+  EXPECT_EQ(static_cast<std::size_t>(requests_by_kind_[v1::PeerMessage::kStateChunkRequest]), missing);
+  requests_by_kind_.clear();
   spoil_ = nullptr;
   begin();
   ASSERT_TRUE(run());
-  EXPECT_EQ(asked_[v1::PeerMessage::kStateChunkRequest], 0);
+  EXPECT_EQ(requests_by_kind_[v1::PeerMessage::kStateChunkRequest], 0);
   expect_same_store();
 }
 

@@ -79,9 +79,9 @@ std::string bearer_token(const HttpRequest& request) {
 
 }  // namespace
 
-std::expected<HttpQuestion, HttpAnswer> read_question(const HttpRequest& request) {
+std::expected<ApiRequest, ApiResponse> parse_request(const HttpRequest& request) {
   const auto refuse = [](unsigned status, std::string sentence) {
-    return std::unexpected(plain_answer(status, std::move(sentence)));
+    return std::unexpected(text_response(status, std::move(sentence)));
   };
   if (!has_good_host(request)) return refuse(400, "HTTP/1.1 asks for one line such as Host: 192.0.2.7:7300");
   if (request.method() == http::verb::unknown) return refuse(501, "nobody here knows this method");
@@ -91,16 +91,16 @@ std::expected<HttpQuestion, HttpAnswer> read_question(const HttpRequest& request
   const bool posts = request.method() == http::verb::post && takes_posts(path);
   if (!posts && request.method() != http::verb::get && request.method() != http::verb::head)
     return refuse(405, "everything here is read by GET or HEAD; signed envelopes are posted to /v1/envelope");
-  return HttpQuestion{.target = std::move(place->path),
-                      .user_agent = std::string(request[http::field::user_agent]),
-                      .takes_gzip = takes_gzip(request),
-                      .caller = {.address = {},
-                                 .access_token = bearer_token(request),
-                                 .host = std::move(place->host),
-                                 .forwarded = is_forwarded(request)},
-                      .forwarded_for = std::string(request["X-Forwarded-For"]),
-                      .last_event = std::string(request["Last-Event-ID"]),
-                      .posts = posts};
+  return ApiRequest{.target = std::move(place->path),
+                    .user_agent = std::string(request[http::field::user_agent]),
+                    .takes_gzip = takes_gzip(request),
+                    .caller = {.address = {},
+                               .access_token = bearer_token(request),
+                               .host = std::move(place->host),
+                               .forwarded = is_forwarded(request)},
+                    .forwarded_for = std::string(request["X-Forwarded-For"]),
+                    .last_event = std::string(request["Last-Event-ID"]),
+                    .posts = posts};
 }
 
 }  // namespace kimberlite::api

@@ -5,7 +5,7 @@
 #include <boost/beast/http/message.hpp>
 #include <expected>
 
-#include "node/api/http/http_answer.h"
+#include "node/api/http/http_handler.h"
 
 namespace kimberlite::api {
 
@@ -15,6 +15,6 @@ inline constexpr unsigned kHttp11 = 11;
 
 /// Returns the parsed request, without its body. On failure, returns the error response: 400 for a malformed request,
 /// 405 for a method that the path does not support, or 501 for an unknown method.
-std::expected<HttpQuestion, HttpAnswer> read_question(const HttpRequest& request);
+std::expected<ApiRequest, ApiResponse> parse_request(const HttpRequest& request);
 
 }  // namespace kimberlite::api

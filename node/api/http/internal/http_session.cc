@@ -45,11 +45,11 @@ unsigned refused_status(const error_code& error) {
   return error == http::error::header_limit || error == http::error::buffer_overflow ? 431 : 400;
 }
 
-HttpAnswer too_large(std::size_t bytes_max) {
-  HttpAnswer answer = refusal_answer(
+ApiResponse too_large(std::size_t bytes_max) {
+  ApiResponse response = error_response(
       {Reason::BAD_REQUEST, "body", "at most " + std::to_string(bytes_max) + " bytes can be sent at once: split them"});
-  answer.status = 413;
-  return answer;
+  response.status = 413;
+  return response;
 }
 
 bool is_malformed(const error_code& error) {
@@ -121,10 +121,10 @@ void HttpSession::run() {
 
 // Returns a callback that resets the connection when the current response is evicted. The callback checks the
 // response's number, because the posted reset may run after the next response has started.
-std::function<void()> HttpSession::abandon_answer() {
-  const auto abandon = [weak = weak_from_this(), answer = answers_] {
+std::function<void()> HttpSession::eviction_callback() {
+  const auto abandon = [weak = weak_from_this(), answer = response_count_] {
     const auto self = weak.lock();
-    if (self && self->body_seat_ && self->answers_ == answer) self->abandon();
+    if (self && self->body_seat_ && self->response_count_ == answer) self->abandon();
   };
   return [abandon, executor = stream_.get_executor()] { boost::asio::post(executor, abandon); };
 }
@@ -132,9 +132,9 @@ std::function<void()> HttpSession::abandon_answer() {
 // Reserves `bytes` for the response body and, for a streamed download, a download slot. Returns false if either is
 // unavailable.
 bool HttpSession::take_body(std::size_t bytes, bool is_file) {
-  ++answers_;
-  body_seat_ = shared_.bodies.take(client_, bytes, abandon_answer());
-  if (body_seat_ && is_file) file_seat_ = shared_.files.take(client_, 1, abandon_answer());
+  ++response_count_;
+  body_seat_ = shared_.bodies.take(client_, bytes, eviction_callback());
+  if (body_seat_ && is_file) file_seat_ = shared_.files.take(client_, 1, eviction_callback());
   if (body_seat_ && (file_seat_ || !is_file)) return true;
   release_body();
   return false;
@@ -165,41 +165,43 @@ void HttpSession::read_request() {
 void HttpSession::on_request(const error_code& error) {
   if (error) {
     if (!is_malformed(error)) return stream_.tcp().close();
-    return start_answer(plain_answer(refused_status(error), error.message()),
-                        HttpRequest{http::verb::get, "/", kHttp11}, false);
+    return start_response(text_response(refused_status(error), error.message()),
+                          HttpRequest{http::verb::get, "/", kHttp11}, false);
   }
   progressed();
   const bool has_body = !parser_->is_done();
-  auto question = read_question(parser_->get());
-  if (question) question->caller.address = client_;
-  if (question && question->posts) return start_body(*std::move(question));
+  auto api_request = parse_request(parser_->get());
+  if (api_request) api_request->caller.address = client_;
+  if (api_request && api_request->posts) return start_body(*std::move(api_request));
   const HttpRequest request = parser_->release();
   if (has_body && is_read_only(request.method()))
-    return start_answer(plain_answer(400, "a GET or HEAD has no body"), request, false);
+    return start_response(text_response(400, "a GET or HEAD has no body"), request, false);
   const bool keep_alive = request.keep_alive() && !has_body;
-  if (!question) return start_answer(std::move(question.error()), request, keep_alive);
-  if (question->target.substr(0, question->target.find('?')) == kLogPath) return start_events(*question, request);
-  answer(*question, request, keep_alive);
+  if (!api_request) return start_response(std::move(api_request.error()), request, keep_alive);
+  if (api_request->target.substr(0, api_request->target.find('?')) == kLogPath)
+    return start_events(*api_request, request);
+  respond(*api_request, request, keep_alive);
 }
 
 // Checks the declared size of a POST body, and for registers the caller, before reading the body.
-void HttpSession::start_body(HttpQuestion question) {
+void HttpSession::start_body(ApiRequest api_request) {
   const HttpRequest request = parser_->get();
-  const bool is_register = std::string_view(question.target).substr(0, question.target.find('?')) == kRegisterPath;
+  const bool is_register =
+      std::string_view(api_request.target).substr(0, api_request.target.find('?')) == kRegisterPath;
   const std::size_t bytes_max = is_register ? registers::kReaderRequestBytesMax : kHttpPostBytesMax;
   registers::ReaderPlace place;
   if (is_register) {
-    if (auto refusal = register_refusal(shared_.parts, question.caller))
-      return start_answer(*std::move(refusal), request, false);
+    if (auto refusal = register_refusal(shared_.parts, api_request.caller))
+      return start_response(*std::move(refusal), request, false);
     auto taken = registers::take_reader_place();
-    if (!taken) return start_answer(refusal_answer(taken.error()), request, false);
+    if (!taken) return start_response(error_response(taken.error()), request, false);
     place = *std::move(taken);
     stream_.tcp().expires_after(kRegisterTimeout);
   }
-  if (parser_->content_length().value_or(0) > bytes_max) return start_answer(too_large(bytes_max), request, false);
+  if (parser_->content_length().value_or(0) > bytes_max) return start_response(too_large(bytes_max), request, false);
   body_.emplace(std::move(*parser_));
   body_->body_limit(bytes_max);
-  auto read = [self = shared_from_this(), question = std::move(question), place = std::move(place),
+  auto read = [self = shared_from_this(), question = std::move(api_request), place = std::move(place),
                bytes_max]() mutable { self->read_body(std::move(question), std::move(place), bytes_max); };
   if (!boost::beast::iequals(request[http::field::expect], "100-continue")) return read();
   boost::asio::async_write(
@@ -209,56 +211,57 @@ void HttpSession::start_body(HttpQuestion question) {
       });
 }
 
-void HttpSession::read_body(HttpQuestion question, registers::ReaderPlace place, std::size_t bytes_max) {
+void HttpSession::read_body(ApiRequest api_request, registers::ReaderPlace place, std::size_t bytes_max) {
   http::async_read(stream_, buffer_, *body_,
-                   [self = shared_from_this(), question = std::move(question), place = std::move(place), bytes_max](
+                   [self = shared_from_this(), question = std::move(api_request), place = std::move(place), bytes_max](
                        const error_code& error, std::size_t) mutable {
                      auto posted = self->body_->release();
                      const HttpRequest request(std::move(posted.base()));
                      if (error && !is_malformed(error)) return self->stream_.tcp().close();
                      if (error == http::error::body_limit)
-                       return self->start_answer(too_large(bytes_max), request, false);
+                       return self->start_response(too_large(bytes_max), request, false);
                      if (error)
-                       return self->start_answer(plain_answer(refused_status(error), error.message()), request, false);
+                       return self->start_response(text_response(refused_status(error), error.message()), request,
+                                                   false);
                      question.body = std::move(posted.body());
-                     self->answer(question, request, request.keep_alive());
+                     self->respond(question, request, request.keep_alive());
                    });
 }
 
-void HttpSession::answer(const HttpQuestion& question, const HttpRequest& request, bool keep_alive) {
-  HttpAnswer answer = answer_to(shared_.parts, question);
-  const bool is_text = answer.content_type.starts_with("text/") || answer.content_type == "application/json";
-  if (question.takes_gzip && is_text && answer.encoding.empty() && !answer.rest &&
-      answer.body.size() > kCompressedFrom) {
-    answer.body = gzip(answer.body);
-    answer.encoding = "gzip";
-    answer.vary = "Accept-Encoding";
+void HttpSession::respond(const ApiRequest& api_request, const HttpRequest& request, bool keep_alive) {
+  ApiResponse response = handle_request(shared_.parts, api_request);
+  const bool is_text = response.content_type.starts_with("text/") || response.content_type == "application/json";
+  if (api_request.takes_gzip && is_text && response.encoding.empty() && !response.rest &&
+      response.body.size() > kCompressedFrom) {
+    response.body = gzip(response.body);
+    response.encoding = "gzip";
+    response.vary = "Accept-Encoding";
   }
-  const bool sends_body = request.method() != http::verb::head && !answer.body.empty();
-  if (sends_body && !take_body(answer.body.capacity(), answer.rest != nullptr))
-    answer = plain_answer(503, "too many large answers are being sent: try again");
-  start_answer(std::move(answer), request, keep_alive);
+  const bool sends_body = request.method() != http::verb::head && !response.body.empty();
+  if (sends_body && !take_body(response.body.capacity(), response.rest != nullptr))
+    response = text_response(503, "too many large answers are being sent: try again");
+  start_response(std::move(response), request, keep_alive);
 }
 
-void HttpSession::start_answer(HttpAnswer answer, const HttpRequest& request, bool keep_alive) {
-  response_ = Response(http::int_to_status(answer.status), request.version());
+void HttpSession::start_response(ApiResponse response, const HttpRequest& request, bool keep_alive) {
+  response_ = Response(http::int_to_status(response.status), request.version());
   response_.set(http::field::server, "kimberlite");
-  response_.set(http::field::content_type, beast_view(answer.content_type));
-  response_.set(http::field::cache_control, beast_view(answer.cache_control));
+  response_.set(http::field::content_type, beast_view(response.content_type));
+  response_.set(http::field::cache_control, beast_view(response.cache_control));
   response_.set(http::field::date, http_date());
   response_.set("X-Content-Type-Options", "nosniff");
-  if (answer.cross_origin) response_.set(http::field::access_control_allow_origin, "*");
-  if (!answer.policy.empty()) response_.set("Content-Security-Policy", beast_view(answer.policy));
-  if (!answer.encoding.empty()) response_.set(http::field::content_encoding, beast_view(answer.encoding));
-  if (!answer.vary.empty()) response_.set(http::field::vary, beast_view(answer.vary));
-  if (answer.status == 401) response_.set(http::field::www_authenticate, "Bearer");
-  if (answer.status == 405) response_.set(http::field::allow, "GET, HEAD");
-  if (answer.status == 503) response_.set(http::field::retry_after, "1");
-  for (const auto& [name, value] : answer.fields) response_.set(beast_view(name), beast_view(value));
+  if (response.cross_origin) response_.set(http::field::access_control_allow_origin, "*");
+  if (!response.policy.empty()) response_.set("Content-Security-Policy", beast_view(response.policy));
+  if (!response.encoding.empty()) response_.set(http::field::content_encoding, beast_view(response.encoding));
+  if (!response.vary.empty()) response_.set(http::field::vary, beast_view(response.vary));
+  if (response.status == 401) response_.set(http::field::www_authenticate, "Bearer");
+  if (response.status == 405) response_.set(http::field::allow, "GET, HEAD");
+  if (response.status == 503) response_.set(http::field::retry_after, "1");
+  for (const auto& [name, value] : response.fields) response_.set(beast_view(name), beast_view(value));
   response_.keep_alive(keep_alive);
-  if (answer.rest) return start_file(std::move(answer), request.method() != http::verb::head);
-  response_.content_length(answer.body.size());
-  if (request.method() != http::verb::head) response_.body() = std::move(answer.body);
+  if (response.rest) return start_file(std::move(response), request.method() != http::verb::head);
+  response_.content_length(response.body.size());
+  if (request.method() != http::verb::head) response_.body() = std::move(response.body);
   serializer_.emplace(response_);
   write_piece();
 }
@@ -270,14 +273,14 @@ void HttpSession::write_piece() {
     if (error) return self->stream_.tcp().close();
     self->progressed();
     if (!self->serializer_->is_done()) return self->write_piece();
-    self->finish_answer();
+    self->finish_response();
   });
 }
 
 // Starts a streamed download. Its length is unknown, so it is chunked. For HTTP/1.0 the response ends with the
 // connection, and only a reset shows such a client (for example nginx with default settings) that the file is
 // truncated.
-void HttpSession::start_file(HttpAnswer answer, bool has_body) {
+void HttpSession::start_file(ApiResponse response, bool has_body) {
   const bool chunked = response_.version() >= kHttp11;
   response_.chunked(chunked);
   if (!chunked) {
@@ -287,8 +290,8 @@ void HttpSession::start_file(HttpAnswer answer, bool has_body) {
   std::ostringstream head;
   head << response_.base();
   if (!has_body) return write_file_piece(head.str());
-  rest_ = std::move(answer.rest);
-  write_file_piece(head.str() + chunk_of(answer.body, chunked));
+  rest_ = std::move(response.rest);
+  write_file_piece(head.str() + chunk_of(response.body, chunked));
 }
 
 void HttpSession::write_file_piece(std::string text) {
@@ -298,7 +301,7 @@ void HttpSession::write_file_piece(std::string text) {
                            [self = shared_from_this()](const error_code& error, std::size_t) {
                              if (error) return self->stream_.tcp().close();
                              self->progressed();
-                             if (!self->rest_) return self->finish_answer();
+                             if (!self->rest_) return self->finish_response();
                              const auto piece = self->rest_();
                              // Reset without sending the final chunk, so that the client detects the truncation.
                              if (!piece) return self->abandon();
@@ -307,7 +310,7 @@ void HttpSession::write_file_piece(std::string text) {
                            });
 }
 
-void HttpSession::finish_answer() {
+void HttpSession::finish_response() {
   const bool keep_alive = response_.keep_alive();
   serializer_.reset();
   release_body();
@@ -321,13 +324,13 @@ void HttpSession::finish_answer() {
   linger(0);
 }
 
-void HttpSession::start_events(const HttpQuestion& question, const HttpRequest& request) {
-  authorizer_.emplace(question.caller, shared_.parts.reader);
+void HttpSession::start_events(const ApiRequest& api_request, const HttpRequest& request) {
+  authorizer_.emplace(api_request.caller, shared_.parts.reader);
   const Result<void> may = authorizer_->may_read();
   const LogSize now = shared_.parts.snapshot()->tip().log_size;
-  auto events = LogEvents::asked_by(question, now);
+  auto events = LogEvents::from_request(api_request, now);
   if (!may || !events)
-    return start_answer(refusal_answer(may ? events.error() : may.error()), request, request.keep_alive());
+    return start_response(error_response(may ? events.error() : may.error()), request, request.keep_alive());
   const std::string first = events->first(tagged_digest(kGenesisTag, shared_.parts.genesis()), now);
   const bool has_body = request.method() != http::verb::head;
   if (has_body) events_ = *std::move(events);

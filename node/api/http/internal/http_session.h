@@ -16,7 +16,7 @@
 #include <optional>
 #include <string>
 
-#include "node/api/http/http_answer.h"
+#include "node/api/http/http_handler.h"
 #include "node/api/http/http_server.h"
 #include "node/api/http/internal/http_request.h"
 #include "node/api/http/internal/http_stream.h"
@@ -31,8 +31,8 @@ namespace kimberlite::api {
 struct HttpShared {
   HttpParts parts;
   Seats connections{kHttpConnectionsMax};
-  Seats bodies{kHttpAnswerBytesMax};  ///< bytes of the responses being sent
-  Seats files{kTableFilesMax};        ///< streamed downloads
+  Seats bodies{kHttpResponseBytesMax};  ///< bytes of the responses being sent
+  Seats files{kTableFilesMax};          ///< streamed downloads
 };
 
 class HttpSession : public std::enable_shared_from_this<HttpSession> {
@@ -54,20 +54,20 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
 
   void read_request();
   void on_request(const boost::system::error_code& error);
-  void start_body(HttpQuestion question);
-  void read_body(HttpQuestion question, registers::ReaderPlace place, std::size_t bytes_max);
-  void answer(const HttpQuestion& question, const HttpRequest& request, bool keep_alive);
-  void start_answer(HttpAnswer answer, const HttpRequest& request, bool keep_alive);
+  void start_body(ApiRequest api_request);
+  void read_body(ApiRequest api_request, registers::ReaderPlace place, std::size_t bytes_max);
+  void respond(const ApiRequest& api_request, const HttpRequest& request, bool keep_alive);
+  void start_response(ApiResponse response, const HttpRequest& request, bool keep_alive);
   void write_piece();
-  void finish_answer();
-  void start_file(HttpAnswer answer, bool has_body);
+  void finish_response();
+  void start_file(ApiResponse response, bool has_body);
   void write_file_piece(std::string text);
-  void start_events(const HttpQuestion& question, const HttpRequest& request);
+  void start_events(const ApiRequest& api_request, const HttpRequest& request);
   void write_events();
   void end_events(const Error& why);
   void write_event_text(std::string text);
   void linger(std::size_t bytes_read);
-  std::function<void()> abandon_answer();
+  std::function<void()> eviction_callback();
   void progressed();
   bool take_body(std::size_t bytes, bool is_file);
   void release_body();
@@ -92,7 +92,7 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   std::optional<Seats::Id> seat_;
   std::optional<Seats::Id> body_seat_;
   std::optional<Seats::Id> file_seat_;
-  std::uint64_t answers_{};
+  std::uint64_t response_count_{};
 };
 
 }  // namespace kimberlite::api

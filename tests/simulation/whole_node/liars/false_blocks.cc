@@ -26,12 +26,12 @@ class FalseBlocks final : public Lie {
   /// Sends a proposed block before it is requested, with the correct record but the wrong envelopes.
   void hear(const PublicKey& /*from*/, const FrameBytes& /*bytes*/, const v1::PeerMessage& message) override {
     if (!message.has_proposal() || !random().chance(kUnaskedPerMille)) return;
-    v1::PeerMessage answer;
-    auto& block = *answer.mutable_block();
+    v1::PeerMessage response;
+    auto& block = *response.mutable_block();
     block.set_record_leaf(message.proposal().record_leaf());
     if (!bodies_.empty()) *block.mutable_envelopes() = bodies_[random().below(bodies_.size())].envelopes();
     mouth().count(simulation::Fault::kFalseBlock);
-    mouth().say(mouth().some_peers(), answer);
+    mouth().say(mouth().some_peers(), response);
   }
 
   void speak() override {

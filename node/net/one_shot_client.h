@@ -17,21 +17,22 @@
 namespace kimberlite::net {
 
 /// Time limit for a whole exchange, from connecting to the last response.
-inline constexpr std::int64_t kInquiryTimeoutMs = 10'000;
+inline constexpr std::int64_t kOneShotTimeoutMs = 10'000;
 
-class Inquiry {
+class OneShotClient {
  public:
   /// Handles a received frame. Returns the next serialised PeerMessage to send, an empty string to send nothing, or
   /// nullopt to end the exchange successfully.
-  using Hear = std::function<std::optional<std::string>(const std::string& frame)>;
+  using FrameHandler = std::function<std::optional<std::string>(const std::string& frame)>;
 
   /// `software` is the software string for our Hello.
-  Inquiry(const Digest& chain_id, std::string software) : chain_id_(chain_id), software_(std::move(software)) {}
+  OneShotClient(const Digest& chain_id, std::string software) : chain_id_(chain_id), software_(std::move(software)) {}
 
   /// Connects to `address` (host:port), sends `request`, and passes each received frame to `on_frame`. Blocks until the
   /// exchange ends. Only one call may run at a time.
   /// Errors: UNAVAILABLE and connection errors (WRONG_NETWORK; UNKNOWN_KEY if the other side refuses our key).
-  Result<void> ask(const std::string& address, const SecretKey& node_key, std::string question, Hear hear);
+  Result<void> send_request(const std::string& address, const SecretKey& node_key, std::string request,
+                            FrameHandler on_frame);
   /// Aborts the running send_request() and makes all later calls fail. May be called from any thread.
   void cancel() {
     cancelled_ = true;

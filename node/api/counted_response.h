@@ -17,29 +17,30 @@ namespace kimberlite::api {
 
 /// Maximum total size of the responses in flight. Beyond it, either another call is cancelled or the new call fails
 /// with OVERLOADED (see slot_pool.h).
-inline constexpr std::size_t kGrpcAnswerBytesMax = 64 * 1024 * 1024;
+inline constexpr std::size_t kGrpcResponseBytesMax = 64 * 1024 * 1024;
 /// Minimum size charged for a response. It also limits the number of calls in flight.
-inline constexpr std::size_t kGrpcAnswerBytesMin = 64 * 1024;
+inline constexpr std::size_t kGrpcResponseBytesMin = 64 * 1024;
 
 /// The reactor of one call. Deletes itself when gRPC is done with the call. `context` and `response_slots`, a pool of
 /// kGrpcResponseBytesMax bytes, must outlive it.
-class CountedAnswer final : public grpc::ServerUnaryReactor {
+class CountedResponse final : public grpc::ServerUnaryReactor {
  public:
-  CountedAnswer(grpc::CallbackServerContext& context, Seats& answers) : context_(context), answers_(answers) {}
+  CountedResponse(grpc::CallbackServerContext& context, Seats& response_slots)
+      : context_(context), response_slots_(response_slots) {}
 
   /// Finishes the call with `response`. Fails the call with OVERLOADED if the pool has no capacity left, or with
   /// BAD_REQUEST if the response is larger than the whole pool. Call once, instead of Finish().
   template <typename Response>
-  void answer(Response& response) {
+  void respond(Response& response) {
     constexpr std::size_t kCopies = 2;  // the message, and its serialised bytes
     const std::size_t bytes = response.ByteSizeLong();
-    if (take(std::max(kGrpcAnswerBytesMin, kCopies * bytes))) return Finish(grpc::Status::OK);
+    if (reserve(std::max(kGrpcResponseBytesMin, kCopies * bytes))) return Finish(grpc::Status::OK);
     Response empty;
     response.Swap(&empty);
-    if (kCopies * bytes > kGrpcAnswerBytesMax) {
+    if (kCopies * bytes > kGrpcResponseBytesMax) {
       return refuse({Reason::BAD_REQUEST, "answer",
                      "it would have " + std::to_string(bytes) + " bytes, a node sends at most " +
-                         std::to_string(kGrpcAnswerBytesMax / kCopies) + ": ask for less at once"});
+                         std::to_string(kGrpcResponseBytesMax / kCopies) + ": ask for less at once"});
     }
     refuse({Reason::OVERLOADED, "answer", "as many bytes of answers are under way as the node allows"});
   }
@@ -47,10 +48,10 @@ class CountedAnswer final : public grpc::ServerUnaryReactor {
   void OnDone() override;
 
  private:
-  bool take(std::size_t bytes);
+  bool reserve(std::size_t bytes);
 
   grpc::CallbackServerContext& context_;
-  Seats& answers_;
+  Seats& response_slots_;
   std::optional<Seats::Id> seat_;
 };
 

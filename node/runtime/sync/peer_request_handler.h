@@ -30,12 +30,12 @@ class BlockBody;
 namespace kimberlite::runtime {
 
 /// Maximum number of queued store reads per peer. Further requests are dropped, and the peer has to retry them.
-inline constexpr std::size_t kQuestionsMax = 64;
+inline constexpr std::size_t kQueuedRequestsMax = 64;
 
 /// Reads a final block's record and envelopes from the log. Returns nullopt if the block is not final in `state`.
 std::optional<v1::BlockBody> final_block_in(const storage::Snapshot& state, const Digest& block);
 
-class PeerAnswers {
+class PeerRequestHandler {
  public:
   /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
@@ -48,32 +48,32 @@ class PeerAnswers {
     boost::asio::any_io_executor workers;
     const UndecidedBodies& bodies;
   };
-  explicit PeerAnswers(Parts parts) : parts_(std::move(parts)) {}
+  explicit PeerRequestHandler(Parts parts) : parts_(std::move(parts)) {}
 
-  void answer(std::size_t peer, const EnvelopeRequestFrame& request);
-  void answer(std::size_t peer, const BlockRequestFrame& request);
-  void answer(std::size_t peer, const LogRangeRequestFrame& request);
-  void answer(std::size_t peer, const SnapshotRequestFrame& request);
-  void answer(std::size_t peer, const StateChunkRequestFrame& request);
-  void answer(std::size_t peer, const EpochLinksRequestFrame& request);
+  void handle(std::size_t peer, const EnvelopeRequestFrame& request);
+  void handle(std::size_t peer, const BlockRequestFrame& request);
+  void handle(std::size_t peer, const LogRangeRequestFrame& request);
+  void handle(std::size_t peer, const SnapshotRequestFrame& request);
+  void handle(std::size_t peer, const StateChunkRequestFrame& request);
+  void handle(std::size_t peer, const EpochLinksRequestFrame& request);
   /// Serves the deferred range requests that the log now covers. Call it after each commit.
-  void log_grew();
+  void on_log_extended();
   void disconnected(std::size_t peer) { early_ranges_.erase(peer); }
 
  private:
   // Builds a response frame on a worker. Returns null if there is nothing to send.
-  using Answer = std::function<std::shared_ptr<const std::string>(const storage::Snapshot&)>;
-  struct RangeQuestion {
+  using ResponseBuilder = std::function<std::shared_ptr<const std::string>(const storage::Snapshot&)>;
+  struct PendingRangeRequest {
     LogRangeRequestFrame request;
-    SteadyTime asked_at;
+    SteadyTime received_at;
   };
-  void answer(std::size_t peer, const RangeQuestion& question);
-  void ask_store(std::size_t peer, Answer answer);
-  void answer_next(std::size_t peer);
+  void handle(std::size_t peer, const PendingRangeRequest& pending);
+  void enqueue_store_read(std::size_t peer, ResponseBuilder build_response);
+  void serve_next(std::size_t peer);
 
   Parts parts_;
-  std::map<std::size_t, std::deque<Answer>> questions_;            // by peer; the first entry is running
-  std::map<std::size_t, std::deque<RangeQuestion>> early_ranges_;  // requests beyond the end of the local log
+  std::map<std::size_t, std::deque<ResponseBuilder>> request_queues_;    // by peer; the first entry is running
+  std::map<std::size_t, std::deque<PendingRangeRequest>> early_ranges_;  // requests beyond the end of the local log
 };
 
 }  // namespace kimberlite::runtime

@@ -19,42 +19,44 @@
 namespace kimberlite::runtime {
 
 /// Minimum request timeout.
-inline constexpr std::int64_t kAnswerWaitMinMs = 2'000;
+inline constexpr std::int64_t kResponseTimeoutMinMs = 2'000;
 /// Limit up to which the timeout doubles while no response arrives.
-inline constexpr std::int64_t kFirstAnswerWaitMaxMs = 8'000;
+inline constexpr std::int64_t kBackoffTimeoutMaxMs = 8'000;
 /// Maximum request timeout, reached only when responses do arrive but are slow.
-inline constexpr std::int64_t kAnswerWaitMaxMs = 32'000;
+inline constexpr std::int64_t kResponseTimeoutMaxMs = 32'000;
 /// Initial number of concurrent requests.
-inline constexpr std::size_t kAskedAtFirst = 4;
+inline constexpr std::size_t kInitialWindow = 4;
 /// Number of recent responses from which the median latency is computed.
-inline constexpr std::size_t kAnswersRemembered = 9;
+inline constexpr std::size_t kLatencySamples = 9;
 
-class FetchPace {
+class FetchPacer {
  public:
   using Time = std::chrono::steady_clock::time_point;
 
   /// `window_max` is the upper limit for the number of concurrent requests.
-  explicit FetchPace(std::size_t asked_max);
+  explicit FetchPacer(std::size_t window_max);
 
   /// Returns how many requests may be outstanding at once. The result is at least 1.
-  [[nodiscard]] std::size_t asked_max() const { return asked_; }
-  [[nodiscard]] std::chrono::milliseconds wait() const { return wait_; }
+  [[nodiscard]] std::size_t window() const { return window_; }
+  [[nodiscard]] std::chrono::milliseconds timeout() const { return timeout_; }
   /// Returns true if any peer has responded since `requested_at`, which shows that the local link works.
-  [[nodiscard]] bool answered_since(Time asked_at) const { return answers_ > 0 && answered_at_ > asked_at; }
+  [[nodiscard]] bool got_response_since(Time requested_at) const {
+    return responses_ > 0 && last_response_at_ > requested_at;
+  }
   /// Records a response to a request sent at `requested_at`. Returns true if it arrived within the timeout.
-  bool answered(Time asked_at, Time now);
+  bool on_response(Time requested_at, Time now);
   /// Records that one or more requests timed out together. `requested_at` is the send time of the oldest.
-  void passed_over(Time asked_at);
+  void on_timeout(Time requested_at);
 
  private:
   [[nodiscard]] std::chrono::nanoseconds median() const;
 
-  std::size_t asked_max_;
-  std::size_t asked_;
-  std::chrono::milliseconds wait_{kAnswerWaitMinMs};
-  Time answered_at_;
-  std::array<std::chrono::nanoseconds, kAnswersRemembered> took_{};  // a ring buffer
-  std::size_t answers_{};
+  std::size_t window_max_;
+  std::size_t window_;
+  std::chrono::milliseconds timeout_{kResponseTimeoutMinMs};
+  Time last_response_at_;
+  std::array<std::chrono::nanoseconds, kLatencySamples> latencies_{};  // a ring buffer
+  std::size_t responses_{};
 };
 
 }  // namespace kimberlite::runtime

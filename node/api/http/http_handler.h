@@ -19,7 +19,7 @@ inline constexpr std::string_view kNeverKept = "no-store";
 inline constexpr std::string_view kCachedForEver = "public, max-age=31536000, immutable";
 
 /// An HTTP response, ready to be sent.
-struct HttpAnswer {
+struct ApiResponse {
   unsigned status{};
   std::string_view content_type;
   std::string_view cache_control;
@@ -35,7 +35,7 @@ struct HttpAnswer {
 };
 
 /// The parts of an HTTP request that the handlers use.
-struct HttpQuestion {
+struct ApiRequest {
   std::string target;           ///< begins with "/"
   std::string user_agent = {};  ///< empty if the header is absent
   bool takes_gzip = false;
@@ -53,12 +53,12 @@ struct HttpQuestion {
 /// - 404: the resource does not exist (yet).
 /// - 500: the store cannot be read.
 /// - 503: the node is not ready (/readyz), the tables are being rebuilt, or the request timed out.
-HttpAnswer answer_to(const HttpParts& parts, const HttpQuestion& question);
+ApiResponse handle_request(const HttpParts& parts, const ApiRequest& request);
 
 /// Returns a plain-text response of one sentence that caches must revalidate.
-HttpAnswer plain_answer(unsigned status, std::string sentence);
+ApiResponse text_response(unsigned status, std::string sentence);
 /// Returns `error` as a JSON response with the keys reason, field and message. The same keys are repeated under
 /// `refusal`, where every HTTP refusal has them.
-HttpAnswer refusal_answer(const Error& error);
+ApiResponse error_response(const Error& error);
 
 }  // namespace kimberlite::api

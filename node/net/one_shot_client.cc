@@ -1,4 +1,4 @@
-#include "node/net/inquiry.h"
+#include "node/net/one_shot_client.h"
 
 #include <chrono>
 #include <utility>
@@ -14,27 +14,27 @@ namespace kimberlite::net {
 namespace {
 
 /// Drives the connection of one send_request() call and records its result.
-class Caller final : public ConnectionOwner {
+class RequestSession final : public ConnectionOwner {
  public:
-  Caller(std::string hello, std::string question, Inquiry::Hear hear)
-      : hello_(std::move(hello)), question_(std::move(question)), hear_(std::move(hear)) {}
+  RequestSession(std::string hello, std::string request, OneShotClient::FrameHandler on_frame)
+      : hello_(std::move(hello)), request_(std::move(request)), on_frame_(std::move(on_frame)) {}
 
   Result<std::string> secured(Connection& /*connection*/) override { return hello_; }
   void established(const std::shared_ptr<Connection>& /*connection*/, const PeerHello& /*hello*/) override {}
   void received(Connection& connection, std::string payload) override {
-    auto next = hear_(payload);
+    auto next = on_frame_(payload);
     if (!next) {
       done_ = true;
       return connection.close(Error{}, Fault::kLine);
     }
-    question_ = *std::move(next);
+    request_ = *std::move(next);
     connection.write_more();
   }
   bool may_read(Connection& /*connection*/) override { return true; }
   void fill(Connection& /*connection*/, std::string& out) override {
-    if (question_.empty()) return;
-    const auto header = frame_header(question_.size());
-    out.append(header.data(), header.size()).append(std::exchange(question_, {}));
+    if (request_.empty()) return;
+    const auto header = frame_header(request_.size());
+    out.append(header.data(), header.size()).append(std::exchange(request_, {}));
   }
   void closed(const std::shared_ptr<Connection>& /*connection*/, const Error& why, Fault /*fault*/) override {
     why_ = why;
@@ -47,33 +47,35 @@ class Caller final : public ConnectionOwner {
 
  private:
   std::string hello_;
-  std::string question_;
-  Inquiry::Hear hear_;
+  std::string request_;
+  OneShotClient::FrameHandler on_frame_;
   bool done_{};
   Error why_{Reason::UNAVAILABLE, "", "no answer in time"};
 };
 
 }  // namespace
 
-Result<void> Inquiry::ask(const std::string& address, const SecretKey& node_key, std::string question, Hear hear) {
+Result<void> OneShotClient::send_request(const std::string& address, const SecretKey& node_key, std::string request,
+                                         FrameHandler on_frame) {
   using Tcp = boost::asio::ip::tcp;
   TRY_ASSIGN(const auto parsed, parse_host_port(address, "address"));
   TRY_ASSIGN(auto tls, make_tls_context(node_key));
   boost::system::error_code unresolved;
   const auto endpoints = Tcp::resolver(context_).resolve(parsed.host, std::to_string(parsed.port), unresolved);
   if (unresolved) return fail(Reason::UNAVAILABLE, "", "resolving " + parsed.host + ": " + unresolved.message());
-  Caller caller(encode_hello(chain_id_, software_, wall_clock_now(), 0), std::move(question), std::move(hear));
+  RequestSession session(encode_hello(chain_id_, software_, wall_clock_now(), 0), std::move(request),
+                         std::move(on_frame));
   context_.restart();
-  if (cancelled_) return caller.result();
+  if (cancelled_) return session.result();
   const auto connection =
-      std::make_shared<Connection>(Tcp::socket(context_), tls, caller, PinnedKeys{.any = true}, chain_id_);
+      std::make_shared<Connection>(Tcp::socket(context_), tls, session, PinnedKeys{.any = true}, chain_id_);
   connection->connect(endpoints);
-  context_.run_for(std::chrono::milliseconds(kInquiryTimeoutMs));
+  context_.run_for(std::chrono::milliseconds(kOneShotTimeoutMs));
   connection->close(Error{Reason::UNAVAILABLE, "", "no answer in time"}, Fault::kLine);
   // Let the pending operations finish with errors, because they refer to `session` until then.
   context_.restart();
   if (!cancelled_) context_.run();
-  return caller.result();
+  return session.result();
 }
 
 }  // namespace kimberlite::net

@@ -1,4 +1,4 @@
-#include "node/api/http/http_answer.h"
+#include "node/api/http/http_handler.h"
 
 #include <boost/json.hpp>
 #include <limits>
@@ -55,73 +55,73 @@ bool is_for_members(const storage::Snapshot& snapshot) {
   return network_record(snapshot).log_readers() != v1::LOG_READERS_PUBLIC;
 }
 
-HttpAnswer tile_answer(const HttpParts& parts, const HttpQuestion& question, std::string_view path) {
+ApiResponse handle_tile(const HttpParts& parts, const ApiRequest& request, std::string_view path) {
   const auto tile = parse_tile_path(path);
-  if (!tile) return plain_answer(400, "tile paths are /tile/<L>/<N>[.p/<W>] and /tile/entries/<N>[.p/<W>]");
+  if (!tile) return text_response(400, "tile paths are /tile/<L>/<N>[.p/<W>] and /tile/entries/<N>[.p/<W>]");
   if (tile->entries) {
-    if (const auto reader = parts.reader(question.caller, access::may_read_log); !reader)
-      return plain_answer(status_of(reader.error().reason), reader.error().message);
+    if (const auto reader = parts.reader(request.caller, access::may_read_log); !reader)
+      return text_response(status_of(reader.error().reason), reader.error().message);
   }
   const auto snapshot = parts.snapshot();
   if (!tile_exists(*tile, snapshot->tip().log_size)) {
-    return plain_answer(404,
-                        "the log has " + std::to_string(snapshot->tip().log_size.value) + " entries: no such tile");
+    return text_response(404,
+                         "the log has " + std::to_string(snapshot->tip().log_size.value) + " entries: no such tile");
   }
   auto bytes = tile->entries ? snapshot->entry_bundle(tile->index, tile->width)
                              : snapshot->tile(tile->level, tile->index, tile->width);
-  if (!bytes) return plain_answer(500, bytes.error().to_string());
+  if (!bytes) return text_response(500, bytes.error().to_string());
   if (!tile->entries) return {200, kBytes, kCachedForEver, true, *std::move(bytes)};  // hashes do not compress
   // Tiles are immutable: a partial tile is a prefix of the full tile and has its own path.
   const bool everybodys = !is_for_members(*snapshot);
   const std::string_view cached = everybodys ? kCachedForEver : kNeverKept;
-  if (!question.takes_gzip) return {200, kBytes, cached, everybodys, *std::move(bytes), "Accept-Encoding"};
+  if (!request.takes_gzip) return {200, kBytes, cached, everybodys, *std::move(bytes), "Accept-Encoding"};
   return {200, kBytes, cached, everybodys, gzip(*bytes), "Accept-Encoding", "gzip"};
 }
 
 // The User-Agent of the command-line client of release 0.1.0, which rejects cosignatures as forged.
 constexpr std::string_view kRefusesCosignatures = "kimberlite";
 
-HttpAnswer checkpoint_answer(const HttpParts& parts, std::string_view user_agent) {
+ApiResponse handle_checkpoint(const HttpParts& parts, std::string_view user_agent) {
   auto [note, cosigned, validators] = parts.checkpoint();
-  if (note.empty()) return plain_answer(404, "no checkpoint is published yet");
+  if (note.empty()) return text_response(404, "no checkpoint is published yet");
   return {200,         kText, kNeverCached, true, std::move(user_agent == kRefusesCosignatures ? note : cosigned),
           "User-Agent"};
 }
 
-HttpAnswer log_keys_answer(const HttpParts& parts) {
+ApiResponse handle_log_keys(const HttpParts& parts) {
   const std::string origin = network_record(*parts.snapshot()).network_name();
   std::string lines;
   for (const NoteVerifier& key : log_keys(parts.checkpoint().validators, origin)) lines += key.to_string() + "\n";
   return {200, kText, kNeverCached, true, std::move(lines)};
 }
 
-HttpAnswer log_policy_answer(const HttpParts& parts) {
+ApiResponse handle_log_policy(const HttpParts& parts) {
   const std::string origin = network_record(*parts.snapshot()).network_name();
   return {200, kText, kNeverCached, true, log_policy(parts.checkpoint().validators, origin)};
 }
 
-HttpAnswer epochs_answer(const HttpParts& parts) {
+ApiResponse handle_epochs(const HttpParts& parts) {
   v1::EpochChain chain;
   add_epoch_links(*parts.snapshot(), LogSize{std::numeric_limits<std::uint64_t>::max()}, *chain.mutable_links());
   return {200, kBytes, kNeverCached, true, serialize_canonical(chain)};
 }
 
-HttpAnswer readiness_answer(const HttpParts& parts) {
+ApiResponse handle_readiness(const HttpParts& parts) {
   const auto readiness = parts.readiness();
   std::string text = readiness.ready ? "ready" : readiness.why;
   for (const std::string& warning : readiness.warnings)
     if (warning != readiness.why) text += "\n" + printable(warning);
   if (!readiness.tables_old.empty()) text += "\n" + readiness.tables_old;
-  return plain_answer(readiness.ready ? 200 : 503, std::move(text));
+  return text_response(readiness.ready ? 200 : 503, std::move(text));
 }
 
 }  // namespace
 
-HttpAnswer plain_answer(unsigned status, std::string sentence) {
+ApiResponse text_response(unsigned status, std::string sentence) {
   return {status, kText, kNeverCached, false, std::move(sentence) + "\n"};
 }
 
-HttpAnswer refusal_answer(const Error& error) {
+ApiResponse error_response(const Error& error) {
   const bool being_made = error.reason == Reason::STORE_IO || error.reason == Reason::STORE_CORRUPT;
   // Storage errors contain file paths, which must not be shown to clients.
   const std::string field = being_made ? "tables" : printable(error.field);
@@ -131,32 +131,33 @@ HttpAnswer refusal_answer(const Error& error) {
   return {status_of(error.reason), kJson, kNeverCached, false, boost::json::serialize(object) + "\n"};
 }
 
-HttpAnswer answer_to(const HttpParts& parts, const HttpQuestion& question) {
-  const std::string_view path = std::string_view(question.target).substr(0, question.target.find('?'));
+ApiResponse handle_request(const HttpParts& parts, const ApiRequest& request) {
+  const std::string_view path = std::string_view(request.target).substr(0, request.target.find('?'));
   if (path.starts_with(kLedger)) {
-    auto special = ledger_answer(parts, question, path);
-    HttpAnswer answer = special ? *std::move(special) : table_answer(parts, question);
-    if (answer.cache_control == kNeverCached && is_for_members(*parts.snapshot())) answer.cache_control = kNeverKept;
-    return answer;
+    auto special = handle_ledger_request(parts, request, path);
+    ApiResponse response = special ? *std::move(special) : handle_table_query(parts, request);
+    if (response.cache_control == kNeverCached && is_for_members(*parts.snapshot()))
+      response.cache_control = kNeverKept;
+    return response;
   }
-  if (path.starts_with("/tile/")) return tile_answer(parts, question, path);
-  if (path == "/checkpoint") return checkpoint_answer(parts, question.user_agent);
-  if (path == "/log-keys") return log_keys_answer(parts);
-  if (path == "/log-policy") return log_policy_answer(parts);
+  if (path.starts_with("/tile/")) return handle_tile(parts, request, path);
+  if (path == "/checkpoint") return handle_checkpoint(parts, request.user_agent);
+  if (path == "/log-keys") return handle_log_keys(parts);
+  if (path == "/log-policy") return handle_log_policy(parts);
   if (path == "/genesis") return {200, kJson, kNeverCached, true, parts.genesis()};
-  if (path == "/epochs") return epochs_answer(parts);
+  if (path == "/epochs") return handle_epochs(parts);
   if (path == "/metrics")
     return {200, "text/plain; version=0.0.4; charset=utf-8", kNeverCached, false, parts.metrics()};
-  if (path == "/livez") return plain_answer(200, "alive");
-  if (path == "/readyz") return readiness_answer(parts);
+  if (path == "/livez") return text_response(200, "alive");
+  if (path == "/readyz") return handle_readiness(parts);
   const auto snapshot = parts.snapshot();
   if (auto page = console::page_at(path, index_of(network_record(*snapshot).network_name(), snapshot->tip()))) {
-    HttpAnswer answer{200, page->content_type, page->changes ? kNeverCached : kCachedForEver, false,
-                      std::move(page->body)};
-    answer.policy = page->policy;
-    return answer;
+    ApiResponse response{200, page->content_type, page->changes ? kNeverCached : kCachedForEver, false,
+                         std::move(page->body)};
+    response.policy = page->policy;
+    return response;
   }
-  return plain_answer(404, "there is nothing here; / lists what there is");
+  return text_response(404, "there is nothing here; / lists what there is");
 }
 
 }  // namespace kimberlite::api

@@ -1,4 +1,4 @@
-#include "node/runtime/peers/range_answer.h"
+#include "node/runtime/peers/range_response.h"
 
 #include <algorithm>
 
@@ -7,7 +7,7 @@
 
 namespace kimberlite::runtime {
 
-std::string answer_range(const storage::Snapshot& state, const LogRangeRequestFrame& request) {
+std::string build_range_response(const storage::Snapshot& state, const LogRangeRequestFrame& request) {
   if (request.target > state.tip().log_size || request.first.value >= request.target.value || request.count == 0)
     return {};
   const NodeReader read = [&](unsigned level, std::uint64_t index) { return state.log_node(level, index); };

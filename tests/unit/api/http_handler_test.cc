@@ -1,5 +1,5 @@
 // Tests the HTTP handlers against a real store. The HTTP protocol itself is tested in http_server_test.cc.
-#include "node/api/http/http_answer.h"
+#include "node/api/http/http_handler.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -22,12 +22,12 @@ using testing::Not;
 
 constexpr std::size_t kEntries = 600;  // two full tiles and 88 entries
 
-class HttpAnswerTest : public testing::Test {
+class HttpHandlerTest : public testing::Test {
  protected:
   LogFixture log_{kEntries};
   HttpParts parts_ = log_.parts();
 
-  HttpAnswer get(const std::string& target) { return answer_to(parts_, {target}); }
+  ApiResponse get(const std::string& target) { return handle_request(parts_, {target}); }
 
   /// Returns the concatenated hashes of `count` leaves, starting at `first`.
   std::string leaf_hashes(std::size_t first, std::size_t count) {
@@ -37,7 +37,7 @@ class HttpAnswerTest : public testing::Test {
   }
 };
 
-TEST_F(HttpAnswerTest, TilesAreTheLeafHashes) {
+TEST_F(HttpHandlerTest, TilesAreTheLeafHashes) {
   EXPECT_EQ(get("/tile/0/000").body, leaf_hashes(0, 256));
   EXPECT_EQ(get("/tile/0/001").body, leaf_hashes(256, 256));
   EXPECT_EQ(get("/tile/0/002.p/88").body, leaf_hashes(512, 88));
@@ -45,7 +45,7 @@ TEST_F(HttpAnswerTest, TilesAreTheLeafHashes) {
   EXPECT_EQ(get("/tile/0/001.p/200").body, leaf_hashes(256, 200));
 }
 
-TEST_F(HttpAnswerTest, HigherTilesAreTheRootsOfThoseBelow) {
+TEST_F(HttpHandlerTest, HigherTilesAreTheRootsOfThoseBelow) {
   CompactRange first;
   CompactRange second;
   for (std::size_t i = 0; i < 256; ++i) {
@@ -58,7 +58,7 @@ TEST_F(HttpAnswerTest, HigherTilesAreTheRootsOfThoseBelow) {
   EXPECT_EQ(get("/tile/1/000.p/3").status, 404U);
 }
 
-TEST_F(HttpAnswerTest, EntryBundlesHoldLengthPrefixedLeaves) {
+TEST_F(HttpHandlerTest, EntryBundlesHoldLengthPrefixedLeaves) {
   for (const auto& [target, first, count] :
        {std::tuple{"/tile/entries/001", 256, 256}, std::tuple{"/tile/entries/002.p/88", 512, 88}}) {
     std::string expected;
@@ -72,33 +72,33 @@ TEST_F(HttpAnswerTest, EntryBundlesHoldLengthPrefixedLeaves) {
   }
 }
 
-TEST_F(HttpAnswerTest, TilesAreImmutableAndAllowCrossOrigin) {
+TEST_F(HttpHandlerTest, TilesAreImmutableAndAllowCrossOrigin) {
   for (const char* target : {"/tile/0/000", "/tile/0/002.p/88", "/tile/entries/000", "/tile/entries/002.p/88"}) {
-    const HttpAnswer answer = get(target);
-    EXPECT_EQ(answer.status, 200U) << target;
-    EXPECT_EQ(answer.content_type, "application/octet-stream");
-    EXPECT_THAT(std::string(answer.cache_control), HasSubstr("immutable"));
-    EXPECT_TRUE(answer.cross_origin);
+    const ApiResponse response = get(target);
+    EXPECT_EQ(response.status, 200U) << target;
+    EXPECT_EQ(response.content_type, "application/octet-stream");
+    EXPECT_THAT(std::string(response.cache_control), HasSubstr("immutable"));
+    EXPECT_TRUE(response.cross_origin);
   }
 }
 
-TEST_F(HttpAnswerTest, TilesBeyondTheLogAreNotFoundAndNotCached) {
+TEST_F(HttpHandlerTest, TilesBeyondTheLogAreNotFoundAndNotCached) {
   for (const char* target : {"/tile/0/002", "/tile/0/002.p/89", "/tile/0/003", "/tile/0/003.p/1", "/tile/1/000",
                              "/tile/2/000.p/1", "/tile/63/000.p/1", "/tile/entries/002", "/tile/entries/002.p/89",
                              "/tile/entries/x018/x446/x744/x073/x709/x551/615"}) {
-    const HttpAnswer answer = get(target);
-    EXPECT_EQ(answer.status, 404U) << target;
-    EXPECT_EQ(answer.cache_control, "no-cache");
-    EXPECT_THAT(answer.body, HasSubstr("600 entries"));
+    const ApiResponse response = get(target);
+    EXPECT_EQ(response.status, 404U) << target;
+    EXPECT_EQ(response.cache_control, "no-cache");
+    EXPECT_THAT(response.body, HasSubstr("600 entries"));
   }
 }
 
-TEST_F(HttpAnswerTest, MalformedTilePathsAreBadRequests) {
+TEST_F(HttpHandlerTest, MalformedTilePathsAreBadRequests) {
   for (const char* target : {"/tile/0/0", "/tile/64/000", "/tile/0/000.p/256", "/tile/entries/x000/000", "/tile/"})
     EXPECT_EQ(get(target).status, 400U) << target;
 }
 
-TEST_F(HttpAnswerTest, MembersOnlyEntriesRequireAuthorization) {
+TEST_F(HttpHandlerTest, MembersOnlyEntriesRequireAuthorization) {
   const LogFixture closed(10, v1::LOG_READERS_MEMBERS);
   constexpr const char* kEntriesTile = "/tile/entries/000.p/1";
   const auto reader = boost::asio::ip::make_address("192.0.2.1");
@@ -107,47 +107,48 @@ TEST_F(HttpAnswerTest, MembersOnlyEntriesRequireAuthorization) {
     if (caller.address == reader) return access::Reader{access::Sight::kEverything};
     return fail(Reason::NOT_A_PARTICIPANT, "", "not yours");
   };
-  const HttpAnswer answer = answer_to(parts, {.target = kEntriesTile, .caller = {reader}});
-  EXPECT_EQ(answer.status, 200U);
-  EXPECT_EQ(answer.cache_control, "no-store") << "a shared cache would hand it on, and a browser keep it after the key";
-  EXPECT_FALSE(answer.cross_origin) << "another site could read it through a member's browser";
+  const ApiResponse response = handle_request(parts, {.target = kEntriesTile, .caller = {reader}});
+  EXPECT_EQ(response.status, 200U);
+  EXPECT_EQ(response.cache_control, "no-store")
+      << "a shared cache would hand it on, and a browser keep it after the key";
+  EXPECT_FALSE(response.cross_origin) << "another site could read it through a member's browser";
   const auto stranger = boost::asio::ip::make_address("192.0.2.2");
-  EXPECT_EQ(answer_to(parts, {.target = kEntriesTile, .caller = {stranger}}).status, 403U);
+  EXPECT_EQ(handle_request(parts, {.target = kEntriesTile, .caller = {stranger}}).status, 403U);
   for (const char* everybodys : {"/tile/0/000.p/1", "/checkpoint", "/epochs", "/genesis"}) {
-    const HttpAnswer open = answer_to(parts, {.target = everybodys, .caller = {stranger}});
+    const ApiResponse open = handle_request(parts, {.target = everybodys, .caller = {stranger}});
     EXPECT_EQ(open.status, 200U) << everybodys;
     EXPECT_TRUE(open.cross_origin) << everybodys;
   }
 }
 
-TEST_F(HttpAnswerTest, MembersOnlyResponsesAreNoStore) {
+TEST_F(HttpHandlerTest, MembersOnlyResponsesAreNoStore) {
   const LogFixture closed(10, v1::LOG_READERS_MEMBERS);
   for (const char* target : {"/v1/record/network", "/v1/certificates", "/v1/proof/"}) {
-    EXPECT_EQ(answer_to(closed.parts(), {target}).cache_control, "no-store") << target;
+    EXPECT_EQ(handle_request(closed.parts(), {target}).cache_control, "no-store") << target;
     EXPECT_EQ(get(target).cache_control, "no-cache") << target;
   }
 }
 
-TEST_F(HttpAnswerTest, CheckpointIsTextAndNeverStale) {
-  const HttpAnswer answer = get("/checkpoint");
-  EXPECT_EQ(answer.status, 200U);
-  EXPECT_EQ(answer.body, "note, cosigned\n");
-  EXPECT_EQ(answer.content_type, "text/plain; charset=utf-8");
-  EXPECT_EQ(answer.cache_control, "no-cache");
-  EXPECT_TRUE(answer.cross_origin);
+TEST_F(HttpHandlerTest, CheckpointIsTextAndNeverStale) {
+  const ApiResponse response = get("/checkpoint");
+  EXPECT_EQ(response.status, 200U);
+  EXPECT_EQ(response.body, "note, cosigned\n");
+  EXPECT_EQ(response.content_type, "text/plain; charset=utf-8");
+  EXPECT_EQ(response.cache_control, "no-cache");
+  EXPECT_TRUE(response.cross_origin);
 }
 
 /// The client of release 0.1.0 rejects every cosignature as forged.
-TEST_F(HttpAnswerTest, Release01ClientGetsNoCosignatures) {
-  const HttpAnswer answer = answer_to(parts_, {"/checkpoint", "kimberlite"});
-  EXPECT_EQ(answer.body, "note\n");
-  EXPECT_EQ(answer.vary, "User-Agent") << "a cache must not hand one's answer to the other";
-  EXPECT_EQ(answer_to(parts_, {"/checkpoint", "kimberlite/0.2.0"}).body, "note, cosigned\n");
+TEST_F(HttpHandlerTest, Release01ClientGetsNoCosignatures) {
+  const ApiResponse response = handle_request(parts_, {"/checkpoint", "kimberlite"});
+  EXPECT_EQ(response.body, "note\n");
+  EXPECT_EQ(response.vary, "User-Agent") << "a cache must not hand one's answer to the other";
+  EXPECT_EQ(handle_request(parts_, {"/checkpoint", "kimberlite/0.2.0"}).body, "note, cosigned\n");
 }
 
-TEST_F(HttpAnswerTest, KeysAndPolicyAreThoseOfTheCheckpoint) {
+TEST_F(HttpHandlerTest, KeysAndPolicyAreThoseOfTheCheckpoint) {
   const std::string origin = "diamonds & <friends>";
-  const HttpAnswer keys = get("/log-keys");
+  const ApiResponse keys = get("/log-keys");
   EXPECT_EQ(keys.content_type, "text/plain; charset=utf-8");
   EXPECT_EQ(keys.cache_control, "no-cache") << "they change with the validators";
   std::string expected;
@@ -158,71 +159,71 @@ TEST_F(HttpAnswerTest, KeysAndPolicyAreThoseOfTheCheckpoint) {
   EXPECT_EQ(get("/log-policy").body, log_policy(LogFixture::log_validators(), origin));
 }
 
-TEST_F(HttpAnswerTest, BundlesAreCompressedIfTheClientAcceptsGzip) {
+TEST_F(HttpHandlerTest, BundlesAreCompressedIfTheClientAcceptsGzip) {
   for (const std::string target : {"/tile/entries/000", "/tile/entries/002.p/88"}) {
-    const HttpAnswer plain = get(target);
+    const ApiResponse plain = get(target);
     EXPECT_EQ(plain.encoding, "");
-    const HttpAnswer packed = answer_to(parts_, {target, "", true});
+    const ApiResponse packed = handle_request(parts_, {target, "", true});
     EXPECT_EQ(packed.encoding, "gzip");
     EXPECT_LT(packed.body.size(), plain.body.size());
     EXPECT_EQ(gunzip(packed.body, plain.body.size()), plain.body);
     EXPECT_EQ(plain.vary, "Accept-Encoding");
     EXPECT_EQ(packed.vary, "Accept-Encoding");
   }
-  EXPECT_EQ(answer_to(parts_, {"/tile/0/000", "", true}).encoding, "") << "hashes do not compress";
+  EXPECT_EQ(handle_request(parts_, {"/tile/0/000", "", true}).encoding, "") << "hashes do not compress";
 }
 
-TEST_F(HttpAnswerTest, NoCheckpointYetIsNotFound) {
+TEST_F(HttpHandlerTest, NoCheckpointYetIsNotFound) {
   parts_.checkpoint = [] { return ServedCheckpoint{}; };
   EXPECT_EQ(get("/checkpoint").status, 404U);
 }
 
-TEST_F(HttpAnswerTest, GenesisIsTheDocument) {
-  const HttpAnswer answer = get("/genesis");
-  EXPECT_EQ(answer.body, "{}");
-  EXPECT_EQ(answer.content_type, "application/json");
-  EXPECT_TRUE(answer.cross_origin);
+TEST_F(HttpHandlerTest, GenesisIsTheDocument) {
+  const ApiResponse response = get("/genesis");
+  EXPECT_EQ(response.body, "{}");
+  EXPECT_EQ(response.content_type, "application/json");
+  EXPECT_TRUE(response.cross_origin);
 }
 
-TEST_F(HttpAnswerTest, MetricsDoNotAllowCrossOrigin) {
-  const HttpAnswer answer = get("/metrics");
-  EXPECT_EQ(answer.body, "figures\n");
-  EXPECT_EQ(answer.content_type, "text/plain; version=0.0.4; charset=utf-8");
-  EXPECT_FALSE(answer.cross_origin);
+TEST_F(HttpHandlerTest, MetricsDoNotAllowCrossOrigin) {
+  const ApiResponse response = get("/metrics");
+  EXPECT_EQ(response.body, "figures\n");
+  EXPECT_EQ(response.content_type, "text/plain; version=0.0.4; charset=utf-8");
+  EXPECT_FALSE(response.cross_origin);
 }
 
-TEST_F(HttpAnswerTest, LivenessAndReadiness) {
+TEST_F(HttpHandlerTest, LivenessAndReadiness) {
   EXPECT_EQ(get("/livez").status, 200U);
   EXPECT_EQ(get("/readyz").status, 200U);
   parts_.readiness = [] { return Readiness{false, "waiting for 1 of AE, IN"}; };
   EXPECT_EQ(get("/livez").status, 200U);
-  const HttpAnswer answer = get("/readyz");
-  EXPECT_EQ(answer.status, 503U);
-  EXPECT_EQ(answer.body, "waiting for 1 of AE, IN\n");
+  const ApiResponse response = get("/readyz");
+  EXPECT_EQ(response.status, 503U);
+  EXPECT_EQ(response.body, "waiting for 1 of AE, IN\n");
   parts_.readiness = [] { return Readiness{true, "", {"the clock of AE is 60 min ahead"}}; };
   EXPECT_EQ(get("/readyz").status, 200U);
   EXPECT_EQ(get("/readyz").body, "ready\nthe clock of AE is 60 min ahead\n");
 }
 
-TEST_F(HttpAnswerTest, IndexPageListsEscapedNetworkNameAndEndpoints) {
-  const HttpAnswer answer = get("/");
-  EXPECT_EQ(answer.status, 200U);
-  EXPECT_EQ(answer.content_type, "text/html; charset=utf-8");
-  EXPECT_THAT(answer.body, HasSubstr("diamonds &amp; &lt;friends&gt;"));
-  EXPECT_THAT(answer.body, testing::Not(HasSubstr("<friends>")));
-  EXPECT_THAT(answer.body, HasSubstr("600 entries in 6 blocks"));
+TEST_F(HttpHandlerTest, IndexPageListsEscapedNetworkNameAndEndpoints) {
+  const ApiResponse response = get("/");
+  EXPECT_EQ(response.status, 200U);
+  EXPECT_EQ(response.content_type, "text/html; charset=utf-8");
+  EXPECT_THAT(response.body, HasSubstr("diamonds &amp; &lt;friends&gt;"));
+  EXPECT_THAT(response.body, testing::Not(HasSubstr("<friends>")));
+  EXPECT_THAT(response.body, HasSubstr("600 entries in 6 blocks"));
   for (const char* path :
        {"/checkpoint", "/log-keys", "/log-policy", "/tile/", "/genesis", "/readyz", "/livez", "/metrics"}) {
-    EXPECT_THAT(answer.body, HasSubstr(path));
+    EXPECT_THAT(response.body, HasSubstr(path));
   }
 }
 
-TEST_F(HttpAnswerTest, IgnoresQueryStringOnStaticPaths) {
+TEST_F(HttpHandlerTest, IgnoresQueryStringOnStaticPaths) {
   EXPECT_EQ(get("/checkpoint?cache=7").body, "note, cosigned\n");
   EXPECT_EQ(get("/tile/0/000?x").status, 200U);
 }
 
-TEST_F(HttpAnswerTest, OtherPathsAreNotFound) {
+TEST_F(HttpHandlerTest, OtherPathsAreNotFound) {
   for (const char* target :
        {"/checkpoint/", "/Checkpoint", "/tile", "/favicon.ico", "/../etc/passwd", "//", "/genesis.json"}) {
     EXPECT_EQ(get(target).status, 404U) << target;
@@ -256,17 +257,17 @@ class BrokenSnapshot final : public storage::Snapshot {
   std::shared_ptr<const storage::Snapshot> whole_;
 };
 
-TEST_F(HttpAnswerTest, StoreErrorReturns500AndIsNotCached) {
+TEST_F(HttpHandlerTest, StoreErrorReturns500AndIsNotCached) {
   parts_.snapshot = [whole = parts_.snapshot] { return std::make_shared<const BrokenSnapshot>(whole()); };
   for (const char* target : {"/tile/0/000", "/tile/entries/000"}) {
-    const HttpAnswer answer = get(target);
-    EXPECT_EQ(answer.status, 500U) << target;
-    EXPECT_EQ(answer.cache_control, "no-cache");
-    EXPECT_THAT(answer.body, HasSubstr("STORE_IO"));
+    const ApiResponse response = get(target);
+    EXPECT_EQ(response.status, 500U) << target;
+    EXPECT_EQ(response.cache_control, "no-cache");
+    EXPECT_THAT(response.body, HasSubstr("STORE_IO"));
   }
 }
 
-TEST_F(HttpAnswerTest, ServesTablesOnceTheyAreBuilt) {
+TEST_F(HttpHandlerTest, ServesTablesOnceTheyAreBuilt) {
   EXPECT_EQ(get("/v1/today").status, 503U);
   auto tables = tables::Database::open(parts_.tables(), tables::Database::Mode::kWrite);
   ASSERT_TRUE(
@@ -279,7 +280,7 @@ TEST_F(HttpAnswerTest, ServesTablesOnceTheyAreBuilt) {
             R"("rows":[{"number":"B","text":"=1","weight_centicarats":1}],"more":false,"height":12,)"
             R"("time":"2007-01-31T00:00:00Z"})");
   EXPECT_THAT(get("/v1/notes?format=csv").body, HasSubstr("\"'=1\""));
-  const HttpAnswer page = get("/v1/notes?format=html&limit=1&text.from=%22%3E%3Cb%3E");
+  const ApiResponse page = get("/v1/notes?format=html&limit=1&text.from=%22%3E%3Cb%3E");
   EXPECT_EQ(page.content_type, "text/html; charset=utf-8");
   for (const char* part : {"&lt;script&gt;alert(1)", "1,234.56", "2007-01-31T00:00:00Z", "&quot;&gt;&lt;b&gt;",
                            "offset=1", "/v1/trace?number=BW-0000001&amp;format=html"})
@@ -298,7 +299,7 @@ TEST_F(HttpAnswerTest, ServesTablesOnceTheyAreBuilt) {
   EXPECT_EQ(get("/v1/nothing").status, 404U);
 }
 
-TEST_F(HttpAnswerTest, WaitForBlocksUntilTheTablesReachTheHeight) {
+TEST_F(HttpHandlerTest, WaitForBlocksUntilTheTablesReachTheHeight) {
   auto tables = tables::Database::open(parts_.tables(), tables::Database::Mode::kWrite);
   ASSERT_TRUE(
       tables->run("PRAGMA journal_mode = WAL; CREATE TABLE tables (height INTEGER, clock TEXT);"
@@ -309,25 +310,25 @@ TEST_F(HttpAnswerTest, WaitForBlocksUntilTheTablesReachTheHeight) {
   EXPECT_THAT(waits.get(), HasSubstr("\"height\":13"));
 }
 
-TEST_F(HttpAnswerTest, FailingQueryIsABadRequestAndNotARebuild) {
+TEST_F(HttpHandlerTest, FailingQueryIsABadRequestAndNotARebuild) {
   auto tables = tables::Database::open(parts_.tables(), tables::Database::Mode::kWrite);
   ASSERT_TRUE(
       tables->run("CREATE TABLE tables (height INTEGER, clock TEXT); INSERT INTO tables VALUES (1, '');"
                   "CREATE VIEW total AS SELECT sum(9223372036854775807) FROM (SELECT 1 UNION ALL SELECT 2)"));
-  const HttpAnswer answer = get("/v1/total");
-  EXPECT_EQ(answer.status, 400U);
-  EXPECT_THAT(answer.body, HasSubstr(R"("refusal":{"reason":"BAD_REQUEST")"));
-  EXPECT_THAT(answer.body, HasSubstr("integer overflow"));
+  const ApiResponse response = get("/v1/total");
+  EXPECT_EQ(response.status, 400U);
+  EXPECT_THAT(response.body, HasSubstr(R"("refusal":{"reason":"BAD_REQUEST")"));
+  EXPECT_THAT(response.body, HasSubstr("integer overflow"));
 }
 
-TEST_F(HttpAnswerTest, ClientChoosesTheStatusOfARefusal) {
+TEST_F(HttpHandlerTest, ClientChoosesTheStatusOfARefusal) {
   parts_.submit = [](const std::string& envelope) -> Result<v1::SubmitResponse> {
     v1::SubmitResponse response;
     response.set_outcome(envelope == "good" ? v1::OUTCOME_FINAL : v1::OUTCOME_REFUSED);
     return response;
   };
   const auto post = [this](const std::string& target, const std::string& envelope) {
-    return answer_to(parts_, {.target = target, .posts = true, .body = envelope}).status;
+    return handle_request(parts_, {.target = target, .posts = true, .body = envelope}).status;
   };
   EXPECT_EQ(post("/v1/envelope", "bad"), 200U);
   EXPECT_EQ(post("/v1/envelope?refused=422", "bad"), 422U);
@@ -335,7 +336,7 @@ TEST_F(HttpAnswerTest, ClientChoosesTheStatusOfARefusal) {
   EXPECT_EQ(post("/v1/envelope?refused=500", "good"), 400U);
 }
 
-TEST_F(HttpAnswerTest, ReportsCorruptTablesToTheWriter) {
+TEST_F(HttpHandlerTest, ReportsCorruptTablesToTheWriter) {
   std::vector<Reason> told;
   parts_.doubt_tables = [&](const Error& why) { told.push_back(why.reason); };
   const auto write = [](const std::filesystem::path& file) { std::ofstream(file) << std::string(4'096, 'x'); };

@@ -1,4 +1,4 @@
-#include "node/runtime/sync/peer_answers.h"
+#include "node/runtime/sync/peer_request_handler.h"
 
 #include <boost/asio/post.hpp>
 #include <chrono>
@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "kimberlite/v1/peer.pb.h"
-#include "node/runtime/peers/range_answer.h"
-#include "node/runtime/sync/fetch_pace.h"
+#include "node/runtime/peers/range_response.h"
+#include "node/runtime/sync/fetch_pacer.h"
 #include "node/runtime/sync/range_fetch.h"
 #include "proto/base/assert.h"
 #include "proto/block.h"
@@ -17,7 +17,7 @@
 namespace kimberlite::runtime {
 namespace {
 
-std::shared_ptr<const std::string> final_block_answer(const storage::Snapshot& state, const Digest& block) {
+std::shared_ptr<const std::string> final_block_response(const storage::Snapshot& state, const Digest& block) {
   auto body = final_block_in(state, block);
   if (!body) return nullptr;
   v1::PeerMessage message;
@@ -25,15 +25,15 @@ std::shared_ptr<const std::string> final_block_answer(const storage::Snapshot& s
   return frame_of(message);
 }
 
-std::shared_ptr<const std::string> stored_block_answer(const std::string& body) {
+std::shared_ptr<const std::string> stored_block_response(const std::string& body) {
   v1::PeerMessage message;
   KIMBERLITE_ASSERT(message.mutable_block()->ParseFromString(body), "a stored body parses");
   return frame_of(message);
 }
 
 // Wraps a serialised response in a frame. Returns null if the response is empty.
-std::shared_ptr<const std::string> sendable(std::string answer) {
-  return answer.empty() ? nullptr : std::make_shared<const std::string>(std::move(answer));
+std::shared_ptr<const std::string> frame_or_null(std::string response) {
+  return response.empty() ? nullptr : std::make_shared<const std::string>(std::move(response));
 }
 
 }  // namespace
@@ -57,7 +57,7 @@ std::optional<v1::BlockBody> final_block_in(const storage::Snapshot& state, cons
 
 // An honest peer requests only the envelopes of one block, so duplicate ids are ignored and the response stops at the
 // block size limit.
-void PeerAnswers::answer(std::size_t peer, const EnvelopeRequestFrame& request) {
+void PeerRequestHandler::handle(std::size_t peer, const EnvelopeRequestFrame& request) {
   if (parts_.lines.network().backlog(peer, net::Priority::kEnvelope) > net::kEnvelopeQueueBytesMax / 2) return;
   std::vector<EnvelopePtr> found;
   std::size_t bytes = 0;
@@ -71,13 +71,13 @@ void PeerAnswers::answer(std::size_t peer, const EnvelopeRequestFrame& request) 
   parts_.lines.send_envelopes(peer, found);
 }
 
-void PeerAnswers::answer(std::size_t peer, const BlockRequestFrame& request) {
+void PeerRequestHandler::handle(std::size_t peer, const BlockRequestFrame& request) {
   const auto block = parts_.execution.find(request.digest);
   if (!block) {
     const auto height = parts_.bodies.height_of(request.digest);
-    return ask_store(peer, [&store = parts_.store, request, height](const auto& state) {
+    return enqueue_store_read(peer, [&store = parts_.store, request, height](const auto& state) {
       const auto stored = height ? store.body(*height, request.digest) : std::nullopt;
-      return stored ? stored_block_answer(*stored) : final_block_answer(state, request.digest);
+      return stored ? stored_block_response(*stored) : final_block_response(state, request.digest);
     });
   }
   if (parts_.lines.network().backlog(peer, net::Priority::kCatchUp) > net::kCatchUpQueueBytesMax / 2) return;
@@ -88,70 +88,72 @@ void PeerAnswers::answer(std::size_t peer, const BlockRequestFrame& request) {
   parts_.lines.send(peer, net::Priority::kCatchUp, message);
 }
 
-void PeerAnswers::answer(std::size_t peer, const LogRangeRequestFrame& request) {
-  answer(peer, RangeQuestion{request, NodeClock::now()});
+void PeerRequestHandler::handle(std::size_t peer, const LogRangeRequestFrame& request) {
+  handle(peer, PendingRangeRequest{request, NodeClock::now()});
 }
 
 // A peer may learn of a finalization before this node has stored the block. Defer such a request until the log covers
 // it. Dropping it would cost the peer a full timeout and make it avoid this node.
-void PeerAnswers::answer(std::size_t peer, const RangeQuestion& question) {
-  if (question.request.target > parts_.execution.final_state().tip().log_size) {
+void PeerRequestHandler::handle(std::size_t peer, const PendingRangeRequest& pending) {
+  if (pending.request.target > parts_.execution.final_state().tip().log_size) {
     auto& early = early_ranges_[peer];
     if (early.size() == kSegmentsPerPeerMax) early.pop_front();
-    early.push_back(question);
+    early.push_back(pending);
     return;
   }
-  ask_store(peer, [request = question.request](const auto& state) { return sendable(answer_range(state, request)); });
+  enqueue_store_read(peer, [request = pending.request](const auto& state) {
+    return frame_or_null(build_range_response(state, request));
+  });
 }
 
 // Requests older than the minimum timeout are dropped, because the peer has probably retried elsewhere.
-void PeerAnswers::log_grew() {
-  const SteadyTime oldest = NodeClock::now() - std::chrono::milliseconds(kAnswerWaitMinMs);
-  for (const auto& [peer, questions] : std::exchange(early_ranges_, {})) {
-    for (const auto& question : questions)
-      if (question.asked_at >= oldest) answer(peer, question);
+void PeerRequestHandler::on_log_extended() {
+  const SteadyTime oldest = NodeClock::now() - std::chrono::milliseconds(kResponseTimeoutMinMs);
+  for (const auto& [peer, queue] : std::exchange(early_ranges_, {})) {
+    for (const auto& pending : queue)
+      if (pending.received_at >= oldest) handle(peer, pending);
   }
 }
 
-void PeerAnswers::answer(std::size_t peer, const SnapshotRequestFrame& /*request*/) {
-  ask_store(peer, [&snapshots = parts_.snapshots](const auto&) { return sendable(snapshots.offer()); });
+void PeerRequestHandler::handle(std::size_t peer, const SnapshotRequestFrame& /*request*/) {
+  enqueue_store_read(peer, [&snapshots = parts_.snapshots](const auto&) { return frame_or_null(snapshots.offer()); });
 }
 
-void PeerAnswers::answer(std::size_t peer, const StateChunkRequestFrame& request) {
-  ask_store(peer, [&snapshots = parts_.snapshots, request](const auto&) {
-    return sendable(snapshots.chunk(request.height, request.chunk));
+void PeerRequestHandler::handle(std::size_t peer, const StateChunkRequestFrame& request) {
+  enqueue_store_read(peer, [&snapshots = parts_.snapshots, request](const auto&) {
+    return frame_or_null(snapshots.chunk(request.height, request.chunk));
   });
 }
 
-void PeerAnswers::answer(std::size_t peer, const EpochLinksRequestFrame& request) {
-  ask_store(peer, [&snapshots = parts_.snapshots, request](const auto&) {
-    return sendable(snapshots.epoch_links(request.first));
+void PeerRequestHandler::handle(std::size_t peer, const EpochLinksRequestFrame& request) {
+  enqueue_store_read(peer, [&snapshots = parts_.snapshots, request](const auto&) {
+    return frame_or_null(snapshots.epoch_links(request.first));
   });
 }
 
-void PeerAnswers::ask_store(std::size_t peer, Answer answer) {
-  auto& questions = questions_[peer];
-  if (questions.size() >= kQuestionsMax) return;
-  questions.push_back(std::move(answer));
-  if (questions.size() == 1) answer_next(peer);
+void PeerRequestHandler::enqueue_store_read(std::size_t peer, ResponseBuilder build_response) {
+  auto& queue = request_queues_[peer];
+  if (queue.size() >= kQueuedRequestsMax) return;
+  queue.push_back(std::move(build_response));
+  if (queue.size() == 1) serve_next(peer);
 }
 
-void PeerAnswers::answer_next(std::size_t peer) {
+void PeerRequestHandler::serve_next(std::size_t peer) {
   boost::asio::post(parts_.workers,
-                    [this, peer, answer = questions_.at(peer).front(), &network = parts_.lines.network(),
+                    [this, peer, build_response = request_queues_.at(peer).front(), &network = parts_.lines.network(),
                      snapshot = parts_.store.snapshot(), &core = parts_.context] {
                       // Skip the store read if the peer is not draining its send queue.
                       if (network.backlog(peer, net::Priority::kCatchUp) <= net::kCatchUpQueueBytesMax / 2) {
-                        if (auto message = answer(*snapshot))
+                        if (auto message = build_response(*snapshot))
                           network.send(peer, net::Priority::kCatchUp, std::move(message));
                       }
                       boost::asio::post(core, [this, peer] {
-                        auto& questions = questions_.at(peer);
-                        questions.pop_front();
-                        if (questions.empty())
-                          questions_.erase(peer);
+                        auto& queue = request_queues_.at(peer);
+                        queue.pop_front();
+                        if (queue.empty())
+                          request_queues_.erase(peer);
                         else
-                          answer_next(peer);
+                          serve_next(peer);
                       });
                     });
 }
