@@ -111,12 +111,12 @@ TEST_F(Tables, RecordRefusalsPerNode) {
   commit(network_, "BW", 1);
   const auto again = test::must(network_.client("BW").submit(network_.issue("BW", "IN", 1), kWaitTimeoutMs));
   EXPECT_EQ(again->refusal().reason(), "DUPLICATE_NUMBER");
-  std::string odd;
+  std::string anomalies;
   wait_until(kWaitTimeoutMs, [&] {
-    odd = network_.run_cli({"ask", "refusals_odd", "--csv"}).output;
-    return odd.find("A11,BW,") != std::string::npos;
+    anomalies = network_.run_cli({"ask", "refusals_odd", "--csv"}).output;
+    return anomalies.find("A11,BW,") != std::string::npos;
   });
-  EXPECT_NE(odd.find("numbers_used_again,1,BW-0000001"), std::string::npos) << odd;
+  EXPECT_NE(anomalies.find("numbers_used_again,1,BW-0000001"), std::string::npos) << anomalies;
   const std::string other = network_.address("IN").grpc;
   EXPECT_TRUE(
       wait_until(kWaitTimeoutMs, [&] { return network_.run_cli({"ask", "tables", "--node", other}).exit_code == 0; }));

@@ -149,9 +149,9 @@ TEST(RowFilter, AnObserverSeesNoDollarsOfACertificate) {
   }
   EXPECT_GT(differ, 20U) << "members see more in many of them";
   EXPECT_EQ(query_page(database, "certificates?limit=1000").rows.size(), 1'000U);
-  const QueryResult odd = query_page(database, "anomalies?limit=1000");
-  EXPECT_EQ(odd.rows.size(), query_page(whole, "anomalies?limit=1000").rows.size());
-  for (const auto& row : odd.rows)
+  const QueryResult anomalies = query_page(database, "anomalies?limit=1000");
+  EXPECT_EQ(anomalies.rows.size(), query_page(whole, "anomalies?limit=1000").rows.size());
+  for (const auto& row : anomalies.rows)
     for (const auto& cell : row) EXPECT_EQ(cell.text.find("USD"), std::string::npos) << cell.text;
 }
 

@@ -209,9 +209,9 @@ class RandomLedger {
   int serial_[4]{};
 };
 
-class OddThingsTest : public testing::Test {
+class AnomaliesTest : public testing::Test {
  protected:
-  OddThingsTest() {
+  AnomaliesTest() {
     const auto file = folder_.path() / "tables.sqlite";
     const RandomLedger ledger(file, 7);
     database_ = std::make_unique<Database>(Database::open(file, Database::Mode::kWrite).value());
@@ -252,7 +252,7 @@ class OddThingsTest : public testing::Test {
   std::unique_ptr<Database> database_;
 };
 
-TEST_F(OddThingsTest, CountersMatchARecomputation) {
+TEST_F(AnomaliesTest, CountersMatchARecomputation) {
   const auto kept =
       rows("SELECT replace(name, '_counted', '') FROM sqlite_schema WHERE name LIKE '%~_counted' ESCAPE '~'");
   EXPECT_GT(kept.size(), 5U);
@@ -271,7 +271,7 @@ TEST_F(OddThingsTest, CountersMatchARecomputation) {
   }
 }
 
-TEST_F(OddThingsTest, TypedColumnsHoldTheFiguresOfTheDetailText) {
+TEST_F(AnomaliesTest, TypedColumnsHoldTheFiguresOfTheDetailText) {
   run("UPDATE statistics SET period = '2004Q1', key = 'BW-2004Q1', exported_centicarats = 123 WHERE key = 'BW-2004H2';"
       "INSERT INTO incidents_reports(key, entry, reporter, at) SELECT key, 0, 'EC', issued FROM certificates LIMIT 99;"
       "CREATE TEMP TABLE found AS SELECT * FROM anomalies");
@@ -304,7 +304,7 @@ TEST_F(OddThingsTest, TypedColumnsHoldTheFiguresOfTheDetailText) {
         << indicator;
 }
 
-TEST_F(OddThingsTest, ObserversGetAllFiguresExceptDollars) {
+TEST_F(AnomaliesTest, ObserversGetAllFiguresExceptDollars) {
   EXPECT_EQ(
       rows("SELECT DISTINCT indicator FROM (SELECT * FROM anomalies EXCEPT SELECT * FROM anomalies_without_values)"),
       (std::vector<std::string>{"A02,", "A07,", "A28,"}));
@@ -313,9 +313,9 @@ TEST_F(OddThingsTest, ObserversGetAllFiguresExceptDollars) {
             std::vector<std::string>{"1,"});
 }
 
-TEST_F(OddThingsTest, IndicatorsMatchTheReferenceDefinitions) {
+TEST_F(AnomaliesTest, IndicatorsMatchTheReferenceDefinitions) {
   std::stringstream definitions;
-  definitions << std::ifstream(KIMBERLITE_SOURCE_DIR "/tests/unit/tables/odd_things.sql").rdbuf();
+  definitions << std::ifstream(KIMBERLITE_SOURCE_DIR "/tests/unit/tables/reference_anomalies.sql").rdbuf();
   run(definitions.str());
   const auto names = rows("SELECT name FROM sqlite_temp_schema WHERE type = 'view'");
   EXPECT_EQ(names.size(), 20U);
