@@ -98,7 +98,7 @@ v1::GetStatusResponse status_response(const runtime::Node& node, const runtime::
   response.set_evidence(status.core.evidence);
   response.set_synced_writes(status.synced_writes);
   response.set_peer_bytes_sent(status.peer_totals.bytes_sent);
-  for (const auto& participant : status.core.away) response.add_away(participant);
+  for (const auto& participant : status.core.offline) response.add_away(participant);
   for (const auto& leader : status.core.skipped_leaders) response.add_skipped_leaders(leader);
   response.set_rules(status.core.rules);
   response.set_rules_known(ledger::rules_known());
@@ -111,7 +111,7 @@ v1::GetStatusResponse status_response(const runtime::Node& node, const runtime::
     rules.set_rules(validator.rules);
     auto& out = *response.add_validators();
     out.set_participant(validator.participant);
-    out.set_away(validator.away);
+    out.set_away(validator.offline);
     out.set_why(printable(validator.why));
     out.set_final_height(validator.height.value);
     out.set_software(printable(validator.software));

@@ -24,9 +24,9 @@ double seconds_since(Clock::time_point start) {
 }
 
 /// Finalizes `study.behind` events without the `offline` node. Returns false if any does not become final.
-bool fill(cluster::DaemonNetwork& network, const std::string& away, const RecoveryStudy& study) {
+bool fill(cluster::DaemonNetwork& network, const std::string& offline, const RecoveryStudy& study) {
   auto serving = network.codes();
-  std::erase(serving, away);
+  std::erase(serving, offline);
   Load load(network, {.codes = serving, .events = study.events});
   std::size_t envelopes = (study.behind + study.events - 1) / study.events;
   while (envelopes > 0) {
@@ -39,21 +39,21 @@ bool fill(cluster::DaemonNetwork& network, const std::string& away, const Recove
 
 /// Leaves all nodes running except `offline`, which is killed once it is ready, or never started if it is to join from
 /// a snapshot.
-bool start_without(cluster::DaemonNetwork& network, const std::string& away, bool by_snapshot) {
+bool start_without(cluster::DaemonNetwork& network, const std::string& offline, bool by_snapshot) {
   if (!by_snapshot) {
     network.start_all();
     if (!network.wait_all_ready(kReadyMs)) return false;
-    network.signal(away, SIGKILL);
+    network.signal(offline, SIGKILL);
     return true;
   }
   for (const auto& code : network.codes()) {
     std::ofstream(network.configuration(code), std::ios::app)
         << "\n[sync]\nsnapshot_every_blocks = " << kSnapshotEveryBlocks << "\nfrom = \""
-        << (code == away ? "snapshot" : "genesis") << "\"\n";
-    if (code != away) network.start(code);
+        << (code == offline ? "snapshot" : "genesis") << "\"\n";
+    if (code != offline) network.start(code);
   }
   return std::ranges::all_of(network.codes(),
-                             [&](const auto& code) { return code == away || network.wait_ready(code, kReadyMs); });
+                             [&](const auto& code) { return code == offline || network.wait_ready(code, kReadyMs); });
 }
 
 /// Kills and restarts a node that is up to date, and prints its startup times. Returns false if it does not vote again.
@@ -73,10 +73,10 @@ bool come_back(cluster::DaemonNetwork& network, const std::string& code, Text& t
 
 bool study_recovery(const RecoveryStudy& study, Text& text) {
   cluster::DaemonNetwork network({.nodes = 4});
-  const std::string away = network.codes().back();
-  if (!start_without(network, away, study.by_snapshot)) return false;
+  const std::string offline = network.codes().back();
+  if (!start_without(network, offline, study.by_snapshot)) return false;
   const auto filling = Clock::now();
-  if (!fill(network, away, study)) {
+  if (!fill(network, offline, study)) {
     text.line("not all events became final:%s", network.describe().c_str());
     return false;
   }
@@ -93,15 +93,15 @@ bool study_recovery(const RecoveryStudy& study, Text& text) {
   std::this_thread::sleep_for(kRest);
   const double verifications_before = verifications_per_second();
   const auto back = Clock::now();
-  network.start(away);
-  const bool readable = network.wait_ready(away, kRecoveryMs, false);
+  network.start(offline);
+  const bool readable = network.wait_ready(offline, kRecoveryMs, false);
   const double reads_seconds = seconds_since(back);
   const bool whole = readable && cluster::wait_until(kRecoveryMs, [&] {
-                       const auto status = network.client(away).status();
+                       const auto status = network.client(offline).status();
                        return status && status->log_size() >= reference->log_size();
                      });
   const double seconds = seconds_since(back);
-  const bool votes = whole && network.wait_ready(away, kReadyMs, true);
+  const bool votes = whole && network.wait_ready(offline, kReadyMs, true);
   const double votes_seconds = seconds_since(back);
   const double verifications = (verifications_before + verifications_per_second()) / 2;
   const auto envelopes = static_cast<double>(study.behind) / static_cast<double>(study.events);
@@ -109,7 +109,7 @@ bool study_recovery(const RecoveryStudy& study, Text& text) {
             static_cast<unsigned long long>(reference->final_height()), fill_seconds, reads_seconds, seconds,
             votes_seconds, static_cast<double>(study.behind) / seconds, envelopes / seconds, verifications,
             envelopes / seconds / verifications);
-  return votes && come_back(network, away, text) && network.wait_equal(reference->final_height());
+  return votes && come_back(network, offline, text) && network.wait_equal(reference->final_height());
 }
 
 }  // namespace kimberlite::bench

@@ -50,11 +50,11 @@ TEST_P(OldNetworkTest, IsOpenedAuditedAndContinued) {
   }
   // The network goes on without each node in turn, so every stored vote journal is used.
   std::uint64_t number = kFirstFreeNumber;
-  for (const auto& away : network_.codes()) {
-    network_.signal(away, SIGKILL);
-    commit(away == "AE" ? "BW" : "AE", ++number);
-    network_.start(away);
-    ASSERT_TRUE(network_.wait_ready(away, kWaitTimeoutMs)) << network_.describe();
+  for (const auto& offline : network_.codes()) {
+    network_.signal(offline, SIGKILL);
+    commit(offline == "AE" ? "BW" : "AE", ++number);
+    network_.start(offline);
+    ASSERT_TRUE(network_.wait_ready(offline, kWaitTimeoutMs)) << network_.describe();
   }
   ASSERT_TRUE(network_.wait_equal(1, kWaitTimeoutMs)) << network_.describe();
   done(network_, {"audit"});

@@ -65,7 +65,7 @@ inline constexpr std::int64_t kUncalledMs = 10'000;
 /// This node's view of one validator, which may be the node itself.
 struct ValidatorStatus {
   std::string participant;
-  bool away{};                    ///< true if the validator cannot vote now
+  bool offline{};                 ///< true if the validator cannot vote now
   std::string why;                ///< why the validator is offline; empty if it is online
   Height height;                  ///< a lower bound on its final height; 0 if it has never connected
   std::string software;           ///< its software version; empty if it has never connected
@@ -82,7 +82,7 @@ struct CoreStatus {
   std::string role;          ///< why this node does not vote; empty if it does
   std::string why;           ///< why the node makes no progress; empty if it does
   bool progressing{};
-  std::vector<std::string> away;  ///< participants whose node cannot vote now, possibly including this one
+  std::vector<std::string> offline;  ///< participants whose node cannot vote now, possibly including this one
   std::vector<ValidatorStatus> by_validator;
   std::int64_t clock_ahead_ms{};             ///< the local clock's offset from the median
   std::vector<std::string> warnings;         ///< problems that the operator should fix
@@ -241,7 +241,8 @@ class Core {
   [[nodiscard]] Error halt_error() const;
 
   // Status reporting (core_status.cc).
-  [[nodiscard]] std::optional<std::string> why_away(consensus::ValidatorIndex validator, std::int64_t ahead_ms) const;
+  [[nodiscard]] std::optional<std::string> offline_reason(consensus::ValidatorIndex validator,
+                                                          std::int64_t ahead_ms) const;
   [[nodiscard]] const PeerNote* note_of(consensus::ValidatorIndex validator) const;
   [[nodiscard]] std::int64_t middle_of_clocks() const;
   [[nodiscard]] Height height_of(LogSize size) const;

@@ -45,7 +45,7 @@ std::int64_t Core::middle_of_clocks() const {
 
 // Returns nullopt if the validator can vote. Otherwise returns a short reason, which is empty if it is simply not
 // connected.
-std::optional<std::string> Core::why_away(consensus::ValidatorIndex validator, std::int64_t ahead_ms) const {
+std::optional<std::string> Core::offline_reason(consensus::ValidatorIndex validator, std::int64_t ahead_ms) const {
   constexpr const char* kNoVote = "does not vote";
   const bool is_ours = validator == membership_.place();
   const PeerNote* note = note_of(validator);
@@ -86,10 +86,10 @@ ValidatorStatus Core::status_of(consensus::ValidatorIndex validator, std::int64_
     out.rules = note->rules;
     out.clock_ahead_ms = note->clock_ms ? ahead_of_us(*note) - middle_ms : 0;
   }
-  const auto why = why_away(validator, out.clock_ahead_ms);
-  out.away = why.has_value();
+  const auto why = offline_reason(validator, out.clock_ahead_ms);
+  out.offline = why.has_value();
   out.why = why.value_or("");
-  if (out.away && out.why.empty()) out.why = note == nullptr || note->lost.empty() ? "not reached" : note->lost;
+  if (out.offline && out.why.empty()) out.why = note == nullptr || note->lost.empty() ? "not reached" : note->lost;
   return out;
 }
 
@@ -145,7 +145,7 @@ CoreStatus Core::status() const {
   const auto waited = NodeClock::now() - last_progress_;
   const std::int64_t middle_ms = middle_of_clocks();
   out.clock_ahead_ms = -middle_ms;
-  Reach reach{.away = {},
+  Reach reach{.offline = {},
               .clock_ahead_ms = out.clock_ahead_ms,
               .catching_up = out.catching_up,
               .stalled = told_work_ && waited > std::chrono::milliseconds(kStalledDeltas * parts_.delta_ms)};
@@ -159,9 +159,9 @@ CoreStatus Core::status() const {
   if (auto uncalled = why_nobody_calls(); !uncalled.empty()) out.warnings.push_back(std::move(uncalled));
   for (consensus::ValidatorIndex validator = 0; validator < out.validators; ++validator) {
     ValidatorStatus one = status_of(validator, middle_ms);
-    if (one.away) {
-      out.away.push_back(one.participant);
-      reach.away.emplace_back(one.participant, why_away(validator, one.clock_ahead_ms).value_or(""));
+    if (one.offline) {
+      out.offline.push_back(one.participant);
+      reach.offline.emplace_back(one.participant, offline_reason(validator, one.clock_ahead_ms).value_or(""));
     }
     if (validator != membership_.place() && std::abs(one.clock_ahead_ms) > net::kClockApartMaxMs)
       out.warnings.push_back("the clock of " + one.participant + " is " + clock_in_words(one.clock_ahead_ms));

@@ -10,10 +10,10 @@ std::string why_it_stands(const Reach& reach, const ValidatorSet& validators, co
   if (costs_the_vote(reach.clock_ahead_ms))
     return "this node's clock is " + clock_in_words(reach.clock_ahead_ms) + ": set it";
   if (reach.catching_up) return "catching up with the final log";
-  const std::size_t reached = validators.size() - reach.away.size();
+  const std::size_t reached = validators.size() - reach.offline.size();
   if (reached < validators.quorum_size()) {
     std::string waited_for;
-    for (const auto& [participant, why] : reach.away)
+    for (const auto& [participant, why] : reach.offline)
       waited_for += " " + participant + (why.empty() ? "" : " (" + why + ")");
     return "reaches " + std::to_string(reached) + " votes of " + std::to_string(validators.size()) + ", " +
            std::to_string(validators.quorum_size()) + " are needed; waits for" + waited_for;

@@ -15,7 +15,7 @@ namespace kimberlite::runtime {
 struct Reach {
   /// The validators that cannot vote now, possibly including this node. Each entry has the participant and the reason,
   /// if known.
-  std::vector<std::pair<std::string, std::string>> away;
+  std::vector<std::pair<std::string, std::string>> offline;
   std::int64_t clock_ahead_ms{};  ///< the local clock's offset from the median; negative if behind
   bool catching_up{};             ///< true if this node is behind the other validators
   bool stalled{};                 ///< true if work is pending and no block has become final for a long time

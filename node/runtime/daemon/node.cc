@@ -269,7 +269,7 @@ class RunningNode final : public Node {
                         .certificate_end_s = static_cast<std::uint64_t>(now.certificate_end.value) / 1'000,
                         .progressing = now.core.progressing,
                         .votes = now.core.votes,
-                        .away = now.core.away,
+                        .offline = now.core.offline,
                         .validators = {}};
     for (const ValidatorStatus& one : now.core.by_validator)
       out.validators.push_back({one.participant, one.height.value, static_cast<double>(one.clock_ahead_ms) / 1'000.0});

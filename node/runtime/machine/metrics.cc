@@ -76,9 +76,9 @@ struct Metrics::Impl {
   std::array<prometheus::Gauge*, kCounters.size()> bare_counters{};
   prometheus::Gauge* progressing{};
   prometheus::Gauge* votes{};
-  std::mutex text_mutex;                           // serialises text(), and guards `offline`
-  std::map<std::string, prometheus::Gauge*> away;  // a gauge for each participant that has ever been offline
-  prometheus::Family<prometheus::Gauge>* away_family{};
+  std::mutex text_mutex;                              // serialises text(), and guards `offline`
+  std::map<std::string, prometheus::Gauge*> offline;  // a gauge for each participant that has ever been offline
+  prometheus::Family<prometheus::Gauge>* offline_family{};
   prometheus::Family<prometheus::Gauge>* heights{};
   prometheus::Family<prometheus::Gauge>* clocks{};
   prometheus::Family<prometheus::Counter>* refused{};
@@ -111,10 +111,11 @@ Metrics::Metrics() : impl_(std::make_unique<Impl>()) {
                       .Help("1 if this node's key votes, 0 if it follows: see why in status")
                       .Register(registry)
                       .Add({});
-  impl_->away_family = &prometheus::BuildGauge()
-                            .Name("kimberlite_validator_away")
-                            .Help("1 while this participant's node cannot vote: it is offline, hangs, or has no vote")
-                            .Register(registry);
+  impl_->offline_family =
+      &prometheus::BuildGauge()
+           .Name("kimberlite_validator_away")
+           .Help("1 while this participant's node cannot vote: it is offline, hangs, or has no vote")
+           .Register(registry);
   impl_->heights = &prometheus::BuildGauge()
                         .Name("kimberlite_validator_final_height")
                         .Help("Newest final block of this participant's node, as far as it said")
@@ -206,10 +207,10 @@ std::string Metrics::text(const MetricsSnapshot& now) {
   impl_->log_dropped->Increment(static_cast<double>(log_lines_dropped()) - impl_->log_dropped->Value());
   impl_->progressing->Set(now.progressing ? 1 : 0);
   impl_->votes->Set(now.votes ? 1 : 0);
-  for (const auto& participant : now.away)
-    impl_->away.try_emplace(participant, &impl_->away_family->Add({{"participant", participant}}));
-  for (const auto& [participant, gauge] : impl_->away)
-    gauge->Set(std::ranges::find(now.away, participant) == now.away.end() ? 0 : 1);
+  for (const auto& participant : now.offline)
+    impl_->offline.try_emplace(participant, &impl_->offline_family->Add({{"participant", participant}}));
+  for (const auto& [participant, gauge] : impl_->offline)
+    gauge->Set(std::ranges::find(now.offline, participant) == now.offline.end() ? 0 : 1);
   for (const ValidatorFigures& one : now.validators) {
     const prometheus::Labels whose{{"participant", one.participant}};
     impl_->heights->Add(whose).Set(static_cast<double>(one.final_height));

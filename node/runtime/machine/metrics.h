@@ -45,7 +45,7 @@ struct MetricsSnapshot {
   std::uint64_t certificate_end_s{};  ///< POSIX seconds; 0 if the client ports have no TLS certificate
   bool progressing{};
   bool votes{};
-  std::vector<std::string> away;  ///< participants whose node cannot vote now
+  std::vector<std::string> offline;  ///< participants whose node cannot vote now
   std::vector<ValidatorFigures> validators;
 };
 

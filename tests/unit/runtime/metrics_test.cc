@@ -20,7 +20,7 @@ TEST(Metrics, ExportsCountersWithALegacyGauge) {
 
 TEST(Metrics, KeepsTheOfflineGaugeAfterAValidatorReturns) {
   Metrics metrics;
-  EXPECT_THAT(metrics.text({.away = {"EC"}}), HasSubstr("kimberlite_validator_away{participant=\"EC\"} 1\n"));
+  EXPECT_THAT(metrics.text({.offline = {"EC"}}), HasSubstr("kimberlite_validator_away{participant=\"EC\"} 1\n"));
   EXPECT_THAT(metrics.text({}), HasSubstr("kimberlite_validator_away{participant=\"EC\"} 0\n"));
 }
 

@@ -155,7 +155,7 @@ TEST(Node, NonVotingValidatorCountsAsOffline) {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
   const auto knows = [&](const std::string& code) {
     const CoreStatus status = network.node(code).status().core;
-    return !status.progressing && status.away == emptied &&
+    return !status.progressing && status.offline == emptied &&
            status.why.find("EC (does not vote) IN (does not vote)") != std::string::npos;
   };
   while (!std::ranges::all_of(kFour, knows) && std::chrono::steady_clock::now() < deadline)
