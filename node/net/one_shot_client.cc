@@ -25,7 +25,7 @@ class RequestSession final : public ConnectionOwner {
     auto next = on_frame_(payload);
     if (!next) {
       done_ = true;
-      return connection.close(Error{}, Fault::kLine);
+      return connection.close(Error{}, Fault::kTransport);
     }
     request_ = *std::move(next);
     connection.write_more();
@@ -71,7 +71,7 @@ Result<void> OneShotClient::send_request(const std::string& address, const Secre
       std::make_shared<Connection>(Tcp::socket(context_), tls, session, PinnedKeys{.any = true}, chain_id_);
   connection->connect(endpoints);
   context_.run_for(std::chrono::milliseconds(kOneShotTimeoutMs));
-  connection->close(Error{Reason::UNAVAILABLE, "", "no answer in time"}, Fault::kLine);
+  connection->close(Error{Reason::UNAVAILABLE, "", "no answer in time"}, Fault::kTransport);
   // Let the pending operations finish with errors, because they refer to `session` until then.
   context_.restart();
   if (!cancelled_) context_.run();

@@ -48,17 +48,17 @@ enum class Priority : std::uint8_t { kVote, kProposal, kEnvelope, kCatchUp };
 inline constexpr std::size_t kPriorities = 4;
 
 /// Which side of a pair opens the connection.
-enum class Dials : std::uint8_t {
+enum class Initiator : std::uint8_t {
   kSmallerKey,
   kPeer,  ///< only the peer connects, because its published address is not yet verified
-  kWe,    ///< we connect so that the peer learns of us; it may also connect if its key is smaller
+  kSelf,  ///< we connect so that the peer learns of us; it may also connect if its key is smaller
 };
 
 struct PeerAddress {
   std::string participant;
   PublicKey key;
   std::string address;  ///< host:port; if empty or malformed, we only accept connections from the peer
-  Dials dials = Dials::kSmallerKey;
+  Initiator initiator = Initiator::kSmallerKey;
 };
 
 struct NetworkOptions {

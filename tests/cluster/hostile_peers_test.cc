@@ -75,8 +75,8 @@ class HostilePeers : public testing::Test {
   }
 
   ReadyNetwork network_;
-  const std::string attacker_ = in_dialling_order(network_).front();  // Every other node accepts connections from it.
-  const std::string target_ = in_dialling_order(network_).back();
+  const std::string attacker_ = in_connection_order(network_).front();  // Every other node accepts connections from it.
+  const std::string target_ = in_connection_order(network_).back();
 };
 
 TEST_F(HostilePeers, RejectsUnauthenticatedConnections) {

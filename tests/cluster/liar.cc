@@ -65,7 +65,7 @@ std::uint16_t port_of(const std::string& address) {
   return static_cast<std::uint16_t>(std::stoul(address.substr(address.rfind(':') + 1)));
 }
 
-std::vector<std::string> in_dialling_order(const DaemonNetwork& network) {
+std::vector<std::string> in_connection_order(const DaemonNetwork& network) {
   std::vector<Validator> order = network.genesis().validators.all();
   std::ranges::sort(order, {}, &Validator::key);
   std::vector<std::string> codes;

@@ -30,7 +30,7 @@ std::string strangers_envelope(const DaemonNetwork& network, std::size_t bytes);
 /// Returns the port of "host:port".
 std::uint16_t port_of(const std::string& address);
 /// Returns the participants sorted by node key. Each node initiates the connections to the nodes after it.
-std::vector<std::string> in_dialling_order(const DaemonNetwork& network);
+std::vector<std::string> in_connection_order(const DaemonNetwork& network);
 
 /// A source of bytes to send to a node.
 struct Flood {

@@ -77,7 +77,7 @@ void Connection::start_timer() {
   timer_.async_wait([self = shared_from_this()](const error_code& error) {
     if (error || self->established_) return;
     self->close(Error{Reason::UNAVAILABLE, "", "no handshake within " + std::to_string(kHandshakeTimeoutMs) + " ms"},
-                Fault::kLine);
+                Fault::kTransport);
   });
 }
 
@@ -194,11 +194,11 @@ void Connection::end_after_write(const Error& why) {
 void Connection::close_on(const error_code& error, const std::string& doing) {
   if (end_after_write_) return close(*end_after_write_, Fault::kPeer);
   if (is_alert(error) && !established_)
-    return close(Error{Reason::UNKNOWN_KEY, "", "the other side refuses this node's key"}, Fault::kLine);
+    return close(Error{Reason::UNKNOWN_KEY, "", "the other side refuses this node's key"}, Fault::kTransport);
   if (!is_end_of_stream(error))
-    return close(Error{Reason::UNAVAILABLE, "", doing + ": " + error.message()}, Fault::kLine);
+    return close(Error{Reason::UNAVAILABLE, "", doing + ": " + error.message()}, Fault::kTransport);
   const std::string where = decoder_.between_frames() ? "" : " in the middle of a frame";
-  close(Error{Reason::UNAVAILABLE, "", "the other side closed the connection" + where}, Fault::kLine);
+  close(Error{Reason::UNAVAILABLE, "", "the other side closed the connection" + where}, Fault::kTransport);
 }
 
 void Connection::close(const Error& why, Fault fault) {

@@ -24,7 +24,7 @@ namespace kimberlite::net {
 class Connection;
 
 /// Why a connection ended. A peer is punished for a protocol violation (kPeer), but not for a transport failure.
-enum class Fault : std::uint8_t { kLine, kPeer };
+enum class Fault : std::uint8_t { kTransport, kPeer };
 
 /// The callbacks through which a Connection reaches its owner. All run on the network thread.
 class ConnectionOwner {

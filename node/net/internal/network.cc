@@ -27,7 +27,7 @@ constexpr std::chrono::milliseconds kAcceptRetry{100};
 /// can publish such a host name on purpose. With fewer such names than threads, other peers are not delayed.
 constexpr std::size_t kLookupsAtOnce = 16;
 
-Error line_error(std::string message) {
+Error transport_error(std::string message) {
   return Error{Reason::UNAVAILABLE, "", std::move(message)};
 }
 
@@ -87,7 +87,7 @@ void Network::shut_down() {
   handshaking_.clear();
   for (std::size_t i = 0; i < count(); ++i) {
     peers_[i]->connection.reset();
-    peers_[i]->dialling.reset();
+    peers_[i]->outgoing.reset();
   }
 }
 
@@ -130,13 +130,13 @@ void Network::name_peers(const std::vector<std::optional<std::size_t>>& indices,
     Peer& peer = *peers_[index];
     kept[index] = true;
     const auto address = parse_host_port(peers[i].address, "address");
-    const bool address_is_new = (address && !peer.address) || peer.dials != peers[i].dials;
-    peer.dials = peers[i].dials;
+    const bool address_is_new = (address && !peer.address) || peer.initiator != peers[i].initiator;
+    peer.initiator = peers[i].initiator;
     peer.address = address ? std::optional(*address) : std::nullopt;
     accepted_keys_.push_back(peer.key);
     index_by_key_.emplace(peer.key, index);
     const bool is_new = !std::exchange(peer.named, true);
-    if (is_new || address_is_new) dial(index);
+    if (is_new || address_is_new) connect_to(index);
   }
   for (std::size_t i = 0; i < kept.size(); ++i)
     if (!kept[i] && peers_[i]->named) unname(*peers_[i]);
@@ -147,9 +147,9 @@ void Network::unname(Peer& peer) {
   peer.link.unname();
   index_by_key_.erase(peer.key);
   peer.retry.cancel();
-  const Error why = line_error("it is no validator any more");
-  if (const auto connection = peer.connection) connection->close(why, Fault::kLine);
-  if (const auto dialling = peer.dialling) dialling->close(why, Fault::kLine);
+  const Error why = transport_error("it is no validator any more");
+  if (const auto connection = peer.connection) connection->close(why, Fault::kTransport);
+  if (const auto outgoing = peer.outgoing) outgoing->close(why, Fault::kTransport);
 }
 
 // Functions called from other threads.
@@ -220,7 +220,7 @@ void Network::admit(Tcp::socket socket) {
   // Do not close the newest handshake: an attacker could then lock validators out by filling all slots with idle
   // connections.
   oldest_of_most_crowded_source()->close(
-      line_error("more than " + std::to_string(kHandshakesMax) + " handshakes at once"), Fault::kLine);
+      transport_error("more than " + std::to_string(kHandshakesMax) + " handshakes at once"), Fault::kTransport);
 }
 
 std::shared_ptr<Connection> Network::oldest_of_most_crowded_source() const {
@@ -245,70 +245,71 @@ void Network::refuse(const std::string& why) {
 
 std::optional<Error> Network::refusal_of(const PublicKey& key) const {
   const auto known = index_by_key_.find(key);
-  if (known == index_by_key_.end()) return line_error("it is no validator any more");
+  if (known == index_by_key_.end()) return transport_error("it is no validator any more");
   if (std::chrono::steady_clock::now() < peers_[known->second]->refused_until)
-    return line_error("it was disconnected for a fault, or connected, a moment ago and is back too soon");
+    return transport_error("it was disconnected for a fault, or connected, a moment ago and is back too soon");
   return std::nullopt;
 }
 
 /// Returns the delay that the connecting side of this pair uses after `peer.failures` failures. The listener uses the
 /// same value, so it never refuses a peer that backs off correctly.
 std::chrono::milliseconds Network::back_off(const Peer& peer) const {
-  const PublicKey& dialling = peer.we_dial ? self_ : peer.key;
-  const PublicKey& listening = peer.we_dial ? peer.key : self_;
-  return std::chrono::milliseconds(backoff_ms(peer.failures, dialling, listening));
+  const PublicKey& client = peer.our_key_is_smaller ? self_ : peer.key;
+  const PublicKey& server = peer.our_key_is_smaller ? peer.key : self_;
+  return std::chrono::milliseconds(backoff_ms(peer.failures, client, server));
 }
 
 // Outgoing connections.
 
-bool Network::is_dialled(const Peer& peer) {
-  return peer.named && (peer.dials == Dials::kWe || (peer.dials == Dials::kSmallerKey && peer.we_dial));
+bool Network::should_connect(const Peer& peer) {
+  return peer.named &&
+         (peer.initiator == Initiator::kSelf || (peer.initiator == Initiator::kSmallerKey && peer.our_key_is_smaller));
 }
 
-void Network::dial(std::size_t index) {
+void Network::connect_to(std::size_t index) {
   Peer& peer = *peers_[index];
-  if (!is_dialled(peer) || peer.connection || peer.dialling) return;
-  if (!peer.address) return attempt_failed(index, line_error("the roll has no address host:port for it"));
+  if (!should_connect(peer) || peer.connection || peer.outgoing) return;
+  if (!peer.address) return attempt_failed(index, transport_error("the roll has no address host:port for it"));
   const std::string host = peer.address->host;
   const std::string port = std::to_string(peer.address->port);
   error_code not_numeric;
   const auto address = asio::ip::make_address(host, not_numeric);
   if (!not_numeric) {
     const Tcp::endpoint endpoint(address, peer.address->port);
-    return dial_endpoints(index, Tcp::resolver::results_type::create(endpoint, host, port));
+    return connect_to_endpoints(index, Tcp::resolver::results_type::create(endpoint, host, port));
   }
   asio::post(lookups_, [this, index, host, port] {
     error_code error;
     const auto endpoints = Tcp::resolver(context_).resolve(host, port, error);
     asio::post(context_, [this, index, host, error, endpoints] {
-      if (error) return dial_failed(index, line_error("resolving " + host + ": " + error.message()));
-      dial_endpoints(index, endpoints);
+      if (error) return connect_failed(index, transport_error("resolving " + host + ": " + error.message()));
+      connect_to_endpoints(index, endpoints);
     });
   });
 }
 
-void Network::dial_endpoints(std::size_t index, const Tcp::resolver::results_type& endpoints) {
+void Network::connect_to_endpoints(std::size_t index, const Tcp::resolver::results_type& endpoints) {
   Peer& peer = *peers_[index];
-  if (!is_dialled(peer) || peer.connection || peer.dialling) return;
-  peer.dialling = new_connection(Tcp::socket(context_), {peer.key});
-  peer.dialling->connect(endpoints);
+  if (!should_connect(peer) || peer.connection || peer.outgoing) return;
+  peer.outgoing = new_connection(Tcp::socket(context_), {peer.key});
+  peer.outgoing->connect(endpoints);
 }
 
-void Network::dial_failed(std::size_t index, const Error& why) {
+void Network::connect_failed(std::size_t index, const Error& why) {
   Peer& peer = *peers_[index];
-  if (!is_dialled(peer)) return;
+  if (!should_connect(peer)) return;
   // Do not report a new node's first failure: a peer that already has our key may refuse that attempt and connect to us
   // instead.
-  if (peer.we_dial || peer.failures > 0) attempt_failed(index, why);
-  dial_later(index);
+  if (peer.our_key_is_smaller || peer.failures > 0) attempt_failed(index, why);
+  schedule_reconnect(index);
 }
 
-void Network::dial_later(std::size_t index) {
+void Network::schedule_reconnect(std::size_t index) {
   Peer& peer = *peers_[index];
   peer.retry.expires_after(back_off(peer));
   ++peer.failures;
   peer.retry.async_wait([this, index](const error_code& cancelled) {
-    if (!cancelled) dial(index);
+    if (!cancelled) connect_to(index);
   });
 }
 
@@ -327,23 +328,23 @@ Result<std::string> Network::secured(Connection& connection) {
 
 void Network::established(const std::shared_ptr<Connection>& connection, const PeerHello& hello) {
   // Check again: a peer may open many connections and delay their Hellos, and only the first one may succeed.
-  if (const auto why = refusal_of(*connection->peer_key())) return connection->close(*why, Fault::kLine);
+  if (const auto why = refusal_of(*connection->peer_key())) return connection->close(*why, Fault::kTransport);
   const std::size_t index = index_by_key_.at(*connection->peer_key());
   Peer& peer = *peers_[index];
-  const bool dialled = connection == peer.dialling;
-  const bool by_keys = dialled == peer.we_dial;
+  const bool is_outgoing = connection == peer.outgoing;
+  const bool opened_by_smaller_key = is_outgoing == peer.our_key_is_smaller;
   // If both sides connected at the same time, both keep the connection opened by the smaller key.
-  if (peer.connection && peer.by_keys && !by_keys)
-    return connection->close(line_error("the pair has a connection already"), Fault::kLine);
+  if (peer.connection && peer.opened_by_smaller_key && !opened_by_smaller_key)
+    return connection->close(transport_error("the pair has a connection already"), Fault::kTransport);
   forget_handshake(connection);
-  peer.dialling.reset();
+  peer.outgoing.reset();
   if (const auto old = peer.connection)
-    old->close(line_error("replaced by a newer connection of the peer"), Fault::kLine);
+    old->close(transport_error("replaced by a newer connection of the peer"), Fault::kTransport);
   peer.connection = connection;
-  peer.by_keys = by_keys;
+  peer.opened_by_smaller_key = opened_by_smaller_key;
   peer.connected_at = std::chrono::steady_clock::now();
   // Rate-limit incoming connections, including replacements, because the runtime greets each new one.
-  if (!dialled) peer.refused_until = peer.connected_at + back_off(peer);
+  if (!is_outgoing) peer.refused_until = peer.connected_at + back_off(peer);
   peer.reported.clear();
   peer.link.open();
   handlers_.connected(index, hello);
@@ -370,9 +371,9 @@ void Network::closed(const std::shared_ptr<Connection>& connection, const Error&
   for (std::size_t i = 0; i < count(); ++i) {
     Peer& peer = *peers_[i];
     if (peer.connection == connection) return connection_lost(i, why, fault);
-    if (peer.dialling == connection) {
-      peer.dialling.reset();
-      return dial_failed(i, why);
+    if (peer.outgoing == connection) {
+      peer.outgoing.reset();
+      return connect_failed(i, why);
     }
   }
   if (!accepted || !connection->peer_key()) return;
@@ -394,8 +395,8 @@ void Network::connection_lost(std::size_t index, const Error& why, Fault fault) 
   }
   if (!peer.named)
     peer.failures = 0;
-  else if (is_dialled(peer))
-    dial_later(index);
+  else if (should_connect(peer))
+    schedule_reconnect(index);
   else if (!lasted || fault == Fault::kPeer)
     ++peer.failures;
   handlers_.disconnected(index, why);

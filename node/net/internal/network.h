@@ -62,19 +62,19 @@ class Network final : public PeerNetwork, private ConnectionOwner {
   using SteadyTime = std::chrono::steady_clock::time_point;
 
   struct Peer {
-    Peer(boost::asio::io_context& context, const PublicKey& peer_key, bool dialled_by_us)
-        : key(peer_key), we_dial(dialled_by_us), retry(context) {}
+    Peer(boost::asio::io_context& context, const PublicKey& peer_key, bool smaller_key_is_ours)
+        : key(peer_key), our_key_is_smaller(smaller_key_is_ours), retry(context) {}
 
     const PublicKey key;
-    const bool we_dial;  ///< by default the side with the smaller key connects
-    Dials dials{};
+    const bool our_key_is_smaller;  ///< by default the side with the smaller key connects
+    Initiator initiator{};
     PeerLink link;  // thread-safe; all other members belong to the network thread
     bool named{};   ///< listed in the latest set_peers() call
     std::optional<HostPort> address;
     std::shared_ptr<InboundBudget> inbound;
     std::shared_ptr<Connection> connection;  ///< the established connection, or null
-    bool by_keys{};                          ///< `connection` was opened by the side with the smaller key
-    std::shared_ptr<Connection> dialling;
+    bool opened_by_smaller_key{};            ///< `connection` was opened by the side with the smaller key
+    std::shared_ptr<Connection> outgoing;
     boost::asio::steady_timer retry;
     unsigned failures{};  ///< consecutive failures, for the back-off
     SteadyTime connected_at;
@@ -109,11 +109,11 @@ class Network final : public PeerNetwork, private ConnectionOwner {
   void name_peers(const std::vector<std::optional<std::size_t>>& indices, const std::vector<PeerAddress>& peers);
   void unname(Peer& peer);
   [[nodiscard]] std::size_t count() const { return count_.load(std::memory_order_acquire); }
-  [[nodiscard]] static bool is_dialled(const Peer& peer);
-  void dial(std::size_t index);
-  void dial_endpoints(std::size_t index, const Tcp::resolver::results_type& endpoints);
-  void dial_later(std::size_t index);
-  void dial_failed(std::size_t index, const Error& why);
+  [[nodiscard]] static bool should_connect(const Peer& peer);
+  void connect_to(std::size_t index);
+  void connect_to_endpoints(std::size_t index, const Tcp::resolver::results_type& endpoints);
+  void schedule_reconnect(std::size_t index);
+  void connect_failed(std::size_t index, const Error& why);
   void connection_lost(std::size_t index, const Error& why, Fault fault);
   void attempt_failed(std::size_t index, const Error& why);
   void shut_down();

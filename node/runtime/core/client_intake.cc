@@ -73,7 +73,7 @@ void ClientIntake::gossip(EnvelopePtr envelope) {
 
 void ClientIntake::send_gossip() {
   last_gossip_ = NodeClock::now();
-  parts_.lines.send_envelopes(std::nullopt, std::exchange(gossip_, {}));
+  parts_.connections.send_envelopes(std::nullopt, std::exchange(gossip_, {}));
   parts_.more_work();
 }
 

@@ -19,7 +19,7 @@
 #include "node/runtime/machine/clock.h"
 #include "node/runtime/machine/metrics.h"
 #include "node/runtime/machine/timer.h"
-#include "node/runtime/peers/peer_lines.h"
+#include "node/runtime/peers/peer_connections.h"
 
 namespace kimberlite::runtime {
 
@@ -30,7 +30,7 @@ class ClientIntake {
  public:
   /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
-    const PeerLines& lines;
+    const PeerConnections& connections;
     const Execution& execution;
     Pool& pool;
     Metrics& metrics;

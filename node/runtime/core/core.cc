@@ -30,7 +30,7 @@ Core::Core(Parts parts)
                   .store = parts_.store,
                   .keep = parts_.keep_conflict,
                   .halt = [this] { halt(); }}),
-      intake_({.lines = lines_,
+      intake_({.connections = connections_,
                .execution = execution_,
                .pool = pool_,
                .metrics = parts_.metrics,
@@ -61,7 +61,7 @@ Core::Core(Parts parts)
                .writer = store_writer_,
                .execution = execution_,
                .pool = pool_}),
-      request_handler_({.lines = lines_,
+      request_handler_({.connections = connections_,
                         .pool = pool_,
                         .execution = execution_,
                         .store = parts_.store,
@@ -69,7 +69,7 @@ Core::Core(Parts parts)
                         .context = parts_.context,
                         .workers = parts_.workers,
                         .bodies = bodies_}),
-      body_fetch_({.lines = lines_,
+      body_fetch_({.connections = connections_,
                    .membership = membership_,
                    .execution = execution_,
                    .bodies = bodies_,
@@ -80,7 +80,7 @@ Core::Core(Parts parts)
                   parts_.context),
       proposals_({.membership = membership_,
                   .right = right_,
-                  .lines = lines_,
+                  .connections = connections_,
                   .execution = execution_,
                   .bodies = bodies_,
                   .pool = pool_,
@@ -108,7 +108,7 @@ Core::Core(Parts parts)
       epochs_(
           {.execution = execution_,
            .membership = membership_,
-           .connections = lines_,
+           .connections = connections_,
            .checkpoints = parts_.checkpoints,
            .metrics = parts_.metrics,
            .context = parts_.context,
@@ -147,7 +147,9 @@ Core::Core(Parts parts)
     if (const auto vote = parts_.checkpoints.own_newest(); vote && self()) send_checkpoint(*vote, std::nullopt);
   };
   outside.diverged = [this](const auto& recovery) { conflicts_.record_divergence(recovery); };
-  outside.connected_peers = [this] { return std::vector<std::size_t>(lines_.peers().begin(), lines_.peers().end()); };
+  outside.connected_peers = [this] {
+    return std::vector<std::size_t>(connections_.peers().begin(), connections_.peers().end());
+  };
   catch_up_ = std::make_unique<CatchUp>(parts_.genesis.chain_id, execution_, parts_.context, parts_.workers,
                                         parts_.verify_threads, std::move(outside));
   scan_for_recoveries();
@@ -158,7 +160,7 @@ Core::Core(Parts parts)
 Core::~Core() = default;
 
 void Core::start(net::PeerNetwork& network) {
-  lines_.open(network);
+  connections_.open(network);
   epochs_.start();
   bodies_.recover();  // must finish before the replica sends anything
   std::vector<consensus::JournalRecord> journal;
@@ -215,7 +217,7 @@ void Core::begin_to_vote() {
   proposals_.clear();
   body_fetch_.clear();
   start_replica({});
-  for (const std::size_t peer : lines_.peers()) greet(peer);
+  for (const std::size_t peer : connections_.peers()) greet(peer);
 }
 
 void Core::drain() {

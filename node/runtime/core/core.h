@@ -33,8 +33,8 @@
 #include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/checkpoints.h"
 #include "node/runtime/peers/membership.h"
+#include "node/runtime/peers/peer_connections.h"
 #include "node/runtime/peers/peer_inbox.h"
-#include "node/runtime/peers/peer_lines.h"
 #include "node/runtime/sync/body_fetch.h"
 #include "node/runtime/sync/catch_up.h"
 #include "node/runtime/sync/peer_request_handler.h"
@@ -60,7 +60,7 @@ inline constexpr std::size_t kForkCertificatesMax = 8;
 /// blocks only. A hard limit could deadlock the network, because a node may not delete a body that it voted for.
 inline constexpr std::uint64_t kUndecidedBytesMax = 256UL * 1024 * 1024;
 /// Warn that the peer port may be unreachable after this long without an expected inbound connection.
-inline constexpr std::int64_t kUncalledMs = 10'000;
+inline constexpr std::int64_t kNoInboundWarningMs = 10'000;
 
 /// This node's view of one validator, which may be the node itself.
 struct ValidatorStatus {
@@ -176,7 +176,7 @@ class Core {
   void check_peer_liveness();
   /// If the node is connected to less than a quorum, returns the addresses of the disconnected peers. Otherwise returns
   /// an empty list.
-  [[nodiscard]] std::vector<std::string> out_of_reach() const;
+  [[nodiscard]] std::vector<std::string> unreachable_addresses() const;
   /// Handles an epoch chain from ValidatorDiscovery: checks its recoveries against the log, and accepts its newest
   /// validators as peers.
   void know_validators(const EpochSets& epochs);
@@ -247,8 +247,8 @@ class Core {
   [[nodiscard]] std::int64_t middle_of_clocks() const;
   [[nodiscard]] Height height_of(LogSize size) const;
   [[nodiscard]] bool is_behind() const;
-  [[nodiscard]] bool calls_us(consensus::ValidatorIndex validator) const;
-  [[nodiscard]] std::string why_nobody_calls() const;
+  [[nodiscard]] bool should_connect_to_us(consensus::ValidatorIndex validator) const;
+  [[nodiscard]] std::string inbound_connection_warning() const;
   [[nodiscard]] ValidatorStatus status_of(consensus::ValidatorIndex validator, std::int64_t middle_ms) const;
 
   // Rules versions (core_rules.cc).
@@ -293,7 +293,7 @@ class Core {
   std::optional<consensus::Replica> replica_;
   std::deque<std::pair<Epoch, consensus::Input>> inputs_;  // queued replica inputs, with their epochs
   bool stepping_{};
-  PeerLines lines_;
+  PeerConnections connections_;
   ClientIntake intake_;
   VotingRight right_;
   UndecidedBodies bodies_;
@@ -310,7 +310,7 @@ class Core {
   std::optional<TimeMs> wake_time_;
   bool said_that_we_vote_{true};  // the last voting status sent; peers assume true by default
   bool heartbeat_due_{};
-  bool was_called_{};  // true once an expected inbound connection has arrived
+  bool had_inbound_connection_{};  // true once an expected inbound connection has arrived
   bool told_work_{};
   bool work_update_posted_{};
   bool stopping_{};

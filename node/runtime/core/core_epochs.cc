@@ -22,14 +22,14 @@ std::optional<consensus::ValidatorIndex> Core::self() const {
 void Core::say_whether_we_vote() {
   const bool votes = (self() && !right_.is_silent()) || !membership_.place();
   if (std::exchange(said_that_we_vote_, votes) == votes) return;
-  for (const std::size_t peer : lines_.peers()) send_standing(peer);
+  for (const std::size_t peer : connections_.peers()) send_standing(peer);
 }
 
 void Core::send_standing(std::size_t peer) {
   if (!has_feature(notes_.at(peer).rules, RulesFeature::kPeerVotingStatus)) return;
   v1::PeerMessage message;
   message.mutable_standing()->set_votes(said_that_we_vote_);
-  lines_.send(peer, net::Priority::kVote, message);
+  connections_.send(peer, net::Priority::kVote, message);
 }
 
 consensus::BlockRef Core::final_block() const {
@@ -67,7 +67,7 @@ void Core::start_epoch_consensus() {
              {"validators", membership_.validators().size()},
              {"role", self() ? "validator" : "follower"}});
   begin(replica_->begin_epoch(consensus_config(), final_block(), steady_now_ms()));
-  for (const std::size_t peer : lines_.peers())
+  for (const std::size_t peer : connections_.peers())
     if (const auto validator = membership_.validator_of(peer)) step(consensus::PeerConnected{*validator});
 }
 
@@ -76,12 +76,12 @@ void Core::send_certificate(std::size_t peer, const consensus::QuorumCertificate
     return;
   v1::PeerMessage message;
   encode(certificate, *message.mutable_certificate());
-  lines_.send(peer, net::Priority::kVote, message);
+  connections_.send(peer, net::Priority::kVote, message);
 }
 
 // Sends a finalization to the peers that are not validators, because consensus only addresses validators.
 void Core::tell_followers(const consensus::QuorumCertificate& finalization) {
-  for (const std::size_t peer : lines_.peers())
+  for (const std::size_t peer : connections_.peers())
     if (!membership_.validator_of(peer)) send_certificate(peer, finalization);
 }
 

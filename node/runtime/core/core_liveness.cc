@@ -23,13 +23,13 @@ void Core::check_peer_liveness() {
   // A node without any block ignores the probe. Until the first block, expect frames only while there is work to vote
   // on.
   const bool must_respond = execution_.final_state().tip().height.value > 0 || told_work_;
-  const auto states = lines_.network().states();
-  for (const std::size_t peer : lines_.peers()) {
+  const auto states = connections_.network().states();
+  for (const std::size_t peer : connections_.peers()) {
     if (!membership_.validator_of(peer)) continue;
     PeerLiveness& liveness = notes_.at(peer).liveness;
     const bool was_hung = liveness.is_hung();
     if (liveness.check(states.at(peer).frames_received, must_respond))
-      lines_.send(peer, net::Priority::kVote, liveness_probe());
+      connections_.send(peer, net::Priority::kVote, liveness_probe());
     if (liveness.is_hung() == was_hung) continue;
     log_event(was_hung ? Level::kInfo : Level::kWarn, was_hung ? "peer_responsive" : "peer_unresponsive",
               {{"participant", membership_.name_of(peer)}});

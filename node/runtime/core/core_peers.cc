@@ -31,7 +31,7 @@ struct Overloaded : Visitors... {
 }  // namespace
 
 void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
-  lines_.connected(peer);
+  connections_.connected(peer);
   epochs_.reset_peer(peer);
   notes_[peer] = {.rules = hello.rules,
                   .software = hello.software,
@@ -41,7 +41,7 @@ void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
                   .connected_at = NodeClock::now()};
   const std::string name = membership_.name_of(peer);
   const auto validator = membership_.validator_of(peer);
-  was_called_ = was_called_ || (validator && calls_us(*validator));
+  had_inbound_connection_ = had_inbound_connection_ || (validator && should_connect_to_us(*validator));
   log_event(Level::kInfo, "peer_connected", {{"participant", name}, {"final_height", hello.final_height}});
   if (std::abs(hello.clock_apart_ms) > net::kClockApartMaxMs)
     log_event(Level::kWarn, "clock_apart", {{"participant", name}, {"ms", std::to_string(hello.clock_apart_ms)}});
@@ -60,13 +60,13 @@ void Core::greet(std::size_t peer) {
   if (const auto newest = decode_certificate(parts_.store.finalization()); newest && !membership_.validator_of(peer))
     send_certificate(peer, *newest);
   // The peer missed the gossip while it was offline, and this node may hold the only copy of an envelope.
-  lines_.send_envelopes(peer, pool_.in_order(kForwardEnvelopesMax));
+  connections_.send_envelopes(peer, pool_.in_order(kForwardEnvelopesMax));
   if (const auto vote = parts_.checkpoints.own_newest(); vote && self()) send_checkpoint(*vote, peer);
 }
 
 void Core::peer_disconnected(std::size_t peer, const Error& why) {
-  const bool was_connected = lines_.reaches(peer);
-  lines_.disconnected(peer);
+  const bool was_connected = connections_.is_connected(peer);
+  connections_.disconnected(peer);
   request_handler_.disconnected(peer);
   epochs_.reset_peer(peer);
   PeerNote& note = notes_[peer];
@@ -83,12 +83,12 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
 
 // A weak quorum of peers guarantees an honest one, but the node keeps searching until it has a full quorum. The peers
 // that it reaches may all have been replaced by a recovery that none of them has seen.
-std::vector<std::string> Core::out_of_reach() const {
+std::vector<std::string> Core::unreachable_addresses() const {
   std::vector<std::string> addresses;
   std::size_t reached = 0;
   for (const net::PeerAddress& peer : membership_.peers()) {
     const auto connected = std::ranges::any_of(
-        lines_.peers(), [&](std::size_t index) { return membership_.name_of(index) == peer.participant; });
+        connections_.peers(), [&](std::size_t index) { return membership_.name_of(index) == peer.participant; });
     if (connected)
       ++reached;
     else if (!peer.address.empty() && std::ranges::find(addresses, peer.address) == addresses.end())
@@ -115,7 +115,7 @@ void Core::punish(std::size_t peer, const Error& why) {
   if (std::exchange(notes_[peer].at_fault, true)) return;
   log_event(Level::kWarn, "peer_message_refused",
             {{"participant", membership_.name_of(peer)}, {"why", why.to_string()}});
-  lines_.network().punish(peer, why);
+  connections_.network().punish(peer, why);
 }
 
 // A signature that arrives right after connecting may be old, so its timestamp is ignored. The Hello message has
@@ -204,9 +204,9 @@ void Core::send(const consensus::Outgoing& outgoing) {
              outgoing.message);
   if (!sendable) return;
   if (outgoing.to) {
-    if (const auto peer = membership_.peer_of(*outgoing.to)) lines_.send(*peer, priority, message);
+    if (const auto peer = membership_.peer_of(*outgoing.to)) connections_.send(*peer, priority, message);
   } else {
-    lines_.send_to_all(priority, message);
+    connections_.send_to_all(priority, message);
   }
 }
 
@@ -239,8 +239,8 @@ void Core::send_checkpoint(const CheckpointVote& vote, std::optional<std::size_t
   encode(vote, *plain.mutable_checkpoint_signature());
   const auto cosigned_bytes = frame_of(cosigned);
   const auto plain_bytes = frame_of(plain);
-  for (const std::size_t each : peer ? std::set{*peer} : lines_.peers())
-    lines_.network().send(
+  for (const std::size_t each : peer ? std::set{*peer} : connections_.peers())
+    connections_.network().send(
         each, net::Priority::kEnvelope,
         has_feature(notes_.at(each).rules, RulesFeature::kPeerCosignedCheckpoints) ? cosigned_bytes : plain_bytes);
 }
@@ -305,7 +305,8 @@ void Core::forward_pool(consensus::ValidatorIndex leader) {
     if (!execution_.undecided_has(envelope->id())) work_bytes += intake_.revalidate(envelope);
   }
   update_work();
-  if (const auto peer = membership_.peer_of(leader)) lines_.send_envelopes(peer, pool_.in_order(kForwardEnvelopesMax));
+  if (const auto peer = membership_.peer_of(leader))
+    connections_.send_envelopes(peer, pool_.in_order(kForwardEnvelopesMax));
 }
 
 }  // namespace kimberlite::runtime

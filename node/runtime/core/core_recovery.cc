@@ -73,7 +73,7 @@ void Core::halt() {
   right_.stop();
   intake_.drain();
   say_whether_we_vote();
-  for (const std::size_t peer : lines_.peers()) {
+  for (const std::size_t peer : connections_.peers()) {
     send_certificate(peer, *conflicts_.halted_by());
     if (epochs_.peer_epoch(peer) > conflicts_.halted_by()->epoch)
       send_conflicting_finalization(peer, conflicts_.halted_by()->epoch);

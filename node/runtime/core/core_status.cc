@@ -52,7 +52,7 @@ std::optional<std::string> Core::offline_reason(consensus::ValidatorIndex valida
   if (!is_ours) {
     if (note != nullptr && note->key_trouble) return note->key_trouble;
     const auto peer = membership_.peer_of(validator);
-    if (!peer || !lines_.reaches(*peer)) return "";
+    if (!peer || !connections_.is_connected(*peer)) return "";
   }
   if (is_ours ? !self() || right_.is_silent() : !note->votes) return kNoVote;
   if (!is_ours && note->liveness.is_hung()) return "connected, but does not respond";
@@ -105,23 +105,24 @@ bool Core::is_behind() const {
 }
 
 // Of two validators, the one with the smaller key opens the connection.
-bool Core::calls_us(consensus::ValidatorIndex validator) const {
+bool Core::should_connect_to_us(consensus::ValidatorIndex validator) const {
   return membership_.place() && membership_.validators()[validator].key < parts_.key.public_key();
 }
 
 // Returns a warning if no expected inbound connection has arrived. A firewall that blocks the peer port would otherwise
 // look like offline peers.
-std::string Core::why_nobody_calls() const {
-  if (was_called_ || NodeClock::now() - started_ < std::chrono::milliseconds(kUncalledMs)) return {};
+std::string Core::inbound_connection_warning() const {
+  if (had_inbound_connection_ || NodeClock::now() - started_ < std::chrono::milliseconds(kNoInboundWarningMs))
+    return {};
   const ValidatorSet& validators = membership_.validators();
-  std::string callers;
+  std::string initiators;
   for (consensus::ValidatorIndex validator = 0; validator < validators.size(); ++validator)
-    if (calls_us(validator)) callers += " " + validators[validator].participant;
-  if (callers.empty()) return {};
+    if (should_connect_to_us(validator)) initiators += " " + validators[validator].participant;
+  if (initiators.empty()) return {};
   const auto addresses = ledger::voting_set(execution_.final_state()).addresses;
   const auto ours = addresses.find(validators[*membership_.place()].participant);
-  return "no node has called this one since it started, and these should:" + callers + ". Can they reach its port at " +
-         (ours == addresses.end() ? "the address on the roll" : ours->second) + "?";
+  return "no node has called this one since it started, and these should:" + initiators +
+         ". Can they reach its port at " + (ours == addresses.end() ? "the address on the roll" : ours->second) + "?";
 }
 
 CoreStatus Core::status() const {
@@ -156,7 +157,8 @@ CoreStatus Core::status() const {
   if (is_halted()) out.role = conflicts_.halt_reason();
   if (std::abs(out.clock_ahead_ms) > net::kClockApartMaxMs)
     out.warnings.push_back("this node's clock is " + clock_in_words(out.clock_ahead_ms) + ": set it");
-  if (auto uncalled = why_nobody_calls(); !uncalled.empty()) out.warnings.push_back(std::move(uncalled));
+  if (auto inbound_warning = inbound_connection_warning(); !inbound_warning.empty())
+    out.warnings.push_back(std::move(inbound_warning));
   for (consensus::ValidatorIndex validator = 0; validator < out.validators; ++validator) {
     ValidatorStatus one = status_of(validator, middle_ms);
     if (one.offline) {

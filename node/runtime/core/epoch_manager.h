@@ -19,8 +19,8 @@
 #include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/checkpoints.h"
 #include "node/runtime/peers/membership.h"
+#include "node/runtime/peers/peer_connections.h"
 #include "node/runtime/peers/peer_inbox.h"
-#include "node/runtime/peers/peer_lines.h"
 #include "proto/epoch_chain.h"
 
 namespace kimberlite::runtime {
@@ -36,7 +36,7 @@ class EpochManager {
   struct Parts {
     const Execution& execution;
     Membership& membership;  ///< the current validators and peers; no other class modifies them
-    const PeerLines& connections;
+    const PeerConnections& connections;
     Checkpoints& checkpoints;
     Metrics& metrics;
     boost::asio::io_context& context;

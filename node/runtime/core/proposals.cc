@@ -175,7 +175,8 @@ bool Proposals::gather(const Key& key, Entry& entry, std::vector<EnvelopePtr>& e
   if (envelopes.size() == entry.envelopes.ids.size()) return true;
   entry.gathers = true;
   const auto peer = parts_.membership.peer_of(key.leader);
-  if (peer && request.envelope_request().ids_size() > 0) parts_.lines.send(*peer, net::Priority::kProposal, request);
+  if (peer && request.envelope_request().ids_size() > 0)
+    parts_.connections.send(*peer, net::Priority::kProposal, request);
   return false;
 }
 

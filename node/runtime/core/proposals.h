@@ -22,7 +22,7 @@
 #include "node/runtime/machine/metrics.h"
 #include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/membership.h"
-#include "node/runtime/peers/peer_lines.h"
+#include "node/runtime/peers/peer_connections.h"
 
 namespace kimberlite::v1 {
 class Proposal;
@@ -48,7 +48,7 @@ class Proposals {
   struct Parts {
     const Membership& membership;
     const VotingRight& right;
-    const PeerLines& lines;
+    const PeerConnections& connections;
     Execution& execution;
     UndecidedBodies& bodies;
     Pool& pool;

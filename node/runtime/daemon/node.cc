@@ -383,7 +383,7 @@ class RunningNode final : public Node {
   void look_at_readiness() {
     core().check_peer_liveness();
     log_warnings(status_now().warnings);
-    todays_keys_.look(core().out_of_reach());
+    todays_keys_.look(core().unreachable_addresses());
     if (looks_++ % kLooksAtMachine == 0) boost::asio::post(workers_, [this] { look_at_machine(); });
     readiness_timer_.expires_after(std::chrono::milliseconds(kReadinessEveryMs));
     readiness_timer_.async_wait([this](const boost::system::error_code& error) {

@@ -62,7 +62,7 @@ void Membership::list_peers() {
   // A node that is not a validator yet opens all its connections itself, because validators do not connect to an
   // address that only its own participant has vouched for.
   const bool newcomer = !place_ && !before_.index_of(own_key_);
-  const net::Dials dials = newcomer ? net::Dials::kWe : net::Dials::kSmallerKey;
+  const net::Initiator dials = newcomer ? net::Initiator::kSelf : net::Initiator::kSmallerKey;
   for (const Validator& validator : set_.validators.all()) {
     if (validator.key == own_key_) continue;
     const auto override = addresses_.find(validator.participant);
@@ -87,7 +87,7 @@ void Membership::list_peers() {
     const auto override = addresses_.find(candidate.node.participant);
     const bool named = override != addresses_.end();
     peers_.push_back({candidate.node.participant, candidate.node.key, named ? override->second : candidate.address,
-                      named ? net::Dials::kSmallerKey : net::Dials::kPeer});
+                      named ? net::Initiator::kSmallerKey : net::Initiator::kPeer});
   }
   list_known_keys(dials);
   std::vector<std::optional<std::size_t>> places;
@@ -95,7 +95,7 @@ void Membership::list_peers() {
   set_indices(places);
 }
 
-void Membership::list_known_keys(net::Dials dials) {
+void Membership::list_known_keys(net::Initiator dials) {
   for (const auto& [participant, key] : known_keys_) {
     if (key == own_key_ || std::ranges::find(peers_, key, &net::PeerAddress::key) != peers_.end()) continue;
     const auto override = addresses_.find(participant);

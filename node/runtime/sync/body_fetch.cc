@@ -58,11 +58,11 @@ void BodyFetch::request_finalized_block(const consensus::QuorumCertificate& fina
 // than one per block.
 std::optional<std::size_t> BodyFetch::choose_peer(const std::vector<consensus::ValidatorIndex>& voters,
                                                   const std::set<std::size_t>& refused, std::size_t attempt) const {
-  if (parts_.lines.peers().empty()) return std::nullopt;
+  if (parts_.connections.peers().empty()) return std::nullopt;
   std::set<std::size_t> voted;
   for (const auto voter : voters)
     if (const auto peer = parts_.membership.peer_of(voter)) voted.insert(*peer);
-  std::vector<std::size_t> peers(parts_.lines.peers().begin(), parts_.lines.peers().end());
+  std::vector<std::size_t> peers(parts_.connections.peers().begin(), parts_.connections.peers().end());
   std::ranges::sort(peers, {}, [&](std::size_t peer) {
     return std::tuple(refused.contains(peer), !voted.contains(peer), peer != last_peer_, peer);
   });
@@ -72,7 +72,7 @@ std::optional<std::size_t> BodyFetch::choose_peer(const std::vector<consensus::V
 void BodyFetch::send_request(std::size_t peer, const Digest& block) const {
   v1::PeerMessage message;
   message.mutable_block_request()->set_digest(std::string(block.view()));
-  parts_.lines.send(peer, net::Priority::kProposal, message);
+  parts_.connections.send(peer, net::Priority::kProposal, message);
 }
 
 // Starts the retry timer, which runs only while a fetch is pending.
@@ -85,7 +85,7 @@ void BodyFetch::arm_timer() {
     if (error) return;
     // Expire fetches that consensus has stopped renewing. Their blocks have lost, and in an idle network no commit
     // would clean them up.
-    const std::size_t rounds_max = kFetchRoundsMin + parts_.lines.peers().size();
+    const std::size_t rounds_max = kFetchRoundsMin + parts_.connections.peers().size();
     for (auto& [digest, fetch] : fetches_) ++fetch.rounds;
     std::erase_if(fetches_, [rounds_max](const auto& item) { return item.second.rounds > rounds_max; });
     for (const auto& [digest, fetch] : fetches_) request_body(digest);

@@ -19,8 +19,8 @@
 #include "node/runtime/machine/metrics.h"
 #include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/membership.h"
+#include "node/runtime/peers/peer_connections.h"
 #include "node/runtime/peers/peer_inbox.h"
-#include "node/runtime/peers/peer_lines.h"
 
 namespace kimberlite::runtime {
 
@@ -33,7 +33,7 @@ class BodyFetch {
  public:
   /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
-    const PeerLines& lines;
+    const PeerConnections& connections;
     const Membership& membership;
     Execution& execution;
     UndecidedBodies& bodies;

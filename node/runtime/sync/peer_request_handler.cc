@@ -58,7 +58,7 @@ std::optional<v1::BlockBody> final_block_in(const storage::Snapshot& state, cons
 // An honest peer requests only the envelopes of one block, so duplicate ids are ignored and the response stops at the
 // block size limit.
 void PeerRequestHandler::handle(std::size_t peer, const EnvelopeRequestFrame& request) {
-  if (parts_.lines.network().backlog(peer, net::Priority::kEnvelope) > net::kEnvelopeQueueBytesMax / 2) return;
+  if (parts_.connections.network().backlog(peer, net::Priority::kEnvelope) > net::kEnvelopeQueueBytesMax / 2) return;
   std::vector<EnvelopePtr> found;
   std::size_t bytes = 0;
   for (const auto& id : std::set<Digest>(request.ids.begin(), request.ids.end())) {
@@ -68,7 +68,7 @@ void PeerRequestHandler::handle(std::size_t peer, const EnvelopeRequestFrame& re
     found.push_back(std::move(envelope));
     if (bytes > kBlockBytesMax) break;
   }
-  parts_.lines.send_envelopes(peer, found);
+  parts_.connections.send_envelopes(peer, found);
 }
 
 void PeerRequestHandler::handle(std::size_t peer, const BlockRequestFrame& request) {
@@ -80,12 +80,12 @@ void PeerRequestHandler::handle(std::size_t peer, const BlockRequestFrame& reque
       return stored ? stored_block_response(*stored) : final_block_response(state, request.digest);
     });
   }
-  if (parts_.lines.network().backlog(peer, net::Priority::kCatchUp) > net::kCatchUpQueueBytesMax / 2) return;
+  if (parts_.connections.network().backlog(peer, net::Priority::kCatchUp) > net::kCatchUpQueueBytesMax / 2) return;
   v1::PeerMessage message;
   auto& body = *message.mutable_block();
   body.set_record_leaf(block->record_leaf);
   for (const auto& envelope : block->envelopes) body.add_envelopes(envelope->signed_bytes());
-  parts_.lines.send(peer, net::Priority::kCatchUp, message);
+  parts_.connections.send(peer, net::Priority::kCatchUp, message);
 }
 
 void PeerRequestHandler::handle(std::size_t peer, const LogRangeRequestFrame& request) {
@@ -139,23 +139,22 @@ void PeerRequestHandler::enqueue_store_read(std::size_t peer, ResponseBuilder bu
 }
 
 void PeerRequestHandler::serve_next(std::size_t peer) {
-  boost::asio::post(parts_.workers,
-                    [this, peer, build_response = request_queues_.at(peer).front(), &network = parts_.lines.network(),
-                     snapshot = parts_.store.snapshot(), &core = parts_.context] {
-                      // Skip the store read if the peer is not draining its send queue.
-                      if (network.backlog(peer, net::Priority::kCatchUp) <= net::kCatchUpQueueBytesMax / 2) {
-                        if (auto message = build_response(*snapshot))
-                          network.send(peer, net::Priority::kCatchUp, std::move(message));
-                      }
-                      boost::asio::post(core, [this, peer] {
-                        auto& queue = request_queues_.at(peer);
-                        queue.pop_front();
-                        if (queue.empty())
-                          request_queues_.erase(peer);
-                        else
-                          serve_next(peer);
-                      });
-                    });
+  boost::asio::post(parts_.workers, [this, peer, build_response = request_queues_.at(peer).front(),
+                                     &network = parts_.connections.network(), snapshot = parts_.store.snapshot(),
+                                     &core = parts_.context] {
+    // Skip the store read if the peer is not draining its send queue.
+    if (network.backlog(peer, net::Priority::kCatchUp) <= net::kCatchUpQueueBytesMax / 2) {
+      if (auto message = build_response(*snapshot)) network.send(peer, net::Priority::kCatchUp, std::move(message));
+    }
+    boost::asio::post(core, [this, peer] {
+      auto& queue = request_queues_.at(peer);
+      queue.pop_front();
+      if (queue.empty())
+        request_queues_.erase(peer);
+      else
+        serve_next(peer);
+    });
+  });
 }
 
 }  // namespace kimberlite::runtime

@@ -18,8 +18,8 @@
 #include "node/runtime/blocks/submissions.h"
 #include "node/runtime/blocks/undecided_bodies.h"
 #include "node/runtime/machine/clock.h"
+#include "node/runtime/peers/peer_connections.h"
 #include "node/runtime/peers/peer_inbox.h"
-#include "node/runtime/peers/peer_lines.h"
 #include "node/runtime/sync/state_snapshots.h"
 #include "storage/store.h"
 
@@ -39,7 +39,7 @@ class PeerRequestHandler {
  public:
   /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
-    PeerLines& lines;
+    PeerConnections& connections;
     const Pool& pool;
     const Execution& execution;
     const storage::Store& store;

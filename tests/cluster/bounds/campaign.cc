@@ -112,7 +112,7 @@ std::filesystem::path Campaign::data_folder(const std::string& code) const {
 // Picks the first f nodes in connection order as attackers, because the target accepts connections from them.
 void Campaign::choose_liars() {
   const std::size_t faulty = network_.genesis().validators.faulty();
-  const auto order = cluster::in_dialling_order(network_);
+  const auto order = cluster::in_connection_order(network_);
   scene_.target = order.back();
   for (std::size_t i = 0; i < faulty; ++i) scene_.liars.emplace_back(network_, order[i]);
   scene_.honest.assign(order.begin() + static_cast<std::ptrdiff_t>(faulty), order.end() - 1);

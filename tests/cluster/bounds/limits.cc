@@ -34,7 +34,7 @@ constexpr std::uint64_t kStateRecordBytes = 1024;
 /// Estimated size of a TLS session and its buffers, before the Hello message.
 constexpr std::uint64_t kHandshakeBytes = 128 * 1024;
 /// Accounts for active connections plus evicted ones that have not closed yet.
-constexpr std::uint64_t kSeatsFactor = 1 + api::kLeavingFactor;
+constexpr std::uint64_t kSlotsFactor = 1 + api::kLeavingFactor;
 /// Returns the maximum number of buffered votes: three per validator in each of the window's 4n + 1 views.
 constexpr std::uint64_t votes_of(std::uint64_t validators) {
   return (4 * validators + 1) * 3 * validators;
@@ -70,11 +70,11 @@ std::vector<BoundLine> bound_lines(std::size_t validators, std::size_t liars) {
        runtime::kRefusalsRemembered * kRecordBytes},
       {Bound::kHttp, "HTTP answers and connections",
        "(1 + kLeavingFactor) x (kHttpResponseBytesMax + kHttpConnectionsMax x 2 kHttpRequestBytesMax)",
-       kSeatsFactor * (api::kHttpResponseBytesMax + api::kHttpConnectionsMax * 2 * api::kHttpRequestBytesMax)},
+       kSlotsFactor * (api::kHttpResponseBytesMax + api::kHttpConnectionsMax * 2 * api::kHttpRequestBytesMax)},
       {Bound::kWatch, "gRPC streams", "(1 + kLeavingFactor) x kStreamsMax x 2 kWatchPageBytes",
-       kSeatsFactor * api::kStreamsMax * 2 * api::kWatchPageBytes},
+       kSlotsFactor * api::kStreamsMax * 2 * api::kWatchPageBytes},
       {Bound::kGrpc, "gRPC connections and answers", "kGrpcBytesMax + (1 + kLeavingFactor) x kGrpcResponseBytesMax",
-       api::kGrpcBytesMax + kSeatsFactor * api::kGrpcResponseBytesMax},
+       api::kGrpcBytesMax + kSlotsFactor * api::kGrpcResponseBytesMax},
       {Bound::kTree, "final blocks that the tables lack", "kTableBytesMax, x 4 opened",
        kOpenedFactor * runtime::kTableBytesMax},
       {Bound::kStore, "caches of the store", "kBlockCacheBytes + 2 kWriteBufferBytes",

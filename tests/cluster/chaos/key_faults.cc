@@ -188,7 +188,7 @@ Result<ActiveFault> put_backup_back(Stage& stage, Chance& chance) {
 
 /// Returns the node with the smallest key. That node initiates all its connections, so peers also accept a second
 /// process with its key.
-std::size_t who_dials_all(Stage& stage) {
+std::size_t node_with_smallest_key(Stage& stage) {
   std::vector<std::pair<PublicKey, std::size_t>> keys;
   for (std::size_t node = 0; node < stage.nodes(); ++node)
     keys.emplace_back(stage.network().node_key(stage.code(node)), node);
@@ -205,7 +205,7 @@ Result<void> must_run(Stage& stage, const std::string& name) {
 // other and retires the key. If both vote in the same view before that, peers record evidence.
 Result<ActiveFault> run_twice(Stage& stage, Chance& /*random*/) {
   auto& network = stage.network();
-  const auto node = who_dials_all(stage);
+  const auto node = node_with_smallest_key(stage);
   const std::string& code = stage.code(node);
   stage.recorder().excuse(network.node_key(code));
   stop(stage, node);

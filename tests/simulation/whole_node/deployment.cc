@@ -50,12 +50,12 @@ Height decided_at(const Replay& log, Epoch epoch) {
 Deployment::Deployment(const DeploymentOptions& options, simulation::World::TraceSink trace)
     : world(simulation::mix(options.seed, options.founders), options.founders + options.guests, std::move(trace)),
       time(world),
-      wires(world),
+      connections(world),
       cast(make_cast(options)),
       oracle(cast, cast.size(), time),
       setting{.world = world,
               .time = time,
-              .wires = wires,
+              .connections = connections,
               .cast = cast,
               .oracle = oracle,
               .delta_ms = options.delta_ms,
@@ -74,7 +74,7 @@ Deployment::Deployment(const DeploymentOptions& options, simulation::World::Trac
     nodes_.push_back(std::make_unique<Node>(setting, id));
     nodes_.back()->set_wall_wrong(random.between(-kOrdinaryWrongMsMax, kOrdinaryWrongMsMax));
     if (options.broken == Broken::kFastClocks) nodes_.back()->set_wall_wrong(kFastClockMs);
-    wires.add(*nodes_.back());
+    connections.add(*nodes_.back());
     if (id < cast.founders()) members_.insert(id);
   }
   for (std::size_t i = 0; i < faulty_max(); ++i) wrong_clocks_.insert(static_cast<NodeId>(random.below(size())));
@@ -102,9 +102,8 @@ void Deployment::corrupt(std::size_t liars) {
       });
     };
     const bool forges = options_.broken == Broken::kAnySnapshot;
-    const Scene scene{
-        world, wires, cast, oracle.log(), options_.delta_ms, options_.snapshot_every > 0, forges, options_.idle_liars,
-        submit};
+    const Scene scene{world,  connections,         cast,  oracle.log(), options_.delta_ms, options_.snapshot_every > 0,
+                      forges, options_.idle_liars, submit};
     nodes_[id]->wear(std::make_unique<Liar>(scene, id, conspiracy));
     if (options_.broken != Broken::kUnknownLiar) oracle.distrust(id);
     impair(id);
@@ -125,8 +124,8 @@ bool Deployment::is_taken() const {
 }
 
 bool Deployment::is_offered(NodeId to) const {
-  return std::ranges::any_of(wires.peers_of(to), [this, least = nodes_[to]->imported()](const PublicKey& peer) {
-    const auto at = wires.find(peer);
+  return std::ranges::any_of(connections.peers_of(to), [this, least = nodes_[to]->imported()](const PublicKey& peer) {
+    const auto at = connections.find(peer);
     return at && honest(*at) && active(*at) && nodes_[*at]->started() &&
            nodes_[*at]->snapshot_size() >= std::optional(least);
   });
@@ -269,7 +268,7 @@ void Deployment::set_speeds(std::int64_t disk_ms_max, std::int64_t execute_ms_ma
 }
 
 void Deployment::connect(NodeId a, NodeId b) {
-  if (a != b) wires.review(a);
+  if (a != b) connections.refresh(a);
 }
 
 void Deployment::run_for(std::int64_t ms) {
@@ -359,9 +358,9 @@ void Deployment::help_left_alone() {
   for (NodeId id = 0; id < size(); ++id) {
     Node& one = *nodes_[id];
     if (!one.up() || one.joining() || !one.is_behind()) continue;
-    const auto peers = wires.peers_of(id);
+    const auto peers = connections.peers_of(id);
     const bool helped = std::ranges::any_of(peers, [this](const PublicKey& peer) {
-      const auto at = wires.find(peer);
+      const auto at = connections.find(peer);
       return at && honest(*at) && !nodes_[*at]->is_behind();
     });
     if (helped) continue;

@@ -40,7 +40,7 @@ class Deployment final : public simulation::Target {
 
   FrameWorld world;
   VirtualTime time;
-  Wires wires;
+  Connections connections;
   Cast cast;
   Oracle oracle;
   Setting setting;
@@ -84,7 +84,7 @@ class Deployment final : public simulation::Target {
   void roll_back(NodeId id) override;
   void set_speeds(std::int64_t disk_ms_max, std::int64_t execute_ms_max) override;
   void connect(NodeId a, NodeId b) override;
-  void connect_all() override { wires.review(); }
+  void connect_all() override { connections.refresh(); }
   void run_for(std::int64_t ms) override;
   void submit_somewhere() override;
 

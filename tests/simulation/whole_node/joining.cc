@@ -11,7 +11,7 @@ namespace kimberlite::whole_node {
 Joining::Joining(const ProcessOptions& options, std::unique_ptr<storage::StoreImport> import, Hooks hooks)
     : genesis_set_(Replay(options.genesis).newest_voters()),
       membership_(options.key.public_key(), {}, options.known_keys, genesis_set_, {}),
-      network_(std::move(hooks.send), std::move(hooks.punish), std::move(hooks.named)),
+      network_(std::move(hooks.send), std::move(hooks.punish), std::move(hooks.on_peers_changed)),
       import_(std::move(import)),
       guard_(boost::asio::make_work_guard(context_)),
       sync_(options.genesis, *import_, context_, port(std::move(hooks.done))) {
@@ -26,7 +26,7 @@ runtime::SnapshotSync::Parts Joining::port(std::function<void(const Result<void>
               },
           .punish = [this](std::size_t peer, const Error& why) { network_.punish(peer, why); },
           .connected_peers = [this] { return std::vector<std::size_t>(connected_.begin(), connected_.end()); },
-          .validators = [this](const ValidatorSet& validators) { name_peers(validators); },
+          .validators = [this](const ValidatorSet& validators) { update_peers(validators); },
           .done = std::move(done)};
 }
 
@@ -50,7 +50,7 @@ void Joining::receive(const PublicKey& peer, const std::string& bytes) {
   sync_.receive(*index, message);
 }
 
-void Joining::name_peers(const ValidatorSet& validators) {
+void Joining::update_peers(const ValidatorSet& validators) {
   if (validators.digest() == membership_.validators().digest()) return;
   ledger::VotingSet now{Epoch{membership_.epoch().value + 1}, validators, genesis_set_.addresses};
   for (const Validator& validator : validators.all()) now.addresses.try_emplace(validator.participant, "");

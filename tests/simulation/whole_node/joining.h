@@ -22,7 +22,7 @@ class Joining {
   struct Hooks {
     ProcessNetwork::Send send;
     ProcessNetwork::Punish punish;
-    std::function<void()> named;
+    std::function<void()> on_peers_changed;
     /// Called when the store is complete, or with an error if it cannot be built.
     std::function<void(const Result<void>&)> done;
   };
@@ -42,7 +42,7 @@ class Joining {
 
  private:
   [[nodiscard]] runtime::SnapshotSync::Parts port(std::function<void(const Result<void>&)> done);
-  void name_peers(const ValidatorSet& validators);
+  void update_peers(const ValidatorSet& validators);
 
   ledger::VotingSet genesis_set_;
   runtime::Membership membership_;

@@ -69,14 +69,15 @@ void Node::start() {
   if (clock) {
     process_ = std::make_unique<Process>(
         process_options(), std::move(contents),
-        Process::Hooks{.worker = [this](Task task) { on_worker(std::move(task)); },
-                       .journal = [this](Task task) { on_disk(journal_writer_, std::move(task)); },
-                       .store = [this](Task task) { on_disk(store_writer_, std::move(task)); },
-                       .committed = [this](auto snapshot) { committed(std::move(snapshot)); },
-                       .punish = [this](const PublicKey& peer, const Error& why) { punish(peer, why); },
-                       .send = [this](const PublicKey& peer, const FrameBytes& frame) { send(peer, frame); },
-                       .named = [this] { setting_.world.after(0, [this] { setting_.wires.review(id_); }); },
-                       .keep_conflict = [this](const std::string&) { setting_.oracle.found_conflict(id_); }});
+        Process::Hooks{
+            .worker = [this](Task task) { on_worker(std::move(task)); },
+            .journal = [this](Task task) { on_disk(journal_writer_, std::move(task)); },
+            .store = [this](Task task) { on_disk(store_writer_, std::move(task)); },
+            .committed = [this](auto snapshot) { committed(std::move(snapshot)); },
+            .punish = [this](const PublicKey& peer, const Error& why) { punish(peer, why); },
+            .send = [this](const PublicKey& peer, const FrameBytes& frame) { send(peer, frame); },
+            .on_peers_changed = [this] { setting_.world.after(0, [this] { setting_.connections.refresh(id_); }); },
+            .keep_conflict = [this](const std::string&) { setting_.oracle.found_conflict(id_); }});
   }
   setting_.time.leave();
   if (!clock) {
@@ -94,7 +95,7 @@ void Node::start() {
     starting_ = false;
     if (!paused()) resume();
   });
-  setting_.wires.review(id_);
+  setting_.connections.refresh(id_);
 }
 
 ProcessOptions Node::process_options() const {
@@ -115,22 +116,23 @@ void Node::join() {
   setting_.time.enter(clocks_);
   joining_ = std::make_unique<Joining>(
       process_options(), disk_.open_import(),
-      Joining::Hooks{.send = [this](const PublicKey& peer, const FrameBytes& frame) { send(peer, frame); },
-                     .punish = [this](const PublicKey& peer, const Error& why) { punish(peer, why); },
-                     .named = [this] { setting_.world.after(0, [this] { setting_.wires.review(id_); }); },
-                     .done =
-                         [this](const Result<void>& result) {
-                           setting_.world.after(0, [this, result, life = life_] {
-                             if (life == life_) joined(result);
-                           });
-                         }});
+      Joining::Hooks{
+          .send = [this](const PublicKey& peer, const FrameBytes& frame) { send(peer, frame); },
+          .punish = [this](const PublicKey& peer, const Error& why) { punish(peer, why); },
+          .on_peers_changed = [this] { setting_.world.after(0, [this] { setting_.connections.refresh(id_); }); },
+          .done =
+              [this](const Result<void>& result) {
+                setting_.world.after(0, [this, result, life = life_] {
+                  if (life == life_) joined(result);
+                });
+              }});
   setting_.time.leave();
   ++life_;
   note("JOINS by a snapshot");
   setting_.world.after(0, [this, life = life_] {
     if (life == life_) run([this] { joining_->start(); });
   });
-  setting_.wires.review(id_);
+  setting_.connections.refresh(id_);
 }
 
 // Restarts the node on its imported store, which also resets its connections.
@@ -224,7 +226,7 @@ void Node::forget_process() {
   JournalImage* const journal = disk_.journal(running_key_);
   if (setting_.broken == Broken::kForgetfulJournal && journal != nullptr)
     journal->bytes.assign(journal->bytes.size(), '\0');
-  setting_.wires.stopped(id_);
+  setting_.connections.stopped(id_);
 }
 
 void Node::run(std::function<void()> action) {
@@ -353,12 +355,12 @@ void Node::committed(std::shared_ptr<const storage::Snapshot> snapshot) {
 void Node::punish(const PublicKey& peer, const Error& why) {
   setting_.oracle.punished(id_, peer, why);
   setting_.world.after(0, [this, peer] {
-    if (const auto id = setting_.wires.find(peer)) setting_.wires.end(id_, *id);
+    if (const auto id = setting_.connections.find(peer)) setting_.connections.disconnect(id_, *id);
   });
 }
 
-bool Node::names(const PublicKey& peer) const {
-  return joining_ ? joining_->network().names(peer) : process_->network().names(peer);
+bool Node::has_peer(const PublicKey& peer) const {
+  return joining_ ? joining_->network().has_peer(peer) : process_->network().has_peer(peer);
 }
 
 void Node::connected(const PublicKey& peer, const net::PeerHello& hello) {
@@ -381,7 +383,7 @@ void Node::send(const PublicKey& peer, const FrameBytes& frame) {
   if (shell_)
     shell_->send(peer, frame);
   else
-    setting_.wires.send(id_, peer, frame);
+    setting_.connections.send(id_, peer, frame);
 }
 
 std::uint64_t Node::final_height() const {

@@ -17,13 +17,13 @@
 
 #include "node/runtime/core/core.h"
 #include "tests/simulation/whole_node/cast.h"
+#include "tests/simulation/whole_node/connections.h"
 #include "tests/simulation/whole_node/disk.h"
 #include "tests/simulation/whole_node/joining.h"
 #include "tests/simulation/whole_node/oracle.h"
 #include "tests/simulation/whole_node/process.h"
 #include "tests/simulation/whole_node/shell.h"
 #include "tests/simulation/whole_node/virtual_time.h"
-#include "tests/simulation/whole_node/wires.h"
 
 namespace kimberlite::whole_node {
 
@@ -53,7 +53,7 @@ enum class Broken : std::uint8_t {
 struct Setting {
   FrameWorld& world;
   VirtualTime& time;
-  Wires& wires;
+  Connections& connections;
   Cast& cast;
   Oracle& oracle;
   std::int64_t delta_ms{};
@@ -70,7 +70,7 @@ struct Setting {
   Broken broken{Broken::kNothing};
 };
 
-class Node final : public Terminal {
+class Node final : public Endpoint {
  public:
   /// The node does not run until start() is called.
   Node(Setting& setting, NodeId id);
@@ -140,7 +140,7 @@ class Node final : public Terminal {
 
   [[nodiscard]] bool up() const override { return process_ != nullptr || joining(); }
   [[nodiscard]] const PublicKey& key() const override { return running_key_; }
-  [[nodiscard]] bool names(const PublicKey& peer) const override;
+  [[nodiscard]] bool has_peer(const PublicKey& peer) const override;
   [[nodiscard]] std::uint64_t final_height() const override;
   [[nodiscard]] std::int64_t wall_wrong_ms() const override { return clocks_.wall_wrong_ms; }
   void connected(const PublicKey& peer, const net::PeerHello& hello) override;

@@ -22,19 +22,19 @@ class WholeFrame final : public net::Frame {
 
 std::vector<std::optional<std::size_t>> ProcessNetwork::set_peers(const std::vector<net::PeerAddress>& peers) {
   std::vector<std::optional<std::size_t>> indices;
-  named_.clear();
+  current_peers_.clear();
   for (const net::PeerAddress& peer : peers) {
     const auto [entry, fresh] = indices_.emplace(peer.key, keys_.size());
     if (fresh) keys_.push_back(peer.key);
-    named_.insert(peer.key);
+    current_peers_.insert(peer.key);
     indices.emplace_back(entry->second);
   }
-  named_now_();
+  on_peers_changed_();
   return indices;
 }
 
 void ProcessNetwork::send(std::size_t peer, net::Priority /*priority*/, std::shared_ptr<const std::string> message) {
-  if (named_.contains(keys_.at(peer))) send_(keys_.at(peer), std::move(message));
+  if (current_peers_.contains(keys_.at(peer))) send_(keys_.at(peer), std::move(message));
 }
 
 void ProcessNetwork::punish(std::size_t peer, const Error& why) {
@@ -51,7 +51,7 @@ Process::Process(const ProcessOptions& options, DiskContents contents, Hooks hoo
       workers_(std::move(hooks.worker)),
       journal_thread_(std::move(hooks.journal)),
       store_thread_(std::move(hooks.store)),
-      network_(std::move(hooks.send), std::move(hooks.punish), std::move(hooks.named)),
+      network_(std::move(hooks.send), std::move(hooks.punish), std::move(hooks.on_peers_changed)),
       engine_({.genesis = options.genesis,
                .key = options.key,
                .addresses = {},

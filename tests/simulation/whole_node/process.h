@@ -26,8 +26,8 @@ class ProcessNetwork final : public net::PeerNetwork {
   using Send = std::function<void(const PublicKey& peer, std::shared_ptr<const std::string> bytes)>;
   using Punish = std::function<void(const PublicKey& peer, const Error& why)>;
   /// `on_peers_changed` is called after each set_peers().
-  ProcessNetwork(Send send, Punish punish, std::function<void()> named)
-      : send_(std::move(send)), punish_(std::move(punish)), named_now_(std::move(named)) {}
+  ProcessNetwork(Send send, Punish punish, std::function<void()> on_peers_changed)
+      : send_(std::move(send)), punish_(std::move(punish)), on_peers_changed_(std::move(on_peers_changed)) {}
 
   std::vector<std::optional<std::size_t>> set_peers(const std::vector<net::PeerAddress>& peers) override;
   void send(std::size_t peer, net::Priority priority, std::shared_ptr<const std::string> message) override;
@@ -36,17 +36,17 @@ class ProcessNetwork final : public net::PeerNetwork {
   [[nodiscard]] std::vector<net::PeerState> states() const override { return {}; }
   [[nodiscard]] std::uint16_t port() const override { return 0; }
 
-  [[nodiscard]] bool names(const PublicKey& peer) const { return named_.contains(peer); }
+  [[nodiscard]] bool has_peer(const PublicKey& peer) const { return current_peers_.contains(peer); }
   /// Returns the index of a current or former peer, or nullopt for an unknown key.
   [[nodiscard]] std::optional<std::size_t> index_of(const PublicKey& peer) const;
 
  private:
   Send send_;
   Punish punish_;
-  std::function<void()> named_now_;
+  std::function<void()> on_peers_changed_;
   std::vector<PublicKey> keys_;
   std::map<PublicKey, std::size_t> indices_;
-  std::set<PublicKey> named_;
+  std::set<PublicKey> current_peers_;
 };
 
 /// The parameters of a node's process.
@@ -71,7 +71,7 @@ class Process {
     std::function<void(std::shared_ptr<const storage::Snapshot>)> committed;
     ProcessNetwork::Punish punish;
     ProcessNetwork::Send send;
-    std::function<void()> named;
+    std::function<void()> on_peers_changed;
     std::function<void(const std::string&)> keep_conflict = {};
   };
   Process(const ProcessOptions& options, DiskContents contents, Hooks hooks);

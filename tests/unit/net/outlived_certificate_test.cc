@@ -35,7 +35,7 @@ using Date = std::unique_ptr<ASN1_TIME, decltype([](ASN1_TIME* date) { ASN1_TIME
 TEST(OutlivedCertificate, BothEndsConnectAgain) {
   const auto keys = ascending_keys(2);
   TestNode listener(keys[1], {{&keys[0], 1}});
-  TestNode dialler(keys[0], {{&keys[1], listener.port()}});
+  TestNode initiator(keys[0], {{&keys[1], listener.port()}});
   ASSERT_TRUE(listener.wait_connects(1));
 
   const Date start(X509_gmtime_adj(nullptr, 0));
@@ -48,7 +48,7 @@ TEST(OutlivedCertificate, BothEndsConnectAgain) {
 
   listener.network().punish(0, {Reason::MALFORMED, "test", "to end the connection"});
   EXPECT_TRUE(listener.wait_connects(2));
-  EXPECT_TRUE(dialler.wait_connects(2));
+  EXPECT_TRUE(initiator.wait_connects(2));
   ahead_s = 0;
 }
 

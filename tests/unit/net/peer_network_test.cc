@@ -22,62 +22,62 @@ namespace {
 class PeerNetworkTest : public testing::Test {
  protected:
   std::vector<SecretKey> keys_ = ascending_keys(3);
-  const SecretKey& dialler_ = keys_[0];
+  const SecretKey& initiator_ = keys_[0];
   const SecretKey& listener_ = keys_[1];
 
-  std::vector<TestNode::Known> only_dialler() { return {{&dialler_, 1}}; }
+  std::vector<TestNode::Known> only_initiator() { return {{&initiator_, 1}}; }
   std::vector<TestNode::Known> only_listener(std::uint16_t port) { return {{&listener_, port}}; }
 };
 
 TEST_F(PeerNetworkTest, NodesConnectAndExchange) {
-  TestNode listening(listener_, only_dialler());
-  TestNode dialling(dialler_, only_listener(listening.port()));
+  TestNode listening(listener_, only_initiator());
+  TestNode connecting(initiator_, only_listener(listening.port()));
   ASSERT_TRUE(listening.wait_connects(1));
-  ASSERT_TRUE(dialling.wait_connects(1));
-  EXPECT_EQ(dialling.hellos()[0].software, "test node");
-  EXPECT_EQ(dialling.hellos()[0].final_height, 42U);
-  EXPECT_LT(std::abs(dialling.hellos()[0].clock_apart_ms), kClockApartMaxMs);
+  ASSERT_TRUE(connecting.wait_connects(1));
+  EXPECT_EQ(connecting.hellos()[0].software, "test node");
+  EXPECT_EQ(connecting.hellos()[0].final_height, 42U);
+  EXPECT_LT(std::abs(connecting.hellos()[0].clock_apart_ms), kClockApartMaxMs);
 
   const std::string large(kFrameBytesMax, 'L');
-  dialling.send(0, Priority::kVote, "vote");
-  dialling.send(0, Priority::kCatchUp, large);
+  connecting.send(0, Priority::kVote, "vote");
+  connecting.send(0, Priority::kCatchUp, large);
   listening.send(0, Priority::kProposal, "proposal");
   ASSERT_TRUE(listening.wait_frames(2));
-  ASSERT_TRUE(dialling.wait_frames(1));
+  ASSERT_TRUE(connecting.wait_frames(1));
   EXPECT_EQ(listening.frames()[0], "vote");
   EXPECT_EQ(listening.frames()[1], large);
-  EXPECT_EQ(dialling.frames()[0], "proposal");
+  EXPECT_EQ(connecting.frames()[0], "proposal");
 
-  const PeerState state = dialling.state(0);
+  const PeerState state = connecting.state(0);
   EXPECT_TRUE(state.connected);
   EXPECT_EQ(state.connects, 1U);
   EXPECT_EQ(state.frames_dropped, 0U);
   EXPECT_EQ(state.bytes_sent, 4 + 4 + 4 + large.size());
   EXPECT_EQ(state.bytes_received, 4 + std::string("proposal").size());
-  EXPECT_TRUE(dialling.disconnects().empty());
+  EXPECT_TRUE(connecting.disconnects().empty());
 }
 
 TEST_F(PeerNetworkTest, RemovedPeerIsDisconnectedUntilAddedAgain) {
-  TestNode listening(listener_, only_dialler());
-  TestNode dialling(dialler_, only_listener(listening.port()));
+  TestNode listening(listener_, only_initiator());
+  TestNode connecting(initiator_, only_listener(listening.port()));
   ASSERT_TRUE(listening.wait_connects(1));
   EXPECT_TRUE(listening.network().set_peers({}).empty());
   ASSERT_TRUE(listening.wait_disconnects(1));
   EXPECT_FALSE(listening.state(0).named);
   ASSERT_TRUE(listening.wait_refused(1)) << "it dials again, and is a stranger now";
-  const auto again = listening.network().set_peers({{"AA", dialler_.public_key(), ""}});
+  const auto again = listening.network().set_peers({{"AA", initiator_.public_key(), ""}});
   EXPECT_EQ(again, std::vector<std::optional<std::size_t>>{0});
   ASSERT_TRUE(listening.wait_connects(2));
   EXPECT_EQ(listening.state(0).participant, "AA");
 }
 
 TEST_F(PeerNetworkTest, ConnectsToPeerAddedLater) {
-  TestNode listening(listener_, only_dialler());
-  TestNode dialling(dialler_, {});
+  TestNode listening(listener_, only_initiator());
+  TestNode connecting(initiator_, {});
   const std::string address = "127.0.0.1:" + std::to_string(listening.port());
-  const auto indices = dialling.network().set_peers({{"BB", listener_.public_key(), address}});
+  const auto indices = connecting.network().set_peers({{"BB", listener_.public_key(), address}});
   ASSERT_EQ(indices, std::vector<std::optional<std::size_t>>{0});
-  ASSERT_TRUE(dialling.wait_connects(1));
+  ASSERT_TRUE(connecting.wait_connects(1));
   ASSERT_TRUE(listening.wait_connects(1));
 }
 
@@ -86,8 +86,8 @@ TEST_F(PeerNetworkTest, OnlyNewNodeOpensConnection) {
   boost::asio::io_context context;
   using Tcp = boost::asio::ip::tcp;
   Tcp::acceptor elsewhere(context, {boost::asio::ip::address_v4::loopback(), 0});
-  TestNode member(dialler_, {{&listener_, elsewhere.local_endpoint().port(), Dials::kPeer}});
-  TestNode newcomer(listener_, {{&dialler_, member.port(), Dials::kWe}});
+  TestNode member(initiator_, {{&listener_, elsewhere.local_endpoint().port(), Initiator::kPeer}});
+  TestNode newcomer(listener_, {{&initiator_, member.port(), Initiator::kSelf}});
   ASSERT_TRUE(member.wait_connects(1));
   ASSERT_TRUE(newcomer.wait_connects(1));
   member.send(0, Priority::kVote, "welcome");
@@ -101,8 +101,8 @@ TEST_F(PeerNetworkTest, OnlyNewNodeOpensConnection) {
 TEST_F(PeerNetworkTest, SimultaneousConnectsLeaveOneConnection) {
   // Find a free port for the new node.
   std::uint16_t port = TestNode(listener_, {}).port();
-  TestNode member(dialler_, {{&listener_, port}});
-  TestNode newcomer(listener_, {{&dialler_, member.port(), Dials::kWe}}, TestNode::Setup{.port = port});
+  TestNode member(initiator_, {{&listener_, port}});
+  TestNode newcomer(listener_, {{&initiator_, member.port(), Initiator::kSelf}}, TestNode::Setup{.port = port});
   ASSERT_TRUE(newcomer.wait_connects(1));
   ASSERT_TRUE(member.wait_until([&] { return member.state(0).connected; }));
   for (int message = 1; message <= 3; ++message) {
@@ -112,23 +112,23 @@ TEST_F(PeerNetworkTest, SimultaneousConnectsLeaveOneConnection) {
 }
 
 TEST_F(PeerNetworkTest, ResolvesPeerHostName) {
-  TestNode listening(listener_, only_dialler());
-  TestNode dialling(dialler_, {});
-  dialling.network().set_peers({{"BB", listener_.public_key(), "localhost:" + std::to_string(listening.port())}});
-  ASSERT_TRUE(dialling.wait_connects(1));
+  TestNode listening(listener_, only_initiator());
+  TestNode connecting(initiator_, {});
+  connecting.network().set_peers({{"BB", listener_.public_key(), "localhost:" + std::to_string(listening.port())}});
+  ASSERT_TRUE(connecting.wait_connects(1));
   ASSERT_TRUE(listening.wait_connects(1));
 }
 
 // The operator configured only the peer's key. Its address arrives later, when the node catches up with the log.
 TEST_F(PeerNetworkTest, ConnectsWhenPeerAddressBecomesKnown) {
-  TestNode listening(listener_, only_dialler());
-  TestNode dialling(dialler_, {});
+  TestNode listening(listener_, only_initiator());
+  TestNode connecting(initiator_, {});
   const auto name = [&](const std::string& address) {
-    dialling.network().set_peers({{"BB", listener_.public_key(), address}});
+    connecting.network().set_peers({{"BB", listener_.public_key(), address}});
   };
   name("");
   name("127.0.0.1:" + std::to_string(listening.port()));
-  ASSERT_TRUE(dialling.wait_connects(1));
+  ASSERT_TRUE(connecting.wait_connects(1));
   ASSERT_TRUE(listening.wait_connects(1));
 }
 
@@ -139,16 +139,16 @@ TEST_F(PeerNetworkTest, StartsDespiteMalformedPeerAddress) {
   options.chain_id = test_chain_id();
   options.peers = {{"AE", listener_.public_key(), "2001:db8::1:7000"}};
   options.final_height = [] { return std::uint64_t{0}; };
-  const auto started = PeerNetwork::start(options, dialler_, {[](auto...) {}, [](auto...) {}, [](auto...) {}});
+  const auto started = PeerNetwork::start(options, initiator_, {[](auto...) {}, [](auto...) {}, [](auto...) {}});
   ASSERT_TRUE(started) << started.error().to_string();
   EXPECT_FALSE((*started)->states()[0].connected);
 }
 
 TEST_F(PeerNetworkTest, ExceedingPeerLimitKeepsExistingPeers) {
-  TestNode listening(listener_, only_dialler());
-  TestNode dialling(dialler_, only_listener(listening.port()));
+  TestNode listening(listener_, only_initiator());
+  TestNode connecting(initiator_, only_listener(listening.port()));
   ASSERT_TRUE(listening.wait_connects(1));
-  std::vector<PeerAddress> peers{{"AA", dialler_.public_key(), ""}};
+  std::vector<PeerAddress> peers{{"AA", initiator_.public_key(), ""}};
   for (std::size_t i = 0; i < kPeersMax; ++i) {
     PublicKey key;
     key.bytes.fill(0xff);
@@ -161,23 +161,23 @@ TEST_F(PeerNetworkTest, ExceedingPeerLimitKeepsExistingPeers) {
   EXPECT_EQ(indices[kPeersMax - 1], kPeersMax - 1);
   EXPECT_EQ(indices.back(), std::nullopt);
   listening.send(0, Priority::kVote, "still there");
-  EXPECT_TRUE(dialling.wait_frames(1));
+  EXPECT_TRUE(connecting.wait_frames(1));
 }
 
 TEST_F(PeerNetworkTest, DropsMessagesForOfflinePeer) {
-  TestNode listening(listener_, only_dialler());
+  TestNode listening(listener_, only_initiator());
   listening.send(0, Priority::kVote, "too early");
-  TestNode dialling(dialler_, only_listener(listening.port()));
+  TestNode connecting(initiator_, only_listener(listening.port()));
   ASSERT_TRUE(listening.wait_connects(1));
   listening.send(0, Priority::kVote, "in time");
-  ASSERT_TRUE(dialling.wait_frames(1));
-  EXPECT_EQ(dialling.frames()[0], "in time");
+  ASSERT_TRUE(connecting.wait_frames(1));
+  EXPECT_EQ(connecting.frames()[0], "in time");
 }
 
 TEST_F(PeerNetworkTest, APeersClockIsMeasured) {
-  TestNode listening(listener_, only_dialler());
+  TestNode listening(listener_, only_initiator());
   RawPeer peer(listening.port());
-  ASSERT_TRUE(peer.handshake(dialler_));
+  ASSERT_TRUE(peer.handshake(initiator_));
   constexpr std::int64_t kHourMs = 3'600'000;
   peer.write_frame(encode_hello(test_chain_id(), "late", TimeMs{wall_clock_now().value - kHourMs}, 0));
   ASSERT_TRUE(listening.wait_connects(1));
@@ -186,9 +186,9 @@ TEST_F(PeerNetworkTest, APeersClockIsMeasured) {
 }
 
 TEST_F(PeerNetworkTest, AnIdleConnectionIsSilent) {
-  TestNode listening(listener_, only_dialler());
+  TestNode listening(listener_, only_initiator());
   RawPeer peer(listening.port());
-  ASSERT_TRUE(peer.handshake(dialler_));
+  ASSERT_TRUE(peer.handshake(initiator_));
   peer.write_frame(raw_hello());
   ASSERT_TRUE(peer.read_frame().has_value());
   ASSERT_TRUE(listening.wait_connects(1));
@@ -200,54 +200,54 @@ TEST_F(PeerNetworkTest, ReportsOfflinePeerOnce) {
   boost::asio::io_context io;
   boost::asio::ip::tcp::acceptor nobody(io, boost::asio::ip::tcp::v4());
   nobody.bind({boost::asio::ip::make_address("127.0.0.1"), 0});  // reserves the port without listening on it
-  TestNode dialling(dialler_, only_listener(nobody.local_endpoint().port()));
-  ASSERT_TRUE(dialling.wait_disconnects(1));
-  EXPECT_NE(dialling.disconnects()[0].message.find("Connection refused"), std::string::npos);
+  TestNode connecting(initiator_, only_listener(nobody.local_endpoint().port()));
+  ASSERT_TRUE(connecting.wait_disconnects(1));
+  EXPECT_NE(connecting.disconnects()[0].message.find("Connection refused"), std::string::npos);
   std::this_thread::sleep_for(std::chrono::milliseconds(8 * kBackoffFirstMs));  // three attempts or more
-  EXPECT_EQ(dialling.disconnects().size(), 1U);
-  EXPECT_NE(dialling.state(0).last_error.find("Connection refused"), std::string::npos);
-  EXPECT_FALSE(dialling.state(0).connected);
+  EXPECT_EQ(connecting.disconnects().size(), 1U);
+  EXPECT_NE(connecting.state(0).last_error.find("Connection refused"), std::string::npos);
+  EXPECT_FALSE(connecting.state(0).connected);
 }
 
 TEST_F(PeerNetworkTest, ReconnectsToRestartedPeer) {
-  auto listening = std::make_unique<TestNode>(listener_, only_dialler());
+  auto listening = std::make_unique<TestNode>(listener_, only_initiator());
   const std::uint16_t port = listening->port();
-  TestNode dialling(dialler_, only_listener(port));
-  ASSERT_TRUE(dialling.wait_connects(1));
+  TestNode connecting(initiator_, only_listener(port));
+  ASSERT_TRUE(connecting.wait_connects(1));
   listening.reset();
-  ASSERT_TRUE(dialling.wait_disconnects(1));
-  EXPECT_FALSE(dialling.state(0).connected);
-  listening = std::make_unique<TestNode>(listener_, only_dialler(), TestNode::Setup{.port = port});
-  ASSERT_TRUE(dialling.wait_connects(2));
+  ASSERT_TRUE(connecting.wait_disconnects(1));
+  EXPECT_FALSE(connecting.state(0).connected);
+  listening = std::make_unique<TestNode>(listener_, only_initiator(), TestNode::Setup{.port = port});
+  ASSERT_TRUE(connecting.wait_connects(2));
   ASSERT_TRUE(listening->wait_connects(1));
-  dialling.send(0, Priority::kVote, "again");
+  connecting.send(0, Priority::kVote, "again");
   ASSERT_TRUE(listening->wait_frames(1));
   EXPECT_EQ(listening->frames()[0], "again");
-  EXPECT_EQ(dialling.state(0).connects, 2U);
+  EXPECT_EQ(connecting.state(0).connects, 2U);
 }
 
 TEST_F(PeerNetworkTest, AcceptsRestartedPeer) {
-  TestNode listening(listener_, only_dialler());
+  TestNode listening(listener_, only_initiator());
   {
-    TestNode dialling(dialler_, only_listener(listening.port()));
+    TestNode connecting(initiator_, only_listener(listening.port()));
     ASSERT_TRUE(listening.wait_connects(1));
   }
   ASSERT_TRUE(listening.wait_disconnects(1));
   EXPECT_EQ(listening.disconnects()[0].reason, Reason::UNAVAILABLE);
-  TestNode dialling(dialler_, only_listener(listening.port()));
+  TestNode connecting(initiator_, only_listener(listening.port()));
   ASSERT_TRUE(listening.wait_connects(2));
 }
 
 TEST_F(PeerNetworkTest, ANewConnectionReplacesTheOld) {
-  TestNode listening(listener_, only_dialler());
+  TestNode listening(listener_, only_initiator());
   RawPeer half_open(listening.port());
-  ASSERT_TRUE(half_open.handshake(dialler_));
+  ASSERT_TRUE(half_open.handshake(initiator_));
   half_open.write_frame(raw_hello());
   ASSERT_TRUE(listening.wait_connects(1));
   std::unique_ptr<RawPeer> fresh;
   ASSERT_TRUE(listening.wait_until([&] {  // refused until the old connection's back-off has passed
     fresh = std::make_unique<RawPeer>(listening.port());
-    return fresh->handshake(dialler_) && fresh->write_frame(raw_hello()) && fresh->read_frame().has_value();
+    return fresh->handshake(initiator_) && fresh->write_frame(raw_hello()) && fresh->read_frame().has_value();
   }));
   ASSERT_TRUE(listening.wait_connects(2));
   EXPECT_TRUE(half_open.closed());
@@ -259,9 +259,9 @@ TEST_F(PeerNetworkTest, ANewConnectionReplacesTheOld) {
 }
 
 TEST_F(PeerNetworkTest, ASlowReaderCostsABoundedAmountOfMemory) {
-  TestNode listening(listener_, only_dialler());
+  TestNode listening(listener_, only_initiator());
   RawPeer slow(listening.port(), 64 * 1024);
-  ASSERT_TRUE(slow.handshake(dialler_));
+  ASSERT_TRUE(slow.handshake(initiator_));
   slow.write_frame(raw_hello());
   ASSERT_TRUE(listening.wait_connects(1));
 
@@ -295,41 +295,41 @@ TEST_F(PeerNetworkTest, ASlowReaderCostsABoundedAmountOfMemory) {
 }
 
 TEST_F(PeerNetworkTest, ReadingPausesWhileFramesAreHeld) {
-  TestNode listening(listener_, only_dialler(), TestNode::Setup{.keep_frames = true});
-  TestNode dialling(dialler_, only_listener(listening.port()));
-  ASSERT_TRUE(dialling.wait_connects(1));
+  TestNode listening(listener_, only_initiator(), TestNode::Setup{.keep_frames = true});
+  TestNode connecting(initiator_, only_listener(listening.port()));
+  ASSERT_TRUE(connecting.wait_connects(1));
   constexpr std::size_t kPiece = 1024 * 1024;
   constexpr std::size_t kPieces = 48;
   constexpr std::size_t kHeld = kInboundBytesMax / (kPiece + kFrameOverheadBytes) + 1;
   std::thread sender([&] {
     for (std::size_t i = 0; i < kPieces; ++i) {
-      dialling.wait_until(
-          [&] { return dialling.network().backlog(0, Priority::kCatchUp) < kCatchUpQueueBytesMax / 2; });
-      dialling.send(0, Priority::kCatchUp, std::string(kPiece, 'c'));
+      connecting.wait_until(
+          [&] { return connecting.network().backlog(0, Priority::kCatchUp) < kCatchUpQueueBytesMax / 2; });
+      connecting.send(0, Priority::kCatchUp, std::string(kPiece, 'c'));
     }
   });
   ASSERT_TRUE(listening.wait_frames(kHeld));
   // The sender's queue fills while the reader is paused, and the reader's limit still holds.
-  ASSERT_TRUE(dialling.wait_until(
-      [&] { return dialling.network().backlog(0, Priority::kCatchUp) >= kCatchUpQueueBytesMax / 2 - kPiece; }));
+  ASSERT_TRUE(connecting.wait_until(
+      [&] { return connecting.network().backlog(0, Priority::kCatchUp) >= kCatchUpQueueBytesMax / 2 - kPiece; }));
   EXPECT_LE(listening.kept_bytes(), kInboundBytesMax + kPiece);
   listening.release_frames();
   sender.join();
   ASSERT_TRUE(listening.wait_frames(kPieces - kHeld));
   EXPECT_TRUE(listening.state(0).connected);
-  EXPECT_EQ(dialling.state(0).frames_dropped, 0U);
+  EXPECT_EQ(connecting.state(0).frames_dropped, 0U);
 }
 
 /// A one-byte frame uses far more than one byte of memory.
 TEST_F(PeerNetworkTest, ReadingPausesWhileManyShortFramesAreHeld) {
-  TestNode listening(listener_, only_dialler(), TestNode::Setup{.keep_frames = true});
-  TestNode dialling(dialler_, only_listener(listening.port()));
-  ASSERT_TRUE(dialling.wait_connects(1));
+  TestNode listening(listener_, only_initiator(), TestNode::Setup{.keep_frames = true});
+  TestNode connecting(initiator_, only_listener(listening.port()));
+  ASSERT_TRUE(connecting.wait_connects(1));
   // the last frame exceeds the limit
   constexpr std::size_t kPausing = kInboundBytesMax / (kFrameOverheadBytes + 1) + 1;
   constexpr std::size_t kSentLater = 2 * kPausing;
   const auto send = [&](std::size_t frames) {
-    for (std::size_t i = 0; i < frames; ++i) dialling.send(0, Priority::kCatchUp, "c");
+    for (std::size_t i = 0; i < frames; ++i) connecting.send(0, Priority::kCatchUp, "c");
   };
   send(kPausing);
   ASSERT_TRUE(listening.wait_frames(kPausing));
@@ -341,10 +341,10 @@ TEST_F(PeerNetworkTest, ReadingPausesWhileManyShortFramesAreHeld) {
 }
 
 TEST_F(PeerNetworkTest, FramesMayOutliveTheNetwork) {
-  TestNode listening(listener_, only_dialler(), TestNode::Setup{.keep_frames = true});
-  TestNode dialling(dialler_, only_listener(listening.port()));
-  ASSERT_TRUE(dialling.wait_connects(1));
-  dialling.send(0, Priority::kVote, "kept");
+  TestNode listening(listener_, only_initiator(), TestNode::Setup{.keep_frames = true});
+  TestNode connecting(initiator_, only_listener(listening.port()));
+  ASSERT_TRUE(connecting.wait_connects(1));
+  connecting.send(0, Priority::kVote, "kept");
   ASSERT_TRUE(listening.wait_frames(1));
   listening.stop();
   listening.release_frames();
@@ -352,16 +352,16 @@ TEST_F(PeerNetworkTest, FramesMayOutliveTheNetwork) {
 }
 
 TEST_F(PeerNetworkTest, ManyThreadsMaySendAtOnce) {
-  TestNode listening(listener_, only_dialler());
-  TestNode dialling(dialler_, only_listener(listening.port()));
-  ASSERT_TRUE(dialling.wait_connects(1));
+  TestNode listening(listener_, only_initiator());
+  TestNode connecting(initiator_, only_listener(listening.port()));
+  ASSERT_TRUE(connecting.wait_connects(1));
   constexpr int kThreads = 4;
   constexpr int kEach = 1000;
   std::vector<std::thread> threads;
   for (int thread = 0; thread < kThreads; ++thread) {
     threads.emplace_back([&, thread] {
       for (int i = 0; i < kEach; ++i)
-        dialling.send(0, Priority::kVote, std::to_string(thread) + " " + std::to_string(i));
+        connecting.send(0, Priority::kVote, std::to_string(thread) + " " + std::to_string(i));
     });
   }
   for (std::thread& thread : threads) thread.join();
@@ -382,22 +382,22 @@ TEST_F(PeerNetworkTest, ThreeNodesFormOneConnectionPerPair) {
 }
 
 TEST_F(PeerNetworkTest, StoppingDuringTrafficReportsNoDisconnect) {
-  TestNode listening(listener_, only_dialler());
-  TestNode dialling(dialler_, only_listener(listening.port()));
-  ASSERT_TRUE(dialling.wait_connects(1));
+  TestNode listening(listener_, only_initiator());
+  TestNode connecting(initiator_, only_listener(listening.port()));
+  ASSERT_TRUE(connecting.wait_connects(1));
   for (int i = 0; i < 1000; ++i) {
-    dialling.send(0, Priority::kEnvelope, std::string(10'000, 'e'));
+    connecting.send(0, Priority::kEnvelope, std::string(10'000, 'e'));
     listening.send(0, Priority::kEnvelope, std::string(10'000, 'e'));
   }
-  dialling.stop();
-  EXPECT_TRUE(dialling.disconnects().empty());
+  connecting.stop();
+  EXPECT_TRUE(connecting.disconnects().empty());
 }
 
 TEST_F(PeerNetworkTest, ErrorNamesInvalidOption) {
   const auto refusal = [&](const std::function<void(NetworkOptions&)>& alter) {
     NetworkOptions options;
     options.listen = "127.0.0.1:0";
-    options.peers = {{"AE", dialler_.public_key(), "127.0.0.1:1"}, {"BW", keys_[2].public_key(), "127.0.0.1:1"}};
+    options.peers = {{"AE", initiator_.public_key(), "127.0.0.1:1"}, {"BW", keys_[2].public_key(), "127.0.0.1:1"}};
     options.final_height = [] { return std::uint64_t{0}; };
     alter(options);
     const auto started = PeerNetwork::start(options, listener_, {});
@@ -405,7 +405,7 @@ TEST_F(PeerNetworkTest, ErrorNamesInvalidOption) {
     EXPECT_EQ(started.error().reason, Reason::BAD_CONFIGURATION);
     return started.error();
   };
-  TestNode other(listener_, only_dialler());
+  TestNode other(listener_, only_initiator());
   EXPECT_EQ(refusal([](NetworkOptions& o) { o.listen = "nonsense"; }).field, "listen");
   EXPECT_EQ(refusal([](NetworkOptions& o) { o.listen = "192.0.2.1:0"; }).field, "listen");  // not a local address
   const Error taken = refusal([&](NetworkOptions& o) { o.listen = "127.0.0.1:" + std::to_string(other.port()); });

@@ -18,16 +18,16 @@ namespace {
 class PeerRefusalTest : public testing::Test {
  protected:
   std::vector<SecretKey> keys_ = ascending_keys(4);
-  const SecretKey& dialler_ = keys_[0];
+  const SecretKey& initiator_ = keys_[0];
   const SecretKey& listener_ = keys_[1];
   const SecretKey& greater_ = keys_[2];
   const SecretKey& stranger_ = keys_[3];
-  TestNode node_{listener_, {{&dialler_, 1}}};
+  TestNode node_{listener_, {{&initiator_, 1}}};
 
   /// Returns a connection that has completed the Hello exchange.
   std::unique_ptr<RawPeer> established(std::size_t connects) {
     auto peer = std::make_unique<RawPeer>(node_.port());
-    EXPECT_TRUE(peer->handshake(dialler_));
+    EXPECT_TRUE(peer->handshake(initiator_));
     EXPECT_TRUE(peer->write_frame(raw_hello()));
     EXPECT_TRUE(node_.wait_connects(connects));
     EXPECT_TRUE(peer->read_frame().has_value());
@@ -37,7 +37,7 @@ class PeerRefusalTest : public testing::Test {
   /// Checks that the node still accepts its configured peer.
   void expect_honest_peer_connects() {
     const std::size_t before = node_.hellos().size();
-    TestNode honest(dialler_, {{&listener_, node_.port()}});
+    TestNode honest(initiator_, {{&listener_, node_.port()}});
     EXPECT_TRUE(node_.wait_connects(before + 1));
     EXPECT_TRUE(honest.wait_connects(1));
     honest.send(0, Priority::kVote, "honest");
@@ -75,7 +75,7 @@ class PeerRefusalTest : public testing::Test {
   /// Checks that a known peer that sends `bytes` instead of a valid Hello is refused with `reason`.
   void expect_first_frame_refused(const std::string& bytes, Reason reason) {
     RawPeer peer(node_.port());
-    EXPECT_TRUE(peer.handshake(dialler_));
+    EXPECT_TRUE(peer.handshake(initiator_));
     EXPECT_TRUE(peer.write(bytes));
     EXPECT_TRUE(node_.wait_disconnects(1));
     EXPECT_EQ(node_.disconnects()[0].reason, reason);
@@ -89,24 +89,24 @@ class PeerRefusalTest : public testing::Test {
 
 TEST_F(PeerRefusalTest, ServerMustPresentExpectedKey) {
   // A node with an unknown key listens at the expected peer's address and would accept the connection.
-  TestNode impostor(stranger_, {{&dialler_, 1}});
-  TestNode dialling(dialler_, {{&greater_, impostor.port()}});
-  ASSERT_TRUE(dialling.wait_disconnects(1));
-  const Error why = dialling.disconnects()[0];
+  TestNode impostor(stranger_, {{&initiator_, 1}});
+  TestNode connecting(initiator_, {{&greater_, impostor.port()}});
+  ASSERT_TRUE(connecting.wait_disconnects(1));
+  const Error why = connecting.disconnects()[0];
   EXPECT_EQ(why.reason, Reason::UNKNOWN_KEY);
   EXPECT_NE(why.message.find(stranger_.public_key().hex()), std::string::npos);
   EXPECT_NE(why.message.find(greater_.public_key().hex()), std::string::npos);
-  EXPECT_TRUE(dialling.hellos().empty());
+  EXPECT_TRUE(connecting.hellos().empty());
   EXPECT_TRUE(impostor.hellos().empty());
 }
 
 // A generic "TLS handshake failure" would not tell the operator that the key must be registered.
 TEST_F(PeerRefusalTest, ClientWithRefusedKeyReportsUnknownKey) {
-  TestNode refusing(greater_, {{&dialler_, 1}});
-  TestNode dialling(listener_, {{&greater_, refusing.port()}});
-  ASSERT_TRUE(dialling.wait_disconnects(1));
-  EXPECT_EQ(dialling.disconnects()[0].reason, Reason::UNKNOWN_KEY) << dialling.disconnects()[0].to_string();
-  EXPECT_EQ(dialling.disconnects()[0].message, "the other side refuses this node's key");
+  TestNode refusing(greater_, {{&initiator_, 1}});
+  TestNode connecting(listener_, {{&greater_, refusing.port()}});
+  ASSERT_TRUE(connecting.wait_disconnects(1));
+  EXPECT_EQ(connecting.disconnects()[0].reason, Reason::UNKNOWN_KEY) << connecting.disconnects()[0].to_string();
+  EXPECT_EQ(connecting.disconnects()[0].message, "the other side refuses this node's key");
 }
 
 TEST_F(PeerRefusalTest, UnknownKey) {
@@ -115,7 +115,7 @@ TEST_F(PeerRefusalTest, UnknownKey) {
 
 // The peer with the greater key normally only listens, but may connect while it is a new node.
 TEST_F(PeerRefusalTest, AcceptsConnectionFromPeerWithGreaterKey) {
-  TestNode node(listener_, {{&dialler_, 1}, {&greater_, 1}});
+  TestNode node(listener_, {{&initiator_, 1}, {&greater_, 1}});
   RawPeer peer(node.port());
   ASSERT_TRUE(peer.handshake(greater_));
   peer.write_frame(raw_hello());
@@ -124,7 +124,7 @@ TEST_F(PeerRefusalTest, AcceptsConnectionFromPeerWithGreaterKey) {
 
 TEST_F(PeerRefusalTest, KeyWithoutItsSecret) {
   // A copy of the peer's public certificate with a different private key must fail the TLS handshake.
-  const auto victim = make_tls_context(dialler_);
+  const auto victim = make_tls_context(initiator_);
   X509* stolen = SSL_CTX_get0_certificate(const_cast<boost::asio::ssl::context&>(*victim).native_handle());
   RawPeer peer(node_.port());
   bool used = false;
@@ -146,7 +146,7 @@ TEST_F(PeerRefusalTest, ClientWithoutCertificate) {
     return 1;
   };
   expect_stranger_refused(
-      dialler_, [&](SSL_CTX* context) { SSL_CTX_set_cert_cb(context, forget, nullptr); },
+      initiator_, [&](SSL_CTX* context) { SSL_CTX_set_cert_cb(context, forget, nullptr); },
       "peer did not return a certificate");
 }
 
@@ -167,7 +167,7 @@ TEST_F(PeerRefusalTest, CertificateOfAnotherKindOfKey) {
     return used == 2 ? 1 : 0;
   };
   expect_stranger_refused(
-      dialler_,
+      initiator_,
       [&](SSL_CTX* context) {
         std::string algorithms = "ed25519:ECDSA+SHA256";  // OpenSSL's macro requires a mutable string
         SSL_CTX_set1_sigalgs_list(context, algorithms.data());
@@ -179,7 +179,7 @@ TEST_F(PeerRefusalTest, CertificateOfAnotherKindOfKey) {
 TEST_F(PeerRefusalTest, AnExpiredCertificateIsNoReasonToRefuse) {
   // Only the pinned key identifies a peer, so certificate dates must never disconnect the network.
   RawPeer peer(node_.port());
-  ASSERT_TRUE(peer.handshake(dialler_, [](SSL_CTX* context) {
+  ASSERT_TRUE(peer.handshake(initiator_, [](SSL_CTX* context) {
     X509* certificate = X509_dup(SSL_CTX_get0_certificate(context));
     EVP_PKEY* key = EVP_PKEY_dup(SSL_CTX_get0_privatekey(context));
     X509_gmtime_adj(X509_getm_notBefore(certificate), -7200);
@@ -196,7 +196,7 @@ TEST_F(PeerRefusalTest, AnExpiredCertificateIsNoReasonToRefuse) {
 
 TEST_F(PeerRefusalTest, Tls12) {
   expect_stranger_refused(
-      dialler_,
+      initiator_,
       [](SSL_CTX* context) {
         SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
         SSL_CTX_set_max_proto_version(context, TLS1_2_VERSION);
@@ -206,7 +206,7 @@ TEST_F(PeerRefusalTest, Tls12) {
 
 TEST_F(PeerRefusalTest, AnotherApplicationProtocol) {
   expect_stranger_refused(
-      dialler_,
+      initiator_,
       [](SSL_CTX* context) {
         constexpr unsigned char kHttp2[] = {2, 'h', '2'};
         EXPECT_EQ(SSL_CTX_set_alpn_protos(context, kHttp2, sizeof kHttp2), 0);
@@ -216,7 +216,7 @@ TEST_F(PeerRefusalTest, AnotherApplicationProtocol) {
 
 TEST_F(PeerRefusalTest, NoApplicationProtocol) {
   expect_stranger_refused(
-      dialler_, [](SSL_CTX* context) { SSL_CTX_set_alpn_protos(context, nullptr, 0); }, "kimberlite/1");
+      initiator_, [](SSL_CTX* context) { SSL_CTX_set_alpn_protos(context, nullptr, 0); }, "kimberlite/1");
 }
 
 TEST_F(PeerRefusalTest, PlainTextOnThePort) {
@@ -301,7 +301,7 @@ TEST_F(PeerRefusalTest, HelloOfAnotherProtocol) {
 
 TEST_F(PeerRefusalTest, WrongChainIsReportedOnBothSides) {
   const Digest other = sha256("another network");
-  TestNode astray(dialler_, {{&listener_, node_.port()}}, TestNode::Setup{.chain_id = other});
+  TestNode astray(initiator_, {{&listener_, node_.port()}}, TestNode::Setup{.chain_id = other});
   ASSERT_TRUE(node_.wait_disconnects(1));
   ASSERT_TRUE(astray.wait_disconnects(1));
   for (TestNode* node : {&node_, &astray}) {
@@ -351,7 +351,7 @@ TEST_F(PeerRefusalTest, FloodEvictsItsOwnHandshakesFirst) {
   for (std::size_t i = 0; i < 2 * kHandshakesMax; ++i) flood.push_back(std::make_unique<RawPeer>(node_.port()));
   ASSERT_TRUE(node_.wait_refused(kHandshakesMax + 1));
   EXPECT_TRUE(flood[kHandshakesMax]->closed());
-  ASSERT_TRUE(slow.handshake(dialler_));
+  ASSERT_TRUE(slow.handshake(initiator_));
   EXPECT_TRUE(slow.write_frame(raw_hello()));
   EXPECT_TRUE(node_.wait_connects(1));
 }

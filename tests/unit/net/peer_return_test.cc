@@ -26,15 +26,15 @@ static_assert(kBackoffFirstMs * ((1 << (kInARow - 1)) - 1) + kBackoffMaxMs >= 2 
 class PeerReturnTest : public testing::Test {
  protected:
   std::vector<SecretKey> keys_ = ascending_keys(2);
-  const SecretKey& dialler_ = keys_[0];
+  const SecretKey& initiator_ = keys_[0];
   const SecretKey& listener_ = keys_[1];
   std::chrono::steady_clock::time_point begun_ = std::chrono::steady_clock::now();
-  TestNode node_{listener_, {{&dialler_, 1}}};
+  TestNode node_{listener_, {{&initiator_, 1}}};
 
   /// Makes one connection attempt. Returns the peer once the node has sent its Hello, or null if it was refused.
   std::unique_ptr<RawPeer> come() {
     auto peer = std::make_unique<RawPeer>(node_.port());
-    EXPECT_TRUE(peer->handshake(dialler_));
+    EXPECT_TRUE(peer->handshake(initiator_));
     peer->write_frame(raw_hello());
     if (!peer->read_frame()) peer.reset();
     return peer;
@@ -92,7 +92,7 @@ TEST_F(PeerReturnTest, DelayedHellosDoNotBypassRateLimit) {
   std::vector<std::unique_ptr<RawPeer>> held;
   for (std::uint64_t i = 0; i < kAttempts; ++i) {
     held.push_back(std::make_unique<RawPeer>(node_.port()));
-    ASSERT_TRUE(held.back()->handshake(dialler_));
+    ASSERT_TRUE(held.back()->handshake(initiator_));
     ASSERT_TRUE(held.back()->read_frame().has_value());
   }
   for (const auto& peer : held) peer->write_frame(raw_hello());
@@ -104,7 +104,7 @@ TEST_F(PeerReturnTest, RateLimitsReportsOfVaryingErrors) {
   constexpr std::uint64_t kAttempts = 50;
   for (std::uint64_t i = 0; i < kAttempts; ++i) {
     RawPeer peer(node_.port());
-    ASSERT_TRUE(peer.handshake(dialler_));
+    ASSERT_TRUE(peer.handshake(initiator_));
     peer.write_frame(encode_hello(sha256("network " + std::to_string(i)), "raw peer", wall_clock_now(), 7));
     EXPECT_TRUE(peer.closed());
   }
@@ -138,7 +138,7 @@ TEST_F(PeerReturnTest, ReplacesStableConnectionImmediately) {
 TEST_F(PeerReturnTest, AcceptsHonestPeerAfterEachRestart) {
   constexpr std::size_t kRestarts = 6;
   for (std::size_t i = 1; i <= kRestarts; ++i) {
-    TestNode honest(dialler_, {{&listener_, node_.port()}});
+    TestNode honest(initiator_, {{&listener_, node_.port()}});
     ASSERT_TRUE(node_.wait_connects(i));
     ASSERT_TRUE(honest.wait_connects(1));
     honest.send(0, Priority::kVote, "here I am");

@@ -41,7 +41,7 @@ TestNode::TestNode(const SecretKey& key, const std::vector<Known>& peers, Setup 
   options.listen = "127.0.0.1:" + std::to_string(setup.port);
   for (const Known& peer : peers) {
     options.peers.push_back({"P" + std::to_string(options.peers.size()), peer.key->public_key(),
-                             "127.0.0.1:" + std::to_string(peer.port), peer.dials});
+                             "127.0.0.1:" + std::to_string(peer.port), peer.initiator});
   }
   options.chain_id = setup.chain_id;
   options.software = "test node";

@@ -31,7 +31,7 @@ class TestNode {
   struct Known {
     const SecretKey* key;
     std::uint16_t port;  ///< 1 if this node never connects to the peer
-    Dials dials = Dials::kSmallerKey;
+    Initiator initiator = Initiator::kSmallerKey;
   };
   struct Setup {
     Digest chain_id = test_chain_id();

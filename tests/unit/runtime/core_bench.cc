@@ -44,7 +44,7 @@ CoreBench::CoreBench(std::uint64_t undecided_bytes_max)
               [this, index](const PublicKey& peer, const auto& bytes) {
                 EXPECT_TRUE(sent_.emplace_back(index(peer), v1::PeerMessage()).second.ParseFromString(*bytes));
               },
-          .named = [] {}});
+          .on_peers_changed = [] {}});
   process_->start();
   for (ValidatorIndex peer = 0; peer < keys_.size(); ++peer) {
     if (peer == self_) continue;

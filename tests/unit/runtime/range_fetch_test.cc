@@ -328,10 +328,10 @@ TEST_F(RangeFetchTest, AvoidsDuplicateRequestsOnASlowLink) {
   const LeapingTime time;
   constexpr std::chrono::milliseconds kOneAnswer{5'000};
   start({0, 1, 2});
-  NodeClock::time_point line_is_free = NodeClock::now();
+  NodeClock::time_point link_free_at = NodeClock::now();
   ASSERT_TRUE(respond_after_delay([&] {
-    line_is_free = std::max(line_is_free, NodeClock::now()) + kOneAnswer;
-    return line_is_free - NodeClock::now();
+    link_free_at = std::max(link_free_at, NodeClock::now()) + kOneAnswer;
+    return link_free_at - NodeClock::now();
   }));
   expect_all();
   EXPECT_LT(request_count, 2 * 41);

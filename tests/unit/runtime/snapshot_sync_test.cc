@@ -304,11 +304,11 @@ TEST_F(SnapshotSyncTest, RejectsASnapshotAtAnEpochBoundary) {
 TEST_F(SnapshotSyncTest, AcceptsLateResponses) {
   constexpr std::int64_t kOneAnswerMs = 3'000;
   LeapingTime time;
-  NodeClock::time_point line_is_free = NodeClock::now();
+  NodeClock::time_point link_free_at = NodeClock::now();
   delay_ = [&](const v1::PeerMessage& message) -> NodeClock::duration {
     if (!message.has_state_chunk() && !message.has_log_range()) return {};
-    line_is_free = std::max(line_is_free, NodeClock::now()) + std::chrono::milliseconds(kOneAnswerMs);
-    return line_is_free - NodeClock::now();
+    link_free_at = std::max(link_free_at, NodeClock::now()) + std::chrono::milliseconds(kOneAnswerMs);
+    return link_free_at - NodeClock::now();
   };
   ASSERT_TRUE(run());
   EXPECT_TRUE(punished_.empty());

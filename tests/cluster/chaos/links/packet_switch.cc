@@ -130,7 +130,7 @@ struct PacketSwitch::State {
     const auto jitter = rule.jitter_ms > 0 ? static_cast<std::int64_t>(random() % (rule.jitter_ms + 1)) : 0;
     auto due = Clock::now() + milliseconds(rule.delay_ms + jitter);
     if (rule.bytes_per_s > 0) {
-      auto& free = line_free[{from, to}];
+      auto& free = link_free_at[{from, to}];
       due = std::max(due, free);
       free = due + std::chrono::microseconds(static_cast<std::int64_t>(packet.size()) * 1'000'000 / rule.bytes_per_s);
     }
@@ -175,7 +175,7 @@ struct PacketSwitch::State {
   std::mutex mutex;
   std::map<std::pair<std::size_t, std::size_t>, LinkRule> rules;  // Guarded by mutex.
   // The next four members are used only by the switch's thread.
-  std::map<std::pair<std::size_t, std::size_t>, Clock::time_point> line_free;
+  std::map<std::pair<std::size_t, std::size_t>, Clock::time_point> link_free_at;
   std::priority_queue<Packet, std::vector<Packet>, Later> waiting;
   std::uint64_t order = 0;
   std::mt19937_64 random;

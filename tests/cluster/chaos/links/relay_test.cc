@@ -23,11 +23,11 @@ constexpr std::chrono::milliseconds kQuiet{300};
 /// A connection from node 0 to node 1 through the relay. The test owns both ends.
 class Relay : public testing::Test {
  protected:
-  Relay() : listener_(context_, {boost::asio::ip::address_v4::loopback(), 0}), caller_(context_), called_(context_) {
+  Relay() : listener_(context_, {boost::asio::ip::address_v4::loopback(), 0}), client_(context_), server_(context_) {
     const auto port = relay_.add(0, 1, "127.0.0.1:" + std::to_string(listener_.local_endpoint().port()));
     EXPECT_TRUE(port) << port.error().to_string();
-    caller_.connect({boost::asio::ip::address_v4::loopback(), *port});
-    listener_.accept(called_);
+    client_.connect({boost::asio::ip::address_v4::loopback(), *port});
+    listener_.accept(server_);
   }
 
   static void say(tcp::socket& socket, const std::string& text) {
@@ -50,32 +50,32 @@ class Relay : public testing::Test {
   TcpRelay relay_{1};
   boost::asio::io_context context_;
   tcp::acceptor listener_;
-  tcp::socket caller_;
-  tcp::socket called_;
+  tcp::socket client_;
+  tcp::socket server_;
 };
 
 TEST_F(Relay, ForwardsBothWays) {
-  say(caller_, "there");
-  EXPECT_EQ(hear(called_), "there");
-  say(called_, "back");
-  EXPECT_EQ(hear(caller_), "back");
+  say(client_, "there");
+  EXPECT_EQ(hear(server_), "there");
+  say(server_, "back");
+  EXPECT_EQ(hear(client_), "back");
 }
 
 TEST_F(Relay, CutOneWayLeavesTheOtherAndKeepsTheBytes) {
   relay_.set(0, 1, {.cut = true});
-  say(caller_, "lost?");
-  say(called_, "back");
-  EXPECT_EQ(hear(caller_), "back");
-  EXPECT_TRUE(quiet(called_));
+  say(client_, "lost?");
+  say(server_, "back");
+  EXPECT_EQ(hear(client_), "back");
+  EXPECT_TRUE(quiet(server_));
   relay_.set(0, 1, {});
-  EXPECT_EQ(hear(called_), "lost?");
+  EXPECT_EQ(hear(server_), "lost?");
 }
 
 TEST_F(Relay, Delays) {
   relay_.set(1, 0, {.delay_ms = 200});
   const auto begin = Clock::now();
-  say(called_, "late");
-  EXPECT_EQ(hear(caller_), "late");
+  say(server_, "late");
+  EXPECT_EQ(hear(client_), "late");
   EXPECT_GE(Clock::now() - begin, std::chrono::milliseconds(200));
 }
 
@@ -83,24 +83,24 @@ TEST_F(Relay, LimitsBandwidth) {
   relay_.set(0, 1, {.bytes_per_s = 100});
   const auto begin = Clock::now();
   for (int i = 0; i < 3; ++i) {
-    say(caller_, "ten bytes!");
-    EXPECT_EQ(hear(called_), "ten bytes!");
+    say(client_, "ten bytes!");
+    EXPECT_EQ(hear(server_), "ten bytes!");
   }
   EXPECT_GE(Clock::now() - begin, std::chrono::milliseconds(200));
 }
 
 TEST_F(Relay, GarblesOneBit) {
   relay_.set(0, 1, {.garble_percent = 100});
-  say(caller_, "x");
-  EXPECT_EQ(hear(called_), std::string(1, 'x' ^ 0x10));
+  say(client_, "x");
+  EXPECT_EQ(hear(server_), std::string(1, 'x' ^ 0x10));
 }
 
 TEST_F(Relay, ResetClosesBothEnds) {
-  say(caller_, "hello");
-  EXPECT_EQ(hear(called_), "hello");
+  say(client_, "hello");
+  EXPECT_EQ(hear(server_), "hello");
   relay_.reset(1, 0);
-  EXPECT_EQ(hear(caller_), "(end)");
-  EXPECT_EQ(hear(called_), "(end)");
+  EXPECT_EQ(hear(client_), "(end)");
+  EXPECT_EQ(hear(server_), "(end)");
 }
 
 TEST_F(Relay, RejectsInvalidAddress) {

@@ -52,7 +52,7 @@ class Direction : public std::enable_shared_from_this<Direction> {
     const auto& rule = rules_.by_direction[way_];
     if (rule.cut) return;
     const auto now = Clock::now();
-    const auto due = std::max(waiting_.front().due, line_free_);
+    const auto due = std::max(waiting_.front().due, link_free_at_);
     if (due > now) {
       timer_.expires_at(due);
       timer_.async_wait([self = shared_from_this()](const ErrorCode& error) {
@@ -62,7 +62,7 @@ class Direction : public std::enable_shared_from_this<Direction> {
     }
     if (rule.bytes_per_s > 0) {
       const auto bytes = static_cast<std::int64_t>(waiting_.front().bytes.size());
-      line_free_ = now + std::chrono::microseconds(bytes * 1'000'000 / rule.bytes_per_s);
+      link_free_at_ = now + std::chrono::microseconds(bytes * 1'000'000 / rule.bytes_per_s);
     }
     write();
   }
@@ -127,7 +127,7 @@ class Direction : public std::enable_shared_from_this<Direction> {
   std::array<char, kChunkBytes> buffer_{};
   std::deque<Chunk> waiting_;
   std::size_t waiting_bytes_ = 0;
-  Clock::time_point line_free_;
+  Clock::time_point link_free_at_;
   bool reading_ = false;
   bool writing_ = false;
   bool closed_ = false;
@@ -153,26 +153,26 @@ struct TcpRelay::State {
   explicit State(std::uint64_t seed) : guard(context.get_executor()) { rules.random.seed(seed); }
 
   void accept(Link& link) {
-    auto caller = std::make_shared<tcp::socket>(context);
-    link.acceptor.async_accept(*caller, [this, &link, caller](const ErrorCode& error) {
+    auto client = std::make_shared<tcp::socket>(context);
+    link.acceptor.async_accept(*client, [this, &link, client](const ErrorCode& error) {
       if (error) return;
-      connect(link, caller);
+      connect(link, client);
       accept(link);
     });
   }
 
-  void connect(Link& link, const std::shared_ptr<tcp::socket>& caller) {
-    auto called = std::make_shared<tcp::socket>(context);
-    called->async_connect(link.target, [this, &link, caller, called](const ErrorCode& error) {
+  void connect(Link& link, const std::shared_ptr<tcp::socket>& client) {
+    auto server = std::make_shared<tcp::socket>(context);
+    server->async_connect(link.target, [this, &link, client, server](const ErrorCode& error) {
       ErrorCode ignored;
       if (error) {
-        caller->close(ignored);
+        client->close(ignored);
         return;
       }
-      caller->set_option(tcp::no_delay(true), ignored);
-      called->set_option(tcp::no_delay(true), ignored);
-      const Directions both{std::make_shared<Direction>(rules, std::pair{link.from, link.to}, caller, called),
-                            std::make_shared<Direction>(rules, std::pair{link.to, link.from}, called, caller)};
+      client->set_option(tcp::no_delay(true), ignored);
+      server->set_option(tcp::no_delay(true), ignored);
+      const Directions both{std::make_shared<Direction>(rules, std::pair{link.from, link.to}, client, server),
+                            std::make_shared<Direction>(rules, std::pair{link.to, link.from}, server, client)};
       std::erase_if(link.connections, [](const Directions& old) { return old[0]->closed() || old[1]->closed(); });
       if (link.connections.size() >= kRelayConnectionsMax) {
         for (const auto& direction : link.connections.front()) direction->close();

@@ -15,7 +15,7 @@ using consensus::VoteKind;
 
 void Mouth::later(std::int64_t delay_ms, std::function<void()> action) const {
   scene_.world.after(delay_ms, [this, action = std::move(action)] {
-    if (scene_.wires.terminal(id_).up()) action();
+    if (scene_.connections.endpoint(id_).up()) action();
   });
 }
 
@@ -37,7 +37,7 @@ void Mouth::say(const std::vector<PublicKey>& to, const v1::PeerMessage& message
 }
 
 const SecretKey& Mouth::key() const {
-  return scene_.cast.secret(scene_.wires.terminal(id_).key());
+  return scene_.cast.secret(scene_.connections.endpoint(id_).key());
 }
 
 std::optional<consensus::ValidatorIndex> Mouth::place(Epoch epoch) const {

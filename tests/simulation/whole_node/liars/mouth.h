@@ -12,9 +12,9 @@
 #include "tests/simulation/faults.h"
 #include "tests/simulation/random.h"
 #include "tests/simulation/whole_node/cast.h"
+#include "tests/simulation/whole_node/connections.h"
 #include "tests/simulation/whole_node/replay.h"
 #include "tests/simulation/whole_node/shell.h"
-#include "tests/simulation/whole_node/wires.h"
 
 namespace kimberlite::v1 {
 class PeerMessage;
@@ -26,7 +26,7 @@ namespace kimberlite::whole_node {
 /// The parts of the simulation that a Byzantine node can use.
 struct Scene {
   FrameWorld& world;
-  Wires& wires;
+  Connections& connections;
   Cast& cast;
   const Replay& log;  ///< All blocks that are final on any honest node.
   std::int64_t delta_ms{};
@@ -49,10 +49,10 @@ class Mouth {
   void later(std::int64_t delay_ms, std::function<void()> action) const;
 
   /// Returns the connected peers.
-  [[nodiscard]] std::vector<PublicKey> peers() const { return scene_.wires.peers_of(id_); }
+  [[nodiscard]] std::vector<PublicKey> peers() const { return scene_.connections.peers_of(id_); }
   /// Returns all connected peers or a random subset.
   [[nodiscard]] std::vector<PublicKey> some_peers() const;
-  void say(const PublicKey& to, FrameBytes bytes) const { scene_.wires.send(id_, to, std::move(bytes)); }
+  void say(const PublicKey& to, FrameBytes bytes) const { scene_.connections.send(id_, to, std::move(bytes)); }
   void say(const PublicKey& to, const v1::PeerMessage& message) const;
   void say(const std::vector<PublicKey>& to, const v1::PeerMessage& message) const;
 

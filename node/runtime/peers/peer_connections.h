@@ -21,7 +21,7 @@ namespace kimberlite::runtime {
 /// Serialises a message into a frame that can be shared between several sends.
 std::shared_ptr<const std::string> frame_of(const v1::PeerMessage& message);
 
-class PeerLines {
+class PeerConnections {
  public:
   /// Attaches the network, which must outlive this object. Call it before sending anything.
   void open(net::PeerNetwork& network) { network_ = &network; }
@@ -34,7 +34,7 @@ class PeerLines {
   void disconnected(std::size_t peer) { connected_.erase(peer); }
   /// Returns the indices of the connected peers.
   [[nodiscard]] const std::set<std::size_t>& peers() const { return connected_; }
-  [[nodiscard]] bool reaches(std::size_t peer) const { return connected_.contains(peer); }
+  [[nodiscard]] bool is_connected(std::size_t peer) const { return connected_.contains(peer); }
 
   void send(std::size_t peer, net::Priority priority, const v1::PeerMessage& message) const;
   void send_to_all(net::Priority priority, const v1::PeerMessage& message) const;

@@ -29,14 +29,14 @@ using FramePtr = std::shared_ptr<const Frame>;
 using FrameWorld = simulation::PacketWorld<Frame>;
 
 /// A machine that can be one end of a connection.
-class Terminal {
+class Endpoint {
  public:
-  virtual ~Terminal() = default;
+  virtual ~Endpoint() = default;
   [[nodiscard]] virtual bool up() const = 0;
   // All remaining methods require up().
   [[nodiscard]] virtual const PublicKey& key() const = 0;
   /// Returns whether the node lists this key as a peer.
-  [[nodiscard]] virtual bool names(const PublicKey& peer) const = 0;
+  [[nodiscard]] virtual bool has_peer(const PublicKey& peer) const = 0;
   /// Returns the height that the node announces in its Hello message.
   [[nodiscard]] virtual std::uint64_t final_height() const = 0;
   [[nodiscard]] virtual std::int64_t wall_wrong_ms() const = 0;
@@ -45,23 +45,23 @@ class Terminal {
   virtual void received(const PublicKey& peer, std::shared_ptr<const std::string> frame) = 0;
 };
 
-class Wires {
+class Connections {
  public:
-  explicit Wires(FrameWorld& world) : world_(world) {}
+  explicit Connections(FrameWorld& world) : world_(world) {}
   /// Adds the next machine. Add all machines before time advances.
-  void add(Terminal& terminal);
+  void add(Endpoint& endpoint);
 
   /// Opens and closes connections after a change, such as a node start, a cut or restored link, or a new peer list.
-  void review();
+  void refresh();
   /// Like refresh(), for the connections of one node.
-  void review(NodeId id);
+  void refresh(NodeId id);
   /// Called when the node's process has ended.
   void stopped(NodeId id);
   /// Closes a connection immediately, and notifies both ends.
-  void end(NodeId a, NodeId b);
+  void disconnect(NodeId a, NodeId b);
   /// Returns the machine that is running a node with this key, if any.
   [[nodiscard]] std::optional<NodeId> find(const PublicKey& key) const;
-  [[nodiscard]] Terminal& terminal(NodeId id) const { return *terminals_[id]; }
+  [[nodiscard]] Endpoint& endpoint(NodeId id) const { return *endpoints_[id]; }
   /// Returns the keys of the machine's connected peers.
   [[nodiscard]] std::vector<PublicKey> peers_of(NodeId id) const;
   /// Sends a frame, or drops it if there is no connection.
@@ -70,28 +70,28 @@ class Wires {
   void set_unnoticed_ms_max(std::int64_t ms) { unnoticed_ms_max_ = ms; }
 
  private:
-  struct Line {
+  struct Connection {
     bool up{};
-    bool dialling{};
+    bool connecting{};
     std::uint64_t generation{};
     std::uint64_t breaking{};  ///< The generation that is scheduled to break because of a lost frame.
     /// The generation that each end considers open, or 0. The lower node id is first.
-    std::array<std::uint64_t, 2> told{};
-    std::array<PublicKey, 2> told_keys;  ///< The peer key that each end knows for that generation.
+    std::array<std::uint64_t, 2> known_generation{};
+    std::array<PublicKey, 2> known_peer_keys;  ///< The peer key that each end knows for that generation.
   };
-  [[nodiscard]] Line& line(NodeId a, NodeId b);
-  [[nodiscard]] const Line& line(NodeId a, NodeId b) const;
-  [[nodiscard]] bool possible(NodeId a, NodeId b) const;
-  void review(NodeId a, NodeId b);
-  void dial(NodeId a, NodeId b);
+  [[nodiscard]] Connection& connection(NodeId a, NodeId b);
+  [[nodiscard]] const Connection& connection(NodeId a, NodeId b) const;
+  [[nodiscard]] bool can_connect(NodeId a, NodeId b) const;
+  void refresh(NodeId a, NodeId b);
+  void begin_connect(NodeId a, NodeId b);
   void establish(NodeId a, NodeId b);
   void lost(NodeId from, NodeId to);
-  void tell_end(NodeId id, NodeId peer, std::uint64_t generation);
-  void tell_begin(NodeId id, NodeId peer);
+  void notify_disconnected(NodeId id, NodeId peer, std::uint64_t generation);
+  void notify_connected(NodeId id, NodeId peer);
 
   FrameWorld& world_;
-  std::vector<Terminal*> terminals_;
-  std::vector<Line> lines_;                    ///< The pair a < b is at index b * (b - 1) / 2 + a.
+  std::vector<Endpoint*> endpoints_;
+  std::vector<Connection> connections_;        ///< The pair a < b is at index b * (b - 1) / 2 + a.
   mutable std::map<PublicKey, NodeId> found_;  ///< Caches each key's last machine, to avoid scanning a large network.
   std::int64_t unnoticed_ms_max_{20'000};
 };

@@ -1,4 +1,4 @@
-#include "node/runtime/peers/peer_lines.h"
+#include "node/runtime/peers/peer_connections.h"
 
 #include "kimberlite/v1/peer.pb.h"
 
@@ -14,16 +14,16 @@ std::shared_ptr<const std::string> frame_of(const v1::PeerMessage& message) {
   return std::make_shared<const std::string>(message.SerializeAsString());
 }
 
-void PeerLines::send(std::size_t peer, net::Priority priority, const v1::PeerMessage& message) const {
+void PeerConnections::send(std::size_t peer, net::Priority priority, const v1::PeerMessage& message) const {
   network().send(peer, priority, frame_of(message));
 }
 
-void PeerLines::send_to_all(net::Priority priority, const v1::PeerMessage& message) const {
+void PeerConnections::send_to_all(net::Priority priority, const v1::PeerMessage& message) const {
   const auto bytes = frame_of(message);
   for (const std::size_t peer : connected_) network().send(peer, priority, bytes);
 }
 
-void PeerLines::send_envelopes(std::optional<std::size_t> peer, const std::vector<EnvelopePtr>& envelopes) const {
+void PeerConnections::send_envelopes(std::optional<std::size_t> peer, const std::vector<EnvelopePtr>& envelopes) const {
   v1::PeerMessage message;
   std::size_t bytes = 0;
   const auto flush = [&] {
