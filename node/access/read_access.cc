@@ -101,7 +101,7 @@ Result<Reader> ReadAccess::token_holder(const std::string& text, const Moment& m
   return reader;
 }
 
-Reader ReadAccess::stranger(const Caller& caller, const Moment& moment) const {
+Reader ReadAccess::anonymous_reader(const Caller& caller, const Moment& moment) const {
   const bool reads = std::ranges::any_of(rules_.readers, [&](const ReaderAddresses& readers) {
     return readers.contains(caller.address) && (!caller.forwarded || readers.takes_proxies());
   });
@@ -115,7 +115,7 @@ Reader ReadAccess::stranger(const Caller& caller, const Moment& moment) const {
 Result<Reader> ReadAccess::reader(const Caller& caller, const Moment& moment) const {
   // An invalid token is rejected even if the caller would have been allowed to read without a token.
   Result<Reader> reader =
-      caller.access_token.empty() ? stranger(caller, moment) : token_holder(caller.access_token, moment);
+      caller.access_token.empty() ? anonymous_reader(caller, moment) : token_holder(caller.access_token, moment);
   if (!reader || !rules_.is_public) return reader;
   reader->sight = Sight::kEverything;
   reader->until = {};

@@ -61,7 +61,7 @@ class ReadAccess {
  private:
   [[nodiscard]] Result<AccessToken> verify_token(const std::string& token) const;
   [[nodiscard]] Result<Reader> token_holder(const std::string& token, const Moment& moment) const;
-  [[nodiscard]] Reader stranger(const Caller& caller, const Moment& moment) const;
+  [[nodiscard]] Reader anonymous_reader(const Caller& caller, const Moment& moment) const;
 
   const Rules rules_;
   mutable std::mutex mutex_;

@@ -231,7 +231,7 @@ TEST_F(HostileClients, RejectsEventsThatBreakTheRules) {
     };
   };
   constexpr std::int64_t kMost = std::numeric_limits<std::int64_t>::max();
-  const cli::Signer stranger = *network_.wallet().trader("AE", "AE-TRADER-01");
+  const cli::Signer other_trader = *network_.wallet().trader("AE", "AE-TRADER-01");
   expect_all_refused({
       {"negative carats", "BAD_AMOUNT", spoilt(weigh(-1))},
       {"overflowing carats", "BAD_AMOUNT", spoilt(weigh(kMost))},
@@ -245,7 +245,7 @@ TEST_F(HostileClients, RejectsEventsThatBreakTheRules) {
       {"receipt for an unknown certificate", "UNKNOWN_CERTIFICATE", confirm("IN", "BW-0009999")},
       {"receipt by the wrong authority", "NOT_IMPORTING_AUTHORITY", confirm("AE", "BW-0000001")},
       {"receipt by the wrong importer", "NOT_THE_IMPORTER",
-       sealed(draft("AE", test::acknowledge("BW-0000001")), *stranger.key)},
+       sealed(draft("AE", test::acknowledge("BW-0000001")), *other_trader.key)},
   });
 }
 

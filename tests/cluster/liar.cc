@@ -46,8 +46,8 @@ std::string random_bytes(std::size_t bytes) {
   return out;
 }
 
-std::string strangers_envelope(const DaemonNetwork& network, std::size_t bytes) {
-  static const SecretKey kStranger = SecretKey::generate();
+std::string unregistered_key_envelope(const DaemonNetwork& network, std::size_t bytes) {
+  static const SecretKey kUnregisteredKey = SecretKey::generate();
   constexpr std::uint64_t kNumber = 9'000'000;
   const auto& codes = network.codes();
   v1::Envelope envelope;
@@ -58,7 +58,7 @@ std::string strangers_envelope(const DaemonNetwork& network, std::size_t bytes) 
   do {
     *envelope.add_events() = DaemonNetwork::issue_event(codes[0], codes[1], kNumber);
   } while (envelope.ByteSizeLong() + 512 < bytes && envelope.events_size() < static_cast<int>(kEnvelopeEventsMax));
-  return sign_envelope(envelope, kStranger);
+  return sign_envelope(envelope, kUnregisteredKey);
 }
 
 std::uint16_t port_of(const std::string& address) {

@@ -26,7 +26,7 @@ using net::framed;
 std::string framed(const v1::PeerMessage& message);
 std::string random_bytes(std::size_t bytes);
 /// Returns a correctly signed envelope of about `bytes` bytes from a key that is not registered.
-std::string strangers_envelope(const DaemonNetwork& network, std::size_t bytes);
+std::string unregistered_key_envelope(const DaemonNetwork& network, std::size_t bytes);
 /// Returns the port of "host:port".
 std::uint16_t port_of(const std::string& address);
 /// Returns the participants sorted by node key. Each node initiates the connections to the nodes after it.

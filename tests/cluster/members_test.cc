@@ -65,8 +65,8 @@ TEST(Members, OnlyAuthorizedReadersGetEntriesAndState) {
   for (const std::vector<std::string>& follow : {std::vector<std::string>{"watch"}, {"watch", "--alerts"}}) {
     std::vector<std::string> command = follow;
     command.insert(command.end(), {"--node", bw, "--http", bw_http});
-    const auto stranger = done(network, command, 1);
-    EXPECT_NE(stranger.output.find("with the key of a participant"), std::string::npos) << stranger.output;
+    const auto anonymous = done(network, command, 1);
+    EXPECT_NE(anonymous.output.find("with the key of a participant"), std::string::npos) << anonymous.output;
   }
   std::filesystem::rename(network.folder() / "lent", network.folder() / "keys");
   EXPECT_NE(as("WDC", {"audit"}).exit_code, 0) << "entries say what everything cost";

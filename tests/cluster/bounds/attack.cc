@@ -43,10 +43,10 @@ void play(const Attack& attack, Scene& scene, const std::vector<Flood>& floods, 
       step_back();
       scene.liars[i].flood(scene.target, floods[i], stop, effort);
     });
-  if (attack.strangers) {
+  if (attack.anonymous_attack) {
     threads.emplace_back([&] {
       step_back();
-      attack.strangers(scene, stop, effort);
+      attack.anonymous_attack(scene, stop, effort);
     });
   }
 }

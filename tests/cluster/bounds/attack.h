@@ -39,7 +39,7 @@ struct Attack {
   /// Builds the flood that each Byzantine peer sends on its own connection. Empty if the attack is anonymous.
   std::function<Flood(const Scene&, const Liar&)> flood = {};
   /// An attack that needs no validator key. It runs until it is stopped.
-  std::function<void(const Scene&, const std::stop_token&, Effort&)> strangers = {};
+  std::function<void(const Scene&, const std::stop_token&, Effort&)> anonymous_attack = {};
 };
 
 std::vector<Attack> vote_attacks();

@@ -19,7 +19,7 @@ std::vector<std::string> envelope_frames(const Scene& scene, std::size_t count, 
   v1::PeerMessage message;
   std::size_t bytes = 0;
   for (std::size_t i = 0; i < count; ++i) {
-    const std::string envelope = cluster::strangers_envelope(scene.network, envelope_bytes);
+    const std::string envelope = cluster::unregistered_key_envelope(scene.network, envelope_bytes);
     if (bytes > 0 && bytes + envelope.size() + 16 > frame_bytes) {
       frames.push_back(framed(message));
       message.Clear();

@@ -73,7 +73,7 @@ std::uint16_t grpc_port(const Scene& scene) {
 }
 
 /// Repeats complete TLS handshakes with an unregistered key.
-void strangers_over_tls(const Scene& scene, const std::stop_token& stop, Effort& effort) {
+void anonymous_tls_handshakes(const Scene& scene, const std::stop_token& stop, Effort& effort) {
   auto tls = net::make_tls_context(SecretKey::generate());
   while (tls && !stop.stop_requested()) {
     if (const auto peer = silent(peer_port(scene), {}); peer && peer->handshake(tls->native_handle()))
@@ -100,31 +100,31 @@ std::vector<Attack> port_attacks() {
       {.name = "peer-half-open",
        .meaning = "300 connections to the peer port that say nothing",
        .reached = {Bound::kHandshakes},
-       .strangers = holding(kPeerConnections, peer_port, {})},
+       .anonymous_attack = holding(kPeerConnections, peer_port, {})},
       {.name = "peer-half-tls",
        .meaning = "300 connections to the peer port that stop within the TLS handshake",
        .reached = {Bound::kHandshakes},
-       .strangers = holding(kPeerConnections, peer_port, kHalfAHello)},
+       .anonymous_attack = holding(kPeerConnections, peer_port, kHalfAHello)},
       {.name = "peer-strangers",
        .meaning = "whole TLS handshakes with keys of nobody, one after another",
        .reached = {Bound::kHandshakes},
-       .strangers = strangers_over_tls},
+       .anonymous_attack = anonymous_tls_handshakes},
       {.name = "http-half-open",
        .meaning = "400 connections with half a request",
        .reached = {Bound::kHttp},
-       .strangers = holding(kHttpConnections, http_port, "GET /metr")},
+       .anonymous_attack = holding(kHttpConnections, http_port, "GET /metr")},
       {.name = "http-slow-readers",
        .meaning = "400 connections that ask for tiles and metrics and do not read",
        .reached = {Bound::kHttp},
-       .strangers = holding(kHttpConnections, http_port, http_requests())},
+       .anonymous_attack = holding(kHttpConnections, http_port, http_requests())},
       {.name = "grpc-half-open",
        .meaning = "2,000 connections to the gRPC port that say nothing",
        .reached = {Bound::kGrpc},
-       .strangers = holding(kGrpcConnections, grpc_port, {})},
+       .anonymous_attack = holding(kGrpcConnections, grpc_port, {})},
       {.name = "grpc-slow-readers",
        .meaning = "300 connections with ten streams of the log each, not read",
        .reached = {Bound::kGrpc, Bound::kWatch},
-       .strangers =
+       .anonymous_attack =
            holding(kWatchConnections, grpc_port, cluster::http2_calls("/kimberlite.v1.Ledger/Watch", kStreamsEach))},
   };
 }

@@ -45,7 +45,7 @@ Flood envelope_requests(const Scene& scene, bool reads) {
   return {.next =
               [&scene] {
                 v1::PeerMessage given;
-                const std::string envelope = cluster::strangers_envelope(scene.network, kEnvelopeBytesMax);
+                const std::string envelope = cluster::unregistered_key_envelope(scene.network, kEnvelopeBytesMax);
                 given.mutable_envelopes()->add_envelopes(envelope);
                 v1::PeerMessage request;
                 const std::string id(cli::id_of_signed_bytes(envelope).view());

@@ -140,9 +140,9 @@ TEST_F(ReadAccessTest, UnknownHostNameMakesTheCallerAnonymous) {
     EXPECT_EQ(asked_as(own).sight, Sight::kEverything) << own;
   EXPECT_EQ(asked_as(boost::asio::ip::host_name()).sight, Sight::kEverything);
   for (const char* foreign : {"rebound.example", "ledger.example.rebound.example", "localhost.example", "x"}) {
-    const Reader stranger = asked_as(foreign);
-    EXPECT_EQ(stranger.sight, Sight::kOpenRecords) << foreign;
-    const Error error = test::error_of(may_read_log(stranger));
+    const Reader anonymous = asked_as(foreign);
+    EXPECT_EQ(anonymous.sight, Sight::kOpenRecords) << foreign;
+    const Error error = test::error_of(may_read_log(anonymous));
     EXPECT_THAT(error.message, HasSubstr(std::string("does not know the name '") + foreign));
   }
   EXPECT_EQ(asked_as("rebound.example", make_token(root("BW"))).sight, Sight::kEverything)

@@ -28,7 +28,7 @@ class BadEnvelopes final : public Lie {
     mouth().count(simulation::Fault::kBadEnvelope);
     switch (random().below(4)) {
       case 0:
-        return tell(mouth().some_peers(), {by_stranger()});
+        return tell(mouth().some_peers(), {by_unregistered_key()});
       case 1:
         return tell(mouth().some_peers(), {out_of_date()});
       case 2:
@@ -53,13 +53,13 @@ class BadEnvelopes final : public Lie {
   [[nodiscard]] TimeMs now() const { return TimeMs{kWorldBeginMs + mouth().scene().world.now_ms()}; }
 
   // Returns an envelope signed by an unregistered key.
-  [[nodiscard]] std::string by_stranger() const {
-    const auto stranger = *SecretKey::from_seed(mouth().random_bytes(SecretKey::kSeedSize));
+  [[nodiscard]] std::string by_unregistered_key() const {
+    const auto unregistered_key = *SecretKey::from_seed(mouth().random_bytes(SecretKey::kSeedSize));
     v1::SignedEnvelope wire;
     wire.ParseFromString(mouth().scene().cast.issue(mouth().id(), 0, now()));
     v1::Envelope content;
     content.ParseFromString(wire.payload());
-    return sign_envelope(content, stranger);
+    return sign_envelope(content, unregistered_key);
   }
 
   [[nodiscard]] std::string out_of_date() const {
