@@ -16,7 +16,7 @@ add_executable(cluster_tests
   client_tls_test.cc chaos/node_clock.cc health/warnings_test.cc
   faults_test.cc follow_test.cc guidance_test.cc
   health_test.cc hostile_clients_test.cc hostile_peers_test.cc
-  http_document_test.cc import_test.cc liar.cc
+  http_document_test.cc import_test.cc harness/byzantine_peer.cc
   health/doctor_test.cc health/partial_failure_test.cc health/stale_node_test.cc
   keys/epochs_test.cc keys/lost_keys_test.cc members_test.cc
   readers_test.cc registers_test.cc old_network_test.cc

@@ -11,7 +11,7 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/peer.pb.h"
 #include "tests/cluster/cluster_test.h"
-#include "tests/cluster/liar.h"
+#include "tests/cluster/harness/byzantine_peer.h"
 
 namespace kimberlite::cluster {
 namespace {
@@ -32,23 +32,24 @@ class HostilePeers : public testing::Test {
   std::uint16_t target_port() const { return port_of(network_.peer_address(target_)); }
 
   /// Connects to the target as the attacker and exchanges Hello messages. Retries while the target backs off.
-  std::unique_ptr<net::RawPeer> establish(const Liar& liar) {
+  std::unique_ptr<net::RawPeer> establish(const ByzantinePeer& byzantine) {
     std::unique_ptr<net::RawPeer> peer;
-    wait_until(kWaitTimeoutMs, [&] { return (peer = liar.connect(target_, std::chrono::seconds(30))) != nullptr; });
+    wait_until(kWaitTimeoutMs,
+               [&] { return (peer = byzantine.connect(target_, std::chrono::seconds(30))) != nullptr; });
     return peer;
   }
 
   /// Sends notarize votes for two different blocks in one view.
-  static void vote_twice(net::RawPeer& peer, const Liar& liar, std::uint64_t view) {
+  static void vote_twice(net::RawPeer& peer, const ByzantinePeer& byzantine, std::uint64_t view) {
     for (const char* block : {"one", "another"})
-      EXPECT_TRUE(
-          peer.write(liar.vote_frame(v1::VOTE_KIND_NOTARIZE, kFirstEpoch, view, std::string(sha256(block).view()))));
+      EXPECT_TRUE(peer.write(
+          byzantine.vote_frame(v1::VOTE_KIND_NOTARIZE, kFirstEpoch, view, std::string(sha256(block).view()))));
   }
 
   /// Sends checkpoint signatures for two different roots at log size 1.
-  static void sign_twice(net::RawPeer& peer, const Liar& liar) {
+  static void sign_twice(net::RawPeer& peer, const ByzantinePeer& byzantine) {
     for (const char* root : {"one", "another"})
-      EXPECT_TRUE(peer.write(liar.checkpoint_frame(LogSize{1}, sha256(root))));
+      EXPECT_TRUE(peer.write(byzantine.checkpoint_frame(LogSize{1}, sha256(root))));
   }
 
   /// Waits until the target has stored `pairs` pairs of evidence. Then checks that the metric, `kimberlite evidence`
@@ -114,7 +115,7 @@ TEST_F(HostilePeers, HalfOpenConnections) {
 }
 
 TEST_F(HostilePeers, ValidatorThatBreaksTheProtocol) {
-  const Liar liar(network_, attacker_);
+  const ByzantinePeer byzantine(network_, attacker_);
   expect_serving(1);
 
   v1::PeerMessage forged_vote;
@@ -144,7 +145,7 @@ TEST_F(HostilePeers, ValidatorThatBreaksTheProtocol) {
   std::uint64_t number = 1;
   for (const auto& row : rows) {
     SCOPED_TRACE(row.name);
-    const auto peer = establish(liar);
+    const auto peer = establish(byzantine);
     ASSERT_NE(peer, nullptr);
     EXPECT_TRUE(peer->write(row.bytes));
     EXPECT_TRUE(peer->closed());
@@ -152,7 +153,7 @@ TEST_F(HostilePeers, ValidatorThatBreaksTheProtocol) {
   }
   // Send an incomplete frame.
   {
-    const auto peer = establish(liar);
+    const auto peer = establish(byzantine);
     ASSERT_NE(peer, nullptr);
     EXPECT_TRUE(peer->write(std::string("\x00\x00\x10\x00half", 8)));
     expect_serving(++number);
@@ -168,13 +169,13 @@ TEST_F(HostilePeers, ValidatorThatBreaksTheProtocol) {
 
 /// A peer that is far ahead may be honest, so the node counts the votes that it cannot use but stays connected.
 TEST_F(HostilePeers, VotesForDistantViewsAreIgnoredWithoutPenalty) {
-  const Liar liar(network_, attacker_);
+  const ByzantinePeer byzantine(network_, attacker_);
   expect_serving(1);
-  const auto peer = establish(liar);
+  const auto peer = establish(byzantine);
   ASSERT_NE(peer, nullptr);
   const std::string counted = "kimberlite_peer_messages_refused_total{reason=\"FIELD_OUT_OF_RANGE\"}";
   for (double refused = 2; refused <= 4; refused += 2) {
-    vote_twice(*peer, liar, 1'000'000);
+    vote_twice(*peer, byzantine, 1'000'000);
     EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return metric(network_, target_, counted) == refused; }));
   }
   EXPECT_EQ(metric(network_, target_, "kimberlite_peer_faults"), 0);
@@ -184,16 +185,16 @@ TEST_F(HostilePeers, VotesForDistantViewsAreIgnoredWithoutPenalty) {
 
 /// Evidence is persisted and still reported after a restart.
 TEST_F(HostilePeers, DoubleVoteProducesEvidence) {
-  const Liar liar(network_, attacker_);
+  const ByzantinePeer byzantine(network_, attacker_);
   expect_serving(1);
   const auto status = test::must(network_.client(target_).status());
-  const auto peer = establish(liar);
+  const auto peer = establish(byzantine);
   ASSERT_NE(peer, nullptr);
-  vote_twice(*peer, liar, status->view() + 1);
+  vote_twice(*peer, byzantine, status->view() + 1);
   expect_evidence(1);
   restart_target();
   expect_evidence(1);
-  const std::string on_ledger = "evidence/" + liar.key().public_key().hex();
+  const std::string on_ledger = "evidence/" + byzantine.key().public_key().hex();
   for (const char* since : {": since block ", " proved it of this key before"}) {
     const auto reported = done(network_, {"evidence", "--report", target_});
     EXPECT_NE(reported.output.find(on_ledger), std::string::npos) << reported.output;
@@ -207,10 +208,10 @@ TEST_F(HostilePeers, DoubleVoteProducesEvidence) {
 /// Conflicting checkpoint signatures are stored as evidence like conflicting votes, and only once if they are resent.
 TEST_F(HostilePeers, ConflictingCheckpointsProduceEvidence) {
   for (int start = 0; start < 2; ++start) {
-    const Liar liar(network_, attacker_);
-    const auto peer = establish(liar);
+    const ByzantinePeer byzantine(network_, attacker_);
+    const auto peer = establish(byzantine);
     ASSERT_NE(peer, nullptr);
-    sign_twice(*peer, liar);
+    sign_twice(*peer, byzantine);
     expect_evidence(1);
     restart_target();
     expect_evidence(1);
@@ -224,16 +225,17 @@ TEST_F(HostilePeers, EvidenceOfOneKeyIsBounded) {
   constexpr std::uint64_t kWindow = 8;  // Number of future views for which a node accepts votes.
   constexpr std::int64_t kHeardMs = 1'000;
   constexpr int kRoundsMax = 30;
-  const Liar liar(network_, attacker_);
+  const ByzantinePeer byzantine(network_, attacker_);
   std::uint64_t number = 1;
   std::uint64_t voted = 0;
   // The network advances meanwhile and ignores votes for some of these views, so several rounds may be needed.
   const auto vote_twice_in_all = [&] {
     expect_serving(number++);
     const auto status = test::must(network_.client(target_).status());
-    const auto peer = establish(liar);
+    const auto peer = establish(byzantine);
     ASSERT_NE(peer, nullptr);
-    for (voted = std::max(voted, status->view()); voted < status->view() + kWindow;) vote_twice(*peer, liar, ++voted);
+    for (voted = std::max(voted, status->view()); voted < status->view() + kWindow;)
+      vote_twice(*peer, byzantine, ++voted);
     wait_until(kHeardMs, [&] { return metric(network_, target_, "kimberlite_evidence") == kKept; });
   };
   for (int rounds = 0; metric(network_, target_, "kimberlite_evidence") < kKept; ++rounds) {

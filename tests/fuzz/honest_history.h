@@ -21,7 +21,7 @@
 namespace kimberlite::fuzz {
 
 inline constexpr consensus::ValidatorIndex kSelf = 0;
-inline constexpr consensus::ValidatorIndex kLiar = 3;
+inline constexpr consensus::ValidatorIndex kByzantine = 3;
 /// Enough views for more than 16 final blocks, so that a replica that sees the last block first must catch up.
 inline constexpr std::uint64_t kViews = 26;
 
@@ -88,7 +88,7 @@ class HonestHistory {
 
   void vote(consensus::VoteKind kind, View view, const Digest& block) {
     consensus::QuorumCertificate certificate{kind, Epoch{1}, view, block, {}, {}, {}};
-    for (consensus::ValidatorIndex validator = 1; validator <= kLiar; ++validator) {
+    for (consensus::ValidatorIndex validator = 1; validator <= kByzantine; ++validator) {
       consensus::Vote one{kind, Epoch{1}, view, block, validator, {}};
       sign(one);
       certificate.validators.push_back(validator);

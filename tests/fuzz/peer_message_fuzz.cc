@@ -29,7 +29,7 @@ namespace {
 using namespace kimberlite;
 using namespace kimberlite::consensus;
 using fuzz::HonestHistory;
-using fuzz::kLiar;
+using fuzz::kByzantine;
 using fuzz::kSelf;
 
 const HonestHistory& history() {
@@ -82,7 +82,7 @@ class Node {
   void act(const Actions& actions) {
     KIMBERLITE_ASSERT(!actions.rolled_back, "nobody else can sign for this key");
     for (const Evidence& evidence : actions.evidence)
-      KIMBERLITE_ASSERT(evidence.validator == kLiar, "no honest validator is accused");
+      KIMBERLITE_ASSERT(evidence.validator == kByzantine, "no honest validator is accused");
     for (const JournalRecord& record : actions.persist) {
       const std::string bytes = runtime::encode_record(record);
       const auto read = runtime::decode_record(record.sequence, bytes);
@@ -154,7 +154,7 @@ class Node {
 
 void sign_again(v1::Vote& message) {
   auto vote = runtime::decode(message);
-  if (!vote || vote->validator != kLiar) return;
+  if (!vote || vote->validator != kByzantine) return;
   HonestHistory::sign(*vote);
   runtime::encode(*vote, message);
 }
@@ -173,8 +173,8 @@ std::string signed_again(const std::string& bytes) {
   if (message.has_certificate()) {
     auto certificate = runtime::decode(message.certificate());
     for (std::size_t i = 0; certificate && i < certificate->validators.size(); ++i) {
-      if (certificate->validators[i] != kLiar) continue;
-      Vote vote{certificate->kind, certificate->epoch, certificate->view, certificate->block, kLiar, {}};
+      if (certificate->validators[i] != kByzantine) continue;
+      Vote vote{certificate->kind, certificate->epoch, certificate->view, certificate->block, kByzantine, {}};
       HonestHistory::sign(vote);
       certificate->signatures[i] = vote.signature;
     }
@@ -200,7 +200,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   for (std::size_t count = 0; left.size() >= 2 && count < kMessagesMax; ++count) {
     std::string message = history().messages()[left[0] % history().messages().size()];
     const std::uint8_t how = left[1];  // 2 bits sender, 2 number of edits, 1 sign again, 3 delay
-    const ValidatorIndex from = 1 + how % 4 % kLiar;
+    const ValidatorIndex from = 1 + how % 4 % kByzantine;
     const std::size_t edits = std::min<std::size_t>((how >> 2U) % 4 * kEditBytes, left.size() - 2);
     message = fuzz::edited(message, left.data() + 2, edits);
     if ((how >> 4U) % 2 == 1) message = signed_again(message);

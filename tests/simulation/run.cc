@@ -43,13 +43,13 @@ std::vector<Role> draw_roles(const RunOptions& options, std::size_t replicas) {
   if (options.broken == Broken::kTooManyByzantine) byzantine = faulty + 1;
   if (options.broken == Broken::kCredulous) byzantine = 1;
   all_equivocate = all_equivocate || options.equivocators || options.broken != Broken::kNothing;
-  constexpr Role kRoles[] = {Role::kEquivocator, Role::kWithholder, Role::kLiar};
+  constexpr Role kRoles[] = {Role::kEquivocator, Role::kWithholder, Role::kForger};
   std::vector<Role> roles(replicas, Role::kHonest);
   for (std::size_t i = 0; i < byzantine; ++i) roles[i] = all_equivocate ? Role::kEquivocator : kRoles[random.below(3)];
   // Use a separate random stream, so that this choice does not disturb the other draws of a seed.
   Random idle(mix(options.seed, 1848));
   for (Role& role : roles)
-    if (role == Role::kLiar && idle.chance(400)) role = Role::kIdler;
+    if (role == Role::kForger && idle.chance(400)) role = Role::kIdler;
   if (options.idler) roles[0] = Role::kIdler;
   return roles;
 }

@@ -42,7 +42,7 @@ void RangeFetch::start(LogIndex first, LogSize target, const Digest& root) {
   segments_.clear();
   bytes_ = 0;
   for (auto& [peer, state] : peers_) state.in_flight = 0;
-  liars_.clear();
+  byzantine_peers_.clear();
   send_requests();
   arm_timer();
 }
@@ -71,7 +71,7 @@ std::optional<std::size_t> RangeFetch::choose_peer() const {
   std::tuple<Time, std::size_t, Time> least;
   bool any_available = false;
   for (const std::size_t peer : parts_.connected_peers()) {
-    if (liars_.contains(peer)) continue;
+    if (byzantine_peers_.contains(peer)) continue;
     const auto known = peers_.find(peer);
     const PeerState state = known == peers_.end() ? PeerState{} : known->second;
     const bool available = state.backoff_until <= now;
@@ -133,7 +133,7 @@ void RangeFetch::on_range(std::size_t peer, LogRangeFrame range) {
     verified = fail(Reason::FIELD_OUT_OF_RANGE, "log_range.leaves", "more than was asked for");
   if (!verified) {
     if (segment->requested_from == peer) release_request(*segment);
-    liars_.insert(peer);
+    byzantine_peers_.insert(peer);
     parts_.punish(peer, verified.error());
     return send_requests();
   }

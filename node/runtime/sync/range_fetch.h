@@ -110,7 +110,7 @@ class RangeFetch {
   std::size_t bytes_{};  // the total size of the buffered leaves
   std::map<std::size_t, PeerState> peers_;
   FetchPacer pacer_{kSegmentsMax};
-  std::set<std::size_t> liars_;
+  std::set<std::size_t> byzantine_peers_;
 };
 
 }  // namespace kimberlite::runtime

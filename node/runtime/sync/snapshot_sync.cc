@@ -118,7 +118,7 @@ void SnapshotSync::request_offers() {
 }
 
 void SnapshotSync::on_offer(std::size_t peer, const v1::SnapshotOffer& message) {
-  if (liars_.contains(peer)) return;
+  if (byzantine_peers_.contains(peer)) return;
   auto header = decode_block_leaf(message.record_leaf());
   if (!header) return parts_.punish(peer, header.error());
   // Honest nodes take no snapshot at a block that closes an epoch. The imported store would lack that epoch's link, and
@@ -200,17 +200,17 @@ bool SnapshotSync::holds_up_others() const {
 
 // Abandons the target. If `fault` is set, penalizes every peer that offered the identical manifest. Peers that offered
 // the same block with another manifest may be honest.
-void SnapshotSync::drop_target(const std::optional<Error>& lie) {
+void SnapshotSync::drop_target(const std::optional<Error>& fault) {
   for (auto offer = offers_.begin(); offer != offers_.end();) {
-    const bool same = lie ? offer->second.manifest == target_->manifest : is_target(offer->second);
+    const bool same = fault ? offer->second.manifest == target_->manifest : is_target(offer->second);
     if (!same) {
       ++offer;
       continue;
     }
-    if (!lie) ++failures_[offer->first];
-    if (lie) {
-      liars_.insert(offer->first);
-      parts_.punish(offer->first, *lie);
+    if (!fault) ++failures_[offer->first];
+    if (fault) {
+      byzantine_peers_.insert(offer->first);
+      parts_.punish(offer->first, *fault);
     }
     offer = offers_.erase(offer);
   }
@@ -264,7 +264,7 @@ void SnapshotSync::on_links(std::size_t peer, const v1::EpochLinks& message) {
   links_pacer_.on_response(link_request_->at, now());
   for (v1::EpochLink link : message.links()) {
     if (auto walked = extend_walk(genesis_, sets_, link); !walked) {
-      liars_.insert(peer);
+      byzantine_peers_.insert(peer);
       offers_.erase(peer);
       parts_.punish(peer, walked.error());
       return restart_link_download();
@@ -337,7 +337,7 @@ std::optional<std::size_t> SnapshotSync::choose_peer() const {
   std::pair<std::size_t, Time> least{kChunksPerPeerMax, Time{}};
   for (const std::size_t peer : offering_peers()) {
     const auto backoff = backoff_until_.find(peer);
-    if (liars_.contains(peer) || (backoff != backoff_until_.end() && backoff->second > now())) continue;
+    if (byzantine_peers_.contains(peer) || (backoff != backoff_until_.end() && backoff->second > now())) continue;
     const auto pending = static_cast<std::size_t>(
         std::ranges::count_if(chunk_requests_, [peer](const auto& one) { return one.second.peer == peer; }));
     const auto last = last_requested_at_.find(peer);
@@ -400,7 +400,7 @@ void SnapshotSync::on_chunk(std::size_t peer, const v1::StateChunk& message) {
     const auto pending = chunk_requests_.find(message.chunk());
     if (pending != chunk_requests_.end() && pending->second.peer == peer) chunk_requests_.erase(pending);
     first_requested_at_[message.chunk()].erase(peer);
-    liars_.insert(peer);
+    byzantine_peers_.insert(peer);
     parts_.punish(peer, put.error());
   } else {
     if (pacer_.on_response(*first_requested, now())) backoff_until_.erase(peer);

@@ -99,7 +99,7 @@ class SnapshotSync {
   [[nodiscard]] bool leads_nowhere() const;
   [[nodiscard]] bool holds_up_others() const;
   void begin();
-  void drop_target(const std::optional<Error>& lie);
+  void drop_target(const std::optional<Error>& fault);
   void request_chunks();
   [[nodiscard]] std::optional<std::size_t> choose_peer() const;
   [[nodiscard]] std::vector<std::size_t> offering_peers() const;
@@ -144,7 +144,7 @@ class SnapshotSync {
   FetchPacer pacer_{kChunksInFlightMax};
   FetchPacer links_pacer_{1};
   std::map<std::size_t, Time> backoff_until_;
-  std::set<std::size_t> liars_;
+  std::set<std::size_t> byzantine_peers_;
   Time logged_at_;
   bool finished_{};
 };

@@ -31,22 +31,22 @@ const std::vector<Attack>& attacks() {
 std::vector<Flood> prepare(const Attack& attack, const Scene& scene) {
   std::vector<Flood> floods;
   if (!attack.flood) return floods;
-  for (const Liar& liar : scene.liars) floods.push_back(attack.flood(scene, liar));
+  for (const ByzantinePeer& byzantine : scene.byzantine_peers) floods.push_back(attack.flood(scene, byzantine));
   return floods;
 }
 
 void play(const Attack& attack, Scene& scene, const std::vector<Flood>& floods, const std::stop_token& stop,
-          Effort& effort) {
+          AttackStats& stats) {
   std::vector<std::jthread> threads;
   for (std::size_t i = 0; i < floods.size(); ++i)
     threads.emplace_back([&, i] {
       step_back();
-      scene.liars[i].flood(scene.target, floods[i], stop, effort);
+      scene.byzantine_peers[i].flood(scene.target, floods[i], stop, stats);
     });
   if (attack.anonymous_attack) {
     threads.emplace_back([&] {
       step_back();
-      attack.anonymous_attack(scene, stop, effort);
+      attack.anonymous_attack(scene, stop, stats);
     });
   }
 }

@@ -12,24 +12,24 @@
 
 #include "tests/cluster/bounds/limits.h"
 #include "tests/cluster/daemon_network.h"
-#include "tests/cluster/liar.h"
+#include "tests/cluster/harness/byzantine_peer.h"
 
 namespace kimberlite::bounds {
 
-using cluster::Effort;
+using cluster::AttackStats;
+using cluster::ByzantinePeer;
 using cluster::Flood;
 using cluster::framed;
-using cluster::Liar;
 
 /// The network under attack. Several threads read it during an attack, and only `view` changes meanwhile.
 struct Scene {
   cluster::DaemonNetwork& network;
-  std::string target;                 ///< The attacked node.
-  std::vector<std::string> honest;    ///< The other running nodes.
-  std::vector<Liar> liars;            ///< The f attacking validators.
-  Digest big_block;                   ///< Digest of a large final block.
-  std::uint64_t log_size{};           ///< Log size before the attacks.
-  std::atomic<std::uint64_t> view{};  ///< The honest nodes' current view.
+  std::string target;                          ///< The attacked node.
+  std::vector<std::string> honest;             ///< The other running nodes.
+  std::vector<ByzantinePeer> byzantine_peers;  ///< The f attacking validators.
+  Digest big_block;                            ///< Digest of a large final block.
+  std::uint64_t log_size{};                    ///< Log size before the attacks.
+  std::atomic<std::uint64_t> view{};           ///< The honest nodes' current view.
 };
 
 struct Attack {
@@ -37,9 +37,9 @@ struct Attack {
   std::string_view meaning;
   std::vector<Bound> reached;  ///< The limits that this attack can push against.
   /// Builds the flood that each Byzantine peer sends on its own connection. Empty if the attack is anonymous.
-  std::function<Flood(const Scene&, const Liar&)> flood = {};
+  std::function<Flood(const Scene&, const ByzantinePeer&)> flood = {};
   /// An attack that needs no validator key. It runs until it is stopped.
-  std::function<void(const Scene&, const std::stop_token&, Effort&)> anonymous_attack = {};
+  std::function<void(const Scene&, const std::stop_token&, AttackStats&)> anonymous_attack = {};
 };
 
 std::vector<Attack> vote_attacks();
@@ -55,6 +55,6 @@ const std::vector<Attack>& attacks();
 std::vector<Flood> prepare(const Attack& attack, const Scene& scene);
 /// Runs an attack until `stop` is requested.
 void play(const Attack& attack, Scene& scene, const std::vector<Flood>& floods, const std::stop_token& stop,
-          Effort& effort);
+          AttackStats& stats);
 
 }  // namespace kimberlite::bounds

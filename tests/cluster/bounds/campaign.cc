@@ -94,7 +94,7 @@ Campaign::Campaign(const CampaignOptions& options)
   if (!network_.wait_all_ready(kWaitTimeoutMs))
     throw std::runtime_error("the network is not ready" + network_.describe());
   write_big_block();
-  choose_liars();
+  choose_byzantine_peers();
   const std::chrono::seconds timeout = kResponseTimeout;
   others_load_ = std::make_unique<bench::Load>(
       network_, bench::LoadShape{.codes = scene_.honest, .clients = 2 * scene_.honest.size(), .timeout = timeout});
@@ -110,11 +110,11 @@ std::filesystem::path Campaign::data_folder(const std::string& code) const {
 }
 
 // Picks the first f nodes in connection order as attackers, because the target accepts connections from them.
-void Campaign::choose_liars() {
+void Campaign::choose_byzantine_peers() {
   const std::size_t faulty = network_.genesis().validators.faulty();
   const auto order = cluster::in_connection_order(network_);
   scene_.target = order.back();
-  for (std::size_t i = 0; i < faulty; ++i) scene_.liars.emplace_back(network_, order[i]);
+  for (std::size_t i = 0; i < faulty; ++i) scene_.byzantine_peers.emplace_back(network_, order[i]);
   scene_.honest.assign(order.begin() + static_cast<std::ptrdiff_t>(faulty), order.end() - 1);
 }
 
@@ -193,7 +193,7 @@ Sample Campaign::attack(const Attack& attack) {
   const pid_t other = network_.pid(scene_.honest.front());
   Sample sample{.attack = std::string(attack.name)};
   sample.floods = static_cast<bool>(attack.flood);
-  sample.growth_allowed = growth_allowed(bound_lines(options_.nodes, scene_.liars.size()), attack.reached);
+  sample.growth_allowed = growth_allowed(bound_lines(options_.nodes, scene_.byzantine_peers.size()), attack.reached);
   sample.others_before = Served::of(before.others);
   sample.target_before = Served::of(before.target);
   const auto counted = counters(network_, scene_.target);
@@ -222,7 +222,7 @@ Campaign::Served Campaign::play_out(const Attack& attack, Sample& sample) {
   const pid_t other = network_.pid(scene_.honest.front());
   if (const auto status = network_.client(scene_.honest.front()).status()) scene_.view = status->view();
   const auto floods = prepare(attack, scene_);
-  Effort effort;
+  AttackStats stats;
   std::vector<Moment> moments;
   Served under;
   const auto begin = std::chrono::steady_clock::now();
@@ -233,18 +233,18 @@ Campaign::Served Campaign::play_out(const Attack& attack, Sample& sample) {
         if (const auto status = client.status()) scene_.view = status->view();
         sample.files_peak = std::max(sample.files_peak, cluster::open_files(target));
         moments.push_back(
-            {effort.bytes, cluster::memory_of(target).resident_bytes, cluster::memory_of(other).resident_bytes});
+            {stats.bytes, cluster::memory_of(target).resident_bytes, cluster::memory_of(other).resident_bytes});
         std::this_thread::sleep_for(kSampleEvery);
       }
     });
-    std::jthread attacking([&](const std::stop_token& stop) { play(attack, scene_, floods, stop, effort); });
+    std::jthread attacking([&](const std::stop_token& stop) { play(attack, scene_, floods, stop, stats); });
     do {
       under.add(serve(options_.seconds));
-      sample.attack_bytes = effort.bytes;
+      sample.attack_bytes = stats.bytes;
       sample.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
     } while (sample.floods && !sample.enough_sent() && sample.seconds + options_.seconds <= options_.seconds_max);
   }
-  sample.attack_connections = effort.connections;
+  sample.attack_connections = stats.connections;
   sample.late_growth = late_growth(moments, &Moment::target);
   sample.late_growth_other = late_growth(moments, &Moment::other);
   return under;
@@ -277,11 +277,11 @@ std::uint64_t Campaign::count_lost() {
 Report Campaign::run() {
   Report report{.command = {},
                 .nodes = options_.nodes,
-                .liars = scene_.liars.size(),
+                .byzantine_count = scene_.byzantine_peers.size(),
                 .rate = rate_,
                 .seconds_max = options_.seconds_max,
                 .demands = options_.demands,
-                .lines = bound_lines(options_.nodes, scene_.liars.size()),
+                .lines = bound_lines(options_.nodes, scene_.byzantine_peers.size()),
                 .samples = {}};
   for (const Attack& kind : attacks()) {
     const bool wanted = options_.kinds.empty() || std::ranges::find(options_.kinds, kind.name) != options_.kinds.end();

@@ -42,7 +42,7 @@ class Campaign {
       return {result.final_count + result.other, result.final_count, result.p99_ms};
     }
   };
-  void choose_liars();
+  void choose_byzantine_peers();
   void write_big_block();
   [[nodiscard]] double measure_capacity();
   Served serve(double seconds);

@@ -28,34 +28,35 @@ constexpr std::size_t kProposalsBeforehand = 200;
 /// Connects a Byzantine peer to the honest nodes other than the target, and only records what they send.
 class Eavesdropper {
  public:
-  Eavesdropper(const Scene& scene, const Liar& liar) {
+  Eavesdropper(const Scene& scene, const ByzantinePeer& byzantine) {
     const Flood silence{.next = [] { return std::string(); },
-                        .heard =
+                        .on_frame =
                             [this](const std::string& payload) {
                               const std::lock_guard lock(mutex_);
-                              heard_.push_back(payload);
+                              received_.push_back(payload);
                             }};
     for (const auto& node : scene.honest) {
-      threads_.emplace_back(
-          [this, &liar, node, silence](const std::stop_token& stop) { liar.flood(node, silence, stop, effort_); });
+      threads_.emplace_back([this, &byzantine, node, silence](const std::stop_token& stop) {
+        byzantine.flood(node, silence, stop, stats_);
+      });
     }
   }
 
   /// Returns the payloads of all frames received since the last call.
   std::vector<std::string> take() {
     const std::lock_guard lock(mutex_);
-    return std::exchange(heard_, {});
+    return std::exchange(received_, {});
   }
 
  private:
   std::mutex mutex_;
-  std::vector<std::string> heard_;
-  Effort effort_;
+  std::vector<std::string> received_;
+  AttackStats stats_;
   std::vector<std::jthread> threads_;
 };
 
 /// Returns a signed proposal whose block lists `envelopes` envelopes that do not exist.
-std::string proposal_frame(const Scene& scene, const Liar& liar, std::uint64_t epoch, std::uint64_t view,
+std::string proposal_frame(const Scene& scene, const ByzantinePeer& byzantine, std::uint64_t epoch, std::uint64_t view,
                            std::size_t envelopes) {
   BlockHeader header;
   header.chain_id = scene.network.genesis().chain_id;
@@ -64,7 +65,7 @@ std::string proposal_frame(const Scene& scene, const Liar& liar, std::uint64_t e
   header.height = Height{view};
   header.parent = *Digest::from_bytes(random_bytes(Digest::kSize));
   header.time_ms = net::wall_clock_now();
-  header.proposer = liar.code();
+  header.proposer = byzantine.code();
   header.count = envelopes;
   header.events_root = header.state_root = header.parent;
   header.validators = scene.network.genesis().validators.digest();
@@ -74,7 +75,7 @@ std::string proposal_frame(const Scene& scene, const Liar& liar, std::uint64_t e
   for (std::size_t i = 0; i < envelopes; ++i) proposal.add_envelope_ids(random_bytes(Digest::kSize));
   proposal.set_parent_view(view - 1);
   *proposal.mutable_vote() =
-      liar.vote(v1::VOTE_KIND_NOTARIZE, epoch, view, std::string(block_digest(proposal.record_leaf()).view()));
+      byzantine.vote(v1::VOTE_KIND_NOTARIZE, epoch, view, std::string(block_digest(proposal.record_leaf()).view()));
   return framed(message);
 }
 
@@ -87,33 +88,33 @@ std::function<std::string()> repeat(std::vector<std::string> frames, std::size_t
   };
 }
 
-Flood votes_far_ahead(const Scene& scene, const Liar& liar) {
+Flood votes_far_ahead(const Scene& scene, const ByzantinePeer& byzantine) {
   std::vector<std::string> frames;
   for (std::size_t i = 0; i < kSignedBeforehand; ++i)
-    frames.push_back(liar.vote_frame(v1::VOTE_KIND_NULLIFY, kFirstEpoch, scene.view + kFarAhead + i));
+    frames.push_back(byzantine.vote_frame(v1::VOTE_KIND_NULLIFY, kFirstEpoch, scene.view + kFarAhead + i));
   return {.next = repeat(std::move(frames), kVotesAtOnce)};
 }
 
 /// Sends two notarize votes, a finalize vote and a nullify vote for every view in the node's moving window.
-Flood votes_double(const Scene& scene, const Liar& liar) {
-  return {.next = [&scene, &liar, done = std::uint64_t{0}]() mutable {
+Flood votes_double(const Scene& scene, const ByzantinePeer& byzantine) {
+  return {.next = [&scene, &byzantine, done = std::uint64_t{0}]() mutable {
     const std::uint64_t last = scene.view + 2 * scene.network.codes().size();
     done = std::max<std::uint64_t>(done, scene.view > 1 ? scene.view - 2 : 0);
     std::string out;
     if (done >= last) return out;
     ++done;
     for (const auto kind : {v1::VOTE_KIND_NOTARIZE, v1::VOTE_KIND_NOTARIZE, v1::VOTE_KIND_FINALIZE})
-      out += liar.vote_frame(kind, kFirstEpoch, done, random_bytes(Digest::kSize));
-    return out + liar.vote_frame(v1::VOTE_KIND_NULLIFY, kFirstEpoch, done);
+      out += byzantine.vote_frame(kind, kFirstEpoch, done, random_bytes(Digest::kSize));
+    return out + byzantine.vote_frame(v1::VOTE_KIND_NULLIFY, kFirstEpoch, done);
   }};
 }
 
 /// Repeats one valid vote.
-Flood votes_repeated(const Scene& scene, const Liar& liar) {
-  return {.next = [&scene, &liar, view = std::uint64_t{0}, frames = std::string()]() mutable {
+Flood votes_repeated(const Scene& scene, const ByzantinePeer& byzantine) {
+  return {.next = [&scene, &byzantine, view = std::uint64_t{0}, frames = std::string()]() mutable {
     if (view != scene.view) {
       view = scene.view;
-      const std::string frame = liar.vote_frame(v1::VOTE_KIND_NULLIFY, kFirstEpoch, view);
+      const std::string frame = byzantine.vote_frame(v1::VOTE_KIND_NULLIFY, kFirstEpoch, view);
       frames.clear();
       for (std::size_t i = 0; i < kVotesAtOnce; ++i) frames += frame;
     }
@@ -122,7 +123,7 @@ Flood votes_repeated(const Scene& scene, const Liar& liar) {
 }
 
 /// Requests certificates from the target and replays them to it.
-Flood certificates_old(const Scene& /*context*/, const Liar& /*byzantine*/) {
+Flood certificates_old(const Scene& /*context*/, const ByzantinePeer& /*byzantine*/) {
   auto captured = std::make_shared<std::deque<std::string>>();
   return {.next =
               [captured, next = std::size_t{0}]() mutable {
@@ -133,7 +134,7 @@ Flood certificates_old(const Scene& /*context*/, const Liar& /*byzantine*/) {
                   out += framed((*captured)[next++ % captured->size()]);
                 return out;
               },
-          .heard =
+          .on_frame =
               [captured](const std::string& payload) {
                 v1::PeerMessage message;
                 if (!message.ParseFromString(payload) || !message.has_certificate()) return;
@@ -143,53 +144,55 @@ Flood certificates_old(const Scene& /*context*/, const Liar& /*byzantine*/) {
 }
 
 /// Cycles through four kinds of forged certificate. The target disconnects after each one.
-Flood certificates_forged(const Scene& scene, const Liar& liar) {
-  return {.next = [&scene, &liar, turn = std::uint64_t{0}]() mutable {
+Flood certificates_forged(const Scene& scene, const ByzantinePeer& byzantine) {
+  return {.next = [&scene, &byzantine, turn = std::uint64_t{0}]() mutable {
     const std::size_t quorum = scene.network.genesis().validators.quorum_size();
     v1::PeerMessage message;
     auto& certificate = *message.mutable_certificate();
     certificate.set_kind(v1::VOTE_KIND_NULLIFY);
     certificate.set_epoch(kFirstEpoch);
     certificate.set_view(scene.view);
-    const auto vote = liar.vote(v1::VOTE_KIND_NULLIFY, kFirstEpoch, scene.view);
-    const std::uint64_t lie = turn++ % 4;
+    const auto vote = byzantine.vote(v1::VOTE_KIND_NULLIFY, kFirstEpoch, scene.view);
+    const std::uint64_t variant = turn++ % 4;
     for (std::size_t i = 0; i < quorum; ++i) {
       const auto in_order = static_cast<std::uint32_t>(i);
       constexpr std::uint32_t kOutOfRange = 1'000'000;
-      certificate.add_validators(lie == 0 ? in_order : lie == 1 ? liar.place() : kOutOfRange + in_order);
-      certificate.add_signatures(lie == 1 ? vote.signature() : random_bytes(Signature::kSize));
+      certificate.add_validators(variant == 0   ? in_order
+                                 : variant == 1 ? byzantine.validator_index()
+                                                : kOutOfRange + in_order);
+      certificate.add_signatures(variant == 1 ? vote.signature() : random_bytes(Signature::kSize));
     }
-    if (lie == 3) certificate.clear_signatures();
+    if (variant == 3) certificate.clear_signatures();
     return framed(message);
   }};
 }
 
 /// Proposes blocks whose envelopes do not exist.
-Flood proposals_bodiless(const Scene& scene, const Liar& liar) {
+Flood proposals_bodiless(const Scene& scene, const ByzantinePeer& byzantine) {
   std::vector<std::string> frames;
   for (std::size_t i = 0; i < kProposalsBeforehand; ++i)
-    frames.push_back(proposal_frame(scene, liar, kFirstEpoch, scene.view + i, kIdsOfAProposal));
+    frames.push_back(proposal_frame(scene, byzantine, kFirstEpoch, scene.view + i, kIdsOfAProposal));
   return {.next = repeat(std::move(frames), 1)};
 }
 
 /// Sends messages for future epochs, which the target cannot verify yet, up to the maximum frame size.
-Flood next_epoch(const Scene& scene, const Liar& liar) {
+Flood next_epoch(const Scene& scene, const ByzantinePeer& byzantine) {
   std::vector<std::string> frames;
   for (std::size_t i = 0; i < kProposalsBeforehand; ++i) {
-    frames.push_back(proposal_frame(scene, liar, kFirstEpoch + 1 + i % 3, 1 + i, kIdsOfAProposal));
-    frames.push_back(liar.vote_frame(v1::VOTE_KIND_NULLIFY, kFirstEpoch + 1 + i, 1));
+    frames.push_back(proposal_frame(scene, byzantine, kFirstEpoch + 1 + i % 3, 1 + i, kIdsOfAProposal));
+    frames.push_back(byzantine.vote_frame(v1::VOTE_KIND_NULLIFY, kFirstEpoch + 1 + i, 1));
   }
   v1::PeerMessage huge;
   auto& proposal = *huge.mutable_proposal();
-  *proposal.mutable_vote() = liar.vote(v1::VOTE_KIND_NULLIFY, kFirstEpoch + 1, 1);
+  *proposal.mutable_vote() = byzantine.vote(v1::VOTE_KIND_NULLIFY, kFirstEpoch + 1, 1);
   proposal.set_record_leaf(std::string(net::kFrameBytesMax - 1'024, 'r'));
   frames.push_back(framed(huge));
   return {.next = repeat(std::move(frames), 1)};
 }
 
 /// Relays each leader's proposal to the target at once, both with made-up envelope ids and unchanged.
-Flood proposals_relayed(const Scene& scene, const Liar& liar) {
-  auto overheard = std::make_shared<Eavesdropper>(scene, liar);
+Flood proposals_relayed(const Scene& scene, const ByzantinePeer& byzantine) {
+  auto overheard = std::make_shared<Eavesdropper>(scene, byzantine);
   return {.next = [overheard] {
     std::string out;
     for (const auto& payload : overheard->take()) {
@@ -202,12 +205,12 @@ Flood proposals_relayed(const Scene& scene, const Liar& liar) {
   }};
 }
 
-Flood checkpoint_spam(const Scene& scene, const Liar& liar) {
+Flood checkpoint_spam(const Scene& scene, const ByzantinePeer& byzantine) {
   std::vector<std::string> frames;
   for (std::size_t i = 0; i < kSignedBeforehand; ++i) {
     // Half of the signatures are for the same future log size, each with a different root.
     const LogSize size{scene.log_size + kFarAhead + (i % 2 == 0 ? 0 : i)};
-    frames.push_back(liar.checkpoint_frame(size, *Digest::from_bytes(random_bytes(Digest::kSize))));
+    frames.push_back(byzantine.checkpoint_frame(size, *Digest::from_bytes(random_bytes(Digest::kSize))));
   }
   return {.next = repeat(std::move(frames), kVotesAtOnce)};
 }

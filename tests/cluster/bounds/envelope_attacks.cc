@@ -36,12 +36,12 @@ std::function<std::string()> in_turn(std::vector<std::string> frames) {
   return [frames = std::move(frames), next = std::size_t{0}]() mutable { return frames[next++ % frames.size()]; };
 }
 
-Flood frames_of_garbage(const Scene& /*context*/, const Liar& /*byzantine*/) {
+Flood frames_of_garbage(const Scene& /*context*/, const ByzantinePeer& /*byzantine*/) {
   return {.next = in_turn({framed(std::string(net::kFrameBytesMax, '\xff'))})};
 }
 
 /// Sends a maximum-size frame without its last byte, which only arrives with the next frame.
-Flood frames_unfinished(const Scene& /*context*/, const Liar& /*byzantine*/) {
+Flood frames_unfinished(const Scene& /*context*/, const ByzantinePeer& /*byzantine*/) {
   std::string frame = framed(std::string(net::kFrameBytesMax, 'x'));
   frame.pop_back();
   return {.next = [frame, sent = false]() mutable {
@@ -51,7 +51,7 @@ Flood frames_unfinished(const Scene& /*context*/, const Liar& /*byzantine*/) {
 }
 
 /// Sends an unsolicited log range response of nearly the maximum frame size.
-Flood frames_of_ranges(const Scene& scene, const Liar& /*byzantine*/) {
+Flood frames_of_ranges(const Scene& scene, const ByzantinePeer& /*byzantine*/) {
   v1::PeerMessage message;
   auto& range = *message.mutable_log_range();
   range.set_first_index(scene.log_size);
@@ -62,26 +62,26 @@ Flood frames_of_ranges(const Scene& scene, const Liar& /*byzantine*/) {
   return {.next = in_turn({framed(message)})};
 }
 
-Flood envelopes_in_4_mib(const Scene& scene, const Liar& /*byzantine*/) {
+Flood envelopes_in_4_mib(const Scene& scene, const ByzantinePeer& /*byzantine*/) {
   return {.next = in_turn(envelope_frames(scene, kSmallEnvelopes * 2, 0, net::kFrameBytesMax))};
 }
 
-Flood envelopes_invalid(const Scene& scene, const Liar& /*byzantine*/) {
+Flood envelopes_invalid(const Scene& scene, const ByzantinePeer& /*byzantine*/) {
   auto frames = envelope_frames(scene, kSmallEnvelopes, 0, kBatchBytes);
   for (auto& frame : frames) frame.back() = static_cast<char>(frame.back() ^ 1);  // Corrupts the last signature.
   return {.next = in_turn(std::move(frames))};
 }
 
-Flood envelopes_refused(const Scene& scene, const Liar& /*byzantine*/) {
+Flood envelopes_refused(const Scene& scene, const ByzantinePeer& /*byzantine*/) {
   return {.next = in_turn(envelope_frames(scene, kSmallEnvelopes, 0, kBatchBytes))};
 }
 
 /// Sends one small envelope per frame.
-Flood envelopes_single(const Scene& scene, const Liar& /*byzantine*/) {
+Flood envelopes_single(const Scene& scene, const ByzantinePeer& /*byzantine*/) {
   return {.next = in_turn(envelope_frames(scene, kSmallEnvelopes, 0, 1))};
 }
 
-Flood envelopes_large(const Scene& scene, const Liar& /*byzantine*/) {
+Flood envelopes_large(const Scene& scene, const ByzantinePeer& /*byzantine*/) {
   return {.next = in_turn(envelope_frames(scene, kLargeEnvelopes, kEnvelopeBytesMax, kBatchBytes))};
 }
 

@@ -42,16 +42,16 @@ constexpr std::uint64_t votes_of(std::uint64_t validators) {
 
 }  // namespace
 
-std::vector<BoundLine> bound_lines(std::size_t validators, std::size_t liars) {
+std::vector<BoundLine> bound_lines(std::size_t validators, std::size_t byzantine_count) {
   const std::uint64_t queues =
       net::kVoteQueueBytesMax + net::kProposalQueueBytesMax + net::kEnvelopeQueueBytesMax + net::kCatchUpQueueBytesMax;
   return {
       {Bound::kReceived, "received from the liars, as it came and opened",
        "kInboundBytesMax + kFrameBytesMax, x 4 opened",
-       kOpenedFactor * liars * (net::kInboundBytesMax + net::kFrameBytesMax)},
+       kOpenedFactor * byzantine_count * (net::kInboundBytesMax + net::kFrameBytesMax)},
       {Bound::kToSend, "to be sent to the liars",
        "kVoteQueueBytesMax + kProposalQueueBytesMax + kEnvelopeQueueBytesMax + kCatchUpQueueBytesMax + kFrameBytesMax",
-       liars * (queues + net::kFrameBytesMax)},
+       byzantine_count * (queues + net::kFrameBytesMax)},
       {Bound::kPool, "envelopes known by their ids", "kKnownEnvelopesMax, 256 bytes each",
        runtime::kKnownEnvelopesMax * kKnownEnvelopeBytes},
       {Bound::kPool, "envelopes that wait", "kPoolBytesMax, x 4 opened", kOpenedFactor * runtime::kPoolBytesMax},

@@ -39,7 +39,7 @@ struct BoundLine {
 };
 
 /// Returns the memory budget of a node among `validators` validators, of which `byzantine_count` attack.
-std::vector<BoundLine> bound_lines(std::size_t validators, std::size_t liars);
+std::vector<BoundLine> bound_lines(std::size_t validators, std::size_t byzantine_count);
 /// Returns the memory growth allowed under an attack: the limits that it reaches, plus the store's caches, which grow
 /// under any load.
 std::uint64_t growth_allowed(const std::vector<BoundLine>& lines, const std::vector<Bound>& reached);

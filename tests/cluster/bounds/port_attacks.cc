@@ -38,7 +38,7 @@ std::unique_ptr<net::RawPeer> silent(std::uint16_t port, const std::string& word
 
 /// Keeps `count` idle connections open, replacing those that the node closes.
 void hold(std::uint16_t port, std::size_t count, const std::function<std::string(std::size_t)>& words,
-          const std::stop_token& stop, Effort& effort) {
+          const std::stop_token& stop, AttackStats& stats) {
   std::vector<std::unique_ptr<net::RawPeer>> held;
   std::size_t made = 0;
   while (!stop.stop_requested()) {
@@ -46,19 +46,19 @@ void hold(std::uint16_t port, std::size_t count, const std::function<std::string
     for (std::size_t i = 0; i < kReplacedARound && held.size() < count && !stop.stop_requested(); ++i) {
       const std::string said = words(made++);
       held.push_back(silent(port, said));
-      effort.bytes += said.size();
-      ++effort.connections;
+      stats.bytes += said.size();
+      ++stats.connections;
     }
     std::this_thread::sleep_for(kBetweenRounds);
   }
 }
 
 /// Returns an attack that holds `count` idle connections, each of which sends `payload` once.
-std::function<void(const Scene&, const std::stop_token&, Effort&)> holding(
+std::function<void(const Scene&, const std::stop_token&, AttackStats&)> holding(
     std::size_t count, std::function<std::uint16_t(const Scene&)> port, std::string words) {
   return [count, port = std::move(port), words = std::move(words)](const Scene& scene, const std::stop_token& stop,
-                                                                   Effort& effort) {
-    hold(port(scene), count, [&words](std::size_t) { return words; }, stop, effort);
+                                                                   AttackStats& stats) {
+    hold(port(scene), count, [&words](std::size_t) { return words; }, stop, stats);
   };
 }
 
@@ -73,12 +73,12 @@ std::uint16_t grpc_port(const Scene& scene) {
 }
 
 /// Repeats complete TLS handshakes with an unregistered key.
-void anonymous_tls_handshakes(const Scene& scene, const std::stop_token& stop, Effort& effort) {
+void anonymous_tls_handshakes(const Scene& scene, const std::stop_token& stop, AttackStats& stats) {
   auto tls = net::make_tls_context(SecretKey::generate());
   while (tls && !stop.stop_requested()) {
     if (const auto peer = silent(peer_port(scene), {}); peer && peer->handshake(tls->native_handle()))
       peer->greet(scene.network.genesis().chain_id);
-    ++effort.connections;
+    ++stats.connections;
   }
 }
 

@@ -75,7 +75,7 @@ std::vector<std::string> violations(const Report& report) {
 
 std::string format_report(const Report& report) {
   std::string out;
-  line(out, "## %zu nodes, %zu of them liars\n", report.nodes, report.liars);
+  line(out, "## %zu nodes, %zu of them liars\n", report.nodes, report.byzantine_count);
   line(out, "    %s\n", report.command.c_str());
   line(out, "%.0f envelopes a second offered; floods end after %.0f s at the latest.\n", report.rate,
        report.seconds_max);

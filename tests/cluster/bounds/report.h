@@ -12,7 +12,7 @@ namespace kimberlite::bounds {
 struct Report {
   std::string command;  ///< The command line that produced this report.
   std::size_t nodes{};
-  std::size_t liars{};
+  std::size_t byzantine_count{};
   double rate{};         ///< Envelopes per second offered by all clients.
   double seconds_max{};  ///< Time limit of a flood.
   Demands demands;

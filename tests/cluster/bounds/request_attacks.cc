@@ -56,7 +56,7 @@ Flood envelope_requests(const Scene& scene, bool reads) {
 }
 
 Attack request_attack(std::string_view name, std::string_view meaning,
-                      std::function<Flood(const Scene&, const Liar&)> flood) {
+                      std::function<Flood(const Scene&, const ByzantinePeer&)> flood) {
   return {.name = name, .meaning = meaning, .reached = {Bound::kReceived, Bound::kToSend}, .flood = std::move(flood)};
 }
 
@@ -64,20 +64,24 @@ Attack request_attack(std::string_view name, std::string_view meaning,
 
 std::vector<Attack> request_attacks() {
   return {
-      request_attack("blocks-unread", "requests for a block of about 1 MiB; the answers are not read",
-                     [](const Scene& scene, const Liar&) { return request_flood(block_request(scene), false); }),
-      request_attack("blocks-read", "the same; the answers are read",
-                     [](const Scene& scene, const Liar&) { return request_flood(block_request(scene), true); }),
-      request_attack("ranges-unread", "requests for the log; the answers are not read",
-                     [](const Scene& scene, const Liar&) { return request_flood(range_request(scene), false); }),
-      request_attack("ranges-read", "the same; the answers are read",
-                     [](const Scene& scene, const Liar&) { return request_flood(range_request(scene), true); }),
+      request_attack(
+          "blocks-unread", "requests for a block of about 1 MiB; the answers are not read",
+          [](const Scene& scene, const ByzantinePeer&) { return request_flood(block_request(scene), false); }),
+      request_attack(
+          "blocks-read", "the same; the answers are read",
+          [](const Scene& scene, const ByzantinePeer&) { return request_flood(block_request(scene), true); }),
+      request_attack(
+          "ranges-unread", "requests for the log; the answers are not read",
+          [](const Scene& scene, const ByzantinePeer&) { return request_flood(range_request(scene), false); }),
+      request_attack(
+          "ranges-read", "the same; the answers are read",
+          [](const Scene& scene, const ByzantinePeer&) { return request_flood(range_request(scene), true); }),
       request_attack("certificates-asked", "requests of 10 bytes for 64 certificates each",
-                     [](const Scene&, const Liar&) { return request_flood(certificate_request(), true); }),
+                     [](const Scene&, const ByzantinePeer&) { return request_flood(certificate_request(), true); }),
       request_attack("envelopes-asked", "requests for one large envelope, 4,096 times each",
-                     [](const Scene& scene, const Liar&) { return envelope_requests(scene, true); }),
+                     [](const Scene& scene, const ByzantinePeer&) { return envelope_requests(scene, true); }),
       request_attack("envelopes-unread", "the same; the answers are not read",
-                     [](const Scene& scene, const Liar&) { return envelope_requests(scene, false); }),
+                     [](const Scene& scene, const ByzantinePeer&) { return envelope_requests(scene, false); }),
   };
 }
 

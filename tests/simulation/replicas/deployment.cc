@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "tests/simulation/replicas/cluster.h"
+#include "tests/simulation/replicas/forger.h"
 #include "tests/simulation/replicas/idler.h"
-#include "tests/simulation/replicas/liar.h"
 #include "tests/simulation/replicas/withholder.h"
 
 namespace kimberlite::simulation {
@@ -27,8 +27,8 @@ Deployment::Deployment(std::uint64_t seed, std::vector<Role> roles, World::Trace
       case Role::kWithholder:
         nodes_.push_back(std::make_unique<Withholder>(cluster, id, conspiracy));
         break;
-      case Role::kLiar:
-        nodes_.push_back(std::make_unique<Liar>(cluster, id, conspiracy));
+      case Role::kForger:
+        nodes_.push_back(std::make_unique<Forger>(cluster, id, conspiracy));
         break;
       case Role::kIdler:
         nodes_.push_back(std::make_unique<Idler>(cluster, id));

@@ -15,7 +15,7 @@
 
 namespace kimberlite::simulation {
 
-enum class Role : std::uint8_t { kHonest, kEquivocator, kWithholder, kLiar, kIdler };
+enum class Role : std::uint8_t { kHonest, kEquivocator, kWithholder, kForger, kIdler };
 
 class Deployment final : public Target {
  public:

@@ -53,9 +53,9 @@ bool canary(std::uint64_t first_seed) {
       {Broken::kFastClocks, "S2", "clocks that all run an hour ahead"},
       {Broken::kTooManyDead, "L1", "f + 1 validators that never come back"},
       {Broken::kRestless, "Q1", "a node that is never quiet"},
-      {Broken::kUnknownLiar, "S3", "a node that votes twice"},
-      {Broken::kUnknownLiar, "S6", "a node that signs logs that do not exist"},
-      {Broken::kTooManyLiars, "S1", "f + 1 liars"},
+      {Broken::kUndeclaredByzantine, "S3", "a node that votes twice"},
+      {Broken::kUndeclaredByzantine, "S6", "a node that signs logs that do not exist"},
+      {Broken::kTooManyByzantine, "S1", "f + 1 liars"},
       {Broken::kAnySignature, "S1", "nodes that look at no signature, beside a liar"},
       {Broken::kAnySnapshot, "S1", "a node that joins by any snapshot, beside a liar", true},
   };
@@ -98,19 +98,20 @@ bool credulous(std::uint64_t first_seed) {
 bool evidence(std::uint64_t first_seed) {
   using simulation::Fault;
   constexpr std::uint64_t kSeeds = 60;
-  constexpr std::uint64_t kLiesMin = 5;
-  std::uint64_t lied = 0;
+  constexpr std::uint64_t kEquivocationsMin = 5;
+  std::uint64_t equivocated = 0;
   std::uint64_t named = 0;
   bool good = true;
   for (std::uint64_t seed = first_seed; seed < first_seed + kSeeds; ++seed) {
     const auto result = run({.seed = seed});
     if (result.violation) good = expect(false, "seed " + std::to_string(seed) + ": " + *result.violation);
-    if (result.faults.of(Fault::kDoubleVote) + result.faults.of(Fault::kEquivocation) < kLiesMin) continue;
-    ++lied;
+    if (result.faults.of(Fault::kDoubleVote) + result.faults.of(Fault::kEquivocation) < kEquivocationsMin) continue;
+    ++equivocated;
     if (result.evidence > 0) ++named;
   }
-  return expect(lied > 0 && named * 2 >= lied, "evidence names those who voted twice, and only them, in " +
-                                                   std::to_string(named) + " of " + std::to_string(lied) + " runs") &&
+  return expect(equivocated > 0 && named * 2 >= equivocated,
+                "evidence names those who voted twice, and only them, in " + std::to_string(named) + " of " +
+                    std::to_string(equivocated) + " runs") &&
          good;
 }
 

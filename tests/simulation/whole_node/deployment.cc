@@ -5,7 +5,7 @@
 
 #include "proto/base/assert.h"
 #include "proto/block.h"
-#include "tests/simulation/whole_node/liars/liar.h"
+#include "tests/simulation/whole_node/byzantine/byzantine_node.h"
 
 namespace kimberlite::whole_node {
 
@@ -78,7 +78,7 @@ Deployment::Deployment(const DeploymentOptions& options, simulation::World::Trac
     if (id < cast.founders()) members_.insert(id);
   }
   for (std::size_t i = 0; i < faulty_max(); ++i) wrong_clocks_.insert(static_cast<NodeId>(random.below(size())));
-  corrupt(options.liars);
+  corrupt(options.byzantine_count);
   draw_snapshot_syncs();
   oracle.notarized_first = [this](NodeId id, const PublicKey& key, const consensus::Vote& vote) {
     return nodes_[id]->disk().notarized_first(key, vote.epoch, vote.view);
@@ -92,8 +92,8 @@ Deployment::Deployment(const DeploymentOptions& options, simulation::World::Trac
   });
 }
 
-void Deployment::corrupt(std::size_t liars) {
-  while (impaired_.size() < liars) {
+void Deployment::corrupt(std::size_t byzantine_count) {
+  while (impaired_.size() < byzantine_count) {
     const auto id = static_cast<NodeId>(world.random().below(cast.founders()));
     if (!honest(id)) continue;
     const auto submit = [this, id](const std::string& envelope) {
@@ -102,10 +102,17 @@ void Deployment::corrupt(std::size_t liars) {
       });
     };
     const bool forges = options_.broken == Broken::kAnySnapshot;
-    const Scene scene{world,  connections,         cast,  oracle.log(), options_.delta_ms, options_.snapshot_every > 0,
-                      forges, options_.idle_liars, submit};
-    nodes_[id]->wear(std::make_unique<Liar>(scene, id, conspiracy));
-    if (options_.broken != Broken::kUnknownLiar) oracle.distrust(id);
+    const ByzantineEnvironment environment{world,
+                                           connections,
+                                           cast,
+                                           oracle.log(),
+                                           options_.delta_ms,
+                                           options_.snapshot_every > 0,
+                                           forges,
+                                           options_.byzantine_idle,
+                                           submit};
+    nodes_[id]->set_interceptor(std::make_unique<ByzantineNode>(environment, id, coalition));
+    if (options_.broken != Broken::kUndeclaredByzantine) oracle.mark_byzantine(id);
     impair(id);
   }
 }

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "tests/simulation/target.h"
-#include "tests/simulation/whole_node/liars/conspiracy.h"
+#include "tests/simulation/whole_node/byzantine/coalition.h"
 #include "tests/simulation/whole_node/node.h"
 
 namespace kimberlite::whole_node {
@@ -23,8 +23,8 @@ struct DeploymentOptions {
   std::uint64_t seed{};
   std::size_t founders{4};
   std::size_t guests{};               ///< Participants that may be admitted later.
-  std::size_t liars{};                ///< Number of Byzantine founders.
-  bool idle_liars{};                  ///< Byzantine nodes never propose.
+  std::size_t byzantine_count{};      ///< Number of Byzantine founders.
+  bool byzantine_idle{};              ///< Byzantine nodes never propose.
   std::uint64_t changes_per_mille{};  ///< Share of submitted events that change the validators.
   std::int64_t delta_ms{1'000};
   std::int64_t heartbeat_ms{3'600'000};
@@ -44,7 +44,7 @@ class Deployment final : public simulation::Target {
   Cast cast;
   Oracle oracle;
   Setting setting;
-  Conspiracy conspiracy;
+  Coalition coalition;
 
   [[nodiscard]] Node& node(NodeId id) { return *nodes_[id]; }
   [[nodiscard]] const Node& node(NodeId id) const { return *nodes_[id]; }
@@ -89,7 +89,7 @@ class Deployment final : public simulation::Target {
   void submit_somewhere() override;
 
   /// Returns whether the node is not Byzantine.
-  [[nodiscard]] bool honest(NodeId id) const { return !conspiracy.has(id); }
+  [[nodiscard]] bool honest(NodeId id) const { return !coalition.has(id); }
   /// Submits a certificate that must eventually become final. Does nothing if no node is running. The client
   /// periodically resubmits it while it is in no validator's pool.
   void submit_certificate();
@@ -124,7 +124,7 @@ class Deployment final : public simulation::Target {
   /// Marks the node as impaired, and allows its log to restart, because its store has lost data.
   void excuse_store(NodeId id);
   /// Makes `byzantine_count` founders Byzantine. REQUIRES: no node is impaired yet.
-  void corrupt(std::size_t liars);
+  void corrupt(std::size_t byzantine_count);
   void draw_snapshot_syncs();
   /// Returns whether any node has a snapshot on its disk.
   [[nodiscard]] bool is_taken() const;

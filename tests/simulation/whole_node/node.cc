@@ -380,19 +380,19 @@ void Node::disconnected(const PublicKey& peer, const Error& why) {
 }
 
 void Node::send(const PublicKey& peer, const FrameBytes& frame) {
-  if (shell_)
-    shell_->send(peer, frame);
+  if (interceptor_)
+    interceptor_->send(peer, frame);
   else
     setting_.connections.send(id_, peer, frame);
 }
 
 std::uint64_t Node::final_height() const {
   const std::uint64_t height = snapshot_ ? snapshot_->tip().height.value : 0;
-  return shell_ ? shell_->height_told(height) : height;
+  return interceptor_ ? interceptor_->advertised_height(height) : height;
 }
 
 void Node::received(const PublicKey& peer, std::shared_ptr<const std::string> frame) {
-  if (shell_) frame = shell_->hear(peer, std::move(frame));
+  if (interceptor_) frame = interceptor_->on_receive(peer, std::move(frame));
   if (!frame) return;
   run([this, peer, frame = std::move(frame)] {
     if (joining_) return joining_->receive(peer, *frame);

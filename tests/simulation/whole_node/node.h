@@ -19,10 +19,10 @@
 #include "tests/simulation/whole_node/cast.h"
 #include "tests/simulation/whole_node/connections.h"
 #include "tests/simulation/whole_node/disk.h"
+#include "tests/simulation/whole_node/interceptor.h"
 #include "tests/simulation/whole_node/joining.h"
 #include "tests/simulation/whole_node/oracle.h"
 #include "tests/simulation/whole_node/process.h"
-#include "tests/simulation/whole_node/shell.h"
 #include "tests/simulation/whole_node/virtual_time.h"
 
 namespace kimberlite::whole_node {
@@ -31,22 +31,22 @@ namespace kimberlite::whole_node {
 /// consensus/README.md.
 enum class Broken : std::uint8_t {
   kNothing,
-  kForgetfulJournal,  ///< A crash loses synced votes (S3).
-  kForgetfulStore,    ///< A crash silently restores an old store (S4).
-  kJournalWithStore,  ///< Losing the store silently loses the journal too (S3).
-  kOtherRules,        ///< Nodes have a different state than replaying their log gives (S5).
-  kLawless,           ///< Nodes accept invalid envelopes, and a node is Byzantine (S2).
-  kFastClocks,        ///< Every wall clock is an hour ahead (S2).
-  kRottenJournals,    ///< Both copies of a journal get the same damage (S3).
-  kLostFenceRecord,   ///< A node keeps voting after its recovery statement (S1).
-  kTooFewStatements,  ///< An empty statement replaces one that a recovery needs (S1).
-  kTooManyDead,       ///< f + 1 validators never return (L1).
-  kRestless,          ///< One node gets new work every minute (Q1).
-  kUnknownLiar,       ///< The oracle treats a Byzantine node as honest (S3, S6).
-  kTooManyLiars,      ///< f + 1 nodes are Byzantine (S1).
-  kAnySignature,      ///< Nodes skip signature checks, and a node is Byzantine (S1).
-  kAnySnapshot,       ///< Joining nodes skip signature checks, and a peer forges a snapshot (S1).
-  kAnyRange,          ///< Nodes skip the proofs of log ranges, and must then halt themselves.
+  kForgetfulJournal,     ///< A crash loses synced votes (S3).
+  kForgetfulStore,       ///< A crash silently restores an old store (S4).
+  kJournalWithStore,     ///< Losing the store silently loses the journal too (S3).
+  kOtherRules,           ///< Nodes have a different state than replaying their log gives (S5).
+  kLawless,              ///< Nodes accept invalid envelopes, and a node is Byzantine (S2).
+  kFastClocks,           ///< Every wall clock is an hour ahead (S2).
+  kRottenJournals,       ///< Both copies of a journal get the same damage (S3).
+  kLostFenceRecord,      ///< A node keeps voting after its recovery statement (S1).
+  kTooFewStatements,     ///< An empty statement replaces one that a recovery needs (S1).
+  kTooManyDead,          ///< f + 1 validators never return (L1).
+  kRestless,             ///< One node gets new work every minute (Q1).
+  kUndeclaredByzantine,  ///< The oracle treats a Byzantine node as honest (S3, S6).
+  kTooManyByzantine,     ///< f + 1 nodes are Byzantine (S1).
+  kAnySignature,         ///< Nodes skip signature checks, and a node is Byzantine (S1).
+  kAnySnapshot,          ///< Joining nodes skip signature checks, and a peer forges a snapshot (S1).
+  kAnyRange,             ///< Nodes skip the proofs of log ranges, and must then halt themselves.
 };
 
 /// The environment and parameters that all nodes of a run share.
@@ -79,7 +79,7 @@ class Node final : public Endpoint {
   Node& operator=(const Node&) = delete;
 
   /// Routes all of the node's messages through `interceptor`.
-  void wear(std::unique_ptr<Shell> shell) { shell_ = std::move(shell); }
+  void set_interceptor(std::unique_ptr<Interceptor> interceptor) { interceptor_ = std::move(interceptor); }
   /// Starts the node with its configured key. Like a real node, it refuses to start if its clock is far behind the
   /// newest block.
   void start();
@@ -182,7 +182,7 @@ class Node final : public Endpoint {
   Disk disk_;
   Clocks clocks_;
   std::shared_ptr<const storage::Snapshot> snapshot_;
-  std::unique_ptr<Shell> shell_;
+  std::unique_ptr<Interceptor> interceptor_;
   bool keys_learned_{};
   bool by_snapshot_{};
   bool made_from_snapshot_{};  ///< The oracle has not checked the imported store yet.

@@ -42,7 +42,7 @@ Oracle::Oracle(const Cast& cast, std::size_t nodes, const VirtualTime& time)
     : cast_(cast), time_(time), log_(cast.genesis()), reported_by_(nodes) {}
 
 void Oracle::started(NodeId node, const storage::Snapshot& state) {
-  if (distrusts(node)) return;
+  if (is_byzantine(node)) return;
   if (state.tip().height < reported_by_[node]) {
     throw Violation("S4", node_name(node) + " comes back at height " + std::to_string(state.tip().height.value) +
                               " and had reported " + std::to_string(reported_by_[node].value));
@@ -96,7 +96,7 @@ void Oracle::check_tip(NodeId node, const storage::Snapshot& state) const {
 }
 
 void Oracle::committed(NodeId node, const storage::Snapshot& state, const std::string& finalization) {
-  if (distrusts(node)) return;
+  if (is_byzantine(node)) return;
   if (state.tip().height < reported_by_[node]) throw Violation("S4", node_name(node) + " goes back in its log");
   for (Height height{reported_by_[node].value + 1}; height <= std::min(state.tip().height, log_.height());
        ++height.value) {
@@ -137,7 +137,7 @@ Result<void> Oracle::check_recovery_block(const consensus::QuorumCertificate& ce
 }
 
 bool Oracle::may_contradict(const PublicKey& key) const {
-  return excused_.contains(key) || distrusts(cast_.owner(key));
+  return excused_.contains(key) || is_byzantine(cast_.owner(key));
 }
 
 void Oracle::check_evidence(NodeId node, const std::vector<std::string>& evidence) const {
@@ -175,7 +175,7 @@ void Oracle::compare_state(NodeId node, const storage::Snapshot& state) const {
 }
 
 void Oracle::sent(NodeId node, const PublicKey& key, const std::shared_ptr<const std::string>& frame) {
-  if (frame == last_frame_ || distrusts(node)) return;
+  if (frame == last_frame_ || is_byzantine(node)) return;
   last_frame_ = frame;
   v1::PeerMessage message;
   if (!message.ParseFromString(*frame)) throw Violation("S3", node_name(node) + " sends what is no message");
@@ -224,19 +224,19 @@ void Oracle::check_checkpoint(NodeId node, const v1::CheckpointSignature& signat
 }
 
 void Oracle::responded(NodeId node, const Digest& envelope, const runtime::SubmitResult& result) const {
-  if (result.outcome != runtime::Outcome::kFinal || distrusts(node)) return;
+  if (result.outcome != runtime::Outcome::kFinal || is_byzantine(node)) return;
   const auto index = log_.find(envelope);
   if (index != result.location.index)
     throw Violation("S4", node_name(node) + " reports " + short_name(envelope) + " final, and it is not there");
 }
 
 void Oracle::found_conflict(NodeId node) const {
-  if (!distrusts(node))
+  if (!is_byzantine(node))
     throw Violation("S1", node_name(node) + " reports a recovery that conflicts with a final block");
 }
 
 void Oracle::punished(NodeId node, const PublicKey& peer, const Error& why) const {
-  if (distrusts(node) || may_contradict(peer)) return;
+  if (is_byzantine(node) || may_contradict(peer)) return;
   throw Violation("S3", node_name(node) + " finds fault with an honest peer: " + why.to_string());
 }
 

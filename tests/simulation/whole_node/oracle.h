@@ -52,8 +52,8 @@ class Oracle {
   void punished(NodeId node, const PublicKey& peer, const Error& why) const;
 
   /// Exempts the node from all checks, under any of its keys.
-  void distrust(NodeId node) { liars_.insert(node); }
-  [[nodiscard]] bool distrusts(NodeId node) const { return liars_.contains(node); }
+  void mark_byzantine(NodeId node) { byzantine_.insert(node); }
+  [[nodiscard]] bool is_byzantine(NodeId node) const { return byzantine_.contains(node); }
   /// Allows the node's log to restart from height 0.
   void disk_lost(NodeId node) { reported_by_[node] = Height{}; }
   /// Called when a node is restored from a backup. Its key may then contradict its earlier votes.
@@ -98,7 +98,7 @@ class Oracle {
   std::vector<Height> reported_by_;
   std::map<std::tuple<PublicKey, Epoch, View>, Spoken> spoken_;
   std::set<PublicKey> excused_;
-  std::set<NodeId> liars_;
+  std::set<NodeId> byzantine_;
   std::shared_ptr<const std::string> last_frame_;  ///< Ensures that a broadcast is checked only once.
 };
 

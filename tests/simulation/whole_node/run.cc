@@ -34,9 +34,9 @@ constexpr std::int64_t kHeartbeatOftenMs = 30'000;
 constexpr std::int64_t kViewMs = 31'000;
 constexpr std::size_t kGuestsMax = 3;
 /// The probability that a run has Byzantine nodes, and the probability that they stay Byzantine in the liveness phase.
-constexpr std::uint64_t kLiarsPerMille = 500;
-constexpr std::uint64_t kLieOnPerMille = 500;
-constexpr std::uint64_t kLiarsDraw = 1902;
+constexpr std::uint64_t kByzantinePerMille = 500;
+constexpr std::uint64_t kStayByzantinePerMille = 500;
+constexpr std::uint64_t kByzantineDraw = 1902;
 /// The probability that the Byzantine nodes never propose.
 constexpr std::uint64_t kIdlePerMille = 200;
 constexpr std::uint64_t kIdleDraw = 1848;
@@ -62,9 +62,9 @@ constexpr std::int64_t kPairGapMsMax = 200;
 constexpr std::int64_t kSignedMs = 10'000;
 
 // Returns the number of Byzantine nodes that a defect needs, where `most` is f.
-std::size_t liars_of(Broken broken, std::size_t most) {
-  if (broken == Broken::kTooManyLiars) return most + 1;
-  const bool needs_one = broken == Broken::kUnknownLiar || broken == Broken::kAnySignature ||
+std::size_t byzantine_count_for(Broken broken, std::size_t most) {
+  if (broken == Broken::kTooManyByzantine) return most + 1;
+  const bool needs_one = broken == Broken::kUndeclaredByzantine || broken == Broken::kAnySignature ||
                          broken == Broken::kAnySnapshot || broken == Broken::kAnyRange || broken == Broken::kLawless;
   return needs_one ? std::max<std::size_t>(most, 1) : 0;
 }
@@ -79,13 +79,14 @@ DeploymentOptions draw_options(const RunOptions& options, std::size_t replicas) 
   if (random.chance(500)) drawn.changes_per_mille = random.chance(500) ? 40 : 200;
   if (options.calm || options.broken != Broken::kNothing) drawn.heartbeat_ms = kHeartbeatMs;
   // A block with events becomes invalid if only its timestamp changes, so equivocation needs empty heartbeat blocks.
-  if (options.broken == Broken::kTooManyLiars) drawn.heartbeat_ms = kHeartbeatOftenMs;
+  if (options.broken == Broken::kTooManyByzantine) drawn.heartbeat_ms = kHeartbeatOftenMs;
   // Use a separate random stream, so that runs without Byzantine nodes are unaffected.
-  Random liars(simulation::mix(options.seed, kLiarsDraw));
+  Random byzantine_random(simulation::mix(options.seed, kByzantineDraw));
   const std::size_t most = max_faulty(replicas);
-  if (most > 0 && liars.chance(kLiarsPerMille)) drawn.liars = 1 + liars.below(most);
-  if (options.calm || options.broken != Broken::kNothing) drawn.liars = liars_of(options.broken, most);
-  drawn.idle_liars =
+  if (most > 0 && byzantine_random.chance(kByzantinePerMille)) drawn.byzantine_count = 1 + byzantine_random.below(most);
+  if (options.calm || options.broken != Broken::kNothing)
+    drawn.byzantine_count = byzantine_count_for(options.broken, most);
+  drawn.byzantine_idle =
       options.broken == Broken::kNothing && Random(simulation::mix(options.seed, kIdleDraw)).chance(kIdlePerMille);
   Random snapshots(simulation::mix(options.seed, kSnapshotsDraw));
   const bool taken = snapshots.chance(kSnapshotsPerMille) && options.broken == Broken::kNothing && !options.calm;
@@ -192,7 +193,7 @@ void Run::heal() {
   deployment_.set_speeds(disk_ms_max, disk_ms_max);
   deployment_.setting.crash_per_mille = 0;
   deployment_.correct_clocks();
-  if (setup_.liars > 0 && !random.chance(kLieOnPerMille)) deployment_.conspiracy.active = false;
+  if (setup_.byzantine_count > 0 && !random.chance(kStayByzantinePerMille)) deployment_.coalition.active = false;
   const std::set<NodeId> dead = draw_dead();
   std::size_t may_stay_wrong =
       deployment_.faulty_max() - std::min(deployment_.faulty_max(), deployment_.impaired().size() + dead.size());
@@ -244,8 +245,8 @@ void Run::settle(std::int64_t ms) {
 void Run::demand_quiet() {
   if (setup_.heartbeat_ms < kQuietMs) return;
   const std::int64_t start_ms = world_.now_ms();
-  deployment_.conspiracy.active = false;
-  const auto views_ahead = setup_.liars > 0 ? static_cast<std::int64_t>(2 * deployment_.size()) : 0;
+  deployment_.coalition.active = false;
+  const auto views_ahead = setup_.byzantine_count > 0 ? static_cast<std::int64_t>(2 * deployment_.size()) : 0;
   const std::int64_t settle_ms = kSettleMs + 60 * setup_.delta_ms + views_ahead * kViewMs;
   settle(settle_ms);
   const std::uint64_t batches = deployment_.batches_written();

@@ -267,14 +267,14 @@ TEST(Rule19Evidence, EachConflictIsReportedOnce) {
       {{VoteKind::kFinalize, one}, {VoteKind::kNotarize, two}}};
   for (const auto& [first, second] : contradictions) {
     Bench bench;
-    const ValidatorIndex liar = bench.others()[1];
-    EXPECT_TRUE(bench.vote(first.first, 1, first.second, liar).evidence.empty());
-    const Actions actions = bench.vote(second.first, 1, second.second, liar);
+    const ValidatorIndex byzantine = bench.others()[1];
+    EXPECT_TRUE(bench.vote(first.first, 1, first.second, byzantine).evidence.empty());
+    const Actions actions = bench.vote(second.first, 1, second.second, byzantine);
     ASSERT_EQ(actions.evidence.size(), 1U);
-    EXPECT_EQ(actions.evidence[0].validator, liar);
-    EXPECT_EQ(actions.evidence[0].first, make_vote(first.first, 1, first.second, liar));
-    EXPECT_EQ(actions.evidence[0].second, make_vote(second.first, 1, second.second, liar));
-    EXPECT_TRUE(bench.vote(second.first, 1, second.second, liar).evidence.empty());
+    EXPECT_EQ(actions.evidence[0].validator, byzantine);
+    EXPECT_EQ(actions.evidence[0].first, make_vote(first.first, 1, first.second, byzantine));
+    EXPECT_EQ(actions.evidence[0].second, make_vote(second.first, 1, second.second, byzantine));
+    EXPECT_TRUE(bench.vote(second.first, 1, second.second, byzantine).evidence.empty());
   }
 }
 
@@ -291,13 +291,13 @@ TEST(Rule19Evidence, DetectsConflictsInDecidedViewsWithinWindow) {
   constexpr std::uint64_t kWindow = 8;
   for (const std::uint64_t later : {std::uint64_t{2}, kWindow + 1, kWindow + 2}) {
     Bench bench;
-    const ValidatorIndex liar = bench.others()[2];
-    bench.vote(VoteKind::kNotarize, 1, kFirst.digest, liar);
+    const ValidatorIndex byzantine = bench.others()[2];
+    bench.vote(VoteKind::kNotarize, 1, kFirst.digest, byzantine);
     bench.certificate(VoteKind::kFinalize, 1, kFirst.digest);
     if (later > 2) bench.certificate(VoteKind::kNullify, later - 1, {});
     ASSERT_EQ(bench.view(), later);
     const bool remembered = later <= kWindow + 1;
-    const Actions actions = bench.vote(VoteKind::kNotarize, 1, digest_of(2), liar);
+    const Actions actions = bench.vote(VoteKind::kNotarize, 1, digest_of(2), byzantine);
     EXPECT_EQ(actions.evidence.size(), remembered ? 1U : 0U) << later;
     EXPECT_EQ(bench.vote(VoteKind::kNullify, 1, {}, bench.others()[0]).evidence.size(), remembered ? 1U : 0U)
         << "its finalize vote was in the certificate";
@@ -319,11 +319,11 @@ TEST(Rule19Evidence, VotesOfADecidedViewChangeNothingElse) {
 TEST(Rule19Evidence, DetectsConflictInsideCertificate) {
   Bench bench;
   const QuorumCertificate nullification = bench.by_others(VoteKind::kNullify, 1, {});
-  const ValidatorIndex liar = bench.others()[2];
-  bench.vote(VoteKind::kFinalize, 1, digest_of(1), liar);
+  const ValidatorIndex byzantine = bench.others()[2];
+  bench.vote(VoteKind::kFinalize, 1, digest_of(1), byzantine);
   const Actions actions = bench.step(Received{bench.others()[0], nullification});
   ASSERT_EQ(actions.evidence.size(), 1U);
-  EXPECT_EQ(actions.evidence[0].validator, liar);
+  EXPECT_EQ(actions.evidence[0].validator, byzantine);
 }
 
 }  // namespace

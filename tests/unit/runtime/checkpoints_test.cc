@@ -134,17 +134,17 @@ class ContradictingCheckpoints : public ::testing::Test {
     static_cast<void>(world_.checkpoints->add(kPeer, world_.vote(by, size, root)));
   }
   void publish(std::uint64_t size) {
-    world_.checkpoints->sign(LogSize{size}, truth_, world_.keys[0]);
-    add(1, size, truth_);
-    add(2, size, truth_);
+    world_.checkpoints->sign(LogSize{size}, true_root_, world_.keys[0]);
+    add(1, size, true_root_);
+    add(2, size, true_root_);
     ASSERT_EQ(world_.checkpoints->newest().size, LogSize{size});
   }
   void expect_one(std::uint64_t size) {
     ASSERT_EQ(world_.contradictions.size(), 1U);
     const auto& pair = world_.contradictions.front();
     EXPECT_EQ(pair.signer.participant, world_.validators[3].participant);
-    EXPECT_EQ(pair.first.root, std::min(truth_, lie_));
-    EXPECT_EQ(pair.second.root, std::max(truth_, lie_));
+    EXPECT_EQ(pair.first.root, std::min(true_root_, false_root_));
+    EXPECT_EQ(pair.second.root, std::max(true_root_, false_root_));
     for (const CheckpointVote& vote : {pair.first, pair.second}) {
       EXPECT_EQ(vote.size, LogSize{size});
       EXPECT_TRUE(verify_checkpoint_signature({kOrigin, vote.size, vote.root}, pair.signer.key, vote.signature));
@@ -152,38 +152,38 @@ class ContradictingCheckpoints : public ::testing::Test {
   }
 
   World world_;
-  const Digest truth_ = sha256("truth");
-  const Digest lie_ = sha256("lie");
+  const Digest true_root_ = sha256("truth");
+  const Digest false_root_ = sha256("lie");
 };
 
 TEST_F(ContradictingCheckpoints, AreReportedOnce) {
   for (int i = 0; i < 3; ++i) {
-    add(3, 5, truth_);
-    add(3, 5, lie_);
+    add(3, 5, true_root_);
+    add(3, 5, false_root_);
   }
   expect_one(5);
 }
 
 TEST_F(ContradictingCheckpoints, AreReportedEvenIfTheFalseRootWasRejected) {
   publish(5);
-  add(3, 5, lie_);
+  add(3, 5, false_root_);
   EXPECT_TRUE(world_.contradictions.empty()) << "one signature is no pair";
-  add(3, 5, truth_);
+  add(3, 5, true_root_);
   expect_one(5);
 }
 
 TEST_F(ContradictingCheckpoints, AreReportedForSupersededSizes) {
   publish(5);
-  add(3, 5, truth_);
+  add(3, 5, true_root_);
   publish(9);
-  add(3, 5, lie_);
+  add(3, 5, false_root_);
   expect_one(5);
 }
 
 TEST_F(ContradictingCheckpoints, RequireTheSameSizeAndKey) {
-  add(3, 5, truth_);
-  add(3, 6, lie_);
-  add(2, 5, lie_);
+  add(3, 5, true_root_);
+  add(3, 6, false_root_);
+  add(2, 5, false_root_);
   EXPECT_TRUE(world_.contradictions.empty());
 }
 
@@ -276,9 +276,10 @@ TEST(Checkpoints, IgnoresUnknownKeysAndRejectsForgeries) {
   const Digest root = sha256("root");
   world.checkpoints->sign(LogSize{5}, root, world.keys[0]);
   for (int i = 0; i < 3; ++i) {
-    const auto stranger = SecretKey::generate();
+    const auto unknown_key = SecretKey::generate();
     EXPECT_TRUE(world.checkpoints->add(
-        kPeer, {LogSize{5}, root, stranger.public_key(), sign_checkpoint({kOrigin, LogSize{5}, root}, stranger), {}}));
+        kPeer,
+        {LogSize{5}, root, unknown_key.public_key(), sign_checkpoint({kOrigin, LogSize{5}, root}, unknown_key), {}}));
   }
   EXPECT_TRUE(world.published.empty());
   auto forged = world.vote(1, 5, root);
@@ -345,19 +346,19 @@ TEST(Checkpoints, BogusSizesDoNotDelayRealCheckpoints) {
   constexpr std::uint64_t kFarAhead = 1'000'000;
   World world(7);
   const Digest root = sha256("root");
-  const auto lie = [&](std::uint64_t count) {
-    for (std::size_t liar = kHonest; liar < world.keys.size(); ++liar)
+  const auto corruption = [&](std::uint64_t count) {
+    for (std::size_t byzantine_peer = kHonest; byzantine_peer < world.keys.size(); ++byzantine_peer)
       for (std::uint64_t i = 0; i < count; ++i)
-        ASSERT_TRUE(world.checkpoints->add(liar, world.vote(liar, kFarAhead + i, root)));
+        ASSERT_TRUE(world.checkpoints->add(byzantine_peer, world.vote(byzantine_peer, kFarAhead + i, root)));
   };
-  lie(kCheckpointsCollected);
+  corruption(kCheckpointsCollected);
   for (std::uint64_t size = 5; size <= 8; ++size) world.checkpoints->sign(LogSize{size}, root, world.keys[0]);
   for (std::size_t by = 1; by + 1 < kHonest; ++by)
     for (std::uint64_t size = 5; size <= 8; ++size) ASSERT_TRUE(world.checkpoints->add(by, world.vote(by, size, root)));
   EXPECT_TRUE(world.published.empty());
   std::vector<std::uint64_t> newest;
   for (const std::uint64_t size : {6, 5, 8, 7}) {
-    lie(1);
+    corruption(1);
     ASSERT_TRUE(world.checkpoints->add(kHonest - 1, world.vote(kHonest - 1, size, root)));
     newest.push_back(world.checkpoints->newest().size.value);
   }
@@ -447,11 +448,13 @@ TEST_F(NextEpoch, PublishesOnlyTheNewestReadyPrefix) {
 TEST_F(NextEpoch, KeepsOneUnknownKeySignaturePerPeer) {
   constexpr std::size_t kAnother = 8;
   add(4, 11);
-  const auto stranger = SecretKey::generate();
+  const auto unknown_key = SecretKey::generate();
   for (int i = 0; i < 3; ++i) {
-    ASSERT_TRUE(world_.checkpoints->add(
-        kAnother,
-        {LogSize{11}, root_, stranger.public_key(), sign_checkpoint({kOrigin, LogSize{11}, root_}, stranger), {}}));
+    ASSERT_TRUE(world_.checkpoints->add(kAnother, {LogSize{11},
+                                                   root_,
+                                                   unknown_key.public_key(),
+                                                   sign_checkpoint({kOrigin, LogSize{11}, root_}, unknown_key),
+                                                   {}}));
   }
   add(2, 11);
   add(3, 11);

@@ -186,13 +186,13 @@ TEST_F(RangeFetchTest, BoundsTheSegmentsBufferedBehindAMissingOne) {
 }
 
 using Spoil = std::function<void(LogRangeFrame&)>;
-struct RangeLie {
+struct RangeCorruption {
   const char* name;
   Spoil spoil;
 };
 
 TEST_F(RangeFetchTest, DetectsEachCorruptResponseAndKeepsValidSegments) {
-  const std::vector<RangeLie> lies = {
+  const std::vector<RangeCorruption> corruptions = {
       {"a leaf altered", [](LogRangeFrame& frame) { frame.leaves[3] += "!"; }},
       {"a leaf left out", [](LogRangeFrame& frame) { frame.leaves.erase(frame.leaves.begin()); }},
       {"two leaves in another order", [](LogRangeFrame& frame) { std::swap(frame.leaves[0], frame.leaves[1]); }},
@@ -204,22 +204,22 @@ TEST_F(RangeFetchTest, DetectsEachCorruptResponseAndKeepsValidSegments) {
       {"a proof cut short", [](LogRangeFrame& frame) { frame.consistency.pop_back(); }},
       {"another proof", [](LogRangeFrame& frame) { frame.consistency.back() = leaf_hash("other"); }},
   };
-  constexpr std::size_t kLiar = 1;
-  for (const RangeLie& lie : lies) {
-    SCOPED_TRACE(lie.name);
+  constexpr std::size_t kByzantinePeer = 1;
+  for (const RangeCorruption& corruption : corruptions) {
+    SCOPED_TRACE(corruption.name);
     taken.clear();
     punished.clear();
     requests.clear();
-    start({0, kLiar, 2});
+    start({0, kByzantinePeer, 2});
     std::map<std::uint64_t, int> asked;
     respond_to_all([&](const Request& request) {
       ++asked[request.first.value];
       auto answer = log.response(request.first, request.count);
-      if (request.peer == kLiar && request.first.value > 0) lie.spoil(answer);
+      if (request.peer == kByzantinePeer && request.first.value > 0) corruption.spoil(answer);
       return answer;
     });
     expect_all();
-    ASSERT_TRUE(punished.contains(kLiar));
+    ASSERT_TRUE(punished.contains(kByzantinePeer));
     EXPECT_EQ(punished.size(), 1U);
     // Only the Byzantine peer's segments, at most two, are requested twice.
     EXPECT_LE(std::ranges::count_if(asked, [](const auto& one) { return one.second > 1; }), 2);
@@ -312,10 +312,10 @@ TEST_F(RangeFetchTest, TimelyPartialResponseDoesNotInvalidateALateFullOne) {
   const Request late = requests.front();
   requests.clear();
   run_until_requested();
-  const Request miser = requests.front();
-  ASSERT_EQ(miser.first, late.first);
-  ASSERT_NE(miser.peer, late.peer);
-  fetch.on_range(miser.peer, log.response(miser.first, 1));
+  const Request partial_responder = requests.front();
+  ASSERT_EQ(partial_responder.first, late.first);
+  ASSERT_NE(partial_responder.peer, late.peer);
+  fetch.on_range(partial_responder.peer, log.response(partial_responder.first, 1));
   fetch.on_range(late.peer, log.response(late.first, late.count));
   drain();
   EXPECT_EQ(taken.size(), kSegmentLeaves);
@@ -339,12 +339,12 @@ TEST_F(RangeFetchTest, AvoidsDuplicateRequestsOnASlowLink) {
 
 // A peer that sends one valid leaf per timely response would stall the whole download on its segment.
 TEST_F(RangeFetchTest, BacksOffFromAPeerThatTricklesLeaves) {
-  constexpr std::size_t kMiser = 0;
-  start({kMiser, 1});
+  constexpr std::size_t kPartialResponder = 0;
+  start({kPartialResponder, 1});
   int asked = 0;
   respond_to_all([&](const Request& request) {
-    asked += request.peer == kMiser ? 1 : 0;
-    return log.response(request.first, request.peer == kMiser ? 1 : request.count);
+    asked += request.peer == kPartialResponder ? 1 : 0;
+    return log.response(request.first, request.peer == kPartialResponder ? 1 : request.count);
   });
   expect_all();
   EXPECT_LE(asked, static_cast<int>(kSegmentsPerPeerMax));

@@ -203,7 +203,7 @@ TEST_F(SnapshotSyncTest, CreatesTheSameStoreAsItsPeers) {
 
 TEST_F(SnapshotSyncTest, DetectsEachCorruptionAndPenalizesItsSender) {
   using Falsify = std::function<bool(v1::PeerMessage&)>;  // returns false if it left the message unchanged
-  const std::vector<std::pair<const char*, Falsify>> lies = {
+  const std::vector<std::pair<const char*, Falsify>> corruptions = {
       {"a chunk with an item altered",
        [](v1::PeerMessage& message) {
          if (!message.has_state_chunk() || message.state_chunk().items().empty()) return false;
@@ -251,17 +251,17 @@ TEST_F(SnapshotSyncTest, DetectsEachCorruptionAndPenalizesItsSender) {
          return true;
        }},
   };
-  for (const auto& [name, lie] : lies) {
+  for (const auto& [name, corruption] : corruptions) {
     SCOPED_TRACE(name);
     begin_anew();
-    std::optional<std::size_t> liar;  // the first peer whose message was corrupted
-    spoil_ = [&lie, &liar](std::size_t peer, v1::PeerMessage& message) {
-      if (liar.value_or(peer) == peer && lie(message)) liar = peer;
+    std::optional<std::size_t> byzantine_peer;  // the first peer whose message was corrupted
+    spoil_ = [&corruption, &byzantine_peer](std::size_t peer, v1::PeerMessage& message) {
+      if (byzantine_peer.value_or(peer) == peer && corruption(message)) byzantine_peer = peer;
       return true;
     };
     ASSERT_TRUE(run());
-    ASSERT_TRUE(liar);
-    EXPECT_TRUE(punished_.contains(*liar));
+    ASSERT_TRUE(byzantine_peer);
+    EXPECT_TRUE(punished_.contains(*byzantine_peer));
     EXPECT_EQ(punished_.size(), 1U);
     expect_same_store();
   }
@@ -270,16 +270,16 @@ TEST_F(SnapshotSyncTest, DetectsEachCorruptionAndPenalizesItsSender) {
 // One peer offers the right block with a corrupt manifest. The peers that offer the same block correctly must not be
 // penalized.
 TEST_F(SnapshotSyncTest, CorruptManifestIsNotBlamedOnOtherPeers) {
-  const std::vector<std::pair<const char*, std::function<void(v1::SnapshotOffer&)>>> lies = {
+  const std::vector<std::pair<const char*, std::function<void(v1::SnapshotOffer&)>>> corruptions = {
       {"a signature that does not hold",
        [](v1::SnapshotOffer& offer) { offer.mutable_finalization()->mutable_signatures(0)->back() ^= 1; }},
       {"another page above the chunks", [](v1::SnapshotOffer& offer) { offer.mutable_top(0)->back() ^= 1; }},
   };
-  for (const auto& [name, lie] : lies) {
+  for (const auto& [name, corruption] : corruptions) {
     SCOPED_TRACE(name);
     begin_anew();
-    spoil_ = [&lie](std::size_t peer, v1::PeerMessage& message) {
-      if (peer == 0 && message.has_snapshot_offer()) lie(*message.mutable_snapshot_offer());
+    spoil_ = [&corruption](std::size_t peer, v1::PeerMessage& message) {
+      if (peer == 0 && message.has_snapshot_offer()) corruption(*message.mutable_snapshot_offer());
       return true;
     };
     ASSERT_TRUE(run());
