@@ -15,7 +15,7 @@
 #include <string>
 #include <thread>
 
-#include "tests/bench/soak_judge.h"
+#include "tests/bench/soak_checker.h"
 #include "tests/bench/studies.h"
 
 namespace kimberlite::bench {

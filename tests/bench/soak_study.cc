@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "tests/bench/load.h"
-#include "tests/bench/soak_judge.h"
+#include "tests/bench/soak_checker.h"
 #include "tests/bench/studies.h"
 #include "tests/cluster/process.h"
 
@@ -53,10 +53,10 @@ bool study_soak(const SoakStudy& study, Text& text) {
   const MemoryTrend trend = memory_trend(rows);
   text.line("memory of a node over the second half: %+.1f %% a day, give or take %.1f; at most %.0f",
             trend.percent_a_day, trend.uncertainty, kMemoryPercentADayMax);
-  const auto growing = judge_soak(rows);
+  const auto growing = find_resource_growth(rows);
   for (const auto& sentence : growing) text.line("BROKEN: %s", sentence.c_str());
-  if (rows.back().minute < kJudgedMinutesMin)
-    text.line("not judged: caches fill first, so that takes %.0f minutes", kJudgedMinutesMin);
+  if (rows.back().minute < kCheckedMinutesMin)
+    text.line("not judged: caches fill first, so that takes %.0f minutes", kCheckedMinutesMin);
   const bool equal = network.wait_equal(1);
   text.line("all nodes end with the same log and state: %s", equal ? "yes" : "NO");
   return equal && others == 0 && growing.empty();

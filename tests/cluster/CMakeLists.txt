@@ -47,10 +47,10 @@ set_tests_properties(connect safeguards PROPERTIES LABELS cluster TIMEOUT 300)
 
 # Generates proofs with the C++ verifier's verdicts, for comparison with the web console's verifier.
 set(samples "${CMAKE_SOURCE_DIR}/tests/unit/proto")
-add_executable(judged_proofs ../browser/judged_proofs.cc "${samples}/sample_proof.cc" "${samples}/sample_recovery.cc"
+add_executable(proof_oracle ../browser/proof_oracle.cc "${samples}/sample_proof.cc" "${samples}/sample_recovery.cc"
                "${samples}/samples.cc")
-target_include_directories(judged_proofs PRIVATE "${samples}")
-target_link_libraries(judged_proofs PRIVATE kimberlite_warnings test_world)
+target_include_directories(proof_oracle PRIVATE "${samples}")
+target_link_libraries(proof_oracle PRIVATE kimberlite_warnings test_world)
 add_test(NAME browser COMMAND "${CMAKE_SOURCE_DIR}/tests/browser/run" "${CMAKE_BINARY_DIR}")
 set_tests_properties(browser PROPERTIES LABELS cluster TIMEOUT 1200)
 

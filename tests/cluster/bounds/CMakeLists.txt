@@ -1,17 +1,17 @@
 # Resource bounds tests: attack one node of a loaded network and check that it stays within its limits. See
 # tests/README.md for how to run them.
-add_library(bounds_judge STATIC judge.cc limits.cc)
-target_link_libraries(bounds_judge PUBLIC kimberlite_api PRIVATE kimberlite_warnings)
+add_library(bounds_checker STATIC sample_checker.cc limits.cc)
+target_link_libraries(bounds_checker PUBLIC kimberlite_api PRIVATE kimberlite_warnings)
 
 add_executable(bounds
   attack.cc bounds_main.cc campaign.cc consensus_attacks.cc envelope_attacks.cc
   port_attacks.cc report.cc request_attacks.cc ../chaos/node_log.cc ../harness/byzantine_peer.cc ../raw_http2.cc
   ../../unit/net/raw_peer.cc)
 target_link_libraries(bounds PRIVATE
-  kimberlite_warnings bounds_judge bench_load cluster_network kimberlite_net OpenSSL::SSL CLI11::CLI11)
+  kimberlite_warnings bounds_checker bench_load cluster_network kimberlite_net OpenSSL::SSL CLI11::CLI11)
 
-add_executable(bounds_tests judge_test.cc)
-target_link_libraries(bounds_tests PRIVATE kimberlite_warnings bounds_judge GTest::gtest_main)
+add_executable(bounds_tests sample_checker_test.cc)
+target_link_libraries(bounds_tests PRIVATE kimberlite_warnings bounds_checker GTest::gtest_main)
 kimberlite_cases(bounds_tests cluster 1)
 
 # Short runs for CI, about 30 s each. They run serially, because they compare a node's resource usage and goodput under

@@ -57,7 +57,7 @@ std::string number(double value) {
 std::string command(const CampaignOptions& options) {
   std::string text = "bounds --nodes " + std::to_string(options.nodes) + " --seconds " + number(options.seconds) +
                      " --seconds-max " + number(options.seconds_max) + " --load " + number(options.load) +
-                     " --goodput " + number(options.demands.goodput_ratio_min);
+                     " --goodput " + number(options.thresholds.goodput_ratio_min);
   for (const auto& kind : options.kinds) text += (&kind == options.kinds.data() ? " --kinds " : ",") + kind;
   return text;
 }
@@ -85,10 +85,10 @@ int main_with(int argc, char** argv) {
   std::vector<std::string> names;
   for (const auto& attack : attacks()) names.emplace_back(attack.name);
   CLI::App app{"Attacks a node of a network of real daemons and measures what it holds and what others notice."};
-  CampaignOptions options{.demands = {.goodput_ratio_min = 0.8,
-                                      .folder_bytes_max = kFolderBytesMax,
-                                      .files_max = kFilesMax,
-                                      .late_bytes_max = kLateBytesMax}};
+  CampaignOptions options{.thresholds = {.goodput_ratio_min = 0.8,
+                                         .folder_bytes_max = kFolderBytesMax,
+                                         .files_max = kFilesMax,
+                                         .late_bytes_max = kLateBytesMax}};
   std::string expected;
   std::string out;
   bool list = false;
@@ -104,7 +104,7 @@ int main_with(int argc, char** argv) {
   app.add_option("--load", options.load, "envelopes offered, as a share of what the network takes, measured first")
       ->check(CLI::Range(0.01, 1.0))
       ->capture_default_str();
-  app.add_option("--goodput", options.demands.goodput_ratio_min, "share of their goodput that the others must keep")
+  app.add_option("--goodput", options.thresholds.goodput_ratio_min, "share of their goodput that the others must keep")
       ->check(CLI::Range(0.0, 1.0))
       ->capture_default_str();
   app.add_option("--kinds", options.kinds, "only these kinds, separated by commas")

@@ -280,7 +280,7 @@ Report Campaign::run() {
                 .byzantine_count = scene_.byzantine_peers.size(),
                 .rate = rate_,
                 .seconds_max = options_.seconds_max,
-                .demands = options_.demands,
+                .thresholds = options_.thresholds,
                 .lines = bound_lines(options_.nodes, scene_.byzantine_peers.size()),
                 .samples = {}};
   for (const Attack& kind : attacks()) {
@@ -293,7 +293,8 @@ Report Campaign::run() {
                 sample.goodput_ratio(), static_cast<unsigned long long>(sample.memory_before >> 20U),
                 static_cast<unsigned long long>(sample.memory_peak >> 20U), sample.others_before.p99_ms,
                 sample.others.p99_ms);
-    for (const auto& sentence : judge(sample, options_.demands)) std::printf("  BROKEN: %s\n", sentence.c_str());
+    for (const auto& sentence : check_sample(sample, options_.thresholds))
+      std::printf("  BROKEN: %s\n", sentence.c_str());
     std::fflush(stdout);
     if (!sample.ended.empty()) break;  // A node has crashed, so no further attack can run.
   }

@@ -20,7 +20,7 @@ struct CampaignOptions {
   double seconds_max = 60;  ///< Time limit for a flood that has not reached Sample::enough_sent().
   double load = 0.5;        ///< Offered load, as a fraction of the network's measured capacity.
   std::string daemon;       ///< Path of the daemon. Empty means kimberlited.
-  Demands demands;
+  Thresholds thresholds;
   std::vector<std::string> kinds;  ///< Names of the attacks to run. Empty means all.
 };
 

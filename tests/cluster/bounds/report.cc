@@ -49,7 +49,7 @@ void format_limits(std::string& out, const Report& report) {
   line(out, "| sum | | %.0f |", mib(total(report.lines)));
 }
 
-void format_sample(std::string& out, const Sample& sample, const Demands& demands) {
+void format_sample(std::string& out, const Sample& sample, const Thresholds& thresholds) {
   const std::uint64_t growth = sample.memory_peak - std::min(sample.memory_before, sample.memory_peak);
   line(out,
        "| %s | %.0f | %.1f, %llu | %s | %.0f to %.0f | %.0f of %.0f | %.0f, %.0f | %.0f | %.0f, %.0f | %llu | %.2f | "
@@ -61,7 +61,7 @@ void format_sample(std::string& out, const Sample& sample, const Demands& demand
        static_cast<double>(sample.folder_growth) / kKibibyte,
        static_cast<double>(sample.folder_growth_other) / kKibibyte, static_cast<unsigned long long>(sample.files_peak),
        sample.goodput_ratio(), sample.target.share(), sample.others_before.p99_ms, sample.others.p99_ms,
-       refused(sample).c_str(), judge(sample, demands).empty() ? "holds" : "BROKEN");
+       refused(sample).c_str(), check_sample(sample, thresholds).empty() ? "holds" : "BROKEN");
 }
 
 }  // namespace
@@ -69,7 +69,7 @@ void format_sample(std::string& out, const Sample& sample, const Demands& demand
 std::vector<std::string> violations(const Report& report) {
   std::vector<std::string> all;
   for (const auto& sample : report.samples)
-    for (const auto& sentence : judge(sample, report.demands)) all.push_back(sample.attack + ": " + sentence);
+    for (const auto& sentence : check_sample(sample, report.thresholds)) all.push_back(sample.attack + ": " + sentence);
   return all;
 }
 
@@ -85,7 +85,7 @@ std::string format_report(const Report& report) {
       "node MiB | folder KiB, other's | files | "
       "goodput others | target | p99 ms before, under | refused or ended by the node | |\n"
       "|---|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---|---|\n";
-  for (const auto& sample : report.samples) format_sample(out, sample, report.demands);
+  for (const auto& sample : report.samples) format_sample(out, sample, report.thresholds);
   out += "\n";
   const auto broken = violations(report);
   for (const auto& sentence : broken) out += "- BROKEN: " + sentence + "\n";

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "tests/cluster/bounds/judge.h"
 #include "tests/cluster/bounds/limits.h"
+#include "tests/cluster/bounds/sample_checker.h"
 
 namespace kimberlite::bounds {
 
@@ -15,7 +15,7 @@ struct Report {
   std::size_t byzantine_count{};
   double rate{};         ///< Envelopes per second offered by all clients.
   double seconds_max{};  ///< Time limit of a flood.
-  Demands demands;
+  Thresholds thresholds;
   std::vector<BoundLine> lines;
   std::vector<Sample> samples;
 };

@@ -77,7 +77,7 @@ Report Campaign::run() {
       back = run_cycle(cycle, kinds_[cycle % kinds_.size()]);
     clients.stop();
     come_to_rest();
-    judge();
+    check_history();
   }
   return report_;
 }
@@ -223,7 +223,7 @@ void Campaign::come_to_rest() {
     violation("the nodes do not come to rest at one height and root: " + stage_.network().describe());
 }
 
-void Campaign::judge() {
+void Campaign::check_history() {
   std::vector<NodeLog> logs;
   for (const auto& code : stage_.network().codes()) {
     NodeLog& log = logs.emplace_back(NodeLog{code, {}});

@@ -53,7 +53,7 @@ class Campaign {
   [[nodiscard]] std::int64_t longest_wait_ms(const std::set<std::size_t>& affected, std::int64_t from_us,
                                              std::int64_t to_us) const;
   void come_to_rest();
-  void judge();
+  void check_history();
   void audit(std::size_t node);
   void violation(const std::string& sentence);
 

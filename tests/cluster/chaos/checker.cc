@@ -18,9 +18,9 @@ struct Place {
   bool by_node{};
 };
 
-class Judge {
+class HistoryChecker {
  public:
-  Judge(const History& history, const std::vector<NodeLog>& logs) : history_(history), logs_(logs) {
+  HistoryChecker(const History& history, const std::vector<NodeLog>& logs) : history_(history), logs_(logs) {
     for (const auto& log : logs)
       if (longest_ == nullptr || log.leaves.size() > longest_->leaves.size()) longest_ = &log;
     if (longest_ == nullptr) return;
@@ -236,7 +236,7 @@ std::uint64_t Verdict::total() const {
 }
 
 Verdict check(const History& history, const std::vector<NodeLog>& logs) {
-  return Judge(history, logs).run();
+  return HistoryChecker(history, logs).run();
 }
 
 }  // namespace kimberlite::chaos

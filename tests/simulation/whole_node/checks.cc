@@ -168,8 +168,8 @@ bool words(std::uint64_t /*first_seed*/) {
 }  // namespace
 
 const simulation::Checks& checks() {
-  static const simulation::Checks all{{"determinism", determinism}, {"canary", canary}, {"credulous", credulous},
-                                      {"evidence", evidence},       {"judge", judge},   {"quiet", quiet},
+  static const simulation::Checks all{{"determinism", determinism}, {"canary", canary},      {"credulous", credulous},
+                                      {"evidence", evidence},       {"judge", check_oracle}, {"quiet", quiet},
                                       {"recovery", recovery},       {"words", words}};
   return all;
 }

@@ -19,6 +19,6 @@ namespace kimberlite::whole_node {
 const simulation::Checks& checks();
 
 /// Runs the "judge" check (oracle_check.cc).
-bool judge(std::uint64_t first_seed);
+bool check_oracle(std::uint64_t first_seed);
 
 }  // namespace kimberlite::whole_node

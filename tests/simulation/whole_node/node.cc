@@ -348,7 +348,7 @@ void Node::committed(std::shared_ptr<const storage::Snapshot> snapshot) {
     return "FINAL to height " + std::to_string(snapshot_->tip().height.value) + ", " +
            snapshot_->tip().block.hex().substr(0, 8);
   });
-  const Trusting judge(Trust::kNothing);
+  const Trusting all_checks(Trust::kNothing);
   setting_.oracle.committed(id_, *snapshot_, disk_.store().finalization());
 }
 

@@ -194,24 +194,24 @@ void Oracle::check_vote(NodeId node, const PublicKey& key, const consensus::Vote
   if (excused_.contains(key) || place != vote.validator) return;
   const std::string who = "the key of " + (*voters)[*place].participant + " in epoch " +
                           std::to_string(vote.epoch.value) + ", view " + std::to_string(vote.view.value);
-  Spoken& spoken = spoken_[{key, vote.epoch, vote.view}];
+  VotesInView& votes = votes_[{key, vote.epoch, vote.view}];
   switch (vote.kind) {
     case VoteKind::kNotarize:
-      if (spoken.notarized && *spoken.notarized != vote.block)
-        throw Violation("S3", who + " notarized " + short_name(*spoken.notarized) + " and " + short_name(vote.block));
-      if (!spoken.notarized && spoken.nullified && !notarized_first(node, key, vote))
+      if (votes.notarized && *votes.notarized != vote.block)
+        throw Violation("S3", who + " notarized " + short_name(*votes.notarized) + " and " + short_name(vote.block));
+      if (!votes.notarized && votes.nullified && !notarized_first(node, key, vote))
         throw Violation("S3", who + " notarized after it nullified");
-      spoken.notarized = vote.block;
+      votes.notarized = vote.block;
       return;
     case VoteKind::kNullify:
-      if (spoken.finalized) throw Violation("S3", who + " nullified after it finalized");
-      spoken.nullified = true;
+      if (votes.finalized) throw Violation("S3", who + " nullified after it finalized");
+      votes.nullified = true;
       return;
     case VoteKind::kFinalize:
-      if (spoken.nullified) throw Violation("S3", who + " finalized after it nullified");
-      if (spoken.finalized && *spoken.finalized != vote.block)
-        throw Violation("S3", who + " finalized " + short_name(*spoken.finalized) + " and " + short_name(vote.block));
-      spoken.finalized = vote.block;
+      if (votes.nullified) throw Violation("S3", who + " finalized after it nullified");
+      if (votes.finalized && *votes.finalized != vote.block)
+        throw Violation("S3", who + " finalized " + short_name(*votes.finalized) + " and " + short_name(vote.block));
+      votes.finalized = vote.block;
       return;
   }
 }

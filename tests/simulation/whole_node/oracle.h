@@ -73,7 +73,7 @@ class Oracle {
   void check_evidence(NodeId node, const std::vector<std::string>& evidence) const;
 
  private:
-  struct Spoken {
+  struct VotesInView {
     std::optional<Digest> notarized;
     bool nullified{};
     std::optional<Digest> finalized;
@@ -96,7 +96,7 @@ class Oracle {
   const VirtualTime& time_;
   Replay log_;
   std::vector<Height> reported_by_;
-  std::map<std::tuple<PublicKey, Epoch, View>, Spoken> spoken_;
+  std::map<std::tuple<PublicKey, Epoch, View>, VotesInView> votes_;
   std::set<PublicKey> excused_;
   std::set<NodeId> byzantine_;
   std::shared_ptr<const std::string> last_frame_;  ///< Ensures that a broadcast is checked only once.

@@ -87,7 +87,7 @@ v1::EpochLink recovery_link(Random& random) {
   return make_recovery_link(sample);
 }
 
-v1::StateProof sound_proof(Random& random) {
+v1::StateProof valid_proof(Random& random) {
   SampleProof sample;
   // some of these keys are absent from the state
   sample.key = "certificate/BW-" + std::to_string(2'590 + random() % 50);
@@ -145,15 +145,15 @@ std::string altered(v1::StateProof proof, Random& random) {
 }
 
 void write(const std::string& proof) {
-  const bool holds = verify_state_proof(proof, sample_network()).has_value();
-  std::printf("%d %s\n", holds ? 1 : 0, to_hex(proof).c_str());
+  const bool is_valid = verify_state_proof(proof, sample_network()).has_value();
+  std::printf("%d %s\n", is_valid ? 1 : 0, to_hex(proof).c_str());
 }
 
 int write_all(int count) {
   std::printf("%s\n", to_hex(sample_network().bytes).c_str());
   Random random(7);
   for (int i = 0; i < count; ++i) {
-    const v1::StateProof proof = sound_proof(random);
+    const v1::StateProof proof = valid_proof(random);
     write(i % 10 == 0 ? serialize_canonical(proof) : altered(proof, random));
   }
   return 0;

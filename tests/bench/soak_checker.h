@@ -11,7 +11,7 @@ namespace kimberlite::bench {
 
 /// Shorter runs are not checked. At 60 envelopes per second, a node's caches (storage/internal/database.h,
 /// storage/internal/page_cache.h, node/runtime/blocks/final_state.h) fill up in less than an hour.
-inline constexpr double kJudgedMinutesMin = 120;
+inline constexpr double kCheckedMinutesMin = 120;
 /// Allowed memory growth of a node, in percent per day.
 inline constexpr double kMemoryPercentADayMax = 1;
 /// Allowed growth in open file descriptors (excluding the store's files) between the two halves of a run. It covers
@@ -39,6 +39,6 @@ MemoryTrend memory_trend(const std::vector<Holdings>& rows);
 
 /// Returns one message for each resource that grows beyond its allowance and the measurement noise. Returns nothing for
 /// a run that is too short. Detecting a slower leak needs a longer run, which lowers MemoryTrend::uncertainty.
-std::vector<std::string> judge_soak(const std::vector<Holdings>& rows);
+std::vector<std::string> find_resource_growth(const std::vector<Holdings>& rows);
 
 }  // namespace kimberlite::bench

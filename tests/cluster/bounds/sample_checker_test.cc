@@ -1,5 +1,5 @@
 // Tests each rule of check_sample() on a sample that violates only that rule. Does not cover how samples are measured.
-#include "tests/cluster/bounds/judge.h"
+#include "tests/cluster/bounds/sample_checker.h"
 
 #include <gtest/gtest.h>
 
@@ -29,10 +29,10 @@ Sample good() {
   return sample;
 }
 
-const Demands kDemands{.goodput_ratio_min = 0.8, .folder_bytes_max = 1, .files_max = 100, .late_bytes_max = 1};
+const Thresholds kThresholds{.goodput_ratio_min = 0.8, .folder_bytes_max = 1, .files_max = 100, .late_bytes_max = 1};
 
 TEST(SampleChecker, AcceptsGoodSample) {
-  EXPECT_TRUE(judge(good(), kDemands).empty());
+  EXPECT_TRUE(check_sample(good(), kThresholds).empty());
 }
 
 TEST(SampleChecker, EachRuleCanFail) {
@@ -53,7 +53,7 @@ TEST(SampleChecker, EachRuleCanFail) {
     SCOPED_TRACE(words);
     Sample sample = good();
     spoil(sample);
-    const auto broken = judge(sample, kDemands);
+    const auto broken = check_sample(sample, kThresholds);
     ASSERT_EQ(broken.size(), 1U);
     EXPECT_NE(broken.front().find(words), std::string::npos) << broken.front();
   }
@@ -63,14 +63,14 @@ TEST(SampleChecker, MemoryNeedNotLevelOffBeforeEnoughWasSent) {
   Sample sample = good();
   sample.late_growth += kMebibyte;
   sample.attack_bytes -= 1;
-  EXPECT_TRUE(judge(sample, kDemands).empty());
+  EXPECT_TRUE(check_sample(sample, kThresholds).empty());
 }
 
 TEST(SampleChecker, AcceptsShrinkingMemoryAndFolder) {
   Sample sample = good();
   sample.memory_peak = sample.memory_before - kMebibyte;
   sample.folder_growth = -10;
-  EXPECT_TRUE(judge(sample, kDemands).empty());
+  EXPECT_TRUE(check_sample(sample, kThresholds).empty());
 }
 
 TEST(Limits, AllowanceCountsOnlyLimitsThatTheAttackReaches) {

@@ -1,4 +1,4 @@
-#include "tests/bench/soak_judge.h"
+#include "tests/bench/soak_checker.h"
 
 #include <algorithm>
 #include <cmath>
@@ -48,8 +48,8 @@ MemoryTrend memory_trend(const std::vector<Holdings>& rows) {
   return {slope * percent_a_day, 2 * error * percent_a_day};
 }
 
-std::vector<std::string> judge_soak(const std::vector<Holdings>& rows) {
-  if (rows.size() < kSoakRowsMin || rows.back().minute < kJudgedMinutesMin) return {};
+std::vector<std::string> find_resource_growth(const std::vector<Holdings>& rows) {
+  if (rows.size() < kSoakRowsMin || rows.back().minute < kCheckedMinutesMin) return {};
   std::vector<std::string> growing;
   const MemoryTrend trend = memory_trend(rows);
   if (trend.percent_a_day - trend.uncertainty > kMemoryPercentADayMax) growing.emplace_back("memory grows");

@@ -57,7 +57,7 @@ struct Sample {
   }
 };
 
-struct Demands {
+struct Thresholds {
   double goodput_ratio_min = 0.8;
   std::uint64_t folder_bytes_max{};  ///< Allowed growth of the target's data folder beyond another node's.
   std::uint64_t files_max{};
@@ -65,6 +65,6 @@ struct Demands {
 };
 
 /// Returns one message for each threshold that the sample violates.
-std::vector<std::string> judge(const Sample& sample, const Demands& demands);
+std::vector<std::string> check_sample(const Sample& sample, const Thresholds& thresholds);
 
 }  // namespace kimberlite::bounds

@@ -20,15 +20,16 @@ constexpr std::int64_t kCalmMs = 20'000;
 constexpr int kCertificates = 3;
 
 /// Checks that `act` throws a violation whose message contains `expected_text`.
-bool says(const std::string& words, const std::function<void()>& act) {
+bool expect_violation(const std::string& expected_text, const std::function<void()>& act) {
   std::string seen = "nothing";
   try {
     act();
   } catch (const Violation& violation) {
     seen = violation.what();
   }
-  const bool said = seen.find(words) != std::string::npos;
-  return expect(said, said ? seen.substr(0, seen.find('\n')) : "\"" + words + "\" expected, seen: " + seen);
+  const bool matches = seen.find(expected_text) != std::string::npos;
+  return expect(matches,
+                matches ? seen.substr(0, seen.find('\n')) : "\"" + expected_text + "\" expected, seen: " + seen);
 }
 
 /// A final block as a node stores it.
@@ -61,10 +62,10 @@ void replay_altered(const GenesisDocument& genesis, std::vector<FinalBlock> log,
   replay.append(encode_block_leaf(header), last.leaves);
 }
 
-bool judges_records(const GenesisDocument& genesis, const std::vector<FinalBlock>& log) {
+bool detects_bad_records(const GenesisDocument& genesis, const std::vector<FinalBlock>& log) {
   using Leaves = std::vector<std::string>;
   struct Altered {
-    const char* words;
+    const char* expected_text;
     std::function<void(BlockHeader&, Leaves&)> alter;
   };
   const std::string earlier = log.front().leaves.front();
@@ -84,12 +85,13 @@ bool judges_records(const GenesisDocument& genesis, const std::vector<FinalBlock
       {"replay gives another set of validators", [](auto& header, auto&) { header.next_validators = header.parent; }},
   };
   bool good = true;
-  for (const Altered& one : all) good = says(one.words, [&] { replay_altered(genesis, log, one.alter); }) && good;
+  for (const Altered& one : all)
+    good = expect_violation(one.expected_text, [&] { replay_altered(genesis, log, one.alter); }) && good;
   return good;
 }
 
-bool judges_words(Deployment& calm) {
-  const NodeId speaker = 0;
+bool detects_false_reports(Deployment& calm) {
+  const NodeId reporter = 0;
   const NodeId other = 1;
   const PublicKey& honest = calm.cast.first_key(other);
   v1::EvidencePair pair;
@@ -98,24 +100,25 @@ bool judges_words(Deployment& calm) {
   runtime::SubmitResult final{};
   final.outcome = runtime::Outcome::kFinal;
   const Error fault{Reason::BAD_SIGNATURE, "vote", "made up"};
-  bool good = says("finds fault with an honest peer", [&] { calm.oracle.punished(speaker, honest, fault); });
-  good = says("keeps evidence against the honest node",
-              [&] { calm.oracle.check_evidence(speaker, {pair.SerializeAsString()}); }) &&
+  bool good =
+      expect_violation("finds fault with an honest peer", [&] { calm.oracle.punished(reporter, honest, fault); });
+  good = expect_violation("keeps evidence against the honest node",
+                          [&] { calm.oracle.check_evidence(reporter, {pair.SerializeAsString()}); }) &&
          good;
-  return says("reports 00000000 final, and it is not there",
-              [&] { calm.oracle.responded(speaker, Digest{}, final); }) &&
+  return expect_violation("reports 00000000 final, and it is not there",
+                          [&] { calm.oracle.responded(reporter, Digest{}, final); }) &&
          good;
 }
 
 /// Shows a fresh oracle a nullify vote from the proposer of a final block, and then its notarize vote. The journal has
 /// only the notarize vote, which must not excuse that order, because the journal may have lost the nullify vote.
-bool judges_order(Deployment& calm, const FinalBlock& final) {
+bool detects_bad_vote_order(Deployment& calm, const FinalBlock& final) {
   const BlockHeader header = *decode_block_leaf(final.record);
   const NodeId proposer = calm.cast.id_of(header.proposer);
   const PublicKey& key = calm.cast.first_key(proposer);
   Oracle oracle(calm.cast, calm.size(), calm.time);
   oracle.notarized_first = calm.oracle.notarized_first;
-  const auto hear = [&](v1::VoteKind kind, std::string_view block) {
+  const auto observe_vote = [&](v1::VoteKind kind, std::string_view block) {
     v1::PeerMessage message;
     v1::Vote& vote = *message.mutable_vote()->mutable_vote();
     vote.set_kind(kind);
@@ -126,13 +129,14 @@ bool judges_order(Deployment& calm, const FinalBlock& final) {
     vote.set_signature(std::string(Signature::kSize, 's'));
     oracle.sent(proposer, key, std::make_shared<const std::string>(message.SerializeAsString()));
   };
-  hear(v1::VOTE_KIND_NULLIFY, "");
-  return says("notarized after it nullified", [&] { hear(v1::VOTE_KIND_NOTARIZE, block_digest(final.record).view()); });
+  observe_vote(v1::VOTE_KIND_NULLIFY, "");
+  return expect_violation("notarized after it nullified",
+                          [&] { observe_vote(v1::VOTE_KIND_NOTARIZE, block_digest(final.record).view()); });
 }
 
 }  // namespace
 
-bool judge(std::uint64_t first_seed) {
+bool check_oracle(std::uint64_t first_seed) {
   Deployment calm({.seed = first_seed}, {});
   calm.start_all();
   for (int i = 0; i < kCertificates; ++i) {
@@ -141,9 +145,9 @@ bool judge(std::uint64_t first_seed) {
   }
   const auto log = log_of(calm.node(0).state());
   if (!expect(log.size() > 1, std::to_string(log.size()) + " blocks to judge")) return false;
-  const bool records = judges_records(calm.cast.genesis(), log);
-  const bool order = judges_order(calm, log.front());
-  return judges_words(calm) && order && records;
+  const bool records = detects_bad_records(calm.cast.genesis(), log);
+  const bool order = detects_bad_vote_order(calm, log.front());
+  return detects_false_reports(calm) && order && records;
 }
 
 }  // namespace kimberlite::whole_node

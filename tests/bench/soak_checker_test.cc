@@ -1,5 +1,5 @@
 // Tests each rule of the soak checker on synthetic samples. Does not cover how the samples are measured.
-#include "tests/bench/soak_judge.h"
+#include "tests/bench/soak_checker.h"
 
 #include <gtest/gtest.h>
 
@@ -20,14 +20,14 @@ std::vector<Holdings> rows(double minutes) {
 }
 
 TEST(SoakChecker, AcceptsFullCachesThatFluctuate) {
-  EXPECT_TRUE(judge_soak(rows(kRunMinutes)).empty());
-  EXPECT_TRUE(judge_soak(rows(kJudgedMinutesMin)).empty());
+  EXPECT_TRUE(find_resource_growth(rows(kRunMinutes)).empty());
+  EXPECT_TRUE(find_resource_growth(rows(kCheckedMinutesMin)).empty());
 }
 
 TEST(SoakChecker, DetectsMemoryLeak) {
   auto leaking = rows(kRunMinutes);
   for (auto& row : leaking) row.resident_mib += 10 * row.minute / kRunMinutes;
-  const auto found = judge_soak(leaking);
+  const auto found = find_resource_growth(leaking);
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found.front(), "memory grows");
 }
@@ -35,15 +35,15 @@ TEST(SoakChecker, DetectsMemoryLeak) {
 TEST(SoakChecker, DetectsDescriptorLeak) {
   auto leaking = rows(kRunMinutes);
   for (auto& row : leaking) row.descriptors += static_cast<std::uint64_t>(row.minute) / 60;
-  const auto found = judge_soak(leaking);
+  const auto found = find_resource_growth(leaking);
   ASSERT_EQ(found.size(), 1U);
   EXPECT_NE(found.front().find("descriptors grow: 52 in the first half, 64"), std::string::npos) << found.front();
 }
 
 TEST(SoakChecker, IgnoresShortRun) {
-  auto filling = rows(kJudgedMinutesMin - 1);
+  auto filling = rows(kCheckedMinutesMin - 1);
   for (auto& row : filling) row.resident_mib += row.minute;
-  EXPECT_TRUE(judge_soak(filling).empty());
+  EXPECT_TRUE(find_resource_growth(filling).empty());
 }
 
 }  // namespace
