@@ -69,17 +69,17 @@ void Replica::Impl::count_signers(const QuorumCertificate& certificate) {
 
 // Updates the penalty of the leader whose view `ended_by` ends (rule 22). A nullified view counts against the leader
 // only if there was work. A skipped turn does not change the penalty either way.
-void Replica::Impl::judge_turn(const QuorumCertificate& ended_by) {
+void Replica::Impl::update_leader_penalty(const QuorumCertificate& ended_by) {
   const ValidatorIndex leader = leader_of(ended_by.view);
   if (ended_by.view == view_ && round_.skipped) return;
   if (ended_by.kind != VoteKind::kNullify)
-    peers_.used_turn(leader);
+    peers_.record_used_turn(leader);
   else if (ended_by.view == view_ && has_work_)
-    peers_.lost_turn(leader);
+    peers_.record_lost_turn(leader);
 }
 
 void Replica::Impl::enter(View view, const QuorumCertificate& by) {
-  judge_turn(by);  // rule 22
+  update_leader_penalty(by);  // rule 22
   const bool lost = by.kind == VoteKind::kNullify || (by.kind == VoteKind::kNotarize && own_.nullified(by.view));
   if (lost && !round_.skipped) {
     back_off_.lengthen();  // rule 12
@@ -129,8 +129,8 @@ bool Replica::Impl::skips_leader(View view) const {
   const ValidatorIndex leader = leader_of(view);
   if (view.value <= validators_ || leader == config_.self) return false;
   const View its_last_turn{view.value - validators_};
-  if (peers_.silent_alone(leader, its_last_turn, quorum(validators_))) return true;                 // rule 11
-  return deciding() && peers_.in_doubt(leader, view.value / validators_, max_faulty(validators_));  // rule 22
+  if (peers_.silent_alone(leader, its_last_turn, quorum(validators_))) return true;                           // rule 11
+  return deciding() && peers_.penalty_skips_turn(leader, view.value / validators_, max_faulty(validators_));  // rule 22
 }
 
 void Replica::Impl::refresh_clocks() {

@@ -19,21 +19,21 @@ bool PeerBook::silent_alone(ValidatorIndex validator, View since, std::size_t qu
   return static_cast<std::size_t>(active) >= quorum_size;
 }
 
-void PeerBook::lost_turn(ValidatorIndex validator) {
-  std::uint8_t& doubt = peers_[validator].doubt;
-  if (doubt < kDoubtMax) ++doubt;
+void PeerBook::record_lost_turn(ValidatorIndex validator) {
+  std::uint8_t& penalty = peers_[validator].penalty;
+  if (penalty < kLeaderPenaltyMax) ++penalty;
 }
 
-void PeerBook::used_turn(ValidatorIndex validator) {
-  std::uint8_t& doubt = peers_[validator].doubt;
-  if (doubt > 0) --doubt;
+void PeerBook::record_used_turn(ValidatorIndex validator) {
+  std::uint8_t& penalty = peers_[validator].penalty;
+  if (penalty > 0) --penalty;
 }
 
-bool PeerBook::in_doubt(ValidatorIndex validator, std::uint64_t turn, std::size_t faulty_max) const {
-  const std::uint8_t doubt = peers_[validator].doubt;
-  if (turn % (std::uint64_t{1} << doubt) == 0) return false;
-  const auto doubted = std::count_if(peers_.begin(), peers_.end(), [](const Peer& peer) { return peer.doubt > 0; });
-  return static_cast<std::size_t>(doubted) <= faulty_max;
+bool PeerBook::penalty_skips_turn(ValidatorIndex validator, std::uint64_t turn, std::size_t faulty_max) const {
+  const std::uint8_t penalty = peers_[validator].penalty;
+  if (turn % (std::uint64_t{1} << penalty) == 0) return false;
+  const auto penalized = std::count_if(peers_.begin(), peers_.end(), [](const Peer& peer) { return peer.penalty > 0; });
+  return static_cast<std::size_t>(penalized) <= faulty_max;
 }
 
 bool PeerBook::out_of_reach(ValidatorIndex validator, std::size_t faulty_max) const {

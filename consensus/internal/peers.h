@@ -11,14 +11,14 @@
 namespace kimberlite::consensus {
 
 /// Maximum leader penalty. Even at this value a leader is given time in every 1,024th turn.
-inline constexpr std::uint8_t kDoubtMax = 10;
+inline constexpr std::uint8_t kLeaderPenaltyMax = 10;
 
 /// The state that this replica tracks for one validator.
 struct Peer {
   View reached;              ///< highest view that the peer is known to have entered
   View final_view;           ///< highest final view that the peer reported
   View heard;                ///< highest view in which a vote by the peer was seen
-  std::uint8_t doubt{};      ///< turns lost, minus turns that ended in a certified block (rule 22)
+  std::uint8_t penalty{};    ///< turns lost, minus turns that ended in a certified block (rule 22)
   bool out_of_reach{};       ///< there is no connection to the peer
   bool needs_pull{};         ///< the peer reported a view above ours since our last request
   bool owed_certificate{};   ///< the peer voted in a past view and needs our latest certificate
@@ -40,13 +40,13 @@ class PeerBook {
   /// Returns whether `validator` has not voted in or after view `since`, while at least `quorum_size` validators have.
   [[nodiscard]] bool silent_alone(ValidatorIndex validator, View since, std::size_t quorum_size) const;
   /// Raises the penalty of a leader whose turn ended without a certified block although it had time and there was work.
-  void lost_turn(ValidatorIndex validator);
+  void record_lost_turn(ValidatorIndex validator);
   /// Lowers the penalty of a leader whose turn ended in a certified block.
-  void used_turn(ValidatorIndex validator);
+  void record_used_turn(ValidatorIndex validator);
   /// Returns whether the validator's turn number `turn` is skipped: with penalty d, a leader is given time only in
   /// every 2^d-th turn. Returns false while more than `faulty_max` validators have a penalty, because the fault then
   /// lies with the network or with this replica.
-  [[nodiscard]] bool in_doubt(ValidatorIndex validator, std::uint64_t turn, std::size_t faulty_max) const;
+  [[nodiscard]] bool penalty_skips_turn(ValidatorIndex validator, std::uint64_t turn, std::size_t faulty_max) const;
   /// Returns whether the connection to `validator` is down. Returns false while more than `faulty_max` validators are
   /// disconnected, because the fault then lies with the network or with this replica.
   [[nodiscard]] bool out_of_reach(ValidatorIndex validator, std::size_t faulty_max) const;

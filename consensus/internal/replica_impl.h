@@ -89,7 +89,7 @@ class Replica::Impl {
   void count(const Vote& vote);
   void accept(const QuorumCertificate& certificate);
   void count_signers(const QuorumCertificate& certificate);
-  void judge_turn(const QuorumCertificate& ended_by);
+  void update_leader_penalty(const QuorumCertificate& ended_by);
   void enter(View view, const QuorumCertificate& by);
   void refresh_clocks();
   void lead();

@@ -189,35 +189,35 @@ TEST(PeerTracker, PeerIsSilentOnlyWhileQuorumIsActive) {
 }
 
 /// Counts the skipped turns of validator 0 among 1,024 consecutive turns.
-std::size_t turns_in_doubt(const PeerBook& peers, std::size_t faulty_max) {
+std::size_t skipped_turns(const PeerBook& peers, std::size_t faulty_max) {
   std::size_t count = 0;
-  for (std::uint64_t turn = 0; turn < 1024; ++turn) count += peers.in_doubt(0, turn, faulty_max) ? 1U : 0U;
+  for (std::uint64_t turn = 0; turn < 1024; ++turn) count += peers.penalty_skips_turn(0, turn, faulty_max) ? 1U : 0U;
   return count;
 }
 
 TEST(PeerTracker, PenaltyDoublesIntervalBetweenTurns) {
   PeerBook peers(4);
-  EXPECT_EQ(turns_in_doubt(peers, 1), 0U);
+  EXPECT_EQ(skipped_turns(peers, 1), 0U);
   for (const std::size_t turns_with_time : {512U, 256U, 128U, 64U, 32U, 16U, 8U, 4U, 2U, 1U, 1U}) {
-    peers.lost_turn(0);
-    EXPECT_EQ(turns_in_doubt(peers, 1), 1024 - turns_with_time);
-    EXPECT_FALSE(peers.in_doubt(0, 0, 1)) << "the same turn for all who doubt, whatever they counted";
+    peers.record_lost_turn(0);
+    EXPECT_EQ(skipped_turns(peers, 1), 1024 - turns_with_time);
+    EXPECT_FALSE(peers.penalty_skips_turn(0, 0, 1)) << "the same turn for all who doubt, whatever they counted";
   }
   for (const std::size_t turns_with_time : {2U, 4U, 8U, 16U, 32U, 64U, 128U, 256U, 512U, 1024U, 1024U}) {
-    peers.used_turn(0);
-    EXPECT_EQ(turns_in_doubt(peers, 1), 1024 - turns_with_time);
+    peers.record_used_turn(0);
+    EXPECT_EQ(skipped_turns(peers, 1), 1024 - turns_with_time);
   }
 }
 
 TEST(PeerTracker, PenaltiesAreIgnoredIfMoreThanFLeadersHaveOne) {
   PeerBook peers(7);
-  peers.lost_turn(0);
-  peers.lost_turn(1);
-  EXPECT_TRUE(peers.in_doubt(0, 1, 2));
-  peers.lost_turn(2);
-  EXPECT_FALSE(peers.in_doubt(0, 1, 2));
-  peers.used_turn(1);
-  EXPECT_TRUE(peers.in_doubt(0, 1, 2));
+  peers.record_lost_turn(0);
+  peers.record_lost_turn(1);
+  EXPECT_TRUE(peers.penalty_skips_turn(0, 1, 2));
+  peers.record_lost_turn(2);
+  EXPECT_FALSE(peers.penalty_skips_turn(0, 1, 2));
+  peers.record_used_turn(1);
+  EXPECT_TRUE(peers.penalty_skips_turn(0, 1, 2));
 }
 
 }  // namespace
