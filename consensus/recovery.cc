@@ -27,7 +27,7 @@ View final_view_of(const Recovered& recovered) {
 }  // namespace
 
 Replica::Impl::Impl(Config config, Recovered recovered)
-    : observer_(config, recovered),
+    : checker_(config, recovered),
       config_(std::move(config)),
       validators_(config_.validators.size()),
       order_(config_.leader_seed, validators_),
@@ -60,7 +60,7 @@ Replica::Impl::Impl(Config config, BlockRef closing, const Impl& before)
   // Continue the previous epoch's journal sequence. If the journal held later epochs instead, no vote was cast since it
   // was read, and the delegated constructor has already restored the sequence from it.
   if (before.later_journal_.empty()) {
-    observer_ = Observer(config_, closing, before.observer_);
+    checker_ = InvariantChecker(config_, closing, before.checker_);
     own_ = OwnVotes(before.own_.last_sequence());
     decided_sequence_ = own_.last_sequence();
   }
@@ -98,7 +98,7 @@ Actions Replica::Impl::start(TimeMs now) {
   schedule_forward();
   settle();
   Actions actions = finish();
-  observer_.check(nullptr, actions, standing());
+  checker_.check(nullptr, actions, checker_state());
   return actions;
 }
 

@@ -39,11 +39,11 @@ Actions Replica::Impl::step(const Input& input, TimeMs now) {
   std::visit([this](const auto& one) { on(one); }, input);
   settle();
   Actions actions = finish();
-  observer_.check(&input, actions, standing());
+  checker_.check(&input, actions, checker_state());
   return actions;
 }
 
-Standing Replica::Impl::standing() const {
+ReplicaState Replica::Impl::checker_state() const {
   return {.view = view_,
           .final_view = certificates_.final_view(),
           .root = blocks_.root(),

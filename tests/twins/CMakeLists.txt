@@ -1,8 +1,8 @@
 # Twins: an exhaustive search over network partitions with one duplicated validator, and variants with deliberately
 # broken rules.
-add_library(twins_network OBJECT blind_observer.cc main.cc network.cc)
+add_library(twins_network OBJECT disabled_invariant_checker.cc main.cc network.cc)
 target_link_libraries(twins_network PRIVATE kimberlite_warnings PUBLIC simulated_cluster CLI11::CLI11)
-kimberlite_replaceable(kimberlite_consensus consensus/internal/observer.cc)
+kimberlite_replaceable(kimberlite_consensus consensus/internal/invariant_checker.cc)
 
 add_executable(twins)
 target_link_libraries(twins PRIVATE twins_network)

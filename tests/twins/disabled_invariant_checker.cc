@@ -1,19 +1,19 @@
 // Replaces the invariant checker with one that checks nothing. In Twins, the duplicated validator receives certificates
 // with its own signature removed, which the real checker would reject. The real checker would also abort on a
 // deliberately broken rule before the search could detect it.
-#include "consensus/internal/observer.h"
+#include "consensus/internal/invariant_checker.h"
 
 namespace kimberlite::consensus {
 
-Observer::Observer(const Config& config, const Recovered& /*recovered*/)
+InvariantChecker::InvariantChecker(const Config& config, const Recovered& /*recovered*/)
     : epoch_(config.epoch),
       validators_(config.validators.size()),
       may_vote_(false),
       order_(config.leader_seed, validators_) {}
 
-Observer::Observer(const Config& config, const BlockRef& closing, const Observer& /*before*/)
-    : Observer(config, Recovered{closing, std::nullopt, {}, {}}) {}
+InvariantChecker::InvariantChecker(const Config& config, const BlockRef& closing, const InvariantChecker& /*before*/)
+    : InvariantChecker(config, Recovered{closing, std::nullopt, {}, {}}) {}
 
-void Observer::check(const Input* /*input*/, const Actions& /*actions*/, const Standing& /*now*/) {}
+void InvariantChecker::check(const Input* /*input*/, const Actions& /*actions*/, const ReplicaState& /*state*/) {}
 
 }  // namespace kimberlite::consensus

@@ -1,6 +1,6 @@
 // Tests that the invariant checker aborts, with a specific message, on each invalid action that a broken replica might
 // return.
-#include "consensus/internal/observer.h"
+#include "consensus/internal/invariant_checker.h"
 
 #include <gtest/gtest.h>
 
@@ -9,14 +9,14 @@
 namespace kimberlite::consensus::bench {
 namespace {
 
-class ObserverDeathTest : public ::testing::Test {
+class InvariantCheckerDeathTest : public ::testing::Test {
  protected:
-  ObserverDeathTest() : observer_(config(), from_genesis()) {
+  InvariantCheckerDeathTest() : checker_(config(), from_genesis()) {
     GTEST_FLAG_SET(death_test_style, "threadsafe");
-    standing_.view = View{1};
-    standing_.root = kGenesis;
-    standing_.may_vote = true;
-    standing_.certificates = &certificates_;
+    state_.view = View{1};
+    state_.root = kGenesis;
+    state_.may_vote = true;
+    state_.certificates = &certificates_;
     for (const int name : {1, 2}) execute(make_block(kGenesis, 1, static_cast<std::uint8_t>(name)));
     execute(first_);
   }
@@ -29,8 +29,8 @@ class ObserverDeathTest : public ::testing::Test {
     if (kind == VoteKind::kFinalize) made.justification = make_certificate(VoteKind::kNotarize, view, block);
     return made;
   }
-  void check(const Actions& actions) { observer_.check(nullptr, actions, standing_); }
-  void check(const Input& input, const Actions& actions) { observer_.check(&input, actions, standing_); }
+  void check(const Actions& actions) { checker_.check(nullptr, actions, state_); }
+  void check(const Input& input, const Actions& actions) { checker_.check(&input, actions, state_); }
   /// Checks a step that writes only this vote to the journal.
   void journal(VoteKind kind, std::uint64_t view, const Digest& block) {
     Actions actions;
@@ -39,8 +39,8 @@ class ObserverDeathTest : public ::testing::Test {
   }
   void enter(std::uint64_t view) {
     entered_by_ = make_certificate(VoteKind::kNullify, view - 1, {});
-    standing_.view = View{view};
-    standing_.entered_by = &entered_by_;
+    state_.view = View{view};
+    state_.entered_by = &entered_by_;
   }
   [[nodiscard]] Outgoing message(VoteKind kind, std::uint64_t view, const Digest& block) const {
     return {std::nullopt, VoteMessage{make_vote(kind, view, block, self_), View{}}};
@@ -58,74 +58,74 @@ class ObserverDeathTest : public ::testing::Test {
   std::uint64_t sequence_{};
   QuorumCertificate entered_by_;
   CertificateStore certificates_{kChainId, View{}, std::nullopt};
-  Standing standing_;
+  ReplicaState state_;
   const BlockRef first_ = make_block(kGenesis, 1, 0x11);
-  Observer observer_;
+  InvariantChecker checker_;
 };
 
-TEST_F(ObserverDeathTest, ValidStepPasses) {
+TEST_F(InvariantCheckerDeathTest, ValidStepPasses) {
   journal(VoteKind::kNotarize, 1, first_.digest);
   Actions sends;
   sends.send.push_back(message(VoteKind::kNotarize, 1, first_.digest));
   check(Durable{1}, sends);
-  standing_.root = first_;
+  state_.root = first_;
   check(final_blocks({first_}));
 }
 
-TEST_F(ObserverDeathTest, S3TwoNotarizeVotesInAView) {
+TEST_F(InvariantCheckerDeathTest, S3TwoNotarizeVotesInAView) {
   journal(VoteKind::kNotarize, 1, digest_of(1));
   EXPECT_DEATH(journal(VoteKind::kNotarize, 1, digest_of(2)), "one notarize vote a view");
 }
 
-TEST_F(ObserverDeathTest, S3NotarizeAfterNullify) {
+TEST_F(InvariantCheckerDeathTest, S3NotarizeAfterNullify) {
   journal(VoteKind::kNullify, 1, {});
   EXPECT_DEATH(journal(VoteKind::kNotarize, 1, digest_of(2)), "none after giving it up");
 }
 
-TEST_F(ObserverDeathTest, S3NullifyAfterFinalize) {
+TEST_F(InvariantCheckerDeathTest, S3NullifyAfterFinalize) {
   journal(VoteKind::kFinalize, 1, digest_of(1));
   EXPECT_DEATH(journal(VoteKind::kNullify, 1, {}), "no view is given up");
 }
 
-TEST_F(ObserverDeathTest, S3FinalizeAfterNullify) {
+TEST_F(InvariantCheckerDeathTest, S3FinalizeAfterNullify) {
   journal(VoteKind::kNullify, 1, {});
   EXPECT_DEATH(journal(VoteKind::kFinalize, 1, digest_of(1)), "none beside nullify");
 }
 
-TEST_F(ObserverDeathTest, S3FinalizeOfAnotherBlockThanNotarized) {
+TEST_F(InvariantCheckerDeathTest, S3FinalizeOfAnotherBlockThanNotarized) {
   journal(VoteKind::kNotarize, 1, digest_of(1));
   EXPECT_DEATH(journal(VoteKind::kFinalize, 1, digest_of(2)), "finalize what was notarized");
 }
 
-TEST_F(ObserverDeathTest, S3ConflictWithRecoveredVote) {
+TEST_F(InvariantCheckerDeathTest, S3ConflictWithRecoveredVote) {
   Recovered recovered = from_genesis();
   recovered.journal.push_back(record(VoteKind::kNullify, 1, {}));
-  Observer restarted(config(), recovered);
+  InvariantChecker restarted(config(), recovered);
   Actions actions;
   actions.persist.push_back(record(VoteKind::kNotarize, 1, digest_of(1)));
-  EXPECT_DEATH(restarted.check(nullptr, actions, standing_), "none after giving it up");
+  EXPECT_DEATH(restarted.check(nullptr, actions, state_), "none after giving it up");
 }
 
-TEST_F(ObserverDeathTest, FinalizeWithoutItsNotarization) {
+TEST_F(InvariantCheckerDeathTest, FinalizeWithoutItsNotarization) {
   Actions actions;
   actions.persist.push_back(record(VoteKind::kFinalize, 1, digest_of(1)));
   actions.persist.back().justification.reset();
   EXPECT_DEATH(check(actions), "with its notarization");
 }
 
-TEST_F(ObserverDeathTest, GapInJournalSequence) {
+TEST_F(InvariantCheckerDeathTest, GapInJournalSequence) {
   ++sequence_;
   EXPECT_DEATH(journal(VoteKind::kNullify, 1, {}), "follow one another");
 }
 
-TEST_F(ObserverDeathTest, VoteSentBeforeDurable) {
+TEST_F(InvariantCheckerDeathTest, VoteSentBeforeDurable) {
   journal(VoteKind::kNullify, 1, {});
   Actions sends;
   sends.send.push_back(message(VoteKind::kNullify, 1, {}));
   EXPECT_DEATH(check(sends), "after it is durable");
 }
 
-TEST_F(ObserverDeathTest, FinalizeVoteSentWhenOnlyNotarizeVoteIsDurable) {
+TEST_F(InvariantCheckerDeathTest, FinalizeVoteSentWhenOnlyNotarizeVoteIsDurable) {
   journal(VoteKind::kNotarize, 1, first_.digest);
   journal(VoteKind::kFinalize, 1, first_.digest);
   Actions sends;
@@ -135,20 +135,20 @@ TEST_F(ObserverDeathTest, FinalizeVoteSentWhenOnlyNotarizeVoteIsDurable) {
   EXPECT_DEATH(check(sends), "after it is durable");
 }
 
-TEST_F(ObserverDeathTest, AVoteThatWasNeverJournalled) {
+TEST_F(InvariantCheckerDeathTest, AVoteThatWasNeverJournalled) {
   Actions sends;
   sends.send_after_persist.push_back(message(VoteKind::kNullify, 1, {}));
   EXPECT_DEATH(check(sends), "was journalled");
 }
 
-TEST_F(ObserverDeathTest, SentVoteDiffersFromJournalledVote) {
+TEST_F(InvariantCheckerDeathTest, SentVoteDiffersFromJournalledVote) {
   journal(VoteKind::kNotarize, 1, digest_of(1));
   Actions sends;
   sends.send_after_persist.push_back(message(VoteKind::kNotarize, 1, digest_of(2)));
   EXPECT_DEATH(check(sends), "what was journalled");
 }
 
-TEST_F(ObserverDeathTest, S1NotarizeOnABaseThatIsNotCertified) {
+TEST_F(InvariantCheckerDeathTest, S1NotarizeOnABaseThatIsNotCertified) {
   const BlockRef orphan = make_block(make_block(kGenesis, 1, 0x33), 2, 0x34);
   execute(orphan);
   certificates_.add(make_certificate(VoteKind::kNullify, 1, {}));
@@ -156,7 +156,7 @@ TEST_F(ObserverDeathTest, S1NotarizeOnABaseThatIsNotCertified) {
   EXPECT_DEATH(journal(VoteKind::kNotarize, 2, orphan.digest), "stands on a certified block");
 }
 
-TEST_F(ObserverDeathTest, S1NotarizeAcrossAViewThatWasNotNullified) {
+TEST_F(InvariantCheckerDeathTest, S1NotarizeAcrossAViewThatWasNotNullified) {
   certificates_.add(make_certificate(VoteKind::kNotarize, 1, first_.digest));
   certificates_.add(make_certificate(VoteKind::kNullify, 2, {}));
   const BlockRef good = make_block(first_, 4, 0x44);
@@ -168,20 +168,20 @@ TEST_F(ObserverDeathTest, S1NotarizeAcrossAViewThatWasNotNullified) {
   too_few.signatures.pop_back();
   CertificateStore credulous = certificates_;
   credulous.add(too_few);
-  standing_.certificates = &credulous;
+  state_.certificates = &credulous;
   EXPECT_DEATH(journal(VoteKind::kNotarize, 4, good.digest), "every view since");
   certificates_.add(make_certificate(VoteKind::kNullify, 3, {}));
-  standing_.certificates = &certificates_;
+  state_.certificates = &certificates_;
   journal(VoteKind::kNotarize, 4, good.digest);
 }
 
-TEST_F(ObserverDeathTest, S1ABuildOnABlockThatIsNotCertified) {
+TEST_F(InvariantCheckerDeathTest, S1ABuildOnABlockThatIsNotCertified) {
   Actions actions;
   actions.build = BuildRequest{View{1}, first_};
   EXPECT_DEATH(check(actions), "stands on a certified block");
 }
 
-TEST_F(ObserverDeathTest, S2NotarizeWithoutVerification) {
+TEST_F(InvariantCheckerDeathTest, S2NotarizeWithoutVerification) {
   Actions actions;
   const BlockRef fresh = make_block(kGenesis, 1, 0x55);
   actions.verify.push_back(VerifyRequest{View{1}, fresh, self_});
@@ -193,98 +193,98 @@ TEST_F(ObserverDeathTest, S2NotarizeWithoutVerification) {
   journal(VoteKind::kNotarize, 1, fresh.digest);
 }
 
-TEST_F(ObserverDeathTest, S1FinalBlockForksChain) {
-  standing_.root = first_;
+TEST_F(InvariantCheckerDeathTest, S1FinalBlockForksChain) {
+  state_.root = first_;
   check(final_blocks({first_}));
   const BlockRef rival = make_block(kGenesis, 2, 0x22);
-  standing_.root = rival;
+  state_.root = rival;
   EXPECT_DEATH(check(final_blocks({rival})), "stands on the one before");
 }
 
-TEST_F(ObserverDeathTest, AFinalBlockWithoutAQuorum) {
+TEST_F(InvariantCheckerDeathTest, AFinalBlockWithoutAQuorum) {
   Actions actions = final_blocks({first_});
   actions.finalization->validators.pop_back();
   actions.finalization->signatures.pop_back();
-  standing_.root = first_;
+  state_.root = first_;
   EXPECT_DEATH(check(actions), "by a quorum");
 }
 
-TEST_F(ObserverDeathTest, ABlockAfterTheEndOfItsEpoch) {
+TEST_F(InvariantCheckerDeathTest, ABlockAfterTheEndOfItsEpoch) {
   BlockRef closing = first_;
   closing.closes_epoch = true;
   const BlockRef child = make_block(closing, 2, 0x22);
-  standing_.root = child;
+  state_.root = child;
   EXPECT_DEATH(check(final_blocks({closing, child})), "closed the epoch");
 }
 
-TEST_F(ObserverDeathTest, ViewDecreases) {
+TEST_F(InvariantCheckerDeathTest, ViewDecreases) {
   const QuorumCertificate by = make_certificate(VoteKind::kNullify, 1, {});
-  standing_.view = View{2};
-  standing_.entered_by = &by;
+  state_.view = View{2};
+  state_.entered_by = &by;
   check(Actions{});
-  standing_.view = View{1};
-  standing_.entered_by = nullptr;
+  state_.view = View{1};
+  state_.entered_by = nullptr;
   EXPECT_DEATH(check(Actions{}), "views only advance");
 }
 
-TEST_F(ObserverDeathTest, AViewEnteredWithoutACertificate) {
-  standing_.view = View{2};
+TEST_F(InvariantCheckerDeathTest, AViewEnteredWithoutACertificate) {
+  state_.view = View{2};
   EXPECT_DEATH(check(Actions{}), "only the first view");
   const QuorumCertificate by = make_certificate(VoteKind::kNullify, 3, {});
-  standing_.entered_by = &by;
+  state_.entered_by = &by;
   EXPECT_DEATH(check(Actions{}), "rule 1");
 }
 
-TEST_F(ObserverDeathTest, BuildByNonLeader) {
+TEST_F(InvariantCheckerDeathTest, BuildByNonLeader) {
   Actions actions;
   actions.build = BuildRequest{View{2}, kGenesis};
   EXPECT_DEATH(check(actions), "built by the leader");
 }
 
-TEST_F(ObserverDeathTest, VoteByNonVoter) {
-  standing_.may_vote = false;
+TEST_F(InvariantCheckerDeathTest, VoteByNonVoter) {
+  state_.may_vote = false;
   check(Actions{});
   EXPECT_DEATH(journal(VoteKind::kNullify, 1, {}), "who may not vote");
 }
 
-TEST_F(ObserverDeathTest, Rule20AHeightBeyondSixteen) {
+TEST_F(InvariantCheckerDeathTest, Rule20AHeightBeyondSixteen) {
   Actions actions;
   actions.verify.push_back(VerifyRequest{View{1}, BlockRef{digest_of(1), digest_of(2), Height{17}, View{1}}});
   EXPECT_DEATH(check(actions), "rule 20");
 }
 
-TEST_F(ObserverDeathTest, EvidenceWithoutConflict) {
+TEST_F(InvariantCheckerDeathTest, EvidenceWithoutConflict) {
   Actions actions;
   const Vote vote = make_vote(VoteKind::kNotarize, 1, digest_of(1), 2);
   actions.evidence.push_back(Evidence{2, vote, vote});
   EXPECT_DEATH(check(actions), "no honest validator casts");
 }
 
-TEST_F(ObserverDeathTest, ASecondCatchUpBeforeTheFirstIsDone) {
+TEST_F(InvariantCheckerDeathTest, ASecondCatchUpBeforeTheFirstIsDone) {
   Actions actions;
   actions.catch_up = make_certificate(VoteKind::kFinalize, 40, digest_of(1));
   check(actions);
   EXPECT_DEATH(check(actions), "no second one begins");
 }
 
-TEST_F(ObserverDeathTest, B1MoreVotesThanTheWindow) {
-  standing_.vote_views = 18;
+TEST_F(InvariantCheckerDeathTest, B1MoreVotesThanTheWindow) {
+  state_.vote_views = 18;
   EXPECT_DEATH(check(Actions{}), "B1: votes");
 }
 
-TEST_F(ObserverDeathTest, B1MoreProposalsOrCertificatesThanTheWindow) {
-  standing_.proposals = 18;
+TEST_F(InvariantCheckerDeathTest, B1MoreProposalsOrCertificatesThanTheWindow) {
+  state_.proposals = 18;
   EXPECT_DEATH(check(Actions{}), "B1: proposals");
-  standing_.proposals = 0;
+  state_.proposals = 0;
   for (std::uint64_t view = 1; view <= 37; ++view) certificates_.add(make_certificate(VoteKind::kNullify, view, {}));
   EXPECT_DEATH(check(Actions{}), "B1: at most two certificates");
 }
 
-TEST_F(ObserverDeathTest, DurableSequenceWithoutRecord) {
+TEST_F(InvariantCheckerDeathTest, DurableSequenceWithoutRecord) {
   EXPECT_DEATH(check(Durable{1}, Actions{}), "was handed out");
 }
 
-TEST_F(ObserverDeathTest, VoteOfAnotherValidator) {
+TEST_F(InvariantCheckerDeathTest, VoteOfAnotherValidator) {
   Actions actions;
   actions.persist.push_back(record(VoteKind::kNullify, 1, {}));
   actions.persist[0].vote.validator = (self_ + 1) % 4;
@@ -295,7 +295,7 @@ TEST_F(ObserverDeathTest, VoteOfAnotherValidator) {
   EXPECT_DEATH(check(sends), "speaks for itself");
 }
 
-TEST_F(ObserverDeathTest, AJustificationWithoutAQuorum) {
+TEST_F(InvariantCheckerDeathTest, AJustificationWithoutAQuorum) {
   Actions actions;
   actions.persist.push_back(record(VoteKind::kNullify, 2, {}));
   actions.persist[0].justification = make_certificate(VoteKind::kNullify, 1, {});
@@ -304,25 +304,25 @@ TEST_F(ObserverDeathTest, AJustificationWithoutAQuorum) {
   EXPECT_DEATH(check(actions), "a justification has a quorum");
 }
 
-TEST_F(ObserverDeathTest, RootAdvancesWithoutFinalizedAction) {
-  standing_.root = first_;
+TEST_F(InvariantCheckerDeathTest, RootAdvancesWithoutFinalizedAction) {
+  state_.root = first_;
   EXPECT_DEATH(check(Actions{}), "handed out last");
 }
 
-TEST_F(ObserverDeathTest, SequencesContinueInNextEpoch) {
+TEST_F(InvariantCheckerDeathTest, SequencesContinueInNextEpoch) {
   journal(VoteKind::kNullify, 1, {});
   Config next = config();
   next.epoch = Epoch{2};
   BlockRef closing = first_;
   closing.closes_epoch = true;
-  Observer second(next, closing, observer_);
-  standing_.root = closing;
+  InvariantChecker second(next, closing, checker_);
+  state_.root = closing;
   Actions actions;
   actions.persist.push_back(record(VoteKind::kNullify, 1, {}));
   actions.persist[0].vote.epoch = Epoch{2};
-  second.check(nullptr, actions, standing_);
+  second.check(nullptr, actions, state_);
   actions.persist[0].sequence = 1;
-  EXPECT_DEATH(second.check(nullptr, actions, standing_), "follow one another");
+  EXPECT_DEATH(second.check(nullptr, actions, state_), "follow one another");
 }
 
 }  // namespace

@@ -17,7 +17,7 @@
 namespace kimberlite::consensus {
 
 /// The part of a replica's state that the checker inspects after a step.
-struct Standing {
+struct ReplicaState {
   View view;
   View final_view;
   BlockRef root;  ///< last committed block
@@ -29,11 +29,11 @@ struct Standing {
   const CertificateStore* certificates{};
 };
 
-class Observer {
+class InvariantChecker {
  public:
-  Observer(const Config& config, const Recovered& recovered);
+  InvariantChecker(const Config& config, const Recovered& recovered);
   /// Creates the checker for the epoch that begins on `closing`. Journal sequences continue from `before`.
-  Observer(const Config& config, const BlockRef& closing, const Observer& before);
+  InvariantChecker(const Config& config, const BlockRef& closing, const InvariantChecker& before);
 
   /// Checks the step caused by `input` (null for the start), and aborts unless these guarantees of README.md hold:
   /// - S3: our votes never conflict, and are sent only when durable.
@@ -42,34 +42,36 @@ class Observer {
   /// - Journal sequences have no gaps. Views and final blocks only advance.
   /// - Only the leader builds, reported evidence is a real conflict, and nothing follows the end of an epoch.
   /// - The memory and height bounds of rules 15 and 20 hold.
-  void check(const Input* input, const Actions& actions, const Standing& now);
+  void check(const Input* input, const Actions& actions, const ReplicaState& state);
 
  private:
-  struct Word {
+  struct JournalledVote {
     Digest block;
     std::uint64_t sequence{};  ///< sequence of the vote's journal record
   };
   /// Our votes in one view, with one slot per vote kind.
-  using Said = std::array<std::optional<Word>, 3>;
+  using ViewVotes = std::array<std::optional<JournalledVote>, 3>;
   struct Body {
     BlockRef block;
     bool executed{};  ///< executed locally and found valid
   };
-  static std::optional<Word>& word(Said& said, VoteKind kind) { return said[static_cast<std::size_t>(kind) - 1]; }
-  static const std::optional<Word>& word(const Said& said, VoteKind kind) {
-    return said[static_cast<std::size_t>(kind) - 1];
+  static std::optional<JournalledVote>& slot(ViewVotes& votes, VoteKind kind) {
+    return votes[static_cast<std::size_t>(kind) - 1];
   }
-  void take_input(const Input& input);
-  void take_body(const BlockRef& block);
-  void take_vote(const JournalRecord& record);
-  void check_notarized(const Vote& vote, const Standing& now);
-  void check_base(View view, const Digest& base, const Standing& now);
-  void note(const Vote& vote, std::uint64_t sequence);
+  static const std::optional<JournalledVote>& slot(const ViewVotes& votes, VoteKind kind) {
+    return votes[static_cast<std::size_t>(kind) - 1];
+  }
+  void record_input(const Input& input);
+  void record_body(const BlockRef& block);
+  void check_and_record_vote(const JournalRecord& record);
+  void check_notarized(const Vote& vote, const ReplicaState& state);
+  void check_base(View view, const Digest& base, const ReplicaState& state);
+  void record_vote(const Vote& vote, std::uint64_t sequence);
   void check_sent(const Outgoing& outgoing, std::uint64_t durable) const;
-  void check_final(const Actions& actions, const Standing& now);
-  void check_requests(const Actions& actions, const Standing& now);
-  void check_bounds(const Standing& now) const;
-  void forget(const Standing& now);
+  void check_final(const Actions& actions, const ReplicaState& state);
+  void check_requests(const Actions& actions, const ReplicaState& state);
+  void check_bounds(const ReplicaState& state) const;
+  void forget(const ReplicaState& state);
   [[nodiscard]] bool has_quorum(const QuorumCertificate& certificate) const;
   /// Returns whether `certificate` is a quorum's certificate of this kind for this view of our epoch.
   [[nodiscard]] bool proves(const QuorumCertificate* certificate, VoteKind kind, View view) const;
@@ -79,12 +81,12 @@ class Observer {
   std::optional<ValidatorIndex> self_;
   bool may_vote_;  ///< whether the replica could vote before the current step
   LeaderOrder order_;
-  std::map<View, Said> said_;
+  std::map<View, ViewVotes> votes_;
   /// Blocks above the last final block that were executed, or sent to verification within the last 2n views.
   std::map<Digest, Body> bodies_;
-  View based_view_;  ///< last view in which check_base succeeded, for `checked_base_`
-  Digest based_on_;
-  std::uint64_t handed_out_{};
+  View checked_view_;  ///< last view in which check_base succeeded, for `checked_base_`
+  Digest checked_base_;
+  std::uint64_t last_sequence_{};
   std::uint64_t durable_{};
   View view_{};
   View final_view_{};
