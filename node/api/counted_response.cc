@@ -7,12 +7,12 @@
 namespace kimberlite::api {
 
 bool CountedResponse::reserve(std::size_t bytes) {
-  seat_ = response_slots_.take(caller_of(context_.peer()), bytes, [&context = context_] { context.TryCancel(); });
-  return seat_.has_value();
+  slot_ = response_slots_.acquire(caller_of(context_.peer()), bytes, [&context = context_] { context.TryCancel(); });
+  return slot_.has_value();
 }
 
 void CountedResponse::OnDone() {
-  if (seat_) response_slots_.leave(*seat_);
+  if (slot_) response_slots_.release(*slot_);
   delete this;
 }
 

@@ -11,7 +11,7 @@
 #include <string>
 
 #include "node/api/grpc_status.h"
-#include "node/api/seats.h"
+#include "node/api/slot_pool.h"
 
 namespace kimberlite::api {
 
@@ -25,7 +25,7 @@ inline constexpr std::size_t kGrpcResponseBytesMin = 64 * 1024;
 /// kGrpcResponseBytesMax bytes, must outlive it.
 class CountedResponse final : public grpc::ServerUnaryReactor {
  public:
-  CountedResponse(grpc::CallbackServerContext& context, Seats& response_slots)
+  CountedResponse(grpc::CallbackServerContext& context, SlotPool& response_slots)
       : context_(context), response_slots_(response_slots) {}
 
   /// Finishes the call with `response`. Fails the call with OVERLOADED if the pool has no capacity left, or with
@@ -51,8 +51,8 @@ class CountedResponse final : public grpc::ServerUnaryReactor {
   bool reserve(std::size_t bytes);
 
   grpc::CallbackServerContext& context_;
-  Seats& response_slots_;
-  std::optional<Seats::Id> seat_;
+  SlotPool& response_slots_;
+  std::optional<SlotPool::Id> slot_;
 };
 
 }  // namespace kimberlite::api

@@ -89,7 +89,7 @@ class RunningServer final : public GrpcServer {
   }
 
   runtime::Node& served_;
-  Seats response_slots_{kGrpcResponseBytesMax};
+  SlotPool response_slots_{kGrpcResponseBytesMax};
   LedgerService ledger_;
   NodeService node_;
   std::unique_ptr<grpc::experimental::ExternalConnectionAcceptor> acceptor_;

@@ -33,7 +33,7 @@ Reactor* refuse_stream(grpc::CallbackServerContext& context, const Error& error)
   return new Refused(to_status(error, context));
 }
 
-Error streams_taken(std::string call) {
+Error too_many_streams_error(std::string call) {
   return {Reason::OVERLOADED, std::move(call), "as many streams are open as the node allows"};
 }
 
@@ -52,7 +52,7 @@ access::Caller caller_of(const grpc::CallbackServerContext& context) {
 
 }  // namespace
 
-LedgerService::LedgerService(runtime::Node& node, Seats& response_slots)
+LedgerService::LedgerService(runtime::Node& node, SlotPool& response_slots)
     : node_(node), response_slots_(response_slots) {}
 
 grpc::ServerUnaryReactor* LedgerService::Submit(grpc::CallbackServerContext* context, const grpc::ByteBuffer* request,
@@ -73,11 +73,11 @@ grpc::ServerUnaryReactor* LedgerService::Submit(grpc::CallbackServerContext* con
 
 grpc::ServerBidiReactor<grpc::ByteBuffer, grpc::ByteBuffer>* LedgerService::SubmitMany(
     grpc::CallbackServerContext* context) {
-  const auto seat = streams_.take(caller_of(*context).address, 1, [context] { context->TryCancel(); });
-  if (!seat)
+  const auto slot = streams_.acquire(caller_of(*context).address, 1, [context] { context->TryCancel(); });
+  if (!slot)
     return refuse_stream<grpc::ServerBidiReactor<grpc::ByteBuffer, grpc::ByteBuffer>>(*context,
-                                                                                      streams_taken("submit"));
-  return new SubmissionStream(*context, node_, streams_, *seat);
+                                                                                      too_many_streams_error("submit"));
+  return new SubmissionStream(*context, node_, streams_, *slot);
 }
 
 grpc::ServerUnaryReactor* LedgerService::GetEnvelope(grpc::CallbackServerContext* context,
@@ -151,9 +151,10 @@ grpc::ServerWriteReactor<v1::WatchResponse>* LedgerService::Watch(grpc::Callback
       caller, [this](const auto& stream_caller, const auto& may) { return node_.reader(stream_caller, may); });
   if (const Result<void> may = authorizer.may_read(); !may)
     return refuse_stream<grpc::ServerWriteReactor<v1::WatchResponse>>(*context, may.error());
-  const auto seat = streams_.take(caller.address, 1, [context] { context->TryCancel(); });
-  if (!seat) return refuse_stream<grpc::ServerWriteReactor<v1::WatchResponse>>(*context, streams_taken("watch"));
-  return new WatchReactor(*context, node_, store_thread_, streams_, *seat, std::move(authorizer),
+  const auto slot = streams_.acquire(caller.address, 1, [context] { context->TryCancel(); });
+  if (!slot)
+    return refuse_stream<grpc::ServerWriteReactor<v1::WatchResponse>>(*context, too_many_streams_error("watch"));
+  return new WatchReactor(*context, node_, store_thread_, streams_, *slot, std::move(authorizer),
                           LogIndex{request->from_index()});
 }
 

@@ -6,7 +6,7 @@
 
 #include "kimberlite/v1/service.grpc.pb.h"
 #include "node/api/counted_response.h"
-#include "node/api/seats.h"
+#include "node/api/slot_pool.h"
 #include "node/api/submission.h"
 #include "node/api/watch_reactor.h"
 #include "node/runtime/daemon/node.h"
@@ -24,7 +24,7 @@ using LedgerCalls = SubmissionCalls<v1::Ledger::WithCallbackMethod_GetEnvelope<
 class LedgerService final : public LedgerCalls {
  public:
   /// `node` and `response_slots` must outlive the service.
-  LedgerService(runtime::Node& node, Seats& response_slots);
+  LedgerService(runtime::Node& node, SlotPool& response_slots);
 
   grpc::ServerUnaryReactor* Submit(grpc::CallbackServerContext* context, const grpc::ByteBuffer* request,
                                    grpc::ByteBuffer* response) override;
@@ -43,9 +43,9 @@ class LedgerService final : public LedgerCalls {
 
  private:
   runtime::Node& node_;
-  Seats& response_slots_;
+  SlotPool& response_slots_;
   boost::asio::thread_pool store_thread_{1};  ///< runs the long store reads of Watch and Prove
-  Seats streams_{kStreamsMax};                ///< open Watch and SubmitMany streams
+  SlotPool streams_{kStreamsMax};             ///< open Watch and SubmitMany streams
 };
 
 }  // namespace kimberlite::api

@@ -10,7 +10,7 @@ namespace kimberlite::api {
 class NodeService final : public v1::Node::CallbackService {
  public:
   /// `node` and `response_slots` must outlive the service.
-  NodeService(runtime::Node& node, Seats& response_slots) : node_(node), response_slots_(response_slots) {}
+  NodeService(runtime::Node& node, SlotPool& response_slots) : node_(node), response_slots_(response_slots) {}
 
   grpc::ServerUnaryReactor* GetStatus(grpc::CallbackServerContext* context, const v1::GetStatusRequest* request,
                                       v1::GetStatusResponse* response) override;
@@ -23,7 +23,7 @@ class NodeService final : public v1::Node::CallbackService {
 
  private:
   runtime::Node& node_;
-  Seats& response_slots_;
+  SlotPool& response_slots_;
 };
 
 }  // namespace kimberlite::api

@@ -32,9 +32,9 @@ runtime::SteadyTime response_deadline(const grpc::CallbackServerContext& context
   return now + std::chrono::duration_cast<std::chrono::steady_clock::duration>(wait);
 }
 
-SubmissionStream::SubmissionStream(grpc::CallbackServerContext& context, runtime::Node& node, Seats& streams,
-                                   Seats::Id seat)
-    : context_(context), node_(node), streams_(streams), seat_(seat), self_(this) {
+SubmissionStream::SubmissionStream(grpc::CallbackServerContext& context, runtime::Node& node, SlotPool& streams,
+                                   SlotPool::Id slot)
+    : context_(context), node_(node), streams_(streams), slot_(slot), self_(this) {
   const std::lock_guard lock(mutex_);
   read_next();
 }
@@ -50,7 +50,7 @@ void SubmissionStream::OnReadDone(bool ok) {
 }
 
 void SubmissionStream::submit() {
-  streams_.progressed(seat_);
+  streams_.record_progress(slot_);
   Submission submission = open_submission(request_, node_.genesis().chain_id);
   {
     const std::lock_guard lock(mutex_);
@@ -109,7 +109,7 @@ void SubmissionStream::OnCancel() {
 }
 
 void SubmissionStream::OnDone() {
-  streams_.leave(seat_);
+  streams_.release(slot_);
   self_.reset();
 }
 

@@ -11,7 +11,7 @@
 #include <mutex>
 
 #include "kimberlite/v1/service.pb.h"
-#include "node/api/seats.h"
+#include "node/api/slot_pool.h"
 #include "node/runtime/daemon/node.h"
 #include "proto/base/error.h"
 #include "proto/digest.h"
@@ -37,7 +37,7 @@ class SubmissionStream final : public grpc::ServerBidiReactor<grpc::ByteBuffer, 
  public:
   /// The stream deletes itself once gRPC is done with it and the node has reported on all its envelopes. It releases
   /// `slot` as soon as gRPC is done with it. `context` must stay valid until then.
-  SubmissionStream(grpc::CallbackServerContext& context, runtime::Node& node, Seats& streams, Seats::Id seat);
+  SubmissionStream(grpc::CallbackServerContext& context, runtime::Node& node, SlotPool& streams, SlotPool::Id slot);
 
   void OnReadDone(bool ok) override;
   void OnWriteDone(bool ok) override;
@@ -54,8 +54,8 @@ class SubmissionStream final : public grpc::ServerBidiReactor<grpc::ByteBuffer, 
 
   grpc::CallbackServerContext& context_;
   runtime::Node& node_;
-  Seats& streams_;
-  const Seats::Id seat_;
+  SlotPool& streams_;
+  const SlotPool::Id slot_;
   std::shared_ptr<SubmissionStream> self_;  ///< keeps the stream alive until OnDone(); accessed only in gRPC reactions
   grpc::ByteBuffer request_;
   std::mutex mutex_;

@@ -9,12 +9,12 @@
 namespace kimberlite::api {
 
 WatchReactor::WatchReactor(grpc::CallbackServerContext& context, runtime::Node& node, boost::asio::thread_pool& thread,
-                           Seats& streams, Seats::Id seat, StreamAuthorizer authorizer, LogIndex from)
+                           SlotPool& streams, SlotPool::Id slot, StreamAuthorizer authorizer, LogIndex from)
     : context_(context),
       node_(node),
       thread_(thread),
       streams_(streams),
-      seat_(seat),
+      slot_(slot),
       self_(this),
       next_(from.value),
       authorizer_(std::move(authorizer)) {
@@ -56,7 +56,7 @@ void WatchReactor::end(const Error& why) {
 }
 
 void WatchReactor::OnWriteDone(bool ok) {
-  if (ok) streams_.progressed(seat_);
+  if (ok) streams_.record_progress(slot_);
   {
     const std::lock_guard lock(mutex_);
     writing_ = false;
@@ -77,7 +77,7 @@ void WatchReactor::OnCancel() {
 
 void WatchReactor::OnDone() {
   node_.remove_listener(listener_);
-  streams_.leave(seat_);
+  streams_.release(slot_);
   self_.reset();
 }
 

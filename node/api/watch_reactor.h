@@ -9,7 +9,7 @@
 #include <string>
 
 #include "kimberlite/v1/service.grpc.pb.h"
-#include "node/api/seats.h"
+#include "node/api/slot_pool.h"
 #include "node/api/stream_authorizer.h"
 #include "node/runtime/daemon/node.h"
 
@@ -24,7 +24,7 @@ class WatchReactor final : public grpc::ServerWriteReactor<v1::WatchResponse> {
   /// The reactor deletes itself and releases `slot` when gRPC is done with it. `context` must outlive it. `authorizer`
   /// must have passed its first check.
   WatchReactor(grpc::CallbackServerContext& context, runtime::Node& node, boost::asio::thread_pool& thread,
-               Seats& streams, Seats::Id seat, StreamAuthorizer authorizer, LogIndex from);
+               SlotPool& streams, SlotPool::Id slot, StreamAuthorizer authorizer, LogIndex from);
 
   void OnWriteDone(bool ok) override;
   void OnCancel() override;
@@ -38,8 +38,8 @@ class WatchReactor final : public grpc::ServerWriteReactor<v1::WatchResponse> {
   grpc::CallbackServerContext& context_;
   runtime::Node& node_;
   boost::asio::thread_pool& thread_;
-  Seats& streams_;
-  const Seats::Id seat_;
+  SlotPool& streams_;
+  const SlotPool::Id slot_;
   std::shared_ptr<WatchReactor> self_;  ///< keeps the reactor alive until OnDone(); accessed only in gRPC reactions
   std::uint64_t listener_{};
   std::mutex mutex_;

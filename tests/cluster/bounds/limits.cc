@@ -6,7 +6,7 @@
 #include "node/api/counted_response.h"
 #include "node/api/grpc_server.h"
 #include "node/api/http/http_server.h"
-#include "node/api/seats.h"
+#include "node/api/slot_pool.h"
 #include "node/api/watch_reactor.h"
 #include "node/net/peer_network.h"
 #include "node/runtime/blocks/execution.h"
@@ -34,7 +34,7 @@ constexpr std::uint64_t kStateRecordBytes = 1024;
 /// Estimated size of a TLS session and its buffers, before the Hello message.
 constexpr std::uint64_t kHandshakeBytes = 128 * 1024;
 /// Accounts for active connections plus evicted ones that have not closed yet.
-constexpr std::uint64_t kSlotsFactor = 1 + api::kLeavingFactor;
+constexpr std::uint64_t kSlotsFactor = 1 + api::kEvictedFactor;
 /// Returns the maximum number of buffered votes: three per validator in each of the window's 4n + 1 views.
 constexpr std::uint64_t votes_of(std::uint64_t validators) {
   return (4 * validators + 1) * 3 * validators;
@@ -69,11 +69,11 @@ std::vector<BoundLine> bound_lines(std::size_t validators, std::size_t byzantine
       {Bound::kRefusals, "refusals remembered", "kRefusalsRemembered, 512 bytes each",
        runtime::kRefusalsRemembered * kRecordBytes},
       {Bound::kHttp, "HTTP answers and connections",
-       "(1 + kLeavingFactor) x (kHttpResponseBytesMax + kHttpConnectionsMax x 2 kHttpRequestBytesMax)",
+       "(1 + kEvictedFactor) x (kHttpResponseBytesMax + kHttpConnectionsMax x 2 kHttpRequestBytesMax)",
        kSlotsFactor * (api::kHttpResponseBytesMax + api::kHttpConnectionsMax * 2 * api::kHttpRequestBytesMax)},
-      {Bound::kWatch, "gRPC streams", "(1 + kLeavingFactor) x kStreamsMax x 2 kWatchPageBytes",
+      {Bound::kWatch, "gRPC streams", "(1 + kEvictedFactor) x kStreamsMax x 2 kWatchPageBytes",
        kSlotsFactor * api::kStreamsMax * 2 * api::kWatchPageBytes},
-      {Bound::kGrpc, "gRPC connections and answers", "kGrpcBytesMax + (1 + kLeavingFactor) x kGrpcResponseBytesMax",
+      {Bound::kGrpc, "gRPC connections and answers", "kGrpcBytesMax + (1 + kEvictedFactor) x kGrpcResponseBytesMax",
        api::kGrpcBytesMax + kSlotsFactor * api::kGrpcResponseBytesMax},
       {Bound::kTree, "final blocks that the tables lack", "kTableBytesMax, x 4 opened",
        kOpenedFactor * runtime::kTableBytesMax},

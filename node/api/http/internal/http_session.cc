@@ -100,18 +100,18 @@ HttpSession::HttpSession(boost::asio::ip::tcp::socket socket, std::shared_ptr<bo
 
 HttpSession::~HttpSession() {
   release_body();
-  if (seat_) shared_.connections.leave(*seat_);
+  if (slot_) shared_.connections.release(*slot_);
 }
 
 void HttpSession::run() {
   error_code gone;
   client_ = stream_.tcp().socket().remote_endpoint(gone).address();
-  seat_ = shared_.connections.take(client_, 1, [weak = weak_from_this(), executor = stream_.get_executor()] {
+  slot_ = shared_.connections.acquire(client_, 1, [weak = weak_from_this(), executor = stream_.get_executor()] {
     boost::asio::post(executor, [weak] {
       if (const auto self = weak.lock()) self->abandon();
     });
   });
-  if (!seat_) return;
+  if (!slot_) return;
   if (!stream_.is_encrypted()) return read_request();
   stream_.tcp().expires_after(kIdleTimeout);
   stream_.async_handshake([self = shared_from_this()](const error_code& error) {
@@ -124,18 +124,18 @@ void HttpSession::run() {
 std::function<void()> HttpSession::eviction_callback() {
   const auto abandon = [weak = weak_from_this(), answer = response_count_] {
     const auto self = weak.lock();
-    if (self && self->body_seat_ && self->response_count_ == answer) self->abandon();
+    if (self && self->body_slot_ && self->response_count_ == answer) self->abandon();
   };
   return [abandon, executor = stream_.get_executor()] { boost::asio::post(executor, abandon); };
 }
 
 // Reserves `bytes` for the response body and, for a streamed download, a download slot. Returns false if either is
 // unavailable.
-bool HttpSession::take_body(std::size_t bytes, bool is_file) {
+bool HttpSession::acquire_body_slots(std::size_t bytes, bool is_file) {
   ++response_count_;
-  body_seat_ = shared_.bodies.take(client_, bytes, eviction_callback());
-  if (body_seat_ && is_file) file_seat_ = shared_.files.take(client_, 1, eviction_callback());
-  if (body_seat_ && (file_seat_ || !is_file)) return true;
+  body_slot_ = shared_.bodies.acquire(client_, bytes, eviction_callback());
+  if (body_slot_ && is_file) file_slot_ = shared_.files.acquire(client_, 1, eviction_callback());
+  if (body_slot_ && (file_slot_ || !is_file)) return true;
   release_body();
   return false;
 }
@@ -146,10 +146,10 @@ void HttpSession::abandon() {
   stream_.tcp().close();
 }
 
-void HttpSession::progressed() {
-  shared_.connections.progressed(*seat_);
-  if (body_seat_) shared_.bodies.progressed(*body_seat_);
-  if (file_seat_) shared_.files.progressed(*file_seat_);
+void HttpSession::record_progress() {
+  shared_.connections.record_progress(*slot_);
+  if (body_slot_) shared_.bodies.record_progress(*body_slot_);
+  if (file_slot_) shared_.files.record_progress(*file_slot_);
 }
 
 void HttpSession::read_request() {
@@ -168,7 +168,7 @@ void HttpSession::on_request(const error_code& error) {
     return start_response(text_response(refused_status(error), error.message()),
                           HttpRequest{http::verb::get, "/", kHttp11}, false);
   }
-  progressed();
+  record_progress();
   const bool has_body = !parser_->is_done();
   auto api_request = parse_request(parser_->get());
   if (api_request) api_request->caller.address = client_;
@@ -189,19 +189,19 @@ void HttpSession::start_body(ApiRequest api_request) {
   const bool is_register =
       std::string_view(api_request.target).substr(0, api_request.target.find('?')) == kRegisterPath;
   const std::size_t bytes_max = is_register ? registers::kReaderRequestBytesMax : kHttpPostBytesMax;
-  registers::ReaderPlace place;
+  registers::ReaderPlace reader_slot;
   if (is_register) {
     if (auto refusal = register_refusal(shared_.parts, api_request.caller))
       return start_response(*std::move(refusal), request, false);
     auto taken = registers::take_reader_place();
     if (!taken) return start_response(error_response(taken.error()), request, false);
-    place = *std::move(taken);
+    reader_slot = *std::move(taken);
     stream_.tcp().expires_after(kRegisterTimeout);
   }
   if (parser_->content_length().value_or(0) > bytes_max) return start_response(too_large(bytes_max), request, false);
   body_.emplace(std::move(*parser_));
   body_->body_limit(bytes_max);
-  auto read = [self = shared_from_this(), question = std::move(api_request), place = std::move(place),
+  auto read = [self = shared_from_this(), question = std::move(api_request), place = std::move(reader_slot),
                bytes_max]() mutable { self->read_body(std::move(question), std::move(place), bytes_max); };
   if (!boost::beast::iequals(request[http::field::expect], "100-continue")) return read();
   boost::asio::async_write(
@@ -211,10 +211,10 @@ void HttpSession::start_body(ApiRequest api_request) {
       });
 }
 
-void HttpSession::read_body(ApiRequest api_request, registers::ReaderPlace place, std::size_t bytes_max) {
+void HttpSession::read_body(ApiRequest api_request, registers::ReaderPlace reader_slot, std::size_t bytes_max) {
   http::async_read(stream_, buffer_, *body_,
-                   [self = shared_from_this(), question = std::move(api_request), place = std::move(place), bytes_max](
-                       const error_code& error, std::size_t) mutable {
+                   [self = shared_from_this(), question = std::move(api_request), place = std::move(reader_slot),
+                    bytes_max](const error_code& error, std::size_t) mutable {
                      auto posted = self->body_->release();
                      const HttpRequest request(std::move(posted.base()));
                      if (error && !is_malformed(error)) return self->stream_.tcp().close();
@@ -238,7 +238,7 @@ void HttpSession::respond(const ApiRequest& api_request, const HttpRequest& requ
     response.vary = "Accept-Encoding";
   }
   const bool sends_body = request.method() != http::verb::head && !response.body.empty();
-  if (sends_body && !take_body(response.body.capacity(), response.rest != nullptr))
+  if (sends_body && !acquire_body_slots(response.body.capacity(), response.rest != nullptr))
     response = text_response(503, "too many large answers are being sent: try again");
   start_response(std::move(response), request, keep_alive);
 }
@@ -271,7 +271,7 @@ void HttpSession::write_piece() {
   stream_.tcp().expires_after(kIdleTimeout);
   http::async_write_some(stream_, *serializer_, [self = shared_from_this()](const error_code& error, std::size_t) {
     if (error) return self->stream_.tcp().close();
-    self->progressed();
+    self->record_progress();
     if (!self->serializer_->is_done()) return self->write_piece();
     self->finish_response();
   });
@@ -300,7 +300,7 @@ void HttpSession::write_file_piece(std::string text) {
   boost::asio::async_write(stream_, boost::asio::buffer(file_piece_),
                            [self = shared_from_this()](const error_code& error, std::size_t) {
                              if (error) return self->stream_.tcp().close();
-                             self->progressed();
+                             self->record_progress();
                              if (!self->rest_) return self->finish_response();
                              const auto piece = self->rest_();
                              // Reset without sending the final chunk, so that the client detects the truncation.
@@ -369,7 +369,7 @@ void HttpSession::write_event_text(std::string text) {
                              if (error) return self->stream_.tcp().close();
                              if (!self->events_) return self->stream_.tcp().close();
                              self->stream_.tcp().expires_never();
-                             self->progressed();
+                             self->record_progress();
                              self->write_events();
                            });
 }
@@ -388,8 +388,8 @@ void HttpSession::release_body() {
   std::string().swap(response_.body());  // unlike clear(), frees the memory
   std::string().swap(file_piece_);
   rest_ = nullptr;
-  if (const auto seat = std::exchange(body_seat_, std::nullopt)) shared_.bodies.leave(*seat);
-  if (const auto seat = std::exchange(file_seat_, std::nullopt)) shared_.files.leave(*seat);
+  if (const auto slot = std::exchange(body_slot_, std::nullopt)) shared_.bodies.release(*slot);
+  if (const auto slot = std::exchange(file_slot_, std::nullopt)) shared_.files.release(*slot);
 }
 
 }  // namespace kimberlite::api

@@ -21,7 +21,7 @@
 #include "node/api/http/internal/http_request.h"
 #include "node/api/http/internal/http_stream.h"
 #include "node/api/http/log_events.h"
-#include "node/api/seats.h"
+#include "node/api/slot_pool.h"
 #include "node/api/stream_authorizer.h"
 #include "node/registers/process/reader_process.h"
 
@@ -30,9 +30,9 @@ namespace kimberlite::api {
 /// State shared by all sessions of a server. It must outlive the sessions.
 struct HttpShared {
   HttpParts parts;
-  Seats connections{kHttpConnectionsMax};
-  Seats bodies{kHttpResponseBytesMax};  ///< bytes of the responses being sent
-  Seats files{kTableFilesMax};          ///< streamed downloads
+  SlotPool connections{kHttpConnectionsMax};
+  SlotPool bodies{kHttpResponseBytesMax};  ///< bytes of the responses being sent
+  SlotPool files{kTableFilesMax};          ///< streamed downloads
 };
 
 class HttpSession : public std::enable_shared_from_this<HttpSession> {
@@ -55,7 +55,7 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   void read_request();
   void on_request(const boost::system::error_code& error);
   void start_body(ApiRequest api_request);
-  void read_body(ApiRequest api_request, registers::ReaderPlace place, std::size_t bytes_max);
+  void read_body(ApiRequest api_request, registers::ReaderPlace reader_slot, std::size_t bytes_max);
   void respond(const ApiRequest& api_request, const HttpRequest& request, bool keep_alive);
   void start_response(ApiResponse response, const HttpRequest& request, bool keep_alive);
   void write_piece();
@@ -68,8 +68,8 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   void write_event_text(std::string text);
   void linger(std::size_t bytes_read);
   std::function<void()> eviction_callback();
-  void progressed();
-  bool take_body(std::size_t bytes, bool is_file);
+  void record_progress();
+  bool acquire_body_slots(std::size_t bytes, bool is_file);
   void release_body();
   void abandon();
 
@@ -89,9 +89,9 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   boost::asio::steady_timer event_timer_;
   std::chrono::steady_clock::time_point event_time_;  ///< time of the last write to the event stream
   boost::asio::ip::address client_;
-  std::optional<Seats::Id> seat_;
-  std::optional<Seats::Id> body_seat_;
-  std::optional<Seats::Id> file_seat_;
+  std::optional<SlotPool::Id> slot_;
+  std::optional<SlotPool::Id> body_slot_;
+  std::optional<SlotPool::Id> file_slot_;
   std::uint64_t response_count_{};
 };
 

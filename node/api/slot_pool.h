@@ -23,72 +23,72 @@ inline constexpr std::chrono::seconds kStalledAfter{10};
 /// Maximum number of open gRPC streams. Beyond it, a new stream evicts another or is refused.
 inline constexpr std::size_t kStreamsMax = 256;
 /// Evicted slots that their holders have not yet released may total this multiple of the pool's capacity.
-inline constexpr std::size_t kLeavingFactor = 2;
+inline constexpr std::size_t kEvictedFactor = 2;
 
 /// Thread-safe.
-class Seats {
+class SlotPool {
  public:
   using Id = std::uint64_t;
   using Time = std::chrono::steady_clock::time_point;
   /// Callback that makes the holder give up an evicted slot; the holder must then call release(). Called at most once,
   /// and never after release() has returned. Runs with the pool's lock held, so it must not call the pool.
-  using Vacate = std::function<void()>;
+  using Evict = std::function<void()>;
 
   /// `size_max` is the capacity, in connections or bytes. Eviction takes time linear in the number of slots, so slots
   /// that are measured in bytes should have a generous minimum size.
-  explicit Seats(std::size_t size_max, std::function<Time()> now = std::chrono::steady_clock::now)
+  explicit SlotPool(std::size_t size_max, std::function<Time()> now = std::chrono::steady_clock::now)
       : size_max_(size_max), now_(std::move(now)) {}
-  Seats(const Seats&) = delete;
-  Seats& operator=(const Seats&) = delete;
+  SlotPool(const SlotPool&) = delete;
+  SlotPool& operator=(const SlotPool&) = delete;
 
   /// Acquires a slot of `size` (above 0) for the client at `address`. An IPv6 /64 counts as one client. Returns nullopt
   /// if `size` exceeds the capacity, or if the pool is full and one of these holds:
   /// - With this slot the client would hold the most, and no slot that it could evict is stalled.
   /// - The client has not yet released an evicted slot.
   /// - Too many evicted slots of any client are unreleased.
-  std::optional<Id> take(const boost::asio::ip::address& address, std::size_t size, Vacate vacate);
+  std::optional<Id> acquire(const boost::asio::ip::address& address, std::size_t size, Evict evict);
   /// Records activity on a slot, which makes it the last of its client's slots to be evicted.
-  void progressed(Id id);
+  void record_progress(Id id);
   /// Releases a slot. Call exactly once, whether or not the slot was evicted.
-  void leave(Id id);
+  void release(Id id);
 
  private:
-  struct Seat {
+  struct Slot {
     Id id{};
     std::size_t size{};
     Time progress;
-    Vacate vacate;
+    Evict evict;
   };
-  struct Party {
-    std::size_t seated{};  ///< total size of `slots`
-    std::size_t leaving{};
-    std::list<Seat> seats;  ///< ordered by last progress, oldest first
+  struct Client {
+    std::size_t held_size{};  ///< total size of `slots`
+    std::size_t evicted_size{};
+    std::list<Slot> slots;  ///< ordered by last progress, oldest first
   };
-  using Parties = std::map<boost::asio::ip::address, Party>;
-  struct Place {
-    Parties::iterator party;
-    std::list<Seat>::iterator seat;
+  using Clients = std::map<boost::asio::ip::address, Client>;
+  struct SlotPosition {
+    Clients::iterator client;
+    std::list<Slot>::iterator slot;
   };
-  struct Leaving {
-    Parties::iterator party;
+  struct EvictedSlot {
+    Clients::iterator client;
     std::size_t size{};
   };
 
-  bool make_room(Parties::iterator newcomer, std::size_t size);
-  std::optional<Parties::iterator> who_makes_room(Parties::iterator newcomer, std::size_t size);
-  Parties::iterator longest_without_progress();
-  bool stalled(const Party& party) const;
-  void unseat(Place place);
-  void forget_if_gone(Parties::iterator party);
+  bool free_capacity(Clients::iterator requester, std::size_t size);
+  std::optional<Clients::iterator> choose_victim(Clients::iterator requester, std::size_t size);
+  Clients::iterator longest_without_progress();
+  bool stalled(const Client& client) const;
+  void remove_slot(SlotPosition position);
+  void erase_if_unused(Clients::iterator client);
 
   const std::size_t size_max_;
   const std::function<Time()> now_;
   std::mutex mutex_;
-  Parties parties_;  ///< clients that hold a slot, evicted or not
-  std::unordered_map<Id, Place> seated_;
-  std::unordered_map<Id, Leaving> leaving_;
-  std::size_t seated_size_{};
-  std::size_t leaving_size_{};
+  Clients clients_;  ///< clients that hold a slot, evicted or not
+  std::unordered_map<Id, SlotPosition> held_;
+  std::unordered_map<Id, EvictedSlot> evicted_;
+  std::size_t held_size_{};
+  std::size_t evicted_size_{};
   Id next_{};
 };
 
