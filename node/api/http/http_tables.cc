@@ -14,7 +14,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/caller.h"
 #include "node/api/http/atom_feed.h"
-#include "node/api/http/guess_limit.h"
+#include "node/api/http/check_rate_limiter.h"
 #include "node/api/http/html_page.h"
 #include "node/api/http/http_guidance.h"
 #include "node/api/http/waited.h"
@@ -192,7 +192,7 @@ ApiResponse run_table_query(const HttpParts& parts, const access::Reader& reader
 }  // namespace
 
 ApiResponse handle_table_query(const HttpParts& parts, const ApiRequest& request) {
-  static GuessLimit guesses;
+  static CheckRateLimiter rate_limiter;
   const auto query = tables::parse_query(std::string_view(request.target).substr(kLedger.size()));
   if (!query) return error_response(query.error());
   if (query->format == Format::kAtom && query->table != "today")
@@ -203,7 +203,7 @@ ApiResponse handle_table_query(const HttpParts& parts, const ApiRequest& request
   const bool is_outsider =
       reader->sight == access::Sight::kOpenRecords || reader->sight == access::Sight::kOwnApplication;
   if (is_outsider && query->table == tables::kCheck &&
-      !guesses.take(client_address(request.caller.address, request.forwarded_for)))
+      !rate_limiter.try_acquire(client_address(request.caller.address, request.forwarded_for)))
     return error_response(
         {Reason::OVERLOADED, "number",
          "more numbers were checked from your address than anybody holds papers: wait some seconds, or "

@@ -13,25 +13,25 @@ namespace kimberlite::api {
 
 /// Number of checks that one address (for IPv6, one /64) may make in a burst. A whole customs office may share an
 /// address.
-inline constexpr std::size_t kGuessesAtOnceMax = 1'000;
+inline constexpr std::size_t kCheckBurstMax = 1'000;
 /// An address gains one more check per interval, or 17,280 a day. About 160 certificates are issued worldwide per day.
-inline constexpr std::chrono::seconds kGuessEvery{5};
+inline constexpr std::chrono::seconds kCheckRefillInterval{5};
 /// Maximum number of tracked addresses. At the limit, addresses with a full allowance are dropped; if there are none,
 /// all addresses are dropped.
-inline constexpr std::size_t kGuessersMax = 65'536;
+inline constexpr std::size_t kTrackedAddressesMax = 65'536;
 
-class GuessLimit {
+class CheckRateLimiter {
  public:
   using Time = std::chrono::steady_clock::time_point;
-  explicit GuessLimit(std::function<Time()> now = std::chrono::steady_clock::now) : now_(std::move(now)) {}
+  explicit CheckRateLimiter(std::function<Time()> now = std::chrono::steady_clock::now) : now_(std::move(now)) {}
 
   /// Counts one check by `address` and returns true, or returns false if the address has used up its allowance.
-  bool take(const boost::asio::ip::address& address);
+  bool try_acquire(const boost::asio::ip::address& address);
 
  private:
   const std::function<Time()> now_;
   std::mutex mutex_;
-  std::map<boost::asio::ip::address, Time> whole_again_;  ///< when each address has its full allowance again
+  std::map<boost::asio::ip::address, Time> refilled_at_;  ///< when each address has its full allowance again
 };
 
 }  // namespace kimberlite::api
