@@ -66,7 +66,7 @@ OpenedEnvelope::OpenedEnvelope(std::string signed_bytes, Digest id, PublicKey ke
   for (const v1::Event& event : envelope_->events()) {
     const Result<EventContent> content = open_event(event);
     if (!content) continue;
-    rules_needed_ = std::max(rules_needed_, kimberlite::rules_needed(*content));
+    required_rules_version_ = std::max(required_rules_version_, kimberlite::required_rules_version(*content));
     is_seen_ = is_seen_ && check_seen(*content->message).has_value();
   }
 }
@@ -99,7 +99,7 @@ Result<EnvelopePtr> open_envelope_unverified(std::string_view signed_bytes, cons
   return std::move(opened.envelope);
 }
 
-bool is_of_newer_rules(const Error& error) {
+bool may_need_newer_release(const Error& error) {
   return error.reason == Reason::NOT_YET_IN_FORCE || error.reason == Reason::UNKNOWN_FIELD;
 }
 

@@ -43,7 +43,7 @@ class OpenedEnvelope {
   [[nodiscard]] const PublicKey& key() const { return key_; }
   [[nodiscard]] const v1::Envelope& envelope() const { return *envelope_; }
   /// Returns the lowest rules version that supports all events in the envelope.
-  [[nodiscard]] std::uint32_t rules_needed() const { return rules_needed_; }
+  [[nodiscard]] std::uint32_t required_rules_version() const { return required_rules_version_; }
   /// Returns true if all text in the events passes check_fully_visible (forms.h).
   [[nodiscard]] bool is_seen() const { return is_seen_; }
   /// Returns the serialised SignedEnvelope exactly as it was received.
@@ -54,7 +54,7 @@ class OpenedEnvelope {
   Digest id_;
   PublicKey key_;
   std::unique_ptr<const v1::Envelope> envelope_;
-  std::uint32_t rules_needed_{1};
+  std::uint32_t required_rules_version_{1};
   bool is_seen_{true};
 };
 
@@ -79,7 +79,7 @@ Result<EnvelopePtr> open_envelope_unverified(std::string_view signed_bytes, cons
 
 /// Returns true if open_envelope failed on an event or field that is unknown to this release. A newer release may have
 /// written the envelope.
-bool is_of_newer_rules(const Error& error);
+bool may_need_newer_release(const Error& error);
 
 /// Checks the shape of an envelope and its events: required fields, the formats of numbers and codes, text lengths and
 /// digest sizes. The ledger checks the rules on amounts and dates. Fails like open_envelope, with the field's path.

@@ -135,7 +135,7 @@ std::string_view longer_number(const EventContent& event) {
   return {};
 }
 
-std::uint32_t rules_needed(const EventContent& event) {
+std::uint32_t required_rules_version(const EventContent& event) {
   std::uint32_t needed =
       std::max(event.kind->since,
                longer_number(event).empty() ? kFirstRulesVersion : first_version_with(RulesFeature::kPrefixDigits));

@@ -43,7 +43,7 @@ std::string motion_behind(const EventContent& event);
 std::string_view longer_number(const EventContent& event);
 
 /// Returns the lowest rules version that supports the event and all the fields that it sets.
-std::uint32_t rules_needed(const EventContent& event);
+std::uint32_t required_rules_version(const EventContent& event);
 
 /// Returns the dotted name of the event, such as "cert.ship", or "" if its kind is unknown.
 std::string_view event_name(const v1::Event& event);

@@ -24,7 +24,7 @@
 #include "cli/terminal/option_checks.h"
 #include "cli/terminal/progress.h"
 #include "cli/terminal/table.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/registers/failed_rows.h"
 #include "proto/base/printable.h"
 #include "proto/schema.h"
@@ -217,7 +217,7 @@ ExitCode check(const Context& context, ImportArguments& arguments, Prepared& pre
     return node.status();
   });
   if (!status) return check_without_ledger(context, arguments, prepared, genesis, status.error().to_string());
-  if (status->rules() > ledger::rules_known())
+  if (status->rules() > ledger::newest_supported_rules_version())
     return check_without_ledger(context, arguments, prepared, genesis,
                                 "this program is older than the network's rules");
   auto journal = open_journal(context, arguments, prepared.file, *genesis);

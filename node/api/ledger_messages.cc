@@ -4,7 +4,7 @@
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/api/epoch_links.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/printable.h"
 #include "proto/merkle_log.h"
 #include "storage/state_overlay.h"
@@ -101,7 +101,7 @@ v1::GetStatusResponse status_response(const runtime::Node& node, const runtime::
   for (const auto& participant : status.core.offline) response.add_away(participant);
   for (const auto& leader : status.core.skipped_leaders) response.add_skipped_leaders(leader);
   response.set_rules(status.core.rules);
-  response.set_rules_known(ledger::rules_known());
+  response.set_rules_known(ledger::newest_supported_rules_version());
   response.set_clock_ahead_seconds(status.core.clock_ahead_ms / 1'000);
   response.set_tables_old(status.tables_old);
   for (const auto& warning : status.warnings) response.add_warnings(printable(warning));

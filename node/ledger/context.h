@@ -31,17 +31,17 @@ struct Context {
   /// The signing key. It is valid at `now` and belongs to the party that the envelope names.
   const v1::KeyRecord& signer;
   const Digest& envelope_id;
-  std::string_view chain_id;  ///< The network's chain id (32 bytes).
-  TimeMs now;                 ///< The ledger's time. Only `clock.advance` changes it within an envelope.
-  TimeMs block_time;          ///< The time of the block that contains the envelope.
-  std::uint32_t rules;        ///< The rules version in force.
-  Epoch epoch;                ///< The epoch of the block that contains the envelope.
+  std::string_view chain_id;    ///< The network's chain id (32 bytes).
+  TimeMs now;                   ///< The ledger's time. Only `clock.advance` changes it within an envelope.
+  TimeMs block_time;            ///< The time of the block that contains the envelope.
+  std::uint32_t rules_version;  ///< The rules version in force.
+  Epoch epoch;                  ///< The epoch of the block that contains the envelope.
   bool is_recovery;  ///< True in a disaster recovery block, where the limits on validator changes do not apply.
   std::string_view event_name;  ///< The name of the current event, such as "cert.ship".
   const Decision* decision{};   ///< Set if an adopted motion contains the current event; otherwise null.
 
   /// Returns true if the rules version in force has `feature`.
-  [[nodiscard]] bool has(RulesFeature feature) const { return has_feature(rules, feature); }
+  [[nodiscard]] bool has(RulesFeature feature) const { return has_feature(rules_version, feature); }
 };
 
 }  // namespace kimberlite::ledger

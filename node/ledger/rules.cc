@@ -13,7 +13,7 @@
 #include "node/ledger/membership/signing_key.h"
 #include "node/ledger/membership/write_quota.h"
 #include "node/ledger/parameters/parameters.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
@@ -71,18 +71,19 @@ Result<void> check_sizes(const v1::Envelope& envelope, const StateChanges& chang
 
 /// Checks that the rules version in force allows the event and its texts. The envelope caches both results for all its
 /// events, so an event is inspected only if one of them fails.
-Result<void> check_allowed(const OpenedEnvelope& envelope, const EventContent& event, std::uint32_t rules) {
-  const std::uint32_t needed = envelope.rules_needed() > rules ? rules_needed(event) : kFirstRulesVersion;
+Result<void> check_allowed(const OpenedEnvelope& envelope, const EventContent& event, std::uint32_t version) {
+  const std::uint32_t needed =
+      envelope.required_rules_version() > version ? required_rules_version(event) : kFirstRulesVersion;
   // Where 8-digit numbers do not exist, an extra digit is most likely a typing error, so report it as one.
-  if (needed > rules && !longer_number(event).empty())
+  if (needed > version && !longer_number(event).empty())
     return fail(Reason::MALFORMED_NUMBER, "number", number_fault(longer_number(event)));
-  if (needed > rules)
+  if (needed > version)
     return fail(Reason::NOT_YET_IN_FORCE, "",
                 concat({event.kind->name, " as it stands here needs rules number ", std::to_string(needed),
-                        ", the network has number ", std::to_string(rules)}));
-  if (!has_feature(rules, RulesFeature::kPrintableTextOnly) || envelope.is_seen()) return {};
-  return has_feature(rules, RulesFeature::kVisibleTextOnly) ? check_seen(*event.message)
-                                                            : check_printable(*event.message);
+                        ", the network has number ", std::to_string(version)}));
+  if (!has_feature(version, RulesFeature::kPrintableTextOnly) || envelope.is_seen()) return {};
+  return has_feature(version, RulesFeature::kVisibleTextOnly) ? check_seen(*event.message)
+                                                              : check_printable(*event.message);
 }
 
 /// Returns the envelope's signature, which is the last field of its signed bytes.
@@ -110,28 +111,29 @@ std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const B
   const v1::Envelope& content = envelope.envelope();
   if (Result<void> fresh = check_not_after(content, now); !fresh) return refuse(std::move(fresh.error()));
   const Result<v1::KeyRecord> signer = key_in_force(transaction, envelope.key(), content.participant(), now);
-  const std::uint32_t rules = rules_in_force(network, block.time_ms);
-  if (!signer && has_feature(rules, RulesFeature::kUnknownPartyIsNotAParticipant))
+  const std::uint32_t version = rules_version_in_force(network, block.time_ms);
+  if (!signer && has_feature(version, RulesFeature::kUnknownPartyIsNotAParticipant))
     return refuse(why_no_signer(transaction, content, signer.error()));
   if (!signer) return refuse(signer.error());
-  if (rules > rules_known()) return refuse(too_old(network.rules()));
+  if (version > newest_supported_rules_version()) return refuse(rules_too_new_error(network.rules()));
 
-  if (has_feature(rules, RulesFeature::kSaltedRecords)) transaction.salt_with(signature_of(envelope));
-  if (has_feature(rules, RulesFeature::kWriteQuota))
+  if (has_feature(version, RulesFeature::kSaltedRecords)) transaction.salt_with(signature_of(envelope));
+  if (has_feature(version, RulesFeature::kWriteQuota))
     if (Result<void> spent =
             charge_quota(transaction, network, content.participant(), envelope.signed_bytes().size(), now);
         !spent)
       return refuse(std::move(spent.error()));
 
-  Context context{transaction, network,           *signer, envelope.id(), content.chain_id(), now, block.time_ms, rules,
-                  block.epoch, block.is_recovery, {}};
+  Context context{transaction, network,       *signer, envelope.id(), content.chain_id(),
+                  now,         block.time_ms, version, block.epoch,   block.is_recovery,
+                  {}};
   for (int index = 0; index < content.events_size(); ++index) {
     const Result<EventContent> event = open_event(content.events(index));
     context.event_name = event ? event->kind->name : "";
     // The work limit is checked only before each event. The size limits of an event bound the work that the last one
     // can add.
     Result<void> applied = transaction.check_work();
-    if (applied) applied = event ? check_allowed(envelope, *event, rules) : std::unexpected(event.error());
+    if (applied) applied = event ? check_allowed(envelope, *event, version) : std::unexpected(event.error());
     if (applied) applied = apply_event(context, *event);
     if (!applied) {
       Error& error = applied.error();

@@ -14,7 +14,7 @@
 /// kMotions = handlers_of<v1::MotionOpen, ...>;`.
 #define KIMBERLITE_SUBJECTS(SUBJECT) \
   SUBJECT(kClock)                    \
-  SUBJECT(kRulesNumber)              \
+  SUBJECT(kRulesVersion)             \
   SUBJECT(kMembership)               \
   SUBJECT(kMotions)                  \
   SUBJECT(kMeasures)                 \

@@ -10,7 +10,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/rules.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
 #include "proto/envelope.h"
@@ -114,7 +114,7 @@ bool study_rules(const RulesStudy& study, Text& text) {
   for (const std::size_t events : {std::size_t{64}, std::size_t{1}}) {
     for (const std::size_t certificates : study.certificates) {
       v1::Genesis genesis = test::network_of({"BW", "EC", "IN", "AE"});
-      genesis.set_rules(ledger::rules_known());
+      genesis.set_rules(ledger::newest_supported_rules_version());
       for (v1::GenesisParticipant& participant : *genesis.mutable_participants())
         participant.add_receipt_policies()->set_policy(v1::RECEIPT_POLICY_AUTHORITY_ONLY);
       const GenesisDocument document = test::document_of(genesis);

@@ -8,7 +8,7 @@ target_compile_definitions(cluster_network PRIVATE
 add_dependencies(cluster_network kimberlited kimberlite)
 
 # A daemon that stands in for the next release by supporting one more rules version.
-kimberlite_replaceable(kimberlite_ledger node/ledger/rules_number/rules_known.cc)
+kimberlite_replaceable(kimberlite_ledger node/ledger/rules_version/newest_supported_version.cc)
 add_executable(kimberlited_next $<TARGET_OBJECTS:kimberlited> rules_of_next_release.cc)
 target_link_libraries(kimberlited_next PRIVATE kimberlite_warnings kimberlite_api CLI11::CLI11 absl::synchronization)
 

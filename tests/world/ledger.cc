@@ -10,7 +10,7 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/genesis_state.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/digest.h"
@@ -215,7 +215,7 @@ std::string World::adopt(const std::string& subject) {
 }
 
 World new_world() {
-  return new_world(ledger::rules_known());
+  return new_world(ledger::newest_supported_rules_version());
 }
 
 World new_world(std::uint32_t rules) {

@@ -7,7 +7,7 @@
 #include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/text.h"
 #include "proto/digest.h"
@@ -45,7 +45,7 @@ Result<void> check_may_trade(const StateReader& state, TimeMs block_time, const 
                         .chain_id = {},
                         .now = current_time(transaction, network, block_time),
                         .block_time = block_time,
-                        .rules = rules_in_force(network, block_time),
+                        .rules_version = rules_version_in_force(network, block_time),
                         .epoch = {},
                         .event_name = {}};
   return require_may_trade(context, certificate);

@@ -28,7 +28,7 @@ std::unexpected<Error> within(const EventContent& event, const Error& error) {
 }
 
 Result<void> check_content(const Context& context, const v1::MotionOpen& motion, const EventContent& event) {
-  if (const std::uint32_t needed = rules_needed(event); needed > context.rules)
+  if (const std::uint32_t needed = required_rules_version(event); needed > context.rules_version)
     return fail(Reason::NOT_YET_IN_FORCE, "event",
                 concat({event.kind->name, " as it stands here needs rules number ", std::to_string(needed)}));
   if (const Result<void> seen = check_seen(*event.message); !seen) return within(event, seen.error());
@@ -44,9 +44,9 @@ Result<void> check_content(const Context& context, const v1::MotionOpen& motion,
 /// towards the envelope's limit.
 Result<void> dry_run_proposal(Context& context, const EventContent& event, TimeMs closes) {
   Transaction transaction = context.transaction;
-  Context future_context{transaction,     context.network,    context.signer, context.envelope_id, context.chain_id,
-                         closes,          context.block_time, context.rules,  context.epoch,       context.is_recovery,
-                         event.kind->name};
+  Context future_context{
+      transaction,        context.network,       context.signer, context.envelope_id, context.chain_id, closes,
+      context.block_time, context.rules_version, context.epoch,  context.is_recovery, event.kind->name};
   const Decision decision{context.now};
   Result<void> dry_run = apply_decided(future_context, event, &decision);
   context.transaction.count_work_of(transaction);

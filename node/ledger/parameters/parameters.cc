@@ -28,7 +28,7 @@ void bring_in_changes(v1::NetworkRecord& network, TimeMs now) {
 
 Result<void> apply(Context& context, const v1::RuleChange& event) {
   TRY(require_chair(context));
-  if (const std::uint32_t since = parameter_since(event.parameter()); since > context.rules)
+  if (const std::uint32_t since = parameter_since(event.parameter()); since > context.rules_version)
     return fail(Reason::FIELD_OUT_OF_RANGE, "parameter",
                 concat({event.parameter(), " comes with number ", std::to_string(since), " of the rules"}));
   v1::Parameters changed = context.network.parameters();

@@ -6,7 +6,7 @@
 
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/voting_set.h"
 #include "proto/base/assert.h"

@@ -7,7 +7,7 @@
 
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/rules.pb.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/runtime/core/core.h"
 #include "node/runtime/machine/log.h"
 #include "proto/rules_features.h"
@@ -22,7 +22,7 @@ std::vector<std::pair<std::string, std::uint32_t>> Core::rules_of_validators() c
     const auto note = peer ? notes_.find(*peer) : notes_.end();
     const bool ours = validator == membership_.place();
     const std::uint32_t theirs = note == notes_.end() ? 0 : note->second.rules;
-    numbers.emplace_back(validators[validator].participant, ours ? ledger::rules_known() : theirs);
+    numbers.emplace_back(validators[validator].participant, ours ? ledger::newest_supported_rules_version() : theirs);
   }
   return numbers;
 }
@@ -30,7 +30,7 @@ std::vector<std::pair<std::string, std::uint32_t>> Core::rules_of_validators() c
 // Rejects an envelope that activates a rules version unless every validator has reported support for it. A validator
 // without support could no longer vote, and one that has never connected may run any release.
 std::optional<ledger::Refusal> Core::refuse_early_rules(const OpenedEnvelope& envelope) const {
-  const std::uint32_t begun = ledger::rules_begun_by(envelope.envelope());
+  const std::uint32_t begun = ledger::rules_version_started_by(envelope.envelope());
   if (begun == 0) return std::nullopt;
   std::vector<std::string> behind;
   for (const auto& [participant, rules] : rules_of_validators())
@@ -45,16 +45,17 @@ std::optional<ledger::Refusal> Core::refuse_early_rules(const OpenedEnvelope& en
 // and release 0.1.0 disconnects its sender. An activation of unsupported rules is dropped so that this node cannot vote
 // for it. New rules therefore begin only if a quorum supports them, whatever the Chair signs.
 bool Core::is_too_early(const OpenedEnvelope& envelope) const {
-  return (envelope.rules_needed() > kFirstRulesVersion && envelope.rules_needed() > execution_.rules()) ||
-         ledger::rules_begun_by(envelope.envelope()) > ledger::rules_known();
+  return (envelope.required_rules_version() > kFirstRulesVersion &&
+          envelope.required_rules_version() > execution_.rules()) ||
+         ledger::rules_version_started_by(envelope.envelope()) > ledger::newest_supported_rules_version();
 }
 
 // Asks the owner to stop the node if the committed state has an unsupported rules version. The activating block is
 // stored, but this release cannot execute later ones.
 void Core::end_if_too_old(const storage::Snapshot& state) {
   const v1::RulesRecord rules = ledger::newest_rules(state);
-  if (rules.number() <= ledger::rules_known() || !parts_.ended) return;
-  const Error why = ledger::too_old(rules);
+  if (rules.number() <= ledger::newest_supported_rules_version() || !parts_.ended) return;
+  const Error why = ledger::rules_too_new_error(rules);
   log_event(Level::kError, "rules_too_new", {{"why", why.to_string()}});
   std::exchange(parts_.ended, nullptr)(why);
 }

@@ -6,7 +6,7 @@
 #include <functional>
 #include <utility>
 
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/voting_set.h"
 #include "node/net/hello.h"
 #include "node/runtime/core/clocks.h"
@@ -78,7 +78,7 @@ ValidatorStatus Core::status_of(consensus::ValidatorIndex validator, std::int64_
   if (validator == membership_.place()) {
     out.height = execution_.final_state().tip().height;
     out.software = "kimberlited " + std::string(release_version());
-    out.rules = ledger::rules_known();
+    out.rules = ledger::newest_supported_rules_version();
     out.clock_ahead_ms = -middle_ms;
   } else if (note != nullptr) {
     out.height = std::max(note->told_height, height_of(note->signed_size));

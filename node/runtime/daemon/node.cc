@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "kimberlite/v1/genesis.pb.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/net/hello.h"
 #include "node/runtime/core/engine.h"
 #include "node/runtime/daemon/client_certificate.h"
@@ -332,7 +332,7 @@ class RunningNode final : public Node {
     net::NetworkOptions options;
     options.listen = configuration_.listen_peer;
     options.chain_id = startup_.genesis.chain_id;
-    options.software = net::software_with_rules(software_, ledger::rules_known());
+    options.software = net::software_with_rules(software_, ledger::newest_supported_rules_version());
     options.final_height = [this] { return snapshot()->tip().height.value; };
     options.peers = core().membership().peers();
     return options;
@@ -480,7 +480,8 @@ class RunningNode final : public Node {
                                       },
                                       kCallsWaitingMax};
   std::unique_ptr<net::PeerNetwork> network_;
-  TodaysKeys todays_keys_{startup_.genesis, startup_.key, net::software_with_rules(software_, ledger::rules_known()),
+  TodaysKeys todays_keys_{startup_.genesis, startup_.key,
+                          net::software_with_rules(software_, ledger::newest_supported_rules_version()),
                           [this](const EpochSets& epochs) {
                             boost::asio::post(context_, [this, epochs] { core().know_validators(epochs); });
                           }};

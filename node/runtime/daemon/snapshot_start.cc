@@ -12,7 +12,7 @@
 
 #include "kimberlite/v1/peer.pb.h"
 #include "node/ledger/genesis_state.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/net/hello.h"
 #include "node/net/peer_network.h"
 #include "node/runtime/daemon/startup.h"
@@ -48,7 +48,8 @@ class Joining {
         membership_(identity_.key.public_key(), configuration.peers, configuration.peer_keys, genesis_set_, {}),
         guard_(boost::asio::make_work_guard(context_)),
         sync_(identity_.genesis, import, context_, parts()),
-        todays_keys_(identity_.genesis, identity_.key, net::software_with_rules(software_, ledger::rules_known()),
+        todays_keys_(identity_.genesis, identity_.key,
+                     net::software_with_rules(software_, ledger::newest_supported_rules_version()),
                      [this](const EpochSets& epochs) {
                        boost::asio::post(context_, [this, epochs] { name_peers(epochs.sets.back()); });
                      }) {}
@@ -57,7 +58,7 @@ class Joining {
     net::NetworkOptions options;
     options.listen = configuration_.listen_peer;
     options.chain_id = identity_.genesis.chain_id;
-    options.software = net::software_with_rules(software_, ledger::rules_known());
+    options.software = net::software_with_rules(software_, ledger::newest_supported_rules_version());
     options.final_height = [] { return std::uint64_t{0}; };
     options.peers = membership_.peers();
     TRY_ASSIGN(auto network, net::PeerNetwork::start(std::move(options), identity_.key, handlers()));

@@ -8,7 +8,7 @@
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/ledger/genesis_state.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/voting_set.h"
 #include "node/runtime/core/voting_right.h"
 #include "node/runtime/machine/log.h"
@@ -48,8 +48,8 @@ Result<void> check_owner(const ValidatorSet& validators, const PublicKey& key, c
 
 Result<void> check_clock_and_rules(const storage::Snapshot& state, TimeMs now) {
   TRY(check_clock(now, state.tip().block_time_ms));
-  if (const auto rules = ledger::newest_rules(state); rules.number() > ledger::rules_known())
-    return std::unexpected(ledger::too_old(rules));
+  if (const auto rules = ledger::newest_rules(state); rules.number() > ledger::newest_supported_rules_version())
+    return std::unexpected(ledger::rules_too_new_error(rules));
   return {};
 }
 

@@ -269,7 +269,7 @@ Result<bool> PeerInbox::open_envelopes(std::size_t peer, Opening& opening) {
   const auto count = static_cast<std::size_t>(all.size());
   for (const std::size_t end = std::min(opening.opened + kEnvelopesAtOnce, count); opening.opened < end;) {
     auto envelope = open_or_find(all[static_cast<int>(opening.opened++)]);
-    if (!envelope && is_of_newer_rules(envelope.error())) {
+    if (!envelope && may_need_newer_release(envelope.error())) {
       opening.unreadable = true;
       continue;
     }

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/runtime/machine/log.h"
 #include "proto/base/assert.h"
 
@@ -191,7 +191,8 @@ void CatchUp::execute(const std::string& record_leaf) {
   KIMBERLITE_ASSERT(block, "executing a finalized block gives what its record says: " +
                                (block ? std::string() : block.error().to_string()));
   const bool touches_rules = (*block)->state->changes().contains(ledger::key_of<v1::NetworkRecord>());
-  rules_too_new_ = touches_rules && ledger::newest_rules(*(*block)->state).number() > ledger::rules_known();
+  rules_too_new_ =
+      touches_rules && ledger::newest_rules(*(*block)->state).number() > ledger::newest_supported_rules_version();
   executed_changes_ += (*block)->state->changes().size();
   executed_.push_back(*std::move(block));
 }

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::whole_node {
@@ -96,7 +96,7 @@ void Connections::notify_connected(NodeId id, NodeId peer) {
   between.known_generation[side] = between.generation;
   between.known_peer_keys[side] = other.key();
   endpoints_[id]->connected(other.key(), {"simulation", other.wall_wrong_ms() - endpoints_[id]->wall_wrong_ms(),
-                                          other.final_height(), ledger::rules_known()});
+                                          other.final_height(), ledger::newest_supported_rules_version()});
 }
 
 void Connections::notify_disconnected(NodeId id, NodeId peer, std::uint64_t generation) {

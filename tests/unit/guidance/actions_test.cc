@@ -16,7 +16,7 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "node/guidance/stand_ins.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "proto/event.h"
 #include "proto/forms.h"
 #include "proto/text/event_json.h"
@@ -26,7 +26,7 @@ namespace kimberlite::guidance {
 namespace {
 
 using namespace test;
-using ledger::rules_known;
+using ledger::newest_supported_rules_version;
 using testing::Contains;
 using testing::ElementsAre;
 using testing::Not;
@@ -56,9 +56,9 @@ TEST(Actions, CoverEveryEventAllowedInAState) {
   std::map<int, std::set<std::string, std::less<>>> wanted;
   for (const EventKind& kind : event_kinds())
     for (const int state : kind.option->from()) wanted[state].emplace(kind.name);
-  for (const v1::CertificateState state : all_states(rules_known())) {
+  for (const v1::CertificateState state : all_states(newest_supported_rules_version())) {
     SCOPED_TRACE(v1::CertificateState_Name(state));
-    World world(small_genesis(rules_known()));
+    World world(small_genesis(newest_supported_rules_version()));
     const std::string number = certificate_in(world, state);
     const v1::CertificateRecord certificate = world.state().certificate(number);
     // Check before and after the expiry date, because cert.ship and cert.expire exclude each other.
@@ -83,7 +83,7 @@ TEST(Actions, CoverEveryEventAllowedInAState) {
 }
 
 TEST(Actions, DependOnTheSigningKey) {
-  World world(small_genesis(rules_known()));
+  World world(small_genesis(newest_supported_rules_version()));
   const std::string record = "certificate/" + certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const auto importer = names(offered(world, office_key("EC"), record));
   EXPECT_EQ(importer.front(), "cert.arrive") << "what has to follow stands first";
@@ -93,7 +93,7 @@ TEST(Actions, DependOnTheSigningKey) {
 }
 
 TEST(Actions, PrefillDeclaredValuesAndListMissingFields) {
-  World world(small_genesis(rules_known()));
+  World world(small_genesis(newest_supported_rules_version()));
   const std::string record = "certificate/" + certificate_in(world, v1::CERTIFICATE_STATE_ARRIVED);
   for (const Action& action : offered(world, office_key("EC"), record)) {
     if (action.event->name == "receipt.confirm") EXPECT_TRUE(action.values.contains("carats"));
@@ -102,7 +102,7 @@ TEST(Actions, PrefillDeclaredValuesAndListMissingFields) {
 }
 
 TEST(Actions, ExistForRecordsOtherThanCertificates) {
-  World world(small_genesis(rules_known()));
+  World world(small_genesis(newest_supported_rules_version()));
   accept(
       world, root("IN"),
       R"({"action":"motion.open","id":"MO-1","subject":"in words: what is to be done","closes":"2007-04-01T12:00:00Z"})");
@@ -112,7 +112,7 @@ TEST(Actions, ExistForRecordsOtherThanCertificates) {
 }
 
 TEST(Actions, FollowTheRulesVersionInForce) {
-  for (std::uint32_t rules = 1; rules <= rules_known(); ++rules) {
+  for (std::uint32_t rules = 1; rules <= newest_supported_rules_version(); ++rules) {
     World world(small_genesis(rules));
     const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_ISSUED);
     const auto all = names(offered(world, office_key("BW"), "certificate/" + number));
@@ -122,7 +122,7 @@ TEST(Actions, FollowTheRulesVersionInForce) {
 }
 
 TEST(NextSteps, NameThePartyThatMustAct) {
-  World world(small_genesis(rules_known()));
+  World world(small_genesis(newest_supported_rules_version()));
   const auto steps = [&](v1::CertificateState state) {
     std::string text;
     for (const Next& step : next_steps(world.state().certificate(certificate_in(world, state))))

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "proto/parameters.h"
 #include "tests/world/ledger.h"
 
@@ -18,7 +18,7 @@ using test::with;
 TEST(ParametersInForce, ChangeAtTheTimeSetByTheMotion) {
   test::World world = test::new_world();
   for (const ParameterRange& range : parameter_ranges()) {
-    if (parameter_since(range.name) > ledger::rules_known()) continue;
+    if (parameter_since(range.name) > ledger::newest_supported_rules_version()) continue;
     const auto value_at = [&](TimeMs time) { return parameter(parameters_in_force(world.state(), time), range.name); };
     const std::int64_t before = value_at(world.now());
     const std::int64_t after = before == range.least ? range.least + 1 : range.least;

@@ -8,14 +8,14 @@
 #include <string>
 
 #include "node/guidance/weight_history.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::guidance {
 namespace {
 
 using namespace test;
-using ledger::rules_known;
+using ledger::newest_supported_rules_version;
 
 CertificateAssessment assess(const World& world, const std::string& number, std::optional<std::int64_t> stated = {},
                              bool is_state_current = true) {
@@ -31,9 +31,9 @@ std::string full_text(const CertificateAssessment& assessment) {
 
 TEST(PrintedCertificates, HasTheSchemasVerdictForItsState) {
   std::set<int> verdicts;
-  for (const v1::CertificateState state : all_states(rules_known())) {
+  for (const v1::CertificateState state : all_states(newest_supported_rules_version())) {
     SCOPED_TRACE(v1::CertificateState_Name(state));
-    World world(small_genesis(rules_known()));
+    World world(small_genesis(newest_supported_rules_version()));
     const std::string number = certificate_in(world, state);
     const CertificateAssessment assessment = assess(world, number);
     const auto& meaning =
@@ -50,7 +50,7 @@ TEST(PrintedCertificates, HasTheSchemasVerdictForItsState) {
 }
 
 TEST(PrintedCertificates, NamesSignerAndTimeOfTheStateChange) {
-  World world(small_genesis(rules_known()));
+  World world(small_genesis(newest_supported_rules_version()));
   const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_HELD);
   const TimeMs held = world.now();
   world.advance_days(3);
@@ -64,14 +64,14 @@ TEST(PrintedCertificates, NamesSignerAndTimeOfTheStateChange) {
 }
 
 TEST(PrintedCertificates, ExpiresByDateUnlessShipped) {
-  World world(small_genesis(rules_known()));
+  World world(small_genesis(newest_supported_rules_version()));
   const std::string issued = certificate_in(world, v1::CERTIFICATE_STATE_ISSUED);
   world.advance_days(60);
   EXPECT_EQ(assess(world, issued).verdict, v1::PAPER_VERDICT_VALID);
   world.advance_days(1);
   EXPECT_EQ(assess(world, issued).verdict, v1::PAPER_VERDICT_EXPIRED);
 
-  World other(small_genesis(rules_known()));
+  World other(small_genesis(newest_supported_rules_version()));
   const std::string shipped = certificate_in(other, v1::CERTIFICATE_STATE_SHIPPED);
   other.advance_days(61);
   EXPECT_EQ(assess(other, shipped).verdict, v1::PAPER_VERDICT_VALID) << "what left in time may arrive later";
@@ -100,7 +100,7 @@ class LoggedWorld {
 };
 
 TEST(PrintedCertificates, WithAnotherWeightIsCorrectedOnlyIfTheLedgerHeldThatWeight) {
-  for (std::uint32_t rules = 1; rules <= rules_known(); ++rules) {
+  for (std::uint32_t rules = 1; rules <= newest_supported_rules_version(); ++rules) {
     SCOPED_TRACE(rules);
     LoggedWorld ledger(rules);
     const std::string number = certificate_in(ledger.world, v1::CERTIFICATE_STATE_HELD);
@@ -117,7 +117,7 @@ TEST(PrintedCertificates, WithAnotherWeightIsCorrectedOnlyIfTheLedgerHeldThatWei
 }
 
 TEST(PrintedCertificates, AReplacementKeepsTheWeightWithWhichItWasIssued) {
-  LoggedWorld ledger(rules_known());
+  LoggedWorld ledger(newest_supported_rules_version());
   World& world = ledger.world;
   const std::string lost_number = certificate_in(world, v1::CERTIFICATE_STATE_LOST);
   const std::string number = "BW-0000777";
@@ -129,7 +129,7 @@ TEST(PrintedCertificates, AReplacementKeepsTheWeightWithWhichItWasIssued) {
 }
 
 TEST(PrintedCertificates, AWeightOfAnotherCertificateInTheSameEnvelopeIsAltered) {
-  LoggedWorld ledger(rules_known());
+  LoggedWorld ledger(newest_supported_rules_version());
   World& world = ledger.world;
   const std::vector<v1::Event> both{event_of(production(world, kNumber, "EC")),
                                     event_of(production(world, "BW-0000002", "EC", 2 * kWeight))};
@@ -142,7 +142,7 @@ TEST(PrintedCertificates, AWeightOfAnotherCertificateInTheSameEnvelopeIsAltered)
 }
 
 TEST(PrintedCertificates, OfAnExporterThatMayNotTradeIsNotCleared) {
-  World world(small_genesis(rules_known()));
+  World world(small_genesis(newest_supported_rules_version()));
   const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_ISSUED);
   ASSERT_EQ(world.submit(root("BW"), impose("M-BW", "BW", v1::MEASURE_KIND_SELF_SUSPENSION, "BW")).verdict(),
             "accepted");
@@ -150,7 +150,7 @@ TEST(PrintedCertificates, OfAnExporterThatMayNotTradeIsNotCleared) {
 }
 
 TEST(PrintedCertificates, WarnsIfASecondCopyWasReported) {
-  World world(small_genesis(rules_known()));
+  World world(small_genesis(newest_supported_rules_version()));
   const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const Said report = R"({"action":"cert.second_paper","found":"IN PORT"})";
   accept(world, office_key("EC"), with(report, {{"number", number}}));
@@ -158,16 +158,16 @@ TEST(PrintedCertificates, WarnsIfASecondCopyWasReported) {
 }
 
 TEST(PrintedCertificates, IsReportedAsNotIssuedOnlyFromCurrentState) {
-  const World world(small_genesis(rules_known()));
+  const World world(small_genesis(newest_supported_rules_version()));
   EXPECT_EQ(assess(world, "BW-0999999").verdict, v1::PAPER_VERDICT_NOT_ISSUED);
   EXPECT_EQ(assess(world, "BW-0999999", {}, false).verdict, v1::PAPER_VERDICT_CANNOT_TELL);
 }
 
 TEST(PrintedCertificates, IsNotReportedAsValidFromStaleState) {
-  World world(small_genesis(rules_known()));
+  World world(small_genesis(newest_supported_rules_version()));
   const std::string shipped = certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   EXPECT_EQ(assess(world, shipped, {}, false).verdict, v1::PAPER_VERDICT_CANNOT_TELL);
-  World other(small_genesis(rules_known()));
+  World other(small_genesis(newest_supported_rules_version()));
   const std::string used = certificate_in(other, v1::CERTIFICATE_STATE_CONFIRMED);
   EXPECT_EQ(assess(other, used, {}, false).verdict, v1::PAPER_VERDICT_USED) << "that does not change any more";
 }

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "kimberlite/v1/certificates.pb.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::ledger {
@@ -20,7 +20,7 @@ constexpr const char* kSecondPaper =
     R"({"action":"cert.second_paper","number":"BW-0000001","found":"offered in Dubai, with other seals"})";
 
 /// Returns a world in which BW has shipped two parcels to EC.
-World world_with_goods(std::uint32_t rules = ledger::rules_known()) {
+World world_with_goods(std::uint32_t rules = ledger::newest_supported_rules_version()) {
   World world = new_world(rules);
   accept(world, office_key("BW"), production(world, kPaper, "EC"), ship(kPaper));
   return world;

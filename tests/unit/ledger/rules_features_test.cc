@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -99,7 +99,8 @@ TEST(RulesFeatures, Version3IsFrozen) {
 }
 
 TEST(RulesFeatures, NewestSupportedVersionHasAll) {
-  for (const RulesFeatureRow& row : kRulesFeatures) EXPECT_TRUE(has_feature(rules_known(), row.feature)) << row.name;
+  for (const RulesFeatureRow& row : kRulesFeatures)
+    EXPECT_TRUE(has_feature(newest_supported_rules_version(), row.feature)) << row.name;
 }
 
 TEST(RulesFeatures, NamesAreUnique) {

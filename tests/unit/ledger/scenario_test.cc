@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "kimberlite/v1/options.pb.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/civil_time.h"
 #include "proto/event.h"
 #include "proto/schema.h"
@@ -87,7 +87,7 @@ class Player {
   Played play(int last_sequence) && {
     for (const ScenarioLine& line : scenario().lines) {
       if (line.sequence > last_sequence) break;
-      if (line.event && rules_needed(*open_event(*line.event)) <= rules_) {
+      if (line.event && required_rules_version(*open_event(*line.event)) <= rules_) {
         stage_.prepare(line);
         play_line(line);
       } else {
@@ -127,7 +127,7 @@ class Player {
 };
 
 TEST(Scenario, JanuaryGetsItsVerdicts) {
-  const Played january = Player(kUsualRules).play(kLastOfJanuary);
+  const Played january = Player(kDefaultRulesVersion).play(kLastOfJanuary);
   EXPECT_EQ(january.understood, 553);
   EXPECT_EQ(january.not_understood, Counts{});
   EXPECT_EQ(january.differing, Counts{});
@@ -137,7 +137,7 @@ TEST(Scenario, JanuaryGetsItsVerdicts) {
 
 // The year has 8,683 lines: 64 go into the genesis document and 8,619 are events.
 TEST(Scenario, TheYearGetsItsVerdicts) {
-  const Played year = Player(kUsualRules).play(kLastOfTheYear);
+  const Played year = Player(kDefaultRulesVersion).play(kLastOfTheYear);
   EXPECT_EQ(year.understood, 8619);
   EXPECT_EQ(year.not_understood, Counts{});
   EXPECT_EQ(year.differing, Counts{});
@@ -150,7 +150,7 @@ TEST(Scenario, ReviewsAndDecisionsGetTheirVerdicts) {
   std::vector<ScenarioLine> lines = scenario().lines;
   for (const char* name : {"peers-2007.ndjson", "peers-in-trade-2007.ndjson"}) merge_events(name, lines);
   EXPECT_GT(lines.size(), scenario().lines.size() + 100);
-  ScenarioStage stage(kUsualRules);
+  ScenarioStage stage(kDefaultRulesVersion);
   for (const ScenarioLine& line : lines) {
     stage.prepare(line);
     EXPECT_EQ(stage.play(line), line.expected) << line.action << " at " << format_time(line.time);
@@ -220,7 +220,8 @@ TEST(Scenario, StateRootsMatchGoldenVectors) {
 }
 
 TEST(Scenario, ReplayGivesTheSameState) {
-  EXPECT_TRUE(Player(kUsualRules).play(kLastOfTheYear).records == Player(kUsualRules).play(kLastOfTheYear).records);
+  EXPECT_TRUE(Player(kDefaultRulesVersion).play(kLastOfTheYear).records ==
+              Player(kDefaultRulesVersion).play(kLastOfTheYear).records);
 }
 
 }  // namespace

@@ -12,7 +12,7 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "node/ledger/certificate/record.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/text.h"
 #include "proto/event.h"
 #include "proto/schema.h"
@@ -185,7 +185,7 @@ class StateTable : public testing::TestWithParam<TableRow> {};
 /// Returns every combination of a rules version and a certificate state.
 std::vector<std::pair<std::uint32_t, v1::CertificateState>> every_case() {
   std::vector<std::pair<std::uint32_t, v1::CertificateState>> cases;
-  for (std::uint32_t rules = 1; rules <= rules_known(); ++rules)
+  for (std::uint32_t rules = 1; rules <= newest_supported_rules_version(); ++rules)
     for (const v1::CertificateState state : all_states(rules)) cases.emplace_back(rules, state);
   return cases;
 }
@@ -221,7 +221,7 @@ TEST_P(StateTable, EveryStateHasTheExpectedTransitionOrRefusal) {
 
 TEST(StateSchema, ListsEveryTransition) {
   std::map<std::string, std::set<std::pair<int, int>>> played;
-  World world(small_genesis(rules_known()));
+  World world(small_genesis(newest_supported_rules_version()));
   for (const TableRow& row : table())
     for (const auto& [from, to] : row.moves)
       played[std::string(event_name(row.event(world, "BW-0000001")))].emplace(from, to);

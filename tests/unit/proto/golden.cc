@@ -40,8 +40,8 @@ using google::protobuf::Message;
 using google::protobuf::OneofDescriptor;
 using google::protobuf::Reflection;
 
-constexpr int kEntries = 2;          // entries in each repeated field
-constexpr std::uint32_t kRules = 1;  // the vectors cover the fields of this rules version
+constexpr int kEntries = 2;                 // entries in each repeated field
+constexpr std::uint32_t kRulesVersion = 1;  // the vectors cover the fields of this rules version
 
 // Returns the last value that the enum had when it was first released, so that later values do not change the vectors.
 int last_value(const google::protobuf::EnumDescriptor& type) {
@@ -93,7 +93,7 @@ void fill(Message& message, int alternative, std::uint64_t seed) {
     const FieldDescriptor& field = *type.field(i);
     const OneofDescriptor* oneof = field.real_containing_oneof();
     if (oneof != nullptr && field.index_in_oneof() != alternative % oneof->field_count()) continue;
-    if (field_option(field).since() > kRules) continue;
+    if (field_option(field).since() > kRulesVersion) continue;
     const int entries = field.is_repeated() ? kEntries : 1;
     for (int entry = 0; entry < entries; ++entry) {
       const std::uint64_t value = seed * 31 + static_cast<std::uint64_t>(field.number() + entry);

@@ -124,7 +124,7 @@ TEST(Event, HasExactlyOneEncoding) {
 TEST(Event, RequiresRulesVersionOfItsNewestField) {
   v1::ReceiptSupplement supplement;
   supplement.set_number("BW-0000001");
-  const auto needed = [](const Message& message) { return rules_needed(*open_event(make_event(message))); };
+  const auto needed = [](const Message& message) { return required_rules_version(*open_event(make_event(message))); };
   EXPECT_EQ(needed(supplement), 1U);
   supplement.set_id("S-1");
   EXPECT_EQ(needed(supplement), 2U);

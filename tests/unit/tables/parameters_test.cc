@@ -4,7 +4,7 @@
 #include <string>
 
 #include "node/ledger/parameters/parameters.h"
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "proto/parameters.h"
 #include "tests/unit/tables/played_tables.h"
 
@@ -49,14 +49,14 @@ void change(World& world, std::string_view parameter, std::int64_t value, int da
 }
 
 TEST(ParametersNow, MatchTheLedgerRules) {
-  PlayedTables played(small_genesis(ledger::kUsualRules));
+  PlayedTables played(small_genesis(ledger::kDefaultRulesVersion));
   const std::string before = by_rules(played.world);
   EXPECT_EQ(by_tables(played), before);
   EXPECT_NE(before.find("objection_days= "), std::string::npos) << "the network says nothing of it";
   EXPECT_NE(before.find("confirmation_clock_days=30 "), std::string::npos) << before;
 
   for (const ParameterRange& range : parameter_ranges()) {
-    if (parameter_since(range.name) > ledger::kUsualRules) continue;
+    if (parameter_since(range.name) > ledger::kDefaultRulesVersion) continue;
     change(played.world, range.name, range.most, 100);
     change(played.world, range.name, range.least, 120);
   }

@@ -1,5 +1,5 @@
 // Tests rules versions: who starts one, when it takes effect, and that newer events are refused until then.
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 
 #include <gtest/gtest.h>
 
@@ -60,7 +60,8 @@ TEST(RulesVersion, FieldOfLaterVersionIsRefusedUntilThen) {
 
 TEST(RulesVersion, UnsupportedVersionRefusesEnvelopes) {
   World world;
-  accept(world, root("EC"), begin(rules_known() + 1));  // Accepted, so that the state matches that of newer releases.
+  accept(world, root("EC"),
+         begin(newest_supported_rules_version() + 1));  // Accepted, so that the state matches that of newer releases.
   world.set_time(TimeMs{world.now().value + 1});
   const Outcome outcome = world.submit(root("EC"), register_office("EC", "EC-NEW"));
   EXPECT_EQ(outcome.verdict(), "RULES_TOO_NEW");

@@ -18,23 +18,23 @@ class Envelope;
 namespace kimberlite::ledger {
 
 /// Returns the newest rules version that this release supports.
-std::uint32_t rules_known();
+std::uint32_t newest_supported_rules_version();
 /// The rules version of a new network that does not choose one. The previous release supports it too.
-inline constexpr std::uint32_t kUsualRules = 2;
+inline constexpr std::uint32_t kDefaultRulesVersion = 2;
 
 /// Returns the highest rules version that a `rules.begin` event in the envelope starts, or 0 if there is no such event.
-std::uint32_t rules_begun_by(const v1::Envelope& envelope);
+std::uint32_t rules_version_started_by(const v1::Envelope& envelope);
 
 /// Returns the rules version for a block with time `block_time`. A new version applies to blocks with a later time than
 /// the block that started it, which are all following blocks.
-std::uint32_t rules_in_force(const v1::NetworkRecord& network, TimeMs block_time);
+std::uint32_t rules_version_in_force(const v1::NetworkRecord& network, TimeMs block_time);
 
 /// Returns the newest rules version in `state`, which applies from the next block on. REQUIRES: the genesis state is
 /// applied.
 v1::RulesRecord newest_rules(const StateReader& state);
 
 /// Returns the RULES_TOO_NEW error for a rules version that this release does not support.
-Error too_old(const v1::RulesRecord& rules);
+Error rules_too_new_error(const v1::RulesRecord& rules);
 
 /// Handles `rules.begin`, which starts a new rules version. Fails with NOT_CHAIR or EXISTS_ALREADY (the version is not
 /// higher than the newest). A release that does not support the version still accepts the event, so that all nodes

@@ -1,4 +1,4 @@
-#include "node/ledger/rules_number/rules_number.h"
+#include "node/ledger/rules_version/rules_version.h"
 
 #include <algorithm>
 #include <string>
@@ -16,13 +16,13 @@ namespace kimberlite::ledger {
 namespace {
 
 /// Maps an unset version (0) to version 1, which networks do not store.
-std::uint32_t number_or_first(std::uint32_t number) {
+std::uint32_t version_or_first(std::uint32_t number) {
   return std::max(number, kFirstRulesVersion);
 }
 
 }  // namespace
 
-std::uint32_t rules_begun_by(const v1::Envelope& envelope) {
+std::uint32_t rules_version_started_by(const v1::Envelope& envelope) {
   std::uint32_t begun = 0;
   for (const v1::Event& event : envelope.events()) {
     v1::RulesBegin begin;
@@ -31,21 +31,21 @@ std::uint32_t rules_begun_by(const v1::Envelope& envelope) {
   return begun;
 }
 
-std::uint32_t rules_in_force(const v1::NetworkRecord& network, TimeMs block_time) {
+std::uint32_t rules_version_in_force(const v1::NetworkRecord& network, TimeMs block_time) {
   const v1::RulesRecord& rules = network.rules();
-  return number_or_first(block_time.value > rules.block_ms() ? rules.number() : rules.before());
+  return version_or_first(block_time.value > rules.block_ms() ? rules.number() : rules.before());
 }
 
 v1::RulesRecord newest_rules(const StateReader& state) {
   v1::RulesRecord rules = load_network(Transaction(state)).rules();
-  rules.set_number(number_or_first(rules.number()));
+  rules.set_number(version_or_first(rules.number()));
   return rules;
 }
 
-Error too_old(const v1::RulesRecord& rules) {
+Error rules_too_new_error(const v1::RulesRecord& rules) {
   return {Reason::RULES_TOO_NEW, "rules",
           concat({"the network's rules have number ", std::to_string(rules.number()),
-                  ", this release knows them up to ", std::to_string(rules_known()), "; ",
+                  ", this release knows them up to ", std::to_string(newest_supported_rules_version()), "; ",
                   rules.release().empty() ? "a later one" : "release ", rules.release(), " knows them"})};
 }
 
@@ -53,18 +53,18 @@ Result<void> apply(Context& context, const v1::RulesBegin& event) {
   TRY(require_chair(context));
   // Reload the record, because an earlier event of this envelope may have changed it.
   v1::NetworkRecord network = load_network(context.transaction);
-  const std::uint32_t newest = number_or_first(network.rules().number());
+  const std::uint32_t newest = version_or_first(network.rules().number());
   if (event.number() <= newest)
     return fail(Reason::EXISTS_ALREADY, "number", concat({"the rules have number ", std::to_string(newest)}));
   v1::RulesRecord& rules = *network.mutable_rules();
   rules.set_number(event.number());
-  rules.set_before(context.rules);
+  rules.set_before(context.rules_version);
   rules.set_block_ms(context.block_time.value);
   rules.set_release(event.release());
   context.transaction.store(key_of<v1::NetworkRecord>(), network);
   return {};
 }
 
-const Subject kRulesNumber = rules_of<v1::RulesBegin>;
+const Subject kRulesVersion = rules_of<v1::RulesBegin>;
 
 }  // namespace kimberlite::ledger
