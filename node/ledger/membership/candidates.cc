@@ -25,7 +25,8 @@ auto candidate_of(v1::CandidatesRecord& candidates, const std::string& participa
 
 Result<void> add_candidate(Context& context, v1::ValidatorEntry entry) {
   if (entry.node_address().empty())
-    if (const auto seat = seat_of(context, entry.participant())) entry.set_node_address(seat->node_address());
+    if (const auto validator = find_validator(context, entry.participant()))
+      entry.set_node_address(validator->node_address());
   if (entry.node_address().empty())
     return fail(Reason::MISSING_FIELD, "node_address", "a first node says where its peers find it: host:port");
   if (const auto before = drop_candidate(context, entry.participant())) {

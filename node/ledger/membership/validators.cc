@@ -71,7 +71,7 @@ bool votes(const Context& context, const std::string& participant) {
   return entry_of(set, participant) != set.mutable_validators()->end();
 }
 
-std::optional<v1::ValidatorEntry> seat_of(const Context& context, const std::string& participant) {
+std::optional<v1::ValidatorEntry> find_validator(const Context& context, const std::string& participant) {
   v1::ValidatorsRecord set = load_set(context);
   const auto entry = entry_of(set, participant);
   return entry == set.mutable_validators()->end() ? std::nullopt : std::optional(*entry);

@@ -37,7 +37,7 @@ void remove_departed(Context& context);
 Result<void> take_node_change(Context& context, const std::string& participant);
 
 /// Returns the participant's entry in the newest validator set, or nullopt if it has none.
-std::optional<v1::ValidatorEntry> seat_of(const Context& context, const std::string& participant);
+std::optional<v1::ValidatorEntry> find_validator(const Context& context, const std::string& participant);
 
 /// Returns true if the participant has a node in the newest validator set.
 bool votes(const Context& context, const std::string& participant);

@@ -17,7 +17,7 @@
 namespace kimberlite::runtime {
 namespace {
 
-constexpr std::int64_t kSeatEnvelopeMs = 60'000;
+constexpr std::int64_t kSlotRequestExpiryMs = 60'000;
 
 // Returns the height of the block that closed the epoch, or the final height if the epoch is still open.
 Height last_height(const storage::Snapshot& state, Epoch epoch) {
@@ -72,7 +72,7 @@ std::string VotingRight::why_not() const {
   if (!parts_.withheld.empty()) return parts_.withheld;
   if (held_ && membership.place())
     return "this key has not voted yet: it begins once a quorum said how far the log is, and this node is as far";
-  if (membership.waits_for_seat()) return "this node is registered and gets its seat once it has caught up";
+  if (membership.candidate_participant()) return "this node is registered and gets its seat once it has caught up";
   const std::string epoch = std::to_string(membership.epoch().value);
   if (const auto before = membership.before().index_of(parts_.key.public_key()))
     return Error{Reason::KEY_REVOKED, "node.key_file",
@@ -116,8 +116,8 @@ bool VotingRight::knows_what_others_know() const {
 
 // Submits a `node.ready` event. A registered node does not count towards quorums until that event is final. The event
 // is rejected if the epoch has reached its limit of validator changes, so the timer retries it.
-void VotingRight::ask_for_seat(const std::string& participant) {
-  if (seat_asked_ || parts_.intake.draining()) return;
+void VotingRight::request_validator_slot(const std::string& participant) {
+  if (slot_requested_ || parts_.intake.draining()) return;
   const auto& state = parts_.execution.final_state();
   v1::NodeReady ready;
   ready.set_public_key(std::string(parts_.key.public_key().view()));
@@ -125,26 +125,26 @@ void VotingRight::ask_for_seat(const std::string& participant) {
   v1::Envelope envelope;
   envelope.set_chain_id(std::string(parts_.genesis.chain_id.view()));
   envelope.set_participant(participant);
-  envelope.set_not_after_ms(ledger::ledger_time(state, wall_now_ms()).value + kSeatEnvelopeMs);
+  envelope.set_not_after_ms(ledger::ledger_time(state, wall_now_ms()).value + kSlotRequestExpiryMs);
   envelope.set_nonce(std::string(state.tip().block.view().substr(0, kNonceBytes)));
   *envelope.add_events() = make_event(ready);
   const auto opened = open_envelope(sign_envelope(envelope, parts_.key), parts_.genesis.chain_id);
   KIMBERLITE_ASSERT(opened, "what this node signs is well-formed");
   log_event(Level::kInfo, "seat_asked_for", {{"participant", participant}, {"height", state.tip().height.value}});
-  seat_asked_ = true;
-  parts_.intake.submit(*opened, NodeClock::now() + std::chrono::milliseconds(kSeatIntervalMs),
+  slot_requested_ = true;
+  parts_.intake.submit(*opened, NodeClock::now() + std::chrono::milliseconds(kSlotRequestIntervalMs),
                        [](const SubmitResult&) {});
-  seat_timer_.expires_after(std::chrono::milliseconds(kSeatIntervalMs));
-  seat_timer_.async_wait([this](const boost::system::error_code& error) {
+  slot_request_timer_.expires_after(std::chrono::milliseconds(kSlotRequestIntervalMs));
+  slot_request_timer_.async_wait([this](const boost::system::error_code& error) {
     if (error) return;
-    seat_asked_ = false;
+    slot_requested_ = false;
     consider();
   });
 }
 
 void VotingRight::consider() {
   if (!held_ || stopped_ || !knows_what_others_know()) return;
-  if (const auto participant = parts_.membership.waits_for_seat()) return ask_for_seat(*participant);
+  if (const auto participant = parts_.membership.candidate_participant()) return request_validator_slot(*participant);
   if (!parts_.membership.place()) return;
   // Voting restarts the replica from the store. Wait for pending commits, or their blocks would be finalized twice.
   if (parts_.storing()) return;
@@ -182,7 +182,7 @@ bool VotingRight::log_has_another_life() const {
 
 void VotingRight::stop() {
   stopped_ = true;
-  seat_timer_.cancel();
+  slot_request_timer_.cancel();
 }
 
 }  // namespace kimberlite::runtime

@@ -28,7 +28,7 @@
 namespace kimberlite::runtime {
 
 /// Minimum interval between a candidate node's requests for a validator slot.
-inline constexpr std::int64_t kSeatIntervalMs = 5'000;
+inline constexpr std::int64_t kSlotRequestIntervalMs = 5'000;
 
 /// Returns the error that is reported for a key that cast votes which are missing from its journal.
 Error key_retired_error();
@@ -50,7 +50,7 @@ class VotingRight {
     std::function<void()> granted;      ///< called when the key becomes eligible to vote
     std::function<void()> taken_away;
   };
-  explicit VotingRight(Parts parts) : parts_(std::move(parts)), seat_timer_(parts_.context) {}
+  explicit VotingRight(Parts parts) : parts_(std::move(parts)), slot_request_timer_(parts_.context) {}
 
   /// Loads the key's journal records at startup. If this is never called, the key never votes.
   void recover(const std::vector<consensus::JournalRecord>& journal);
@@ -81,15 +81,15 @@ class VotingRight {
  private:
   [[nodiscard]] bool knows_what_others_know() const;
   [[nodiscard]] bool log_has_another_life() const;
-  void ask_for_seat(const std::string& participant);
+  void request_validator_slot(const std::string& participant);
 
   Parts parts_;
   bool may_vote_{};                                    // true if the journal is known to hold all of the key's votes
   bool held_{};                                        // true while the journal is empty and the node has not caught up
   std::map<std::size_t, std::uint64_t> told_heights_;  // final heights by peer, collected until the first vote
   VotedSpan voted_;
-  Timer seat_timer_;
-  bool seat_asked_{};  // true until `slot_request_timer_` fires
+  Timer slot_request_timer_;
+  bool slot_requested_{};  // true until `slot_request_timer_` fires
   bool stopped_{};
 };
 

@@ -40,7 +40,7 @@ bool Membership::set_candidates(std::vector<ledger::Candidate> candidates) {
   return true;
 }
 
-std::optional<std::string> Membership::waits_for_seat() const {
+std::optional<std::string> Membership::candidate_participant() const {
   for (const ledger::Candidate& candidate : set_.candidates)
     if (candidate.node.key == own_key_) return candidate.node.participant;
   return std::nullopt;

@@ -45,7 +45,7 @@ class Membership {
   [[nodiscard]] std::optional<consensus::ValidatorIndex> place() const { return place_; }
 
   /// Returns this node's participant if the node is waiting for a validator slot, and nullopt otherwise.
-  [[nodiscard]] std::optional<std::string> waits_for_seat() const;
+  [[nodiscard]] std::optional<std::string> candidate_participant() const;
 
   /// Returns the peers to register with the network, excluding this node: the current validators, then the previous
   /// epoch's, the candidates, and any other known keys.

@@ -128,21 +128,23 @@ TEST(Authorization, ParticipantCanLeaveMinimalValidatorSet) {
       genesis.mutable_participants(index)->clear_node_address();
     }
   });
-  const auto seats = [&] { return world.state().record<v1::ValidatorsRecord>("validators").validators_size(); };
-  ASSERT_EQ(seats(), 4);
+  const auto validator_count = [&] {
+    return world.state().record<v1::ValidatorsRecord>("validators").validators_size();
+  };
+  ASSERT_EQ(validator_count(), 4);
   accept(world, root("BW"), said({{"action", "participant.withdraw"}, {"cause", "a law"}}));
   EXPECT_GT(world.state().record<v1::ParticipantRecord>("participant/BW").withdrawn_ms(), 0);
-  EXPECT_EQ(seats(), 4) << "four must vote";
+  EXPECT_EQ(validator_count(), 4) << "four must vote";
   accept(world, root("ZA"),
          said({{"action", "node.register"},
                {"public_key", key_named("ZA node").public_key().hex()},
                {"node_address", "node.example:7100"}}));
   const Signer node{"ZA", &key_named("ZA node")};
   accept(world, node, said({{"action", "node.ready"}, {"public_key", node.public_key().hex()}}));
-  EXPECT_EQ(seats(), 5) << "one change in an epoch";
+  EXPECT_EQ(validator_count(), 5) << "one change in an epoch";
   world.begin_next_epoch();
   accept(world, root("IN"), said({{"action", "participant.withdraw"}, {"cause", "a law"}}));
-  EXPECT_EQ(seats(), 4);
+  EXPECT_EQ(validator_count(), 4);
 }
 
 TEST(Authorization, OwnerRecoversStolenKeyDuringDelay) {
