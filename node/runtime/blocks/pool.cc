@@ -50,7 +50,7 @@ void Pool::make_room_for(const std::vector<Digest>& wanted) {
   std::vector<Digest> left;
   for (const Entry& entry : entries_) {
     const Digest& id = entry.envelope->id();
-    if ((entry.needed || entry.doubted_from) && !entry.decided && !kept.contains(id)) left.push_back(id);
+    if ((entry.needed || entry.precheck_failed_from) && !entry.decided && !kept.contains(id)) left.push_back(id);
   }
   for (const Digest& id : left) remove(id);
 }
@@ -71,7 +71,7 @@ void Pool::remove(const Digest& id) {
   const auto entry = it->second;
   if (entry->is_work()) --work_;
   clear_unvalidated(*entry);
-  end_doubt(*entry);
+  clear_precheck_failure(*entry);
   const std::size_t size = entry->envelope->signed_bytes().size();
   bytes_ -= size;
   const auto share = of_participant_.find(entry->envelope->envelope().participant());
@@ -92,7 +92,7 @@ void Pool::mark_valid(const Digest& id) {
   if (it == by_id_.end()) return;
   update(*it->second, [this](Entry& entry) {
     clear_unvalidated(entry);
-    end_doubt(entry);
+    clear_precheck_failure(entry);
     entry.blocked = false;
   });
 }
@@ -106,17 +106,17 @@ void Pool::block(const Digest& id) {
   });
 }
 
-void Pool::doubt(const Digest& id, std::size_t peer) {
+void Pool::mark_precheck_failed(const Digest& id, std::size_t peer) {
   block(id);
   const auto it = by_id_.find(id);
-  if (it == by_id_.end() || it->second->doubted_from) return;
-  it->second->doubted_from = peer;
-  ++doubted_[peer];
+  if (it == by_id_.end() || it->second->precheck_failed_from) return;
+  it->second->precheck_failed_from = peer;
+  ++precheck_failures_[peer];
 }
 
-std::size_t Pool::doubted(std::size_t peer) const {
-  const auto it = doubted_.find(peer);
-  return it == doubted_.end() ? 0 : it->second;
+std::size_t Pool::precheck_failures(std::size_t peer) const {
+  const auto it = precheck_failures_.find(peer);
+  return it == precheck_failures_.end() ? 0 : it->second;
 }
 
 void Pool::decide(const Digest& id) {
@@ -142,10 +142,10 @@ void Pool::clear_unvalidated(Entry& entry) {
   unvalidated_bytes_ -= entry.envelope->signed_bytes().size();
 }
 
-void Pool::end_doubt(Entry& entry) {
-  if (!entry.doubted_from) return;
-  const auto it = doubted_.find(*std::exchange(entry.doubted_from, std::nullopt));
-  if (--it->second == 0) doubted_.erase(it);
+void Pool::clear_precheck_failure(Entry& entry) {
+  if (!entry.precheck_failed_from) return;
+  const auto it = precheck_failures_.find(*std::exchange(entry.precheck_failed_from, std::nullopt));
+  if (--it->second == 0) precheck_failures_.erase(it);
 }
 
 std::vector<EnvelopePtr> Pool::on_final(Height height) {

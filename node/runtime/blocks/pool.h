@@ -34,7 +34,7 @@ inline constexpr std::size_t kUnvalidatedMax = 8'000;
 inline constexpr std::size_t kUnvalidatedBytesMax = 16 * 1024 * 1024;
 /// Maximum number of envelopes kept per peer although they failed the local dry run. They may become valid after a
 /// pending block.
-inline constexpr std::size_t kDoubtedEachMax = 256;
+inline constexpr std::size_t kPrecheckFailuresPerPeerMax = 256;
 
 /// Maximum number of old envelopes that are revalidated after each block. Without a limit, revalidating a backlog would
 /// slow the node down and make the backlog grow.
@@ -87,9 +87,9 @@ class Pool {
   /// run.
   void block(const Digest& id);
   /// Blocks an envelope that failed the local dry run, and counts the failure against the peer that sent it.
-  void doubt(const Digest& id, std::size_t peer);
+  void mark_precheck_failed(const Digest& id, std::size_t peer);
   /// Returns the number of pooled envelopes from this peer that failed the precheck.
-  [[nodiscard]] std::size_t doubted(std::size_t peer) const;
+  [[nodiscard]] std::size_t precheck_failures(std::size_t peer) const;
   /// Records that the envelope's block is finalized but not durable yet. The envelope no longer counts as work, but
   /// peers can still request it.
   void decide(const Digest& id);
@@ -117,7 +117,7 @@ class Pool {
     std::uint64_t arrival;
     std::optional<std::size_t> unvalidated_from;  // the sending peer, while the envelope is unvalidated
     bool needed{};
-    std::optional<std::size_t> doubted_from{};  // the peer charged with the failed dry run
+    std::optional<std::size_t> precheck_failed_from{};  // the peer charged with the failed dry run
     bool blocked{};
     bool decided{};
     [[nodiscard]] bool is_work() const { return !blocked && !decided && !unvalidated_from; }
@@ -129,7 +129,7 @@ class Pool {
   template <typename Change>
   void update(Entry& entry, Change change);
   void clear_unvalidated(Entry& entry);
-  void end_doubt(Entry& entry);
+  void clear_precheck_failure(Entry& entry);
 
   [[nodiscard]] bool has_its_share(const OpenedEnvelope& envelope) const;
 
@@ -143,7 +143,7 @@ class Pool {
   std::size_t bytes_{};
   std::size_t work_{};
   std::uint64_t arrivals_{};
-  std::map<std::size_t, std::size_t> doubted_;
+  std::map<std::size_t, std::size_t> precheck_failures_;
   Entries entries_;
   // Never iterated, because the order is not deterministic.
   std::unordered_map<Digest, Entries::iterator, DigestHash> by_id_;

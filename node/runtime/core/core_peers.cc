@@ -287,8 +287,8 @@ std::uint64_t Core::dry_run_envelope(const Pool::Unvalidated& unvalidated) {
   const auto dry_run = execution_.dry_run(*unvalidated.envelope, wall_now_ms());
   if (!dry_run.refusal) {
     pool_.mark_valid(id);
-  } else if (unvalidated.needed || pool_.doubted(unvalidated.peer) < kDoubtedEachMax) {
-    pool_.doubt(id, unvalidated.peer);
+  } else if (unvalidated.needed || pool_.precheck_failures(unvalidated.peer) < kPrecheckFailuresPerPeerMax) {
+    pool_.mark_precheck_failed(id, unvalidated.peer);
   } else {
     pool_.remove(id);
     parts_.metrics.peer_message_refused(reason_name(Reason::OVERLOADED));

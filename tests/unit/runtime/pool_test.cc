@@ -44,7 +44,7 @@ TEST(Pool, PeerEnvelopeNeedsADryRunUntilMarkedValid) {
   EXPECT_FALSE(pool.needs_dry_run(id)) << "it is not here";
   pool.add_unvalidated(envelope(1), Height{1}, 7);
   EXPECT_TRUE(pool.needs_dry_run(id));
-  pool.doubt(id, 7);
+  pool.mark_precheck_failed(id, 7);
   EXPECT_TRUE(pool.needs_dry_run(id));
   pool.mark_valid(id);
   EXPECT_FALSE(pool.needs_dry_run(id));
@@ -82,7 +82,7 @@ TEST(Pool, AdmitsAProposalsEnvelopesWhenFull) {
   Pool pool(2);
   pool.add(envelope(1), Height{});
   pool.add(envelope(2), Height{});
-  pool.doubt(envelope(2)->id(), 7);
+  pool.mark_precheck_failed(envelope(2)->id(), 7);
   EXPECT_EQ(pool.add(envelope(4), Height{}), Pool::Added::kFull);
   pool.make_room_for({envelope(3)->id()});
   EXPECT_FALSE(pool.find(envelope(2)->id())) << "it made room";
@@ -100,7 +100,7 @@ TEST(Pool, EvictsTheEnvelopesOfAFailedProposal) {
   while (pool.add_needed(envelope(lost), Height{}, 7) == Pool::Added::kNew) ++lost;
   ASSERT_EQ(pool.size(), 2 + kNeededEnvelopesMax);
   pool.mark_valid(envelope(100)->id());
-  pool.doubt(envelope(101)->id(), 7);
+  pool.mark_precheck_failed(envelope(101)->id(), 7);
 
   EXPECT_EQ(pool.add_needed(envelope(3), Height{}, 8), Pool::Added::kFull);
   pool.make_room_for({envelope(2)->id(), envelope(3)->id()});
@@ -117,7 +117,7 @@ TEST(Pool, KeepsAProposalsEnvelopesThatFailedThePrecheck) {
   const std::vector<Digest> wanted{envelope(2)->id(), envelope(3)->id()};
   pool.make_room_for(wanted);
   pool.add_needed(envelope(2), Height{}, 7);
-  pool.doubt(envelope(2)->id(), 7);
+  pool.mark_precheck_failed(envelope(2)->id(), 7);
   pool.make_room_for(wanted);
   EXPECT_EQ(pool.add_needed(envelope(3), Height{}, 7), Pool::Added::kNew);
   EXPECT_TRUE(pool.find(envelope(2)->id()));
@@ -136,21 +136,21 @@ TEST(Pool, EvictsNothingIfNotFullOrNothingIsWanted) {
 TEST(Pool, CountsPrecheckFailuresPerPeer) {
   Pool pool(10);
   for (std::uint8_t i = 1; i <= 3; ++i) pool.add(envelope(i), Height{});
-  pool.doubt(envelope(1)->id(), 7);
-  pool.doubt(envelope(2)->id(), 7);
-  pool.doubt(envelope(2)->id(), 8);  // only the first sender is charged
-  pool.doubt(envelope(3)->id(), 8);
-  EXPECT_EQ(pool.doubted(7), 2U);
-  EXPECT_EQ(pool.doubted(8), 1U);
+  pool.mark_precheck_failed(envelope(1)->id(), 7);
+  pool.mark_precheck_failed(envelope(2)->id(), 7);
+  pool.mark_precheck_failed(envelope(2)->id(), 8);  // only the first sender is charged
+  pool.mark_precheck_failed(envelope(3)->id(), 8);
+  EXPECT_EQ(pool.precheck_failures(7), 2U);
+  EXPECT_EQ(pool.precheck_failures(8), 1U);
   EXPECT_FALSE(pool.has_work());
   pool.remove(envelope(1)->id());
-  EXPECT_EQ(pool.doubted(7), 1U);
+  EXPECT_EQ(pool.precheck_failures(7), 1U);
   EXPECT_EQ(pool.on_final(Height{1}).size(), 2U);
   EXPECT_FALSE(pool.has_work()) << "before they are tried again";
   pool.mark_valid(envelope(2)->id());
   EXPECT_TRUE(pool.has_work());
-  EXPECT_EQ(pool.doubted(7), 0U);
-  EXPECT_EQ(pool.doubted(8), 1U);
+  EXPECT_EQ(pool.precheck_failures(7), 0U);
+  EXPECT_EQ(pool.precheck_failures(8), 1U);
 }
 
 TEST(Pool, BlockedAndDecidedEnvelopesAreNoWork) {
@@ -178,7 +178,7 @@ TEST(Pool, BlockedAndDecidedEnvelopesAreNoWork) {
 TEST(Pool, BlockedEnvelopesAreTheLastCandidates) {
   Pool pool(10);
   for (std::uint8_t i = 1; i <= 5; ++i) pool.add(envelope(i), Height{});
-  pool.doubt(envelope(1)->id(), 7);
+  pool.mark_precheck_failed(envelope(1)->id(), 7);
   pool.block(envelope(2)->id());
   pool.decide(envelope(4)->id());
   std::vector<int> numbers;
@@ -226,7 +226,7 @@ TEST(Pool, UnvalidatedEnvelopesAreNoWork) {
   ASSERT_TRUE(pool.next_unvalidated());
   EXPECT_EQ(pool.next_unvalidated()->envelope->id(), envelope(1)->id());
   EXPECT_EQ(pool.next_unvalidated()->peer, 7U);
-  pool.doubt(envelope(1)->id(), 7);
+  pool.mark_precheck_failed(envelope(1)->id(), 7);
   EXPECT_EQ(pool.next_unvalidated()->envelope->id(), envelope(2)->id());
   pool.mark_valid(envelope(2)->id());
   EXPECT_TRUE(pool.has_work());
