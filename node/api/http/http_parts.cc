@@ -115,7 +115,7 @@ HttpParts http_parts_of(runtime::Node& node) {
           .reader = [&node](const auto& caller, const auto& may) { return node.reader(caller, may); },
           .tables = [&node] { return node.tables(); },
           .refusals = [&node] { return node.refusals(); },
-          .doubt_tables = [&node](const Error& why) { node.doubt_tables(why); },
+          .doubt_tables = [&node](const Error& why) { node.report_table_error(why); },
           .notes = [&node] { return node.notes(); },
           .read_register = [](std::string_view request) { return registers::run_reader_process(request); },
           .status = [&node] { return status(node); },

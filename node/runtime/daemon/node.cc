@@ -228,7 +228,7 @@ class RunningNode final : public Node {
 
   std::filesystem::path tables() const override { return tables_->file(); }
   std::filesystem::path refusals() const override { return tables_->refusals_file(); }
-  void doubt_tables(const Error& why) override { tables_->doubt(why); }
+  void report_table_error(const Error& why) override { tables_->report_read_error(why); }
   std::filesystem::path notes() const override { return configuration_.data_dir / "notes.sqlite"; }
 
   std::vector<std::string> evidence() const override { return startup_.store->evidence(); }

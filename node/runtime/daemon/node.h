@@ -99,7 +99,7 @@ class Node {
   /// Returns the path of the SQLite file with the submissions that this node rejected (node/tables/refusals.h).
   virtual std::filesystem::path refusals() const = 0;
   /// Reports an error from reading the tables or refusals file. If a file turns out to be corrupt, it is rebuilt.
-  virtual void doubt_tables(const Error& why) = 0;
+  virtual void report_table_error(const Error& why) = 0;
   /// Returns the path of the SQLite file with the offices' private notes (node/tables/notes.h).
   virtual std::filesystem::path notes() const = 0;
   /// Returns all stored equivocation evidence, as serialised v1::EvidencePair messages.

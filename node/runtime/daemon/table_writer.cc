@@ -131,11 +131,11 @@ bool TableWriter::may_be_damage(const Error& why) const {
   return why.reason == Reason::STORE_CORRUPT || tables::is_barred(file_) || tables::is_barred(refusals_file());
 }
 
-void TableWriter::doubt(const Error& why) {
+void TableWriter::report_read_error(const Error& why) {
   if (!may_be_damage(why) && !is_gone(file_)) return;
   {
     const std::lock_guard lock(mutex_);
-    doubted_ = true;
+    corruption_suspected_ = true;
   }
   changed_.notify_one();
 }
@@ -143,7 +143,7 @@ void TableWriter::doubt(const Error& why) {
 // Deletes whichever database file is damaged, and returns true if one needs rebuilding. An SQLite error does not name
 // the file, and the error may even come from the ledger's store, so both files are checked.
 bool TableWriter::remove_damaged() {
-  doubted_ = false;
+  corruption_suspected_ = false;
   bool removed = false;
   for (const std::filesystem::path& file : {file_, refusals_file()}) {
     if (!tables::is_damaged(file, [this] { return stopping_.load(); })) continue;
@@ -186,13 +186,14 @@ void TableWriter::run() {
     if (written) written = write_refusals();
     if (!written && may_be_damage(written.error())) {
       tables::remove_database(filling_file());
-      doubted_ = true;
+      corruption_suspected_ = true;
     }
-    if (doubted_ && remove_damaged()) continue;
+    if (corruption_suspected_ && remove_damaged()) continue;
     std::unique_lock lock(mutex_);
     if (stopping_) return;
     if (written) {
-      changed_.wait(lock, [this] { return stopping_ || doubted_ || !waiting_.empty() || !refused_.empty(); });
+      changed_.wait(lock,
+                    [this] { return stopping_ || corruption_suspected_ || !waiting_.empty() || !refused_.empty(); });
       changed_.wait_until(lock, pause_ends, [this] { return stopping_.load(); });
     } else {
       log_event(Level::kWarn, "tables_not_written", {{"file", file_.string()}, {"why", written.error().to_string()}});
@@ -266,7 +267,7 @@ Result<void> TableWriter::open() {
   }
   tables_.emplace(*std::move(found));
   // Readers may have reported the file as missing while it was rebuilt. That is not corruption.
-  doubted_ = false;
+  corruption_suspected_ = false;
   return {};
 }
 

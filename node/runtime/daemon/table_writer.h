@@ -50,7 +50,7 @@ class TableWriter {
   void add(tables::RefusedEvent refused);
   /// Reports an error from reading the tables or refusals file. If it may indicate corruption, the writer checks both
   /// files and rebuilds a damaged one. Thread-safe, and does not wait for the check.
-  void doubt(const Error& why);
+  void report_read_error(const Error& why);
   /// Returns the height of the newest block in the tables. Thread-safe.
   [[nodiscard]] Height height() const { return Height{height_.load()}; }
   [[nodiscard]] const std::filesystem::path& file() const { return file_; }
@@ -85,8 +85,8 @@ class TableWriter {
   std::vector<tables::TableBlock> waiting_;
   std::size_t waiting_bytes_{};
   std::vector<tables::RefusedEvent> refused_;
-  std::atomic<bool> doubted_{};   // set to true under the mutex
-  std::atomic<bool> stopping_{};  // set under the mutex; polled during long catch-ups
+  std::atomic<bool> corruption_suspected_{};  // set to true under the mutex
+  std::atomic<bool> stopping_{};              // set under the mutex; polled during long catch-ups
   std::thread thread_;
 };
 

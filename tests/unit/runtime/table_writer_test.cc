@@ -407,7 +407,7 @@ TEST_F(TableWriterTest, RebuildsDamagedTables) {
         // Report each read error to the writer, as real readers do, until the file has been rebuilt.
         EXPECT_TRUE(wait_until([&] {
           const auto read = content(file_);
-          if (!read) node->doubt(read.error());
+          if (!read) node->report_read_error(read.error());
           return read && *read == fresh_;
         })) << when;
       }
@@ -425,7 +425,7 @@ TEST_F(TableWriterTest, RebuildsDeletedTablesAfterAReadError) {
   std::filesystem::remove_all(file_.parent_path());
   EXPECT_TRUE(wait_until([&] {
     const auto read = content(file_);
-    if (!read) node->doubt(read.error());
+    if (!read) node->report_read_error(read.error());
     return read && *read == fresh_;
   }));
 }
@@ -438,7 +438,7 @@ TEST_F(TableWriterTest, ALockedFileIsNotDamaged) {
   const auto refused = tables::LedgerTables::open(file_, network_->genesis().chain_id);
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().reason, Reason::STORE_IO) << refused.error().to_string();
-  node->doubt(refused.error());
+  node->report_read_error(refused.error());
   ASSERT_TRUE(other->run("ROLLBACK"));
   other = fail(Reason::STORE_IO, "", "closed");
   ASSERT_TRUE(wait_until([&] { return node->height() == top(); }));
@@ -452,7 +452,7 @@ std::vector<std::string> refusals(TableWriter& node) {
     TRY(tables::add_refusals(ledger, node.refusals_file()));
     return rows(ledger, "SELECT at FROM refusals");
   }();
-  if (!read) node.doubt(read.error());
+  if (!read) node.report_read_error(read.error());
   return read.value_or(std::vector<std::string>());
 }
 
