@@ -55,7 +55,7 @@ Core::Core(Parts parts)
               .catching_up = [this] { return catch_up_->active(); },
               .storing = [this] { return commits_.queued_height() > execution_.final_state().tip().height; },
               .granted = [this] { begin_to_vote(); },
-              .taken_away = [this] { say_whether_we_vote(); }}),
+              .taken_away = [this] { announce_voting_status(); }}),
       bodies_({.chain_id = parts_.genesis.chain_id,
                .store = parts_.store,
                .writer = store_writer_,
@@ -179,7 +179,7 @@ void Core::start(net::PeerNetwork& network) {
              {"height", tip.height.value},
              {"epoch", membership_.epoch().value},
              {"role", self() ? "validator" : "follower"}});
-  say_whether_we_vote();
+  announce_voting_status();
   if (!self() && !is_halted())
     log_event(right_.is_held() ? Level::kInfo : Level::kError, "follower", {{"why", right_.why_not()}});
   start_replica(std::move(journal));
@@ -213,7 +213,7 @@ void Core::start_replica(std::vector<consensus::JournalRecord> journal) {
 }
 
 void Core::begin_to_vote() {
-  say_whether_we_vote();
+  announce_voting_status();
   proposals_.clear();
   body_fetch_.clear();
   start_replica({});

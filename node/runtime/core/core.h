@@ -222,8 +222,8 @@ class Core {
   [[nodiscard]] std::optional<consensus::ValidatorIndex> self() const;
   [[nodiscard]] consensus::Config consensus_config() const;
   [[nodiscard]] consensus::BlockRef final_block() const;
-  void say_whether_we_vote();
-  void send_standing(std::size_t peer);
+  void announce_voting_status();
+  void send_voting_status(std::size_t peer);
   void begin_next_epoch();
   void start_epoch_consensus();
   void send_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate);
@@ -308,7 +308,7 @@ class Core {
   Timer heartbeat_timer_;
   Timer quiet_timer_;
   std::optional<TimeMs> wake_time_;
-  bool said_that_we_vote_{true};  // the last voting status sent; peers assume true by default
+  bool announced_voting_{true};  // the last voting status sent; peers assume true by default
   bool heartbeat_due_{};
   bool had_inbound_connection_{};  // true once an expected inbound connection has arrived
   bool told_work_{};

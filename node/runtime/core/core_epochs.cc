@@ -19,16 +19,16 @@ std::optional<consensus::ValidatorIndex> Core::self() const {
 
 // Notifies the peers when this validator stops or resumes voting. Otherwise they would count it towards a quorum, and
 // report a stalled network as ready.
-void Core::say_whether_we_vote() {
+void Core::announce_voting_status() {
   const bool votes = (self() && !right_.is_silent()) || !membership_.place();
-  if (std::exchange(said_that_we_vote_, votes) == votes) return;
-  for (const std::size_t peer : connections_.peers()) send_standing(peer);
+  if (std::exchange(announced_voting_, votes) == votes) return;
+  for (const std::size_t peer : connections_.peers()) send_voting_status(peer);
 }
 
-void Core::send_standing(std::size_t peer) {
+void Core::send_voting_status(std::size_t peer) {
   if (!has_feature(notes_.at(peer).rules, RulesFeature::kPeerVotingStatus)) return;
   v1::PeerMessage message;
-  message.mutable_standing()->set_votes(said_that_we_vote_);
+  message.mutable_standing()->set_votes(announced_voting_);
   connections_.send(peer, net::Priority::kVote, message);
 }
 
@@ -59,7 +59,7 @@ void Core::begin_next_epoch() {
 // Called by EpochManager once `membership_` holds the validators of the new epoch.
 void Core::start_epoch_consensus() {
   parts_.epoch_begun(membership_.epoch(), membership_.validators());
-  say_whether_we_vote();
+  announce_voting_status();
   proposals_.clear();
   body_fetch_.clear();
   log_event(Level::kInfo, "epoch_begun",

@@ -46,7 +46,7 @@ void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
   if (std::abs(hello.clock_apart_ms) > net::kClockApartMaxMs)
     log_event(Level::kWarn, "clock_apart", {{"participant", name}, {"ms", std::to_string(hello.clock_apart_ms)}});
   right_.hear_height(peer, hello.final_height);
-  if (!said_that_we_vote_) send_standing(peer);
+  if (!announced_voting_) send_voting_status(peer);
   greet(peer);
   right_.consider();
 }
@@ -155,7 +155,7 @@ void Core::deliver(std::size_t peer, PeerInput input) {
                  [&](const EnvelopesFrame& frame) { take_envelopes(peer, frame); },
                  [&](BlockFrame& frame) { on_body(peer, std::move(frame)); },
                  [&](LogRangeFrame& frame) { catch_up_->on_range(peer, std::move(frame)); },
-                 [&](const StandingFrame& frame) { notes_[peer].votes = frame.votes; },
+                 [&](const VotingStatusFrame& frame) { notes_[peer].votes = frame.votes; },
                  [&](const auto& request) { request_handler_.handle(peer, request); },
              },
              input);

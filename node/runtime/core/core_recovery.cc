@@ -72,7 +72,7 @@ void Core::halt() {
   body_fetch_.stop();
   right_.stop();
   intake_.drain();
-  say_whether_we_vote();
+  announce_voting_status();
   for (const std::size_t peer : connections_.peers()) {
     send_certificate(peer, *conflicts_.halted_by());
     if (epochs_.peer_epoch(peer) > conflicts_.halted_by()->epoch)

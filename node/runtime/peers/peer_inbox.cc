@@ -148,7 +148,7 @@ Result<PeerInput> open_kind(const v1::PeerMessage& message) {
     case v1::PeerMessage::kEpochLinksRequest:
       return EpochLinksRequestFrame{Epoch{message.epoch_links_request().first_epoch()}};
     case v1::PeerMessage::kStanding:
-      return StandingFrame{message.standing().votes()};
+      return VotingStatusFrame{message.standing().votes()};
     case v1::PeerMessage::kCertificateRequest:
       return consensus::QuorumCertificateRequest{Epoch{message.certificate_request().epoch()},
                                                  View{message.certificate_request().from_view()},

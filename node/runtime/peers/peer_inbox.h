@@ -77,7 +77,7 @@ struct EpochLinksRequestFrame {
 };
 
 /// A peer's report of whether its key currently votes (`standing` in the schema).
-struct StandingFrame {
+struct VotingStatusFrame {
   bool votes{};
 };
 
@@ -92,7 +92,7 @@ struct OtherEpochFrame {
 using PeerInput = std::variant<consensus::VoteMessage, consensus::QuorumCertificate,
                                consensus::QuorumCertificateRequest, ProposalFrame, OtherEpochFrame, EnvelopesFrame,
                                EnvelopeRequestFrame, BlockRequestFrame, BlockFrame, LogRangeRequestFrame, LogRangeFrame,
-                               SnapshotRequestFrame, StateChunkRequestFrame, EpochLinksRequestFrame, StandingFrame>;
+                               SnapshotRequestFrame, StateChunkRequestFrame, EpochLinksRequestFrame, VotingStatusFrame>;
 
 /// Converts a log range message and checks its structure; verify_range() checks its proof. Fails with MALFORMED or
 /// FIELD_OUT_OF_RANGE.
