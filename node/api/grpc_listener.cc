@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-#include "node/runtime/machine/give_way.h"
+#include "node/runtime/machine/thread_priority.h"
 #include "proto/base/host_port.h"
 
 namespace kimberlite::api {
@@ -68,7 +68,7 @@ void GrpcListener::start(std::chrono::milliseconds send_timeout, const Accepted&
   }
   thread_ = std::thread([this] {
     pthread_setname_np(pthread_self(), "kimberlite-grpc");
-    runtime::give_way();
+    runtime::lower_thread_priority();
     context_.run();
   });
 }

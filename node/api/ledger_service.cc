@@ -11,7 +11,7 @@
 #include "node/api/grpc_status.h"
 #include "node/api/ledger_messages.h"
 #include "node/api/state_page.h"
-#include "node/runtime/machine/give_way.h"
+#include "node/runtime/machine/thread_priority.h"
 #include "proto/access_token.h"
 
 namespace kimberlite::api {
@@ -57,7 +57,7 @@ LedgerService::LedgerService(runtime::Node& node, SlotPool& response_slots)
 
 grpc::ServerUnaryReactor* LedgerService::Submit(grpc::CallbackServerContext* context, const grpc::ByteBuffer* request,
                                                 grpc::ByteBuffer* response) {
-  runtime::give_way();
+  runtime::lower_thread_priority();
   Submission submission = open_submission(*request, node_.genesis().chain_id);
   if (!submission.envelope) return refuse(*context, submission.envelope.error());
   auto* reactor = context->DefaultReactor();
@@ -171,7 +171,7 @@ grpc::ServerUnaryReactor* LedgerService::Prove(grpc::CallbackServerContext* cont
     return refuse(*context, {Reason::UNAVAILABLE, "checkpoint", "no block is final yet, so nothing is signed"});
   auto* reactor = new CountedResponse(*context, response_slots_);
   const auto prove = [this, response, reactor, at, key = request->key()](const runtime::Checkpoints::Note& note) {
-    runtime::give_way();
+    runtime::lower_thread_priority();
     auto proof = state_proof(*at, *node_.snapshot(), note, key);
     if (!proof) return reactor->refuse(proof.error());
     *response->mutable_proof() = *std::move(proof);

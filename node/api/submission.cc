@@ -7,7 +7,7 @@
 #include "kimberlite/v1/service.grpc.pb.h"
 #include "node/api/grpc_server.h"
 #include "node/api/ledger_messages.h"
-#include "node/runtime/machine/give_way.h"
+#include "node/runtime/machine/thread_priority.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::api {
@@ -40,7 +40,7 @@ SubmissionStream::SubmissionStream(grpc::CallbackServerContext& context, runtime
 }
 
 void SubmissionStream::OnReadDone(bool ok) {
-  runtime::give_way();
+  runtime::lower_thread_priority();
   if (ok) submit();
   const std::lock_guard lock(mutex_);
   reading_ = false;

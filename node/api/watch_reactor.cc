@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "node/api/grpc_status.h"
-#include "node/runtime/machine/give_way.h"
+#include "node/runtime/machine/thread_priority.h"
 
 namespace kimberlite::api {
 
@@ -31,7 +31,7 @@ void WatchReactor::wake(std::shared_ptr<WatchReactor> self) {
 }
 
 void WatchReactor::advance() {
-  runtime::give_way();
+  runtime::lower_thread_priority();
   const std::lock_guard lock(mutex_);
   if (writing_ || finished_) return;
   if (page_.empty()) {

@@ -11,7 +11,7 @@
 
 #include "node/api/http/internal/http_session.h"
 #include "node/api/tcp_listener.h"
-#include "node/runtime/machine/give_way.h"
+#include "node/runtime/machine/thread_priority.h"
 #include "proto/base/host_port.h"
 
 namespace kimberlite::api {
@@ -54,7 +54,7 @@ class BeastServer final : public HttpServer {
     for (int i = 0; i < kHttpThreads; ++i) {
       threads_.emplace_back([this] {
         pthread_setname_np(pthread_self(), "kimberlite-http");
-        runtime::give_way();
+        runtime::lower_thread_priority();
         context_.run();
       });
     }

@@ -27,8 +27,8 @@
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/daemon/table_writer.h"
 #include "node/runtime/machine/clock.h"
-#include "node/runtime/machine/give_way.h"
 #include "node/runtime/machine/log.h"
+#include "node/runtime/machine/thread_priority.h"
 #include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/lanes.h"
 #include "node/runtime/sync/todays_keys.h"
@@ -93,7 +93,7 @@ class RunningNode final : public Node {
     for (std::size_t worker = 0; worker < configuration.verify_threads; ++worker) {
       worker_threads_.emplace_back([this] {
         name_thread("kimberlite-work");
-        give_way();
+        lower_thread_priority();
         workers_.attach();
       });
     }

@@ -13,8 +13,8 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/proof.pb.h"
 #include "node/ledger/genesis_state.h"
-#include "node/runtime/machine/give_way.h"
 #include "node/runtime/machine/log.h"
+#include "node/runtime/machine/thread_priority.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::runtime {
@@ -177,7 +177,7 @@ Result<void> TableWriter::write_refusals() {
 
 void TableWriter::run() {
   pthread_setname_np(pthread_self(), "kimberlite-tabl");
-  give_way(kGoLastNice);
+  lower_thread_priority(kLowestPriorityNice);
   std::vector<tables::TableBlock> blocks;
   for (;;) {
     const auto pause_ends = std::chrono::steady_clock::now() + kTablePause;

@@ -1,5 +1,5 @@
 // Tests that lower_thread_priority() affects only the calling thread and does not accumulate.
-#include "node/runtime/machine/give_way.h"
+#include "node/runtime/machine/thread_priority.h"
 
 #include <gtest/gtest.h>
 
@@ -18,15 +18,15 @@ TEST(ThreadPriority, LowersOnlyTheCallingThreadAndOnlyOnce) {
   int after = 0;
   int of_its_child = 0;
   std::thread([&] {
-    give_way();
-    give_way();
+    lower_thread_priority();
+    lower_thread_priority();
     after = own_nice();
     std::thread([&] {
-      give_way();
+      lower_thread_priority();
       of_its_child = own_nice();
     }).join();
   }).join();
-  EXPECT_EQ(after, std::min(before + kGiveWayNice, 19));
+  EXPECT_EQ(after, std::min(before + kLowPriorityNice, 19));
   EXPECT_EQ(of_its_child, after) << "it began as nice as the thread that started it";
   EXPECT_EQ(own_nice(), before);
 }
