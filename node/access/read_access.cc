@@ -41,12 +41,12 @@ Result<Reader> reader_of(const ledger::Transaction& state, const v1::KeyRecord& 
     case v1::KEY_KIND_ROOT:
     case v1::KEY_KIND_BODY:
     case v1::KEY_KIND_NODE:
-      return is_member_at(state, key.party(), time) ? Reader{Sight::kEverything}
-                                                    : Reader{Sight::kOwnApplication, key.party()};
+      return is_member_at(state, key.party(), time) ? Reader{AccessScope::kEverything}
+                                                    : Reader{AccessScope::kOwnApplication, key.party()};
     case v1::KEY_KIND_TRADER:
-      return Reader{Sight::kOwnParcels, key.party(), key.holder()};
+      return Reader{AccessScope::kOwnParcels, key.party(), key.holder()};
     case v1::KEY_KIND_OBSERVER:
-      return Reader{Sight::kWithoutValues, key.party()};
+      return Reader{AccessScope::kWithoutDollars, key.party()};
     default:
       return refuse("this key of " + key.party() + " reads nothing: show that of a participant, observer or trader");
   }
@@ -96,7 +96,7 @@ Result<Reader> ReadAccess::token_holder(const std::string& text, const Moment& m
   auto reader = holder_of_key(token.key, token.party, moment.state, moment.block_time);
   if (!reader) return reader;
   reader->until = token.until;
-  const bool is_government = reader->sight == Sight::kEverything || reader->sight == Sight::kOwnApplication;
+  const bool is_government = reader->scope == AccessScope::kEverything || reader->scope == AccessScope::kOwnApplication;
   reader->is_at_home = is_government && token.party == rules_.node;
   return reader;
 }
@@ -109,7 +109,7 @@ Reader ReadAccess::anonymous_reader(const Caller& caller, const Moment& moment) 
   const bool by_own_name = caller.host.empty() || rules_.names.contains(caller.host, moment.state, rules_.node);
   if (!by_own_name) return Reader{.unknown_name = caller.host};
   const bool is_here = !caller.forwarded && ReaderAddresses::programs_here().contains(caller.address);
-  return Reader{.sight = Sight::kEverything, .is_at_home = is_here};
+  return Reader{.scope = AccessScope::kEverything, .is_at_home = is_here};
 }
 
 Result<Reader> ReadAccess::reader(const Caller& caller, const Moment& moment) const {
@@ -117,7 +117,7 @@ Result<Reader> ReadAccess::reader(const Caller& caller, const Moment& moment) co
   Result<Reader> reader =
       caller.access_token.empty() ? anonymous_reader(caller, moment) : token_holder(caller.access_token, moment);
   if (!reader || !rules_.is_public) return reader;
-  reader->sight = Sight::kEverything;
+  reader->scope = AccessScope::kEverything;
   reader->until = {};
   return reader;
 }

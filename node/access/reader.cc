@@ -100,7 +100,7 @@ Result<void> may_observe(const Reader& reader, std::string_view key, const Recor
 std::unexpected<Error> not_for(const Reader& reader, std::string_view what, std::string_view whose) {
   std::string message = "the log is for its members: read it with the key of " + std::string(whose) +
                         " (--read-as CODE), or from an address that the node's operator names (access.readers)";
-  if (reader.sight == Sight::kOwnApplication)
+  if (reader.scope == AccessScope::kOwnApplication)
     message +=
         ". " + reader.participant + " is not admitted yet, so its key reads only its application and its reviews";
   if (!reader.unknown_name.empty())
@@ -111,16 +111,16 @@ std::unexpected<Error> not_for(const Reader& reader, std::string_view what, std:
 
 Result<void> may_read_record(const Reader& reader, std::string_view key, const std::optional<std::string>& value) {
   const RecordKind* kind = record_kind_of_key(key);
-  if (reader.sight == Sight::kEverything || is_open(kind)) return {};
+  if (reader.scope == AccessScope::kEverything || is_open(kind)) return {};
   // Any client may look up the owner of a public key that it already has.
   if (kind != nullptr && kind->type == v1::KeyRecord::descriptor()) return {};
-  if (reader.sight == Sight::kWithoutValues) {
+  if (reader.scope == AccessScope::kWithoutDollars) {
     const bool whole = kind == nullptr || !value || !tells_dollars(*kind->type);
     return whole ? may_observe(reader, key, kind, value) : not_for(reader, key, "a participant");
   }
-  if (reader.sight == Sight::kOwnApplication && is_review_of_reader(kind, value, reader)) return {};
-  if (reader.sight == Sight::kOwnParcels && is_held(kind, value, reader)) return {};
-  if (reader.sight != Sight::kOwnParcels || !is_certificate(kind)) return not_for(reader, key, "a participant");
+  if (reader.scope == AccessScope::kOwnApplication && is_review_of_reader(kind, value, reader)) return {};
+  if (reader.scope == AccessScope::kOwnParcels && is_held(kind, value, reader)) return {};
+  if (reader.scope != AccessScope::kOwnParcels || !is_certificate(kind)) return not_for(reader, key, "a participant");
   v1::CertificateRecord certificate;
   if (!value || !certificate.ParseFromString(*value) || names(certificate, reader)) return {};
   return not_for(reader, key, "a participant, or of a trader that the certificate names");
@@ -129,8 +129,8 @@ Result<void> may_read_record(const Reader& reader, std::string_view key, const s
 Result<std::optional<std::string>> shown_record(const Reader& reader, std::string_view key,
                                                 std::optional<std::string> value) {
   const RecordKind* kind = record_kind_of_key(key);
-  const bool cleared = reader.sight == Sight::kWithoutValues && kind != nullptr && !kind->option->open() && value &&
-                       tells_dollars(*kind->type);
+  const bool cleared = reader.scope == AccessScope::kWithoutDollars && kind != nullptr && !kind->option->open() &&
+                       value && tells_dollars(*kind->type);
   if (!cleared) {
     const Result<void> may = may_read_record(reader, key, value);
     return may ? Result<std::optional<std::string>>(std::move(value)) : std::unexpected(may.error());
@@ -142,7 +142,7 @@ Result<std::optional<std::string>> shown_record(const Reader& reader, std::strin
 }
 
 Result<void> may_dry_run(const Reader& reader, std::string_view key) {
-  if (reader.sight == Sight::kEverything) return {};
+  if (reader.scope == AccessScope::kEverything) return {};
   if (!reader.key) return may_read_log(reader);
   if (reader.key->hex() == key) return {};
   return not_for(reader, "key", "whoever would sign this");
@@ -150,13 +150,13 @@ Result<void> may_dry_run(const Reader& reader, std::string_view key) {
 
 Result<void> may_list_records(const Reader& reader, std::string_view prefix) {
   const RecordKind* kind = record_kind_of_key(prefix);
-  if (reader.sight == Sight::kEverything || is_open(kind)) return {};
-  if (reader.sight == Sight::kWithoutValues && kind != nullptr) return {};
+  if (reader.scope == AccessScope::kEverything || is_open(kind)) return {};
+  if (reader.scope == AccessScope::kWithoutDollars && kind != nullptr) return {};
   return not_for(reader, prefix, "a participant");
 }
 
 Result<void> may_read_log(const Reader& reader) {
-  return reader.sight == Sight::kEverything ? Result<void>() : not_for(reader, "log", "a participant");
+  return reader.scope == AccessScope::kEverything ? Result<void>() : not_for(reader, "log", "a participant");
 }
 
 }  // namespace kimberlite::access

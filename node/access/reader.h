@@ -14,9 +14,9 @@
 namespace kimberlite::access {
 
 /// The part of the ledger that a reader may see.
-enum class Sight {
-  kEverything,     ///< Members, and every client if the log is public.
-  kWithoutValues,  ///< Observers: everything except dollar amounts and unpublished review reports.
+enum class AccessScope {
+  kEverything,      ///< Members, and every client if the log is public.
+  kWithoutDollars,  ///< Observers: everything except dollar amounts and unpublished review reports.
   kOwnParcels,  ///< Traders: the certificates that name them, their licences and trade notes, and the public records.
   kOwnApplication,  ///< Applicants: their own reviews and the public records.
   /// Anonymous clients: public records such as membership, measures and decisions, and the verdict on a certificate.
@@ -24,7 +24,7 @@ enum class Sight {
 };
 
 struct Reader {
-  Sight sight = Sight::kOpenRecords;
+  AccessScope scope = AccessScope::kOpenRecords;
   std::string participant = {};  ///< The participant that registered a trader, or the code of an observer or applicant.
   std::string trader = {};       ///< The pseudonym of a trader.
   std::optional<PublicKey> key = {};  ///< The key that the reader authenticated with, if any.

@@ -23,7 +23,7 @@ bool may_read_subject(const Reader& signer, const StateReader& state, const v1::
     return may_read_record(signer, key, certificate).has_value();
   const auto content = open_event(event);
   if (!content) return false;
-  if (signer.sight == Sight::kOwnParcels) return content->kind->option->signed_by() == v1::EventOption::TRADER;
+  if (signer.scope == AccessScope::kOwnParcels) return content->kind->option->signed_by() == v1::EventOption::TRADER;
   const std::string subject = needed_record(*content);
   return subject.empty() || may_read_record(signer, subject, state.get(subject)).has_value();
 }
@@ -39,7 +39,7 @@ ledger::Refusal told_refusal(const StateReader& state, TimeMs block_time, const 
   // A member's delegate or recovery key has no access scope of its own, but it acts for that member.
   if (!signer && is_member(content.participant(), state, block_time)) return refusal;
   const Reader reader = signer.value_or(Reader{});
-  if (reader.sight == Sight::kEverything || reader.sight == Sight::kWithoutValues) return refusal;
+  if (reader.scope == AccessScope::kEverything || reader.scope == AccessScope::kWithoutDollars) return refusal;
   const bool about_event = refusal.field.starts_with("events[");
   if (about_event && !may_read_subject(reader, state, content.events(static_cast<int>(refusal.event_index))))
     refusal.message = "why is told to those who may read what this is about";

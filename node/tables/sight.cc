@@ -15,17 +15,17 @@
 namespace kimberlite::tables {
 namespace {
 
+using access::AccessScope;
 using access::Reader;
-using access::Sight;
 
 /// Returns true for traders and observers, whose views are computed from filtered tables. Applicants and anonymous
 /// clients can query only a few tables, so their connections do not need the other tables filtered.
-bool has_derived_views(Sight scope) {
-  return scope == Sight::kOwnParcels || scope == Sight::kWithoutValues;
+bool has_derived_views(AccessScope scope) {
+  return scope == AccessScope::kOwnParcels || scope == AccessScope::kWithoutDollars;
 }
 
 /// Returns the row rule for `table`, which denies access if the table is not declared.
-RowRule row_rule(std::string_view table, Sight scope) {
+RowRule row_rule(std::string_view table, AccessScope scope) {
   const TablePolicy* policy = find_table_policy(table);
   return policy == nullptr ? RowRule{} : policy->audience.rule_for(scope);
 }
@@ -68,7 +68,7 @@ Result<Projection> projection_of(Database& database, const std::string& table, c
 
 /// Returns the statement that creates a temporary view in place of a table or view. SQLite resolves a name among the
 /// temporary views first. Returns an empty string if the reader may use the original.
-Result<std::string> filter_statement(Database& database, const Part& part, Sight scope) {
+Result<std::string> filter_statement(Database& database, const Part& part, AccessScope scope) {
   using Kind = RowRule::Kind;
   const RowRule rule = row_rule(part.name, scope);
   const bool is_view = part.kind == "view";
@@ -101,25 +101,26 @@ Result<void> create_reader_table(Database& database, const Reader& reader) {
 
 Result<void> may_query(const Reader& reader, const Query& query) {
   if (query.table.empty()) return {};
-  if (Visibility(reader.sight).has_table(query.table)) {
-    if (row_rule(query.table, reader.sight).kind != RowRule::Kind::kDenied) return {};
-  } else if (reader.sight == Sight::kEverything || has_derived_views(reader.sight)) {
+  if (Visibility(reader.scope).has_table(query.table)) {
+    if (row_rule(query.table, reader.scope).kind != RowRule::Kind::kDenied) return {};
+  } else if (reader.scope == AccessScope::kEverything || has_derived_views(reader.scope)) {
     // read_as() fails with NOT_FOUND and suggests similar names, which helps more than a request for another key.
     return {};
   }
   return not_for(reader, "table",
-                 reader.sight == Sight::kOwnParcels ? "a participant or observer"
-                                                    : "a participant or observer, or of a trader for his own parcels");
+                 reader.scope == AccessScope::kOwnParcels
+                     ? "a participant or observer"
+                     : "a participant or observer, or of a trader for his own parcels");
 }
 
 Result<void> narrow(Database& database, const Reader& reader) {
-  if (reader.sight == Sight::kEverything || reader.sight == Sight::kOpenRecords) return {};
+  if (reader.scope == AccessScope::kEverything || reader.scope == AccessScope::kOpenRecords) return {};
   TRY(create_reader_table(database, reader));
   TRY_ASSIGN(const auto parts, parts_of(database));
   std::string statements = "BEGIN;" + std::string(audiences::kHelperViews);
   for (const Part& part : parts) {
     if (part.kind != "table" && part.kind != "view") continue;
-    TRY_ASSIGN(const auto statement, filter_statement(database, part, reader.sight));
+    TRY_ASSIGN(const auto statement, filter_statement(database, part, reader.scope));
     statements += statement;
   }
   return database.run(statements + "COMMIT");
@@ -127,7 +128,7 @@ Result<void> narrow(Database& database, const Reader& reader) {
 
 Result<Rows> read_as(Database& database, const Reader& reader, const Query& query) {
   TRY(may_query(reader, query));
-  return Rows::open(database, query, Visibility(reader.sight));
+  return Rows::open(database, query, Visibility(reader.scope));
 }
 
 }  // namespace kimberlite::tables

@@ -17,17 +17,17 @@ bool contains_word(std::string_view words, std::string_view word) {
 
 }  // namespace
 
-const RowRule& Audience::rule_for(access::Sight scope) const {
+const RowRule& Audience::rule_for(access::AccessScope scope) const {
   switch (scope) {
-    case access::Sight::kEverything:
+    case access::AccessScope::kEverything:
       return member;
-    case access::Sight::kWithoutValues:
+    case access::AccessScope::kWithoutDollars:
       return observer;
-    case access::Sight::kOwnParcels:
+    case access::AccessScope::kOwnParcels:
       return trader;
-    case access::Sight::kOwnApplication:
+    case access::AccessScope::kOwnApplication:
       return applicant;
-    case access::Sight::kOpenRecords:
+    case access::AccessScope::kOpenRecords:
       break;
   }
   return anonymous;
@@ -50,7 +50,8 @@ const TablePolicy* find_table_policy(std::string_view table) {
 bool Visibility::has_table(std::string_view table) const {
   const TablePolicy* policy = find_table_policy(table);
   if (policy == nullptr) return !scope_;
-  if (policy->audience.listed == Audience::Listed::kForMembers) return !scope_ || scope_ == access::Sight::kEverything;
+  if (policy->audience.listed == Audience::Listed::kForMembers)
+    return !scope_ || scope_ == access::AccessScope::kEverything;
   return policy->audience.listed == Audience::Listed::kForEveryone;
 }
 
@@ -59,7 +60,7 @@ ColumnAccess Visibility::column_access(std::string_view table, std::string_view 
   const TablePolicy* policy = find_table_policy(table);
   if (policy == nullptr) return ColumnAccess::kAbsent;
   if (contains_word(policy->dollar_columns, column))
-    return scope_ == access::Sight::kWithoutValues ? ColumnAccess::kMasked : ColumnAccess::kVisible;
+    return scope_ == access::AccessScope::kWithoutDollars ? ColumnAccess::kMasked : ColumnAccess::kVisible;
   return contains_word(policy->columns, column) ? ColumnAccess::kVisible : ColumnAccess::kAbsent;
 }
 

@@ -32,7 +32,7 @@ struct Audience {
   enum class Listed { kForEveryone, kForMembers, kNever };
 
   /// Returns the rule that applies to readers with `scope`.
-  [[nodiscard]] const RowRule& rule_for(access::Sight scope) const;
+  [[nodiscard]] const RowRule& rule_for(access::AccessScope scope) const;
 
   RowRule anonymous = {};
   RowRule applicant = {};
@@ -69,7 +69,7 @@ enum class ColumnAccess {
 class Visibility {
  public:
   /// For a client of a node, which sees only declared tables and columns.
-  explicit Visibility(access::Sight scope) : scope_(scope) {}
+  explicit Visibility(access::AccessScope scope) : scope_(scope) {}
   /// For a program that can open the database file itself, and so has access to all data. It sees everything except
   /// the internal tables, including tables that another release wrote.
   static Visibility of_file_owner() { return {}; }
@@ -80,7 +80,7 @@ class Visibility {
  private:
   Visibility() = default;
 
-  std::optional<access::Sight> scope_;  ///< Empty for the file's owner.
+  std::optional<access::AccessScope> scope_;  ///< Empty for the file's owner.
 };
 
 }  // namespace kimberlite::tables

@@ -26,7 +26,7 @@ struct WaitingTables::Shelf {
 
   /// The fields of a reader that determine its row filter.
   struct Seen {
-    access::Sight sight;
+    access::AccessScope scope;
     std::string participant;
     std::string trader;
     friend bool operator==(const Seen&, const Seen&) = default;
@@ -72,8 +72,8 @@ WaitingTables::WaitingTables() : shelf_(std::make_shared<Shelf>()) {}
 
 Result<WaitingTables::Loan> WaitingTables::borrow(const std::filesystem::path& file,
                                                   const std::filesystem::path& refusals, const access::Reader& reader) {
-  const Shelf::Seen seen{reader.sight, reader.participant, reader.trader};
-  const bool everything = reader.sight == access::Sight::kEverything;
+  const Shelf::Seen seen{reader.scope, reader.participant, reader.trader};
+  const bool everything = reader.scope == access::AccessScope::kEverything;
   const auto identity = Shelf::identity_of(file);
   auto connection = identity ? shelf_->take(seen, *identity) : std::nullopt;
   if (!connection) {

@@ -150,7 +150,7 @@ json::object refusal_to_json(const Error& error) {
 /// require, or if the tables are unavailable.
 std::optional<guidance::Usual> usual_of(const HttpParts& parts, const access::Reader& reader,
                                         const std::string& exporter) {
-  if (reader.sight != access::Sight::kEverything) return std::nullopt;
+  if (reader.scope != access::AccessScope::kEverything) return std::nullopt;
   const auto database = parts.waiting_tables->borrow(parts.tables(), {}, {});
   const auto result =
       database ? tables::run_query(**database, tables::usual_query(exporter)) : std::unexpected(database.error());

@@ -201,7 +201,7 @@ ApiResponse handle_table_query(const HttpParts& parts, const ApiRequest& request
   const auto reader = parts.reader(request.caller, may);
   if (!reader) return error_response(reader.error());
   const bool is_outsider =
-      reader->sight == access::Sight::kOpenRecords || reader->sight == access::Sight::kOwnApplication;
+      reader->scope == access::AccessScope::kOpenRecords || reader->scope == access::AccessScope::kOwnApplication;
   if (is_outsider && query->table == tables::kCheck &&
       !rate_limiter.try_acquire(client_address(request.caller.address, request.forwarded_for)))
     return error_response(

@@ -56,12 +56,12 @@ class ReadAccessTest : public testing::Test {
 
 TEST_F(ReadAccessTest, KeyKindDeterminesAccessScope) {
   for (const test::Signer& member : {root("BW"), office_key("EC"), node("AE")})
-    EXPECT_EQ(reader(make_token(member))->sight, Sight::kEverything);
-  EXPECT_EQ(reader(make_token(observer("WDC")))->sight, Sight::kWithoutValues);
+    EXPECT_EQ(reader(make_token(member))->scope, AccessScope::kEverything);
+  EXPECT_EQ(reader(make_token(observer("WDC")))->scope, AccessScope::kWithoutDollars);
   EXPECT_EQ(reader(make_token(observer("WDC")))->participant, "WDC");
   const auto own = reader(make_token(trader("EC")));
   ASSERT_TRUE(own) << own.error().to_string();
-  EXPECT_EQ(own->sight, Sight::kOwnParcels);
+  EXPECT_EQ(own->scope, AccessScope::kOwnParcels);
   EXPECT_EQ(own->participant, "EC");
   EXPECT_EQ(own->trader, usual_trader("EC"));
 }
@@ -75,7 +75,7 @@ TEST_F(ReadAccessTest, AnApplicantReadsOnlyOpenRecordsAndItsOwnReviews) {
   accept(world_, root("EC"), application_of(root("KE")));
   accept(world_, office_key("BW"), production(world_, kNumber, "EC"));
   const Reader applicant = reader(make_token(root("KE"))).value();
-  EXPECT_EQ(applicant.sight, Sight::kOwnApplication);
+  EXPECT_EQ(applicant.scope, AccessScope::kOwnApplication);
   const auto reads = [&](const std::string& key) { return shown_record(applicant, key, world_.state().get(key)); };
   EXPECT_TRUE(reads("application/KE"));
   EXPECT_THAT(test::error_of(reads("certificate/BW-0000001")).message, HasSubstr("KE is not admitted yet"));
@@ -94,41 +94,42 @@ TEST_F(ReadAccessTest, AParticipantReadsEverythingOnlyFromTheDayOfItsAdmission) 
   participant.set_admitted_ms(world_.now().value + kDayMs);
   world_.state().put("participant/IN", participant);
   for (const test::Signer& key : {root("IN"), office_key("IN"), node("IN")})
-    EXPECT_EQ(reader(make_token(key))->sight, Sight::kOwnApplication);
-  EXPECT_EQ(reader(make_token(root("IN")), true)->sight, Sight::kEverything) << "a public log is open to everybody";
+    EXPECT_EQ(reader(make_token(key))->scope, AccessScope::kOwnApplication);
+  EXPECT_EQ(reader(make_token(root("IN")), true)->scope, AccessScope::kEverything)
+      << "a public log is open to everybody";
   world_.advance_days(1);
-  EXPECT_EQ(reader(make_token(root("IN")))->sight, Sight::kEverything);
+  EXPECT_EQ(reader(make_token(root("IN")))->scope, AccessScope::kEverything);
 }
 
 TEST_F(ReadAccessTest, AFormerParticipantThatAppliesAgainIsAnApplicant) {
   accept(world_, root("AE"), withdraw());
   expect_refused(make_token(root("AE")), "left the scheme");
   accept(world_, root("EC"), application_of(root("AE")));
-  EXPECT_EQ(reader(make_token(root("AE"))).value().sight, Sight::kOwnApplication);
+  EXPECT_EQ(reader(make_token(root("AE"))).value().scope, AccessScope::kOwnApplication);
   EXPECT_FALSE(reader(make_token(office_key("AE"))));
 }
 
 TEST_F(ReadAccessTest, AddressDeterminesScopeWithoutAToken) {
-  EXPECT_EQ(reader("")->sight, Sight::kOpenRecords);
-  EXPECT_EQ(reader("", false, "10.1.2.3")->sight, Sight::kEverything);
-  EXPECT_EQ(reader("", true)->sight, Sight::kEverything);
-  EXPECT_EQ(reader(make_token(trader("EC")), false, "10.1.2.3")->sight, Sight::kOwnParcels)
+  EXPECT_EQ(reader("")->scope, AccessScope::kOpenRecords);
+  EXPECT_EQ(reader("", false, "10.1.2.3")->scope, AccessScope::kEverything);
+  EXPECT_EQ(reader("", true)->scope, AccessScope::kEverything);
+  EXPECT_EQ(reader(make_token(trader("EC")), false, "10.1.2.3")->scope, AccessScope::kOwnParcels)
       << "who shows a key is its holder";
 }
 
 TEST_F(ReadAccessTest, TrustsAProxyOnlyIfItsAddressIsConfigured) {
-  const auto sight = [&](const ReaderAddresses& readers, const std::string& address, bool forwarded) {
-    return reader({.address = boost::asio::ip::make_address(address), .forwarded = forwarded}, {readers})->sight;
+  const auto scope = [&](const ReaderAddresses& readers, const std::string& address, bool forwarded) {
+    return reader({.address = boost::asio::ip::make_address(address), .forwarded = forwarded}, {readers})->scope;
   };
-  EXPECT_EQ(sight(ReaderAddresses::programs_here(), "127.0.0.1", false), Sight::kEverything);
-  EXPECT_EQ(sight(ReaderAddresses::programs_here(), "127.0.0.1", true), Sight::kOpenRecords);
+  EXPECT_EQ(scope(ReaderAddresses::programs_here(), "127.0.0.1", false), AccessScope::kEverything);
+  EXPECT_EQ(scope(ReaderAddresses::programs_here(), "127.0.0.1", true), AccessScope::kOpenRecords);
   for (const char* named : {"local", "127.0.0.1", "::1"}) {
     const std::string address = named == std::string("::1") ? "::1" : "127.0.0.1";
-    EXPECT_EQ(sight(ReaderAddresses::parse(named).value(), address, true), Sight::kEverything) << named;
+    EXPECT_EQ(scope(ReaderAddresses::parse(named).value(), address, true), AccessScope::kEverything) << named;
   }
   const ReaderAddresses network = ReaderAddresses::parse("10.2.0.0/16").value();
-  EXPECT_EQ(sight(network, "10.2.0.7", false), Sight::kEverything);
-  EXPECT_EQ(sight(network, "10.2.0.7", true), Sight::kOpenRecords) << "who names a network names no proxy in it";
+  EXPECT_EQ(scope(network, "10.2.0.7", false), AccessScope::kEverything);
+  EXPECT_EQ(scope(network, "10.2.0.7", true), AccessScope::kOpenRecords) << "who names a network names no proxy in it";
 }
 
 TEST_F(ReadAccessTest, UnknownHostNameMakesTheCallerAnonymous) {
@@ -137,18 +138,19 @@ TEST_F(ReadAccessTest, UnknownHostNameMakesTheCallerAnonymous) {
         .value();
   };
   for (const char* own : {"127.0.0.1", "192.0.2.7", "::1", "localhost", "LocalHost.", "ledger.example", ""})
-    EXPECT_EQ(asked_as(own).sight, Sight::kEverything) << own;
-  EXPECT_EQ(asked_as(boost::asio::ip::host_name()).sight, Sight::kEverything);
+    EXPECT_EQ(asked_as(own).scope, AccessScope::kEverything) << own;
+  EXPECT_EQ(asked_as(boost::asio::ip::host_name()).scope, AccessScope::kEverything);
   for (const char* foreign : {"rebound.example", "ledger.example.rebound.example", "localhost.example", "x"}) {
     const Reader anonymous = asked_as(foreign);
-    EXPECT_EQ(anonymous.sight, Sight::kOpenRecords) << foreign;
+    EXPECT_EQ(anonymous.scope, AccessScope::kOpenRecords) << foreign;
     const Error error = test::error_of(may_read_log(anonymous));
     EXPECT_THAT(error.message, HasSubstr(std::string("does not know the name '") + foreign));
   }
-  EXPECT_EQ(asked_as("rebound.example", make_token(root("BW"))).sight, Sight::kEverything)
+  EXPECT_EQ(asked_as("rebound.example", make_token(root("BW"))).scope, AccessScope::kEverything)
       << "a key is known by any name";
-  EXPECT_EQ(asked_as("node.bw.example").sight, Sight::kEverything) << "its name on the roll";
-  EXPECT_EQ(asked_as("node.ec.example").sight, Sight::kOpenRecords) << "another participant chooses his own names";
+  EXPECT_EQ(asked_as("node.bw.example").scope, AccessScope::kEverything) << "its name on the roll";
+  EXPECT_EQ(asked_as("node.ec.example").scope, AccessScope::kOpenRecords)
+      << "another participant chooses his own names";
 }
 
 TEST_F(ReadAccessTest, OwnOfficesAndLocalProgramsAreLocal) {
@@ -204,20 +206,21 @@ TEST(ReaderTest, ScopeDeterminesReadableRecords) {
     return may_read_record(reader, key, certificate.SerializeAsString()).has_value();
   };
   constexpr const char* kCertificate = "certificate/BW-0000001";
-  EXPECT_TRUE(reads({Sight::kEverything}, kCertificate));
-  EXPECT_TRUE(reads({Sight::kOwnParcels, "EC", "T2"}, kCertificate));
-  EXPECT_TRUE(reads({Sight::kOwnParcels, "BW", "T1"}, kCertificate));
-  EXPECT_FALSE(reads({Sight::kOwnParcels, "BW", "T2"}, kCertificate)) << "pseudonyms are those of a participant";
-  EXPECT_FALSE(reads({Sight::kWithoutValues}, kCertificate));
+  EXPECT_TRUE(reads({AccessScope::kEverything}, kCertificate));
+  EXPECT_TRUE(reads({AccessScope::kOwnParcels, "EC", "T2"}, kCertificate));
+  EXPECT_TRUE(reads({AccessScope::kOwnParcels, "BW", "T1"}, kCertificate));
+  EXPECT_FALSE(reads({AccessScope::kOwnParcels, "BW", "T2"}, kCertificate)) << "pseudonyms are those of a participant";
+  EXPECT_FALSE(reads({AccessScope::kWithoutDollars}, kCertificate));
   EXPECT_FALSE(reads({}, kCertificate));
-  for (const Sight sight : {Sight::kEverything, Sight::kWithoutValues, Sight::kOwnParcels, Sight::kOpenRecords})
-    EXPECT_TRUE(reads({sight}, "participant/BW"));
-  EXPECT_TRUE(reads({Sight::kWithoutValues}, "motion/M-1"));
-  EXPECT_FALSE(reads({Sight::kOwnParcels, "EC", "T2"}, "motion/M-1"));
+  for (const AccessScope scope :
+       {AccessScope::kEverything, AccessScope::kWithoutDollars, AccessScope::kOwnParcels, AccessScope::kOpenRecords})
+    EXPECT_TRUE(reads({scope}, "participant/BW"));
+  EXPECT_TRUE(reads({AccessScope::kWithoutDollars}, "motion/M-1"));
+  EXPECT_FALSE(reads({AccessScope::kOwnParcels, "EC", "T2"}, "motion/M-1"));
   EXPECT_TRUE(may_list_records({}, "participant/"));
   EXPECT_FALSE(may_list_records({}, "p")) << "keys of several kinds may begin so";
-  EXPECT_TRUE(may_list_records({Sight::kWithoutValues}, "certificate/")) << "without their dollars";
-  EXPECT_FALSE(may_read_log({Sight::kWithoutValues}));
+  EXPECT_TRUE(may_list_records({AccessScope::kWithoutDollars}, "certificate/")) << "without their dollars";
+  EXPECT_FALSE(may_read_log({AccessScope::kWithoutDollars}));
 }
 
 TEST(ReaderTest, ObserversReadRecordsWithoutTheirDollars) {
@@ -229,15 +232,15 @@ TEST(ReaderTest, ObserversReadRecordsWithoutTheirDollars) {
   certificate.add_hs_lines()->set_value_cents(987'654);
   certificate.mutable_acknowledgement()->set_value_cents(987'654);
   const std::string whole = certificate.SerializeAsString();
-  const auto token = shown_record({Sight::kWithoutValues, "WDC"}, "certificate/BW-0000001", whole);
+  const auto token = shown_record({AccessScope::kWithoutDollars, "WDC"}, "certificate/BW-0000001", whole);
   ASSERT_TRUE(token && *token);
   v1::CertificateRecord read;
   ASSERT_TRUE(read.ParseFromString(**token));
   EXPECT_EQ(read.weight_centicarats(), 12'345);
   EXPECT_EQ(read.ShortDebugString().find("987654"), std::string::npos) << read.ShortDebugString();
-  EXPECT_EQ(*shown_record({Sight::kEverything}, "certificate/BW-0000001", whole), whole);
-  EXPECT_FALSE(shown_record({Sight::kOwnParcels, "IN", "T9"}, "certificate/BW-0000001", whole));
-  EXPECT_FALSE(may_read_record({Sight::kWithoutValues, "WDC"}, "certificate/BW-0000001", whole))
+  EXPECT_EQ(*shown_record({AccessScope::kEverything}, "certificate/BW-0000001", whole), whole);
+  EXPECT_FALSE(shown_record({AccessScope::kOwnParcels, "IN", "T9"}, "certificate/BW-0000001", whole));
+  EXPECT_FALSE(may_read_record({AccessScope::kWithoutDollars, "WDC"}, "certificate/BW-0000001", whole))
       << "a proof needs the whole record";
 }
 
@@ -249,11 +252,11 @@ TEST(ReaderTest, TraderReadsOwnLicencesAndNotes) {
   licence.set_participant("BW");
   licence.set_holder("T1");
   for (const std::string trader : {"T1", "T2"}) {
-    const Reader reader{Sight::kOwnParcels, "BW", trader};
+    const Reader reader{AccessScope::kOwnParcels, "BW", trader};
     EXPECT_EQ(may_read_record(reader, "trade-note/BW-B-1", note.SerializeAsString()).has_value(), trader == "T1");
     EXPECT_EQ(may_read_record(reader, "licence/BW-L-1", licence.SerializeAsString()).has_value(), trader == "T1");
   }
-  EXPECT_FALSE(may_read_record({Sight::kOwnParcels, "ZA", "T1"}, "licence/BW-L-1", licence.SerializeAsString()));
+  EXPECT_FALSE(may_read_record({AccessScope::kOwnParcels, "ZA", "T1"}, "licence/BW-L-1", licence.SerializeAsString()));
 }
 
 TEST(ReaderTest, UnpublishedReportIsLimitedToParticipantsAndTheTeam) {
@@ -263,12 +266,13 @@ TEST(ReaderTest, UnpublishedReportIsLimitedToParticipantsAndTheTeam) {
     review.set_state(state);
     return may_read_record(reader, "review/RV-ZW-2007", review.SerializeAsString()).has_value();
   };
-  EXPECT_TRUE(reads({Sight::kEverything}, v1::REVIEW_STATE_REPORTED));
-  EXPECT_TRUE(reads({Sight::kWithoutValues, "WDC"}, v1::REVIEW_STATE_REPORTED));
-  EXPECT_FALSE(reads({Sight::kWithoutValues, "CSC"}, v1::REVIEW_STATE_REPORTED));
-  EXPECT_TRUE(reads({Sight::kWithoutValues, "CSC"}, v1::REVIEW_STATE_TEAM_NAMED));
-  EXPECT_TRUE(reads({Sight::kWithoutValues, "CSC"}, v1::REVIEW_STATE_PUBLISHED));
-  EXPECT_TRUE(may_list_records({Sight::kWithoutValues, "CSC"}, "review/")) << "of these he gets what he may read";
+  EXPECT_TRUE(reads({AccessScope::kEverything}, v1::REVIEW_STATE_REPORTED));
+  EXPECT_TRUE(reads({AccessScope::kWithoutDollars, "WDC"}, v1::REVIEW_STATE_REPORTED));
+  EXPECT_FALSE(reads({AccessScope::kWithoutDollars, "CSC"}, v1::REVIEW_STATE_REPORTED));
+  EXPECT_TRUE(reads({AccessScope::kWithoutDollars, "CSC"}, v1::REVIEW_STATE_TEAM_NAMED));
+  EXPECT_TRUE(reads({AccessScope::kWithoutDollars, "CSC"}, v1::REVIEW_STATE_PUBLISHED));
+  EXPECT_TRUE(may_list_records({AccessScope::kWithoutDollars, "CSC"}, "review/"))
+      << "of these he gets what he may read";
 }
 
 }  // namespace

@@ -104,7 +104,7 @@ TEST_F(HttpHandlerTest, MembersOnlyEntriesRequireAuthorization) {
   const auto reader = boost::asio::ip::make_address("192.0.2.1");
   HttpParts parts = closed.parts();
   parts.reader = [&](const access::Caller& caller, const auto&) -> Result<access::Reader> {
-    if (caller.address == reader) return access::Reader{access::Sight::kEverything};
+    if (caller.address == reader) return access::Reader{access::AccessScope::kEverything};
     return fail(Reason::NOT_A_PARTICIPANT, "", "not yours");
   };
   const ApiResponse response = handle_request(parts, {.target = kEntriesTile, .caller = {reader}});

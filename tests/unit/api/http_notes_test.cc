@@ -33,7 +33,7 @@ class HttpNotesTest : public testing::Test {
 
   LogFixture log_{1};
   HttpParts parts_ = log_.parts();
-  access::Reader reader_{.sight = access::Sight::kEverything,
+  access::Reader reader_{.scope = access::AccessScope::kEverything,
                          .key = PublicKey::from_bytes(std::string(PublicKey::kSize, 'k')),
                          .is_at_home = true};
 };

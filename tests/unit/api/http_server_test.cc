@@ -167,7 +167,7 @@ TEST_F(HttpServerTest, RejectsUnexpectedBodyAndCloses) {
 /// participant.
 HttpParts with_reader(HttpParts parts, std::function<Result<std::string>(std::string_view)> read, bool at_home = true) {
   parts.reader = [at_home](const auto&, const auto&) {
-    return access::Reader{.sight = access::Sight::kEverything, .is_at_home = at_home};
+    return access::Reader{.scope = access::AccessScope::kEverything, .is_at_home = at_home};
   };
   parts.status = [] {
     v1::GetStatusResponse status;

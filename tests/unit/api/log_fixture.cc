@@ -42,7 +42,7 @@ HttpParts LogFixture::parts() const {
           .metrics = [] { return std::string("figures\n"); },
           .readiness = [] { return Readiness{true, ""}; },
           .genesis = [] { return std::string("{}"); },
-          .reader = [](const auto&, const auto&) { return access::Reader{access::Sight::kEverything}; },
+          .reader = [](const auto&, const auto&) { return access::Reader{access::AccessScope::kEverything}; },
           .tables = [this] { return folder_.path() / "tables.sqlite"; },
           .refusals = [this] { return folder_.path() / "refusals.sqlite"; },
           .doubt_tables = [](const Error&) {},

@@ -19,8 +19,8 @@
 namespace kimberlite::tables {
 namespace {
 
+using access::AccessScope;
 using access::Reader;
-using access::Sight;
 using testing::HasSubstr;
 
 Database opened() {
@@ -65,7 +65,7 @@ TEST(RowFilter, TraderSeesOnlyOwnCertificates) {
   const QueryResult busiest = query_page(whole, "certificates?importer=IN&limit=1");
   ASSERT_EQ(busiest.rows.size(), 1U);
   const auto trader = std::ranges::find(busiest.columns, "importer_trader") - busiest.columns.begin();
-  const Reader reader{Sight::kOwnParcels, "IN", busiest.rows[0][trader].text};
+  const Reader reader{AccessScope::kOwnParcels, "IN", busiest.rows[0][trader].text};
   ASSERT_FALSE(reader.trader.empty());
 
   // Collect the numbers that the trader may see: its own certificates, their sources and their replacements.
@@ -124,7 +124,7 @@ std::filesystem::path repriced(const std::filesystem::path& folder) {
 TEST(RowFilter, AnObserverSeesNoDollarsOfACertificate) {
   const test::TemporaryFolder folder;
   const std::filesystem::path file = repriced(folder.path());
-  const Reader reader{Sight::kWithoutValues};
+  const Reader reader{AccessScope::kWithoutDollars};
   Database whole = opened();
   Database database = opened();
   Database other = Database::open(file, Database::Mode::kRead).value();
@@ -235,11 +235,11 @@ TEST(RowFilter, ObserverSeesUnpublishedReportsOnlyOfOwnTeam) {
   };
   for (const char* table : {"reviews_findings", "reviews_comments", "reviews_signatures", "event_review_report",
                             "event_review_report_findings", "event_review_comment", "event_review_sign"}) {
-    EXPECT_EQ(rows({Sight::kEverything}, table), 3U) << table;
-    EXPECT_EQ(rows({Sight::kWithoutValues, "WDC"}, table), 2U) << table;
-    EXPECT_EQ(rows({Sight::kWithoutValues, "CSC"}, table), 1U) << table;
+    EXPECT_EQ(rows({AccessScope::kEverything}, table), 3U) << table;
+    EXPECT_EQ(rows({AccessScope::kWithoutDollars, "WDC"}, table), 2U) << table;
+    EXPECT_EQ(rows({AccessScope::kWithoutDollars, "CSC"}, table), 1U) << table;
   }
-  EXPECT_EQ(rows({Sight::kWithoutValues, "CSC"}, "reviews"), 3U) << "that there is a review is no secret";
+  EXPECT_EQ(rows({AccessScope::kWithoutDollars, "CSC"}, "reviews"), 3U) << "that there is a review is no secret";
 }
 
 TEST(RowFilter, AnApplicantSeesOnlyOpenTablesAndItsOwnReviews) {
@@ -251,7 +251,7 @@ TEST(RowFilter, AnApplicantSeesOnlyOpenTablesAndItsOwnReviews) {
   ASSERT_TRUE(database.run(
       "INSERT INTO applications (key, code, root_key) VALUES ('KE', 'KE', 'ab');"
       "UPDATE reviews SET kind = 'experts', commented = 0, participant = iif(key = 'RV-OBSERVER', 'KE', 'BW')"));
-  const Reader applicant{Sight::kOwnApplication, "KE"};
+  const Reader applicant{AccessScope::kOwnApplication, "KE"};
   ASSERT_TRUE(narrow(database, applicant));
   std::size_t own_rows = 0;
   for (const auto& [name, result] : everything(database, applicant)) {

@@ -20,8 +20,8 @@
 namespace kimberlite::tables {
 namespace {
 
+using access::AccessScope;
 using access::Reader;
-using access::Sight;
 
 class TablePolicyTest : public FewRecords {
  protected:
@@ -39,10 +39,10 @@ class TablePolicyTest : public FewRecords {
     return rows ? to_csv(rows->page().value()) : rows.error().to_string();
   }
 
-  const std::vector<Reader> readers_{{Sight::kEverything},
-                                     {Sight::kWithoutValues, "WDC"},
-                                     {Sight::kOwnParcels, "BW", "T"},
-                                     {Sight::kOwnApplication, "KE"},
+  const std::vector<Reader> readers_{{AccessScope::kEverything},
+                                     {AccessScope::kWithoutDollars, "WDC"},
+                                     {AccessScope::kOwnParcels, "BW", "T"},
+                                     {AccessScope::kOwnApplication, "KE"},
                                      {}};
 };
 
@@ -101,12 +101,13 @@ TEST_F(TablePolicyTest, HidesUndeclaredColumns) {
     for (const char* target : {"secret_centicarats=424242", "order=secret_centicarats", "sums=secret_centicarats"})
       EXPECT_THAT(query_as(reader, std::string("network?") + target), testing::HasSubstr("has no column")) << target;
   }
-  EXPECT_THAT(query_as({Sight::kOwnParcels, "BW", "T"}, "search?text=BW-0000001"), testing::HasSubstr("issued,BW"));
+  EXPECT_THAT(query_as({AccessScope::kOwnParcels, "BW", "T"}, "search?text=BW-0000001"),
+              testing::HasSubstr("issued,BW"));
 }
 
 // The same records are served as tables and as protobuf messages, and both ways must hide the same data.
 TEST(TablePolicies, AgreeWithTheAccessRulesForRecords) {
-  const Visibility observer(Sight::kWithoutValues);
+  const Visibility observer(AccessScope::kWithoutDollars);
   for (const RecordKind& kind : record_kinds())
     for (const MessageTable& table : record_tables(kind)) {
       EXPECT_EQ(may_query({}, {.table = table.name}).has_value(), kind.option->open()) << table.name;

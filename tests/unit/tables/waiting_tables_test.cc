@@ -17,8 +17,8 @@
 namespace kimberlite::tables {
 namespace {
 
+using access::AccessScope;
 using access::Reader;
-using access::Sight;
 
 class WaitingTablesTest : public ::testing::Test {
  protected:
@@ -37,7 +37,7 @@ class WaitingTablesTest : public ::testing::Test {
   std::string query_unpooled(const Reader& reader, const std::string& target) const {
     auto database = Database::open(file_, Database::Mode::kRead).value();
     const auto ready =
-        reader.sight == Sight::kEverything ? add_refusals(database, refusals_) : narrow(database, reader);
+        reader.scope == AccessScope::kEverything ? add_refusals(database, refusals_) : narrow(database, reader);
     return ready ? read(database, reader, target) : ready.error().to_string();
   }
 
@@ -48,11 +48,12 @@ class WaitingTablesTest : public ::testing::Test {
 };
 
 TEST_F(WaitingTablesTest, KeepsEachReadersRowFilter) {
-  std::vector<Reader> readers{{Sight::kEverything}, {Sight::kWithoutValues}, {Sight::kOpenRecords}};
+  std::vector<Reader> readers{{AccessScope::kEverything}, {AccessScope::kWithoutDollars}, {AccessScope::kOpenRecords}};
   auto database = Database::open(file_, Database::Mode::kRead).value();
   const QueryResult traders = run_query(database, parse_query("certificates?importer=IN&limit=40").value()).value();
   const auto trader = std::ranges::find(traders.columns, "importer_trader") - traders.columns.begin();
-  for (const std::size_t row : {0U, 39U}) readers.push_back({Sight::kOwnParcels, "IN", traders.rows[row][trader].text});
+  for (const std::size_t row : {0U, 39U})
+    readers.push_back({AccessScope::kOwnParcels, "IN", traders.rows[row][trader].text});
   ASSERT_NE(readers[3].trader, readers[4].trader);
   for (const char* target : {"certificates?limit=50", "reviews"})
     for (const Reader& reader : readers)
@@ -61,7 +62,7 @@ TEST_F(WaitingTablesTest, KeepsEachReadersRowFilter) {
 
 // The files change when a node rebuilds corrupt tables, and when it refuses an event for the first time.
 TEST_F(WaitingTablesTest, NoticesNewAndReplacedFiles) {
-  const Reader reader{Sight::kEverything};
+  const Reader reader{AccessScope::kEverything};
   const std::string before = query_pooled(reader, "participants");
   EXPECT_EQ(query_pooled(reader, "refusals"), "NOT_FOUND");
   ASSERT_TRUE(Refusals::open(refusals_));
