@@ -1,5 +1,5 @@
 // Defines an authenticated reader, and checks which records of the ledger state it may see. Every response with state
-// must pass these checks. node/tables/sight.h does the same for the tables. Thread-safe: pure functions.
+// must pass these checks. node/tables/row_filter.h does the same for the tables. Thread-safe: pure functions.
 #pragma once
 
 #include <functional>

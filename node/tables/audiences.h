@@ -19,7 +19,7 @@ CREATE TEMP VIEW discussed AS SELECT key FROM main.reviews WHERE state = 'report
 )";
 
 inline constexpr RowRule kNoRows{RowRule::Kind::kNoRows};
-inline constexpr RowRule kEveryRow{RowRule::Kind::kAllRows};
+inline constexpr RowRule kEveryRow{RowRule::Kind::kUnfiltered};
 inline constexpr RowRule kDerived{RowRule::Kind::kDerived};
 
 constexpr RowRule rows_where(std::string_view condition) {

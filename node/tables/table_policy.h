@@ -16,7 +16,7 @@ struct RowRule {
   enum class Kind {
     kDenied,      ///< Queries are rejected. Views that read a denied table find it empty.
     kNoRows,      ///< Queries are allowed, and return no rows.
-    kAllRows,     ///< All rows. A view is computed from the unfiltered tables.
+    kUnfiltered,  ///< All rows. A view is computed from the unfiltered tables.
     kWhere,       ///< The rows that satisfy the condition in `sql`. A view is computed from the unfiltered tables.
     kDerived,     ///< Only for views: the view is computed from the rows and columns that the reader sees.
     kSubstitute,  ///< The rows of the view named in `sql`, which has the same columns.
@@ -65,7 +65,7 @@ enum class ColumnAccess {
   kVisible,
 };
 
-/// Determines which tables and columns exist for one reader. sight.h restricts the rows.
+/// Determines which tables and columns exist for one reader. row_filter.h restricts the rows.
 class Visibility {
  public:
   /// For a client of a node, which sees only declared tables and columns.

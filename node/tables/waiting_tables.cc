@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "node/tables/refusals.h"
-#include "node/tables/sight.h"
+#include "node/tables/row_filter.h"
 
 namespace kimberlite::tables {
 
@@ -80,7 +80,7 @@ Result<WaitingTables::Loan> WaitingTables::borrow(const std::filesystem::path& f
     const auto now = Shelf::Clock::now();
     TRY_ASSIGN(auto opened, Database::open(file, Database::Mode::kRead));
     connection = {std::make_unique<Database>(std::move(opened)), seen, identity.value_or(Shelf::FileIdentity{}), now};
-    if (!everything) TRY(narrow(*connection->database, reader));
+    if (!everything) TRY(apply_row_filter(*connection->database, reader));
   }
   if (everything) TRY(add_refusals(*connection->database, refusals));
   // If the file was replaced while it was being opened, the connection may refer to either file, so do not reuse it.

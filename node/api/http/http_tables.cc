@@ -21,7 +21,7 @@
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
 #include "node/tables/csv.h"
-#include "node/tables/sight.h"
+#include "node/tables/row_filter.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/printable.h"
 
@@ -173,7 +173,7 @@ ApiResponse run_table_query(const HttpParts& parts, const access::Reader& reader
     if (!names) return failed(names.error());
     file->csv = tables::Csv(*std::move(names));
   }
-  auto rows = tables::read_as(*file->database, reader, query);
+  auto rows = tables::open_rows_as(*file->database, reader, query);
   if (!rows) return failed(rows.error());
   file->rows = *std::move(rows);
   const bool whole = query.limit == tables::kAllRows;

@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "node/tables/sight.h"
+#include "node/tables/row_filter.h"
 #include "tests/unit/tables/few_records.h"
 #include "tests/unit/tables/year_tables.h"
 
@@ -112,7 +112,7 @@ TEST_F(DollarSpans, AnAnomalyDoesNotRepeatWithheldDollars) {
       "exported_value_cents) VALUES ('BW-2007Q1', 'BW', '2007Q1', 1, 1, 100, 2000)");
   const std::string query = "SELECT period, value, detail FROM anomalies WHERE indicator = ?";
   EXPECT_THAT(lines_of(query, "A03"), ElementsAre("2007Q1 200.00 reported 20.00 ledger 10.00"));
-  ASSERT_TRUE(narrow(*database_, {access::AccessScope::kWithoutDollars, "WDC"}));
+  ASSERT_TRUE(apply_row_filter(*database_, {access::AccessScope::kWithoutDollars, "WDC"}));
   EXPECT_THAT(lines_of(query, "A03"), ElementsAre("2007Q1  "));
   EXPECT_THAT(lines_of("SELECT period, observed, baseline FROM anomalies WHERE indicator = ?", "A03"),
               ElementsAre("2007Q1  "));

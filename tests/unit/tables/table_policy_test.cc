@@ -13,8 +13,8 @@
 #include "node/tables/csv.h"
 #include "node/tables/parts.h"
 #include "node/tables/refusals.h"
+#include "node/tables/row_filter.h"
 #include "node/tables/schema_tables.h"
-#include "node/tables/sight.h"
 #include "tests/unit/tables/few_records.h"
 
 namespace kimberlite::tables {
@@ -34,8 +34,8 @@ class TablePolicyTest : public FewRecords {
   /// Returns the result of a query as CSV, or the error, as a node would serve it to `reader`.
   std::string query_as(const Reader& reader, const std::string& target) {
     Database database = Database::open(folder_.path() / "tables.sqlite", Database::Mode::kRead).value();
-    EXPECT_TRUE(narrow(database, reader));
-    auto rows = read_as(database, reader, parse_query(target).value());
+    EXPECT_TRUE(apply_row_filter(database, reader));
+    auto rows = open_rows_as(database, reader, parse_query(target).value());
     return rows ? to_csv(rows->page().value()) : rows.error().to_string();
   }
 
@@ -143,9 +143,9 @@ TEST(TablePolicies, UseOnlyRulesThatTheRowFilterEnforces) {
   using enum RowRule::Kind;
   for (const auto policies : {record_table_policies(), event_table_policies(), view_policies()})
     for (const TablePolicy& policy : policies) {
-      EXPECT_THAT(policy.audience.member.kind, testing::AnyOf(kDenied, kAllRows)) << policy.name;
-      EXPECT_THAT(policy.audience.anonymous.kind, testing::AnyOf(kDenied, kAllRows)) << policy.name;
-      EXPECT_THAT(policy.audience.applicant.kind, testing::AnyOf(kDenied, kAllRows, kWhere)) << policy.name;
+      EXPECT_THAT(policy.audience.member.kind, testing::AnyOf(kDenied, kUnfiltered)) << policy.name;
+      EXPECT_THAT(policy.audience.anonymous.kind, testing::AnyOf(kDenied, kUnfiltered)) << policy.name;
+      EXPECT_THAT(policy.audience.applicant.kind, testing::AnyOf(kDenied, kUnfiltered, kWhere)) << policy.name;
     }
 }
 

@@ -10,7 +10,7 @@
 
 #include "node/tables/csv.h"
 #include "node/tables/refusals.h"
-#include "node/tables/sight.h"
+#include "node/tables/row_filter.h"
 #include "tests/unit/tables/year_tables.h"
 #include "tests/world/temporary_folder.h"
 
@@ -26,7 +26,7 @@ class WaitingTablesTest : public ::testing::Test {
 
   /// Returns the query's result as CSV, or the name of the reason code if it fails.
   static std::string read(Database& database, const Reader& reader, const std::string& target) {
-    auto rows = read_as(database, reader, parse_query(target).value());
+    auto rows = open_rows_as(database, reader, parse_query(target).value());
     const auto result = rows ? rows->page() : std::unexpected(rows.error());
     return result ? to_csv(*result) : std::string(reason_name(result.error().reason));
   }
@@ -36,8 +36,8 @@ class WaitingTablesTest : public ::testing::Test {
   }
   std::string query_unpooled(const Reader& reader, const std::string& target) const {
     auto database = Database::open(file_, Database::Mode::kRead).value();
-    const auto ready =
-        reader.scope == AccessScope::kEverything ? add_refusals(database, refusals_) : narrow(database, reader);
+    const auto ready = reader.scope == AccessScope::kEverything ? add_refusals(database, refusals_)
+                                                                : apply_row_filter(database, reader);
     return ready ? read(database, reader, target) : ready.error().to_string();
   }
 

@@ -1,6 +1,6 @@
 // Tests the row filter on the trade data of 2007: traders see only their own certificates, observers see no dollar
 // amounts, and anonymous clients see only public tables.
-#include "node/tables/sight.h"
+#include "node/tables/row_filter.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -85,7 +85,7 @@ TEST(RowFilter, TraderSeesOnlyOwnCertificates) {
     }
 
   Database database = opened();
-  ASSERT_TRUE(narrow(database, reader));
+  ASSERT_TRUE(apply_row_filter(database, reader));
   EXPECT_EQ(query_page(database, "certificates?limit=1000").rows.size(), his.rows.size() + sold.rows.size());
   const std::set<std::string> seen = numbers_in(everything(database, reader));
   EXPECT_GE(seen.size(), his.rows.size());
@@ -128,8 +128,8 @@ TEST(RowFilter, AnObserverSeesNoDollarsOfACertificate) {
   Database whole = opened();
   Database database = opened();
   Database other = Database::open(file, Database::Mode::kRead).value();
-  ASSERT_TRUE(narrow(database, reader));
-  ASSERT_TRUE(narrow(other, reader));
+  ASSERT_TRUE(apply_row_filter(database, reader));
+  ASSERT_TRUE(apply_row_filter(other, reader));
   // Skip the views that depend on prices by design: published reports, totals for observers, and anomalies.
   const std::set<std::string> told{"published", "dollars", "anomalies", "anomalies_without_values"};
   std::size_t differ = 0;
@@ -137,10 +137,10 @@ TEST(RowFilter, AnObserverSeesNoDollarsOfACertificate) {
     if (told.contains(name) || !may_query(reader, {.table = name})) continue;
     const bool of_one = name == kCheck || name == kTrace;
     const Query parsed_query = parse_query(name + "?limit=1000" + (of_one ? "&number=BW-0002601" : "")).value();
-    const auto result = read_as(database, reader, parsed_query)->page();
+    const auto result = open_rows_as(database, reader, parsed_query)->page();
     ASSERT_TRUE(result) << name << ": " << result.error().to_string();
     EXPECT_EQ(result->columns, run_query(whole, parsed_query)->columns) << name;
-    EXPECT_EQ(to_csv(*result), to_csv(read_as(other, reader, parsed_query)->page().value()))
+    EXPECT_EQ(to_csv(*result), to_csv(open_rows_as(other, reader, parsed_query)->page().value()))
         << name << " depends on prices";
     differ += to_csv(run_query(whole, parsed_query).value()) != to_csv(*result) ? 1 : 0;
     for (std::size_t column = 0; column < result->columns.size(); ++column)
@@ -229,7 +229,7 @@ TEST(RowFilter, ObserverSeesUnpublishedReportsOnlyOfOwnTeam) {
   write_reviews(file);
   const auto rows = [&](const Reader& reader, const std::string& table) {
     auto database = Database::open(file, Database::Mode::kRead).value();
-    EXPECT_TRUE(narrow(database, reader));
+    EXPECT_TRUE(apply_row_filter(database, reader));
     const std::string place = table.starts_with("event") ? "log_index.from=1000001" : "key.from=RV-&key.to=RV-Z";
     return query_page(database, table + "?" + place).rows.size();
   };
@@ -252,7 +252,7 @@ TEST(RowFilter, AnApplicantSeesOnlyOpenTablesAndItsOwnReviews) {
       "INSERT INTO applications (key, code, root_key) VALUES ('KE', 'KE', 'ab');"
       "UPDATE reviews SET kind = 'experts', commented = 0, participant = iif(key = 'RV-OBSERVER', 'KE', 'BW')"));
   const Reader applicant{AccessScope::kOwnApplication, "KE"};
-  ASSERT_TRUE(narrow(database, applicant));
+  ASSERT_TRUE(apply_row_filter(database, applicant));
   std::size_t own_rows = 0;
   for (const auto& [name, result] : everything(database, applicant)) {
     if (may_query({}, {.table = name})) continue;
@@ -269,7 +269,7 @@ TEST(RowFilter, AnApplicantSeesOnlyOpenTablesAndItsOwnReviews) {
 TEST(RowFilter, AnonymousClientSeesPublicTables) {
   const Reader anybody;
   Database database = opened();
-  ASSERT_TRUE(narrow(database, anybody));
+  ASSERT_TRUE(apply_row_filter(database, anybody));
   std::vector<std::string> open;
   for (const std::string& name : all_tables(database))
     if (may_query(anybody, {.table = name})) open.push_back(name);

@@ -1,4 +1,4 @@
-#include "node/tables/sight.h"
+#include "node/tables/row_filter.h"
 
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
@@ -72,7 +72,7 @@ Result<std::string> filter_statement(Database& database, const Part& part, Acces
   using Kind = RowRule::Kind;
   const RowRule rule = row_rule(part.name, scope);
   const bool is_view = part.kind == "view";
-  if (!has_derived_views(scope) && (rule.kind == Kind::kDenied || rule.kind == Kind::kAllRows)) return "";
+  if (!has_derived_views(scope) && (rule.kind == Kind::kDenied || rule.kind == Kind::kUnfiltered)) return "";
   if (is_view && (rule.kind == Kind::kDerived || rule.kind == Kind::kDenied)) return as_temporary_view(part.statement);
   const std::string create = absl::StrCat("CREATE TEMP VIEW \"", part.name, "\" AS SELECT ");
   if (rule.kind == Kind::kSubstitute) return absl::StrCat(create, "* FROM ", std::string(rule.sql), ";");
@@ -84,7 +84,8 @@ Result<std::string> filter_statement(Database& database, const Part& part, Acces
   }
   const std::string select = absl::StrCat(create, projection.select_list, " FROM main.\"", part.name, "\"");
   // The number and order of rows that are keyed by a hidden column would disclose that column's values.
-  if (projection.hides_key || (rule.kind != Kind::kAllRows && rule.kind != Kind::kWhere)) return select + " WHERE 0;";
+  if (projection.hides_key || (rule.kind != Kind::kUnfiltered && rule.kind != Kind::kWhere))
+    return select + " WHERE 0;";
   if (rule.kind == Kind::kWhere) return absl::StrCat(select, " WHERE ", std::string(rule.sql), ";");
   return projection.hides_column ? select + ";" : "";
 }
@@ -104,7 +105,7 @@ Result<void> may_query(const Reader& reader, const Query& query) {
   if (Visibility(reader.scope).has_table(query.table)) {
     if (row_rule(query.table, reader.scope).kind != RowRule::Kind::kDenied) return {};
   } else if (reader.scope == AccessScope::kEverything || has_derived_views(reader.scope)) {
-    // read_as() fails with NOT_FOUND and suggests similar names, which helps more than a request for another key.
+    // open_rows_as() fails with NOT_FOUND and suggests similar names, which helps more than a request for another key.
     return {};
   }
   return not_for(reader, "table",
@@ -113,7 +114,7 @@ Result<void> may_query(const Reader& reader, const Query& query) {
                      : "a participant or observer, or of a trader for his own parcels");
 }
 
-Result<void> narrow(Database& database, const Reader& reader) {
+Result<void> apply_row_filter(Database& database, const Reader& reader) {
   if (reader.scope == AccessScope::kEverything || reader.scope == AccessScope::kOpenRecords) return {};
   TRY(create_reader_table(database, reader));
   TRY_ASSIGN(const auto parts, parts_of(database));
@@ -126,7 +127,7 @@ Result<void> narrow(Database& database, const Reader& reader) {
   return database.run(statements + "COMMIT");
 }
 
-Result<Rows> read_as(Database& database, const Reader& reader, const Query& query) {
+Result<Rows> open_rows_as(Database& database, const Reader& reader, const Query& query) {
   TRY(may_query(reader, query));
   return Rows::open(database, query, Visibility(reader.scope));
 }

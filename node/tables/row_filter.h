@@ -15,10 +15,10 @@ Result<void> may_query(const access::Reader& reader, const Query& query);
 
 /// Restricts a connection to the rows and values that `reader` may see. Call it once for each connection. It does not
 /// protect the tables that may_query() rejects for the reader.
-Result<void> narrow(Database& database, const access::Reader& reader);
+Result<void> apply_row_filter(Database& database, const access::Reader& reader);
 
 /// Starts a query on behalf of `reader`. REQUIRES: apply_row_filter() was called for this reader on the connection.
 /// Fails like may_query() and Rows::open().
-Result<Rows> read_as(Database& database, const access::Reader& reader, const Query& query);
+Result<Rows> open_rows_as(Database& database, const access::Reader& reader, const Query& query);
 
 }  // namespace kimberlite::tables
