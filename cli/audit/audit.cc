@@ -6,9 +6,9 @@
 #include <optional>
 
 #include "cli/audit/checkpoint_check.h"
-#include "cli/audit/hash_trail.h"
-#include "cli/audit/kept_place.h"
+#include "cli/audit/log_hashes.h"
 #include "cli/audit/read_ahead.h"
+#include "cli/audit/resume_point.h"
 #include "cli/audit/tile_fetch.h"
 #include "proto/merkle_log.h"
 #include "proto/tile_path.h"
@@ -18,7 +18,7 @@ namespace kimberlite::cli {
 namespace {
 
 /// A leaf whose hash differs from the hash in its level-0 tile. Only the final root comparison shows which is wrong.
-struct Difference {
+struct LeafHashMismatch {
   std::uint64_t index;
   std::string by_leaf;
   std::string by_tile;
@@ -26,41 +26,41 @@ struct Difference {
 
 class Auditor {
  public:
-  Auditor(TileSource& source, const GenesisDocument& genesis, const AuditProgress& progress, LogTaker* taker,
-          std::filesystem::path keep)
+  Auditor(TileSource& source, const GenesisDocument& genesis, const AuditProgress& progress, AuditSink* sink,
+          std::filesystem::path resume_file)
       : source_(source),
         progress_(progress),
-        taker_(taker),
-        keep_(std::move(keep)),
+        sink_(sink),
+        resume_file_(std::move(resume_file)),
         genesis_(genesis),
-        replay_(std::make_unique<Replay>(genesis, taker)) {}
+        replay_(std::make_unique<Replay>(genesis, sink)) {}
 
   Result<AuditReport> run();
 
  private:
   void add(Finding finding);
   /// Returns whether the tile exists and, for a hash tile, has the expected length. Adds a finding if not.
-  Result<bool> is_whole(const TileId& tile, const Result<std::string>& bytes);
+  Result<bool> check_tile_complete(const TileId& tile, const Result<std::string>& bytes);
   /// Restores the state that an earlier audit saved in the resume file, if the file is usable. Returns false, and adds
   /// a finding, if the presented log is a fork of the saved one.
-  Result<bool> go_on(const Sighting& shown, const EpochSets& epochs);
+  Result<bool> try_resume(const ObservedCheckpoint& presented, const EpochSets& epochs);
   Result<void> read_bundles();
-  Result<void> take_bundle(const FetchedBundle& bundle, ReadAhead& ahead);
-  void judge();
-  Result<void> check_upper_tiles(const HashTrail& truth);
+  Result<void> process_bundle(const FetchedBundle& bundle, ReadAhead& ahead);
+  void compare_leaves_and_tiles();
+  Result<void> check_upper_tiles(const LogHashes& trusted);
   Result<void> check_genesis_copy();
   void check_signing_set(const ValidatorSet& signing);
 
   TileSource& source_;
   const AuditProgress& progress_;
-  LogTaker* taker_;
-  std::filesystem::path keep_;  ///< where to save the resume point; empty to save none
+  AuditSink* sink_;
+  std::filesystem::path resume_file_;  ///< where to save the resume point; empty to save none
   const GenesisDocument& genesis_;
   std::unique_ptr<Replay> replay_;
   AuditReport report_;
-  HashTrail by_leaves_;
-  HashTrail by_tiles_;
-  std::vector<Difference> differences_;
+  LogHashes by_leaves_;
+  LogHashes by_tiles_;
+  std::vector<LeafHashMismatch> mismatches_;
   std::vector<Finding> leaf_faults_;  ///< findings for entry bundles that do not parse
   std::optional<Finding> replay_finding_;
 };
@@ -74,7 +74,7 @@ Digest hash_in_tile(std::string_view bytes, std::uint64_t at) {
   return Digest::from_bytes(bytes.substr(at * Digest::kSize, Digest::kSize)).value_or(Digest{});
 }
 
-Result<bool> Auditor::is_whole(const TileId& tile, const Result<std::string>& bytes) {
+Result<bool> Auditor::check_tile_complete(const TileId& tile, const Result<std::string>& bytes) {
   ++report_.tiles;
   const auto missing = [&](std::string expected, std::string found) {
     add({.reason = Reason::PROOF_TRUNCATED,
@@ -97,12 +97,12 @@ Result<bool> Auditor::is_whole(const TileId& tile, const Result<std::string>& by
   return true;
 }
 
-Result<void> Auditor::take_bundle(const FetchedBundle& bundle, ReadAhead& ahead) {
+Result<void> Auditor::process_bundle(const FetchedBundle& bundle, ReadAhead& ahead) {
   const TileId& tile = bundle.tile;
   const std::uint64_t first = tile.index * kTileWidth;
   const std::size_t leaves = bundle.split.leaves.size();
-  TRY(is_whole(tile, bundle.bytes));
-  TRY_ASSIGN(const auto have_hashes, is_whole(tile_at(report_.size, 0, tile.index), bundle.hashes));
+  TRY(check_tile_complete(tile, bundle.bytes));
+  TRY_ASSIGN(const auto have_hashes, check_tile_complete(tile_at(report_.size, 0, tile.index), bundle.hashes));
   if (!bundle.split.fault.empty()) {
     leaf_faults_.push_back({.reason = Reason::LEAF_ALTERED,
                             .link = "entry bundle",
@@ -115,35 +115,35 @@ Result<void> Auditor::take_bundle(const FetchedBundle& bundle, ReadAhead& ahead)
     const Digest by_tile = have_hashes ? hash_in_tile(*bundle.hashes, at) : Digest{};
     if (at < leaves) {
       const OpenedLeaf leaf = ahead.next_leaf();
-      if (have_hashes && leaf.hash != by_tile) differences_.push_back({first + at, leaf.hash.hex(), by_tile.hex()});
+      if (have_hashes && leaf.hash != by_tile) mismatches_.push_back({first + at, leaf.hash.hex(), by_tile.hex()});
       // Skip the replay of leaves that an earlier audit verified. It may have ended in the middle of this bundle.
-      if (by_leaves_.whole && first + at < report_.continued_from.value) {
+      if (by_leaves_.complete && first + at < report_.continued_from.value) {
         by_leaves_.append(leaf.hash);
-      } else if (by_leaves_.whole) {
+      } else if (by_leaves_.complete) {
         TRY_ASSIGN(auto finding, replay_->feed(leaf, by_leaves_.range));
         if (finding) replay_finding_ = std::move(finding);
         by_leaves_.append(leaf.hash);
       }
     } else {
-      by_leaves_.whole = false;
+      by_leaves_.complete = false;
     }
-    if (have_hashes && by_tiles_.whole)
+    if (have_hashes && by_tiles_.complete)
       by_tiles_.append(by_tile);
     else
-      by_tiles_.whole = false;
+      by_tiles_.complete = false;
   }
   return {};
 }
 
-Result<bool> Auditor::go_on(const Sighting& shown, const EpochSets& epochs) {
-  auto place = find_place(keep_, genesis_, epochs, shown);
-  if (place) {
-    report_.continued_from = place->size;
-    by_leaves_ = by_tiles_ = std::move(place->trail);
-    replay_ = std::move(place->replay);
+Result<bool> Auditor::try_resume(const ObservedCheckpoint& presented, const EpochSets& epochs) {
+  auto resume_point = load_resume_point(resume_file_, genesis_, epochs, presented);
+  if (resume_point) {
+    report_.continued_from = resume_point->size;
+    by_leaves_ = by_tiles_ = std::move(resume_point->log_hashes);
+    replay_ = std::move(resume_point->replay);
     return true;
   }
-  Error& error = place.error();
+  Error& error = resume_point.error();
   switch (error.reason) {
     case Reason::NOT_FOUND:
       return true;
@@ -154,16 +154,16 @@ Result<bool> Auditor::go_on(const Sighting& shown, const EpochSets& epochs) {
     case Reason::LOG_INCONSISTENT:
       add({.reason = error.reason,
            .link = "checkpoint",
-           .place = "root of " + std::to_string(shown.checkpoint.size.value) + " leaves",
-           .expected = "a log that continues the one in " + keep_.string(),
+           .place = "root of " + std::to_string(presented.checkpoint.size.value) + " leaves",
+           .expected = "a log that continues the one in " + resume_file_.string(),
            .found = std::move(error.message),
            .cause = "the log was forked before the place to which an earlier audit came: its signers vouch for both"});
       return false;
     case Reason::PROOF_TRUNCATED:
-      keep_.clear();  // Keep the file: it covers a longer log, and may be needed to detect a fork.
+      resume_file_.clear();  // Keep the file: it covers a longer log, and may be needed to detect a fork.
       [[fallthrough]];
     default:
-      report_.keep_refused = std::move(error.message);
+      report_.resume_file_error = std::move(error.message);
       return true;
   }
 }
@@ -173,7 +173,7 @@ Result<void> Auditor::read_bundles() {
   report_.tiles = 2 * begin;
   ReadAhead ahead(source_, report_.size, begin, genesis_.chain_id);
   for (std::uint64_t index = begin; index < tile_count(report_.size, 0); ++index) {
-    TRY(take_bundle(ahead.next_bundle(), ahead));
+    TRY(process_bundle(ahead.next_bundle(), ahead));
     progress_(std::min((index + 1) * kTileWidth, report_.size.value), report_.size.value);
   }
   return {};
@@ -181,40 +181,40 @@ Result<void> Auditor::read_bundles() {
 
 /// Compares both computed roots with the signed root, and reports whether the leaves or the tiles were altered. Call it
 /// after all leaves are read.
-void Auditor::judge() {
-  const bool leaves_hold = by_leaves_.whole && by_leaves_.range.root() == report_.log_root;
-  const bool tiles_hold = by_tiles_.whole && by_tiles_.range.root() == report_.log_root;
-  for (const auto& difference : differences_) {
-    const std::string leaf = "leaf " + std::to_string(difference.index);
-    const TileId tile = tile_at(report_.size, 0, difference.index / kTileWidth);
-    if (leaves_hold) {
+void Auditor::compare_leaves_and_tiles() {
+  const bool leaves_match_root = by_leaves_.complete && by_leaves_.range.root() == report_.log_root;
+  const bool tiles_match_root = by_tiles_.complete && by_tiles_.range.root() == report_.log_root;
+  for (const auto& mismatch : mismatches_) {
+    const std::string leaf = "leaf " + std::to_string(mismatch.index);
+    const TileId tile = tile_at(report_.size, 0, mismatch.index / kTileWidth);
+    if (leaves_match_root) {
       add({.reason = Reason::PROOF_INVALID,
            .link = "hash tile",
-           .place = tile.path() + " hash " + std::to_string(difference.index % kTileWidth),
-           .expected = difference.by_leaf,
-           .found = difference.by_tile,
+           .place = tile.path() + " hash " + std::to_string(mismatch.index % kTileWidth),
+           .expected = mismatch.by_leaf,
+           .found = mismatch.by_tile,
            .cause = "the tile was altered: the leaves agree with the signed checkpoint"});
     } else {
       add({.reason = Reason::LEAF_ALTERED,
            .link = "entry bundle",
-           .place = leaf + " in " + bundle_at(report_.size, difference.index / kTileWidth).path(),
-           .expected = difference.by_tile,
-           .found = difference.by_leaf,
-           .cause = tiles_hold ? "the leaf was altered: the tiles agree with the signed checkpoint"
-                               : "leaf and tile differ, and neither agrees with the signed checkpoint"});
+           .place = leaf + " in " + bundle_at(report_.size, mismatch.index / kTileWidth).path(),
+           .expected = mismatch.by_tile,
+           .found = mismatch.by_leaf,
+           .cause = tiles_match_root ? "the leaf was altered: the tiles agree with the signed checkpoint"
+                                     : "leaf and tile differ, and neither agrees with the signed checkpoint"});
       break;  // An altered length prefix shifts all later leaves, so report only the first mismatch.
     }
   }
   for (auto& fault : leaf_faults_)
-    if (differences_.empty() || leaves_hold) add(std::move(fault));
-  if (!leaves_hold && differences_.empty() && leaf_faults_.empty() && by_leaves_.whole && !by_tiles_.whole) {
+    if (mismatches_.empty() || leaves_match_root) add(std::move(fault));
+  if (!leaves_match_root && mismatches_.empty() && leaf_faults_.empty() && by_leaves_.complete && !by_tiles_.complete) {
     add({.reason = Reason::LEAF_ALTERED,
          .link = "entry bundle",
          .place = "one of " + std::to_string(report_.size.value) + " leaves",
          .expected = report_.log_root.hex(),
          .found = by_leaves_.range.root().hex(),
          .cause = "a leaf was altered; the hash tiles that would tell which are not whole in this copy"});
-  } else if (!leaves_hold && differences_.empty() && leaf_faults_.empty() && by_leaves_.whole) {
+  } else if (!leaves_match_root && mismatches_.empty() && leaf_faults_.empty() && by_leaves_.complete) {
     add({.reason = Reason::LOG_INCONSISTENT,
          .link = "checkpoint",
          .place = "root of " + std::to_string(report_.size.value) + " leaves",
@@ -224,17 +224,18 @@ void Auditor::judge() {
   }
   // Report a rule violation only for leaves that the checkpoint covers. A damaged copy does not incriminate the
   // signers.
-  if (replay_finding_ && (leaves_hold || (tiles_hold && differences_.empty()))) add(std::move(*replay_finding_));
+  if (replay_finding_ && (leaves_match_root || (tiles_match_root && mismatches_.empty())))
+    add(std::move(*replay_finding_));
 }
 
-Result<void> Auditor::check_upper_tiles(const HashTrail& truth) {
+Result<void> Auditor::check_upper_tiles(const LogHashes& trusted) {
   for (unsigned level = 1; level < tile_levels(report_.size); ++level) {
-    const auto& hashes = truth.levels.at(level);
+    const auto& hashes = trusted.levels.at(level);
     for (std::uint64_t index = 0; index < tile_count(report_.size, level); ++index) {
       const TileId tile = tile_at(report_.size, level, index);
       const auto bytes = fetch_tile(source_, tile);
-      TRY_ASSIGN(const auto whole, is_whole(tile, bytes));
-      for (std::uint64_t at = 0; whole && at < tile.width; ++at) {
+      TRY_ASSIGN(const auto complete, check_tile_complete(tile, bytes));
+      for (std::uint64_t at = 0; complete && at < tile.width; ++at) {
         const Digest found = hash_in_tile(*bytes, at);
         const Digest& expected = hashes.at(index * kTileWidth + at);
         if (found != expected) {
@@ -304,22 +305,22 @@ Result<AuditReport> Auditor::run() {
   report_.recoveries = epochs->recoveries;
   for (const std::size_t signer : verified->signers) report_.signers.push_back(signing[signer].participant);
   TRY(check_genesis_copy());
-  if (!keep_.empty()) {
+  if (!resume_file_.empty()) {
     TRY_ASSIGN(const auto same_log,
-               go_on({.note = note, .checkpoint = verified->checkpoint, .log = &source_}, *epochs));
+               try_resume({.note = note, .checkpoint = verified->checkpoint, .log = &source_}, *epochs));
     if (!same_log) return std::move(report_);
   }
   TRY(read_bundles());
-  if (!replay_finding_ && by_leaves_.whole) {
+  if (!replay_finding_ && by_leaves_.complete) {
     TRY_ASSIGN(auto finding, replay_->finish());
     replay_finding_ = std::move(finding);
   }
-  judge();
+  compare_leaves_and_tiles();
   check_signing_set(signing);
-  const bool leaves_hold = by_leaves_.whole && by_leaves_.range.root() == report_.log_root;
-  const HashTrail& truth = leaves_hold || !by_tiles_.whole ? by_leaves_ : by_tiles_;
-  if (truth.whole) TRY(check_upper_tiles(truth));
-  TRY(replay_->settle());
+  const bool leaves_match_root = by_leaves_.complete && by_leaves_.range.root() == report_.log_root;
+  const LogHashes& trusted = leaves_match_root || !by_tiles_.complete ? by_leaves_ : by_tiles_;
+  if (trusted.complete) TRY(check_upper_tiles(trusted));
+  TRY(replay_->commit_state());
   report_.envelopes = replay_->envelopes();
   report_.blocks = replay_->blocks();
   report_.state_root = replay_->state().root();
@@ -327,19 +328,19 @@ Result<AuditReport> Auditor::run() {
   report_.certificates = replay_->certificates();
   report_.last_block_time_ms = replay_->last_block() ? replay_->last_block()->time_ms : TimeMs{};
   if (report_.finding_count > 0) return std::move(report_);
-  if (taker_ != nullptr) {
-    taker_->take_recoveries(report_.recoveries);
-    taker_->take_state(replay_->state());
+  if (sink_ != nullptr) {
+    sink_->set_recoveries(report_.recoveries);
+    sink_->set_final_state(replay_->state());
   }
-  if (!keep_.empty() && replay_->blocks() > 0) TRY(keep_place(keep_, note, by_leaves_, *replay_));
+  if (!resume_file_.empty() && replay_->blocks() > 0) TRY(save_resume_point(resume_file_, note, by_leaves_, *replay_));
   return std::move(report_);
 }
 
 }  // namespace
 
 Result<AuditReport> audit_log(TileSource& source, const GenesisDocument& genesis, const AuditProgress& progress,
-                              LogTaker* taker, std::filesystem::path keep) {
-  return Auditor(source, genesis, progress, taker, std::move(keep)).run();
+                              AuditSink* sink, std::filesystem::path resume_file) {
+  return Auditor(source, genesis, progress, sink, std::move(resume_file)).run();
 }
 
 }  // namespace kimberlite::cli

@@ -37,8 +37,8 @@ struct AuditReport {
   std::map<std::string, std::uint64_t> certificates;  ///< number of certificates in each state
   std::vector<Finding> findings;                      ///< empty if the log is valid
   std::uint64_t finding_count{};
-  LogSize continued_from;    ///< number of leaves that an earlier audit verified; 0 for a full audit
-  std::string keep_refused;  ///< why the resume file was ignored; empty if it was used or is absent
+  LogSize continued_from;         ///< number of leaves that an earlier audit verified; 0 for a full audit
+  std::string resume_file_error;  ///< why the resume file was ignored; empty if it was used or is absent
 };
 
 /// Progress callback. Receives the number of leaves verified so far, and the total.
@@ -55,6 +55,6 @@ using AuditProgress = std::function<void(std::uint64_t done, std::uint64_t total
 ///
 /// REQUIRES: `sink` and `resume_file` are not both set, because a sink needs the whole log.
 Result<AuditReport> audit_log(TileSource& source, const GenesisDocument& genesis, const AuditProgress& progress,
-                              LogTaker* taker = nullptr, std::filesystem::path keep = {});
+                              AuditSink* sink = nullptr, std::filesystem::path resume_file = {});
 
 }  // namespace kimberlite::cli

@@ -13,8 +13,8 @@
 namespace kimberlite::cli {
 namespace {
 
-constexpr std::uint32_t kPage = 0;      // Index 0 is the root, which is never a child.
-constexpr RecordFile::Place kNone = 0;  // No record has this location, because it encodes size 0.
+constexpr std::uint32_t kPageMarker = 0;         // Index 0 is the root, which is never a child.
+constexpr RecordFile::Location kNoLocation = 0;  // No record has this location, because it encodes size 0.
 /// Maximum leaves per page. Larger pages take longer to rehash, and smaller pages need more inner nodes in memory.
 constexpr std::size_t kPageLeavesMax = 8;
 /// Returns how many leaves belong to the left child of a node at `depth`. REQUIRES: `leaves` is sorted by path.
@@ -43,48 +43,48 @@ struct DiskMap::Page {
 };
 
 DiskMap::DiskMap() {
-  nodes_.push_back({{}, kPage, pages_++});
+  nodes_.push_back({{}, kPageMarker, pages_++});
 }
 
-DiskMap::Half DiskMap::half(const Digest& path) {
-  Half half;
-  std::memcpy(&half.first, path.bytes.data(), sizeof half.first);
-  std::memcpy(&half.second, path.bytes.data() + sizeof half.first, sizeof half.second);
-  return half;
+DiskMap::PathPrefix DiskMap::path_prefix(const Digest& path) {
+  PathPrefix prefix;
+  std::memcpy(&prefix.first, path.bytes.data(), sizeof prefix.first);
+  std::memcpy(&prefix.second, path.bytes.data() + sizeof prefix.first, sizeof prefix.second);
+  return prefix;
 }
 
 std::optional<std::string> DiskMap::find(std::string_view key) const {
   const Digest path = map_path(key);
   std::unique_lock lock(mutex_);
-  const auto found = places_.find(half(path));
-  if (found == places_.end()) return std::nullopt;
-  const RecordFile::Place place = found->second;
+  const auto found = locations_.find(path_prefix(path));
+  if (found == locations_.end()) return std::nullopt;
+  const RecordFile::Location location = found->second;
   lock.unlock();
-  return std::move(records_.read(place).value);
+  return std::move(records_.read(location).value);
 }
 
-Result<void> DiskMap::update(const ByKey<std::string>& changes) {
+Result<void> DiskMap::update(const StringMap<std::string>& changes) {
   std::vector<Leaf> leaves;
-  std::vector<RecordFile::Place> places;
+  std::vector<RecordFile::Location> locations;
   for (const auto& [key, value] : changes) {
     const Digest path = map_path(key);
     leaves.push_back({path, map_leaf_hash(path, map_value_digest(value))});
-    TRY_ASSIGN(const auto place, records_.add(key, value));
-    places.push_back(place);
+    TRY_ASSIGN(const auto location, records_.add(key, value));
+    locations.push_back(location);
   }
   {
     const std::lock_guard lock(mutex_);
     for (std::size_t at = 0; at < leaves.size(); ++at) {
-      const auto [known, is_new] = places_.try_emplace(half(leaves[at].path), places[at]);
+      const auto [known, is_new] = locations_.try_emplace(path_prefix(leaves[at].path), locations[at]);
       // Replace each new location in the vector with the record's old location, which is freed below.
       if (is_new)
-        places[at] = kNone;
+        locations[at] = kNoLocation;
       else
-        std::swap(known->second, places[at]);
+        std::swap(known->second, locations[at]);
     }
   }
-  for (const RecordFile::Place place : places)
-    if (place != kNone) records_.remove(place);
+  for (const RecordFile::Location location : locations)
+    if (location != kNoLocation) records_.remove(location);
   std::ranges::sort(leaves, {}, &Leaf::path);
   return leaves.empty() ? Result<void>() : update(0, 0, leaves);
 }
@@ -99,7 +99,7 @@ DiskMap::Page DiskMap::read_page(const Node& node) const {
 
 Result<void> DiskMap::update(std::uint32_t number, unsigned depth, Leaves changed) {
   Node& node = nodes_[number];
-  if (node.left != kPage) {
+  if (node.left != kPageMarker) {
     const std::size_t left = count_left(changed, depth);
     if (left > 0) TRY(update(node.left, depth + 1, changed.first(left)));
     if (left < changed.size()) TRY(update(node.right, depth + 1, changed.subspan(left)));
@@ -112,10 +112,10 @@ Result<void> DiskMap::update(std::uint32_t number, unsigned depth, Leaves change
     const auto at = std::ranges::lower_bound(merged, leaf.path, {}, &Leaf::path);
     if (at == merged.end() || at->path != leaf.path) merged.insert(at, leaf);
   }
-  return spread(number, depth, merged);
+  return store_leaves(number, depth, merged);
 }
 
-Result<void> DiskMap::spread(std::uint32_t number, unsigned depth, Leaves leaves) {
+Result<void> DiskMap::store_leaves(std::uint32_t number, unsigned depth, Leaves leaves) {
   Node& node = nodes_[number];
   if (leaves.size() <= kPageLeavesMax) {
     Page page;
@@ -127,46 +127,46 @@ Result<void> DiskMap::spread(std::uint32_t number, unsigned depth, Leaves leaves
   }
   // `node` stays valid, because push_back on a deque does not invalidate references.
   const auto left = static_cast<std::uint32_t>(nodes_.size());
-  nodes_.push_back({{}, kPage, node.right});
-  nodes_.push_back({{}, kPage, pages_++});
+  nodes_.push_back({{}, kPageMarker, node.right});
+  nodes_.push_back({{}, kPageMarker, pages_++});
   node.left = left;
   node.right = left + 1;
   const std::size_t middle = count_left(leaves, depth);
-  TRY(spread(node.left, depth + 1, leaves.first(middle)));
-  TRY(spread(node.right, depth + 1, leaves.subspan(middle)));
+  TRY(store_leaves(node.left, depth + 1, leaves.first(middle)));
+  TRY(store_leaves(node.right, depth + 1, leaves.subspan(middle)));
   node.hash = map_node_hash(nodes_[node.left].hash, nodes_[node.right].hash);
   return {};
 }
 
-void DiskMap::each_leaf(const Node& node, const std::function<void(const Leaf& leaf)>& take) const {
-  if (node.left != kPage) {
-    each_leaf(nodes_[node.left], take);
-    return each_leaf(nodes_[node.right], take);
+void DiskMap::for_each_leaf(const Node& node, const std::function<void(const Leaf& leaf)>& visit) const {
+  if (node.left != kPageMarker) {
+    for_each_leaf(nodes_[node.left], visit);
+    return for_each_leaf(nodes_[node.right], visit);
   }
   const Page page = read_page(node);
-  for (const Leaf& leaf : page.used()) take(leaf);
+  for (const Leaf& leaf : page.used()) visit(leaf);
 }
 
-RecordFile::Place DiskMap::place_of(const Digest& path) const {
+RecordFile::Location DiskMap::location_of(const Digest& path) const {
   const std::lock_guard lock(mutex_);
-  return places_.at(half(path));
+  return locations_.at(path_prefix(path));
 }
 
-void DiskMap::each(const TakeRecord& take) const {
-  each_leaf(nodes_.front(), [&](const Leaf& leaf) {
-    const auto [key, value] = records_.read(place_of(leaf.path));
-    take(key, value);
+void DiskMap::for_each(const RecordVisitor& visit) const {
+  for_each_leaf(nodes_.front(), [&](const Leaf& leaf) {
+    const auto [key, value] = records_.read(location_of(leaf.path));
+    visit(key, value);
   });
 }
 
-void DiskMap::each_in_order(const TakeRecord& take) const {
-  std::vector<std::pair<std::string, RecordFile::Place>> places;
-  each_leaf(nodes_.front(), [&](const Leaf& leaf) {
-    const RecordFile::Place place = place_of(leaf.path);
-    places.emplace_back(records_.read(place).key, place);
+void DiskMap::for_each_by_key(const RecordVisitor& visit) const {
+  std::vector<std::pair<std::string, RecordFile::Location>> locations;
+  for_each_leaf(nodes_.front(), [&](const Leaf& leaf) {
+    const RecordFile::Location location = location_of(leaf.path);
+    locations.emplace_back(records_.read(location).key, location);
   });
-  std::ranges::sort(places);
-  for (const auto& [key, place] : places) take(key, records_.read(place).value);
+  std::ranges::sort(locations);
+  for (const auto& [key, location] : locations) visit(key, records_.read(location).value);
 }
 
 }  // namespace kimberlite::cli

@@ -26,28 +26,28 @@
 
 namespace kimberlite::cli {
 
-struct HashText {
+struct StringHash {
   using is_transparent = void;
   std::size_t operator()(std::string_view text) const { return std::hash<std::string_view>()(text); }
 };
 template <typename Value>
-using ByKey = std::unordered_map<std::string, Value, HashText, std::equal_to<>>;
+using StringMap = std::unordered_map<std::string, Value, StringHash, std::equal_to<>>;
 
 class DiskMap {
  public:
   DiskMap();
 
   /// Writes the records and updates the root. Each affected tree node is hashed once per call. Fails with STORE_IO.
-  Result<void> update(const ByKey<std::string>& changes);
+  Result<void> update(const StringMap<std::string>& changes);
   [[nodiscard]] std::optional<std::string> find(std::string_view key) const;
   /// Returns the Merkle root, which is zero for an empty map.
   [[nodiscard]] const Digest& root() const { return nodes_.front().hash; }
-  using TakeRecord = std::function<void(std::string_view key, std::string_view value)>;
+  using RecordVisitor = std::function<void(std::string_view key, std::string_view value)>;
   /// Calls `visit` for each record in the order of the Merkle paths, which is the fastest order for inserting them
   /// again.
-  void each(const TakeRecord& take) const;
+  void for_each(const RecordVisitor& visit) const;
   /// Calls `visit` for each record in key order. Holds all keys in memory during the call.
-  void each_in_order(const TakeRecord& take) const;
+  void for_each_by_key(const RecordVisitor& visit) const;
 
  private:
   struct Leaf {
@@ -64,17 +64,17 @@ class DiskMap {
   struct Page;
   using Leaves = std::span<const Leaf>;
   /// The first 128 bits of a Merkle path. A collision between two keys is computationally infeasible.
-  using Half = std::pair<std::uint64_t, std::uint64_t>;
+  using PathPrefix = std::pair<std::uint64_t, std::uint64_t>;
 
-  static Half half(const Digest& path);
-  [[nodiscard]] RecordFile::Place place_of(const Digest& path) const;
-  void each_leaf(const Node& node, const std::function<void(const Leaf& leaf)>& take) const;
+  static PathPrefix path_prefix(const Digest& path);
+  [[nodiscard]] RecordFile::Location location_of(const Digest& path) const;
+  void for_each_leaf(const Node& node, const std::function<void(const Leaf& leaf)>& visit) const;
   [[nodiscard]] Page read_page(const Node& node) const;
   Result<void> update(std::uint32_t number, unsigned depth, Leaves changed);
-  Result<void> spread(std::uint32_t number, unsigned depth, Leaves leaves);
+  Result<void> store_leaves(std::uint32_t number, unsigned depth, Leaves leaves);
 
   mutable std::mutex mutex_;  // guards locations_
-  absl::flat_hash_map<Half, RecordFile::Place> places_;
+  absl::flat_hash_map<PathPrefix, RecordFile::Location> locations_;
   RecordFile records_;
   std::deque<Node> nodes_;  ///< index 0 is the root
   std::uint32_t pages_{};

@@ -7,7 +7,7 @@ namespace kimberlite::cli {
 namespace {
 
 /// Estimated memory use of a cache entry in addition to its key and value.
-constexpr std::size_t kCachedBytes = 96;
+constexpr std::size_t kCacheEntryOverheadBytes = 96;
 
 }  // namespace
 
@@ -15,24 +15,24 @@ DiskState::DiskState() : thread_([this] { work(); }) {}
 
 DiskState::~DiskState() {
   const std::lock_guard lock(mutex_);
-  over_ = true;
-  news_.notify_all();
+  stopping_ = true;
+  commits_changed_.notify_all();
 }
 
 void DiskState::work() {
-  bool stays = false;
+  bool frozen = false;
   std::unique_lock lock(mutex_);
   while (true) {
-    news_.wait(lock, [this] { return over_ || begun_ < commits_.size(); });
-    if (over_) return;
-    Commit& commit = *commits_[begun_++];
+    commits_changed_.wait(lock, [this] { return stopping_ || started_ < commits_.size(); });
+    if (stopping_) return;
+    Commit& commit = *commits_[started_++];
     lock.unlock();
-    const Result<void> updated = stays ? Result<void>() : map_.update(commit.changes);
-    stays = stays || !updated || (commit.expected && *commit.expected != map_.root());
+    const Result<void> updated = frozen ? Result<void>() : map_.update(commit.changes);
+    frozen = frozen || !updated || (commit.expected && *commit.expected != map_.root());
     lock.lock();
     commit.root = updated ? Result<Digest>(map_.root()) : std::unexpected(updated.error());
     commit.done = true;
-    news_.notify_all();
+    commits_changed_.notify_all();
   }
 }
 
@@ -42,12 +42,12 @@ std::optional<std::string> DiskState::get(std::string_view key) const {
     if (const auto changed = commit->changes.find(key); changed != commit->changes.end()) return changed->second;
   if (const auto cached = cache_.find(key); cached != cache_.end()) return cached->second;
   auto value = map_.find(key);
-  remember(key, value);
+  add_to_cache(key, value);
   return value;
 }
 
-void DiskState::remember(std::string_view key, std::optional<std::string> value) const {
-  cache_bytes_ += kCachedBytes + key.size() + (value ? value->size() : 0);
+void DiskState::add_to_cache(std::string_view key, std::optional<std::string> value) const {
+  cache_bytes_ += kCacheEntryOverheadBytes + key.size() + (value ? value->size() : 0);
   if (cache_bytes_ > kStateCacheBytesMax) {
     cache_.clear();
     cache_bytes_ = 0;
@@ -63,17 +63,17 @@ void DiskState::begin_commit(const std::optional<Digest>& expected) {
   auto commit = std::make_unique<Commit>(std::exchange(changed_, {}), expected, Result<Digest>());
   const std::lock_guard lock(mutex_);
   commits_.push_back(std::move(commit));
-  news_.notify_all();
+  commits_changed_.notify_all();
 }
 
 Result<Digest> DiskState::end_commit() {
   std::unique_lock lock(mutex_);
-  news_.wait(lock, [this] { return commits_.front()->done; });
+  commits_changed_.wait(lock, [this] { return commits_.front()->done; });
   const std::unique_ptr<Commit> commit = std::move(commits_.front());
   commits_.pop_front();
-  --begun_;
+  --started_;
   lock.unlock();
-  for (auto& [key, value] : commit->changes) remember(key, std::move(value));
+  for (auto& [key, value] : commit->changes) add_to_cache(key, std::move(value));
   return std::move(commit->root);
 }
 

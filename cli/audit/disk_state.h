@@ -48,25 +48,25 @@ class DiskState : public StateReader {
 
  private:
   struct Commit {
-    ByKey<std::string> changes;
+    StringMap<std::string> changes;
     std::optional<Digest> expected;
     Result<Digest> root;
     bool done{};
   };
 
   void work();
-  void remember(std::string_view key, std::optional<std::string> value) const;
+  void add_to_cache(std::string_view key, std::optional<std::string> value) const;
 
   DiskMap map_;  ///< Written by the background thread. The caller reads only keys that no pending commit changes.
-  ByKey<std::string> changed_;
-  mutable ByKey<std::optional<std::string>> cache_;
+  StringMap<std::string> changed_;
+  mutable StringMap<std::optional<std::string>> cache_;
   mutable std::size_t cache_bytes_{};
 
   std::mutex mutex_;  // guards the members below, and `root` and `done` of each commit
-  std::condition_variable news_;
+  std::condition_variable commits_changed_;
   std::deque<std::unique_ptr<Commit>> commits_;  ///< only the calling thread adds and removes commits
-  std::size_t begun_{};                          ///< how many of commits_ the background thread has started
-  bool over_{};
+  std::size_t started_{};                        ///< how many of commits_ the background thread has started
+  bool stopping_{};
 
   std::jthread thread_;
 };

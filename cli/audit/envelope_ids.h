@@ -19,13 +19,13 @@ class EnvelopeIds {
   /// Adds the id. Returns false if the set already contains it. Fails with STORE_IO.
   Result<bool> add(const Digest& id);
   /// Calls `visit` for each id in insertion order.
-  void each(const std::function<void(const Digest& id)>& take) const;
+  void for_each(const std::function<void(const Digest& id)>& visit) const;
   [[nodiscard]] std::uint64_t count() const { return written_ + unwritten_.size() / Digest::kSize; }
 
  private:
   [[nodiscard]] bool contains(const Digest& id) const;
 
-  absl::flat_hash_set<std::uint64_t> beginnings_;
+  absl::flat_hash_set<std::uint64_t> prefixes_;
   ScratchFile file_;
   std::uint64_t written_{};  ///< number of ids in the file
   std::string unwritten_;    ///< buffered ids that are not in the file yet

@@ -24,8 +24,8 @@ bool is_of_other_network(std::string_view signed_bytes, const GenesisDocument& g
   return !opened && opened.error().reason == Reason::WRONG_NETWORK;
 }
 
-Result<VerifiedCheckpoint> checked(std::string_view note, const GenesisDocument& genesis, const EpochSets& epochs,
-                                   const std::string& where) {
+Result<VerifiedCheckpoint> verify_mirror_checkpoint(std::string_view note, const GenesisDocument& genesis,
+                                                    const EpochSets& epochs, const std::string& where) {
   auto verified = check_checkpoint(note, genesis, epochs);
   if (!verified) return fail(verified.error().reason, where, verified.error().place + ": " + verified.error().found);
   return std::move(*verified);
@@ -33,21 +33,22 @@ Result<VerifiedCheckpoint> checked(std::string_view note, const GenesisDocument&
 
 /// Checks that the presented log extends the log in the folder. Returns the size of the folder's log, or 0 if it has
 /// none.
-Result<LogSize> check_continues(const fs::path& folder, const GenesisDocument& genesis, const Sighting& shown) {
+Result<LogSize> check_extends_mirror(const fs::path& folder, const GenesisDocument& genesis,
+                                     const ObservedCheckpoint& presented) {
   const auto note = read_file(folder / "checkpoint");
   if (!note) return note.error().reason == Reason::NOT_FOUND ? Result<LogSize>{} : std::unexpected(note.error());
   TRY_ASSIGN(const auto copy, open_tiles(folder.string(), 0));
   // Verify the folder's checkpoint with the folder's own epoch links, because the source's links may belong to a fork.
   TRY_ASSIGN(const auto epochs, read_epochs(*copy, genesis));
-  TRY_ASSIGN(const auto old, checked(*note, genesis, epochs, (folder / "checkpoint").string()));
-  const Sighting held{.note = *note, .checkpoint = old.checkpoint, .log = copy.get()};
-  TRY(check_same_log(held, shown, folder));
-  if (held.checkpoint.size > shown.checkpoint.size) {
-    return fail(Reason::UNAVAILABLE, shown.log->name(),
-                "the source has only " + std::to_string(shown.checkpoint.size.value) + " leaves, the folder mirrors " +
-                    std::to_string(held.checkpoint.size.value) + " of the same log");
+  TRY_ASSIGN(const auto old, verify_mirror_checkpoint(*note, genesis, epochs, (folder / "checkpoint").string()));
+  const ObservedCheckpoint stored{.note = *note, .checkpoint = old.checkpoint, .log = copy.get()};
+  TRY(check_same_log(stored, presented, folder));
+  if (stored.checkpoint.size > presented.checkpoint.size) {
+    return fail(Reason::UNAVAILABLE, presented.log->name(),
+                "the source has only " + std::to_string(presented.checkpoint.size.value) +
+                    " leaves, the folder mirrors " + std::to_string(stored.checkpoint.size.value) + " of the same log");
   }
-  return held.checkpoint.size;
+  return stored.checkpoint.size;
 }
 
 /// Checks that the genesis document matches the log's first leaf, and the folder's copy if there is one. A mirror with
@@ -71,7 +72,7 @@ Result<void> check_genesis(TileSource& source, const GenesisDocument& genesis, L
 }
 
 /// Deletes the partial versions of a full tile ("<full path>.p/<width>"), and returns how many there were.
-std::uint64_t remove_outgrown(const fs::path& folder, const TileId& tile) {
+std::uint64_t remove_partial_tiles(const fs::path& folder, const TileId& tile) {
   std::error_code status;
   const std::uintmax_t removed = fs::remove_all(folder / (tile.full_path() + ".p"), status);
   constexpr std::uintmax_t kFolderItself = 1;
@@ -93,16 +94,16 @@ Result<void> copy_tile(TileSource& source, const fs::path& folder, const TileId&
 
 /// Verifies a mirror's tiles against the checkpoint's root. The top-level and partial tiles must yield that root. Each
 /// full hash tile must hash to its entry in the parent tile, and each bundle's leaves must match their level-0 tile.
-class CopyCheck {
+class MirrorVerifier {
  public:
-  CopyCheck(TileSource& copy, const Checkpoint& checkpoint) : copy_(copy), checkpoint_(checkpoint) {}
+  MirrorVerifier(TileSource& copy, const Checkpoint& checkpoint) : copy_(copy), checkpoint_(checkpoint) {}
 
   /// Verifies `tiles`, adds the invalid ones to `wrong`, and returns the first error. If the root itself does not
   /// match, all tiles count as invalid.
   Result<void> check(std::vector<TileId> tiles, std::vector<TileId>& wrong) const {
-    if (auto held = check_root(); !held) {
+    if (auto valid = check_root(); !valid) {
       wrong = std::move(tiles);
-      return held;
+      return valid;
     }
     // Verify from the top down, so that each parent tile has been checked before a child is compared with it.
     std::ranges::sort(tiles, [](const TileId& a, const TileId& b) {
@@ -110,10 +111,10 @@ class CopyCheck {
     });
     Result<void> first;
     for (const TileId& tile : tiles) {
-      auto held = tile.entries ? check_bundle(tile) : check_hashes(tile);
-      if (held) continue;
+      auto valid = tile.entries ? check_bundle(tile) : check_hashes(tile);
+      if (valid) continue;
       wrong.push_back(tile);
-      if (first) first = std::move(held);
+      if (first) first = std::move(valid);
     }
     return first;
   }
@@ -178,22 +179,22 @@ bool is_within(const TileId& tile, LogSize size) {
 
 /// Fetches and verifies the tiles that the folder lacks. Deletes invalid tiles, because a full tile that exists on disk
 /// is never fetched again.
-Result<void> copy_tiles(TileSource& source, const fs::path& folder, LogSize held, const Checkpoint& checkpoint,
+Result<void> copy_tiles(TileSource& source, const fs::path& folder, LogSize mirrored_size, const Checkpoint& checkpoint,
                         MirrorReport& report, const std::function<void(std::uint64_t, std::uint64_t)>& progress) {
   const auto tiles = all_tiles(checkpoint.size);
   std::vector<TileId> unchecked;
   std::uint64_t done = 0;
   for (const TileId& tile : tiles) {
     TRY(copy_tile(source, folder, tile, report));
-    if (!is_within(tile, held)) unchecked.push_back(tile);
+    if (!is_within(tile, mirrored_size)) unchecked.push_back(tile);
     progress(++done, tiles.size());
   }
   TRY_ASSIGN(const auto copy, open_tiles(folder.string(), 0));
   std::vector<TileId> wrong;
-  auto checked = CopyCheck(*copy, checkpoint).check(std::move(unchecked), wrong);
+  auto valid = MirrorVerifier(*copy, checkpoint).check(std::move(unchecked), wrong);
   std::error_code status;
   for (const TileId& tile : wrong) fs::remove(folder / tile.path(), status);
-  return checked;
+  return valid;
 }
 
 }  // namespace
@@ -205,18 +206,18 @@ Result<MirrorReport> mirror_log(TileSource& source, const GenesisDocument& genes
   const auto chain = source.get(std::string(kEpochsFile));
   if (!chain && chain.error().reason != Reason::NOT_FOUND) return std::unexpected(chain.error());
   TRY_ASSIGN(const auto epochs, walk_epochs(genesis, chain ? *chain : std::string()));
-  TRY_ASSIGN(const auto verified, checked(note, genesis, epochs, source.name() + "/checkpoint"));
+  TRY_ASSIGN(const auto verified, verify_mirror_checkpoint(note, genesis, epochs, source.name() + "/checkpoint"));
   MirrorReport report{.size = verified.checkpoint.size};
-  const Sighting shown{.note = note, .checkpoint = verified.checkpoint, .log = &source};
-  TRY_ASSIGN(const auto held, check_continues(folder, genesis, shown));
+  const ObservedCheckpoint presented{.note = note, .checkpoint = verified.checkpoint, .log = &source};
+  TRY_ASSIGN(const auto mirrored_size, check_extends_mirror(folder, genesis, presented));
   TRY(check_genesis(source, genesis, report.size, folder));
   TRY(make_folder(folder));
   TRY(replace_file(folder / "genesis.json", genesis.bytes));
   if (chain && !chain->empty()) TRY(replace_file(folder / kEpochsFile, *chain));
-  TRY(copy_tiles(source, folder, held, verified.checkpoint, report, progress));
+  TRY(copy_tiles(source, folder, mirrored_size, verified.checkpoint, report, progress));
   TRY(replace_file(folder / "checkpoint", note));
   for (const auto& tile : all_tiles(report.size))
-    if (tile.width == kTileWidth) report.removed += remove_outgrown(folder, tile);
+    if (tile.width == kTileWidth) report.removed += remove_partial_tiles(folder, tile);
   return report;
 }
 

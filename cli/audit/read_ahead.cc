@@ -10,10 +10,10 @@
 namespace kimberlite::cli {
 
 OpenedLeaf open_leaf(std::string_view leaf, const Digest& chain_id) {
-  OpenedLeaf opened{.bytes = leaf, .hash = leaf_hash(leaf), .form = {}, .envelope = {}};
+  OpenedLeaf opened{.bytes = leaf, .hash = leaf_hash(leaf), .well_formed = {}, .envelope = {}};
   const auto accepted = decode_accepted_leaf(leaf);
   if (!accepted)
-    opened.form = std::unexpected(accepted.error());
+    opened.well_formed = std::unexpected(accepted.error());
   else if (!accepted->empty())
     opened.envelope = open_envelope(*accepted, chain_id);
   return opened;
@@ -21,13 +21,13 @@ OpenedLeaf open_leaf(std::string_view leaf, const Digest& chain_id) {
 
 ReadAhead::ReadAhead(TileSource& source, LogSize size, std::uint64_t begin, const Digest& chain_id)
     : source_(source), size_(size), chain_id_(chain_id), fetched_(begin) {
-  const unsigned threads = std::clamp(std::thread::hardware_concurrency(), kReadersMin, kReadersMax);
+  const unsigned threads = std::clamp(std::thread::hardware_concurrency(), kReadAheadThreadsMin, kReadAheadThreadsMax);
   for (unsigned thread = 0; thread < threads; ++thread) threads_.emplace_back([this] { work(); });
 }
 
 ReadAhead::~ReadAhead() {
   const std::lock_guard lock(mutex_);
-  over_ = true;
+  stopping_ = true;
   changed_.notify_all();
 }
 
@@ -35,26 +35,27 @@ bool ReadAhead::can_fetch() const {
   return !fetching_ && fetched_ < tile_count(size_, 0) && bundles_.size() - (has_bundle_ ? 1 : 0) < kBundlesAheadMax;
 }
 
-bool ReadAhead::can_cut() const {
-  return cut_bundle_ < bundles_.size() && leaf_bytes_ < kLeafBytesAheadMax;
+bool ReadAhead::can_start_batch() const {
+  return batch_bundle_ < bundles_.size() && leaf_bytes_ < kLeafBytesAheadMax;
 }
 
-ReadAhead::Piece& ReadAhead::cut() {
-  const auto& leaves = bundles_[cut_bundle_]->split.leaves;
-  auto piece = std::make_unique<Piece>();
-  while (cut_leaf_ < leaves.size() && piece->bytes < kPieceBytes) {
-    piece->leaves.push_back(leaves[cut_leaf_++]);
-    piece->bytes += piece->leaves.back().size();
+ReadAhead::Batch& ReadAhead::start_batch() {
+  const auto& leaves = bundles_[batch_bundle_]->split.leaves;
+  auto batch = std::make_unique<Batch>();
+  while (batch_leaf_ < leaves.size() && batch->bytes < kLeafBatchBytes) {
+    batch->leaves.push_back(leaves[batch_leaf_++]);
+    batch->bytes += batch->leaves.back().size();
   }
-  leaf_bytes_ += piece->bytes;
-  pieces_.push_back(std::move(piece));
-  skip_cut();
-  return *pieces_.back();
+  leaf_bytes_ += batch->bytes;
+  batches_.push_back(std::move(batch));
+  skip_batched_bundles();
+  return *batches_.back();
 }
 
-void ReadAhead::skip_cut() {
-  for (; cut_bundle_ < bundles_.size() && cut_leaf_ == bundles_[cut_bundle_]->split.leaves.size(); ++cut_bundle_)
-    cut_leaf_ = 0;
+void ReadAhead::skip_batched_bundles() {
+  for (; batch_bundle_ < bundles_.size() && batch_leaf_ == bundles_[batch_bundle_]->split.leaves.size();
+       ++batch_bundle_)
+    batch_leaf_ = 0;
 }
 
 std::unique_ptr<FetchedBundle> ReadAhead::fetch(std::uint64_t index) const {
@@ -69,14 +70,14 @@ std::unique_ptr<FetchedBundle> ReadAhead::fetch(std::uint64_t index) const {
 void ReadAhead::work() {
   std::unique_lock lock(mutex_);
   while (true) {
-    changed_.wait(lock, [this] { return over_ || can_cut() || can_fetch(); });
-    if (over_) return;
-    if (can_cut()) {
-      Piece& piece = cut();
+    changed_.wait(lock, [this] { return stopping_ || can_start_batch() || can_fetch(); });
+    if (stopping_) return;
+    if (can_start_batch()) {
+      Batch& batch = start_batch();
       lock.unlock();
-      for (const std::string_view leaf : piece.leaves) piece.opened.push_back(open_leaf(leaf, chain_id_));
+      for (const std::string_view leaf : batch.leaves) batch.opened.push_back(open_leaf(leaf, chain_id_));
       lock.lock();
-      piece.done = true;
+      batch.done = true;
     } else {
       fetching_ = true;
       const std::uint64_t index = fetched_++;
@@ -85,7 +86,7 @@ void ReadAhead::work() {
       lock.lock();
       fetching_ = false;
       bundles_.push_back(std::move(bundle));
-      skip_cut();
+      skip_batched_bundles();
     }
     changed_.notify_all();
   }
@@ -95,7 +96,7 @@ const FetchedBundle& ReadAhead::next_bundle() {
   std::unique_lock lock(mutex_);
   if (has_bundle_) {
     bundles_.pop_front();
-    --cut_bundle_;
+    --batch_bundle_;
   }
   has_bundle_ = false;
   changed_.notify_all();
@@ -107,10 +108,10 @@ const FetchedBundle& ReadAhead::next_bundle() {
 OpenedLeaf ReadAhead::next_leaf() {
   if (next_leaf_ == leaves_.size()) {
     std::unique_lock lock(mutex_);
-    changed_.wait(lock, [this] { return !pieces_.empty() && pieces_.front()->done; });
-    leaves_ = std::move(pieces_.front()->opened);
-    leaf_bytes_ -= pieces_.front()->bytes;
-    pieces_.pop_front();
+    changed_.wait(lock, [this] { return !batches_.empty() && batches_.front()->done; });
+    leaves_ = std::move(batches_.front()->opened);
+    leaf_bytes_ -= batches_.front()->bytes;
+    batches_.pop_front();
     next_leaf_ = 0;
     changed_.notify_all();
   }

@@ -31,10 +31,10 @@ inline constexpr std::size_t kBundlesAheadMax = 2;
 /// take about twenty times their encoded size in memory.
 inline constexpr std::size_t kLeafBytesAheadMax = 2UL * 1024 * 1024;
 /// Size of the batch of leaves that a worker thread parses at a time.
-inline constexpr std::size_t kPieceBytes = 64UL * 1024;
-inline constexpr unsigned kReadersMax = 8;
+inline constexpr std::size_t kLeafBatchBytes = 64UL * 1024;
+inline constexpr unsigned kReadAheadThreadsMax = 8;
 /// With two threads, one can parse envelopes while the other waits for the source.
-inline constexpr unsigned kReadersMin = 2;
+inline constexpr unsigned kReadAheadThreadsMin = 2;
 
 /// An unverified entry bundle and its level-0 hash tile.
 struct FetchedBundle {
@@ -48,7 +48,7 @@ struct FetchedBundle {
 struct OpenedLeaf {
   std::string_view bytes;  ///< valid as long as the leaf's bundle is
   Digest hash;
-  Result<void> form;                            ///< error if the leaf's encoding is invalid
+  Result<void> well_formed;                     ///< error if the leaf's encoding is invalid
   std::optional<Result<EnvelopePtr>> envelope;  ///< nullopt for a block record or a malformed leaf
 };
 
@@ -70,7 +70,7 @@ class ReadAhead {
 
  private:
   /// A run of leaves that one worker thread parses.
-  struct Piece {
+  struct Batch {
     std::vector<std::string_view> leaves;
     std::size_t bytes{};
     std::vector<OpenedLeaf> opened;
@@ -79,9 +79,9 @@ class ReadAhead {
 
   void work();
   [[nodiscard]] bool can_fetch() const;
-  [[nodiscard]] bool can_cut() const;
-  Piece& cut();
-  void skip_cut();
+  [[nodiscard]] bool can_start_batch() const;
+  Batch& start_batch();
+  void skip_batched_bundles();
   [[nodiscard]] std::unique_ptr<FetchedBundle> fetch(std::uint64_t index) const;
 
   TileSource& source_;
@@ -90,13 +90,13 @@ class ReadAhead {
 
   std::mutex mutex_;  // guards the members below; an unfinished batch belongs to its worker
   std::condition_variable changed_;
-  bool over_{};
+  bool stopping_{};
   bool fetching_{};
   std::uint64_t fetched_;                               ///< index of the next bundle to fetch
   std::deque<std::unique_ptr<FetchedBundle>> bundles_;  ///< the consumer's current bundle, then the prefetched ones
-  std::size_t cut_bundle_{};                            ///< index in bundles_ at which the next batch starts
-  std::size_t cut_leaf_{};
-  std::deque<std::unique_ptr<Piece>> pieces_;
+  std::size_t batch_bundle_{};                          ///< index in bundles_ at which the next batch starts
+  std::size_t batch_leaf_{};
+  std::deque<std::unique_ptr<Batch>> batches_;
   std::size_t leaf_bytes_{};  ///< total size of the leaves in batches_
 
   // The consumer's position. Only the consumer thread changes these members.

@@ -16,22 +16,22 @@ namespace kimberlite::cli {
 class RecordFile {
  public:
   /// A record's offset and allocated size in the file, packed into one integer.
-  using Place = std::uint64_t;
+  using Location = std::uint64_t;
 
   /// Writes a record and returns its location. Fails with STORE_IO.
-  Result<Place> add(std::string_view key, std::string_view value);
+  Result<Location> add(std::string_view key, std::string_view value);
   struct Record {
     std::string key;
     std::string value;
   };
-  [[nodiscard]] Record read(Place place) const;
+  [[nodiscard]] Record read(Location location) const;
   /// Frees the record's space for reuse.
-  void remove(Place place);
+  void remove(Location location);
 
  private:
   ScratchFile file_;
-  std::uint64_t end_{};                   ///< file size in allocation units
-  std::vector<std::vector<Place>> free_;  ///< free lists, indexed by size in allocation units
+  std::uint64_t end_{};                      ///< file size in allocation units
+  std::vector<std::vector<Location>> free_;  ///< free lists, indexed by size in allocation units
 };
 
 }  // namespace kimberlite::cli

@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::string_view kCertificatePrefix = "certificate/";
 /// Number of records per commit when loading a resume file.
-constexpr std::size_t kLoadedTogether = 4'096;
+constexpr std::size_t kLoadBatchRecords = 4'096;
 
 std::string leaf_name(std::uint64_t index) {
   return "leaf " + std::to_string(index);
@@ -34,43 +34,43 @@ Finding block_finding(std::uint64_t index, const BlockHeader& header, std::strin
 
 }  // namespace
 
-Replay::Replay(const GenesisDocument& genesis, LogTaker* taker)
-    : genesis_(genesis), taker_(taker), last_digest_(genesis.chain_id) {
+Replay::Replay(const GenesisDocument& genesis, AuditSink* sink)
+    : genesis_(genesis), sink_(sink), last_digest_(genesis.chain_id) {
   state_.apply(ledger::genesis_state(genesis));
   voters_ = ledger::voting_set(state_);
 }
 
 Result<std::optional<Finding>> Replay::feed(const OpenedLeaf& leaf, const CompactRange& before) {
   if (stopped_) return std::nullopt;
-  auto finding = judge(leaf, before);
+  auto finding = validate_leaf(leaf, before);
   if (finding) {
     // A wrong state root in an earlier block takes precedence over this leaf's finding.
-    auto earlier = prove(*finding ? 0 : kUnprovenBlocksMax);
+    auto earlier = check_state_roots(*finding ? 0 : kUnverifiedBlocksMax);
     if (!earlier || *earlier) finding = std::move(earlier);
   }
   stopped_ = !finding || finding->has_value();
   return finding;
 }
 
-Result<std::optional<Finding>> Replay::judge(const OpenedLeaf& leaf, const CompactRange& before) {
-  if (leaf.envelope) return take_envelope(*leaf.envelope, before.size().value);
-  if (leaf.form) return take_block(leaf, before);
-  return Finding{.reason = leaf.form.error().reason,
+Result<std::optional<Finding>> Replay::validate_leaf(const OpenedLeaf& leaf, const CompactRange& before) {
+  if (leaf.envelope) return process_envelope(*leaf.envelope, before.size().value);
+  if (leaf.well_formed) return process_block(leaf, before);
+  return Finding{.reason = leaf.well_formed.error().reason,
                  .link = "entry bundle",
                  .place = leaf_name(before.size().value),
                  .expected = "an accepted envelope or a block record",
-                 .found = leaf.form.error().to_string(),
+                 .found = leaf.well_formed.error().to_string(),
                  .cause = "no honest node appends such a leaf: the leaf was altered or its signers are dishonest"};
 }
 
-Result<std::optional<Finding>> Replay::prove(std::size_t unproven_max) {
-  while (unproven_.size() > unproven_max) {
-    Unproven first = std::move(unproven_.front());
-    unproven_.pop_front();
+Result<std::optional<Finding>> Replay::check_state_roots(std::size_t unverified_max) {
+  while (unverified_.size() > unverified_max) {
+    UnverifiedBlock first = std::move(unverified_.front());
+    unverified_.pop_front();
     TRY_ASSIGN(const auto root, state_.end_commit());
     const BlockHeader& header = first.header;
     if (root == header.state_root) {
-      if (taker_ != nullptr) taker_->take_block(std::move(first.block));
+      if (sink_ != nullptr) sink_->add_block(std::move(first.block));
       continue;
     }
     auto finding =
@@ -81,14 +81,14 @@ Result<std::optional<Finding>> Replay::prove(std::size_t unproven_max) {
     voters_.epoch = first.epoch;
     envelopes_ = first.envelopes;
     blocks_ = header.height.value - 1;
-    unproven_.clear();
+    unverified_.clear();
     return finding;
   }
   return std::nullopt;
 }
 
 Result<std::optional<Finding>> Replay::finish() {
-  auto finding = prove(0);
+  auto finding = check_state_roots(0);
   if (stopped_ || !finding || *finding || pending_.empty()) return finding;
   return Finding{.reason = Reason::LOG_INCONSISTENT,
                  .link = "block record",
@@ -98,7 +98,7 @@ Result<std::optional<Finding>> Replay::finish() {
                  .cause = "the checkpoint does not stand at the end of a block; its signers vouch for half a block"};
 }
 
-Result<std::optional<Finding>> Replay::take_envelope(const Result<EnvelopePtr>& opened, std::uint64_t index) {
+Result<std::optional<Finding>> Replay::process_envelope(const Result<EnvelopePtr>& opened, std::uint64_t index) {
   const auto finding = [&](Reason reason, std::string expected, std::string found, std::string cause) {
     return Finding{.reason = reason,
                    .link = "envelope",
@@ -125,7 +125,7 @@ Result<std::optional<Finding>> Replay::take_envelope(const Result<EnvelopePtr>& 
   return std::nullopt;
 }
 
-Result<std::optional<Finding>> Replay::take_block(const OpenedLeaf& leaf, const CompactRange& before) {
+Result<std::optional<Finding>> Replay::process_block(const OpenedLeaf& leaf, const CompactRange& before) {
   const auto header = decode_block_leaf(leaf.bytes);
   if (!header) {
     return Finding{.reason = header.error().reason,
@@ -201,11 +201,11 @@ std::optional<Finding> Replay::execute(const BlockHeader& header) {
           .cause = "the nodes that signed the checkpoint broke the rules, or this program knows other rules"};
     }
     state_.apply(applied->changes);
-    if (taker_ != nullptr) block.envelopes.push_back(envelope);
+    if (sink_ != nullptr) block.envelopes.push_back(envelope);
   }
   pending_.clear();
   state_.begin_commit(header.state_root);
-  unproven_.push_back({header, last_, voters_.epoch, envelopes_, std::move(block)});
+  unverified_.push_back({header, last_, voters_.epoch, envelopes_, std::move(block)});
   const auto set = ledger::voting_set(state_);
   const Digest next = set.epoch == voters_.epoch ? Digest{} : set.validators.digest();
   if (next != header.next_validators) {
@@ -217,34 +217,34 @@ std::optional<Finding> Replay::execute(const BlockHeader& header) {
   return std::nullopt;
 }
 
-void Replay::save(KeepWriter& keep) const {
-  keep.put(last_leaf_);
-  keep.put(ids_.count());
-  ids_.each([&keep](const Digest& id) { keep.put(id.view()); });
-  state_.committed().each([&keep](std::string_view key, std::string_view value) {
-    keep.put(key);
-    keep.put(value);
+void Replay::save(ResumeFileWriter& resume_file) const {
+  resume_file.put(last_leaf_);
+  resume_file.put(ids_.count());
+  ids_.for_each([&resume_file](const Digest& id) { resume_file.put(id.view()); });
+  state_.committed().for_each([&resume_file](std::string_view key, std::string_view value) {
+    resume_file.put(key);
+    resume_file.put(value);
   });
-  keep.put("");
+  resume_file.put("");
 }
 
-Result<void> Replay::load(std::string last_leaf, KeepReader& keep) {
-  for (std::uint64_t more = keep.number(); more > 0; --more) {
-    const auto id = Digest::from_bytes(keep.text());
-    if (!id) return keep.finish();
+Result<void> Replay::load(std::string last_leaf, ResumeFileReader& resume_file) {
+  for (std::uint64_t more = resume_file.read_number(); more > 0; --more) {
+    const auto id = Digest::from_bytes(resume_file.read_string());
+    if (!id) return resume_file.finish();
     TRY(ids_.add(*id));
   }
   StateChanges records;
-  for (std::string key = keep.text(); !key.empty(); key = keep.text()) {
-    records.emplace(std::move(key), keep.text());
-    if (records.size() < kLoadedTogether) continue;
+  for (std::string key = resume_file.read_string(); !key.empty(); key = resume_file.read_string()) {
+    records.emplace(std::move(key), resume_file.read_string());
+    if (records.size() < kLoadBatchRecords) continue;
     state_.apply(records);
     TRY(state_.commit());
     records.clear();
   }
   state_.apply(records);
   TRY(state_.commit());
-  TRY(keep.finish());
+  TRY(resume_file.finish());
   const auto header = decode_block_leaf(last_leaf);
   if (!header || header->state_root != state_.root())
     return fail(Reason::STATE_ROOT_DIFFERS, "state_root", "its records are not those under the last block's root");
@@ -259,7 +259,7 @@ Result<void> Replay::load(std::string last_leaf, KeepReader& keep) {
 
 std::map<std::string, std::uint64_t> Replay::certificates() const {
   std::map<v1::CertificateState, std::uint64_t> by_state;
-  state_.committed().each([&by_state](std::string_view key, std::string_view value) {
+  state_.committed().for_each([&by_state](std::string_view key, std::string_view value) {
     if (!key.starts_with(kCertificatePrefix)) return;
     v1::CertificateRecord record;
     KIMBERLITE_ASSERT(record.ParseFromArray(value.data(), static_cast<int>(value.size())),

@@ -14,8 +14,8 @@
 #include "cli/audit/disk_state.h"
 #include "cli/audit/envelope_ids.h"
 #include "cli/audit/finding.h"
-#include "cli/audit/keep_file.h"
 #include "cli/audit/read_ahead.h"
+#include "cli/audit/resume_file.h"
 #include "node/ledger/voting_set.h"
 #include "node/tables/ledger_tables.h"
 #include "proto/base/error.h"
@@ -27,24 +27,24 @@
 namespace kimberlite::cli {
 
 /// Receives the data that an audit has verified, for example to write it to a database.
-class LogTaker {
+class AuditSink {
  public:
-  virtual ~LogTaker() = default;
+  virtual ~AuditSink() = default;
   /// Receives the next verified block. The block's state changes are not filled in.
-  virtual void take_block(tables::TableBlock block) = 0;
+  virtual void add_block(tables::TableBlock block) = 0;
   /// Receives the disaster recoveries in the log's history. Called before set_final_state.
-  virtual void take_recoveries(std::vector<Recovery> recoveries) = 0;
+  virtual void set_recoveries(std::vector<Recovery> recoveries) = 0;
   /// Receives the state after the last block. Called only if the whole log is valid.
-  virtual void take_state(const DiskMap& state) = 0;
+  virtual void set_final_state(const DiskMap& state) = 0;
 };
 
 /// Maximum number of executed blocks whose state root is still being computed in the background.
-inline constexpr std::size_t kUnprovenBlocksMax = 16;
+inline constexpr std::size_t kUnverifiedBlocksMax = 16;
 
 class Replay {
  public:
   /// `sink` receives each block after it is verified, and may be null.
-  Replay(const GenesisDocument& genesis, LogTaker* taker);
+  Replay(const GenesisDocument& genesis, AuditSink* sink);
 
   /// Processes the next leaf. `before` is the log up to that leaf. Returns the first finding, and ignores all later
   /// leaves, because their findings would only be consequences of the first. Fails with STORE_IO if the state cannot be
@@ -55,14 +55,14 @@ class Replay {
   Result<std::optional<Finding>> finish();
   /// Writes the state that load() needs to continue the replay. REQUIRES: the log is valid and ends with a block
   /// record.
-  void save(KeepWriter& keep) const;
+  void save(ResumeFileWriter& resume_file) const;
   /// Restores the state that save() wrote, and checks it against the state root in `last_leaf`, the last block record.
   /// Fails with STORE_CORRUPT, STATE_ROOT_DIFFERS or STORE_IO, after which this object is unusable. REQUIRES: feed()
   /// has not been called.
-  Result<void> load(std::string last_leaf, KeepReader& keep);
+  Result<void> load(std::string last_leaf, ResumeFileReader& resume_file);
 
   /// Writes all applied changes to disk. Call it before state(), save() and certificates(). Fails with STORE_IO.
-  Result<void> settle() { return state_.commit(); }
+  Result<void> commit_state() { return state_.commit(); }
 
   [[nodiscard]] const Digest& chain_id() const { return genesis_.chain_id; }
   /// Returns the epoch of the next block.
@@ -81,28 +81,28 @@ class Replay {
     EnvelopePtr envelope;
   };
   /// An executed block whose state root is not verified yet, with the values to restore if the root is wrong.
-  struct Unproven {
+  struct UnverifiedBlock {
     BlockHeader header;
     std::optional<BlockHeader> last;
     Epoch epoch;
     std::uint64_t envelopes{};
     tables::TableBlock block;
   };
-  Result<std::optional<Finding>> judge(const OpenedLeaf& leaf, const CompactRange& before);
+  Result<std::optional<Finding>> validate_leaf(const OpenedLeaf& leaf, const CompactRange& before);
   /// Waits for the state roots of the oldest blocks and compares them with the block records, until at most
   /// `unverified_max` blocks remain.
-  Result<std::optional<Finding>> prove(std::size_t unproven_max);
-  Result<std::optional<Finding>> take_envelope(const Result<EnvelopePtr>& opened, std::uint64_t index);
-  Result<std::optional<Finding>> take_block(const OpenedLeaf& leaf, const CompactRange& before);
+  Result<std::optional<Finding>> check_state_roots(std::size_t unverified_max);
+  Result<std::optional<Finding>> process_envelope(const Result<EnvelopePtr>& opened, std::uint64_t index);
+  Result<std::optional<Finding>> process_block(const OpenedLeaf& leaf, const CompactRange& before);
   [[nodiscard]] std::optional<Finding> check_header(const BlockHeader& header, const CompactRange& before) const;
   std::optional<Finding> execute(const BlockHeader& header);
 
   const GenesisDocument& genesis_;
-  LogTaker* taker_;
+  AuditSink* sink_;
   DiskState state_;
   ledger::VotingSet voters_;
   std::vector<Pending> pending_;
-  std::deque<Unproven> unproven_;
+  std::deque<UnverifiedBlock> unverified_;
   EnvelopeIds ids_;
   std::string last_leaf_;  ///< the encoded form of `last_`
   std::optional<BlockHeader> last_;

@@ -23,13 +23,13 @@ TableFile::TableFile(std::filesystem::path file, tables::LedgerTables tables)
     : file_(std::move(file)), tables_(std::move(tables)), thread_([this] { write(); }) {}
 
 TableFile::~TableFile() {
-  enter(Phase::kGivenUp);
+  enter_phase(Phase::kAborted);
 }
 
 void TableFile::write() {
   Result<void> written =
-      tables_.catch_up([this] { return next(blocks_, Phase::kBlocks); },
-                       [this] { return next(records_, Phase::kRecords); }, tables::LedgerTables::Records::kAll);
+      tables_.catch_up([this] { return dequeue(blocks_, Phase::kBlocks); },
+                       [this] { return dequeue(records_, Phase::kRecords); }, tables::LedgerTables::Records::kAll);
   if (written)
     for (const Recovery& recovery : recoveries_)
       if (written) written = tables_.add_recovery(recovery);
@@ -40,17 +40,17 @@ void TableFile::write() {
   changed_.notify_all();
 }
 
-template <typename Waiting>
-Result<Waiting> TableFile::next(Waiting& waiting, Phase phase) {
+template <typename Queue>
+Result<Queue> TableFile::dequeue(Queue& queue, Phase phase) {
   std::unique_lock lock(mutex_);
-  changed_.wait(lock, [&] { return !waiting.empty() || phase_ != phase; });
-  if (phase_ == Phase::kGivenUp) return fail(Reason::LOG_INCONSISTENT, file_.string(), "the log does not hold");
+  changed_.wait(lock, [&] { return !queue.empty() || phase_ != phase; });
+  if (phase_ == Phase::kAborted) return fail(Reason::LOG_INCONSISTENT, file_.string(), "the log does not hold");
   bytes_ = 0;
   changed_.notify_all();
-  return std::exchange(waiting, {});
+  return std::exchange(queue, {});
 }
 
-void TableFile::put(std::size_t bytes, const std::function<void()>& add) {
+void TableFile::enqueue(std::size_t bytes, const std::function<void()>& add) {
   std::unique_lock lock(mutex_);
   changed_.wait(lock, [this] { return bytes_ < kUnwrittenBytesMax || ended_; });
   if (ended_) return;
@@ -59,39 +59,39 @@ void TableFile::put(std::size_t bytes, const std::function<void()>& add) {
   changed_.notify_all();
 }
 
-void TableFile::take_block(tables::TableBlock block) {
+void TableFile::add_block(tables::TableBlock block) {
   std::size_t bytes = 0;
   for (const EnvelopePtr& envelope : block.envelopes) bytes += envelope->signed_bytes().size();
-  put(bytes, [&] { blocks_.push_back(std::move(block)); });
+  enqueue(bytes, [&] { blocks_.push_back(std::move(block)); });
 }
 
-void TableFile::take_recoveries(std::vector<Recovery> recoveries) {
+void TableFile::set_recoveries(std::vector<Recovery> recoveries) {
   const std::lock_guard lock(mutex_);
   recoveries_ = std::move(recoveries);
 }
 
-void TableFile::take_state(const DiskMap& state) {
-  enter(Phase::kRecords);
-  state.each_in_order([this](std::string_view key, std::string_view value) {
-    put(key.size() + value.size(), [&] { records_.emplace(key, value); });
+void TableFile::set_final_state(const DiskMap& state) {
+  enter_phase(Phase::kRecords);
+  state.for_each_by_key([this](std::string_view key, std::string_view value) {
+    enqueue(key.size() + value.size(), [&] { records_.emplace(key, value); });
   });
-  enter(Phase::kWhole);
+  enter_phase(Phase::kComplete);
 }
 
-void TableFile::enter(Phase phase) {
+void TableFile::enter_phase(Phase phase) {
   const std::lock_guard lock(mutex_);
   phase_ = phase;
   changed_.notify_all();
 }
 
 Result<void> TableFile::finish() {
-  const bool whole = phase_ == Phase::kWhole;
-  if (!whole) enter(Phase::kGivenUp);
+  const bool complete = phase_ == Phase::kComplete;
+  if (!complete) enter_phase(Phase::kAborted);
   thread_.join();
-  if (whole && written_) return {};
+  if (complete && written_) return {};
   std::error_code ignored;
   std::filesystem::remove(file_, ignored);
-  return whole ? written_ : Result<void>();
+  return complete ? written_ : Result<void>();
 }
 
 }  // namespace kimberlite::cli

@@ -22,30 +22,30 @@ namespace kimberlite::cli {
 /// Limit on the size of the envelopes or records queued for writing, exceeded by at most one block.
 inline constexpr std::size_t kUnwrittenBytesMax = 2UL * 1024 * 1024;
 
-class TableFile : public LogTaker {
+class TableFile : public AuditSink {
  public:
   /// Creates the file. Fails with BAD_REQUEST if it already exists, or with STORE_IO.
   static Result<std::unique_ptr<TableFile>> make(const std::filesystem::path& file, const GenesisDocument& genesis);
   ~TableFile() override;
 
-  void take_block(tables::TableBlock block) override;
-  void take_recoveries(std::vector<Recovery> recoveries) override;
-  void take_state(const DiskMap& state) override;
+  void add_block(tables::TableBlock block) override;
+  void set_recoveries(std::vector<Recovery> recoveries) override;
+  void set_final_state(const DiskMap& state) override;
   /// Waits until everything is written, and returns the first write error. Deletes the file if writing failed or the
   /// log was not valid to its end.
   Result<void> finish();
 
  private:
-  enum class Phase { kBlocks, kRecords, kWhole, kGivenUp };
+  enum class Phase { kBlocks, kRecords, kComplete, kAborted };
 
   TableFile(std::filesystem::path file, tables::LedgerTables tables);
   void write();
   /// Waits until the queue has space, calls `add` under the lock, and wakes the writer thread.
-  void put(std::size_t bytes, const std::function<void()>& add);
-  void enter(Phase phase);
+  void enqueue(std::size_t bytes, const std::function<void()>& add);
+  void enter_phase(Phase phase);
   /// Waits for entries in `queue` and returns all of them. Returns an empty queue once `phase` has ended.
-  template <typename Waiting>
-  Result<Waiting> next(Waiting& waiting, Phase phase);
+  template <typename Queue>
+  Result<Queue> dequeue(Queue& queue, Phase phase);
 
   std::filesystem::path file_;
   tables::LedgerTables tables_;  ///< used only by the writer thread while it runs

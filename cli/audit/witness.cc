@@ -15,32 +15,35 @@ namespace fs = std::filesystem;
 constexpr std::size_t kRootShown = 16;
 
 /// Writes the signed note into `folder` and returns the file's path.
-Result<fs::path> keep(const Sighting& sighting, const fs::path& folder) {
-  fs::path file = folder / (std::to_string(sighting.checkpoint.size.value) + "-" +
-                            sighting.checkpoint.root.hex().substr(0, kRootShown));
-  TRY(replace_file(file, sighting.note));
+Result<fs::path> save_checkpoint(const ObservedCheckpoint& observed, const fs::path& folder) {
+  fs::path file = folder / (std::to_string(observed.checkpoint.size.value) + "-" +
+                            observed.checkpoint.root.hex().substr(0, kRootShown));
+  TRY(replace_file(file, observed.note));
   return file;
 }
 
 /// Saves both checkpoints, and returns a LOG_INCONSISTENT error that names the files.
-Result<void> split_view(const Sighting& held, const Sighting& shown, const fs::path& beside) {
+Result<void> report_split_view(const ObservedCheckpoint& stored, const ObservedCheckpoint& presented,
+                               const fs::path& beside) {
   const fs::path folder = beside / kSplitViewFolder;
   TRY(make_folder(folder));
-  TRY_ASSIGN(const auto first, keep(held, folder));
-  TRY_ASSIGN(const auto second, keep(shown, folder));
+  TRY_ASSIGN(const auto first, save_checkpoint(stored, folder));
+  TRY_ASSIGN(const auto second, save_checkpoint(presented, folder));
   return fail(
-      Reason::LOG_INCONSISTENT, shown.log->name(),
+      Reason::LOG_INCONSISTENT, presented.log->name(),
       "shows another log than the one that is held here, both signed: " + first.string() + " and " + second.string());
 }
 
 }  // namespace
 
-Result<void> check_same_log(const Sighting& held, const Sighting& shown, const fs::path& folder) {
-  if (held.checkpoint.size == shown.checkpoint.size)
-    return held.checkpoint.root == shown.checkpoint.root ? Result<void>{} : split_view(held, shown, folder);
-  const bool grown = held.checkpoint.size < shown.checkpoint.size;
-  const Sighting& shorter = grown ? held : shown;
-  const Sighting& longer = grown ? shown : held;
+Result<void> check_same_log(const ObservedCheckpoint& stored, const ObservedCheckpoint& presented,
+                            const fs::path& folder) {
+  if (stored.checkpoint.size == presented.checkpoint.size)
+    return stored.checkpoint.root == presented.checkpoint.root ? Result<void>{}
+                                                               : report_split_view(stored, presented, folder);
+  const bool grown = stored.checkpoint.size < presented.checkpoint.size;
+  const ObservedCheckpoint& shorter = grown ? stored : presented;
+  const ObservedCheckpoint& longer = grown ? presented : stored;
   const NodeReader nodes = tile_nodes(*longer.log, longer.checkpoint.size);
   TRY_ASSIGN(const auto end, log_root(longer.checkpoint.size, nodes));
   if (end != longer.checkpoint.root) {
@@ -56,7 +59,7 @@ Result<void> check_same_log(const Sighting& held, const Sighting& shown, const f
       !one) {
     return fail(Reason::PROOF_INVALID, longer.log->name(), "its hash tiles do not fit one another");
   }
-  return begin == shorter.checkpoint.root ? Result<void>{} : split_view(held, shown, folder);
+  return begin == shorter.checkpoint.root ? Result<void>{} : report_split_view(stored, presented, folder);
 }
 
 }  // namespace kimberlite::cli

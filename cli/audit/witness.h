@@ -16,7 +16,7 @@ namespace kimberlite::cli {
 inline constexpr std::string_view kSplitViewFolder = "split-view";
 
 /// A verified checkpoint and the source of its log.
-struct Sighting {
+struct ObservedCheckpoint {
   std::string note;       ///< the exact bytes of the signed note
   Checkpoint checkpoint;  ///< the parsed content of `note`
   TileSource* log{};      ///< source of the log's tiles; not owned
@@ -28,6 +28,7 @@ struct Sighting {
 /// - PROOF_INVALID: the longer log's tiles do not match its own checkpoint, so they prove nothing about the shorter
 ///   log.
 /// - STORE_IO, and the errors of the longer log's source.
-Result<void> check_same_log(const Sighting& held, const Sighting& shown, const std::filesystem::path& folder);
+Result<void> check_same_log(const ObservedCheckpoint& stored, const ObservedCheckpoint& presented,
+                            const std::filesystem::path& folder);
 
 }  // namespace kimberlite::cli

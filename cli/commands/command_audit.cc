@@ -202,8 +202,8 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
   const Result<void> written = tables ? tables->finish() : Result<void>();
   if (!report) return context.report(report.error());
   if (!written) return context.report(written.error());
-  if (!report->keep_refused.empty())
-    context.err << "warning: " << printable(options.keep) << " is of no use: " << printable(report->keep_refused)
+  if (!report->resume_file_error.empty())
+    context.err << "warning: " << printable(options.keep) << " is of no use: " << printable(report->resume_file_error)
                 << ". All was audited, from genesis on.\n";
   if (context.options.json) print_json(context, *genesis, *report, (*source)->name(), progress->seconds());
   if (report->finding_count > 0) {

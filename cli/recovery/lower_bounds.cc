@@ -9,7 +9,7 @@
 #include <system_error>
 #include <utility>
 
-#include "cli/audit/keep_file.h"
+#include "cli/audit/resume_file.h"
 #include "cli/audit/tile_fetch.h"
 #include "cli/home/files.h"
 #include "cli/home/home.h"
@@ -96,8 +96,8 @@ class HomeSearch {
       paths_.proofs.push_back(file.string());
     else if (is_checkpoint(file))
       paths_.checkpoints.push_back(file.string());
-    else if (auto kept = KeepReader::open(file); kept && kept->text() == genesis_.chain_id.view())
-      audit_checkpoints.emplace_back(file.string(), kept->text());
+    else if (auto kept = ResumeFileReader::open(file); kept && kept->read_string() == genesis_.chain_id.view())
+      audit_checkpoints.emplace_back(file.string(), kept->read_string());
   }
 
   const GenesisDocument& genesis_;

@@ -184,12 +184,12 @@ TEST(Audit, RejectsCheckpointWithTooFewSigners) {
 
 /// Adds signatures from unknown keys to a checkpoint: a witness's, one with the validators' key name, and a very long
 /// one of an unknown algorithm.
-std::string with_strangers(const std::string& note, const std::string& origin) {
-  const SecretKey stranger = SecretKey::generate();
+std::string with_unknown_signatures(const std::string& note, const std::string& origin) {
+  const SecretKey unknown_key = SecretKey::generate();
   SignedNote all = *parse_note(note);
   std::vector<NoteSignature> lines{
-      sign_note(all.text, "witness.example/w1", stranger),
-      sign_note(all.text, origin, stranger),
+      sign_note(all.text, "witness.example/w1", unknown_key),
+      sign_note(all.text, origin, unknown_key),
       {origin, 0x01020304, std::string(8 + 2420, 's')},
   };
   lines.insert(lines.begin() + 1, all.signatures.begin(), all.signatures.end());
@@ -201,7 +201,7 @@ TEST(Audit, IgnoresSignaturesOfUnknownKeys) {
   const TestLog log = small_log();
   const std::string& origin = log.genesis().genesis->network_name();
   MemoryTiles tiles = tiles_of(log);
-  tiles.files["checkpoint"] = with_strangers(log.checkpoint({"IN", "AE"}), origin);
+  tiles.files["checkpoint"] = with_unknown_signatures(log.checkpoint({"IN", "AE"}), origin);
   const AuditReport report = audit(tiles, log.genesis());
   EXPECT_EQ(report.finding_count, 0U) << report.findings.front().found;
   EXPECT_EQ(report.signers, (std::vector<std::string>{"AE", "IN"}));
@@ -209,7 +209,7 @@ TEST(Audit, IgnoresSignaturesOfUnknownKeys) {
   test::must(mirror_log(tiles, log.genesis(), folder.path(), [](std::uint64_t, std::uint64_t) {}));
   EXPECT_EQ(MemoryTiles(folder.path()).files, tiles.files) << "for readers who know those keys";
 
-  tiles.files["checkpoint"] = with_strangers(log.checkpoint({"IN"}), origin);
+  tiles.files["checkpoint"] = with_unknown_signatures(log.checkpoint({"IN"}), origin);
   EXPECT_EQ(audit(tiles, log.genesis()).findings.at(0).reason, Reason::NOT_ENOUGH_SIGNATURES) << "nor do they count";
 }
 
@@ -383,13 +383,13 @@ TEST(Mirror, KeepsPartialTilesUntilFullTileExists) {
 /// A source whose log has grown past the checkpoint may have only the full tiles and bundles left.
 TEST(Mirror, DerivesPartialTileFromFullTile) {
   TestLog log = small_log();
-  const MemoryTiles begun = tiles_of(log);
+  const MemoryTiles initial = tiles_of(log);
   while (log.leaves().size() < kTileWidth) log.add_block({});
   MemoryTiles outgrown = tiles_of(log);
-  outgrown.files["checkpoint"] = begun.files.at("checkpoint");
+  outgrown.files["checkpoint"] = initial.files.at("checkpoint");
   const TemporaryFolder folder;
   test::must(mirror_log(outgrown, log.genesis(), folder.path(), [](std::uint64_t, std::uint64_t) {}));
-  EXPECT_EQ(MemoryTiles(folder.path()).files, begun.files);
+  EXPECT_EQ(MemoryTiles(folder.path()).files, initial.files);
   EXPECT_EQ(audit(outgrown, log.genesis()).finding_count, 0U);
 }
 
@@ -425,7 +425,7 @@ TEST(Mirror, RejectsMismatchedGenesisDocument) {
 
 TEST(Mirror, DiscardsAlteredTiles) {
   TestLog log = small_log();
-  const MemoryTiles begun = tiles_of(log);
+  const MemoryTiles initial = tiles_of(log);
   for (int block = 0; block < 300; ++block) log.add_block({});
   const MemoryTiles honest = tiles_of(log);
   const auto silent = [](std::uint64_t, std::uint64_t) {};
@@ -435,7 +435,7 @@ TEST(Mirror, DiscardsAlteredTiles) {
       for (const bool cut : {true, false}) {
         SCOPED_TRACE(path + (cut ? " cut" : " altered") + (from_nothing ? "" : " as the mirror grows"));
         const TemporaryFolder folder;
-        MemoryTiles source = begun;
+        MemoryTiles source = initial;
         if (!from_nothing) ASSERT_TRUE(mirror_log(source, log.genesis(), folder.path(), silent));
         const auto before = MemoryTiles(folder.path()).files;
         source = honest;
@@ -466,16 +466,16 @@ TestLog other_log(int more_blocks) {
 }
 
 TEST(Mirror, RejectsForkAndSavesBothCheckpoints) {
-  const TestLog held = small_log();
-  MemoryTiles honest = tiles_of(held);
+  const TestLog stored = small_log();
+  MemoryTiles honest = tiles_of(stored);
   const auto silent = [](std::uint64_t, std::uint64_t) {};
   for (const int more_blocks : {1, 5, 300}) {
     const TestLog other = other_log(more_blocks);
-    SCOPED_TRACE(std::to_string(held.leaves().size()) + " and " + std::to_string(other.leaves().size()) + " leaves");
+    SCOPED_TRACE(std::to_string(stored.leaves().size()) + " and " + std::to_string(other.leaves().size()) + " leaves");
     const TemporaryFolder folder;
-    ASSERT_TRUE(mirror_log(honest, held.genesis(), folder.path(), silent));
-    MemoryTiles shown = tiles_of(other);
-    const Error error = test::error_of(mirror_log(shown, held.genesis(), folder.path(), silent));
+    ASSERT_TRUE(mirror_log(honest, stored.genesis(), folder.path(), silent));
+    MemoryTiles presented = tiles_of(other);
+    const Error error = test::error_of(mirror_log(presented, stored.genesis(), folder.path(), silent));
     EXPECT_EQ(error.reason, Reason::LOG_INCONSISTENT) << error.to_string();
     std::vector<std::string> kept;
     auto files = MemoryTiles(folder.path()).files;
@@ -484,22 +484,22 @@ TEST(Mirror, RejectsForkAndSavesBothCheckpoints) {
       kept.push_back(bytes);
       files.erase(path);
     }
-    EXPECT_THAT(kept, UnorderedElementsAre(held.checkpoint(), other.checkpoint()));
+    EXPECT_THAT(kept, UnorderedElementsAre(stored.checkpoint(), other.checkpoint()));
     EXPECT_EQ(files, honest.files);
   }
 }
 
 TEST(Mirror, DoesNotReportInvalidTilesAsFork) {
-  const TestLog held = small_log();
-  MemoryTiles honest = tiles_of(held);
+  const TestLog stored = small_log();
+  MemoryTiles honest = tiles_of(stored);
   const auto silent = [](std::uint64_t, std::uint64_t) {};
   const TemporaryFolder folder;
-  ASSERT_TRUE(mirror_log(honest, held.genesis(), folder.path(), silent));
+  ASSERT_TRUE(mirror_log(honest, stored.genesis(), folder.path(), silent));
   TestLog grown = small_log();
   grown.add_block({});
   MemoryTiles altered = tiles_of(grown);
   altered.files.at("tile/0/000.p/8").front() ^= 1;
-  const Error error = test::error_of(mirror_log(altered, held.genesis(), folder.path(), silent));
+  const Error error = test::error_of(mirror_log(altered, stored.genesis(), folder.path(), silent));
   EXPECT_EQ(error.reason, Reason::PROOF_INVALID) << error.to_string();
   EXPECT_EQ(MemoryTiles(folder.path()).files, honest.files);
 }

@@ -67,7 +67,7 @@ TEST(DiskState, ManyRecordsChangeAtOnce) {
     for (const auto& [key, value] : records) ASSERT_EQ(state.get(key), value);
   }
   std::map<std::string, std::string> found;
-  state.committed().each([&found](std::string_view key, std::string_view value) { found.emplace(key, value); });
+  state.committed().for_each([&found](std::string_view key, std::string_view value) { found.emplace(key, value); });
   EXPECT_EQ(found, records);
 }
 

@@ -126,7 +126,7 @@ void TestLog::write(const std::filesystem::path& folder) const {
 
 v1::StateProof TestLog::prove(const std::string& key) const {
   std::map<std::string, std::string> records;
-  state_->committed().each([&](std::string_view name, std::string_view value) { records.emplace(name, value); });
+  state_->committed().for_each([&](std::string_view name, std::string_view value) { records.emplace(name, value); });
   return test::prove(records, key, leaves_, leaves_.size() - 1, checkpoint());
 }
 

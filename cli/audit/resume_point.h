@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "cli/audit/hash_trail.h"
+#include "cli/audit/log_hashes.h"
 #include "cli/audit/replay.h"
 #include "cli/audit/witness.h"
 #include "proto/base/error.h"
@@ -17,16 +17,16 @@
 
 namespace kimberlite::cli {
 
-struct KeptPlace {
-  LogSize size;     ///< number of leaves that the earlier audit verified
-  HashTrail trail;  ///< hashes up to the end of the last full entry bundle
+struct ResumePoint {
+  LogSize size;          ///< number of leaves that the earlier audit verified
+  LogHashes log_hashes;  ///< hashes up to the end of the last full entry bundle
   std::unique_ptr<Replay> replay;
 };
 
 /// Saves the resume point to `file`, replacing an earlier one. `note` is the signed checkpoint. Fails with STORE_IO.
 /// REQUIRES: `log_hashes` and `replay` belong to that checkpoint's log, which is valid and not empty.
-Result<void> keep_place(const std::filesystem::path& file, const std::string& note, const HashTrail& trail,
-                        const Replay& replay);
+Result<void> save_resume_point(const std::filesystem::path& file, const std::string& note, const LogHashes& log_hashes,
+                               const Replay& replay);
 
 /// Loads the resume point from `file`, and checks that the `presented` log extends the saved one. Errors:
 /// - NOT_FOUND: the file does not exist.
@@ -35,7 +35,7 @@ Result<void> keep_place(const std::filesystem::path& file, const std::string& no
 ///   (witness.h).
 /// - UNAVAILABLE, STORE_IO: the log or the disk cannot be read.
 /// - Any other reason: the file is damaged or does not apply to this log.
-Result<KeptPlace> find_place(const std::filesystem::path& file, const GenesisDocument& genesis, const EpochSets& epochs,
-                             const Sighting& shown);
+Result<ResumePoint> load_resume_point(const std::filesystem::path& file, const GenesisDocument& genesis,
+                                      const EpochSets& epochs, const ObservedCheckpoint& presented);
 
 }  // namespace kimberlite::cli

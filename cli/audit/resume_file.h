@@ -15,15 +15,15 @@
 namespace kimberlite::cli {
 
 /// Error message for a resume file that fails its integrity check.
-inline constexpr std::string_view kDamaged = "the file was altered or cut, or another release wrote it";
+inline constexpr std::string_view kDamagedFileMessage = "the file was altered or cut, or another release wrote it";
 
-class KeepWriter {
+class ResumeFileWriter {
  public:
   /// Starts writing a temporary file next to `file`. An existing `file` is unchanged until finish().
-  explicit KeepWriter(std::filesystem::path file);
-  ~KeepWriter();
-  KeepWriter(const KeepWriter&) = delete;
-  KeepWriter& operator=(const KeepWriter&) = delete;
+  explicit ResumeFileWriter(std::filesystem::path file);
+  ~ResumeFileWriter();
+  ResumeFileWriter(const ResumeFileWriter&) = delete;
+  ResumeFileWriter& operator=(const ResumeFileWriter&) = delete;
 
   void put(std::string_view text);
   void put(std::uint64_t number);
@@ -31,34 +31,34 @@ class KeepWriter {
   Result<void> finish();
 
  private:
-  void write_piece();
+  void write_chunk();
 
   std::filesystem::path file_;
   std::filesystem::path new_file_;
   std::ofstream stream_;
-  std::string piece_;
+  std::string chunk_;
   Digest digest_;
 };
 
-class KeepReader {
+class ResumeFileReader {
  public:
   /// Opens the file. Fails with NOT_FOUND if it does not exist, and with BAD_REQUEST if it is not a resume file.
-  static Result<KeepReader> open(const std::filesystem::path& file);
+  static Result<ResumeFileReader> open(const std::filesystem::path& file);
 
   /// These return the next string or integer. After damage is detected they return "" or 0, and finish() fails.
-  std::string text();
-  std::uint64_t number();
+  std::string read_string();
+  std::uint64_t read_number();
   /// Fails with STORE_CORRUPT unless the file is intact and was read to its end.
   Result<void> finish();
 
  private:
-  explicit KeepReader(std::filesystem::path file) : file_(std::move(file)), stream_(file_, std::ios::binary) {}
-  [[nodiscard]] std::string bytes(std::size_t count);
-  bool read_piece();
+  explicit ResumeFileReader(std::filesystem::path file) : file_(std::move(file)), stream_(file_, std::ios::binary) {}
+  [[nodiscard]] std::string read_bytes(std::size_t count);
+  bool read_chunk();
 
   std::filesystem::path file_;
   std::ifstream stream_;
-  std::string piece_;
+  std::string chunk_;
   std::size_t at_{};
   Digest digest_;
   bool damaged_{};

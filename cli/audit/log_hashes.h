@@ -12,10 +12,10 @@
 namespace kimberlite::cli {
 
 /// A compact range over the leaves so far, plus the subtree hashes that the hash tiles above level 0 must contain.
-struct HashTrail {
+struct LogHashes {
   CompactRange range;
   std::map<unsigned, std::vector<Digest>> levels;
-  bool whole = true;  ///< false once a leaf hash was missing
+  bool complete = true;  ///< false once a leaf hash was missing
 
   void append(const Digest& leaf) {
     range.append(leaf, [this](unsigned level, std::uint64_t, const Digest& hash) {

@@ -1,0 +1,93 @@
+#include "cli/audit/resume_point.h"
+
+#include <algorithm>
+#include <bit>
+#include <cstdint>
+#include <utility>
+#include <vector>
+
+#include "cli/audit/checkpoint_check.h"
+#include "cli/audit/resume_file.h"
+#include "cli/audit/tile_fetch.h"
+#include "proto/merkle_log.h"
+#include "proto/tile_path.h"
+
+namespace kimberlite::cli {
+namespace {
+
+void put_digests(ResumeFileWriter& resume_file, const std::vector<Digest>& digests) {
+  resume_file.put(digests.size());
+  for (const Digest& digest : digests) resume_file.put(digest.view());
+}
+
+std::vector<Digest> digests(ResumeFileReader& resume_file) {
+  std::vector<Digest> digests;
+  for (std::uint64_t more = resume_file.read_number(); more > 0; --more) {
+    const auto digest = Digest::from_bytes(resume_file.read_string());
+    if (!digest) break;
+    digests.push_back(*digest);
+  }
+  return digests;
+}
+
+/// Returns the hashes up to the end of the last full bundle, because the next audit reads whole bundles.
+LogHashes truncate_to_full_bundles(LogSize size, std::vector<Digest> peaks,
+                                   std::map<unsigned, std::vector<Digest>> levels) {
+  const LogSize full{size.value / kTileWidth * kTileWidth};
+  peaks.resize(static_cast<std::size_t>(std::popcount(full.value)));
+  return {.range = CompactRange(full, std::move(peaks)), .levels = std::move(levels)};
+}
+
+/// Checks with an inclusion proof that `leaf` is at index `size` - 1 of the presented log.
+Result<void> check_last_leaf(const std::string& leaf, LogSize size, const ObservedCheckpoint& presented) {
+  const LogIndex last{size.value - 1};
+  TRY_ASSIGN(const auto proof,
+             inclusion_proof(last, presented.checkpoint.size, tile_nodes(*presented.log, presented.checkpoint.size)));
+  return verify_inclusion(leaf_hash(leaf), last, presented.checkpoint.size, proof, presented.checkpoint.root);
+}
+
+}  // namespace
+
+Result<void> save_resume_point(const std::filesystem::path& file, const std::string& note, const LogHashes& log_hashes,
+                               const Replay& replay) {
+  ResumeFileWriter resume_file(file);
+  resume_file.put(replay.chain_id().view());
+  resume_file.put(note);
+  put_digests(resume_file, log_hashes.range.peaks());
+  resume_file.put(log_hashes.levels.size());
+  for (const auto& [level, hashes] : log_hashes.levels) put_digests(resume_file, hashes);
+  replay.save(resume_file);
+  return resume_file.finish();
+}
+
+Result<ResumePoint> load_resume_point(const std::filesystem::path& file, const GenesisDocument& genesis,
+                                      const EpochSets& epochs, const ObservedCheckpoint& presented) {
+  TRY_ASSIGN(auto resume_file, ResumeFileReader::open(file));
+  const auto chain_id = Digest::from_bytes(resume_file.read_string());
+  if (!chain_id) return fail(Reason::STORE_CORRUPT, file.string(), std::string(kDamagedFileMessage));
+  if (*chain_id != genesis.chain_id)
+    return fail(Reason::WRONG_NETWORK, file.string(), "it is of the network with the chain id " + chain_id->hex());
+  const std::string note = resume_file.read_string();
+  const auto saved = check_checkpoint(note, genesis, epochs);
+  if (!saved) return fail(saved.error().reason, file.string(), "its checkpoint does not hold: " + saved.error().found);
+  const LogSize size = saved->checkpoint.size;
+  if (size > presented.checkpoint.size)
+    return fail(Reason::PROOF_TRUNCATED, file.string(),
+                "it has " + std::to_string(size.value) + " leaves, and the log that is shown only " +
+                    std::to_string(presented.checkpoint.size.value));
+  TRY(check_same_log({.note = note, .checkpoint = saved->checkpoint}, presented, file.parent_path()));
+  std::vector<Digest> peaks = digests(resume_file);
+  if (peaks.size() != static_cast<std::size_t>(std::popcount(size.value)) ||
+      CompactRange(size, peaks).root() != saved->checkpoint.root)
+    return fail(Reason::STORE_CORRUPT, file.string(), std::string(kDamagedFileMessage));
+  std::map<unsigned, std::vector<Digest>> levels;
+  const std::uint64_t last_level = std::min<std::uint64_t>(resume_file.read_number(), kTileLevelMax);
+  for (unsigned level = 1; level <= last_level; ++level) levels[level] = digests(resume_file);
+  std::string last_leaf = resume_file.read_string();
+  TRY(check_last_leaf(last_leaf, size, presented));
+  auto replay = std::make_unique<Replay>(genesis, nullptr);
+  TRY(replay->load(std::move(last_leaf), resume_file));
+  return ResumePoint{size, truncate_to_full_bundles(size, std::move(peaks), std::move(levels)), std::move(replay)};
+}
+
+}  // namespace kimberlite::cli
