@@ -8,7 +8,7 @@
 #include <string>
 
 #include "cli/commands/commands.h"
-#include "cli/event/agreement.h"
+#include "cli/event/confirmation.h"
 #include "cli/home/files.h"
 #include "cli/home/home.h"
 #include "cli/home/wallet.h"
@@ -64,7 +64,7 @@ Result<void> sign_proposal(const Context& context, const RecoveryArguments& opti
     return fail(Reason::UNKNOWN_KEY, "--as", "the ledger knows another root key of " + party);
   if (options.dry_run) return {};
   if (!options.yes && !context.options.json && on_terminal() &&
-      !confirmed(context, "A signature cannot be withdrawn. Sign this recovery for " + party + "?"))
+      !prompt_yes_no(context, "A signature cannot be withdrawn. Sign this recovery for " + party + "?"))
     return fail(Reason::BAD_REQUEST, "", "the signature was not confirmed, and nothing was signed");
   TRY(record_signature(context.options.home, plan, party, options.superseded));
   const std::string payload = vote_payload(plan.last.chain_id, plan.last.epoch, plan.last.view, plan.block);

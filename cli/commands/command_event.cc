@@ -25,7 +25,8 @@ namespace json = boost::json;
 using google::protobuf::FieldDescriptor;
 
 /// Prints whether the ledger accepted or refused the event, and returns the exit code.
-ExitCode tell(const Context& context, EventSubmission& submission, const Verdict& verdict, bool dry_run) {
+ExitCode print_submission_result(const Context& context, EventSubmission& submission, const Verdict& verdict,
+                                 bool dry_run) {
   if (context.options.json) {
     json::object object{{"outcome", verdict.refusal ? "refused"
                                     : dry_run       ? "would be accepted"
@@ -61,7 +62,8 @@ ExitCode tell(const Context& context, EventSubmission& submission, const Verdict
     context.out << coloured("accepted", Colour::kGood, context.out) << ' ' << submission.action()
                 << (submission.number().empty() ? "" : " of ") << submission.number() << ": final in block "
                 << verdict.height << " as leaf " << verdict.log_index << "\nenvelope " << verdict.id.hex() << '\n';
-    if (const std::string outlook = submission.outlook(); !outlook.empty()) context.out << outlook << '\n';
+    if (const std::string next_step_text = submission.next_step_text(); !next_step_text.empty())
+      context.out << next_step_text << '\n';
   }
   if (!context.out.flush())
     // Standard output failed, so report the envelope id on standard error.
@@ -92,7 +94,7 @@ ExitCode submit_one(const Context& context, const Submit& submit, const EventArg
     const bool own = code == ExitCode::kRefused && verdict.error().reason != Reason::UNKNOWN_CERTIFICATE;
     return context.report(verdict.error(), own ? ExitCode::kUsage : code);
   }
-  return tell(context, submission, *verdict, arguments.dry_run);
+  return print_submission_result(context, submission, *verdict, arguments.dry_run);
 }
 
 /// Returns the placeholder for an option's value in the help: the choices in braces, or a type such as DATE.
@@ -148,13 +150,13 @@ CLI::App& parent_of(CLI::App& app, const EventVerb& verb) {
 
 /// Returns whether one command may apply the event to several certificates. That requires that no option, such as a
 /// weight or a second number, is specific to one certificate.
-bool takes_several(const EventVerb& verb) {
-  const auto is_ones_own = [](const EventOption& option) {
+bool accepts_several_certificates(const EventVerb& verb) {
+  const auto is_certificate_specific = [](const EventOption& option) {
     const v1::FieldOption& field = field_option(*option.field);
     return (field.asked() && shape_of(*option.field) == Shape::kHundredths) ||
            field.form() == v1::FieldOption::TECHNICAL_NUMBER || field.form() == v1::FieldOption::CERTIFICATE_NUMBER;
   };
-  return is_about_certificate(verb) && std::ranges::none_of(verb.options, is_ones_own);
+  return is_about_certificate(verb) && std::ranges::none_of(verb.options, is_certificate_specific);
 }
 
 /// Submits the event for each certificate in turn, and returns the exit code of the first failure. Continues after a
@@ -190,11 +192,11 @@ void add_proposal(CLI::App& command, ProposalArguments& arguments) {
 }
 
 /// The event whose fields can come from a signed offer (--offer). Only --decision must still be typed.
-constexpr std::string_view kWithOffer = "participant.admit";
-constexpr std::string_view kDecision = "--decision";
+constexpr std::string_view kAdmissionEvent = "participant.admit";
+constexpr std::string_view kDecisionFlag = "--decision";
 
 void require_without_offer(const EventVerb& verb, const EventArguments& arguments) {
-  if (verb.event->name != kWithOffer || !arguments.offer.empty()) return;
+  if (verb.event->name != kAdmissionEvent || !arguments.offer.empty()) return;
   std::vector<std::string> missing;
   for (const EventOption& option : verb.options)
     if (option.required && !is_motion(option) && arguments.texts.at(option.flag).empty())
@@ -209,7 +211,7 @@ void require_motion(const EventVerb& verb, const EventArguments& arguments) {
   if (arguments.texts.at(motion->flag).empty()) throw CLI::RequiredError(motion->flag);
 }
 
-void add_manners(CLI::App& command, EventArguments& arguments) {
+void add_send_options(CLI::App& command, EventArguments& arguments) {
   command.add_flag("--yes,-y", arguments.yes, "send without asking, where a person would be asked");
   command.add_flag("--dry-run", arguments.dry_run, "ask the rules, and send nothing");
   command.add_option("--save", arguments.save, "sign and write the envelope to this file, for others to send")
@@ -219,7 +221,7 @@ void add_manners(CLI::App& command, EventArguments& arguments) {
 void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
   const v1::EventOption& event = *verb.event->option;
   auto* command = parent_of(app, verb)
-                      .add_subcommand(verb.name, event.help() + " (" + signer_words(*verb.event) + ")")
+                      .add_subcommand(verb.name, event.help() + " (" + signer_description(*verb.event) + ")")
                       ->group(verb.group.empty() ? "Certificates" : "Events");
   const auto arguments = std::make_shared<EventArguments>();
   command->add_option(absl::AsciiStrToUpper(json_name(*verb.first)), arguments->first, field_option(*verb.first).help())
@@ -240,17 +242,17 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
         ->type_name("NAME");
   }
   for (const EventOption& option : verb.options) add_option(*command, option, *arguments);
-  if (verb.event->name == kWithOffer) {
+  if (verb.event->name == kAdmissionEvent) {
     for (const EventOption& option : verb.options)
-      if (option.flag != kDecision) command->get_option(option.flag)->required(false);
+      if (option.flag != kDecisionFlag) command->get_option(option.flag)->required(false);
     command
         ->add_option("--offer", arguments->offer, "the participant's offer (kimberlite offer), which says all the rest")
         ->type_name("FILE");
   }
   if (!event.decides().empty()) add_proposal(*command, arguments->proposal);
-  add_manners(*command, *arguments);
+  add_send_options(*command, *arguments);
   const auto others = std::make_shared<std::vector<std::string>>();
-  if (takes_several(verb))
+  if (accepts_several_certificates(verb))
     command->add_option("NUMBERS", *others, "further certificates, for the same event")
         ->excludes(command->get_option("--save"));
   command->callback([&context, &verb, arguments, others] {
@@ -267,7 +269,7 @@ void add_carry_out(CLI::App& app, Context& context) {
   const auto arguments = std::make_shared<EventArguments>();
   command->add_option("ID", arguments->first, "the motion")->required();
   command->add_option("--as", arguments->party, "participant on whose behalf to sign")->type_name("CODE")->required();
-  add_manners(*command, *arguments);
+  add_send_options(*command, *arguments);
   command->callback([&context, arguments] {
     context.action = [&context, arguments] { return submit_one(context, &EventSubmission::carry_out, *arguments); };
   });
@@ -284,7 +286,7 @@ void add_event_commands(CLI::App& app, Context& context) {
   send->add_option("--as", arguments->party, "party on whose behalf to sign (default: \"actor\" of the event)")
       ->type_name("CODE");
   send->add_option("--body", arguments->holder, "body or trader that signs")->type_name("NAME");
-  add_manners(*send, *arguments);
+  add_send_options(*send, *arguments);
   send->callback([&context, arguments] {
     context.action = [&context, arguments] { return submit_one(context, &EventSubmission::submit_raw, *arguments); };
   });

@@ -107,12 +107,12 @@ ExitCode help(const Context& context, const CLI::App& app, const std::string& to
   } else if (topic == "events") {
     Table table({"event", ">rules", "signed by", "what it does"});
     for (const EventKind& event : event_kinds()) {
-      const std::string signers = signer_words(event);
+      const std::string signers = signer_description(event);
       const std::string& help = event.option->help();
       table.add({std::string(event.name), std::to_string(event.since), signers, help});
       list.push_back(json::object{{"event", event.name},
                                   {"since_rules", event.since},
-                                  {"signed_by", signing_key(event)},
+                                  {"signed_by", signing_key_kind(event)},
                                   {"signers", signers},
                                   {"from", states_to_json(event.option->from())},
                                   {"to", states_to_json(event.option->to())},

@@ -7,17 +7,17 @@
 #include <optional>
 
 #include "cli/commands/commands.h"
-#include "cli/event/agreement.h"
+#include "cli/event/confirmation.h"
 #include "cli/home/files.h"
 #include "cli/home/token_key.h"
+#include "cli/import/admission_keys.h"
 #include "cli/import/dry_run_ledger.h"
 #include "cli/import/earlier_versions.h"
 #include "cli/import/event_identity.h"
-#include "cli/import/home_registers.h"
 #include "cli/import/import_check.h"
 #include "cli/import/importer.h"
 #include "cli/import/line_completion.h"
-#include "cli/import/newcomers.h"
+#include "cli/import/register_layouts.h"
 #include "cli/import/register_report.h"
 #include "cli/nodes/any_node.h"
 #include "cli/terminal/context.h"
@@ -41,13 +41,13 @@ struct ImportArguments {
   std::string event;
   std::string lines;
   std::string failed;
-  bool check = false;
+  bool check_only = false;
   bool template_only = false;
   ImportOptions options;
 };
 
 /// Parses the value of --lines ("A..B", "A.." or "..B") into `options`.
-Result<void> read_lines(const std::string& text, ImportOptions& options) {
+Result<void> parse_line_range(const std::string& text, ImportOptions& options) {
   if (text.empty()) return {};
   const std::size_t dots = text.find("..");
   const auto number = [](const std::string& digits, std::uint64_t otherwise) -> std::optional<std::uint64_t> {
@@ -72,9 +72,9 @@ std::string quoted_list(const Names& names) {
 }
 
 /// Prints how many events were already imported from earlier versions of the file.
-void tell_taken_over(const Context& context, const TakenOver& taken) {
-  context.err << "An earlier version of this file was imported, as " << quoted_list(taken.files) << ": "
-              << grouped(taken.events) << " of its events are on the ledger and are not sent again\n";
+void print_carried_over(const Context& context, const CarriedOver& carried_over) {
+  context.err << "An earlier version of this file was imported, as " << quoted_list(carried_over.files) << ": "
+              << grouped(carried_over.events) << " of its events are on the ledger and are not sent again\n";
 }
 
 std::uint64_t selected_lines(const ImportFile& file, const ImportOptions& options) {
@@ -95,24 +95,24 @@ Result<ImportJournal> open_journal(const Context& context, const ImportArguments
   const std::string name =
       arguments.file == kStandardInput ? "standard input" : std::filesystem::path(arguments.file).filename().string();
   const auto path = ImportJournal::path_of(imports_folder(context), name, file.digest, genesis.chain_id);
-  auto journal = arguments.check ? ImportJournal::look(path, file.digest, genesis.chain_id)
-                                 : ImportJournal::open(path, file.digest, genesis.chain_id);
+  auto journal = arguments.check_only ? ImportJournal::open_read_only(path, file.digest, genesis.chain_id)
+                                      : ImportJournal::open(path, file.digest, genesis.chain_id);
   if (!journal) return journal;
   if (const std::string known = ImportJournal::file_name_of(path); known != name)
     context.err << "This file was imported before, as \"" << known << "\": what is on the ledger is not sent again\n";
-  TRY_ASSIGN(const auto before, take_over_accepted(*journal, file, arguments.options.default_actor, genesis.chain_id));
-  if (before.events > 0) tell_taken_over(context, before);
+  TRY_ASSIGN(const auto before, carry_over_accepted(*journal, file, arguments.options.default_actor, genesis.chain_id));
+  if (before.events > 0) print_carried_over(context, before);
   return journal;
 }
 
 /// An import file in parsed and raw form, with the options that were used to parse it.
-struct Prepared {
+struct LoadedImport {
   ImportFile file;
   std::string bytes;
   registers::ReadingOptions reading;
 };
 
-std::string failed_lines(const Prepared& prepared, const std::vector<LineResult>& failed) {
+std::string failed_lines(const LoadedImport& prepared, const std::vector<LineResult>& failed) {
   std::vector<registers::Problem> problems;
   for (const LineResult& result : failed)
     problems.push_back({result.line, result.reason + (result.reason.empty() ? "" : " ") + result.text()});
@@ -120,7 +120,7 @@ std::string failed_lines(const Prepared& prepared, const std::vector<LineResult>
 }
 
 /// Writes the failed lines to the file that --failed names. Without that option, only mentions it.
-ExitCode save_failed(const Context& context, const ImportArguments& arguments, const Prepared& prepared,
+ExitCode save_failed(const Context& context, const ImportArguments& arguments, const LoadedImport& prepared,
                      const std::vector<LineResult>& failed) {
   if (arguments.failed.empty()) {
     if (!failed.empty() && !context.options.json)
@@ -138,8 +138,8 @@ ExitCode save_failed(const Context& context, const ImportArguments& arguments, c
   return ExitCode::kOk;
 }
 
-ExitCode tell(const Context& context, const ImportArguments& arguments, const Prepared& prepared,
-              const ImportCheck& check) {
+ExitCode print_check_result(const Context& context, const ImportArguments& arguments, const LoadedImport& prepared,
+                            const ImportCheck& check) {
   if (context.options.json)
     context.out << check.to_json() << '\n';
   else
@@ -150,18 +150,18 @@ ExitCode tell(const Context& context, const ImportArguments& arguments, const Pr
 
 /// Runs --check when a dry run is impossible. Checks each line's format and, if the home folder has a genesis document,
 /// that the signing key is available.
-ExitCode check_without_ledger(const Context& context, const ImportArguments& arguments, Prepared& prepared,
+ExitCode check_without_ledger(const Context& context, const ImportArguments& arguments, LoadedImport& prepared,
                               const Result<GenesisDocument>& genesis, const std::string& why) {
   context.err << "Only the form of the lines is checked, not what the ledger says to them: " << why << '\n';
   Wallet wallet(keys_folder(context));
   std::optional<SignerChoice> choice;
   if (genesis) choice.emplace(wallet, *genesis);
-  const ImportCheck checked = check_forms(prepared.file, arguments.options, choice ? &*choice : nullptr);
+  const ImportCheck checked = check_lines_offline(prepared.file, arguments.options, choice ? &*choice : nullptr);
   if (const auto pin = check_no_pin_rejected(); !pin) return context.report(pin.error());
-  return tell(context, arguments, prepared, checked);
+  return print_check_result(context, arguments, prepared, checked);
 }
 
-struct Outcome {
+struct ImportOutcome {
   ImportReport report;
   std::optional<Error> stopped_by;
 };
@@ -188,15 +188,15 @@ ImportOptions with_notices(ImportOptions options, const Context& context, const 
 }
 
 /// Imports the file through `backend`, which is either the real ledger or a dry run.
-Outcome run_import(const Context& context, const ImportArguments& arguments, ImportFile& file,
-                   const GenesisDocument& genesis, EventJudge& judge, const ClientConfig& config,
-                   ImportJournal& journal, TimeMs ledger_time) {
+ImportOutcome run_import(const Context& context, const ImportArguments& arguments, ImportFile& file,
+                         const GenesisDocument& genesis, LedgerBackend& backend, const ClientConfig& config,
+                         ImportJournal& journal, TimeMs ledger_time) {
   Wallet wallet(keys_folder(context));
-  const auto newcomers = equip_newcomers(file, arguments.options, wallet, !arguments.check);
-  if (!newcomers) return {{}, newcomers.error()};
-  if (*newcomers > 0 && !arguments.check)
-    context.err << "Participants that the file admits, and whose keys are in the home now: " << *newcomers << '\n';
-  Importer importer(genesis, wallet, judge, make_usual_figures_lookup(config), journal, ledger_time,
+  const auto admitted = generate_admission_keys(file, arguments.options, wallet, !arguments.check_only);
+  if (!admitted) return {{}, admitted.error()};
+  if (*admitted > 0 && !arguments.check_only)
+    context.err << "Participants that the file admits, and whose keys are in the home now: " << *admitted << '\n';
+  Importer importer(genesis, wallet, backend, make_usual_figures_lookup(config), journal, ledger_time,
                     with_notices(arguments.options, context, config));
   Progress progress(context.err, "lines", selected_lines(file, arguments.options), Progress::terminal());
   ImportReport report = importer.run(file, [&](std::uint64_t done) { progress.update(done); });
@@ -205,7 +205,7 @@ Outcome run_import(const Context& context, const ImportArguments& arguments, Imp
 }
 
 /// Runs --check: validates each line against the current ledger state plus the preceding lines, and sends nothing.
-ExitCode check(const Context& context, ImportArguments& arguments, Prepared& prepared) {
+ExitCode check_import(const Context& context, ImportArguments& arguments, LoadedImport& prepared) {
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return check_without_ledger(context, arguments, prepared, genesis, genesis.error().to_string());
   complete_lines(prepared.file, *genesis, arguments.options.default_actor);
@@ -222,17 +222,17 @@ ExitCode check(const Context& context, ImportArguments& arguments, Prepared& pre
                                 "this program is older than the network's rules");
   auto journal = open_journal(context, arguments, prepared.file, *genesis);
   if (!journal) return context.report(journal.error());
-  state_ids(prepared.file, arguments.options.default_actor, status->rules());
+  assign_ids(prepared.file, arguments.options.default_actor, status->rules());
   NodeClient node(*responding_node, context.timeout_ms());
   DryRunLedger dry_run(node, genesis->chain_id, *status);
   arguments.options.pace = 0;
-  Outcome outcome = run_import(context, arguments, prepared.file, *genesis, dry_run, *config, *journal,
-                               TimeMs{status->ledger_time_ms()});
+  ImportOutcome outcome = run_import(context, arguments, prepared.file, *genesis, dry_run, *config, *journal,
+                                     TimeMs{status->ledger_time_ms()});
   if (outcome.stopped_by) return context.report(*outcome.stopped_by);
-  return tell(context, arguments, prepared, check_of(std::move(outcome.report)));
+  return print_check_result(context, arguments, prepared, summarize_dry_run(std::move(outcome.report)));
 }
 
-ExitCode send_all(const Context& context, const ImportArguments& arguments, Prepared& prepared) {
+ExitCode send_all(const Context& context, const ImportArguments& arguments, LoadedImport& prepared) {
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
   const auto genesis = load_home_genesis(context.options);
@@ -242,10 +242,10 @@ ExitCode send_all(const Context& context, const ImportArguments& arguments, Prep
   if (!journal) return context.report(journal.error());
   const auto status = call_any_node(*config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
   if (!status) return context.report(status.error());
-  state_ids(prepared.file, arguments.options.default_actor, status->rules());
+  assign_ids(prepared.file, arguments.options.default_actor, status->rules());
   Submitter submitter(*config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor);
-  const Outcome outcome = run_import(context, arguments, prepared.file, *genesis, submitter, *config, *journal,
-                                     TimeMs{status->ledger_time_ms()});
+  const ImportOutcome outcome = run_import(context, arguments, prepared.file, *genesis, submitter, *config, *journal,
+                                           TimeMs{status->ledger_time_ms()});
   if (context.options.json)
     context.out << outcome.report.to_json() << '\n';
   else
@@ -277,17 +277,17 @@ registers::ReadingOptions reading_options(const Context& context, const ImportAr
 /// Prints how the register was interpreted, before anything is signed. Fails with BAD_REQUEST if the user must first
 /// resolve an ambiguity or review a new column layout.
 Result<void> show_register(const Context& context, const ImportArguments& arguments, const ImportFile& file,
-                           HomeRegisters& known) {
+                           RegisterLayouts& layouts) {
   const registers::RegisterReading& reading = *file.register_read;
-  if (!known.are_known()) print_columns(reading, context.err);
+  if (!layouts.all_columns_reviewed()) print_columns(reading, context.err);
   print_totals(file, context.err);
-  print_questions(reading, known.file(), context.err);
-  TRY(known.remember(reading));
-  const std::string place = known.file().empty() ? arguments.file : known.file().string();
+  print_questions(reading, layouts.file(), context.err);
+  TRY(layouts.save_if_new(reading));
+  const std::string place = layouts.file().empty() ? arguments.file : layouts.file().string();
   if (reading.must_be_answered())
     return fail(Reason::BAD_REQUEST, place,
                 "nothing was sent: answer the questions above, and run the same command again");
-  if (arguments.check || known.are_known()) return {};
+  if (arguments.check_only || layouts.all_columns_reviewed()) return {};
   if (on_terminal() && !context.options.json && arguments.file != kStandardInput)
     return confirm_sending(context) ? Result<void>() : fail(Reason::BAD_REQUEST, place, "nothing was sent");
   return fail(
@@ -298,7 +298,7 @@ Result<void> show_register(const Context& context, const ImportArguments& argume
 
 ExitCode import_file(const Context& context, ImportArguments& arguments) {
   if (arguments.template_only) return write_template(context, arguments.file);
-  if (auto lines = read_lines(arguments.lines, arguments.options); !lines) return context.report(lines.error());
+  if (auto lines = parse_line_range(arguments.lines, arguments.options); !lines) return context.report(lines.error());
   std::error_code status;
   if (!arguments.failed.empty() && std::filesystem::exists(arguments.failed, status)) {
     return context.report(
@@ -306,19 +306,19 @@ ExitCode import_file(const Context& context, ImportArguments& arguments) {
   }
   auto bytes = arguments.file == kStandardInput ? read_standard_input() : read_file(arguments.file);
   if (!bytes) return context.report(bytes.error(), ExitCode::kUsage);
-  HomeRegisters known(context, arguments.event);
+  RegisterLayouts layouts(context, arguments.event);
   registers::ReadingOptions reading = reading_options(context, arguments, *bytes);
-  reading.known = [&known](const std::vector<std::string>& labels) { return known.known(labels); };
+  reading.known = [&layouts](const std::vector<std::string>& labels) { return layouts.load(labels); };
   auto file = registers::read_import(*bytes, reading);
   if (!file) return context.report(file.error(), ExitCode::kUsage);
   for (const std::string& notice : file->notices) context.err << notice << '\n';
   if (!file->unread.empty()) context.err << "Columns that are not read: " << quoted_list(file->unread) << '\n';
   if (file->register_read) {
-    if (auto understood = show_register(context, arguments, *file, known); !understood)
+    if (auto understood = show_register(context, arguments, *file, layouts); !understood)
       return context.report(understood.error(), ExitCode::kUsage);
   }
-  Prepared prepared{*std::move(file), *std::move(bytes), std::move(reading)};
-  return arguments.check ? check(context, arguments, prepared) : send_all(context, arguments, prepared);
+  LoadedImport prepared{*std::move(file), *std::move(bytes), std::move(reading)};
+  return arguments.check_only ? check_import(context, arguments, prepared) : send_all(context, arguments, prepared);
 }
 
 }  // namespace
@@ -349,7 +349,7 @@ void add_import_command(CLI::App& app, Context& context) {
       ->add_option("--sheet", arguments->sheet, "of a workbook: which sheet (default: the one that holds certificates)")
       ->type_name("NAME");
   command->add_option("--lines", arguments->lines, "only these lines of the file")->type_name("A..B");
-  command->add_flag("--check", arguments->check,
+  command->add_flag("--check", arguments->check_only,
                     "say what the ledger would say to every line, with the lines before it; send nothing");
   command->add_flag("--template", arguments->template_only,
                     "write an empty register of certificates to FILE, to fill in with a spreadsheet");

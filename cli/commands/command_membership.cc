@@ -25,7 +25,7 @@ namespace json = boost::json;
 template <typename Record, typename Visit>
 Result<void> for_each_parsed_record(const Context& context, const ClientConfig& config, const std::string& prefix,
                                     Visit visit) {
-  return each_record(config, context.timeout_ms(), prefix, [&](const std::string&, const std::string& value) {
+  return for_each_record(config, context.timeout_ms(), prefix, [&](const std::string&, const std::string& value) {
     Record record;
     if (record.ParseFromString(value)) visit(std::move(record));
     return true;

@@ -13,7 +13,7 @@
 #include <thread>
 
 #include "cli/commands/commands.h"
-#include "cli/event/agreement.h"
+#include "cli/event/confirmation.h"
 #include "cli/event/event_submission.h"
 #include "cli/home/wallet.h"
 #include "cli/import/validator_change.h"

@@ -14,7 +14,7 @@
 #include "cli/commands/certificate_notes.h"
 #include "cli/commands/certificate_verdict.h"
 #include "cli/commands/commands.h"
-#include "cli/event/parameters_now.h"
+#include "cli/event/current_parameters.h"
 #include "cli/event/referenced_records.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/record_pages.h"
@@ -79,7 +79,7 @@ std::vector<std::string> fetch_certificate_notes(const Context& context, const C
   const auto status = call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
   if (!status) return {};
   const TimeMs now{status->ledger_time_ms()};
-  const auto parameters = parameters_now(context, config, now);
+  const auto parameters = current_parameters(context, config, now);
   if (!parameters) return {};
   return certificate_notes(certificate, now, parameters->confirmation_clock_days());
 }
@@ -137,7 +137,7 @@ ExitCode show(const Context& context, const std::string& typed) {
   }
   const auto message = parse_state_value(*key, value->value());
   if (!message) return context.report(message.error());
-  const auto behind = records_behind(*key, [&](const std::string& other) {
+  const auto behind = records_behind_motion(*key, [&](const std::string& other) {
     return call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.value(other); });
   });
   if (!behind) return context.report(behind.error());
@@ -247,7 +247,7 @@ ExitCode list(const Context& context, const ListOptions& options) {
   };
   const auto named = for_each_table_match(context, *config, options, handle_record);
   const auto listed =
-      named ? *named : each_record(*config, context.timeout_ms(), std::string(wanted.kind->prefix), handle_record);
+      named ? *named : for_each_record(*config, context.timeout_ms(), std::string(wanted.kind->prefix), handle_record);
   if (!listed)
     return context.report(listed.error(), shown > 0 ? ExitCode::kPartlyDone : exit_code_of(listed.error().reason));
   warn_if_stale(context, node_stale_reason(context, *config));

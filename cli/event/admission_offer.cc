@@ -20,9 +20,9 @@ std::vector<std::string> keys_of(const google::protobuf::RepeatedPtrField<v1::Ge
 
 }  // namespace
 
-Result<void> take_offer(const std::string& file, EventArguments& arguments) {
-  TRY_ASSIGN(const auto letter, read_file(file, kNoteBytesMax));
-  TRY_ASSIGN(const auto offer, read_offer(letter, file));
+Result<void> fill_from_offer(const std::string& file, EventArguments& arguments) {
+  TRY_ASSIGN(const auto offer_text, read_file(file, kNoteBytesMax));
+  TRY_ASSIGN(const auto offer, read_offer(offer_text, file));
   const v1::GenesisParticipant& own = offer.participants(0);
   if (own.code() != arguments.first)
     return fail(Reason::BAD_REQUEST, file, "this is the offer of " + own.code() + ", not of " + arguments.first);

@@ -11,6 +11,6 @@ namespace kimberlite::cli {
 
 /// Fills the arguments that were not typed from the offer in `file`. Fails with BAD_REQUEST if the offer belongs to a
 /// different participant, or with the errors of read_offer.
-Result<void> take_offer(const std::string& file, EventArguments& arguments);
+Result<void> fill_from_offer(const std::string& file, EventArguments& arguments);
 
 }  // namespace kimberlite::cli

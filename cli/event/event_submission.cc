@@ -7,9 +7,9 @@
 #include <absl/strings/str_join.h>
 
 #include "cli/event/admission_offer.h"
-#include "cli/event/agreement.h"
-#include "cli/event/long_wait.h"
+#include "cli/event/confirmation.h"
 #include "cli/event/next_step.h"
+#include "cli/event/slow_response_notice.h"
 #include "cli/event/trader_names.h"
 #include "cli/home/file_values.h"
 #include "cli/home/files.h"
@@ -84,7 +84,7 @@ EventSubmission::EventSubmission(const Context& context, ClientConfig config, Ge
       choice_(wallet_, genesis_),
       config_(config),
       submitter_(std::move(config), context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor),
-      unanswered_(std::filesystem::path(context.options.home) / "unanswered"),
+      pending_(std::filesystem::path(context.options.home) / "unanswered"),
       completion_(submitter_, make_usual_figures_lookup(config_)) {}
 
 Result<std::string> EventSubmission::chair() {
@@ -130,20 +130,20 @@ Result<std::string> EventSubmission::party_for(const EventVerb& verb, const Even
   return fail(Reason::BAD_REQUEST, "--as", "name the party that signs");
 }
 
-Result<void> EventSubmission::learn_ledger_time() {
+Result<void> EventSubmission::fetch_ledger_time() {
   const auto status = call_any_node(config_, context_.timeout_ms(), [](NodeClient& node) { return node.status(); });
   // With --save, an event may be signed offline. In that case the local clock substitutes for the ledger's time.
-  const bool alone = !status && !save_.empty() && genesis_.genesis->clock() != v1::CLOCK_REPLAY;
-  if (!status && !alone) return std::unexpected(status.error());
+  const bool offline = !status && !save_.empty() && genesis_.genesis->clock() != v1::CLOCK_REPLAY;
+  if (!status && !offline) return std::unexpected(status.error());
   if (status) status_ = *status;
-  ledger_time_ = alone ? wall_clock_now() : TimeMs{status->ledger_time_ms()};
-  rules_ = alone ? std::max(genesis_.genesis->rules(), 1U) : status->rules();
+  ledger_time_ = offline ? wall_clock_now() : TimeMs{status->ledger_time_ms()};
+  rules_version_ = offline ? std::max(genesis_.genesis->rules(), 1U) : status->rules();
   return {};
 }
 
 /// Extends a missing-key error with the parties whose keys the home folder has, because the user has probably chosen
 /// the wrong party.
-Error EventSubmission::whose_key(const std::string& party, Error missing) const {
+Error EventSubmission::explain_missing_key(const std::string& party, Error missing) const {
   const std::string held = absl::StrJoin(wallet_.parties(), ", ");
   if (!held.empty() && !wallet_.holds(party))
     missing.message += "; this is " + party + "'s to sign, and the home holds keys of " + held;
@@ -159,11 +159,11 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   if (const std::string notice = state_countries(participant_names(genesis_), event); !notice.empty())
     context_.err << notice << '\n';
   const auto signer = choice_.choose(party, event, event_name(event) == "node.ready" ? key_file_ : holder);
-  if (!signer) return std::unexpected(whose_key(party, signer.error()));
+  if (!signer) return std::unexpected(explain_missing_key(party, signer.error()));
   TRY_ASSIGN(auto completed, completion_.complete(*signer, ledger_time_, event, typed));
   event = std::move(completed);
   event_warnings_ = completion_.warnings_about(*signer, event);
-  TRY(claim_key(party, event));
+  TRY(add_key_proof(party, event));
   event_ = event;
   action_ = event_name(event);
   number_ = event_certificate_number(event);
@@ -185,7 +185,7 @@ void EventSubmission::show_to_signer(const std::string& party, const v1::Event& 
   if (!referenced) {
     print_for_signer(context_, party, event, {});
     warn("the record that this event refers to cannot be shown: " + referenced.error().to_string());
-  } else if (prompts_user_ || untyped_ || !referenced->empty()) {
+  } else if (prompts_user_ || from_motion_or_offer_ || !referenced->empty()) {
     print_for_signer(context_, party, event, *referenced);
   }
 }
@@ -217,15 +217,15 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
   }
   declined_ = prompts_user_ && !confirm_sending(context_);
   if (declined_) return fail(Reason::BAD_REQUEST, "", "nothing was sent");
-  const std::string trouble = trader_trouble(party, event);
-  auto verdict = submit_once(envelope, party);
-  if (verdict && !verdict->refusal) completion_.taken(event);
-  if (!trouble.empty() && verdict) {
+  const std::string trader_message = unknown_trader_message(party, event);
+  auto verdict = submit_deduplicated(envelope, party);
+  if (verdict && !verdict->refusal) completion_.note_accepted(event);
+  if (!trader_message.empty() && verdict) {
     if (!verdict->refusal)
       // Networks founded with rules version 1 accept unregistered traders.
-      context_.err << "warning: " << trouble << '\n';
+      context_.err << "warning: " << trader_message << '\n';
     else if (verdict->refusal->reason == reason_name(Reason::UNKNOWN_TRADER))
-      verdict->refusal->message = trouble;
+      verdict->refusal->message = trader_message;
   }
   if (verdict && verdict->refusal && action_ == "key.replace" &&
       verdict->refusal->reason == reason_name(Reason::UNKNOWN_KEY))
@@ -240,25 +240,25 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
 
 Result<Verdict> EventSubmission::submit_and_wait(const SignedBytes& envelope, const std::string& party) {
   const std::int64_t seconds = context_.timeout_ms() * kSubmitTimeoutFactor / 1000;
-  const LongWait wait(context_.err, "not final yet; waiting up to " + std::to_string(seconds) +
-                                        " s for the other nodes. `kimberlite status` tells who is away");
+  const SlowResponseNotice wait(context_.err, "not final yet; waiting up to " + std::to_string(seconds) +
+                                                  " s for the other nodes. `kimberlite status` tells who is away");
   return submitter_.submit(envelope, party);
 }
 
-Result<Verdict> EventSubmission::submit_once(const SignedBytes& envelope, const std::string& party) {
-  if (const auto before = unanswered_.same_as(envelope)) {
+Result<Verdict> EventSubmission::submit_deduplicated(const SignedBytes& envelope, const std::string& party) {
+  if (const auto before = pending_.find_equivalent(envelope)) {
     context_.err << "The same was signed before, and had no answer yet. It is sent again as it was, and counts once.\n";
     auto verdict = submit_and_wait(*before, party);
     if (!verdict) return verdict;
-    unanswered_.forget(envelope);
+    pending_.remove(envelope);
     // An expired envelope was never accepted, because the ledger recognizes accepted envelopes of any age. Send the new
     // one.
     if (!verdict->refusal || verdict->refusal->reason != reason_name(Reason::ENVELOPE_EXPIRED)) return verdict;
   }
-  if (const auto kept = unanswered_.keep(envelope); !kept)
+  if (const auto kept = pending_.add(envelope); !kept)
     context_.err << "warning: " << kept.error().to_string() << ". If no answer comes, ask before you send it again\n";
   auto verdict = submit_and_wait(envelope, party);
-  if (verdict) unanswered_.forget(envelope);
+  if (verdict) pending_.remove(envelope);
   return verdict;
 }
 
@@ -273,25 +273,26 @@ Result<Verdict> EventSubmission::run_dry_run(const SignedBytes& envelope) {
   return DryRunLedger(node, genesis_.chain_id, *status).submit(envelope, {});
 }
 
-std::string EventSubmission::outlook() {
+std::string EventSubmission::next_step_text() {
   if (number_.empty()) return next_step(action_);
   const auto certificate = completion_.certificate(config_.default_node, number_);
   return certificate ? next_step(*certificate) : std::string();
 }
 
 /// Returns a message if a new certificate names an unregistered trader, and "" otherwise.
-std::string EventSubmission::trader_trouble(const std::string& party, const v1::Event& event) const {
+std::string EventSubmission::unknown_trader_message(const std::string& party, const v1::Event& event) const {
   if (!event.has_certificate_issue()) return {};
   const v1::CertificateIssue& issue = event.certificate_issue();
-  const std::string exporter = unknown_trader(config_, context_.timeout_ms(), party, issue.exporter_trader());
-  return exporter.empty() ? unknown_trader(config_, context_.timeout_ms(), issue.importer(), issue.importer_trader())
-                          : exporter;
+  const std::string exporter = describe_unknown_trader(config_, context_.timeout_ms(), party, issue.exporter_trader());
+  return exporter.empty()
+             ? describe_unknown_trader(config_, context_.timeout_ms(), issue.importer(), issue.importer_trader())
+             : exporter;
 }
 
 /// Adds a proof of possession to a key registration if the key was given as a file. The ledger accepts the proof from
 /// rules version 2 on.
-Result<void> EventSubmission::claim_key(const std::string& party, v1::Event& event) {
-  if (!has_feature(rules_, RulesFeature::kKeyOwnershipProof) || !event.has_key_register() || key_file_.empty())
+Result<void> EventSubmission::add_key_proof(const std::string& party, v1::Event& event) {
+  if (!has_feature(rules_version_, RulesFeature::kKeyOwnershipProof) || !event.has_key_register() || key_file_.empty())
     return {};
   TRY_ASSIGN(const auto key, load_key(key_file_));
   v1::KeyRegister& registration = *event.mutable_key_register();
@@ -300,7 +301,7 @@ Result<void> EventSubmission::claim_key(const std::string& party, v1::Event& eve
   return {};
 }
 
-void EventSubmission::take_manners(const EventArguments& arguments) {
+void EventSubmission::apply_send_options(const EventArguments& arguments) {
   dry_run_ = arguments.dry_run;
   save_ = arguments.save;
   quorum_checked_ = arguments.quorum_checked;
@@ -308,20 +309,20 @@ void EventSubmission::take_manners(const EventArguments& arguments) {
 }
 
 Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments arguments) {
-  take_manners(arguments);
+  apply_send_options(arguments);
   arguments.first = plain_code(field_option(*verb.first), arguments.first);
-  untyped_ = !arguments.offer.empty();
-  if (!arguments.offer.empty()) TRY(take_offer(arguments.offer, arguments));
+  from_motion_or_offer_ = !arguments.offer.empty();
+  if (!arguments.offer.empty()) TRY(fill_from_offer(arguments.offer, arguments));
   const bool is_number = field_option(*verb.first).form() == v1::FieldOption::CERTIFICATE_NUMBER;
   if (is_number && !is_certificate_number(arguments.first))
     return fail(Reason::MALFORMED_NUMBER, arguments.first, number_fault(arguments.first));
   TRY_ASSIGN(const auto party, party_for(verb, arguments));
-  TRY(learn_ledger_time());
+  TRY(fetch_ledger_time());
   std::error_code no_file;
   if (std::filesystem::is_regular_file(arguments.first, no_file)) key_file_ = arguments.first;
   auto fields = fields_for(verb, arguments);
   if (fields && !arguments.proposal.motion.empty())
-    fields = motion_on(*std::move(fields), arguments.proposal, context_, config_, rules_, ledger_time_);
+    fields = make_motion_for(*std::move(fields), arguments.proposal, context_, config_, rules_version_, ledger_time_);
   TRY(fields);
   TRY_ASSIGN(auto event, event_from_json(*fields));
   const auto envelope = sign(party, event, *fields, arguments.holder);
@@ -329,14 +330,14 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
 }
 
 Result<Verdict> EventSubmission::submit_raw(const EventArguments& arguments) {
-  take_manners(arguments);
+  apply_send_options(arguments);
   TRY_ASSIGN(const auto object, parse_object(arguments.raw, "EVENT"));
   TRY_ASSIGN(auto parsed, event_from_json(object));
   v1::Event event = std::move(parsed);
   const auto* actor = object.if_contains("actor");
   const std::string party = !arguments.party.empty() ? arguments.party : actor == nullptr ? "" : json_text(*actor);
   if (party.empty()) return fail(Reason::BAD_REQUEST, "--as", "name the party that signs");
-  TRY(learn_ledger_time());
+  TRY(fetch_ledger_time());
   const auto envelope = sign(party, event, object, arguments.holder);
   return envelope ? submit_signed(party, event, *envelope) : std::unexpected(envelope.error());
 }
@@ -344,7 +345,7 @@ Result<Verdict> EventSubmission::submit_raw(const EventArguments& arguments) {
 Result<Verdict> EventSubmission::carry_out(EventArguments arguments) {
   TRY_ASSIGN(const auto event, event_of_motion(arguments.first, context_, config_));
   arguments.raw = json::serialize(event);
-  untyped_ = true;
+  from_motion_or_offer_ = true;
   return submit_raw(arguments);
 }
 

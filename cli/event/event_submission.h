@@ -12,8 +12,8 @@
 #include "cli/event/event_verbs.h"
 #include "cli/event/proposal.h"
 #include "cli/home/home.h"
+#include "cli/home/pending_envelopes.h"
 #include "cli/home/signer_choice.h"
-#include "cli/home/unanswered.h"
 #include "cli/home/wallet.h"
 #include "cli/import/event_completion.h"
 #include "cli/nodes/submitter.h"
@@ -50,7 +50,7 @@ class EventSubmission {
   /// Submits the event that an adopted motion contains. `arguments.first` is the motion's id.
   Result<Verdict> carry_out(EventArguments arguments);
   /// Returns a hint on the next step and who takes it, with the certificate's new state if there is one. May be empty.
-  [[nodiscard]] std::string outlook();
+  [[nodiscard]] std::string next_step_text();
   /// Returns the name of the submitted event, such as "cert.ship".
   [[nodiscard]] const std::string& action() const { return action_; }
   /// Returns the event's certificate number, or "" if it is not about a certificate.
@@ -70,11 +70,11 @@ class EventSubmission {
   Result<std::string> party_for(const EventVerb& verb, const EventArguments& arguments);
   Result<std::string> chair();
   std::string exporter(const std::string& number);
-  std::string trader_trouble(const std::string& party, const v1::Event& event) const;
-  Error whose_key(const std::string& party, Error missing) const;
-  void take_manners(const EventArguments& arguments);
-  Result<void> claim_key(const std::string& party, v1::Event& event);
-  Result<void> learn_ledger_time();
+  std::string unknown_trader_message(const std::string& party, const v1::Event& event) const;
+  Error explain_missing_key(const std::string& party, Error missing) const;
+  void apply_send_options(const EventArguments& arguments);
+  Result<void> add_key_proof(const std::string& party, v1::Event& event);
+  Result<void> fetch_ledger_time();
   /// Fills in the defaults of `event` and signs it. `typed` is the JSON from which the event was parsed.
   Result<SignedBytes> sign(const std::string& party, v1::Event& event, const boost::json::object& typed,
                            std::string holder);
@@ -88,7 +88,7 @@ class EventSubmission {
   Result<Verdict> submit_and_wait(const SignedBytes& envelope, const std::string& party);
   /// Submits the envelope. If an equivalent earlier envelope has no known outcome, resends that one instead, so that
   /// the event takes effect only once.
-  Result<Verdict> submit_once(const SignedBytes& envelope, const std::string& party);
+  Result<Verdict> submit_deduplicated(const SignedBytes& envelope, const std::string& party);
   Result<Verdict> run_dry_run(const SignedBytes& envelope);
 
   const Context& context_;
@@ -97,7 +97,7 @@ class EventSubmission {
   SignerChoice choice_;
   ClientConfig config_;
   Submitter submitter_;
-  Unanswered unanswered_;
+  PendingEnvelopes pending_;
   EventCompletion completion_;
   std::string action_;
   std::string number_;
@@ -106,13 +106,13 @@ class EventSubmission {
   std::vector<std::string> safety_warnings_;
   std::optional<v1::GetStatusResponse> status_;  ///< nullopt if the event is signed offline, for --save
   TimeMs ledger_time_;
-  std::uint32_t rules_{1};  ///< the network's current rules version
-  bool prompts_user_{};     ///< whether the user must confirm before sending
+  std::uint32_t rules_version_{1};  ///< the network's current rules version
+  bool prompts_user_{};             ///< whether the user must confirm before sending
   bool dry_run_{};
   bool declined_{};
   bool quorum_checked_{};
-  bool untyped_{};    ///< whether the event's fields came from a motion or an offer
-  std::string save_;  ///< file to write instead of sending
+  bool from_motion_or_offer_{};  ///< whether the event's fields came from a motion or an offer
+  std::string save_;             ///< file to write instead of sending
   bool saved_{};
   std::string key_file_;  ///< the key file given as the event's first argument, if any
 };

@@ -30,7 +30,7 @@ constexpr std::array kShortVerbs{
     ShortVerb{"seizure.forfeit", "forfeit"}, ShortVerb{"incident.report", "incident", true},
 };
 
-constexpr std::string_view kFoundByItself = "evidence.report";
+constexpr std::string_view kEventWithoutCommand = "evidence.report";
 
 std::string with_hyphens(std::string name) {
   std::ranges::replace(name, '_', '-');
@@ -64,7 +64,7 @@ std::vector<EventVerb> make_verbs() {
     verbs.back().about_no_certificate = row.about_no_certificate;
   }
   for (const EventKind& event : event_kinds()) {
-    if (event.name == kFoundByItself ||
+    if (event.name == kEventWithoutCommand ||
         std::ranges::find(kShortVerbs, event.name, &ShortVerb::event) != kShortVerbs.end())
       continue;
     const std::size_t dot = event.name.find('.');
@@ -80,11 +80,11 @@ bool is_about_certificate(const EventVerb& verb) {
   return field_option(*verb.first).form() == v1::FieldOption::CERTIFICATE_NUMBER && !verb.about_no_certificate;
 }
 
-std::string signer_words(const EventKind& event) {
-  return event.option->signers().empty() ? signing_key(event) : event.option->signers();
+std::string signer_description(const EventKind& event) {
+  return event.option->signers().empty() ? signing_key_kind(event) : event.option->signers();
 }
 
-std::string signing_key(const EventKind& event) {
+std::string signing_key_kind(const EventKind& event) {
   const auto& signers = *v1::EventOption::Signer_descriptor();
   std::string words = value_name(*signers.FindValueByNumber(event.option->signed_by()));
   std::ranges::replace(words, '_', ' ');

@@ -29,9 +29,9 @@ struct EventVerb {
 /// Returns whether the command's first argument is the number of a certificate on the ledger.
 bool is_about_certificate(const EventVerb& verb);
 /// Returns a description of who may sign the event, such as "organ that imposed it".
-std::string signer_words(const EventKind& event);
+std::string signer_description(const EventKind& event);
 /// Returns the kind of key that signs the event, such as "exporting body".
-std::string signing_key(const EventKind& event);
+std::string signing_key_kind(const EventKind& event);
 
 /// Returns all event commands: first the certificate events in lifecycle order, then the others. evidence.report has no
 /// command, because `kimberlite evidence --report` submits it.

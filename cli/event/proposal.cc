@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "cli/event/parameters_now.h"
+#include "cli/event/current_parameters.h"
 #include "cli/nodes/any_node.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/motions.pb.h"
@@ -16,23 +16,23 @@ namespace kimberlite::cli {
 namespace {
 
 /// Margin added to the default deadline, because the envelope becomes final some time after it is signed.
-constexpr std::int64_t kOnItsWayMs = 3'600'000;
+constexpr std::int64_t kSubmissionMarginMs = 3'600'000;
 /// Default objection period in a meeting: the minimum of ten minutes, plus a margin.
-constexpr std::int64_t kInTheRoomMs = 11 * 60'000;
+constexpr std::int64_t kMeetingObjectionMs = 11 * 60'000;
 
 Result<std::string> earliest_close(const ProposalArguments& arguments, const Context& context,
                                    const ClientConfig& config, TimeMs ledger_time) {
-  if (!arguments.meeting.empty()) return format_time(TimeMs{ledger_time.value + kInTheRoomMs});
-  TRY_ASSIGN(const auto parameters, parameters_now(context, config, ledger_time));
+  if (!arguments.meeting.empty()) return format_time(TimeMs{ledger_time.value + kMeetingObjectionMs});
+  TRY_ASSIGN(const auto parameters, current_parameters(context, config, ledger_time));
   const std::int32_t days = parameters.has_objection_days() ? parameters.objection_days() : kObjectionDaysDefault;
-  return format_time(TimeMs{ledger_time.value + days * kDayMs + kOnItsWayMs});
+  return format_time(TimeMs{ledger_time.value + days * kDayMs + kSubmissionMarginMs});
 }
 
 }  // namespace
 
-Result<boost::json::object> motion_on(boost::json::object event, const ProposalArguments& arguments,
-                                      const Context& context, const ClientConfig& config, std::uint32_t rules,
-                                      TimeMs ledger_time) {
+Result<boost::json::object> make_motion_for(boost::json::object event, const ProposalArguments& arguments,
+                                            const Context& context, const ClientConfig& config,
+                                            std::uint32_t rules_version, TimeMs ledger_time) {
   event["motion"] = arguments.motion;
   TRY_ASSIGN(const auto read, event_from_json(event));
   Result<std::string> closes = arguments.closes;
@@ -40,7 +40,7 @@ Result<boost::json::object> motion_on(boost::json::object event, const ProposalA
   TRY(closes);
   boost::json::object motion{{"action", "motion.open"}, {"id", arguments.motion}, {"closes", *closes}};
   if (!arguments.meeting.empty()) motion["meeting"] = arguments.meeting;
-  if (has_feature(rules, RulesFeature::kMotionCarriesEvent))
+  if (has_feature(rules_version, RulesFeature::kMotionCarriesEvent))
     motion["event"] = event_to_json(read);
   else if (const auto content = open_event(read))
     motion["subject"] = decided_subject(*content);

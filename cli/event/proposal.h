@@ -22,9 +22,9 @@ struct ProposalArguments {
 /// Returns the motion.open event that proposes `event`. Both are in the JSON form that event_from_json() reads. Under
 /// rules version 2 the motion names only its subject, and from version 3 on it contains the event. Fails if the event
 /// is invalid or no node responds.
-Result<boost::json::object> motion_on(boost::json::object event, const ProposalArguments& arguments,
-                                      const Context& context, const ClientConfig& config, std::uint32_t rules,
-                                      TimeMs ledger_time);
+Result<boost::json::object> make_motion_for(boost::json::object event, const ProposalArguments& arguments,
+                                            const Context& context, const ClientConfig& config,
+                                            std::uint32_t rules_version, TimeMs ledger_time);
 
 /// Returns the event that a motion contains, as JSON. Fails with NOT_FOUND if there is none.
 Result<boost::json::object> event_of_motion(const std::string& motion, const Context& context,

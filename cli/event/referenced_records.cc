@@ -53,7 +53,7 @@ Result<void> check_signed_digests(const EventContent& event, const ReferencedRec
 
 }  // namespace
 
-Result<std::vector<ReferencedRecord>> records_behind(const std::string& key, const RemoteState::Fetch& read) {
+Result<std::vector<ReferencedRecord>> records_behind_motion(const std::string& key, const RemoteState::Fetch& read) {
   constexpr std::string_view kMotionPrefix = "motion/";
   std::vector<ReferencedRecord> records;
   if (!key.starts_with(kMotionPrefix)) return records;
@@ -71,7 +71,7 @@ Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& eve
   std::vector<ReferencedRecord> records;
   TRY(append_record(key, read, records));
   if (!records.empty()) TRY(check_signed_digests(content, records.front()));
-  auto behind = records_behind(key, read);
+  auto behind = records_behind_motion(key, read);
   if (!behind) return behind;
   std::ranges::move(*behind, std::back_inserter(records));
   return records;

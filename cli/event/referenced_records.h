@@ -33,7 +33,7 @@ Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& eve
 
 /// For the key of a motion, returns its proposal and the record that the proposed event acts on. Returns nothing for
 /// other keys. Fails with the errors of `read`, or with MALFORMED.
-Result<std::vector<ReferencedRecord>> records_behind(const std::string& key, const RemoteState::Fetch& read);
+Result<std::vector<ReferencedRecord>> records_behind_motion(const std::string& key, const RemoteState::Fetch& read);
 
 /// Returns the fields of a record to print: those that are set, and every field of a proposed event.
 boost::json::object displayed_fields(const google::protobuf::Message& record);

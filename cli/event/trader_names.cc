@@ -13,14 +13,14 @@ namespace {
 /// records.
 std::set<std::string> traders_of(const ClientConfig& config, std::int64_t timeout_ms, const std::string& participant) {
   std::set<std::string> names;
-  (void)each_record(config, timeout_ms, "trader/" + participant + "-",
-                    [&](const std::string&, const std::string& value) {
-                      v1::TraderRecord record;
-                      if (record.ParseFromString(value) && record.keys() > 0) names.insert(record.trader());
-                      return true;
-                    });
+  (void)for_each_record(config, timeout_ms, "trader/" + participant + "-",
+                        [&](const std::string&, const std::string& value) {
+                          v1::TraderRecord record;
+                          if (record.ParseFromString(value) && record.keys() > 0) names.insert(record.trader());
+                          return true;
+                        });
   if (!names.empty()) return names;
-  (void)each_record(config, timeout_ms, "key/", [&](const std::string&, const std::string& value) {
+  (void)for_each_record(config, timeout_ms, "key/", [&](const std::string&, const std::string& value) {
     v1::KeyRecord record;
     if (record.ParseFromString(value) && record.kind() == v1::KEY_KIND_TRADER && record.party() == participant &&
         record.revoked_ms() == 0)
@@ -32,8 +32,8 @@ std::set<std::string> traders_of(const ClientConfig& config, std::int64_t timeou
 
 }  // namespace
 
-std::string unknown_trader(const ClientConfig& config, std::int64_t timeout_ms, const std::string& participant,
-                           const std::string& trader) {
+std::string describe_unknown_trader(const ClientConfig& config, std::int64_t timeout_ms, const std::string& participant,
+                                    const std::string& trader) {
   if (trader.empty()) return {};
   const std::set<std::string> names = traders_of(config, timeout_ms, participant);
   if (names.empty() || names.contains(trader)) return {};

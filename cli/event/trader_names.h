@@ -11,7 +11,7 @@ namespace kimberlite::cli {
 
 /// Returns a message that the trader is not registered, with the closest registered name. Returns "" if the trader is
 /// registered, or if no traders of the participant can be listed.
-std::string unknown_trader(const ClientConfig& config, std::int64_t timeout_ms, const std::string& participant,
-                           const std::string& trader);
+std::string describe_unknown_trader(const ClientConfig& config, std::int64_t timeout_ms, const std::string& participant,
+                                    const std::string& trader);
 
 }  // namespace kimberlite::cli

@@ -25,7 +25,7 @@ void DryRunLedger::send(SignedBytes envelope, std::string_view /*party*/) {
   results_.push_back({envelope.id, apply_rules(envelope)});
 }
 
-std::vector<Judged> DryRunLedger::next() {
+std::vector<SubmitResult> DryRunLedger::wait_for_results() {
   return std::exchange(results_, {});
 }
 

@@ -18,7 +18,7 @@
 
 namespace kimberlite::cli {
 
-class DryRunLedger : public EventJudge {
+class DryRunLedger : public LedgerBackend {
  public:
   /// `status` is the node's current status. REQUIRES: `node` outlives this object.
   DryRunLedger(NodeClient& node, const Digest& chain_id, const v1::GetStatusResponse& status);
@@ -26,7 +26,7 @@ class DryRunLedger : public EventJudge {
   void send(SignedBytes envelope, std::string_view party) override;
   /// Returns the predicted verdicts. A result is an error if the node does not respond, or MALFORMED if it returns an
   /// invalid record. If the node is not ready, a refusal is reported as UNAVAILABLE, because its state may be stale.
-  std::vector<Judged> next() override;
+  std::vector<SubmitResult> wait_for_results() override;
   Result<std::optional<std::string>> record(const std::string& key, std::string_view party) override;
   [[nodiscard]] Result<void> check_records_current() const override { return records_current_; }
 
@@ -39,7 +39,7 @@ class DryRunLedger : public EventJudge {
   Result<void> records_current_;
   ledger::BlockPlace next_block_;
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
-  std::vector<Judged> results_;
+  std::vector<SubmitResult> results_;
 };
 
 }  // namespace kimberlite::cli

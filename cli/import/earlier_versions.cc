@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t kOtherNamesMax = 100;
 
 /// Returns whether the line is a well-formed event that is expected to be accepted.
-bool wants_acceptance(const registers::ImportLine& line) {
+bool expects_acceptance(const registers::ImportLine& line) {
   return line.event && !line.fault && line.expect != "refused";
 }
 
@@ -40,9 +40,10 @@ struct AcceptedEvent {
 std::vector<AcceptedEvent> events_of(const std::vector<ImportJournal::Entry>& entries, const std::string& file) {
   std::vector<AcceptedEvent> events;
   for (const auto& entry : entries) {
-    v1::SignedEnvelope outside;
+    v1::SignedEnvelope signed_envelope;
     v1::Envelope envelope;
-    if (!outside.ParseFromString(entry.envelope) || !envelope.ParseFromString(outside.payload())) continue;
+    if (!signed_envelope.ParseFromString(entry.envelope) || !envelope.ParseFromString(signed_envelope.payload()))
+      continue;
     if (envelope.events_size() != 1) continue;
     const v1::Event& event = envelope.events(0);
     events.push_back({entry, file, event, identity_of(envelope.participant(), event)});
@@ -52,11 +53,11 @@ std::vector<AcceptedEvent> events_of(const std::vector<ImportJournal::Entry>& en
 
 /// Returns whether more than half of `events` occur in the current file. A smaller overlap is common between unrelated
 /// files of one office.
-bool mostly_among(const std::vector<AcceptedEvent>& events, std::map<Digest, std::uint64_t> said) {
+bool mostly_in_file(const std::vector<AcceptedEvent>& events, std::map<Digest, std::uint64_t> line_counts) {
   std::size_t found = 0;
   for (const auto& event : events) {
-    const auto line = said.find(event.identity);
-    if (line == said.end() || line->second == 0) continue;
+    const auto line = line_counts.find(event.identity);
+    if (line == line_counts.end() || line->second == 0) continue;
     --line->second;
     ++found;
   }
@@ -64,61 +65,61 @@ bool mostly_among(const std::vector<AcceptedEvent>& events, std::map<Digest, std
 }
 
 /// The accepted events of earlier file versions, indexed by identity. Each event can be matched with one line.
-class Accepted {
+class AcceptedEventIndex {
  public:
   void add(const AcceptedEvent& event) {
-    if (known_.insert(event.entry.verdict->id).second) by_identity_.emplace(event.identity, event);
+    if (unclaimed_.insert(event.entry.verdict->id).second) by_identity_.emplace(event.identity, event);
   }
   /// Excludes an envelope that is already matched with a line.
-  void forget(const Digest& envelope) { known_.erase(envelope); }
+  void mark_used(const Digest& envelope) { unclaimed_.erase(envelope); }
   /// Returns an unused event that matches the line and marks it as used, or returns nullopt.
-  std::optional<AcceptedEvent> take(const registers::ImportLine& line, const Digest& identity) {
+  std::optional<AcceptedEvent> claim_match(const registers::ImportLine& line, const Digest& identity) {
     const auto [first, last] = by_identity_.equal_range(identity);
     for (auto found = first; found != last; ++found)
-      if (is_said_by(found->second.event, *line.event) && known_.erase(found->second.entry.verdict->id) > 0)
+      if (matches_line(found->second.event, *line.event) && unclaimed_.erase(found->second.entry.verdict->id) > 0)
         return found->second;
     return std::nullopt;
   }
 
  private:
-  std::set<Digest> known_;  // ids of the envelopes that are not matched yet
+  std::set<Digest> unclaimed_;  // ids of the envelopes that are not matched yet
   std::multimap<Digest, AcceptedEvent> by_identity_;
 };
 
 }  // namespace
 
-Result<TakenOver> take_over_accepted(ImportJournal& journal, const ImportFile& file, const std::string& default_actor,
-                                     const Digest& chain_id) {
-  std::map<Digest, std::uint64_t> said;
+Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile& file,
+                                        const std::string& default_actor, const Digest& chain_id) {
+  std::map<Digest, std::uint64_t> line_counts;
   for (const registers::ImportLine& line : file.lines)
-    if (wants_acceptance(line)) ++said[identity_of(line, default_actor)];
-  Accepted accepted;
+    if (expects_acceptance(line)) ++line_counts[identity_of(line, default_actor)];
+  AcceptedEventIndex accepted;
   std::size_t other_names = 0;
-  for (const auto& path : journal.others()) {
+  for (const auto& path : journal.other_journals()) {
     const std::string name = ImportJournal::file_name_of(path);
     const bool same_name = name == ImportJournal::file_name_of(journal.path());
     if (!same_name && ++other_names > kOtherNamesMax) continue;
     TRY_ASSIGN(const auto entries, ImportJournal::accepted_events(path, chain_id));
     const auto events = events_of(entries, name);
-    if (!same_name && !mostly_among(events, said)) continue;
+    if (!same_name && !mostly_in_file(events, line_counts)) continue;
     for (const auto& event : events) accepted.add(event);
   }
   for (const registers::ImportLine& line : file.lines) {
     const auto* entry = journal.find(line.number, ImportStep::kEvent);
-    if (entry != nullptr && entry->verdict) accepted.forget(entry->verdict->id);
+    if (entry != nullptr && entry->verdict) accepted.mark_used(entry->verdict->id);
   }
-  TakenOver taken;
+  CarriedOver carried_over;
   for (const registers::ImportLine& line : file.lines) {
-    if (!wants_acceptance(line) || journal.find(line.number, ImportStep::kEvent) != nullptr) continue;
-    const auto event = accepted.take(line, identity_of(line, default_actor));
+    if (!expects_acceptance(line) || journal.find(line.number, ImportStep::kEvent) != nullptr) continue;
+    const auto event = accepted.claim_match(line, identity_of(line, default_actor));
     if (!event) continue;
-    auto written = journal.signed_envelope(line.number, ImportStep::kEvent, event->entry.envelope);
-    if (written) written = journal.finished(line.number, ImportStep::kEvent, *event->entry.verdict);
+    auto written = journal.record_envelope(line.number, ImportStep::kEvent, event->entry.envelope);
+    if (written) written = journal.record_verdict(line.number, ImportStep::kEvent, *event->entry.verdict);
     TRY(written);
-    ++taken.events;
-    taken.files.insert(event->file);
+    ++carried_over.events;
+    carried_over.files.insert(event->file);
   }
-  return taken;
+  return carried_over;
 }
 
 }  // namespace kimberlite::cli

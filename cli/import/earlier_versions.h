@@ -15,10 +15,10 @@
 namespace kimberlite::cli {
 
 /// Summary of the events that were carried over from earlier versions of a file.
-struct TakenOver {
+struct CarriedOver {
   std::uint64_t events{};
   std::set<std::string> files;  ///< file names of those versions
-  friend bool operator==(const TakenOver&, const TakenOver&) = default;
+  friend bool operator==(const CarriedOver&, const CarriedOver&) = default;
 };
 
 /// Marks a line as accepted in `journal` if the same party's event was accepted from an earlier version of the file. A
@@ -28,7 +28,7 @@ struct TakenOver {
 ///
 /// Fails with BAD_REQUEST if a journal is corrupt, or with STORE_IO. REQUIRES: complete_lines() was called on the file,
 /// and assign_ids() was not.
-Result<TakenOver> take_over_accepted(ImportJournal& journal, const ImportFile& file, const std::string& default_actor,
-                                     const Digest& chain_id);
+Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile& file,
+                                        const std::string& default_actor, const Digest& chain_id);
 
 }  // namespace kimberlite::cli

@@ -17,10 +17,10 @@ constexpr std::string_view kCertificates = "certificate/";
 
 }  // namespace
 
-EventCompletion::EventCompletion(EventJudge& judge, UsualFiguresLookup usual_of)
-    : judge_(judge),
-      state_([this, &judge](const std::string& key) { return judge.record(key, party_); },
-             [this, &judge](const std::string& prefix) { return judge.records(prefix, party_); }),
+EventCompletion::EventCompletion(LedgerBackend& backend, UsualFiguresLookup usual_of)
+    : backend_(backend),
+      state_([this, &backend](const std::string& key) { return backend.record(key, party_); },
+             [this, &backend](const std::string& prefix) { return backend.records(prefix, party_); }),
       usual_of_(std::move(usual_of)) {}
 
 Result<v1::Event> EventCompletion::complete(const Signer& signer, TimeMs ledger_time, const v1::Event& event,
@@ -52,7 +52,7 @@ Result<v1::ReceiptPolicy> EventCompletion::receipt_policy(const std::string& par
 Result<v1::CertificateRecord> EventCompletion::certificate(const std::string& party, const std::string& number) {
   TRY_ASSIGN(const auto value,
              read(party, [&](const StateReader& state) { return state.get(std::string(kCertificates) + number); }));
-  if (!value) TRY(judge_.check_records_current());
+  if (!value) TRY(backend_.check_records_current());
   v1::CertificateRecord certificate;
   if (!value || !certificate.ParseFromString(*value))
     return fail(Reason::UNKNOWN_CERTIFICATE, number, unknown_number(number));
@@ -63,14 +63,14 @@ Result<bool> EventCompletion::is_on_ledger(const std::string& party, const v1::E
   return read(party, [&](const StateReader& state) { return guidance::is_on_ledger(state, event); });
 }
 
-void EventCompletion::taken(const v1::Event& event) {
+void EventCompletion::note_accepted(const v1::Event& event) {
   const auto records = records_concerned(event);
   if (records.empty()) state_.invalidate({});
   for (const std::string& record : records) state_.invalidate(std::string(kCertificates) + record);
 }
 
-void EventCompletion::forget_certificates() {
-  forgotten_ = std::chrono::steady_clock::now();
+void EventCompletion::invalidate_certificates() {
+  invalidated_at_ = std::chrono::steady_clock::now();
   state_.invalidate(kCertificates);
 }
 

@@ -22,12 +22,12 @@
 namespace kimberlite::cli {
 
 /// How long fetched certificates are cached.
-inline constexpr std::chrono::seconds kCertificatesKept{5};
+inline constexpr std::chrono::seconds kCertificateCacheLifetime{5};
 
 class EventCompletion {
  public:
   /// REQUIRES: `backend` outlives this object.
-  EventCompletion(EventJudge& judge, UsualFiguresLookup usual_of);
+  EventCompletion(LedgerBackend& backend, UsualFiguresLookup usual_of);
   EventCompletion(const EventCompletion&) = delete;
   EventCompletion& operator=(const EventCompletion&) = delete;
 
@@ -46,20 +46,20 @@ class EventCompletion {
   /// nodes.
   Result<bool> is_on_ledger(const std::string& party, const v1::Event& event);
   /// Drops the cached records that an accepted event may have changed.
-  void taken(const v1::Event& event);
+  void note_accepted(const v1::Event& event);
   /// Drops all cached certificates, because other clients may have changed them.
-  void forget_certificates();
+  void invalidate_certificates();
 
  private:
   template <typename Read>
   auto read(const std::string& party, const Read& read) {
-    if (std::chrono::steady_clock::now() - forgotten_ > kCertificatesKept) forget_certificates();
+    if (std::chrono::steady_clock::now() - invalidated_at_ > kCertificateCacheLifetime) invalidate_certificates();
     party_ = party;
     return state_.read(read);
   }
-  const EventJudge& judge_;
-  std::string party_;                                     ///< the party whose node serves the current read
-  std::chrono::steady_clock::time_point forgotten_ = {};  ///< when the certificate cache was last cleared
+  const LedgerBackend& backend_;
+  std::string party_;                                          ///< the party whose node serves the current read
+  std::chrono::steady_clock::time_point invalidated_at_ = {};  ///< when the certificate cache was last cleared
   RemoteState state_;
   UsualFiguresLookup usual_of_;
   std::map<std::string, std::optional<tables::UsualFigures>> usual_;  ///< cached figures, by exporter

@@ -44,7 +44,7 @@ v1::Event with_id(const v1::Event& event, const std::string& id) {
 
 /// Returns a copy of the event without the fields that have a default and for which `is_left_out` returns true.
 template <typename IsLeftOut>
-v1::Event without(const v1::Event& event, const IsLeftOut& is_left_out) {
+v1::Event clear_defaulted_fields(const v1::Event& event, const IsLeftOut& is_left_out) {
   const auto content = open_event(event);
   if (!content) return event;
   std::unique_ptr<google::protobuf::Message> message;
@@ -67,32 +67,34 @@ Digest event_identity(const std::string& party, const v1::Event& event) {
 }
 
 v1::Event without_defaults(const v1::Event& event) {
-  return without(has_stated_id(event) ? with_id(event, {}) : event, [](const auto&) { return true; });
+  return clear_defaulted_fields(has_assigned_id(event) ? with_id(event, {}) : event, [](const auto&) { return true; });
 }
 
-bool is_said_by(const v1::Event& taken, const v1::Event& line) {
-  const auto said = open_event(line);
-  if (!said) return false;
-  const auto is_left_out = [&](const FieldDescriptor& field) { return guidance::is_empty(*said->message, field); };
-  const v1::Event written = has_stated_id(taken) && !has_stated_id(line) ? with_id(taken, {}) : taken;
-  return event_name(taken) == event_name(line) &&
-         serialize_canonical(without(written, is_left_out)) == serialize_canonical(line);
+bool matches_line(const v1::Event& accepted, const v1::Event& line) {
+  const auto line_content = open_event(line);
+  if (!line_content) return false;
+  const auto is_left_out = [&](const FieldDescriptor& field) {
+    return guidance::is_empty(*line_content->message, field);
+  };
+  const v1::Event written = has_assigned_id(accepted) && !has_assigned_id(line) ? with_id(accepted, {}) : accepted;
+  return event_name(accepted) == event_name(line) &&
+         serialize_canonical(clear_defaulted_fields(written, is_left_out)) == serialize_canonical(line);
 }
 
-void state_ids(ImportFile& file, const std::string& default_actor, std::uint32_t rules) {
-  std::map<Digest, std::uint64_t> said;  // number of lines so far with each identity
+void assign_ids(ImportFile& file, const std::string& default_actor, std::uint32_t rules_version) {
+  std::map<Digest, std::uint64_t> occurrences;  // number of lines so far with each identity
   for (registers::ImportLine& line : file.lines) {
     if (!line.event || line.fault) continue;
     const auto content = open_event(*line.event);
     const auto* field = content ? optional_id(*content) : nullptr;
-    if (field == nullptr || field_option(*field).since() > rules || !id_of(*line.event).empty()) continue;
+    if (field == nullptr || field_option(*field).since() > rules_version || !id_of(*line.event).empty()) continue;
     const Digest same = event_identity(line.actor.empty() ? default_actor : line.actor, *line.event);
-    const Digest own = sha256(same.view(), std::to_string(++said[same]));
+    const Digest own = sha256(same.view(), std::to_string(++occurrences[same]));
     *line.event = with_id(*line.event, std::string(kIdPrefix) + own.hex().substr(0, kIdDigits));
   }
 }
 
-bool has_stated_id(const v1::Event& event) {
+bool has_assigned_id(const v1::Event& event) {
   return id_of(event).starts_with(kIdPrefix);
 }
 

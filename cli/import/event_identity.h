@@ -14,12 +14,12 @@ Digest event_identity(const std::string& party, const v1::Event& event);
 /// Returns the event without the fields that an import can fill in: fields with a default, and assigned ids.
 v1::Event without_defaults(const v1::Event& event);
 /// Returns whether `accepted` equals the event of `line`, ignoring the fields that the import filled in.
-bool is_said_by(const v1::Event& taken, const v1::Event& line);
+bool matches_line(const v1::Event& accepted, const v1::Event& line);
 /// Assigns a deterministic id to each event whose optional id is unset, such as receipt.supplement, if the rules
 /// version supports that id. The ledger then accepts the event only once, however often the file is imported. Identical
 /// lines in one file get different ids. `default_actor` is the party for lines without one.
-void state_ids(ImportFile& file, const std::string& default_actor, std::uint32_t rules);
+void assign_ids(ImportFile& file, const std::string& default_actor, std::uint32_t rules_version);
 /// Returns whether the event's id was set by assign_ids.
-bool has_stated_id(const v1::Event& event);
+bool has_assigned_id(const v1::Event& event);
 
 }  // namespace kimberlite::cli

@@ -45,7 +45,7 @@ json::object ImportCheck::to_json() const {
   }
   return {{"can_be_sent", can_be_sent},
           {"left_out", left_out},
-          {"other_times", other_times},
+          {"other_times", time_mismatches},
           {"faults", std::move(list)},
           {"doubts", line_warnings_to_json(lines_with_warnings)}};
 }
@@ -56,7 +56,7 @@ void ImportCheck::print(std::ostream& out) const {
     out << grouped(left_out)
         << " are of events that this program does not know, or lack a key here, and are left out\n";
   }
-  if (other_times > 0) out << other_times_notice(other_times);
+  if (time_mismatches > 0) out << time_mismatch_notice(time_mismatches);
   print_line_warnings(lines_with_warnings, out);
   if (faults.empty()) return;
   if (!lines_with_warnings.empty()) out << "\nThese cannot be sent:\n";
@@ -66,10 +66,10 @@ void ImportCheck::print(std::ostream& out) const {
   table.print(out);
 }
 
-ImportCheck check_of(ImportReport report) {
+ImportCheck summarize_dry_run(ImportReport report) {
   ImportCheck check{.can_be_sent = report.lines - report.left_out - report.differing.size(),
                     .left_out = report.left_out,
-                    .other_times = report.other_times,
+                    .time_mismatches = report.time_mismatches,
                     .faults = std::move(report.differing),
                     .lines_with_warnings = std::move(report.lines_with_warnings)};
   for (LineResult& fault : check.faults) {
@@ -81,7 +81,7 @@ ImportCheck check_of(ImportReport report) {
   return check;
 }
 
-ImportCheck check_forms(const ImportFile& file, const ImportOptions& options, SignerChoice* choice) {
+ImportCheck check_lines_offline(const ImportFile& file, const ImportOptions& options, SignerChoice* choice) {
   ImportCheck check;
   for (const registers::ImportLine& line : file.lines) {
     if (line.number < options.first_line || line.number > options.last_line) continue;

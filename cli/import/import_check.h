@@ -16,8 +16,8 @@ namespace kimberlite::cli {
 
 struct ImportCheck {
   std::uint64_t can_be_sent = 0;
-  std::uint64_t left_out = 0;     ///< skipped lines; see ImportReport::left_out
-  std::uint64_t other_times = 0;  ///< see ImportReport::time_mismatches
+  std::uint64_t left_out = 0;         ///< skipped lines; see ImportReport::left_out
+  std::uint64_t time_mismatches = 0;  ///< see ImportReport::time_mismatches
   std::vector<LineResult> faults;
   std::vector<LineResult> lines_with_warnings;  ///< valid lines with unusual values
 
@@ -26,9 +26,9 @@ struct ImportCheck {
 };
 
 /// Converts the report of a dry-run import to the result of --check.
-ImportCheck check_of(ImportReport report);
+ImportCheck summarize_dry_run(ImportReport report);
 /// Checks each line's format without contacting a node. If `choice` is not null, also checks that the signing key
 /// exists.
-ImportCheck check_forms(const ImportFile& file, const ImportOptions& options, SignerChoice* choice);
+ImportCheck check_lines_offline(const ImportFile& file, const ImportOptions& options, SignerChoice* choice);
 
 }  // namespace kimberlite::cli

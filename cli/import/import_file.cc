@@ -11,7 +11,7 @@ namespace kimberlite::cli {
 namespace {
 
 /// A fake state in which every certificate exists, so that defaults can be filled in with well-formed values.
-class AnyLedger : public StateReader {
+class PlaceholderLedger : public StateReader {
  public:
   [[nodiscard]] std::optional<std::string> get(std::string_view key) const override {
     if (key == "network") return v1::NetworkRecord().SerializeAsString();
@@ -34,7 +34,8 @@ std::optional<Error> shape_fault(const registers::ImportLine& line, const std::s
   envelope.set_participant(line.actor.empty() ? default_actor : line.actor);
   envelope.set_not_after_ms(1);
   envelope.set_nonce(std::string(kNonceBytes, '\0'));
-  *envelope.add_events() = guidance::complete(AnyLedger(), {}, {.holder = "XX-OFFICE"}, *line.event, *line.typed).event;
+  *envelope.add_events() =
+      guidance::complete(PlaceholderLedger(), {}, {.holder = "XX-OFFICE"}, *line.event, *line.typed).event;
   if (auto shape = check_envelope_shape(envelope); !shape) return shape.error();
   return std::nullopt;
 }

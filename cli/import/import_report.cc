@@ -20,7 +20,7 @@ std::string tenths(double seconds) {
   return std::to_string(whole / 10) + "." + std::to_string(whole % 10);
 }
 
-std::string got(const LineResult& result) {
+std::string outcome_text(const LineResult& result) {
   switch (result.outcome) {
     case LineOutcome::kAccepted:
       return "accepted";
@@ -42,7 +42,7 @@ json::object counts_to_json(const std::map<std::string, std::uint64_t>& counts) 
   return object;
 }
 
-void tell_rest(std::size_t lines, std::ostream& out) {
+void print_omitted_count(std::size_t lines, std::ostream& out) {
   if (lines > kLinesShown) out << "and " << grouped(lines - kLinesShown) << " more; --json lists all\n";
 }
 
@@ -69,10 +69,10 @@ void print_line_warnings(const std::vector<LineResult>& lines_with_warnings, std
     table.add({std::to_string(result.line), result.action, result.subject, absl::StrJoin(texts, " ")});
   }
   table.print(out);
-  tell_rest(lines_with_warnings.size(), out);
+  print_omitted_count(lines_with_warnings.size(), out);
 }
 
-std::string other_times_notice(std::uint64_t lines) {
+std::string time_mismatch_notice(std::uint64_t lines) {
   return grouped(lines) + (lines == 1 ? " line says" : " lines say") +
          " with t when it happened. The ledger's clock does not go back: it records when it takes an event.\n"
          "A certificate without issue_date is dated by t. To try a file of the past, make a replay network that "
@@ -119,7 +119,7 @@ json::object ImportReport::to_json() const {
                                 {"action", result.action},
                                 {"number", result.subject},
                                 {"expected", result.expected},
-                                {"got", got(result)},
+                                {"got", outcome_text(result)},
                                 {"message", result.text()}});
   }
   return {{"finished", finished},
@@ -130,8 +130,8 @@ json::object ImportReport::to_json() const {
           {"on_ledger", on_ledger},
           {"acknowledgements", acknowledgements},
           {"clock_advances", clock_advances},
-          {"other_times", other_times},
-          {"detours", detours},
+          {"other_times", time_mismatches},
+          {"detours", failovers},
           {"lines", lines},
           {"left_out", left_out},
           {"not_understood", counts_to_json(not_understood)},
@@ -151,24 +151,24 @@ void ImportReport::print(std::ostream& out) const {
   fields.add("of these entered by somebody else before", count(on_ledger));
   fields.add("importers' acknowledgements", count(acknowledgements));
   fields.add("clock advances", count(clock_advances));
-  fields.add("submitted through another node", count(detours));
+  fields.add("submitted through another node", count(failovers));
   for (const auto& [action, number] : not_understood) fields.add("not understood: " + action, grouped(number));
   for (const auto& [party, number] : without_key) fields.add("no key of " + party, grouped(number));
   fields.add("left out of these", count(left_out));
   fields.add("verdicts as expected", grouped(lines - left_out - differing.size()) + " of " + grouped(lines - left_out));
   fields.add("time", tenths(seconds) + " s");
   fields.print(out);
-  if (other_times > 0) out << '\n' << other_times_notice(other_times);
+  if (time_mismatches > 0) out << '\n' << time_mismatch_notice(time_mismatches);
   if (!differing.empty()) {
     out << "\nLines that differ from what was expected:\n";
     Table table({">line", "event", "number", "expected", "got", "message"});
     for (const auto& result : differing) {
       if (&result - differing.data() >= static_cast<std::ptrdiff_t>(kLinesShown)) break;
-      table.add(
-          {std::to_string(result.line), result.action, result.subject, result.expected, got(result), result.text()});
+      table.add({std::to_string(result.line), result.action, result.subject, result.expected, outcome_text(result),
+                 result.text()});
     }
     table.print(out);
-    tell_rest(differing.size(), out);
+    print_omitted_count(differing.size(), out);
   }
   print_line_warnings(lines_with_warnings, out);
   if (!finished) out << "\nNot all lines were done: run the same command again, it submits only what is missing.\n";

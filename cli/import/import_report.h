@@ -44,7 +44,7 @@ boost::json::array line_warnings_to_json(const std::vector<LineResult>& lines_wi
 void print_line_warnings(const std::vector<LineResult>& lines_with_warnings, std::ostream& out);
 
 /// Returns a notice that this many lines state a time other than the one that the ledger records.
-std::string other_times_notice(std::uint64_t lines);
+std::string time_mismatch_notice(std::uint64_t lines);
 
 struct ImportReport {
   std::uint64_t accepted{};
@@ -54,8 +54,8 @@ struct ImportReport {
   std::uint64_t on_ledger{};         ///< accepted lines that another client had already submitted
   std::uint64_t acknowledgements{};  ///< accepted acknowledgements that the import added
   std::uint64_t clock_advances{};
-  std::uint64_t other_times{};  ///< lines whose time `t` differed from the ledger's time
-  std::uint64_t detours{};      ///< envelopes that went through a node other than the party's own
+  std::uint64_t time_mismatches{};  ///< lines whose time `t` differed from the ledger's time
+  std::uint64_t failovers{};        ///< envelopes that went through a node other than the party's own
   std::map<std::string, std::uint64_t> not_understood;  ///< number of lines with an unknown event, by action
   std::map<std::string, std::uint64_t> without_key;     ///< number of lines without a signing key, by party
   /// lines with an unknown event or no key that are skipped without error, because they have an `expect` value

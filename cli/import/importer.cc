@@ -45,7 +45,7 @@ bool differs(const registers::ImportLine& line, const LineResult& result) {
 }
 
 /// Returns a key that is equal for lines with the same action on the same certificate.
-std::string said(const LineResult& result) {
+std::string duplicate_key(const LineResult& result) {
   return result.action + " " + result.subject;
 }
 
@@ -57,12 +57,12 @@ bool can_be_acknowledged(const v1::CertificateRecord& certificate) {
 
 }  // namespace
 
-Importer::Importer(const GenesisDocument& genesis, Wallet& wallet, EventJudge& judge, UsualFiguresLookup usual_of,
+Importer::Importer(const GenesisDocument& genesis, Wallet& wallet, LedgerBackend& backend, UsualFiguresLookup usual_of,
                    ImportJournal& journal, TimeMs ledger_time, ImportOptions options)
     : genesis_(genesis),
       wallet_(wallet),
-      judge_(judge),
-      completion_(judge, std::move(usual_of)),
+      backend_(backend),
+      completion_(backend, std::move(usual_of)),
       journal_(journal),
       choice_(wallet, genesis),
       ledger_time_(ledger_time),
@@ -91,18 +91,18 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
   do {
     if (!stopped_by_) {
       look_ahead(file, next);
-      stop_at_error(begin_lines(file));
+      stop_at_error(start_ready_lines(file));
     }
     stop_at_error(send_signed());
     // Collect the verdicts of in-flight envelopes even after an error.
-    if (under_way_.empty()) continue;
-    for (Judged& judged : judge_.next()) stop_at_error(take(std::move(judged)));
-  } while (!under_way_.empty() || (!stopped_by_ && (order_.size() > 0 || next < file.lines.size())));
-  add_refused();
+    if (in_flight_.empty()) continue;
+    for (SubmitResult& submitted : backend_.wait_for_results()) stop_at_error(handle_result(std::move(submitted)));
+  } while (!in_flight_.empty() || (!stopped_by_ && (order_.size() > 0 || next < file.lines.size())));
+  report_refused_lines();
   report_.finished = !stopped_by_;
   std::ranges::sort(report_.differing, {}, &LineResult::line);
   std::ranges::sort(report_.lines_with_warnings, {}, &LineResult::line);
-  report_.detours = judge_.detours();
+  report_.failovers = backend_.failovers();
   report_.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start_).count();
   return std::move(report_);
 }
@@ -114,7 +114,7 @@ void Importer::look_ahead(const ImportFile& file, LineOrder::Line& next) {
     if (line.event && !line.fault && !is_genesis_line(line)) {
       order_.add(next, *line.event);
     } else {
-      add(line, result_without_sending(line));
+      report_line(line, result_without_sending(line));
       progress_(++ended_);
     }
   }
@@ -149,18 +149,18 @@ LineResult Importer::result_without_sending(const registers::ImportLine& line) c
   return result;
 }
 
-void Importer::add(const registers::ImportLine& line, LineResult result) {
+void Importer::report_line(const registers::ImportLine& line, LineResult result) {
   result.differs = differs(line, result);
   report_.add(std::move(result));
 }
 
-Result<void> Importer::begin_lines(ImportFile& file) {
-  const std::size_t room = options_.pace > 0 ? 1 : kUnderWayMax;
-  for (auto next = order_.next(); next && under_way_.size() < room; next = order_.next()) {
+Result<void> Importer::start_ready_lines(ImportFile& file) {
+  const std::size_t in_flight_max = options_.pace > 0 ? 1 : kInFlightMax;
+  for (auto next = order_.next(); next && in_flight_.size() < in_flight_max; next = order_.next()) {
     registers::ImportLine& line = file.lines[*next];
-    if (moves_clock(line) && !under_way_.empty()) return {};  // In-flight lines must finish before the clock moves.
+    if (moves_clock(line) && !in_flight_.empty()) return {};  // In-flight lines must finish before the clock moves.
     order_.begin(*next);
-    TRY(begin(*next, line));
+    TRY(start_line(*next, line));
   }
   return {};
 }
@@ -173,15 +173,15 @@ Result<Signer> Importer::signer_of(const v1::Event& event, const std::string& pa
                      : std::unexpected(certificate.error());
 }
 
-Result<void> Importer::begin(LineOrder::Line index, registers::ImportLine& line) {
-  Begun begun{.index = index, .line = &line, .result = result_of(line), .now = {}};
-  LineResult& result = begun.result;
+Result<void> Importer::start_line(LineOrder::Line index, registers::ImportLine& line) {
+  ActiveLine active{.index = index, .line = &line, .result = result_of(line), .current = {}};
+  LineResult& result = active.result;
   const auto* known = journal_.find(line.number, ImportStep::kEvent);
   const auto signer = signer_of(*line.event, result.party);
   TRY(check_no_pin_rejected());
   result.resumed = known != nullptr && known->verdict && !(signer && may_be_accepted_now(line, *known->verdict));
   if (result.resumed) {
-    end(begun, *known->verdict);
+    finish_line(active, *known->verdict);
     return {};
   }
   if (!signer) {
@@ -192,12 +192,12 @@ Result<void> Importer::begin(LineOrder::Line index, registers::ImportLine& line)
     result.reason = unknown ? reason_name(why.reason) : "";
     result.field = why.field;
     result.message = why.message;
-    end(begun);
+    finish_line(active);
     return {};
   }
   if (line.time) {
     if (moves_clock(line)) TRY(advance_clock(*line.time, result.party));
-    report_.other_times += *line.time == ledger_time_ ? 0 : 1;
+    report_.time_mismatches += *line.time == ledger_time_ ? 0 : 1;
   }
   // The line's time is the default for a certificate's issue date.
   const auto written = line.time.transform(day_of);
@@ -208,130 +208,130 @@ Result<void> Importer::begin(LineOrder::Line index, registers::ImportLine& line)
   if (options_.on_filled_digest && !is_routine_event(event) &&
       event.SerializeAsString() != line.event->SerializeAsString())
     options_.on_filled_digest(line.number, event,
-                              [&](const std::string& key) { return judge_.record(key, result.party); });
-  begun.now = {ImportStep::kEvent, *signer, std::move(event)};
-  if (before) begun.then = std::exchange(begun.now, *std::move(before));
+                              [&](const std::string& key) { return backend_.record(key, result.party); });
+  active.current = {ImportStep::kEvent, *signer, std::move(event)};
+  if (before) active.following = std::exchange(active.current, *std::move(before));
   if (options_.pace > 0)
     std::this_thread::sleep_until(start_ + std::chrono::microseconds(sent_++ * 1'000'000 / options_.pace));
-  return sign(std::move(begun));
+  return sign(std::move(active));
 }
 
-Result<void> Importer::sign(Begun begun) {
-  const auto* known = journal_.find(begun.line->number, begun.now.step);
-  if (known == nullptr || known->envelope.empty()) return sign_anew(std::move(begun));
-  if (known->verdict && !known->verdict->refusal) return go_on(std::move(begun), *known->verdict);
-  begun.signed_before = true;
-  begun.refused_before = known->verdict.has_value();
-  put_under_way({known->envelope, id_of_signed_bytes(known->envelope)}, std::move(begun));
+Result<void> Importer::sign(ActiveLine active) {
+  const auto* known = journal_.find(active.line->number, active.current.step);
+  if (known == nullptr || known->envelope.empty()) return sign_new_envelope(std::move(active));
+  if (known->verdict && !known->verdict->refusal) return continue_line(std::move(active), *known->verdict);
+  active.signed_before = true;
+  active.refused_before = known->verdict.has_value();
+  queue_envelope({known->envelope, id_of_signed_bytes(known->envelope)}, std::move(active));
   return {};
 }
 
-Result<void> Importer::sign_anew(Begun begun, const std::string& refused) {
-  const std::string name = begun.now.step == ImportStep::kEvent ? "event" : "acknowledgement";
+Result<void> Importer::sign_new_envelope(ActiveLine active, const std::string& refused) {
+  const std::string name = active.current.step == ImportStep::kEvent ? "event" : "acknowledgement";
   SignedBytes envelope =
-      sign_event(genesis_.chain_id, begun.now.signer, begun.now.event, TimeMs{ledger_now().value + kNotAfterMs},
-                 nonce(begun.line->number, name + refused));
-  TRY(journal_.signed_envelope(begun.line->number, begun.now.step, envelope.bytes));
-  begun.signed_before = begun.refused_before = false;
-  put_under_way(std::move(envelope), std::move(begun));
+      sign_event(genesis_.chain_id, active.current.signer, active.current.event,
+                 TimeMs{ledger_now().value + kNotAfterMs}, nonce(active.line->number, name + refused));
+  TRY(journal_.record_envelope(active.line->number, active.current.step, envelope.bytes));
+  active.signed_before = active.refused_before = false;
+  queue_envelope(std::move(envelope), std::move(active));
   return {};
 }
 
-void Importer::announce_validator_change(const SignedBytes& envelope, const Begun& begun) {
-  if (!options_.on_validator_change || is_routine_event(begun.now.event)) return;
+void Importer::announce_validator_change(const SignedBytes& envelope, const ActiveLine& active) {
+  if (!options_.on_validator_change || is_routine_event(active.current.event)) return;
   const auto change = predict_validator_change(envelope, genesis_.chain_id, ledger_now(), [&](const std::string& key) {
-    return judge_.record(key, begun.now.signer.party);
+    return backend_.record(key, active.current.signer.party);
   });
   // A failed prediction must not fail the line. The signer may lack read access, and sending will report an offline
   // node.
-  if (change && *change) options_.on_validator_change(begun.line->number, **change);
+  if (change && *change) options_.on_validator_change(active.line->number, **change);
 }
 
-void Importer::put_under_way(SignedBytes envelope, Begun begun) {
-  announce_validator_change(envelope, begun);
+void Importer::queue_envelope(SignedBytes envelope, ActiveLine active) {
+  announce_validator_change(envelope, active);
   const Digest id = envelope.id;
-  signed_.push_back({std::move(envelope), begun.now.signer.party});
-  under_way_.emplace(id, std::move(begun));
+  unsent_.push_back({std::move(envelope), active.current.signer.party});
+  in_flight_.emplace(id, std::move(active));
 }
 
 Result<void> Importer::send_signed() {
-  const Result<void> noted = journal_.flush();
-  for (auto& [envelope, party] : std::exchange(signed_, {}))
-    if (noted)
-      judge_.send(std::move(envelope), party);
+  const Result<void> flushed = journal_.flush();
+  for (auto& [envelope, party] : std::exchange(unsent_, {}))
+    if (flushed)
+      backend_.send(std::move(envelope), party);
     else
-      under_way_.erase(envelope.id);
-  return noted;
+      in_flight_.erase(envelope.id);
+  return flushed;
 }
 
-Result<void> Importer::take(Judged judged) {
-  Begun begun = std::move(under_way_.extract(judged.id).mapped());
-  if (!judged.verdict) return std::unexpected(judged.verdict.error());
-  const Verdict& verdict = *judged.verdict;
+Result<void> Importer::handle_result(SubmitResult submitted) {
+  ActiveLine active = std::move(in_flight_.extract(submitted.id).mapped());
+  if (!submitted.verdict) return std::unexpected(submitted.verdict.error());
+  const Verdict& verdict = *submitted.verdict;
   const bool expired = verdict.refusal && verdict.refusal->reason == reason_name(Reason::ENVELOPE_EXPIRED);
   // Sign again if an earlier run's envelope has expired, or was refused. Nodes remember refusals by envelope id, so
   // only a new envelope is validated against the current state.
-  const std::string replaced = begun.refused_before ? judged.id.hex() : "";
-  if (verdict.refusal && (begun.refused_before || (begun.signed_before && expired)))
-    return sign_anew(std::move(begun), replaced);
-  TRY(journal_.finished(begun.line->number, begun.now.step, verdict));
-  return go_on(std::move(begun), verdict);
+  const std::string replaced = active.refused_before ? submitted.id.hex() : "";
+  if (verdict.refusal && (active.refused_before || (active.signed_before && expired)))
+    return sign_new_envelope(std::move(active), replaced);
+  TRY(journal_.record_verdict(active.line->number, active.current.step, verdict));
+  return continue_line(std::move(active), verdict);
 }
 
-Result<void> Importer::go_on(Begun begun, const Verdict& verdict) {
-  if (!verdict.refusal) completion_.taken(begun.now.event);
-  if (!begun.then) {
-    end(begun, verdict);
+Result<void> Importer::continue_line(ActiveLine active, const Verdict& verdict) {
+  if (!verdict.refusal) completion_.note_accepted(active.current.event);
+  if (!active.following) {
+    finish_line(active, verdict);
     return {};
   }
   report_.acknowledgements += verdict.refusal ? 0 : 1;
-  begun.now = *std::exchange(begun.then, std::nullopt);
-  return sign(std::move(begun));
+  active.current = *std::exchange(active.following, std::nullopt);
+  return sign(std::move(active));
 }
 
-void Importer::end(Begun& begun, const Verdict& verdict) {
-  LineResult& result = begun.result;
-  const v1::Event& event = *begun.line->event;
+void Importer::finish_line(ActiveLine& active, const Verdict& verdict) {
+  LineResult& result = active.result;
+  const v1::Event& event = *active.line->event;
   result.outcome = verdict.refusal ? LineOutcome::kRefused : LineOutcome::kAccepted;
   if (verdict.refusal) {
     result.reason = verdict.refusal->reason;
     result.field = typed_field(verdict.refusal->field);
     result.message = verdict.refusal->message;
-    if (result.reason == reason_name(Reason::EXISTS_ALREADY) && has_stated_id(event))
+    if (result.reason == reason_name(Reason::EXISTS_ALREADY) && has_assigned_id(event))
       result.message += ": an import said the same before. If this is more, give the line an id of its own (column id)";
   } else {
-    accepted_.insert(said(result));
+    accepted_.insert(duplicate_key(result));
   }
-  end(begun);
+  finish_line(active);
 }
 
-void Importer::end(Begun& begun) {
-  order_.end(begun.index);
-  journal_.forget(begun.line->number);
+void Importer::finish_line(ActiveLine& active) {
+  order_.end(active.index);
+  journal_.evict(active.line->number);
   progress_(++ended_);
-  if (begun.result.outcome == LineOutcome::kRefused && begun.line->expect != "refused") {
-    refused_.emplace_back(begun.line, std::move(begun.result));
+  if (active.result.outcome == LineOutcome::kRefused && active.line->expect != "refused") {
+    refused_.emplace_back(active.line, std::move(active.result));
     return;
   }
-  add(*begun.line, std::move(begun.result));
-  begun.line->event.reset();
+  report_line(*active.line, std::move(active.result));
+  active.line->event.reset();
 }
 
-void Importer::add_refused() {
-  completion_.forget_certificates();
-  bool nodes_tell = !stopped_by_;
+void Importer::report_refused_lines() {
+  completion_.invalidate_certificates();
+  bool nodes_respond = !stopped_by_;
   for (auto& [line, result] : refused_) {
     // A line that repeats an accepted line of the same file is a mistake, so it stays refused.
-    if (nodes_tell && !accepted_.contains(said(result))) {
+    if (nodes_respond && !accepted_.contains(duplicate_key(result))) {
       const auto known = completion_.is_on_ledger(result.party, *line->event);
-      nodes_tell = known.has_value();
+      nodes_respond = known.has_value();
       result.on_ledger = known.value_or(false);
     }
     if (result.on_ledger) {
       result.outcome = LineOutcome::kAccepted;
       result.warnings.clear();
     }
-    add(*line, std::move(result));
+    report_line(*line, std::move(result));
   }
 }
 
@@ -348,7 +348,7 @@ Result<void> Importer::advance_clock(TimeMs to, const std::string& party) {
                                    nonce(static_cast<std::uint64_t>(to.value), "clock"));
   // Use the node that will receive the party's event, so that this node has seen the clock change and all earlier
   // blocks.
-  TRY_ASSIGN(const auto verdict, judge_.submit(envelope, party));
+  TRY_ASSIGN(const auto verdict, backend_.submit(envelope, party));
   if (verdict.refusal && verdict.refusal->reason != reason_name(Reason::CLOCK_GOES_BACK)) {
     return fail(reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST), "clock",
                 verdict.refusal->message);

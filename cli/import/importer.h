@@ -45,7 +45,7 @@ struct ImportOptions {
 class Importer {
  public:
   /// `ledger_time` is the ledger's current time. REQUIRES: all references outlive this object.
-  Importer(const GenesisDocument& genesis, Wallet& wallet, EventJudge& judge, UsualFiguresLookup usual_of,
+  Importer(const GenesisDocument& genesis, Wallet& wallet, LedgerBackend& backend, UsualFiguresLookup usual_of,
            ImportJournal& journal, TimeMs ledger_time, ImportOptions options);
 
   /// Imports the file, and calls `progress` with the number of finished lines. If an error ends the import early,
@@ -61,14 +61,14 @@ class Importer {
     v1::Event event;
   };
   /// The state of a line that has been started and has no final result yet.
-  struct Begun {
+  struct ActiveLine {
     LineOrder::Line index{};
     registers::ImportLine* line{};
     LineResult result;
-    Submission now;
-    std::optional<Submission> then = {};  ///< submitted after `current` has a verdict
-    bool signed_before = false;           ///< whether an earlier run signed `current`
-    bool refused_before = false;          ///< whether `current` was refused in an earlier run
+    Submission current;
+    std::optional<Submission> following = {};  ///< submitted after `current` has a verdict
+    bool signed_before = false;                ///< whether an earlier run signed `current`
+    bool refused_before = false;               ///< whether `current` was refused in an earlier run
   };
 
   /// Adds lines from `next` on to the schedule. Lines with nothing to send are reported immediately.
@@ -77,28 +77,28 @@ class Importer {
   [[nodiscard]] LineResult result_without_sending(const registers::ImportLine& line) const;
 
   // An error from any of the following methods stops the import.
-  Result<void> begin_lines(ImportFile& file);
-  Result<void> begin(LineOrder::Line index, registers::ImportLine& line);
+  Result<void> start_ready_lines(ImportFile& file);
+  Result<void> start_line(LineOrder::Line index, registers::ImportLine& line);
   /// Queues the line's current submission. Reuses the envelope or the acceptance from an earlier run if the journal has
   /// one.
-  Result<void> sign(Begun begun);
+  Result<void> sign(ActiveLine active);
   /// Signs and queues a new envelope. `refused` is the id of the refused envelope that it replaces, or empty.
-  Result<void> sign_anew(Begun begun, const std::string& refused = {});
+  Result<void> sign_new_envelope(ActiveLine active, const std::string& refused = {});
   /// Flushes the journal and then sends the queued envelopes, so that no envelope is sent without being recorded.
   Result<void> send_signed();
-  Result<void> take(Judged judged);
+  Result<void> handle_result(SubmitResult submitted);
   /// Handles the verdict on the line's current submission: signs the following submission, or finishes the line.
-  Result<void> go_on(Begun begun, const Verdict& verdict);
+  Result<void> continue_line(ActiveLine active, const Verdict& verdict);
 
   /// Calls on_validator_change if the envelope changes the validator set.
-  void announce_validator_change(const SignedBytes& envelope, const Begun& begun);
-  void put_under_way(SignedBytes envelope, Begun begun);
-  void end(Begun& begun, const Verdict& verdict);
-  void end(Begun& begun);
-  void add(const registers::ImportLine& line, LineResult result);
+  void announce_validator_change(const SignedBytes& envelope, const ActiveLine& active);
+  void queue_envelope(SignedBytes envelope, ActiveLine active);
+  void finish_line(ActiveLine& active, const Verdict& verdict);
+  void finish_line(ActiveLine& active);
+  void report_line(const registers::ImportLine& line, LineResult result);
   /// Reports the unexpectedly refused lines, counting those already on the ledger as accepted. Runs at the end, when
   /// the lookups can be batched.
-  void add_refused();
+  void report_refused_lines();
 
   Result<Signer> signer_of(const v1::Event& event, const std::string& party);
   [[nodiscard]] bool moves_clock(const registers::ImportLine& line) const;
@@ -112,7 +112,7 @@ class Importer {
 
   const GenesisDocument& genesis_;
   Wallet& wallet_;
-  EventJudge& judge_;
+  LedgerBackend& backend_;
   EventCompletion completion_;
   ImportJournal& journal_;
   SignerChoice choice_;
@@ -122,11 +122,11 @@ class Importer {
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
   LineOrder order_;
   /// signed envelopes that are not sent yet, each with its party
-  std::vector<std::pair<SignedBytes, std::string>> signed_;
-  std::map<Digest, Begun> under_way_;  ///< lines awaiting a verdict, by envelope id, including unsent ones
-  std::uint64_t sent_ = 0;             ///< number of lines started, for pacing
-  std::uint64_t ended_ = 0;            ///< number of lines finished
-  std::set<std::string> accepted_;     ///< duplicate_key() of each accepted line
+  std::vector<std::pair<SignedBytes, std::string>> unsent_;
+  std::map<Digest, ActiveLine> in_flight_;  ///< lines awaiting a verdict, by envelope id, including unsent ones
+  std::uint64_t sent_ = 0;                  ///< number of lines started, for pacing
+  std::uint64_t ended_ = 0;                 ///< number of lines finished
+  std::set<std::string> accepted_;          ///< duplicate_key() of each accepted line
   std::vector<std::pair<const registers::ImportLine*, LineResult>> refused_;  ///< lines that were refused unexpectedly
   std::function<void(std::uint64_t)> progress_;
   ImportReport report_;

@@ -21,7 +21,7 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr std::string_view kEnding = ".kimberlite-import";
+constexpr std::string_view kJournalExtension = ".kimberlite-import";
 constexpr std::size_t kFileDigestShown = 16;
 
 std::string_view step_name(ImportStep step) {
@@ -38,15 +38,15 @@ std::string header(const Digest& file, const Digest& chain_id) {
 }
 
 /// Returns the part of a journal's name that follows the import file's name: "-DIGEST.kimberlite-import".
-std::string ending_of(const Digest& file) {
-  return "-" + file.hex().substr(0, kFileDigestShown) + std::string(kEnding);
+std::string journal_suffix(const Digest& file) {
+  return "-" + file.hex().substr(0, kFileDigestShown) + std::string(kJournalExtension);
 }
 
 std::vector<std::filesystem::path> journals_in(const std::filesystem::path& folder) {
   std::vector<std::filesystem::path> journals;
   std::error_code error;
   for (const auto& entry : std::filesystem::directory_iterator(folder, error))
-    if (entry.path().filename().string().ends_with(kEnding)) journals.push_back(entry.path());
+    if (entry.path().filename().string().ends_with(kJournalExtension)) journals.push_back(entry.path());
   std::ranges::sort(journals);
   return journals;
 }
@@ -66,11 +66,11 @@ Verdict verdict_of(const json::object& record, const std::string& envelope) {
 
 std::filesystem::path ImportJournal::path_of(const std::filesystem::path& folder, const std::string& file_name,
                                              const Digest& file, const Digest& chain_id) {
-  auto own = folder / (file_name + ending_of(file));
+  auto own = folder / (file_name + journal_suffix(file));
   std::error_code status;
   if (std::filesystem::exists(own, status)) return own;
   for (const auto& path : journals_in(folder)) {
-    if (!path.filename().string().ends_with(ending_of(file))) continue;
+    if (!path.filename().string().ends_with(journal_suffix(file))) continue;
     std::ifstream journal(path, std::ios::binary);
     std::string first;
     if (std::getline(journal, first) && first == header(file, chain_id)) return path;
@@ -80,11 +80,11 @@ std::filesystem::path ImportJournal::path_of(const std::filesystem::path& folder
 
 std::string ImportJournal::file_name_of(const std::filesystem::path& journal) {
   const std::string name = journal.filename().string();
-  const std::size_t ending = ending_of({}).size();
+  const std::size_t ending = journal_suffix({}).size();
   return name.substr(0, name.size() - std::min(name.size(), ending));
 }
 
-std::vector<std::filesystem::path> ImportJournal::others() const {
+std::vector<std::filesystem::path> ImportJournal::other_journals() const {
   std::multimap<std::filesystem::file_time_type, std::filesystem::path, std::greater<>> by_time;
   for (const auto& path : journals_in(path_.parent_path())) {
     std::error_code status;
@@ -110,10 +110,10 @@ Result<ImportJournal> ImportJournal::open(const std::filesystem::path& path, con
   return journal;
 }
 
-Result<ImportJournal> ImportJournal::look(const std::filesystem::path& path, const Digest& file,
-                                          const Digest& chain_id) {
+Result<ImportJournal> ImportJournal::open_read_only(const std::filesystem::path& path, const Digest& file,
+                                                    const Digest& chain_id) {
   ImportJournal journal(path);
-  journal.keeps_ = false;
+  journal.writable_ = false;
   std::error_code status;
   if (!std::filesystem::exists(path, status)) return journal;
   TRY_ASSIGN(const auto text, read_file(path));
@@ -149,7 +149,7 @@ Result<void> ImportJournal::read(const std::string& text, const Digest& file, co
   while (!rest.empty()) {
     const std::size_t end = rest.find('\n');
     if (end == std::string_view::npos) {
-      if (!keeps_) return {};
+      if (!writable_) return {};
       // Truncate a last record that a crash left incomplete. Its envelope can safely be submitted again.
       std::error_code status;
       std::filesystem::resize_file(path_, text.size() - rest.size(), status);
@@ -206,34 +206,34 @@ const ImportJournal::Entry* ImportJournal::find(std::uint64_t line, ImportStep s
 
 Result<void> ImportJournal::append(const std::string& record) {
   out_ << record << '\n';
-  return written();
+  return check_stream();
 }
 
 Result<void> ImportJournal::flush() {
-  if (!keeps_) return {};
+  if (!writable_) return {};
   out_ << std::flush;
-  return written();
+  return check_stream();
 }
 
-Result<void> ImportJournal::written() const {
+Result<void> ImportJournal::check_stream() const {
   if (!out_) return fail(Reason::STORE_IO, path_.string(), "the import's journal cannot be written");
   return {};
 }
 
-void ImportJournal::forget(std::uint64_t line) {
+void ImportJournal::evict(std::uint64_t line) {
   entries_.erase(entries_.lower_bound({line, ImportStep{}}), entries_.lower_bound({line + 1, ImportStep{}}));
 }
 
-Result<void> ImportJournal::signed_envelope(std::uint64_t line, ImportStep step, const std::string& envelope) {
+Result<void> ImportJournal::record_envelope(std::uint64_t line, ImportStep step, const std::string& envelope) {
   entries_[{line, step}] = {envelope, {}};
-  if (!keeps_) return {};
+  if (!writable_) return {};
   return append(
       json::serialize(json::object{{"line", line}, {"step", step_name(step)}, {"envelope", to_base64(envelope)}}));
 }
 
-Result<void> ImportJournal::finished(std::uint64_t line, ImportStep step, const Verdict& verdict) {
+Result<void> ImportJournal::record_verdict(std::uint64_t line, ImportStep step, const Verdict& verdict) {
   entries_[{line, step}].verdict = verdict;
-  if (!keeps_) return {};
+  if (!writable_) return {};
   json::object record{{"line", line}, {"step", step_name(step)}, {"id", verdict.id.hex()}, {"node", verdict.node}};
   if (verdict.refusal) {
     record["outcome"] = "refused";

@@ -35,7 +35,8 @@ class ImportJournal {
   static Result<ImportJournal> open(const std::filesystem::path& path, const Digest& file, const Digest& chain_id);
 
   /// Loads the journal if it exists, without locking it. Later changes are kept in memory only.
-  static Result<ImportJournal> look(const std::filesystem::path& path, const Digest& file, const Digest& chain_id);
+  static Result<ImportJournal> open_read_only(const std::filesystem::path& path, const Digest& file,
+                                              const Digest& chain_id);
 
   /// Returns the path of a file's journal in `folder`. Files are identified by content, so this returns the journal of
   /// an identical file with another name if there is one.
@@ -44,7 +45,7 @@ class ImportJournal {
   /// Returns the name of the import file to which the journal at this path belongs.
   static std::string file_name_of(const std::filesystem::path& journal);
   /// Returns the paths of the other journals in the same folder, newest first.
-  [[nodiscard]] std::vector<std::filesystem::path> others() const;
+  [[nodiscard]] std::vector<std::filesystem::path> other_journals() const;
 
   /// Returns a journal's accepted events in line order, or none if it belongs to another network. Ignores an incomplete
   /// last record. Fails with BAD_REQUEST if the journal is corrupt, or with STORE_IO.
@@ -53,12 +54,12 @@ class ImportJournal {
   /// Returns the entry for a line's step, or nullptr if there is none.
   [[nodiscard]] const Entry* find(std::uint64_t line, ImportStep step) const;
   /// Records a new envelope for the step, and clears the verdict on any earlier envelope.
-  Result<void> signed_envelope(std::uint64_t line, ImportStep step, const std::string& envelope);
-  Result<void> finished(std::uint64_t line, ImportStep step, const Verdict& verdict);
+  Result<void> record_envelope(std::uint64_t line, ImportStep step, const std::string& envelope);
+  Result<void> record_verdict(std::uint64_t line, ImportStep step, const Verdict& verdict);
   /// Flushes all records to the operating system, so that they survive a crash of this process. Fails with STORE_IO.
   Result<void> flush();
   /// Drops a finished line's entries from memory. Its records stay in the file.
-  void forget(std::uint64_t line);
+  void evict(std::uint64_t line);
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
 
  private:
@@ -68,7 +69,7 @@ class ImportJournal {
   Result<void> lock();
   Result<void> read(const std::string& text, const Digest& file, const Digest& chain_id);
   Result<void> append(const std::string& record);
-  [[nodiscard]] Result<void> written() const;
+  [[nodiscard]] Result<void> check_stream() const;
 
   struct CloseDescriptor {
     void operator()(const int* descriptor) const;
@@ -77,7 +78,7 @@ class ImportJournal {
   std::filesystem::path path_;
   std::unique_ptr<int, CloseDescriptor> lock_;
   std::ofstream out_;
-  bool keeps_ = true;  ///< false for a journal from open_read_only()
+  bool writable_ = true;  ///< false for a journal from open_read_only()
   Entries entries_;
 };
 

@@ -54,17 +54,17 @@ void LineOrder::add(Line line, const v1::Event& event) {
 std::optional<LineOrder::Line> LineOrder::next() const {
   if (ready_.empty()) return std::nullopt;
   const Line first = *ready_.begin();
-  const bool waits = !begun_.empty() && (stands_alone(first) || stands_alone(*begun_.begin()));
+  const bool waits = !running_.empty() && (is_barrier(first) || is_barrier(*running_.begin()));
   return waits ? std::nullopt : std::optional(first);
 }
 
 void LineOrder::begin(Line line) {
   ready_.erase(line);
-  begun_.insert(line);
+  running_.insert(line);
 }
 
 void LineOrder::end(Line line) {
-  begun_.erase(line);
+  running_.erase(line);
   const auto records = std::move(lines_.extract(line).mapped());
   std::vector<Line> followers;
   for (const std::string& record : records) {

@@ -37,13 +37,13 @@ class LineOrder {
   [[nodiscard]] std::size_t size() const { return lines_.size(); }
 
  private:
-  [[nodiscard]] bool stands_alone(Line line) const { return lines_.at(line).empty(); }
+  [[nodiscard]] bool is_barrier(Line line) const { return lines_.at(line).empty(); }
   [[nodiscard]] bool is_first(Line line) const;
 
   std::map<Line, std::vector<std::string>> lines_;     ///< record ids of each unfinished line; none for a barrier
   std::map<std::string, std::deque<Line>> by_record_;  ///< queue of unfinished lines for each record id
   std::set<Line> ready_;                               ///< unstarted lines that are first in all their queues
-  std::set<Line> begun_;
+  std::set<Line> running_;
 };
 
 }  // namespace cli

@@ -23,7 +23,7 @@ namespace {
 constexpr std::size_t kRowsShown = 5;
 
 /// An empty state, for finding the warnings that need no ledger data.
-class NoLedger : public StateReader {
+class EmptyLedger : public StateReader {
  public:
   [[nodiscard]] std::optional<std::string> get(std::string_view /*key*/) const override { return std::nullopt; }
 };
@@ -36,7 +36,8 @@ void print_register_warnings(const std::vector<registers::ImportLine>& lines, st
   std::size_t warning_count = 0;
   for (const auto& line : lines) {
     if (!line.event) continue;
-    for (const auto& warning : guidance::warnings_about(NoLedger(), *line.event, [&] { return std::optional(usual); }))
+    for (const auto& warning :
+         guidance::warnings_about(EmptyLedger(), *line.event, [&] { return std::optional(usual); }))
       if (++warning_count <= kRowsShown)
         out << "  line " << line.number << ", " << event_certificate_number(*line.event) << ": " << warning.text
             << '\n';

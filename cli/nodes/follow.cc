@@ -33,7 +33,7 @@ std::jthread monitor_node(const ClientConfig& config, std::int64_t timeout_ms, s
     std::mutex mutex;
     std::condition_variable_any stopped;
     std::unique_lock lock(mutex);
-    while (!stopped.wait_for(lock, stop, kFollowCheckEvery, [&] { return stop.stop_requested(); })) {
+    while (!stopped.wait_for(lock, stop, kFollowCheckInterval, [&] { return stop.stop_requested(); })) {
       const auto ready = first_ready_node(config, timeout_ms, at, stop);
       if (!ready || *ready == at) continue;
       better = ready;
@@ -51,16 +51,16 @@ Result<void> follow_log(const ClientConfig& config, std::int64_t timeout_ms, std
   std::uint64_t next = from.value_or(status.log_size());
   const auto nodes = config.default_first();
   std::size_t at = 0;
-  std::vector<Error> in_vain;  // errors since the last successful stream, one per node
+  std::vector<Error> failures;  // errors since the last successful stream, one per node
   while (true) {
     const auto each = [&](const v1::WatchResponse& response) {
-      in_vain.clear();
+      failures.clear();
       next = response.index() + 1;
-      return follower.each(response);
+      return follower.on_leaf(response);
     };
     NodeClient node(nodes[at], timeout_ms);
     const auto ours = node.check_network(config.chain_id);
-    const auto begun = std::chrono::steady_clock::now();
+    const auto started = std::chrono::steady_clock::now();
     std::optional<std::size_t> better;
     const auto watch = [&] {
       std::stop_source stream;
@@ -71,25 +71,25 @@ Result<void> follow_log(const ClientConfig& config, std::int64_t timeout_ms, std
     if (watched) return {};
     if (better) {
       at = *better;
-      in_vain.clear();
+      failures.clear();
       continue;
     }
     const Reason why = watched.error().reason;
     if (!should_try_another_node(why)) return watched;
     // A node ends the stream when the access token expires. Reconnect to the same node with a new token.
-    if (why == Reason::UNAVAILABLE && std::chrono::steady_clock::now() - begun >= kFollowAgain) {
-      in_vain.clear();
+    if (why == Reason::UNAVAILABLE && std::chrono::steady_clock::now() - started >= kFollowRetryDelay) {
+      failures.clear();
       continue;
     }
-    in_vain.push_back(watched.error());
+    failures.push_back(watched.error());
     at = (at + 1) % nodes.size();
-    if (in_vain.size() < nodes.size()) continue;
+    if (failures.size() < nodes.size()) continue;
     // Retrying cannot help if every node denies access.
-    if (std::ranges::all_of(in_vain, [](const Error& one) { return one.reason == Reason::NOT_A_PARTICIPANT; }))
-      return std::unexpected(in_vain.front());
-    follower.interrupted(in_vain.back(), next);
-    in_vain.clear();
-    std::this_thread::sleep_for(kFollowAgain);
+    if (std::ranges::all_of(failures, [](const Error& one) { return one.reason == Reason::NOT_A_PARTICIPANT; }))
+      return std::unexpected(failures.front());
+    follower.on_interrupted(failures.back(), next);
+    failures.clear();
+    std::this_thread::sleep_for(kFollowRetryDelay);
   }
 }
 

@@ -15,17 +15,17 @@ namespace kimberlite::cli {
 
 /// Pause before retrying after all nodes have failed. A stream that lasted at least this long is not counted as a
 /// failure, and is reopened at the same node.
-inline constexpr std::chrono::seconds kFollowAgain{2};
+inline constexpr std::chrono::seconds kFollowRetryDelay{2};
 /// Interval between status checks of the streaming node. Without them, a disconnected or hung node would look like an
 /// idle network.
-inline constexpr std::chrono::seconds kFollowCheckEvery{3};
+inline constexpr std::chrono::seconds kFollowCheckInterval{3};
 
 struct Follower {
   /// Called once with each leaf, in the order of the log. Returns false to stop.
-  std::function<bool(const v1::WatchResponse&)> each;
+  std::function<bool(const v1::WatchResponse&)> on_leaf;
   /// Called each time all nodes have failed in a row. `why` is the last node's error, and `next` is the index at which
   /// streaming will resume.
-  std::function<void(const Error& why, std::uint64_t next)> interrupted;
+  std::function<void(const Error& why, std::uint64_t next)> on_interrupted;
 };
 
 /// Streams the log from leaf `from`, or from the next new leaf if it is nullopt, until `on_leaf` returns false. Stays

@@ -13,7 +13,7 @@ struct ClientConfig;
 
 /// Calls `visit` for every record under `prefix` in key order, until it returns false. Fails with the errors of the
 /// nodes.
-Result<void> each_record(const ClientConfig& config, std::int64_t timeout_ms, const std::string& prefix,
-                         const std::function<bool(const std::string& key, const std::string& value)>& each);
+Result<void> for_each_record(const ClientConfig& config, std::int64_t timeout_ms, const std::string& prefix,
+                             const std::function<bool(const std::string& key, const std::string& value)>& visit);
 
 }  // namespace kimberlite::cli

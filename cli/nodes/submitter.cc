@@ -27,10 +27,10 @@ bool is_transient(Reason reason) {
   return reason == Reason::UNAVAILABLE || reason == Reason::OVERLOADED;
 }
 
-Error no_verdict(const Digest& id, const Error& last) {
-  return {Reason::UNAVAILABLE, last.field,
-          "envelope " + id.hex() + " has no final verdict yet (" + last.message + "); `kimberlite tx " + id.hex() +
-              "` tells what became of it, and `kimberlite status` what the network waits for"};
+Error no_verdict(const Digest& id, const Error& last_error) {
+  return {Reason::UNAVAILABLE, last_error.field,
+          "envelope " + id.hex() + " has no final verdict yet (" + last_error.message + "); `kimberlite tx " +
+              id.hex() + "` tells what became of it, and `kimberlite status` what the network waits for"};
 }
 
 }  // namespace
@@ -62,92 +62,93 @@ std::vector<Submitter::Node*> Submitter::order_for(std::string_view party) {
   return order;
 }
 
-void Submitter::after(std::chrono::milliseconds delay, std::function<void()> then) {
-  const auto timer = std::make_shared<boost::asio::steady_timer>(*events_, delay);
-  timer->async_wait([timer, then = std::move(then)](const boost::system::error_code&) { then(); });
+void Submitter::run_after(std::chrono::milliseconds delay, std::function<void()> continuation) {
+  const auto timer = std::make_shared<boost::asio::steady_timer>(*io_, delay);
+  timer->async_wait([timer, then = std::move(continuation)](const boost::system::error_code&) { then(); });
 }
 
-void Submitter::when_level(Node& node, Clock::time_point deadline, bool must_be_ready, Then then) {
-  if (must_be_ready && Clock::now() < node.status_expires && !node.ready) return then(node.ready);
-  if (node.height >= height_ && (!must_be_ready || Clock::now() < node.status_expires)) return then({});
-  node.waiting.push_back({height_, deadline, must_be_ready, std::move(then)});
-  if (node.waiting.size() == 1) ask_height(node);
+void Submitter::when_caught_up(Node& node, Clock::time_point deadline, bool must_be_ready, Continuation continuation) {
+  if (must_be_ready && Clock::now() < node.status_expires && !node.ready) return continuation(node.ready);
+  if (node.height >= height_ && (!must_be_ready || Clock::now() < node.status_expires)) return continuation({});
+  node.waiters.push_back({height_, deadline, must_be_ready, std::move(continuation)});
+  if (node.waiters.size() == 1) request_status(node);
 }
 
-void Submitter::ask_height(Node& node) {
-  node.client->status([this, &node, events = events_](Result<v1::GetStatusResponse> status) {
-    boost::asio::post(*events, [this, &node, status = std::move(status)] { height_known(node, status); });
+void Submitter::request_status(Node& node) {
+  node.client->status([this, &node, events = io_](Result<v1::GetStatusResponse> status) {
+    boost::asio::post(*events, [this, &node, status = std::move(status)] { handle_status(node, status); });
   });
 }
 
-void Submitter::height_known(Node& node, const Result<v1::GetStatusResponse>& status) {
+void Submitter::handle_status(Node& node, const Result<v1::GetStatusResponse>& status) {
   const auto now = Clock::now();
   if (status) {
     node.height = std::max<std::uint64_t>(node.height, status->final_height());
     node.ready = check_ready(*status);
     node.status_expires = now + kStatusLifetime;
   }
-  const auto unusable = [&](const Waiting& each) { return each.must_be_ready && !node.ready; };
-  const auto behind = [&](const Waiting& each) {
+  const auto unusable = [&](const HeightWaiter& each) { return each.must_be_ready && !node.ready; };
+  const auto behind = [&](const HeightWaiter& each) {
     return status && !unusable(each) && each.height > node.height && now < each.deadline;
   };
-  std::vector<Waiting> told;
-  for (Waiting& each : std::exchange(node.waiting, {})) (behind(each) ? node.waiting : told).push_back(std::move(each));
-  if (!node.waiting.empty()) after(kHeightPoll, [this, &node] { ask_height(node); });
-  for (const Waiting& each : told) {
+  std::vector<HeightWaiter> finished;
+  for (HeightWaiter& each : std::exchange(node.waiters, {}))
+    (behind(each) ? node.waiters : finished).push_back(std::move(each));
+  if (!node.waiters.empty()) run_after(kHeightPoll, [this, &node] { request_status(node); });
+  for (const HeightWaiter& each : finished) {
     if (!status) {
-      each.then(std::unexpected(status.error()));
+      each.continuation(std::unexpected(status.error()));
     } else if (unusable(each)) {
-      each.then(node.ready);
+      each.continuation(node.ready);
     } else if (each.height > node.height) {
-      each.then(
+      each.continuation(
           fail(Reason::UNAVAILABLE, node.client->address().grpc,
                "the node stands at height " + std::to_string(node.height) + ", behind " + std::to_string(each.height)));
     } else {
-      each.then({});
+      each.continuation({});
     }
   }
 }
 
 void Submitter::send(SignedBytes envelope, std::string_view party) {
-  try_next(std::make_shared<Sent>(std::move(envelope), std::string(party),
-                                  Clock::now() + std::chrono::milliseconds(submit_timeout_ms_), kBackOffMin,
-                                  nodes_.size() > 1));
+  try_next(std::make_shared<InFlightEnvelope>(std::move(envelope), std::string(party),
+                                              Clock::now() + std::chrono::milliseconds(submit_timeout_ms_), kBackOffMin,
+                                              nodes_.size() > 1));
 }
 
-void Submitter::try_next(const SentPtr& sent) {
+void Submitter::try_next(const InFlightPtr& sent) {
   const auto now = Clock::now();
   if (now >= sent->deadline) {
-    judged_.push_back({sent->envelope.id, std::unexpected(no_verdict(sent->envelope.id, sent->last))});
+    results_.push_back({sent->envelope.id, std::unexpected(no_verdict(sent->envelope.id, sent->last_error))});
     return;
   }
   for (Node* node : order_for(sent->party))
-    if (sent->asked.insert(node).second) return ask(*node, sent);
-  sent->asked.clear();
+    if (sent->tried.insert(node).second) return submit_to(*node, sent);
+  sent->tried.clear();
   sent->must_be_ready = false;  // A node of a stalled network keeps the envelope until the network resumes.
   const auto left = std::chrono::ceil<std::chrono::milliseconds>(sent->deadline - now);
-  after(std::min(sent->back_off, left), [this, sent] { try_next(sent); });
+  run_after(std::min(sent->back_off, left), [this, sent] { try_next(sent); });
   sent->back_off = std::min(sent->back_off * 2, kBackOffMax);
 }
 
-void Submitter::ask(Node& node, const SentPtr& sent) {
-  const auto level_by = std::min(sent->deadline, Clock::now() + std::chrono::milliseconds(timeout_ms_));
-  when_level(node, level_by, sent->must_be_ready, [this, &node, sent](const Result<void>& level) {
-    if (!level) return failed(node, sent, level.error());
+void Submitter::submit_to(Node& node, const InFlightPtr& sent) {
+  const auto catch_up_deadline = std::min(sent->deadline, Clock::now() + std::chrono::milliseconds(timeout_ms_));
+  when_caught_up(node, catch_up_deadline, sent->must_be_ready, [this, &node, sent](const Result<void>& caught_up) {
+    if (!caught_up) return handle_failure(node, sent, caught_up.error());
     const std::int64_t budget_ms = std::clamp<std::int64_t>(milliseconds_until(sent->deadline), 1, timeout_ms_);
     node.client->submit(
-        sent->envelope.bytes, budget_ms, [this, &node, sent, events = events_](Result<v1::SubmitResponse> response) {
-          boost::asio::post(*events,
-                            [this, &node, sent, response = std::move(response)] { answered(node, sent, response); });
+        sent->envelope.bytes, budget_ms, [this, &node, sent, events = io_](Result<v1::SubmitResponse> response) {
+          boost::asio::post(
+              *events, [this, &node, sent, response = std::move(response)] { handle_response(node, sent, response); });
         });
   });
 }
 
-void Submitter::answered(Node& node, const SentPtr& sent, const Result<v1::SubmitResponse>& response) {
+void Submitter::handle_response(Node& node, const InFlightPtr& sent, const Result<v1::SubmitResponse>& response) {
   Verdict verdict{.id = sent->envelope.id, .node = node.client->address().name, .refusal = {}};
   if (!response) {
     const Error& error = response.error();
-    if (is_transient(error.reason)) return failed(node, sent, error);
+    if (is_transient(error.reason)) return handle_failure(node, sent, error);
     verdict.refusal = RefusalText{std::string(reason_name(error.reason)), error.field, error.message};
   } else if (response->outcome() == v1::OUTCOME_FINAL) {
     verdict.height = response->height();
@@ -158,44 +159,46 @@ void Submitter::answered(Node& node, const SentPtr& sent, const Result<v1::Submi
     const auto& refusal = response->refusal();
     verdict.refusal = RefusalText{refusal.reason(), refusal.field(), refusal.message()};
   } else {
-    return failed(node, sent, {Reason::UNAVAILABLE, node.client->address().grpc, "the envelope is not final yet"});
+    return handle_failure(node, sent,
+                          {Reason::UNAVAILABLE, node.client->address().grpc, "the envelope is not final yet"});
   }
-  detours_ += verdict.node == config_.node_for(sent->party).name ? 0 : 1;
-  judged_.push_back({verdict.id, std::move(verdict)});
+  failovers_ += verdict.node == config_.node_for(sent->party).name ? 0 : 1;
+  results_.push_back({verdict.id, std::move(verdict)});
 }
 
-void Submitter::failed(Node& node, const SentPtr& sent, const Error& error) {
-  sent->last = error;
+void Submitter::handle_failure(Node& node, const InFlightPtr& sent, const Error& error) {
+  sent->last_error = error;
   node.avoid_until = Clock::now() + kAvoidAfterFailure;
   try_next(sent);
 }
 
-std::vector<Judged> Submitter::next() {
-  while (judged_.empty()) events_->run_one();
-  events_->poll();
-  return std::exchange(judged_, {});
+std::vector<SubmitResult> Submitter::wait_for_results() {
+  while (results_.empty()) io_->run_one();
+  io_->poll();
+  return std::exchange(results_, {});
 }
 
 template <typename Read>
 auto Submitter::read(std::string_view party, const Read& read) -> std::invoke_result_t<Read, NodeClient&> {
   const auto deadline = Clock::now() + std::chrono::milliseconds(timeout_ms_);
-  Error last;
+  Error last_error;
   std::vector<Node*> nodes = order_for(party);
   for (const bool must_be_ready : {true, false}) {
     for (Node* node : std::exchange(nodes, {})) {
-      std::optional<Result<void>> level;
-      when_level(*node, deadline, must_be_ready, [&level](const Result<void>& told) { level = told; });
-      while (!level) events_->run_one();
-      auto answer = *level ? read(*node->client) : std::unexpected(level->error());
-      if (answer) {
+      std::optional<Result<void>> caught_up;
+      when_caught_up(*node, deadline, must_be_ready,
+                     [&caught_up](const Result<void>& outcome) { caught_up = outcome; });
+      while (!caught_up) io_->run_one();
+      auto result = *caught_up ? read(*node->client) : std::unexpected(caught_up->error());
+      if (result) {
         records_current_ = node->ready;
-        return answer;
+        return result;
       }
-      last = answer.error();
+      last_error = result.error();
       if (!node->ready) nodes.push_back(node);
     }
   }
-  return std::unexpected(last);
+  return std::unexpected(last_error);
 }
 
 Result<std::optional<std::string>> Submitter::record(const std::string& key, std::string_view party) {

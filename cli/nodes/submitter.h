@@ -31,7 +31,7 @@ namespace kimberlite::cli {
 /// Total timeout for submitting one envelope through all nodes, as a multiple of the timeout for one call.
 inline constexpr std::int64_t kSubmitTimeoutFactor = 6;
 /// Maximum number of envelopes in flight. A node allows twice as many concurrent calls on one connection.
-inline constexpr std::size_t kUnderWayMax = 512;
+inline constexpr std::size_t kInFlightMax = 512;
 
 /// Returns UNAVAILABLE if the status is that of a node that is not ready, whose state may be stale.
 Result<void> check_ready(const v1::GetStatusResponse& status);
@@ -53,25 +53,25 @@ struct Verdict {
 };
 
 /// The result of one LedgerBackend::send().
-struct Judged {
+struct SubmitResult {
   Digest id;
   Result<Verdict> verdict;  ///< an error if no verdict could be obtained
 };
 
 /// Interface for submitting envelopes and reading records. Submitter implements it with the real network, and
 /// DryRunLedger with a local simulation.
-class EventJudge {
+class LedgerBackend {
  public:
-  virtual ~EventJudge() = default;
+  virtual ~LedgerBackend() = default;
   /// Starts submitting the envelope and returns without waiting for finality. REQUIRES: fewer than kInFlightMax
   /// envelopes are in flight, and this one is not among them.
   virtual void send(SignedBytes envelope, std::string_view party) = 0;
   /// Waits for at least one result, and returns all available results in any order. REQUIRES: an envelope is in flight.
-  virtual std::vector<Judged> next() = 0;
+  virtual std::vector<SubmitResult> wait_for_results() = 0;
   /// Sends one envelope and waits for its verdict. REQUIRES: no other envelope is in flight.
   Result<Verdict> submit(SignedBytes envelope, std::string_view party) {
     send(std::move(envelope), party);
-    return std::move(next().front().verdict);
+    return std::move(wait_for_results().front().verdict);
   }
   /// Returns the record for `key`, or nullopt if there is none. Prefers the node of `party`. The record reflects all
   /// envelopes accepted through this object.
@@ -84,10 +84,10 @@ class EventJudge {
   /// nothing.
   [[nodiscard]] virtual Result<void> check_records_current() const = 0;
   /// Returns how many verdicts came from a node other than the party's own.
-  [[nodiscard]] virtual std::uint64_t detours() const { return 0; }
+  [[nodiscard]] virtual std::uint64_t failovers() const { return 0; }
 };
 
-class Submitter : public EventJudge {
+class Submitter : public LedgerBackend {
  public:
   /// `timeout_ms` limits one call. `submit_timeout_ms` limits all attempts to submit one envelope.
   Submitter(ClientConfig config, std::int64_t timeout_ms, std::int64_t submit_timeout_ms);
@@ -95,22 +95,22 @@ class Submitter : public EventJudge {
   void send(SignedBytes envelope, std::string_view party) override;
   /// A result is UNAVAILABLE, with the envelope id in the message, if there is no final verdict within
   /// `submit_timeout_ms`.
-  std::vector<Judged> next() override;
+  std::vector<SubmitResult> wait_for_results() override;
   Result<std::optional<std::string>> record(const std::string& key, std::string_view party) override;
   std::optional<StateChanges> records(const std::string& prefix, std::string_view party) override;
   [[nodiscard]] Result<void> check_records_current() const override { return records_current_; }
-  [[nodiscard]] std::uint64_t detours() const override { return detours_; }
+  [[nodiscard]] std::uint64_t failovers() const override { return failovers_; }
 
  private:
   using Clock = std::chrono::steady_clock;
-  using Then = std::function<void(const Result<void>&)>;
+  using Continuation = std::function<void(const Result<void>&)>;
 
   /// A continuation that waits for a node to reach `height`.
-  struct Waiting {
+  struct HeightWaiter {
     std::uint64_t height{};
     Clock::time_point deadline;
     bool must_be_ready{};
-    Then then;
+    Continuation continuation;
   };
   struct Node {
     std::unique_ptr<NodeClient> client;
@@ -118,34 +118,34 @@ class Submitter : public EventJudge {
     Clock::time_point avoid_until;
     Result<void> ready;                ///< readiness according to the node's latest status
     Clock::time_point status_expires;  ///< when `ready` must be requested again
-    std::vector<Waiting> waiting;
+    std::vector<HeightWaiter> waiters;
   };
   /// An envelope in flight, with its retry state.
-  struct Sent {
+  struct InFlightEnvelope {
     SignedBytes envelope;
     std::string party;
     Clock::time_point deadline;
     std::chrono::milliseconds back_off;  ///< pause before the next round of attempts on all nodes
     bool must_be_ready{};                ///< true in the first round, if there are several nodes
-    std::set<const Node*> asked = {};    ///< nodes tried in the current round
-    Error last = {};                     ///< why the last attempt yielded no verdict
+    std::set<const Node*> tried = {};    ///< nodes tried in the current round
+    Error last_error = {};               ///< why the last attempt yielded no verdict
   };
-  using SentPtr = std::shared_ptr<Sent>;
+  using InFlightPtr = std::shared_ptr<InFlightEnvelope>;
 
   /// Returns the nodes in the order to try for a party: its own node first, and recently failed nodes last.
   std::vector<Node*> order_for(std::string_view party);
   /// Calls `continuation` once the node has reached the height of the last final result. Passes an error if the node
   /// does not respond or is still behind at the deadline. With `must_be_ready`, a node that is not ready fails
   /// immediately.
-  void when_level(Node& node, Clock::time_point deadline, bool must_be_ready, Then then);
-  void ask_height(Node& node);
-  void height_known(Node& node, const Result<v1::GetStatusResponse>& status);
+  void when_caught_up(Node& node, Clock::time_point deadline, bool must_be_ready, Continuation continuation);
+  void request_status(Node& node);
+  void handle_status(Node& node, const Result<v1::GetStatusResponse>& status);
   /// Tries the next node, or backs off after a full round. Reports UNAVAILABLE once the envelope's deadline has passed.
-  void try_next(const SentPtr& sent);
-  void ask(Node& node, const SentPtr& sent);
-  void answered(Node& node, const SentPtr& sent, const Result<v1::SubmitResponse>& response);
-  void failed(Node& node, const SentPtr& sent, const Error& error);
-  void after(std::chrono::milliseconds delay, std::function<void()> then);
+  void try_next(const InFlightPtr& sent);
+  void submit_to(Node& node, const InFlightPtr& sent);
+  void handle_response(Node& node, const InFlightPtr& sent, const Result<v1::SubmitResponse>& response);
+  void handle_failure(Node& node, const InFlightPtr& sent, const Error& error);
+  void run_after(std::chrono::milliseconds delay, std::function<void()> continuation);
   /// Runs `read` on the nodes in order of preference until it succeeds. Each node must first reach the last final
   /// height.
   template <typename Read>
@@ -156,13 +156,13 @@ class Submitter : public EventJudge {
   std::int64_t submit_timeout_ms_;
   std::map<std::string, Node> nodes_;
   std::uint64_t height_ = 0;
-  std::uint64_t detours_ = 0;
+  std::uint64_t failovers_ = 0;
   Result<void> records_current_;
-  std::vector<Judged> judged_;
+  std::vector<SubmitResult> results_;
   /// Event loop that runs all callbacks on the thread that waits for results. It is shared with pending gRPC calls,
   /// which may outlive this object.
-  std::shared_ptr<boost::asio::io_context> events_ = std::make_shared<boost::asio::io_context>();
-  boost::asio::executor_work_guard<boost::asio::io_context::executor_type> work_{events_->get_executor()};
+  std::shared_ptr<boost::asio::io_context> io_ = std::make_shared<boost::asio::io_context>();
+  boost::asio::executor_work_guard<boost::asio::io_context::executor_type> work_{io_->get_executor()};
 };
 
 }  // namespace kimberlite::cli

@@ -174,10 +174,10 @@ TEST_F(Guidance, EveryInterfaceFillsInTheSameDefaults) {
     const auto file = file_of(event, party);
     std::ignore = network_.run_cli({"import", file.string()});
     const Digest digest = registers::read_import(read(file), {.format = registers::ImportFormat::kNdjson})->digest;
-    const auto journal = test::must(
-        cli::ImportJournal::look(cli::ImportJournal::path_of(network_.folder() / "imports", file.filename().string(),
-                                                             digest, network_.genesis().chain_id),
-                                 digest, network_.genesis().chain_id));
+    const auto journal = test::must(cli::ImportJournal::open_read_only(
+        cli::ImportJournal::path_of(network_.folder() / "imports", file.filename().string(), digest,
+                                    network_.genesis().chain_id),
+        digest, network_.genesis().chain_id));
     const auto* entry = journal->find(1, cli::ImportStep::kEvent);
     ASSERT_NE(entry, nullptr) << kind.name;
     v1::SignedEnvelope outside;

@@ -317,7 +317,7 @@ TEST_F(RunningNetwork, ImportResumesAfterItsEnvelopeExpired) {
   {
     auto journal =
         test::must(cli::ImportJournal::open(network_.folder() / "imports" / kept, digest, network_.genesis().chain_id));
-    ASSERT_TRUE(journal->signed_envelope(1, cli::ImportStep::kEvent, old.bytes));
+    ASSERT_TRUE(journal->record_envelope(1, cli::ImportStep::kEvent, old.bytes));
   }
   const auto resumed = done(network_, {"--json", "import", file.string()});
   EXPECT_EQ(boost::json::parse(resumed.output).at("accepted").to_number<int>(), 1) << resumed.output;

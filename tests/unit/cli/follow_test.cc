@@ -20,7 +20,7 @@ namespace {
 
 using ::testing::ElementsAre;
 
-constexpr std::int64_t kAnswerMs = 60'000;
+constexpr std::int64_t kStatusTimeoutMs = 60'000;
 
 /// Returns an error status encoded as a node encodes it (node/api/grpc_status.cc).
 grpc::Status refusal(grpc::StatusCode code, Reason reason, const std::string& message) {
@@ -32,16 +32,16 @@ grpc::Status refusal(grpc::StatusCode code, Reason reason, const std::string& me
   status.add_details()->PackFrom(detail);
   return {code, message, status.SerializeAsString()};
 }
-grpc::Status not_for_strangers() {
+grpc::Status anonymous_client_refusal() {
   return refusal(grpc::StatusCode::PERMISSION_DENIED, Reason::NOT_A_PARTICIPANT, "read it with a participant's key");
 }
 
-class StandIn {
+class FakeNode {
  public:
   using Stream = grpc::ServerWriter<v1::WatchResponse>;
   /// Starts a gRPC server. `watch` handles each stream, and receives the stream's number, counted from 0, and its first
   /// leaf index.
-  explicit StandIn(std::function<grpc::Status(int, std::uint64_t, Stream&)> watch) : ledger_(std::move(watch)) {
+  explicit FakeNode(std::function<grpc::Status(int, std::uint64_t, Stream&)> watch) : ledger_(std::move(watch)) {
     grpc::ServerBuilder builder;
     builder.AddListeningPort("127.0.0.1:0", grpc::InsecureServerCredentials(), &port_);
     builder.RegisterService(&ledger_).RegisterService(&node_);
@@ -71,22 +71,22 @@ class StandIn {
   std::unique_ptr<grpc::Server> server_;
 };
 
-void send_leaf(StandIn::Stream& stream, std::uint64_t index) {
+void send_leaf(FakeNode::Stream& stream, std::uint64_t index) {
   v1::WatchResponse leaf;
   leaf.set_index(index);
   stream.Write(leaf);
 }
 
 /// Runs follow_log until it fails, and records the leaves, the interruptions and the final error.
-struct Followed {
-  explicit Followed(const std::vector<NodeAddress>& nodes) {
+struct FollowResult {
+  explicit FollowResult(const std::vector<NodeAddress>& nodes) {
     const ClientConfig config{.default_node = nodes.front().name, .nodes = nodes, .submit = {}, .chain_id = {}};
     const auto each = [this](const v1::WatchResponse& response) {
       leaves.push_back(response.index());
       return true;
     };
     const auto interrupted = [this](const Error&, std::uint64_t) { ++interruptions; };
-    end = follow_log(config, kAnswerMs, std::nullopt, {each, interrupted});
+    end = follow_log(config, kStatusTimeoutMs, std::nullopt, {each, interrupted});
   }
   std::vector<std::uint64_t> leaves;
   int interruptions = 0;
@@ -95,13 +95,13 @@ struct Followed {
 
 // An access token expires after a few minutes. That must not be reported to the user as an outage.
 TEST(FollowLog, ReconnectsSilentlyWhenAccessTokenExpires) {
-  const StandIn node([](int stream, std::uint64_t from, StandIn::Stream& out) {
+  const FakeNode node([](int stream, std::uint64_t from, FakeNode::Stream& out) {
     if (stream != 1) send_leaf(out, from);  // The second stream is idle.
     if (stream == 2) return refusal(grpc::StatusCode::UNAUTHENTICATED, Reason::PASS_REFUSED, "the key was revoked");
-    std::this_thread::sleep_for(kFollowAgain);
+    std::this_thread::sleep_for(kFollowRetryDelay);
     return refusal(grpc::StatusCode::UNAVAILABLE, Reason::UNAVAILABLE, "the pass has ended");
   });
-  const Followed followed({node.address()});
+  const FollowResult followed({node.address()});
   EXPECT_THAT(followed.leaves, ElementsAre(5, 6));
   EXPECT_EQ(followed.interruptions, 0);
   ASSERT_FALSE(followed.end);
@@ -111,22 +111,22 @@ TEST(FollowLog, ReconnectsSilentlyWhenAccessTokenExpires) {
 
 // A client without an authorized key must not retry forever.
 TEST(FollowLog, FailsIfEveryNodeDeniesAccess) {
-  const StandIn one([](int, std::uint64_t, StandIn::Stream&) { return not_for_strangers(); });
-  const StandIn other([](int, std::uint64_t, StandIn::Stream&) { return not_for_strangers(); });
-  const Followed followed({one.address(), other.address()});
+  const FakeNode one([](int, std::uint64_t, FakeNode::Stream&) { return anonymous_client_refusal(); });
+  const FakeNode other([](int, std::uint64_t, FakeNode::Stream&) { return anonymous_client_refusal(); });
+  const FollowResult followed({one.address(), other.address()});
   EXPECT_EQ(followed.interruptions, 0);
   ASSERT_FALSE(followed.end);
   EXPECT_EQ(followed.end.error().reason, Reason::NOT_A_PARTICIPANT);
 }
 
 TEST(FollowLog, RetriesWhileOfflineNodeMightGrantAccess) {
-  const StandIn one([](int, std::uint64_t, StandIn::Stream&) { return not_for_strangers(); });
-  const StandIn other([](int stream, std::uint64_t from, StandIn::Stream& out) {
+  const FakeNode one([](int, std::uint64_t, FakeNode::Stream&) { return anonymous_client_refusal(); });
+  const FakeNode other([](int stream, std::uint64_t from, FakeNode::Stream& out) {
     if (stream == 0) return refusal(grpc::StatusCode::UNAVAILABLE, Reason::UNAVAILABLE, "it starts");
     send_leaf(out, from);
     return refusal(grpc::StatusCode::UNAUTHENTICATED, Reason::PASS_REFUSED, "that is enough");
   });
-  const Followed followed({one.address(), other.address()});
+  const FollowResult followed({one.address(), other.address()});
   EXPECT_THAT(followed.leaves, ElementsAre(5));
   EXPECT_EQ(followed.interruptions, 1);
 }

@@ -70,11 +70,11 @@ TEST(ImportJournal, PersistsEntriesForOneFileAndNetwork) {
   const std::string envelope = log.advance_clock(1'167'700'000'000);
   {
     auto journal = test::must(ImportJournal::open(path, file, chain));
-    ASSERT_TRUE(journal->signed_envelope(3, ImportStep::kEvent, envelope).has_value());
+    ASSERT_TRUE(journal->record_envelope(3, ImportStep::kEvent, envelope).has_value());
     Verdict refused{.id = id_of_signed_bytes(envelope), .node = "BW", .height = 0, .log_index = 0, .refusal = {}};
     refused.refusal = RefusalText{"WRONG_STATE", "number", "no"};
-    ASSERT_TRUE(journal->finished(3, ImportStep::kEvent, refused).has_value());
-    ASSERT_TRUE(journal->signed_envelope(4, ImportStep::kAcknowledgement, envelope).has_value());
+    ASSERT_TRUE(journal->record_verdict(3, ImportStep::kEvent, refused).has_value());
+    ASSERT_TRUE(journal->record_envelope(4, ImportStep::kAcknowledgement, envelope).has_value());
   }
   std::ofstream(path, std::ios::app) << "{\"line\":5,\"st";  // a record truncated by a crash
   {
@@ -98,7 +98,7 @@ TEST(ImportJournal, RecreatesJournalWithIncompleteHeader) {
     std::ofstream(path, std::ios::trunc) << left;
     {
       auto journal = test::must(ImportJournal::open(path, sha256("file"), sha256("chain")));
-      ASSERT_TRUE(journal->signed_envelope(1, ImportStep::kEvent, "envelope"));
+      ASSERT_TRUE(journal->record_envelope(1, ImportStep::kEvent, "envelope"));
     }
     const auto again = test::must(ImportJournal::open(path, sha256("file"), sha256("chain")));
     EXPECT_EQ(again->find(1, ImportStep::kEvent)->envelope, "envelope");
@@ -107,12 +107,12 @@ TEST(ImportJournal, RecreatesJournalWithIncompleteHeader) {
 
 TEST(ImportReport, ExitCodeReflectsOutcome) {
   ImportReport report;
-  const Error away{Reason::UNAVAILABLE, "127.0.0.1:1", "cannot connect"};
+  const Error unreachable{Reason::UNAVAILABLE, "127.0.0.1:1", "cannot connect"};
   const Error no_key{Reason::BAD_REQUEST, "keys/clock.key", "there is no such file"};
-  EXPECT_EQ(report.exit_code(away), ExitCode::kUnreachable);
+  EXPECT_EQ(report.exit_code(unreachable), ExitCode::kUnreachable);
   EXPECT_EQ(report.exit_code(no_key), ExitCode::kUsage);
   report.add({.line = 1, .action = "cert.ship", .outcome = LineOutcome::kAccepted, .expected = "accepted"});
-  EXPECT_EQ(report.exit_code(away), ExitCode::kPartlyDone);
+  EXPECT_EQ(report.exit_code(unreachable), ExitCode::kPartlyDone);
   EXPECT_EQ(report.exit_code(no_key), ExitCode::kPartlyDone);
   report.finished = true;
   EXPECT_EQ(report.exit_code({}), ExitCode::kOk);
@@ -129,9 +129,9 @@ TEST(ImportReport, ExitCodeReflectsOutcome) {
 TEST(ImportJournal, ReadOnlyJournalWritesNothing) {
   const TemporaryFolder folder;
   const auto path = folder.path() / "a.kimberlite-import";
-  auto looked = test::must(ImportJournal::look(path, sha256("file"), sha256("chain")));
-  ASSERT_TRUE(looked->signed_envelope(1, ImportStep::kEvent, "envelope"));
-  EXPECT_EQ(looked->find(1, ImportStep::kEvent)->envelope, "envelope");
+  auto read_only = test::must(ImportJournal::open_read_only(path, sha256("file"), sha256("chain")));
+  ASSERT_TRUE(read_only->record_envelope(1, ImportStep::kEvent, "envelope"));
+  EXPECT_EQ(read_only->find(1, ImportStep::kEvent)->envelope, "envelope");
   EXPECT_FALSE(std::filesystem::exists(path));
 }
 
@@ -152,11 +152,11 @@ TEST(ImportJournal, NewEnvelopeClearsEarlierVerdict) {
   const auto path = folder.path() / "a.kimberlite-import";
   {
     auto journal = test::must(ImportJournal::open(path, sha256("file"), sha256("chain")));
-    ASSERT_TRUE(journal->signed_envelope(1, ImportStep::kEvent, "first"));
+    ASSERT_TRUE(journal->record_envelope(1, ImportStep::kEvent, "first"));
     const Verdict refused{.id = {}, .node = "BW", .refusal = RefusalText{"UNKNOWN_CERTIFICATE", "", ""}};
-    ASSERT_TRUE(journal->finished(1, ImportStep::kEvent, refused));
+    ASSERT_TRUE(journal->record_verdict(1, ImportStep::kEvent, refused));
     ASSERT_TRUE(journal->find(1, ImportStep::kEvent)->verdict);
-    ASSERT_TRUE(journal->signed_envelope(1, ImportStep::kEvent, "second"));
+    ASSERT_TRUE(journal->record_envelope(1, ImportStep::kEvent, "second"));
     EXPECT_FALSE(journal->find(1, ImportStep::kEvent)->verdict);
   }
   const auto again = test::must(ImportJournal::open(path, sha256("file"), sha256("chain")));
@@ -183,8 +183,8 @@ class EarlierVersions : public ::testing::Test {
       const SignedBytes envelope = sign_event(kChain, signer, *line.event, TimeMs{1'000}, nonce);
       Verdict verdict{.id = envelope.id, .node = "EC", .refusal = {}};
       if (&line == &first.lines.back()) verdict.refusal = RefusalText{"UNKNOWN_CERTIFICATE", "", ""};
-      EXPECT_TRUE(journal.signed_envelope(line.number, ImportStep::kEvent, envelope.bytes));
-      EXPECT_TRUE(journal.finished(line.number, ImportStep::kEvent, verdict));
+      EXPECT_TRUE(journal.record_envelope(line.number, ImportStep::kEvent, envelope.bytes));
+      EXPECT_TRUE(journal.record_verdict(line.number, ImportStep::kEvent, verdict));
     }
   }
   ImportJournal open(const std::string& digest, const std::string& name = "r.csv") {
@@ -199,27 +199,27 @@ TEST_F(EarlierVersions, AcceptedEventsAreCarriedOver) {
   const ImportFile corrected =
       *registers::read_import(std::string(kSupplements) + "receipt.supplement,EC,BW-0000801,20.00,200.00,1\n", {});
   auto journal = open("bbbbbbbbbbbbbbbb");
-  EXPECT_EQ(take_over_accepted(journal, corrected, "", kChain), (TakenOver{2, {"r.csv"}}));
+  EXPECT_EQ(carry_over_accepted(journal, corrected, "", kChain), (CarriedOver{2, {"r.csv"}}));
   EXPECT_TRUE(journal.find(2, ImportStep::kEvent)->verdict);
   EXPECT_TRUE(journal.find(3, ImportStep::kEvent)->verdict);
   EXPECT_EQ(journal.find(4, ImportStep::kEvent), nullptr) << "it was refused";
   EXPECT_EQ(journal.find(5, ImportStep::kEvent), nullptr) << "a third one that says the same is new";
-  EXPECT_EQ(take_over_accepted(journal, corrected, "", kChain), TakenOver{}) << "once";
+  EXPECT_EQ(carry_over_accepted(journal, corrected, "", kChain), CarriedOver{}) << "once";
 
   auto third = open("cccccccccccccccc");
-  EXPECT_EQ(take_over_accepted(third, corrected, "", kChain)->events, 2U)
+  EXPECT_EQ(carry_over_accepted(third, corrected, "", kChain)->events, 2U)
       << "two journals speak of the same two events";
 }
 
 TEST_F(EarlierVersions, AreRecognizedByContentUnderAnotherName) {
   auto saved_again = open("bbbbbbbbbbbbbbbb", "r (1).csv");
   const ImportFile same = *registers::read_import(kSupplements, {});
-  EXPECT_EQ(take_over_accepted(saved_again, same, "", kChain), (TakenOver{2, {"r.csv"}}));
+  EXPECT_EQ(carry_over_accepted(saved_again, same, "", kChain), (CarriedOver{2, {"r.csv"}}));
 
   std::string next_week = "event,actor,number,carats,usd,parcels\n";
   next_week += "receipt.supplement,EC,BW-0000801,20.00,200.00,1\nreceipt.supplement,EC,BW-0000803,1.00,10.00,1\n";
   auto other = open("cccccccccccccccc", "s.csv");
-  EXPECT_EQ(take_over_accepted(other, *registers::read_import(next_week, {}), "", kChain), TakenOver{})
+  EXPECT_EQ(carry_over_accepted(other, *registers::read_import(next_week, {}), "", kChain), CarriedOver{})
       << "one line of two says the same as before";
 }
 
@@ -228,8 +228,8 @@ TEST_F(EarlierVersions, IgnoresOtherPartiesAndNetworks) {
   std::string of_others(kSupplements);
   for (std::size_t at = 0; (at = of_others.find(",EC,", at)) != std::string::npos;) of_others.replace(at, 4, ",IN,");
   auto journal = open("cccccccccccccccc");
-  EXPECT_EQ(take_over_accepted(journal, *registers::read_import(of_others, {}), "", kChain), TakenOver{});
-  EXPECT_EQ(take_over_accepted(journal, same, "", sha256("another chain")), TakenOver{});
+  EXPECT_EQ(carry_over_accepted(journal, *registers::read_import(of_others, {}), "", kChain), CarriedOver{});
+  EXPECT_EQ(carry_over_accepted(journal, same, "", sha256("another chain")), CarriedOver{});
 }
 
 // The journal below has the exact format of the first release, which users must be able to resume.
@@ -274,19 +274,19 @@ TEST(ImportJournal, IsFoundByTheContentsOfItsFile) {
 TEST(EventIdentity, AssignsDistinctDeterministicIdsToSupplements) {
   ImportFile file = *registers::read_import(kSupplements, {});
   const ImportFile untouched = *registers::read_import(kSupplements, {});
-  state_ids(file, "", 1);
+  assign_ids(file, "", 1);
   EXPECT_EQ(file.lines[0].event->receipt_supplement().id(), "") << "rules number 1 know no id";
-  state_ids(file, "", 2);
+  assign_ids(file, "", 2);
   std::set<std::string> ids;
   for (std::size_t line = 0; line < file.lines.size(); ++line) {
     const v1::Event& event = *file.lines[line].event;
     EXPECT_EQ(shape_fault(file.lines[line], ""), std::nullopt);
-    EXPECT_TRUE(is_said_by(event, *untouched.lines[line].event));
+    EXPECT_TRUE(matches_line(event, *untouched.lines[line].event));
     ids.insert(event.receipt_supplement().id());
   }
   EXPECT_EQ(ids.size(), 3U) << "lines that say the same are two deliveries";
   ImportFile again = *registers::read_import("\xEF\xBB\xBF" + std::string(kSupplements), {});
-  state_ids(again, "", 2);
+  assign_ids(again, "", 2);
   EXPECT_EQ(again.lines[1].event->receipt_supplement().id(), file.lines[1].event->receipt_supplement().id())
       << "the ledger knows them again, wherever they come from";
 }
@@ -297,11 +297,13 @@ TEST(EventIdentity, CompletedReceiptMatchesItsLine) {
     const std::string text = R"({"action":"receipt.confirm","number":"BW-0000001")" + fields + "}";
     return *registers::read_import(text + "\n", {.format = registers::ImportFormat::kNdjson})->lines[0].event;
   };
-  const v1::Event taken = event(R"(,"body":"EC-AUTHORITY","carats":"9.00","usd":"90.00","parcels":2,"exporter":"BW")");
-  for (const v1::Event& line : {event(""), event(R"(,"carats":"9.00")"), taken}) EXPECT_TRUE(is_said_by(taken, line));
+  const v1::Event accepted =
+      event(R"(,"body":"EC-AUTHORITY","carats":"9.00","usd":"90.00","parcels":2,"exporter":"BW")");
+  for (const v1::Event& line : {event(""), event(R"(,"carats":"9.00")"), accepted})
+    EXPECT_TRUE(matches_line(accepted, line));
   for (const v1::Event& line : {event(R"(,"carats":"8.00")"), event(R"(,"cause":"late")")})
-    EXPECT_FALSE(is_said_by(taken, line));
-  EXPECT_EQ(event_identity("EC", without_defaults(taken)), event_identity("EC", event("")));
+    EXPECT_FALSE(matches_line(accepted, line));
+  EXPECT_EQ(event_identity("EC", without_defaults(accepted)), event_identity("EC", event("")));
 }
 
 }  // namespace

@@ -10,12 +10,12 @@
 namespace kimberlite::cli {
 
 /// Delay before the notice is printed. Most responses arrive within a tenth of a second.
-inline constexpr std::chrono::seconds kUsualWaitMax{3};
+inline constexpr std::chrono::seconds kSlowResponseThreshold{3};
 
-class LongWait {
+class SlowResponseNotice {
  public:
   /// Prints `message` to `err` after kSlowResponseThreshold, unless this object is destroyed first.
-  LongWait(std::ostream& err, std::string sentence);
+  SlowResponseNotice(std::ostream& err, std::string message);
 
  private:
   std::jthread thread_;

@@ -1,4 +1,4 @@
-#include "cli/event/parameters_now.h"
+#include "cli/event/current_parameters.h"
 
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/remote_state.h"
@@ -6,7 +6,7 @@
 
 namespace kimberlite::cli {
 
-Result<v1::Parameters> parameters_now(const Context& context, const ClientConfig& config, TimeMs now) {
+Result<v1::Parameters> current_parameters(const Context& context, const ClientConfig& config, TimeMs now) {
   RemoteState state([&](const std::string& key) {
     return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
   });

@@ -22,7 +22,7 @@ void print_for_signer(const Context& context, const std::string& party, const v1
                       const std::vector<ReferencedRecord>& referenced);
 
 /// Asks a yes-or-no question on the terminal. Returns true only for an explicit yes.
-bool confirmed(const Context& context, const std::string& prompt);
+bool prompt_yes_no(const Context& context, const std::string& prompt);
 
 /// Asks on the terminal whether to send. Returns true only for an explicit yes.
 bool confirm_sending(const Context& context);

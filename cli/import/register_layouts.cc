@@ -1,4 +1,4 @@
-#include "cli/import/home_registers.h"
+#include "cli/import/register_layouts.h"
 
 #include <algorithm>
 #include <functional>
@@ -39,8 +39,8 @@ Result<RegisterMap> read_layout(const std::filesystem::path& path) {
 }
 
 /// Returns a mapping for `labels` that is assembled from the other stored layouts. Newer layouts take precedence.
-RegisterMap gathered(const std::vector<std::string>& labels, const std::vector<std::filesystem::path>& layouts,
-                     const std::string& event) {
+RegisterMap merge_layouts(const std::vector<std::string>& labels, const std::vector<std::filesystem::path>& layouts,
+                          const std::string& event) {
   RegisterMap all;
   for (const auto& path : layouts) {
     const auto layout = read_layout(path);
@@ -54,8 +54,8 @@ RegisterMap gathered(const std::vector<std::string>& labels, const std::vector<s
       if (!is_here || !is_new || key == registers::kAsked) continue;
       all.columns.emplace_back(name, key);
       for (const auto part : {&RegisterMap::notation, &RegisterMap::empty})
-        if (const auto answer = ((*layout).*part).find(name); answer != ((*layout).*part).end())
-          (all.*part).insert(*answer);
+        if (const auto setting = ((*layout).*part).find(name); setting != ((*layout).*part).end())
+          (all.*part).insert(*setting);
     }
     if (all.columns.size() == before) continue;
     all.event = layout->event;
@@ -71,23 +71,23 @@ std::filesystem::path imports_folder(const Context& context) {
   return std::filesystem::path(context.options.home) / "imports";
 }
 
-Result<RegisterMap> HomeRegisters::known(const std::vector<std::string>& labels) {
+Result<RegisterMap> RegisterLayouts::load(const std::vector<std::string>& labels) {
   if (!load_home_genesis(context_.options)) return RegisterMap();
   file_ = registers::register_map_path(imports_folder(context_), labels, event_);
   std::error_code status;
-  is_kept_ = std::filesystem::exists(file_, status);
-  known_ = is_kept_;
-  if (is_kept_) return read_layout(file_);
-  RegisterMap others = gathered(labels, layouts_in(imports_folder(context_)), event_);
-  known_ = std::ranges::all_of(labels, [&](const std::string& label) {
+  is_saved_ = std::filesystem::exists(file_, status);
+  reviewed_ = is_saved_;
+  if (is_saved_) return read_layout(file_);
+  RegisterMap others = merge_layouts(labels, layouts_in(imports_folder(context_)), event_);
+  reviewed_ = std::ranges::all_of(labels, [&](const std::string& label) {
     return registers::column_key(label) == registers::kProblemKey ||
            std::ranges::find(others.columns, label, [](const auto& one) { return one.first; }) != others.columns.end();
   });
   return others;
 }
 
-Result<void> HomeRegisters::remember(const registers::RegisterReading& reading) {
-  if (file_.empty() || is_kept_) return {};
+Result<void> RegisterLayouts::save_if_new(const registers::RegisterReading& reading) {
+  if (file_.empty() || is_saved_) return {};
   TRY(make_folder(file_.parent_path()));
   return write_new_file(file_, registers::format_register_map(reading.map, reading.questions));
 }

@@ -10,16 +10,16 @@
 
 namespace kimberlite::cli {
 
-class Unanswered {
+class PendingEnvelopes {
  public:
-  explicit Unanswered(std::filesystem::path folder) : folder_(std::move(folder)) {}
+  explicit PendingEnvelopes(std::filesystem::path folder) : folder_(std::move(folder)) {}
 
   /// Returns the stored envelope with the same events, party and signing key as `envelope`, if there is one.
-  [[nodiscard]] std::optional<SignedBytes> same_as(const SignedBytes& envelope) const;
+  [[nodiscard]] std::optional<SignedBytes> find_equivalent(const SignedBytes& envelope) const;
   /// Stores the envelope. Call it before sending. Fails with STORE_IO.
-  Result<void> keep(const SignedBytes& envelope) const;
+  Result<void> add(const SignedBytes& envelope) const;
   /// Deletes the stored envelope. Call it once the outcome is known.
-  void forget(const SignedBytes& envelope) const;
+  void remove(const SignedBytes& envelope) const;
 
  private:
   [[nodiscard]] std::filesystem::path file_of(const SignedBytes& envelope) const;

@@ -1,4 +1,4 @@
-#include "cli/import/newcomers.h"
+#include "cli/import/admission_keys.h"
 
 #include <algorithm>
 #include <map>
@@ -17,13 +17,13 @@
 namespace kimberlite::cli {
 namespace {
 
-constexpr int kTradersUsual = 3;
+constexpr int kDefaultTraderCount = 3;
 
-struct Newcomer {
+struct NewParticipant {
   std::set<std::string> offices;
   std::set<std::string> traders;
 };
-using Newcomers = std::map<std::string, Newcomer>;
+using NewParticipants = std::map<std::string, NewParticipant>;
 
 /// A motion that proposes an admission, and the parsed admission event.
 struct AdmittingMotion {
@@ -49,7 +49,7 @@ std::string admitted_without_keys(const registers::ImportLine& line) {
   return admission.root_key().empty() ? admission.code() : "";
 }
 
-void give_keys(v1::Event& event, const v1::ParticipantAdmit& keys) {
+void add_keys_to_admission(v1::Event& event, const v1::ParticipantAdmit& keys) {
   auto motion = admitting_motion(event);
   if (!motion) {
     event.mutable_participant_admit()->MergeFrom(keys);
@@ -61,56 +61,57 @@ void give_keys(v1::Event& event, const v1::ParticipantAdmit& keys) {
 }
 
 /// Returns the participants that the file admits without keys, and that a selected line admits or has as its actor.
-Newcomers newcomers_in(const ImportFile& file, const ImportOptions& options) {
+NewParticipants new_participants_in(const ImportFile& file, const ImportOptions& options) {
   std::set<std::string> admitted;
   for (const registers::ImportLine& line : file.lines)
     if (std::string code = admitted_without_keys(line); !code.empty()) admitted.insert(std::move(code));
-  Newcomers newcomers;
+  NewParticipants new_participants;
   for (const registers::ImportLine& line : file.lines) {
     if (line.number < options.first_line || line.number > options.last_line) continue;
-    if (admitted.contains(line.actor)) newcomers[line.actor];
-    if (const std::string code = admitted_without_keys(line); !code.empty()) newcomers[code];
+    if (admitted.contains(line.actor)) new_participants[line.actor];
+    if (const std::string code = admitted_without_keys(line); !code.empty()) new_participants[code];
   }
-  return newcomers;
+  return new_participants;
 }
 
-void add(Newcomers& newcomers, const std::string& code, std::set<std::string> Newcomer::* names,
+void add(NewParticipants& new_participants, const std::string& code, std::set<std::string> NewParticipant::* names,
          const std::string& name) {
-  const auto found = newcomers.find(code);
-  if (found != newcomers.end() && !name.empty()) (found->second.*names).insert(name);
+  const auto found = new_participants.find(code);
+  if (found != new_participants.end() && !name.empty()) (found->second.*names).insert(name);
 }
 
 /// Collects the offices and traders that the file names for each new participant, and adds default names if there are
 /// none.
-void read_names(const ImportFile& file, Newcomers& newcomers) {
+void read_names(const ImportFile& file, NewParticipants& new_participants) {
   for (const registers::ImportLine& line : file.lines) {
     if (!line.event) continue;
     if (line.event->has_certificate_issue()) {
       const v1::CertificateIssue& issue = line.event->certificate_issue();
-      add(newcomers, line.actor, &Newcomer::offices, issue.body());
-      add(newcomers, line.actor, &Newcomer::traders, issue.exporter_trader());
-      add(newcomers, issue.importer(), &Newcomer::traders, issue.importer_trader());
+      add(new_participants, line.actor, &NewParticipant::offices, issue.body());
+      add(new_participants, line.actor, &NewParticipant::traders, issue.exporter_trader());
+      add(new_participants, issue.importer(), &NewParticipant::traders, issue.importer_trader());
     }
     if (line.event->has_receipt_confirm())
-      add(newcomers, line.actor, &Newcomer::offices, line.event->receipt_confirm().body());
+      add(new_participants, line.actor, &NewParticipant::offices, line.event->receipt_confirm().body());
   }
-  for (auto& [code, newcomer] : newcomers) {
-    if (newcomer.offices.empty()) newcomer.offices.insert(code + "-AUTHORITY");
-    if (!newcomer.traders.empty()) continue;
-    for (int number = 1; number <= kTradersUsual; ++number)
-      newcomer.traders.insert(code + "-TRADER-0" + std::to_string(number));
+  for (auto& [code, new_participant] : new_participants) {
+    if (new_participant.offices.empty()) new_participant.offices.insert(code + "-AUTHORITY");
+    if (!new_participant.traders.empty()) continue;
+    for (int number = 1; number <= kDefaultTraderCount; ++number)
+      new_participant.traders.insert(code + "-TRADER-0" + std::to_string(number));
   }
 }
 
-Result<v1::ParticipantAdmit> keys_of(const std::string& code, const Newcomer& newcomer, Wallet& wallet, bool keep) {
+Result<v1::ParticipantAdmit> keys_of(const std::string& code, const NewParticipant& new_participant, Wallet& wallet,
+                                     bool save) {
   v1::ParticipantAdmit keys;
   const auto make = [&](const std::string& file, std::string& out) -> Result<void> {
-    TRY_ASSIGN(const auto signer, wallet.find_or_make(code, file, keep));
+    TRY_ASSIGN(const auto signer, wallet.find_or_make(code, file, save));
     out = signer.key->public_key().view();
     return {};
   };
   TRY(make("root.key", *keys.mutable_root_key()));
-  TRY_ASSIGN(const auto recovery_key, wallet.find_or_make(code, "next.key", keep));
+  TRY_ASSIGN(const auto recovery_key, wallet.find_or_make(code, "next.key", save));
   keys.set_next_root_digest(std::string(sha256(recovery_key.key->public_key().view()).view()));
   const auto make_all = [&](const std::set<std::string>& names, const std::string& prefix, auto& list) -> Result<void> {
     for (const std::string& name : names) {
@@ -120,23 +121,23 @@ Result<v1::ParticipantAdmit> keys_of(const std::string& code, const Newcomer& ne
     }
     return {};
   };
-  TRY(make_all(newcomer.offices, "body-", *keys.mutable_bodies()));
-  TRY(make_all(newcomer.traders, "trader-", *keys.mutable_traders()));
+  TRY(make_all(new_participant.offices, "body-", *keys.mutable_bodies()));
+  TRY(make_all(new_participant.traders, "trader-", *keys.mutable_traders()));
   keys.set_receipt_policy(v1::RECEIPT_POLICY_AUTHORITY_ONLY);
   return keys;
 }
 
 }  // namespace
 
-Result<std::size_t> equip_newcomers(ImportFile& file, const ImportOptions& options, Wallet& wallet, bool keep) {
-  Newcomers newcomers = newcomers_in(file, options);
-  read_names(file, newcomers);
-  for (const auto& [code, newcomer] : newcomers) {
-    TRY_ASSIGN(const auto keys, keys_of(code, newcomer, wallet, keep));
+Result<std::size_t> generate_admission_keys(ImportFile& file, const ImportOptions& options, Wallet& wallet, bool save) {
+  NewParticipants new_participants = new_participants_in(file, options);
+  read_names(file, new_participants);
+  for (const auto& [code, new_participant] : new_participants) {
+    TRY_ASSIGN(const auto keys, keys_of(code, new_participant, wallet, save));
     for (registers::ImportLine& line : file.lines)
-      if (admitted_without_keys(line) == code) give_keys(*line.event, keys);
+      if (admitted_without_keys(line) == code) add_keys_to_admission(*line.event, keys);
   }
-  return newcomers.size();
+  return new_participants.size();
 }
 
 }  // namespace kimberlite::cli

@@ -10,6 +10,6 @@
 namespace kimberlite::cli {
 
 /// Returns the parameters in force at ledger time `now`. Fails with the errors of the nodes.
-Result<v1::Parameters> parameters_now(const Context& context, const ClientConfig& config, TimeMs now);
+Result<v1::Parameters> current_parameters(const Context& context, const ClientConfig& config, TimeMs now);
 
 }  // namespace kimberlite::cli

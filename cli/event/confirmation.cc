@@ -1,4 +1,4 @@
-#include "cli/event/agreement.h"
+#include "cli/event/confirmation.h"
 
 #include <unistd.h>
 
@@ -22,14 +22,14 @@ void print_for_signer(const Context& context, const std::string& party, const v1
 }
 
 bool confirm_sending(const Context& context) {
-  return confirmed(context, "What is signed stays on the ledger for ever. Send it?");
+  return prompt_yes_no(context, "What is signed stays on the ledger for ever. Send it?");
 }
 
-bool confirmed(const Context& context, const std::string& prompt) {
+bool prompt_yes_no(const Context& context, const std::string& prompt) {
   context.err << prompt << " [y/N] " << std::flush;
-  std::string answer;
-  std::getline(std::cin, answer);
-  return answer == "y" || answer == "Y" || answer == "yes";
+  std::string reply;
+  std::getline(std::cin, reply);
+  return reply == "y" || reply == "Y" || reply == "yes";
 }
 
 }  // namespace kimberlite::cli

@@ -1,4 +1,4 @@
-#include "cli/home/unanswered.h"
+#include "cli/home/pending_envelopes.h"
 
 #include <system_error>
 
@@ -10,29 +10,29 @@ namespace kimberlite::cli {
 
 /// Returns a path derived from the envelope's content and signer. The nonce and expiry are excluded, because they
 /// differ on every attempt.
-std::filesystem::path Unanswered::file_of(const SignedBytes& envelope) const {
+std::filesystem::path PendingEnvelopes::file_of(const SignedBytes& envelope) const {
   v1::SignedEnvelope signed_envelope;
-  v1::Envelope said;
-  if (signed_envelope.ParseFromString(envelope.bytes) && said.ParseFromString(signed_envelope.payload())) {
-    said.clear_nonce();
-    said.clear_not_after_ms();
+  v1::Envelope content;
+  if (signed_envelope.ParseFromString(envelope.bytes) && content.ParseFromString(signed_envelope.payload())) {
+    content.clear_nonce();
+    content.clear_not_after_ms();
   }
-  return folder_ / (sha256(said.SerializeAsString() + signed_envelope.public_key()).hex() + ".envelope");
+  return folder_ / (sha256(content.SerializeAsString() + signed_envelope.public_key()).hex() + ".envelope");
 }
 
-std::optional<SignedBytes> Unanswered::same_as(const SignedBytes& envelope) const {
+std::optional<SignedBytes> PendingEnvelopes::find_equivalent(const SignedBytes& envelope) const {
   auto bytes = read_file(file_of(envelope), kEnvelopeBytesMax);
   if (!bytes) return std::nullopt;
   const Digest id = envelope_id(*bytes);
   return SignedBytes{*std::move(bytes), id};
 }
 
-Result<void> Unanswered::keep(const SignedBytes& envelope) const {
+Result<void> PendingEnvelopes::add(const SignedBytes& envelope) const {
   TRY(make_folder(folder_));
   return replace_file(file_of(envelope), envelope.bytes);
 }
 
-void Unanswered::forget(const SignedBytes& envelope) const {
+void PendingEnvelopes::remove(const SignedBytes& envelope) const {
   std::error_code ignored;
   std::filesystem::remove(file_of(envelope), ignored);
 }

@@ -19,19 +19,19 @@ inline constexpr std::string_view kStandardInput = "-";
 /// Returns the folder for import journals and column layouts.
 std::filesystem::path imports_folder(const Context& context);
 
-class HomeRegisters {
+class RegisterLayouts {
  public:
   /// `event` is the value of --event, and may be empty. REQUIRES: `context` outlives this object.
-  HomeRegisters(const Context& context, std::string event) : context_(context), event_(std::move(event)) {}
+  RegisterLayouts(const Context& context, std::string event) : context_(context), event_(std::move(event)) {}
 
   /// Returns the stored mapping for these column labels, or one merged from other layouts. Fails if the layout's file
   /// is invalid.
-  Result<registers::RegisterMap> known(const std::vector<std::string>& labels);
+  Result<registers::RegisterMap> load(const std::vector<std::string>& labels);
   /// Saves the register's column mapping, unless this layout already has a file. Fails with STORE_IO.
-  Result<void> remember(const registers::RegisterReading& reading);
+  Result<void> save_if_new(const registers::RegisterReading& reading);
 
   /// Returns whether the user has reviewed every column before, in this layout or in another.
-  [[nodiscard]] bool are_known() const { return known_; }
+  [[nodiscard]] bool all_columns_reviewed() const { return reviewed_; }
   /// Returns the path of this layout's file. It is empty if the home folder has no valid genesis document.
   [[nodiscard]] const std::filesystem::path& file() const { return file_; }
 
@@ -39,8 +39,8 @@ class HomeRegisters {
   const Context& context_;
   std::string event_;
   std::filesystem::path file_;
-  bool is_kept_ = false;
-  bool known_ = false;
+  bool is_saved_ = false;
+  bool reviewed_ = false;
 };
 
 /// Writes an empty register to a new file, or to standard output.

@@ -22,7 +22,7 @@ namespace {
 using ::testing::HasSubstr;
 using ::testing::Not;
 
-class HomeRegistersTest : public ::testing::Test {
+class RegisterLayoutsTest : public ::testing::Test {
  protected:
   void SetUp() override {
     std::filesystem::create_directory(home());
@@ -36,9 +36,9 @@ class HomeRegistersTest : public ::testing::Test {
     const auto file = folder_.path() / "register.csv";
     const auto columns = static_cast<std::size_t>(std::ranges::count(names, ','));
     std::ofstream(file) << names << "\nBW-0000001,12.50" << std::string(columns - 1, ',') << "X\n";
-    std::ostringstream said;
-    run({"--home", home(), "--timeout", "1", "import", file.string()}, out_, said);
-    return said.str();
+    std::ostringstream errors;
+    run({"--home", home(), "--timeout", "1", "import", file.string()}, out_, errors);
+    return errors.str();
   }
   /// Returns the stored layout files, oldest first.
   [[nodiscard]] std::vector<std::filesystem::path> layouts() const {
@@ -54,7 +54,7 @@ class HomeRegistersTest : public ::testing::Test {
   std::ostringstream out_;
 };
 
-TEST_F(HomeRegistersTest, ReusesColumnMappingsAcrossLayouts) {
+TEST_F(RegisterLayoutsTest, ReusesColumnMappingsAcrossLayouts) {
   EXPECT_THAT(import("Certificate,Carats,Ort"), HasSubstr("nothing was sent yet"));
   ASSERT_EQ(layouts().size(), 1U);
   std::string text = *test::must(read_file(layouts().front()));

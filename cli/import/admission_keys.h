@@ -17,6 +17,6 @@ namespace kimberlite::cli {
 ///
 /// Reuses existing keys, and writes new ones to the home folder only if `save` is set. Returns the number of
 /// participants that got keys. Fails with STORE_IO.
-Result<std::size_t> equip_newcomers(ImportFile& file, const ImportOptions& options, Wallet& wallet, bool keep);
+Result<std::size_t> generate_admission_keys(ImportFile& file, const ImportOptions& options, Wallet& wallet, bool save);
 
 }  // namespace kimberlite::cli
