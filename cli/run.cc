@@ -25,10 +25,10 @@ constexpr std::int64_t kTimeoutSecondsMax = 3600;
 
 void add_global_options(CLI::App& app, Context& context) {
   app.add_option("--node", context.options.node, "gRPC address of a node (default: the home's default node)")
-      ->transform(CLI::Validator(host_port, ""))
+      ->transform(CLI::Validator(normalize_host_port, ""))
       ->type_name("HOST:PORT");
   app.add_option("--http", context.options.http, "HTTP address of a node, for audit, mirror, log-keys and log-policy")
-      ->transform(CLI::Validator(host_port, ""))
+      ->transform(CLI::Validator(normalize_host_port, ""))
       ->type_name("HOST:PORT");
   app.add_option("--home", context.options.home, "folder with genesis.json, client.toml and keys/")
       ->envname("KIMBERLITE_HOME")
@@ -82,7 +82,7 @@ const CLI::App& command_of(const CLI::App& app) {
 }
 
 /// Returns a list of all required options that are missing. The parser's own error names only the first.
-std::string missing_of(const CLI::App& command) {
+std::string missing_options(const CLI::App& command) {
   std::vector<std::string> missing;
   for (const CLI::Option* option : command.get_options())
     if (option->get_required() && option->count() == 0) missing.push_back(option->get_name());
@@ -90,7 +90,7 @@ std::string missing_of(const CLI::App& command) {
 }
 
 /// Returns the error message for an unknown option or subcommand, with the closest valid name as a suggestion.
-std::string unknown_word(const CLI::App& command, const std::string& word) {
+std::string describe_unknown_word(const CLI::App& command, const std::string& word) {
   const bool is_option = word.starts_with('-');
   const std::string typed = is_option ? word.substr(0, word.find('=')) : word;
   std::set<std::string> names;
@@ -108,15 +108,15 @@ std::string unknown_word(const CLI::App& command, const std::string& word) {
 }
 
 /// Returns the message for a parse error, with a pointer to the relevant --help.
-std::string usage_fault(const CLI::App& app, const CLI::ParseError& problem) {
+std::string describe_usage_error(const CLI::App& app, const CLI::ParseError& problem) {
   const CLI::App& command = command_of(app);
   const auto unknown = app.remaining(true);
   const bool no_command = !command.get_subcommands([](const CLI::App*) { return true; }).empty();
   std::string what = problem.what();
   std::replace(what.begin(), what.end(), '\n', ' ');
   if (!unknown.empty() && (no_command || unknown.front().starts_with('-'))) {
-    what = unknown_word(command, unknown.front());
-  } else if (const std::string missing = missing_of(command);
+    what = describe_unknown_word(command, unknown.front());
+  } else if (const std::string missing = missing_options(command);
              dynamic_cast<const CLI::RequiredError*>(&problem) != nullptr && !missing.empty()) {
     what = missing + (missing.find(',') == std::string::npos ? " is required" : " are required");
   }
@@ -147,7 +147,8 @@ ExitCode run(const std::vector<std::string>& arguments, std::ostream& out, std::
       app.exit(problem, out, err);
       return ExitCode::kOk;
     }
-    return context.report(Error{Reason::BAD_REQUEST, "arguments", usage_fault(app, problem)}, ExitCode::kUsage);
+    return context.report(Error{Reason::BAD_REQUEST, "arguments", describe_usage_error(app, problem)},
+                          ExitCode::kUsage);
   }
   if (auto library = check_signature_library(); !library) return context.report(library.error());
   const auto fast = check_fast_verification();
@@ -155,7 +156,7 @@ ExitCode run(const std::vector<std::string>& arguments, std::ostream& out, std::
   if (!fast)
     err << "warning: using libsodium only, because the fast signature check is faulty: " << fast.error().message
         << '\n';
-  take_passphrases_from(context.options.passphrase_file);
+  set_passphrase_source(context.options.passphrase_file);
   try {
     return context.action ? context.action() : ExitCode::kUsage;
   } catch (const std::exception& problem) {

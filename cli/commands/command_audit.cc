@@ -158,23 +158,24 @@ void print_text(const Context& context, const GenesisDocument& genesis, const Au
   std::vector<std::string> certificates;
   std::uint64_t total = 0;
   for (const auto& [state, count] : report.certificates) {
-    certificates.push_back(grouped(count) + " " + state);
+    certificates.push_back(format_count(count) + " " + state);
     total += count;
   }
   fields.add("source", source);
-  fields.add("checkpoint", grouped(report.size.value) + " leaves, root " + report.log_root.hex());
+  fields.add("checkpoint", format_count(report.size.value) + " leaves, root " + report.log_root.hex());
   if (report.continued_from.value > 0)
-    fields.add("continued", "after " + grouped(report.continued_from.value) + " leaves that an earlier audit verified");
+    fields.add("continued",
+               "after " + format_count(report.continued_from.value) + " leaves that an earlier audit verified");
   fields.add("signed by", signers + " (" + std::to_string(report.signers_needed) + " needed)");
   for (const Recovery& recovery : report.recoveries) fields.add("recovery", describe_recovery(recovery));
-  fields.add("tiles", grouped(report.tiles) + " read and recomputed");
-  fields.add("envelopes", grouped(report.envelopes) + ": every signature and every rule");
-  fields.add("blocks", report.blocks == 0
-                           ? "none"
-                           : grouped(report.blocks) + ": every record, to " + format_time(report.last_block_time_ms));
+  fields.add("tiles", format_count(report.tiles) + " read and recomputed");
+  fields.add("envelopes", format_count(report.envelopes) + ": every signature and every rule");
+  fields.add("blocks", report.blocks == 0 ? "none"
+                                          : format_count(report.blocks) + ": every record, to " +
+                                                format_time(report.last_block_time_ms));
   fields.add("state root", report.state_root.hex());
-  fields.add("certificates", total == 0 ? "none" : grouped(total) + ": " + absl::StrJoin(certificates, ", "));
-  fields.add("rate", grouped(static_cast<std::uint64_t>(progress.rate())) + " leaves a second");
+  fields.add("certificates", total == 0 ? "none" : format_count(total) + ": " + absl::StrJoin(certificates, ", "));
+  fields.add("rate", format_count(static_cast<std::uint64_t>(progress.rate())) + " leaves a second");
   fields.print(context.out);
   context.out << "\nEverything holds, from genesis to the checkpoint.\n";
 }
@@ -194,7 +195,7 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
   std::unique_ptr<Progress> progress = std::make_unique<Progress>(context.err, "leaves", 0, false);
   const auto on_progress = [&](std::uint64_t done, std::uint64_t total) {
     if (total != progress->total())
-      progress = std::make_unique<Progress>(context.err, "leaves", total, Progress::terminal());
+      progress = std::make_unique<Progress>(context.err, "leaves", total, Progress::stderr_is_terminal());
     progress->update(done);
   };
   const auto report = audit_log(**source, *genesis, on_progress, tables.get(), options.keep);
@@ -225,7 +226,7 @@ ExitCode mirror(const Context& context, const AuditOptions& options) {
   std::unique_ptr<Progress> progress = std::make_unique<Progress>(context.err, "tiles", 0, false);
   const auto report = mirror_log(**source, *genesis, options.out, [&](std::uint64_t done, std::uint64_t total) {
     if (total != progress->total())
-      progress = std::make_unique<Progress>(context.err, "tiles", total, Progress::terminal());
+      progress = std::make_unique<Progress>(context.err, "tiles", total, Progress::stderr_is_terminal());
     progress->update(done);
   });
   progress->finish();
@@ -238,9 +239,10 @@ ExitCode mirror(const Context& context, const AuditOptions& options) {
                                 {"removed", report->removed}}
                 << '\n';
   } else {
-    context.out << options.out << " mirrors " << grouped(report->size.value) << " leaves: " << grouped(report->fetched)
-                << " tiles fetched, " << grouped(report->kept) << " kept, " << grouped(report->removed)
-                << " outgrown removed\nNext: kimberlite audit --tiles " << options.out << '\n';
+    context.out << options.out << " mirrors " << format_count(report->size.value)
+                << " leaves: " << format_count(report->fetched) << " tiles fetched, " << format_count(report->kept)
+                << " kept, " << format_count(report->removed) << " outgrown removed\nNext: kimberlite audit --tiles "
+                << options.out << '\n';
   }
   return ExitCode::kOk;
 }

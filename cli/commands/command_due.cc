@@ -74,8 +74,8 @@ void print_overdue(const Context& context, const std::vector<Row>& all, const st
                  one.at("next"), one.at("remarks")});
   if (context.options.json) return;
   if (!all.empty()) table.print(context.out);
-  context.out << (all.empty() ? "" : "\n") << grouped(all.size()) << (all.size() == 1 ? " thing is" : " things are")
-              << " overdue on " << day << '\n';
+  context.out << (all.empty() ? "" : "\n") << format_count(all.size())
+              << (all.size() == 1 ? " thing is" : " things are") << " overdue on " << day << '\n';
 }
 
 ExitCode show_overdue(const Context& context, const std::string& wanted, const std::string& file) {

@@ -46,13 +46,13 @@ struct OfferArguments {
 };
 
 /// Returns the public key of the party's key `file` in the home folder. Generates the key if the file does not exist.
-Result<std::string> own_key(Wallet& wallet, const std::string& party, const std::string& file) {
-  TRY_ASSIGN(const auto signer, wallet.find_or_make(party, file, true));
+Result<std::string> home_public_key(Wallet& wallet, const std::string& party, const std::string& file) {
+  TRY_ASSIGN(const auto signer, wallet.find_or_create(party, file, true));
   return std::string(signer.key->public_key().view());
 }
 
 /// Parses a public key of 64 hexadecimal digits. `option` names the source in the error.
-Result<std::string> typed_key(const std::string& option, const std::string& digits) {
+Result<std::string> parse_public_key_option(const std::string& option, const std::string& digits) {
   const auto bytes = from_hex(digits);
   const auto key = bytes ? PublicKey::from_bytes(*bytes) : std::nullopt;
   if (!key)
@@ -66,8 +66,8 @@ Result<void> add_holder(Wallet& wallet, const std::string& party, const std::str
                         v1::GenesisKey& entry) {
   const std::size_t colon = typed.find(':');
   entry.set_holder(typed.substr(0, colon));
-  TRY_ASSIGN(auto key, colon == std::string::npos ? own_key(wallet, party, kind + "-" + entry.holder() + ".key")
-                                                  : typed_key("--" + kind, typed.substr(colon + 1)));
+  TRY_ASSIGN(auto key, colon == std::string::npos ? home_public_key(wallet, party, kind + "-" + entry.holder() + ".key")
+                                                  : parse_public_key_option("--" + kind, typed.substr(colon + 1)));
   entry.set_public_key(std::move(key));
   return {};
 }
@@ -89,9 +89,9 @@ Result<void> add_lot(const std::string& typed, const std::string& holder, v1::Ge
 
 Result<void> add_keys(Wallet& wallet, const OfferArguments& arguments, v1::GenesisParticipant& participant) {
   const std::string& code = arguments.code;
-  TRY_ASSIGN(const auto root, own_key(wallet, code, "root.key"));
+  TRY_ASSIGN(const auto root, home_public_key(wallet, code, "root.key"));
   participant.set_root_key(root);
-  TRY_ASSIGN(const auto next, own_key(wallet, code, "next.key"));
+  TRY_ASSIGN(const auto next, home_public_key(wallet, code, "next.key"));
   participant.set_next_root_digest(std::string(sha256(next).view()));
   for (const std::string& office : arguments.offices) {
     v1::GenesisKey& entry = *participant.add_bodies();
@@ -102,8 +102,8 @@ Result<void> add_keys(Wallet& wallet, const OfferArguments& arguments, v1::Genes
   for (const std::string& trader : arguments.traders)
     TRY(add_holder(wallet, code, "trader", trader, *participant.add_traders()));
   if (arguments.address.empty()) return {};
-  TRY_ASSIGN(const auto node, arguments.node_key.empty() ? own_key(wallet, code, "node.key")
-                                                         : typed_key("--node-key", arguments.node_key));
+  TRY_ASSIGN(const auto node, arguments.node_key.empty() ? home_public_key(wallet, code, "node.key")
+                                                         : parse_public_key_option("--node-key", arguments.node_key));
   participant.set_node_key(node);
   participant.set_node_address(arguments.address);
   return {};
@@ -168,14 +168,14 @@ Result<std::vector<v1::Genesis>> load_offers(const std::vector<std::string>& fil
   return offers;
 }
 
-Result<GenesisDocument> gathered(const GatherArguments& arguments) {
+Result<GenesisDocument> genesis_from_offer_files(const GatherArguments& arguments) {
   TRY_ASSIGN(const auto wanted, load_founding_template(arguments.template_file));
   TRY_ASSIGN(const auto offers, load_offers(arguments.offers));
-  return gather(wanted, offers);
+  return genesis_from_offers(wanted, offers);
 }
 
 ExitCode gather_offers(const Context& context, const GatherArguments& arguments) {
-  const auto document = gathered(arguments);
+  const auto document = genesis_from_offer_files(arguments);
   if (!document) return context.report(document.error(), ExitCode::kUsage);
   if (const auto written = write_new_file(arguments.out, document->bytes); !written)
     return context.report(written.error());
@@ -211,7 +211,7 @@ void compare_with_offer(const GenesisCheckArguments& arguments, const v1::Genesi
   const auto& founders = document.participants();
   const bool is_founder = std::ranges::find(founders, code, &v1::GenesisParticipant::code) != founders.end();
   if (!is_founder && arguments.joining) return;
-  const std::vector<std::string> fields = differences(document, offer, network_template);
+  const std::vector<std::string> fields = differences_from_offer(document, offer, network_template);
   if (fields.empty()) return;
   comparison.fields.insert(comparison.fields.end(), fields.begin(), fields.end());
   if (!is_founder) {

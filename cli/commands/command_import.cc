@@ -74,7 +74,7 @@ std::string quoted_list(const Names& names) {
 /// Prints how many events were already imported from earlier versions of the file.
 void print_carried_over(const Context& context, const CarriedOver& carried_over) {
   context.err << "An earlier version of this file was imported, as " << quoted_list(carried_over.files) << ": "
-              << grouped(carried_over.events) << " of its events are on the ledger and are not sent again\n";
+              << format_count(carried_over.events) << " of its events are on the ledger and are not sent again\n";
 }
 
 std::uint64_t selected_lines(const ImportFile& file, const ImportOptions& options) {
@@ -198,7 +198,7 @@ ImportOutcome run_import(const Context& context, const ImportArguments& argument
     context.err << "Participants that the file admits, and whose keys are in the home now: " << *admitted << '\n';
   Importer importer(genesis, wallet, backend, make_usual_figures_lookup(config), journal, ledger_time,
                     with_notices(arguments.options, context, config));
-  Progress progress(context.err, "lines", selected_lines(file, arguments.options), Progress::terminal());
+  Progress progress(context.err, "lines", selected_lines(file, arguments.options), Progress::stderr_is_terminal());
   ImportReport report = importer.run(file, [&](std::uint64_t done) { progress.update(done); });
   progress.finish();
   return {std::move(report), importer.stopped_by()};
@@ -359,7 +359,7 @@ void add_import_command(CLI::App& app, Context& context) {
       ->type_name("FILE");
   command->add_option("--as", arguments->options.default_actor, "party of lines that name no actor")->type_name("CODE");
   command->add_option("--pace", arguments->options.pace, "at most so many lines a second")
-      ->check([](const std::string& text) { return whole_number(text, 1); })
+      ->check([](const std::string& text) { return check_whole_number(text, 1); })
       ->type_name("N");
   command->footer(
       "`kimberlite help import` explains the columns. A sheet without a column \"event\" is a register, a row for "

@@ -26,11 +26,11 @@ namespace {
 namespace json = boost::json;
 
 /// Printed after a key is protected with a passphrase.
-constexpr std::string_view kForgotten =
+constexpr std::string_view kLostPassphraseWarning =
     "Nobody can open it without its passphrase: whoever forgets that has lost the key.\n";
 
 /// Fails if `file` is a node key. A node starts unattended, so its key cannot have a passphrase.
-Result<void> check_is_no_nodes(const std::string& file) {
+Result<void> check_not_node_key(const std::string& file) {
   if (std::filesystem::path(file).filename() != "node.key") return {};
   return fail(
       Reason::BAD_REQUEST, file,
@@ -40,7 +40,7 @@ Result<void> check_is_no_nodes(const std::string& file) {
 ExitCode make_key(const Context& context, const std::string& file, bool with_passphrase) {
   std::optional<SecretText> passphrase;
   if (with_passphrase || !context.options.passphrase_file.empty()) {
-    if (const auto fits = check_is_no_nodes(file); !fits) return context.report(fits.error());
+    if (const auto fits = check_not_node_key(file); !fits) return context.report(fits.error());
     auto chosen = new_passphrase(file);
     if (!chosen) return context.report(chosen.error());
     passphrase.emplace(*std::move(chosen));
@@ -56,12 +56,12 @@ ExitCode make_key(const Context& context, const std::string& file, bool with_pas
   } else {
     context.out << "made " << file << " (mode 0600; keep a copy in a safe place, but none of a node.key)\npublic key "
                 << key.public_key().hex() << "\nits digest " << sha256(key.public_key().view()).hex() << '\n'
-                << (passphrase ? kForgotten : "");
+                << (passphrase ? kLostPassphraseWarning : "");
   }
   return ExitCode::kOk;
 }
 
-ExitCode name_token(const Context& context, const std::string& file, const std::string& uri) {
+ExitCode make_token_key_file(const Context& context, const std::string& file, const std::string& uri) {
   if (std::filesystem::path(file).filename() == "node.key")
     return context.report(
         Error{Reason::BAD_REQUEST, file, "a node signs each vote by itself: its key lies on no token"});
@@ -79,7 +79,7 @@ ExitCode name_token(const Context& context, const std::string& file, const std::
 
 /// Sets a new passphrase on a key file if `protect` is true, and removes the passphrase otherwise.
 ExitCode change_passphrase(const Context& context, const std::string& file, bool protect) {
-  if (const auto fits = protect ? check_is_no_nodes(file) : Result<void>(); !fits) return context.report(fits.error());
+  if (const auto fits = protect ? check_not_node_key(file) : Result<void>(); !fits) return context.report(fits.error());
   const auto key = load_key(file, context.err);
   if (!key) return context.report(key.error());
   if (!key->is_here())
@@ -97,7 +97,7 @@ ExitCode change_passphrase(const Context& context, const std::string& file, bool
                 << '\n';
   } else if (protect) {
     context.out << file << " opens with its new passphrase alone.\n"
-                << kForgotten << "Copies that were made before open as they did.\n";
+                << kLostPassphraseWarning << "Copies that were made before open as they did.\n";
   } else {
     context.out << file << " has no passphrase any more: whoever gets the file has the key.\n";
   }
@@ -124,7 +124,7 @@ ExitCode show_keys(const Context& context, std::vector<std::string> files) {
   Table table({"file", "public key", "its digest"});
   json::array list;
   for (const auto& file : files) {
-    const auto key = shown_key(file, context.err);
+    const auto key = public_key_for_display(file, context.err);
     if (!key) return context.report(key.error());
     table.add({file, key->hex(), sha256(key->view()).hex()});
     list.push_back(json::object{{"file", file}, {"public_key", key->hex()}, {"digest", sha256(key->view()).hex()}});
@@ -145,7 +145,7 @@ ExitCode who_am_i(const Context& context) {
   Table table({"party", "holder", "kind", "may", "file"});
   json::array list;
   for (const std::string& file : home_key_files(context.options.home)) {
-    const auto key = shown_key(file, context.err);
+    const auto key = public_key_for_display(file, context.err);
     if (!key) return context.report(key.error());
     const std::string name = "key/" + key->hex();
     const auto value = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.state(name); });
@@ -185,8 +185,9 @@ void add_key_commands(CLI::App& app, Context& context) {
   token->add_option("FILE", *file, "where to write it, e.g. keys/BW/root.key")->required();
   token->add_option("URI", *uri, "PKCS#11 URI of an Ed25519 key, such as \"pkcs11:token=Ministry;object=root\"")
       ->required();
-  token->callback(
-      [&context, file, uri] { context.action = [&context, file, uri] { return name_token(context, *file, *uri); }; });
+  token->callback([&context, file, uri] {
+    context.action = [&context, file, uri] { return make_token_key_file(context, *file, *uri); };
+  });
   for (const bool protect : {true, false}) {
     auto* command =
         keys->add_subcommand(protect ? "protect" : "unprotect", protect ? "Give a key file a passphrase, or another one"

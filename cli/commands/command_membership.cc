@@ -91,7 +91,7 @@ ExitCode show_membership(const Context& context, const std::string& day) {
   if (!read) return context.report(read.error());
   if (context.options.json) return ExitCode::kOk;
   table.print(context.out);
-  context.out << '\n' << grouped(member_count) << " on the roll at " << format_time(*time) << '\n';
+  context.out << '\n' << format_count(member_count) << " on the roll at " << format_time(*time) << '\n';
   return ExitCode::kOk;
 }
 

@@ -71,7 +71,7 @@ void print_network(const Context& context, const NewNetwork& network, const NewO
   fields.add("clock", genesis.clock() == v1::CLOCK_REPLAY ? "replay: moved by keys/CLOCK/clock.key" : "wall");
   fields.add("roll", counted(genesis.participants_size(), "participant") + ", " +
                          counted(genesis.observers_size(), "observer"));
-  fields.add("keys", grouped(network.keys) + " under " + options.out + "/keys");
+  fields.add("keys", format_count(network.keys) + " under " + options.out + "/keys");
   fields.print(context.out);
   context.out << '\n';
   Table table({"node", "gRPC", "HTTP", "start with"});

@@ -28,8 +28,8 @@ namespace kimberlite::cli {
 
 namespace {
 
-constexpr auto kLookEvery = std::chrono::milliseconds(500);
-constexpr int kLooksMax = 120;
+constexpr auto kFinalityPollInterval = std::chrono::milliseconds(500);
+constexpr int kFinalityPollsMax = 120;
 
 /// Hexadecimal digits of the old public key in the name of its backup.
 constexpr std::size_t kBackupNameDigits = 16;
@@ -54,7 +54,7 @@ bool is_validator(const ledger::VotingSet& set, const Validator& node) {
 /// Returns the public key in `file`. Fails if the key has a passphrase or is on a token, because a node cannot use it.
 Result<PublicKey> plain_key_in(const Context& context, const std::filesystem::path& file) {
   TRY_ASSIGN(const auto stored, read_stored_key(file, context.err));
-  if (!stored.is_closed()) return std::get<SecretKey>(stored.key).public_key();
+  if (!stored.needs_unlocking()) return std::get<SecretKey>(stored.key).public_key();
   return fail(Reason::BAD_REQUEST, file.string(),
               "this key has a passphrase or is on a token, so it is not a node key. Name the file that key_file names "
               "in the node's configuration");
@@ -97,8 +97,8 @@ Result<void> confirm_if_network_stops(const Context& context, const ClientConfig
 
 /// Submits the event `action` for the key in `file`. A refusal with the reason `already_sent` counts as success,
 /// because it shows that an earlier run submitted the event.
-Result<void> send_about(const Context& context, std::string_view action, const std::string& file,
-                        const std::string& party, std::optional<Reason> known = std::nullopt) {
+Result<void> submit_key_event(const Context& context, std::string_view action, const std::string& file,
+                              const std::string& party, std::optional<Reason> already_sent = std::nullopt) {
   TRY_ASSIGN(auto config, load_client_config(context.options));
   TRY_ASSIGN(auto genesis, load_home_genesis(context.options));
   const auto verb =
@@ -117,7 +117,7 @@ Result<void> send_about(const Context& context, std::string_view action, const s
     return {};
   }
   const Reason reason = reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST);
-  if (reason == known) return {};
+  if (reason == already_sent) return {};
   return fail(reason, verdict.refusal->field, verdict.refusal->message);
 }
 
@@ -125,7 +125,7 @@ Result<void> send_about(const Context& context, std::string_view action, const s
 Result<void> wait_final_everywhere(const Context& context, const ClientConfig& config) {
   std::string late;
   std::uint64_t height = 0;
-  for (int look = 0; look < kLooksMax; ++look) {
+  for (int attempt = 0; attempt < kFinalityPollsMax; ++attempt) {
     TRY_ASSIGN(const auto status,
                call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
     if (height == 0) height = status.final_height();
@@ -133,7 +133,7 @@ Result<void> wait_final_everywhere(const Context& context, const ClientConfig& c
     for (const auto& validator : status.validators())
       if (!validator.away() && validator.final_height() < height) late += " " + validator.participant();
     if (late.empty()) return {};
-    std::this_thread::sleep_for(kLookEvery);
+    std::this_thread::sleep_for(kFinalityPollInterval);
   }
   return fail(Reason::UNAVAILABLE, "node replace",
               "these do not know of the change yet:" + late +
@@ -148,8 +148,8 @@ bool copy_owner_and_mode(const std::filesystem::path& model, const std::filesyst
 }
 
 /// Copies the key in `file` to a backup beside it, then moves `next` over `file`. Returns the path of the backup.
-Result<std::string> put_in_place(const Context& context, const std::filesystem::path& next,
-                                 const std::filesystem::path& file, const PublicKey& old_key) {
+Result<std::string> install_new_key(const Context& context, const std::filesystem::path& next,
+                                    const std::filesystem::path& file, const PublicKey& old_key) {
   TRY_ASSIGN(const auto key, load_key(file, context.err));
   if (key.public_key() != old_key)
     return fail(Reason::BAD_REQUEST, file.string(),
@@ -169,10 +169,10 @@ Result<std::string> put_in_place(const Context& context, const std::filesystem::
 /// Makes the key in `next` the participant's validator key.
 Result<void> register_new_key(const Context& context, const ClientConfig& config, const std::string& next,
                               const Validator& fresh) {
-  TRY(send_about(context, "node.register", next, fresh.participant, Reason::KEY_EXISTS));
+  TRY(submit_key_event(context, "node.register", next, fresh.participant, Reason::KEY_EXISTS));
   // Under rules version 1, registering changes the validator set at once.
   TRY_ASSIGN(const auto set, ledger_view(context, config).read(ledger::voting_set));
-  return is_validator(set, fresh) ? Result<void>() : send_about(context, "node.ready", next, fresh.participant);
+  return is_validator(set, fresh) ? Result<void>() : submit_key_event(context, "node.ready", next, fresh.participant);
 }
 
 /// Rotates the node key, and returns the path of the old key's backup.
@@ -202,7 +202,7 @@ Result<std::string> replace_node_key(const Context& context, const NodeReplaceAr
     TRY(register_new_key(context, config, next, fresh));
   }
   TRY(wait_final_everywhere(context, config));
-  return put_in_place(context, next, file, old_key);
+  return install_new_key(context, next, file, old_key);
 }
 
 }  // namespace

@@ -87,8 +87,9 @@ void print_proven(const Context& context, const ProvenState& proven, const Genes
   links.add({"record", "yes",
              "block " + std::to_string(proven.height.value) + " of " + format_time(proven.block_time_ms) +
                  " commits to that state"});
-  links.add({"inclusion", "yes",
-             "the record is one of the " + grouped(proven.checkpoint.checkpoint.size.value) + " leaves of the log"});
+  links.add(
+      {"inclusion", "yes",
+       "the record is one of the " + format_count(proven.checkpoint.checkpoint.size.value) + " leaves of the log"});
   links.add({"checkpoint", "yes",
              "signed by " + json_text(all.at("signers")) + " (" + needed + " needed of " +
                  std::to_string(proven.validators.size()) + ")"});
@@ -160,8 +161,8 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
   const std::string file = options.out.empty() ? default_file(*key) : options.out;
   if (const ExitCode checked = check_proof(context, bytes, file, *genesis); checked != ExitCode::kOk) return checked;
   if (auto written = replace_file(file, bytes); !written) return context.report(written.error());
-  context.err << "wrote " << file << " (" << grouped(bytes.size()) << " bytes); it needs no node: kimberlite verify "
-              << file << '\n';
+  context.err << "wrote " << file << " (" << format_count(bytes.size())
+              << " bytes); it needs no node: kimberlite verify " << file << '\n';
   return ExitCode::kOk;
 }
 

@@ -260,7 +260,7 @@ ExitCode list(const Context& context, const ListOptions& options) {
     const bool cut = options.limit != 0 && shown == options.limit;
     if (wanted.kind->own.empty()) shown = entries;  // A single record contains all entries.
     context.out << '\n'
-                << grouped(shown) << ' ' << (shown == 1 ? wanted.singular : wanted.plural)
+                << format_count(shown) << ' ' << (shown == 1 ? wanted.singular : wanted.plural)
                 << (cut ? "; there may be more\n" : "\n");
   }
   return ExitCode::kOk;
@@ -350,7 +350,7 @@ void add_query_commands(CLI::App& app, Context& context) {
       ->transform(capitals)
       ->type_name("CODE");
   list_command->add_option("--limit", options->limit, "at most so many (default: all)")
-      ->check([](const std::string& text) { return whole_number(text, 1); })
+      ->check([](const std::string& text) { return check_whole_number(text, 1); })
       ->type_name("N");
   list_command->callback(
       [&context, options] { context.action = [&context, options] { return list(context, *options); }; });

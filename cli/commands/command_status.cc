@@ -134,7 +134,7 @@ void print_validators(std::ostream& out, const v1::GetStatusResponse& status) {
     const bool is_behind = one.final_height() < status.final_height();
     const std::string condition = one.away() ? "cannot vote: " + one.why() : is_behind ? "votes, is behind" : "votes";
     const bool has_reported = !one.software().empty();
-    table.add({one.participant(), has_reported ? grouped(one.final_height()) : "", one.software(),
+    table.add({one.participant(), has_reported ? format_count(one.final_height()) : "", one.software(),
                has_reported ? std::to_string(one.rules()) : "", condition});
   }
   out << "\nAs " << printable(status.participant()) << " knows them:\n";
@@ -154,11 +154,12 @@ void print_status_table(const Context& context, const std::vector<NodeStatusResp
     const auto& status = *response.status;
     const auto connected =
         std::count_if(status.peers().begin(), status.peers().end(), [](const auto& peer) { return peer.connected(); });
-    table.add({status.participant(), grouped(status.final_height()), grouped(status.log_size()),
-               to_hex(status.state_root()).substr(0, kRootDigits), grouped(status.view()),
-               grouped(status.checkpoint_size()) + " (" + std::to_string(status.checkpoint_signatures()) + ")",
-               std::to_string(connected) + "/" + std::to_string(status.peers_size()), grouped(status.pool_envelopes()),
-               format_time(TimeMs{status.ledger_time_ms()}), status.why().empty() ? "progressing" : status.why()});
+    table.add({status.participant(), format_count(status.final_height()), format_count(status.log_size()),
+               to_hex(status.state_root()).substr(0, kRootDigits), format_count(status.view()),
+               format_count(status.checkpoint_size()) + " (" + std::to_string(status.checkpoint_signatures()) + ")",
+               std::to_string(connected) + "/" + std::to_string(status.peers_size()),
+               format_count(status.pool_envelopes()), format_time(TimeMs{status.ledger_time_ms()}),
+               status.why().empty() ? "progressing" : status.why()});
   }
   table.print(context.out);
   const auto first = std::find_if(responses.begin(), responses.end(),
@@ -184,8 +185,8 @@ void print_status_table(const Context& context, const std::vector<NodeStatusResp
   for (const auto& response : responses)
     if (response.write_quota)
       context.out << printable(response.status->participant()) << " may write "
-                  << grouped(static_cast<std::uint64_t>(response.write_quota->bytes)) << " bytes now, and "
-                  << grouped(static_cast<std::uint64_t>(response.write_quota->daily_bytes)) << " more each day.\n";
+                  << format_count(static_cast<std::uint64_t>(response.write_quota->bytes)) << " bytes now, and "
+                  << format_count(static_cast<std::uint64_t>(response.write_quota->daily_bytes)) << " more each day.\n";
   print_reported_participants(context.out, responses, &v1::GetStatusResponse::away,
                               "cannot vote now: its node is not reached, or has no vote");
   print_reported_participants(
@@ -231,7 +232,7 @@ ExitCode show_status(const Context& context) {
   if (responding < std::ssize(responses)) return ExitCode::kPartlyDone;
   const bool progressing =
       std::ranges::any_of(responses, [](const auto& response) { return response.status->progressing(); });
-  return progressing ? ExitCode::kOk : ExitCode::kStandsStill;
+  return progressing ? ExitCode::kOk : ExitCode::kStalled;
 }
 
 }  // namespace

@@ -107,7 +107,7 @@ void print(const Context& context, const QueryResult& result, std::string_view e
     table.add(std::move(cells));
   }
   if (!table.empty()) table.print(context.out);
-  context.out << (table.empty() ? "" : "\n") << grouped(result.rows.size())
+  context.out << (table.empty() ? "" : "\n") << format_count(result.rows.size())
               << (result.rows.size() == 1 ? " row" : " rows")
               << (result.more ? "; there are more: --offset, or a higher --limit" : "") << '\n';
 }
@@ -172,7 +172,7 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
       !context.options.json)
     print_root_key_uses(context, options);
   if (result->more && (options.csv || context.options.json))
-    context.err << "These are " << grouped(result->rows.size())
+    context.err << "These are " << format_count(result->rows.size())
                 << " rows, and there are more: --offset, or --csv alone\n";
   return ExitCode::kOk;
 }

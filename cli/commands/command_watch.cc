@@ -102,10 +102,10 @@ void add_watch_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("watch", "Follow the log: each leaf as it becomes final")->group("Questions");
   const auto options = std::make_shared<WatchOptions>();
   command->add_option("--from", options->from, "first leaf (default: the next new one)")
-      ->check([](const std::string& text) { return whole_number(text, 0); })
+      ->check([](const std::string& text) { return check_whole_number(text, 0); })
       ->type_name("INDEX");
   command->add_option("--count", options->count, "stop after so many leaves, or alerts (default: never)")
-      ->check([](const std::string& text) { return whole_number(text, 1); })
+      ->check([](const std::string& text) { return check_whole_number(text, 1); })
       ->type_name("N");
   command
       ->add_flag("--alerts", options->alerts,

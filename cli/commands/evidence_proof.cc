@@ -16,7 +16,7 @@ std::unexpected<Error> invalid(std::string field, std::string why) {
   return fail(Reason::PROOF_INVALID, std::move(field), std::move(why));
 }
 
-bool is_held(const ValidatorSet& set, const PublicKey& key, const std::string& participant) {
+bool is_validator_key(const ValidatorSet& set, const PublicKey& key, const std::string& participant) {
   const auto place = set.index_of(key);
   return place && set[*place].participant == participant;
 }
@@ -24,15 +24,16 @@ bool is_held(const ValidatorSet& set, const PublicKey& key, const std::string& p
 Result<void> check_holder(const v1::EvidencePair& pair, const EpochSets& epochs) {
   const auto key = PublicKey::from_bytes(pair.node_key());
   if (pair.has_first_checkpoint()) {  // A checkpoint does not name its epoch.
-    if (!key || std::ranges::none_of(epochs.sets,
-                                     [&](const ValidatorSet& set) { return is_held(set, *key, pair.participant()); }))
+    if (!key || std::ranges::none_of(epochs.sets, [&](const ValidatorSet& set) {
+          return is_validator_key(set, *key, pair.participant());
+        }))
       return invalid("node_key", "the key is not " + pair.participant() + "'s in any epoch that a node proves");
     return {};
   }
   const std::string epoch = std::to_string(pair.first().epoch());
   const ValidatorSet* set = epochs.of(Epoch{pair.first().epoch()});
   if (set == nullptr) return invalid("epoch", "no node proves who votes in epoch " + epoch);
-  if (!key || !is_held(*set, *key, pair.participant()))
+  if (!key || !is_validator_key(*set, *key, pair.participant()))
     return invalid("node_key", "the key is not " + pair.participant() + "'s in epoch " + epoch);
   return {};
 }

@@ -69,18 +69,18 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 46> kExample
     {"log-policy", "log-policy"},
 }};
 
-std::string value_of(const FieldDescriptor& field);
+std::string example_value(const FieldDescriptor& field);
 
 /// Returns an example of a structured list entry, such as "710231:8.00:1200.00".
-std::string entry_of(const google::protobuf::Descriptor& type) {
+std::string example_entry(const google::protobuf::Descriptor& type) {
   std::vector<std::string> entry;
-  for (int index = 0; index < type.field_count(); ++index) entry.push_back(value_of(*type.field(index)));
+  for (int index = 0; index < type.field_count(); ++index) entry.push_back(example_value(*type.field(index)));
   return absl::StrJoin(entry, ":");
 }
 
 /// Returns the value after "such as" in a help text: "2007Q1" for "a quarter, such as 2007Q1". Returns "" if there is
 /// none.
-std::string value_in(std::string_view help) {
+std::string example_in_help(std::string_view help) {
   constexpr std::string_view kBefore = "such as ";
   const std::size_t at = help.find(kBefore);
   if (at == std::string_view::npos) return "";
@@ -94,19 +94,19 @@ std::string value_in(std::string_view help) {
 
 /// Returns the example id from the help of an event in `group` whose first field is `field`, such as "RV-BW-2007" for
 /// the `id` of a review. Returns "" if there is none.
-std::string record_of(std::string_view group, std::string_view field) {
+std::string example_record_id(std::string_view group, std::string_view field) {
   for (const EventVerb& verb : event_verbs()) {
     if (verb.group != group || verb.first->name() != field) continue;
-    if (std::string value = value_in(field_option(*verb.first).help()); !value.empty()) return value;
+    if (std::string value = example_in_help(field_option(*verb.first).help()); !value.empty()) return value;
   }
   return "";
 }
 
 /// Returns a valid example value for the field.
-std::string value_of(const FieldDescriptor& field) {
+std::string example_value(const FieldDescriptor& field) {
   const v1::FieldOption& option = field_option(field);
-  if (std::string value = value_in(option.help()); !value.empty()) return value;
-  if (field.message_type() != nullptr) return entry_of(*field.message_type());
+  if (std::string value = example_in_help(option.help()); !value.empty()) return value;
+  if (field.message_type() != nullptr) return example_entry(*field.message_type());
   if (field.enum_type() != nullptr) return value_name(*field.enum_type()->value(1));
   for (const std::string& choice : option.choices())
     if (!choice.contains(' ')) return choice;
@@ -133,7 +133,7 @@ std::string value_of(const FieldDescriptor& field) {
     case v1::FieldOption::HOLDER:
       return field.name().ends_with("trader") ? "IN-TRADER-01" : "IN-AUTHORITY";
     case v1::FieldOption::RECORD_ID:
-      return record_of(field.name(), "id");
+      return example_record_id(field.name(), "id");
     case v1::FieldOption::CERTIFICATE_NUMBER:
       return field.name() == "number" ? "BW-0002601" : "BW-0002600";
     case v1::FieldOption::SOURCE_NUMBER:
@@ -148,15 +148,15 @@ std::string value_of(const FieldDescriptor& field) {
 }
 
 std::string example_of(const EventVerb& verb) {
-  std::string example = value_in(field_option(*verb.first).help());
-  if (example.empty()) example = record_of(verb.group, verb.first->name());
-  if (example.empty()) example = value_of(*verb.first);
+  std::string example = example_in_help(field_option(*verb.first).help());
+  if (example.empty()) example = example_record_id(verb.group, verb.first->name());
+  if (example.empty()) example = example_value(*verb.first);
   if (verb.event->option->signed_by() == v1::EventOption::OWN_KEY || verb.about_no_certificate) example += " --as BW";
   for (const EventOption& option : verb.options) {
     // Also include optional fields with fixed choices, because most events need one of the choices.
     if (!option.required && field_option(*option.field).choices().empty()) continue;
     example += " " + option.flag;
-    if (option.field->cpp_type() != FieldDescriptor::CPPTYPE_BOOL) example += " " + value_of(*option.field);
+    if (option.field->cpp_type() != FieldDescriptor::CPPTYPE_BOOL) example += " " + example_value(*option.field);
   }
   return example;
 }

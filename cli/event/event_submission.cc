@@ -52,7 +52,7 @@ Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arg
       fields[json_name(field)] = std::move(parts);
       return {};
     }
-    TRY_ASSIGN(const auto value, typed_value(field, text));
+    TRY_ASSIGN(const auto value, resolve_file_value(field, text));
     fields[json_name(field)] = value;
     return {};
   };
@@ -145,7 +145,7 @@ Result<void> EventSubmission::fetch_ledger_time() {
 /// the wrong party.
 Error EventSubmission::explain_missing_key(const std::string& party, Error missing) const {
   const std::string held = absl::StrJoin(wallet_.parties(), ", ");
-  if (!held.empty() && !wallet_.holds(party))
+  if (!held.empty() && !wallet_.has_key(party))
     missing.message += "; this is " + party + "'s to sign, and the home holds keys of " + held;
   return missing;
 }

@@ -37,7 +37,7 @@ Result<KeyLocation> locate_named_key(const std::filesystem::path& keys, const st
   const std::string party = text.substr(0, slash);
   const std::string holder = slash == std::string::npos ? "" : text.substr(slash + 1);
   std::filesystem::path file =
-      keys / party / (holder.empty() ? Wallet(keys).own_file(party) : "body-" + holder + ".key");
+      keys / party / (holder.empty() ? Wallet(keys).top_level_key_file(party) : "body-" + holder + ".key");
   std::error_code status;
   if (!holder.empty() && !std::filesystem::exists(file, status)) file = keys / party / ("trader-" + holder + ".key");
   if (!std::filesystem::exists(file, status))
@@ -55,7 +55,7 @@ std::optional<int> key_preference(const std::filesystem::path& file) {
   if (!name.ends_with(".key") || !(own || is_office || name.starts_with("trader-"))) return std::nullopt;
   std::ostringstream ignored_warnings;
   const auto stored = read_stored_key(file, ignored_warnings);
-  if (stored && stored->is_closed()) return is_office ? 3 : own ? 4 : 5;
+  if (stored && stored->needs_unlocking()) return is_office ? 3 : own ? 4 : 5;
   return own ? 0 : is_office ? 1 : 2;
 }
 

@@ -12,7 +12,7 @@
 
 namespace kimberlite::cli {
 
-Result<std::string> typed_value(const google::protobuf::FieldDescriptor& field, const std::string& text) {
+Result<std::string> resolve_file_value(const google::protobuf::FieldDescriptor& field, const std::string& text) {
   const v1::FieldOption& option = field_option(field);
   const bool is_key = option.form() == v1::FieldOption::PUBLIC_KEY;
   if (!is_key && option.form() != v1::FieldOption::DIGEST) return text;

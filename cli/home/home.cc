@@ -17,7 +17,7 @@ namespace kimberlite::cli {
 namespace {
 
 /// Collects all errors in client.toml, so that they can be reported together.
-class Faults {
+class ConfigErrors {
  public:
   void add(const std::string& key, const std::string& what) { messages_.push_back(key + " " + what); }
   [[nodiscard]] bool any() const { return !messages_.empty(); }
@@ -35,10 +35,10 @@ std::string address_of(std::string text) {
   return address ? address->to_string() : std::move(text);
 }
 
-void read_nodes(const toml::table& file, ClientConfig& config, Faults& faults) {
+void read_nodes(const toml::table& file, ClientConfig& config, ConfigErrors& errors) {
   const toml::table* nodes = file["nodes"].as_table();
   if (nodes == nullptr || nodes->empty()) {
-    faults.add("nodes", "must be a table with at least one node");
+    errors.add("nodes", "must be a table with at least one node");
     return;
   }
   for (const auto& [name, entry] : *nodes) {
@@ -51,19 +51,19 @@ void read_nodes(const toml::table& file, ClientConfig& config, Faults& faults) {
       node.tls = (*table)["tls"].value_or(std::string());
       for (const auto& [field, ignored] : *table)
         if (field != "grpc" && field != "http" && field != "tls")
-          faults.add(key + "." + std::string(field.str()), "is not a known key");
+          errors.add(key + "." + std::string(field.str()), "is not a known key");
     }
-    if (node.grpc.empty()) faults.add(key + ".grpc", "must be \"HOST:PORT\"");
+    if (node.grpc.empty()) errors.add(key + ".grpc", "must be \"HOST:PORT\"");
     config.nodes.push_back(std::move(node));
   }
 }
 
-void read_submit(const toml::table& file, ClientConfig& config, Faults& faults) {
+void read_submit(const toml::table& file, ClientConfig& config, ConfigErrors& errors) {
   if (const toml::table* submit = file["submit"].as_table()) {
     for (const auto& [party, entry] : *submit) {
       const std::string node = entry.value_or(std::string());
       if (config.find(node) == nullptr)
-        faults.add("submit." + std::string(party.str()), "names \"" + node + "\", which is not under [nodes]");
+        errors.add("submit." + std::string(party.str()), "names \"" + node + "\", which is not under [nodes]");
       config.submit.emplace(std::string(party.str()), node);
     }
   }
@@ -102,16 +102,16 @@ Result<ClientConfig> parse_client_config(std::string_view toml_text, const std::
                 std::string(problem.description()));
   }
   ClientConfig config;
-  Faults faults;
+  ConfigErrors errors;
   for (const auto& [key, ignored] : file)
     if (key != "default_node" && key != "nodes" && key != "submit")
-      faults.add(std::string(key.str()), "is not a known key");
-  read_nodes(file, config, faults);
-  read_submit(file, config, faults);
+      errors.add(std::string(key.str()), "is not a known key");
+  read_nodes(file, config, errors);
+  read_submit(file, config, errors);
   config.default_node = file["default_node"].value_or(std::string());
   if (config.find(config.default_node) == nullptr)
-    faults.add("default_node", "must name one of the nodes, not \"" + config.default_node + "\"");
-  if (faults.any()) return faults.failure(file_name);
+    errors.add("default_node", "must name one of the nodes, not \"" + config.default_node + "\"");
+  if (errors.any()) return errors.failure(file_name);
   return config;
 }
 

@@ -20,16 +20,16 @@ namespace {
 /// Size limit of the passphrase file: two lines with CRLF endings.
 constexpr std::size_t kSourceBytesMax = 2 * (kPassphraseBytesMax + 2);
 
-std::size_t characters_of(std::string_view text) {
+std::size_t character_count(std::string_view text) {
   std::size_t count = 0;
   for (; !text.empty(); ++count) text.remove_prefix(std::max<std::size_t>(1, first_code_point(text).bytes));
   return count;
 }
 
 /// Returns why the text is unacceptable as a new passphrase, or "" if it is acceptable.
-std::string fault_of(std::string_view passphrase) {
+std::string new_passphrase_problem(std::string_view passphrase) {
   if (!is_utf8(passphrase)) return "it is not UTF-8, so no other machine would open the key";
-  if (characters_of(passphrase) < kPassphraseCharactersMin)
+  if (character_count(passphrase) < kPassphraseCharactersMin)
     return "it has fewer than " + std::to_string(kPassphraseCharactersMin) + " characters";
   return "";
 }
@@ -50,7 +50,7 @@ Result<SecretText> prompt_for_secret(const std::string& prompt, const std::strin
 /// The process-wide passphrase source and cache of decrypted keys.
 class Passphrases {
  public:
-  void take_from(const std::string& file) {
+  void set_source(const std::string& file) {
     const std::lock_guard lock(mutex_);
     source_ = file;
     lines_.reset();
@@ -59,7 +59,7 @@ class Passphrases {
   Result<SecretKey> open(const ProtectedKey& key, const std::string& file) {
     const std::lock_guard lock(mutex_);
     if (const auto known = opened_.find(key); known != opened_.end()) return copy_of(known->second);
-    auto opened = source_.empty() ? open_by_person(key, file) : open_by_file(key, file);
+    auto opened = source_.empty() ? open_from_terminal(key, file) : open_from_source(key, file);
     if (!opened) return opened;
     return copy_of(opened_.emplace(key, *std::move(opened)).first->second);
   }
@@ -79,10 +79,10 @@ class Passphrases {
 
   Result<SecretText> choose(const std::string& file) {
     const std::lock_guard lock(mutex_);
-    if (source_.empty()) return choose_by_person(file);
+    if (source_.empty()) return choose_from_terminal(file);
     TRY_ASSIGN(const auto text, lines());
     const std::string_view last = text.substr(text.rfind('\n') + 1);
-    if (const std::string fault = fault_of(last); !fault.empty())
+    if (const std::string fault = new_passphrase_problem(last); !fault.empty())
       return fail(Reason::BAD_REQUEST, source_, "the last line is to be the new passphrase, and " + fault);
     return copy_of(last);
   }
@@ -96,7 +96,7 @@ class Passphrases {
     return SecretText(std::move(copy.append(text)));
   }
 
-  static Result<SecretKey> open_by_person(const ProtectedKey& key, const std::string& file) {
+  static Result<SecretKey> open_from_terminal(const ProtectedKey& key, const std::string& file) {
     const std::string prompt = "Passphrase of " + printable(file) + ": ";
     for (int tries = 0; tries < kPassphraseTriesMax; ++tries) {
       TRY_ASSIGN(const auto typed, prompt_for_secret((tries == 0 ? "" : "That does not open it. ") + prompt, file));
@@ -105,20 +105,20 @@ class Passphrases {
     return fail(Reason::BAD_REQUEST, file, "none of these passphrases opens the key");
   }
 
-  Result<SecretKey> open_by_file(const ProtectedKey& key, const std::string& file) {
+  Result<SecretKey> open_from_source(const ProtectedKey& key, const std::string& file) {
     TRY_ASSIGN(const auto text, lines());
     if (auto opened = open_protected_key(key, text.substr(0, text.find('\n')))) return *std::move(opened);
     return fail(Reason::BAD_REQUEST, file, "the first line of " + source_ + " does not open the key");
   }
 
-  static Result<SecretText> choose_by_person(const std::string& file) {
+  static Result<SecretText> choose_from_terminal(const std::string& file) {
     std::string before;
     for (int tries = 0; tries < kPassphraseTriesMax; ++tries) {
       auto typed = prompt_for_secret(before + "New passphrase of " + printable(file) + ", at least " +
                                          std::to_string(kPassphraseCharactersMin) + " characters: ",
                                      file);
       if (!typed) return typed;
-      if (const std::string fault = fault_of(typed->view()); !fault.empty()) {
+      if (const std::string fault = new_passphrase_problem(typed->view()); !fault.empty()) {
         before = "Another one, please: " + fault + ". ";
         continue;
       }
@@ -140,13 +140,13 @@ class Passphrases {
       if (read->open_to_all)
         std::cerr << "warning: every account of this machine can read the passphrase in " << source_
                   << "; take that away with chmod 600\n";
-      lines_.emplace(plain_lines(read->text.view()));
+      lines_.emplace(normalize_lines(read->text.view()));
     }
     return lines_->view();
   }
 
   /// Removes a byte order mark, carriage returns and the final newline.
-  static SecretText plain_lines(std::string_view text) {
+  static SecretText normalize_lines(std::string_view text) {
     std::string plain;
     plain.reserve(kSourceBytesMax);
     std::ranges::copy_if(without_byte_order_mark(text), std::back_inserter(plain), [](char c) { return c != '\r'; });
@@ -160,27 +160,27 @@ class Passphrases {
   std::map<ProtectedKey, SecretKey> opened_;
 };
 
-Passphrases& of_this_process() {
+Passphrases& process_passphrases() {
   static Passphrases passphrases;
   return passphrases;
 }
 
 }  // namespace
 
-void take_passphrases_from(const std::string& file) {
-  of_this_process().take_from(file);
+void set_passphrase_source(const std::string& file) {
+  process_passphrases().set_source(file);
 }
 
 Result<SecretKey> open_by_passphrase(const ProtectedKey& key, const std::string& file) {
-  return of_this_process().open(key, file);
+  return process_passphrases().open(key, file);
 }
 
-Result<SecretText> pin_of(const std::string& file, bool last_try) {
-  return of_this_process().pin(file, last_try);
+Result<SecretText> read_token_pin(const std::string& file, bool last_try) {
+  return process_passphrases().pin(file, last_try);
 }
 
 Result<SecretText> new_passphrase(const std::string& file) {
-  return of_this_process().choose(file);
+  return process_passphrases().choose(file);
 }
 
 }  // namespace kimberlite::cli

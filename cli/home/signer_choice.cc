@@ -22,7 +22,7 @@ Result<std::string> first_office(const GenesisDocument& genesis, const Wallet& w
     for (const auto& office : participant.bodies()) {
       if (role != OfficeRole::kAny && !(role == OfficeRole::kExporting ? office.exporting() : office.importing()))
         continue;
-      if (wallet.holds(party, office.holder())) return office.holder();
+      if (wallet.has_key(party, office.holder())) return office.holder();
       if (first.empty()) first = office.holder();
     }
   }
@@ -40,7 +40,7 @@ Result<std::string> first_office(const GenesisDocument& genesis, const Wallet& w
 }
 
 /// Returns whether a participant's delegate may sign the event. Delegates act on motions and carry out adopted ones.
-bool takes_delegate(const EventKind& kind, const v1::Event& event) {
+bool delegate_may_sign(const EventKind& kind, const v1::Event& event) {
   const auto& also = kind.option->also_signed_by();
   const auto content = open_event(event);
   return std::ranges::find(also, v1::EventOption::DELEGATE) != also.end() ||
@@ -72,7 +72,8 @@ Result<Signer> SignerChoice::office_with_role(const std::string& party, OfficeRo
   }
   const auto& participants = genesis_.genesis->participants();
   const bool in_genesis = std::ranges::find(participants, party, &v1::GenesisParticipant::code) != participants.end();
-  if (!in_genesis && wallet_.holds(party)) return wallet_.only(party, "body");  // The party joined after genesis.
+  if (!in_genesis && wallet_.has_key(party))
+    return wallet_.only_key_of_kind(party, "body");  // The party joined after genesis.
   const auto office = first_office(genesis_, wallet_, party, role);
   return office ? wallet_.office(party, *office) : std::unexpected(office.error());
 }
@@ -97,17 +98,17 @@ Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event&
     case v1::EventOption::OWN_KEY:
     case v1::EventOption::CHAIR: {
       // The root key is usually stored offline, so fall back to a delegate's key where the event allows it.
-      auto own = wallet_.own(party);
-      if (own || !takes_delegate(*kind, event)) return own;
-      auto delegate = wallet_.only(party, "delegate");
+      auto own = wallet_.top_level_key(party);
+      if (own || !delegate_may_sign(*kind, event)) return own;
+      auto delegate = wallet_.only_key_of_kind(party, "delegate");
       return delegate ? delegate : own;
     }
     case v1::EventOption::NODE:
-      return wallet_.in_file(party, holder);
+      return wallet_.key_from_file(party, holder);
     case v1::EventOption::SEALED_KEY:
       return wallet_.recovery_key(party);
     case v1::EventOption::TRADER:
-      return holder.empty() ? wallet_.only(party, "trader") : wallet_.trader(party, holder);
+      return holder.empty() ? wallet_.only_key_of_kind(party, "trader") : wallet_.trader(party, holder);
     default:
       break;
   }

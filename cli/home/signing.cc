@@ -24,7 +24,7 @@ SignedBytes sign_event(const Digest& chain_id, const Signer& signer, const v1::E
   return result;
 }
 
-std::int32_t civil_day_here() {
+std::int32_t local_civil_day() {
   const std::time_t now = std::time(nullptr);
   std::tm local{};
   localtime_r(&now, &local);

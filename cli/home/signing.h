@@ -29,7 +29,7 @@ struct SignedBytes {
 SignedBytes sign_event(const Digest& chain_id, const Signer& signer, const v1::Event& event, TimeMs not_after,
                        const std::string& nonce);
 /// Returns today's date in the local time zone, as days since 1970-01-01.
-std::int32_t civil_day_here();
+std::int32_t local_civil_day();
 /// Returns 16 random bytes from the operating system.
 std::string random_nonce();
 /// Returns the id of a serialized SignedEnvelope, or zero if the bytes do not parse.

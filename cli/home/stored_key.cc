@@ -29,7 +29,7 @@ std::string_view take_line(std::string_view& text) {
   return line;
 }
 
-bool is_remark(std::string_view line) {
+bool is_comment_or_blank(std::string_view line) {
   return line.empty() || line.starts_with('#');
 }
 
@@ -59,16 +59,16 @@ SecretText key_lines(const SecretKey& key, const SecretText* passphrase) {
 }
 
 /// Returns the comment lines of a key file, except for the generated public key comment.
-std::string remarks_in(std::string_view text) {
-  std::string remarks;
+std::string user_comments(std::string_view text) {
+  std::string comments;
   for (text = without_byte_order_mark(text); !text.empty();) {
     const std::string_view line = take_line(text);
-    if (line.starts_with('#') && !line.starts_with(kPublicKeyComment)) remarks.append(line).append("\n");
+    if (line.starts_with('#') && !line.starts_with(kPublicKeyComment)) comments.append(line).append("\n");
   }
-  return remarks;
+  return comments;
 }
 
-std::unexpected<Error> cannot(const std::filesystem::path& path, const std::string& what, int error) {
+std::unexpected<Error> key_file_io_error(const std::filesystem::path& path, const std::string& what, int error) {
   return fail(Reason::STORE_IO, path.string(), what + ": " + std::strerror(error));
 }
 
@@ -76,20 +76,21 @@ std::unexpected<Error> cannot(const std::filesystem::path& path, const std::stri
 
 Result<StoredKey> parse_key_file(std::string_view text, const std::string& name) {
   std::optional<StoredKey> stored;
-  std::optional<PublicKey> noted;
+  std::optional<PublicKey> commented_public_key;
   text = without_byte_order_mark(text);
   while (!text.empty()) {
     const std::string_view line = take_line(text);
     if (line.starts_with(kPublicKeyComment))
-      if (const auto bytes = from_hex(line.substr(kPublicKeyComment.size()))) noted = PublicKey::from_bytes(*bytes);
-    if (is_remark(line)) continue;
+      if (const auto bytes = from_hex(line.substr(kPublicKeyComment.size())))
+        commented_public_key = PublicKey::from_bytes(*bytes);
+    if (is_comment_or_blank(line)) continue;
     if (stored) return fail(Reason::BAD_REQUEST, name, "the file holds more than one key");
     auto key = key_of_line(line, name);
     if (!key) return key;
     stored = *std::move(key);
   }
   if (!stored) return fail(Reason::BAD_REQUEST, name, "the file holds no key");
-  stored->noted = noted;
+  stored->commented_public_key = commented_public_key;
   return *std::move(stored);
 }
 
@@ -116,16 +117,16 @@ Result<SecretKey> load_key(const std::filesystem::path& path, std::ostream& warn
   auto key = protected_key != nullptr ? open_by_passphrase(*protected_key, path.string())
              : uri != nullptr         ? open_token_key(*uri, path.string())
                                       : Result<SecretKey>(std::get<SecretKey>(std::move(stored.key)));
-  if (key && stored.noted && *stored.noted != key->public_key())
+  if (key && stored.commented_public_key && *stored.commented_public_key != key->public_key())
     warnings << "warning: " << printable(path.string()) << " notes another public key than it holds, which is "
              << key->public_key().hex() << '\n';
   return key;
 }
 
-Result<PublicKey> shown_key(const std::filesystem::path& path, std::ostream& warnings) {
+Result<PublicKey> public_key_for_display(const std::filesystem::path& path, std::ostream& warnings) {
   TRY_ASSIGN(const auto stored, read_stored_key(path, warnings));
-  if (!stored.is_closed()) return std::get<SecretKey>(stored.key).public_key();
-  if (stored.noted) return *stored.noted;
+  if (!stored.needs_unlocking()) return std::get<SecretKey>(stored.key).public_key();
+  if (stored.commented_public_key) return *stored.commented_public_key;
   if (const auto* uri = std::get_if<std::string>(&stored.key)) return token_public_key(*uri);
   const auto key = load_key(path, warnings);
   return key ? Result<PublicKey>(key->public_key()) : std::unexpected(key.error());
@@ -148,7 +149,7 @@ Result<void> rewrite_key(const std::filesystem::path& path, const SecretKey& key
   const auto file = std::filesystem::canonical(path, status);  // Rewrite a symlink's target, not the link.
   struct stat old{};
   if (status || ::stat(file.c_str(), &old) != 0)
-    return cannot(path, "cannot be found", status ? status.value() : errno);
+    return key_file_io_error(path, "cannot be found", status ? status.value() : errno);
   // While the user typed the passphrase, another command may have moved the recovery key into this file. That would be
   // its only copy, so it must not be overwritten.
   TRY_ASSIGN(const auto there, load_key(file));
@@ -159,17 +160,17 @@ Result<void> rewrite_key(const std::filesystem::path& path, const SecretKey& key
   const std::filesystem::path beside = file.string() + ".rewritten";
   std::filesystem::remove(beside, status);  // An interrupted attempt may have left this file.
   const SecretText lines = key_lines(key, passphrase);
-  const std::string remarks = remarks_in(before->text.view());
+  const std::string comments = user_comments(before->text.view());
   std::string text;
-  text.reserve(lines.view().size() + remarks.size());  // Reallocation would leave copies of the secret in memory.
-  const SecretText whole(std::move(text.append(lines.view()).append(remarks)));
+  text.reserve(lines.view().size() + comments.size());  // Reallocation would leave copies of the secret in memory.
+  const SecretText whole(std::move(text.append(lines.view()).append(comments)));
   TRY(write_new_file(beside, whole.view(), kSecretMode));
   // Preserve the owner when root rewrites another user's file.
   const bool others = old.st_uid != ::geteuid();
   if ((others && ::chown(beside.c_str(), old.st_uid, old.st_gid) != 0) || ::rename(beside.c_str(), file.c_str()) != 0) {
     const int error = errno;
     ::unlink(beside.c_str());
-    return cannot(path, "cannot be replaced, and stays as it was", error);
+    return key_file_io_error(path, "cannot be replaced, and stays as it was", error);
   }
   return {};
 }

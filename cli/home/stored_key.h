@@ -23,10 +23,10 @@ struct StoredKey {
   /// a string is the URI of a key on a hardware token (token_key.h)
   std::variant<SecretKey, ProtectedKey, std::string> key;
   /// The key in the file's "# public key HEX" comment. It is not authenticated, so use it only for display.
-  std::optional<PublicKey> noted;
+  std::optional<PublicKey> commented_public_key;
 
   /// Returns whether signing requires a passphrase or a PIN.
-  [[nodiscard]] bool is_closed() const { return !std::holds_alternative<SecretKey>(key); }
+  [[nodiscard]] bool needs_unlocking() const { return !std::holds_alternative<SecretKey>(key); }
 };
 
 /// Parses the text of a key file. Fails with BAD_REQUEST; `name` identifies the file in the error.
@@ -38,7 +38,7 @@ Result<StoredKey> read_stored_key(const std::filesystem::path& path, std::ostrea
 /// file's public key comment does not match the key. Fails as read_stored_key does, or if the key cannot be unlocked.
 Result<SecretKey> load_key(const std::filesystem::path& path, std::ostream& warnings = std::cerr);
 /// Returns the file's public key for display. For a locked key, uses the file's comment if possible, to avoid a prompt.
-Result<PublicKey> shown_key(const std::filesystem::path& path, std::ostream& warnings = std::cerr);
+Result<PublicKey> public_key_for_display(const std::filesystem::path& path, std::ostream& warnings = std::cerr);
 
 /// Writes a new key file with mode 0600, and creates its folder. `passphrase` may be null. Fails with BAD_REQUEST if
 /// the file exists.

@@ -21,7 +21,7 @@ namespace kimberlite::cli {
 
 namespace {
 
-std::unexpected<Error> refused(const std::string& uri, std::string why) {
+std::unexpected<Error> token_error(const std::string& uri, std::string why) {
   return fail(Reason::BAD_REQUEST, uri, std::move(why));
 }
 
@@ -73,7 +73,8 @@ std::optional<PublicKey> key_of_point(std::string_view point) {
 using Uri = std::unique_ptr<P11KitUri, decltype(&p11_kit_uri_free)>;
 
 /// Appends an entry to `found` for each Ed25519 key in `slot` that matches the URI, up to two.
-void find_on(CK_FUNCTION_LIST* module, CK_SLOT_ID slot, P11KitUri* uri, std::vector<std::shared_ptr<TokenKey>>& found) {
+void find_keys_on_token(CK_FUNCTION_LIST* module, CK_SLOT_ID slot, P11KitUri* uri,
+                        std::vector<std::shared_ptr<TokenKey>>& found) {
   CK_OBJECT_CLASS kind = CKO_PUBLIC_KEY;
   CK_KEY_TYPE type = CKK_EC_EDWARDS;
   std::vector<CK_ATTRIBUTE> wanted{attribute(CKA_CLASS, kind), attribute(CKA_KEY_TYPE, type)};
@@ -97,11 +98,11 @@ void find_on(CK_FUNCTION_LIST* module, CK_SLOT_ID slot, P11KitUri* uri, std::vec
   found.insert(found.end(), count, token);
 }
 
-Result<std::shared_ptr<TokenKey>> find(const std::string& uri) {
-  if (modules() == nullptr) return refused(uri, "no PKCS#11 module is configured on this machine (p11-kit)");
+Result<std::shared_ptr<TokenKey>> find_token_key(const std::string& uri) {
+  if (modules() == nullptr) return token_error(uri, "no PKCS#11 module is configured on this machine (p11-kit)");
   const Uri parsed(p11_kit_uri_new(), p11_kit_uri_free);
   if (p11_kit_uri_parse(uri.c_str(), P11_KIT_URI_FOR_ANY, parsed.get()) != P11_KIT_URI_OK)
-    return refused(uri, "this is no PKCS#11 URI, such as \"pkcs11:token=Ministry;object=root\"");
+    return token_error(uri, "this is no PKCS#11 URI, such as \"pkcs11:token=Ministry;object=root\"");
   std::vector<std::shared_ptr<TokenKey>> found;
   for (CK_FUNCTION_LIST** module = modules(); *module != nullptr; ++module) {
     CK_ULONG count = 0;
@@ -111,12 +112,13 @@ Result<std::shared_ptr<TokenKey>> find(const std::string& uri) {
     for (const CK_SLOT_ID slot : slots) {
       CK_TOKEN_INFO token{};
       if ((*module)->C_GetTokenInfo(slot, &token) == CKR_OK && p11_kit_uri_match_token_info(parsed.get(), &token) == 1)
-        find_on(*module, slot, parsed.get(), found);
+        find_keys_on_token(*module, slot, parsed.get(), found);
     }
   }
-  if (found.empty()) return refused(uri, "no token that is there has an Ed25519 key of this name. Is it plugged in?");
-  if (found.size() > 1) return refused(uri, "it names more than one key: add object= or id=");
-  if (found[0]->public_key == PublicKey{}) return refused(uri, "the token does not tell the public key");
+  if (found.empty())
+    return token_error(uri, "no token that is there has an Ed25519 key of this name. Is it plugged in?");
+  if (found.size() > 1) return token_error(uri, "it names more than one key: add object= or id=");
+  if (found[0]->public_key == PublicKey{}) return token_error(uri, "the token does not tell the public key");
   return found[0];
 }
 
@@ -143,19 +145,19 @@ bool is_logged_in(const TokenKey& token) {
 Result<void> log_in(const TokenKey& token, const std::string& uri, const std::string& file, TokenLogins& logins) {
   if (is_logged_in(token)) return {};
   const auto reject = [&](std::string why) {
-    logins.rejection = refused(uri, std::move(why)).error();
+    logins.rejection = token_error(uri, std::move(why)).error();
     return std::unexpected(*logins.rejection);
   };
   CK_TOKEN_INFO info{};
   if (const CK_RV status = token.module->C_GetTokenInfo(token.slot, &info); status != CKR_OK)
-    return refused(uri, std::string("the token does not report its state: ") + p11_kit_strerror(status));
+    return token_error(uri, std::string("the token does not report its state: ") + p11_kit_strerror(status));
   if ((info.flags & CKF_USER_PIN_LOCKED) != 0)
     return reject("the token's PIN is locked. Unlock it with the tool that came with the token");
   const std::pair place(token.module, token.slot);
   if (const auto earlier = logins.without_pin.find(place); earlier != logins.without_pin.end())
     return std::unexpected(earlier->second);
   const bool last_try = (info.flags & CKF_USER_PIN_FINAL_TRY) != 0;
-  const auto pin = pin_of(file, last_try);
+  const auto pin = read_token_pin(file, last_try);
   if (!pin) {
     if (last_try) logins.rejection = pin.error();
     return std::unexpected(logins.without_pin.emplace(place, pin.error()).first->second);
@@ -170,7 +172,7 @@ Result<void> log_in(const TokenKey& token, const std::string& uri, const std::st
       ". It was tried once. Check it before you run the command again, because a few wrong PINs lock a token");
 }
 
-Result<CK_OBJECT_HANDLE> secret_half(TokenKey& token, const std::string& uri) {
+Result<CK_OBJECT_HANDLE> find_private_key(TokenKey& token, const std::string& uri) {
   CK_OBJECT_CLASS kind = CKO_PRIVATE_KEY;
   std::array wanted{attribute(CKA_CLASS, kind),
                     CK_ATTRIBUTE{CKA_ID, token.id.data(), static_cast<CK_ULONG>(token.id.size())}};
@@ -179,7 +181,7 @@ Result<CK_OBJECT_HANDLE> secret_half(TokenKey& token, const std::string& uri) {
   token.module->C_FindObjectsInit(token.session, wanted.data(), wanted.size());
   token.module->C_FindObjects(token.session, &object, 1, &count);
   token.module->C_FindObjectsFinal(token.session);
-  if (count == 0) return refused(uri, "the token has no secret key with the id of this public one");
+  if (count == 0) return token_error(uri, "the token has no secret key with the id of this public one");
   return object;
 }
 
@@ -200,7 +202,7 @@ Signature sign(const TokenKey& token, CK_OBJECT_HANDLE key, std::string_view mes
 }  // namespace
 
 Result<PublicKey> token_public_key(const std::string& uri) {
-  TRY_ASSIGN(const auto token, find(uri));
+  TRY_ASSIGN(const auto token, find_token_key(uri));
   return token->public_key;
 }
 
@@ -211,9 +213,9 @@ Result<SecretKey> open_token_key(const std::string& uri, const std::string& file
   auto& opened = logins.opened;
   auto known = opened.find(uri);
   if (known == opened.end()) {
-    TRY_ASSIGN(const auto token, find(uri));
+    TRY_ASSIGN(const auto token, find_token_key(uri));
     TRY(log_in(*token, uri, file, logins));
-    TRY_ASSIGN(const auto secret, secret_half(*token, uri));
+    TRY_ASSIGN(const auto secret, find_private_key(*token, uri));
     known = opened.emplace(uri, std::pair(token, secret)).first;
   }
   const auto& [token, secret] = known->second;

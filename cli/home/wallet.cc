@@ -19,14 +19,14 @@ std::string holder_in(std::string_view file) {
 
 }  // namespace
 
-bool Wallet::holds(const std::string& party) const {
+bool Wallet::has_key(const std::string& party) const {
   const auto cached = cache_.lower_bound(party + "/");
   std::error_code status;
   return (cached != cache_.end() && cached->first.starts_with(party + "/")) ||
          std::filesystem::is_directory(keys_ / party, status);
 }
 
-bool Wallet::holds(const std::string& party, const std::string& office) const {
+bool Wallet::has_key(const std::string& party, const std::string& office) const {
   const std::string file = "body-" + office + ".key";
   std::error_code status;
   return cache_.contains(party + "/" + file) || std::filesystem::exists(keys_ / party / file, status);
@@ -41,7 +41,7 @@ std::vector<std::string> Wallet::parties() const {
   return all;
 }
 
-std::string Wallet::own_file(const std::string& party) const {
+std::string Wallet::top_level_key_file(const std::string& party) const {
   if (party == "CLOCK") return "clock.key";
   if (party == "UNSC") return "sanctions.key";
   std::error_code status;
@@ -50,21 +50,21 @@ std::string Wallet::own_file(const std::string& party) const {
 
 Result<void> Wallet::promote_recovery_key(const std::string& party) {
   const auto folder = keys_ / party;
-  const std::string own = own_file(party);
+  const std::string key_file = top_level_key_file(party);
   std::error_code status;
   for (int number = 0; number < kReplacedMax && !status; ++number) {
     const auto kept = folder / ("replaced-" + std::to_string(number) + ".key");
     if (std::filesystem::exists(kept, status)) continue;
-    if (std::filesystem::exists(folder / own, status)) std::filesystem::rename(folder / own, kept, status);
+    if (std::filesystem::exists(folder / key_file, status)) std::filesystem::rename(folder / key_file, kept, status);
     break;
   }
-  if (!status) std::filesystem::rename(folder / "next.key", folder / own, status);
+  if (!status) std::filesystem::rename(folder / "next.key", folder / key_file, status);
   cache_.clear();
   return status ? fail(Reason::STORE_IO, (folder / "next.key").string(), "cannot be renamed: " + status.message())
                 : Result<void>();
 }
 
-Result<Signer> Wallet::only(const std::string& party, const std::string& kind) {
+Result<Signer> Wallet::only_key_of_kind(const std::string& party, const std::string& kind) {
   std::set<std::string> names;
   const auto note = [&](const std::string& file) {
     if (file.starts_with(kind + "-") && file.ends_with(".key")) names.insert(file);
@@ -80,17 +80,17 @@ Result<Signer> Wallet::only(const std::string& party, const std::string& kind) {
                             : "the home has keys of more than one " + kind + " of " + party + ": name who signs");
 }
 
-Result<Signer> Wallet::in_file(const std::string& party, const std::string& file) {
+Result<Signer> Wallet::key_from_file(const std::string& party, const std::string& file) {
   TRY_ASSIGN(auto key, load_key(file, warnings_));
   return Signer{party, &cache_.insert_or_assign(file, std::move(key)).first->second, {}};
 }
 
-Result<Signer> Wallet::find_or_make(const std::string& party, const std::string& file, bool keep) {
+Result<Signer> Wallet::find_or_create(const std::string& party, const std::string& file, bool save) {
   std::error_code status;
   if (cache_.contains(party + "/" + file) || std::filesystem::exists(keys_ / party / file, status))
     return signer(party, file);
   SecretKey key = SecretKey::generate();
-  if (keep) TRY(save_new_key(keys_ / party / file, key));
+  if (save) TRY(save_new_key(keys_ / party / file, key));
   return Signer{party, &cache_.emplace(party + "/" + file, std::move(key)).first->second, holder_in(file)};
 }
 

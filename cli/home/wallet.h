@@ -43,9 +43,9 @@ class Wallet {
   Result<Signer> clock() { return signer("CLOCK", "clock.key"); }
   Result<Signer> sanctions() { return signer("UNSC", "sanctions.key"); }
   /// Returns the key at the top of the party's key hierarchy: a root, observer, clock or sanctions key.
-  Result<Signer> own(const std::string& party) { return signer(party, own_file(party)); }
+  Result<Signer> top_level_key(const std::string& party) { return signer(party, top_level_key_file(party)); }
   /// Returns the file name of the party's top-level key.
-  [[nodiscard]] std::string own_file(const std::string& party) const;
+  [[nodiscard]] std::string top_level_key_file(const std::string& party) const;
   /// Returns the recovery key, which can replace the party's top-level key.
   Result<Signer> recovery_key(const std::string& party) { return signer(party, "next.key"); }
   /// Renames the recovery key's file to that of the top-level key, after the ledger has accepted the replacement. The
@@ -53,15 +53,15 @@ class Wallet {
   Result<void> promote_recovery_key(const std::string& party);
   /// Returns the party's only key of `kind`: "body", "trader" or "delegate". Fails with BAD_REQUEST if there are none
   /// or several.
-  Result<Signer> only(const std::string& party, const std::string& kind);
+  Result<Signer> only_key_of_kind(const std::string& party, const std::string& kind);
   /// Loads a key from an arbitrary path, to sign for `party`.
-  Result<Signer> in_file(const std::string& party, const std::string& file);
+  Result<Signer> key_from_file(const std::string& party, const std::string& file);
   /// Returns the key in the party's `file`, or generates one if the file is missing. Writes a new key only if `save` is
   /// set.
-  Result<Signer> find_or_make(const std::string& party, const std::string& file, bool keep);
+  Result<Signer> find_or_create(const std::string& party, const std::string& file, bool save);
   /// These return whether the wallet has any key of the party, or the key of one of its offices.
-  [[nodiscard]] bool holds(const std::string& party) const;
-  [[nodiscard]] bool holds(const std::string& party, const std::string& office) const;
+  [[nodiscard]] bool has_key(const std::string& party) const;
+  [[nodiscard]] bool has_key(const std::string& party, const std::string& office) const;
   /// Returns the sorted codes of the parties that have a key folder.
   [[nodiscard]] std::vector<std::string> parties() const;
 

@@ -106,12 +106,12 @@ Result<v1::ParticipantAdmit> keys_of(const std::string& code, const NewParticipa
                                      bool save) {
   v1::ParticipantAdmit keys;
   const auto make = [&](const std::string& file, std::string& out) -> Result<void> {
-    TRY_ASSIGN(const auto signer, wallet.find_or_make(code, file, save));
+    TRY_ASSIGN(const auto signer, wallet.find_or_create(code, file, save));
     out = signer.key->public_key().view();
     return {};
   };
   TRY(make("root.key", *keys.mutable_root_key()));
-  TRY_ASSIGN(const auto recovery_key, wallet.find_or_make(code, "next.key", save));
+  TRY_ASSIGN(const auto recovery_key, wallet.find_or_create(code, "next.key", save));
   keys.set_next_root_digest(std::string(sha256(recovery_key.key->public_key().view()).view()));
   const auto make_all = [&](const std::set<std::string>& names, const std::string& prefix, auto& list) -> Result<void> {
     for (const std::string& name : names) {

@@ -51,9 +51,9 @@ json::object ImportCheck::to_json() const {
 }
 
 void ImportCheck::print(std::ostream& out) const {
-  out << grouped(can_be_sent) << (can_be_sent == 1 ? " line" : " lines") << " can be sent\n";
+  out << format_count(can_be_sent) << (can_be_sent == 1 ? " line" : " lines") << " can be sent\n";
   if (left_out > 0) {
-    out << grouped(left_out)
+    out << format_count(left_out)
         << " are of events that this program does not know, or lack a key here, and are left out\n";
   }
   if (time_mismatches > 0) out << time_mismatch_notice(time_mismatches);

@@ -43,7 +43,7 @@ json::object counts_to_json(const std::map<std::string, std::uint64_t>& counts) 
 }
 
 void print_omitted_count(std::size_t lines, std::ostream& out) {
-  if (lines > kLinesShown) out << "and " << grouped(lines - kLinesShown) << " more; --json lists all\n";
+  if (lines > kLinesShown) out << "and " << format_count(lines - kLinesShown) << " more; --json lists all\n";
 }
 
 }  // namespace
@@ -73,7 +73,7 @@ void print_line_warnings(const std::vector<LineResult>& lines_with_warnings, std
 }
 
 std::string time_mismatch_notice(std::uint64_t lines) {
-  return grouped(lines) + (lines == 1 ? " line says" : " lines say") +
+  return format_count(lines) + (lines == 1 ? " line says" : " lines say") +
          " with t when it happened. The ledger's clock does not go back: it records when it takes an event.\n"
          "A certificate without issue_date is dated by t. To try a file of the past, make a replay network that "
          "begins\n"
@@ -143,19 +143,20 @@ json::object ImportReport::to_json() const {
 
 void ImportReport::print(std::ostream& out) const {
   FieldList fields;
-  const auto count = [](std::uint64_t number) { return number == 0 ? std::string() : grouped(number); };
-  fields.add("accepted", grouped(accepted));
-  fields.add("refused", grouped(refused));
+  const auto count = [](std::uint64_t number) { return number == 0 ? std::string() : format_count(number); };
+  fields.add("accepted", format_count(accepted));
+  fields.add("refused", format_count(refused));
   fields.add("in the genesis document", count(in_genesis));
   fields.add("of these from an earlier run", count(resumed));
   fields.add("of these entered by somebody else before", count(on_ledger));
   fields.add("importers' acknowledgements", count(acknowledgements));
   fields.add("clock advances", count(clock_advances));
   fields.add("submitted through another node", count(failovers));
-  for (const auto& [action, number] : not_understood) fields.add("not understood: " + action, grouped(number));
-  for (const auto& [party, number] : without_key) fields.add("no key of " + party, grouped(number));
+  for (const auto& [action, number] : not_understood) fields.add("not understood: " + action, format_count(number));
+  for (const auto& [party, number] : without_key) fields.add("no key of " + party, format_count(number));
   fields.add("left out of these", count(left_out));
-  fields.add("verdicts as expected", grouped(lines - left_out - differing.size()) + " of " + grouped(lines - left_out));
+  fields.add("verdicts as expected",
+             format_count(lines - left_out - differing.size()) + " of " + format_count(lines - left_out));
   fields.add("time", tenths(seconds) + " s");
   fields.print(out);
   if (time_mismatches > 0) out << '\n' << time_mismatch_notice(time_mismatches);

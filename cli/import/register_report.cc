@@ -57,8 +57,8 @@ void print_left_out(const std::vector<registers::LeftOut>& left_out, std::ostrea
   std::vector<std::string> groups;
   for (const auto& [why, these] : lines) {
     const std::span shown(these.data(), std::min(these.size(), kRowsShown));
-    groups.push_back(grouped(these.size()) + " " + std::string(words.at(why)) + " (line " + absl::StrJoin(shown, ", ") +
-                     (these.size() > kRowsShown ? ", ...)" : ")"));
+    groups.push_back(format_count(these.size()) + " " + std::string(words.at(why)) + " (line " +
+                     absl::StrJoin(shown, ", ") + (these.size() > kRowsShown ? ", ...)" : ")"));
   }
   if (!groups.empty()) out << "Rows that are left out: " << absl::StrJoin(groups, "; ") << '\n';
 }
@@ -81,7 +81,7 @@ void print_totals(const ImportFile& file, std::ostream& out) {
   const registers::RegisterReading& reading = *file.register_read;
   const registers::Totals& totals = reading.totals;
   const EventKind& event = *event_kind_named(reading.map.event);
-  out << grouped(totals.certificates) << (totals.certificates == 1 ? " certificate" : " certificates");
+  out << format_count(totals.certificates) << (totals.certificates == 1 ? " certificate" : " certificates");
   for (const auto& [key, sum] : totals.sums)
     out << ", "
         << (shape_of(*field_named(*event.type, key)) == Shape::kHundredths ? format_hundredths_grouped(sum)

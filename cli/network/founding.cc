@@ -16,13 +16,13 @@ namespace {
 
 using google::protobuf::util::MessageDifferencer;
 
-std::unexpected<Error> no_offer(const std::string& file, std::string message) {
+std::unexpected<Error> invalid_offer(const std::string& file, std::string message) {
   return fail(Reason::BAD_REQUEST, file, std::move(message));
 }
 
 /// Checks that the offer contains exactly one participant, and otherwise only that participant's prefixes and lots.
 Result<void> check_part(const v1::Genesis& part, const std::string& file) {
-  if (part.participants_size() != 1) return no_offer(file, "an offer is of one participant");
+  if (part.participants_size() != 1) return invalid_offer(file, "an offer is of one participant");
   const std::string& code = part.participants(0).code();
   v1::Genesis others = part;
   others.clear_participants();
@@ -31,7 +31,7 @@ Result<void> check_part(const v1::Genesis& part, const std::string& file) {
   const bool own = std::ranges::all_of(part.prefixes(), [&](const auto& one) { return one.participant() == code; }) &&
                    std::ranges::all_of(part.lots(), [&](const auto& one) { return one.holder() == code; });
   if (!own || others.ByteSizeLong() > 0)
-    return no_offer(file, "it offers more than the participant " + code + " with its prefixes and lots");
+    return invalid_offer(file, "it offers more than the participant " + code + " with its prefixes and lots");
   return {};
 }
 
@@ -60,14 +60,14 @@ std::string format_offer(const v1::Genesis& part, const SecretKey& root) {
 
 Result<v1::Genesis> read_offer(std::string_view text, const std::string& file) {
   const auto note = parse_note(without_byte_order_mark(text));
-  if (!note) return no_offer(file, "this is no offer as `kimberlite offer` writes it: " + note.error().message);
+  if (!note) return invalid_offer(file, "this is no offer as `kimberlite offer` writes it: " + note.error().message);
   v1::Genesis part;
   const auto read = google::protobuf::util::JsonStringToMessage(note->text, &part);
-  if (!read.ok()) return no_offer(file, "this is no offer as `kimberlite offer` writes it: " + read.ToString());
+  if (!read.ok()) return invalid_offer(file, "this is no offer as `kimberlite offer` writes it: " + read.ToString());
   TRY(check_part(part, file));
   const v1::GenesisParticipant& participant = part.participants(0);
   const auto root = PublicKey::from_bytes(participant.root_key());
-  if (!root) return no_offer(file, "it names no root key");
+  if (!root) return invalid_offer(file, "it names no root key");
   const auto signers = verify_note(*note, {{.name = participant.code(), .key = *root}});
   if (!signers || signers->empty())
     return fail(Reason::PROOF_INVALID, file,
@@ -86,7 +86,7 @@ void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer) {
   prefix.set_participant(code);
 }
 
-Result<GenesisDocument> gather(const NetworkTemplate& wanted, const std::vector<v1::Genesis>& offers) {
+Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const std::vector<v1::Genesis>& offers) {
   std::map<std::string, const v1::Genesis*> by_code;
   for (const v1::Genesis& offer : offers)
     if (const std::string& code = offer.participants(0).code(); !by_code.emplace(code, &offer).second)
@@ -96,8 +96,8 @@ Result<GenesisDocument> gather(const NetworkTemplate& wanted, const std::vector<
   return parse_genesis(format_genesis(genesis));
 }
 
-std::vector<std::string> differences(const v1::Genesis& document, const v1::Genesis& offer,
-                                     const v1::Genesis& network_template) {
+std::vector<std::string> differences_from_offer(const v1::Genesis& document, const v1::Genesis& offer,
+                                                const v1::Genesis& network_template) {
   const v1::GenesisParticipant& own = offer.participants(0);
   const auto found = std::ranges::find(document.participants(), own.code(), &v1::GenesisParticipant::code);
   if (found == document.participants().end()) return {"participants: " + own.code() + " is missing"};

@@ -30,11 +30,11 @@ void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer);
 
 /// Builds the genesis document from a template and the offers, whose order does not matter. Fails with BAD_REQUEST if a
 /// participant has two offers, and with BAD_CONFIGURATION if the document is incomplete.
-Result<GenesisDocument> gather(const NetworkTemplate& wanted, const std::vector<v1::Genesis>& offers);
+Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const std::vector<v1::Genesis>& offers);
 
 /// Returns the names of the fields in which the document differs from the offer, for the offer's participant. Its lots
 /// and prefixes must be those that add_offer_to() yields with `network_template`, which may be empty.
-std::vector<std::string> differences(const v1::Genesis& document, const v1::Genesis& offer,
-                                     const v1::Genesis& network_template);
+std::vector<std::string> differences_from_offer(const v1::Genesis& document, const v1::Genesis& offer,
+                                                const v1::Genesis& network_template);
 
 }  // namespace kimberlite::cli

@@ -97,7 +97,7 @@ void print_marked_fields(const v1::Genesis& genesis, const std::vector<FieldDiff
 }
 
 /// Returns the chain id in groups of four digits, for reading aloud.
-std::string read_out(const Digest& chain_id) {
+std::string grouped_fingerprint(const Digest& chain_id) {
   constexpr std::size_t kDigitsAtOnce = 4;
   const std::string digits = chain_id.hex();
   std::vector<std::string> text;
@@ -164,7 +164,7 @@ void print_genesis(const GenesisDocument& document, std::ostream& out) {
   out << (differences.empty() ? "\nNo field differs from its default.\n"
                               : "\nThese fields differ from the defaults:\n\n");
   print_differences(differences, "default", out);
-  out << "\nfingerprint  " << read_out(document.chain_id)
+  out << "\nfingerprint  " << grouped_fingerprint(document.chain_id)
       << "\nRead it out to the others: only the same document has the same fingerprint.\n";
 }
 

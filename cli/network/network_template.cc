@@ -59,7 +59,7 @@ json::object holder(const std::string& name) {
 }
 
 /// Removes `key` from the table and returns its value, or nullopt if it is absent.
-std::optional<json::value> take(json::object& table, std::string_view key) {
+std::optional<json::value> extract_key(json::object& table, std::string_view key) {
   const auto found = table.find(key);
   if (found == table.end()) return std::nullopt;
   json::value value = std::move(found->value());
@@ -75,11 +75,11 @@ class ParticipantReader {
   Result<void> read(v1::Genesis& genesis, std::set<std::string>& validators, bool own_prefixes) {
     const auto* code = table_.if_contains("code");
     code_ = code == nullptr ? "" : json_text(*code);
-    const auto prefix = take(table_, "prefix");
-    const auto validator = take(table_, "validator");
+    const auto prefix = extract_key(table_, "prefix");
+    const auto validator = extract_key(table_, "validator");
     TRY(expand_offices());
     TRY(expand_traders());
-    if (auto policy = take(table_, "receipt_policy"))
+    if (auto policy = extract_key(table_, "receipt_policy"))
       table_["receipt_policies"] = json::array{json::object{{"policy", std::move(*policy)}}};
     auto& participant = *genesis.add_participants();
     TRY(message_from_json(table_, participant, path_));
@@ -101,14 +101,14 @@ class ParticipantReader {
       return fail(Reason::BAD_CONFIGURATION, path_ + ".bodies", "expected a list of {code, exporting, importing}");
     for (auto& office : offices->get_array()) {
       if (auto* entry = office.if_object()) {
-        if (auto name = take(*entry, "code")) (*entry)["holder"] = std::move(*name);
+        if (auto name = extract_key(*entry, "code")) (*entry)["holder"] = std::move(*name);
       }
     }
     return {};
   }
 
   Result<void> expand_traders() {
-    const auto traders = take(table_, "traders");
+    const auto traders = extract_key(table_, "traders");
     json::array list;
     if (traders && traders->is_int64()) {
       if (traders->get_int64() < 0 || traders->get_int64() > kTradersMax)
@@ -137,13 +137,13 @@ TimeMs now() {
 
 /// Sets two parameters if the template omits them, because an unset value means 0 in a genesis document. The slack lets
 /// an office use its local date, and the rest period stops a participant from ending an epoch in every block.
-void state_parameters(const json::value* stated, v1::Parameters& parameters) {
+void set_default_parameters(const json::value* stated, v1::Parameters& parameters) {
   constexpr std::int32_t kSlackDays = 1;
   constexpr std::int32_t kRestHours = 24;
   const json::object* table = stated == nullptr ? nullptr : stated->if_object();
-  const auto says = [table](std::string_view name) { return table != nullptr && table->contains(name); };
-  if (!says("issue_date_slack_days")) parameters.set_issue_date_slack_days(kSlackDays);
-  if (!says("node_change_rest_hours")) parameters.set_node_change_rest_hours(kRestHours);
+  const auto is_set = [table](std::string_view name) { return table != nullptr && table->contains(name); };
+  if (!is_set("issue_date_slack_days")) parameters.set_issue_date_slack_days(kSlackDays);
+  if (!is_set("node_change_rest_hours")) parameters.set_node_change_rest_hours(kRestHours);
 }
 
 struct KnownParticipant {
@@ -253,7 +253,7 @@ Result<NetworkTemplate> read_network(const json::object& document) {
   } else if (result.genesis->rules() == kFirstRulesVersion) {
     result.genesis->clear_rules();  // Version 1 is written as unset, like releases without rules versions did.
   }
-  state_parameters(document.if_contains("parameters"), *result.genesis->mutable_parameters());
+  set_default_parameters(document.if_contains("parameters"), *result.genesis->mutable_parameters());
   if (result.genesis->genesis_time_ms() == 0) result.genesis->set_genesis_time_ms(now().value);
   for (auto& measure : *result.genesis->mutable_measures())
     if (measure.from_ms() == 0) measure.set_from_ms(result.genesis->genesis_time_ms());
@@ -264,7 +264,7 @@ Result<NetworkTemplate> read_network(const json::object& document) {
 
 Result<NetworkTemplate> parse_network_template(std::string_view toml_text, const std::string& file) {
   TRY_ASSIGN(auto document, read_tables(toml_text, file));
-  const auto participants = take(document, "participants");
+  const auto participants = extract_key(document, "participants");
   if (!participants || !participants->is_array())
     return fail(Reason::BAD_CONFIGURATION, "participants", "a template needs [[participants]]");
   auto result = read_network(document);
@@ -319,7 +319,7 @@ NetworkTemplate simple_network(std::size_t nodes, const std::string& clock, std:
   // A review team needs one industry observer and one civil society observer.
   add_observer(genesis, "WDC", "World Diamond Council", "industry");
   add_observer(genesis, "CSC", "KP Civil Society Coalition", "civil_society");
-  state_parameters(nullptr, *genesis.mutable_parameters());
+  set_default_parameters(nullptr, *genesis.mutable_parameters());
   genesis.mutable_chair()->set_chair(std::string(kKnown.at(nodes > 1 ? 1 : 0).code));
   genesis.mutable_chair()->set_term(kSimpleTerm);
   return result;

@@ -90,7 +90,7 @@ ClientConfig client_config(const v1::Genesis& genesis, const NewKeys& keys, std:
 }
 
 /// Returns "<code>.localhost:<port>", a host name for the node that resolves only on this machine.
-std::string here(const std::string& code, const std::string& http) {
+std::string localhost_name(const std::string& code, const std::string& http) {
   return absl::AsciiStrToLower(code) + ".localhost" + http.substr(http.rfind(':'));
 }
 
@@ -100,7 +100,7 @@ std::string node_toml(const std::string& code, const std::string& peer, const No
        << "[node]\nparticipant = \"" << code << "\"\nkey_file = \"node.key\"\ndata_dir = \"data\"\n"
        << "genesis_file = \"../../genesis.json\"\n\n"
        << "[listen]\npeer = \"" << peer << "\"\ngrpc = \"" << node.grpc << "\"\nhttp = \"" << node.http << "\"\n"
-       << "public_address = \"http://" << here(code, node.http) << "\"\n\n"
+       << "public_address = \"http://" << localhost_name(code, node.http) << "\"\n\n"
        << "[log]\nlevel = \"info\"\nformat = \"text\"\n\n"
        << "[limits]\npool_envelopes_max = 20000\n";
   return text.str();

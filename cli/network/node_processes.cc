@@ -17,7 +17,7 @@ namespace {
 constexpr const char* kProgram = "kimberlited";
 
 /// Runs in the forked child and executes the node. It must not allocate memory before exec.
-[[noreturn]] void become_node(const char* configuration, int log, pid_t parent) {
+[[noreturn]] void exec_node(const char* configuration, int log, pid_t parent) {
   constexpr int kNotStarted = 127;
   constexpr std::string_view kMissing = "kimberlited cannot be started: is its folder in PATH?\n";
   sigset_t none;
@@ -50,7 +50,7 @@ Result<void> NodeProcesses::start(const std::string& node, const std::filesystem
   if (log < 0) return fail(Reason::STORE_IO, file.string(), std::strerror(errno));
   const pid_t parent = getpid();
   const pid_t process = fork();
-  if (process == 0) become_node(configuration.c_str(), log, parent);
+  if (process == 0) exec_node(configuration.c_str(), log, parent);
   const int error = errno;
   close(log);
   if (process < 0) return fail(Reason::UNAVAILABLE, node, std::string("no process: ") + std::strerror(error));

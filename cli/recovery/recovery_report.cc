@@ -116,7 +116,7 @@ void print_bounds(std::ostream& out, std::span<const LowerBound> bounds) {
   out << "\nThe recovery keeps these logs, checked by hash:\n";
   Table table({">entries", "shown by"});
   for (const LowerBound& bound : bounds.first(std::min(bounds.size(), kBoundsListedMax)))
-    table.add({grouped(bound.checkpoint.size.value), bound.source});
+    table.add({format_count(bound.checkpoint.size.value), bound.source});
   table.print(out);
   if (bounds.size() > kBoundsListedMax) out << "and " << bounds.size() - kBoundsListedMax << " more\n";
 }

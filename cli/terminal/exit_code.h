@@ -18,7 +18,7 @@ enum class ExitCode {
   kPartlyDone = 5,
   kVerdictsDiffer = 6,
   kNotFound = 7,
-  kStandsStill = 8,
+  kStalled = 8,
 };
 
 /// One row of `kimberlite help exit-codes`.
@@ -40,7 +40,7 @@ inline constexpr std::array kExitCodes{
     ExitCodeRow{ExitCode::kVerdictsDiffer, "verdicts-differ",
                 "Not every line got its expected verdict (\"accepted\" where it names none)."},
     ExitCodeRow{ExitCode::kNotFound, "not-found", "The ledger holds nothing under that number, key or id."},
-    ExitCodeRow{ExitCode::kStandsStill, "stands-still",
+    ExitCodeRow{ExitCode::kStalled, "stands-still",
                 "All nodes answer, and nothing can become final: `kimberlite status` names whom they wait for."},
 };
 

@@ -23,7 +23,7 @@ std::optional<std::uint64_t> decimal(std::string_view text) {
   return value;
 }
 
-std::string any_text(const std::string& text) {
+std::string check_nonempty_utf8(const std::string& text) {
   if (text.empty()) return "the value is empty; leave the option out, or give it one";
   return is_utf8(text) ? "" : "the value is not UTF-8";
 }
@@ -31,17 +31,17 @@ std::string any_text(const std::string& text) {
 }  // namespace
 
 void check_all_values(CLI::App& app) {
-  for (CLI::Option* option : app.get_options()) option->check(any_text);
+  for (CLI::Option* option : app.get_options()) option->check(check_nonempty_utf8);
   for (CLI::App* command : app.get_subcommands({})) check_all_values(*command);
 }
 
-std::string whole_number(const std::string& text, std::uint64_t least) {
+std::string check_whole_number(const std::string& text, std::uint64_t least) {
   const auto value = decimal(text);
   if (value && *value >= least) return "";
   return "\"" + text + "\" is not a whole number from " + std::to_string(least) + " on, such as 100";
 }
 
-std::string host_port(std::string& text) {
+std::string normalize_host_port(std::string& text) {
   const auto address = parse_host_port(text, {});
   if (!address) return address.error().message;
   if (address->port == 0) return quoted_excerpt(text) + " has port 0: write host:port with a port from 1 to 65535";

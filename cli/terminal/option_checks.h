@@ -15,8 +15,8 @@ namespace kimberlite::cli {
 void check_all_values(CLI::App& app);
 
 /// CLI11 validator for a decimal integer of at least `least`. Returns an error message, or "" if the text is valid.
-std::string whole_number(const std::string& text, std::uint64_t least);
+std::string check_whole_number(const std::string& text, std::uint64_t least);
 /// CLI11 transformer for HOST:PORT. Rewrites `text` to canonical form and returns "", or returns an error message.
-std::string host_port(std::string& text);
+std::string normalize_host_port(std::string& text);
 
 }  // namespace kimberlite::cli

@@ -22,7 +22,7 @@ std::string minutes_and_seconds(double seconds) {
 
 }  // namespace
 
-bool Progress::terminal() {
+bool Progress::stderr_is_terminal() {
   return isatty(STDERR_FILENO) == 1;
 }
 
@@ -64,9 +64,9 @@ void Progress::draw() {
   const std::uint64_t total = std::max(total_, std::uint64_t{1});
   const std::uint64_t filled = std::min(done_, total) * kBarWidth / total;
   const double per_second = rate();
-  std::string line = "\r[" + std::string(filled, '#') + std::string(kBarWidth - filled, '.') + "] " + grouped(done_) +
-                     "/" + grouped(total_) + " " + unit_ + "  " + grouped(static_cast<std::uint64_t>(per_second)) +
-                     "/s";
+  std::string line = "\r[" + std::string(filled, '#') + std::string(kBarWidth - filled, '.') + "] " +
+                     format_count(done_) + "/" + format_count(total_) + " " + unit_ + "  " +
+                     format_count(static_cast<std::uint64_t>(per_second)) + "/s";
   if (per_second > 0 && done_ < total_)
     line += "  " + minutes_and_seconds(static_cast<double>(total_ - done_) / per_second) + " left";
   err_ << line << "\033[K" << std::flush;

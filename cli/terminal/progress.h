@@ -11,7 +11,7 @@ namespace kimberlite::cli {
 class Progress {
  public:
   /// Returns whether standard error is a terminal, on which a bar can be drawn.
-  static bool terminal();
+  static bool stderr_is_terminal();
 
   /// `unit` is a plural noun such as "leaves". Nothing is drawn unless `shown` is true; callers usually pass
   /// stderr_is_terminal().

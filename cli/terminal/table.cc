@@ -72,7 +72,7 @@ void FieldList::print(std::ostream& out) const {
   for (const auto& [name, value] : fields_) print_line(out, padded(name, width, false) + "  " + value);
 }
 
-std::string grouped(std::uint64_t number) {
+std::string format_count(std::uint64_t number) {
   std::string digits = std::to_string(number);
   for (std::size_t at = digits.size(); at > kGroupDigits;) {
     at -= kGroupDigits;

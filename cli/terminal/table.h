@@ -39,6 +39,6 @@ class FieldList {
 };
 
 /// Formats a number with thousands separators, such as "1,234,567".
-std::string grouped(std::uint64_t number);
+std::string format_count(std::uint64_t number);
 
 }  // namespace kimberlite::cli

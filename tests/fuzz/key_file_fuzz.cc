@@ -29,7 +29,8 @@ void check_file(const std::string& text) {
   }
   const auto& key = std::get<SecretKey>(stored->key);
   const auto again = cli::parse_key_file(format_key(key).view(), "b.key");
-  KIMBERLITE_ASSERT(again && again->noted == key.public_key(), "a key reads back, with its public key beside it");
+  KIMBERLITE_ASSERT(again && again->commented_public_key == key.public_key(),
+                    "a key reads back, with its public key beside it");
 }
 
 }  // namespace

@@ -22,7 +22,7 @@ class LostKeys : public ::testing::Test {
   }
 
   std::string file(const std::string& name) const { return (keys_ / name).string(); }
-  std::string public_key(const std::string& name) const { return cli::shown_key(keys_ / name)->hex(); }
+  std::string public_key(const std::string& name) const { return cli::public_key_for_display(keys_ / name)->hex(); }
   /// Runs the command, expects success, and returns its output.
   std::string done(std::vector<std::string> command) const {
     const auto printed = said(std::move(command));
@@ -65,7 +65,7 @@ TEST_F(LostKeys, OfficeKeyIsRevokedAndReplaced) {
 }
 
 TEST_F(LostKeys, MisregisteredRecoveryKeyIsDetectedAndFixed) {
-  const std::string digest = sha256(cli::shown_key(keys_ / "next.key")->view()).hex();
+  const std::string digest = sha256(cli::public_key_for_display(keys_ / "next.key")->view()).hex();
   done({"key", "seal", sha256(read(keys_ / "next.key")).hex(), "--as", "BW"});
   EXPECT_THAT(done({"keys", "show", file("next.key")}), HasSubstr(digest));
   const std::vector<std::string> on_the_ledger{"ask", "keys", "party=BW", "kind=root"};

@@ -50,7 +50,7 @@ TEST_F(RecoveryProcedure, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
               HasSubstr("statements of 2 of the 4 validators are needed, and there are 1"));
   EXPECT_THAT(propose("BW", "no", {both}, kDaemonRefuses), HasSubstr("no other node is named"));
   propose("BW", "proposal", {both, new_node});
-  const std::string public_key = cli::shown_key(file("AE.key"))->hex();
+  const std::string public_key = cli::public_key_for_display(file("AE.key"))->hex();
   EXPECT_THAT(cli({"network", "rescue", file("proposal")}),
               AllOf(ContainsRegex("BW +3 +20[0-9T:.-]+Z +20[0-9T:.-]+Z"), ContainsRegex("EC +3 +20"),
                     HasSubstr("this event of AE"), HasSubstr(public_key)));

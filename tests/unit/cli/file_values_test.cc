@@ -30,7 +30,7 @@ TEST(FileValues, KeyDigestHashesPublicKeyNotFile) {
     // Only recovery keys are registered by digest.
     const bool is_key = option.help().find("sealed") != std::string::npos;
     ++(is_key ? keys : documents);
-    EXPECT_EQ(typed_value(field, file), is_key ? of_key : of_file) << field.full_name();
+    EXPECT_EQ(resolve_file_value(field, file), is_key ? of_key : of_file) << field.full_name();
   };
   for (const EventVerb& verb : event_verbs()) {
     look_at(*verb.first);

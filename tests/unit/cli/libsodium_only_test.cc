@@ -23,8 +23,8 @@ TEST(LibsodiumOnly, AnAuditBuildsNoTablesWithTheOption) {
   const auto audit_uses_tables = [&](std::vector<std::string> arguments) {
     arguments.insert(arguments.end(),
                      {"--tiles", folder.path().string(), "--fingerprint", log.genesis().chain_id.hex()});
-    std::ostringstream said;
-    EXPECT_EQ(run(arguments, said, said), ExitCode::kOk) << said.str();
+    std::ostringstream output;
+    EXPECT_EQ(run(arguments, output, output), ExitCode::kOk) << output.str();
     return frequent_signers().find(test::office_key("BW").key->public_key()) != nullptr;
   };
   EXPECT_FALSE(audit_uses_tables({"audit", "--libsodium-only"}));

@@ -39,7 +39,7 @@ std::function<int()> command(std::vector<std::string> arguments) {
 
 class Passphrase : public ::testing::Test {
  protected:
-  ~Passphrase() override { take_passphrases_from(""); }
+  ~Passphrase() override { set_passphrase_source(""); }
 
   std::string source(std::string_view text) const {
     const std::filesystem::path path = folder_.path() / "passphrase";
@@ -54,7 +54,7 @@ class Passphrase : public ::testing::Test {
     return file_;
   }
   Result<SecretKey> open_with(const std::string& lines) const {
-    take_passphrases_from(source(lines));
+    set_passphrase_source(source(lines));
     return load_key(file_);
   }
 
@@ -98,10 +98,10 @@ TEST_F(Passphrase, CommandFailsAfterThreeWrongAttempts) {
 
 TEST_F(Passphrase, SuggestsPassphraseFileWithoutTerminal) {
   protected_file(key_, "correct horse");
-  std::string said;
-  EXPECT_EQ(without_terminal(command({"keys", "protect", file_}), said), kUsage);
-  EXPECT_THAT(said, HasSubstr("error: BAD_REQUEST " + file_ + ": there is no terminal"));
-  EXPECT_THAT(said, HasSubstr("--passphrase-file"));
+  std::string error_output;
+  EXPECT_EQ(without_terminal(command({"keys", "protect", file_}), error_output), kUsage);
+  EXPECT_THAT(error_output, HasSubstr("error: BAD_REQUEST " + file_ + ": there is no terminal"));
+  EXPECT_THAT(error_output, HasSubstr("--passphrase-file"));
 }
 
 TEST_F(Passphrase, IsReadFromFile) {
@@ -118,7 +118,7 @@ TEST_F(Passphrase, IsReadFromFile) {
     EXPECT_EQ(refused.error().field, file_);
     EXPECT_THAT(refused.error().message, HasSubstr("the first line of"));
   }
-  take_passphrases_from((folder_.path() / "missing").string());
+  set_passphrase_source((folder_.path() / "missing").string());
   EXPECT_EQ(load_key(file_).error().field, "--passphrase-file");
 }
 
@@ -133,7 +133,7 @@ TEST_F(Passphrase, IsReadFromFileDescriptor) {
   const std::string descriptor = "/dev/fd/" + std::to_string(ends[0]);
   EXPECT_EQ(run({"--passphrase-file", descriptor, "keys", "unprotect", file_}, out, err), ExitCode::kOk) << err.str();
   close(ends[0]);
-  take_passphrases_from("");
+  set_passphrase_source("");
   EXPECT_EQ(load_key(file_)->public_key(), key_.public_key());
 }
 
@@ -167,7 +167,7 @@ TEST_F(Passphrase, ProtectsKeyFileInPlace) {
   EXPECT_THAT(err.str(), HasSubstr("fewer than 10 characters"));
   EXPECT_TRUE(open_with("another one")) << "as before";
   ASSERT_EQ(run_with("another one", "unprotect"), ExitCode::kOk) << err.str();
-  take_passphrases_from("");
+  set_passphrase_source("");
   EXPECT_EQ(load_key(file_)->public_key(), key_.public_key());
 }
 
@@ -205,8 +205,8 @@ TEST_F(Passphrase, WarnsAboutMismatchedPublicKeyComment) {
   const std::string other = test::key_named("two").public_key().hex();
   text.replace(text.find(key_.public_key().hex()), other.size(), other);
   std::ofstream(file_) << text;
-  EXPECT_EQ(shown_key(file_)->hex(), other) << "for showing alone";
-  take_passphrases_from(source("correct horse"));
+  EXPECT_EQ(public_key_for_display(file_)->hex(), other) << "for showing alone";
+  set_passphrase_source(source("correct horse"));
   std::ostringstream warnings;
   const auto opened = load_key(file_, warnings);
   ASSERT_TRUE(opened);
@@ -233,11 +233,11 @@ TEST_F(Passphrase, AccessTokenPrefersUnprotectedKey) {
   };
   EXPECT_EQ(token_signer(), test::key_named("trader").public_key());
   std::filesystem::remove(keys / "trader-BW-T.key");
-  take_passphrases_from(source("correct house"));
+  set_passphrase_source(source("correct house"));
   ASSERT_FALSE(token_signer());
   EXPECT_EQ(token_signer().error().field, (keys / "body-BW-AUTHORITY.key").string())
       << "the one with which an office works";
-  take_passphrases_from(source("correct horse"));
+  set_passphrase_source(source("correct horse"));
   EXPECT_EQ(token_signer(), test::key_named("body").public_key());
 }
 
@@ -249,10 +249,10 @@ TEST_F(Passphrase, LeavesNoCopyInMemory) {
   ::close(file);
   const std::string path = (folder_.path() / "passphrase").string();
   const auto hidden = test::HiddenText::line_of(path, kLine.size());
-  take_passphrases_from(path);
+  set_passphrase_source(path);
   ASSERT_FALSE(load_key(file_)) << "it was tried, and is another one";
   EXPECT_GT(hidden.copies_in_memory(), 0U) << "kept for the next key: the search is not blind";
-  take_passphrases_from("");
+  set_passphrase_source("");
   EXPECT_EQ(hidden.copies_in_memory(), 0U);
 }
 

@@ -348,9 +348,9 @@ TEST(Run, ImportCheckListsFaultsByLine) {
   EXPECT_EQ(run_with({"import", "--check", "--lines", "x", file}).code, ExitCode::kUsage);
 }
 
-class FilesOfALog : public ::testing::Test {
+class LogFilesTest : public ::testing::Test {
  protected:
-  FilesOfALog() : log_(test_genesis()) {
+  LogFilesTest() : log_(test_genesis()) {
     log_.add_block({log_.advance_clock(1'167'700'000'000)});
     log_.add_block({log_.issue("BW-0000001")});
     log_.write(folder_.path() / "tiles");
@@ -370,7 +370,7 @@ class FilesOfALog : public ::testing::Test {
   TestLog log_;
 };
 
-TEST_F(FilesOfALog, VerifiesProofsOfPresenceAndAbsence) {
+TEST_F(LogFilesTest, VerifiesProofsOfPresenceAndAbsence) {
   const Outcome present = verify(serialize_canonical(log_.prove("certificate/BW-0000001")));
   ASSERT_EQ(present.code, ExitCode::kOk) << present.err;
   const auto proven = boost::json::parse(present.out);
@@ -384,7 +384,7 @@ TEST_F(FilesOfALog, VerifiesProofsOfPresenceAndAbsence) {
   EXPECT_THAT(text.out, HasSubstr("held nothing under certificate/BW-0000002"));
 }
 
-TEST_F(FilesOfALog, DetectsEveryFlippedByteAndTruncationOfProof) {
+TEST_F(LogFilesTest, DetectsEveryFlippedByteAndTruncationOfProof) {
   const std::string good = serialize_canonical(log_.prove("certificate/BW-0000001"));
   std::set<std::string> links;
   for (std::size_t offset = 0; offset < good.size(); ++offset) {
@@ -400,7 +400,7 @@ TEST_F(FilesOfALog, DetectsEveryFlippedByteAndTruncationOfProof) {
     ASSERT_FALSE(verify_state_proof(good.substr(0, size), log_.genesis()).has_value()) << size;
 }
 
-TEST_F(FilesOfALog, InvalidProofExitsAsVerificationFailed) {
+TEST_F(LogFilesTest, InvalidProofExitsAsVerificationFailed) {
   std::string bytes = serialize_canonical(log_.prove("certificate/BW-0000001"));
   const Outcome cut = verify(bytes.substr(0, bytes.size() / 2));
   EXPECT_EQ(cut.code, ExitCode::kVerificationFailed);
@@ -412,12 +412,12 @@ TEST_F(FilesOfALog, InvalidProofExitsAsVerificationFailed) {
   EXPECT_EQ(altered.code, ExitCode::kVerificationFailed);
   EXPECT_THAT(altered.err, StartsWith("error: PROOF_INVALID "));
   EXPECT_THAT(altered.err, HasSubstr("Likely cause"));
-  const auto told = boost::json::parse(altered.out);
-  EXPECT_FALSE(told.at("verified").get_bool());
-  EXPECT_TRUE(std::string(told.at("link").get_string()).starts_with("map"));
+  const auto output = boost::json::parse(altered.out);
+  EXPECT_FALSE(output.at("verified").get_bool());
+  EXPECT_TRUE(std::string(output.at("link").get_string()).starts_with("map"));
 }
 
-TEST_F(FilesOfALog, AuditOfAFolder) {
+TEST_F(LogFilesTest, AuditOfAFolder) {
   const std::string home = folder_.path().string();
   const std::string tiles = (folder_.path() / "tiles").string();
   const Outcome good = run_with({"--home", home, "audit", "--tiles", tiles});
@@ -440,7 +440,7 @@ TEST_F(FilesOfALog, AuditOfAFolder) {
   EXPECT_EQ(run_with({"--home", home, "audit", "--tiles", "ftp://x"}).code, ExitCode::kUsage);
 }
 
-TEST_F(FilesOfALog, EmptyQueryResultPrintsMessage) {
+TEST_F(LogFilesTest, EmptyQueryResultPrintsMessage) {
   const std::string tables = (folder_.path() / "ledger.sqlite").string();
   const Outcome audit = run_with(
       {"--home", folder_.path().string(), "audit", "--tiles", (folder_.path() / "tiles").string(), "--sqlite", tables});
@@ -450,7 +450,7 @@ TEST_F(FilesOfALog, EmptyQueryResultPrintsMessage) {
   EXPECT_EQ(run_with({"--json", "history", "BW-0009999", "--tables", tables}).out, "");
 }
 
-TEST_F(FilesOfALog, MirrorOfAFolderCanBeAudited) {
+TEST_F(LogFilesTest, MirrorOfAFolderCanBeAudited) {
   const std::string home = folder_.path().string();
   const std::string tiles = (folder_.path() / "tiles").string();
   const std::string copy = (folder_.path() / "copy").string();

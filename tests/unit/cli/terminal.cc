@@ -16,7 +16,7 @@ namespace {
 /// How long to wait for terminal output before giving up.
 constexpr int kTerminalWaitMs = 60'000;
 
-[[noreturn]] void carry_out(const std::function<int()>& work) {
+[[noreturn]] void run_and_exit(const std::function<int()>& work) {
   const int status = work();
   std::cout.flush();
   std::cerr.flush();
@@ -33,7 +33,7 @@ int status_of(pid_t process) {
 
 Terminal::Terminal(const std::function<int()>& work) {
   process_ = forkpty(&screen_, nullptr, nullptr, nullptr);
-  if (process_ == 0) carry_out(work);
+  if (process_ == 0) run_and_exit(work);
   EXPECT_GT(process_, 0) << "a terminal can be had";
 }
 
@@ -55,11 +55,11 @@ bool Terminal::read_more() {
   return true;
 }
 
-void Terminal::answer(std::string_view question, std::string_view typed) {
-  std::size_t at = shown_.find(question, read_);
-  for (; at == std::string::npos; at = shown_.find(question, read_))
-    ASSERT_TRUE(read_more()) << "never asked: " << question << "\nshown: " << shown_;
-  read_ = at + question.size();
+void Terminal::answer(std::string_view prompt, std::string_view typed) {
+  std::size_t at = shown_.find(prompt, read_);
+  for (; at == std::string::npos; at = shown_.find(prompt, read_))
+    ASSERT_TRUE(read_more()) << "never asked: " << prompt << "\nshown: " << shown_;
+  read_ = at + prompt.size();
   const std::string line = std::string(typed) + "\n";
   ASSERT_EQ(write(screen_, line.data(), line.size()), static_cast<ssize_t>(line.size()));
 }
@@ -70,19 +70,19 @@ int Terminal::end() {
   return status_of(std::exchange(process_, -1));
 }
 
-int without_terminal(const std::function<int()>& work, std::string& said) {
+int without_terminal(const std::function<int()>& work, std::string& error_output) {
   std::array<int, 2> ends{};
   EXPECT_EQ(pipe(ends.data()), 0);
   const pid_t process = fork();
   if (process == 0) {
     setsid();
     dup2(ends[1], STDERR_FILENO);
-    carry_out(work);
+    run_and_exit(work);
   }
   close(ends[1]);
   std::array<char, 1024> bytes{};
   for (ssize_t got = 0; (got = ::read(ends[0], bytes.data(), bytes.size())) > 0;)
-    said.append(bytes.data(), static_cast<std::size_t>(got));
+    error_output.append(bytes.data(), static_cast<std::size_t>(got));
   close(ends[0]);
   return status_of(process);
 }

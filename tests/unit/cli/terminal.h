@@ -20,7 +20,7 @@ class Terminal {
 
   /// Waits until `prompt` appears in the new output, and then types `typed` and Enter. Fails the test if it does not
   /// appear.
-  void answer(std::string_view question, std::string_view typed);
+  void answer(std::string_view prompt, std::string_view typed);
   /// Waits for the child to exit. Returns its exit status, or -1 if a signal killed it.
   int end();
   /// Returns all terminal output so far.
@@ -37,6 +37,6 @@ class Terminal {
 
 /// Runs `work` in a child process without a terminal, and returns its exit status. Appends its standard error to
 /// `error_output`.
-int without_terminal(const std::function<int()>& work, std::string& said);
+int without_terminal(const std::function<int()>& work, std::string& error_output);
 
 }  // namespace kimberlite::cli

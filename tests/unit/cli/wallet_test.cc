@@ -65,7 +65,7 @@ TEST(KeyFile, RejectsMalformedText) {
   const std::string line = "kimberlite-key-v1 " + seed + "\n";
   EXPECT_TRUE(parse_key_file(line, "k").has_value());
   const std::string closed = "kimberlite-key-passphrase-v1 " + to_base64(std::string(76, 's')) + "\n";
-  EXPECT_TRUE(parse_key_file(closed, "k")->is_closed());
+  EXPECT_TRUE(parse_key_file(closed, "k")->needs_unlocking());
   EXPECT_TRUE(parse_key_file("# a comment\n\n" + line, "k").has_value());
   EXPECT_TRUE(parse_key_file("\xEF\xBB\xBF" + line, "k").has_value()) << "saved by Notepad";
   EXPECT_TRUE(parse_key_file("  \r\n" + line.substr(0, line.size() - 1) + " \r\n", "k").has_value()) << "pasted";
