@@ -32,7 +32,7 @@ struct ResponseCollector {
   std::mutex mutex;
   std::vector<double> latencies_ms;
   std::vector<cluster::FinalResponse> finals;
-  std::size_t other{};
+  std::size_t not_final_count{};
   Clock::time_point last;
 
   void add(const v1::SubmitResponse& response, Clock::time_point due) {
@@ -44,7 +44,7 @@ struct ResponseCollector {
       finals.push_back(
           {Digest::from_bytes(response.envelope_id()).value_or(Digest{}), response.height(), response.log_index()});
     } else {
-      ++other;
+      ++not_final_count;
     }
   }
 
@@ -56,7 +56,7 @@ struct ResponseCollector {
             percentile(latencies_ms, 0.5),
             percentile(latencies_ms, 0.99),
             latencies_ms.size(),
-            other,
+            not_final_count,
             std::move(finals)};
   }
 };
@@ -85,7 +85,7 @@ class Client final : public grpc::ClientBidiReactor<v1::SubmitRequest, v1::Submi
   /// Closes the stream and waits for outstanding responses. Envelopes without a response count as not final.
   void end() {
     std::unique_lock lock(mutex_);
-    all_given_ = true;
+    all_submitted_ = true;
     if (requests_.empty()) StartWritesDone();
     lock.unlock();
     RemoveHold();
@@ -101,7 +101,7 @@ class Client final : public grpc::ClientBidiReactor<v1::SubmitRequest, v1::Submi
       failed_ = true;
     else if (!requests_.empty())
       write_next();
-    else if (all_given_)
+    else if (all_submitted_)
       StartWritesDone();
   }
   void OnReadDone(bool ok) override {
@@ -138,7 +138,7 @@ class Client final : public grpc::ClientBidiReactor<v1::SubmitRequest, v1::Submi
   std::condition_variable changed_;
   std::deque<v1::SubmitRequest> requests_;  // The front request is being written.
   std::unordered_map<Digest, Clock::time_point, DigestHash> due_;
-  bool all_given_{};
+  bool all_submitted_{};
   bool failed_{};
   bool done_{};
 };

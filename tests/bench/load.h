@@ -29,7 +29,7 @@ struct LoadResult {
   double p50_ms{};
   double p99_ms{};
   std::size_t final_count{};
-  std::size_t other{};                         ///< Envelopes that were refused, stayed pending or failed.
+  std::size_t not_final_count{};               ///< Envelopes that were refused, stayed pending or failed.
   std::vector<cluster::FinalResponse> finals;  ///< The id and log position of every finalized envelope.
 };
 

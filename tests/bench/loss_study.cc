@@ -10,7 +10,7 @@ namespace {
 constexpr std::int64_t kUpMs = 60'000;
 constexpr double kBeforeSeconds = 3;
 
-bool study_loss(const LossStudy& study, const char* how, int signal, Text& text) {
+bool study_loss(const LossStudy& study, const char* how, int signal, ReportText& text) {
   cluster::DaemonNetwork network({.nodes = 4});
   network.start_all();
   if (!network.wait_all_ready(kUpMs)) {
@@ -26,13 +26,13 @@ bool study_loss(const LossStudy& study, const char* how, int signal, Text& text)
   network.signal(leaving, signal);
   const auto after = load.open_loop(envelopes, study.rate);
   text.line("| %s | %.1f, %.1f | %.1f, %.1f | %zu |", how, before.p50_ms, before.p99_ms, after.p50_ms, after.p99_ms,
-            after.other);
+            after.not_final_count);
   return network.wait_equal(1);
 }
 
 }  // namespace
 
-bool study_losses(const LossStudy& study, Text& text) {
+bool study_losses(const LossStudy& study, ReportText& text) {
   text.line("\n| one of four nodes | p50, p99 ms before | in the first %.0f s after | not final |", study.seconds);
   text.line("|---|---:|---:|---:|");
   const bool killed = study_loss(study, "killed", SIGKILL, text);

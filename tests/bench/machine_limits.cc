@@ -60,7 +60,7 @@ double synced_write_ms(const std::filesystem::path& folder) {
 }
 
 // Installs a throwaway self-signed certificate, like the one a node creates.
-void give_identity(asio::ssl::context& context) {
+void install_certificate(asio::ssl::context& context) {
   const std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)> key(EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519"),
                                                                 EVP_PKEY_free);
   const std::unique_ptr<X509, decltype(&X509_free)> certificate(X509_new(), X509_free);
@@ -77,7 +77,7 @@ double tls_round_trip_ms() {
   asio::io_context io;
   asio::ssl::context server(asio::ssl::context::tlsv13_server);
   asio::ssl::context client(asio::ssl::context::tlsv13_client);
-  give_identity(server);
+  install_certificate(server);
   asio::ip::tcp::acceptor acceptor(io, {asio::ip::address_v4::loopback(), 0});
   std::thread echo([&] {
     Stream stream(io, server);

@@ -20,7 +20,7 @@
 
 namespace kimberlite::bench {
 
-void print_limits(const MachineLimits& limits, Text& text) {
+void print_limits(const MachineLimits& limits, ReportText& text) {
   text.line("This machine, %u cores", std::thread::hardware_concurrency());
   text.line("  Ed25519 verifications       %.0f per second on all cores", limits.verifications_per_second);
   text.line("  synced RocksDB write        %.3f ms (%.0f per second)", limits.synced_write_ms,
@@ -131,7 +131,7 @@ void add_options(CLI::App& app, Options& options) {
     study->callback([&options, study] { options.study = study->get_name(); });
 }
 
-bool run(const Options& options, Text& text) {
+bool run(const Options& options, ReportText& text) {
   const auto limits = limits_now();
   print_limits(limits, text);
   if (options.study == "sizes") {
@@ -161,7 +161,7 @@ std::string command(int argc, char** argv) {
 }
 
 /// Appends a run to a Markdown results file, creating the file if necessary.
-void keep(const std::string& path, const std::string& command, const std::string& text) {
+void append_results(const std::string& path, const std::string& command, const std::string& text) {
   const bool begun = std::filesystem::exists(path);
   std::ofstream file(path, std::ios::app);
   if (!begun) file << kTitle;
@@ -185,9 +185,9 @@ int main_with(int argc, char** argv) {
   CLI11_PARSE(app, argc, argv);
   absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);  // Matches the nodes' setting.
   try {
-    Text text;
+    ReportText text;
     const bool good = run(options, text);
-    if (!options.out.empty()) keep(options.out, command(argc, argv), text.all());
+    if (!options.out.empty()) append_results(options.out, command(argc, argv), text.all());
     return good ? EXIT_SUCCESS : EXIT_FAILURE;
   } catch (const std::exception& error) {
     std::fprintf(stderr, "kimberlite-bench: %s\n", error.what());

@@ -29,7 +29,7 @@ constexpr double kLatencyShare = 0.8;
 constexpr std::size_t kWarmUpEvents = 20;
 constexpr std::size_t kIdleEvents = 200;
 
-void print_costs(const Costs& spent, double events, Text& text) {
+void print_costs(const Costs& spent, double events, ReportText& text) {
   text.line("    an event costs            %8.2f synced writes, %8.0f bytes between nodes, %8.0f bytes to disk",
             spent.synced_writes / events, spent.peer_bytes / events, spent.disk_bytes / events);
   text.line("                              %8.0f us of processor, %8.2f signatures verified for peers",
@@ -53,7 +53,7 @@ struct Budget {
 constexpr std::array kBudgets{Budget{"work", 4.3}, Budget{"core", 3.7}, Budget{"gRPC", 2.2},   Budget{"disk", 1.6},
                               Budget{"net", 0.8},  Budget{"tabl", 1.2}, Budget{"rocksdb", 0.8}};
 
-void print_budgets(const Costs& spent, double events, const MachineLimits& limits, Text& text) {
+void print_budgets(const Costs& spent, double events, const MachineLimits& limits, ReportText& text) {
   const double verification_us = 1e6 * std::thread::hardware_concurrency() / limits.verifications_per_second;
   text.line("  budgets, in verifications   %8s %8s", "spent", "at most");
   for (const Budget& budget : kBudgets) {
@@ -64,7 +64,7 @@ void print_budgets(const Costs& spent, double events, const MachineLimits& limit
   }
 }
 
-void idle_part(cluster::DaemonNetwork& network, Load& load, const MachineLimits& limits, Text& text) {
+void idle_part(cluster::DaemonNetwork& network, Load& load, const MachineLimits& limits, ReportText& text) {
   load.one_by_one(kWarmUpEvents);
   const auto before = costs_of(network);
   const auto idle = load.one_by_one(kIdleEvents);
@@ -89,20 +89,20 @@ struct LoadStep {
 
 /// Runs one load step at `rate` envelopes per second and prints its row.
 LoadStep load_step(cluster::DaemonNetwork& network, Load& load, double rate, double seconds, double ceiling,
-                   std::size_t events, Text& text) {
+                   std::size_t events, ReportText& text) {
   const auto before = costs_of(network);
   auto result = load.open_loop(rate, seconds);
   const auto spent = costs_of(network) - before;
   const auto each = static_cast<double>(events);
   text.line("  %10.0f %10.0f %9.1f %9.1f %9.2f %8zu", result.offered_per_second * each, result.final_per_second * each,
-            result.p50_ms, result.p99_ms, result.final_per_second * each / ceiling, result.other);
+            result.p50_ms, result.p99_ms, result.final_per_second * each / ceiling, result.not_final_count);
   print_costs(spent, static_cast<double>(std::max<std::size_t>(result.final_count, 1) * events), text);
   return {std::move(result), spent};
 }
 
 }  // namespace
 
-bool study_network(const NetworkStudy& study, const MachineLimits& limits, Text& text) {
+bool study_network(const NetworkStudy& study, const MachineLimits& limits, ReportText& text) {
   cluster::DaemonNetwork network({.nodes = study.nodes});
   network.start_all();
   if (!network.wait_all_ready()) {

@@ -57,7 +57,7 @@ bool start_without(cluster::DaemonNetwork& network, const std::string& offline, 
 }
 
 /// Kills and restarts a node that is up to date, and prints its startup times. Returns false if it does not vote again.
-bool come_back(cluster::DaemonNetwork& network, const std::string& code, Text& text) {
+bool measure_restart(cluster::DaemonNetwork& network, const std::string& code, ReportText& text) {
   network.signal(code, SIGKILL);
   const auto start = Clock::now();
   network.start(code);
@@ -71,7 +71,7 @@ bool come_back(cluster::DaemonNetwork& network, const std::string& code, Text& t
 
 }  // namespace
 
-bool study_recovery(const RecoveryStudy& study, Text& text) {
+bool study_recovery(const RecoveryStudy& study, ReportText& text) {
   cluster::DaemonNetwork network({.nodes = 4});
   const std::string offline = network.codes().back();
   if (!start_without(network, offline, study.by_snapshot)) return false;
@@ -109,7 +109,7 @@ bool study_recovery(const RecoveryStudy& study, Text& text) {
             static_cast<unsigned long long>(reference->final_height()), fill_seconds, reads_seconds, seconds,
             votes_seconds, static_cast<double>(study.behind) / seconds, envelopes / seconds, verifications,
             envelopes / seconds / verifications);
-  return votes && come_back(network, offline, text) && network.wait_equal(reference->final_height());
+  return votes && measure_restart(network, offline, text) && network.wait_equal(reference->final_height());
 }
 
 }  // namespace kimberlite::bench

@@ -60,7 +60,7 @@ EnvelopePtr envelope_of(const Digest& chain_id, const test::Signer& signer, std:
 
 /// Returns envelopes that issue, ship, arrive and confirm certificates in equal numbers. Each envelope has one kind of
 /// event.
-std::vector<EnvelopePtr> work(const Digest& chain_id, std::size_t first, std::size_t events_each) {
+std::vector<EnvelopePtr> make_envelopes(const Digest& chain_id, std::size_t first, std::size_t events_each) {
   const std::int32_t today = day_of(kNow);
   std::vector<EnvelopePtr> envelopes;
   const std::size_t certificates = kTimedEvents / 4;
@@ -107,7 +107,7 @@ void fill(HashedState& state, std::size_t count) {
 
 }  // namespace
 
-bool study_rules(const RulesStudy& study, Text& text) {
+bool study_rules(const RulesStudy& study, ReportText& text) {
   text.line("\n| certificates | events an envelope | events/s on one core | of the first row |");
   text.line("|---:|---:|---:|---:|");
   double first = 0;
@@ -121,7 +121,7 @@ bool study_rules(const RulesStudy& study, Text& text) {
       HashedState state;
       state.apply(ledger::genesis_state(document));
       fill(state, certificates);
-      const double rate = events_per_second(state, work(document.chain_id, certificates, events));
+      const double rate = events_per_second(state, make_envelopes(document.chain_id, certificates, events));
       if (first == 0) first = rate;
       text.line("| %zu | %zu | %.0f | %.2f |", certificates, events, rate, rate / first);
     }

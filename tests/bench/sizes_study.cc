@@ -18,7 +18,7 @@ constexpr std::size_t kSingleEvents = 60;
 constexpr std::int64_t kAllReadyMs = 120'000;
 
 /// Measures a network of `nodes` nodes, with one killed if `silent`, and prints one row.
-bool study_size(std::size_t nodes, bool silent, double seconds, const MachineLimits& limits, Text& text) {
+bool study_size(std::size_t nodes, bool silent, double seconds, const MachineLimits& limits, ReportText& text) {
   cluster::DaemonNetwork network({.nodes = nodes});
   network.start_all();
   if (!network.wait_all_ready(kAllReadyMs)) {
@@ -34,8 +34,8 @@ bool study_size(std::size_t nodes, bool silent, double seconds, const MachineLim
   load.one_by_one(kWarmUpEach * nodes);
   const auto before_idle = costs_of(network);
   const auto idle = load.one_by_one(kSingleEvents);
-  const auto a_view = costs_of(network) - before_idle;
-  const double views = std::max(a_view.views, 1.0);
+  const auto idle_costs = costs_of(network) - before_idle;
+  const double views = std::max(idle_costs.views, 1.0);
 
   const double ceiling = limits.verifications_per_second / static_cast<double>(nodes);
   LoadResult best;
@@ -49,15 +49,15 @@ bool study_size(std::size_t nodes, bool silent, double seconds, const MachineLim
   const double unit = limits.synced_write_ms + limits.tls_round_trip_ms;
   text.line("| %zu | %s | %.1f, %.1f | %.0f | %.0f | %.2f | %.0f, %.0f | %.0f | %.0f | %.1f | %.0f | %.1f |", nodes,
             silent ? "one killed" : "none", idle.p50_ms, idle.p99_ms, idle.p50_ms / unit, best.final_per_second,
-            best.final_per_second / ceiling, best.p50_ms, best.p99_ms, a_view.messages / views,
-            a_view.peer_bytes / views, a_view.signatures_made / views, a_view.signatures_verified / views,
-            a_view.synced_writes / views);
+            best.final_per_second / ceiling, best.p50_ms, best.p99_ms, idle_costs.messages / views,
+            idle_costs.peer_bytes / views, idle_costs.signatures_made / views, idle_costs.signatures_verified / views,
+            idle_costs.synced_writes / views);
   return network.wait_equal(1);
 }
 
 }  // namespace
 
-bool study_sizes(const SizesStudy& study, const MachineLimits& limits, Text& text) {
+bool study_sizes(const SizesStudy& study, const MachineLimits& limits, ReportText& text) {
   text.line(
       "| nodes | silent | idle p50, p99 ms | p50 in units | final/s | of ceiling | loaded p50, p99 ms | "
       "messages a view | bytes | signatures made | verified | synced writes |");

@@ -11,35 +11,35 @@ namespace {
 
 constexpr double kDayMinutes = 24 * 60;
 
-std::span<const Holdings> second_half(const std::vector<Holdings>& rows) {
+std::span<const ResourceUsage> second_half(const std::vector<ResourceUsage>& rows) {
   return std::span(rows).subspan(rows.size() / 2);
 }
 
-std::uint64_t most_descriptors(std::span<const Holdings> rows) {
-  return std::ranges::max_element(rows, {}, &Holdings::descriptors)->descriptors;
+std::uint64_t most_descriptors(std::span<const ResourceUsage> rows) {
+  return std::ranges::max_element(rows, {}, &ResourceUsage::descriptors)->descriptors;
 }
 
 }  // namespace
 
-MemoryTrend memory_trend(const std::vector<Holdings>& rows) {
+MemoryTrend memory_trend(const std::vector<ResourceUsage>& rows) {
   KIMBERLITE_ASSERT(rows.size() >= kSoakRowsMin, "enough rows for a line");
   const auto late = second_half(rows);
   const auto count = static_cast<double>(late.size());
   double mean_minute = 0;
   double mean_mib = 0;
-  for (const Holdings& row : late) {
+  for (const ResourceUsage& row : late) {
     mean_minute += row.minute / count;
     mean_mib += row.resident_mib / count;
   }
   double products = 0;
   double squares = 0;
-  for (const Holdings& row : late) {
+  for (const ResourceUsage& row : late) {
     products += (row.minute - mean_minute) * (row.resident_mib - mean_mib);
     squares += (row.minute - mean_minute) * (row.minute - mean_minute);
   }
   const double slope = products / squares;
   double residue = 0;
-  for (const Holdings& row : late) {
+  for (const ResourceUsage& row : late) {
     const double off = row.resident_mib - mean_mib - slope * (row.minute - mean_minute);
     residue += off * off;
   }
@@ -48,7 +48,7 @@ MemoryTrend memory_trend(const std::vector<Holdings>& rows) {
   return {slope * percent_a_day, 2 * error * percent_a_day};
 }
 
-std::vector<std::string> find_resource_growth(const std::vector<Holdings>& rows) {
+std::vector<std::string> find_resource_growth(const std::vector<ResourceUsage>& rows) {
   if (rows.size() < kSoakRowsMin || rows.back().minute < kCheckedMinutesMin) return {};
   std::vector<std::string> growing;
   const MemoryTrend trend = memory_trend(rows);

@@ -22,7 +22,7 @@ inline constexpr std::uint64_t kDescriptorsGrowthMax = 8;
 inline constexpr std::size_t kSoakRowsMin = 8;
 
 /// The nodes' resource usage at one point in time.
-struct Holdings {
+struct ResourceUsage {
   double minute{};
   double resident_mib{};        ///< Mean over the nodes.
   double folder_mib{};          ///< Mean over the nodes.
@@ -35,10 +35,10 @@ struct MemoryTrend {
   double uncertainty{};  ///< Two standard errors, in percent per day.
 };
 /// Fits the memory trend. REQUIRES: at least kSoakRowsMin rows.
-MemoryTrend memory_trend(const std::vector<Holdings>& rows);
+MemoryTrend memory_trend(const std::vector<ResourceUsage>& rows);
 
 /// Returns one message for each resource that grows beyond its allowance and the measurement noise. Returns nothing for
 /// a run that is too short. Detecting a slower leak needs a longer run, which lowers MemoryTrend::uncertainty.
-std::vector<std::string> find_resource_growth(const std::vector<Holdings>& rows);
+std::vector<std::string> find_resource_growth(const std::vector<ResourceUsage>& rows);
 
 }  // namespace kimberlite::bench

@@ -9,8 +9,8 @@ namespace {
 constexpr double kRunMinutes = 24 * 60;
 
 /// Returns one row per minute. Memory rises to 160 MiB in an hour, then fluctuates by 10 MiB like write buffers do.
-std::vector<Holdings> rows(double minutes) {
-  std::vector<Holdings> made;
+std::vector<ResourceUsage> rows(double minutes) {
+  std::vector<ResourceUsage> made;
   for (double minute = 1; minute <= minutes; ++minute) {
     const double filling = minute < 60 ? minute : 60;
     const int swing = static_cast<int>(minute) * 7 % 11 - 5;

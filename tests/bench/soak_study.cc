@@ -16,8 +16,8 @@ constexpr double kMinuteSeconds = 60;
 constexpr double kMebibyte = 1 << 20;
 constexpr std::size_t kRows = 20;
 
-Holdings holdings_of(const cluster::DaemonNetwork& network, double minute) {
-  Holdings held{.minute = minute};
+ResourceUsage resource_usage_of(const cluster::DaemonNetwork& network, double minute) {
+  ResourceUsage held{.minute = minute};
   const auto nodes = static_cast<double>(network.codes().size());
   for (const auto& code : network.codes()) {
     const auto memory = cluster::memory_of(network.pid(code));
@@ -31,12 +31,12 @@ Holdings holdings_of(const cluster::DaemonNetwork& network, double minute) {
 
 }  // namespace
 
-bool study_soak(const SoakStudy& study, Text& text) {
+bool study_soak(const SoakStudy& study, ReportText& text) {
   cluster::DaemonNetwork network({.nodes = 4});
   network.start_all();
   if (!network.wait_all_ready(kStartMs)) return false;
   Load load(network, {.codes = {}, .events = study.events});
-  std::vector<Holdings> rows;
+  std::vector<ResourceUsage> rows;
   std::size_t finals = 0;
   std::size_t others = 0;
   text.line("\n| minute | events final | envelopes not | p99 ms | resident MiB | folder MiB | descriptors |");
@@ -44,8 +44,8 @@ bool study_soak(const SoakStudy& study, Text& text) {
   for (std::size_t minute = 1; minute <= study.minutes; ++minute) {
     const auto result = load.open_loop(study.rate, kMinuteSeconds);
     finals += result.final_count;
-    others += result.other;
-    const auto held = rows.emplace_back(holdings_of(network, static_cast<double>(minute)));
+    others += result.not_final_count;
+    const auto held = rows.emplace_back(resource_usage_of(network, static_cast<double>(minute)));
     if (minute * kRows / study.minutes == (minute - 1) * kRows / study.minutes) continue;
     text.line("| %zu | %zu | %zu | %.0f | %.1f | %.1f | %llu |", minute, finals * study.events, others, result.p99_ms,
               held.resident_mib, held.folder_mib, static_cast<unsigned long long>(held.descriptors));

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "tests/bench/machine_limits.h"
-#include "tests/bench/text.h"
+#include "tests/bench/report_text.h"
 
 namespace kimberlite::bench {
 
@@ -19,14 +19,14 @@ struct NetworkStudy {
   double rate = 0;         ///< Run one step at this many envelopes per second. 0 searches for the maximum.
 };
 /// Measures one network: first one event at a time, then idle, then under increasing load.
-bool study_network(const NetworkStudy& study, const MachineLimits& limits, Text& text);
+bool study_network(const NetworkStudy& study, const MachineLimits& limits, ReportText& text);
 
 struct SizesStudy {
   std::vector<std::size_t> sizes{4, 7, 10, 16};
   double seconds = 5;
 };
 /// Measures latency, throughput and the cost of a view at several network sizes, each with and without a dead leader.
-bool study_sizes(const SizesStudy& study, const MachineLimits& limits, Text& text);
+bool study_sizes(const SizesStudy& study, const MachineLimits& limits, ReportText& text);
 
 struct RecoveryStudy {
   std::size_t behind = 20'000;  ///< Number of events that the node misses.
@@ -36,14 +36,14 @@ struct RecoveryStudy {
 };
 /// Measures how fast one of four nodes catches up on `behind` events, and how fast it restarts afterwards. The reported
 /// ratio uses the mean of the signature verification rates measured just before and just after.
-bool study_recovery(const RecoveryStudy& study, Text& text);
+bool study_recovery(const RecoveryStudy& study, ReportText& text);
 
 struct LossStudy {
   double rate = 800;    ///< Envelopes per second.
   double seconds = 10;  ///< Duration of the load after the node is lost.
 };
 /// Measures client latency under steady load when one of four nodes is killed, and again when one is stopped cleanly.
-bool study_losses(const LossStudy& study, Text& text);
+bool study_losses(const LossStudy& study, ReportText& text);
 
 struct SoakStudy {
   std::size_t minutes = 60;
@@ -51,28 +51,28 @@ struct SoakStudy {
   double rate = 100;       ///< Envelopes per second.
 };
 /// Tracks the memory, file descriptors and disk usage of four nodes under steady load.
-bool study_soak(const SoakStudy& study, Text& text);
+bool study_soak(const SoakStudy& study, ReportText& text);
 
 struct RulesStudy {
   std::vector<std::size_t> certificates{10'000, 1'000'000};  ///< Initial ledger sizes to measure.
 };
 /// Measures the ledger rules on an in-memory state, without signatures, network or disk.
-bool study_rules(const RulesStudy& study, Text& text);
+bool study_rules(const RulesStudy& study, ReportText& text);
 
 struct TablesStudy {
   std::vector<std::size_t> certificates{100'000, 1'000'000};  ///< Database sizes to measure.
 };
 /// Measures query times on the SQL tables (node/tables/) at several sizes.
-bool study_tables(const TablesStudy& study, Text& text);
+bool study_tables(const TablesStudy& study, ReportText& text);
 
 struct YearsStudy {
   std::size_t certificates = 1'000'000;  ///< Certificates that 45 participants trade over ten years.
   bool alone = false;                    ///< Sign each event separately and give it its own block, as in real use.
 };
 /// Measures the HTTP query times and full-table download speed of one node with ten years of history.
-bool study_years(const YearsStudy& study, Text& text);
+bool study_years(const YearsStudy& study, ReportText& text);
 
 /// Prints the machine's limits, to which the ratios in all studies refer.
-void print_limits(const MachineLimits& limits, Text& text);
+void print_limits(const MachineLimits& limits, ReportText& text);
 
 }  // namespace kimberlite::bench

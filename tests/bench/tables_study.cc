@@ -93,7 +93,7 @@ double median_query_ms(const std::filesystem::path& file, const std::string& tar
 
 }  // namespace
 
-bool study_tables(const TablesStudy& study, Text& text) {
+bool study_tables(const TablesStudy& study, ReportText& text) {
   test::TemporaryFolder folder;
   std::vector<std::filesystem::path> files;
   std::string header = "\n| ms until the answer is there |";

@@ -33,7 +33,7 @@ constexpr double kEventsOfACertificate = 3;    ///< Issue, shipment and receipt.
 constexpr std::size_t kNeverReceived = 1'001;  ///< One in this many consignments is never received.
 constexpr std::size_t kConsignmentsBeforeKill = 50;
 constexpr double kAtOnce = 100'000;  ///< Envelopes per second; high enough to saturate the node.
-constexpr std::int64_t kBeginsMs = 60'000;
+constexpr std::int64_t kStartTimeoutMs = 60'000;
 constexpr std::int64_t kTablesMs = 3'600'000;
 constexpr std::int64_t kResponseTimeoutMs = 600'000;
 constexpr int kQueryRepeats = 9;
@@ -56,7 +56,7 @@ class Trade {
 
   /// Advances the clock to `now`, sends new consignments and receives those that are due. Returns false if any envelope
   /// does not become final.
-  bool pass_round(TimeMs now, std::size_t consignments) {
+  bool run_round(TimeMs now, std::size_t consignments) {
     if (!advance_clock(now)) return false;
     std::vector<std::string> envelopes;
     for (std::size_t i = 0; i < consignments; ++i) send(now, envelopes);
@@ -158,7 +158,7 @@ constexpr const char* kHttpQueries[][2] = {
     {"the summary of a year", "/v1/summary?year=2015"},
 };
 
-bool read_all(cluster::DaemonNetwork& network, const std::string& code, const char* format, Text& text) {
+bool read_all(cluster::DaemonNetwork& network, const std::string& code, const char* format, ReportText& text) {
   cli::HttpGet http(network.address(code).http, kResponseTimeoutMs);
   const std::uint64_t before = cluster::memory_of(network.pid(code)).resident_bytes;
   cluster::forget_peak(network.pid(code));
@@ -184,19 +184,19 @@ bool wait_for_tables(cluster::DaemonNetwork& network, const std::string& code, c
 
 }  // namespace
 
-bool study_years(const YearsStudy& study, Text& text) {
+bool study_years(const YearsStudy& study, ReportText& text) {
   const TimeMs begin = parse_time(kBegin).value();
   cluster::DaemonNetwork network({.nodes = kParticipants, .voters = 1, .clock = "replay", .begin = begin});
   const std::string code = network.codes().front();
   network.start_all();
-  if (!network.wait_all_ready(kBeginsMs)) return false;
+  if (!network.wait_all_ready(kStartTimeoutMs)) return false;
 
   const auto filling = Clock::now();
   Trade trade(network, study.alone);
   const std::size_t consignments = (study.certificates + kParcelsTogether - 1) / kParcelsTogether;
   for (int round = 0; round < kRounds; ++round) {
     const std::size_t sent = consignments * (round + 1) / kRounds - consignments * round / kRounds;
-    if (!trade.pass_round(TimeMs{begin.value + (round + 1) * kRoundMs}, sent)) {
+    if (!trade.run_round(TimeMs{begin.value + (round + 1) * kRoundMs}, sent)) {
       text.line("not all events of round %d became final:%s", round, network.describe().c_str());
       return false;
     }
@@ -213,11 +213,11 @@ bool study_years(const YearsStudy& study, Text& text) {
             static_cast<double>(cluster::folder_bytes(data / "store")) / events,
             static_cast<double>(cluster::folder_bytes(data / "tables")) / events);
 
-  if (!trade.pass_round(TimeMs{begin.value + (kRounds + 1) * kRoundMs}, kConsignmentsBeforeKill)) return false;
+  if (!trade.run_round(TimeMs{begin.value + (kRounds + 1) * kRoundMs}, kConsignmentsBeforeKill)) return false;
   network.signal(code, SIGKILL);
   const auto started = Clock::now();
   network.start(code);
-  if (!network.wait_all_ready(kBeginsMs)) return false;
+  if (!network.wait_all_ready(kStartTimeoutMs)) return false;
   const double ready = milliseconds_since(started) / 1000;
   if (!wait_for_tables(network, code, http)) return false;
   text.line("killed: ready again after %.1f s, its tables after %.1f s\n", ready, milliseconds_since(started) / 1000);

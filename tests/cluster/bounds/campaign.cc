@@ -158,7 +158,7 @@ double Campaign::measure_capacity() {
 void Campaign::Served::add(const Served& more) {
   for (const auto& [sum, part] : {std::pair(&others, &more.others), std::pair(&target, &more.target)}) {
     sum->final_count += part->final_count;
-    sum->other += part->other;
+    sum->not_final_count += part->not_final_count;
     sum->p99_ms = std::max(sum->p99_ms, part->p99_ms);
   }
 }
@@ -182,7 +182,7 @@ Campaign::Served Campaign::serve_calmly() {
   Served served;
   for (int left = kCalmTries; left > 0; --left) {
     served = serve(options_.seconds);
-    if (served.others.other == 0) break;
+    if (served.others.not_final_count == 0) break;
   }
   return served;
 }

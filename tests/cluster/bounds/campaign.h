@@ -39,7 +39,7 @@ class Campaign {
     bench::LoadResult target;
     void add(const Served& more);
     [[nodiscard]] static Goodput of(const bench::LoadResult& result) {
-      return {result.final_count + result.other, result.final_count, result.p99_ms};
+      return {result.final_count + result.not_final_count, result.final_count, result.p99_ms};
     }
   };
   void choose_byzantine_peers();

@@ -7,7 +7,7 @@
 
 namespace kimberlite::bench {
 
-class Text {
+class ReportText {
  public:
   /// Formats a line like printf, and appends a newline.
   template <typename... Values>
