@@ -6,7 +6,7 @@
 #include <map>
 #include <string>
 
-#include "tests/cluster/daemon_network.h"
+#include "tests/cluster/harness/daemon_network.h"
 
 namespace kimberlite::bench {
 

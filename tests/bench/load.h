@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "tests/cluster/daemon_network.h"
-#include "tests/cluster/load.h"
+#include "tests/cluster/harness/daemon_network.h"
+#include "tests/cluster/harness/load.h"
 
 namespace kimberlite::bench {
 

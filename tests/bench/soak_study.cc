@@ -6,7 +6,7 @@
 #include "tests/bench/load.h"
 #include "tests/bench/soak_checker.h"
 #include "tests/bench/studies.h"
-#include "tests/cluster/process.h"
+#include "tests/cluster/harness/process_stats.h"
 
 namespace kimberlite::bench {
 namespace {

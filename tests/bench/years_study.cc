@@ -16,7 +16,7 @@
 #include "proto/envelope.h"
 #include "tests/bench/load.h"
 #include "tests/bench/studies.h"
-#include "tests/cluster/process.h"
+#include "tests/cluster/harness/process_stats.h"
 #include "tests/world/events.h"
 
 namespace kimberlite::bench {
@@ -161,7 +161,7 @@ constexpr const char* kHttpQueries[][2] = {
 bool read_all(cluster::DaemonNetwork& network, const std::string& code, const char* format, ReportText& text) {
   cli::HttpGet http(network.address(code).http, kResponseTimeoutMs);
   const std::uint64_t before = cluster::memory_of(network.pid(code)).resident_bytes;
-  cluster::forget_peak(network.pid(code));
+  cluster::reset_memory_peak(network.pid(code));
   std::size_t lines = 0;
   const auto start = Clock::now();
   const auto read = http.read(std::string("/v1/certificates?format=") + format,

@@ -1,7 +1,7 @@
 # Tests with real daemons: processes, sockets, TLS, RocksDB on disk and gRPC.
 add_compile_options(${KIMBERLITE_QUICKLY_BUILT})
 add_library(cluster_network STATIC
-  daemon_network.cc load.cc new_rules.cc process.cc)
+  harness/daemon_network.cc harness/load.cc harness/process_stats.cc harness/rules_upgrade.cc)
 target_link_libraries(cluster_network PUBLIC kimberlite_cli test_world PRIVATE kimberlite_warnings)
 target_compile_definitions(cluster_network PRIVATE
   KIMBERLITED_PATH="$<TARGET_FILE:kimberlited>" KIMBERLITE_CLI_PATH="$<TARGET_FILE:kimberlite>")
@@ -9,21 +9,21 @@ add_dependencies(cluster_network kimberlited kimberlite)
 
 # A daemon that stands in for the next release by supporting one more rules version.
 kimberlite_replaceable(kimberlite_ledger node/ledger/rules_version/newest_supported_version.cc)
-add_executable(kimberlited_next $<TARGET_OBJECTS:kimberlited> rules_of_next_release.cc)
+add_executable(kimberlited_next $<TARGET_OBJECTS:kimberlited> upgrade/rules_of_next_release.cc)
 target_link_libraries(kimberlited_next PRIVATE kimberlite_warnings kimberlite_api CLI11::CLI11 absl::synchronization)
 
 add_executable(cluster_tests
-  client_tls_test.cc chaos/node_clock.cc health/warnings_test.cc
-  faults_test.cc follow_test.cc guidance_test.cc
-  health_test.cc hostile_clients_test.cc hostile_peers_test.cc
-  http_document_test.cc import_test.cc harness/byzantine_peer.cc
+  security/client_tls_test.cc chaos/node_clock.cc health/warnings_test.cc
+  faults_test.cc reading/follow_log_test.cc submitting/guidance_test.cc
+  health/endpoints_test.cc security/hostile_clients_test.cc security/hostile_peers_test.cc
+  http_document_test.cc submitting/import_test.cc harness/byzantine_peer.cc
   health/doctor_test.cc health/partial_failure_test.cc health/stale_node_test.cc
-  keys/epochs_test.cc keys/lost_keys_test.cc members_test.cc
-  readers_test.cc registers_test.cc old_network_test.cc
-  operator_test.cc plenary_test.cc second_signature.cc
-  secrets_test.cc snapshot_join_test.cc streams_test.cc
-  submission_stream_test.cc tables_test.cc tampering_test.cc
-  too_old_node_test.cc raw_call.cc raw_http2.cc
+  keys/epochs_test.cc keys/lost_keys_test.cc reading/members_only_cli_test.cc
+  reading/access_control_test.cc submitting/registers_test.cc upgrade/old_network_test.cc
+  operator_test.cc submitting/plenary_test.cc harness/second_signature.cc
+  security/secrets_test.cc snapshot_join_test.cc reading/log_stream_test.cc
+  submitting/submission_stream_test.cc reading/tables_test.cc security/tampering_test.cc
+  upgrade/too_old_node_test.cc harness/raw_call.cc harness/raw_http2.cc
   ../unit/api/http_client.cc ../unit/net/raw_peer.cc reading/applicant_test.cc
   reading/download_test.cc reading/reader_clock_test.cc)
 target_link_libraries(cluster_tests PRIVATE
@@ -55,7 +55,7 @@ add_test(NAME browser COMMAND "${CMAKE_SOURCE_DIR}/tests/browser/run" "${CMAKE_B
 set_tests_properties(browser PROPERTIES LABELS cluster TIMEOUT 1200)
 
 # Not registered with ctest, because it needs the previous release, which CI builds from the git history.
-add_executable(upgrade_tests upgrade_test.cc)
+add_executable(upgrade_tests upgrade/upgrade_test.cc)
 target_link_libraries(upgrade_tests PRIVATE kimberlite_warnings cluster_network GTest::gtest_main)
 
 kimberlite_share_headers()

@@ -10,9 +10,9 @@
 #include <set>
 
 #include "cli/home/signing.h"
-#include "tests/cluster/cluster_test.h"
-#include "tests/cluster/daemon_network.h"
-#include "tests/cluster/load.h"
+#include "tests/cluster/harness/cluster_test.h"
+#include "tests/cluster/harness/daemon_network.h"
+#include "tests/cluster/harness/load.h"
 
 namespace kimberlite::cluster {
 namespace {
@@ -30,7 +30,7 @@ std::size_t count_final(cli::NodeClient& node, const std::vector<Digest>& ids) {
 }
 
 /// Checks that every node has each finalized envelope at its reported position.
-void expect_kept(DaemonNetwork& network, const std::vector<FinalResponse>& responses) {
+void expect_finality_holds(DaemonNetwork& network, const std::vector<FinalResponse>& responses) {
   std::set<std::uint64_t> places;
   for (const auto& response : responses)
     EXPECT_TRUE(places.insert(response.log_index).second) << "two envelopes at " << response.log_index;
@@ -48,8 +48,8 @@ void expect_kept(DaemonNetwork& network, const std::vector<FinalResponse>& respo
 /// Audits every node's log, and checks that it contains exactly `envelopes` envelopes.
 void expect_audit(DaemonNetwork& network, std::size_t envelopes) {
   for (const auto& code : network.codes()) {
-    const auto printed = done(network, {"--json", "audit", "--tiles", "http://" + network.address(code).http,
-                                        "--genesis", (network.folder() / "genesis.json").string()});
+    const auto printed = run_cli_checked(network, {"--json", "audit", "--tiles", "http://" + network.address(code).http,
+                                                   "--genesis", (network.folder() / "genesis.json").string()});
     const auto report = boost::json::parse(printed.output).as_object();
     EXPECT_TRUE(report.at("verified").as_bool());
     EXPECT_EQ(report.at("envelopes").to_number<std::size_t>(), envelopes) << code;
@@ -58,7 +58,7 @@ void expect_audit(DaemonNetwork& network, std::size_t envelopes) {
 }
 
 /// Stops the load and runs all final checks. REQUIRES: all nodes are running.
-void expect_whole(DaemonNetwork& network, Load& load) {
+void expect_consistent(DaemonNetwork& network, Load& load) {
   load.stop();
   EXPECT_TRUE(load.refusals().empty()) << load.refusals().front();
   ASSERT_FALSE(load.final_responses().empty());
@@ -71,7 +71,7 @@ void expect_whole(DaemonNetwork& network, Load& load) {
     return true;
   })) << network.describe();
   ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
-  expect_kept(network, load.final_responses());
+  expect_finality_holds(network, load.final_responses());
   const std::size_t total = count_final(network.client(network.codes().front()), load.ids());
   EXPECT_GE(total, load.final_responses().size());
   expect_audit(network, total);
@@ -90,7 +90,7 @@ TEST(Cluster, CommitsOnFourNodes) {
     }
   }
   ASSERT_TRUE(network.wait_equal(responses.back().height, kWaitTimeoutMs)) << network.describe();
-  expect_kept(network, responses);
+  expect_finality_holds(network, responses);
   expect_audit(network, responses.size());
 }
 
@@ -101,13 +101,14 @@ TEST(Cluster, KilledNodeCatchesUp) {
   ASSERT_TRUE(load.wait_more(20));
   network.signal(victim, SIGKILL);
   ASSERT_TRUE(load.wait_more(40)) << network.describe();
-  const auto said = network.run_cli({"status"});
-  EXPECT_NE(said.output.find(victim + " gets no time in its next turn as leader: it was silent"), std::string::npos)
-      << said.output;
+  const auto status_output = network.run_cli({"status"});
+  EXPECT_NE(status_output.output.find(victim + " gets no time in its next turn as leader: it was silent"),
+            std::string::npos)
+      << status_output.output;
   network.start(victim);
   ASSERT_TRUE(load.wait_more(20)) << network.describe();
   ASSERT_TRUE(network.wait_ready(victim, kWaitTimeoutMs)) << network.describe();
-  expect_whole(network, load);
+  expect_consistent(network, load);
 }
 
 TEST(Cluster, PausedNodeResumes) {
@@ -119,7 +120,7 @@ TEST(Cluster, PausedNodeResumes) {
   ASSERT_TRUE(load.wait_more(20)) << network.describe();
   network.signal(victim, SIGCONT);
   ASSERT_TRUE(load.wait_more(20)) << network.describe();
-  expect_whole(network, load);
+  expect_consistent(network, load);
 }
 
 TEST(Cluster, TwoOfFourDown) {
@@ -148,7 +149,7 @@ TEST(Cluster, TwoOfFourDown) {
   EXPECT_EQ(during->state_root(), before->state_root());
   const auto waiting = test::must(survivor.envelope(id));
   EXPECT_EQ(waiting->outcome(), v1::OUTCOME_PENDING);
-  const auto printed = done(network, {"status"}, 5);
+  const auto printed = run_cli_checked(network, {"status"}, 5);
   const auto reason = printed.output.find("3 are needed; waits for ");
   ASSERT_NE(reason, std::string::npos) << printed.output;
   for (const auto& down : {codes[2], codes[3]})
@@ -165,7 +166,7 @@ TEST(Cluster, TwoOfFourDown) {
         << code << network.describe();
   }
   ASSERT_TRUE(network.wait_equal(before->final_height() + 1, kWaitTimeoutMs)) << network.describe();
-  expect_kept(network, load.final_responses());
+  expect_finality_holds(network, load.final_responses());
   expect_audit(network, load.final_responses().size() + 1);
 }
 
@@ -176,7 +177,7 @@ TEST(Cluster, AllKilledAtOnce) {
   network.kill_all();
   start_ready(network);
   ASSERT_TRUE(load.wait_more(20)) << network.describe();
-  expect_whole(network, load);
+  expect_consistent(network, load);
 }
 
 TEST(Cluster, RandomKillLoop) {
@@ -197,7 +198,7 @@ TEST(Cluster, RandomKillLoop) {
     network.start(victim);
     ASSERT_TRUE(network.wait_ready(victim, kWaitTimeoutMs)) << network.describe();
   }
-  expect_whole(network, load);
+  expect_consistent(network, load);
 }
 
 }  // namespace

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "tests/cluster/cluster_test.h"
-#include "tests/cluster/daemon_network.h"
+#include "tests/cluster/harness/cluster_test.h"
+#include "tests/cluster/harness/daemon_network.h"
 
 namespace kimberlite::cluster {
 namespace {

@@ -20,8 +20,8 @@
 #include "proto/base/civil_time.h"
 #include "proto/key_file.h"
 #include "proto/text/event_json.h"
-#include "tests/cluster/cluster_test.h"
-#include "tests/cluster/daemon_network.h"
+#include "tests/cluster/harness/cluster_test.h"
+#include "tests/cluster/harness/daemon_network.h"
 #include "tests/world/events.h"
 
 namespace kimberlite::cluster {
@@ -37,7 +37,7 @@ void expect_start_refused(const std::filesystem::path& configuration, const std:
   EXPECT_NE(printed.output.find(reason), std::string::npos) << printed.output;
 }
 
-using RunningNetwork = OneNetwork;
+using RunningNetwork = SharedNetworkTest;
 
 TEST_F(RunningNetwork, SecondProcessOnTheSameDataIsRefused) {
   expect_start_refused(network_.configuration("BW"), "STORE_LOCKED");
@@ -177,31 +177,31 @@ TEST(Operator, FirstEventOfANetworkByTheCommandLine) {
   // There is no block time before the first block, so the default dates must come from the clock that the block will
   // use.
   ReadyNetwork network;
-  done(network, issue_command());
-  done(network, {"show", "BW-0000001"});
+  run_cli_checked(network, issue_command());
+  run_cli_checked(network, {"show", "BW-0000001"});
 }
 
 // A user who gets no response repeats the command, although the first envelope may have been accepted meanwhile.
 TEST(Operator, CommandRepeatedAfterATimeoutCountsOnce) {
   constexpr int kExitUnreachable = 3;
   ReadyNetwork network;
-  done(network, issue_command());
-  done(network, {"ship", "BW-0000001", "--seal", "S1", "--yes"});
-  done(network, {"confirm", "BW-0000001", "--carats", "6", "--usd", "30", "--parcels", "1", "--yes"});
+  run_cli_checked(network, issue_command());
+  run_cli_checked(network, {"ship", "BW-0000001", "--seal", "S1", "--yes"});
+  run_cli_checked(network, {"confirm", "BW-0000001", "--carats", "6", "--usd", "30", "--parcels", "1", "--yes"});
   const std::vector<std::string> rest{"--timeout", "1",    "supplement", "BW-0000001", "--carats", "1",
                                       "--usd",     "5.00", "--parcels",  "1",          "--yes"};
   for (const char* code : {"EC", "IN"}) network.signal(code, SIGSTOP);
-  done(network, rest, kExitUnreachable);
+  run_cli_checked(network, rest, kExitUnreachable);
   for (const char* code : {"EC", "IN"}) network.signal(code, SIGCONT);
   ASSERT_TRUE(network.wait_all_ready());
-  const auto again = done(network, rest);
+  const auto again = run_cli_checked(network, rest);
   EXPECT_NE(again.output.find("counts once"), std::string::npos) << again.output;
   const auto received = [&] {
-    const auto shown = done(network, {"--json", "show", "BW-0000001"});
+    const auto shown = run_cli_checked(network, {"--json", "show", "BW-0000001"});
     return std::string(boost::json::parse(shown.output).at("record").at("received_carats").as_string());
   };
   EXPECT_EQ(received(), "7.00");
-  done(network, rest);
+  run_cli_checked(network, rest);
   EXPECT_EQ(received(), "8.00") << "as much once more: the first one was answered";
 }
 
@@ -216,7 +216,7 @@ TEST(Operator, InterruptedImportResumes) {
   }
   const auto file = network.folder() / "events.ndjson";
   write(file, lines);
-  done(network, {"import", file.string(), "--check"});
+  run_cli_checked(network, {"import", file.string(), "--check"});
 
   const auto on_ledger = [&] {
     const auto page = network.client("BW").list("certificate/", "", 100);
@@ -226,11 +226,11 @@ TEST(Operator, InterruptedImportResumes) {
   EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return on_ledger() >= 3; })) << read(network.log_file("kimberlite"));
   kill(import, SIGKILL);
   waitpid(import, nullptr, 0);
-  done(network, {"import", file.string()});
+  run_cli_checked(network, {"import", file.string()});
   EXPECT_EQ(on_ledger(), kLines);
   ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
-  done(network, {"import", file.string()});
-  const auto audit = done(network, {"--json", "audit", "--tiles", "http://" + network.address("AE").http});
+  run_cli_checked(network, {"import", file.string()});
+  const auto audit = run_cli_checked(network, {"--json", "audit", "--tiles", "http://" + network.address("AE").http});
   EXPECT_EQ(boost::json::parse(audit.output).at("envelopes").to_number<int>(), kLines);
 }
 
@@ -247,7 +247,7 @@ TEST_F(RunningNetwork, ImportRecognizesAFileByItsContents) {
   const std::string number = test::certificate_number("BW", next_number());
   const auto folder = network_.folder();
   write(folder / "begin.csv", short_receipt(number));
-  done(network_, {"import", (folder / "begin.csv").string()});
+  run_cli_checked(network_, {"import", (folder / "begin.csv").string()});
   const std::string late = "event,actor,number,carats,usd,parcels\nreceipt.supplement,IN," + number + ",20,1000,1\n";
   write(folder / "late parcels.csv", late);
   write(folder / "late parcels (1).csv", late);
@@ -257,7 +257,7 @@ TEST_F(RunningNetwork, ImportRecognizesAFileByItsContents) {
     return std::string(boost::json::parse(shown.output).at("record").at("received_carats").as_string());
   };
   for (const std::string name : {"late parcels.csv", "late parcels (1).csv", "saved again.csv"}) {
-    done(network_, {"import", (folder / name).string()});
+    run_cli_checked(network_, {"import", (folder / name).string()});
     EXPECT_EQ(received(), "80.00") << name;
   }
   std::filesystem::rename(folder / "imports", folder / "imports of another desk");
@@ -291,11 +291,11 @@ TEST(Operator, ImportsAPastYearOnAReplayNetwork) {
   write(file, columns + "2007-03-05T09:00:00Z,cert.issue,BW,BW-0000001" + rest +
                   "2007-02-01T09:00:00Z,cert.issue,BW,BW-0000002" + rest);
   for (const std::string check : {"--check", "--json"}) {
-    const auto told = network.run_cli({"import", check, file.string()});
-    EXPECT_NE(told.exit_code, 0) << told.output;
-    EXPECT_NE(told.output.find(check == "--check" ? "1 line says with t" : "\"other_times\":1"), std::string::npos)
+    const auto result = network.run_cli({"import", check, file.string()});
+    EXPECT_NE(result.exit_code, 0) << result.output;
+    EXPECT_NE(result.output.find(check == "--check" ? "1 line says with t" : "\"other_times\":1"), std::string::npos)
         << "the second line goes back\n"
-        << told.output;
+        << result.output;
   }
   const auto shown = network.run_cli({"--json", "show", "BW-0000001"});
   EXPECT_EQ(boost::json::parse(shown.output).at("record").at("issue_date").as_string(), "2007-03-05") << shown.output;
@@ -319,7 +319,7 @@ TEST_F(RunningNetwork, ImportResumesAfterItsEnvelopeExpired) {
         test::must(cli::ImportJournal::open(network_.folder() / "imports" / kept, digest, network_.genesis().chain_id));
     ASSERT_TRUE(journal->record_envelope(1, cli::ImportStep::kEvent, old.bytes));
   }
-  const auto resumed = done(network_, {"--json", "import", file.string()});
+  const auto resumed = run_cli_checked(network_, {"--json", "import", file.string()});
   EXPECT_EQ(boost::json::parse(resumed.output).at("accepted").to_number<int>(), 1) << resumed.output;
 }
 
@@ -331,13 +331,13 @@ TEST_F(RunningNetwork, ImportReportsLinesThatWereNotAccepted) {
         "{\"action\":\"cert.ship\",\"number\":\"BW-0000009\",\"actor\":\"BW\"}\n"
         "{\"action\":\"cert.shp\",\"number\":\"BW-0000009\",\"actor\":\"BW\"}\n"
         "{\"action\":\"cert.ship\",\"number\":\"BW-0000009\",\"actor\":\"ZZ\"}\n");
-  const auto imported = done(network_, {"--json", "import", file.string()}, kExitDiffers);
+  const auto imported = run_cli_checked(network_, {"--json", "import", file.string()}, kExitDiffers);
   const auto report = boost::json::parse(imported.output);
   ASSERT_EQ(report.at("differing").as_array().size(), 3U) << imported.output;
   EXPECT_EQ(report.at("differing").at(0).at("got").as_string(), "refused UNKNOWN_CERTIFICATE");
   EXPECT_EQ(report.at("differing").at(1).at("got").as_string(), "not understood");
   EXPECT_EQ(report.at("differing").at(2).at("got").as_string(), "no key to sign with");
-  const auto checked = done(network_, {"--json", "import", file.string(), "--check"}, kExitUsage);
+  const auto checked = run_cli_checked(network_, {"--json", "import", file.string(), "--check"}, kExitUsage);
   const auto faults = boost::json::parse(checked.output).at("faults").as_array();
   ASSERT_EQ(faults.size(), 3U) << checked.output;
   EXPECT_EQ(faults.at(0).at("reason").as_string(), "UNKNOWN_CERTIFICATE") << "the ledger would say so";
@@ -366,7 +366,7 @@ TEST_F(RunningNetwork, ImportCheckPredictsRefusals) {
                   row(good, "IN", "100", "710231:100:5000"));
   const std::vector<std::string> reasons{"HS_SUM_MISMATCH",   "BAD_AMOUNT",   "PREFIX_MISMATCH",
                                          "INTRA_PARTICIPANT", "HS_NOT_ROUGH", "DUPLICATE_NUMBER"};
-  const auto checked = done(network_, {"--json", "import", "--check", file.string()}, kExitUsage);
+  const auto checked = run_cli_checked(network_, {"--json", "import", "--check", file.string()}, kExitUsage);
   const auto found = boost::json::parse(checked.output);
   EXPECT_EQ(found.at("can_be_sent").to_number<int>(), 2) << checked.output;
   ASSERT_EQ(found.at("faults").as_array().size(), reasons.size()) << checked.output;
@@ -377,7 +377,7 @@ TEST_F(RunningNetwork, ImportCheckPredictsRefusals) {
   EXPECT_FALSE(network_.client("BW").state("certificate/" + good)->found()) << "a check sends nothing";
 
   const auto failed = network_.folder() / "to correct.csv";
-  done(network_, {"import", "--failed", failed.string(), file.string()}, kExitDiffers);
+  run_cli_checked(network_, {"import", "--failed", failed.string(), file.string()}, kExitDiffers);
   const std::string rows = read(failed);
   EXPECT_EQ(std::ranges::count(rows, '\n'), 7) << rows;
   EXPECT_NE(rows.find("HS_SUM_MISMATCH"), std::string::npos) << rows;
@@ -395,10 +395,10 @@ TEST_F(RunningNetwork, ImportMapsTheColumnsOfAnOfficesRegister) {
       "Exports of 2026;;;;;;;;\nN\u00B0 certificat;Destination;Pays d'origine;Poids;Valeur USD;Nombre de lots;Code SH;"
       "Exportateur;Importateur;Remarques\n" +
           number + ";India;Botswana;1.234,50;50.000,25;2;7102.31;BW-TRADER-01;IN-TRADER-01;urgent\n");
-  const auto proposed = done(network_, {"import", file.string()}, kExitUsage);
+  const auto proposed = run_cli_checked(network_, {"import", file.string()}, kExitUsage);
   EXPECT_NE(proposed.output.find("nothing was sent yet"), std::string::npos) << proposed.output;
-  done(network_, {"import", "--check", file.string()});
-  done(network_, {"import", file.string()});
+  run_cli_checked(network_, {"import", "--check", file.string()});
+  run_cli_checked(network_, {"import", file.string()});
   const auto shown = network_.run_cli({"--json", "show", number});
   const auto record = boost::json::parse(shown.output).at("record");
   EXPECT_EQ(record.at("carats").as_string(), "1234.50") << shown.output;
@@ -419,7 +419,7 @@ TEST_F(RunningNetwork, ImportContinuesAfterAnOversizedEvent) {
   const auto file = network_.folder() / "events.ndjson";
   write(file, boost::json::serialize(too_large) + "\n" + R"({"action":"cert.ship","actor":"BW","number":")" +
                   certificate + "\"}\n");
-  const auto imported = done(network_, {"--json", "import", file.string()}, kExitDiffers);
+  const auto imported = run_cli_checked(network_, {"--json", "import", file.string()}, kExitDiffers);
   const auto report = boost::json::parse(imported.output);
   EXPECT_EQ(report.at("differing").at(0).at("got").as_string(), "refused ENVELOPE_TOO_LARGE") << imported.output;
   EXPECT_EQ(report.at("accepted").to_number<int>(), 1) << imported.output;
@@ -435,7 +435,7 @@ TEST_F(RunningNetwork, ImportRetriesUnexpectedRefusals) {
   EXPECT_EQ(network_.run_cli({"import", file.string()}).exit_code, kExitDiffers);
   commit(network_, "BW", 1);
   for (int run = 0; run < 2; ++run) {
-    const auto again = done(network_, {"--json", "import", file.string()});
+    const auto again = run_cli_checked(network_, {"--json", "import", file.string()});
     EXPECT_EQ(boost::json::parse(again.output).at("accepted").to_number<int>(), 1) << again.output;
   }
 }
@@ -456,10 +456,10 @@ TEST(Operator, CommandsRejectANodeOfAnotherNetwork) {
                                                                                        {"ship", "BW-0000001"}}) {
     std::vector<std::string> arguments{"--node", address};
     arguments.insert(arguments.end(), command.begin(), command.end());
-    const auto printed = done(ours, arguments, kExitUsage);
+    const auto printed = run_cli_checked(ours, arguments, kExitUsage);
     EXPECT_NE(printed.output.find("WRONG_NETWORK"), std::string::npos) << command.front() << printed.output;
     EXPECT_EQ(printed.output.find("Botswana"), std::string::npos) << command.front() << printed.output;
-    done(theirs, {"--node", address, "show", "participant/BW"});
+    run_cli_checked(theirs, {"--node", address, "show", "participant/BW"});
   }
   const auto evidence = ours.run_cli({"--node", address, "evidence"});
   EXPECT_NE(evidence.output.find("is not of this network"), std::string::npos) << evidence.output;
@@ -472,8 +472,8 @@ TEST_F(RunningNetwork, TxFindsARefusalOnAnotherNode) {
   const std::string envelope = network_.sign(*network_.wallet().office("BW", "BW-AUTHORITY"), test::ship("BW-0000077"));
   const auto response = test::must(network_.client(other).submit(envelope, kWaitTimeoutMs));
   ASSERT_EQ(response->outcome(), v1::OUTCOME_REFUSED);
-  const auto told = done(network_, {"--json", "tx", cli::id_of_signed_bytes(envelope).hex()}, 1);
-  EXPECT_EQ(boost::json::parse(told.output).at("reason").as_string(), "UNKNOWN_CERTIFICATE") << told.output;
+  const auto result = run_cli_checked(network_, {"--json", "tx", cli::id_of_signed_bytes(envelope).hex()}, 1);
+  EXPECT_EQ(boost::json::parse(result.output).at("reason").as_string(), "UNKNOWN_CERTIFICATE") << result.output;
 }
 
 // JSON events get the same defaults as command-line options, including the office (`body` in the schema).
@@ -482,7 +482,7 @@ TEST_F(RunningNetwork, JsonEventsMayOmitTheOffice) {
   event.mutable_certificate_issue()->clear_body();
   auto issue = event_to_json(event);
   issue["actor"] = "BW";
-  done(network_, {"send", boost::json::serialize(issue)});
+  run_cli_checked(network_, {"send", boost::json::serialize(issue)});
 
   event.mutable_certificate_issue()->set_number("BW-0000002");
   auto second = event_to_json(event);
@@ -499,8 +499,8 @@ TEST_F(RunningNetwork, JsonEventsMayOmitTheOffice) {
           R"({"action":"receipt.acknowledge","actor":"IN","number":"BW-0000099","carats":"1.00","usd":"1.00","parcels":1,)"
           R"("seals_intact":true,"expect":"refused","reason":"UNKNOWN_CERTIFICATE"})"
           "\n");
-  done(network_, {"import", file.string(), "--check"});
-  const auto imported = done(network_, {"--json", "import", file.string()});
+  run_cli_checked(network_, {"import", file.string(), "--check"});
+  const auto imported = run_cli_checked(network_, {"--json", "import", file.string()});
   EXPECT_EQ(boost::json::parse(imported.output).at("refused").to_number<int>(), 1) << imported.output;
   const auto shown = network_.run_cli({"--json", "show", "BW-0000002"});
   EXPECT_EQ(boost::json::parse(shown.output).at("record").at("acknowledgement").at("trader").as_string(),
@@ -515,14 +515,14 @@ TEST_F(RunningNetwork, InvalidProofIsNotWritten) {
   const std::string certificate = test::certificate_number("BW", number);
   commit(network_, "BW", number);
   const auto proof = network_.folder() / "a.proof";
-  done(network_, {"prove", certificate, "--out", proof.string()});
+  run_cli_checked(network_, {"prove", certificate, "--out", proof.string()});
   const std::string good = read(proof);
   const auto genesis = network_.folder() / "genesis.json";
   const std::string ours = read(genesis);
   std::string other = ours;
   other.replace(other.find("Botswana"), 1, "b");
   write(genesis, other);
-  done(network_, {"prove", certificate, "--out", proof.string()}, kExitNotVerified);
+  run_cli_checked(network_, {"prove", certificate, "--out", proof.string()}, kExitNotVerified);
   EXPECT_EQ(read(proof), good);
   write(genesis, ours);
 }
@@ -533,10 +533,10 @@ TEST(Operator, AuditFailsOverFromAnOfflineNode) {
   ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   const auto config = test::must(cli::load_client_config({.home = network.folder().string()}));
   network.signal(config->default_node, SIGKILL);
-  const auto audited = done(network, {"--json", "audit"});
+  const auto audited = run_cli_checked(network, {"--json", "audit"});
   const auto report = boost::json::parse(audited.output);
   EXPECT_EQ(report.at("chain_id").as_string(), network.genesis().chain_id.hex());
-  done(network, {"mirror", "--out", (network.folder() / "copy").string()});
+  run_cli_checked(network, {"mirror", "--out", (network.folder() / "copy").string()});
 }
 
 TEST(Operator, SubmissionFailsOverFromAnOfflineNode) {
@@ -544,8 +544,8 @@ TEST(Operator, SubmissionFailsOverFromAnOfflineNode) {
   commit(network, "BW", 1);
   ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   network.signal("BW", SIGKILL);
-  done(network, {"ship", "BW-0000001", "--seal", "A1,A2", "--seal", "A3"});
-  const auto shown = done(network, {"--json", "show", "BW-0000001"});
+  run_cli_checked(network, {"ship", "BW-0000001", "--seal", "A1,A2", "--seal", "A3"});
+  const auto shown = run_cli_checked(network, {"--json", "show", "BW-0000001"});
   EXPECT_NE(shown.output.find(R"("seals":["A1","A2","A3"])"), std::string::npos) << shown.output;
 }
 

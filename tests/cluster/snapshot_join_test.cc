@@ -10,8 +10,8 @@
 #include <thread>
 
 #include "cli/home/wallet.h"
-#include "tests/cluster/cluster_test.h"
-#include "tests/cluster/daemon_network.h"
+#include "tests/cluster/harness/cluster_test.h"
+#include "tests/cluster/harness/daemon_network.h"
 
 namespace kimberlite::cluster {
 namespace {

@@ -5,7 +5,7 @@ target_link_libraries(bounds_checker PUBLIC kimberlite_api PRIVATE kimberlite_wa
 
 add_executable(bounds
   attack.cc bounds_main.cc campaign.cc consensus_attacks.cc envelope_attacks.cc
-  port_attacks.cc report.cc request_attacks.cc ../chaos/node_log.cc ../harness/byzantine_peer.cc ../raw_http2.cc
+  port_attacks.cc report.cc request_attacks.cc ../chaos/node_log.cc ../harness/byzantine_peer.cc ../harness/raw_http2.cc
   ../../unit/net/raw_peer.cc)
 target_link_libraries(bounds PRIVATE
   kimberlite_warnings bounds_checker bench_load cluster_network kimberlite_net OpenSSL::SSL CLI11::CLI11)

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "tests/cluster/bounds/limits.h"
-#include "tests/cluster/daemon_network.h"
 #include "tests/cluster/harness/byzantine_peer.h"
+#include "tests/cluster/harness/daemon_network.h"
 
 namespace kimberlite::bounds {
 

@@ -11,7 +11,7 @@
 #include "cli/nodes/http_get.h"
 #include "proto/block.h"
 #include "tests/cluster/chaos/node_log.h"
-#include "tests/cluster/process.h"
+#include "tests/cluster/harness/process_stats.h"
 
 namespace kimberlite::bounds {
 namespace {
@@ -199,13 +199,13 @@ Sample Campaign::attack(const Attack& attack) {
   const auto counted = counters(network_, scene_.target);
   const std::uint64_t folder = cluster::folder_bytes(data_folder(scene_.target));
   const std::uint64_t folder_other = cluster::folder_bytes(data_folder(scene_.honest.front()));
-  for (const pid_t process : {target, other}) cluster::forget_peak(process);
+  for (const pid_t process : {target, other}) cluster::reset_memory_peak(process);
   sample.memory_before = cluster::memory_of(target).resident_bytes;
   const Served under = play_out(attack, sample);
   sample.others = Served::of(under.others);
   sample.target = Served::of(under.target);
   for (const auto& code : network_.codes())
-    if (network_.runs(code) && network_.collect_end(code)) sample.ended.push_back(code);
+    if (network_.runs(code) && network_.reap(code)) sample.ended.push_back(code);
   if (!sample.ended.empty()) return sample;
   sample.memory_peak = cluster::memory_of(target).resident_peak_bytes;
   sample.memory_peak_other = cluster::memory_of(other).resident_peak_bytes;

@@ -7,7 +7,7 @@
 
 #include "node/net/tls_identity.h"
 #include "tests/cluster/bounds/attack.h"
-#include "tests/cluster/raw_http2.h"
+#include "tests/cluster/harness/raw_http2.h"
 
 namespace kimberlite::bounds {
 namespace {

@@ -153,7 +153,7 @@ bool Campaign::hold(const ActiveFault& fault, std::int64_t hold_ms) {
 bool Campaign::healthy_run(const std::set<std::size_t>& affected) {
   for (std::size_t node = 0; node < stage_.nodes(); ++node) {
     if (affected.contains(node)) continue;
-    const auto ended = stage_.network().collect_end(stage_.code(node));
+    const auto ended = stage_.network().reap(stage_.code(node));
     if (!ended) continue;
     violation(stage_.code(node) + " ended by itself with wait status " + std::to_string(*ended) +
               "; its output: " + stage_.network().log_file(stage_.code(node)).string());

@@ -102,7 +102,7 @@ Result<ActiveFault> read_only(Stage& stage, Chance& chance) {
 Result<void> pull_the_plug(Stage& stage, std::size_t node) {
   TRY(stage.disk(node).cut_power());
   const std::string& code = stage.code(node);
-  stage.network().collect_end(code);  // The node may already have exited on the I/O error.
+  stage.network().reap(code);  // The node may already have exited on the I/O error.
   if (stage.network().runs(code)) stage.network().signal(code, SIGKILL);
   return {};
 }

@@ -56,7 +56,7 @@ std::set<std::size_t> everybody(Stage& stage) {
 
 void start_ended(Stage& stage, const std::vector<std::size_t>& nodes) {
   for (const auto node : nodes) {
-    stage.network().collect_end(stage.code(node));
+    stage.network().reap(stage.code(node));
     if (!stage.network().runs(stage.code(node))) stage.network().start(stage.code(node));
   }
 }

@@ -34,7 +34,7 @@ Result<void> register_key(Stage& stage, std::size_t node, const PublicKey& key) 
 
 void stop(Stage& stage, std::size_t node) {
   const std::string& code = stage.code(node);
-  stage.network().collect_end(code);
+  stage.network().reap(code);
   if (stage.network().runs(code)) stage.network().signal(code, SIGKILL);
 }
 

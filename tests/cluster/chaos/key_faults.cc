@@ -196,7 +196,7 @@ std::size_t node_with_smallest_key(Stage& stage) {
 }
 
 Result<void> must_run(Stage& stage, const std::string& name) {
-  const auto ended = stage.network().collect_end(name);
+  const auto ended = stage.network().reap(name);
   if (!ended) return {};
   return fail(Reason::UNAVAILABLE, name, "ended by itself with wait status " + std::to_string(*ended));
 }

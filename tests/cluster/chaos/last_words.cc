@@ -15,7 +15,7 @@ LastWords::LastWords(Stage& stage, std::size_t node)
       begin_(std::filesystem::file_size(file_)) {}
 
 Result<void> LastWords::ended_with_reason() const {
-  const auto status = stage_.network().collect_end(stage_.code(node_));
+  const auto status = stage_.network().reap(stage_.code(node_));
   if (!status) return {};
   std::ifstream file(file_);
   file.seekg(static_cast<std::streamoff>(begin_));

@@ -3,7 +3,7 @@
 
 #include "tests/cluster/chaos/calls.h"
 #include "tests/cluster/chaos/fault.h"
-#include "tests/cluster/new_rules.h"
+#include "tests/cluster/harness/rules_upgrade.h"
 
 namespace kimberlite::chaos {
 namespace {
@@ -75,7 +75,7 @@ Result<ActiveFault> rolling_restart(Stage& stage, Chance& chance) {
 Result<void> expect_too_early(Stage& stage, std::size_t node) {
   const std::string& code = stage.code(node);
   const auto verdict =
-      cluster::verdict(stage.network(), code, cluster::meeting_convened(stage.network(), code, "EARLY"));
+      cluster::submit_for_outcome(stage.network(), code, cluster::sign_meeting_convene(stage.network(), code, "EARLY"));
   if (verdict == reason_name(Reason::NOT_YET_IN_FORCE)) return {};
   return fail(Reason::NOT_YET_IN_FORCE, code, "an event before its rules got this answer: " + verdict);
 }
@@ -86,8 +86,8 @@ Result<void> begin_new_rules(Stage& stage, std::size_t node) {
   const std::string& code = stage.code(node);
   if (!cluster::wait_rules_known(network, code, cluster::kRulesAfterUpgrade, kReadyMs))
     return fail(Reason::NODES_NOT_READY, code, "was not told by all nodes that they know the new rules");
-  for (const auto& envelope : {cluster::rules_begin(network, cluster::kRulesAfterUpgrade),
-                               cluster::meeting_convened(network, code, "FIRST")}) {
+  for (const auto& envelope : {cluster::sign_rules_begin(network, cluster::kRulesAfterUpgrade),
+                               cluster::sign_meeting_convene(network, code, "FIRST")}) {
     const auto call = submit(stage, node, network.client(code), envelope, kReadyMs);
     if (call.outcome != CallOutcome::kFinal) return fail(Reason::UNAVAILABLE, code, "new rules: " + call.reason);
   }

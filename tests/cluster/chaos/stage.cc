@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "tests/cluster/chaos/links/tcp_relay.h"
-#include "tests/cluster/new_rules.h"
+#include "tests/cluster/harness/rules_upgrade.h"
 
 namespace kimberlite::chaos {
 

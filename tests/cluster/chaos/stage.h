@@ -16,7 +16,7 @@
 #include "tests/cluster/chaos/links/packet_switch.h"
 #include "tests/cluster/chaos/node_clock.h"
 #include "tests/cluster/chaos/node_disk.h"
-#include "tests/cluster/daemon_network.h"
+#include "tests/cluster/harness/daemon_network.h"
 
 namespace kimberlite::chaos {
 

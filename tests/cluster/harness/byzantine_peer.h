@@ -14,7 +14,7 @@
 
 #include "kimberlite/v1/peer.pb.h"
 #include "proto/ed25519.h"
-#include "tests/cluster/daemon_network.h"
+#include "tests/cluster/harness/daemon_network.h"
 #include "tests/unit/net/raw_peer.h"
 
 namespace kimberlite::cluster {

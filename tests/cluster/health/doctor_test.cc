@@ -8,7 +8,7 @@
 #include <map>
 #include <string>
 
-#include "tests/cluster/cluster_test.h"
+#include "tests/cluster/harness/cluster_test.h"
 
 namespace kimberlite::cluster {
 namespace {

@@ -15,7 +15,7 @@
 
 #include "cli/home/home.h"
 #include "cli/nodes/http_get.h"
-#include "tests/cluster/cluster_test.h"
+#include "tests/cluster/harness/cluster_test.h"
 
 namespace kimberlite::cluster {
 namespace {

@@ -13,7 +13,7 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
-#include "tests/cluster/cluster_test.h"
+#include "tests/cluster/harness/cluster_test.h"
 #include "tests/unit/api/http_client.h"
 
 namespace kimberlite::cluster {
@@ -47,8 +47,8 @@ class CutOffNode : public testing::Test {
   /// Returns a signed shipment of BW-0000001, which only the other nodes can accept.
   std::string shipment() {
     const auto file = network_.folder() / "shipment";
-    done(network_, {"send", R"({"action":"cert.ship","number":"BW-0000001","seals":["S1"]})", "--as", "BW", "--save",
-                    file.string()});
+    run_cli_checked(network_, {"send", R"({"action":"cert.ship","number":"BW-0000001","seals":["S1"]})", "--as", "BW",
+                               "--save", file.string()});
     return read(file);
   }
 
@@ -103,25 +103,25 @@ TEST_F(CutOffNode, RespondsUnavailableInsteadOfRejecting) {
     std::vector<std::string> only_there{"--node", network_.address("IN").grpc};
     only_there.insert(only_there.end(), command.begin(), command.end());
     constexpr int kExitUnreachable = 3;
-    EXPECT_THAT(done(network_, only_there, kExitUnreachable).output, Not(HasSubstr("forged")));
+    EXPECT_THAT(run_cli_checked(network_, only_there, kExitUnreachable).output, Not(HasSubstr("forged")));
   }
 }
 
 TEST_F(CutOffNode, CommandsUseAnotherNode) {
-  done(network_, {"ship", "BW-0000001", "--seal", "S1", "--dry-run"});
-  done(network_, {"ship", "BW-0000001", "--seal", "S1"});
-  done(network_, {"confirm", "BW-0000001", "--cause", "the importer has no key"});
-  EXPECT_THAT(done(network_, {"show", "BW-0000001"}).output, HasSubstr("S1"));
+  run_cli_checked(network_, {"ship", "BW-0000001", "--seal", "S1", "--dry-run"});
+  run_cli_checked(network_, {"ship", "BW-0000001", "--seal", "S1"});
+  run_cli_checked(network_, {"confirm", "BW-0000001", "--cause", "the importer has no key"});
+  EXPECT_THAT(run_cli_checked(network_, {"show", "BW-0000001"}).output, HasSubstr("S1"));
   EXPECT_TRUE(wait_until(kWaitTimeoutMs,
                          [&] { return network_.run_cli({"ask", "certificates"}).output.contains("BW-0000001"); }));
 
   commit(network_, "BW", 2);
-  done(network_, {"ship", "BW-0000002", "--seal", "S2"});
+  run_cli_checked(network_, {"ship", "BW-0000002", "--seal", "S2"});
   const auto file = network_.folder() / "events.jsonl";
   write(file, R"({"actor":"IN","action":"receipt.confirm","number":"BW-0000002","cause":"the importer has no key"})"
               "\n");
-  done(network_, {"import", "--check", file.string()});
-  done(network_, {"import", file.string()});
+  run_cli_checked(network_, {"import", "--check", file.string()});
+  run_cli_checked(network_, {"import", file.string()});
 }
 
 TEST_F(CutOffNode, WatchMovesToAnotherNode) {

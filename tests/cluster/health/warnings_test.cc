@@ -9,8 +9,8 @@
 
 #include "cli/nodes/http_get.h"
 #include "tests/cluster/chaos/node_clock.h"
-#include "tests/cluster/cluster_test.h"
-#include "tests/cluster/load.h"
+#include "tests/cluster/harness/cluster_test.h"
+#include "tests/cluster/harness/load.h"
 
 namespace kimberlite::cluster {
 namespace {
@@ -19,7 +19,7 @@ using testing::HasSubstr;
 using testing::Not;
 
 /// Returns the response body for `path`, or the error message if the request fails.
-std::string told(const DaemonNetwork& network, const std::string& code, const std::string& path) {
+std::string response_text(const DaemonNetwork& network, const std::string& code, const std::string& path) {
   cli::HttpGet http(network.address(code).http, kHttpMs);
   const auto response = http.get(path);
   return response ? *response : response.error().message;
@@ -32,7 +32,7 @@ TEST(Warnings, IsolatedNodeReportsUnknownRatherThanNotIssued) {
   for (const char* code : {"AE", "BW", "IN"}) network.signal(code, SIGTERM);
   network.start("EC");
   ASSERT_TRUE(network.wait_ready("EC", kWaitTimeoutMs, false));
-  EXPECT_THAT(told(network, "EC", "/v1/check?number=BW-0000001"), HasSubstr("\"genuine\":\"unknown\""));
+  EXPECT_THAT(response_text(network, "EC", "/v1/check?number=BW-0000001"), HasSubstr("\"genuine\":\"unknown\""));
 
   const std::string& node = network.address("EC").grpc;
   const std::string& http = network.address("EC").http;
@@ -65,16 +65,16 @@ TEST(Warnings, WrongClockIsReportedByItsNodeAndByPeers) {
 
   clock->set_ahead(kHourMs);
   EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
-    return told(network, "AE", "/readyz").find("this node's clock is 60 min ahead") != std::string::npos;
-  })) << told(network, "AE", "/readyz");
+    return response_text(network, "AE", "/readyz").find("this node's clock is 60 min ahead") != std::string::npos;
+  })) << response_text(network, "AE", "/readyz");
   // The other nodes detect the offset with the next block.
   std::uint64_t number = 1;
   EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     commit(network, "BW", ++number);
-    return told(network, "BW", "/readyz").find("the clock of AE is 60 min ahead") != std::string::npos;
-  })) << told(network, "BW", "/readyz");
-  EXPECT_THAT(told(network, "BW", "/readyz"), testing::StartsWith("ready\n"));
-  EXPECT_THAT(told(network, "BW", "/metrics"), HasSubstr("kimberlite_validator_away{participant=\"AE\"} 1"));
+    return response_text(network, "BW", "/readyz").find("the clock of AE is 60 min ahead") != std::string::npos;
+  })) << response_text(network, "BW", "/readyz");
+  EXPECT_THAT(response_text(network, "BW", "/readyz"), testing::StartsWith("ready\n"));
+  EXPECT_THAT(response_text(network, "BW", "/metrics"), HasSubstr("kimberlite_validator_away{participant=\"AE\"} 1"));
   EXPECT_THAT(network.run_cli({"status"}).output, HasSubstr("cannot vote: its clock is 60 min ahead"));
 
   clock->set_ahead(0);

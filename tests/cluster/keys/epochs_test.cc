@@ -8,8 +8,8 @@
 
 #include "cli/home/wallet.h"
 #include "kimberlite/v1/event.pb.h"
-#include "tests/cluster/cluster_test.h"
-#include "tests/cluster/daemon_network.h"
+#include "tests/cluster/harness/cluster_test.h"
+#include "tests/cluster/harness/daemon_network.h"
 
 namespace kimberlite::cluster {
 namespace {
@@ -27,8 +27,9 @@ class EpochsTest : public ::testing::Test {
   void replace_key(const std::string& code, int stop_signal) {
     const auto new_key = network_.folder() / "new.key";
     std::filesystem::remove(new_key);
-    done(network_, {"keys", "new", new_key.string()});
-    for (const std::string step : {"register", "ready"}) done(network_, {"node", step, new_key.string(), "--as", code});
+    run_cli_checked(network_, {"keys", "new", new_key.string()});
+    for (const std::string step : {"register", "ready"})
+      run_cli_checked(network_, {"node", step, new_key.string(), "--as", code});
     network_.signal(code, stop_signal);
     std::filesystem::rename(new_key, key_file(code));
     network_.start(code);
@@ -51,10 +52,11 @@ TEST_F(EpochsTest, OneCommandReplacesAKey) {
   const std::string before = read(key_file("BW"));
   // Simulate an earlier run that was interrupted after it registered the key.
   const std::string next = key_file("BW").string() + ".next";
-  done(network_, {"keys", "new", next});
-  done(network_, {"node", "register", next, "--as", "BW"});
-  const std::string said = done(network_, {"node", "replace", key_file("BW").string(), "--as", "BW"}).output;
-  EXPECT_NE(said.find("restart the node"), std::string::npos) << said;
+  run_cli_checked(network_, {"keys", "new", next});
+  run_cli_checked(network_, {"node", "register", next, "--as", "BW"});
+  const std::string output =
+      run_cli_checked(network_, {"node", "replace", key_file("BW").string(), "--as", "BW"}).output;
+  EXPECT_NE(output.find("restart the node"), std::string::npos) << output;
   EXPECT_NE(read(key_file("BW")), before);
   EXPECT_FALSE(std::filesystem::exists(next));
   network_.signal("BW", SIGTERM);
@@ -74,11 +76,12 @@ TEST_F(EpochsTest, KeysAreReplacedAndTheLogIsAuditedAcrossEpochs) {
   commit("IN");
   ASSERT_TRUE(network_.wait_equal(5, kWaitTimeoutMs)) << network_.describe();
 
-  done(network_, {"audit"});
-  const auto proven = done(network_, {"prove", "BW-0000001", "--out", (network_.folder() / "proof").string()});
+  run_cli_checked(network_, {"audit"});
+  const auto proven =
+      run_cli_checked(network_, {"prove", "BW-0000001", "--out", (network_.folder() / "proof").string()});
   EXPECT_NE(proven.output.find("2 changes of the validators"), std::string::npos) << proven.output;
-  done(network_, {"mirror", "--out", (network_.folder() / "mirror").string()});
-  done(network_, {"audit", "--tiles", (network_.folder() / "mirror").string()});
+  run_cli_checked(network_, {"mirror", "--out", (network_.folder() / "mirror").string()});
+  run_cli_checked(network_, {"audit", "--tiles", (network_.folder() / "mirror").string()});
   const auto links = network_.folder() / "mirror" / "epochs";
   std::fstream altered(links, std::ios::in | std::ios::out | std::ios::binary);
   const auto middle = static_cast<std::streamoff>(std::filesystem::file_size(links) / 2);

@@ -6,8 +6,8 @@
 
 #include "cli/home/stored_key.h"
 #include "proto/digest.h"
-#include "tests/cluster/cluster_test.h"
-#include "tests/cluster/daemon_network.h"
+#include "tests/cluster/harness/cluster_test.h"
+#include "tests/cluster/harness/daemon_network.h"
 
 namespace kimberlite::cluster {
 namespace {
@@ -24,22 +24,22 @@ class LostKeys : public ::testing::Test {
   std::string file(const std::string& name) const { return (keys_ / name).string(); }
   std::string public_key(const std::string& name) const { return cli::public_key_for_display(keys_ / name)->hex(); }
   /// Runs the command, expects success, and returns its output.
-  std::string done(std::vector<std::string> command) const {
-    const auto printed = said(std::move(command));
+  std::string run_ok(std::vector<std::string> command) const {
+    const auto printed = run_command(std::move(command));
     EXPECT_EQ(printed.exit_code, 0) << printed.output;
     return printed.output;
   }
-  DaemonNetwork::Printed said(std::vector<std::string> command) const {
+  DaemonNetwork::CommandResult run_command(std::vector<std::string> command) const {
     command.insert(command.begin(), {"--passphrase-file", passphrase_});
     return network_.run_cli(command);
   }
 
   /// Repeats the query until its output contains `text`, or no longer contains it if `present` is false. The tables lag
   /// behind the log.
-  bool comes_to_tell(const std::vector<std::string>& query, const std::string& text, bool told = true) const {
+  bool eventually_prints(const std::vector<std::string>& query, const std::string& text, bool present = true) const {
     return wait_until(kWaitTimeoutMs, [&] {
-      const auto printed = said(query);
-      return printed.exit_code == 0 && (printed.output.find(text) != std::string::npos) == told;
+      const auto printed = run_command(query);
+      return printed.exit_code == 0 && (printed.output.find(text) != std::string::npos) == present;
     });
   }
 
@@ -50,35 +50,35 @@ class LostKeys : public ::testing::Test {
 
 TEST_F(LostKeys, OfficeKeyIsRevokedAndReplaced) {
   const std::string lost = public_key("body-BW-AUTHORITY.key");
-  EXPECT_TRUE(comes_to_tell({"ask", "keys", "party=BW"}, lost)) << "without the file";
-  done({"key", "revoke", lost, "--as", "BW"});
+  EXPECT_TRUE(eventually_prints({"ask", "keys", "party=BW"}, lost)) << "without the file";
+  run_ok({"key", "revoke", lost, "--as", "BW"});
   const std::vector<std::string> issue = issue_command();
-  const auto thief = said(issue);
+  const auto thief = run_command(issue);
   EXPECT_NE(thief.exit_code, 0);
   EXPECT_THAT(thief.output, HasSubstr("KEY_REVOKED"));
   std::filesystem::remove(keys_ / "body-BW-AUTHORITY.key");
-  done({"keys", "new", file("body-BW-AUTHORITY.key")});
+  run_ok({"keys", "new", file("body-BW-AUTHORITY.key")});
   const std::string found = public_key("body-BW-AUTHORITY.key");
-  done({"key", "register", found, "--as", "BW", "--kind", "body", "--holder", "BW-AUTHORITY", "--exporting"});
-  done(issue);
-  EXPECT_TRUE(comes_to_tell({"ask", "events", "public_key=" + found}, "cert.issue")) << "what a key signed";
+  run_ok({"key", "register", found, "--as", "BW", "--kind", "body", "--holder", "BW-AUTHORITY", "--exporting"});
+  run_ok(issue);
+  EXPECT_TRUE(eventually_prints({"ask", "events", "public_key=" + found}, "cert.issue")) << "what a key signed";
 }
 
 TEST_F(LostKeys, MisregisteredRecoveryKeyIsDetectedAndFixed) {
   const std::string digest = sha256(cli::public_key_for_display(keys_ / "next.key")->view()).hex();
-  done({"key", "seal", sha256(read(keys_ / "next.key")).hex(), "--as", "BW"});
-  EXPECT_THAT(done({"keys", "show", file("next.key")}), HasSubstr(digest));
+  run_ok({"key", "seal", sha256(read(keys_ / "next.key")).hex(), "--as", "BW"});
+  EXPECT_THAT(run_ok({"keys", "show", file("next.key")}), HasSubstr(digest));
   const std::vector<std::string> on_the_ledger{"ask", "keys", "party=BW", "kind=root"};
-  EXPECT_TRUE(comes_to_tell(on_the_ledger, digest, false));
-  done({"keys", "new", file("next-again.key")});
-  const auto refused = said({"key", "replace", file("next-again.key"), "--as", "BW"});
+  EXPECT_TRUE(eventually_prints(on_the_ledger, digest, false));
+  run_ok({"keys", "new", file("next-again.key")});
+  const auto refused = run_command({"key", "replace", file("next-again.key"), "--as", "BW"});
   EXPECT_NE(refused.exit_code, 0);
   EXPECT_THAT(refused.output, HasSubstr("names another sealed key of BW"));
 
-  done({"key", "seal", file("next.key"), "--as", "BW"});
-  EXPECT_TRUE(comes_to_tell(on_the_ledger, digest));
+  run_ok({"key", "seal", file("next.key"), "--as", "BW"});
+  EXPECT_TRUE(eventually_prints(on_the_ledger, digest));
   const std::string recovery_key = public_key("next.key");
-  done({"key", "replace", file("next-again.key"), "--as", "BW"});
+  run_ok({"key", "replace", file("next-again.key"), "--as", "BW"});
   EXPECT_EQ(public_key("root.key"), recovery_key);
 }
 

@@ -10,7 +10,7 @@
 #include "cli/home/stored_key.h"
 #include "kimberlite/v1/service.pb.h"
 #include "proto/base/civil_time.h"
-#include "tests/cluster/cluster_test.h"
+#include "tests/cluster/harness/cluster_test.h"
 #include "tests/world/keys.h"
 
 namespace kimberlite::cluster {
@@ -22,12 +22,12 @@ TEST(Applicant, ReadsItsApplicationAndReviewsAndNothingElse) {
   commit(network, "BW", 1);
   const std::filesystem::path key_file = network.folder() / "keys" / "KE" / "root.key";
   ASSERT_TRUE(cli::save_new_key(key_file, test::key_named("KE")));
-  done(network, {"roll", "apply", "KE", "--name", "Kenya", "--authorities", "Ministry of Mining", "--root-key",
-                 test::key_named("KE").public_key().hex(), "-y"});
+  run_cli_checked(network, {"roll", "apply", "KE", "--name", "Kenya", "--authorities", "Ministry of Mining",
+                            "--root-key", test::key_named("KE").public_key().hex(), "-y"});
   const std::string day = format_date(day_of(TimeMs{network.genesis().genesis->genesis_time_ms()}) + 30);
   for (const std::string reviewed : {"KE", "IN"})
-    done(network, {"review", "call", "RM-" + reviewed, "--kind", "experts", "--participant", reviewed, "--from-date",
-                   day, "--to-date", day, "-y"});
+    run_cli_checked(network, {"review", "call", "RM-" + reviewed, "--kind", "experts", "--participant", reviewed,
+                              "--from-date", day, "--to-date", day, "-y"});
 
   cli::NodeAddress address = network.address("BW");
   address.access_key = std::make_shared<const cli::AccessKey>("KE", key_file, network.genesis().chain_id);
@@ -39,8 +39,8 @@ TEST(Applicant, ReadsItsApplicationAndReviewsAndNothingElse) {
     EXPECT_THAT(body, HasSubstr("RM-KE")) << own;
     EXPECT_FALSE(body.contains("RM-IN")) << own;
   }
-  EXPECT_THAT(done(network, {"show", "application/KE", "--read-as", "KE"}).output, HasSubstr("Kenya"));
-  EXPECT_THAT(done(network, {"today", "KE", "--read-as", "KE"}).output, HasSubstr("nothing to do"));
+  EXPECT_THAT(run_cli_checked(network, {"show", "application/KE", "--read-as", "KE"}).output, HasSubstr("Kenya"));
+  EXPECT_THAT(run_cli_checked(network, {"today", "KE", "--read-as", "KE"}).output, HasSubstr("nothing to do"));
   for (const char* closed :
        {"/v1/record/certificate/BW-0000001", "/v1/proof/certificate/BW-0000001", "/v1/record/review/RM-IN",
         "/v1/actions?record=certificate/BW-0000001", "/v1/certificates", "/v1/events", "/v1/dollars",

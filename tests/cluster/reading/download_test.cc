@@ -11,7 +11,7 @@
 #include <tuple>
 
 #include "node/tables/sqlite.h"
-#include "tests/cluster/cluster_test.h"
+#include "tests/cluster/harness/cluster_test.h"
 
 namespace kimberlite::cluster {
 namespace {

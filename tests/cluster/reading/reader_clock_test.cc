@@ -6,7 +6,7 @@
 #include <string>
 
 #include "tests/cluster/chaos/node_clock.h"
-#include "tests/cluster/cluster_test.h"
+#include "tests/cluster/harness/cluster_test.h"
 
 namespace kimberlite::cluster {
 namespace {
@@ -21,8 +21,8 @@ TEST(ReaderClock, MayBeWrongByUpToADay) {
     command += " " KIMBERLITE_CLI_PATH " --home . --read-as BW " + arguments + " >output 2>&1";
     return std::system(command.c_str()) == 0;
   };
-  done(network,
-       {"key", "revoke", network.wallet().trader("BW", "BW-TRADER-01")->key->public_key().hex(), "--as", "BW", "-y"});
+  run_cli_checked(network, {"key", "revoke", network.wallet().trader("BW", "BW-TRADER-01")->key->public_key().hex(),
+                            "--as", "BW", "-y"});
   ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   constexpr std::int64_t kHourMs = 3'600'000;
   for (const std::int64_t hours : {1, -1}) {

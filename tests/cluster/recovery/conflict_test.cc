@@ -47,7 +47,7 @@ class RecoveryConflict : public RecoveryFixture {
       for (const std::string& warning : status->warnings()) all += warning + "\n";
     return all;
   }
-  bool comes_to_warn(const std::string& code, const std::string& text) {
+  bool eventually_warns(const std::string& code, const std::string& text) {
     return wait_until(kWaitTimeoutMs, [&] { return warnings(code).contains(text); });
   }
   Result<std::string> get(const std::string& code, const std::string& target) const {
@@ -55,7 +55,7 @@ class RecoveryConflict : public RecoveryFixture {
   }
 
   void expect_halted(const std::string& code) {
-    ASSERT_TRUE(comes_to_warn(code, "this node is halted")) << read(network_.log_file(code));
+    ASSERT_TRUE(eventually_warns(code, "this node is halted")) << read(network_.log_file(code));
     for (const std::string target : {"/readyz", "/v1/check?number=BW-0000001", "/v1/certificates", "/v1/published",
                                      "/v1/record/certificate/BW-0000001", "/v1/proof/certificate/BW-0000001"}) {
       const auto response = get(code, target);
@@ -77,7 +77,7 @@ TEST_F(RecoveryConflict, ANodeWithADiscardedBlockHaltsAndBothSidesKeepEvidence) 
   const std::string fingerprint = fork();
   start({"EC"});
   expect_halted("EC");
-  for (const std::string code : {"AE", "IN"}) EXPECT_TRUE(comes_to_warn(code, "discarded the final block")) << code;
+  for (const std::string code : {"AE", "IN"}) EXPECT_TRUE(eventually_warns(code, "discarded the final block")) << code;
   commit(network_, "IN", 3);
   EXPECT_THAT(cli({"evidence"}), AllOf(HasSubstr(fingerprint), HasSubstr("AE, BW, IN"), HasSubstr("both are valid")));
   const auto listed = boost::json::parse(cli({"--json", "evidence"})).at(0);
@@ -180,7 +180,7 @@ TEST_F(RecoveryConflict, ARecoveryByReplacedRootKeysHaltsNoNode) {
   start({"IN"});
   // The recovery retires BW's key, so IN may not connect to BW.
   for (const std::string code : {"AE", "EC"}) {
-    EXPECT_TRUE(comes_to_warn(code, "root keys that signed it have ended")) << code << ": " << warnings(code);
+    EXPECT_TRUE(eventually_warns(code, "root keys that signed it have ended")) << code << ": " << warnings(code);
     EXPECT_TRUE(get(code, "/v1/check?number=BW-0000002")) << code;
   }
   commit(network_, "EC", 3);

@@ -66,7 +66,7 @@ TEST_F(RecoveryProcedure, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
   run_recovery("BW", carry_out);
 
   start({"BW", "AE", "IN"});
-  for (const std::string& code : network_.codes()) EXPECT_TRUE(comes_to_vote_in(code, 2)) << network_.describe();
+  for (const std::string& code : network_.codes()) EXPECT_TRUE(eventually_votes_in(code, 2)) << network_.describe();
   // The new validators make a block without any event. Only a proof from that block on depends on the recovery.
   ASSERT_TRUE(network_.wait_equal(5, kWaitTimeoutMs)) << network_.describe();
   cli({"--timeout", "60", "prove", "BW-0000001", "--out", file("proof")});
@@ -222,7 +222,8 @@ TEST_P(RecoveryAtEachSize, KeepsABlockThatOnlyOneSurvivorHas) {
 
   for (const std::string& code : lost) replace_machine(code);
   start(codes);
-  for (const std::string& code : codes) ASSERT_TRUE(comes_to_vote_in(code, 2)) << code << ": " << network_.describe();
+  for (const std::string& code : codes)
+    ASSERT_TRUE(eventually_votes_in(code, 2)) << code << ": " << network_.describe();
   finalize(lost.back(), 3);
   for (const std::string& code : codes)
     EXPECT_EQ(*test::must(network_.client(code).value("certificate/BW-0000002")), *certificate) << code;

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "tests/cluster/cluster_test.h"
-#include "tests/cluster/daemon_network.h"
+#include "tests/cluster/harness/cluster_test.h"
+#include "tests/cluster/harness/daemon_network.h"
 
 namespace kimberlite::cluster {
 
@@ -29,7 +29,9 @@ class RecoveryFixture : public ::testing::Test {
   std::filesystem::path data(const std::string& code) const { return network_.node_folder(code) / "data"; }
 
   /// Runs `kimberlite`, checks its exit status, and returns its output.
-  std::string cli(const Words& command, int exit_code = 0) const { return done(network_, command, exit_code).output; }
+  std::string cli(const Words& command, int exit_code = 0) const {
+    return run_cli_checked(network_, command, exit_code).output;
+  }
   /// Runs `kimberlited rescue` on a stopped node, checks its exit status, and returns its output.
   std::string run_recovery(const std::string& code, Words command, int exit_code = 0) const {
     command.insert(command.begin(), "rescue");
@@ -103,7 +105,7 @@ class RecoveryFixture : public ::testing::Test {
     for (const std::string& code : codes) cli({"network", "rescue", file(name), "--as", code});
   }
 
-  bool comes_to_vote_in(const std::string& code, std::uint64_t epoch) {
+  bool eventually_votes_in(const std::string& code, std::uint64_t epoch) {
     return wait_until(kWaitTimeoutMs, [&] {
       const auto status = network_.client(code).status();
       return status && status->epoch() == epoch && status->validator();

@@ -1,6 +1,6 @@
 // Tests that evidence incriminates only the participant that held the key in a verified epoch.
-// tests/unit/proto/evidence_test.cc covers the signatures, and tests/cluster/hostile_peers_test.cc covers evidence from
-// real nodes.
+// tests/unit/proto/evidence_test.cc covers the signatures, and tests/cluster/security/hostile_peers_test.cc covers
+// evidence from real nodes.
 #include "cli/commands/evidence_proof.h"
 
 #include <gmock/gmock.h>

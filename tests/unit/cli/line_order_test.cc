@@ -1,4 +1,4 @@
-// Tests which import lines may run concurrently. tests/cluster/import_test.cc covers imports on real nodes.
+// Tests which import lines may run concurrently. tests/cluster/submitting/import_test.cc covers imports on real nodes.
 #include "cli/import/line_order.h"
 
 #include <absl/strings/str_join.h>

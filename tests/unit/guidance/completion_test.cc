@@ -1,4 +1,5 @@
-// Tests the default value of each event field. tests/cluster/guidance_test.cc checks that all clients use them.
+// Tests the default value of each event field. tests/cluster/submitting/guidance_test.cc checks that all clients use
+// them.
 #include "node/guidance/completion.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,5 @@
-// Tests the detection of events that are already on the ledger. tests/cluster/import_test.cc tests its use in imports.
+// Tests the detection of events that are already on the ledger. tests/cluster/submitting/import_test.cc tests its use
+// in imports.
 #include "node/guidance/on_ledger.h"
 
 #include <gtest/gtest.h>

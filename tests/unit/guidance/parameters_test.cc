@@ -1,5 +1,5 @@
-// Tests the lookup of parameters after motions changed them. tests/cluster/guidance_test.cc checks that all clients use
-// it.
+// Tests the lookup of parameters after motions changed them. tests/cluster/submitting/guidance_test.cc checks that all
+// clients use it.
 #include "node/guidance/parameters.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// Tests the warnings about unusual events. tests/cluster/guidance_test.cc checks that all clients show them.
+// Tests the warnings about unusual events. tests/cluster/submitting/guidance_test.cc checks that all clients show them.
 #include "node/guidance/warnings.h"
 
 #include <absl/strings/str_join.h>

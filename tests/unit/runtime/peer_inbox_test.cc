@@ -1,5 +1,5 @@
 // Tests of how often, and on which thread, PeerInbox verifies signatures. The checks for each kind of message are
-// tested with whole nodes (tests/simulation/whole_node, tests/cluster/hostile_peers_test.cc).
+// tested with whole nodes (tests/simulation/whole_node, tests/cluster/security/hostile_peers_test.cc).
 #include "node/runtime/peers/peer_inbox.h"
 
 #include <gtest/gtest.h>

@@ -1,0 +1,139 @@
+// This build must open, verify and continue the folders that earlier releases wrote, with the same keys and vote
+// journals. tests/data/networks/ has one archive for each storage format and each rules version ever released. It holds
+// the folder that `kimberlite network new` made, with its nodes in their second epoch and one of them killed. An
+// archive is never regenerated. upgrade_test.cc and `chaos --previous` run two builds in one network.
+#include <gtest/gtest.h>
+#include <signal.h>
+
+#include <boost/json.hpp>
+#include <memory>
+#include <string>
+
+#include "cli/home/access_key.h"
+#include "tests/cluster/harness/cluster_test.h"
+#include "tests/cluster/harness/daemon_network.h"
+#include "tests/cluster/harness/rules_upgrade.h"
+
+namespace kimberlite::cluster {
+namespace {
+
+/// No archive holds a certificate with this number or a higher one.
+constexpr std::uint64_t kFirstFreeNumber = 1'000;
+
+class OldNetworkTest : public testing::TestWithParam<const char*> {
+ protected:
+  OldNetworkTest()
+      : network_({.archive = std::string(KIMBERLITE_SOURCE_DIR "/tests/data/networks/") + GetParam() + ".tgz"}) {
+    network_.start_all();
+  }
+
+  void commit(const std::string& through, std::uint64_t number) {
+    const auto response =
+        test::must(network_.client(through).submit(network_.issue("BW", "EC", number), kWaitTimeoutMs));
+    ASSERT_EQ(response->outcome(), v1::OUTCOME_FINAL) << response->refusal().message() << network_.describe();
+  }
+
+  DaemonNetwork network_;
+};
+
+TEST_P(OldNetworkTest, IsOpenedAuditedAndContinued) {
+  ASSERT_TRUE(network_.wait_all_ready(kWaitTimeoutMs)) << network_.describe();
+  const auto shown = network_.run_cli({"show", "BW-0000001"});
+  EXPECT_NE(shown.output.find("arrived"), std::string::npos) << shown.output;
+  for (const auto& code : network_.codes()) {
+    EXPECT_TRUE(wait_until(kWaitTimeoutMs,
+                           [&] {
+                             const auto status = network_.client(code).status();
+                             return status && status->validator() && status->epoch() == 2;
+                           }))
+        << code << network_.describe();
+  }
+  // The network goes on without each node in turn, so every stored vote journal is used.
+  std::uint64_t number = kFirstFreeNumber;
+  for (const auto& offline : network_.codes()) {
+    network_.signal(offline, SIGKILL);
+    commit(offline == "AE" ? "BW" : "AE", ++number);
+    network_.start(offline);
+    ASSERT_TRUE(network_.wait_ready(offline, kWaitTimeoutMs)) << network_.describe();
+  }
+  ASSERT_TRUE(network_.wait_equal(1, kWaitTimeoutMs)) << network_.describe();
+  run_cli_checked(network_, {"audit"});
+}
+
+// The archived network has an open motion and a review visit with an appointed team.
+TEST(OldNetwork, ActivatesTheNextRulesVersionWithOpenMotionAndReview) {
+  DaemonNetwork network({.archive = KIMBERLITE_SOURCE_DIR "/tests/data/networks/rules-2.tgz"});
+  network.start_all();
+  ASSERT_TRUE(network.wait_all_ready(kWaitTimeoutMs)) << network.describe();
+  ASSERT_TRUE(wait_rules_known(network, "BW", 3, kWaitTimeoutMs));
+  ASSERT_EQ(submit_for_outcome(network, "BW", sign_rules_begin(network, 3)), "final");
+  run_cli_checked(network, {"motion", "support", "MO-1", "--as", "IN"});
+  run_cli_checked(network, {"motion", "withdraw-objection", "MO-1", "--as", "AE"});
+  run_cli_checked(network, {"review", "recuse", "RV-1", "--cause", "a cousin", "--as", "AE"});
+  run_cli_checked(network, {"hold", "BW-0000001", "--cause", "SEALS_BROKEN"});
+}
+
+// Release 0.3.0 wrote rules-3.tgz. Four of its six validators lost their disks after block 7. Block 8 is a disaster
+// recovery on the statements of BW and EC, which both had every final block. That release accepted two statements, so
+// this recovery stays valid whatever new recoveries need. The roots below are those that the release printed.
+constexpr const char* kRecoveredNetwork = KIMBERLITE_SOURCE_DIR "/tests/data/networks/rules-3.tgz";
+constexpr const char* kLogRootBeforeRecovery = "577f6d14626952b87f9953b35b47ff703e209e9297bd5e10cff6a45bc2e6b922";
+constexpr const char* kStoredLogRoot = "23a86d45b459ac3c4936e98cbc3a4704946149db956509f5cc008fa715612c28";
+constexpr const char* kStoredStateRoot = "331f2423b9fae2c3abe5274fd1717fff05a49a3d9a046d55b38ff9b6980afbf1";
+constexpr std::uint64_t kStoredHeight = 10;
+
+/// Verifies a proof of BW-0000002 in the network's folder, and returns the log root that it rests on.
+std::string proven_log_root(const DaemonNetwork& network, const std::string& file, std::int64_t epoch) {
+  const auto proven =
+      boost::json::parse(run_cli_checked(network, {"--json", "verify", (network.folder() / file).string()}).output);
+  EXPECT_TRUE(proven.at("verified").as_bool()) << file;
+  EXPECT_EQ(proven.at("epoch").as_int64(), epoch) << file;
+  EXPECT_EQ(proven.at("record").at("state").as_string(), "confirmed") << file;
+  EXPECT_EQ(proven.at("record").at("carats").as_string(), "100.00") << file;
+  return std::string(proven.at("checkpoint_root").as_string());
+}
+
+TEST(OldNetwork, StoredProofsVerifyOnBothSidesOfARecovery) {
+  const DaemonNetwork network({.archive = kRecoveredNetwork});
+  EXPECT_EQ(proven_log_root(network, "proofs/before-recovery.proof", 1), kLogRootBeforeRecovery);
+  EXPECT_EQ(proven_log_root(network, "proofs/across-recovery.proof", 2), kStoredLogRoot);
+}
+
+TEST(OldNetwork, ARecoveredLogKeepsItsRootsAndNotes) {
+  DaemonNetwork network({.archive = kRecoveredNetwork});
+  network.start("BW");  // without a quorum, no block is added
+  ASSERT_TRUE(network.wait_equal(kStoredHeight, kWaitTimeoutMs)) << network.describe();
+  const auto audited = boost::json::parse(run_cli_checked(network, {"--json", "audit"}).output);
+  EXPECT_TRUE(audited.at("verified").as_bool());
+  EXPECT_EQ(audited.at("log_root").as_string(), kStoredLogRoot);
+  EXPECT_EQ(audited.at("state_root").as_string(), kStoredStateRoot);
+
+  const auto office = std::make_shared<const cli::AccessKey>("BW", network.folder() / "keys/BW/body-BW-AUTHORITY.key",
+                                                             network.genesis().chain_id);
+  const auto notes = cli::HttpGet(network.address("BW").http, kHttpMs, office).get("/v1/office-notes?about=BW-0000001");
+  ASSERT_TRUE(notes) << notes.error().to_string();
+  EXPECT_TRUE(notes->contains("Seal S1 was checked at the counter.")) << *notes;
+  EXPECT_TRUE(notes->contains("The parcel is unchanged after the recovery.")) << *notes;
+}
+
+TEST(OldNetwork, AnEmptyNodeFollowsAStoredRecoveryAndProvesAcrossIt) {
+  DaemonNetwork network({.archive = kRecoveredNetwork});
+  std::filesystem::remove_all(network.node_folder("ZA") / "data");
+  network.start_all();
+  ASSERT_TRUE(network.wait_ready("BW", kWaitTimeoutMs)) << network.describe();
+  commit(network, "BW", kFirstFreeNumber);
+  ASSERT_TRUE(network.wait_equal(kStoredHeight + 1, kWaitTimeoutMs)) << network.describe();
+  const std::string proof = (network.folder() / "new.proof").string();
+  run_cli_checked(network, {"--node", network.address("ZA").grpc, "prove", "BW-0000002", "--out", proof});
+  EXPECT_NE(proven_log_root(network, "new.proof", 2), kStoredLogRoot);
+}
+
+INSTANTIATE_TEST_SUITE_P(Released, OldNetworkTest, testing::Values("format-1", "rules-2", "rules-3"),
+                         [](const auto& row) {
+                           std::string name = row.param;
+                           std::erase(name, '-');
+                           return name;
+                         });
+
+}  // namespace
+}  // namespace kimberlite::cluster
