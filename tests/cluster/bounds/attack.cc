@@ -11,7 +11,7 @@ namespace {
 /// Attackers run at a lower priority, because real attackers would not take CPU time from the nodes' machines.
 constexpr int kAttackerNice = 5;
 
-void step_back() {
+void lower_priority() {
   setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), kAttackerNice);
 }
 
@@ -28,25 +28,25 @@ const std::vector<Attack>& attacks() {
   return kAll;
 }
 
-std::vector<Flood> prepare(const Attack& attack, const Scene& scene) {
+std::vector<Flood> prepare(const Attack& attack, const AttackContext& context) {
   std::vector<Flood> floods;
   if (!attack.flood) return floods;
-  for (const ByzantinePeer& byzantine : scene.byzantine_peers) floods.push_back(attack.flood(scene, byzantine));
+  for (const ByzantinePeer& byzantine : context.byzantine_peers) floods.push_back(attack.flood(context, byzantine));
   return floods;
 }
 
-void play(const Attack& attack, Scene& scene, const std::vector<Flood>& floods, const std::stop_token& stop,
-          AttackStats& stats) {
+void run_attack(const Attack& attack, AttackContext& context, const std::vector<Flood>& floods,
+                const std::stop_token& stop, AttackStats& stats) {
   std::vector<std::jthread> threads;
   for (std::size_t i = 0; i < floods.size(); ++i)
     threads.emplace_back([&, i] {
-      step_back();
-      scene.byzantine_peers[i].flood(scene.target, floods[i], stop, stats);
+      lower_priority();
+      context.byzantine_peers[i].flood(context.target, floods[i], stop, stats);
     });
   if (attack.anonymous_attack) {
     threads.emplace_back([&] {
-      step_back();
-      attack.anonymous_attack(scene, stop, stats);
+      lower_priority();
+      attack.anonymous_attack(context, stop, stats);
     });
   }
 }

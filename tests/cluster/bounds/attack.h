@@ -22,7 +22,7 @@ using cluster::Flood;
 using cluster::framed;
 
 /// The network under attack. Several threads read it during an attack, and only `view` changes meanwhile.
-struct Scene {
+struct AttackContext {
   cluster::DaemonNetwork& network;
   std::string target;                          ///< The attacked node.
   std::vector<std::string> honest;             ///< The other running nodes.
@@ -37,9 +37,9 @@ struct Attack {
   std::string_view meaning;
   std::vector<Bound> reached;  ///< The limits that this attack can push against.
   /// Builds the flood that each Byzantine peer sends on its own connection. Empty if the attack is anonymous.
-  std::function<Flood(const Scene&, const ByzantinePeer&)> flood = {};
+  std::function<Flood(const AttackContext&, const ByzantinePeer&)> flood = {};
   /// An attack that needs no validator key. It runs until it is stopped.
-  std::function<void(const Scene&, const std::stop_token&, AttackStats&)> anonymous_attack = {};
+  std::function<void(const AttackContext&, const std::stop_token&, AttackStats&)> anonymous_attack = {};
 };
 
 std::vector<Attack> vote_attacks();
@@ -52,9 +52,9 @@ std::vector<Attack> port_attacks();
 const std::vector<Attack>& attacks();
 
 /// Builds each Byzantine peer's flood in advance, because signing is slow. Returns nothing for an anonymous attack.
-std::vector<Flood> prepare(const Attack& attack, const Scene& scene);
+std::vector<Flood> prepare(const Attack& attack, const AttackContext& context);
 /// Runs an attack until `stop` is requested.
-void play(const Attack& attack, Scene& scene, const std::vector<Flood>& floods, const std::stop_token& stop,
-          AttackStats& stats);
+void run_attack(const Attack& attack, AttackContext& context, const std::vector<Flood>& floods,
+                const std::stop_token& stop, AttackStats& stats);
 
 }  // namespace kimberlite::bounds

@@ -77,7 +77,7 @@ int run(const CampaignOptions& options, const std::string& out, const std::strin
   const auto broken = violations(report);
   if (expected.empty()) return broken.empty() ? 0 : 1;
   const bool found =
-      std::ranges::any_of(broken, [&](const std::string& sentence) { return sentence.contains(expected); });
+      std::ranges::any_of(broken, [&](const std::string& violation) { return violation.contains(expected); });
   return found ? 0 : 1;
 }
 

@@ -27,7 +27,7 @@ constexpr std::size_t kBigEvents = 250;
 constexpr double kBigRate = 1'000;
 constexpr std::chrono::seconds kBigBlockTimeout{60};
 constexpr double kWarmUpSeconds = 3;
-constexpr int kCalmTries = 5;
+constexpr int kBaselineAttempts = 5;
 constexpr std::uint64_t kCapacityFirstNumber = 7'000'000;
 constexpr double kCapacityFirstRate = 125;
 constexpr double kCapacityStepSeconds = 2;
@@ -68,19 +68,19 @@ std::int64_t growth(std::uint64_t before, std::uint64_t after) {
 }
 
 /// Resident bytes of the target and of another node, with the bytes that the attack had sent by then.
-struct Moment {
+struct MemoryReading {
   std::uint64_t sent{};
   std::uint64_t target{};
   std::uint64_t other{};
 };
 
 /// Returns how much a node's peak memory grew after half of the attack's bytes were sent.
-std::uint64_t late_growth(const std::vector<Moment>& moments, std::uint64_t Moment::* node) {
+std::uint64_t late_growth(const std::vector<MemoryReading>& readings, std::uint64_t MemoryReading::* node) {
   std::uint64_t early = 0;
   std::uint64_t peak = 0;
-  for (const Moment& moment : moments) {
-    peak = std::max(peak, moment.*node);
-    if (moment.sent <= moments.back().sent / 2) early = peak;
+  for (const MemoryReading& reading : readings) {
+    peak = std::max(peak, reading.*node);
+    if (reading.sent <= readings.back().sent / 2) early = peak;
   }
   return early == 0 ? 0 : peak - early;
 }
@@ -88,7 +88,7 @@ std::uint64_t late_growth(const std::vector<Moment>& moments, std::uint64_t Mome
 }  // namespace
 
 Campaign::Campaign(const CampaignOptions& options)
-    : options_(options), network_({.nodes = options.nodes, .daemon = options.daemon}), scene_{.network = network_} {
+    : options_(options), network_({.nodes = options.nodes, .daemon = options.daemon}), context_{.network = network_} {
   std::signal(SIGPIPE, SIG_IGN);  // The nodes close connections that this process is writing to.
   network_.start_all();
   if (!network_.wait_all_ready(kWaitTimeoutMs))
@@ -97,12 +97,12 @@ Campaign::Campaign(const CampaignOptions& options)
   choose_byzantine_peers();
   const std::chrono::seconds timeout = kResponseTimeout;
   others_load_ = std::make_unique<bench::Load>(
-      network_, bench::LoadShape{.codes = scene_.honest, .clients = 2 * scene_.honest.size(), .timeout = timeout});
+      network_, bench::LoadShape{.codes = context_.honest, .clients = 2 * context_.honest.size(), .timeout = timeout});
   target_load_ = std::make_unique<bench::Load>(
-      network_,
-      bench::LoadShape{.codes = {scene_.target}, .clients = 2, .first_number = kTargetFirstNumber, .timeout = timeout});
+      network_, bench::LoadShape{
+                    .codes = {context_.target}, .clients = 2, .first_number = kTargetFirstNumber, .timeout = timeout});
   rate_ = options_.load * measure_capacity();
-  serve(kWarmUpSeconds);
+  run_load(kWarmUpSeconds);
 }
 
 std::filesystem::path Campaign::data_folder(const std::string& code) const {
@@ -113,9 +113,9 @@ std::filesystem::path Campaign::data_folder(const std::string& code) const {
 void Campaign::choose_byzantine_peers() {
   const std::size_t faulty = network_.genesis().validators.faulty();
   const auto order = cluster::in_connection_order(network_);
-  scene_.target = order.back();
-  for (std::size_t i = 0; i < faulty; ++i) scene_.byzantine_peers.emplace_back(network_, order[i]);
-  scene_.honest.assign(order.begin() + static_cast<std::ptrdiff_t>(faulty), order.end() - 1);
+  context_.target = order.back();
+  for (std::size_t i = 0; i < faulty; ++i) context_.byzantine_peers.emplace_back(network_, order[i]);
+  context_.honest.assign(order.begin() + static_cast<std::ptrdiff_t>(faulty), order.end() - 1);
 }
 
 // Writes a large block, which any participant may do. A small request for it then causes a large response.
@@ -129,22 +129,22 @@ void Campaign::write_big_block() {
   auto& client = network_.client(network_.codes().front());
   const auto status = client.status();
   if (!status) throw std::runtime_error(status.error().to_string());
-  scene_.log_size = status->log_size();
+  context_.log_size = status->log_size();
   const auto read = client.watch(0, [&](const v1::WatchResponse& response) {
     bytes += response.leaf().size();
     if (const auto envelope = decode_accepted_leaf(response.leaf()); envelope && envelope->empty()) {
-      if (bytes > most) scene_.big_block = block_digest(response.leaf());
+      if (bytes > most) context_.big_block = block_digest(response.leaf());
       most = std::max(most, std::exchange(bytes, 0));
     }
-    return response.index() + 1 < scene_.log_size;
+    return response.index() + 1 < context_.log_size;
   });
   if (!read) throw std::runtime_error(read.error().to_string());
 }
 
 // Doubles the rate until the network falls behind, and returns the best throughput.
 double Campaign::measure_capacity() {
-  auto codes = scene_.honest;
-  codes.push_back(scene_.target);
+  auto codes = context_.honest;
+  codes.push_back(context_.target);
   bench::Load load(network_, {.codes = std::move(codes), .first_number = kCapacityFirstNumber});
   double most = 0;
   for (double rate = kCapacityFirstRate;; rate *= 2) {
@@ -155,7 +155,7 @@ double Campaign::measure_capacity() {
   }
 }
 
-void Campaign::Served::add(const Served& more) {
+void Campaign::LoadResults::add(const LoadResults& more) {
   for (const auto& [sum, part] : {std::pair(&others, &more.others), std::pair(&target, &more.target)}) {
     sum->final_count += part->final_count;
     sum->not_final_count += part->not_final_count;
@@ -163,13 +163,13 @@ void Campaign::Served::add(const Served& more) {
   }
 }
 
-Campaign::Served Campaign::serve(double seconds) {
-  const double share = rate_ / static_cast<double>(scene_.honest.size() + 1);
+Campaign::LoadResults Campaign::run_load(double seconds) {
+  const double share = rate_ / static_cast<double>(context_.honest.size() + 1);
   const double others_rate = rate_ - share;
   const auto others = others_load_->sign(static_cast<std::size_t>(others_rate * seconds));
   const auto target = target_load_->sign(static_cast<std::size_t>(share * seconds));
   auto side = std::async(std::launch::async, [&] { return target_load_->open_loop(target, share); });
-  Served served{.others = others_load_->open_loop(others, others_rate), .target = {}};
+  LoadResults served{.others = others_load_->open_loop(others, others_rate), .target = {}};
   served.target = side.get();
   for (const auto* result : {&served.others, &served.target})
     finals_.insert(finals_.end(), result->finals.begin(), result->finals.end());
@@ -178,75 +178,75 @@ Campaign::Served Campaign::serve(double seconds) {
 
 // Retries until no envelope fails. Right after an attack, the Byzantine peers' silence causes leader timeouts that
 // would distort the baseline.
-Campaign::Served Campaign::serve_calmly() {
-  Served served;
-  for (int left = kCalmTries; left > 0; --left) {
-    served = serve(options_.seconds);
+Campaign::LoadResults Campaign::measure_baseline() {
+  LoadResults served;
+  for (int left = kBaselineAttempts; left > 0; --left) {
+    served = run_load(options_.seconds);
     if (served.others.not_final_count == 0) break;
   }
   return served;
 }
 
 Sample Campaign::attack(const Attack& attack) {
-  const Served before = serve_calmly();
-  const pid_t target = network_.pid(scene_.target);
-  const pid_t other = network_.pid(scene_.honest.front());
+  const LoadResults before = measure_baseline();
+  const pid_t target = network_.pid(context_.target);
+  const pid_t other = network_.pid(context_.honest.front());
   Sample sample{.attack = std::string(attack.name)};
   sample.floods = static_cast<bool>(attack.flood);
-  sample.growth_allowed = growth_allowed(bound_lines(options_.nodes, scene_.byzantine_peers.size()), attack.reached);
-  sample.others_before = Served::of(before.others);
-  sample.target_before = Served::of(before.target);
-  const auto counted = counters(network_, scene_.target);
-  const std::uint64_t folder = cluster::folder_bytes(data_folder(scene_.target));
-  const std::uint64_t folder_other = cluster::folder_bytes(data_folder(scene_.honest.front()));
+  sample.growth_allowed = growth_allowed(bound_lines(options_.nodes, context_.byzantine_peers.size()), attack.reached);
+  sample.others_before = LoadResults::of(before.others);
+  sample.target_before = LoadResults::of(before.target);
+  const auto counted = counters(network_, context_.target);
+  const std::uint64_t folder = cluster::folder_bytes(data_folder(context_.target));
+  const std::uint64_t folder_other = cluster::folder_bytes(data_folder(context_.honest.front()));
   for (const pid_t process : {target, other}) cluster::reset_memory_peak(process);
   sample.memory_before = cluster::memory_of(target).resident_bytes;
-  const Served under = play_out(attack, sample);
-  sample.others = Served::of(under.others);
-  sample.target = Served::of(under.target);
+  const LoadResults under = run_load_under_attack(attack, sample);
+  sample.others = LoadResults::of(under.others);
+  sample.target = LoadResults::of(under.target);
   for (const auto& code : network_.codes())
     if (network_.runs(code) && network_.reap(code)) sample.ended.push_back(code);
   if (!sample.ended.empty()) return sample;
   sample.memory_peak = cluster::memory_of(target).resident_peak_bytes;
   sample.memory_peak_other = cluster::memory_of(other).resident_peak_bytes;
   settle(sample);
-  sample.folder_growth = growth(folder, cluster::folder_bytes(data_folder(scene_.target)));
-  sample.folder_growth_other = growth(folder_other, cluster::folder_bytes(data_folder(scene_.honest.front())));
-  sample.refused = difference(counters(network_, scene_.target), counted);
+  sample.folder_growth = growth(folder, cluster::folder_bytes(data_folder(context_.target)));
+  sample.folder_growth_other = growth(folder_other, cluster::folder_bytes(data_folder(context_.honest.front())));
+  sample.refused = difference(counters(network_, context_.target), counted);
   return sample;
 }
 
 // Runs the attack together with the client load, samples the target's resources, and returns the clients' results.
-Campaign::Served Campaign::play_out(const Attack& attack, Sample& sample) {
-  const pid_t target = network_.pid(scene_.target);
-  const pid_t other = network_.pid(scene_.honest.front());
-  if (const auto status = network_.client(scene_.honest.front()).status()) scene_.view = status->view();
-  const auto floods = prepare(attack, scene_);
+Campaign::LoadResults Campaign::run_load_under_attack(const Attack& attack, Sample& sample) {
+  const pid_t target = network_.pid(context_.target);
+  const pid_t other = network_.pid(context_.honest.front());
+  if (const auto status = network_.client(context_.honest.front()).status()) context_.view = status->view();
+  const auto floods = prepare(attack, context_);
   AttackStats stats;
-  std::vector<Moment> moments;
-  Served under;
+  std::vector<MemoryReading> readings;
+  LoadResults under;
   const auto begin = std::chrono::steady_clock::now();
   {
     std::jthread watching([&](const std::stop_token& stop) {
-      cli::NodeClient client(network_.address(scene_.honest.front()), kWaitTimeoutMs);
+      cli::NodeClient client(network_.address(context_.honest.front()), kWaitTimeoutMs);
       while (!stop.stop_requested()) {
-        if (const auto status = client.status()) scene_.view = status->view();
+        if (const auto status = client.status()) context_.view = status->view();
         sample.files_peak = std::max(sample.files_peak, cluster::open_files(target));
-        moments.push_back(
+        readings.push_back(
             {stats.bytes, cluster::memory_of(target).resident_bytes, cluster::memory_of(other).resident_bytes});
         std::this_thread::sleep_for(kSampleEvery);
       }
     });
-    std::jthread attacking([&](const std::stop_token& stop) { play(attack, scene_, floods, stop, stats); });
+    std::jthread attacking([&](const std::stop_token& stop) { run_attack(attack, context_, floods, stop, stats); });
     do {
-      under.add(serve(options_.seconds));
+      under.add(run_load(options_.seconds));
       sample.attack_bytes = stats.bytes;
       sample.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
     } while (sample.floods && !sample.enough_sent() && sample.seconds + options_.seconds <= options_.seconds_max);
   }
   sample.attack_connections = stats.connections;
-  sample.late_growth = late_growth(moments, &Moment::target);
-  sample.late_growth_other = late_growth(moments, &Moment::other);
+  sample.late_growth = late_growth(readings, &MemoryReading::target);
+  sample.late_growth_other = late_growth(readings, &MemoryReading::other);
   return under;
 }
 
@@ -258,8 +258,8 @@ void Campaign::settle(Sample& sample) {
 
 std::uint64_t Campaign::count_lost() {
   std::uint64_t lost = 0;
-  auto nodes = scene_.honest;
-  nodes.push_back(scene_.target);
+  auto nodes = context_.honest;
+  nodes.push_back(context_.target);
   for (const auto& code : nodes) {
     chaos::NodeLog& log = logs_.try_emplace(code, chaos::NodeLog{code, {}}).first->second;
     if (const auto read = chaos::read_on(network_.client(code), log); !read)
@@ -277,11 +277,11 @@ std::uint64_t Campaign::count_lost() {
 Report Campaign::run() {
   Report report{.command = {},
                 .nodes = options_.nodes,
-                .byzantine_count = scene_.byzantine_peers.size(),
+                .byzantine_count = context_.byzantine_peers.size(),
                 .rate = rate_,
                 .seconds_max = options_.seconds_max,
                 .thresholds = options_.thresholds,
-                .lines = bound_lines(options_.nodes, scene_.byzantine_peers.size()),
+                .lines = bound_lines(options_.nodes, context_.byzantine_peers.size()),
                 .samples = {}};
   for (const Attack& kind : attacks()) {
     const bool wanted = options_.kinds.empty() || std::ranges::find(options_.kinds, kind.name) != options_.kinds.end();
@@ -293,8 +293,8 @@ Report Campaign::run() {
                 sample.goodput_ratio(), static_cast<unsigned long long>(sample.memory_before >> 20U),
                 static_cast<unsigned long long>(sample.memory_peak >> 20U), sample.others_before.p99_ms,
                 sample.others.p99_ms);
-    for (const auto& sentence : check_sample(sample, options_.thresholds))
-      std::printf("  BROKEN: %s\n", sentence.c_str());
+    for (const auto& violation : check_sample(sample, options_.thresholds))
+      std::printf("  BROKEN: %s\n", violation.c_str());
     std::fflush(stdout);
     if (!sample.ended.empty()) break;  // A node has crashed, so no further attack can run.
   }

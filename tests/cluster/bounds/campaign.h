@@ -34,10 +34,10 @@ class Campaign {
   Report run();
 
  private:
-  struct Served {
+  struct LoadResults {
     bench::LoadResult others;
     bench::LoadResult target;
-    void add(const Served& more);
+    void add(const LoadResults& more);
     [[nodiscard]] static Goodput of(const bench::LoadResult& result) {
       return {result.final_count + result.not_final_count, result.final_count, result.p99_ms};
     }
@@ -45,17 +45,17 @@ class Campaign {
   void choose_byzantine_peers();
   void write_big_block();
   [[nodiscard]] double measure_capacity();
-  Served serve(double seconds);
-  Served serve_calmly();
+  LoadResults run_load(double seconds);
+  LoadResults measure_baseline();
   Sample attack(const Attack& attack);
-  Served play_out(const Attack& attack, Sample& sample);
+  LoadResults run_load_under_attack(const Attack& attack, Sample& sample);
   void settle(Sample& sample);
   [[nodiscard]] std::uint64_t count_lost();
   [[nodiscard]] std::filesystem::path data_folder(const std::string& code) const;
 
   CampaignOptions options_;
   cluster::DaemonNetwork network_;
-  Scene scene_;
+  AttackContext context_;
   double rate_{};  ///< Envelopes per second of all clients together.
   std::unique_ptr<bench::Load> others_load_;
   std::unique_ptr<bench::Load> target_load_;

@@ -28,14 +28,14 @@ constexpr std::size_t kProposalsBeforehand = 200;
 /// Connects a Byzantine peer to the honest nodes other than the target, and only records what they send.
 class Eavesdropper {
  public:
-  Eavesdropper(const Scene& scene, const ByzantinePeer& byzantine) {
+  Eavesdropper(const AttackContext& context, const ByzantinePeer& byzantine) {
     const Flood silence{.next = [] { return std::string(); },
                         .on_frame =
                             [this](const std::string& payload) {
                               const std::lock_guard lock(mutex_);
                               received_.push_back(payload);
                             }};
-    for (const auto& node : scene.honest) {
+    for (const auto& node : context.honest) {
       threads_.emplace_back([this, &byzantine, node, silence](const std::stop_token& stop) {
         byzantine.flood(node, silence, stop, stats_);
       });
@@ -56,10 +56,10 @@ class Eavesdropper {
 };
 
 /// Returns a signed proposal whose block lists `envelopes` envelopes that do not exist.
-std::string proposal_frame(const Scene& scene, const ByzantinePeer& byzantine, std::uint64_t epoch, std::uint64_t view,
-                           std::size_t envelopes) {
+std::string proposal_frame(const AttackContext& context, const ByzantinePeer& byzantine, std::uint64_t epoch,
+                           std::uint64_t view, std::size_t envelopes) {
   BlockHeader header;
-  header.chain_id = scene.network.genesis().chain_id;
+  header.chain_id = context.network.genesis().chain_id;
   header.epoch = Epoch{epoch};
   header.view = View{view};
   header.height = Height{view};
@@ -68,7 +68,7 @@ std::string proposal_frame(const Scene& scene, const ByzantinePeer& byzantine, s
   header.proposer = byzantine.code();
   header.count = envelopes;
   header.events_root = header.state_root = header.parent;
-  header.validators = scene.network.genesis().validators.digest();
+  header.validators = context.network.genesis().validators.digest();
   v1::PeerMessage message;
   auto& proposal = *message.mutable_proposal();
   proposal.set_record_leaf(encode_block_leaf(header));
@@ -88,18 +88,18 @@ std::function<std::string()> repeat(std::vector<std::string> frames, std::size_t
   };
 }
 
-Flood votes_far_ahead(const Scene& scene, const ByzantinePeer& byzantine) {
+Flood votes_far_ahead(const AttackContext& context, const ByzantinePeer& byzantine) {
   std::vector<std::string> frames;
   for (std::size_t i = 0; i < kSignedBeforehand; ++i)
-    frames.push_back(byzantine.vote_frame(v1::VOTE_KIND_NULLIFY, kFirstEpoch, scene.view + kFarAhead + i));
+    frames.push_back(byzantine.vote_frame(v1::VOTE_KIND_NULLIFY, kFirstEpoch, context.view + kFarAhead + i));
   return {.next = repeat(std::move(frames), kVotesAtOnce)};
 }
 
 /// Sends two notarize votes, a finalize vote and a nullify vote for every view in the node's moving window.
-Flood votes_double(const Scene& scene, const ByzantinePeer& byzantine) {
-  return {.next = [&scene, &byzantine, done = std::uint64_t{0}]() mutable {
-    const std::uint64_t last = scene.view + 2 * scene.network.codes().size();
-    done = std::max<std::uint64_t>(done, scene.view > 1 ? scene.view - 2 : 0);
+Flood votes_double(const AttackContext& context, const ByzantinePeer& byzantine) {
+  return {.next = [&context, &byzantine, done = std::uint64_t{0}]() mutable {
+    const std::uint64_t last = context.view + 2 * context.network.codes().size();
+    done = std::max<std::uint64_t>(done, context.view > 1 ? context.view - 2 : 0);
     std::string out;
     if (done >= last) return out;
     ++done;
@@ -110,10 +110,10 @@ Flood votes_double(const Scene& scene, const ByzantinePeer& byzantine) {
 }
 
 /// Repeats one valid vote.
-Flood votes_repeated(const Scene& scene, const ByzantinePeer& byzantine) {
-  return {.next = [&scene, &byzantine, view = std::uint64_t{0}, frames = std::string()]() mutable {
-    if (view != scene.view) {
-      view = scene.view;
+Flood votes_repeated(const AttackContext& context, const ByzantinePeer& byzantine) {
+  return {.next = [&context, &byzantine, view = std::uint64_t{0}, frames = std::string()]() mutable {
+    if (view != context.view) {
+      view = context.view;
       const std::string frame = byzantine.vote_frame(v1::VOTE_KIND_NULLIFY, kFirstEpoch, view);
       frames.clear();
       for (std::size_t i = 0; i < kVotesAtOnce; ++i) frames += frame;
@@ -123,7 +123,7 @@ Flood votes_repeated(const Scene& scene, const ByzantinePeer& byzantine) {
 }
 
 /// Requests certificates from the target and replays them to it.
-Flood certificates_old(const Scene& /*context*/, const ByzantinePeer& /*byzantine*/) {
+Flood certificates_old(const AttackContext& /*context*/, const ByzantinePeer& /*byzantine*/) {
   auto captured = std::make_shared<std::deque<std::string>>();
   return {.next =
               [captured, next = std::size_t{0}]() mutable {
@@ -144,15 +144,15 @@ Flood certificates_old(const Scene& /*context*/, const ByzantinePeer& /*byzantin
 }
 
 /// Cycles through four kinds of forged certificate. The target disconnects after each one.
-Flood certificates_forged(const Scene& scene, const ByzantinePeer& byzantine) {
-  return {.next = [&scene, &byzantine, turn = std::uint64_t{0}]() mutable {
-    const std::size_t quorum = scene.network.genesis().validators.quorum_size();
+Flood certificates_forged(const AttackContext& context, const ByzantinePeer& byzantine) {
+  return {.next = [&context, &byzantine, turn = std::uint64_t{0}]() mutable {
+    const std::size_t quorum = context.network.genesis().validators.quorum_size();
     v1::PeerMessage message;
     auto& certificate = *message.mutable_certificate();
     certificate.set_kind(v1::VOTE_KIND_NULLIFY);
     certificate.set_epoch(kFirstEpoch);
-    certificate.set_view(scene.view);
-    const auto vote = byzantine.vote(v1::VOTE_KIND_NULLIFY, kFirstEpoch, scene.view);
+    certificate.set_view(context.view);
+    const auto vote = byzantine.vote(v1::VOTE_KIND_NULLIFY, kFirstEpoch, context.view);
     const std::uint64_t variant = turn++ % 4;
     for (std::size_t i = 0; i < quorum; ++i) {
       const auto in_order = static_cast<std::uint32_t>(i);
@@ -168,18 +168,18 @@ Flood certificates_forged(const Scene& scene, const ByzantinePeer& byzantine) {
 }
 
 /// Proposes blocks whose envelopes do not exist.
-Flood proposals_bodiless(const Scene& scene, const ByzantinePeer& byzantine) {
+Flood proposals_bodiless(const AttackContext& context, const ByzantinePeer& byzantine) {
   std::vector<std::string> frames;
   for (std::size_t i = 0; i < kProposalsBeforehand; ++i)
-    frames.push_back(proposal_frame(scene, byzantine, kFirstEpoch, scene.view + i, kIdsOfAProposal));
+    frames.push_back(proposal_frame(context, byzantine, kFirstEpoch, context.view + i, kIdsOfAProposal));
   return {.next = repeat(std::move(frames), 1)};
 }
 
 /// Sends messages for future epochs, which the target cannot verify yet, up to the maximum frame size.
-Flood next_epoch(const Scene& scene, const ByzantinePeer& byzantine) {
+Flood next_epoch(const AttackContext& context, const ByzantinePeer& byzantine) {
   std::vector<std::string> frames;
   for (std::size_t i = 0; i < kProposalsBeforehand; ++i) {
-    frames.push_back(proposal_frame(scene, byzantine, kFirstEpoch + 1 + i % 3, 1 + i, kIdsOfAProposal));
+    frames.push_back(proposal_frame(context, byzantine, kFirstEpoch + 1 + i % 3, 1 + i, kIdsOfAProposal));
     frames.push_back(byzantine.vote_frame(v1::VOTE_KIND_NULLIFY, kFirstEpoch + 1 + i, 1));
   }
   v1::PeerMessage huge;
@@ -191,8 +191,8 @@ Flood next_epoch(const Scene& scene, const ByzantinePeer& byzantine) {
 }
 
 /// Relays each leader's proposal to the target at once, both with made-up envelope ids and unchanged.
-Flood proposals_relayed(const Scene& scene, const ByzantinePeer& byzantine) {
-  auto overheard = std::make_shared<Eavesdropper>(scene, byzantine);
+Flood proposals_relayed(const AttackContext& context, const ByzantinePeer& byzantine) {
+  auto overheard = std::make_shared<Eavesdropper>(context, byzantine);
   return {.next = [overheard] {
     std::string out;
     for (const auto& payload : overheard->take()) {
@@ -205,11 +205,11 @@ Flood proposals_relayed(const Scene& scene, const ByzantinePeer& byzantine) {
   }};
 }
 
-Flood checkpoint_spam(const Scene& scene, const ByzantinePeer& byzantine) {
+Flood checkpoint_spam(const AttackContext& context, const ByzantinePeer& byzantine) {
   std::vector<std::string> frames;
   for (std::size_t i = 0; i < kSignedBeforehand; ++i) {
     // Half of the signatures are for the same future log size, each with a different root.
-    const LogSize size{scene.log_size + kFarAhead + (i % 2 == 0 ? 0 : i)};
+    const LogSize size{context.log_size + kFarAhead + (i % 2 == 0 ? 0 : i)};
     frames.push_back(byzantine.checkpoint_frame(size, *Digest::from_bytes(random_bytes(Digest::kSize))));
   }
   return {.next = repeat(std::move(frames), kVotesAtOnce)};

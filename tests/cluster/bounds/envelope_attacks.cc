@@ -13,13 +13,13 @@ constexpr std::size_t kLargeEnvelopes = 400;
 constexpr std::size_t kBatchBytes = 1024 * 1024;
 
 /// Packs `count` envelopes from an unregistered key into frames of about `frame_bytes` each.
-std::vector<std::string> envelope_frames(const Scene& scene, std::size_t count, std::size_t envelope_bytes,
+std::vector<std::string> envelope_frames(const AttackContext& context, std::size_t count, std::size_t envelope_bytes,
                                          std::size_t frame_bytes) {
   std::vector<std::string> frames;
   v1::PeerMessage message;
   std::size_t bytes = 0;
   for (std::size_t i = 0; i < count; ++i) {
-    const std::string envelope = cluster::unregistered_key_envelope(scene.network, envelope_bytes);
+    const std::string envelope = cluster::unregistered_key_envelope(context.network, envelope_bytes);
     if (bytes > 0 && bytes + envelope.size() + 16 > frame_bytes) {
       frames.push_back(framed(message));
       message.Clear();
@@ -36,12 +36,12 @@ std::function<std::string()> in_turn(std::vector<std::string> frames) {
   return [frames = std::move(frames), next = std::size_t{0}]() mutable { return frames[next++ % frames.size()]; };
 }
 
-Flood frames_of_garbage(const Scene& /*context*/, const ByzantinePeer& /*byzantine*/) {
+Flood frames_of_garbage(const AttackContext& /*context*/, const ByzantinePeer& /*byzantine*/) {
   return {.next = in_turn({framed(std::string(net::kFrameBytesMax, '\xff'))})};
 }
 
 /// Sends a maximum-size frame without its last byte, which only arrives with the next frame.
-Flood frames_unfinished(const Scene& /*context*/, const ByzantinePeer& /*byzantine*/) {
+Flood frames_unfinished(const AttackContext& /*context*/, const ByzantinePeer& /*byzantine*/) {
   std::string frame = framed(std::string(net::kFrameBytesMax, 'x'));
   frame.pop_back();
   return {.next = [frame, sent = false]() mutable {
@@ -51,38 +51,38 @@ Flood frames_unfinished(const Scene& /*context*/, const ByzantinePeer& /*byzanti
 }
 
 /// Sends an unsolicited log range response of nearly the maximum frame size.
-Flood frames_of_ranges(const Scene& scene, const ByzantinePeer& /*byzantine*/) {
+Flood frames_of_ranges(const AttackContext& context, const ByzantinePeer& /*byzantine*/) {
   v1::PeerMessage message;
   auto& range = *message.mutable_log_range();
-  range.set_first_index(scene.log_size);
-  range.set_target_size(scene.log_size * 2);
+  range.set_first_index(context.log_size);
+  range.set_target_size(context.log_size * 2);
   for (std::size_t bytes = 0; bytes + kEnvelopeBytesMax + 16 < net::kFrameBytesMax - 64;
        bytes += kEnvelopeBytesMax + 16)
     range.add_leaves(std::string(kEnvelopeBytesMax, 'l'));
   return {.next = in_turn({framed(message)})};
 }
 
-Flood envelopes_in_4_mib(const Scene& scene, const ByzantinePeer& /*byzantine*/) {
-  return {.next = in_turn(envelope_frames(scene, kSmallEnvelopes * 2, 0, net::kFrameBytesMax))};
+Flood envelopes_in_4_mib(const AttackContext& context, const ByzantinePeer& /*byzantine*/) {
+  return {.next = in_turn(envelope_frames(context, kSmallEnvelopes * 2, 0, net::kFrameBytesMax))};
 }
 
-Flood envelopes_invalid(const Scene& scene, const ByzantinePeer& /*byzantine*/) {
-  auto frames = envelope_frames(scene, kSmallEnvelopes, 0, kBatchBytes);
+Flood envelopes_invalid(const AttackContext& context, const ByzantinePeer& /*byzantine*/) {
+  auto frames = envelope_frames(context, kSmallEnvelopes, 0, kBatchBytes);
   for (auto& frame : frames) frame.back() = static_cast<char>(frame.back() ^ 1);  // Corrupts the last signature.
   return {.next = in_turn(std::move(frames))};
 }
 
-Flood envelopes_refused(const Scene& scene, const ByzantinePeer& /*byzantine*/) {
-  return {.next = in_turn(envelope_frames(scene, kSmallEnvelopes, 0, kBatchBytes))};
+Flood envelopes_refused(const AttackContext& context, const ByzantinePeer& /*byzantine*/) {
+  return {.next = in_turn(envelope_frames(context, kSmallEnvelopes, 0, kBatchBytes))};
 }
 
 /// Sends one small envelope per frame.
-Flood envelopes_single(const Scene& scene, const ByzantinePeer& /*byzantine*/) {
-  return {.next = in_turn(envelope_frames(scene, kSmallEnvelopes, 0, 1))};
+Flood envelopes_single(const AttackContext& context, const ByzantinePeer& /*byzantine*/) {
+  return {.next = in_turn(envelope_frames(context, kSmallEnvelopes, 0, 1))};
 }
 
-Flood envelopes_large(const Scene& scene, const ByzantinePeer& /*byzantine*/) {
-  return {.next = in_turn(envelope_frames(scene, kLargeEnvelopes, kEnvelopeBytesMax, kBatchBytes))};
+Flood envelopes_large(const AttackContext& context, const ByzantinePeer& /*byzantine*/) {
+  return {.next = in_turn(envelope_frames(context, kLargeEnvelopes, kEnvelopeBytesMax, kBatchBytes))};
 }
 
 }  // namespace

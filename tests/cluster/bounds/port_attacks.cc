@@ -26,10 +26,10 @@ constexpr std::size_t kReplacedARound = 50;
 const std::string kHalfAHello("\x16\x03\x01\x02\x00\x01", 6);
 
 /// Opens a connection, sends `payload` and then stays idle. Returns null if the connection fails.
-std::unique_ptr<net::RawPeer> silent(std::uint16_t port, const std::string& words) {
+std::unique_ptr<net::RawPeer> open_idle_connection(std::uint16_t port, const std::string& payload) {
   try {
     auto peer = std::make_unique<net::RawPeer>(port, kSmallBufferBytes, "127.0.0.1", kSocketTimeout);
-    if (!words.empty()) peer->write_plain(words);
+    if (!payload.empty()) peer->write_plain(payload);
     return peer;
   } catch (const std::system_error&) {
     return nullptr;
@@ -37,16 +37,16 @@ std::unique_ptr<net::RawPeer> silent(std::uint16_t port, const std::string& word
 }
 
 /// Keeps `count` idle connections open, replacing those that the node closes.
-void hold(std::uint16_t port, std::size_t count, const std::function<std::string(std::size_t)>& words,
-          const std::stop_token& stop, AttackStats& stats) {
+void hold_connections(std::uint16_t port, std::size_t count, const std::function<std::string(std::size_t)>& payload,
+                      const std::stop_token& stop, AttackStats& stats) {
   std::vector<std::unique_ptr<net::RawPeer>> held;
   std::size_t made = 0;
   while (!stop.stop_requested()) {
     std::erase_if(held, [](const auto& peer) { return !peer || peer->over(); });
     for (std::size_t i = 0; i < kReplacedARound && held.size() < count && !stop.stop_requested(); ++i) {
-      const std::string said = words(made++);
-      held.push_back(silent(port, said));
-      stats.bytes += said.size();
+      const std::string bytes_to_send = payload(made++);
+      held.push_back(open_idle_connection(port, bytes_to_send));
+      stats.bytes += bytes_to_send.size();
       ++stats.connections;
     }
     std::this_thread::sleep_for(kBetweenRounds);
@@ -54,30 +54,30 @@ void hold(std::uint16_t port, std::size_t count, const std::function<std::string
 }
 
 /// Returns an attack that holds `count` idle connections, each of which sends `payload` once.
-std::function<void(const Scene&, const std::stop_token&, AttackStats&)> holding(
-    std::size_t count, std::function<std::uint16_t(const Scene&)> port, std::string words) {
-  return [count, port = std::move(port), words = std::move(words)](const Scene& scene, const std::stop_token& stop,
-                                                                   AttackStats& stats) {
-    hold(port(scene), count, [&words](std::size_t) { return words; }, stop, stats);
+std::function<void(const AttackContext&, const std::stop_token&, AttackStats&)> idle_connection_attack(
+    std::size_t count, std::function<std::uint16_t(const AttackContext&)> port, std::string payload) {
+  return [count, port = std::move(port), words = std::move(payload)](const AttackContext& context,
+                                                                     const std::stop_token& stop, AttackStats& stats) {
+    hold_connections(port(context), count, [&words](std::size_t) { return words; }, stop, stats);
   };
 }
 
-std::uint16_t peer_port(const Scene& scene) {
-  return cluster::port_of(scene.network.peer_address(scene.target));
+std::uint16_t peer_port(const AttackContext& context) {
+  return cluster::port_of(context.network.peer_address(context.target));
 }
-std::uint16_t http_port(const Scene& scene) {
-  return cluster::port_of(scene.network.address(scene.target).http);
+std::uint16_t http_port(const AttackContext& context) {
+  return cluster::port_of(context.network.address(context.target).http);
 }
-std::uint16_t grpc_port(const Scene& scene) {
-  return cluster::port_of(scene.network.address(scene.target).grpc);
+std::uint16_t grpc_port(const AttackContext& context) {
+  return cluster::port_of(context.network.address(context.target).grpc);
 }
 
 /// Repeats complete TLS handshakes with an unregistered key.
-void anonymous_tls_handshakes(const Scene& scene, const std::stop_token& stop, AttackStats& stats) {
+void anonymous_tls_handshakes(const AttackContext& context, const std::stop_token& stop, AttackStats& stats) {
   auto tls = net::make_tls_context(SecretKey::generate());
   while (tls && !stop.stop_requested()) {
-    if (const auto peer = silent(peer_port(scene), {}); peer && peer->handshake(tls->native_handle()))
-      peer->greet(scene.network.genesis().chain_id);
+    if (const auto peer = open_idle_connection(peer_port(context), {}); peer && peer->handshake(tls->native_handle()))
+      peer->greet(context.network.genesis().chain_id);
     ++stats.connections;
   }
 }
@@ -100,11 +100,11 @@ std::vector<Attack> port_attacks() {
       {.name = "peer-half-open",
        .meaning = "300 connections to the peer port that say nothing",
        .reached = {Bound::kHandshakes},
-       .anonymous_attack = holding(kPeerConnections, peer_port, {})},
+       .anonymous_attack = idle_connection_attack(kPeerConnections, peer_port, {})},
       {.name = "peer-half-tls",
        .meaning = "300 connections to the peer port that stop within the TLS handshake",
        .reached = {Bound::kHandshakes},
-       .anonymous_attack = holding(kPeerConnections, peer_port, kHalfAHello)},
+       .anonymous_attack = idle_connection_attack(kPeerConnections, peer_port, kHalfAHello)},
       {.name = "peer-strangers",
        .meaning = "whole TLS handshakes with keys of nobody, one after another",
        .reached = {Bound::kHandshakes},
@@ -112,20 +112,20 @@ std::vector<Attack> port_attacks() {
       {.name = "http-half-open",
        .meaning = "400 connections with half a request",
        .reached = {Bound::kHttp},
-       .anonymous_attack = holding(kHttpConnections, http_port, "GET /metr")},
+       .anonymous_attack = idle_connection_attack(kHttpConnections, http_port, "GET /metr")},
       {.name = "http-slow-readers",
        .meaning = "400 connections that ask for tiles and metrics and do not read",
        .reached = {Bound::kHttp},
-       .anonymous_attack = holding(kHttpConnections, http_port, http_requests())},
+       .anonymous_attack = idle_connection_attack(kHttpConnections, http_port, http_requests())},
       {.name = "grpc-half-open",
        .meaning = "2,000 connections to the gRPC port that say nothing",
        .reached = {Bound::kGrpc},
-       .anonymous_attack = holding(kGrpcConnections, grpc_port, {})},
+       .anonymous_attack = idle_connection_attack(kGrpcConnections, grpc_port, {})},
       {.name = "grpc-slow-readers",
        .meaning = "300 connections with ten streams of the log each, not read",
        .reached = {Bound::kGrpc, Bound::kWatch},
-       .anonymous_attack =
-           holding(kWatchConnections, grpc_port, cluster::http2_calls("/kimberlite.v1.Ledger/Watch", kStreamsEach))},
+       .anonymous_attack = idle_connection_attack(kWatchConnections, grpc_port,
+                                                  cluster::http2_calls("/kimberlite.v1.Ledger/Watch", kStreamsEach))},
   };
 }
 

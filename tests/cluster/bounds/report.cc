@@ -69,7 +69,8 @@ void format_sample(std::string& out, const Sample& sample, const Thresholds& thr
 std::vector<std::string> violations(const Report& report) {
   std::vector<std::string> all;
   for (const auto& sample : report.samples)
-    for (const auto& sentence : check_sample(sample, report.thresholds)) all.push_back(sample.attack + ": " + sentence);
+    for (const auto& violation : check_sample(sample, report.thresholds))
+      all.push_back(sample.attack + ": " + violation);
   return all;
 }
 
@@ -88,7 +89,7 @@ std::string format_report(const Report& report) {
   for (const auto& sample : report.samples) format_sample(out, sample, report.thresholds);
   out += "\n";
   const auto broken = violations(report);
-  for (const auto& sentence : broken) out += "- BROKEN: " + sentence + "\n";
+  for (const auto& violation : broken) out += "- BROKEN: " + violation + "\n";
   line(out, "violations: %zu", broken.size());
   return out;
 }

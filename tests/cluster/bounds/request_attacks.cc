@@ -22,15 +22,15 @@ Flood request_flood(const v1::PeerMessage& message, bool reads) {
   return {.next = [bytes = many(message, kRequestsAtOnce)] { return bytes; }, .reads = reads};
 }
 
-v1::PeerMessage block_request(const Scene& scene) {
+v1::PeerMessage block_request(const AttackContext& context) {
   v1::PeerMessage message;
-  message.mutable_block_request()->set_digest(std::string(scene.big_block.view()));
+  message.mutable_block_request()->set_digest(std::string(context.big_block.view()));
   return message;
 }
 
-v1::PeerMessage range_request(const Scene& scene) {
+v1::PeerMessage range_request(const AttackContext& context) {
   v1::PeerMessage message;
-  message.mutable_log_range_request()->set_target_size(scene.log_size);
+  message.mutable_log_range_request()->set_target_size(context.log_size);
   return message;
 }
 
@@ -41,11 +41,11 @@ v1::PeerMessage certificate_request() {
 }
 
 /// Sends a large envelope, and then requests that each ask for it 4,096 times.
-Flood envelope_requests(const Scene& scene, bool reads) {
+Flood envelope_requests(const AttackContext& context, bool reads) {
   return {.next =
-              [&scene] {
+              [&context] {
                 v1::PeerMessage given;
-                const std::string envelope = cluster::unregistered_key_envelope(scene.network, kEnvelopeBytesMax);
+                const std::string envelope = cluster::unregistered_key_envelope(context.network, kEnvelopeBytesMax);
                 given.mutable_envelopes()->add_envelopes(envelope);
                 v1::PeerMessage request;
                 const std::string id(cli::id_of_signed_bytes(envelope).view());
@@ -56,7 +56,7 @@ Flood envelope_requests(const Scene& scene, bool reads) {
 }
 
 Attack request_attack(std::string_view name, std::string_view meaning,
-                      std::function<Flood(const Scene&, const ByzantinePeer&)> flood) {
+                      std::function<Flood(const AttackContext&, const ByzantinePeer&)> flood) {
   return {.name = name, .meaning = meaning, .reached = {Bound::kReceived, Bound::kToSend}, .flood = std::move(flood)};
 }
 
@@ -64,24 +64,31 @@ Attack request_attack(std::string_view name, std::string_view meaning,
 
 std::vector<Attack> request_attacks() {
   return {
+      request_attack("blocks-unread", "requests for a block of about 1 MiB; the answers are not read",
+                     [](const AttackContext& context, const ByzantinePeer&) {
+                       return request_flood(block_request(context), false);
+                     }),
+      request_attack("blocks-read", "the same; the answers are read",
+                     [](const AttackContext& context, const ByzantinePeer&) {
+                       return request_flood(block_request(context), true);
+                     }),
+      request_attack("ranges-unread", "requests for the log; the answers are not read",
+                     [](const AttackContext& context, const ByzantinePeer&) {
+                       return request_flood(range_request(context), false);
+                     }),
+      request_attack("ranges-read", "the same; the answers are read",
+                     [](const AttackContext& context, const ByzantinePeer&) {
+                       return request_flood(range_request(context), true);
+                     }),
       request_attack(
-          "blocks-unread", "requests for a block of about 1 MiB; the answers are not read",
-          [](const Scene& scene, const ByzantinePeer&) { return request_flood(block_request(scene), false); }),
+          "certificates-asked", "requests of 10 bytes for 64 certificates each",
+          [](const AttackContext&, const ByzantinePeer&) { return request_flood(certificate_request(), true); }),
       request_attack(
-          "blocks-read", "the same; the answers are read",
-          [](const Scene& scene, const ByzantinePeer&) { return request_flood(block_request(scene), true); }),
+          "envelopes-asked", "requests for one large envelope, 4,096 times each",
+          [](const AttackContext& context, const ByzantinePeer&) { return envelope_requests(context, true); }),
       request_attack(
-          "ranges-unread", "requests for the log; the answers are not read",
-          [](const Scene& scene, const ByzantinePeer&) { return request_flood(range_request(scene), false); }),
-      request_attack(
-          "ranges-read", "the same; the answers are read",
-          [](const Scene& scene, const ByzantinePeer&) { return request_flood(range_request(scene), true); }),
-      request_attack("certificates-asked", "requests of 10 bytes for 64 certificates each",
-                     [](const Scene&, const ByzantinePeer&) { return request_flood(certificate_request(), true); }),
-      request_attack("envelopes-asked", "requests for one large envelope, 4,096 times each",
-                     [](const Scene& scene, const ByzantinePeer&) { return envelope_requests(scene, true); }),
-      request_attack("envelopes-unread", "the same; the answers are not read",
-                     [](const Scene& scene, const ByzantinePeer&) { return envelope_requests(scene, false); }),
+          "envelopes-unread", "the same; the answers are not read",
+          [](const AttackContext& context, const ByzantinePeer&) { return envelope_requests(context, false); }),
   };
 }
 
