@@ -262,7 +262,7 @@ std::uint64_t Campaign::count_lost() {
   nodes.push_back(context_.target);
   for (const auto& code : nodes) {
     chaos::NodeLog& log = logs_.try_emplace(code, chaos::NodeLog{code, {}}).first->second;
-    if (const auto read = chaos::read_on(network_.client(code), log); !read)
+    if (const auto read = chaos::read_new_leaves(network_.client(code), log); !read)
       throw std::runtime_error(read.error().to_string());
     lost += static_cast<std::uint64_t>(std::ranges::count_if(finals_, [&log](const cluster::FinalResponse& response) {
       const bool there = response.log_index < log.leaves.size();

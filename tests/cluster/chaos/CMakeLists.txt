@@ -19,8 +19,8 @@ set_target_properties(shifted_clock PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 
 add_executable(chaos
   calls.cc campaign.cc chaos_main.cc clients.cc clock_faults.cc disk_faults.cc fault.cc key_change.cc key_faults.cc
-  last_words.cc network_faults.cc node_clock.cc node_disk.cc node_log.cc pause_faults.cc process_faults.cc report.cc
-  stage.cc store_faults.cc)
+  exit_monitor.cc network_faults.cc node_clock.cc node_disk.cc node_log.cc pause_faults.cc process_faults.cc report.cc
+  testbed.cc store_faults.cc)
 target_link_libraries(chaos PRIVATE kimberlite_warnings chaos_checker chaos_links cluster_network CLI11::CLI11)
 target_compile_definitions(chaos PRIVATE SHIFTED_CLOCK_PATH="$<TARGET_FILE:shifted_clock>")
 add_dependencies(chaos shifted_clock)

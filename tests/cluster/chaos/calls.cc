@@ -24,7 +24,7 @@ CallOutcome outcome_of(v1::Outcome outcome) {
 
 /// Copies the outcome from a Submit or GetEnvelope response into `call`.
 template <typename Response>
-void take(EnvelopeCall& call, const Result<Response>& response) {
+void record_response(EnvelopeCall& call, const Result<Response>& response) {
   call.outcome = response ? outcome_of(response->outcome()) : CallOutcome::kFailed;
   if (!response) return;
   call.height = response->height();
@@ -34,16 +34,16 @@ void take(EnvelopeCall& call, const Result<Response>& response) {
   if (call.outcome == CallOutcome::kRefused && call.reason == "OVERLOADED") call.outcome = CallOutcome::kFailed;
 }
 
-Call begin(Stage& stage, std::size_t node) {
-  return {.node = node, .life = stage.life(node), .invoked_us = now_us()};
+Call begin(Testbed& testbed, std::size_t node) {
+  return {.node = node, .incarnation = testbed.incarnation(node), .invoked_us = now_us()};
 }
 
-void end(Stage& stage, Call& call) {
+void end(Testbed& testbed, Call& call) {
   call.completed_us = now_us();
-  if (stage.life(call.node) != call.life) call.life = kBetweenLives;
+  if (testbed.incarnation(call.node) != call.incarnation) call.incarnation = kNoIncarnation;
 }
 
-bool look_as(Stage& stage, const Call& begun, cli::NodeClient& client) {
+bool record_status_call(Testbed& testbed, const Call& begun, cli::NodeClient& client) {
   StatusCall call{.call = begun};
   const auto status = client.status();
   if (!status) return false;
@@ -55,44 +55,45 @@ bool look_as(Stage& stage, const Call& begun, cli::NodeClient& client) {
     if (!pairs) return false;
     for (const auto& pair : *pairs) call.accused.insert(PublicKey::from_bytes(pair.node_key()).value_or(PublicKey{}));
   }
-  end(stage, call.call);
-  stage.recorder().add(std::move(call));
+  end(testbed, call.call);
+  testbed.recorder().add(std::move(call));
   return true;
 }
 
 }  // namespace
 
-EnvelopeCall submit(Stage& stage, std::size_t node, cli::NodeClient& client, const std::string& envelope,
+EnvelopeCall submit(Testbed& testbed, std::size_t node, cli::NodeClient& client, const std::string& envelope,
                     std::int64_t timeout_ms) {
   EnvelopeCall call{
-      .call = begin(stage, node), .operation = Operation::kSubmit, .id = cli::id_of_signed_bytes(envelope)};
-  take(call, client.submit(envelope, timeout_ms));
-  end(stage, call.call);
-  stage.recorder().add(call);
+      .call = begin(testbed, node), .operation = Operation::kSubmit, .id = cli::id_of_signed_bytes(envelope)};
+  record_response(call, client.submit(envelope, timeout_ms));
+  end(testbed, call.call);
+  testbed.recorder().add(call);
   return call;
 }
 
-void find(Stage& stage, std::size_t node, cli::NodeClient& client, const Digest& id) {
-  EnvelopeCall call{.call = begin(stage, node), .operation = Operation::kFind, .id = id};
-  take(call, client.envelope(id));
-  end(stage, call.call);
-  stage.recorder().add(std::move(call));
+void find(Testbed& testbed, std::size_t node, cli::NodeClient& client, const Digest& id) {
+  EnvelopeCall call{.call = begin(testbed, node), .operation = Operation::kFind, .id = id};
+  record_response(call, client.envelope(id));
+  end(testbed, call.call);
+  testbed.recorder().add(std::move(call));
 }
 
-void find_state(Stage& stage, std::size_t node, cli::NodeClient& client, const Digest& id, const std::string& number) {
-  EnvelopeCall call{.call = begin(stage, node), .operation = Operation::kState, .id = id};
+void find_state(Testbed& testbed, std::size_t node, cli::NodeClient& client, const Digest& id,
+                const std::string& number) {
+  EnvelopeCall call{.call = begin(testbed, node), .operation = Operation::kState, .id = id};
   const auto state = client.state(ledger::key_of<v1::CertificateRecord>(number));
-  end(stage, call.call);
+  end(testbed, call.call);
   call.outcome = !state ? CallOutcome::kFailed : state->found() ? CallOutcome::kFinal : CallOutcome::kUnknown;
-  stage.recorder().add(std::move(call));
+  testbed.recorder().add(std::move(call));
 }
 
-bool look(Stage& stage, std::size_t node, cli::NodeClient& client) {
-  return look_as(stage, begin(stage, node), client);
+bool record_status(Testbed& testbed, std::size_t node, cli::NodeClient& client) {
+  return record_status_call(testbed, begin(testbed, node), client);
 }
 
-bool look_at_double(Stage& stage, std::size_t node, cli::NodeClient& client) {
-  return look_as(stage, {.node = node, .life = kBetweenLives, .invoked_us = now_us()}, client);
+bool record_twin_status(Testbed& testbed, std::size_t node, cli::NodeClient& client) {
+  return record_status_call(testbed, {.node = node, .incarnation = kNoIncarnation, .invoked_us = now_us()}, client);
 }
 
 }  // namespace kimberlite::chaos

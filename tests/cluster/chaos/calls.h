@@ -9,21 +9,22 @@
 #include "cli/nodes/client.h"
 #include "proto/digest.h"
 #include "tests/cluster/chaos/history.h"
-#include "tests/cluster/chaos/stage.h"
+#include "tests/cluster/chaos/testbed.h"
 
 namespace kimberlite::chaos {
 
 /// Submits a signed envelope through `client` and waits up to `timeout_ms` for finality.
-EnvelopeCall submit(Stage& stage, std::size_t node, cli::NodeClient& client, const std::string& envelope,
+EnvelopeCall submit(Testbed& testbed, std::size_t node, cli::NodeClient& client, const std::string& envelope,
                     std::int64_t timeout_ms);
 /// Queries the outcome of an envelope.
-void find(Stage& stage, std::size_t node, cli::NodeClient& client, const Digest& id);
+void find(Testbed& testbed, std::size_t node, cli::NodeClient& client, const Digest& id);
 /// Queries whether the state contains certificate `number`, which envelope `id` issued.
-void find_state(Stage& stage, std::size_t node, cli::NodeClient& client, const Digest& id, const std::string& number);
+void find_state(Testbed& testbed, std::size_t node, cli::NodeClient& client, const Digest& id,
+                const std::string& number);
 /// Queries the node's status and its evidence of equivocation. Returns whether the node responded.
-bool look(Stage& stage, std::size_t node, cli::NodeClient& client);
+bool record_status(Testbed& testbed, std::size_t node, cli::NodeClient& client);
 /// Like record_status(), for a second process that runs with the node's key. Its responses must be correct, but need
 /// not be consistent with the first process's progress.
-bool look_at_double(Stage& stage, std::size_t node, cli::NodeClient& client);
+bool record_twin_status(Testbed& testbed, std::size_t node, cli::NodeClient& client);
 
 }  // namespace kimberlite::chaos

@@ -22,16 +22,16 @@ constexpr std::int64_t kUsAMs = 1'000;
 constexpr std::int64_t kMsASecond = 1'000;
 
 /// Returns why the testbed cannot inject this kind of fault, or an empty string if it can.
-std::string missing(const FaultKind& kind, Stage& stage) {
+std::string missing(const FaultKind& kind, Testbed& testbed) {
   switch (kind.need) {
     case Need::kPackets:
-      return stage.links().has_packets() ? "" : "needs network namespaces: " + stage.no_namespaces();
+      return testbed.links().has_packets() ? "" : "needs network namespaces: " + testbed.why_no_namespaces();
     case Need::kRelay:
-      return stage.links().has_packets() ? "a fault of streams; needs --network relay" : "";
+      return testbed.links().has_packets() ? "a fault of streams; needs --network relay" : "";
     case Need::kDisk:
-      return stage.no_disks().empty() ? "" : "needs a disk for each node: " + stage.no_disks();
+      return testbed.why_no_disks().empty() ? "" : "needs a disk for each node: " + testbed.why_no_disks();
     case Need::kPrevious:
-      return stage.outdated().empty() ? "needs an earlier build: --previous" : "";
+      return testbed.outdated().empty() ? "needs an earlier build: --previous" : "";
     case Need::kNothing:
       return "";
   }
@@ -40,7 +40,7 @@ std::string missing(const FaultKind& kind, Stage& stage) {
 
 }  // namespace
 
-Campaign::Campaign(Stage& stage, CampaignOptions options) : stage_(stage), options_(std::move(options)) {
+Campaign::Campaign(Testbed& testbed, CampaignOptions options) : testbed_(testbed), options_(std::move(options)) {
   choose_kinds();
 }
 
@@ -48,7 +48,7 @@ void Campaign::choose_kinds() {
   for (const auto& kind : fault_kinds()) {
     const bool wanted = options_.kinds.empty() || std::ranges::find(options_.kinds, kind.name) != options_.kinds.end();
     if (!wanted) continue;
-    if (const auto why = missing(kind, stage_); !why.empty()) {
+    if (const auto why = missing(kind, testbed_); !why.empty()) {
       // --require exempts these two: a run uses either the relay or the packet switch, and an earlier build must be
       // supplied.
       if (options_.require && kind.need != Need::kRelay && kind.need != Need::kPrevious)
@@ -58,34 +58,34 @@ void Campaign::choose_kinds() {
       kinds_.push_back(kind);
     }
   }
-  Chance chance(options_.seed);
-  chance.shuffle(kinds_);
+  SeededRandom random(options_.seed);
+  random.shuffle(kinds_);
 }
 
-void Campaign::violation(const std::string& sentence) {
-  std::printf("VIOLATION %s\n", sentence.c_str());
-  report_.liveness.push_back(sentence);
+void Campaign::violation(const std::string& message) {
+  std::printf("VIOLATION %s\n", message.c_str());
+  report_.liveness.push_back(message);
 }
 
 Report Campaign::run() {
   started_us_ = now_us();
   if (kinds_.empty()) violation("no kind of fault is left to run");
   if (!kinds_.empty() && start()) {
-    Clients clients(stage_, options_.seed);
+    Clients clients(testbed_, options_.seed);
     bool back = recovered(now_us());
     for (std::uint64_t cycle = 0; back && time_is_left(cycle); ++cycle)
       back = run_cycle(cycle, kinds_[cycle % kinds_.size()]);
     clients.stop();
-    come_to_rest();
+    quiesce();
     check_history();
   }
   return report_;
 }
 
 bool Campaign::start() {
-  stage_.network().start_all();
-  if (stage_.network().wait_all_ready(kStartMs)) return true;
-  violation("the network does not start: " + stage_.network().describe());
+  testbed_.network().start_all();
+  if (testbed_.network().wait_all_ready(kStartMs)) return true;
+  violation("the network does not start: " + testbed_.network().describe());
   return false;
 }
 
@@ -96,16 +96,16 @@ bool Campaign::time_is_left(std::uint64_t cycle) const {
 
 bool Campaign::run_cycle(std::uint64_t cycle, const FaultKind& kind) {
   // Seed each cycle separately, because the number of values that an active fault draws depends on timing.
-  Chance chance(options_.seed * 1'000'003 + cycle);
+  SeededRandom random(options_.seed * 1'000'003 + cycle);
   const std::string name(kind.name);
   auto& figures = report_.kinds[name];
   ++figures.cycles;
   const auto violations = report_.liveness.size();
-  const auto calls = stage_.recorder().size();
-  const std::int64_t drawn_ms = chance.between(kHoldMsMin, kHoldMsMax);
+  const auto calls = testbed_.recorder().size();
+  const std::int64_t drawn_ms = random.between(kHoldMsMin, kHoldMsMax);
   const std::int64_t broken_us = now_us();
   bool back = false;
-  if (auto fault = kind.inject(stage_, chance); !fault) {
+  if (auto fault = kind.inject(testbed_, random); !fault) {
     violation(name + ": " + fault.error().to_string());
   } else {
     std::printf("cycle %s: %s: %s", std::to_string(cycle + 1).c_str(), name.c_str(), fault->what.c_str());
@@ -130,7 +130,7 @@ bool Campaign::run_cycle(std::uint64_t cycle, const FaultKind& kind) {
     figures.worst_recovery_ms = std::max(figures.worst_recovery_ms, recovery_ms);
   }
   std::fflush(stdout);
-  figures.calls += stage_.recorder().size() - calls;
+  figures.calls += testbed_.recorder().size() - calls;
   figures.violations += report_.liveness.size() - violations;
   return back;
 }
@@ -145,18 +145,18 @@ bool Campaign::hold(const ActiveFault& fault, std::int64_t hold_ms) {
         return false;
       }
     }
-    if (!healthy_run(fault.affected)) return false;
+    if (!healthy_nodes_running(fault.affected)) return false;
   }
   return true;
 }
 
-bool Campaign::healthy_run(const std::set<std::size_t>& affected) {
-  for (std::size_t node = 0; node < stage_.nodes(); ++node) {
+bool Campaign::healthy_nodes_running(const std::set<std::size_t>& affected) {
+  for (std::size_t node = 0; node < testbed_.nodes(); ++node) {
     if (affected.contains(node)) continue;
-    const auto ended = stage_.network().reap(stage_.code(node));
+    const auto ended = testbed_.network().reap(testbed_.code(node));
     if (!ended) continue;
-    violation(stage_.code(node) + " ended by itself with wait status " + std::to_string(*ended) +
-              "; its output: " + stage_.network().log_file(stage_.code(node)).string());
+    violation(testbed_.code(node) + " ended by itself with wait status " + std::to_string(*ended) +
+              "; its output: " + testbed_.network().log_file(testbed_.code(node)).string());
     return false;
   }
   return true;
@@ -167,20 +167,21 @@ bool Campaign::healthy_run(const std::set<std::size_t>& affected) {
 bool Campaign::recovered(std::int64_t since_us) {
   bool alive = true;
   const bool back = cluster::wait_until(kRecoveryMsMax, [&] {
-    alive = healthy_run({});
+    alive = healthy_nodes_running({});
     if (!alive) return true;
-    return stage_.recorder().finals_between(since_us, now_us()).size() == stage_.nodes() && all_back();
+    return testbed_.recorder().finals_between(since_us, now_us()).size() == testbed_.nodes() && all_nodes_recovered();
   });
-  if (!back) violation("no recovery within " + std::to_string(kRecoveryMsMax) + " ms: " + stage_.network().describe());
+  if (!back)
+    violation("no recovery within " + std::to_string(kRecoveryMsMax) + " ms: " + testbed_.network().describe());
   return back && alive;
 }
 
-bool Campaign::all_back() {
-  return std::ranges::all_of(stage_.network().codes(), [&](const std::string& code) {
-    const auto status = stage_.network().client(code).status();
+bool Campaign::all_nodes_recovered() {
+  return std::ranges::all_of(testbed_.network().codes(), [&](const std::string& code) {
+    const auto status = testbed_.network().client(code).status();
     // After a key replacement, a participant may be listed with both keys, but only the new one is connected.
     return status && status->validator() && status->progressing() &&
-           std::ranges::all_of(stage_.network().codes(), [&](const std::string& other) {
+           std::ranges::all_of(testbed_.network().codes(), [&](const std::string& other) {
              return other == code || std::ranges::any_of(status->peers(), [&](const auto& peer) {
                       return peer.participant() == other && peer.connected();
                     });
@@ -190,15 +191,15 @@ bool Campaign::all_back() {
 
 std::int64_t Campaign::longest_wait_ms(const std::set<std::size_t>& affected, std::int64_t from_us,
                                        std::int64_t to_us) const {
-  auto finals = stage_.recorder().finals_between(from_us, to_us);
+  auto finals = testbed_.recorder().finals_between(from_us, to_us);
   // If the fault affects every node, treat all clients as one: any final response counts as availability.
   std::vector<std::vector<std::int64_t>> clients;
-  if (affected.size() == stage_.nodes()) {
+  if (affected.size() == testbed_.nodes()) {
     clients.emplace_back();
     for (const auto& [node, times] : finals) clients.front().insert(clients.front().end(), times.begin(), times.end());
     std::ranges::sort(clients.front());
   } else {
-    for (std::size_t node = 0; node < stage_.nodes(); ++node)
+    for (std::size_t node = 0; node < testbed_.nodes(); ++node)
       if (!affected.contains(node)) clients.push_back(finals[node]);
   }
   std::int64_t longest_us = 0;
@@ -210,32 +211,33 @@ std::int64_t Campaign::longest_wait_ms(const std::set<std::size_t>& affected, st
   return longest_us / kUsAMs;
 }
 
-void Campaign::come_to_rest() {
-  for (std::size_t node = 0; node < stage_.nodes(); ++node) start_ended(stage_, {node});
+void Campaign::quiesce() {
+  for (std::size_t node = 0; node < testbed_.nodes(); ++node) restart_exited(testbed_, {node});
   const bool empty = cluster::wait_until(kRestMs, [&] {
-    for (const auto& code : stage_.network().codes()) {
-      const auto status = stage_.network().client(code).status();
+    for (const auto& code : testbed_.network().codes()) {
+      const auto status = testbed_.network().client(code).status();
       if (!status || status->pool_envelopes() > 0) return false;
     }
     return true;
   });
-  if (!empty || !stage_.network().wait_equal(1, kRestMs))
-    violation("the nodes do not come to rest at one height and root: " + stage_.network().describe());
+  if (!empty || !testbed_.network().wait_equal(1, kRestMs))
+    violation("the nodes do not come to rest at one height and root: " + testbed_.network().describe());
 }
 
 void Campaign::check_history() {
   std::vector<NodeLog> logs;
-  for (const auto& code : stage_.network().codes()) {
+  for (const auto& code : testbed_.network().codes()) {
     NodeLog& log = logs.emplace_back(NodeLog{code, {}});
-    if (const auto read = read_on(stage_.network().client(code), log); !read)
+    if (const auto read = read_new_leaves(testbed_.network().client(code), log); !read)
       violation(code + ": its log cannot be read: " + read.error().to_string());
     report_.leaves = std::max<std::uint64_t>(report_.leaves, log.leaves.size());
   }
-  for (std::size_t node = 0; node < stage_.nodes(); ++node) {
-    const std::string& code = stage_.code(node);
-    if (!look(stage_, node, stage_.network().client(code))) violation(code + " does not say whom it accuses");
+  for (std::size_t node = 0; node < testbed_.nodes(); ++node) {
+    const std::string& code = testbed_.code(node);
+    if (!record_status(testbed_, node, testbed_.network().client(code)))
+      violation(code + " does not say whom it accuses");
   }
-  const History history = stage_.recorder().copy();
+  const History history = testbed_.recorder().copy();
   report_.calls = history.envelopes.size() + history.statuses.size();
   report_.finals = static_cast<std::uint64_t>(std::ranges::count_if(history.envelopes, [](const EnvelopeCall& call) {
     return call.operation == Operation::kSubmit && call.outcome == CallOutcome::kFinal;
@@ -245,12 +247,12 @@ void Campaign::check_history() {
   report_.accused = accused.size();
   report_.excused = history.excused.size();
   report_.verdict = check(history, logs);
-  for (std::size_t node = 0; node < stage_.nodes(); ++node) audit(node);
+  for (std::size_t node = 0; node < testbed_.nodes(); ++node) audit(node);
 }
 
 void Campaign::audit(std::size_t node) {
-  auto& network = stage_.network();
-  const std::string& code = stage_.code(node);
+  auto& network = testbed_.network();
+  const std::string& code = testbed_.code(node);
   const auto printed = network.run_cli({"audit", "--tiles", "http://" + network.address(code).http, "--genesis",
                                         (network.folder() / "genesis.json").string()});
   if (printed.exit_code == 0)

@@ -10,7 +10,7 @@
 #include "tests/cluster/chaos/clients.h"
 #include "tests/cluster/chaos/fault.h"
 #include "tests/cluster/chaos/report.h"
-#include "tests/cluster/chaos/stage.h"
+#include "tests/cluster/chaos/testbed.h"
 
 namespace kimberlite::chaos {
 
@@ -36,7 +36,7 @@ class Campaign {
  public:
   /// Throws std::runtime_error if `options.require` is set and this machine cannot inject a selected fault. REQUIRES:
   /// every name in `options.kinds` exists.
-  Campaign(Stage& stage, CampaignOptions options);
+  Campaign(Testbed& testbed, CampaignOptions options);
 
   /// Runs all cycles, printing one line for each.
   Report run();
@@ -48,16 +48,16 @@ class Campaign {
   bool run_cycle(std::uint64_t cycle, const FaultKind& kind);
   bool hold(const ActiveFault& fault, std::int64_t hold_ms);
   bool recovered(std::int64_t since_us);
-  bool all_back();
-  bool healthy_run(const std::set<std::size_t>& affected);
+  bool all_nodes_recovered();
+  bool healthy_nodes_running(const std::set<std::size_t>& affected);
   [[nodiscard]] std::int64_t longest_wait_ms(const std::set<std::size_t>& affected, std::int64_t from_us,
                                              std::int64_t to_us) const;
-  void come_to_rest();
+  void quiesce();
   void check_history();
   void audit(std::size_t node);
-  void violation(const std::string& sentence);
+  void violation(const std::string& message);
 
-  Stage& stage_;
+  Testbed& testbed_;
   CampaignOptions options_;
   std::vector<FaultKind> kinds_;
   Report report_;

@@ -39,16 +39,16 @@ class HistoryChecker {
     reads_are_not_stale();
     order_follows_time();
     roots_are_true();
-    heights_do_not_sink();
+    heights_are_monotonic();
     nobody_honest_is_accused();
     return std::move(verdict_);
   }
 
  private:
-  void found(Violation violation, const std::string& sentence) {
+  void found(Violation violation, const std::string& message) {
     ++verdict_.counts[violation];
-    if (verdict_.sentences.size() < kSentencesMax)
-      verdict_.sentences.push_back(std::string(violation_name(violation)) + ": " + sentence);
+    if (verdict_.messages.size() < kViolationMessagesMax)
+      verdict_.messages.push_back(std::string(violation_name(violation)) + ": " + message);
   }
 
   [[nodiscard]] std::string name(std::size_t node) const {
@@ -113,15 +113,16 @@ class HistoryChecker {
 
   // Once a node has reported an envelope as final, it must keep doing so within the same incarnation.
   void reads_are_not_stale() {
-    std::map<std::pair<std::size_t, Life>, std::unordered_map<Digest, std::int64_t, DigestHash>> shown;
+    std::map<std::pair<std::size_t, Incarnation>, std::unordered_map<Digest, std::int64_t, DigestHash>> shown;
     for (const auto& call : history_.envelopes) {
-      if (call.outcome != CallOutcome::kFinal || call.call.life == kBetweenLives) continue;
-      auto& since = shown[{call.call.node, call.call.life}].try_emplace(call.id, call.call.completed_us).first->second;
+      if (call.outcome != CallOutcome::kFinal || call.call.incarnation == kNoIncarnation) continue;
+      auto& since =
+          shown[{call.call.node, call.call.incarnation}].try_emplace(call.id, call.call.completed_us).first->second;
       since = std::min(since, call.call.completed_us);
     }
     for (const auto& call : history_.envelopes) {
       if (call.outcome != CallOutcome::kPending && call.outcome != CallOutcome::kUnknown) continue;
-      const auto known = shown.find({call.call.node, call.call.life});
+      const auto known = shown.find({call.call.node, call.call.incarnation});
       if (known == shown.end()) continue;
       const auto since = known->second.find(call.id);
       if (since == known->second.end() || since->second >= call.call.invoked_us) continue;
@@ -180,11 +181,12 @@ class HistoryChecker {
     }
   }
 
-  void heights_do_not_sink() {
-    std::map<std::pair<std::size_t, Life>, std::vector<const StatusCall*>> lives;
+  void heights_are_monotonic() {
+    std::map<std::pair<std::size_t, Incarnation>, std::vector<const StatusCall*>> by_incarnation;
     for (const auto& call : history_.statuses)
-      if (call.call.life != kBetweenLives) lives[{call.call.node, call.call.life}].push_back(&call);
-    for (auto& [life, calls] : lives) {
+      if (call.call.incarnation != kNoIncarnation)
+        by_incarnation[{call.call.node, call.call.incarnation}].push_back(&call);
+    for (auto& [incarnation, calls] : by_incarnation) {
       auto by_completion = calls;
       std::ranges::sort(calls, {}, [](const auto* call) { return call->call.invoked_us; });
       std::ranges::sort(by_completion, {}, [](const auto* call) { return call->call.completed_us; });
@@ -194,19 +196,19 @@ class HistoryChecker {
         for (; by_completion[next]->call.completed_us < call->call.invoked_us; ++next)
           highest = std::max(highest, by_completion[next]->final_height);
         if (call->final_height >= highest) continue;
-        found(Violation::kBackwards, name(life.first) + " was at height " + std::to_string(highest) + " and says " +
-                                         std::to_string(call->final_height) + " later");
+        found(Violation::kBackwards, name(incarnation.first) + " was at height " + std::to_string(highest) +
+                                         " and says " + std::to_string(call->final_height) + " later");
       }
     }
   }
 
   void nobody_honest_is_accused() {
-    std::set<std::pair<std::size_t, PublicKey>> told;
+    std::set<std::pair<std::size_t, PublicKey>> reported;
     for (const auto& call : history_.statuses) {
       for (const auto& key : call.accused) {
         const auto excused = history_.excused.find(key);
         if (excused != history_.excused.end() && excused->second <= call.call.completed_us) continue;
-        if (!told.emplace(call.call.node, key).second) continue;
+        if (!reported.emplace(call.call.node, key).second) continue;
         found(Violation::kEvidence, name(call.call.node) + " keeps conflicting votes of " + key.hex());
       }
     }

@@ -16,7 +16,7 @@
 namespace kimberlite::chaos {
 
 /// Maximum number of messages in a verdict. Violations beyond it are only counted.
-inline constexpr std::size_t kSentencesMax = 20;
+inline constexpr std::size_t kViolationMessagesMax = 20;
 
 /// The kinds of safety violation.
 enum class Violation : std::uint8_t {
@@ -49,7 +49,7 @@ struct NodeLog {
 
 struct Verdict {
   std::map<Violation, std::uint64_t> counts;  ///< Empty if there is no violation.
-  std::vector<std::string> sentences;         ///< The first kViolationMessagesMax violations, as "lost_event: ...".
+  std::vector<std::string> messages;          ///< The first kViolationMessagesMax violations, as "lost_event: ...".
 
   [[nodiscard]] std::uint64_t total() const;
 };

@@ -33,7 +33,7 @@ class Checker : public testing::Test {
       add(Operation::kSubmit, node, begin, begin + 50, height, CallOutcome::kFinal);
       add(Operation::kFind, node, begin + 55, begin + 60, height, CallOutcome::kFinal);
       add(Operation::kState, node, begin + 55, begin + 60, height, CallOutcome::kFinal);
-      look(node, begin + 70, height);
+      add_status(node, begin + 70, height);
     }
     logs_.back().leaves.resize(2 * kBlocks - 2);  // One node is a block behind.
   }
@@ -49,7 +49,7 @@ class Checker : public testing::Test {
     history_.envelopes.push_back(call);
   }
 
-  void look(std::size_t node, std::int64_t time, std::uint64_t height) {
+  void add_status(std::size_t node, std::int64_t time, std::uint64_t height) {
     CompactRange range;
     for (std::uint64_t i = 0; i < 2 * height; ++i) range.append(logs_.front().leaves[i].hash);
     history_.statuses.push_back(
@@ -59,9 +59,9 @@ class Checker : public testing::Test {
   void expect_only(Violation violation, std::uint64_t count = 1) const {
     const Verdict verdict = check(history_, logs_);
     EXPECT_EQ(verdict.counts, (std::map<Violation, std::uint64_t>{{violation, count}}))
-        << (verdict.sentences.empty() ? "nothing was found" : verdict.sentences.front());
-    ASSERT_FALSE(verdict.sentences.empty());
-    EXPECT_TRUE(verdict.sentences.front().starts_with(violation_name(violation))) << verdict.sentences.front();
+        << (verdict.messages.empty() ? "nothing was found" : verdict.messages.front());
+    ASSERT_FALSE(verdict.messages.empty());
+    EXPECT_TRUE(verdict.messages.front().starts_with(violation_name(violation))) << verdict.messages.front();
   }
 
   History history_;
@@ -72,7 +72,7 @@ TEST_F(Checker, CorrectRunPasses) {
   add(Operation::kFind, 2, 310, 320, 3, CallOutcome::kUnknown);   // A different node may lag.
   add(Operation::kSubmit, 0, 700, 750, 7, CallOutcome::kFailed);  // Never finalized, and never reported as final.
   const Verdict verdict = check(history_, logs_);
-  EXPECT_EQ(verdict.total(), 0U) << verdict.sentences.front();
+  EXPECT_EQ(verdict.total(), 0U) << verdict.messages.front();
 }
 
 TEST_F(Checker, LostEvent) {
@@ -135,9 +135,9 @@ TEST_F(Checker, PendingAfterFinalIsStale) {
 
 TEST_F(Checker, ReadFromAnotherIncarnationIsNotStale) {
   add(Operation::kFind, 1, 200, 210, 1, CallOutcome::kUnknown);
-  history_.envelopes.back().call.life = 1;
+  history_.envelopes.back().call.incarnation = 1;
   add(Operation::kFind, 1, 220, 230, 1, CallOutcome::kUnknown);
-  history_.envelopes.back().call.life = kBetweenLives;
+  history_.envelopes.back().call.incarnation = kNoIncarnation;
   EXPECT_EQ(check(history_, logs_).total(), 0U);
 }
 
@@ -157,7 +157,7 @@ TEST_F(Checker, RootBeyondTheEndOfTheLog) {
 }
 
 TEST_F(Checker, HeightDecreases) {
-  look(1, 900, 2);
+  add_status(1, 900, 2);
   expect_only(Violation::kBackwards);
 }
 
@@ -198,11 +198,11 @@ TEST_F(Checker, EvidenceAgainstAnotherKey) {
 }
 
 TEST_F(Checker, MessagesAreBoundedAndCountsAreNot) {
-  for (std::uint64_t i = 0; i < 3 * kSentencesMax; ++i)
+  for (std::uint64_t i = 0; i < 3 * kViolationMessagesMax; ++i)
     add(Operation::kSubmit, 0, 700, 750, 1000 + i, CallOutcome::kFinal);
   const Verdict verdict = check(history_, logs_);
-  EXPECT_EQ(verdict.counts.at(Violation::kLostEvent), 3 * kSentencesMax);
-  EXPECT_EQ(verdict.sentences.size(), kSentencesMax);
+  EXPECT_EQ(verdict.counts.at(Violation::kLostEvent), 3 * kViolationMessagesMax);
+  EXPECT_EQ(verdict.messages.size(), kViolationMessagesMax);
 }
 
 }  // namespace

@@ -29,11 +29,11 @@ std::vector<std::unique_ptr<cli::NodeClient>> connect(const std::vector<cli::Nod
 
 }  // namespace
 
-Clients::Clients(Stage& stage, std::uint64_t seed) : stage_(stage), codes_(stage.network().codes()) {
+Clients::Clients(Testbed& testbed, std::uint64_t seed) : testbed_(testbed), codes_(testbed.network().codes()) {
   std::vector<cli::Signer> signers;
   for (const auto& code : codes_) {
-    addresses_.push_back(stage.network().address(code));
-    const auto signer = stage.network().wallet().office(code, code + "-AUTHORITY");
+    addresses_.push_back(testbed.network().address(code));
+    const auto signer = testbed.network().wallet().office(code, code + "-AUTHORITY");
     if (!signer) throw std::runtime_error(signer.error().to_string());
     signers.push_back(*signer);
   }
@@ -59,10 +59,10 @@ void Clients::write(std::size_t home, const cli::Signer& signer) {
   for (std::uint64_t number = 1; !stopping_; ++number) {
     const auto event = cluster::DaemonNetwork::issue_event(codes_[home], importer, number);
     Certificate certificate{.number = event.certificate_issue().number(),
-                            .envelope = stage_.network().sign(signer, event)};
+                            .envelope = testbed_.network().sign(signer, event)};
     certificate.id = cli::id_of_signed_bytes(certificate.envelope);
     const auto is_final = [&](std::size_t node) {
-      return submit(stage_, node, *nodes[node], certificate.envelope, kSubmitMs).outcome == CallOutcome::kFinal;
+      return submit(testbed_, node, *nodes[node], certificate.envelope, kSubmitMs).outcome == CallOutcome::kFinal;
     };
     for (std::size_t node = home; !is_final(node); node = (node + 1) % nodes.size()) {
       if (stopping_) return;
@@ -82,11 +82,11 @@ void Clients::read(std::uint64_t seed) {
     const auto kind = random() % 4;
     const auto certificate = recall(random());
     if (kind < 2 || certificate.envelope.empty())
-      look(stage_, node, *nodes[node]);
+      record_status(testbed_, node, *nodes[node]);
     else if (kind == 2)
-      find(stage_, node, *nodes[node], certificate.id);
+      find(testbed_, node, *nodes[node], certificate.id);
     else
-      find_state(stage_, node, *nodes[node], certificate.id, certificate.number);
+      find_state(testbed_, node, *nodes[node], certificate.id, certificate.number);
   }
 }
 
@@ -98,9 +98,9 @@ void Clients::remember(const Certificate& certificate) {
     final_[next_final_++ % kRememberedMax] = certificate;
 }
 
-Clients::Certificate Clients::recall(std::uint64_t chance) {
+Clients::Certificate Clients::recall(std::uint64_t random) {
   const std::lock_guard lock(mutex_);
-  return final_.empty() ? Certificate{} : final_[chance % final_.size()];
+  return final_.empty() ? Certificate{} : final_[random % final_.size()];
 }
 
 }  // namespace kimberlite::chaos

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "proto/digest.h"
-#include "tests/cluster/chaos/stage.h"
+#include "tests/cluster/chaos/testbed.h"
 
 namespace kimberlite::chaos {
 
@@ -22,7 +22,7 @@ inline constexpr std::size_t kRememberedMax = 1'000;
 class Clients {
  public:
   /// Starts the client threads. `testbed` must outlive them. `seed` determines the readers' queries.
-  Clients(Stage& stage, std::uint64_t seed);
+  Clients(Testbed& testbed, std::uint64_t seed);
   ~Clients();
   Clients(const Clients&) = delete;
   Clients& operator=(const Clients&) = delete;
@@ -39,9 +39,9 @@ class Clients {
   void write(std::size_t home, const cli::Signer& signer);
   void read(std::uint64_t seed);
   void remember(const Certificate& certificate);
-  [[nodiscard]] Certificate recall(std::uint64_t chance);
+  [[nodiscard]] Certificate recall(std::uint64_t random);
 
-  Stage& stage_;
+  Testbed& testbed_;
   std::vector<std::string> codes_;
   std::vector<cli::NodeAddress> addresses_;
   std::atomic<bool> stopping_{false};

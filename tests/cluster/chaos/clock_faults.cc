@@ -6,38 +6,38 @@ namespace {
 
 constexpr std::int64_t kMinuteMs = 60'000;
 
-Result<ActiveFault> jump(Stage& stage, Chance& chance, std::int64_t sign) {
-  const auto victims = draw_victims(stage, chance);
-  const std::int64_t minutes = chance.between(1, 180);
-  for (const auto node : victims) stage.clock(node).set_ahead(sign * minutes * kMinuteMs);
+Result<ActiveFault> jump(Testbed& testbed, SeededRandom& random, std::int64_t sign) {
+  const auto victims = draw_victims(testbed, random);
+  const std::int64_t minutes = random.between(1, 180);
+  for (const auto node : victims) testbed.clock(node).set_ahead(sign * minutes * kMinuteMs);
   const std::string what = std::to_string(minutes) + (sign > 0 ? " min ahead:" : " min behind:");
-  return ActiveFault{.what = describe(what, stage, victims),
+  return ActiveFault{.what = describe(what, testbed, victims),
                      .affected = {victims.begin(), victims.end()},
-                     .heal = [&stage, victims]() -> Result<void> {
-                       for (const auto node : victims) stage.clock(node).set_ahead(0);
+                     .heal = [&testbed, victims]() -> Result<void> {
+                       for (const auto node : victims) testbed.clock(node).set_ahead(0);
                        return {};
                      }};
 }
 
-Result<ActiveFault> ahead(Stage& stage, Chance& chance) {
-  return jump(stage, chance, 1);
+Result<ActiveFault> ahead(Testbed& testbed, SeededRandom& random) {
+  return jump(testbed, random, 1);
 }
 
-Result<ActiveFault> behind(Stage& stage, Chance& chance) {
-  return jump(stage, chance, -1);
+Result<ActiveFault> behind(Testbed& testbed, SeededRandom& random) {
+  return jump(testbed, random, -1);
 }
 
-Result<ActiveFault> jumping(Stage& stage, Chance& chance) {
-  const auto victims = draw_victims(stage, chance);
-  return ActiveFault{.what = describe("jumps about:", stage, victims),
+Result<ActiveFault> jumping(Testbed& testbed, SeededRandom& random) {
+  const auto victims = draw_victims(testbed, random);
+  return ActiveFault{.what = describe("jumps about:", testbed, victims),
                      .affected = {victims.begin(), victims.end()},
-                     .tick = [&stage, &chance, victims]() -> Result<void> {
+                     .tick = [&testbed, &random, victims]() -> Result<void> {
                        for (const auto node : victims)
-                         stage.clock(node).set_ahead(chance.between(-180, 180) * kMinuteMs);
+                         testbed.clock(node).set_ahead(random.between(-180, 180) * kMinuteMs);
                        return {};
                      },
-                     .heal = [&stage, victims]() -> Result<void> {
-                       for (const auto node : victims) stage.clock(node).set_ahead(0);
+                     .heal = [&testbed, victims]() -> Result<void> {
+                       for (const auto node : victims) testbed.clock(node).set_ahead(0);
                        return {};
                      }};
 }

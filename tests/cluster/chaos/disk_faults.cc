@@ -2,8 +2,8 @@
 // cleanly once the disk is repaired.
 #include <signal.h>
 
+#include "tests/cluster/chaos/exit_monitor.h"
 #include "tests/cluster/chaos/fault.h"
-#include "tests/cluster/chaos/last_words.h"
 
 namespace kimberlite::chaos {
 namespace {
@@ -12,103 +12,103 @@ constexpr std::int64_t kEndMs = 20'000;
 
 /// Applies `harm` to one node's disk and returns a fault that `repair` heals. A node that had nothing to write may
 /// still be running at that point.
-Result<ActiveFault> on_disk(Stage& stage, Chance& chance, const std::string& what,
-                            Result<void> (*harm)(Stage& stage, std::size_t node),
-                            Result<void> (*make_good)(Stage& stage, std::size_t node)) {
-  const auto node = chance.some(1, stage.nodes()).front();
-  const LastWords words(stage, node);
-  TRY(harm(stage, node));
-  return ActiveFault{.what = describe(what, stage, {node}),
+Result<ActiveFault> on_disk(Testbed& testbed, SeededRandom& random, const std::string& what,
+                            Result<void> (*harm)(Testbed& testbed, std::size_t node),
+                            Result<void> (*repair)(Testbed& testbed, std::size_t node)) {
+  const auto node = random.pick_nodes(1, testbed.nodes()).front();
+  const ExitMonitor monitor(testbed, node);
+  TRY(harm(testbed, node));
+  return ActiveFault{.what = describe(what, testbed, {node}),
                      .affected = {node},
-                     .heal = [&stage, node, words, make_good]() -> Result<void> {
-                       TRY(words.ended_with_reason());
-                       TRY(make_good(stage, node));
-                       start_ended(stage, {node});
+                     .heal = [&testbed, node, monitor, repair]() -> Result<void> {
+                       TRY(monitor.check_exit_reason());
+                       TRY(repair(testbed, node));
+                       restart_exited(testbed, {node});
                        return {};
                      }};
 }
 
-Result<void> empty(Stage& stage, std::size_t node) {
-  stage.disk(node).empty();
+Result<void> empty(Testbed& testbed, std::size_t node) {
+  testbed.disk(node).empty();
   return {};
 }
 
-Result<void> freeze(Stage& stage, std::size_t node) {
-  return stage.disk(node).stall();
+Result<void> freeze(Testbed& testbed, std::size_t node) {
+  return testbed.disk(node).stall();
 }
 
-Result<void> go_on(Stage& stage, std::size_t node) {
-  stage.disk(node).go_on();
+Result<void> thaw(Testbed& testbed, std::size_t node) {
+  testbed.disk(node).thaw();
   return {};
 }
 
-Result<ActiveFault> stall(Stage& stage, Chance& chance) {
-  return on_disk(stage, chance, "disk stalls:", freeze, go_on);
+Result<ActiveFault> stall(Testbed& testbed, SeededRandom& random) {
+  return on_disk(testbed, random, "disk stalls:", freeze, thaw);
 }
 
 /// Waits until the node exits by itself with a reason code. Fails if it keeps running.
-Result<void> must_end(Stage& stage, std::size_t node, const LastWords& words) {
+Result<void> must_end(Testbed& testbed, std::size_t node, const ExitMonitor& monitor) {
   Result<void> named;
   const bool ended = cluster::wait_until(kEndMs, [&] {
-    named = words.ended_with_reason();
-    return !named || !stage.network().runs(stage.code(node));
+    named = monitor.check_exit_reason();
+    return !named || !testbed.network().runs(testbed.code(node));
   });
   if (ended) return named;
-  return fail(Reason::STORE_IO, stage.code(node), "goes on although its disk takes no writes");
+  return fail(Reason::STORE_IO, testbed.code(node), "goes on although its disk takes no writes");
 }
 
-Result<void> leave_no_room(Stage& stage, std::size_t node) {
-  const LastWords words(stage, node);
-  stage.network().signal(stage.code(node), SIGSTOP);
-  auto filled = stage.disk(node).fill();
-  stage.network().signal(stage.code(node), SIGCONT);
+Result<void> fill_disk(Testbed& testbed, std::size_t node) {
+  const ExitMonitor monitor(testbed, node);
+  testbed.network().signal(testbed.code(node), SIGSTOP);
+  auto filled = testbed.disk(node).fill();
+  testbed.network().signal(testbed.code(node), SIGCONT);
   if (!filled) return filled;
-  return must_end(stage, node, words);
+  return must_end(testbed, node, monitor);
 }
 
-Result<ActiveFault> full(Stage& stage, Chance& chance) {
-  return on_disk(stage, chance, "disk full:", leave_no_room, empty);
+Result<ActiveFault> full(Testbed& testbed, SeededRandom& random) {
+  return on_disk(testbed, random, "disk full:", fill_disk, empty);
 }
 
-Result<void> start_without_room(Stage& stage, std::size_t node) {
-  const LastWords words(stage, node);
-  stage.network().signal(stage.code(node), SIGKILL);
-  TRY(stage.disk(node).fill());
-  stage.network().start(stage.code(node));
-  return must_end(stage, node, words);
+Result<void> start_on_full_disk(Testbed& testbed, std::size_t node) {
+  const ExitMonitor monitor(testbed, node);
+  testbed.network().signal(testbed.code(node), SIGKILL);
+  TRY(testbed.disk(node).fill());
+  testbed.network().start(testbed.code(node));
+  return must_end(testbed, node, monitor);
 }
 
-Result<ActiveFault> start_full(Stage& stage, Chance& chance) {
-  return on_disk(stage, chance, "started on a full disk:", start_without_room, empty);
+Result<ActiveFault> start_full(Testbed& testbed, SeededRandom& random) {
+  return on_disk(testbed, random, "started on a full disk:", start_on_full_disk, empty);
 }
 
-Result<void> turn_read_only(Stage& stage, std::size_t node) {
-  const LastWords words(stage, node);
-  TRY(stage.disk(node).fail_read_only());
-  return must_end(stage, node, words);
+Result<void> turn_read_only(Testbed& testbed, std::size_t node) {
+  const ExitMonitor monitor(testbed, node);
+  TRY(testbed.disk(node).fail_read_only());
+  return must_end(testbed, node, monitor);
 }
 
 /// Kills the node if it is still running, and remounts its disk.
-Result<void> remount(Stage& stage, std::size_t node) {
-  const std::string& code = stage.code(node);
-  if (stage.network().runs(code)) stage.network().signal(code, SIGKILL);
-  return stage.disk(node).repair();
+Result<void> remount(Testbed& testbed, std::size_t node) {
+  const std::string& code = testbed.code(node);
+  if (testbed.network().runs(code)) testbed.network().signal(code, SIGKILL);
+  return testbed.disk(node).repair();
 }
 
-Result<ActiveFault> read_only(Stage& stage, Chance& chance) {
-  return on_disk(stage, chance, "disk turned read-only:", turn_read_only, remount);
+Result<ActiveFault> read_only(Testbed& testbed, SeededRandom& random) {
+  return on_disk(testbed, random, "disk turned read-only:", turn_read_only, remount);
 }
 
-Result<void> pull_the_plug(Stage& stage, std::size_t node) {
-  TRY(stage.disk(node).cut_power());
-  const std::string& code = stage.code(node);
-  stage.network().reap(code);  // The node may already have exited on the I/O error.
-  if (stage.network().runs(code)) stage.network().signal(code, SIGKILL);
+Result<void> cut_power_and_kill(Testbed& testbed, std::size_t node) {
+  TRY(testbed.disk(node).cut_power());
+  const std::string& code = testbed.code(node);
+  testbed.network().reap(code);  // The node may already have exited on the I/O error.
+  if (testbed.network().runs(code)) testbed.network().signal(code, SIGKILL);
   return {};
 }
 
-Result<ActiveFault> power_cut(Stage& stage, Chance& chance) {
-  return on_disk(stage, chance, "power cut:", pull_the_plug, remount);
+Result<ActiveFault> power_cut(Testbed& testbed, SeededRandom& random) {
+  return on_disk(testbed, random, "power cut:", cut_power_and_kill, remount);
 }
 
 }  // namespace

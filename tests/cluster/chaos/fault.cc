@@ -4,11 +4,11 @@
 
 namespace kimberlite::chaos {
 
-std::int64_t Chance::between(std::int64_t low, std::int64_t high) {
+std::int64_t SeededRandom::between(std::int64_t low, std::int64_t high) {
   return low + static_cast<std::int64_t>(engine_() % static_cast<std::uint64_t>(high - low + 1));
 }
 
-std::vector<std::size_t> Chance::some(std::size_t count, std::size_t nodes) {
+std::vector<std::size_t> SeededRandom::pick_nodes(std::size_t count, std::size_t nodes) {
   std::vector<std::size_t> all(nodes);
   std::iota(all.begin(), all.end(), std::size_t{0});
   shuffle(all);
@@ -33,14 +33,14 @@ std::size_t quorum(std::size_t nodes) {
   return (nodes + tolerated(nodes)) / 2 + 1;
 }
 
-std::vector<std::size_t> draw_victims(Stage& stage, Chance& chance) {
-  const auto most = static_cast<std::int64_t>(tolerated(stage.nodes()));
-  return chance.some(static_cast<std::size_t>(chance.between(1, most)), stage.nodes());
+std::vector<std::size_t> draw_victims(Testbed& testbed, SeededRandom& random) {
+  const auto most = static_cast<std::int64_t>(tolerated(testbed.nodes()));
+  return random.pick_nodes(static_cast<std::size_t>(random.between(1, most)), testbed.nodes());
 }
 
-std::string describe(const std::string& what, Stage& stage, const std::vector<std::size_t>& nodes) {
+std::string describe(const std::string& what, Testbed& testbed, const std::vector<std::size_t>& nodes) {
   std::string text = what;
-  for (const auto node : nodes) text += " " + stage.code(node);
+  for (const auto node : nodes) text += " " + testbed.code(node);
   return text;
 }
 
@@ -48,16 +48,16 @@ std::set<std::size_t> as_set(const std::vector<std::size_t>& nodes) {
   return {nodes.begin(), nodes.end()};
 }
 
-std::set<std::size_t> everybody(Stage& stage) {
+std::set<std::size_t> all_nodes(Testbed& testbed) {
   std::set<std::size_t> all;
-  for (std::size_t node = 0; node < stage.nodes(); ++node) all.insert(node);
+  for (std::size_t node = 0; node < testbed.nodes(); ++node) all.insert(node);
   return all;
 }
 
-void start_ended(Stage& stage, const std::vector<std::size_t>& nodes) {
+void restart_exited(Testbed& testbed, const std::vector<std::size_t>& nodes) {
   for (const auto node : nodes) {
-    stage.network().reap(stage.code(node));
-    if (!stage.network().runs(stage.code(node))) stage.network().start(stage.code(node));
+    testbed.network().reap(testbed.code(node));
+    if (!testbed.network().runs(testbed.code(node))) testbed.network().start(testbed.code(node));
   }
 }
 

@@ -13,18 +13,18 @@
 #include <vector>
 
 #include "proto/base/error.h"
-#include "tests/cluster/chaos/stage.h"
+#include "tests/cluster/chaos/testbed.h"
 
 namespace kimberlite::chaos {
 
 /// A deterministic random generator: the same seed gives the same sequence.
-class Chance {
+class SeededRandom {
  public:
-  explicit Chance(std::uint64_t seed) : engine_(seed) {}
+  explicit SeededRandom(std::uint64_t seed) : engine_(seed) {}
   /// Returns a value in [low, high].
   std::int64_t between(std::int64_t low, std::int64_t high);
   /// Returns `count` distinct indices below `nodes`, in random order.
-  std::vector<std::size_t> some(std::size_t count, std::size_t nodes);
+  std::vector<std::size_t> pick_nodes(std::size_t count, std::size_t nodes);
   template <typename Item>
   void shuffle(std::vector<Item>& items) {
     for (std::size_t i = items.size(); i > 1; --i) std::swap(items[i - 1], items[engine_() % i]);
@@ -57,7 +57,7 @@ struct FaultKind {
   Need need{};
   std::string_view meaning;
   /// Injects the fault. Fails if that is impossible, or if a node reacts incorrectly.
-  Result<ActiveFault> (*inject)(Stage& stage, Chance& chance);
+  Result<ActiveFault> (*inject)(Testbed& testbed, SeededRandom& random);
 };
 
 /// Returns all kinds of fault, grouped by family.
@@ -75,13 +75,13 @@ std::size_t tolerated(std::size_t nodes);
 /// Returns the quorum size.
 std::size_t quorum(std::size_t nodes);
 /// Picks between 1 and tolerated() random nodes.
-std::vector<std::size_t> draw_victims(Stage& stage, Chance& chance);
+std::vector<std::size_t> draw_victims(Testbed& testbed, SeededRandom& random);
 /// Appends the nodes' codes to `what`: "kill -9" and {0, 2} give "kill -9 BW IN".
-std::string describe(const std::string& what, Stage& stage, const std::vector<std::size_t>& nodes);
+std::string describe(const std::string& what, Testbed& testbed, const std::vector<std::size_t>& nodes);
 std::set<std::size_t> as_set(const std::vector<std::size_t>& nodes);
 /// Returns the indices of all nodes.
-std::set<std::size_t> everybody(Stage& stage);
+std::set<std::size_t> all_nodes(Testbed& testbed);
 /// Starts each of `nodes` that is not running.
-void start_ended(Stage& stage, const std::vector<std::size_t>& nodes);
+void restart_exited(Testbed& testbed, const std::vector<std::size_t>& nodes);
 
 }  // namespace kimberlite::chaos

@@ -18,14 +18,14 @@ namespace kimberlite::chaos {
 
 /// Counts how often a node's disk was deliberately damaged, rolled back or wiped. A node must remember what it reported
 /// within one incarnation, but not across incarnations.
-using Life = std::uint32_t;
+using Incarnation = std::uint32_t;
 /// Marks a call that belongs to no single incarnation, for example because the disk was replaced during the call.
-inline constexpr Life kBetweenLives = std::numeric_limits<Life>::max();
+inline constexpr Incarnation kNoIncarnation = std::numeric_limits<Incarnation>::max();
 
 /// The node and time of a call. Times are steady-clock microseconds.
 struct Call {
   std::size_t node{};
-  Life life{};
+  Incarnation incarnation{};
   std::int64_t invoked_us{};
   std::int64_t completed_us{};
 };

@@ -13,17 +13,17 @@ constexpr std::int64_t kRegisterResponseMs = 3'000;
 constexpr std::int64_t kVotesMs = 60'000;
 
 /// Submits the key's registration to the other nodes in turn, until it is final or refused.
-Result<void> register_key(Stage& stage, std::size_t node, const PublicKey& key) {
-  auto& network = stage.network();
-  const std::string& code = stage.code(node);
+Result<void> register_key(Testbed& testbed, std::size_t node, const PublicKey& key) {
+  auto& network = testbed.network();
+  const std::string& code = testbed.code(node);
   TRY_ASSIGN(const auto root, network.wallet().root(code));
   const std::string envelope = network.sign(root, test::register_node(key));
   std::size_t through = node;
   EnvelopeCall call;
   const bool decided = cluster::wait_until(kRegisterMs, [&] {
-    through = (through + 1) % stage.nodes();
+    through = (through + 1) % testbed.nodes();
     if (through == node) return false;
-    call = submit(stage, through, network.client(stage.code(through)), envelope, kRegisterResponseMs);
+    call = submit(testbed, through, network.client(testbed.code(through)), envelope, kRegisterResponseMs);
     return call.outcome == CallOutcome::kFinal || call.outcome == CallOutcome::kRefused;
   });
   if (decided && call.outcome == CallOutcome::kFinal) return {};
@@ -32,18 +32,18 @@ Result<void> register_key(Stage& stage, std::size_t node, const PublicKey& key) 
 
 }  // namespace
 
-void stop(Stage& stage, std::size_t node) {
-  const std::string& code = stage.code(node);
-  stage.network().reap(code);
-  if (stage.network().runs(code)) stage.network().signal(code, SIGKILL);
+void stop(Testbed& testbed, std::size_t node) {
+  const std::string& code = testbed.code(node);
+  testbed.network().reap(code);
+  if (testbed.network().runs(code)) testbed.network().signal(code, SIGKILL);
 }
 
-Result<void> replace_key(Stage& stage, std::size_t node) {
-  auto& network = stage.network();
-  const std::string& code = stage.code(node);
+Result<void> replace_key(Testbed& testbed, std::size_t node) {
+  auto& network = testbed.network();
+  const std::string& code = testbed.code(node);
   const SecretKey key = SecretKey::generate();
-  TRY(register_key(stage, node, key.public_key()));
-  stop(stage, node);
+  TRY(register_key(testbed, node, key.public_key()));
+  stop(testbed, node);
   network.set_node_key(code, key);
   network.start(code);
   std::string why;

@@ -6,7 +6,7 @@
 #include <cstdint>
 
 #include "proto/base/error.h"
-#include "tests/cluster/chaos/stage.h"
+#include "tests/cluster/chaos/testbed.h"
 
 namespace kimberlite::chaos {
 
@@ -14,9 +14,9 @@ namespace kimberlite::chaos {
 inline constexpr std::int64_t kQuickResponseMs = 1'000;
 
 /// Kills the node if it is running, and ignores its exit status.
-void stop(Stage& stage, std::size_t node);
+void stop(Testbed& testbed, std::size_t node);
 /// Registers a new key for the node through the other nodes, restarts it with that key, and waits until it votes in the
 /// new epoch. Fails if the registration is refused or a step times out.
-Result<void> replace_key(Stage& stage, std::size_t node);
+Result<void> replace_key(Testbed& testbed, std::size_t node);
 
 }  // namespace kimberlite::chaos

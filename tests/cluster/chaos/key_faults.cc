@@ -23,67 +23,67 @@ constexpr std::int64_t kKeyTimeoutMs = 60'000;
 /// Number of blocks that a node votes for after its backup is taken.
 constexpr std::uint64_t kBlocksForgotten = 5;
 
-Result<v1::GetStatusResponse> status_of(Stage& stage, std::size_t node) {
-  return cli::NodeClient(stage.network().address(stage.code(node)), kQuickResponseMs).status();
+Result<v1::GetStatusResponse> status_of(Testbed& testbed, std::size_t node) {
+  return cli::NodeClient(testbed.network().address(testbed.code(node)), kQuickResponseMs).status();
 }
 
 /// Fails if the node reports that it is a validator. A node that does not respond passes.
-Result<void> must_not_vote(Stage& stage, std::size_t node) {
-  const auto status = status_of(stage, node);
+Result<void> must_not_vote(Testbed& testbed, std::size_t node) {
+  const auto status = status_of(testbed, node);
   if (!status || !status->validator()) return {};
-  return fail(Reason::JOURNAL_ROLLED_BACK, stage.code(node), "votes with a key whose votes it has lost");
+  return fail(Reason::JOURNAL_ROLLED_BACK, testbed.code(node), "votes with a key whose votes it has lost");
 }
 
 /// Waits until the node reports that its key is retired. Fails as soon as `meanwhile` fails.
-Result<void> wait_retired(Stage& stage, std::size_t node, const std::function<Result<void>()>& meanwhile) {
+Result<void> wait_retired(Testbed& testbed, std::size_t node, const std::function<Result<void>()>& meanwhile) {
   Result<void> held;
   std::string why;
   const bool retired = cluster::wait_until(kKeyTimeoutMs, [&] {
     held = meanwhile();
-    const auto status = status_of(stage, node);
+    const auto status = status_of(testbed, node);
     why = status ? status->why() : status.error().to_string();
     return !held || why.find(reason_name(Reason::JOURNAL_ROLLED_BACK)) != std::string::npos;
   });
   if (!held || retired) return held;
-  return fail(Reason::JOURNAL_ROLLED_BACK, stage.code(node), "does not say that its key is retired: " + why);
+  return fail(Reason::JOURNAL_ROLLED_BACK, testbed.code(node), "does not say that its key is retired: " + why);
 }
 
 /// Waits until the node reports that its key is retired. Fails if it reports being a validator first.
-Result<void> must_retire(Stage& stage, std::size_t node) {
-  return wait_retired(stage, node, [&] { return must_not_vote(stage, node); });
+Result<void> must_retire(Testbed& testbed, std::size_t node) {
+  return wait_retired(testbed, node, [&] { return must_not_vote(testbed, node); });
 }
 
 /// Like must_retire(), but the node may act as a validator until its peers reveal the votes that it has forgotten.
-Result<void> must_notice(Stage& stage, std::size_t node) {
-  return wait_retired(stage, node, []() -> Result<void> { return {}; });
+Result<void> must_notice(Testbed& testbed, std::size_t node) {
+  return wait_retired(testbed, node, []() -> Result<void> { return {}; });
 }
 
 /// Checks that a node with a retired key still follows the log.
-Result<void> must_follow(Stage& stage, std::size_t node) {
-  TRY_ASSIGN(const auto others, status_of(stage, (node + 1) % stage.nodes()));
+Result<void> must_follow(Testbed& testbed, std::size_t node) {
+  TRY_ASSIGN(const auto others, status_of(testbed, (node + 1) % testbed.nodes()));
   const bool follows = cluster::wait_until(kKeyTimeoutMs, [&] {
-    const auto status = status_of(stage, node);
+    const auto status = status_of(testbed, node);
     return status && status->final_height() >= others.final_height();
   });
   if (follows) return {};
-  return fail(Reason::UNAVAILABLE, stage.code(node),
+  return fail(Reason::UNAVAILABLE, testbed.code(node),
               "does not reach height " + std::to_string(others.final_height()) + " as a follower");
 }
 
 /// Checks that the key stays retired across a restart, and then replaces it.
-Result<void> heal_retired(Stage& stage, std::size_t node) {
-  TRY(must_retire(stage, node));
-  stop(stage, node);
-  stage.network().start(stage.code(node));
-  TRY(must_retire(stage, node));
-  TRY(must_follow(stage, node));
-  return replace_key(stage, node);
+Result<void> heal_retired(Testbed& testbed, std::size_t node) {
+  TRY(must_retire(testbed, node));
+  stop(testbed, node);
+  testbed.network().start(testbed.code(node));
+  TRY(must_retire(testbed, node));
+  TRY(must_follow(testbed, node));
+  return replace_key(testbed, node);
 }
 
 /// Waits until a new block proposed by the node is final. The log then proves that its key has voted.
-Result<void> wait_for_own_block(Stage& stage, std::size_t node) {
-  const std::string& code = stage.code(node);
-  auto& client = stage.network().client(code);
+Result<void> wait_for_own_block(Testbed& testbed, std::size_t node) {
+  const std::string& code = testbed.code(node);
+  auto& client = testbed.network().client(code);
   TRY_ASSIGN(const auto begin, client.status());
   std::uint64_t next = begin.log_size();
   bool found = false;
@@ -105,25 +105,25 @@ void remove_contents(const fs::path& folder) {
 }
 
 // The log shows that the key has proposed a block, so the wiped node detects the loss before it votes.
-Result<ActiveFault> lose_disk(Stage& stage, Chance& chance) {
-  const auto node = chance.some(1, stage.nodes()).front();
-  TRY(wait_for_own_block(stage, node));
-  stop(stage, node);
-  stage.begin_life(node);
-  remove_contents(stage.data(node));
-  stage.network().start(stage.code(node));
-  return ActiveFault{.what = describe("disk lost:", stage, {node}),
+Result<ActiveFault> lose_disk(Testbed& testbed, SeededRandom& random) {
+  const auto node = random.pick_nodes(1, testbed.nodes()).front();
+  TRY(wait_for_own_block(testbed, node));
+  stop(testbed, node);
+  testbed.begin_incarnation(node);
+  remove_contents(testbed.data(node));
+  testbed.network().start(testbed.code(node));
+  return ActiveFault{.what = describe("disk lost:", testbed, {node}),
                      .affected = {node},
-                     .tick = [&stage, node] { return must_not_vote(stage, node); },
-                     .heal = [&stage, node] { return heal_retired(stage, node); }};
+                     .tick = [&testbed, node] { return must_not_vote(testbed, node); },
+                     .heal = [&testbed, node] { return heal_retired(testbed, node); }};
 }
 
 /// Stops the node, copies its data folder and restarts it. Returns the copy's path.
-fs::path back_up(Stage& stage, std::size_t node) {
-  const auto backup = stage.network().node_folder(stage.code(node)) / "backup";
-  stop(stage, node);
-  fs::copy(stage.data(node), backup, fs::copy_options::recursive);
-  stage.network().start(stage.code(node));
+fs::path back_up(Testbed& testbed, std::size_t node) {
+  const auto backup = testbed.network().node_folder(testbed.code(node)) / "backup";
+  stop(testbed, node);
+  fs::copy(testbed.data(node), backup, fs::copy_options::recursive);
+  testbed.network().start(testbed.code(node));
   return backup;
 }
 
@@ -137,92 +137,92 @@ void sync_disk(const fs::path& folder) {
 }
 
 /// Returns the highest final height among the nodes that are not paused.
-std::uint64_t height_without(Stage& stage, const std::vector<std::size_t>& paused) {
+std::uint64_t height_without(Testbed& testbed, const std::vector<std::size_t>& paused) {
   std::uint64_t highest = 0;
-  for (std::size_t node = 0; node < stage.nodes(); ++node) {
+  for (std::size_t node = 0; node < testbed.nodes(); ++node) {
     if (std::ranges::count(paused, node) > 0) continue;
-    if (const auto status = status_of(stage, node)) highest = std::max(highest, status->final_height());
+    if (const auto status = status_of(testbed, node)) highest = std::max(highest, status->final_height());
   }
   return highest;
 }
 
 /// Lets the node vote for a few blocks, and then restores its backup. REQUIRES: no block above `height` can be final
 /// without this node's vote, so that every later certificate contains its signature.
-Result<void> roll_back(Stage& stage, std::size_t node, std::uint64_t height, const fs::path& backup) {
+Result<void> roll_back(Testbed& testbed, std::size_t node, std::uint64_t height, const fs::path& backup) {
   const bool voted = cluster::wait_until(kKeyTimeoutMs, [&] {
-    const auto status = status_of(stage, node);
+    const auto status = status_of(testbed, node);
     return status && status->final_height() >= height + kBlocksForgotten;
   });
-  if (!voted) return fail(Reason::UNAVAILABLE, stage.code(node), "nothing is decided with its vote");
-  stage.recorder().excuse(stage.network().node_key(stage.code(node)));
-  stop(stage, node);
-  stage.begin_life(node);
-  remove_contents(stage.data(node));
-  fs::copy(backup, stage.data(node), fs::copy_options::recursive);
-  sync_disk(stage.data(node));
+  if (!voted) return fail(Reason::UNAVAILABLE, testbed.code(node), "nothing is decided with its vote");
+  testbed.recorder().excuse(testbed.network().node_key(testbed.code(node)));
+  stop(testbed, node);
+  testbed.begin_incarnation(node);
+  remove_contents(testbed.data(node));
+  fs::copy(backup, testbed.data(node), fs::copy_options::recursive);
+  sync_disk(testbed.data(node));
   fs::remove_all(backup);
-  stage.network().start(stage.code(node));
+  testbed.network().start(testbed.code(node));
   return {};
 }
 
 // Pauses just enough other nodes that every quorum needs the victim. Otherwise the certificates that it later receives
 // might all lack its vote. It could then detect the rollback only from a later block of its own, which need not exist.
-Result<ActiveFault> put_backup_back(Stage& stage, Chance& chance) {
-  auto drawn = chance.some(stage.nodes() - quorum(stage.nodes()) + 1, stage.nodes());
+Result<ActiveFault> put_backup_back(Testbed& testbed, SeededRandom& random) {
+  auto drawn = random.pick_nodes(testbed.nodes() - quorum(testbed.nodes()) + 1, testbed.nodes());
   const auto node = drawn.back();
   drawn.pop_back();
-  const std::string& code = stage.code(node);
-  const auto backup = back_up(stage, node);
-  if (!stage.network().wait_ready(code, kKeyTimeoutMs)) return fail(Reason::UNAVAILABLE, code, "not ready in time");
-  for (const auto paused : drawn) stage.network().signal(stage.code(paused), SIGSTOP);
-  auto noticed = roll_back(stage, node, height_without(stage, drawn), backup);
-  if (noticed) noticed = must_notice(stage, node);
-  for (const auto paused : drawn) stage.network().signal(stage.code(paused), SIGCONT);
+  const std::string& code = testbed.code(node);
+  const auto backup = back_up(testbed, node);
+  if (!testbed.network().wait_ready(code, kKeyTimeoutMs)) return fail(Reason::UNAVAILABLE, code, "not ready in time");
+  for (const auto paused : drawn) testbed.network().signal(testbed.code(paused), SIGSTOP);
+  auto noticed = roll_back(testbed, node, height_without(testbed, drawn), backup);
+  if (noticed) noticed = must_notice(testbed, node);
+  for (const auto paused : drawn) testbed.network().signal(testbed.code(paused), SIGCONT);
   TRY(noticed);
-  return ActiveFault{.what = describe("started on an old backup:", stage, {node}),
+  return ActiveFault{.what = describe("started on an old backup:", testbed, {node}),
                      .affected = {node},
                      .quorum_since_us = now_us(),
-                     .tick = [&stage, node] { return must_not_vote(stage, node); },
-                     .heal = [&stage, node] { return heal_retired(stage, node); }};
+                     .tick = [&testbed, node] { return must_not_vote(testbed, node); },
+                     .heal = [&testbed, node] { return heal_retired(testbed, node); }};
 }
 
 /// Returns the node with the smallest key. That node initiates all its connections, so peers also accept a second
 /// process with its key.
-std::size_t node_with_smallest_key(Stage& stage) {
+std::size_t node_with_smallest_key(Testbed& testbed) {
   std::vector<std::pair<PublicKey, std::size_t>> keys;
-  for (std::size_t node = 0; node < stage.nodes(); ++node)
-    keys.emplace_back(stage.network().node_key(stage.code(node)), node);
+  for (std::size_t node = 0; node < testbed.nodes(); ++node)
+    keys.emplace_back(testbed.network().node_key(testbed.code(node)), node);
   return std::ranges::min(keys).second;
 }
 
-Result<void> must_run(Stage& stage, const std::string& name) {
-  const auto ended = stage.network().reap(name);
+Result<void> must_run(Testbed& testbed, const std::string& name) {
+  const auto ended = testbed.network().reap(name);
   if (!ended) return {};
   return fail(Reason::UNAVAILABLE, name, "ended by itself with wait status " + std::to_string(*ended));
 }
 
 // A peer keeps only the newest connection per key, so the two processes take turns. Usually one soon sees a vote of the
 // other and retires the key. If both vote in the same view before that, peers record evidence.
-Result<ActiveFault> run_twice(Stage& stage, Chance& /*random*/) {
-  auto& network = stage.network();
-  const auto node = node_with_smallest_key(stage);
-  const std::string& code = stage.code(node);
-  stage.recorder().excuse(network.node_key(code));
-  stop(stage, node);
+Result<ActiveFault> run_twice(Testbed& testbed, SeededRandom& /*random*/) {
+  auto& network = testbed.network();
+  const auto node = node_with_smallest_key(testbed);
+  const std::string& code = testbed.code(node);
+  testbed.recorder().excuse(network.node_key(code));
+  stop(testbed, node);
   const cli::NodeAddress copy = network.copy_node(code);
   network.start(code);
   network.start(copy.name);
-  return ActiveFault{.what = describe("two processes with the key of", stage, {node}),
+  return ActiveFault{.what = describe("two processes with the key of", testbed, {node}),
                      .affected = {node},
-                     .tick = [&stage, node, copy]() -> Result<void> {
+                     .tick = [&testbed, node, copy]() -> Result<void> {
                        cli::NodeClient client(copy, kQuickResponseMs);
-                       look_at_double(stage, node, client);
-                       auto runs = must_run(stage, stage.code(node));
-                       return runs ? must_run(stage, copy.name) : runs;
+                       record_twin_status(testbed, node, client);
+                       auto runs = must_run(testbed, testbed.code(node));
+                       return runs ? must_run(testbed, copy.name) : runs;
                      },
-                     .heal = [&stage, node, copy]() -> Result<void> {
-                       stage.network().remove_copy(copy.name);
-                       return replace_key(stage, node);
+                     .heal = [&testbed, node, copy]() -> Result<void> {
+                       testbed.network().remove_copy(copy.name);
+                       return replace_key(testbed, node);
                      }};
 }
 

@@ -7,12 +7,12 @@ namespace kimberlite::chaos {
 namespace {
 
 /// Returns true for each direction to which a rule applies.
-using Ways = std::function<bool(std::size_t from, std::size_t to)>;
+using LinkFilter = std::function<bool(std::size_t from, std::size_t to)>;
 
-void set_links(Stage& stage, const Ways& ways, const LinkRule& rule) {
-  for (std::size_t from = 0; from < stage.nodes(); ++from) {
-    for (std::size_t to = 0; to < stage.nodes(); ++to)
-      if (from != to && ways(from, to)) stage.links().set(from, to, rule);
+void set_links(Testbed& testbed, const LinkFilter& filter, const LinkRule& rule) {
+  for (std::size_t from = 0; from < testbed.nodes(); ++from) {
+    for (std::size_t to = 0; to < testbed.nodes(); ++to)
+      if (from != to && filter(from, to)) testbed.links().set(from, to, rule);
   }
 }
 
@@ -21,11 +21,11 @@ bool everywhere(std::size_t /*from*/, std::size_t /*to*/) {
 }
 
 /// Applies `rule` to the directions that `filter` selects. Healing the fault resets all links.
-ActiveFault on_links(Stage& stage, std::string what, std::set<std::size_t> affected, const Ways& ways,
+ActiveFault on_links(Testbed& testbed, std::string what, std::set<std::size_t> affected, const LinkFilter& filter,
                      const LinkRule& rule) {
-  set_links(stage, ways, rule);
-  return {.what = std::move(what), .affected = std::move(affected), .heal = [&stage]() -> Result<void> {
-            set_links(stage, everywhere, {});
+  set_links(testbed, filter, rule);
+  return {.what = std::move(what), .affected = std::move(affected), .heal = [&testbed]() -> Result<void> {
+            set_links(testbed, everywhere, {});
             return {};
           }};
 }
@@ -34,35 +34,35 @@ struct Victims {
   std::vector<std::size_t> nodes;
   std::set<std::size_t> set;
 };
-Victims draw(Stage& stage, Chance& chance) {
-  auto nodes = draw_victims(stage, chance);
+Victims draw(Testbed& testbed, SeededRandom& random) {
+  auto nodes = draw_victims(testbed, random);
   std::set<std::size_t> set(nodes.begin(), nodes.end());
   return {std::move(nodes), std::move(set)};
 }
 
-Result<ActiveFault> isolate(Stage& stage, Chance& chance) {
-  const auto victims = draw(stage, chance);
+Result<ActiveFault> isolate(Testbed& testbed, SeededRandom& random) {
+  const auto victims = draw(testbed, random);
   const auto& cut = victims.set;
-  return on_links(stage, describe("cut off:", stage, victims.nodes), cut,
+  return on_links(testbed, describe("cut off:", testbed, victims.nodes), cut,
                   [&](auto from, auto to) { return cut.contains(from) || cut.contains(to); }, {.cut = true});
 }
 
-Result<ActiveFault> isolate_out(Stage& stage, Chance& chance) {
-  const auto victims = draw(stage, chance);
-  return on_links(stage, describe("nobody hears", stage, victims.nodes), victims.set,
+Result<ActiveFault> isolate_out(Testbed& testbed, SeededRandom& random) {
+  const auto victims = draw(testbed, random);
+  return on_links(testbed, describe("nobody hears", testbed, victims.nodes), victims.set,
                   [&](auto from, auto /*to*/) { return victims.set.contains(from); }, {.cut = true});
 }
 
-Result<ActiveFault> isolate_in(Stage& stage, Chance& chance) {
-  const auto victims = draw(stage, chance);
-  return on_links(stage, describe("hears nobody:", stage, victims.nodes), victims.set,
+Result<ActiveFault> isolate_in(Testbed& testbed, SeededRandom& random) {
+  const auto victims = draw(testbed, random);
+  return on_links(testbed, describe("hears nobody:", testbed, victims.nodes), victims.set,
                   [&](auto /*from*/, auto to) { return victims.set.contains(to); }, {.cut = true});
 }
 
-Result<ActiveFault> split(Stage& stage, Chance& chance) {
-  const auto side = chance.some(stage.nodes() / 2, stage.nodes());
+Result<ActiveFault> split(Testbed& testbed, SeededRandom& random) {
+  const auto side = random.pick_nodes(testbed.nodes() / 2, testbed.nodes());
   const std::set<std::size_t> one(side.begin(), side.end());
-  auto fault = on_links(stage, describe("no majority, apart:", stage, side), everybody(stage),
+  auto fault = on_links(testbed, describe("no majority, apart:", testbed, side), all_nodes(testbed),
                         [&](auto from, auto to) { return one.contains(from) != one.contains(to); }, {.cut = true});
   fault.quorum = false;
   return fault;
@@ -70,92 +70,93 @@ Result<ActiveFault> split(Stage& stage, Chance& chance) {
 
 // Splits the network into two sides that are both connected only to one bridge node. The larger side and the bridge
 // form a quorum.
-Result<ActiveFault> bridge(Stage& stage, Chance& chance) {
-  const std::size_t small = tolerated(stage.nodes());
-  const auto drawn = chance.some(small + 1, stage.nodes());
+Result<ActiveFault> bridge(Testbed& testbed, SeededRandom& random) {
+  const std::size_t small = tolerated(testbed.nodes());
+  const auto drawn = random.pick_nodes(small + 1, testbed.nodes());
   const std::size_t middle = drawn.back();
   const std::set<std::size_t> side(drawn.begin(), drawn.end() - 1);
   return on_links(
-      stage, describe("heard by the last of these only:", stage, drawn), side,
+      testbed, describe("heard by the last of these only:", testbed, drawn), side,
       [&](auto from, auto to) { return from != middle && to != middle && side.contains(from) != side.contains(to); },
       {.cut = true});
 }
 
-Result<ActiveFault> cut_pair(Stage& stage, Chance& chance) {
-  const auto pair = chance.some(2, stage.nodes());
-  return on_links(stage, describe("one link cut:", stage, pair), {},
+Result<ActiveFault> cut_pair(Testbed& testbed, SeededRandom& random) {
+  const auto pair = random.pick_nodes(2, testbed.nodes());
+  return on_links(testbed, describe("one link cut:", testbed, pair), {},
                   [&](auto from, auto to) { return std::minmax(from, to) == std::minmax(pair[0], pair[1]); },
                   {.cut = true});
 }
 
-Result<ActiveFault> flap(Stage& stage, Chance& chance) {
-  const auto victims = draw(stage, chance);
+Result<ActiveFault> flap(Testbed& testbed, SeededRandom& random) {
+  const auto victims = draw(testbed, random);
   const auto touches = [cut = victims.set](auto from, auto to) { return cut.contains(from) || cut.contains(to); };
-  auto fault = on_links(stage, describe("on and off:", stage, victims.nodes), victims.set, touches, {.cut = true});
-  fault.tick = [&stage, &chance, touches]() -> Result<void> {
-    set_links(stage, touches, {.cut = chance.between(0, 1) == 1});
+  auto fault = on_links(testbed, describe("on and off:", testbed, victims.nodes), victims.set, touches, {.cut = true});
+  fault.tick = [&testbed, &random, touches]() -> Result<void> {
+    set_links(testbed, touches, {.cut = random.between(0, 1) == 1});
     return {};
   };
   return fault;
 }
 
-Result<ActiveFault> delay(Stage& stage, Chance& chance) {
-  const LinkRule rule{.delay_ms = chance.between(20, 100), .jitter_ms = chance.between(0, 50)};
-  return on_links(stage, "every link slow by " + std::to_string(rule.delay_ms) + " ms", {}, everywhere, rule);
+Result<ActiveFault> delay(Testbed& testbed, SeededRandom& random) {
+  const LinkRule rule{.delay_ms = random.between(20, 100), .jitter_ms = random.between(0, 50)};
+  return on_links(testbed, "every link slow by " + std::to_string(rule.delay_ms) + " ms", {}, everywhere, rule);
 }
 
 // Delays the victims' links by more than a view timeout.
-Result<ActiveFault> late(Stage& stage, Chance& chance) {
-  const auto victims = draw(stage, chance);
-  const LinkRule rule{.delay_ms = chance.between(1'500, 3'000), .jitter_ms = 500};
+Result<ActiveFault> late(Testbed& testbed, SeededRandom& random) {
+  const auto victims = draw(testbed, random);
+  const LinkRule rule{.delay_ms = random.between(1'500, 3'000), .jitter_ms = 500};
   return on_links(
-      stage, describe("seconds late:", stage, victims.nodes), victims.set,
+      testbed, describe("seconds late:", testbed, victims.nodes), victims.set,
       [&](auto from, auto to) { return victims.set.contains(from) || victims.set.contains(to); }, rule);
 }
 
-Result<ActiveFault> thin(Stage& stage, Chance& chance) {
-  const auto victims = draw(stage, chance);
-  return on_links(stage, describe("on thin lines:", stage, victims.nodes), victims.set,
+Result<ActiveFault> thin(Testbed& testbed, SeededRandom& random) {
+  const auto victims = draw(testbed, random);
+  return on_links(testbed, describe("on thin lines:", testbed, victims.nodes), victims.set,
                   [&](auto from, auto to) { return victims.set.contains(from) || victims.set.contains(to); },
-                  {.bytes_per_s = chance.between(2'000, 20'000)});
+                  {.bytes_per_s = random.between(2'000, 20'000)});
 }
 
-Result<ActiveFault> reset(Stage& stage, Chance& chance) {
-  const auto victims = draw(stage, chance);
-  return ActiveFault{.what = describe("connections end:", stage, victims.nodes),
+Result<ActiveFault> reset(Testbed& testbed, SeededRandom& random) {
+  const auto victims = draw(testbed, random);
+  return ActiveFault{.what = describe("connections end:", testbed, victims.nodes),
                      .affected = victims.set,
-                     .tick = [&stage, &chance, nodes = victims.nodes]() -> Result<void> {
+                     .tick = [&testbed, &random, nodes = victims.nodes]() -> Result<void> {
                        for (const auto node : nodes) {
                          const auto peer =
-                             static_cast<std::size_t>(chance.between(0, static_cast<int>(stage.nodes()) - 1));
-                         if (peer != node) stage.links().reset(node, peer);
+                             static_cast<std::size_t>(random.between(0, static_cast<int>(testbed.nodes()) - 1));
+                         if (peer != node) testbed.links().reset(node, peer);
                        }
                        return {};
                      },
                      .heal = []() -> Result<void> { return {}; }};
 }
 
-Result<ActiveFault> garble(Stage& stage, Chance& chance) {
-  const auto victims = draw(stage, chance);
-  return on_links(stage, describe("bits flipped on the way:", stage, victims.nodes), victims.set,
+Result<ActiveFault> garble(Testbed& testbed, SeededRandom& random) {
+  const auto victims = draw(testbed, random);
+  return on_links(testbed, describe("bits flipped on the way:", testbed, victims.nodes), victims.set,
                   [&](auto from, auto to) { return victims.set.contains(from) || victims.set.contains(to); },
-                  {.garble_percent = static_cast<std::uint32_t>(chance.between(5, 30))});
+                  {.garble_percent = static_cast<std::uint32_t>(random.between(5, 30))});
 }
 
-Result<ActiveFault> lose(Stage& stage, Chance& chance) {
-  const auto percent = static_cast<std::uint32_t>(chance.between(1, 10));
-  return on_links(stage, std::to_string(percent) + " % of all packets lost", {}, everywhere, {.loss_percent = percent});
+Result<ActiveFault> lose(Testbed& testbed, SeededRandom& random) {
+  const auto percent = static_cast<std::uint32_t>(random.between(1, 10));
+  return on_links(testbed, std::to_string(percent) + " % of all packets lost", {}, everywhere,
+                  {.loss_percent = percent});
 }
 
-Result<ActiveFault> twice(Stage& stage, Chance& chance) {
-  const auto percent = static_cast<std::uint32_t>(chance.between(10, 50));
-  return on_links(stage, std::to_string(percent) + " % of all packets twice", {}, everywhere,
+Result<ActiveFault> twice(Testbed& testbed, SeededRandom& random) {
+  const auto percent = static_cast<std::uint32_t>(random.between(10, 50));
+  return on_links(testbed, std::to_string(percent) + " % of all packets twice", {}, everywhere,
                   {.twice_percent = percent});
 }
 
-Result<ActiveFault> reorder(Stage& stage, Chance& chance) {
-  const LinkRule rule{.delay_ms = 1, .jitter_ms = chance.between(10, 60)};
-  return on_links(stage, "packets overtake one another by up to " + std::to_string(rule.jitter_ms) + " ms", {},
+Result<ActiveFault> reorder(Testbed& testbed, SeededRandom& random) {
+  const LinkRule rule{.delay_ms = 1, .jitter_ms = random.between(10, 60)};
+  return on_links(testbed, "packets overtake one another by up to " + std::to_string(rule.jitter_ms) + " ms", {},
                   everywhere, rule);
 }
 

@@ -25,7 +25,7 @@ namespace {
 constexpr std::string_view kBallast = "ballast";
 /// EXT4_IOC_SHUTDOWN and EXT4_GOING_FLAGS_NOLOGFLUSH from the kernel's fs/ext4/ext4.h.
 constexpr unsigned long kShutdown = _IOR('X', 125, std::uint32_t);
-constexpr std::uint32_t kLoseTheLog = 2;
+constexpr std::uint32_t kNoLogFlush = 2;
 
 std::unexpected<Error> disk_error(const std::filesystem::path& path, const std::string& step) {
   return fail(Reason::BAD_CONFIGURATION, path.string(), step + ": " + std::strerror(errno));
@@ -52,7 +52,7 @@ std::string quoted(const std::filesystem::path& path) {
   close_range(STDERR_FILENO + 1, kFirst - 1, 0);
   close_range(static_cast<unsigned>(kept_done) + 1, ~0U, 0);
   const char frozen = ioctl(kept_disk, FIFREEZE, 0) == 0 ? 'y' : 'n';
-  [[maybe_unused]] const auto told = write(kept_done, &frozen, 1);
+  [[maybe_unused]] const auto bytes_written = write(kept_done, &frozen, 1);
   pollfd wait{kept_order, POLLIN, 0};
   poll(&wait, 1, kStallMsMax);
   ioctl(kept_disk, FITHAW, 0);
@@ -89,7 +89,7 @@ NodeDisk::NodeDisk(NodeDisk&& other) noexcept
 
 NodeDisk::~NodeDisk() {
   if (mount_point_.empty()) return;
-  go_on();
+  thaw();
   umount2(mount_point_.c_str(), MNT_DETACH);
 }
 
@@ -151,14 +151,14 @@ Result<void> NodeDisk::stall() {
   stall->child = fork();
   if (stall->child == 0) hold_frozen(disk, order[0], done[1]);
   char frozen = 'n';
-  [[maybe_unused]] const auto heard = read(done[0], &frozen, 1);
+  [[maybe_unused]] const auto bytes_read = read(done[0], &frozen, 1);
   for (const int file : {disk, order[0], done[0], done[1]}) close(file);
   if (frozen != 'y') return fail(Reason::BAD_CONFIGURATION, mount_point_.string(), "cannot be frozen");
   stall_ = std::move(stall);
   return {};
 }
 
-void NodeDisk::go_on() {
+void NodeDisk::thaw() {
   stall_.reset();
 }
 
@@ -177,7 +177,7 @@ Result<void> NodeDisk::fail_read_only() {
 
 Result<void> NodeDisk::cut_power() {
   const int disk = open(mount_point_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  std::uint32_t flags = kLoseTheLog;
+  std::uint32_t flags = kNoLogFlush;
   const bool cut = disk >= 0 && ioctl(disk, kShutdown, &flags) == 0;
   auto result = cut ? Result<void>{} : disk_error(mount_point_, "cannot be shut down");
   if (disk >= 0) close(disk);

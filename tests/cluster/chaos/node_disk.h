@@ -36,7 +36,7 @@ class NodeDisk {
   void empty();
   /// Freezes the file system, so that writes block without an error. Returns once it is frozen.
   Result<void> stall();
-  void go_on();
+  void thaw();
   /// Triggers a file system error, which remounts it read-only under the running node.
   Result<void> fail_read_only();
   /// Discards all unsynced data and makes every access fail. Call repair() before using the disk again.

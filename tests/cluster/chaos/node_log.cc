@@ -11,7 +11,7 @@ namespace kimberlite::chaos {
 namespace {
 
 /// Returns whether the envelope is a `node.ready` event, which a node submits itself to take its validator slot.
-bool is_of_node(const std::string& signed_bytes) {
+bool is_node_ready_event(const std::string& signed_bytes) {
   v1::SignedEnvelope outer;
   v1::Envelope envelope;
   return outer.ParseFromString(signed_bytes) && envelope.ParseFromString(outer.payload()) &&
@@ -24,7 +24,7 @@ Result<void> add_leaf(NodeLog& log, const std::string& bytes) {
   TRY_ASSIGN(const auto envelope, decode_accepted_leaf(bytes));
   if (!envelope.empty()) {
     leaf.envelope = cli::id_of_signed_bytes(envelope);
-    leaf.by_node = is_of_node(envelope);
+    leaf.by_node = is_node_ready_event(envelope);
     log.leaves.push_back(leaf);
     return {};
   }
@@ -38,7 +38,7 @@ Result<void> add_leaf(NodeLog& log, const std::string& bytes) {
 
 }  // namespace
 
-Result<void> read_on(cli::NodeClient& client, NodeLog& log) {
+Result<void> read_new_leaves(cli::NodeClient& client, NodeLog& log) {
   TRY_ASSIGN(const auto status, client.status());
   if (status.log_size() <= log.leaves.size()) return {};
   Result<void> added;

@@ -11,6 +11,6 @@ namespace kimberlite::chaos {
 
 /// Appends the node's final leaves that `log` does not have yet. Fails with UNAVAILABLE, or with MALFORMED if a leaf
 /// cannot be decoded.
-Result<void> read_on(cli::NodeClient& client, NodeLog& log);
+Result<void> read_new_leaves(cli::NodeClient& client, NodeLog& log);
 
 }  // namespace kimberlite::chaos

@@ -15,33 +15,33 @@ constexpr std::int64_t kLongPauseMs = 300'000;
 constexpr std::int64_t kShortPauseMsMin = 1;
 constexpr std::int64_t kShortPauseMsMax = 50;
 
-Result<ActiveFault> pause_nodes(Stage& stage, Chance& chance) {
-  const auto victims = draw_victims(stage, chance);
-  for (const auto node : victims) stage.network().signal(stage.code(node), SIGSTOP);
-  return ActiveFault{.what = describe("SIGSTOP", stage, victims),
+Result<ActiveFault> pause_nodes(Testbed& testbed, SeededRandom& random) {
+  const auto victims = draw_victims(testbed, random);
+  for (const auto node : victims) testbed.network().signal(testbed.code(node), SIGSTOP);
+  return ActiveFault{.what = describe("SIGSTOP", testbed, victims),
                      .affected = as_set(victims),
-                     .heal = [&stage, victims]() -> Result<void> {
-                       for (const auto node : victims) stage.network().signal(stage.code(node), SIGCONT);
+                     .heal = [&testbed, victims]() -> Result<void> {
+                       for (const auto node : victims) testbed.network().signal(testbed.code(node), SIGCONT);
                        return {};
                      }};
 }
 
-Result<ActiveFault> pause_long(Stage& stage, Chance& chance) {
-  auto fault = pause_nodes(stage, chance);
+Result<ActiveFault> pause_long(Testbed& testbed, SeededRandom& random) {
+  auto fault = pause_nodes(testbed, random);
   if (fault) fault->hold_ms = kLongPauseMs;
   return fault;
 }
 
 // Briefly pauses each node in turn. No node counts as affected, so all must keep serving their clients.
-Result<ActiveFault> pause_short(Stage& stage, Chance& chance) {
-  const auto order = chance.some(stage.nodes(), stage.nodes());
+Result<ActiveFault> pause_short(Testbed& testbed, SeededRandom& random) {
+  const auto order = random.pick_nodes(testbed.nodes(), testbed.nodes());
   return ActiveFault{
-      .what = describe("SIGSTOP for a moment, in turn:", stage, order),
-      .tick = [&stage, &chance, order]() -> Result<void> {
+      .what = describe("SIGSTOP for a moment, in turn:", testbed, order),
+      .tick = [&testbed, &random, order]() -> Result<void> {
         for (const auto node : order) {
-          stage.network().signal(stage.code(node), SIGSTOP);
-          std::this_thread::sleep_for(std::chrono::milliseconds(chance.between(kShortPauseMsMin, kShortPauseMsMax)));
-          stage.network().signal(stage.code(node), SIGCONT);
+          testbed.network().signal(testbed.code(node), SIGSTOP);
+          std::this_thread::sleep_for(std::chrono::milliseconds(random.between(kShortPauseMsMin, kShortPauseMsMax)));
+          testbed.network().signal(testbed.code(node), SIGCONT);
         }
         return {};
       },

@@ -48,8 +48,8 @@ std::string format_report(const Report& report) {
   }
   for (const auto& [violation, count] : report.verdict.counts)
     line(out, "  %s: %llu", std::string(violation_name(violation)).c_str(), static_cast<unsigned long long>(count));
-  for (const auto& sentence : report.verdict.sentences) out += "  " + sentence + "\n";
-  for (const auto& sentence : report.liveness) out += "  liveness: " + sentence + "\n";
+  for (const auto& message : report.verdict.messages) out += "  " + message + "\n";
+  for (const auto& message : report.liveness) out += "  liveness: " + message + "\n";
   line(out, "violations: %llu", static_cast<unsigned long long>(report.violations()));
   return out;
 }

@@ -31,7 +31,7 @@ constexpr std::uint8_t kFirstNodeAddress = 11;
 constexpr std::uint8_t kClientsAddress = 1;
 constexpr std::size_t kIpv4HeaderBytes = 20;
 constexpr std::size_t kDestinationAt = 16;
-constexpr milliseconds kLookAgain{20};  // The longest wait in poll().
+constexpr milliseconds kPollInterval{20};  // The longest wait in poll().
 
 std::string address(std::uint8_t last) {
   return "192.0.2." + std::to_string(last);
@@ -75,7 +75,7 @@ Result<NodeNamespace> make_namespace(std::size_t node) {
 
 /// Moves this thread into a new namespace for the clients and returns its TUN device. On failure the thread stays in
 /// its original namespace.
-Result<int> leave_machine() {
+Result<int> enter_client_namespace() {
   const int machine = open("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC);
   Result<int> device = fail(Reason::BAD_CONFIGURATION, "namespaces", "a network namespace cannot be made");
   if (machine >= 0 && unshare(CLONE_NEWNET) == 0) {
@@ -152,10 +152,10 @@ struct PacketSwitch::State {
     for (const int device : devices) files.push_back({device, POLLIN, 0});
     std::array<char, kPacketBytesMax> buffer{};
     while (!stopping) {
-      auto wait = kLookAgain;
+      auto wait = kPollInterval;
       if (!waiting.empty()) {
         const auto until = std::chrono::ceil<milliseconds>(waiting.top().due - Clock::now());
-        wait = std::clamp(until, milliseconds{0}, kLookAgain);
+        wait = std::clamp(until, milliseconds{0}, kPollInterval);
       }
       poll(files.data(), files.size(), static_cast<int>(wait.count()));
       for (std::size_t port = 0; port < files.size(); ++port) {
@@ -192,7 +192,7 @@ Result<std::unique_ptr<PacketSwitch>> PacketSwitch::make(std::size_t nodes, std:
     state->namespaces.push_back(made.file);
     state->devices.push_back(made.device);
   }
-  TRY_ASSIGN(const auto clients, leave_machine());
+  TRY_ASSIGN(const auto clients, enter_client_namespace());
   state->devices.push_back(clients);
   state->thread = std::thread([running = state.get()] { running->run(); });
   return std::unique_ptr<PacketSwitch>(new PacketSwitch(std::move(state)));

@@ -58,7 +58,7 @@ class Packets : public testing::Test {
     return made;
   }
 
-  void say(std::size_t from, std::size_t to, const std::string& text) const {
+  void send_text(std::size_t from, std::size_t to, const std::string& text) const {
     const sockaddr_in address = address_of(to);
     ASSERT_EQ(sendto(sockets_[from], text.data(), text.size(), 0, reinterpret_cast<const sockaddr*>(&address),
                      sizeof(address)),
@@ -66,7 +66,7 @@ class Packets : public testing::Test {
   }
 
   /// Returns the next datagram, or "(nothing)" on timeout.
-  [[nodiscard]] std::string hear(std::size_t node, int timeout_ms = kWaitTimeoutMs) const {
+  [[nodiscard]] std::string receive_text(std::size_t node, int timeout_ms = kWaitTimeoutMs) const {
     pollfd wait{sockets_[node], POLLIN, 0};
     if (poll(&wait, 1, timeout_ms) != 1) return "(nothing)";
     std::array<char, 64> buffer{};
@@ -79,67 +79,67 @@ class Packets : public testing::Test {
 };
 
 TEST_F(Packets, ArriveBothWays) {
-  say(0, 1, "there");
-  EXPECT_EQ(hear(1), "there");
-  say(1, 0, "back");
-  EXPECT_EQ(hear(0), "back");
+  send_text(0, 1, "there");
+  EXPECT_EQ(receive_text(1), "there");
+  send_text(1, 0, "back");
+  EXPECT_EQ(receive_text(0), "back");
 }
 
 TEST_F(Packets, CutOneWayLeavesTheOther) {
   switch_->set(0, 1, {.cut = true});
-  say(0, 1, "lost");
-  EXPECT_EQ(hear(1, kQuietMs), "(nothing)");
-  say(1, 0, "back");
-  EXPECT_EQ(hear(0), "back");
+  send_text(0, 1, "lost");
+  EXPECT_EQ(receive_text(1, kQuietMs), "(nothing)");
+  send_text(1, 0, "back");
+  EXPECT_EQ(receive_text(0), "back");
   switch_->set(0, 1, {});
-  say(0, 1, "there");
-  EXPECT_EQ(hear(1), "there");
+  send_text(0, 1, "there");
+  EXPECT_EQ(receive_text(1), "there");
 }
 
 TEST_F(Packets, Lost) {
   switch_->set(0, 1, {.loss_percent = 100});
-  say(0, 1, "lost");
-  EXPECT_EQ(hear(1, kQuietMs), "(nothing)");
+  send_text(0, 1, "lost");
+  EXPECT_EQ(receive_text(1, kQuietMs), "(nothing)");
 }
 
 TEST_F(Packets, Duplicated) {
   switch_->set(0, 1, {.twice_percent = 100});
-  say(0, 1, "twice");
-  EXPECT_EQ(hear(1), "twice");
-  EXPECT_EQ(hear(1), "twice");
+  send_text(0, 1, "twice");
+  EXPECT_EQ(receive_text(1), "twice");
+  EXPECT_EQ(receive_text(1), "twice");
 }
 
 // The receiver drops the datagram because its checksum is wrong.
 TEST_F(Packets, GarbledIsThrownAway) {
   switch_->set(0, 1, {.garble_percent = 100});
-  say(0, 1, "garbled");
-  EXPECT_EQ(hear(1, kQuietMs), "(nothing)");
+  send_text(0, 1, "garbled");
+  EXPECT_EQ(receive_text(1, kQuietMs), "(nothing)");
 }
 
 TEST_F(Packets, Delayed) {
   switch_->set(0, 1, {.delay_ms = 200});
   const auto begin = Clock::now();
-  say(0, 1, "late");
-  EXPECT_EQ(hear(1), "late");
+  send_text(0, 1, "late");
+  EXPECT_EQ(receive_text(1), "late");
   EXPECT_GE(Clock::now() - begin, std::chrono::milliseconds(200));
 }
 
 TEST_F(Packets, Reordered) {
   switch_->set(0, 1, {.delay_ms = 300});
-  say(0, 1, "first");
-  say(1, 0, "read");
-  EXPECT_EQ(hear(0), "read");  // The switch polls its ports in order, so it has now queued "first".
+  send_text(0, 1, "first");
+  send_text(1, 0, "read");
+  EXPECT_EQ(receive_text(0), "read");  // The switch polls its ports in order, so it has now queued "first".
   switch_->set(0, 1, {});
-  say(0, 1, "second");
-  EXPECT_EQ(hear(1), "second");
-  EXPECT_EQ(hear(1), "first");
+  send_text(0, 1, "second");
+  EXPECT_EQ(receive_text(1), "second");
+  EXPECT_EQ(receive_text(1), "first");
 }
 
 TEST_F(Packets, BandwidthIsLimited) {
   switch_->set(0, 1, {.bytes_per_s = 500});  // Each datagram is 50 bytes with its 28 bytes of headers.
   const auto begin = Clock::now();
-  for (int i = 0; i < 4; ++i) say(0, 1, "twenty-two bytes more.");
-  for (int i = 0; i < 4; ++i) EXPECT_EQ(hear(1), "twenty-two bytes more.");
+  for (int i = 0; i < 4; ++i) send_text(0, 1, "twenty-two bytes more.");
+  for (int i = 0; i < 4; ++i) EXPECT_EQ(receive_text(1), "twenty-two bytes more.");
   EXPECT_GE(Clock::now() - begin, std::chrono::milliseconds(250));
 }
 

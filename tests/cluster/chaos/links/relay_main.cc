@@ -22,8 +22,8 @@ constexpr const char* kHelp =
     "reset A B                    end every connection between the two\n";
 
 /// Executes one command. Returns an error message, or an empty string on success.
-std::string obey(TcpRelay& relay, std::map<std::pair<std::size_t, std::size_t>, LinkRule>& rules,
-                 const std::string& line) {
+std::string execute_command(TcpRelay& relay, std::map<std::pair<std::size_t, std::size_t>, LinkRule>& rules,
+                            const std::string& line) {
   std::istringstream words(line);
   std::string order;
   std::size_t from = 0;
@@ -66,7 +66,7 @@ int run() {
   TcpRelay relay(1);
   std::map<std::pair<std::size_t, std::size_t>, LinkRule> rules;
   for (std::string line; std::getline(std::cin, line);) {
-    const std::string wrong = obey(relay, rules, line);
+    const std::string wrong = execute_command(relay, rules, line);
     if (!wrong.empty()) std::printf("%s\n", wrong.c_str());
     std::fflush(stdout);
   }

@@ -30,12 +30,12 @@ class Relay : public testing::Test {
     listener_.accept(server_);
   }
 
-  static void say(tcp::socket& socket, const std::string& text) {
+  static void send_text(tcp::socket& socket, const std::string& text) {
     boost::asio::write(socket, boost::asio::buffer(text));
   }
 
   /// Returns the next bytes received, or "(end)" if the connection is closed.
-  static std::string hear(tcp::socket& socket) {
+  static std::string receive_text(tcp::socket& socket) {
     std::array<char, 64> buffer{};
     boost::system::error_code error;
     const std::size_t size = socket.read_some(boost::asio::buffer(buffer), error);
@@ -55,27 +55,27 @@ class Relay : public testing::Test {
 };
 
 TEST_F(Relay, ForwardsBothWays) {
-  say(client_, "there");
-  EXPECT_EQ(hear(server_), "there");
-  say(server_, "back");
-  EXPECT_EQ(hear(client_), "back");
+  send_text(client_, "there");
+  EXPECT_EQ(receive_text(server_), "there");
+  send_text(server_, "back");
+  EXPECT_EQ(receive_text(client_), "back");
 }
 
 TEST_F(Relay, CutOneWayLeavesTheOtherAndKeepsTheBytes) {
   relay_.set(0, 1, {.cut = true});
-  say(client_, "lost?");
-  say(server_, "back");
-  EXPECT_EQ(hear(client_), "back");
+  send_text(client_, "lost?");
+  send_text(server_, "back");
+  EXPECT_EQ(receive_text(client_), "back");
   EXPECT_TRUE(quiet(server_));
   relay_.set(0, 1, {});
-  EXPECT_EQ(hear(server_), "lost?");
+  EXPECT_EQ(receive_text(server_), "lost?");
 }
 
 TEST_F(Relay, Delays) {
   relay_.set(1, 0, {.delay_ms = 200});
   const auto begin = Clock::now();
-  say(server_, "late");
-  EXPECT_EQ(hear(client_), "late");
+  send_text(server_, "late");
+  EXPECT_EQ(receive_text(client_), "late");
   EXPECT_GE(Clock::now() - begin, std::chrono::milliseconds(200));
 }
 
@@ -83,24 +83,24 @@ TEST_F(Relay, LimitsBandwidth) {
   relay_.set(0, 1, {.bytes_per_s = 100});
   const auto begin = Clock::now();
   for (int i = 0; i < 3; ++i) {
-    say(client_, "ten bytes!");
-    EXPECT_EQ(hear(server_), "ten bytes!");
+    send_text(client_, "ten bytes!");
+    EXPECT_EQ(receive_text(server_), "ten bytes!");
   }
   EXPECT_GE(Clock::now() - begin, std::chrono::milliseconds(200));
 }
 
 TEST_F(Relay, GarblesOneBit) {
   relay_.set(0, 1, {.garble_percent = 100});
-  say(client_, "x");
-  EXPECT_EQ(hear(server_), std::string(1, 'x' ^ 0x10));
+  send_text(client_, "x");
+  EXPECT_EQ(receive_text(server_), std::string(1, 'x' ^ 0x10));
 }
 
 TEST_F(Relay, ResetClosesBothEnds) {
-  say(client_, "hello");
-  EXPECT_EQ(hear(server_), "hello");
+  send_text(client_, "hello");
+  EXPECT_EQ(receive_text(server_), "hello");
   relay_.reset(1, 0);
-  EXPECT_EQ(hear(client_), "(end)");
-  EXPECT_EQ(hear(server_), "(end)");
+  EXPECT_EQ(receive_text(client_), "(end)");
+  EXPECT_EQ(receive_text(server_), "(end)");
 }
 
 TEST_F(Relay, RejectsInvalidAddress) {

@@ -47,7 +47,7 @@ class Direction : public std::enable_shared_from_this<Direction> {
   void start() { read(); }
 
   /// Forwards the next chunk if it is due, or sets a timer for it. Call this whenever the rule or the queue changes.
-  void look() {
+  void forward_due() {
     if (closed_ || writing_ || waiting_.empty()) return;
     const auto& rule = rules_.by_direction[way_];
     if (rule.cut) return;
@@ -56,7 +56,7 @@ class Direction : public std::enable_shared_from_this<Direction> {
     if (due > now) {
       timer_.expires_at(due);
       timer_.async_wait([self = shared_from_this()](const ErrorCode& error) {
-        if (!error) self->look();
+        if (!error) self->forward_due();
       });
       return;
     }
@@ -102,7 +102,7 @@ class Direction : public std::enable_shared_from_this<Direction> {
     }
     waiting_bytes_ += size;
     waiting_.push_back(std::move(chunk));
-    look();
+    forward_due();
     read();
   }
 
@@ -114,7 +114,7 @@ class Direction : public std::enable_shared_from_this<Direction> {
                         if (error) return self->close();
                         self->waiting_bytes_ -= self->waiting_.front().bytes.size();
                         self->waiting_.pop_front();
-                        self->look();
+                        self->forward_due();
                         self->read();
                       });
   }
@@ -183,11 +183,11 @@ struct TcpRelay::State {
     });
   }
 
-  void look_again(std::size_t from, std::size_t to) {
+  void forward_due_on(std::size_t from, std::size_t to) {
     for (const auto& link : links) {
       for (const auto& both : link->connections) {
-        if (link->from == from && link->to == to) both[0]->look();
-        if (link->from == to && link->to == from) both[1]->look();
+        if (link->from == from && link->to == to) both[0]->forward_due();
+        if (link->from == to && link->to == from) both[1]->forward_due();
       }
     }
   }
@@ -243,7 +243,7 @@ Result<std::uint16_t> TcpRelay::add(std::size_t from, std::size_t to, const std:
 void TcpRelay::set(std::size_t from, std::size_t to, const LinkRule& rule) {
   asio::post(state_->context, [state = state_.get(), from, to, rule] {
     state->rules.by_direction[{from, to}] = rule;
-    state->look_again(from, to);
+    state->forward_due_on(from, to);
   });
 }
 

@@ -7,20 +7,20 @@
 #include <string>
 
 #include "proto/base/error.h"
-#include "tests/cluster/chaos/stage.h"
+#include "tests/cluster/chaos/testbed.h"
 
 namespace kimberlite::chaos {
 
-class LastWords {
+class ExitMonitor {
  public:
   /// Starts monitoring at the current end of the node's log file.
-  LastWords(Stage& stage, std::size_t node);
+  ExitMonitor(Testbed& testbed, std::size_t node);
   /// Reaps the node if it has exited. Succeeds if it is still running, or if it stopped after logging a store or
   /// journal error. Otherwise fails with STORE_IO, the wait status and the node's output.
-  [[nodiscard]] Result<void> ended_with_reason() const;
+  [[nodiscard]] Result<void> check_exit_reason() const;
 
  private:
-  Stage& stage_;
+  Testbed& testbed_;
   std::size_t node_;
   std::filesystem::path file_;
   std::uintmax_t begin_;

@@ -22,22 +22,22 @@ namespace kimberlite::chaos {
 
 enum class NetworkKind : std::uint8_t { kAuto, kNamespaces, kRelay };
 
-struct StageOptions {
+struct TestbedOptions {
   std::size_t nodes = 4;
   NetworkKind network = NetworkKind::kAuto;
   std::uint64_t seed = 1;
   std::string previous;  ///< Path of an earlier kimberlited that all nodes run first. Empty means this build.
 };
 
-class Stage {
+class Testbed {
  public:
   /// Sets up the testbed without starting any daemon. Throws std::runtime_error if the basic setup fails, or if
   /// namespaces were requested and are unavailable. REQUIRES: the process has a single thread.
-  explicit Stage(const StageOptions& options);
+  explicit Testbed(const TestbedOptions& options);
   /// Kills the daemons and removes their disks and files.
-  ~Stage();
-  Stage(const Stage&) = delete;
-  Stage& operator=(const Stage&) = delete;
+  ~Testbed();
+  Testbed(const Testbed&) = delete;
+  Testbed& operator=(const Testbed&) = delete;
 
   [[nodiscard]] cluster::DaemonNetwork& network() { return *network_; }
   [[nodiscard]] std::size_t nodes() const { return network_->codes().size(); }
@@ -48,8 +48,8 @@ class Stage {
   /// REQUIRES: why_no_disks() is empty.
   [[nodiscard]] NodeDisk& disk(std::size_t node) { return disks_.at(node); }
   /// These return why the nodes have no namespaces or no private disks, or an empty string if they have them.
-  [[nodiscard]] const std::string& no_namespaces() const { return no_namespaces_; }
-  [[nodiscard]] const std::string& no_disks() const { return no_disks_; }
+  [[nodiscard]] const std::string& why_no_namespaces() const { return why_no_namespaces_; }
+  [[nodiscard]] const std::string& why_no_disks() const { return why_no_disks_; }
 
   /// Returns the nodes that still run the earlier build.
   [[nodiscard]] const std::vector<std::size_t>& outdated() const { return outdated_; }
@@ -60,22 +60,22 @@ class Stage {
   [[nodiscard]] Recorder& recorder() { return recorder_; }
 
   /// Returns the node's current incarnation. Thread-safe.
-  [[nodiscard]] Life life(std::size_t node) const { return lives_[node]; }
-  void begin_life(std::size_t node) { ++lives_[node]; }
+  [[nodiscard]] Incarnation incarnation(std::size_t node) const { return incarnations_[node]; }
+  void begin_incarnation(std::size_t node) { ++incarnations_[node]; }
 
  private:
-  void make_links(const StageOptions& options, std::unique_ptr<PacketSwitch> packets);
+  void make_links(const TestbedOptions& options, std::unique_ptr<PacketSwitch> packets);
   void make_relay(std::uint64_t seed);
   void make_disks(const Result<void>& mounts);
 
   Recorder recorder_;
-  std::string no_namespaces_;
-  std::string no_disks_;
+  std::string why_no_namespaces_;
+  std::string why_no_disks_;
   std::unique_ptr<cluster::DaemonNetwork> network_;
   std::unique_ptr<Links> links_;
   std::vector<NodeClock> clocks_;
   std::vector<NodeDisk> disks_;
-  std::vector<std::atomic<Life>> lives_;
+  std::vector<std::atomic<Incarnation>> incarnations_;
   std::vector<std::size_t> outdated_;
 };
 

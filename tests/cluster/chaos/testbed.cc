@@ -1,4 +1,4 @@
-#include "tests/cluster/chaos/stage.h"
+#include "tests/cluster/chaos/testbed.h"
 
 #include <stdexcept>
 #include <utility>
@@ -8,17 +8,17 @@
 
 namespace kimberlite::chaos {
 
-Stage::Stage(const StageOptions& options) : lives_(options.nodes) {
+Testbed::Testbed(const TestbedOptions& options) : incarnations_(options.nodes) {
   // Create the namespaces first, because that is impossible once the process has a second thread.
   const auto mounts = enter_mount_namespace();
   std::unique_ptr<PacketSwitch> packets;
   if (options.network == NetworkKind::kRelay) {
-    no_namespaces_ = "--network relay was asked for";
+    why_no_namespaces_ = "--network relay was asked for";
   } else if (auto made = PacketSwitch::make(options.nodes, options.seed)) {
     packets = *std::move(made);
   } else {
-    no_namespaces_ = made.error().message;
-    if (options.network == NetworkKind::kNamespaces) throw std::runtime_error(no_namespaces_);
+    why_no_namespaces_ = made.error().message;
+    if (options.network == NetworkKind::kNamespaces) throw std::runtime_error(why_no_namespaces_);
   }
   cluster::NetworkOptions wanted;
   wanted.nodes = options.nodes;
@@ -30,24 +30,24 @@ Stage::Stage(const StageOptions& options) : lives_(options.nodes) {
   for (std::size_t node = 0; node < options.nodes && !options.previous.empty(); ++node) outdated_.push_back(node);
 }
 
-Stage::~Stage() {
+Testbed::~Testbed() {
   // Thaw first, because a node that is blocked on a frozen disk cannot be killed. Unmount before the network's folder
   // is removed.
-  for (auto& disk : disks_) disk.go_on();
+  for (auto& disk : disks_) disk.thaw();
   network_->kill_all();
   disks_.clear();
 }
 
-void Stage::upgrade(std::size_t node) {
+void Testbed::upgrade(std::size_t node) {
   network_->upgrade(code(node));
   std::erase(outdated_, node);
 }
 
-std::filesystem::path Stage::data(std::size_t node) const {
+std::filesystem::path Testbed::data(std::size_t node) const {
   return network_->folder() / "nodes" / code(node) / "data";
 }
 
-void Stage::make_links(const StageOptions& options, std::unique_ptr<PacketSwitch> packets) {
+void Testbed::make_links(const TestbedOptions& options, std::unique_ptr<PacketSwitch> packets) {
   for (std::size_t node = 0; node < nodes(); ++node) {
     auto clock = NodeClock::make(network_->folder() / (code(node) + ".clock"));
     if (!clock) throw std::runtime_error(clock.error().to_string());
@@ -68,7 +68,7 @@ void Stage::make_links(const StageOptions& options, std::unique_ptr<PacketSwitch
   links_ = std::move(packets);
 }
 
-void Stage::make_relay(std::uint64_t seed) {
+void Testbed::make_relay(std::uint64_t seed) {
   auto relay = std::make_unique<TcpRelay>(seed);
   for (std::size_t node = 0; node < nodes(); ++node) {
     std::map<std::string, std::string> peers;
@@ -83,15 +83,15 @@ void Stage::make_relay(std::uint64_t seed) {
   links_ = std::move(relay);
 }
 
-void Stage::make_disks(const Result<void>& mounts) {
+void Testbed::make_disks(const Result<void>& mounts) {
   if (!mounts) {
-    no_disks_ = mounts.error().message;
+    why_no_disks_ = mounts.error().message;
     return;
   }
   for (std::size_t node = 0; node < nodes(); ++node) {
     auto disk = NodeDisk::make(network_->folder() / (code(node) + ".ext4"), data(node));
     if (!disk) {
-      no_disks_ = disk.error().message;
+      why_no_disks_ = disk.error().message;
       disks_.clear();
       return;
     }
