@@ -1,5 +1,5 @@
 # Simulates whole nodes (node/runtime and everything below it) in one process, on one thread, in virtual time.
-file(GLOB whole_node_sources CONFIGURE_DEPENDS *.cc byzantine/*.cc)
+file(GLOB whole_node_sources CONFIGURE_DEPENDS *.cc wrappers/*.cc byzantine/*.cc)
 add_executable(node_simulation ${whole_node_sources})
 target_link_libraries(node_simulation PRIVATE kimberlite_warnings kimberlite_runtime simulated_cluster test_world
   RocksDB::rocksdb-shared PkgConfig::sodium)

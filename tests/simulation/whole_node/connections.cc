@@ -95,7 +95,7 @@ void Connections::notify_connected(NodeId id, NodeId peer) {
   const Endpoint& other = *endpoints_[peer];
   between.known_generation[side] = between.generation;
   between.known_peer_keys[side] = other.key();
-  endpoints_[id]->connected(other.key(), {"simulation", other.wall_wrong_ms() - endpoints_[id]->wall_wrong_ms(),
+  endpoints_[id]->connected(other.key(), {"simulation", other.wall_offset_ms() - endpoints_[id]->wall_offset_ms(),
                                           other.final_height(), ledger::newest_supported_rules_version()});
 }
 

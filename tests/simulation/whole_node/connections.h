@@ -39,7 +39,7 @@ class Endpoint {
   [[nodiscard]] virtual bool has_peer(const PublicKey& peer) const = 0;
   /// Returns the height that the node announces in its Hello message.
   [[nodiscard]] virtual std::uint64_t final_height() const = 0;
-  [[nodiscard]] virtual std::int64_t wall_wrong_ms() const = 0;
+  [[nodiscard]] virtual std::int64_t wall_offset_ms() const = 0;
   virtual void connected(const PublicKey& peer, const net::PeerHello& hello) = 0;
   virtual void disconnected(const PublicKey& peer, const Error& why) = 0;
   virtual void received(const PublicKey& peer, std::shared_ptr<const std::string> frame) = 0;

@@ -19,8 +19,8 @@ constexpr std::int64_t kFastClockMs = 3'600'000;
 constexpr std::int64_t kOperatorDeltas = 4;
 constexpr std::int64_t kLeavingDeltas = 20;
 // How often a client checks whether its envelope was lost, in multiples of delta_ms.
-constexpr std::int64_t kInsistDeltas = 20;
-constexpr std::int64_t kRestlessMs = 60'000;
+constexpr std::int64_t kResubmitDeltas = 20;
+constexpr std::int64_t kNeverIdleIntervalMs = 60'000;
 // Joining from a snapshot: the random stream's salt, the probability per node, and how long the operator waits for an
 // offer.
 constexpr std::uint64_t kSnapshotSyncsDraw = 1869;
@@ -29,13 +29,13 @@ constexpr std::int64_t kSnapshotWaitMs = 30'000;
 constexpr std::uint64_t kJournalBytes[] = {512 * 1024, 1024 * 1024, 4096 * 1024};
 constexpr std::uint64_t kKeptPerMille[] = {0, 300, 900};
 
-Cast make_cast(const DeploymentOptions& options) {
-  return Cast({.seed = options.seed,
-               .founders = options.founders,
-               .guests = options.guests,
-               .delta_ms = options.delta_ms,
-               .heartbeat_ms = options.heartbeat_ms,
-               .genesis_time_ms = TimeMs{kWorldBeginMs - 1'000}});
+Participants make_participants(const DeploymentOptions& options) {
+  return Participants({.seed = options.seed,
+                       .founders = options.founders,
+                       .applicants = options.applicants,
+                       .delta_ms = options.delta_ms,
+                       .heartbeat_ms = options.heartbeat_ms,
+                       .genesis_time_ms = TimeMs{kWorldBeginMs - 1'000}});
 }
 
 /// Returns the height of the block that decided this epoch's validators, which is the previous epoch's last block.
@@ -48,15 +48,15 @@ Height decided_at(const Replay& log, Epoch epoch) {
 }  // namespace
 
 Deployment::Deployment(const DeploymentOptions& options, simulation::World::TraceSink trace)
-    : world(simulation::mix(options.seed, options.founders), options.founders + options.guests, std::move(trace)),
+    : world(simulation::mix(options.seed, options.founders), options.founders + options.applicants, std::move(trace)),
       time(world),
       connections(world),
-      cast(make_cast(options)),
-      oracle(cast, cast.size(), time),
+      participants(make_participants(options)),
+      oracle(participants, participants.size(), time),
       setting{.world = world,
               .time = time,
               .connections = connections,
-              .cast = cast,
+              .participants = participants,
               .oracle = oracle,
               .delta_ms = options.delta_ms,
               .heartbeat_ms = options.heartbeat_ms,
@@ -70,12 +70,12 @@ Deployment::Deployment(const DeploymentOptions& options, simulation::World::Trac
   setting.kept_per_mille = kKeptPerMille[random.below(std::size(kKeptPerMille))];
   setting.reopened_per_mille = random.chance(500) ? 100 : 0;
   setting.crash_per_mille = random.chance(500) ? 4 : 0;
-  for (NodeId id = 0; id < cast.size(); ++id) {
+  for (NodeId id = 0; id < participants.size(); ++id) {
     nodes_.push_back(std::make_unique<Node>(setting, id));
-    nodes_.back()->set_wall_wrong(random.between(-kOrdinaryWrongMsMax, kOrdinaryWrongMsMax));
-    if (options.broken == Broken::kFastClocks) nodes_.back()->set_wall_wrong(kFastClockMs);
+    nodes_.back()->set_wall_offset(random.between(-kNormalClockOffsetMsMax, kNormalClockOffsetMsMax));
+    if (options.broken == Broken::kFastClocks) nodes_.back()->set_wall_offset(kFastClockMs);
     connections.add(*nodes_.back());
-    if (id < cast.founders()) members_.insert(id);
+    if (id < participants.founders()) members_.insert(id);
   }
   for (std::size_t i = 0; i < faulty_max(); ++i) wrong_clocks_.insert(static_cast<NodeId>(random.below(size())));
   corrupt(options.byzantine_count);
@@ -94,7 +94,7 @@ Deployment::Deployment(const DeploymentOptions& options, simulation::World::Trac
 
 void Deployment::corrupt(std::size_t byzantine_count) {
   while (impaired_.size() < byzantine_count) {
-    const auto id = static_cast<NodeId>(world.random().below(cast.founders()));
+    const auto id = static_cast<NodeId>(world.random().below(participants.founders()));
     if (!honest(id)) continue;
     const auto submit = [this, id](const std::string& envelope) {
       world.after(0, [this, id, envelope] {
@@ -104,7 +104,7 @@ void Deployment::corrupt(std::size_t byzantine_count) {
     const bool forges = options_.broken == Broken::kAnySnapshot;
     const ByzantineEnvironment environment{world,
                                            connections,
-                                           cast,
+                                           participants,
                                            oracle.log(),
                                            options_.delta_ms,
                                            options_.snapshot_every > 0,
@@ -126,11 +126,11 @@ void Deployment::draw_snapshot_syncs() {
     if (random.chance(kSnapshotSyncPerMille) && honest(id)) by_snapshot_.insert(id);
 }
 
-bool Deployment::is_taken() const {
+bool Deployment::any_snapshot_exists() const {
   return std::ranges::any_of(nodes_, [](const auto& one) { return one->disk().has_snapshot(); });
 }
 
-bool Deployment::is_offered(NodeId to) const {
+bool Deployment::snapshot_is_offered(NodeId to) const {
   return std::ranges::any_of(connections.peers_of(to), [this, least = nodes_[to]->imported()](const PublicKey& peer) {
     const auto at = connections.find(peer);
     return at && honest(*at) && active(*at) && nodes_[*at]->started() &&
@@ -140,16 +140,16 @@ bool Deployment::is_offered(NodeId to) const {
 
 // Simulates deploy/OPERATE.md: if a joining node is offered no useful snapshot, its operator gives it the other nodes'
 // current keys. If that does not help either, the node syncs from genesis.
-void Deployment::look_after(NodeId id) {
-  world.after(kSnapshotWaitMs, [this, id, life = nodes_[id]->life()] {
+void Deployment::watch_snapshot_join(NodeId id) {
+  world.after(kSnapshotWaitMs, [this, id, life = nodes_[id]->incarnation()] {
     Node& one = *nodes_[id];
-    if (!one.joining() || one.life() != life) return;
-    if (is_offered(id)) return look_after(id);
+    if (!one.joining() || one.incarnation() != life) return;
+    if (snapshot_is_offered(id)) return watch_snapshot_join(id);
     one.stop();
     if (one.keys_learned()) one.sync_by_snapshot(false);
     one.learn_keys();
     one.start();
-    if (one.joining()) look_after(id);
+    if (one.joining()) watch_snapshot_join(id);
   });
 }
 
@@ -158,34 +158,34 @@ NodeId Deployment::leader_seen_by(NodeId id) const {
   const auto status = nodes_[id]->status();
   const ValidatorSet* voters = oracle.log().voters(status.epoch);
   if (voters == nullptr || status.replica.leader >= voters->size()) return id;
-  return cast.id_of((*voters)[status.replica.leader].participant);
+  return participants.id_of((*voters)[status.replica.leader].participant);
 }
 
 void Deployment::start(NodeId id) {
   if (!members_.contains(id) || dead_.contains(id) || nodes_[id]->up()) return;
-  nodes_[id]->sync_by_snapshot(by_snapshot_.contains(id) && is_taken());
+  nodes_[id]->sync_by_snapshot(by_snapshot_.contains(id) && any_snapshot_exists());
   nodes_[id]->start();
-  if (nodes_[id]->joining()) look_after(id);
+  if (nodes_[id]->joining()) watch_snapshot_join(id);
 }
 
 void Deployment::start_all() {
   for (NodeId id = 0; id < size(); ++id) start(id);
-  if (options_.broken == Broken::kRestless) never_rest();
+  if (options_.broken == Broken::kNeverIdle) submit_forever();
 }
 
-void Deployment::never_rest() {
+void Deployment::submit_forever() {
   if (nodes_.front()->started())
-    nodes_.front()->submit(cast.issue(0, 1, time.true_wall_ms()), [](const runtime::SubmitResult&) {});
-  world.after(kRestlessMs, [this] { never_rest(); });
+    nodes_.front()->submit(participants.issue(0, 1, time.true_wall_ms()), [](const runtime::SubmitResult&) {});
+  world.after(kNeverIdleIntervalMs, [this] { submit_forever(); });
 }
 
 void Deployment::jump_clock(NodeId id, std::int64_t ahead_ms) {
   nodes_[id]->jump_clock(ahead_ms);
-  if (wrong_clocks_.contains(id)) nodes_[id]->set_wall_wrong(world.random().chance(500) ? ahead_ms : -ahead_ms);
+  if (wrong_clocks_.contains(id)) nodes_[id]->set_wall_offset(world.random().chance(500) ? ahead_ms : -ahead_ms);
 }
 
 void Deployment::correct_clocks() {
-  for (const NodeId id : wrong_clocks_) nodes_[id]->set_wall_wrong(0);
+  for (const NodeId id : wrong_clocks_) nodes_[id]->set_wall_offset(0);
 }
 
 void Deployment::lose_disk(NodeId id) {
@@ -194,17 +194,17 @@ void Deployment::lose_disk(NodeId id) {
   const bool everything = world.random().chance(500);
   world.note(id, everything ? 1 : 0, [&] { return std::string(everything ? "DISK is lost" : "JOURNALS are lost"); });
   if (!everything) one.disk().lose_journals();
-  const PublicKey key = everything ? burn(id) : cast.new_key(id);
+  const PublicKey key = everything ? destroy_disk(id) : participants.new_key(id);
   wanted_keys_.insert_or_assign(id, key);
   register_key(id);
 }
 
-PublicKey Deployment::burn(NodeId id) {
+PublicKey Deployment::destroy_disk(NodeId id) {
   Node& one = *nodes_[id];
   one.disk().lose_all();
-  burned_keys_.insert(one.used_keys().begin(), one.used_keys().end());
+  lost_keys_.insert(one.used_keys().begin(), one.used_keys().end());
   oracle.disk_lost(id);
-  one.set_key(cast.new_key(id));
+  one.set_key(participants.new_key(id));
   return one.configured_key();
 }
 
@@ -243,7 +243,7 @@ void Deployment::damage_journal(NodeId id, Random& random) {
   one.disk().damage_journal(one.key(), random, options_.broken == Broken::kRottenJournals);
 }
 
-void Deployment::pardon() {
+void Deployment::clear_store_impairments() {
   for (const NodeId id : storeless_) impaired_.erase(id);
 }
 
@@ -291,7 +291,7 @@ void Deployment::voters_changed(const ledger::VotingSet& voters) {
   const Height closed = decided_at(oracle.log(), voters.epoch);
   std::set<NodeId> named;
   for (const Validator& validator : voters.validators.all()) {
-    const NodeId id = cast.id_of(validator.participant);
+    const NodeId id = participants.id_of(validator.participant);
     named.insert(id);
     if (nodes_[id]->configured_key() == validator.key && members_.contains(id)) continue;
     world.after(world.random().between(0, kOperatorDeltas * options_.delta_ms),
@@ -306,7 +306,7 @@ void Deployment::voters_changed(const ledger::VotingSet& voters) {
   });
 }
 
-bool Deployment::is_over_without(NodeId id, Height closed) const {
+bool Deployment::epoch_end_is_known_without(NodeId id, Height closed) const {
   std::size_t others = 0;
   std::size_t know = 0;
   for (const NodeId other : members_) {
@@ -319,12 +319,12 @@ bool Deployment::is_over_without(NodeId id, Height closed) const {
 
 void Deployment::give_key(NodeId id, const PublicKey& key, Height closed) {
   const auto& newest = oracle.log().newest_voters().validators;
-  if (!newest.index_of(key) || burned_keys_.contains(key)) {  // The key has been or will be replaced.
+  if (!newest.index_of(key) || lost_keys_.contains(key)) {  // The key has been or will be replaced.
     next_keys_.erase(id);
     return;
   }
   // The old key's votes are needed until enough nodes know that the epoch has ended (deploy/OPERATE.md).
-  if (!is_over_without(id, closed)) {
+  if (!epoch_end_is_known_without(id, closed)) {
     world.after(kOperatorDeltas * options_.delta_ms, [this, id, key, closed] { give_key(id, key, closed); });
     return;
   }
@@ -348,9 +348,9 @@ void Deployment::withdraw(NodeId id) {
 
 void Deployment::register_key(NodeId id) {
   const auto wanted = wanted_keys_.find(id);
-  const auto at = any_open();
+  const auto at = pick_available_node();
   if (wanted == wanted_keys_.end() || !at) return;
-  hand_in(*at, cast.register_node(id, wanted->second, time.true_wall_ms()), [this, id](const auto& result) {
+  submit_at(*at, participants.register_node(id, wanted->second, time.true_wall_ms()), [this, id](const auto& result) {
     if (result.outcome != runtime::Outcome::kRefused) return;
     world.after(kOperatorDeltas * options_.delta_ms, [this, id] { register_key(id); });
   });
@@ -361,7 +361,7 @@ void Deployment::repeat_registrations() {
   for (const auto& [id, key] : wanted) register_key(id);
 }
 
-void Deployment::help_left_alone() {
+void Deployment::restart_isolated_nodes() {
   for (NodeId id = 0; id < size(); ++id) {
     Node& one = *nodes_[id];
     if (!one.up() || one.joining() || !one.is_behind()) continue;
@@ -379,7 +379,7 @@ void Deployment::help_left_alone() {
 
 // ---- Clients ----
 
-std::optional<NodeId> Deployment::any_open() {
+std::optional<NodeId> Deployment::pick_available_node() {
   std::vector<NodeId> open;
   for (NodeId id = 0; id < size(); ++id)
     if (honest(id) && nodes_[id]->started() && !nodes_[id]->paused()) open.push_back(id);
@@ -387,9 +387,9 @@ std::optional<NodeId> Deployment::any_open() {
   return open[world.random().below(open.size())];
 }
 
-void Deployment::hand_in(NodeId at, const std::string& envelope,
-                         std::function<void(const runtime::SubmitResult&)> on_result) {
-  const Digest id = (*open_envelope(envelope, cast.genesis().chain_id))->id();
+void Deployment::submit_at(NodeId at, const std::string& envelope,
+                           std::function<void(const runtime::SubmitResult&)> on_result) {
+  const Digest id = (*open_envelope(envelope, participants.genesis().chain_id))->id();
   world.note(at, simulation::mix(id.bytes[0], id.bytes[1]), [&] { return "CLIENT hands in " + id.hex().substr(0, 8); });
   nodes_[at]->submit(envelope, [this, at, id, answered = std::move(on_result)](const runtime::SubmitResult& result) {
     oracle.responded(at, id, result);
@@ -411,59 +411,59 @@ void Deployment::submit_somewhere() {
 }
 
 void Deployment::submit_certificate() {
-  const auto at = any_open();
+  const auto at = pick_available_node();
   if (!at) return;
-  const auto exporter = static_cast<NodeId>(world.random().below(cast.founders()));
-  const auto others = world.random().below(cast.founders() - 1);
-  const auto importer = static_cast<NodeId>((exporter + 1 + others) % cast.founders());
-  const std::string envelope = cast.issue(exporter, importer, time.true_wall_ms());
-  const Digest id = (*open_envelope(envelope, cast.genesis().chain_id))->id();
-  demanded_.emplace(id, envelope);
-  world.after(kInsistDeltas * options_.delta_ms, [this, id] { insist(id); });
-  hand_in(*at, envelope, [this, id](const runtime::SubmitResult& result) {
-    if (result.outcome == runtime::Outcome::kRefused && demanded_.contains(id) &&
+  const auto exporter = static_cast<NodeId>(world.random().below(participants.founders()));
+  const auto others = world.random().below(participants.founders() - 1);
+  const auto importer = static_cast<NodeId>((exporter + 1 + others) % participants.founders());
+  const std::string envelope = participants.issue(exporter, importer, time.true_wall_ms());
+  const Digest id = (*open_envelope(envelope, participants.genesis().chain_id))->id();
+  required_.emplace(id, envelope);
+  world.after(kResubmitDeltas * options_.delta_ms, [this, id] { resubmit_if_lost(id); });
+  submit_at(*at, envelope, [this, id](const runtime::SubmitResult& result) {
+    if (result.outcome == runtime::Outcome::kRefused && required_.contains(id) &&
         result.refusal.reason != Reason::UNAVAILABLE && result.refusal.reason != Reason::OVERLOADED)
       throw simulation::Violation("L1", "an acceptable event is refused: " + result.refusal.message);
   });
 }
 
-void Deployment::insist(const Digest& envelope) {
-  const auto demand = demanded_.find(envelope);
-  if (demand == demanded_.end() || oracle.log().find(envelope)) return;
-  world.after(kInsistDeltas * options_.delta_ms, [this, envelope] { insist(envelope); });
-  const auto at = any_open();
-  if (at && !is_held(envelope)) hand_in(*at, demand->second, [](const runtime::SubmitResult&) {});
+void Deployment::resubmit_if_lost(const Digest& envelope) {
+  const auto demand = required_.find(envelope);
+  if (demand == required_.end() || oracle.log().find(envelope)) return;
+  world.after(kResubmitDeltas * options_.delta_ms, [this, envelope] { resubmit_if_lost(envelope); });
+  const auto at = pick_available_node();
+  if (at && !is_in_a_pool(envelope)) submit_at(*at, demand->second, [](const runtime::SubmitResult&) {});
 }
 
-bool Deployment::is_held(const Digest& envelope) const {
+bool Deployment::is_in_a_pool(const Digest& envelope) const {
   for (NodeId at = 0; at < size(); ++at)
     if (active(at) && !impaired_.contains(at) && nodes_[at]->holds(envelope)) return true;
   return false;
 }
 
 void Deployment::submit_change() {
-  const auto at = any_open();
+  const auto at = pick_available_node();
   if (!at) return;
   world.faults.add(Fault::kValidatorChange);
   const auto ignore = [](const runtime::SubmitResult&) {};
   const TimeMs now = time.true_wall_ms();
   const auto id = static_cast<NodeId>(world.random().below(size()));
-  const bool guest = id >= cast.founders();
-  if (!guest || (members_.contains(id) && world.random().chance(300))) {
+  const bool applicant = id >= participants.founders();
+  if (!applicant || (members_.contains(id) && world.random().chance(300))) {
     // Reuse the pending key until the node has installed it.
-    if (!next_keys_.contains(id)) next_keys_.emplace(id, cast.new_key(id));
-    return hand_in(*at, cast.register_node(id, next_keys_.at(id), now), ignore);
+    if (!next_keys_.contains(id)) next_keys_.emplace(id, participants.new_key(id));
+    return submit_at(*at, participants.register_node(id, next_keys_.at(id), now), ignore);
   }
   // A participant that has withdrawn is never readmitted.
   if (members_.contains(id)) {
     leaving_.insert(id);
-    return hand_in(*at, cast.withdraw(id, now), ignore);
+    return submit_at(*at, participants.withdraw(id, now), ignore);
   }
-  if (!leaving_.contains(id)) hand_in(*at, cast.admit(id, cast.new_key(id), now), ignore);
+  if (!leaving_.contains(id)) submit_at(*at, participants.admit(id, participants.new_key(id), now), ignore);
 }
 
-void Deployment::demand_what_is_held() {
-  std::erase_if(demanded_, [this](const auto& demand) { return !is_held(demand.first); });
+void Deployment::require_only_pooled() {
+  std::erase_if(required_, [this](const auto& demand) { return !is_in_a_pool(demand.first); });
 }
 
 // ---- Progress checks ----
@@ -481,14 +481,14 @@ bool Deployment::everything_final() const {
     if (!honest(id) || !votes(id)) continue;
     if (nodes_[id]->joining() || nodes_[id]->state().tip().height < oracle.log().height()) return false;
   }
-  return std::ranges::all_of(demanded_,
+  return std::ranges::all_of(required_,
                              [this](const auto& demand) { return oracle.log().find(demand.first).has_value(); });
 }
 
-std::string Deployment::standing() const {
+std::string Deployment::describe_nodes() const {
   std::string words;
   for (NodeId id = 0; id < size(); ++id) {
-    words += "\n  node " + std::to_string(id) + " of " + cast.code(id) + ": ";
+    words += "\n  node " + std::to_string(id) + " of " + participants.code(id) + ": ";
     if (nodes_[id]->joining()) {
       words += "makes its store, has " + std::to_string(nodes_[id]->imported().value) + " leaves";
       continue;

@@ -22,7 +22,7 @@ namespace kimberlite::whole_node {
 struct DeploymentOptions {
   std::uint64_t seed{};
   std::size_t founders{4};
-  std::size_t guests{};               ///< Participants that may be admitted later.
+  std::size_t applicants{};           ///< Participants that may be admitted later.
   std::size_t byzantine_count{};      ///< Number of Byzantine founders.
   bool byzantine_idle{};              ///< Byzantine nodes never propose.
   std::uint64_t changes_per_mille{};  ///< Share of submitted events that change the validators.
@@ -41,7 +41,7 @@ class Deployment final : public simulation::Target {
   FrameWorld world;
   VirtualTime time;
   Connections connections;
-  Cast cast;
+  Participants participants;
   Oracle oracle;
   Setting setting;
   Coalition coalition;
@@ -69,7 +69,7 @@ class Deployment final : public simulation::Target {
   /// Loses the node's vote journals or its whole disk, at random. Its operator then registers a new key.
   void lose_disk(NodeId id) override;
   /// Wipes the whole disk, and gives the machine a new node key, which it returns.
-  PublicKey burn(NodeId id);
+  PublicKey destroy_disk(NodeId id);
   /// Loses the store but keeps the vote journals, so the key can vote again after the node catches up. The node counts
   /// as impaired until clear_store_impairments().
   void lose_store(NodeId id);
@@ -78,7 +78,7 @@ class Deployment final : public simulation::Target {
   /// Damages one of the two copies in the node's vote journal, which must have no visible effect.
   void damage_journal(NodeId id, simulation::Random& random);
   /// Stops counting nodes that lost only their store as impaired.
-  void pardon();
+  void clear_store_impairments();
   void back_up(NodeId id) override;
   [[nodiscard]] bool has_backup(NodeId id) const override;
   void roll_back(NodeId id) override;
@@ -96,14 +96,14 @@ class Deployment final : public simulation::Target {
   /// Submits an event that changes the validators.
   void submit_change();
   /// Stops requiring finality for earlier submissions that are in no validator's pool.
-  void demand_what_is_held();
+  void require_only_pooled();
   /// Resubmits the key registrations that have not taken effect.
   void repeat_registrations();
   /// Restarts each node that is an epoch behind and has no up-to-date honest peer, with the other nodes' current keys,
   /// as deploy/OPERATE.md instructs.
-  void help_left_alone();
+  void restart_isolated_nodes();
   /// Marks nodes that never start again.
-  void mourn(const std::set<NodeId>& dead) { dead_ = dead; }
+  void set_dead(const std::set<NodeId>& dead) { dead_ = dead; }
   /// Corrects the wall clocks that faults have offset.
   void correct_clocks();
 
@@ -114,7 +114,7 @@ class Deployment final : public simulation::Target {
   /// Returns whether the node is running with a key in the newest validator set.
   [[nodiscard]] bool votes(NodeId id) const;
   /// Returns one status line per node.
-  [[nodiscard]] std::string standing() const;
+  [[nodiscard]] std::string describe_nodes() const;
   [[nodiscard]] std::uint64_t batches_written() const;
   /// Returns the number of keys that a node retired after it detected a rollback.
   [[nodiscard]] std::uint64_t rollbacks_noticed() const;
@@ -127,27 +127,27 @@ class Deployment final : public simulation::Target {
   void corrupt(std::size_t byzantine_count);
   void draw_snapshot_syncs();
   /// Returns whether any node has a snapshot on its disk.
-  [[nodiscard]] bool is_taken() const;
+  [[nodiscard]] bool any_snapshot_exists() const;
   /// Returns whether a connected honest validator offers a snapshot that covers at least as much of the log as this
   /// node has imported.
-  [[nodiscard]] bool is_offered(NodeId to) const;
-  void look_after(NodeId id);
-  void never_rest();
+  [[nodiscard]] bool snapshot_is_offered(NodeId to) const;
+  void watch_snapshot_join(NodeId id);
+  void submit_forever();
   void voters_changed(const ledger::VotingSet& voters);
   /// Restarts the node with `key` once that is safe. `closed` is the last block of the epoch before the key takes
   /// effect.
   void give_key(NodeId id, const PublicKey& key, Height closed);
   /// Returns whether enough other nodes have stored block `closed` that the end of its epoch stays known without this
   /// node, even after further tolerated failures.
-  [[nodiscard]] bool is_over_without(NodeId id, Height closed) const;
+  [[nodiscard]] bool epoch_end_is_known_without(NodeId id, Height closed) const;
   void withdraw(NodeId id);
   void register_key(NodeId id);
-  [[nodiscard]] std::optional<NodeId> any_open();
+  [[nodiscard]] std::optional<NodeId> pick_available_node();
   /// Returns whether the envelope is in the pool of an active, unimpaired validator.
-  [[nodiscard]] bool is_held(const Digest& envelope) const;
-  void insist(const Digest& envelope);
+  [[nodiscard]] bool is_in_a_pool(const Digest& envelope) const;
+  void resubmit_if_lost(const Digest& envelope);
   /// Submits an envelope to a node. The result goes to the oracle first, and then to `on_result`.
-  void hand_in(NodeId at, const std::string& envelope, std::function<void(const runtime::SubmitResult&)> on_result);
+  void submit_at(NodeId at, const std::string& envelope, std::function<void(const runtime::SubmitResult&)> on_result);
 
   DeploymentOptions options_;
   std::vector<std::unique_ptr<Node>> nodes_;
@@ -158,11 +158,11 @@ class Deployment final : public simulation::Target {
   std::map<NodeId, PublicKey> wanted_keys_;  ///< Replacement keys that are not registered yet.
   std::map<NodeId, PublicKey> next_keys_;    ///< Requested keys that are not installed on their node yet.
   std::map<PublicKey, NodeId> rolled_back_;  ///< Keys whose node was restored from a backup.
-  std::set<PublicKey> burned_keys_;          ///< Keys used before a disk loss, which must never be reused.
+  std::set<PublicKey> lost_keys_;            ///< Keys used before a disk loss, which must never be reused.
   std::set<NodeId> leaving_;
   std::set<NodeId> by_snapshot_;  ///< Nodes that join from a snapshot, if one exists, when they have no store.
   std::set<NodeId> dead_;
-  std::map<Digest, std::string> demanded_;  ///< Signed certificates that must become final, by id.
+  std::map<Digest, std::string> required_;  ///< Signed certificates that must become final, by id.
 };
 
 }  // namespace kimberlite::whole_node

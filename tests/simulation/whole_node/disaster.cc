@@ -73,13 +73,13 @@ bool Disaster::end_epoch() {
 
 bool Disaster::is_validator(NodeId id) const {
   const auto& voters = deployment_.oracle.log().newest_voters().validators.all();
-  return std::ranges::find(voters, deployment_.cast.code(id), &Validator::participant) != voters.end();
+  return std::ranges::find(voters, deployment_.participants.code(id), &Validator::participant) != voters.end();
 }
 
 void Disaster::wait_until(const std::function<bool()>& done) {
   for (int attempts = 0; !done(); ++attempts) {
     if (attempts == kAttemptsMax)
-      throw Violation("L1", "nobody can rescue the network: " + last_error_.to_string() + deployment_.standing());
+      throw Violation("L1", "nobody can rescue the network: " + last_error_.to_string() + deployment_.describe_nodes());
     if (attempts == kAttemptsInBadTimes) {
       deployment_.world.restore_all();
       deployment_.correct_clocks();
@@ -94,7 +94,7 @@ void Disaster::wait_until(const std::function<bool()>& done) {
 bool Disaster::choose() {
   const ValidatorSet& voters = deployment_.oracle.log().newest_voters().validators;
   for (const Validator& validator : voters.all()) {
-    const NodeId id = deployment_.cast.id_of(validator.participant);
+    const NodeId id = deployment_.participants.id_of(validator.participant);
     Node& node = deployment_.node(id);
     const bool whole = deployment_.honest(id) && !deployment_.impaired().contains(id) && !node.joining() &&
                        node.disk().has_store() && node.configured_key() == validator.key &&
@@ -128,14 +128,14 @@ std::string Disaster::empty_statement() const {
   const ledger::VotingSet& voters = deployment_.oracle.log().newest_voters();
   const auto& all = voters.validators.all();
   const auto lost = std::ranges::find_if(all, [this](const Validator& validator) {
-    return std::ranges::find(survivors_, deployment_.cast.id_of(validator.participant)) == survivors_.end();
+    return std::ranges::find(survivors_, deployment_.participants.id_of(validator.participant)) == survivors_.end();
   });
   v1::Testimony statement;
-  statement.set_chain_id(std::string(deployment_.cast.genesis().chain_id.view()));
+  statement.set_chain_id(std::string(deployment_.participants.genesis().chain_id.view()));
   statement.set_epoch(voters.epoch.value);
   statement.set_validator(static_cast<std::uint32_t>(lost - all.begin()));
-  const Signature signature =
-      deployment_.cast.secret(lost->key).sign_tagged(kRecoveryStatementTag, recovery_statement_payload(statement));
+  const Signature signature = deployment_.participants.secret(lost->key).sign_tagged(
+      kRecoveryStatementTag, recovery_statement_payload(statement));
   statement.set_signature(std::string(signature.view()));
   return serialize_canonical(statement);
 }
@@ -148,11 +148,11 @@ void Disaster::lose_others() {
     const bool honest = deployment_.honest(id);
     const bool returns = !honest || deployment_.setting.broken == Broken::kLostFenceRecord;
     if (!returns && random_.chance(kDestroyedPerMille)) {
-      registrations_.emplace(id, deployment_.cast.register_node(id, deployment_.burn(id), now));
+      registrations_.emplace(id, deployment_.participants.register_node(id, deployment_.destroy_disk(id), now));
       continue;
     }
     if (id == first || (honest && random_.chance(kGivenUpPerMille)))
-      registrations_.emplace(id, deployment_.cast.register_node(id, deployment_.cast.new_key(id), now));
+      registrations_.emplace(id, deployment_.participants.register_node(id, deployment_.participants.new_key(id), now));
     deployment_.world.after(random_.between(0, 4 * kStepDeltas * deployment_.delta_ms()),
                             [this, id] { deployment_.start(id); });
   }
@@ -164,8 +164,9 @@ auto Disaster::while_stopped(NodeId id, const What& what) {
   if (node.up()) node.stop();
   const PublicKey key = node.configured_key();
   const DiskContents contents = node.disk().open(key);
-  return what(runtime::StoppedNode{deployment_.cast.genesis(), deployment_.cast.code(id), deployment_.cast.secret(key),
-                                   *contents.store, contents.journal.get(), contents.follower_reason});
+  return what(runtime::StoppedNode{deployment_.participants.genesis(), deployment_.participants.code(id),
+                                   deployment_.participants.secret(key), *contents.store, contents.journal.get(),
+                                   contents.follower_reason});
 }
 
 void Disaster::collect_statement(NodeId id, std::vector<std::string>& files) {
@@ -211,7 +212,7 @@ std::optional<std::string> Disaster::propose() {
 std::vector<std::string> Disaster::sign(const std::string& proposal) {
   v1::RescueProposal unsigned_copy;
   KIMBERLITE_ASSERT(parse_strict(proposal, unsigned_copy, kRecoveryFileLimits), "a proposal parses");
-  const auto plan = check_recovery_proposal(deployment_.cast.genesis(), unsigned_copy);
+  const auto plan = check_recovery_proposal(deployment_.participants.genesis(), unsigned_copy);
   KIMBERLITE_ASSERT(plan, "a proposal that was just made holds");
   std::vector<std::uint32_t> signers(plan->voters().size());
   for (std::uint32_t i = 0; i < signers.size(); ++i) signers[i] = i;
@@ -222,8 +223,8 @@ std::vector<std::string> Disaster::sign(const std::string& proposal) {
     v1::RescueProposal copy = unsigned_copy;
     v1::RootSignature& signature = *copy.add_signatures();
     signature.set_validator(signer);
-    const NodeId id = deployment_.cast.id_of(plan->voters()[signer].participant);
-    signature.set_signature(std::string(deployment_.cast.sign_recovery(id, *plan).view()));
+    const NodeId id = deployment_.participants.id_of(plan->voters()[signer].participant);
+    signature.set_signature(std::string(deployment_.participants.sign_recovery(id, *plan).view()));
     copies.push_back(copy.SerializeAsString());
   }
   return copies;
@@ -245,7 +246,7 @@ BlockHeader Disaster::carry_out(const std::vector<std::string>& signed_copies) {
 // old key's votes are no longer needed.
 void Disaster::install_key(NodeId id) {
   const auto& voters = deployment_.oracle.log().newest_voters().validators.all();
-  const auto slot = std::ranges::find(voters, deployment_.cast.code(id), &Validator::participant);
+  const auto slot = std::ranges::find(voters, deployment_.participants.code(id), &Validator::participant);
   Node& node = deployment_.node(id);
   if (slot == voters.end() || node.configured_key() == slot->key) return;
   if (node.up()) node.stop();

@@ -8,7 +8,7 @@
 #include "node/ledger/voting_set.h"
 #include "node/runtime/daemon/startup.h"
 #include "proto/base/assert.h"
-#include "tests/simulation/whole_node/trust.h"
+#include "tests/simulation/whole_node/wrappers/skipped_check.h"
 
 namespace kimberlite::whole_node {
 
@@ -24,15 +24,15 @@ constexpr std::int64_t kClockStartMsMax = 1'000'000'000;
 
 // Returns the genesis state. kOtherRules simulates different rules in the simplest way, with a different initial state.
 StateChanges first_state(const Setting& setting) {
-  StateChanges state = ledger::genesis_state(setting.cast.genesis());
+  StateChanges state = ledger::genesis_state(setting.participants.genesis());
   if (setting.broken == Broken::kOtherRules) state["other"] = "rules";
   return state;
 }
 
-Trust trust_of(Broken broken, bool joining) {
-  if (broken == Broken::kAnySignature || (broken == Broken::kAnySnapshot && joining)) return Trust::kSignatures;
-  if (broken == Broken::kLawless) return Trust::kEnvelopes;
-  return broken == Broken::kAnyRange ? Trust::kRanges : Trust::kNothing;
+SkippedCheck skipped_check_of(Broken broken, bool joining) {
+  if (broken == Broken::kAnySignature || (broken == Broken::kAnySnapshot && joining)) return SkippedCheck::kSignatures;
+  if (broken == Broken::kIgnoresRules) return SkippedCheck::kEnvelopes;
+  return broken == Broken::kAnyRange ? SkippedCheck::kRanges : SkippedCheck::kNothing;
 }
 
 }  // namespace
@@ -40,8 +40,8 @@ Trust trust_of(Broken broken, bool joining) {
 Node::Node(Setting& setting, NodeId id)
     : setting_(setting),
       id_(id),
-      configured_key_(setting.cast.first_key(id)),
-      disk_(setting.cast.genesis().chain_id, first_state(setting), setting.journal_bytes),
+      configured_key_(setting.participants.first_key(id)),
+      disk_(setting.participants.genesis().chain_id, first_state(setting), setting.journal_bytes),
       clocks_{LocalClock(setting.world.random().between(1, kClockStartMsMax))} {}
 
 Node::~Node() {
@@ -49,7 +49,7 @@ Node::~Node() {
 }
 
 void Node::note(const char* words) {
-  setting_.world.note(id_, life_, [&] { return std::string(words); });
+  setting_.world.note(id_, incarnation_, [&] { return std::string(words); });
 }
 
 // ---- Process lifecycle ----
@@ -84,14 +84,14 @@ void Node::start() {
     snapshot_.reset();
     return note("REFUSES to start: its clock is behind the log");
   }
-  ++life_;
+  ++incarnation_;
   note("STARTS");
   // Peers may connect before the core starts. Their messages are queued until then.
   const std::int64_t starts_in_ms = setting_.world.random().chance(kSlowStartPerMille) ? kSlowStartMs : 0;
   starting_ = true;
   deferred_.emplace_back([this] { process_->start(); });
-  setting_.world.after(starts_in_ms, [this, life = life_] {
-    if (life != life_) return;
+  setting_.world.after(starts_in_ms, [this, life = incarnation_] {
+    if (life != incarnation_) return;
     starting_ = false;
     if (!paused()) resume();
   });
@@ -99,8 +99,8 @@ void Node::start() {
 }
 
 ProcessOptions Node::process_options() const {
-  return {.genesis = setting_.cast.genesis(),
-          .key = setting_.cast.secret(running_key_),
+  return {.genesis = setting_.participants.genesis(),
+          .key = setting_.participants.secret(running_key_),
           .known_keys = known_keys(),
           .delta_ms = setting_.delta_ms,
           .heartbeat_ms = setting_.heartbeat_ms,
@@ -122,15 +122,15 @@ void Node::join() {
           .on_peers_changed = [this] { setting_.world.after(0, [this] { setting_.connections.refresh(id_); }); },
           .done =
               [this](const Result<void>& result) {
-                setting_.world.after(0, [this, result, life = life_] {
-                  if (life == life_) joined(result);
+                setting_.world.after(0, [this, result, life = incarnation_] {
+                  if (life == incarnation_) joined(result);
                 });
               }});
   setting_.time.leave();
-  ++life_;
+  ++incarnation_;
   note("JOINS by a snapshot");
-  setting_.world.after(0, [this, life = life_] {
-    if (life == life_) run([this] { joining_->start(); });
+  setting_.world.after(0, [this, life = incarnation_] {
+    if (life == incarnation_) run([this] { joining_->start(); });
   });
   setting_.connections.refresh(id_);
 }
@@ -175,7 +175,7 @@ void Node::crash() {
   KIMBERLITE_ASSERT(up(), "a node that is up");
   setting_.world.faults.add(Fault::kCrash);
   note("CRASHES");
-  leave_writes();
+  persist_partial_writes();
   forget_process();
   if (setting_.broken == Broken::kForgetfulStore && disk_.has_backup()) disk_.restore();
 }
@@ -191,7 +191,7 @@ void Node::stop() {
 }
 
 // Decides which in-flight writes reach the disk in a crash. A journal write may be torn.
-void Node::leave_writes() {
+void Node::persist_partial_writes() {
   simulation::Random& random = setting_.world.random();
   const bool writing = !journal_writer_.waiting.empty() || !store_writer_.waiting.empty();
   if (!random.chance(setting_.kept_per_mille)) {
@@ -210,13 +210,13 @@ void Node::leave_writes() {
 }
 
 void Node::forget_process() {
-  ++life_;
+  ++incarnation_;
   journal_writer_ = {};
   store_writer_ = {};
   deferred_.clear();
   starting_ = false;
   // Clear these before closing the disk: a task may hold a store snapshot, which keeps its files open.
-  at_work_.clear();
+  worker_tasks_.clear();
   armed_for_.reset();
   paused_until_ms_ = disk_stalled_until_ms_ = 0;
   if (!up()) return;
@@ -240,7 +240,7 @@ void Node::run(std::function<void()> action) {
 
 void Node::run_now(const std::function<void()>& action) {
   setting_.time.enter(clocks_);
-  const Trusting trusting(trust_of(setting_.broken, joining()));
+  const ScopedSkip skip(skipped_check_of(setting_.broken, joining()));
   try {
     action();
     if (joining_) joining_->poll();
@@ -256,8 +256,8 @@ void Node::arm(std::optional<TimeMs> due) {
   if (!due || due == armed_for_) return;
   armed_for_ = due;
   const std::int64_t wait_ms = clocks_.steady.world_ms_until(*due, setting_.world.now_ms());
-  setting_.world.after(wait_ms, [this, alarm = ++alarm_, life = life_] {
-    if (alarm != alarm_ || life != life_) return;
+  setting_.world.after(wait_ms, [this, alarm = ++alarm_, life = incarnation_] {
+    if (alarm != alarm_ || life != incarnation_) return;
     armed_for_.reset();
     run([] {});
   });
@@ -266,8 +266,8 @@ void Node::arm(std::optional<TimeMs> due) {
 void Node::pause(std::int64_t ms) {
   setting_.world.note(id_, static_cast<std::uint64_t>(ms), [&] { return "PAUSES for " + std::to_string(ms) + " ms"; });
   paused_until_ms_ = std::max(paused_until_ms_, setting_.world.now_ms() + ms);
-  setting_.world.after(paused_until_ms_ - setting_.world.now_ms(), [this, life = life_] {
-    if (life == life_ && !paused()) resume();
+  setting_.world.after(paused_until_ms_ - setting_.world.now_ms(), [this, life = incarnation_] {
+    if (life == incarnation_ && !paused()) resume();
   });
 }
 
@@ -296,18 +296,19 @@ void Node::set_clock_rate(std::int64_t per_mille) {
 // Runs the task after a random delay, so that tasks can finish out of order, as in a thread pool.
 void Node::on_worker(Task task) {
   const std::uint64_t number = ++tasks_posted_;
-  at_work_.emplace(number, std::move(task));
-  setting_.world.after(setting_.world.random().between(0, setting_.execute_ms_max), [this, number, life = life_] {
-    if (life == life_) run([this, number] { at_work_.extract(number).mapped()(); });
-  });
+  worker_tasks_.emplace(number, std::move(task));
+  setting_.world.after(setting_.world.random().between(0, setting_.execute_ms_max),
+                       [this, number, life = incarnation_] {
+                         if (life == incarnation_) run([this, number] { worker_tasks_.extract(number).mapped()(); });
+                       });
 }
 
 void Node::on_disk(Writer& writer, Task task) {
   writer.waiting.push_back(std::move(task));
   const std::int64_t begin_ms = std::max({setting_.world.now_ms(), writer.free_at_ms, disk_stalled_until_ms_});
   writer.free_at_ms = begin_ms + setting_.world.random().between(0, setting_.disk_ms_max);
-  setting_.world.after(writer.free_at_ms - setting_.world.now_ms(), [this, &writer, life = life_] {
-    if (life == life_) run([this, &writer] { write(writer); });
+  setting_.world.after(writer.free_at_ms - setting_.world.now_ms(), [this, &writer, life = incarnation_] {
+    if (life == incarnation_) run([this, &writer] { write(writer); });
   });
 }
 
@@ -320,8 +321,8 @@ void Node::write(Writer& writer) {
   if (!setting_.world.random().chance(setting_.crash_per_mille)) return;
   // Crash after the write is durable, but before its completion is handled.
   setting_.world.faults.add(Fault::kCrashInStep);
-  setting_.world.after(0, [this, life = life_] {
-    if (life == life_ && up()) crash();
+  setting_.world.after(0, [this, life = incarnation_] {
+    if (life == incarnation_ && up()) crash();
   });
 }
 
@@ -334,7 +335,7 @@ void Node::stall_disk(std::int64_t ms) {
 // ---- Clients and peers ----
 
 void Node::submit(const std::string& signed_envelope, runtime::SubmitCallback on_result) {
-  auto envelope = open_envelope(signed_envelope, setting_.cast.genesis().chain_id);
+  auto envelope = open_envelope(signed_envelope, setting_.participants.genesis().chain_id);
   KIMBERLITE_ASSERT(envelope, "an envelope of the cast is well-formed");
   run([this, envelope = *std::move(envelope), answered = std::move(on_result)] {
     const auto deadline = runtime::NodeClock::now() + std::chrono::milliseconds(kSubmitWaitMs);
@@ -348,7 +349,7 @@ void Node::committed(std::shared_ptr<const storage::Snapshot> snapshot) {
     return "FINAL to height " + std::to_string(snapshot_->tip().height.value) + ", " +
            snapshot_->tip().block.hex().substr(0, 8);
   });
-  const Trusting all_checks(Trust::kNothing);
+  const ScopedSkip all_checks(SkippedCheck::kNothing);
   setting_.oracle.committed(id_, *snapshot_, disk_.store().finalization());
 }
 

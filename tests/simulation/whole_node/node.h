@@ -16,12 +16,12 @@
 #include <vector>
 
 #include "node/runtime/core/core.h"
-#include "tests/simulation/whole_node/cast.h"
 #include "tests/simulation/whole_node/connections.h"
 #include "tests/simulation/whole_node/disk.h"
 #include "tests/simulation/whole_node/interceptor.h"
 #include "tests/simulation/whole_node/joining.h"
 #include "tests/simulation/whole_node/oracle.h"
+#include "tests/simulation/whole_node/participants.h"
 #include "tests/simulation/whole_node/process.h"
 #include "tests/simulation/whole_node/virtual_time.h"
 
@@ -35,13 +35,13 @@ enum class Broken : std::uint8_t {
   kForgetfulStore,       ///< A crash silently restores an old store (S4).
   kJournalWithStore,     ///< Losing the store silently loses the journal too (S3).
   kOtherRules,           ///< Nodes have a different state than replaying their log gives (S5).
-  kLawless,              ///< Nodes accept invalid envelopes, and a node is Byzantine (S2).
+  kIgnoresRules,         ///< Nodes accept invalid envelopes, and a node is Byzantine (S2).
   kFastClocks,           ///< Every wall clock is an hour ahead (S2).
   kRottenJournals,       ///< Both copies of a journal get the same damage (S3).
   kLostFenceRecord,      ///< A node keeps voting after its recovery statement (S1).
   kTooFewStatements,     ///< An empty statement replaces one that a recovery needs (S1).
   kTooManyDead,          ///< f + 1 validators never return (L1).
-  kRestless,             ///< One node gets new work every minute (Q1).
+  kNeverIdle,            ///< One node gets new work every minute (Q1).
   kUndeclaredByzantine,  ///< The oracle treats a Byzantine node as honest (S3, S6).
   kTooManyByzantine,     ///< f + 1 nodes are Byzantine (S1).
   kAnySignature,         ///< Nodes skip signature checks, and a node is Byzantine (S1).
@@ -54,7 +54,7 @@ struct Setting {
   FrameWorld& world;
   VirtualTime& time;
   Connections& connections;
-  Cast& cast;
+  Participants& participants;
   Oracle& oracle;
   std::int64_t delta_ms{};
   std::int64_t heartbeat_ms{};
@@ -100,7 +100,7 @@ class Node final : public Endpoint {
   [[nodiscard]] bool paused() const { return paused_until_ms_ > setting_.world.now_ms(); }
   void jump_clock(std::int64_t ahead_ms);
   void set_clock_rate(std::int64_t per_mille);
-  void set_wall_wrong(std::int64_t ms) { clocks_.wall_wrong_ms = ms; }
+  void set_wall_offset(std::int64_t ms) { clocks_.wall_offset_ms = ms; }
   void stall_disk(std::int64_t ms);
   [[nodiscard]] Disk& disk() { return disk_; }
   [[nodiscard]] const Disk& disk() const { return disk_; }
@@ -118,7 +118,7 @@ class Node final : public Endpoint {
   /// Returns the log size of the snapshot that the node offers, or nullopt if it has none. REQUIRES: started().
   [[nodiscard]] std::optional<LogSize> snapshot_size() const;
   /// Returns a counter that changes whenever a process starts or ends.
-  [[nodiscard]] std::uint64_t life() const { return life_; }
+  [[nodiscard]] std::uint64_t incarnation() const { return incarnation_; }
   /// REQUIRES: started().
   [[nodiscard]] runtime::CoreStatus status() const;
   [[nodiscard]] const storage::Snapshot& state() const { return *snapshot_; }
@@ -142,7 +142,7 @@ class Node final : public Endpoint {
   [[nodiscard]] const PublicKey& key() const override { return running_key_; }
   [[nodiscard]] bool has_peer(const PublicKey& peer) const override;
   [[nodiscard]] std::uint64_t final_height() const override;
-  [[nodiscard]] std::int64_t wall_wrong_ms() const override { return clocks_.wall_wrong_ms; }
+  [[nodiscard]] std::int64_t wall_offset_ms() const override { return clocks_.wall_offset_ms; }
   void connected(const PublicKey& peer, const net::PeerHello& hello) override;
   void disconnected(const PublicKey& peer, const Error& why) override;
   void received(const PublicKey& peer, std::shared_ptr<const std::string> frame) override;
@@ -167,7 +167,7 @@ class Node final : public Endpoint {
   void on_worker(Task task);
   void on_disk(Writer& writer, Task task);
   void write(Writer& writer);
-  void leave_writes();
+  void persist_partial_writes();
   void forget_process();
   void committed(std::shared_ptr<const storage::Snapshot> snapshot);
   void send(const PublicKey& peer, const FrameBytes& frame);
@@ -192,12 +192,12 @@ class Node final : public Endpoint {
   // The remaining members belong to the current process.
   std::unique_ptr<Process> process_;
   std::unique_ptr<Joining> joining_;  ///< Set instead of `process_` while joining from a snapshot.
-  std::uint64_t life_{};
+  std::uint64_t incarnation_{};
   std::int64_t paused_until_ms_{};
   std::int64_t disk_stalled_until_ms_{};
   bool starting_{};
   std::deque<std::function<void()>> deferred_;  ///< Actions queued during startup or a pause, in order.
-  std::map<std::uint64_t, Task> at_work_;       ///< Tasks posted to the workers, by number.
+  std::map<std::uint64_t, Task> worker_tasks_;  ///< Tasks posted to the workers, by number.
   Writer journal_writer_;
   Writer store_writer_;
   std::optional<TimeMs> armed_for_;

@@ -38,8 +38,8 @@ std::string kind_words(v1::VoteKind kind) {
 
 }  // namespace
 
-Oracle::Oracle(const Cast& cast, std::size_t nodes, const VirtualTime& time)
-    : cast_(cast), time_(time), log_(cast.genesis()), reported_by_(nodes) {}
+Oracle::Oracle(const Participants& participants, std::size_t nodes, const VirtualTime& time)
+    : participants_(participants), time_(time), log_(participants.genesis()), reported_by_(nodes) {}
 
 void Oracle::started(NodeId node, const storage::Snapshot& state) {
   if (is_byzantine(node)) return;
@@ -78,7 +78,7 @@ void Oracle::extend(NodeId node, const storage::Snapshot& state) {
 
 void Oracle::check_time(const BlockHeader& header) const {
   const std::int64_t ahead_ms = header.time_ms.value - time_.true_wall_ms().value;
-  if (ahead_ms > runtime::kBlockTimeAheadMaxMs + kOrdinaryWrongMsMax) {
+  if (ahead_ms > runtime::kBlockTimeAheadMaxMs + kNormalClockOffsetMsMax) {
     throw Violation("S2", "the block of height " + std::to_string(header.height.value) + " is dated " +
                               std::to_string(ahead_ms) + " ms ahead of the time at which it is final");
   }
@@ -118,7 +118,7 @@ void Oracle::check_finalization(NodeId node, const storage::Snapshot& state, con
       voters == nullptr ? fail(Reason::FIELD_OUT_OF_RANGE, "epoch", "unknown")
       : certificate->recovery_proof.empty()
           ? consensus::verify_message(*certificate, certificate->epoch, voters->size(),
-                                      consensus::Ed25519VoteVerifier(cast_.genesis().chain_id, *voters))
+                                      consensus::Ed25519VoteVerifier(participants_.genesis().chain_id, *voters))
           : check_recovery_block(*certificate, *voters, state.tip().height);
   if (!verified || certificate->kind != VoteKind::kFinalize)
     throw Violation("S1", node_name(node) + " committed without a finalization");
@@ -128,16 +128,16 @@ Result<void> Oracle::check_recovery_block(const consensus::QuorumCertificate& ce
                                           Height height) const {
   v1::QuorumCertificate message;
   runtime::encode(certificate, message);
-  TRY_ASSIGN(const auto end,
-             verify_recovery_certificate(
-                 {cast_.genesis().chain_id, voters, certificate.epoch, log_.began_on(certificate.epoch)}, message));
+  TRY_ASSIGN(const auto end, verify_recovery_certificate({participants_.genesis().chain_id, voters, certificate.epoch,
+                                                          log_.began_on(certificate.epoch)},
+                                                         message));
   const auto header = decode_block_leaf(log_.record_leaf(height));
   if (header && end.matches(*header)) return {};
   return fail(Reason::PROOF_INVALID, "rescue", "not of this block");
 }
 
 bool Oracle::may_contradict(const PublicKey& key) const {
-  return excused_.contains(key) || is_byzantine(cast_.owner(key));
+  return excused_.contains(key) || is_byzantine(participants_.owner(key));
 }
 
 void Oracle::check_evidence(NodeId node, const std::vector<std::string>& evidence) const {

@@ -21,7 +21,7 @@
 #include "node/runtime/blocks/submissions.h"
 #include "storage/store.h"
 #include "tests/simulation/violation.h"
-#include "tests/simulation/whole_node/cast.h"
+#include "tests/simulation/whole_node/participants.h"
 #include "tests/simulation/whole_node/replay.h"
 #include "tests/simulation/whole_node/virtual_time.h"
 
@@ -35,7 +35,7 @@ namespace kimberlite::whole_node {
 class Oracle {
  public:
   /// All references must outlive the oracle.
-  Oracle(const Cast& cast, std::size_t nodes, const VirtualTime& time);
+  Oracle(const Participants& participants, std::size_t nodes, const VirtualTime& time);
 
   /// Called when a node starts with this state on its disk.
   void started(NodeId node, const storage::Snapshot& state);
@@ -92,7 +92,7 @@ class Oracle {
   void check_vote(NodeId node, const PublicKey& key, const consensus::Vote& vote);
   void check_checkpoint(NodeId node, const v1::CheckpointSignature& signature) const;
 
-  const Cast& cast_;
+  const Participants& participants_;
   const VirtualTime& time_;
   Replay log_;
   std::vector<Height> reported_by_;

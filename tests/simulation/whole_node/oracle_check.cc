@@ -93,10 +93,10 @@ bool detects_bad_records(const GenesisDocument& genesis, const std::vector<Final
 bool detects_false_reports(Deployment& calm) {
   const NodeId reporter = 0;
   const NodeId other = 1;
-  const PublicKey& honest = calm.cast.first_key(other);
+  const PublicKey& honest = calm.participants.first_key(other);
   v1::EvidencePair pair;
   pair.set_node_key(std::string(honest.view()));
-  pair.set_participant(calm.cast.code(other));
+  pair.set_participant(calm.participants.code(other));
   runtime::SubmitResult final{};
   final.outcome = runtime::Outcome::kFinal;
   const Error fault{Reason::BAD_SIGNATURE, "vote", "made up"};
@@ -114,9 +114,9 @@ bool detects_false_reports(Deployment& calm) {
 /// only the notarize vote, which must not excuse that order, because the journal may have lost the nullify vote.
 bool detects_bad_vote_order(Deployment& calm, const FinalBlock& final) {
   const BlockHeader header = *decode_block_leaf(final.record);
-  const NodeId proposer = calm.cast.id_of(header.proposer);
-  const PublicKey& key = calm.cast.first_key(proposer);
-  Oracle oracle(calm.cast, calm.size(), calm.time);
+  const NodeId proposer = calm.participants.id_of(header.proposer);
+  const PublicKey& key = calm.participants.first_key(proposer);
+  Oracle oracle(calm.participants, calm.size(), calm.time);
   oracle.notarized_first = calm.oracle.notarized_first;
   const auto observe_vote = [&](v1::VoteKind kind, std::string_view block) {
     v1::PeerMessage message;
@@ -125,7 +125,7 @@ bool detects_bad_vote_order(Deployment& calm, const FinalBlock& final) {
     vote.set_epoch(header.epoch.value);
     vote.set_view(header.view.value);
     vote.set_block(std::string(block));
-    vote.set_validator(static_cast<std::uint32_t>(*calm.cast.genesis().validators.index_of(key)));
+    vote.set_validator(static_cast<std::uint32_t>(*calm.participants.genesis().validators.index_of(key)));
     vote.set_signature(std::string(Signature::kSize, 's'));
     oracle.sent(proposer, key, std::make_shared<const std::string>(message.SerializeAsString()));
   };
@@ -145,7 +145,7 @@ bool check_oracle(std::uint64_t first_seed) {
   }
   const auto log = log_of(calm.node(0).state());
   if (!expect(log.size() > 1, std::to_string(log.size()) + " blocks to judge")) return false;
-  const bool records = detects_bad_records(calm.cast.genesis(), log);
+  const bool records = detects_bad_records(calm.participants.genesis(), log);
   const bool order = detects_bad_vote_order(calm, log.front());
   return detects_false_reports(calm) && order && records;
 }

@@ -9,7 +9,7 @@
 #include "tests/simulation/chaos.h"
 #include "tests/simulation/whole_node/deployment.h"
 #include "tests/simulation/whole_node/disaster.h"
-#include "tests/simulation/whole_node/misfortunes.h"
+#include "tests/simulation/whole_node/disk_faults.h"
 
 namespace kimberlite::whole_node {
 
@@ -27,12 +27,12 @@ constexpr std::int64_t kRecoveryLimitMsPerFaulty = 30'000;
 constexpr std::int64_t kQuietMs = 600'000;
 constexpr std::int64_t kSettleMs = 60'000;
 /// How often operators check whether their nodes are isolated.
-constexpr std::int64_t kOperatorsLookMs = 30'000;
+constexpr std::int64_t kOperatorCheckMs = 30'000;
 constexpr std::int64_t kHeartbeatMs = 4 * 3'600'000;
 constexpr std::int64_t kHeartbeatOftenMs = 30'000;
 /// The maximum duration of a view. Votes for future views keep a network active until those views have passed.
 constexpr std::int64_t kViewMs = 31'000;
-constexpr std::size_t kGuestsMax = 3;
+constexpr std::size_t kApplicantsMax = 3;
 /// The probability that a run has Byzantine nodes, and the probability that they stay Byzantine in the liveness phase.
 constexpr std::uint64_t kByzantinePerMille = 500;
 constexpr std::uint64_t kStayByzantinePerMille = 500;
@@ -65,7 +65,8 @@ constexpr std::int64_t kSignedMs = 10'000;
 std::size_t byzantine_count_for(Broken broken, std::size_t most) {
   if (broken == Broken::kTooManyByzantine) return most + 1;
   const bool needs_one = broken == Broken::kUndeclaredByzantine || broken == Broken::kAnySignature ||
-                         broken == Broken::kAnySnapshot || broken == Broken::kAnyRange || broken == Broken::kLawless;
+                         broken == Broken::kAnySnapshot || broken == Broken::kAnyRange ||
+                         broken == Broken::kIgnoresRules;
   return needs_one ? std::max<std::size_t>(most, 1) : 0;
 }
 
@@ -75,7 +76,7 @@ DeploymentOptions draw_options(const RunOptions& options, std::size_t replicas) 
   DeploymentOptions drawn{.seed = options.seed, .founders = replicas, .broken = options.broken};
   drawn.delta_ms = kDeltasMs[random.below(std::size(kDeltasMs))];
   drawn.heartbeat_ms = random.chance(200) ? kHeartbeatOftenMs : kHeartbeatMs;
-  drawn.guests = random.chance(500) ? random.below(kGuestsMax + 1) : 0;
+  drawn.applicants = random.chance(500) ? random.below(kApplicantsMax + 1) : 0;
   if (random.chance(500)) drawn.changes_per_mille = random.chance(500) ? 40 : 200;
   if (options.calm || options.broken != Broken::kNothing) drawn.heartbeat_ms = kHeartbeatMs;
   // A block with events becomes invalid if only its timestamp changes, so equivocation needs empty heartbeat blocks.
@@ -108,9 +109,9 @@ class Run {
   void start();
   void maybe_run_disaster();
   void heal();
-  void demand_finality();
+  void require_finality();
   void settle(std::int64_t ms);
-  void demand_quiet();
+  void require_quiescence();
   void check_ends();
   void check_signatures();
   [[nodiscard]] std::set<NodeId> draw_dead();
@@ -120,7 +121,7 @@ class Run {
   Deployment deployment_;
   FrameWorld& world_;
   simulation::Chaos chaos_;
-  Misfortunes misfortunes_;
+  DiskFaults disk_faults_;
   Disaster disaster_;
   RunResult result_;
 };
@@ -131,7 +132,7 @@ Run::Run(const RunOptions& options, std::size_t replicas)
       deployment_(setup_, options.trace),
       world_(deployment_.world),
       chaos_(deployment_, world_),
-      misfortunes_(deployment_, options.seed),
+      disk_faults_(deployment_, options.seed),
       disaster_(deployment_, options.seed) {
   result_.replicas = replicas;
 }
@@ -154,8 +155,8 @@ std::set<NodeId> Run::draw_dead() {
 void Run::start() {
   // Use a separate random stream, so that other runs are unaffected.
   Random late(simulation::mix(options_.seed, kLateDraw));
-  const bool somebody_is_late = late.chance(kLatePerMille) && options_.broken == Broken::kNothing && !options_.calm;
-  if (somebody_is_late || options_.broken == Broken::kAnyRange || options_.broken == Broken::kAnySnapshot) {
+  const bool has_late_founder = late.chance(kLatePerMille) && options_.broken == Broken::kNothing && !options_.calm;
+  if (has_late_founder || options_.broken == Broken::kAnyRange || options_.broken == Broken::kAnySnapshot) {
     const auto absent = static_cast<NodeId>(late.below(setup_.founders));
     for (NodeId id = 0; id < deployment_.size(); ++id)
       if (id != absent) deployment_.start(id);
@@ -166,9 +167,9 @@ void Run::start() {
   }
   deployment_.start_all();
   if (options_.calm) return;
-  if (options_.broken == Broken::kNothing) misfortunes_.begin();
-  if (options_.broken == Broken::kJournalWithStore) misfortunes_.begin_certainly();
-  if (options_.broken == Broken::kRottenJournals) misfortunes_.begin_damage();
+  if (options_.broken == Broken::kNothing) disk_faults_.begin();
+  if (options_.broken == Broken::kJournalWithStore) disk_faults_.begin_store_losses();
+  if (options_.broken == Broken::kRottenJournals) disk_faults_.begin_damage();
 }
 
 // Runs a disaster recovery if one is drawn or forced. Existing network faults stay in place, but no further disks are
@@ -177,15 +178,15 @@ void Run::maybe_run_disaster() {
   const bool any = options_.broken == Broken::kNothing && !options_.calm;
   if (!(any && disaster_.is_drawn()) && !options_.disaster) return;
   chaos_.stop();
-  misfortunes_.end();
+  disk_faults_.end();
   disaster_.strike();
 }
 
 void Run::heal() {
   Random& random = world_.random();
   chaos_.stop();
-  misfortunes_.end();
-  deployment_.pardon();
+  disk_faults_.end();
+  deployment_.clear_store_impairments();
   world_.restore_all();
   const std::int64_t delta = setup_.delta_ms;
   world_.weather = simulation::Weather{.delay_ms_max = random.between(1, delta / 5)};
@@ -207,26 +208,26 @@ void Run::heal() {
     if (node.up() && (dead.contains(id) || node.is_cut_off())) node.crash();
     if (!dead.contains(id) && !node.up()) deployment_.start(id);
   }
-  deployment_.mourn(dead);
+  deployment_.set_dead(dead);
   deployment_.connect_all();
-  deployment_.demand_what_is_held();
+  deployment_.require_only_pooled();
   deployment_.repeat_registrations();
   for (int i = 0; i < kEventsAfterFaults; ++i) deployment_.submit_certificate();
 }
 
-void Run::demand_finality() {
+void Run::require_finality() {
   const std::int64_t start_ms = world_.now_ms();
   const std::int64_t limit_ms =
       kRecoveryLimitMs + static_cast<std::int64_t>(deployment_.faulty_max()) * kRecoveryLimitMsPerFaulty;
   std::int64_t helped_ms = start_ms;
   while (!deployment_.everything_final()) {
-    if (world_.now_ms() >= helped_ms + kOperatorsLookMs) {
+    if (world_.now_ms() >= helped_ms + kOperatorCheckMs) {
       helped_ms = world_.now_ms();
-      deployment_.help_left_alone();
+      deployment_.restart_isolated_nodes();
     }
     if (world_.now_ms() >= start_ms + limit_ms)
-      throw Violation("L1",
-                      "not everything is final after " + std::to_string(limit_ms) + " ms;" + deployment_.standing());
+      throw Violation(
+          "L1", "not everything is final after " + std::to_string(limit_ms) + " ms;" + deployment_.describe_nodes());
     deployment_.run_for(setup_.delta_ms / 4);
   }
   result_.recovery_ms = std::max(result_.recovery_ms, world_.now_ms() - start_ms);
@@ -237,12 +238,12 @@ void Run::demand_finality() {
 void Run::settle(std::int64_t ms) {
   deployment_.run_for(ms);
   while (!deployment_.everything_final()) {
-    demand_finality();
+    require_finality();
     deployment_.run_for(ms);
   }
 }
 
-void Run::demand_quiet() {
+void Run::require_quiescence() {
   if (setup_.heartbeat_ms < kQuietMs) return;
   const std::int64_t start_ms = world_.now_ms();
   deployment_.coalition.active = false;
@@ -254,7 +255,7 @@ void Run::demand_quiet() {
   deployment_.run_for(kQuietMs);
   if (world_.packets_sent() != packets)
     throw Violation("Q1", std::to_string(world_.packets_sent() - packets) + " frames are sent without work;" +
-                              deployment_.standing());
+                              deployment_.describe_nodes());
   if (deployment_.batches_written() != batches) throw Violation("Q1", "something is written without work");
   result_.active_ms -= world_.now_ms() - start_ms;
 }
@@ -273,7 +274,7 @@ void Run::check_ends() {
     if (node.checkpoint().size < covered)
       throw Violation("L1", "the checkpoint of node " + std::to_string(id) + " covers " +
                                 std::to_string(node.checkpoint().size.value) + " of " + std::to_string(covered.value) +
-                                " leaves;" + deployment_.standing());
+                                " leaves;" + deployment_.describe_nodes());
   }
 }
 
@@ -291,7 +292,7 @@ void Run::check_signatures() {
       if (own != deployment_.oracle.log().size())
         throw Violation("L1", "node " + std::to_string(id) + " signed " + std::to_string(own.value) + " of " +
                                   std::to_string(deployment_.oracle.log().size().value) + " leaves;" +
-                                  deployment_.standing());
+                                  deployment_.describe_nodes());
     }
   }
 }
@@ -302,13 +303,13 @@ RunResult Run::result() {
     if (!options_.calm) chaos_.run();
     maybe_run_disaster();
     heal();
-    demand_finality();
-    demand_quiet();
+    require_finality();
+    require_quiescence();
     deployment_.submit_certificate();
-    demand_finality();
+    require_finality();
     check_ends();
     if (options_.calm && options_.broken == Broken::kNothing) check_signatures();
-    demand_quiet();
+    require_quiescence();
   } catch (const Violation& violation) {
     result_.violation = violation.what();
   }

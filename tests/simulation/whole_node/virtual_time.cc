@@ -31,7 +31,7 @@ std::chrono::steady_clock::time_point VirtualTime::steady_now() const {
 }
 
 TimeMs VirtualTime::wall_now_ms() const {
-  return TimeMs{true_wall_ms().value + (clocks_ == nullptr ? 0 : clocks_->wall_wrong_ms)};
+  return TimeMs{true_wall_ms().value + (clocks_ == nullptr ? 0 : clocks_->wall_offset_ms)};
 }
 
 void VirtualTime::sleeps(std::chrono::steady_clock::duration wait) {

@@ -16,12 +16,12 @@ namespace kimberlite::whole_node {
 inline constexpr std::int64_t kWorldBeginMs = 1'780'272'000'000;
 
 /// The largest wall clock error of a healthy machine.
-inline constexpr std::int64_t kOrdinaryWrongMsMax = 400;
+inline constexpr std::int64_t kNormalClockOffsetMsMax = 400;
 
 /// The clocks of one machine.
 struct Clocks {
   simulation::LocalClock steady;
-  std::int64_t wall_wrong_ms{};  ///< How far the wall clock is ahead of true time.
+  std::int64_t wall_offset_ms{};  ///< How far the wall clock is ahead of true time.
 };
 
 class VirtualTime final : public runtime::SimulatedTime {

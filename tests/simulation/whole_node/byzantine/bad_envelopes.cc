@@ -56,7 +56,7 @@ class BadEnvelopes final : public Behaviour {
   [[nodiscard]] std::string by_unregistered_key() const {
     const auto unregistered_key = *SecretKey::from_seed(context().random_bytes(SecretKey::kSeedSize));
     v1::SignedEnvelope wire;
-    wire.ParseFromString(context().environment().cast.issue(context().id(), 0, now()));
+    wire.ParseFromString(context().environment().participants.issue(context().id(), 0, now()));
     v1::Envelope content;
     content.ParseFromString(wire.payload());
     return sign_envelope(content, unregistered_key);
@@ -64,15 +64,15 @@ class BadEnvelopes final : public Behaviour {
 
   [[nodiscard]] std::string out_of_date() const {
     const std::int64_t offset_ms = random().chance(500) ? kLongAgoMs : -kLongAgoMs;
-    return context().environment().cast.issue(context().id(), 0, TimeMs{now().value + offset_ms});
+    return context().environment().participants.issue(context().id(), 0, TimeMs{now().value + offset_ms});
   }
 
   // Sends two certificates with the same number, in a random order for each peer.
   void contradict() {
     if (++contradictions_ > kContradictionsMax) return;
-    Cast& cast = context().environment().cast;
-    const auto importer = static_cast<NodeId>((context().id() + 1) % cast.founders());
-    const auto pair = cast.issue_twice(context().id(), importer, now());
+    Participants& participants = context().environment().participants;
+    const auto importer = static_cast<NodeId>((context().id() + 1) % participants.founders());
+    const auto pair = participants.issue_twice(context().id(), importer, now());
     for (const PublicKey& peer : context().peers())
       if (random().chance(500))
         send_envelopes({peer}, {pair.first, pair.second});

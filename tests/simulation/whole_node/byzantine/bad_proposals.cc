@@ -110,8 +110,8 @@ class BadProposals final : public Behaviour {
         header.time_ms.value += random().chance(500) ? kAheadMs : -kAheadMs;
         return;
       case 6:
-        header.proposer =
-            context().environment().cast.code(static_cast<NodeId>(random().below(context().environment().cast.size())));
+        header.proposer = context().environment().participants.code(
+            static_cast<NodeId>(random().below(context().environment().participants.size())));
         return;
       case 7:
         header.first_index.value += random().chance(500) ? 1 : -1;

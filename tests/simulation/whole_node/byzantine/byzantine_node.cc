@@ -91,7 +91,7 @@ void ByzantineNode::maybe_inject(std::uint64_t per_mille) {
 
 FrameBytes ByzantineNode::on_receive(const PublicKey& from, FrameBytes frame) {
   parse(frame);
-  if (message_->has_certificate() && !coalition_.has(context_.environment().cast.owner(from)))
+  if (message_->has_certificate() && !coalition_.has(context_.environment().participants.owner(from)))
     context_.observe_view(Epoch{message_->certificate().epoch()}, View{message_->certificate().view()});
   if (!coalition_.active) return strip_forged_votes(std::move(frame));
   for (const auto& behaviour : behaviours_) behaviour->on_receive(from, frame, *message_);

@@ -37,7 +37,7 @@ void ByzantineContext::send(const std::vector<PublicKey>& to, const v1::PeerMess
 }
 
 const SecretKey& ByzantineContext::key() const {
-  return environment_.cast.secret(environment_.connections.endpoint(id_).key());
+  return environment_.participants.secret(environment_.connections.endpoint(id_).key());
 }
 
 std::optional<consensus::ValidatorIndex> ByzantineContext::validator_index(Epoch epoch) const {
@@ -48,7 +48,7 @@ std::optional<consensus::ValidatorIndex> ByzantineContext::validator_index(Epoch
 
 Vote ByzantineContext::vote(VoteKind kind, Epoch epoch, View view, const Digest& block) const {
   Vote vote{kind, epoch, view, kind == VoteKind::kNullify ? Digest{} : block, validator_index(epoch).value_or(0), {}};
-  vote.signature = consensus::Ed25519VoteSigner(environment_.cast.genesis().chain_id, key()).sign(vote);
+  vote.signature = consensus::Ed25519VoteSigner(environment_.participants.genesis().chain_id, key()).sign(vote);
   return vote;
 }
 
@@ -61,7 +61,7 @@ v1::PeerMessage ByzantineContext::vote_message(const Vote& vote) const {
 void ByzantineContext::sign(v1::Vote& vote) const {
   auto changed = runtime::decode(vote);
   if (!changed) return;
-  changed->signature = consensus::Ed25519VoteSigner(environment_.cast.genesis().chain_id, key()).sign(*changed);
+  changed->signature = consensus::Ed25519VoteSigner(environment_.participants.genesis().chain_id, key()).sign(*changed);
   runtime::encode(*changed, vote);
 }
 
@@ -77,7 +77,7 @@ Digest ByzantineContext::random_digest() const {
 
 Digest ByzantineContext::final_block() const {
   const std::uint64_t height = random().below(environment_.log.height().value + 1);
-  return height == 0 ? environment_.cast.genesis().chain_id
+  return height == 0 ? environment_.participants.genesis().chain_id
                      : block_digest(environment_.log.record_leaf(Height{height}));
 }
 

@@ -11,9 +11,9 @@
 #include "consensus/types.h"
 #include "tests/simulation/faults.h"
 #include "tests/simulation/random.h"
-#include "tests/simulation/whole_node/cast.h"
 #include "tests/simulation/whole_node/connections.h"
 #include "tests/simulation/whole_node/interceptor.h"
+#include "tests/simulation/whole_node/participants.h"
 #include "tests/simulation/whole_node/replay.h"
 
 namespace kimberlite::v1 {
@@ -27,7 +27,7 @@ namespace kimberlite::whole_node {
 struct ByzantineEnvironment {
   FrameWorld& world;
   Connections& connections;
-  Cast& cast;
+  Participants& participants;
   const Replay& log;  ///< All blocks that are final on any honest node.
   std::int64_t delta_ms{};
   bool snapshots{};         ///< Nodes take snapshots in this run.

@@ -53,7 +53,7 @@ class FalseCheckpoints final : public Behaviour {
   static constexpr std::uint64_t kPerMille = 300;
 
   void sign(v1::CheckpointSignature& out, LogSize size, const Digest& root) const {
-    const Checkpoint checkpoint{context().environment().cast.genesis().genesis->network_name(), size, root};
+    const Checkpoint checkpoint{context().environment().participants.genesis().genesis->network_name(), size, root};
     out.set_size(size.value);
     out.set_root(std::string(root.view()));
     out.set_public_key(std::string(context().key().public_key().view()));

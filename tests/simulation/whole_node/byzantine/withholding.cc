@@ -34,9 +34,9 @@ class Withholding final : public Behaviour {
     if (++envelopes_ > kEnvelopesMax) return;
     draw_kept_from(0);
     const ByzantineEnvironment& environment = context().environment();
-    const auto importer = static_cast<NodeId>((context().id() + 1) % environment.cast.founders());
+    const auto importer = static_cast<NodeId>((context().id() + 1) % environment.participants.founders());
     environment.submit(
-        environment.cast.issue(context().id(), importer, TimeMs{kWorldBeginMs + environment.world.now_ms()}));
+        environment.participants.issue(context().id(), importer, TimeMs{kWorldBeginMs + environment.world.now_ms()}));
   }
 
  private:

@@ -1,4 +1,4 @@
-#include "tests/simulation/whole_node/misfortunes.h"
+#include "tests/simulation/whole_node/disk_faults.h"
 
 namespace kimberlite::whole_node {
 namespace {
@@ -30,10 +30,10 @@ constexpr std::uint64_t kStoreDamagePerMille = 400;
 
 }  // namespace
 
-Misfortunes::Misfortunes(Deployment& deployment, std::uint64_t seed)
+DiskFaults::DiskFaults(Deployment& deployment, std::uint64_t seed)
     : deployment_(deployment), random_(simulation::mix(seed, kDraw)), damage_(simulation::mix(seed, kDamageDraw)) {}
 
-void Misfortunes::begin() {
+void DiskFaults::begin() {
   active_ = true;
   const bool snapshots = deployment_.setting.snapshot_every > 0;
   if (random_.chance(snapshots ? kStoresPerMilleWithSnapshots : kStoresPerMille))
@@ -42,22 +42,22 @@ void Misfortunes::begin() {
   if (damage_.chance(kDamagePerMille)) damage_disks(damage_.between(1, kDamageMax));
 }
 
-void Misfortunes::begin_damage() {
+void DiskFaults::begin_damage() {
   active_ = true;
   damage_disks(kDamageCertainly);
 }
 
-void Misfortunes::begin_certainly() {
+void DiskFaults::begin_store_losses() {
   active_ = true;
   lose_stores(kStoresCertainly);
 }
 
-void Misfortunes::end() {
+void DiskFaults::end() {
   if (active_ && deployment_.setting.snapshot_every > 0 && random_.chance(kLastPerMille)) lose_store();
   active_ = false;
 }
 
-void Misfortunes::lose_stores(std::int64_t times) {
+void DiskFaults::lose_stores(std::int64_t times) {
   for (; times > 0; --times) {
     deployment_.world.after(random_.between(0, kUntilDeltas * deployment_.delta_ms()), [this] {
       if (active_) lose_store();
@@ -65,7 +65,7 @@ void Misfortunes::lose_stores(std::int64_t times) {
   }
 }
 
-void Misfortunes::damage_disks(std::int64_t times) {
+void DiskFaults::damage_disks(std::int64_t times) {
   for (; times > 0; --times) {
     deployment_.world.after(damage_.between(0, kUntilDeltas * deployment_.delta_ms()), [this] {
       if (active_) damage_disk();
@@ -73,7 +73,7 @@ void Misfortunes::damage_disks(std::int64_t times) {
   }
 }
 
-void Misfortunes::damage_disk() {
+void DiskFaults::damage_disk() {
   const auto one = static_cast<NodeId>(damage_.below(deployment_.size()));
   const auto& impaired = deployment_.impaired();
   if (!damage_.chance(kStoreDamagePerMille))
@@ -83,7 +83,7 @@ void Misfortunes::damage_disk() {
   start_soon(one, damage_);
 }
 
-std::optional<NodeId> Misfortunes::victim() {
+std::optional<NodeId> DiskFaults::victim() {
   if (last_ && random_.chance(kAgainPerMille)) return last_;
   const auto& impaired = deployment_.impaired();
   const auto one = static_cast<NodeId>(random_.below(deployment_.size()));
@@ -91,7 +91,7 @@ std::optional<NodeId> Misfortunes::victim() {
   return one;
 }
 
-void Misfortunes::lose_store() {
+void DiskFaults::lose_store() {
   const auto one = victim();
   if (!one) return;
   last_ = one;
@@ -99,14 +99,14 @@ void Misfortunes::lose_store() {
   start_soon(*one, random_);
 }
 
-void Misfortunes::start_soon(NodeId id, simulation::Random& random) {
+void DiskFaults::start_soon(NodeId id, simulation::Random& random) {
   if (!random.chance(kSoonPerMille)) return;  // Otherwise the regular fault schedule restarts the node.
   deployment_.world.after(random.between(0, kSoonDeltas * deployment_.delta_ms()), [this, id] {
     if (active_) deployment_.start(id);
   });
 }
 
-void Misfortunes::kill_joining() {
+void DiskFaults::kill_joining() {
   if (!active_) return;
   for (NodeId id = 0; id < deployment_.size(); ++id) {
     if (!deployment_.node(id).joining()) continue;

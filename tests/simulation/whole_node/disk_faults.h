@@ -11,14 +11,14 @@
 
 namespace kimberlite::whole_node {
 
-class Misfortunes {
+class DiskFaults {
  public:
   /// `deployment` must outlive this object, and this object must outlive the world's events.
-  Misfortunes(Deployment& deployment, std::uint64_t seed);
+  DiskFaults(Deployment& deployment, std::uint64_t seed);
   /// Schedules faults, if the seed selects any.
   void begin();
   /// Schedules frequent store losses, regardless of the seed.
-  void begin_certainly();
+  void begin_store_losses();
   /// Schedules frequent disk damage, regardless of the seed.
   void begin_damage();
   /// Stops injecting faults, possibly after one last store loss.

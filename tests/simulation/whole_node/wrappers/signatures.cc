@@ -8,7 +8,7 @@
 #include <unordered_map>
 
 #include "proto/digest.h"
-#include "tests/simulation/whole_node/trust.h"
+#include "tests/simulation/whole_node/wrappers/skipped_check.h"
 
 int real_verify(const unsigned char* signature, const unsigned char* message, unsigned long long message_bytes,
                 const unsigned char* key) __asm__("__real_crypto_sign_verify_detached");
@@ -28,9 +28,9 @@ std::string_view text(const unsigned char* bytes, std::size_t size) {
 
 int wrapped_verify(const unsigned char* signature, const unsigned char* message, unsigned long long message_bytes,
                    const unsigned char* key) {
-  using kimberlite::whole_node::Trust;
-  using kimberlite::whole_node::Trusting;
-  if (Trusting::in(Trust::kSignatures)) return 0;
+  using kimberlite::whole_node::ScopedSkip;
+  using kimberlite::whole_node::SkippedCheck;
+  if (ScopedSkip::is_active(SkippedCheck::kSignatures)) return 0;
   static std::unordered_map<std::string, int> cache;
   const auto cache_key = kimberlite::sha256(text(key, crypto_sign_PUBLICKEYBYTES), text(signature, crypto_sign_BYTES),
                                             text(message, message_bytes));

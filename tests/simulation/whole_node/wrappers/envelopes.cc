@@ -6,7 +6,7 @@
 #include <unordered_map>
 
 #include "proto/envelope.h"
-#include "tests/simulation/whole_node/trust.h"
+#include "tests/simulation/whole_node/wrappers/skipped_check.h"
 
 #define OPEN_ENVELOPE "_ZN10kimberlite13open_envelopeESt17basic_string_viewIcSt11char_traitsIcEERKNS_6DigestE"
 
@@ -25,7 +25,7 @@ constexpr std::size_t kEnvelopesMax = 20'000;
 }  // namespace
 
 Result<EnvelopePtr> wrapped_open_envelope(std::string_view signed_bytes, const Digest& chain_id) {
-  if (Trusting::in(Trust::kSignatures)) return real_open_envelope(signed_bytes, chain_id);
+  if (ScopedSkip::is_active(SkippedCheck::kSignatures)) return real_open_envelope(signed_bytes, chain_id);
   static std::unordered_map<std::string, Result<EnvelopePtr>> cache;
   const auto cache_key = sha256(chain_id.view(), signed_bytes);
   if (const auto known = cache.find(std::string(cache_key.view())); known != cache.end()) return known->second;

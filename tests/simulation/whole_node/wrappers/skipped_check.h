@@ -7,7 +7,7 @@
 
 namespace kimberlite::whole_node {
 
-enum class Trust : std::uint8_t {
+enum class SkippedCheck : std::uint8_t {
   kNothing,
   kSignatures,  ///< Accept every signature.
   kRanges,      ///< Accept every log range.
@@ -15,18 +15,18 @@ enum class Trust : std::uint8_t {
 };
 
 /// Skips a check for the lifetime of this object, and then restores the previous setting.
-class Trusting {
+class ScopedSkip {
  public:
-  explicit Trusting(Trust what) : before_(std::exchange(now_, what)) {}
-  ~Trusting() { now_ = before_; }
-  Trusting(const Trusting&) = delete;
-  Trusting& operator=(const Trusting&) = delete;
+  explicit ScopedSkip(SkippedCheck what) : before_(std::exchange(now_, what)) {}
+  ~ScopedSkip() { now_ = before_; }
+  ScopedSkip(const ScopedSkip&) = delete;
+  ScopedSkip& operator=(const ScopedSkip&) = delete;
 
-  [[nodiscard]] static bool in(Trust what) { return now_ == what; }
+  [[nodiscard]] static bool is_active(SkippedCheck what) { return now_ == what; }
 
  private:
-  inline static Trust now_{Trust::kNothing};
-  Trust before_;
+  inline static SkippedCheck now_{SkippedCheck::kNothing};
+  SkippedCheck before_;
 };
 
 }  // namespace kimberlite::whole_node

@@ -2,7 +2,7 @@
 // substitutes this wrapper (see --wrap in CMakeLists.txt).
 #include "node/ledger/rules.h"
 
-#include "tests/simulation/whole_node/trust.h"
+#include "tests/simulation/whole_node/wrappers/skipped_check.h"
 
 #define APPLY_ENVELOPE \
   "_ZN10kimberlite6ledger14apply_envelopeERKNS_11StateReaderERKNS0_10BlockPlaceERKNS_14OpenedEnvelopeE"
@@ -22,7 +22,7 @@ std::expected<Applied, Refusal> wrapped_apply_envelope(
 std::expected<Applied, Refusal> wrapped_apply_envelope(const StateReader& state, const BlockPlace& block,
                                                        const OpenedEnvelope& envelope) {
   auto applied = real_apply_envelope(state, block, envelope);
-  if (!applied && Trusting::in(Trust::kEnvelopes)) return Applied{.changes = {}, .work_bytes = 0};
+  if (!applied && ScopedSkip::is_active(SkippedCheck::kEnvelopes)) return Applied{.changes = {}, .work_bytes = 0};
   return applied;
 }
 

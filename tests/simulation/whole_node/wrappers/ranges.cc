@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "proto/merkle_log.h"
-#include "tests/simulation/whole_node/trust.h"
+#include "tests/simulation/whole_node/wrappers/skipped_check.h"
 
 #define CONSISTENCY \
   "_ZN10kimberlite18verify_consistencyENS_6StrongINS_10LogSizeTagEmEERKNS_6DigestES2_S5_RKSt6vectorIS3_SaIS3_EE"
@@ -18,7 +18,7 @@ Result<void> wrapped_verify_consistency(LogSize old_size, const Digest& old_root
 
 Result<void> wrapped_verify_consistency(LogSize old_size, const Digest& old_root, LogSize new_size,
                                         const Digest& new_root, const std::vector<Digest>& proof) {
-  if (Trusting::in(Trust::kRanges)) return {};
+  if (ScopedSkip::is_active(SkippedCheck::kRanges)) return {};
   return real_verify_consistency(old_size, old_root, new_size, new_root, proof);
 }
 

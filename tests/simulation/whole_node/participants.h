@@ -25,29 +25,29 @@ namespace kimberlite::whole_node {
 using simulation::NodeId;
 
 /// Parameters of the simulated network.
-struct CastOptions {
+struct ParticipantsOptions {
   std::uint64_t seed{};
-  std::size_t founders{};  ///< Participants in the genesis document, each with a validator.
-  std::size_t guests{};    ///< Participants that may be admitted later.
+  std::size_t founders{};    ///< Participants in the genesis document, each with a validator.
+  std::size_t applicants{};  ///< Participants that may be admitted later.
   std::int64_t delta_ms{};
   std::int64_t heartbeat_ms{};
   TimeMs genesis_time_ms;
 };
 
-class Cast {
+class Participants {
  public:
-  explicit Cast(const CastOptions& options);
+  explicit Participants(const ParticipantsOptions& options);
 
   [[nodiscard]] const GenesisDocument& genesis() const { return genesis_; }
   /// Returns the number of founders and applicants.
-  [[nodiscard]] std::size_t size() const { return players_.size(); }
+  [[nodiscard]] std::size_t size() const { return keys_.size(); }
   [[nodiscard]] std::size_t founders() const { return options_.founders; }
-  [[nodiscard]] const std::string& code(NodeId id) const { return players_[id].code; }
+  [[nodiscard]] const std::string& code(NodeId id) const { return keys_[id].code; }
   /// Returns the id of the participant with this code. REQUIRES: it exists.
   [[nodiscard]] NodeId id_of(const std::string& code) const;
 
   /// Returns the participant's initial node key.
-  [[nodiscard]] const PublicKey& first_key(NodeId id) const { return players_[id].node_key; }
+  [[nodiscard]] const PublicKey& first_key(NodeId id) const { return keys_[id].node_key; }
   /// Generates a new node key for the participant.
   PublicKey new_key(NodeId id);
   /// Returns the secret key. REQUIRES: this object generated `key`.
@@ -65,14 +65,14 @@ class Cast {
   /// Returns a `node.register` for `key`, signed by the participant's root key.
   std::string register_node(NodeId id, const PublicKey& key, TimeMs now);
   /// Returns a `participant.admit` for an applicant with this node key, signed by the Chair (participant 0).
-  std::string admit(NodeId guest, const PublicKey& key, TimeMs now);
+  std::string admit(NodeId applicant, const PublicKey& key, TimeMs now);
   /// Returns a `participant.withdraw`, signed by the participant's root key.
   std::string withdraw(NodeId id, TimeMs now);
   /// Signs a disaster recovery block with the participant's root key.
   [[nodiscard]] Signature sign_recovery(NodeId id, const RecoveryPlan& plan) const;
 
  private:
-  struct Player {
+  struct ParticipantKeys {
     std::string code;
     SecretKey root;
     SecretKey office;
@@ -89,8 +89,8 @@ class Cast {
   [[nodiscard]] v1::Event production(NodeId exporter, NodeId importer, TimeMs now) const;
   std::string sign(NodeId by, const SecretKey& key, const v1::Event& event, TimeMs now);
 
-  CastOptions options_;
-  std::vector<Player> players_;
+  ParticipantsOptions options_;
+  std::vector<ParticipantKeys> keys_;
   std::map<PublicKey, NodeKey> node_keys_;
   GenesisDocument genesis_;
   std::uint64_t keys_made_{};
