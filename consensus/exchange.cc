@@ -21,29 +21,29 @@ void Replica::Impl::send(std::optional<ValidatorIndex> to, Message message) {
 
 // ---- tracking the progress of peers (rules 10, 15) ------------------------------------------------------------------
 
-void Replica::Impl::raise(ValidatorIndex validator, View reached) {
+void Replica::Impl::advance_peer(ValidatorIndex validator, View reached) {
   Peer& peer = peers_[validator];
-  if (reached <= peer.reached) return;
-  peer.reached = reached;
+  if (reached <= peer.reached_view) return;
+  peer.reached_view = reached;
   if (reached <= view_ || !config_.self) return;
   peer.needs_pull = true;
   if (!pull_at_) pull_at_ = later(now_, short_delay_ms());
 }
 
-void Replica::Impl::track(const Vote& vote, View final_view, bool own_word) {
+void Replica::Impl::track_vote(const Vote& vote, View final_view, bool from_voter) {
   Peer& peer = peers_[vote.validator];
   peer.final_view = final_view;
-  peers_.heard(vote.validator, std::min(vote.view, horizon()));
+  peers_.record_vote(vote.validator, std::min(vote.view, horizon()));
   const bool over = vote.kind != VoteKind::kFinalize && vote.view < view_;
-  if (over && own_word) {
+  if (over && from_voter) {
     // The peer may have restarted, so trust its latest vote. If the vote was only delayed, the cost is one needless
     // certificate. A vote relayed by another peer is no evidence of the voter's current view.
-    peer.reached = vote.view;
+    peer.reached_view = vote.view;
     peer.owed_certificate = true;
     schedule_forward();
   }
-  raise(vote.validator,
-        View{std::max(vote.view.value + (vote.kind == VoteKind::kFinalize ? 1 : 0), final_view.value + 1)});
+  advance_peer(vote.validator,
+               View{std::max(vote.view.value + (vote.kind == VoteKind::kFinalize ? 1 : 0), final_view.value + 1)});
   if (final_view < certificates_.final_view() && vote.view > certificates_.final_view()) {
     peer.owed_finalization = true;
     schedule_forward();
@@ -52,15 +52,15 @@ void Replica::Impl::track(const Vote& vote, View final_view, bool own_word) {
 
 void Replica::Impl::track_certificate(ValidatorIndex from, const QuorumCertificate& certificate) {
   if (from == config_.self) return;
-  raise(from, View{certificate.view.value + 1});
+  advance_peer(from, View{certificate.view.value + 1});
   if (certificate.kind == VoteKind::kFinalize)
     peers_[from].final_view = std::max(peers_[from].final_view, certificate.view);
 }
 
-void Replica::Impl::notice_rollback(const Vote& vote) {
+void Replica::Impl::detect_rollback(const Vote& vote) {
   // A vote missing from the journal is no rollback if the journal may have overwritten it: in a closed view, or in an
   // epoch older than the journal's.
-  if (rolled_back_ || !later_journal_.empty() || vote.view <= own_.closed() || own_.said(vote)) return;
+  if (rolled_back_ || !later_journal_.empty() || vote.view <= own_.closed() || own_.contains(vote)) return;
   rolled_back_ = actions_.rolled_back = true;  // rule 18
 }
 
@@ -79,7 +79,7 @@ void Replica::Impl::forward_certificates() {
   for (ValidatorIndex validator = 0; validator < peers_.size(); ++validator) {
     if (validator == config_.self) continue;
     Peer& peer = peers_[validator];
-    if (peer.reached < forward_view_ || (peer.owed_certificate && peer.reached < view_))
+    if (peer.reached_view < forward_view_ || (peer.owed_certificate && peer.reached_view < view_))
       send_position(validator);
     else if (peer.owed_finalization && finalization != nullptr && peer.final_view < finalization->view)
       send(validator, *finalization);
@@ -101,15 +101,15 @@ void Replica::Impl::pull_certificates() {
   if (!pull_at_ || now_ < *pull_at_) return;
   pull_at_.reset();
   const std::size_t enough = weak_quorum(validators_);
-  const bool surely_behind = peers_.ahead_of(view_) >= enough;
+  const bool surely_behind = peers_.count_ahead_of(view_) >= enough;
   std::vector<ValidatorIndex> ahead;
   for (ValidatorIndex validator = 0; validator < peers_.size(); ++validator) {
     Peer& peer = peers_[validator];
-    if (peer.reached > view_ && (surely_behind || peer.needs_pull)) ahead.push_back(validator);
+    if (peer.reached_view > view_ && (surely_behind || peer.needs_pull)) ahead.push_back(validator);
     peer.needs_pull = false;
   }
   std::sort(ahead.begin(), ahead.end(), [&](ValidatorIndex a, ValidatorIndex b) {
-    return peers_[a].reached != peers_[b].reached ? peers_[a].reached > peers_[b].reached : a < b;
+    return peers_[a].reached_view != peers_[b].reached_view ? peers_[a].reached_view > peers_[b].reached_view : a < b;
   });
   if (ahead.size() > enough) ahead.resize(enough);
   for (const ValidatorIndex validator : ahead)
@@ -175,21 +175,21 @@ void Replica::Impl::serve_certificate_request(const QuorumCertificateRequest& re
 
 void Replica::Impl::on(const PeerConnected& input) {
   if (input.peer >= peers_.size() || input.peer == config_.self) return;
-  peers_[input.peer].out_of_reach = false;
-  peers_[input.peer].reached = View{};
+  peers_[input.peer].disconnected = false;
+  peers_[input.peer].reached_view = View{};
   peers_[input.peer].final_view = View{};
   send_position(input.peer);
   send_votes(input.peer);
-  show_own_votes(input.peer);
+  echo_peer_votes(input.peer);
 }
 
 void Replica::Impl::on(const PeerDisconnected& input) {
-  if (input.peer < peers_.size()) peers_[input.peer].out_of_reach = true;
+  if (input.peer < peers_.size()) peers_[input.peer].disconnected = true;
 }
 
 // Sends a peer the votes that its own key cast in its newest undecided view. A peer whose journal was lost or rolled
 // back lacks at least these, and one unknown vote is enough to detect that (rule 18).
-void Replica::Impl::show_own_votes(ValidatorIndex peer) {
+void Replica::Impl::echo_peer_votes(ValidatorIndex peer) {
   for (auto entry = votes_.rbegin(); entry != votes_.rend() && entry->first > certificates_.final_view(); ++entry) {
     const std::vector<Vote> newest = entry->second.cast_by(peer);
     for (const Vote& vote : newest) send(peer, VoteMessage{vote, certificates_.final_view()});
@@ -216,7 +216,7 @@ void Replica::Impl::retry() {
   ++retries_;
   send_votes(std::nullopt);
   for (ValidatorIndex validator = 0; validator < peers_.size(); ++validator)
-    if (validator != config_.self && peers_[validator].reached < view_) send_position(validator);
+    if (validator != config_.self && peers_[validator].reached_view < view_) send_position(validator);
   request_missing_certificates(leader_of(view_));
   request_missing_certificates(static_cast<ValidatorIndex>(retries_ % validators_));
   if (tip_late(config_.delta_ms))

@@ -36,7 +36,7 @@ void Replica::Impl::commit(const std::vector<BlockRef>& path) {
   actions_.finalization->height = path.back().height;
   blocks_.set_root(path.back());
   commit_stuck_since_.reset();
-  keep_anew();
+  restart_keeping_certificates();
   changed_ = true;
 }
 
@@ -44,8 +44,8 @@ void Replica::Impl::on(const CaughtUp& input) {
   catching_up_ = false;
   commit_stuck_since_.reset();
   if (input.block.height > blocks_.root().height) blocks_.set_root(input.block);
-  accept(input.finalization);
-  keep_anew();  // catch-up commits also delete the kept certificates
+  accept_certificate(input.finalization);
+  restart_keeping_certificates();  // catch-up commits also delete the kept certificates
   if (input.finalization.view < certificates_.final_view()) keep_finalization();
 }
 
@@ -90,7 +90,7 @@ std::map<Digest, std::vector<ValidatorIndex>> Replica::Impl::wanted_bodies() con
 
 // Obtains a missing body by verifying its proposal, if the proposal arrived after the block was already certified (rule
 // 16).
-void Replica::Impl::try_proposal(const Digest& digest, Missing& missing) {
+void Replica::Impl::try_proposal(const Digest& digest, MissingBody& missing) {
   const BlockRef* block = blocks_.find(digest);
   if (missing.tried || block == nullptr || !blocks_.ready(block->parent) || too_high(block->height)) return;
   const auto found = proposals_.find(block->view);
@@ -104,7 +104,7 @@ void Replica::Impl::plan_fetches() {
   const auto wanted = wanted_bodies();
   std::erase_if(missing_, [&](const auto& entry) { return !wanted.contains(entry.first); });
   for (const auto& [digest, voters] : wanted) {
-    Missing& missing = missing_.try_emplace(digest, Missing{now_, std::nullopt}).first->second;
+    MissingBody& missing = missing_.try_emplace(digest, MissingBody{now_, std::nullopt}).first->second;
     try_proposal(digest, missing);
     // Wait longer before fetching a body that is being verified. Still fetch eventually: a Byzantine leader may
     // withhold the block's envelopes to use up the next leader's time.

@@ -7,7 +7,7 @@ namespace kimberlite::consensus {
 namespace {
 
 /// Visitor that checks one message of any kind against an epoch's validator set.
-struct Checker {
+struct MessageChecker {
   Epoch epoch;
   std::size_t validators;
   const VoteVerifier& verifier;
@@ -72,8 +72,8 @@ struct Checker {
     if (block.height.value == 0) return fail(Reason::FIELD_OUT_OF_RANGE, "proposal.block.height", "at least 1");
     if (block.view.value == 0 || block.view > proposal.vote.view)
       return fail(Reason::FIELD_OUT_OF_RANGE, "proposal.block.view", "from 1 to the view of the vote");
-    const bool again = block.view < proposal.vote.view;
-    if (proposal.parent_view >= proposal.vote.view || (again && proposal.parent_view < block.view))
+    const bool is_reproposal = block.view < proposal.vote.view;
+    if (proposal.parent_view >= proposal.vote.view || (is_reproposal && proposal.parent_view < block.view))
       return fail(Reason::FIELD_OUT_OF_RANGE, "proposal.parent_view", "a view between the block's and the vote's");
     return vote(proposal.vote, "proposal.vote");
   }
@@ -89,7 +89,7 @@ struct Checker {
 }  // namespace
 
 Result<void> verify_message(const Message& message, Epoch epoch, std::size_t validators, const VoteVerifier& verifier) {
-  return std::visit(Checker{epoch, validators, verifier}, message);
+  return std::visit(MessageChecker{epoch, validators, verifier}, message);
 }
 
 }  // namespace kimberlite::consensus

@@ -83,21 +83,21 @@ void Replica::Impl::adopt_journal(const std::vector<JournalRecord>& journal) {
   for (const JournalRecord& record : journal)
     if (record.vote.epoch == config_.epoch && record.justification) adopt(*record.justification);
   own_.close(certificates_.final_view());
-  decided_sequence_ = own_.last_sequence() - own_.records();
+  decided_sequence_ = own_.last_sequence() - own_.record_count();
 }
 
 Actions Replica::Impl::start(TimeMs now) {
   now_ = tip_since_ = now;
-  peers_.all_heard(View{view_.value - 1});
+  peers_.mark_all_active(View{view_.value - 1});
   const View first{
       std::max(certificates_.final_view().value + 1, view_.value - std::min(view_.value, 2 * validators_))};
   for (View view = first; view <= view_; ++view.value)
-    for (const Vote& vote : own_.cast_in(view)) count(vote);
+    for (const Vote& vote : own_.cast_in(view)) count_vote(vote);
   restore_proposal();
   send_votes(std::nullopt);
   schedule_forward();
-  settle();
-  Actions actions = finish();
+  apply_rules();
+  Actions actions = take_actions();
   checker_.check(nullptr, actions, checker_state());
   return actions;
 }

@@ -37,8 +37,8 @@ ReplicaStatus Replica::status() const {
 Actions Replica::Impl::step(const Input& input, TimeMs now) {
   now_ = std::max(now_, now);
   std::visit([this](const auto& one) { on(one); }, input);
-  settle();
-  Actions actions = finish();
+  apply_rules();
+  Actions actions = take_actions();
   checker_.check(&input, actions, checker_state());
   return actions;
 }
@@ -55,14 +55,14 @@ ReplicaState Replica::Impl::checker_state() const {
 }
 
 /// Applies the rules repeatedly until the state stops changing, then sends the messages and requests that are due.
-void Replica::Impl::settle() {
+void Replica::Impl::apply_rules() {
   do {
     changed_ = false;
     round_.wanted_above.reset();
     round_.wants_finalization = false;
     commit_final();
     finalize_votes();
-    refresh_clocks();
+    refresh_timers();
     lead();
     consider_proposal();
     nullify_if_due();
@@ -74,7 +74,7 @@ void Replica::Impl::settle() {
   retry();
 }
 
-Actions Replica::Impl::finish() {
+Actions Replica::Impl::take_actions() {
   note_deadlines();
   return std::exchange(actions_, Actions{});
 }
@@ -87,22 +87,22 @@ void Replica::Impl::on(const Received& input) {
 }
 
 void Replica::Impl::on_message(const VoteMessage& message, std::optional<ValidatorIndex> from) {
-  if (message.vote.validator == config_.self) return notice_rollback(message.vote);
+  if (message.vote.validator == config_.self) return detect_rollback(message.vote);
   // The final view is not signed, so trust it only if the vote came directly from the voter.
-  const bool own_word = from == message.vote.validator;
-  track(message.vote, own_word ? message.final_view : peers_[message.vote.validator].final_view, own_word);
-  count(message.vote);
+  const bool from_voter = from == message.vote.validator;
+  track_vote(message.vote, from_voter ? message.final_view : peers_[message.vote.validator].final_view, from_voter);
+  count_vote(message.vote);
 }
 
 void Replica::Impl::on_message(const QuorumCertificate& certificate, std::optional<ValidatorIndex> from) {
   if (from) track_certificate(*from, certificate);
-  accept(certificate);
+  accept_certificate(certificate);
 }
 
 void Replica::Impl::on_message(const Proposal& proposal, std::optional<ValidatorIndex> from) {
   const Vote& vote = proposal.vote;
-  if (vote.validator == config_.self) return notice_rollback(vote);
-  track(vote, peers_[vote.validator].final_view, from == vote.validator);
+  if (vote.validator == config_.self) return detect_rollback(vote);
+  track_vote(vote, peers_[vote.validator].final_view, from == vote.validator);
   const bool leads = vote.validator == leader_of(vote.view);
   if (!leads) actions_.refused.push_back({vote.validator, Reason::WRONG_PARTY});
   const bool in_time = vote.view > certificates_.final_view();
@@ -110,7 +110,7 @@ void Replica::Impl::on_message(const Proposal& proposal, std::optional<Validator
   const bool is_wanted = missing_.contains(proposal.block.digest);  // rule 16
   if (leads && in_window && (in_time || is_wanted) && proposals_.emplace(vote.view, proposal).second)
     blocks_.learn(proposal.block);
-  count(vote);
+  count_vote(vote);
 }
 
 void Replica::Impl::on_message(const QuorumCertificateRequest& request, std::optional<ValidatorIndex> from) {
@@ -162,13 +162,13 @@ void Replica::Impl::on(const Verified& input) {
 
 void Replica::Impl::on(const BodyReady& input) {
   blocks_.set_ready(input.block);
-  for (const Vote& vote : own_.release(input.block.digest)) count(vote);  // rule 18
+  for (const Vote& vote : own_.release_withheld(input.block.digest)) count_vote(vote);  // rule 18
 }
 
 void Replica::Impl::on(const Durable& input) {
-  for (const Vote& vote : own_.durable(input.sequence)) {
-    peers_.heard(vote.validator, vote.view);
-    count(vote);
+  for (const Vote& vote : own_.mark_durable(input.sequence)) {
+    peers_.record_vote(vote.validator, vote.view);
+    count_vote(vote);
   }
 }
 
@@ -180,7 +180,7 @@ void Replica::Impl::note_deadline(std::optional<TimeMs> deadline) {
 }
 
 void Replica::Impl::note_deadlines() {
-  note_deadline(timers_.next(now_));
+  note_deadline(timers_.next_deadline(now_));
   note_deadline(retry_at_);
   note_deadline(forward_at_);
   note_deadline(pull_at_);
@@ -213,25 +213,25 @@ ReplicaStatus Replica::Impl::status() const {
   for (std::uint64_t turn = 0; turn < validators_; ++turn)
     if (const View view{view_.value + turn}; skips_leader(view)) status.skipped.push_back(leader_of(view));
   std::sort(status.skipped.begin(), status.skipped.end());
-  status.why = why();
-  if (status.why.empty()) {
-    status.why = why_in_this_view();
-    status.whose = status.leader;
+  status.wait_reason = wait_reason();
+  if (status.wait_reason.empty()) {
+    status.wait_reason = wait_reason_in_view();
+    status.awaited_leader = status.leader;
   }
   return status;
 }
 
-std::string Replica::Impl::why() const {
+std::string Replica::Impl::wait_reason() const {
   if (blocks_.root().closes_epoch) return "storing the block that closed the epoch";
   if (rolled_back_) return "this key signed votes that the journal does not hold: it must not vote again";
   if (catching_up_) return "catching up with the final log";
   if (!missing_.empty()) return "fetching the bodies of " + std::to_string(missing_.size()) + " certified blocks";
   if (round_.wanted_above) return "fetching certificates above view " + std::to_string(round_.wanted_above->value);
-  return working() ? "" : "quiet: nothing to order";
+  return needs_progress() ? "" : "quiet: nothing to order";
 }
 
 // Describes what the replica is waiting for in this view. The caller appends the leader's name.
-std::string Replica::Impl::why_in_this_view() const {
+std::string Replica::Impl::wait_reason_in_view() const {
   if (own_.nullified(view_)) return "waiting for votes to give up the view of";
   const auto proposal = proposals_.find(view_);
   if (proposal == proposals_.end()) return "waiting for the proposal of";

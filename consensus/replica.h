@@ -43,10 +43,10 @@ struct ReplicaStatus {
   Height final_height;
   std::size_t certified_above_final{};
   bool has_work{};
-  bool rolled_back{};                   ///< the journal lacks votes of this key, so voting has stopped
-  std::vector<ValidatorIndex> skipped;  ///< leaders whose next turn is skipped (rules 11, 22)
-  std::string why;                      ///< English description of what the replica is waiting for
-  std::optional<ValidatorIndex> whose;  ///< if set, append this validator's name to `wait_reason`
+  bool rolled_back{};                            ///< the journal lacks votes of this key, so voting has stopped
+  std::vector<ValidatorIndex> skipped;           ///< leaders whose next turn is skipped (rules 11, 22)
+  std::string wait_reason;                       ///< English description of what the replica is waiting for
+  std::optional<ValidatorIndex> awaited_leader;  ///< if set, append this validator's name to `wait_reason`
 };
 
 class Replica {

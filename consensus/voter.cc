@@ -11,13 +11,13 @@ namespace {
 
 /// Number of journal records since the last finalization after which certificates are also saved outside the journal.
 /// It is a small fraction of the journal's capacity, because a record with 57 signatures takes several journal blocks.
-constexpr std::uint64_t kRecordsAloneMax = 64;
+constexpr std::uint64_t kRecordsBeforeKeepingMax = 64;
 
 }  // namespace
 
 // ---- certificates and entering views (rules 1, 12) ----------------------------------------------------------------
 
-void Replica::Impl::count(const Vote& vote) {
+void Replica::Impl::count_vote(const Vote& vote) {
   if (vote.view > horizon()) actions_.refused.push_back({vote.validator, Reason::FIELD_OUT_OF_RANGE});
   if (vote.view > horizon() || too_old(vote.view)) return;
   VoteSet& set = votes_.try_emplace(vote.view, validators_).first->second;
@@ -29,12 +29,12 @@ void Replica::Impl::count(const Vote& vote) {
   auto certificate = set.certificate(vote.kind, vote.block);
   if (!certificate) return;
   if (const BlockRef* block = blocks_.find(vote.block); block != nullptr) certificate->height = block->height;
-  accept(*certificate);
+  accept_certificate(*certificate);
 }
 
-void Replica::Impl::accept(const QuorumCertificate& certificate) {
+void Replica::Impl::accept_certificate(const QuorumCertificate& certificate) {
   count_signers(certificate);
-  const bool again = certificate.block == certificates_.final_block();
+  const bool same_block = certificate.block == certificates_.final_block();
   if (!certificates_.add(certificate)) return;
   changed_ = true;
   if (certificate.kind != VoteKind::kNullify && certificate.view > tip_view_) {
@@ -45,8 +45,8 @@ void Replica::Impl::accept(const QuorumCertificate& certificate) {
     back_off_.reset();  // rule 12
     lost_with_work_ = false;
     forget_decided();
-    decided_sequence_ = own_.last_sequence() - own_.records();
-    if (again) keep_finalization();
+    decided_sequence_ = own_.last_sequence() - own_.record_count();
+    if (same_block) keep_finalization();
   } else if (keeping_) {
     actions_.keep.push_back(certificate);  // rule 18
   }
@@ -57,10 +57,10 @@ void Replica::Impl::count_signers(const QuorumCertificate& certificate) {
   const bool recent = certificate.view <= horizon() && !too_old(certificate.view);
   for (std::size_t i = 0; i < certificate.validators.size(); ++i) {
     const ValidatorIndex signer = certificate.validators[i];
-    peers_.heard(signer, certificate.view);
+    peers_.record_vote(signer, certificate.view);
     const Vote vote{certificate.kind, certificate.epoch,        certificate.view, certificate.block,
                     signer,           certificate.signatures[i]};
-    if (signer == config_.self) notice_rollback(vote);
+    if (signer == config_.self) detect_rollback(vote);
     if (!recent || signer == config_.self) continue;
     const auto added = votes_.try_emplace(vote.view, validators_).first->second.add(vote);
     if (added.contradicts) actions_.evidence.push_back(Evidence{signer, *added.contradicts, vote});
@@ -86,7 +86,7 @@ void Replica::Impl::enter(View view, const QuorumCertificate& by) {
     lost_with_work_ = lost_with_work_ || has_work_ || tip_view_ > certificates_.final_view();
   }
   if (view.value > view_.value + validators_)
-    peers_.all_heard(View{view.value - 1});  // rule 11: we saw no votes in the views we jumped over
+    peers_.mark_all_active(View{view.value - 1});  // rule 11: we saw no votes in the views we jumped over
   view_ = view;
   entered_by_ = by;
   round_ = Round{};
@@ -102,39 +102,40 @@ void Replica::Impl::enter(View view, const QuorumCertificate& by) {
 
 bool Replica::Impl::others_voted() const {
   const auto votes = votes_.find(view_);
-  return votes != votes_.end() && votes->second.heard_other_than(config_.self);
+  return votes != votes_.end() && votes->second.has_vote_from_others(config_.self);
 }
 
 bool Replica::Impl::tip_late(std::int64_t after_ms) const {
   return tip_view_ > certificates_.final_view() && now_ >= later(tip_since_, after_ms);
 }
 
-bool Replica::Impl::working() const {
+bool Replica::Impl::needs_progress() const {
   return has_work_ || tip_late(config_.delta_ms) || others_voted();
 }
 
 // Returns whether a view was finalized within the last f + 2 views: f for consecutive faulty leaders, plus the views in
 // progress. Leaders are skipped for a penalty or a lost connection only while this holds (rules 11 and 22).
-bool Replica::Impl::deciding() const {
+bool Replica::Impl::finalized_recently() const {
   return view_.value <= certificates_.final_view().value + max_faulty(validators_) + 2;
 }
 
-bool Replica::Impl::leader_out_of_reach(View view) const {
+bool Replica::Impl::leader_disconnected(View view) const {
   const ValidatorIndex leader = leader_of(view);
-  return leader != config_.self && deciding() && peers_.out_of_reach(leader, max_faulty(validators_));
+  return leader != config_.self && finalized_recently() && peers_.is_disconnected(leader, max_faulty(validators_));
 }
 
 bool Replica::Impl::skips_leader(View view) const {
-  if (leader_out_of_reach(view)) return true;  // rule 11
+  if (leader_disconnected(view)) return true;  // rule 11
   const ValidatorIndex leader = leader_of(view);
   if (view.value <= validators_ || leader == config_.self) return false;
   const View its_last_turn{view.value - validators_};
-  if (peers_.silent_alone(leader, its_last_turn, quorum(validators_))) return true;                           // rule 11
-  return deciding() && peers_.penalty_skips_turn(leader, view.value / validators_, max_faulty(validators_));  // rule 22
+  if (peers_.silent_while_quorum_active(leader, its_last_turn, quorum(validators_))) return true;  // rule 11
+  return finalized_recently() &&
+         peers_.penalty_skips_turn(leader, view.value / validators_, max_faulty(validators_));  // rule 22
 }
 
-void Replica::Impl::refresh_clocks() {
-  if (!may_vote() || !working()) {
+void Replica::Impl::refresh_timers() {
+  if (!may_vote() || !needs_progress()) {
     timers_.stop();
     retry_at_.reset();
     return;
@@ -142,15 +143,15 @@ void Replica::Impl::refresh_clocks() {
   if (!timers_.running()) {
     round_.skipped = skips_leader(view_);
     timers_.start(now_, back_off_.current_ms(), round_.skipped);
-  } else if (!round_.skipped && leader_out_of_reach(view_)) {
+  } else if (!round_.skipped && leader_disconnected(view_)) {
     // The leader disconnected during its turn. If it already proposed, wait briefly, because the proposal may have
     // reached a quorum.
     round_.skipped = true;
-    timers_.end_by(later(now_, proposals_.contains(view_) ? short_delay_ms() : 0));
+    timers_.cap_deadlines(later(now_, proposals_.contains(view_) ? short_delay_ms() : 0));
   }
   if (proposals_.contains(view_)) timers_.proposal_seen();
   if (!retry_at_) retry_at_ = later(now_, retry_ms());
-  if (timers_.take_halfway(now_) && has_work_ && leader_of(view_) != config_.self)
+  if (timers_.consume_halfway(now_) && has_work_ && leader_of(view_) != config_.self)
     actions_.forward_pool_to = leader_of(view_);
 }
 
@@ -158,7 +159,7 @@ void Replica::Impl::refresh_clocks() {
 
 void Replica::Impl::lead() {
   if (!may_vote() || leader_of(view_) != config_.self || !own_.may_notarize(view_)) return;
-  if (round_.building || !working()) return;
+  if (round_.building || !needs_progress()) return;
   const View parent_view = certificates_.highest_certified_below(view_);
   if (const auto gap = certificates_.first_gap(parent_view, view_); gap) {
     round_.wanted_above = View{gap->value - 1};
@@ -168,13 +169,13 @@ void Replica::Impl::lead() {
   if (!blocks_.ready(parent)) return;
   const BlockRef tip = *blocks_.find(parent);
   const bool undecided = parent_view > certificates_.final_view();
-  const bool crowded = tip.height.value - blocks_.root().height.value >= kCertifiedAboveFinalMax;  // rule 20
+  const bool at_limit = tip.height.value - blocks_.root().height.value >= kCertifiedAboveFinalMax;  // rule 20
   const bool may_build = !round_.build_again_at || now_ >= *round_.build_again_at;
-  if (has_work_ && !crowded && !tip.closes_epoch && may_build) {  // rules 2, 21
+  if (has_work_ && !at_limit && !tip.closes_epoch && may_build) {  // rules 2, 21
     round_.building = BuildRequest{view_, tip};
     round_.building_on = parent_view;
     actions_.build = round_.building;
-  } else if (undecided && (crowded || tip_late(config_.delta_ms + config_.delta_ms / 2))) {  // rule 3
+  } else if (undecided && (at_limit || tip_late(config_.delta_ms + config_.delta_ms / 2))) {  // rule 3
     propose(tip, parent_view);
   }
 }
@@ -195,15 +196,15 @@ void Replica::Impl::consider_proposal() {
   const auto found = proposals_.find(view_);
   if (found == proposals_.end() || round_.proposal_handled || !may_vote() || !own_.may_notarize(view_)) return;
   const Proposal& proposal = found->second;
-  switch (check(proposal)) {
-    case Check::kWaiting:
+  switch (check_proposal(proposal)) {
+    case ProposalCheck::kWaiting:
       return;
-    case Check::kInvalid:
+    case ProposalCheck::kInvalid:
       actions_.refused.push_back({proposal.vote.validator, Reason::PROOF_INVALID});
       round_.proposal_handled = round_.invalid = true;
       changed_ = true;
       return;
-    case Check::kReady:
+    case ProposalCheck::kReady:
       break;
   }
   round_.proposal_handled = true;
@@ -221,28 +222,30 @@ bool Replica::Impl::too_high(Height height) const {
   return height.value > blocks_.root().height.value + kCertifiedAboveFinalMax;
 }
 
-Replica::Impl::Check Replica::Impl::check(const Proposal& proposal) {
-  const bool again = proposal.block.view < view_;
-  const Digest& base = again ? proposal.block.digest : proposal.block.parent;
+Replica::Impl::ProposalCheck Replica::Impl::check_proposal(const Proposal& proposal) {
+  const bool is_reproposal = proposal.block.view < view_;
+  const Digest& base = is_reproposal ? proposal.block.digest : proposal.block.parent;
   // The parent view cannot be below the last final view, because a finalized view is never nullified.
-  if (proposal.parent_view < certificates_.final_view() || proposal.parent_view >= view_) return Check::kInvalid;
+  if (proposal.parent_view < certificates_.final_view() || proposal.parent_view >= view_)
+    return ProposalCheck::kInvalid;
   const auto certified = certificates_.certified_in(proposal.parent_view);
-  if (certified && *certified != base) return Check::kInvalid;
+  if (certified && *certified != base) return ProposalCheck::kInvalid;
   const auto gap = certificates_.first_gap(proposal.parent_view, view_);
   if (!certified || gap) {
     // This cannot underflow: parent_view is at least final_view(), which is always certified, so an uncertified parent
     // view is at least 1.
     round_.wanted_above = View{(certified ? gap->value : proposal.parent_view.value) - 1};
-    return Check::kWaiting;
+    return ProposalCheck::kWaiting;
   }
-  if (!blocks_.ready(base)) return Check::kWaiting;
-  if (!again && proposal.block.height.value != blocks_.find(base)->height.value + 1) return Check::kInvalid;
-  if (!again && blocks_.find(base)->closes_epoch) return Check::kInvalid;  // rule 21
+  if (!blocks_.ready(base)) return ProposalCheck::kWaiting;
+  if (!is_reproposal && proposal.block.height.value != blocks_.find(base)->height.value + 1)
+    return ProposalCheck::kInvalid;
+  if (!is_reproposal && blocks_.find(base)->closes_epoch) return ProposalCheck::kInvalid;  // rule 21
   if (too_high(proposal.block.height)) {
     round_.wants_finalization = true;
-    return Check::kWaiting;
+    return ProposalCheck::kWaiting;
   }
-  return Check::kReady;
+  return ProposalCheck::kReady;
 }
 
 bool Replica::Impl::leader_nullified() const {
@@ -260,7 +263,7 @@ TimeMs Replica::Impl::invalid_due() const {
 void Replica::Impl::nullify_if_due() {
   if (!may_vote() || !own_.may_nullify(view_)) return;
   const bool invalid = round_.invalid && now_ >= invalid_due();
-  const bool due = invalid || leader_nullified() || timers_.leader_late(now_) || timers_.view_late(now_);
+  const bool due = invalid || leader_nullified() || timers_.leader_timed_out(now_) || timers_.view_timed_out(now_);
   if (!due) return;
   const Vote vote = cast(VoteKind::kNullify, view_, Digest{}).vote;  // rule 6
   actions_.send_after_persist.push_back(Outgoing{std::nullopt, VoteMessage{vote, certificates_.final_view()}});
@@ -291,7 +294,7 @@ JournalRecord& Replica::Impl::cast(VoteKind kind, View view, const Digest& block
   std::optional<QuorumCertificate> justification;
   if (kind == VoteKind::kFinalize)
     justification = *certificates_.notarization(view);
-  else if (!own_.spoke_in(view))
+  else if (!own_.voted_in(view))
     justification = entered_by_;
   changed_ = true;
   JournalRecord& record = actions_.persist.emplace_back(own_.record(vote, std::move(justification)));
@@ -303,7 +306,7 @@ JournalRecord& Replica::Impl::cast(VoteKind kind, View view, const Digest& block
 // nullification of every view since the last certified one. If all journals had overwritten one of these and all nodes
 // lost power, no block could ever be proposed again.
 void Replica::Impl::keep_certificates() {
-  if (keeping_ || own_.last_sequence() - decided_sequence_ <= kRecordsAloneMax) return;
+  if (keeping_ || own_.last_sequence() - decided_sequence_ <= kRecordsBeforeKeepingMax) return;
   keeping_ = true;
   for (QuorumCertificate& certificate : certificates_.above(certificates_.final_view(), certificates_.size()))
     actions_.keep.push_back(std::move(certificate));
@@ -311,7 +314,7 @@ void Replica::Impl::keep_certificates() {
 
 // Call after a commit, which deletes all kept certificates from disk, including those of views that are still
 // undecided.
-void Replica::Impl::keep_anew() {
+void Replica::Impl::restart_keeping_certificates() {
   keeping_ = false;
   keep_certificates();
 }

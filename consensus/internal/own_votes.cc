@@ -26,60 +26,61 @@ View highest_view_dropped(const std::vector<JournalRecord>& journal, Epoch epoch
 }  // namespace
 
 OwnVotes::OwnVotes(const std::vector<JournalRecord>& journal, Epoch epoch,
-                   const std::function<bool(const Digest&)>& body_here) {
+                   const std::function<bool(const Digest&)>& has_body) {
   for (const JournalRecord& record : journal) {
     KIMBERLITE_ASSERT(record.sequence > last_sequence_, "journal records in ascending sequence");
     last_sequence_ = record.sequence;
     if (record.vote.epoch != epoch) continue;
     remember(record.vote);
-    const bool held = record.vote.kind == VoteKind::kNotarize && !body_here(record.vote.block);
-    (held ? withheld_ : said_[record.vote.view].cast).push_back(record.vote);
+    const bool held = record.vote.kind == VoteKind::kNotarize && !has_body(record.vote.block);
+    (held ? withheld_ : by_view_[record.vote.view].cast).push_back(record.vote);
   }
   // In a view that we voted to nullify, resend only the nullify vote. A validator that could not nullify the view
   // already has its notarization, and so does not need our notarize vote.
-  for (auto& [view, said] : said_)
-    if (said.nullified) std::erase_if(said.cast, [](const Vote& vote) { return vote.kind == VoteKind::kNotarize; });
+  for (auto& [view, recorded] : by_view_)
+    if (recorded.nullified)
+      std::erase_if(recorded.cast, [](const Vote& vote) { return vote.kind == VoteKind::kNotarize; });
   closed_ = highest_view_dropped(journal, epoch);
 }
 
 void OwnVotes::remember(const Vote& vote) {
-  Said& said = said_[vote.view];
+  ViewVotes& recorded = by_view_[vote.view];
   switch (vote.kind) {
     case VoteKind::kNotarize:
-      said.notarized = vote.block;
+      recorded.notarized = vote.block;
       return;
     case VoteKind::kNullify:
-      said.nullified = true;
+      recorded.nullified = true;
       return;
     case VoteKind::kFinalize:
-      said.finalized = vote.block;
+      recorded.finalized = vote.block;
       return;
   }
 }
 
 bool OwnVotes::may_notarize(View view) const {
   if (view <= closed_) return false;
-  const auto found = said_.find(view);
-  return found == said_.end() || (!found->second.notarized && !found->second.nullified && !found->second.finalized);
+  const auto found = by_view_.find(view);
+  return found == by_view_.end() || (!found->second.notarized && !found->second.nullified && !found->second.finalized);
 }
 
 bool OwnVotes::may_nullify(View view) const {
   if (view <= closed_) return false;
-  const auto found = said_.find(view);
-  return found == said_.end() || (!found->second.nullified && !found->second.finalized);
+  const auto found = by_view_.find(view);
+  return found == by_view_.end() || (!found->second.nullified && !found->second.finalized);
 }
 
 bool OwnVotes::may_finalize(View view, const Digest& block) const {
   if (view <= closed_) return false;
-  const auto found = said_.find(view);
-  if (found == said_.end()) return true;
-  const Said& said = found->second;
-  return !said.nullified && !said.finalized && (!said.notarized || *said.notarized == block);
+  const auto found = by_view_.find(view);
+  if (found == by_view_.end()) return true;
+  const ViewVotes& recorded = found->second;
+  return !recorded.nullified && !recorded.finalized && (!recorded.notarized || *recorded.notarized == block);
 }
 
-bool OwnVotes::said(const Vote& vote) const {
-  const auto found = said_.find(vote.view);
-  if (found == said_.end()) return false;
+bool OwnVotes::contains(const Vote& vote) const {
+  const auto found = by_view_.find(vote.view);
+  if (found == by_view_.end()) return false;
   switch (vote.kind) {
     case VoteKind::kNotarize:
       return found->second.notarized == vote.block;
@@ -92,8 +93,8 @@ bool OwnVotes::said(const Vote& vote) const {
 }
 
 bool OwnVotes::nullified(View view) const {
-  const auto found = said_.find(view);
-  return found != said_.end() && found->second.nullified;
+  const auto found = by_view_.find(view);
+  return found != by_view_.end() && found->second.nullified;
 }
 
 JournalRecord OwnVotes::record(const Vote& vote, std::optional<QuorumCertificate> justification) {
@@ -106,20 +107,20 @@ JournalRecord OwnVotes::record(const Vote& vote, std::optional<QuorumCertificate
   return JournalRecord{last_sequence_, vote, std::move(justification)};
 }
 
-std::vector<Vote> OwnVotes::durable(std::uint64_t sequence) {
+std::vector<Vote> OwnVotes::mark_durable(std::uint64_t sequence) {
   std::vector<Vote> votes;
   for (; !pending_.empty() && pending_.front().first <= sequence; pending_.pop_front()) {
     const Vote& vote = votes.emplace_back(pending_.front().second);
-    if (const auto found = said_.find(vote.view); found != said_.end()) found->second.cast.push_back(vote);
+    if (const auto found = by_view_.find(vote.view); found != by_view_.end()) found->second.cast.push_back(vote);
   }
   return votes;
 }
 
-std::vector<Vote> OwnVotes::release(const Digest& block) {
+std::vector<Vote> OwnVotes::release_withheld(const Digest& block) {
   std::vector<Vote> released;
   for (const Vote& vote : withheld_) {
-    const auto found = said_.find(vote.view);
-    if (vote.block != block || found == said_.end() || found->second.nullified) continue;
+    const auto found = by_view_.find(vote.view);
+    if (vote.block != block || found == by_view_.end() || found->second.nullified) continue;
     found->second.cast.push_back(vote);
     released.push_back(vote);
   }
@@ -128,27 +129,28 @@ std::vector<Vote> OwnVotes::release(const Digest& block) {
 }
 
 std::vector<Vote> OwnVotes::cast_in(View view) const {
-  const auto found = said_.find(view);
-  return found == said_.end() ? std::vector<Vote>{} : found->second.cast;
+  const auto found = by_view_.find(view);
+  return found == by_view_.end() ? std::vector<Vote>{} : found->second.cast;
 }
 
 std::vector<Vote> OwnVotes::finalizes_above(View view, std::size_t limit) const {
   std::vector<Vote> votes;
-  for (auto said = said_.rbegin(); said != said_.rend() && said->first > view && votes.size() < limit; ++said)
-    for (const Vote& vote : said->second.cast)
+  for (auto recorded = by_view_.rbegin(); recorded != by_view_.rend() && recorded->first > view && votes.size() < limit;
+       ++recorded)
+    for (const Vote& vote : recorded->second.cast)
       if (vote.kind == VoteKind::kFinalize) votes.push_back(vote);
   return votes;
 }
 
 void OwnVotes::close(View view) {
   closed_ = std::max(closed_, view);
-  said_.erase(said_.begin(), said_.upper_bound(view));
+  by_view_.erase(by_view_.begin(), by_view_.upper_bound(view));
 }
 
-std::uint64_t OwnVotes::records() const {
+std::uint64_t OwnVotes::record_count() const {
   std::uint64_t count = 0;
-  for (const auto& [view, said] : said_)
-    count += (said.notarized ? 1U : 0U) + (said.nullified ? 1U : 0U) + (said.finalized ? 1U : 0U);
+  for (const auto& [view, recorded] : by_view_)
+    count += (recorded.notarized ? 1U : 0U) + (recorded.nullified ? 1U : 0U) + (recorded.finalized ? 1U : 0U);
   return count;
 }
 

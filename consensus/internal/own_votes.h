@@ -22,7 +22,7 @@ class OwnVotes {
   OwnVotes() = default;
   /// Restores this epoch's votes from `journal` (oldest record first). A notarize vote whose body is missing was never
   /// sent, and is withheld until release_withheld(). REQUIRES: ascending sequences.
-  OwnVotes(const std::vector<JournalRecord>& journal, Epoch epoch, const std::function<bool(const Digest&)>& body_here);
+  OwnVotes(const std::vector<JournalRecord>& journal, Epoch epoch, const std::function<bool(const Digest&)>& has_body);
   /// Starts a new epoch without votes. Journal sequences continue after `last_sequence`.
   explicit OwnVotes(std::uint64_t last_sequence) : last_sequence_(last_sequence) {}
 
@@ -33,18 +33,18 @@ class OwnVotes {
   /// A finalize vote is allowed once per open view, unless we voted to nullify it or to notarize a different block.
   [[nodiscard]] bool may_finalize(View view, const Digest& block) const;
   /// Returns whether a vote with this kind, view and block was recorded.
-  [[nodiscard]] bool said(const Vote& vote) const;
+  [[nodiscard]] bool contains(const Vote& vote) const;
   [[nodiscard]] bool nullified(View view) const;
   /// Returns whether any vote was recorded in this view.
-  [[nodiscard]] bool spoke_in(View view) const { return said_.contains(view); }
+  [[nodiscard]] bool voted_in(View view) const { return by_view_.contains(view); }
 
   /// Records a new vote and returns its journal record. REQUIRES: the matching may_*() function allows the vote.
   JournalRecord record(const Vote& vote, std::optional<QuorumCertificate> justification);
   /// Marks the records up to `sequence` as durable and returns their votes in order.
-  std::vector<Vote> durable(std::uint64_t sequence);
+  std::vector<Vote> mark_durable(std::uint64_t sequence);
   /// Returns the withheld votes for `block`, which may be sent once its body is available. Drops those whose view we
   /// have since voted to nullify.
-  std::vector<Vote> release(const Digest& block);
+  std::vector<Vote> release_withheld(const Digest& block);
   /// Durable votes of a view, in the order in which they were cast.
   [[nodiscard]] std::vector<Vote> cast_in(View view) const;
   /// Durable finalize votes of views above `view`, newest first, at most `limit`.
@@ -54,12 +54,12 @@ class OwnVotes {
   /// The highest closed view. No further votes are allowed in views up to this one.
   [[nodiscard]] View closed() const { return closed_; }
   /// Number of recorded votes in views that are still open.
-  [[nodiscard]] std::uint64_t records() const;
+  [[nodiscard]] std::uint64_t record_count() const;
   /// Sequence of the newest record, created or restored; 0 if there is none.
   [[nodiscard]] std::uint64_t last_sequence() const { return last_sequence_; }
 
  private:
-  struct Said {
+  struct ViewVotes {
     std::optional<Digest> notarized;
     bool nullified{};
     std::optional<Digest> finalized;
@@ -68,7 +68,7 @@ class OwnVotes {
   void remember(const Vote& vote);
 
   View closed_;
-  std::map<View, Said> said_;
+  std::map<View, ViewVotes> by_view_;
   std::deque<std::pair<std::uint64_t, Vote>> pending_;  ///< sequence and vote of each record that is not yet durable
   std::vector<Vote> withheld_;
   std::uint64_t last_sequence_ = 0;

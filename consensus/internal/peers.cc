@@ -4,46 +4,46 @@
 
 namespace kimberlite::consensus {
 
-void PeerBook::heard(ValidatorIndex validator, View view) {
-  peers_[validator].heard = std::max(peers_[validator].heard, view);
+void PeerTracker::record_vote(ValidatorIndex validator, View view) {
+  peers_[validator].last_vote_view = std::max(peers_[validator].last_vote_view, view);
 }
 
-void PeerBook::all_heard(View view) {
-  for (Peer& peer : peers_) peer.heard = std::max(peer.heard, view);
+void PeerTracker::mark_all_active(View view) {
+  for (Peer& peer : peers_) peer.last_vote_view = std::max(peer.last_vote_view, view);
 }
 
-bool PeerBook::silent_alone(ValidatorIndex validator, View since, std::size_t quorum_size) const {
-  if (peers_[validator].heard >= since) return false;
+bool PeerTracker::silent_while_quorum_active(ValidatorIndex validator, View since, std::size_t quorum_size) const {
+  if (peers_[validator].last_vote_view >= since) return false;
   const auto active =
-      std::count_if(peers_.begin(), peers_.end(), [&](const Peer& peer) { return peer.heard >= since; });
+      std::count_if(peers_.begin(), peers_.end(), [&](const Peer& peer) { return peer.last_vote_view >= since; });
   return static_cast<std::size_t>(active) >= quorum_size;
 }
 
-void PeerBook::record_lost_turn(ValidatorIndex validator) {
+void PeerTracker::record_lost_turn(ValidatorIndex validator) {
   std::uint8_t& penalty = peers_[validator].penalty;
   if (penalty < kLeaderPenaltyMax) ++penalty;
 }
 
-void PeerBook::record_used_turn(ValidatorIndex validator) {
+void PeerTracker::record_used_turn(ValidatorIndex validator) {
   std::uint8_t& penalty = peers_[validator].penalty;
   if (penalty > 0) --penalty;
 }
 
-bool PeerBook::penalty_skips_turn(ValidatorIndex validator, std::uint64_t turn, std::size_t faulty_max) const {
+bool PeerTracker::penalty_skips_turn(ValidatorIndex validator, std::uint64_t turn, std::size_t faulty_max) const {
   const std::uint8_t penalty = peers_[validator].penalty;
   if (turn % (std::uint64_t{1} << penalty) == 0) return false;
   const auto penalized = std::count_if(peers_.begin(), peers_.end(), [](const Peer& peer) { return peer.penalty > 0; });
   return static_cast<std::size_t>(penalized) <= faulty_max;
 }
 
-bool PeerBook::out_of_reach(ValidatorIndex validator, std::size_t faulty_max) const {
-  if (!peers_[validator].out_of_reach) return false;
-  return static_cast<std::size_t>(std::ranges::count_if(peers_, &Peer::out_of_reach)) <= faulty_max;
+bool PeerTracker::is_disconnected(ValidatorIndex validator, std::size_t faulty_max) const {
+  if (!peers_[validator].disconnected) return false;
+  return static_cast<std::size_t>(std::ranges::count_if(peers_, &Peer::disconnected)) <= faulty_max;
 }
 
-std::size_t PeerBook::ahead_of(View view) const {
+std::size_t PeerTracker::count_ahead_of(View view) const {
   return static_cast<std::size_t>(
-      std::count_if(peers_.begin(), peers_.end(), [&](const Peer& peer) { return peer.reached > view; }));
+      std::count_if(peers_.begin(), peers_.end(), [&](const Peer& peer) { return peer.reached_view > view; }));
 }
 
 }  // namespace kimberlite::consensus

@@ -15,30 +15,30 @@ inline constexpr std::uint8_t kLeaderPenaltyMax = 10;
 
 /// The state that this replica tracks for one validator.
 struct Peer {
-  View reached;              ///< highest view that the peer is known to have entered
+  View reached_view;         ///< highest view that the peer is known to have entered
   View final_view;           ///< highest final view that the peer reported
-  View heard;                ///< highest view in which a vote by the peer was seen
+  View last_vote_view;       ///< highest view in which a vote by the peer was seen
   std::uint8_t penalty{};    ///< turns lost, minus turns that ended in a certified block (rule 22)
-  bool out_of_reach{};       ///< there is no connection to the peer
+  bool disconnected{};       ///< there is no connection to the peer
   bool needs_pull{};         ///< the peer reported a view above ours since our last request
   bool owed_certificate{};   ///< the peer voted in a past view and needs our latest certificate
   bool owed_finalization{};  ///< the peer voted without knowing our newest finalization
 };
 
-class PeerBook {
+class PeerTracker {
  public:
-  explicit PeerBook(std::size_t validators) : peers_(validators) {}
+  explicit PeerTracker(std::size_t validators) : peers_(validators) {}
 
   [[nodiscard]] Peer& operator[](ValidatorIndex validator) { return peers_[validator]; }
   [[nodiscard]] const Peer& operator[](ValidatorIndex validator) const { return peers_[validator]; }
   [[nodiscard]] ValidatorIndex size() const { return static_cast<ValidatorIndex>(peers_.size()); }
 
   /// Records that a vote by `validator` was seen in `view`, directly or inside a certificate.
-  void heard(ValidatorIndex validator, View view);
+  void record_vote(ValidatorIndex validator, View view);
   /// Treats all validators as having voted in `view`, so that silence is measured from that view on.
-  void all_heard(View view);
+  void mark_all_active(View view);
   /// Returns whether `validator` has not voted in or after view `since`, while at least `quorum_size` validators have.
-  [[nodiscard]] bool silent_alone(ValidatorIndex validator, View since, std::size_t quorum_size) const;
+  [[nodiscard]] bool silent_while_quorum_active(ValidatorIndex validator, View since, std::size_t quorum_size) const;
   /// Raises the penalty of a leader whose turn ended without a certified block although it had time and there was work.
   void record_lost_turn(ValidatorIndex validator);
   /// Lowers the penalty of a leader whose turn ended in a certified block.
@@ -49,9 +49,9 @@ class PeerBook {
   [[nodiscard]] bool penalty_skips_turn(ValidatorIndex validator, std::uint64_t turn, std::size_t faulty_max) const;
   /// Returns whether the connection to `validator` is down. Returns false while more than `faulty_max` validators are
   /// disconnected, because the fault then lies with the network or with this replica.
-  [[nodiscard]] bool out_of_reach(ValidatorIndex validator, std::size_t faulty_max) const;
+  [[nodiscard]] bool is_disconnected(ValidatorIndex validator, std::size_t faulty_max) const;
   /// Returns the number of validators known to be in a view above `view`.
-  [[nodiscard]] std::size_t ahead_of(View view) const;
+  [[nodiscard]] std::size_t count_ahead_of(View view) const;
 
  private:
   std::vector<Peer> peers_;

@@ -54,12 +54,12 @@ class Replica::Impl {
     bool requested_finalization{};
   };
   /// A block body that must be fetched.
-  struct Missing {
+  struct MissingBody {
     TimeMs since;
     std::optional<TimeMs> requested_at;
     bool tried{};  ///< verification of the block's proposal was already requested
   };
-  enum class Check { kReady, kWaiting, kInvalid };
+  enum class ProposalCheck { kReady, kWaiting, kInvalid };
 
   // replica.cc
   void on(const Received& input);
@@ -77,40 +77,40 @@ class Replica::Impl {
   void on_message(const QuorumCertificate& certificate, std::optional<ValidatorIndex> from);
   void on_message(const Proposal& proposal, std::optional<ValidatorIndex> from);
   void on_message(const QuorumCertificateRequest& request, std::optional<ValidatorIndex> from);
-  void settle();
-  Actions finish();
+  void apply_rules();
+  Actions take_actions();
   [[nodiscard]] ReplicaState checker_state() const;
   void note_deadline(std::optional<TimeMs> deadline);
   void note_deadlines();
-  [[nodiscard]] std::string why() const;
-  [[nodiscard]] std::string why_in_this_view() const;
+  [[nodiscard]] std::string wait_reason() const;
+  [[nodiscard]] std::string wait_reason_in_view() const;
 
   // voter.cc
-  void count(const Vote& vote);
-  void accept(const QuorumCertificate& certificate);
+  void count_vote(const Vote& vote);
+  void accept_certificate(const QuorumCertificate& certificate);
   void count_signers(const QuorumCertificate& certificate);
   void update_leader_penalty(const QuorumCertificate& ended_by);
   void enter(View view, const QuorumCertificate& by);
-  void refresh_clocks();
+  void refresh_timers();
   void lead();
   void propose(const BlockRef& block, View parent_view);
   void consider_proposal();
   [[nodiscard]] bool too_high(Height height) const;
-  [[nodiscard]] Check check(const Proposal& proposal);
+  [[nodiscard]] ProposalCheck check_proposal(const Proposal& proposal);
   [[nodiscard]] TimeMs invalid_due() const;
   void nullify_if_due();
   void finalize_votes();
   JournalRecord& cast(VoteKind kind, View view, const Digest& block);
   void keep_certificates();
-  void keep_anew();
+  void restart_keeping_certificates();
   void keep_finalization();
   [[nodiscard]] bool leader_contradicted(View view) const;
   [[nodiscard]] bool leader_nullified() const;
   [[nodiscard]] bool others_voted() const;
-  [[nodiscard]] bool working() const;
+  [[nodiscard]] bool needs_progress() const;
   [[nodiscard]] bool tip_late(std::int64_t after_ms) const;
-  [[nodiscard]] bool deciding() const;
-  [[nodiscard]] bool leader_out_of_reach(View view) const;
+  [[nodiscard]] bool finalized_recently() const;
+  [[nodiscard]] bool leader_disconnected(View view) const;
   [[nodiscard]] bool skips_leader(View view) const;
 
   // finality.cc
@@ -118,15 +118,15 @@ class Replica::Impl {
   void commit(const std::vector<BlockRef>& path);
   void forget_decided();
   void forget_old_views();
-  void try_proposal(const Digest& digest, Missing& missing);
+  void try_proposal(const Digest& digest, MissingBody& missing);
   void plan_fetches();
   [[nodiscard]] std::map<Digest, std::vector<ValidatorIndex>> wanted_bodies() const;
 
   // exchange.cc
-  void track(const Vote& vote, View final_view, bool own_word);
+  void track_vote(const Vote& vote, View final_view, bool from_voter);
   void track_certificate(ValidatorIndex from, const QuorumCertificate& certificate);
-  void raise(ValidatorIndex validator, View reached);
-  void notice_rollback(const Vote& vote);
+  void advance_peer(ValidatorIndex validator, View reached);
+  void detect_rollback(const Vote& vote);
   void schedule_forward();
   void forward_certificates();
   void pull_certificates();
@@ -136,7 +136,7 @@ class Replica::Impl {
   void send_initial_requests();
   void serve_certificate_request(const QuorumCertificateRequest& request, ValidatorIndex to);
   void send_position(ValidatorIndex to);
-  void show_own_votes(ValidatorIndex peer);  // sends a peer its own newest votes
+  void echo_peer_votes(ValidatorIndex peer);  // sends a peer its own newest votes
   void send_votes(std::optional<ValidatorIndex> to);
   void send(std::optional<ValidatorIndex> to, Message message);
 
@@ -190,9 +190,9 @@ class Replica::Impl {
 
   bool catching_up_{};
   std::optional<TimeMs> commit_stuck_since_;
-  std::map<Digest, Missing> missing_;
+  std::map<Digest, MissingBody> missing_;
 
-  PeerBook peers_;
+  PeerTracker peers_;
   std::optional<TimeMs> forward_at_;
   View forward_view_;
   std::optional<TimeMs> pull_at_;

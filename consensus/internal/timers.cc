@@ -24,19 +24,19 @@ void ViewTimers::stop() {
   forward_at_.reset();
 }
 
-void ViewTimers::end_by(TimeMs deadline) {
+void ViewTimers::cap_deadlines(TimeMs deadline) {
   if (leader_deadline_) leader_deadline_ = earlier(leader_deadline_, deadline);
   if (view_deadline_) view_deadline_ = earlier(view_deadline_, deadline);
   forward_at_.reset();
 }
 
-bool ViewTimers::take_halfway(TimeMs now) {
+bool ViewTimers::consume_halfway(TimeMs now) {
   if (!forward_at_ || *forward_at_ > now) return false;
   forward_at_.reset();
   return true;
 }
 
-std::optional<TimeMs> ViewTimers::next(TimeMs now) const {
+std::optional<TimeMs> ViewTimers::next_deadline(TimeMs now) const {
   std::optional<TimeMs> soonest;
   for (const auto& deadline : {leader_deadline_, view_deadline_, forward_at_})
     if (deadline && *deadline > now) soonest = earlier(soonest, deadline);

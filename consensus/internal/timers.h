@@ -45,17 +45,17 @@ class ViewTimers {
   void start(TimeMs now, std::int64_t delta_ms, bool skip_leader);
   void stop();
   /// Shortens both running timers so that they expire no later than `deadline`.
-  void end_by(TimeMs deadline);
+  void cap_deadlines(TimeMs deadline);
   /// Stops the leader timer because a proposal has arrived. The view timer keeps running.
   void proposal_seen() { leader_deadline_.reset(), forward_at_.reset(); }
 
   [[nodiscard]] bool running() const { return view_deadline_.has_value(); }
-  [[nodiscard]] bool leader_late(TimeMs now) const { return leader_deadline_ && *leader_deadline_ <= now; }
-  [[nodiscard]] bool view_late(TimeMs now) const { return view_deadline_ && *view_deadline_ <= now; }
+  [[nodiscard]] bool leader_timed_out(TimeMs now) const { return leader_deadline_ && *leader_deadline_ <= now; }
+  [[nodiscard]] bool view_timed_out(TimeMs now) const { return view_deadline_ && *view_deadline_ <= now; }
   /// Returns true exactly once, when half of the leader timeout has passed.
-  bool take_halfway(TimeMs now);
+  bool consume_halfway(TimeMs now);
   /// Returns the earliest deadline after `now`.
-  [[nodiscard]] std::optional<TimeMs> next(TimeMs now) const;
+  [[nodiscard]] std::optional<TimeMs> next_deadline(TimeMs now) const;
 
  private:
   std::optional<TimeMs> leader_deadline_;

@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::size_t kKinds = 3;
 
-std::size_t place(VoteKind kind) {
+std::size_t kind_index(VoteKind kind) {
   return static_cast<std::size_t>(kind) - 1;
 }
 
@@ -19,7 +19,7 @@ VoteSet::VoteSet(std::size_t validators)
 
 const std::optional<Vote>& VoteSet::slot(VoteKind kind, ValidatorIndex validator) const {
   KIMBERLITE_ASSERT(validator < validators_, "a validator of the set");
-  return votes_[place(kind) * validators_ + validator];
+  return votes_[kind_index(kind) * validators_ + validator];
 }
 
 std::optional<Vote> VoteSet::contradiction(const Vote& vote) const {
@@ -42,7 +42,7 @@ VoteSet::Added VoteSet::add(const Vote& vote) {
     added.contradicts = contradiction(vote);
     contradicted_[vote.validator] = added.contradicts.has_value();
   }
-  auto& mine = votes_[place(vote.kind) * validators_ + vote.validator];
+  auto& mine = votes_[kind_index(vote.kind) * validators_ + vote.validator];
   if (!mine) {
     mine = vote;
     added.fresh = true;
@@ -82,14 +82,14 @@ std::vector<Vote> VoteSet::cast_by(ValidatorIndex validator) const {
   return votes;
 }
 
-bool VoteSet::heard(ValidatorIndex validator) const {
+bool VoteSet::has_voted(ValidatorIndex validator) const {
   return has(VoteKind::kNotarize, validator) || has(VoteKind::kNullify, validator) ||
          has(VoteKind::kFinalize, validator);
 }
 
-bool VoteSet::heard_other_than(std::optional<ValidatorIndex> self) const {
+bool VoteSet::has_vote_from_others(std::optional<ValidatorIndex> self) const {
   for (ValidatorIndex validator = 0; validator < validators_; ++validator)
-    if (validator != self && heard(validator)) return true;
+    if (validator != self && has_voted(validator)) return true;
   return false;
 }
 

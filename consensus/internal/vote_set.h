@@ -31,9 +31,9 @@ class VoteSet {
   [[nodiscard]] bool has(VoteKind kind, ValidatorIndex validator) const { return slot(kind, validator).has_value(); }
   /// Returns the votes of a validator (at most three).
   [[nodiscard]] std::vector<Vote> cast_by(ValidatorIndex validator) const;
-  [[nodiscard]] bool heard(ValidatorIndex validator) const;
+  [[nodiscard]] bool has_voted(ValidatorIndex validator) const;
   /// Returns whether any validator other than `self` has voted.
-  [[nodiscard]] bool heard_other_than(std::optional<ValidatorIndex> self) const;
+  [[nodiscard]] bool has_vote_from_others(std::optional<ValidatorIndex> self) const;
   [[nodiscard]] bool contradicted(ValidatorIndex validator) const { return contradicted_[validator]; }
 
  private:

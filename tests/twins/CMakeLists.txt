@@ -12,7 +12,7 @@ add_test(NAME twins.depth_3_proposals_pass COMMAND twins --depth 3 --proposals-p
 add_executable(twins_finalize_after_nullify)
 target_link_libraries(twins_finalize_after_nullify PRIVATE twins_network)
 kimberlite_break(twins_finalize_after_nullify kimberlite_consensus consensus/internal/own_votes.cc
-  "return !said.nullified && !said.finalized &&" "return !said.finalized &&")
+  "return !recorded.nullified && !recorded.finalized &&" "return !recorded.finalized &&")
 add_test(NAME twins.finalize_after_nullify_breaks_S1
   COMMAND twins_finalize_after_nullify --depth 3 --proposals-pass --expect S1)
 add_test(NAME twins.finalize_after_nullify_breaks_S3 COMMAND twins_finalize_after_nullify --depth 3 --expect S3)

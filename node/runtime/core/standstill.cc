@@ -19,7 +19,8 @@ std::string why_it_stands(const Reach& reach, const ValidatorSet& validators, co
            std::to_string(validators.quorum_size()) + " are needed; waits for" + waited_for;
   }
   if (!reach.stalled) return "";
-  return replica.whose ? replica.why + " " + validators[*replica.whose].participant : replica.why;
+  return replica.awaited_leader ? replica.wait_reason + " " + validators[*replica.awaited_leader].participant
+                                : replica.wait_reason;
 }
 
 }  // namespace kimberlite::runtime

@@ -134,8 +134,8 @@ std::string Deployment::standing() const {
     }
     const auto status = node->replica().status();
     words += "height " + std::to_string(node->height().value) + ", view " + std::to_string(status.view.value) +
-             ", final view " + std::to_string(status.final_view.value) + ", " + status.why +
-             (status.whose ? " validator " + std::to_string(*status.whose) : "");
+             ", final view " + std::to_string(status.final_view.value) + ", " + status.wait_reason +
+             (status.awaited_leader ? " validator " + std::to_string(*status.awaited_leader) : "");
   }
   return words;
 }

@@ -503,7 +503,7 @@ std::string Deployment::describe_nodes() const {
              std::to_string(status.replica.view.value) + ", pool " + std::to_string(status.pool_envelopes) + ", " +
              (status.votes ? "votes" : "follows") + ", " + (active(id) ? "" : "key of no voter, ") +
              (impaired_.contains(id) ? honest(id) ? "impaired, " : "lies, " : "") + status.why + " / " +
-             status.replica.why;
+             status.replica.wait_reason;
   }
   return words;
 }

@@ -9,7 +9,7 @@
 namespace kimberlite::consensus::bench {
 namespace {
 
-std::set<ValidatorIndex> told(const Actions& actions) {
+std::set<ValidatorIndex> certificate_recipients(const Actions& actions) {
   std::set<ValidatorIndex> peers;
   for (const auto& [to, certificate] : sent<QuorumCertificate>(actions)) peers.insert(*to);
   return peers;
@@ -50,7 +50,7 @@ TEST(Rule10Forward, ResendsCertificateToPeerVotingInPastView) {
   bench.wait(kDelta / 4);
   bench.vote(VoteKind::kNullify, 2, {}, others[1]);
   const Actions actions = bench.wait(kDelta / 4);
-  ASSERT_TRUE(told(actions).contains(others[1]));
+  ASSERT_TRUE(certificate_recipients(actions).contains(others[1]));
   EXPECT_EQ(sent<QuorumCertificate>(actions)[0].second.view.value + 1, bench.view());
 }
 
@@ -65,7 +65,7 @@ TEST(Rule10Forward, RelayedOldVoteTriggersNoCertificate) {
   const auto old = [&](ValidatorIndex from) {
     bench.step(Received{from, VoteMessage{make_vote(VoteKind::kNullify, 2, {}, others[1]), View{0}}});
     bench.step(Received{from, Proposal{kFirst, make_vote(VoteKind::kNotarize, 1, kFirst.digest, others[1]), View{0}}});
-    return told(bench.wait(kDelta / 4));
+    return certificate_recipients(bench.wait(kDelta / 4));
   };
   EXPECT_TRUE(old(others[0]).empty());
   EXPECT_TRUE(old(others[1]).contains(others[1]));
@@ -312,7 +312,7 @@ TEST(Rule19Evidence, VotesOfADecidedViewChangeNothingElse) {
     EXPECT_TRUE(actions.persist.empty() && actions.fetch.empty() && actions.evidence.empty());
   }
   bench.wait(kDelta);
-  EXPECT_EQ(bench.status().why.find("fetching the bodies of 2"), std::string::npos);
+  EXPECT_EQ(bench.status().wait_reason.find("fetching the bodies of 2"), std::string::npos);
   EXPECT_EQ(bench.view(), 6U);
 }
 

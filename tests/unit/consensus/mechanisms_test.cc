@@ -115,7 +115,7 @@ RC_GTEST_PROP(OwnVotes, NeverAllowAContradiction, ()) {
     if (!allowed) continue;
     journal.push_back(own.record(vote, std::nullopt));
     RC_ASSERT(journal.back().sequence == journal.size());
-    RC_ASSERT(own.said(vote));
+    RC_ASSERT(own.contains(vote));
     // Restoring from the journal must give the same behaviour.
     if (*rc::gen::inRange(0, 4) == 0) own = OwnVotes(journal, Epoch{1}, [](const Digest&) { return true; });
   }
@@ -126,13 +126,13 @@ TEST(OwnVotes, BecomeDurableInOrder) {
   own.record(make_vote(VoteKind::kNotarize, 1, digest_of(1), 0), std::nullopt);
   own.record(make_vote(VoteKind::kFinalize, 1, digest_of(1), 0), std::nullopt);
   EXPECT_TRUE(own.cast_in(View{1}).empty());
-  EXPECT_EQ(own.durable(1).size(), 1U);
+  EXPECT_EQ(own.mark_durable(1).size(), 1U);
   EXPECT_EQ(own.cast_in(View{1}).size(), 1U);
   EXPECT_TRUE(own.finalizes_above(View{0}, 9).empty());
-  EXPECT_EQ(own.durable(2).size(), 1U);
+  EXPECT_EQ(own.mark_durable(2).size(), 1U);
   EXPECT_EQ(own.finalizes_above(View{0}, 9).size(), 1U);
   EXPECT_TRUE(own.finalizes_above(View{1}, 9).empty());
-  EXPECT_TRUE(own.durable(2).empty());
+  EXPECT_TRUE(own.mark_durable(2).empty());
 }
 
 TEST(OwnVotes, WrappedJournalClosesViewsUpToOldestVote) {
@@ -165,38 +165,38 @@ TEST(ViewTimers, ASkippedLeaderHasNoTime) {
   ViewTimers timers;
   EXPECT_FALSE(timers.running());
   timers.start(TimeMs{50}, 1000, true);
-  EXPECT_TRUE(timers.leader_late(TimeMs{50}));
-  EXPECT_TRUE(timers.view_late(TimeMs{50}));
+  EXPECT_TRUE(timers.leader_timed_out(TimeMs{50}));
+  EXPECT_TRUE(timers.view_timed_out(TimeMs{50}));
   timers.start(TimeMs{50}, 1000, false);
-  EXPECT_EQ(timers.next(TimeMs{50}), TimeMs{1050});
-  EXPECT_TRUE(timers.take_halfway(TimeMs{1050}));
-  EXPECT_FALSE(timers.take_halfway(TimeMs{1050}));
-  EXPECT_FALSE(timers.leader_late(TimeMs{2049}));
-  EXPECT_TRUE(timers.leader_late(TimeMs{2050}));
+  EXPECT_EQ(timers.next_deadline(TimeMs{50}), TimeMs{1050});
+  EXPECT_TRUE(timers.consume_halfway(TimeMs{1050}));
+  EXPECT_FALSE(timers.consume_halfway(TimeMs{1050}));
+  EXPECT_FALSE(timers.leader_timed_out(TimeMs{2049}));
+  EXPECT_TRUE(timers.leader_timed_out(TimeMs{2050}));
   timers.proposal_seen();
-  EXPECT_FALSE(timers.leader_late(TimeMs{9999}));
-  EXPECT_EQ(timers.next(TimeMs{2050}), TimeMs{3050});
+  EXPECT_FALSE(timers.leader_timed_out(TimeMs{9999}));
+  EXPECT_EQ(timers.next_deadline(TimeMs{2050}), TimeMs{3050});
 }
 
 TEST(PeerTracker, PeerIsSilentOnlyWhileQuorumIsActive) {
-  PeerBook peers(4);
-  for (const ValidatorIndex active : {1U, 2U}) peers.heard(active, View{20});
-  EXPECT_FALSE(peers.silent_alone(0, View{12}, 3)) << "perhaps it is we who hear nothing";
-  peers.heard(3, View{12});
-  EXPECT_TRUE(peers.silent_alone(0, View{12}, 3));
-  peers.heard(0, View{12});
-  EXPECT_FALSE(peers.silent_alone(0, View{12}, 3));
+  PeerTracker peers(4);
+  for (const ValidatorIndex active : {1U, 2U}) peers.record_vote(active, View{20});
+  EXPECT_FALSE(peers.silent_while_quorum_active(0, View{12}, 3)) << "perhaps it is we who hear nothing";
+  peers.record_vote(3, View{12});
+  EXPECT_TRUE(peers.silent_while_quorum_active(0, View{12}, 3));
+  peers.record_vote(0, View{12});
+  EXPECT_FALSE(peers.silent_while_quorum_active(0, View{12}, 3));
 }
 
 /// Counts the skipped turns of validator 0 among 1,024 consecutive turns.
-std::size_t skipped_turns(const PeerBook& peers, std::size_t faulty_max) {
+std::size_t skipped_turns(const PeerTracker& peers, std::size_t faulty_max) {
   std::size_t count = 0;
   for (std::uint64_t turn = 0; turn < 1024; ++turn) count += peers.penalty_skips_turn(0, turn, faulty_max) ? 1U : 0U;
   return count;
 }
 
 TEST(PeerTracker, PenaltyDoublesIntervalBetweenTurns) {
-  PeerBook peers(4);
+  PeerTracker peers(4);
   EXPECT_EQ(skipped_turns(peers, 1), 0U);
   for (const std::size_t turns_with_time : {512U, 256U, 128U, 64U, 32U, 16U, 8U, 4U, 2U, 1U, 1U}) {
     peers.record_lost_turn(0);
@@ -210,7 +210,7 @@ TEST(PeerTracker, PenaltyDoublesIntervalBetweenTurns) {
 }
 
 TEST(PeerTracker, PenaltiesAreIgnoredIfMoreThanFLeadersHaveOne) {
-  PeerBook peers(7);
+  PeerTracker peers(7);
   peers.record_lost_turn(0);
   peers.record_lost_turn(1);
   EXPECT_TRUE(peers.penalty_skips_turn(0, 1, 2));

@@ -14,7 +14,7 @@ namespace {
 /// A reference model that keeps the votes in a list and searches it linearly.
 struct NaiveVotes {
   std::vector<Vote> first_of_kind;
-  std::set<ValidatorIndex> told;
+  std::set<ValidatorIndex> reported;
 
   bool add(const Vote& vote, bool& contradicts) {
     bool clash = false;
@@ -27,7 +27,7 @@ struct NaiveVotes {
       if (kinds == std::set{VoteKind::kNullify, VoteKind::kFinalize}) clash = true;
       if (kinds == std::set{VoteKind::kNotarize, VoteKind::kFinalize} && old.block != vote.block) clash = true;
     }
-    contradicts = clash && told.insert(vote.validator).second;
+    contradicts = clash && reported.insert(vote.validator).second;
     if (!known) first_of_kind.push_back(vote);
     return !known;
   }
@@ -75,12 +75,12 @@ RC_GTEST_PROP(VoteSet, MatchesNaiveList, ()) {
 
 TEST(VoteSet, ReportsWhichValidatorsVoted) {
   VoteSet votes(4);
-  EXPECT_FALSE(votes.heard_other_than(std::nullopt));
+  EXPECT_FALSE(votes.has_vote_from_others(std::nullopt));
   votes.add(make_vote(VoteKind::kNullify, 5, {}, 2));
-  EXPECT_TRUE(votes.heard(2));
-  EXPECT_FALSE(votes.heard(1));
-  EXPECT_FALSE(votes.heard_other_than(2));
-  EXPECT_TRUE(votes.heard_other_than(1));
+  EXPECT_TRUE(votes.has_voted(2));
+  EXPECT_FALSE(votes.has_voted(1));
+  EXPECT_FALSE(votes.has_vote_from_others(2));
+  EXPECT_TRUE(votes.has_vote_from_others(1));
 }
 
 }  // namespace

@@ -30,7 +30,7 @@ std::string describe(TestNetwork& network) {
     const auto status = network.node(code).status();
     out += "\n" + code + ": height " + std::to_string(status.tip.height.value) + " view " +
            std::to_string(status.core.replica.view.value) + " pool " + std::to_string(status.core.pool_envelopes) +
-           " " + status.core.replica.why + "; " + status.core.why;
+           " " + status.core.replica.wait_reason + "; " + status.core.why;
   }
   return out;
 }
@@ -51,7 +51,7 @@ TEST(Node, FourAgreeOnEvents) {
     const auto& from = kFour[i % 4];
     const auto result = network.submit(kFour[(i + 1) % 4], network.issue(from, kFour[(i + 2) % 4], i));
     ASSERT_EQ(result.outcome, Outcome::kFinal)
-        << i << " " << result.refusal.message << " " << network.node("BW").status().core.replica.why;
+        << i << " " << result.refusal.message << " " << network.node("BW").status().core.replica.wait_reason;
   }
   EXPECT_TRUE(network.wait_equal(1));
   const auto value = test::must(network.node("IN").snapshot()->get("certificate/BW-0000001"));
@@ -113,7 +113,7 @@ TEST(Node, RestartedNodeCatchesUp) {
   // With another node stopped, the quorum needs the restarted node's vote.
   network.stop("AE");
   EXPECT_EQ(network.submit("IN", network.issue("IN", "EC", 61)).outcome, Outcome::kFinal)
-      << network.node("IN").status().core.replica.why;
+      << network.node("IN").status().core.replica.wait_reason;
 }
 
 TEST(Node, TwoOfFourDownNothingIsFinalAndNothingLost) {
@@ -304,7 +304,7 @@ TEST(Node, WipedNodeLearnsOfItsOwnVotesFromPeers) {
   network.stop("EC");
   network.stop("IN");
   const auto waits_for_votes = [&] {
-    return network.node("AE").status().core.replica.why.starts_with("waiting for votes");
+    return network.node("AE").status().core.replica.wait_reason.starts_with("waiting for votes");
   };
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
   // AE is the only peer left, so a signature that BW verifies from now on is AE's vote.
@@ -317,7 +317,7 @@ TEST(Node, WipedNodeLearnsOfItsOwnVotesFromPeers) {
   network.submit("BW", network.issue("BW", "EC", 1), 100);
   while ((!waits_for_votes() || verified_by_bw() == verified_before) && std::chrono::steady_clock::now() < deadline)
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
-  ASSERT_TRUE(waits_for_votes()) << network.node("AE").status().core.replica.why;
+  ASSERT_TRUE(waits_for_votes()) << network.node("AE").status().core.replica.wait_reason;
   ASSERT_GT(verified_by_bw(), verified_before);
   network.stop("AE");
   std::filesystem::remove_all(network.configuration("AE").data_dir);
