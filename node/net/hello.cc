@@ -9,22 +9,22 @@ namespace kimberlite::net {
 
 namespace {
 
-constexpr std::string_view kRulesWord = ", rules ";
+constexpr std::string_view kRulesSeparator = ", rules ";
 
 }  // namespace
 
 std::string software_with_rules(std::string_view software, std::uint32_t rules) {
-  return std::string(software).append(kRulesWord).append(std::to_string(rules));
+  return std::string(software).append(kRulesSeparator).append(std::to_string(rules));
 }
 
-std::string_view software_alone(std::string_view software) {
-  return software.substr(0, software.rfind(kRulesWord));
+std::string_view software_without_rules(std::string_view software) {
+  return software.substr(0, software.rfind(kRulesSeparator));
 }
 
-std::uint32_t rules_named_in(std::string_view software) {
-  const std::size_t word = software.rfind(kRulesWord);
+std::uint32_t rules_version_in(std::string_view software) {
+  const std::size_t word = software.rfind(kRulesSeparator);
   if (word == std::string_view::npos) return 1;
-  const std::string_view digits = software.substr(word + kRulesWord.size());
+  const std::string_view digits = software.substr(word + kRulesSeparator.size());
   std::uint32_t rules = 0;
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), rules);
   return error == std::errc() && end == digits.data() + digits.size() && rules > 0 ? rules : 1;
@@ -62,7 +62,7 @@ Result<PeerHello> read_hello(std::string_view frame, const Digest& chain_id, Tim
                 "a clock after 1970, not " + std::to_string(hello.clock_ms()));
   }
   return PeerHello{hello.software(), hello.clock_ms() - now.value, hello.final_height(),
-                   rules_named_in(hello.software())};
+                   rules_version_in(hello.software())};
 }
 
 }  // namespace kimberlite::net

@@ -23,9 +23,9 @@ inline constexpr std::size_t kHelloBytesMax = 4 * 1024;
 /// field of its own, because releases that predate rules versions close the connection on any unknown field.
 std::string software_with_rules(std::string_view software, std::uint32_t rules);
 /// Removes the suffix added by software_with_rules, if present.
-std::string_view software_alone(std::string_view software);
+std::string_view software_without_rules(std::string_view software);
 /// Returns the rules version in a string made by software_with_rules, or 1 if the string has none.
-std::uint32_t rules_named_in(std::string_view software);
+std::uint32_t rules_version_in(std::string_view software);
 
 /// Returns a serialised PeerMessage that contains our Hello.
 std::string encode_hello(const Digest& chain_id, std::string_view software, TimeMs now, std::uint64_t final_height);

@@ -41,7 +41,7 @@ inline constexpr std::int64_t kBackoffMaxMs = 5'000;
 /// response still reaches the right peer.
 inline constexpr std::size_t kPeersMax = 1'024;
 /// A peer whose clock differs from ours by more than this is logged.
-inline constexpr std::int64_t kClockApartMaxMs = 10'000;
+inline constexpr std::int64_t kClockOffsetMaxMs = 10'000;
 
 /// Message priorities, highest first.
 enum class Priority : std::uint8_t { kVote, kProposal, kEnvelope, kCatchUp };
@@ -73,7 +73,7 @@ struct NetworkOptions {
 /// The content of a peer's Hello, whose chain id and protocol have been checked.
 struct PeerHello {
   std::string software;
-  std::int64_t clock_apart_ms{};  ///< the peer's wall clock minus ours
+  std::int64_t clock_offset_ms{};  ///< the peer's wall clock minus ours
   std::uint64_t final_height{};
   std::uint32_t rules{1};  ///< the newest rules version that the peer supports
 };
@@ -96,7 +96,7 @@ struct NetworkHandlers {
 struct PeerState {
   std::string participant;
   std::string address;  ///< host:port
-  bool named{};         ///< listed in the latest set_peers() call
+  bool configured{};    ///< listed in the latest set_peers() call
   bool connected{};
   std::uint64_t bytes_sent{};  ///< includes frame headers, but not TLS overhead
   std::uint64_t bytes_received{};

@@ -114,14 +114,14 @@ std::vector<std::optional<std::size_t>> Network::set_peers(const std::vector<Pee
   std::vector<std::optional<std::size_t>> indices;
   for (const PeerAddress& peer : peers) {
     indices.push_back(index_for(peer.key));
-    if (indices.back()) peers_[*indices.back()]->link.name(peer.participant, peer.address);
+    if (indices.back()) peers_[*indices.back()]->link.configure(peer.participant, peer.address);
   }
-  asio::post(context_, [this, indices, peers] { name_peers(indices, peers); });
+  asio::post(context_, [this, indices, peers] { apply_peer_list(indices, peers); });
   return indices;
 }
 
-void Network::name_peers(const std::vector<std::optional<std::size_t>>& indices,
-                         const std::vector<PeerAddress>& peers) {
+void Network::apply_peer_list(const std::vector<std::optional<std::size_t>>& indices,
+                              const std::vector<PeerAddress>& peers) {
   accepted_keys_.clear();
   std::vector<bool> kept(count());
   for (std::size_t i = 0; i < indices.size(); ++i) {
@@ -135,16 +135,16 @@ void Network::name_peers(const std::vector<std::optional<std::size_t>>& indices,
     peer.address = address ? std::optional(*address) : std::nullopt;
     accepted_keys_.push_back(peer.key);
     index_by_key_.emplace(peer.key, index);
-    const bool is_new = !std::exchange(peer.named, true);
+    const bool is_new = !std::exchange(peer.configured, true);
     if (is_new || address_is_new) connect_to(index);
   }
   for (std::size_t i = 0; i < kept.size(); ++i)
-    if (!kept[i] && peers_[i]->named) unname(*peers_[i]);
+    if (!kept[i] && peers_[i]->configured) remove_peer(*peers_[i]);
 }
 
-void Network::unname(Peer& peer) {
-  peer.named = false;
-  peer.link.unname();
+void Network::remove_peer(Peer& peer) {
+  peer.configured = false;
+  peer.link.unconfigure();
   index_by_key_.erase(peer.key);
   peer.retry.cancel();
   const Error why = transport_error("it is no validator any more");
@@ -262,7 +262,7 @@ std::chrono::milliseconds Network::back_off(const Peer& peer) const {
 // Outgoing connections.
 
 bool Network::should_connect(const Peer& peer) {
-  return peer.named &&
+  return peer.configured &&
          (peer.initiator == Initiator::kSelf || (peer.initiator == Initiator::kSmallerKey && peer.our_key_is_smaller));
 }
 
@@ -384,7 +384,7 @@ void Network::closed(const std::shared_ptr<Connection>& connection, const Error&
 void Network::connection_lost(std::size_t index, const Error& why, Fault fault) {
   Peer& peer = *peers_[index];
   peer.connection.reset();
-  peer.link.shut(why.to_string());
+  peer.link.close(why.to_string());
   const SteadyTime now = std::chrono::steady_clock::now();
   const bool lasted = now - peer.connected_at >= std::chrono::milliseconds(kBackoffMaxMs);
   if (fault == Fault::kPeer) {
@@ -393,7 +393,7 @@ void Network::connection_lost(std::size_t index, const Error& why, Fault fault) 
   } else if (lasted) {
     peer.failures = 0;
   }
-  if (!peer.named)
+  if (!peer.configured)
     peer.failures = 0;
   else if (should_connect(peer))
     schedule_reconnect(index);
@@ -406,11 +406,11 @@ void Network::attempt_failed(std::size_t index, const Error& why) {
   Peer& peer = *peers_[index];
   const SteadyTime now = std::chrono::steady_clock::now();
   if (now < peer.refused_until) return;  // keep the more useful error that ended the last connection
-  const std::string sentence = why.to_string();
-  peer.link.note_error(sentence);
+  const std::string message = why.to_string();
+  peer.link.note_error(message);
   // A connecting peer controls the error text, so rate-limit reports even if each attempt has a different one.
-  if (peer.connection || sentence == peer.reported || now < peer.quiet_until) return;
-  peer.reported = sentence;
+  if (peer.connection || message == peer.reported || now < peer.quiet_until) return;
+  peer.reported = message;
   peer.quiet_until = now + std::chrono::milliseconds(kBackoffMaxMs);
   handlers_.disconnected(index, why);
 }

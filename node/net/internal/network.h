@@ -68,8 +68,8 @@ class Network final : public PeerNetwork, private ConnectionOwner {
     const PublicKey key;
     const bool our_key_is_smaller;  ///< by default the side with the smaller key connects
     Initiator initiator{};
-    PeerLink link;  // thread-safe; all other members belong to the network thread
-    bool named{};   ///< listed in the latest set_peers() call
+    PeerLink link;      // thread-safe; all other members belong to the network thread
+    bool configured{};  ///< listed in the latest set_peers() call
     std::optional<HostPort> address;
     std::shared_ptr<InboundBudget> inbound;
     std::shared_ptr<Connection> connection;  ///< the established connection, or null
@@ -106,8 +106,8 @@ class Network final : public PeerNetwork, private ConnectionOwner {
   [[nodiscard]] std::optional<Error> refusal_of(const PublicKey& key) const;
   [[nodiscard]] std::chrono::milliseconds back_off(const Peer& peer) const;
   std::optional<std::size_t> index_for(const PublicKey& key);
-  void name_peers(const std::vector<std::optional<std::size_t>>& indices, const std::vector<PeerAddress>& peers);
-  void unname(Peer& peer);
+  void apply_peer_list(const std::vector<std::optional<std::size_t>>& indices, const std::vector<PeerAddress>& peers);
+  void remove_peer(Peer& peer);
   [[nodiscard]] std::size_t count() const { return count_.load(std::memory_order_acquire); }
   [[nodiscard]] static bool should_connect(const Peer& peer);
   void connect_to(std::size_t index);

@@ -19,16 +19,16 @@ void PeerLink::fill(std::string& out, std::size_t bytes_max) {
   fetch_due_ = out.size() > before;
 }
 
-void PeerLink::name(const std::string& participant, const std::string& address) {
+void PeerLink::configure(const std::string& participant, const std::string& address) {
   const std::lock_guard lock(mutex_);
   state_.participant = participant;
   state_.address = address;
-  state_.named = true;
+  state_.configured = true;
 }
 
-void PeerLink::unname() {
+void PeerLink::unconfigure() {
   const std::lock_guard lock(mutex_);
-  state_.named = false;
+  state_.configured = false;
 }
 
 void PeerLink::open() {
@@ -38,7 +38,7 @@ void PeerLink::open() {
   fetch_due_ = false;
 }
 
-void PeerLink::shut(const std::string& why) {
+void PeerLink::close(const std::string& why) {
   const std::lock_guard lock(mutex_);
   queue_.clear();
   state_.connected = false;

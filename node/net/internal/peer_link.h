@@ -25,13 +25,13 @@ class PeerLink {
   void fill(std::string& out, std::size_t bytes_max);
 
   /// Marks the peer as configured and records its participant and address.
-  void name(const std::string& participant, const std::string& address);
+  void configure(const std::string& participant, const std::string& address);
   /// Marks the peer as removed from the peer list.
-  void unname();
+  void unconfigure();
   /// Marks the peer as connected, so that push() accepts messages.
   void open();
   /// Marks the peer as disconnected and drops all queued messages.
-  void shut(const std::string& why);
+  void close(const std::string& why);
   /// Records the error of a failed connection attempt.
   void note_error(const std::string& why);
   /// Counts a received frame of this size.

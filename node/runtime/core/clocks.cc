@@ -21,7 +21,7 @@ std::int64_t middle_clock(std::vector<std::int64_t> others) {
 // The limits are asymmetric. A slow clock sees new blocks as future-dated, which is tolerated only briefly. A fast
 // clock sees them as old, which is tolerated for about a minute.
 bool costs_the_vote(std::int64_t ahead_ms) {
-  return ahead_ms < -net::kClockApartMaxMs || ahead_ms > kBlockTimeAheadMaxMs + kBlockTimeBehindMaxMs;
+  return ahead_ms < -net::kClockOffsetMaxMs || ahead_ms > kBlockTimeAheadMaxMs + kBlockTimeBehindMaxMs;
 }
 
 std::string clock_in_words(std::int64_t ahead_ms) {

@@ -37,14 +37,14 @@ void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
                   .software = hello.software,
                   .told_height = Height{hello.final_height},
                   .signed_size = notes_[peer].signed_size,
-                  .clock_ms = wall_now_ms().value + hello.clock_apart_ms - steady_now_ms().value,
+                  .clock_ms = wall_now_ms().value + hello.clock_offset_ms - steady_now_ms().value,
                   .connected_at = NodeClock::now()};
   const std::string name = membership_.name_of(peer);
   const auto validator = membership_.validator_of(peer);
   had_inbound_connection_ = had_inbound_connection_ || (validator && should_connect_to_us(*validator));
   log_event(Level::kInfo, "peer_connected", {{"participant", name}, {"final_height", hello.final_height}});
-  if (std::abs(hello.clock_apart_ms) > net::kClockApartMaxMs)
-    log_event(Level::kWarn, "clock_apart", {{"participant", name}, {"ms", std::to_string(hello.clock_apart_ms)}});
+  if (std::abs(hello.clock_offset_ms) > net::kClockOffsetMaxMs)
+    log_event(Level::kWarn, "clock_apart", {{"participant", name}, {"ms", std::to_string(hello.clock_offset_ms)}});
   right_.hear_height(peer, hello.final_height);
   if (!announced_voting_) send_voting_status(peer);
   greet(peer);

@@ -82,7 +82,7 @@ ValidatorStatus Core::status_of(consensus::ValidatorIndex validator, std::int64_
     out.clock_ahead_ms = -middle_ms;
   } else if (note != nullptr) {
     out.height = std::max(note->told_height, height_of(note->signed_size));
-    out.software = net::software_alone(note->software);
+    out.software = net::software_without_rules(note->software);
     out.rules = note->rules;
     out.clock_ahead_ms = note->clock_ms ? ahead_of_us(*note) - middle_ms : 0;
   }
@@ -155,7 +155,7 @@ CoreStatus Core::status() const {
   out.recovery_conflicts = conflicts.size();
   out.warnings.insert(out.warnings.end(), conflicts.begin(), conflicts.end());
   if (is_halted()) out.role = conflicts_.halt_reason();
-  if (std::abs(out.clock_ahead_ms) > net::kClockApartMaxMs)
+  if (std::abs(out.clock_ahead_ms) > net::kClockOffsetMaxMs)
     out.warnings.push_back("this node's clock is " + clock_in_words(out.clock_ahead_ms) + ": set it");
   if (auto inbound_warning = inbound_connection_warning(); !inbound_warning.empty())
     out.warnings.push_back(std::move(inbound_warning));
@@ -165,7 +165,7 @@ CoreStatus Core::status() const {
       out.offline.push_back(one.participant);
       reach.offline.emplace_back(one.participant, offline_reason(validator, one.clock_ahead_ms).value_or(""));
     }
-    if (validator != membership_.place() && std::abs(one.clock_ahead_ms) > net::kClockApartMaxMs)
+    if (validator != membership_.place() && std::abs(one.clock_ahead_ms) > net::kClockOffsetMaxMs)
       out.warnings.push_back("the clock of " + one.participant + " is " + clock_in_words(one.clock_ahead_ms));
     out.by_validator.push_back(std::move(one));
   }

@@ -428,7 +428,7 @@ class RunningNode final : public Node {
       add(peers[peer], out.peer_totals);
       // A replaced key stays a peer so that its node can learn of the change. List it only while it is connected.
       const bool expected = core().membership().validator_of(peer).has_value();
-      if (peers[peer].named && (expected || peers[peer].connected)) out.peers.push_back(peers[peer]);
+      if (peers[peer].configured && (expected || peers[peer].connected)) out.peers.push_back(peers[peer]);
     }
     const storage::StoreStatistics store = startup_.store->statistics();
     out.synced_writes = core().journal_syncs() + store.synced_writes;

@@ -42,7 +42,7 @@ void hold_connections(std::uint16_t port, std::size_t count, const std::function
   std::vector<std::unique_ptr<net::RawPeer>> held;
   std::size_t made = 0;
   while (!stop.stop_requested()) {
-    std::erase_if(held, [](const auto& peer) { return !peer || peer->over(); });
+    std::erase_if(held, [](const auto& peer) { return !peer || peer->is_closed(); });
     for (std::size_t i = 0; i < kReplacedARound && held.size() < count && !stop.stop_requested(); ++i) {
       const std::string bytes_to_send = payload(made++);
       held.push_back(open_idle_connection(port, bytes_to_send));
@@ -77,7 +77,7 @@ void anonymous_tls_handshakes(const AttackContext& context, const std::stop_toke
   auto tls = net::make_tls_context(SecretKey::generate());
   while (tls && !stop.stop_requested()) {
     if (const auto peer = open_idle_connection(peer_port(context), {}); peer && peer->handshake(tls->native_handle()))
-      peer->greet(context.network.genesis().chain_id);
+      peer->exchange_hellos(context.network.genesis().chain_id);
     ++stats.connections;
   }
 }

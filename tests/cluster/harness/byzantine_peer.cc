@@ -85,7 +85,7 @@ ByzantinePeer::ByzantinePeer(DaemonNetwork& network, std::string code)
 std::unique_ptr<net::RawPeer> ByzantinePeer::connect(const std::string& node, std::chrono::seconds timeout) const {
   try {
     auto peer = std::make_unique<net::RawPeer>(port_of(network_.peer_address(node)), 0, "127.0.0.1", timeout);
-    const bool greeted = peer->handshake(tls_.native_handle()) && peer->greet(network_.genesis().chain_id);
+    const bool greeted = peer->handshake(tls_.native_handle()) && peer->exchange_hellos(network_.genesis().chain_id);
     return greeted ? std::move(peer) : nullptr;
   } catch (const std::system_error&) {
     return nullptr;  // The node did not accept the connection.

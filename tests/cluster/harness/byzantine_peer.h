@@ -34,9 +34,9 @@ std::vector<std::string> in_connection_order(const DaemonNetwork& network);
 
 /// A source of bytes to send to a node.
 struct Flood {
-  std::function<std::string()> next;  ///< Returns the next frames, or nothing to pause briefly.
-  net::RawPeer::Heard on_frame = {};  ///< Called with each frame from the node.
-  bool reads = true;                  ///< If false, the node's frames are never read.
+  std::function<std::string()> next;         ///< Returns the next frames, or nothing to pause briefly.
+  net::RawPeer::FrameHandler on_frame = {};  ///< Called with each frame from the node.
+  bool reads = true;                         ///< If false, the node's frames are never read.
 };
 
 /// The traffic of an attack, summed over its threads.

@@ -85,12 +85,12 @@ TEST_F(HostilePeers, RejectsUnauthenticatedConnections) {
                                    std::string(5'000, '\xff'), std::string("\x16\x03\x01\xff\xff", 5)}) {
     net::RawPeer peer(target_port());
     peer.write_plain(bytes);
-    if (bytes.size() > 5) EXPECT_TRUE(peer.closed());
+    if (bytes.size() > 5) EXPECT_TRUE(peer.wait_closed());
   }
   for (int i = 0; i < 3; ++i) {
     net::RawPeer peer(target_port());
     peer.handshake(SecretKey::generate());
-    EXPECT_TRUE(peer.closed());
+    EXPECT_TRUE(peer.wait_closed());
   }
   expect_serving(1);
   EXPECT_TRUE(
@@ -148,7 +148,7 @@ TEST_F(HostilePeers, ValidatorThatBreaksTheProtocol) {
     const auto peer = establish(byzantine);
     ASSERT_NE(peer, nullptr);
     EXPECT_TRUE(peer->write(row.bytes));
-    EXPECT_TRUE(peer->closed());
+    EXPECT_TRUE(peer->wait_closed());
     expect_serving(++number);
   }
   // Send an incomplete frame.

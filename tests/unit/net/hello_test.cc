@@ -20,7 +20,7 @@ TEST(Hello, RoundTrips) {
   const auto hello = read_hello(encode_hello(kOurs, "kimberlited 0.1", TimeMs{1'002'500}, 77), kOurs, kNow);
   ASSERT_TRUE(hello.has_value()) << hello.error().to_string();
   EXPECT_EQ(hello->software, "kimberlited 0.1");
-  EXPECT_EQ(hello->clock_apart_ms, 2500);
+  EXPECT_EQ(hello->clock_offset_ms, 2500);
   EXPECT_EQ(hello->final_height, 77U);
 }
 
@@ -73,7 +73,7 @@ TEST(Hello, FarFutureClockIsAcceptedAndMeasured) {
   constexpr std::int64_t kLatest = std::numeric_limits<std::int64_t>::max();
   const auto hello = read_hello(altered([](v1::Hello& h) { h.set_clock_ms(kLatest); }), kOurs, kNow);
   ASSERT_TRUE(hello.has_value());
-  EXPECT_EQ(hello->clock_apart_ms, kLatest - kNow.value);
+  EXPECT_EQ(hello->clock_offset_ms, kLatest - kNow.value);
 }
 
 TEST(Hello, AnotherMessageIsRefused) {

@@ -43,9 +43,9 @@ TEST(LostKeepalive, IdleConnectionSurvivesOneLoss) {
   const auto unanswered = [&] { return unanswered_keepalives(node.port(), peer.local_port()); };
   ASSERT_EQ(unanswered(), 0);
 
-  peer.go_deaf();
+  peer.start_dropping_packets();
   ASSERT_TRUE(node.wait_until([&] { return unanswered() != 0; }));
-  peer.hear_again();
+  peer.stop_dropping_packets();
   ASSERT_EQ(unanswered(), 1) << "the connection stands, and one keepalive was lost";
   ASSERT_TRUE(node.wait_until([&] { return unanswered() != 1; }));
   ASSERT_EQ(unanswered(), 0) << "the next one was answered";

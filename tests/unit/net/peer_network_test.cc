@@ -36,7 +36,7 @@ TEST_F(PeerNetworkTest, NodesConnectAndExchange) {
   ASSERT_TRUE(connecting.wait_connects(1));
   EXPECT_EQ(connecting.hellos()[0].software, "test node");
   EXPECT_EQ(connecting.hellos()[0].final_height, 42U);
-  EXPECT_LT(std::abs(connecting.hellos()[0].clock_apart_ms), kClockApartMaxMs);
+  EXPECT_LT(std::abs(connecting.hellos()[0].clock_offset_ms), kClockOffsetMaxMs);
 
   const std::string large(kFrameBytesMax, 'L');
   connecting.send(0, Priority::kVote, "vote");
@@ -63,7 +63,7 @@ TEST_F(PeerNetworkTest, RemovedPeerIsDisconnectedUntilAddedAgain) {
   ASSERT_TRUE(listening.wait_connects(1));
   EXPECT_TRUE(listening.network().set_peers({}).empty());
   ASSERT_TRUE(listening.wait_disconnects(1));
-  EXPECT_FALSE(listening.state(0).named);
+  EXPECT_FALSE(listening.state(0).configured);
   ASSERT_TRUE(listening.wait_refused(1)) << "it dials again, and is a stranger now";
   const auto again = listening.network().set_peers({{"AA", initiator_.public_key(), ""}});
   EXPECT_EQ(again, std::vector<std::optional<std::size_t>>{0});
@@ -181,8 +181,8 @@ TEST_F(PeerNetworkTest, APeersClockIsMeasured) {
   constexpr std::int64_t kHourMs = 3'600'000;
   peer.write_frame(encode_hello(test_chain_id(), "late", TimeMs{wall_clock_now().value - kHourMs}, 0));
   ASSERT_TRUE(listening.wait_connects(1));
-  EXPECT_LT(listening.hellos()[0].clock_apart_ms, -kHourMs + 60'000);
-  EXPECT_GT(listening.hellos()[0].clock_apart_ms, -kHourMs - 60'000);
+  EXPECT_LT(listening.hellos()[0].clock_offset_ms, -kHourMs + 60'000);
+  EXPECT_GT(listening.hellos()[0].clock_offset_ms, -kHourMs - 60'000);
 }
 
 TEST_F(PeerNetworkTest, AnIdleConnectionIsSilent) {
@@ -250,7 +250,7 @@ TEST_F(PeerNetworkTest, ANewConnectionReplacesTheOld) {
     return fresh->handshake(initiator_) && fresh->write_frame(raw_hello()) && fresh->read_frame().has_value();
   }));
   ASSERT_TRUE(listening.wait_connects(2));
-  EXPECT_TRUE(half_open.closed());
+  EXPECT_TRUE(half_open.wait_closed());
   ASSERT_EQ(listening.disconnects().size(), 1U);
   EXPECT_NE(listening.disconnects()[0].message.find("replaced"), std::string::npos);
   EXPECT_TRUE(listening.state(0).connected);

@@ -21,7 +21,7 @@ class PeerRefusalTest : public testing::Test {
   const SecretKey& initiator_ = keys_[0];
   const SecretKey& listener_ = keys_[1];
   const SecretKey& greater_ = keys_[2];
-  const SecretKey& stranger_ = keys_[3];
+  const SecretKey& unknown_ = keys_[3];
   TestNode node_{listener_, {{&initiator_, 1}}};
 
   /// Returns a connection that has completed the Hello exchange.
@@ -45,12 +45,11 @@ class PeerRefusalTest : public testing::Test {
   }
 
   /// Checks that a client is refused with the message `why`, during or right after the TLS handshake.
-  void expect_stranger_refused(const SecretKey& key, const std::function<void(SSL_CTX*)>& alter,
-                               const std::string& why) {
+  void expect_client_refused(const SecretKey& key, const std::function<void(SSL_CTX*)>& alter, const std::string& why) {
     RawPeer peer(node_.port());
     // In TLS 1.3 the client's handshake may finish before the server has checked the client's certificate.
     if (peer.handshake(key, alter)) peer.write_frame(raw_hello());
-    EXPECT_TRUE(peer.closed());
+    EXPECT_TRUE(peer.wait_closed());
     EXPECT_TRUE(node_.wait_refused(1));
     EXPECT_NE(node_.network().listener().last_refusal.find(why), std::string::npos)
         << node_.network().listener().last_refusal;
@@ -63,7 +62,7 @@ class PeerRefusalTest : public testing::Test {
     const auto peer = established(1);
     EXPECT_TRUE(peer->write(bytes));
     EXPECT_TRUE(node_.wait_disconnects(1));
-    EXPECT_TRUE(peer->closed());
+    EXPECT_TRUE(peer->wait_closed());
     EXPECT_EQ(node_.disconnects()[0].reason, Reason::MALFORMED);
     EXPECT_NE(node_.disconnects()[0].message.find(why), std::string::npos) << node_.disconnects()[0].message;
     EXPECT_EQ(node_.state(0).punishments, 1U);
@@ -89,12 +88,12 @@ class PeerRefusalTest : public testing::Test {
 
 TEST_F(PeerRefusalTest, ServerMustPresentExpectedKey) {
   // A node with an unknown key listens at the expected peer's address and would accept the connection.
-  TestNode impostor(stranger_, {{&initiator_, 1}});
+  TestNode impostor(unknown_, {{&initiator_, 1}});
   TestNode connecting(initiator_, {{&greater_, impostor.port()}});
   ASSERT_TRUE(connecting.wait_disconnects(1));
   const Error why = connecting.disconnects()[0];
   EXPECT_EQ(why.reason, Reason::UNKNOWN_KEY);
-  EXPECT_NE(why.message.find(stranger_.public_key().hex()), std::string::npos);
+  EXPECT_NE(why.message.find(unknown_.public_key().hex()), std::string::npos);
   EXPECT_NE(why.message.find(greater_.public_key().hex()), std::string::npos);
   EXPECT_TRUE(connecting.hellos().empty());
   EXPECT_TRUE(impostor.hellos().empty());
@@ -110,7 +109,7 @@ TEST_F(PeerRefusalTest, ClientWithRefusedKeyReportsUnknownKey) {
 }
 
 TEST_F(PeerRefusalTest, UnknownKey) {
-  expect_stranger_refused(stranger_, {}, stranger_.public_key().hex());
+  expect_client_refused(unknown_, {}, unknown_.public_key().hex());
 }
 
 // The peer with the greater key normally only listens, but may connect while it is a new node.
@@ -128,7 +127,7 @@ TEST_F(PeerRefusalTest, KeyWithoutItsSecret) {
   X509* stolen = SSL_CTX_get0_certificate(const_cast<boost::asio::ssl::context&>(*victim).native_handle());
   RawPeer peer(node_.port());
   bool used = false;
-  const bool secured = peer.handshake(stranger_, [&](SSL_CTX* context) {
+  const bool secured = peer.handshake(unknown_, [&](SSL_CTX* context) {
     EVP_PKEY* own = EVP_PKEY_dup(SSL_CTX_get0_privatekey(context));
     SSL_CTX_use_certificate(context, stolen);
     used = SSL_CTX_use_PrivateKey(context, own) == 1 && SSL_CTX_check_private_key(context) == 1;
@@ -136,7 +135,7 @@ TEST_F(PeerRefusalTest, KeyWithoutItsSecret) {
   });
   EXPECT_FALSE(used);
   if (secured) peer.write_frame(raw_hello());
-  EXPECT_TRUE(peer.closed());
+  EXPECT_TRUE(peer.wait_closed());
   EXPECT_TRUE(node_.hellos().empty());
 }
 
@@ -145,7 +144,7 @@ TEST_F(PeerRefusalTest, ClientWithoutCertificate) {
     SSL_certs_clear(session);
     return 1;
   };
-  expect_stranger_refused(
+  expect_client_refused(
       initiator_, [&](SSL_CTX* context) { SSL_CTX_set_cert_cb(context, forget, nullptr); },
       "peer did not return a certificate");
 }
@@ -166,7 +165,7 @@ TEST_F(PeerRefusalTest, CertificateOfAnotherKindOfKey) {
     EVP_PKEY_free(key);
     return used == 2 ? 1 : 0;
   };
-  expect_stranger_refused(
+  expect_client_refused(
       initiator_,
       [&](SSL_CTX* context) {
         std::string algorithms = "ed25519:ECDSA+SHA256";  // OpenSSL's macro requires a mutable string
@@ -195,7 +194,7 @@ TEST_F(PeerRefusalTest, AnExpiredCertificateIsNoReasonToRefuse) {
 }
 
 TEST_F(PeerRefusalTest, Tls12) {
-  expect_stranger_refused(
+  expect_client_refused(
       initiator_,
       [](SSL_CTX* context) {
         SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
@@ -205,7 +204,7 @@ TEST_F(PeerRefusalTest, Tls12) {
 }
 
 TEST_F(PeerRefusalTest, AnotherApplicationProtocol) {
-  expect_stranger_refused(
+  expect_client_refused(
       initiator_,
       [](SSL_CTX* context) {
         constexpr unsigned char kHttp2[] = {2, 'h', '2'};
@@ -215,7 +214,7 @@ TEST_F(PeerRefusalTest, AnotherApplicationProtocol) {
 }
 
 TEST_F(PeerRefusalTest, NoApplicationProtocol) {
-  expect_stranger_refused(
+  expect_client_refused(
       initiator_, [](SSL_CTX* context) { SSL_CTX_set_alpn_protos(context, nullptr, 0); }, "kimberlite/1");
 }
 
@@ -225,7 +224,7 @@ TEST_F(PeerRefusalTest, PlainTextOnThePort) {
         std::string("\x16\x03\x01\xff\xff", 5) + std::string(70'000, 'x')}) {
     RawPeer peer(node_.port());
     peer.write_plain(bytes);
-    EXPECT_TRUE(peer.closed());
+    EXPECT_TRUE(peer.wait_closed());
   }
   EXPECT_TRUE(node_.wait_refused(4));
   expect_honest_peer_connects();
@@ -256,14 +255,14 @@ TEST_F(PeerRefusalTest, TlsRecordsTamperedWith) {
   auto peer = established(1);
   peer->write_plain(std::string("\x17\x03\x03\x00\x20", 5) + std::string(32, 'x'));
   ASSERT_TRUE(node_.wait_disconnects(1));
-  EXPECT_TRUE(peer->closed());
+  EXPECT_TRUE(peer->wait_closed());
   EXPECT_TRUE(node_.frames().empty());
 }
 
 TEST_F(PeerRefusalTest, PunishDisconnectsAndCounts) {
   auto peer = established(1);
   node_.network().punish(0, Error{Reason::BAD_SIGNATURE, "vote.signature", "not a signature of BW"});
-  EXPECT_TRUE(peer->closed());
+  EXPECT_TRUE(peer->wait_closed());
   ASSERT_TRUE(node_.wait_disconnects(1));
   EXPECT_EQ(node_.disconnects()[0].reason, Reason::BAD_SIGNATURE);
   EXPECT_EQ(node_.state(0).punishments, 1U);
@@ -301,10 +300,10 @@ TEST_F(PeerRefusalTest, HelloOfAnotherProtocol) {
 
 TEST_F(PeerRefusalTest, WrongChainIsReportedOnBothSides) {
   const Digest other = sha256("another network");
-  TestNode astray(initiator_, {{&listener_, node_.port()}}, TestNode::Setup{.chain_id = other});
+  TestNode other_network(initiator_, {{&listener_, node_.port()}}, TestNode::Setup{.chain_id = other});
   ASSERT_TRUE(node_.wait_disconnects(1));
-  ASSERT_TRUE(astray.wait_disconnects(1));
-  for (TestNode* node : {&node_, &astray}) {
+  ASSERT_TRUE(other_network.wait_disconnects(1));
+  for (TestNode* node : {&node_, &other_network}) {
     const Error why = node->disconnects()[0];
     EXPECT_EQ(why.reason, Reason::WRONG_NETWORK) << why.to_string();
     EXPECT_NE(why.message.find(other.hex()), std::string::npos);
@@ -321,7 +320,7 @@ TEST_F(PeerRefusalTest, HandshakeFloodDoesNotAffectConnectedPeer) {
   auto peer = established(1);
   std::vector<std::unique_ptr<RawPeer>> flood;
   for (std::size_t i = 0; i < kHandshakesMax + 10; ++i) flood.push_back(std::make_unique<RawPeer>(node_.port()));
-  for (std::size_t i = 0; i < 10; ++i) EXPECT_TRUE(flood[i]->closed());
+  for (std::size_t i = 0; i < 10; ++i) EXPECT_TRUE(flood[i]->wait_closed());
   ASSERT_TRUE(node_.wait_refused(10));
   EXPECT_EQ(node_.network().listener().refused, 10U);
   EXPECT_NE(node_.network().listener().last_refusal.find("64 handshakes"), std::string::npos);
@@ -338,7 +337,7 @@ TEST_F(PeerRefusalTest, PeerConnectsWhenFloodFillsAllSlots) {
   std::vector<std::unique_ptr<RawPeer>> flood;
   for (std::size_t i = 0; i < kHandshakesMax; ++i) flood.push_back(std::make_unique<RawPeer>(node_.port()));
   expect_honest_peer_connects();
-  EXPECT_TRUE(flood.front()->closed());
+  EXPECT_TRUE(flood.front()->wait_closed());
   ASSERT_TRUE(node_.wait_refused(1));
   // No slot was freed by a timeout: the peer connected while the other handshakes were still open.
   EXPECT_FALSE(flood.back()->anything_arrives(0));
@@ -350,7 +349,7 @@ TEST_F(PeerRefusalTest, FloodEvictsItsOwnHandshakesFirst) {
   std::vector<std::unique_ptr<RawPeer>> flood;
   for (std::size_t i = 0; i < 2 * kHandshakesMax; ++i) flood.push_back(std::make_unique<RawPeer>(node_.port()));
   ASSERT_TRUE(node_.wait_refused(kHandshakesMax + 1));
-  EXPECT_TRUE(flood[kHandshakesMax]->closed());
+  EXPECT_TRUE(flood[kHandshakesMax]->wait_closed());
   ASSERT_TRUE(slow.handshake(initiator_));
   EXPECT_TRUE(slow.write_frame(raw_hello()));
   EXPECT_TRUE(node_.wait_connects(1));
@@ -358,7 +357,7 @@ TEST_F(PeerRefusalTest, FloodEvictsItsOwnHandshakesFirst) {
 
 TEST_F(PeerRefusalTest, IdleClientIsClosedAfterHandshakeTimeout) {
   RawPeer silent(node_.port());
-  EXPECT_TRUE(silent.closed());
+  EXPECT_TRUE(silent.wait_closed());
   ASSERT_TRUE(node_.wait_refused(1));
   EXPECT_NE(node_.network().listener().last_refusal.find("no handshake within"), std::string::npos);
 }

@@ -76,7 +76,7 @@ bool RawPeer::handshake(SSL_CTX* context) {
   return SSL_connect(session_) == 1;
 }
 
-bool RawPeer::greet(const Digest& chain_id) {
+bool RawPeer::exchange_hellos(const Digest& chain_id) {
   return write_frame(encode_hello(chain_id, "raw peer", wall_clock_now(), 0)) && read_frame().has_value();
 }
 
@@ -113,7 +113,7 @@ std::optional<std::string> RawPeer::read_frame() {
   return payload;
 }
 
-bool RawPeer::closed() {
+bool RawPeer::wait_closed() {
   std::array<char, 4096> bytes{};
   for (;;) {
     const ssize_t got = ::recv(socket_, bytes.data(), bytes.size(), 0);
@@ -122,7 +122,7 @@ bool RawPeer::closed() {
   }
 }
 
-bool RawPeer::over() const {
+bool RawPeer::is_closed() const {
   char byte = 0;
   const auto got = ::recv(socket_, &byte, 1, MSG_PEEK | MSG_DONTWAIT);
   return got == 0 || (got < 0 && errno != EAGAIN);
@@ -134,9 +134,9 @@ void RawPeer::begin_flood(bool reads) {
   check(::fcntl(socket_, F_SETFL, O_NONBLOCK), "fcntl");
 }
 
-bool RawPeer::flood(std::string_view bytes, const std::stop_token& stop, const Heard& heard) {
+bool RawPeer::flood(std::string_view bytes, const std::stop_token& stop, const FrameHandler& on_frame) {
   while (!bytes.empty()) {
-    if (stop.stop_requested() || !read_all(heard)) return false;
+    if (stop.stop_requested() || !read_all(on_frame)) return false;
     const int wrote = SSL_write(session_, bytes.data(), static_cast<int>(bytes.size()));
     if (wrote > 0) {
       bytes.remove_prefix(static_cast<std::size_t>(wrote));
@@ -149,30 +149,30 @@ bool RawPeer::flood(std::string_view bytes, const std::stop_token& stop, const H
   return true;
 }
 
-bool RawPeer::listen(std::chrono::milliseconds time, const Heard& heard) {
+bool RawPeer::listen(std::chrono::milliseconds time, const FrameHandler& on_frame) {
   pollfd waiting{socket_, static_cast<short>(reads_ ? POLLIN : 0), 0};
   ::poll(&waiting, 1, static_cast<int>(time.count()));
-  return (waiting.revents & (POLLHUP | POLLERR)) == 0 && read_all(heard);
+  return (waiting.revents & (POLLHUP | POLLERR)) == 0 && read_all(on_frame);
 }
 
-bool RawPeer::read_all(const Heard& heard) {
+bool RawPeer::read_all(const FrameHandler& on_frame) {
   if (!reads_) return true;
   std::array<char, kReadBytes> buffer{};
   for (;;) {
     const int got = SSL_read(session_, buffer.data(), static_cast<int>(buffer.size()));
     if (got <= 0) return SSL_get_error(session_, got) == SSL_ERROR_WANT_READ;
-    if (!heard) continue;
+    if (!on_frame) continue;
     std::string_view input(buffer.data(), static_cast<std::size_t>(got));
     for (;;) {
       const auto payload = decoder_.next(input);
       if (!payload) return false;
       if (!*payload) break;
-      heard(**payload);
+      on_frame(**payload);
     }
   }
 }
 
-void RawPeer::go_deaf() {
+void RawPeer::start_dropping_packets() {
   int unacknowledged = 0;
   do {
     check(::ioctl(socket_, SIOCOUTQ, &unacknowledged), "ioctl");
@@ -182,7 +182,7 @@ void RawPeer::go_deaf() {
   check(::setsockopt(socket_, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program), "setsockopt");
 }
 
-void RawPeer::hear_again() {
+void RawPeer::stop_dropping_packets() {
   const int unused = 0;
   check(::setsockopt(socket_, SOL_SOCKET, SO_DETACH_FILTER, &unused, sizeof unused), "setsockopt");
 }

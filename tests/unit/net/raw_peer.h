@@ -24,7 +24,7 @@ std::string framed(std::string_view payload);
 class RawPeer {
  public:
   /// Callback for each frame received from the node.
-  using Heard = std::function<void(const std::string& payload)>;
+  using FrameHandler = std::function<void(const std::string& payload)>;
 
   /// Connects to `port` on 127.0.0.1 from the loopback address `source`. A non-zero `receive_buffer` sets the kernel's
   /// receive buffer size in bytes. Throws std::system_error on failure.
@@ -40,7 +40,7 @@ class RawPeer {
   /// Performs the TLS handshake with an existing context.
   bool handshake(SSL_CTX* context);
   /// Sends a Hello for this network and reads the node's Hello. Returns false if none arrives.
-  bool greet(const Digest& chain_id);
+  bool exchange_hellos(const Digest& chain_id);
 
   /// Writes raw bytes to the socket, bypassing TLS. Throws std::system_error unless all are written.
   void write_plain(std::string_view bytes);
@@ -51,21 +51,21 @@ class RawPeer {
   /// Reads the next frame. Returns nullopt if the connection ended.
   std::optional<std::string> read_frame();
   /// Discards incoming data until the other side closes the connection. Returns false on timeout.
-  bool closed();
+  bool wait_closed();
   /// Returns whether the other side has closed the connection, without blocking or consuming data.
-  [[nodiscard]] bool over() const;
+  [[nodiscard]] bool is_closed() const;
 
   /// Makes the socket non-blocking. Incoming data is read only if `reads` is set.
   void begin_flood(bool reads);
   /// Writes all of `bytes`, reading in the meantime. Returns false if the connection ended or a stop was requested.
-  bool flood(std::string_view bytes, const std::stop_token& stop, const Heard& heard);
+  bool flood(std::string_view bytes, const std::stop_token& stop, const FrameHandler& on_frame);
   /// Waits up to `time` for incoming data and reads it. Returns false if the connection ended.
-  bool listen(std::chrono::milliseconds time, const Heard& heard);
+  bool listen(std::chrono::milliseconds time, const FrameHandler& on_frame);
 
   /// Makes the kernel drop all incoming packets without responding, as on a broken link. First waits until all sent
   /// data is acknowledged, because the kernel would otherwise keep retransmitting it.
-  void go_deaf();
-  void hear_again();
+  void start_dropping_packets();
+  void stop_dropping_packets();
   /// Returns the connection's local port.
   [[nodiscard]] std::uint16_t local_port() const;
   /// Returns whether any data, at the TCP or TLS layer, arrives within `wait_ms`.
@@ -73,7 +73,7 @@ class RawPeer {
 
  private:
   bool read(char* bytes, std::size_t size);
-  bool read_all(const Heard& heard);
+  bool read_all(const FrameHandler& on_frame);
 
   int socket_{-1};
   SSL* session_{};

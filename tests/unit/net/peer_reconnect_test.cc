@@ -18,12 +18,12 @@
 namespace kimberlite::net {
 namespace {
 
-constexpr std::chrono::milliseconds kLasting{kBackoffMaxMs};
+constexpr std::chrono::milliseconds kStableAfter{kBackoffMaxMs};
 /// This many consecutive back-off delays exceed kStableAfter even with maximum jitter (at least 25 ms, 50 ms, ...).
-constexpr unsigned kInARow = 8;
-static_assert(kBackoffFirstMs * ((1 << (kInARow - 1)) - 1) + kBackoffMaxMs >= 2 * kBackoffMaxMs);
+constexpr unsigned kBackoffSteps = 8;
+static_assert(kBackoffFirstMs * ((1 << (kBackoffSteps - 1)) - 1) + kBackoffMaxMs >= 2 * kBackoffMaxMs);
 
-class PeerReturnTest : public testing::Test {
+class PeerReconnectTest : public testing::Test {
  protected:
   std::vector<SecretKey> keys_ = ascending_keys(2);
   const SecretKey& initiator_ = keys_[0];
@@ -32,7 +32,7 @@ class PeerReturnTest : public testing::Test {
   TestNode node_{listener_, {{&initiator_, 1}}};
 
   /// Makes one connection attempt. Returns the peer once the node has sent its Hello, or null if it was refused.
-  std::unique_ptr<RawPeer> come() {
+  std::unique_ptr<RawPeer> try_connect() {
     auto peer = std::make_unique<RawPeer>(node_.port());
     EXPECT_TRUE(peer->handshake(initiator_));
     peer->write_frame(raw_hello());
@@ -46,11 +46,11 @@ class PeerReturnTest : public testing::Test {
   }
 
   /// Retries until a connection is accepted.
-  std::unique_ptr<RawPeer> come_until_let_in() {
+  std::unique_ptr<RawPeer> connect_until_accepted() {
     const std::uint64_t before = node_.state(0).connects;
     std::unique_ptr<RawPeer> peer;
     EXPECT_TRUE(node_.wait_until([&] {
-      peer = come();
+      peer = try_connect();
       return peer != nullptr;
     }));
     EXPECT_TRUE(node_.wait_until([&] { return node_.state(0).connects > before; }));
@@ -58,36 +58,36 @@ class PeerReturnTest : public testing::Test {
   }
 
   /// Returns the number of kStableAfter periods since the test began, counting the current one.
-  [[nodiscard]] std::size_t at_most() const {
-    return 1 + static_cast<std::size_t>((std::chrono::steady_clock::now() - begun_) / kLasting);
+  [[nodiscard]] std::size_t stable_periods_elapsed() const {
+    return 1 + static_cast<std::size_t>((std::chrono::steady_clock::now() - begun_) / kStableAfter);
   }
 
-  void expect_seldom_told() {
-    EXPECT_LE(node_.hellos().size(), kInARow * at_most());
-    EXPECT_LE(node_.disconnects().size(), (kInARow + 1) * at_most());
+  void expect_few_notifications() {
+    EXPECT_LE(node_.hellos().size(), kBackoffSteps * stable_periods_elapsed());
+    EXPECT_LE(node_.disconnects().size(), (kBackoffSteps + 1) * stable_periods_elapsed());
   }
 };
 
-TEST_F(PeerReturnTest, RateLimitsRepeatedReconnects) {
+TEST_F(PeerReconnectTest, RateLimitsRepeatedReconnects) {
   constexpr std::uint64_t kAttempts = 200;
-  for (std::uint64_t i = 0; i < kAttempts; ++i) come();
+  for (std::uint64_t i = 0; i < kAttempts; ++i) try_connect();
   ASSERT_TRUE(wait_decided(kAttempts));
   EXPECT_GE(node_.state(0).connects, 1U);
-  expect_seldom_told();
+  expect_few_notifications();
   EXPECT_EQ(node_.state(0).punishments, 0U);
 }
 
-TEST_F(PeerReturnTest, RateLimitsRepeatedReplacements) {
+TEST_F(PeerReconnectTest, RateLimitsRepeatedReplacements) {
   constexpr std::uint64_t kAttempts = 200;
   std::vector<std::unique_ptr<RawPeer>> held;
-  for (std::uint64_t i = 0; i < kAttempts; ++i) held.push_back(come());
+  for (std::uint64_t i = 0; i < kAttempts; ++i) held.push_back(try_connect());
   ASSERT_TRUE(wait_decided(kAttempts));
   EXPECT_GE(node_.state(0).connects, 1U);
-  expect_seldom_told();
+  expect_few_notifications();
 }
 
 /// All connections pass the TLS handshake before any of them sends its Hello.
-TEST_F(PeerReturnTest, DelayedHellosDoNotBypassRateLimit) {
+TEST_F(PeerReconnectTest, DelayedHellosDoNotBypassRateLimit) {
   constexpr std::uint64_t kAttempts = kHandshakesMax / 2;
   std::vector<std::unique_ptr<RawPeer>> held;
   for (std::uint64_t i = 0; i < kAttempts; ++i) {
@@ -97,45 +97,45 @@ TEST_F(PeerReturnTest, DelayedHellosDoNotBypassRateLimit) {
   }
   for (const auto& peer : held) peer->write_frame(raw_hello());
   ASSERT_TRUE(wait_decided(kAttempts));
-  expect_seldom_told();
+  expect_few_notifications();
 }
 
-TEST_F(PeerReturnTest, RateLimitsReportsOfVaryingErrors) {
+TEST_F(PeerReconnectTest, RateLimitsReportsOfVaryingErrors) {
   constexpr std::uint64_t kAttempts = 50;
   for (std::uint64_t i = 0; i < kAttempts; ++i) {
     RawPeer peer(node_.port());
     ASSERT_TRUE(peer.handshake(initiator_));
     peer.write_frame(encode_hello(sha256("network " + std::to_string(i)), "raw peer", wall_clock_now(), 7));
-    EXPECT_TRUE(peer.closed());
+    EXPECT_TRUE(peer.wait_closed());
   }
   ASSERT_TRUE(node_.wait_refused(kAttempts));
-  EXPECT_LE(node_.disconnects().size(), at_most());
-  EXPECT_NE(come(), nullptr) << "nothing that was no connection makes it wait";
+  EXPECT_LE(node_.disconnects().size(), stable_periods_elapsed());
+  EXPECT_NE(try_connect(), nullptr) << "nothing that was no connection makes it wait";
 }
 
-TEST_F(PeerReturnTest, AcceptsImmediatelyAfterStableConnection) {
-  auto peer = come_until_let_in();
+TEST_F(PeerReconnectTest, AcceptsImmediatelyAfterStableConnection) {
+  auto peer = connect_until_accepted();
   peer.reset();
-  peer = come_until_let_in();
-  std::this_thread::sleep_for(kLasting);
+  peer = connect_until_accepted();
+  std::this_thread::sleep_for(kStableAfter);
   peer.reset();
   ASSERT_TRUE(node_.wait_disconnects(2));
-  EXPECT_NE(come(), nullptr);
+  EXPECT_NE(try_connect(), nullptr);
   EXPECT_TRUE(node_.wait_connects(3));
 }
 
 /// Simulates a peer that lost power and left a half-open connection behind.
-TEST_F(PeerReturnTest, ReplacesStableConnectionImmediately) {
-  const auto half_open = come_until_let_in();
-  std::this_thread::sleep_for(kLasting);
-  const auto fresh = come();
+TEST_F(PeerReconnectTest, ReplacesStableConnectionImmediately) {
+  const auto half_open = connect_until_accepted();
+  std::this_thread::sleep_for(kStableAfter);
+  const auto fresh = try_connect();
   ASSERT_NE(fresh, nullptr);
   EXPECT_TRUE(node_.wait_connects(2));
-  EXPECT_TRUE(half_open->closed());
+  EXPECT_TRUE(half_open->wait_closed());
   EXPECT_EQ(node_.network().listener().refused, 0U);
 }
 
-TEST_F(PeerReturnTest, AcceptsHonestPeerAfterEachRestart) {
+TEST_F(PeerReconnectTest, AcceptsHonestPeerAfterEachRestart) {
   constexpr std::size_t kRestarts = 6;
   for (std::size_t i = 1; i <= kRestarts; ++i) {
     TestNode honest(initiator_, {{&listener_, node_.port()}});
