@@ -93,7 +93,7 @@ void MapPage::set_leaf(unsigned slot, const MapLeaf& leaf) {
     leaves_.insert(position, leaf);
   occupied_ = static_cast<std::uint16_t>(occupied_ | 1U << slot);
   leaf_mask_ = static_cast<std::uint16_t>(leaf_mask_ | 1U << slot);
-  set_ = static_cast<std::uint16_t>(set_ | 1U << slot);
+  dirty_ = static_cast<std::uint16_t>(dirty_ | 1U << slot);
   hashes_[hash_position(slot, 1)] = leaf.hash;
 }
 
@@ -102,7 +102,7 @@ void MapPage::set_node(unsigned slot, const Digest& hash) {
   if (is_leaf(slot)) leaves_.erase(leaves_.begin() + static_cast<std::ptrdiff_t>(leaf_position(slot)));
   occupied_ = static_cast<std::uint16_t>(occupied_ | 1U << slot);
   leaf_mask_ = static_cast<std::uint16_t>(leaf_mask_ & ~(1U << slot));
-  set_ = static_cast<std::uint16_t>(set_ | 1U << slot);
+  dirty_ = static_cast<std::uint16_t>(dirty_ | 1U << slot);
   hashes_[hash_position(slot, 1)] = hash;
 }
 
@@ -122,20 +122,20 @@ Digest MapPage::joined(unsigned first, unsigned width, const Digest& left, const
 }
 
 Digest MapPage::range_hash(unsigned first, unsigned width) const {
-  if (width == 1 || (set_ & range_mask(first, width)) == 0) return hashes_[hash_position(first, width)];
+  if (width == 1 || (dirty_ & range_mask(first, width)) == 0) return hashes_[hash_position(first, width)];
   const unsigned half = width / 2;
   return joined(first, width, range_hash(first, half), range_hash(first + half, half));
 }
 
-Digest MapPage::keep_hashes() {
+Digest MapPage::cache_hashes() {
   for (unsigned width = 2; width <= kPageSlots; width *= 2) {
     for (unsigned first = 0; first < kPageSlots; first += width) {
-      if ((set_ & range_mask(first, width)) == 0) continue;
+      if ((dirty_ & range_mask(first, width)) == 0) continue;
       const std::size_t left = hash_position(first, width / 2);
       hashes_[hash_position(first, width)] = joined(first, width, hashes_[left], hashes_[left + 1]);
     }
   }
-  set_ = 0;
+  dirty_ = 0;
   return hashes_[hash_position(0, kPageSlots)];
 }
 

@@ -75,7 +75,7 @@ class MapPage {
   [[nodiscard]] Digest range_hash(unsigned first, unsigned width) const;
   [[nodiscard]] Digest hash() const { return range_hash(0, kPageSlots); }
   /// Returns hash() and caches the inner hashes, so that a later change recomputes only the hashes above it.
-  Digest keep_hashes();
+  Digest cache_hashes();
 
   /// Bit mask of the occupied slots; slot 0 is the lowest bit.
   [[nodiscard]] std::uint16_t occupied() const { return occupied_; }
@@ -102,7 +102,7 @@ class MapPage {
 
   std::uint16_t occupied_{};
   std::uint16_t leaf_mask_{};
-  std::uint16_t set_{};  // bit mask of the slots changed since the last cache_hashes()
+  std::uint16_t dirty_{};  // bit mask of the slots changed since the last cache_hashes()
   std::array<Digest, 2 * kPageSlots> hashes_{};
   std::vector<MapLeaf> leaves_;  // one per bit in `leaf_mask_`, in slot order
 };

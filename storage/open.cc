@@ -16,7 +16,7 @@ namespace kimberlite::storage {
 namespace {
 
 // The input of the consistency checks.
-struct Opened {
+struct OpenedStore {
   const StoreOptions& options;
   const Database& database;
   const TipRecord& record;
@@ -28,45 +28,45 @@ struct Opened {
 };
 
 // One consistency check. `problem` is the error message if `holds` returns false.
-struct Case {
+struct ConsistencyCheck {
   Family family;
-  std::string_view wrong;
-  Result<bool> (*holds)(const Opened& opened);
+  std::string_view problem;
+  Result<bool> (*holds)(const OpenedStore& opened);
 };
 
-Result<bool> has_key(const Opened& opened, Family family, std::string_view key) {
+Result<bool> has_key(const OpenedStore& opened, Family family, std::string_view key) {
   TRY_ASSIGN(const std::optional<std::string> value, opened.snapshot.read(family, key));
   return value.has_value();
 }
 
 // Returns the record leaf at `height` through the block index, or an empty string if the index entry or the leaf is
 // missing.
-Result<std::string> record_at(const Opened& opened, Height height) {
+Result<std::string> record_at(const OpenedStore& opened, Height height) {
   TRY_ASSIGN(const std::optional<LogIndex> index, opened.snapshot.record_index(height));
   if (!index) return std::string();
   TRY_ASSIGN(const std::optional<std::string> leaf, opened.snapshot.read(Family::kLeaves, encode_number(index->value)));
   return leaf.value_or("");
 }
 
-Result<bool> genesis_is_empty(const Opened& opened) {
+Result<bool> genesis_is_empty(const OpenedStore& opened) {
   const Tip& tip = opened.tip();
   if (!opened.at_genesis()) return tip.log_size.value > 0;
   return tip.log_size.value == 0 && tip.block == opened.options.chain_id && tip.view.value == 0 &&
          tip.state_root == genesis_overlay(opened.options.genesis_state)->state_root();
 }
 
-Result<bool> last_leaf_is_there(const Opened& opened) {
+Result<bool> last_leaf_is_there(const OpenedStore& opened) {
   if (opened.at_genesis()) return true;
   return has_key(opened, Family::kLeaves, encode_number(opened.size() - 1));
 }
 
-Result<bool> no_leaf_after_the_tip(const Opened& opened) {
+Result<bool> no_leaf_after_the_tip(const OpenedStore& opened) {
   const Result<bool> found = has_key(opened, Family::kLeaves, encode_number(opened.size()));
   if (!found) return found;
   return !*found;
 }
 
-Result<bool> last_leaf_is_the_tips_record(const Opened& opened) {
+Result<bool> last_leaf_is_the_tips_record(const OpenedStore& opened) {
   if (opened.at_genesis()) return true;
   TRY_ASSIGN(const std::optional<std::string> leaf,
              opened.snapshot.read(Family::kLeaves, encode_number(opened.size() - 1)));
@@ -77,7 +77,7 @@ Result<bool> last_leaf_is_the_tips_record(const Opened& opened) {
          header->log_size() == tip.log_size && header->state_root == tip.state_root;
 }
 
-Result<bool> tiles_have_the_tips_root(const Opened& opened) {
+Result<bool> tiles_have_the_tips_root(const OpenedStore& opened) {
   const Result<Digest> root = log_root(opened.tip().log_size, [&opened](unsigned level, std::uint64_t index) {
     return opened.snapshot.log_node(level, index);
   });
@@ -85,7 +85,7 @@ Result<bool> tiles_have_the_tips_root(const Opened& opened) {
   return *root == opened.tip().log_root;
 }
 
-Result<bool> record_names_the_log_before_it(const Opened& opened) {
+Result<bool> record_names_the_log_before_it(const OpenedStore& opened) {
   if (opened.at_genesis()) return true;
   TRY_ASSIGN(const std::string leaf, record_at(opened, opened.tip().height));
   const Result<BlockHeader> header = decode_block_leaf(leaf);
@@ -96,7 +96,7 @@ Result<bool> record_names_the_log_before_it(const Opened& opened) {
   return header && header->events_root == *root;
 }
 
-Result<bool> no_hash_after_the_tip(const Opened& opened) {
+Result<bool> no_hash_after_the_tip(const OpenedStore& opened) {
   for (unsigned level = 0; level < 64 / kTileHeight; ++level) {
     const Result<bool> found = has_key(opened, Family::kTiles, tile_key(level, opened.size() >> (kTileHeight * level)));
     if (!found) return found;
@@ -105,7 +105,7 @@ Result<bool> no_hash_after_the_tip(const Opened& opened) {
   return true;
 }
 
-Result<bool> block_index_has_the_tip(const Opened& opened) {
+Result<bool> block_index_has_the_tip(const OpenedStore& opened) {
   if (opened.at_genesis()) return true;
   TRY_ASSIGN(const std::optional<std::string> index,
              opened.snapshot.read(Family::kBlocks, height_key(opened.tip().height)));
@@ -114,13 +114,13 @@ Result<bool> block_index_has_the_tip(const Opened& opened) {
   return index == encode_number(opened.size() - 1) && height == encode_number(opened.tip().height.value);
 }
 
-Result<bool> no_block_after_the_tip(const Opened& opened) {
+Result<bool> no_block_after_the_tip(const OpenedStore& opened) {
   const Result<bool> found = has_key(opened, Family::kBlocks, height_key(Height{opened.tip().height.value + 1}));
   if (!found) return found;
   return !*found;
 }
 
-Result<bool> parent_is_there(const Opened& opened) {
+Result<bool> parent_is_there(const OpenedStore& opened) {
   if (opened.at_genesis()) return true;
   TRY_ASSIGN(const std::string leaf, record_at(opened, opened.tip().height));
   const Result<BlockHeader> header = decode_block_leaf(leaf);
@@ -130,18 +130,18 @@ Result<bool> parent_is_there(const Opened& opened) {
   return !parent.empty() && block_digest(parent) == header->parent;
 }
 
-Result<bool> map_has_the_tips_root(const Opened& opened) {
+Result<bool> map_has_the_tips_root(const OpenedStore& opened) {
   TRY_ASSIGN(const MapPagePtr page, opened.snapshot.read_page(MapPageId{}));
   return (page ? page->hash() : Digest{}) == opened.tip().state_root;
 }
 
-Result<bool> finalization_is_there(const Opened& opened) {
+Result<bool> finalization_is_there(const OpenedStore& opened) {
   const Result<bool> found = has_key(opened, Family::kCertificates, kFinalizationKey);
   if (!found) return found;
   return *found != opened.at_genesis();
 }
 
-Result<bool> body_keys_are_sound(const Opened& opened) {
+Result<bool> body_keys_are_valid(const OpenedStore& opened) {
   bool sound = true;
   const Result<void> scanned = opened.database.scan({}, Family::kBodies, {}, [&sound](std::string_view key, auto) {
     return sound = decode_body_key(key).has_value();
@@ -150,34 +150,35 @@ Result<bool> body_keys_are_sound(const Opened& opened) {
   return sound;
 }
 
-constexpr std::array kCases = {
-    Case{Family::kMeta,
-         "the tip does not agree with its height: an empty log and the genesis state at height 0, leaves above",
-         genesis_is_empty},
-    Case{Family::kLeaves, "the tip's last leaf is missing", last_leaf_is_there},
-    Case{Family::kLeaves, "there is a leaf after the tip", no_leaf_after_the_tip},
-    Case{Family::kLeaves, "the last leaf is not the record that the tip was written from",
-         last_leaf_is_the_tips_record},
-    Case{Family::kBlocks, "the block index does not lead to the tip", block_index_has_the_tip},
-    Case{Family::kBlocks, "there is a block after the tip", no_block_after_the_tip},
-    Case{Family::kBlocks, "the tip's parent is missing or another", parent_is_there},
-    Case{Family::kTiles, "the stored hashes do not lead to the tip's log root", tiles_have_the_tips_root},
-    Case{Family::kTiles, "the stored hashes do not lead to the events root in the tip's record",
-         record_names_the_log_before_it},
-    Case{Family::kTiles, "there is a hash after the tip", no_hash_after_the_tip},
-    Case{Family::kMap, "the map does not have the tip's state root", map_has_the_tips_root},
-    Case{Family::kCertificates, "a finalization belongs to every tip but genesis", finalization_is_there},
-    Case{Family::kBodies, "the key of a body is not its height and digest", body_keys_are_sound},
+constexpr std::array kConsistencyChecks = {
+    ConsistencyCheck{
+        Family::kMeta,
+        "the tip does not agree with its height: an empty log and the genesis state at height 0, leaves above",
+        genesis_is_empty},
+    ConsistencyCheck{Family::kLeaves, "the tip's last leaf is missing", last_leaf_is_there},
+    ConsistencyCheck{Family::kLeaves, "there is a leaf after the tip", no_leaf_after_the_tip},
+    ConsistencyCheck{Family::kLeaves, "the last leaf is not the record that the tip was written from",
+                     last_leaf_is_the_tips_record},
+    ConsistencyCheck{Family::kBlocks, "the block index does not lead to the tip", block_index_has_the_tip},
+    ConsistencyCheck{Family::kBlocks, "there is a block after the tip", no_block_after_the_tip},
+    ConsistencyCheck{Family::kBlocks, "the tip's parent is missing or another", parent_is_there},
+    ConsistencyCheck{Family::kTiles, "the stored hashes do not lead to the tip's log root", tiles_have_the_tips_root},
+    ConsistencyCheck{Family::kTiles, "the stored hashes do not lead to the events root in the tip's record",
+                     record_names_the_log_before_it},
+    ConsistencyCheck{Family::kTiles, "there is a hash after the tip", no_hash_after_the_tip},
+    ConsistencyCheck{Family::kMap, "the map does not have the tip's state root", map_has_the_tips_root},
+    ConsistencyCheck{Family::kCertificates, "a finalization belongs to every tip but genesis", finalization_is_there},
+    ConsistencyCheck{Family::kBodies, "the key of a body is not its height and digest", body_keys_are_valid},
 };
 
 std::string name_of(Family family) {
   return std::string(kFamilyNames[static_cast<std::size_t>(family)]);
 }
 
-Result<void> check_content(const Opened& opened) {
-  for (const Case& row : kCases) {
+Result<void> check_content(const OpenedStore& opened) {
+  for (const ConsistencyCheck& row : kConsistencyChecks) {
     TRY_ASSIGN(const bool holds, row.holds(opened));
-    if (!holds) return fail(Reason::STORE_CORRUPT, name_of(row.family), std::string(row.wrong));
+    if (!holds) return fail(Reason::STORE_CORRUPT, name_of(row.family), std::string(row.problem));
   }
   return {};
 }
@@ -237,7 +238,7 @@ Result<void> check_families(const Database::Contents& contents, const std::files
 }
 
 Result<std::shared_ptr<Database>> open_or_create(const StoreOptions& options, rocksdb::Env& env) {
-  TRY(Database::mend(options.directory, env, LogWrites::kSynced));
+  TRY(Database::truncate_torn_tails(options.directory, env, LogWrites::kSynced));
   TRY_ASSIGN(const Database::Contents contents, Database::inspect(options.directory, env));
   TRY(check_current_file(contents, options.directory));
   if (contents.exists) {
@@ -260,7 +261,7 @@ Result<std::shared_ptr<Database>> open_or_create(const StoreOptions& options, ro
 
 Result<std::unique_ptr<Store>> open_store(const StoreOptions& options, rocksdb::Env& env) {
   TRY(make_private_folder(options.directory));
-  TRY(check_room(options.directory, env));
+  TRY(check_free_space(options.directory, env));
   TRY_ASSIGN(const std::shared_ptr<Database> database, open_or_create(options, env));
   TRY_ASSIGN(TipRecord record, read_tip(*database, options.directory, options.chain_id));
   const DatabaseSnapshot snapshot(database, std::make_shared<PageCache>(record.tip.height), record);

@@ -42,9 +42,9 @@ bool walk(const MapPageId& id, const Digest& hash, unsigned depth, const Read& r
 
 }  // namespace
 
-unsigned chunk_depth(std::uint64_t state_bytes, std::size_t aim) {
+unsigned chunk_depth(std::uint64_t state_bytes, std::size_t target_bytes) {
   unsigned depth = 0;
-  while (depth < kChunkDepthMax && state_bytes / chunk_count(depth) > aim) ++depth;
+  while (depth < kChunkDepthMax && state_bytes / chunk_count(depth) > target_bytes) ++depth;
   return depth;
 }
 
@@ -55,7 +55,7 @@ std::uint32_t chunk_of(std::string_view key, unsigned depth) {
   return chunk;
 }
 
-ChunkTop ChunkTop::of(const StateSource& state, unsigned depth) {
+ChunkTop ChunkTop::from_state(const StateSource& state, unsigned depth) {
   KIMBERLITE_ASSERT(depth <= kChunkDepthMax,
                     "a state is cut at most " + std::to_string(kChunkDepthMax) + " steps deep");
   ChunkTop top(depth, state.state_root());

@@ -25,7 +25,7 @@ namespace kimberlite::storage {
 inline constexpr unsigned kChunkDepthMax = 4;
 /// Target size of a chunk. Paths are hashes, so chunks stay far below the peer frame limit. Only a deliberate search
 /// for keys with a common hash prefix could produce an oversized chunk, and such a chunk is not served.
-inline constexpr std::size_t kChunkBytesAim = 256 * 1024;
+inline constexpr std::size_t kChunkBytesTarget = 256 * 1024;
 
 /// Returns the number of chunks at this depth.
 constexpr std::uint32_t chunk_count(unsigned depth) {
@@ -33,7 +33,7 @@ constexpr std::uint32_t chunk_count(unsigned depth) {
 }
 /// Returns the smallest depth, up to kChunkDepthMax, at which `state_bytes` of keys and values give chunks of at most
 /// `target_bytes` on average.
-unsigned chunk_depth(std::uint64_t state_bytes, std::size_t aim = kChunkBytesAim);
+unsigned chunk_depth(std::uint64_t state_bytes, std::size_t target_bytes = kChunkBytesTarget);
 /// Returns the number of the chunk that contains `key`.
 std::uint32_t chunk_of(std::string_view key, unsigned depth);
 
@@ -41,7 +41,7 @@ std::uint32_t chunk_of(std::string_view key, unsigned depth);
 class ChunkTop {
  public:
   /// Reads the top pages from `state`. REQUIRES: depth <= kChunkDepthMax.
-  static ChunkTop of(const StateSource& state, unsigned depth);
+  static ChunkTop from_state(const StateSource& state, unsigned depth);
   /// Decodes the output of encode() and verifies it against `state_root`.
   /// Errors: FIELD_OUT_OF_RANGE, MALFORMED, PROOF_TRUNCATED, PROOF_INVALID.
   static Result<ChunkTop> decode(unsigned depth, const Digest& state_root, std::span<const std::string> pages);

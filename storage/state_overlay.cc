@@ -37,10 +37,10 @@ StateMapProof prove_state(const StateSource& source, std::string_view key) {
 
 StateOverlay::StateOverlay(std::shared_ptr<const StateSource> parent) {
   KIMBERLITE_ASSERT(parent != nullptr, "an overlay stands on something");
-  stand_on(std::move(parent));
+  set_parent(std::move(parent));
 }
 
-void StateOverlay::stand_on(std::shared_ptr<const StateSource> parent) {
+void StateOverlay::set_parent(std::shared_ptr<const StateSource> parent) {
   parent_.swap(parent);
   below_ = dynamic_cast<const StateOverlay*>(parent_.get());
 }
@@ -104,7 +104,7 @@ void StateOverlay::rebase(std::shared_ptr<const StateSource> parent) {
   KIMBERLITE_ASSERT(root_.has_value(), "an overlay has a root before its parent is replaced");
   KIMBERLITE_ASSERT(parent != nullptr && parent->state_root() == base_root_,
                     "the new parent holds the same state as the old one");
-  stand_on(std::move(parent));
+  set_parent(std::move(parent));
 }
 
 std::optional<std::string> StateOverlay::get(std::string_view key) const {

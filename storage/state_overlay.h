@@ -99,7 +99,7 @@ class StateOverlay final : public StateSource {
     std::size_t operator()(const HashedKey& key) const noexcept { return key.hash; }
   };
 
-  void stand_on(std::shared_ptr<const StateSource> parent);
+  void set_parent(std::shared_ptr<const StateSource> parent);
   struct Change {
     std::string_view key;
     std::size_t depth;  // 0 for this layer, 1 for the layer below, and so on

@@ -86,7 +86,7 @@ class ChunkWriter {
     const std::string bytes = encode_items({&item, 1});
     bytes_ += bytes.size();
     waiting_[chunk] += bytes;
-    if (bytes_ >= kTakeBufferBytes) flush();
+    if (bytes_ >= kSnapshotBufferBytes) flush();
   }
   /// Flushes the buffer. Returns false if any write failed.
   bool finish() {
@@ -108,7 +108,7 @@ class ChunkWriter {
 };
 
 // Returns the complete snapshots in `folder`, newest first, and removes unfinished ones.
-std::vector<fs::path> whole_ones(const fs::path& folder) {
+std::vector<fs::path> complete_snapshots(const fs::path& folder) {
   std::vector<fs::path> found;
   std::error_code error;
   for (const auto& entry : fs::directory_iterator(folder, error)) {
@@ -177,7 +177,7 @@ StateSnapshot::StateSnapshot(fs::path folder, SnapshotManifest manifest, BlockHe
     : folder_(std::move(folder)), manifest_(std::move(manifest)), header_(std::move(header)), top_(std::move(top)) {}
 
 Result<std::shared_ptr<const StateSnapshot>> StateSnapshot::take(const fs::path& folder, const Snapshot& state,
-                                                                 std::string finalization, std::size_t aim) {
+                                                                 std::string finalization, std::size_t target_bytes) {
   const auto record = state.record_leaf(state.tip().height);
   KIMBERLITE_ASSERT(record, "a snapshot is taken of a final block");
   std::uint64_t bytes = 0;
@@ -186,16 +186,16 @@ Result<std::shared_ptr<const StateSnapshot>> StateSnapshot::take(const fs::path&
     bytes += item.key.size() + item.value.size();
     overhead += kItemOverheadBytes;
   });
-  const unsigned depth = chunk_depth(bytes, aim);
+  const unsigned depth = chunk_depth(bytes, target_bytes);
   overhead += chunk_count(depth) * kFileOverheadBytes;
   TRY(make_private_folder(folder));
   std::error_code error;
-  const auto room = fs::space(folder, error);
-  if (error || room.available < bytes + overhead + kFreeBytesMin)
+  const auto disk = fs::space(folder, error);
+  if (error || disk.available < bytes + overhead + kFreeBytesMin)
     return fail(Reason::STORE_IO, folder.string(),
                 "no room for " + std::to_string(bytes + overhead) + " bytes beside the store's");
 
-  const auto older = whole_ones(folder);
+  const auto older = complete_snapshots(folder);
   const fs::path whole = folder / file_name(state.tip().height.value);
   const fs::path unfinished = whole.string() + std::string(kUnfinished);
   fs::remove_all(unfinished, error);
@@ -203,7 +203,7 @@ Result<std::shared_ptr<const StateSnapshot>> StateSnapshot::take(const fs::path&
     return fail(Reason::STORE_IO, unfinished.string(), "cannot be created: " + error.message());
   ChunkWriter writer(unfinished);
   for_each_item(state, [&](const StateItem& item) { writer.add(chunk_of(item.key, depth), item); });
-  const SnapshotManifest manifest{*record, std::move(finalization), depth, ChunkTop::of(state, depth).encode()};
+  const SnapshotManifest manifest{*record, std::move(finalization), depth, ChunkTop::from_state(state, depth).encode()};
   if (!writer.finish() || !append_file(unfinished / kManifestFile, encode_manifest(manifest))) {
     fs::remove_all(unfinished, error);  // free the disk space for the store
     return fail(Reason::STORE_IO, unfinished.string(), "cannot be written");
@@ -231,7 +231,7 @@ std::shared_ptr<const StateSnapshot> StateSnapshot::open(const fs::path& folder)
 }
 
 std::shared_ptr<const StateSnapshot> StateSnapshot::newest(const fs::path& folder) {
-  for (const auto& one : whole_ones(folder))
+  for (const auto& one : complete_snapshots(folder))
     if (auto found = open(one)) return found;
   return nullptr;
 }

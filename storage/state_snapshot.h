@@ -38,7 +38,8 @@ class StateSnapshot {
   /// Errors: STORE_IO, also if too little disk space would remain for the store; STORE_CORRUPT if the files cannot be
   /// read back.
   static Result<std::shared_ptr<const StateSnapshot>> take(const std::filesystem::path& folder, const Snapshot& state,
-                                                           std::string finalization, std::size_t aim = kChunkBytesAim);
+                                                           std::string finalization,
+                                                           std::size_t target_bytes = kChunkBytesTarget);
   /// Returns the newest complete snapshot in `folder`, or null if none is readable. Removes incomplete snapshots.
   static std::shared_ptr<const StateSnapshot> newest(const std::filesystem::path& folder);
 
@@ -58,6 +59,6 @@ class StateSnapshot {
 };
 
 /// Maximum size of the items buffered in memory while a snapshot is written.
-inline constexpr std::size_t kTakeBufferBytes = 32 * 1024 * 1024;
+inline constexpr std::size_t kSnapshotBufferBytes = 32 * 1024 * 1024;
 
 }  // namespace kimberlite::storage

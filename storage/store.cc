@@ -25,7 +25,7 @@ DatabaseStore::DatabaseStore(std::filesystem::path directory, const Digest& chai
       pages_(std::make_shared<PageCache>(record.tip.height)),
       record_(std::move(record)),
       mark_(std::move(mark)),
-      had_reached_(mark_.reached() > record_.tip.height ? std::optional(mark_.reached()) : std::nullopt),
+      height_before_loss_(mark_.reached() > record_.tip.height ? std::optional(mark_.reached()) : std::nullopt),
       snapshot_(std::make_shared<const DatabaseSnapshot>(database_, pages_, record_)) {
   for_each_body([this](const Body& body) { body_keys_.insert(body_key(body.height, body.block)); });
   for_each_kept([this](const std::string& key, const std::string&) { kept_keys_.insert(key); });
@@ -39,7 +39,7 @@ std::shared_ptr<const Snapshot> DatabaseStore::snapshot() const {
 Result<void> DatabaseStore::write(rocksdb::WriteBatch& batch, bool sync) {
   rocksdb::WriteOptions options;
   options.sync = sync;
-  TRY(check_room(directory_, *database_->rocks().GetEnv()));
+  TRY(check_free_space(directory_, *database_->rocks().GetEnv()));
   rocksdb::SetPerfLevel(rocksdb::PerfLevel::kDisable);  // otherwise this thread counts every key comparison
   const rocksdb::Status status = database_->rocks().Write(options, &batch);
   if (!status.ok()) return fail(Reason::STORE_IO, directory_.string(), status.ToString());
@@ -171,7 +171,7 @@ bool DatabaseStore::journal_created(const PublicKey& node_key) const {
 }
 
 Result<void> DatabaseStore::set_journal_created(const PublicKey& node_key) {
-  return set_mark(journal_key(node_key));
+  return set_flag(journal_key(node_key));
 }
 
 bool DatabaseStore::key_retired(const PublicKey& node_key) const {
@@ -179,16 +179,16 @@ bool DatabaseStore::key_retired(const PublicKey& node_key) const {
 }
 
 Result<void> DatabaseStore::retire_key(const PublicKey& node_key) {
-  return set_mark(retired_key(node_key));
+  return set_flag(retired_key(node_key));
 }
 
-Result<void> DatabaseStore::set_mark(const std::string& key) {
+Result<void> DatabaseStore::set_flag(const std::string& key) {
   rocksdb::WriteBatch batch;
   const rocksdb::Status status = batch.Put(database_->family(Family::kMeta), slice(key), slice(kSet));
   KIMBERLITE_ASSERT(status.ok(), "a batch in memory takes a value");
   TRY(write(batch, true));
   // Flush to table files, so that the flag survives even the loss of the newest write-ahead log.
-  return database_->write_tables();
+  return database_->flush_memtables();
 }
 
 StoreStatistics DatabaseStore::statistics() const {

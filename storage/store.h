@@ -25,7 +25,7 @@ namespace kimberlite::storage {
 
 inline constexpr std::uint32_t kStoreFormat = 1;
 /// Number of recent blocks for which the store records the changed state keys (see Snapshot::changed_since).
-inline constexpr std::uint64_t kChangedKept = 16'384;
+inline constexpr std::uint64_t kChangeHistoryBlocks = 16'384;
 
 struct StoreOptions {
   std::filesystem::path directory;
@@ -118,7 +118,7 @@ class Store {
 
   /// Returns the height that the store once had, if it was lower than that when opened: a file with its newest blocks
   /// was deleted or damaged. Those blocks are final, so peers still have them.
-  [[nodiscard]] virtual std::optional<Height> had_reached() const = 0;
+  [[nodiscard]] virtual std::optional<Height> height_before_loss() const = 0;
 
   /// Writes consecutive blocks on top of the tip in one synced batch. The batch also replaces the stored finalization
   /// (opaque bytes) with that of the last block, and deletes all undecided bodies at or below its height. Asserts that

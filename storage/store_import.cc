@@ -51,7 +51,7 @@ class DatabaseImport final : public StoreImport {
     if (!stored) return {};
     auto manifest = decode_manifest(*stored);
     if (!manifest) return fail(Reason::STORE_CORRUPT, "import", "the manifest cannot be read");
-    TRY(choose(*std::move(manifest)));
+    TRY(select_snapshot(*std::move(manifest)));
     if (log_size() > header_->log_size())
       return fail(Reason::STORE_CORRUPT, "import", "the log is beyond the block that it leads to");
     for (std::uint32_t chunk = 0; chunk < chunk_count(top_->depth()); ++chunk) {
@@ -67,7 +67,7 @@ class DatabaseImport final : public StoreImport {
   Result<void> begin(const SnapshotManifest& manifest) override {
     if (manifest_ == manifest) return {};
     const auto before = manifest_ ? chunk_count(manifest_->depth) : 0;
-    TRY(choose(manifest));
+    TRY(select_snapshot(manifest));
     const bool beyond = log_size() > header_->log_size();
     if (beyond) record_ = {};
     // Delete the progress records before the data. After a crash in between, resume() clears the remaining data.
@@ -123,17 +123,17 @@ class DatabaseImport final : public StoreImport {
     batch.put(Family::kMeta, kChainIdKey, options_.chain_id.view());
     batch.put(Family::kMeta, kTipKey, encode_tip(record_.tip, record_.range));
     TRY(write(batch, true));
-    return give_name();
+    return rename_to_store();
   }
 
   /// Returns whether finish() has written its batch, so that only the rename is left.
-  Result<bool> is_whole() const {
+  Result<bool> is_complete() const {
     TRY_ASSIGN(const auto format, database_->get({}, Family::kMeta, kFormatKey));
     return format.has_value();
   }
 
   /// Renames the import directory to the store directory, and syncs the parent so that the rename survives a power cut.
-  Result<void> give_name() {
+  Result<void> rename_to_store() {
     database_.reset();
     auto done = env_.RenameFile(import_directory(options_.directory).string(), options_.directory.string());
     std::unique_ptr<rocksdb::Directory> parent;
@@ -144,7 +144,7 @@ class DatabaseImport final : public StoreImport {
   }
 
  private:
-  Result<void> choose(SnapshotManifest manifest) {
+  Result<void> select_snapshot(SnapshotManifest manifest) {
     TRY_ASSIGN(auto header, decode_block_leaf(manifest.record_leaf));
     TRY_ASSIGN(auto top, ChunkTop::decode(manifest.depth, header.state_root, manifest.top));
     manifest_ = std::move(manifest);
@@ -186,7 +186,7 @@ class DatabaseImport final : public StoreImport {
   }
 
   Result<void> write(LogBatch& batch, bool sync) {
-    TRY(check_room(import_directory(options_.directory), env_));
+    TRY(check_free_space(import_directory(options_.directory), env_));
     rocksdb::WriteOptions options;
     options.sync = sync;
     const auto status = database_->rocks().Write(options, &batch.batch());
@@ -208,14 +208,14 @@ class DatabaseImport final : public StoreImport {
 
 Result<std::unique_ptr<StoreImport>> open_import(const StoreOptions& options, rocksdb::Env& env) {
   const fs::path directory = import_directory(options.directory);
-  TRY(check_room(directory, env));
+  TRY(check_free_space(directory, env));
   // Each write records its own progress, so truncating the log leaves a consistent earlier state of the import.
-  TRY(Database::mend(directory, env, LogWrites::kUnsynced));
+  TRY(Database::truncate_torn_tails(directory, env, LogWrites::kUnsynced));
   TRY_ASSIGN(auto database, Database::open(directory, env, true));
   auto import = std::make_unique<DatabaseImport>(options, std::move(database), env);
-  TRY_ASSIGN(const auto whole, import->is_whole());
+  TRY_ASSIGN(const auto whole, import->is_complete());
   if (whole) {
-    TRY(import->give_name());
+    TRY(import->rename_to_store());
     return nullptr;
   }
   TRY(import->resume());

@@ -51,11 +51,12 @@ void BlockBatch::add(const FinalBlock& block) {
     page.page = changed.page;
     page.slots |= changed.slots;
   }
-  map_is_whole_ = !block.state->deferred();
+  has_map_pages_ = !block.state->deferred();
 }
 
 void BlockBatch::finish(std::string_view finalization) {
-  KIMBERLITE_ASSERT(map_is_whole_, "the last block of a commit has its map pages, and those of deferred blocks before");
+  KIMBERLITE_ASSERT(has_map_pages_,
+                    "the last block of a commit has its map pages, and those of deferred blocks before");
   ChangedRecord note{first_, record().tip.height, {}};
   for (const auto& [key, value] : values_) {
     put(Family::kState, key, value);

@@ -33,7 +33,7 @@ class BlockBatch final : public LogBatch {
   // When several blocks change the same key or page, only the last version is written.
   std::map<std::string_view, std::string_view> values_;
   MapPages pages_;
-  bool map_is_whole_{};  // the last added block is sealed, so `pages_` is complete
+  bool has_map_pages_{};  // the last added block is sealed, so `pages_` is complete
 };
 
 }  // namespace kimberlite::storage

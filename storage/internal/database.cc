@@ -105,14 +105,15 @@ std::unexpected<Error> database_error(const rocksdb::Status& status, std::string
 }
 
 // Takes RocksDB's own lock, because a process that has the database open may be writing the last record.
-Result<void> Database::mend(const std::filesystem::path& directory, rocksdb::Env& env, LogWrites writes) {
+Result<void> Database::truncate_torn_tails(const std::filesystem::path& directory, rocksdb::Env& env,
+                                           LogWrites writes) {
   rocksdb::FileLock* lock = nullptr;
   const rocksdb::Status locked = env.LockFile((directory / "LOCK").string(), &lock);
   if (!locked.ok()) return opening_error(locked, directory);
-  Result<void> mended = cut_torn_ends(directory, env, writes);
+  Result<void> truncated = cut_torn_ends(directory, env, writes);
   const rocksdb::Status unlocked = env.UnlockFile(lock);
-  if (mended && !unlocked.ok()) return opening_error(unlocked, directory);
-  return mended;
+  if (truncated && !unlocked.ok()) return opening_error(unlocked, directory);
+  return truncated;
 }
 
 Result<Database::Contents> Database::inspect(const std::filesystem::path& directory, rocksdb::Env& env) {
@@ -139,7 +140,7 @@ Result<Database::Contents> Database::inspect(const std::filesystem::path& direct
   return contents;
 }
 
-Result<void> check_room(const std::filesystem::path& directory, rocksdb::Env& env) {
+Result<void> check_free_space(const std::filesystem::path& directory, rocksdb::Env& env) {
   std::uint64_t free_bytes = 0;
   if (!env.GetFreeSpace(directory.string(), &free_bytes).ok() || free_bytes >= kFreeBytesMin) return {};
   return fail(Reason::STORE_IO, directory.string(),
@@ -262,7 +263,7 @@ Result<bool> Database::is_empty(Family family_of_keys) const {
   return empty;
 }
 
-Result<void> Database::write_tables() const {
+Result<void> Database::flush_memtables() const {
   std::vector<rocksdb::ColumnFamilyHandle*> all(families_.begin(), families_.end());
   const rocksdb::Status status = rocks_->Flush({}, all);
   if (!status.ok()) return database_error(status, "tables");

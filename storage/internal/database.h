@@ -53,13 +53,13 @@ std::unexpected<Error> database_error(const rocksdb::Status& status, std::string
 
 /// Fails with STORE_IO if the disk of `directory` has less than kFreeBytesMin free. Succeeds if `env` cannot report
 /// free space.
-Result<void> check_room(const std::filesystem::path& directory, rocksdb::Env& env);
+Result<void> check_free_space(const std::filesystem::path& directory, rocksdb::Env& env);
 
 class Database {
  public:
   /// Truncates records torn by a power cut at the end of the write-ahead log and the manifest (log_end.h). Call before
   /// RocksDB reads either file. Errors: STORE_LOCKED, STORE_CORRUPT, STORE_IO.
-  static Result<void> mend(const std::filesystem::path& directory, rocksdb::Env& env, LogWrites writes);
+  static Result<void> truncate_torn_tails(const std::filesystem::path& directory, rocksdb::Env& env, LogWrites writes);
 
   /// The result of inspect(): what a directory contains before it is opened.
   struct Contents {
@@ -103,7 +103,7 @@ class Database {
   /// Returns the message of the first corruption error that a read hit, or an empty string. Thread-safe.
   [[nodiscard]] std::string damage() const;
   /// Flushes all memtables, so that no data exists only in the write-ahead log. Errors: STORE_IO, STORE_CORRUPT.
-  [[nodiscard]] Result<void> write_tables() const;
+  [[nodiscard]] Result<void> flush_memtables() const;
 
  private:
   Database() = default;

@@ -35,7 +35,7 @@ class DatabaseStore final : public Store {
 
   [[nodiscard]] std::shared_ptr<const Snapshot> snapshot() const override;
   Result<void> commit(std::span<const FinalBlock> blocks, std::string_view finalization) override;
-  [[nodiscard]] std::optional<Height> had_reached() const override { return had_reached_; }
+  [[nodiscard]] std::optional<Height> height_before_loss() const override { return height_before_loss_; }
   [[nodiscard]] std::string finalization() const override;
   Result<void> keep_certificates(std::span<const std::string> certificates) override;
   [[nodiscard]] std::vector<std::string> kept_certificates() const override;
@@ -59,7 +59,7 @@ class DatabaseStore final : public Store {
   /// Calls `each` with the key and value of every certificate written by keep_certificates().
   void for_each_kept(const std::function<void(const std::string& key, std::string value)>& each) const;
   Result<void> write(rocksdb::WriteBatch& batch, bool sync);
-  Result<void> set_mark(const std::string& key);
+  Result<void> set_flag(const std::string& key);
 
   const std::filesystem::path directory_;
   const Digest chain_id_;
@@ -67,7 +67,7 @@ class DatabaseStore final : public Store {
   const std::shared_ptr<PageCache> pages_;
   TipRecord record_;
   HeightMark mark_;
-  const std::optional<Height> had_reached_;
+  const std::optional<Height> height_before_loss_;
   // keys of stored bodies in height order, so that commit() can delete them without a scan
   std::set<std::string> body_keys_;
   std::set<std::string> kept_keys_;  // keys of kept certificates, for the same purpose

@@ -36,14 +36,14 @@ class Fields {
 };
 
 // Pads `block` to the block size, ending with its checksum.
-std::string close_block(std::string block) {
+std::string append_checksum(std::string block) {
   block.resize(kJournalBlockBytes - kJournalChecksumBytes, '\0');
   block.append(sha256(block).view().substr(0, kJournalChecksumBytes));
   return block;
 }
 
 // Returns the block without its checksum, or nullopt if the size or the checksum is wrong.
-std::optional<std::string_view> open_block(std::string_view bytes) {
+std::optional<std::string_view> strip_checksum(std::string_view bytes) {
   if (bytes.size() != kJournalBlockBytes) return std::nullopt;
   const std::string_view body = bytes.substr(0, kJournalBlockBytes - kJournalChecksumBytes);
   const Digest digest = sha256(body);
@@ -66,12 +66,12 @@ std::string encode_journal_block(const JournalBlock& block, const PublicKey& ide
   append_integer(out, block.parts, 2);
   append_integer(out, block.payload.size(), 4);
   out.append(block.payload);
-  return close_block(std::move(out));
+  return append_checksum(std::move(out));
 }
 
 std::optional<ReadBlock> decode_journal_block(std::string_view bytes) {
   if (!bytes.starts_with(kBlockMagic)) return std::nullopt;
-  const std::optional<std::string_view> body = open_block(bytes);
+  const std::optional<std::string_view> body = strip_checksum(bytes);
   if (!body) return std::nullopt;
   Fields fields(body->substr(kBlockMagic.size()));
   ReadBlock read;
@@ -98,12 +98,12 @@ std::string encode_journal_header(std::uint64_t file_bytes, const PublicKey& ide
   append_integer(out, kJournalFormat, 8);
   append_integer(out, file_bytes, 8);
   out.append(identity.view());
-  return close_block(std::move(out));
+  return append_checksum(std::move(out));
 }
 
 std::optional<JournalHeader> decode_journal_header(std::string_view bytes) {
   if (!bytes.starts_with(kHeaderMagic)) return std::nullopt;
-  const std::optional<std::string_view> body = open_block(bytes);
+  const std::optional<std::string_view> body = strip_checksum(bytes);
   if (!body) return std::nullopt;
   Fields fields(body->substr(kHeaderMagic.size()));
   if (fields.integer(8) != kJournalFormat) return std::nullopt;

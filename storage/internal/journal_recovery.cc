@@ -22,7 +22,7 @@ bool is_zero(std::string_view bytes) {
 }
 
 // A block with a valid checksum, and its raw bytes in the file.
-struct Found {
+struct ValidBlock {
   JournalBlock block;
   std::string_view bytes;
 };
@@ -42,7 +42,7 @@ class Recovery {
     if (!has_header) return result_;
     TRY(read_blocks());
     cut_torn_group();
-    TRY(check_strays());
+    TRY(check_misplaced());
     TRY(check_complete());
     TRY(join_records());
     heal();
@@ -102,12 +102,12 @@ class Recovery {
                       "a block was written by the key " + read->identity.hex() + ", expected " + identity_.hex());
         }
         if (position_of(read->block.number) != position) {
-          strays_.emplace(std::pair(half, position), read->block.number);
+          misplaced_.emplace(std::pair(half, position), read->block.number);
           continue;
         }
         const auto found = newest_.find(position);
         if (found != newest_.end() && found->second.block.number >= read->block.number) continue;
-        newest_.insert_or_assign(position, Found{std::move(read->block), stored(half, position)});
+        newest_.insert_or_assign(position, ValidBlock{std::move(read->block), stored(half, position)});
       }
     }
     return {};
@@ -128,8 +128,8 @@ class Recovery {
   // A misdirected write damages the copy that it hits, which is repaired like any other damage. But a power cut never
   // leaves a valid block in the wrong position. So if that block, or the one it overwrote, has no good copy, the
   // journal is corrupt rather than torn.
-  Result<void> check_strays() const {
-    for (const auto& [place, number] : strays_) {
+  Result<void> check_misplaced() const {
+    for (const auto& [place, number] : misplaced_) {
       const auto& [half, position] = place;
       const bool other_copy = newest_.contains(position) || is_zero(stored(kHalves - 1 - half, position));
       if (number > last_ || !other_copy)
@@ -148,7 +148,7 @@ class Recovery {
       if (!holds(number)) return corrupt("block " + std::to_string(number) + " is damaged, later ones are not");
     for (std::uint64_t number = may_be_torn + 1; number <= blocks_; ++number) {
       for (std::size_t half = 0; half < kHalves; ++half)
-        if (!is_zero(stored(half, position_of(number))) && !strays_.contains({half, position_of(number)}))
+        if (!is_zero(stored(half, position_of(number))) && !misplaced_.contains({half, position_of(number)}))
           return corrupt("block " + std::to_string(number) + " was never written, but is not zero");
     }
     // Also keep older blocks, which a torn group might have overwritten, as far back as they are consecutive.
@@ -201,9 +201,9 @@ class Recovery {
   const PublicKey identity_;
   const std::uint64_t half_bytes_;
   std::uint64_t blocks_{};
-  std::map<std::uint64_t, Found> newest_;  // by ring position
+  std::map<std::uint64_t, ValidBlock> newest_;  // by ring position
   // (half, position) -> number of the valid block that was wrongly written there.
-  std::map<std::pair<std::size_t, std::uint64_t>, std::uint64_t> strays_;
+  std::map<std::pair<std::size_t, std::uint64_t>, std::uint64_t> misplaced_;
   std::uint64_t first_{1};  // numbers of the oldest and newest recovered block
   std::uint64_t last_{};
   JournalRecovery result_;

@@ -19,15 +19,15 @@ namespace {
 // RocksDB's log format: 32 KiB blocks, each a sequence of fragments. A fragment has a checksum (4 bytes), a payload
 // length (2), a kind (1) and the payload. A record that crosses a block boundary has one fragment in each block.
 constexpr std::size_t kBlockBytes = 32 * 1024;
-constexpr std::size_t kPieceHeaderBytes = 7;
+constexpr std::size_t kFragmentHeaderBytes = 7;
 constexpr std::size_t kKindAt = 6;
-constexpr std::uint8_t kNothing = 0;
+constexpr std::uint8_t kZeroKind = 0;
 constexpr std::uint8_t kWholeRecord = 1;
 constexpr std::uint8_t kFirstPart = 2;
 constexpr std::uint8_t kMiddlePart = 3;
 constexpr std::uint8_t kLastPart = 4;
 
-struct Piece {
+struct Fragment {
   std::uint8_t kind{};
   std::size_t bytes{};
 
@@ -43,30 +43,30 @@ std::uint32_t checksum(std::string_view bytes) {
 }
 
 // Returns the fragment at the start of `block`, or nullopt if it is incomplete or invalid.
-std::optional<Piece> piece_at(std::string_view block) {
-  if (block.size() < kPieceHeaderBytes) return std::nullopt;
+std::optional<Fragment> fragment_at(std::string_view block) {
+  if (block.size() < kFragmentHeaderBytes) return std::nullopt;
   const auto byte = [block](std::size_t at) { return static_cast<std::uint8_t>(block[at]); };
   const std::size_t length = byte(4) | static_cast<std::size_t>(byte(5)) << 8U;
-  if (byte(kKindAt) == kNothing || kPieceHeaderBytes + length > block.size()) return std::nullopt;
+  if (byte(kKindAt) == kZeroKind || kFragmentHeaderBytes + length > block.size()) return std::nullopt;
   std::uint32_t stored = 0;
   for (std::size_t at = 4; at-- > 0;) stored = stored << 8U | byte(at);
   if (stored != checksum(block.substr(kKindAt, 1 + length))) return std::nullopt;
-  return Piece{byte(kKindAt), kPieceHeaderBytes + length};
+  return Fragment{byte(kKindAt), kFragmentHeaderBytes + length};
 }
 
-bool a_record_begins_in(std::string_view block) {
-  for (; block.size() >= kPieceHeaderBytes; block.remove_prefix(1)) {
+bool contains_record_start(std::string_view block) {
+  for (; block.size() >= kFragmentHeaderBytes; block.remove_prefix(1)) {
     // Test the kind first, which rules out most offsets without computing a checksum.
     const auto kind = static_cast<std::uint8_t>(block[kKindAt]);
-    if ((kind == kWholeRecord || kind == kFirstPart) && piece_at(block)) return true;
+    if ((kind == kWholeRecord || kind == kFirstPart) && fragment_at(block)) return true;
   }
   return false;
 }
 
 struct LogEnd {
-  std::uint64_t size{};   // file size in bytes
-  std::uint64_t whole{};  // length of the complete records before the first damage
-  bool goes_on{};         // a valid record begins after the damage
+  std::uint64_t size{};         // file size in bytes
+  std::uint64_t valid_bytes{};  // length of the complete records before the first damage
+  bool has_later_record{};      // a valid record begins after the damage
 };
 
 Result<LogEnd> find_end(const std::string& path, rocksdb::Env& env) {
@@ -77,22 +77,22 @@ Result<LogEnd> find_end(const std::string& path, rocksdb::Env& env) {
   std::string buffer(kBlockBytes, '\0');
   bool damaged = false;
   bool record_open = false;
-  while (!end.goes_on) {
+  while (!end.has_later_record) {
     rocksdb::Slice read;
     status = file->Read(kBlockBytes, &read, buffer.data());
     if (!status.ok()) return database_error(status, path);
     if (read.empty()) break;
     const std::string_view block = view(read);
     std::size_t at = 0;
-    while (!damaged && block.size() - at >= kPieceHeaderBytes) {
-      const std::optional<Piece> piece = piece_at(block.substr(at));
-      damaged = !piece || piece->continues_record() != record_open;
+    while (!damaged && block.size() - at >= kFragmentHeaderBytes) {
+      const std::optional<Fragment> fragment = fragment_at(block.substr(at));
+      damaged = !fragment || fragment->continues_record() != record_open;
       if (damaged) break;
-      at += piece->bytes;
-      record_open = piece->leaves_record_open();
-      if (!record_open) end.whole = end.size + at;
+      at += fragment->bytes;
+      record_open = fragment->leaves_record_open();
+      if (!record_open) end.valid_bytes = end.size + at;
     }
-    end.goes_on = damaged && a_record_begins_in(block.substr(at));
+    end.has_later_record = damaged && contains_record_start(block.substr(at));
     end.size += block.size();
   }
   return end;
@@ -109,20 +109,20 @@ Result<std::vector<std::string>> logs_in(const std::filesystem::path& directory,
 }
 
 // Truncates one file after its last complete record. Returns whether it holds at least one such record.
-Result<bool> mend(const std::string& path, rocksdb::Env& env, LogWrites writes) {
+Result<bool> truncate_torn_tail(const std::string& path, rocksdb::Env& env, LogWrites writes) {
   TRY_ASSIGN(const LogEnd end, find_end(path, env));
-  if (end.goes_on && writes == LogWrites::kSynced) {
+  if (end.has_later_record && writes == LogWrites::kSynced) {
     return fail(Reason::STORE_CORRUPT, path,
-                "damaged after byte " + std::to_string(end.whole) + ", and sound records follow");
+                "damaged after byte " + std::to_string(end.valid_bytes) + ", and sound records follow");
   }
-  if (end.whole < end.size) {
+  if (end.valid_bytes < end.size) {
     std::unique_ptr<rocksdb::WritableFile> file;
     rocksdb::Status cut = env.ReopenWritableFile(path, &file, {});
-    if (cut.ok()) cut = file->Truncate(end.whole);
+    if (cut.ok()) cut = file->Truncate(end.valid_bytes);
     if (cut.ok()) cut = file->Close();
     if (!cut.ok()) return database_error(cut, path);
   }
-  return end.whole > 0;
+  return end.valid_bytes > 0;
 }
 
 }  // namespace
@@ -131,12 +131,12 @@ Result<void> cut_torn_ends(const std::filesystem::path& directory, rocksdb::Env&
   std::string manifest;
   if (rocksdb::ReadFileToString(&env, (directory / "CURRENT").string(), &manifest).ok() && manifest.ends_with('\n')) {
     manifest.pop_back();
-    TRY(mend((directory / manifest).string(), env, LogWrites::kSynced));
+    TRY(truncate_torn_tail((directory / manifest).string(), env, LogWrites::kSynced));
   }
   TRY_ASSIGN(const auto logs, logs_in(directory, env));
   for (const std::string& name : logs) {
-    TRY_ASSIGN(const auto mended, mend((directory / name).string(), env, writes));
-    if (mended) break;  // if this log was empty, the newest record is in the previous one
+    TRY_ASSIGN(const auto has_record, truncate_torn_tail((directory / name).string(), env, writes));
+    if (has_record) break;  // if this log was empty, the newest record is in the previous one
   }
   return {};
 }

@@ -25,7 +25,7 @@ class Updater {
       changed = static_cast<std::uint16_t>(changed | 1U << slot);
       leaves = leaves.subspan(count);
     }
-    const Digest hash = page.keep_hashes();
+    const Digest hash = page.cache_hashes();
     pages_.emplace(id, ChangedPage{std::make_shared<const MapPage>(std::move(page)), changed});
     return hash;
   }
@@ -36,11 +36,11 @@ class Updater {
   void update_slot(const MapPageId& id, MapPage& page, unsigned slot, std::span<const MapLeaf> leaves) {
     const bool alone = leaves.size() == 1;
     if (page.is_leaf(slot)) {
-      const MapLeaf standing = page.leaf(slot);
-      if (alone && leaves.front().path == standing.path)
+      const MapLeaf existing = page.leaf(slot);
+      if (alone && leaves.front().path == existing.path)
         page.set_leaf(slot, leaves.front());
       else
-        page.set_node(slot, update(id.child(slot), MapPage(), with(standing, leaves)));
+        page.set_node(slot, update(id.child(slot), MapPage(), merge_leaf(existing, leaves)));
     } else if (page.is_empty(slot)) {
       if (alone)
         page.set_leaf(slot, leaves.front());
@@ -48,17 +48,17 @@ class Updater {
         page.set_node(slot, update(id.child(slot), MapPage(), leaves));
     } else {
       const MapPageId below = id.child(slot);
-      const MapPagePtr standing = source_->page(below);
-      KIMBERLITE_ASSERT(standing != nullptr, "a slot with a node has a page below it");
-      page.set_node(slot, update(below, *standing, leaves));
+      const MapPagePtr existing = source_->page(below);
+      KIMBERLITE_ASSERT(existing != nullptr, "a slot with a node has a page below it");
+      page.set_node(slot, update(below, *existing, leaves));
     }
   }
 
   // Returns `leaves` with `existing` inserted in path order, unless one of them replaces it.
-  static std::vector<MapLeaf> with(const MapLeaf& standing, std::span<const MapLeaf> leaves) {
+  static std::vector<MapLeaf> merge_leaf(const MapLeaf& existing, std::span<const MapLeaf> leaves) {
     std::vector<MapLeaf> all(leaves.begin(), leaves.end());
-    const auto at = std::ranges::lower_bound(all, standing.path, {}, &MapLeaf::path);
-    if (at == all.end() || at->path != standing.path) all.insert(at, standing);
+    const auto at = std::ranges::lower_bound(all, existing.path, {}, &MapLeaf::path);
+    if (at == all.end() || at->path != existing.path) all.insert(at, existing);
     return all;
   }
 

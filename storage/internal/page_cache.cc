@@ -4,9 +4,9 @@
 
 namespace kimberlite::storage {
 
-void PageCache::insert(const MapPageId& id, const Remembered& remembered) {
+void PageCache::insert(const MapPageId& id, const Entry& entry) {
   if (young_.size() >= kCachedPagesMax / 2) old_ = std::exchange(young_, {});
-  young_.insert_or_assign(id, remembered);
+  young_.insert_or_assign(id, entry);
   old_.erase(id);
 }
 
@@ -16,15 +16,15 @@ std::optional<MapPagePtr> PageCache::find(const MapPageId& id, Height height) {
   if (found == young_.end()) {
     const auto older = old_.find(id);
     if (older == old_.end()) return std::nullopt;
-    const Remembered remembered = older->second;
-    insert(id, remembered);
+    const Entry entry = older->second;
+    insert(id, entry);
     found = young_.find(id);
   }
   if (found->second.unchanged_since > height) return std::nullopt;
   return found->second.page;
 }
 
-void PageCache::remember(const MapPageId& id, Height height, const MapPagePtr& page) {
+void PageCache::put(const MapPageId& id, Height height, const MapPagePtr& page) {
   const std::scoped_lock lock(mutex_);
   if (height == committed_) insert(id, {page, height});
 }

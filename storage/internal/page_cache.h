@@ -26,20 +26,20 @@ class PageCache {
   /// not exist.
   [[nodiscard]] std::optional<MapPagePtr> find(const MapPageId& id, Height height);
   /// Caches a page read from the state at `height`. Does nothing unless that is still the latest committed height.
-  void remember(const MapPageId& id, Height height, const MapPagePtr& page);
+  void put(const MapPageId& id, Height height, const MapPagePtr& page);
   /// Makes `height` the latest committed height and caches the pages that changed.
   void advance(Height height, const MapPages& changes);
 
  private:
-  struct Remembered {
+  struct Entry {
     MapPagePtr page;
     Height unchanged_since;
   };
   // Two generations approximate LRU: when `young_` is full, it replaces `old_`. Never iterated, so the order is
   // irrelevant.
-  using Pages = std::unordered_map<MapPageId, Remembered, MapPageIdHash>;
+  using Pages = std::unordered_map<MapPageId, Entry, MapPageIdHash>;
 
-  void insert(const MapPageId& id, const Remembered& remembered);
+  void insert(const MapPageId& id, const Entry& entry);
 
   std::mutex mutex_;
   Height committed_;

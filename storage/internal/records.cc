@@ -81,7 +81,7 @@ std::string epoch_key(Epoch epoch) {
 }
 
 std::string changed_key(Height last) {
-  return "changed" + encode_number(last.value % kChangedKept);
+  return "changed" + encode_number(last.value % kChangeHistoryBlocks);
 }
 
 std::string encode_changed(const ChangedRecord& changed) {

@@ -13,7 +13,7 @@ namespace {
 // Unwraps the result of a read that cannot return an error. Aborts on damage, because a replica that cannot trust its
 // disk must not continue.
 template <typename T>
-T or_stop(Result<T> result) {
+T value_or_abort(Result<T> result) {
   KIMBERLITE_ASSERT(result.has_value(), result.error().to_string());
   return std::move(*result);
 }
@@ -51,7 +51,7 @@ Result<std::optional<std::string>> DatabaseSnapshot::read(Family family, std::st
 }
 
 std::optional<std::string> DatabaseSnapshot::get(std::string_view key) const {
-  return or_stop(read(Family::kState, key));
+  return value_or_abort(read(Family::kState, key));
 }
 
 Result<MapPagePtr> DatabaseSnapshot::read_page(const MapPageId& id) const {
@@ -63,9 +63,9 @@ Result<MapPagePtr> DatabaseSnapshot::read_page(const MapPageId& id) const {
 }
 
 MapPagePtr DatabaseSnapshot::page(const MapPageId& id) const {
-  if (auto remembered = pages_->find(id, record_.tip.height)) return *std::move(remembered);
-  MapPagePtr page = or_stop(read_page(id));
-  pages_->remember(id, record_.tip.height, page);
+  if (auto cached = pages_->find(id, record_.tip.height)) return *std::move(cached);
+  MapPagePtr page = value_or_abort(read_page(id));
+  pages_->put(id, record_.tip.height, page);
   return page;
 }
 
@@ -88,7 +88,7 @@ std::optional<std::set<std::string>> DatabaseSnapshot::changed_since(Height heig
                                                                      std::size_t limit) const {
   std::set<std::string> keys;
   for (Height last = record_.tip.height; last > height;) {
-    const std::optional<std::string> bytes = or_stop(read(Family::kMeta, changed_key(last)));
+    const std::optional<std::string> bytes = value_or_abort(read(Family::kMeta, changed_key(last)));
     const std::optional<ChangedRecord> changed = bytes ? decode_changed(*bytes) : std::nullopt;
     // The record may be missing, or stale if the key was reused or an older release made the commit.
     if (!changed || changed->last != last) return std::nullopt;
@@ -103,7 +103,7 @@ std::optional<std::set<std::string>> DatabaseSnapshot::changed_since(Height heig
 }
 
 std::optional<EnvelopeLocation> DatabaseSnapshot::find_envelope(const Digest& id) const {
-  const std::optional<std::string> bytes = or_stop(read(Family::kEnvelopes, id.view()));
+  const std::optional<std::string> bytes = value_or_abort(read(Family::kEnvelopes, id.view()));
   if (!bytes) return std::nullopt;
   const std::optional<EnvelopeLocation> location = decode_location(*bytes);
   KIMBERLITE_ASSERT(location && location->index.value < record_.tip.log_size.value,
@@ -198,19 +198,19 @@ Result<std::optional<LogIndex>> DatabaseSnapshot::record_index(Height height) co
 }
 
 std::optional<std::string> DatabaseSnapshot::record_leaf(Height height) const {
-  const std::optional<LogIndex> index = or_stop(record_index(height));
+  const std::optional<LogIndex> index = value_or_abort(record_index(height));
   if (!index) return std::nullopt;
-  std::optional<std::string> leaf = or_stop(read(Family::kLeaves, encode_number(index->value)));
+  std::optional<std::string> leaf = value_or_abort(read(Family::kLeaves, encode_number(index->value)));
   KIMBERLITE_ASSERT(leaf.has_value(), "the record of a final block is a leaf of the log");
   return leaf;
 }
 
 std::optional<std::string> DatabaseSnapshot::epoch_link(Epoch epoch) const {
-  return or_stop(read(Family::kCertificates, epoch_key(epoch)));
+  return value_or_abort(read(Family::kCertificates, epoch_key(epoch)));
 }
 
 std::optional<Height> DatabaseSnapshot::height_of(const Digest& block) const {
-  const std::optional<std::string> bytes = or_stop(read(Family::kBlocks, digest_key(block)));
+  const std::optional<std::string> bytes = value_or_abort(read(Family::kBlocks, digest_key(block)));
   if (!bytes) return std::nullopt;
   const std::optional<std::uint64_t> height = decode_number(*bytes);
   KIMBERLITE_ASSERT(height.has_value(), "the height of a block is eight bytes");

@@ -44,7 +44,7 @@ Sample make_sample() {
     chunks[chunk_of(item.key, kDepth)].push_back(item);
   }
   state.seal();
-  const auto top = ChunkTop::of(state, kDepth);
+  const auto top = ChunkTop::from_state(state, kDepth);
   std::uint32_t chunk = 0;
   while (chunks[chunk].size() < 2) ++chunk;
   std::ranges::sort(chunks[chunk], {}, &StateItem::key);

@@ -185,7 +185,7 @@ Result<Startup> prepare(Identity identity, const Configuration& configuration, T
   if (error) return fail(Reason::STORE_IO, configuration.data_dir.string(), "cannot be created: " + error.message());
   const auto directory = configuration.data_dir / "store";
   TRY_ASSIGN(auto store, storage::Store::open({directory, genesis.chain_id, ledger::genesis_state(genesis)}));
-  if (const auto height = store->had_reached()) {
+  if (const auto height = store->height_before_loss()) {
     log_event(Level::kWarn, "store_cut_short",
               {{"height", store->snapshot()->tip().height.value},
                {"had_reached", height->value},

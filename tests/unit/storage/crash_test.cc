@@ -11,14 +11,14 @@
 #include <tuple>
 
 #include "storage/internal/database_store.h"
-#include "tests/unit/storage/crash_story.h"
+#include "tests/unit/storage/crash_scenario.h"
 #include "tests/unit/storage/naive_map.h"
 
 namespace kimberlite::storage {
 namespace {
 
 using testing::ChainBuilder;
-using testing::CrashAct;
+using testing::CrashRound;
 using testing::ForgetfulEnv;
 using testing::TemporaryFolder;
 using testing::test_options;
@@ -70,16 +70,16 @@ std::vector<Expected> expectations(const std::filesystem::path& folder) {
   ChainBuilder chain((*store)->snapshot());
   std::vector<Expected> after(1);
   after[0].state = test_options(folder).genesis_state;
-  for (int number = 0; number < testing::kCrashActs; ++number) {
+  for (int number = 0; number < testing::kCrashRounds; ++number) {
     Expected next = after.back();
-    const CrashAct act = testing::crash_act(chain, number);
-    for (const FinalBlock& block : act.blocks) {
+    const CrashRound round = testing::crash_round(chain, number);
+    for (const FinalBlock& block : round.blocks) {
       for (const auto& [key, value] : block.state->changes()) next.state.insert_or_assign(key, value);
       next.height = block.header.height.value;
     }
     next.leaves = chain.leaves();
     next.envelopes = chain.envelopes();
-    next.finalization = act.finalization;
+    next.finalization = round.finalization;
     after.push_back(next);
   }
   return after;
@@ -112,7 +112,7 @@ void expect_whole(const Store& store, const Expected& expected) {
   EXPECT_EQ(store.finalization(), expected.finalization);
 }
 
-class CrashStoryTest : public ::testing::Test {
+class CrashScenarioTest : public ::testing::Test {
  protected:
   void SetUp() override {
     expected_ = expectations(folder_.path() / "expected");
@@ -134,37 +134,37 @@ class CrashStoryTest : public ::testing::Test {
     ForgetfulEnv disk;
     const auto store = open_store(test_options(folder), disk.env());
     ASSERT_TRUE(store) << store.error().to_string();
-    EXPECT_FALSE((*store)->had_reached());
+    EXPECT_FALSE((*store)->height_before_loss());
     const std::size_t committed = crashed.count(testing::kCommitted);
     const std::size_t bodies_put = crashed.count(testing::kBodiesPut);
     // The round in progress may be fully present: written, but not yet acknowledged.
     const std::uint64_t height = (*store)->snapshot()->tip().height.value;
-    std::size_t act = committed;
-    if (act < expected_.size() - 1 && height == expected_[act + 1].height) ++act;
-    expect_whole(**store, expected_[act]);
+    std::size_t round = committed;
+    if (round < expected_.size() - 1 && height == expected_[round + 1].height) ++round;
+    expect_whole(**store, expected_[round]);
 
     const std::vector<Store::Body> bodies = testing::bodies_of(**store);
     for (const Store::Body& body : bodies) EXPECT_GT(body.height.value, height) << "dropped by the commit";
-    const std::size_t at_least = bodies_put > act ? 3 : act > 0 ? 1 : 0;
+    const std::size_t at_least = bodies_put > round ? 3 : round > 0 ? 1 : 0;
     EXPECT_GE(bodies.size(), at_least)
         << "acknowledged bodies of the act under way, and the one kept by the last commit";
 
     ChainBuilder chain((*store)->snapshot());
-    const CrashAct next = testing::crash_act(chain, static_cast<int>(act));
+    const CrashRound next = testing::crash_round(chain, static_cast<int>(round));
     ASSERT_TRUE((*store)->commit(next.blocks, next.finalization));
-    if (act + 1 < expected_.size()) expect_whole(**store, expected_[act + 1]);
+    if (round + 1 < expected_.size()) expect_whole(**store, expected_[round + 1]);
   }
 
   TemporaryFolder folder_;
   std::vector<Expected> expected_;
 };
 
-using CrashCanaryTest = CrashStoryTest;
+using CrashCanaryTest = CrashScenarioTest;
 
 // The steps are split into this many interleaved shards, to keep each test short. The test parameters are the torn
 // percentage and the shard.
 constexpr std::uint64_t kShards = 5;
-class CrashTest : public CrashStoryTest,
+class CrashTest : public CrashScenarioTest,
                   public ::testing::WithParamInterface<std::tuple<std::uint64_t, std::uint64_t>> {};
 
 TEST_P(CrashTest, AtEveryStepOfSeveralCommits) {
@@ -213,7 +213,7 @@ INSTANTIATE_TEST_SUITE_P(Torn, CrashWhileOpeningTest,
 // A canary: on a disk that ignores syncs, acknowledged commits must be lost. This shows that the other tests can fail.
 TEST_F(CrashCanaryTest, DetectsDiskThatIgnoresSyncs) {
   const std::filesystem::path folder = folder_.path() / "lied";
-  const Crash result = crash(folder, 20, 0, testing::kCutLyingDisk);
+  const Crash result = crash(folder, 20, 0, testing::kCutIgnoringSyncs);
   ASSERT_EQ(result.exit_code, testing::kPowerCutExitCode);
   const std::size_t committed = result.count(testing::kCommitted);
   ASSERT_GT(committed, 0U);

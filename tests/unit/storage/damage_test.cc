@@ -88,19 +88,19 @@ class DamageTest : public ::testing::Test {
 
   // Checks that the damaged store lacks its newest `blocks`, and reports that at each open until they are committed
   // again.
-  void expect_lost_and_made_good(std::uint64_t blocks) {
+  void expect_loss_reported_until_restored(std::uint64_t blocks) {
     SCOPED_TRACE(std::to_string(blocks) + " lost");
     const Height full{sizes_.size()};
     for (std::uint64_t left = blocks; left > 0; --left) {
       const auto store = test::must(Store::open(test_options(damaged())));
       EXPECT_EQ((*store)->snapshot()->tip().height.value, full.value - left);
-      EXPECT_EQ((*store)->had_reached(), full);
+      EXPECT_EQ((*store)->height_before_loss(), full);
       ChainBuilder chain((*store)->snapshot());
       const FinalBlock block = chain.next(2);
       ASSERT_TRUE((*store)->commit({&block, 1}, "finalization"));
     }
     const auto store = test::must(Store::open(test_options(damaged())));
-    EXPECT_EQ((*store)->had_reached(), std::nullopt);
+    EXPECT_EQ((*store)->height_before_loss(), std::nullopt);
   }
 
   // Opens the damaged store. Returns false if the damage was reported. Fails the test on wrong data or a partial
@@ -113,14 +113,14 @@ class DamageTest : public ::testing::Test {
     }
     const auto snapshot = (*store)->snapshot();
     EXPECT_EQ(std::ranges::count(sizes_, snapshot->tip().log_size.value), 1);
-    EXPECT_EQ((*store)->had_reached().has_value(), snapshot->tip().log_size.value != sizes_.back())
+    EXPECT_EQ((*store)->height_before_loss().has_value(), snapshot->tip().log_size.value != sizes_.back())
         << "lost blocks are noticed";
-    EXPECT_TRUE(reads_rightly(*snapshot));
+    EXPECT_TRUE(reads_correctly(*snapshot));
     return true;
   }
 
   // Reads all leaves and hashes. Returns false if damage was reported. Fails the test on wrong data.
-  bool reads_rightly(const Snapshot& snapshot) {
+  bool reads_correctly(const Snapshot& snapshot) {
     const auto leaves = snapshot.leaves(LogIndex{0}, kNoLimit, kNoLimit);
     if (!leaves) {
       EXPECT_EQ(leaves.error().reason, Reason::STORE_CORRUPT) << leaves.error().to_string();
@@ -160,9 +160,9 @@ class DamageTest : public ::testing::Test {
       EXPECT_TRUE(database);
       rocksdb::ColumnFamilyHandle* handle = (*database)->family(family);
       EXPECT_TRUE((*database)->rocks().SetOptions(handle, {{"target_file_size_base", "1"}}).ok());
-      rocksdb::CompactRangeOptions anew;
-      anew.bottommost_level_compaction = rocksdb::BottommostLevelCompaction::kForce;
-      EXPECT_TRUE((*database)->rocks().CompactRange(anew, handle, nullptr, nullptr).ok());
+      rocksdb::CompactRangeOptions forced;
+      forced.bottommost_level_compaction = rocksdb::BottommostLevelCompaction::kForce;
+      EXPECT_TRUE((*database)->rocks().CompactRange(forced, handle, nullptr, nullptr).ok());
     }
     return tables_of(kFamilyNames[static_cast<std::size_t>(family)]);
   }
@@ -225,7 +225,7 @@ TEST_F(DamageTest, ATornRecordAtTheEndOfTheLogIsCutOff) {
       const auto store = test::must(Store::open(test_options(damaged())));
       EXPECT_EQ((*store)->checkpoint(), "an older one");
       EXPECT_EQ((*store)->snapshot()->tip().log_size.value, sizes_.back());
-      EXPECT_FALSE((*store)->had_reached()) << "nothing that was final is gone";
+      EXPECT_FALSE((*store)->height_before_loss()) << "nothing that was final is gone";
     }
   }
 }
@@ -258,12 +258,12 @@ TEST_F(DamageTest, LostNewestBlockIsReportedUntilRestored) {
   std::string bytes = read_file(sound() / log);
   bytes[bytes.size() - 10] ^= 1;
   damage(log, bytes);
-  expect_lost_and_made_good(1);
+  expect_loss_reported_until_restored(1);
   damage(log, "");
-  expect_lost_and_made_good(2);
+  expect_loss_reported_until_restored(2);
   damage(log, "");
   std::filesystem::remove(damaged() / log);
-  expect_lost_and_made_good(2);
+  expect_loss_reported_until_restored(2);
 }
 
 // The "retired" and "journal created" flags of a key must survive the loss of the newest write-ahead log.
@@ -277,7 +277,7 @@ TEST_F(DamageTest, KeyFlagsSurviveLossOfNewestLog) {
   damage(log, "");
   std::filesystem::remove(damaged() / log);
   const auto store = test::must(Store::open(test_options(damaged())));
-  EXPECT_TRUE((*store)->had_reached());
+  EXPECT_TRUE((*store)->height_before_loss());
   EXPECT_TRUE((*store)->journal_created(key));
   EXPECT_TRUE((*store)->key_retired(key));
 }
@@ -315,7 +315,7 @@ TEST_F(DamageTest, AFlippedBitInALogTableIsReported) {
         ++reported;
       } else {
         EXPECT_EQ((*store)->statistics().damage, "") << "nobody read it yet";
-        const bool right = reads_rightly(*(*store)->snapshot());
+        const bool right = reads_correctly(*(*store)->snapshot());
         EXPECT_EQ((*store)->statistics().damage.empty(), right);
         if (!right) ++reported;
       }

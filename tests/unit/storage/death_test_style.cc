@@ -5,13 +5,13 @@
 namespace kimberlite::storage {
 namespace {
 
-class BeginsAnew final : public ::testing::Environment {
+class ThreadsafeDeathTests final : public ::testing::Environment {
  public:
   void SetUp() override { GTEST_FLAG_SET(death_test_style, "threadsafe"); }
 };
 
 [[maybe_unused]] const ::testing::Environment* const kRegistered =
-    ::testing::AddGlobalTestEnvironment(new BeginsAnew);  // gtest owns it
+    ::testing::AddGlobalTestEnvironment(new ThreadsafeDeathTests);  // gtest owns it
 
 }  // namespace
 }  // namespace kimberlite::storage

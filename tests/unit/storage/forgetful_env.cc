@@ -32,10 +32,10 @@ struct ForgetfulEnv::State {
     if (steps++ == cut.at_step) power_cut(name);
   }
 
-  [[noreturn]] void power_cut(const std::string& at_hand) {
+  [[noreturn]] void power_cut(const std::string& current_file) {
     std::error_code error;
     for (const auto& [name, file] : files) {
-      const std::uint64_t torn = name == at_hand ? (file.size - file.synced) * cut.torn_percent / 100 : 0;
+      const std::uint64_t torn = name == current_file ? (file.size - file.synced) * cut.torn_percent / 100 : 0;
       if (!file.named && file.synced + torn == 0) {
         std::filesystem::remove(name, error);
       } else if (file.synced + torn < file.size) {
@@ -80,7 +80,7 @@ class ForgetfulFile final : public rocksdb::FSWritableFileOwnerWrapper {
     IOStatus status = FSWritableFileOwnerWrapper::Flush(options, debug);
     state_->step(name_);
     state_->change(name_, [this](auto& file) {
-      if (!state_->cut.syncs_lie) file.synced = file.size;
+      if (!state_->cut.ignores_syncs) file.synced = file.size;
     });
     return status;
   }

@@ -18,7 +18,7 @@ struct PowerCut {
   /// Files keep their length, with zeros in place of the lost data.
   bool lengths_stay{};
   /// Simulates a broken disk whose syncs do nothing, to show that the tests can fail.
-  bool syncs_lie{};
+  bool ignores_syncs{};
 };
 
 inline constexpr int kPowerCutExitCode = 77;

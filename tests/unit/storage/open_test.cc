@@ -320,10 +320,10 @@ TEST_F(OpenTest, AFolderThatCannotBeMadeIsAnIoError) {
 }
 
 /// An environment that reports a configurable amount of free disk space.
-class RoomyEnv : public rocksdb::EnvWrapper {
+class FreeSpaceEnv : public rocksdb::EnvWrapper {
  public:
-  RoomyEnv() : EnvWrapper(rocksdb::Env::Default()) {}
-  const char* Name() const override { return "RoomyEnv"; }
+  FreeSpaceEnv() : EnvWrapper(rocksdb::Env::Default()) {}
+  const char* Name() const override { return "FreeSpaceEnv"; }
   rocksdb::Status GetFreeSpace(const std::string& /*path*/, std::uint64_t* free_bytes) override {
     *free_bytes = free_bytes_;
     return rocksdb::Status::OK();
@@ -333,7 +333,7 @@ class RoomyEnv : public rocksdb::EnvWrapper {
 
 // RocksDB can abort without a message if it hits a full disk while opening or after a failed write.
 TEST_F(OpenTest, FullDiskIsReportedBeforeRocksDbWrites) {
-  RoomyEnv env;
+  FreeSpaceEnv env;
   {
     const auto store = test::must(open_store(test_options(folder_.path()), env));
     env.free_bytes_ = kFreeBytesMin - 1;

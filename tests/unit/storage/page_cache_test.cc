@@ -23,7 +23,7 @@ TEST(PageCache, HitsOnlyForHeightsSinceLastChange) {
   const MapPageId id;
   EXPECT_EQ(cache.find(id, Height{5}), std::nullopt);
   const MapPagePtr old = page_numbered(1);
-  cache.remember(id, Height{5}, old);
+  cache.put(id, Height{5}, old);
   EXPECT_EQ(cache.find(id, Height{5}), old);
   EXPECT_EQ(cache.find(id, Height{4}), std::nullopt) << "it may have changed at height 5";
 
@@ -38,13 +38,13 @@ TEST(PageCache, HitsOnlyForHeightsSinceLastChange) {
 TEST(PageCache, IgnoresPagesReadByOldSnapshots) {
   PageCache cache(Height{5});
   cache.advance(Height{6}, {});
-  cache.remember(MapPageId{}, Height{5}, page_numbered(1));
+  cache.put(MapPageId{}, Height{5}, page_numbered(1));
   EXPECT_EQ(cache.find(MapPageId{}, Height{6}), std::nullopt);
 }
 
 TEST(PageCache, CachesAbsentPages) {
   PageCache cache(Height{5});
-  cache.remember(MapPageId{}, Height{5}, nullptr);
+  cache.put(MapPageId{}, Height{5}, nullptr);
   ASSERT_TRUE(cache.find(MapPageId{}, Height{5}));
   EXPECT_EQ(*cache.find(MapPageId{}, Height{5}), nullptr);
 }
@@ -54,7 +54,7 @@ TEST(PageCache, EvictsUnusedPages) {
   const MapPagePtr page = page_numbered(1);
   const auto count = static_cast<int>(kCachedPagesMax);
   for (int number = 0; number < count; ++number) {
-    cache.remember(id_numbered(number), Height{1}, page);
+    cache.put(id_numbered(number), Height{1}, page);
     EXPECT_TRUE(cache.find(id_numbered(0), Height{1})) << "used all the time, at " << number;
   }
   EXPECT_FALSE(cache.find(id_numbered(1), Height{1}));

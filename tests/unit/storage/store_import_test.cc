@@ -225,7 +225,7 @@ TEST_F(StoreImportTest, SnapshotOlderThanLogRestartsLog) {
   ChainBuilder chain(source);
   const FinalBlock next = chain.next(2, changes_of(kBlocks + 1));
   auto import = open_import();
-  ASSERT_TRUE(import->begin({next.record_leaf, "finalization 41", 0, ChunkTop::of(*next.state, 0).encode()}));
+  ASSERT_TRUE(import->begin({next.record_leaf, "finalization 41", 0, ChunkTop::from_state(*next.state, 0).encode()}));
   ASSERT_TRUE(import->append(leaves));
   ASSERT_TRUE(import->append(chain.leaves()));
   ASSERT_TRUE(import->begin(snapshot->manifest()));
@@ -252,7 +252,7 @@ TEST_F(StoreImportTest, DataWithoutProgressRecordIsCleared) {
   const FinalBlock next = chain.next(2, {{"of another snapshot", "value"}});
   {
     auto import = open_import();
-    ASSERT_TRUE(import->begin({next.record_leaf, "finalization 41", 0, ChunkTop::of(*next.state, 0).encode()}));
+    ASSERT_TRUE(import->begin({next.record_leaf, "finalization 41", 0, ChunkTop::from_state(*next.state, 0).encode()}));
     StateChanges state = next.state->changes();
     for (const StateItem& item : source->list("", "", kNoLimit)) state.emplace(item.key, item.value);
     std::vector<StateItem> items;
@@ -285,7 +285,8 @@ TEST_F(StoreImportTest, DataWithoutProgressRecordIsCleared) {
 // The imported log ends exactly at the new snapshot's block.
 TEST_F(StoreImportTest, ASnapshotAtTheEndOfTheLogKeepsTheLog) {
   auto import = open_import();
-  ASSERT_TRUE(import->begin({snapshot->manifest().record_leaf, "another", 0, ChunkTop::of(*source, 0).encode()}));
+  ASSERT_TRUE(
+      import->begin({snapshot->manifest().record_leaf, "another", 0, ChunkTop::from_state(*source, 0).encode()}));
   ASSERT_TRUE(import->append(leaves));
   ASSERT_TRUE(import->begin(snapshot->manifest()));
   EXPECT_EQ(import->log_size().value, leaves.size());
@@ -294,26 +295,26 @@ TEST_F(StoreImportTest, ASnapshotAtTheEndOfTheLogKeepsTheLog) {
 TEST_F(StoreImportTest, RefusesForgedChunkWithoutWriting) {
   auto import = open_import();
   ASSERT_TRUE(import->begin(snapshot->manifest()));
-  std::size_t lies = 0;
+  std::size_t rejected = 0;
   for (const std::uint32_t chunk : import->missing()) {
     const auto good = *snapshot->chunk(chunk);
-    std::vector<std::vector<StateItem>> spoilt;
-    spoilt.push_back(good);
-    spoilt.back().push_back({"invented", "x"});
+    std::vector<std::vector<StateItem>> corrupted;
+    corrupted.push_back(good);
+    corrupted.back().push_back({"invented", "x"});
     if (!good.empty()) {
-      spoilt.push_back(good);
-      spoilt.back().front().value += "!";
-      spoilt.push_back(good);
-      spoilt.back().pop_back();
-      spoilt.push_back(good);
-      spoilt.back().push_back(good.front());
+      corrupted.push_back(good);
+      corrupted.back().front().value += "!";
+      corrupted.push_back(good);
+      corrupted.back().pop_back();
+      corrupted.push_back(good);
+      corrupted.back().push_back(good.front());
     }
-    for (const auto& items : spoilt) {
+    for (const auto& items : corrupted) {
       EXPECT_EQ(test::error_of(import->put_chunk(chunk, items)).reason, Reason::PROOF_INVALID);
-      ++lies;
+      ++rejected;
     }
   }
-  EXPECT_GT(lies, 500U);
+  EXPECT_GT(rejected, 500U);
   EXPECT_EQ(import->missing().size(), chunk_count(snapshot->manifest().depth));
   EXPECT_EQ(import->put_chunk(chunk_count(snapshot->manifest().depth), {}).error().reason, Reason::FIELD_OUT_OF_RANGE);
 }

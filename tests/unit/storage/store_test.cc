@@ -202,7 +202,7 @@ TEST_F(StoreTest, ChangedSinceListsKeysOfRecentBlocks) {
     EXPECT_EQ(old->changed_since(Height{1}, "last/height", 2), Keys());
     EXPECT_EQ(old->changed_since(Height{1}, "", 0), Keys());
     constexpr std::uint64_t kTogether = 256;
-    for (std::uint64_t block = 0; block < kChangedKept; block += kTogether) {
+    for (std::uint64_t block = 0; block < kChangeHistoryBlocks; block += kTogether) {
       std::vector<FinalBlock> later;
       while (later.size() < kTogether) later.push_back(chain.next(0, {{"d", std::to_string(block + later.size())}}));
       commit(later);

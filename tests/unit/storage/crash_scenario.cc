@@ -1,4 +1,4 @@
-#include "tests/unit/storage/crash_story.h"
+#include "tests/unit/storage/crash_scenario.h"
 
 #include <unistd.h>
 
@@ -15,21 +15,21 @@ void acknowledge(int to, char what) {
 
 }  // namespace
 
-CrashAct crash_act(ChainBuilder& chain, int number) {
-  CrashAct act;
+CrashRound crash_round(ChainBuilder& chain, int number) {
+  CrashRound round;
   const std::string name = std::to_string(number);
   for (int block = 0; block <= number % 2; ++block) {
-    act.blocks.push_back(
+    round.blocks.push_back(
         chain.next(2, {{"certificate/" + name, "act " + name}, {"block/" + std::to_string(block), name}}));
-    const FinalBlock& built = act.blocks.back();
-    act.bodies.push_back({block_digest(built.record_leaf), built.header.height, "body of " + name});
+    const FinalBlock& built = round.blocks.back();
+    round.bodies.push_back({block_digest(built.record_leaf), built.header.height, "body of " + name});
   }
-  const Height height = act.blocks.back().header.height;
-  act.bodies.push_back({sha256("never final", name), height, "dropped with its height"});
-  act.bodies.push_back({sha256("next", name), Height{height.value + 1}, "kept until the next commit"});
-  act.finalization = "finalization " + name;
-  act.reopen_after = number == 2;
-  return act;
+  const Height height = round.blocks.back().header.height;
+  round.bodies.push_back({sha256("never final", name), height, "dropped with its height"});
+  round.bodies.push_back({sha256("next", name), Height{height.value + 1}, "kept until the next commit"});
+  round.finalization = "finalization " + name;
+  round.reopen_after = number == 2;
+  return round;
 }
 
 int run_crash_child(const std::filesystem::path& folder, const PowerCut& cut, CutFrom from, int acknowledge_to) {
@@ -48,16 +48,16 @@ int run_crash_child(const std::filesystem::path& folder, const PowerCut& cut, Cu
   open();
   acknowledge(acknowledge_to, kOpened);
   if (from == CutFrom::kFirstCommit) disk.arm(cut);
-  for (int number = 0; number < kCrashActs; ++number) {
+  for (int number = 0; number < kCrashRounds; ++number) {
     bool reopen = false;
     {
       ChainBuilder chain(store->snapshot());
-      const CrashAct act = crash_act(chain, number);
-      if (!store->put_bodies(act.bodies)) return 1;
+      const CrashRound round = crash_round(chain, number);
+      if (!store->put_bodies(round.bodies)) return 1;
       acknowledge(acknowledge_to, kBodiesPut);
-      if (!store->commit(act.blocks, act.finalization)) return 1;
+      if (!store->commit(round.blocks, round.finalization)) return 1;
       acknowledge(acknowledge_to, kCommitted);
-      reopen = act.reopen_after;
+      reopen = round.reopen_after;
     }
     if (reopen) open();
   }

@@ -19,19 +19,19 @@ inline constexpr const char* kCrashChildFlag = "--crash-child";
 inline constexpr const char* kCutOpening = "opening";
 inline constexpr const char* kCutCommitting = "committing";
 inline constexpr const char* kCutLeavingZeros = "committing-and-zeros-are-left";
-inline constexpr const char* kCutLyingDisk = "committing-on-a-lying-disk";
+inline constexpr const char* kCutIgnoringSyncs = "committing-on-a-lying-disk";
 
 /// One round of the script: stores bodies, commits their blocks in one batch, and optionally reopens the store.
-struct CrashAct {
+struct CrashRound {
   std::vector<FinalBlock> blocks;
   std::vector<Store::Body> bodies;  ///< the bodies of `blocks`, plus some that never become final
   std::string finalization;
   bool reopen_after{};
 };
-inline constexpr int kCrashActs = 5;
+inline constexpr int kCrashRounds = 5;
 
 /// Returns round `number`, built on the blocks that `chain` has built so far.
-CrashAct crash_act(ChainBuilder& chain, int number);
+CrashRound crash_round(ChainBuilder& chain, int number);
 
 /// The one-byte acknowledgements that the child writes after each completed operation.
 inline constexpr char kOpened = 'o';
