@@ -14,7 +14,7 @@ constexpr std::uint64_t kSubmitPerMille = 400;
 constexpr std::uint64_t kKindPerMille = 700;
 constexpr std::int64_t kPauseMsMax = 300'000;
 constexpr std::int64_t kClockJumpMsMax = 4 * 3'600'000;
-constexpr std::int64_t kClogMsMax = 5'000;
+constexpr std::int64_t kSpikeMsMax = 5'000;
 constexpr std::int64_t kStallMsMax = 60'000;
 constexpr std::int64_t kSlowLinkMsMax = 180'000;  ///< how long links stay slow
 constexpr std::size_t kReplayedMax = 64;
@@ -33,7 +33,7 @@ std::int64_t of_any_magnitude(Random& random, std::int64_t most) {
 
 Chaos::Chaos(Target& target, World& world) : target_(target), world_(world) {
   const Kind all[] = {
-      {60, &Chaos::draw_weather},
+      {60, &Chaos::draw_network_conditions},
       {15, &Chaos::slow_links},
       {30, &Chaos::replay},
       {25, &Chaos::partition},
@@ -46,7 +46,7 @@ Chaos::Chaos(Target& target, World& world) : target_(target), world_(world) {
       {60, &Chaos::cut_one_more_link},
       {50, &Chaos::restore_one_link},
       {160, &Chaos::crash},
-      {30, &Chaos::storm},
+      {30, &Chaos::restart_storm},
       {30, &Chaos::cut_power},
       {40, &Chaos::stall_disk},
       {6, &Chaos::lose_disk},
@@ -63,7 +63,7 @@ Chaos::Chaos(Target& target, World& world) : target_(target), world_(world) {
 
 void Chaos::run() {
   Random& random = world_.random();
-  draw_weather();
+  draw_network_conditions();
   const std::int64_t delta = target_.delta_ms();
   const std::int64_t end_ms = world_.now_ms() + random.between(10, 150) * delta;
   const std::int64_t pace_ms = random.between(delta / 4, 3 * delta);
@@ -86,7 +86,7 @@ void Chaos::stop() {
 void Chaos::one_step() {
   Random& random = world_.random();
   if (random.chance(kSubmitPerMille)) return target_.submit_somewhere();
-  if (random.chance(50)) target_.back_up(anyone());
+  if (random.chance(50)) target_.back_up(random_node());
   std::uint64_t sum = 0;
   for (const Kind& kind : kinds_) sum += kind.weight;
   std::uint64_t drawn = random.below(sum);
@@ -96,7 +96,7 @@ void Chaos::one_step() {
   }
 }
 
-std::optional<NodeId> Chaos::anyone_up() {
+std::optional<NodeId> Chaos::random_running_node() {
   std::vector<NodeId> up;
   for (NodeId id = 0; id < target_.size(); ++id)
     if (target_.up(id)) up.push_back(id);
@@ -105,28 +105,28 @@ std::optional<NodeId> Chaos::anyone_up() {
 }
 
 NodeId Chaos::leader() {
-  const auto node = anyone_up();
-  return node ? target_.leader_seen_by(*node) : anyone();
+  const auto node = random_running_node();
+  return node ? target_.leader_seen_by(*node) : random_node();
 }
 
 std::optional<NodeId> Chaos::victim() {
   const auto& impaired = target_.impaired();
   if (impaired.size() >= target_.faulty_max()) return std::nullopt;
-  const NodeId one = anyone();
+  const NodeId one = random_node();
   return impaired.contains(one) ? std::nullopt : std::optional(one);
 }
 
 // ---- the network --------------------------------------------------------------------------------------------------
 
-void Chaos::draw_weather() {
-  world_.faults.add(Fault::kWeather);
+void Chaos::draw_network_conditions() {
+  world_.faults.add(Fault::kNetworkConditions);
   Random& random = world_.random();
   const std::int64_t delta = target_.delta_ms();
-  Weather& weather = world_.weather;
-  weather.delay_ms_max = random.between(1, random.chance(100) ? 3 * delta : delta / 4);
-  weather.duplicate_per_mille = random.chance(300) ? random.below(500) : 0;
-  weather.clog_per_mille = random.chance(300) ? random.below(100) : 0;
-  weather.clog_ms = kClogMsMax;
+  NetworkConditions& conditions = world_.network_conditions;
+  conditions.delay_ms_max = random.between(1, random.chance(100) ? 3 * delta : delta / 4);
+  conditions.duplicate_per_mille = random.chance(300) ? random.below(500) : 0;
+  conditions.spike_per_mille = random.chance(300) ? random.below(100) : 0;
+  conditions.spike_ms = kSpikeMsMax;
   const std::uint64_t loss_per_mille_max = random.chance(500) ? 300 : 0;
   for (NodeId from = 0; from < target_.size(); ++from)
     for (NodeId to = 0; to < target_.size(); ++to)
@@ -141,7 +141,7 @@ void Chaos::slow_links() {
   world_.faults.add(Fault::kLongDelay);
   Random& random = world_.random();
   const std::int64_t delay_ms = random.between(3, 8) * target_.delta_ms();
-  const NodeId one = anyone();
+  const NodeId one = random_node();
   const bool everybody = random.chance(300);
   const auto set = [this, one, everybody](std::int64_t ms) {
     for (NodeId from = 0; from < target_.size(); ++from)
@@ -182,7 +182,7 @@ void Chaos::cut_all_of(NodeId id, bool to_it, bool from_it) {
 
 void Chaos::isolate() {
   world_.faults.add(Fault::kIsolation);
-  cut_all_of(anyone(), true, true);
+  cut_all_of(random_node(), true, true);
 }
 
 void Chaos::cut_leader_off() {
@@ -193,15 +193,15 @@ void Chaos::cut_leader_off() {
 
 void Chaos::cut_one_way() {
   world_.faults.add(Fault::kOneWay);
-  const bool deaf = world_.random().chance(500);
-  cut_all_of(anyone(), deaf, !deaf);
+  const bool cut_inbound = world_.random().chance(500);
+  cut_all_of(random_node(), cut_inbound, !cut_inbound);
 }
 
 /// Splits the nodes into two halves that are connected only through one node.
 void Chaos::bridge() {
   world_.faults.add(Fault::kBridge);
   world_.restore_all();
-  const NodeId one = anyone();
+  const NodeId one = random_node();
   for (NodeId a = 0; a < target_.size(); ++a)
     for (NodeId b = 0; b < a; ++b)
       if (a != one && b != one && a % 2 != b % 2) cut_pair(a, b, true);
@@ -210,7 +210,7 @@ void Chaos::bridge() {
 void Chaos::cut_one_pair() {
   world_.faults.add(Fault::kPairCut);
   world_.restore_all();
-  cut_pair(anyone(), anyone(), true);
+  cut_pair(random_node(), random_node(), true);
 }
 
 void Chaos::cut_at_random() {
@@ -223,7 +223,7 @@ void Chaos::cut_at_random() {
 
 void Chaos::cut_one_more_link() {
   world_.faults.add(Fault::kLinkCut);
-  links_cut_.emplace_back(anyone(), anyone());
+  links_cut_.emplace_back(random_node(), random_node());
   cut_pair(links_cut_.back().first, links_cut_.back().second, true);
 }
 
@@ -247,7 +247,7 @@ void Chaos::restore_links() {
 // ---- processes and clocks -----------------------------------------------------------------------------------------
 
 void Chaos::crash() {
-  if (const auto node = anyone_up()) target_.crash(*node);
+  if (const auto node = random_running_node()) target_.crash(*node);
 }
 
 void Chaos::restart_some() {
@@ -258,8 +258,8 @@ void Chaos::restart_some() {
   }
 }
 
-void Chaos::storm() {
-  const auto node = anyone_up();
+void Chaos::restart_storm() {
+  const auto node = random_running_node();
   if (!node) return;
   world_.faults.add(Fault::kRestartStorm);
   storm_step(*node, 3 + world_.random().below(8));
@@ -280,7 +280,7 @@ void Chaos::cut_power() {
 }
 
 void Chaos::pause() {
-  const auto node = anyone_up();
+  const auto node = random_running_node();
   if (!node) return;
   world_.faults.add(Fault::kPause);
   target_.pause(*node, of_any_magnitude(world_.random(), kPauseMsMax));
@@ -288,13 +288,13 @@ void Chaos::pause() {
 
 void Chaos::jump_clock() {
   world_.faults.add(Fault::kClockJump);
-  const NodeId one = anyone();
+  const NodeId one = random_node();
   target_.jump_clock(one, of_any_magnitude(world_.random(), kClockJumpMsMax));
 }
 
 void Chaos::drift_clock() {
   world_.faults.add(Fault::kClockDrift);
-  const NodeId one = anyone();
+  const NodeId one = random_node();
   target_.set_clock_rate(one, world_.random().between(LocalClock::kTrueRate / 2, 2 * LocalClock::kTrueRate));
 }
 
@@ -302,7 +302,7 @@ void Chaos::drift_clock() {
 
 void Chaos::stall_disk() {
   world_.faults.add(Fault::kDiskStall);
-  const NodeId one = anyone();
+  const NodeId one = random_node();
   target_.stall_disk(one, of_any_magnitude(world_.random(), kStallMsMax));
 }
 

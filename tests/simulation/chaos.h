@@ -27,16 +27,16 @@ class Chaos {
     void (Chaos::*inject)();
   };
   void one_step();
-  [[nodiscard]] NodeId anyone() { return static_cast<NodeId>(world_.random().below(target_.size())); }
+  [[nodiscard]] NodeId random_node() { return static_cast<NodeId>(world_.random().below(target_.size())); }
   /// Returns a random running node, or nullopt if all are down.
-  [[nodiscard]] std::optional<NodeId> anyone_up();
+  [[nodiscard]] std::optional<NodeId> random_running_node();
   /// Returns the current leader as seen by a random running node.
   [[nodiscard]] NodeId leader();
   /// Picks a random node to impair permanently. Returns nullopt if that node is already impaired or f nodes are.
   [[nodiscard]] std::optional<NodeId> victim();
 
   // Each function injects one fault and counts it.
-  void draw_weather();
+  void draw_network_conditions();
   void slow_links();
   void replay();
   void partition();
@@ -51,7 +51,7 @@ class Chaos {
   void restore_links();
   void crash();
   void restart_some();
-  void storm();
+  void restart_storm();
   void cut_power();
   void stall_disk();
   void lose_disk();

@@ -13,12 +13,12 @@ enum class Fault : std::uint8_t {
   // Faults that affect a single message.
   kLostMessage,
   kDuplicatedMessage,
-  kClog,              ///< one message is delayed far more than the others
+  kDelaySpike,        ///< one message is delayed far more than the others
   kReplay,            ///< old messages are delivered again, even from before a restart
   kForgery,           ///< Byzantine: an invalid signature, signer or epoch
   kFarView,           ///< Byzantine: a vote or a claimed final view far in the future
   kStaleCertificate,  ///< Byzantine: relays old certificates and votes of other validators
-  kRubbish,           ///< Byzantine: proposals and requests that match no valid state
+  kInvalidMessage,    ///< Byzantine: proposals and requests that match no valid state
   kEquivocation,      ///< Byzantine: two blocks in one view
   kDoubleVote,        ///< Byzantine: conflicting votes
   kWithheldBody,      ///< Byzantine: a block's content is sent to some peers late or never
@@ -37,7 +37,7 @@ enum class Fault : std::uint8_t {
   kOtherEpoch,        ///< Byzantine: a message for a past or future epoch
   kFlood,             ///< Byzantine: many requests at once
   // Faults that affect links and nodes. Only these count toward the "faults a run" statistic.
-  kWeather,  ///< new random loss, duplication, delay, and disk and execution speeds
+  kNetworkConditions,  ///< new random loss, duplication, delay, and disk and execution speeds
   kLongDelay,
   kPartition,
   kIsolation,
@@ -57,9 +57,9 @@ enum class Fault : std::uint8_t {
   kPowerCut,
   kDiskStall,
   kDiskLost,
-  kStoreLost,       ///< the store is lost, but the vote journal survives
-  kStoreRot,        ///< a flipped bit or a misdirected write in recent data
-  kJournalDamaged,  ///< a flipped bit, or a lost or misdirected write, in one of the two copies
+  kStoreLost,        ///< the store is lost, but the vote journal survives
+  kStoreCorruption,  ///< a flipped bit or a misdirected write in recent data
+  kJournalDamaged,   ///< a flipped bit, or a lost or misdirected write, in one of the two copies
   kRolledBack,
   kPause,
   kClockJump,
@@ -67,13 +67,13 @@ enum class Fault : std::uint8_t {
   kValidatorChange,  ///< an event that changes the validator set is submitted
   kSnapshotBegun,    ///< a node without a store requests a snapshot
   kSnapshotDone,     ///< a node has built its store from a snapshot
-  kVotersGone,       ///< more than f validators seem permanently lost, which needs disaster recovery
+  kQuorumLost,       ///< more than f validators seem permanently lost, which needs disaster recovery
 };
-inline constexpr std::size_t kFaultKinds = static_cast<std::size_t>(Fault::kVotersGone) + 1;
+inline constexpr std::size_t kFaultKinds = static_cast<std::size_t>(Fault::kQuorumLost) + 1;
 
 /// Returns whether this kind of fault affects a single message.
 constexpr bool concerns_message(Fault fault) {
-  return fault < Fault::kWeather;
+  return fault < Fault::kNetworkConditions;
 }
 /// Returns the fault's label in reports, such as "messages lost".
 std::string_view fault_name(Fault fault);

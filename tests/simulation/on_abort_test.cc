@@ -10,7 +10,7 @@ namespace {
 
 TEST(OnAbortDeathTest, PrintsReplayCommand) {
   const auto stop = [] {
-    explain_abort("simulation", [] { return RunAtHand{"--seed 7 --trace", true}; });
+    explain_abort("simulation", [] { return CurrentRun{"--seed 7 --trace", true}; });
     KIMBERLITE_ASSERT(false, "something else");
   };
   EXPECT_EXIT(stop(), testing::ExitedWithCode(1), "expected: something else(.|\n)*replay: simulation --seed 7 --trace");
@@ -19,7 +19,7 @@ TEST(OnAbortDeathTest, PrintsReplayCommand) {
 TEST(OnAbortDeathTest, ReplaysRunToGetTrace) {
   // The handler re-executes this test binary, so the "trace" is the list of tests.
   const auto stop = [] {
-    explain_abort("simulation", [] { return RunAtHand{"--gtest_list_tests", false}; });
+    explain_abort("simulation", [] { return CurrentRun{"--gtest_list_tests", false}; });
     KIMBERLITE_ASSERT(false, "something else");
   };
   EXPECT_EXIT(stop(), testing::ExitedWithCode(1), "ReplaysRunToGetTrace(.|\n)*FAILED: an assertion");

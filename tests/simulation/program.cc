@@ -26,11 +26,11 @@ struct Arguments {
 };
 
 /// The run in progress, for reporting an abort or an exception.
-RunAtHand at_hand;
+CurrentRun current_run;
 
-Series::Runner noted(const Program& program) {
+Series::Runner recording_runner(const Program& program) {
   return [&program](std::uint64_t seed, std::size_t replicas, const World::TraceSink& trace) {
-    at_hand.arguments = "--seed " + std::to_string(seed) + " --replicas " + std::to_string(replicas) + " --trace";
+    current_run.arguments = "--seed " + std::to_string(seed) + " --replicas " + std::to_string(replicas) + " --trace";
     return program.run_seed(seed, replicas, trace);
   };
 }
@@ -39,20 +39,20 @@ Series::Runner noted(const Program& program) {
 int run_seeds(const Program& program, const Arguments& arguments) {
   World::TraceSink trace;
   if (arguments.trace) trace = [](const std::string& line) { std::printf("%s\n", line.c_str()); };
-  Series series(arguments.seconds, program.name, noted(program));
-  for (std::uint64_t i = 0; i < arguments.count && series.goes_on(); ++i) {
+  Series series(arguments.seconds, program.name, recording_runner(program));
+  for (std::uint64_t i = 0; i < arguments.count && series.should_continue(); ++i) {
     const std::uint64_t seed = arguments.seed + i;
     const bool any = arguments.replicas == kAnyReplicas;
     if (any && program.draw_replicas(seed) > arguments.replicas_max) continue;
     series.run(seed, arguments.replicas, trace);
   }
-  return series.close();
+  return series.print_summary();
 }
 
 int run_archive(const Program& program, const std::filesystem::path& file) {
-  Series series(0, program.name, noted(program));
+  Series series(0, program.name, recording_runner(program));
   for (const Archived& one : read_archive(file)) series.run(one.seed, one.replicas);
-  return series.close();
+  return series.print_summary();
 }
 
 std::vector<std::string> names_of(const Checks& checks) {
@@ -85,17 +85,17 @@ int run_program(const Program& program, int argc, char** argv, const std::functi
   CLI11_PARSE(app, argc, argv);
   if (arguments.seconds > 0 && count->empty()) arguments.count = std::numeric_limits<std::uint64_t>::max();
   if (begun) begun(arguments.trace);
-  at_hand.traced = arguments.trace;
-  explain_abort(program.name, [] { return at_hand; });
+  current_run.traced = arguments.trace;
+  explain_abort(program.name, [] { return current_run; });
   try {
     if (!arguments.check.empty()) {
-      at_hand = {"--check " + arguments.check + " --seed " + std::to_string(arguments.seed), true};
+      current_run = {"--check " + arguments.check + " --seed " + std::to_string(arguments.seed), true};
       return program.checks.at(arguments.check)(arguments.seed) ? 0 : 1;
     }
     if (!arguments.archive.empty()) return run_archive(program, arguments.archive);
     return run_seeds(program, arguments);
   } catch (const std::exception& error) {
-    print_run_at_hand(error.what());
+    print_current_run(error.what());
     return 1;
   }
 }

@@ -41,7 +41,7 @@ std::vector<Role> draw_roles(const RunOptions& options, std::size_t replicas) {
   bool all_equivocate = random.chance(300);
   if (options.equivocators) byzantine = *options.equivocators;
   if (options.broken == Broken::kTooManyByzantine) byzantine = faulty + 1;
-  if (options.broken == Broken::kCredulous) byzantine = 1;
+  if (options.broken == Broken::kSkipsVerification) byzantine = 1;
   all_equivocate = all_equivocate || options.equivocators || options.broken != Broken::kNothing;
   constexpr Role kRoles[] = {Role::kEquivocator, Role::kWithholder, Role::kForger};
   std::vector<Role> roles(replicas, Role::kHonest);
@@ -63,9 +63,9 @@ class Run {
  private:
   void draw_conditions();
   void heal();
-  void demand_finality();
-  void demand_quiet();
-  void demand_silence();
+  void require_finality();
+  void require_quiet();
+  void require_initial_silence();
   void check_evidence();
   [[nodiscard]] std::set<NodeId> draw_dead();
   [[nodiscard]] bool any_byzantine() const;
@@ -100,7 +100,7 @@ void Run::draw_conditions() {
   // Use a separate random stream, so that this choice does not disturb the other draws of a seed.
   Random changes(mix(options_.seed, 1648));
   if (!options_.calm && changes.chance(500)) deployment_.changes_per_mille = changes.chance(500) ? 30 : 200;
-  if (options_.broken == Broken::kEpochless) {
+  if (options_.broken == Broken::kIgnoresEpochs) {
     deployment_.changes_per_mille = 200;
     deployment_.blocks.hide_closing();
     cluster_.ignores_epochs = true;
@@ -108,13 +108,13 @@ void Run::draw_conditions() {
   cluster_.forgets_journal = options_.broken == Broken::kForgetfulJournal;
   cluster_.sends_before_sync = options_.broken == Broken::kEarlyMessages;
   cluster_.votes_after_disk_loss = options_.broken == Broken::kVotingFollower;
-  cluster_.votes_after_rollback = options_.broken == Broken::kStubborn;
-  cluster_.believes_anything = options_.broken == Broken::kCredulous;
+  cluster_.votes_after_rollback = options_.broken == Broken::kVotesAfterRollback;
+  cluster_.skips_verification = options_.broken == Broken::kSkipsVerification;
   cluster_.forgets_log = options_.broken == Broken::kForgetfulStore;
   const NodeId last = deployment_.size() - 1;
   if (options_.broken == Broken::kDivergent) cluster_.divergent = last;
-  if (options_.broken == Broken::kRestless) cluster_.restless = last;
-  deployment_.tells_connections = random.chance(500);
+  if (options_.broken == Broken::kAlwaysHasWork) cluster_.always_has_work = last;
+  deployment_.reports_connections = random.chance(500);
 }
 
 /// Chooses the nodes that stay down after healing. Together with the impaired nodes they number at most f.
@@ -137,7 +137,8 @@ void Run::heal() {
   chaos_.stop();
   world_.restore_all();
   const std::int64_t delta = cluster_.delta_ms;
-  world_.weather = Weather{.delay_ms_max = random.between(1, delta / 5), .outlives_processes = false};
+  world_.network_conditions =
+      NetworkConditions{.delay_ms_max = random.between(1, delta / 5), .outlives_processes = false};
   cluster_.disk_ms_max = cluster_.execute_ms_max = random.between(0, delta / 10);
   cluster_.crash_in_step_per_mille = 0;
   cluster_.forgets_journal = false;
@@ -157,23 +158,23 @@ void Run::heal() {
   }
   deployment_.connect_all();
   // Earlier events may have been lost with a pool, so require only those that are still in a pool.
-  deployment_.forget_demands();
+  deployment_.clear_required_events();
   for (int i = 0; i < 3; ++i) deployment_.submit_somewhere();
 }
 
-void Run::demand_finality() {
+void Run::require_finality() {
   const std::int64_t start_ms = world_.now_ms();
   const std::int64_t limit_ms = recovery_limit_ms(deployment_.size(), cluster_.delta_ms);
-  Pace pace(cluster_.delta_ms);
+  PaceChecker pace(cluster_.delta_ms);
   while (!deployment_.everything_final()) {
     if (world_.now_ms() >= start_ms + limit_ms)
-      throw Violation("L1",
-                      "not everything is final after " + std::to_string(limit_ms) + " ms;" + deployment_.standing());
+      throw Violation(
+          "L1", "not everything is final after " + std::to_string(limit_ms) + " ms;" + deployment_.describe_nodes());
     deployment_.run_for(cluster_.delta_ms / 4);
     for (NodeId id = 0; id < deployment_.size(); ++id)
       if (deployment_.honest(id) && deployment_.up(id)) {
         const consensus::Replica& replica = deployment_.node(id).replica();
-        pace.stands(id, replica.epoch(), replica.status().view, !deployment_.impaired().contains(id));
+        pace.record_position(id, replica.epoch(), replica.status().view, !deployment_.impaired().contains(id));
       }
     pace.check(world_.now_ms());
   }
@@ -186,7 +187,7 @@ bool Run::any_byzantine() const {
   return false;
 }
 
-void Run::demand_quiet() {
+void Run::require_quiet() {
   const std::int64_t start_ms = world_.now_ms();
   deployment_.conspiracy.active = false;
   const auto views_ahead = any_byzantine() ? static_cast<std::int64_t>(2 * deployment_.size()) : 0;
@@ -201,7 +202,7 @@ void Run::demand_quiet() {
 }
 
 /// Checks that there are no messages, journal records or timers before the first event.
-void Run::demand_silence() {
+void Run::require_initial_silence() {
   world_.run_until(world_.now_ms() + cluster_.delta_ms);
   if (!world_.idle()) throw Violation("Q1", "timers run before there was work");
   if (world_.packets_sent() != 0) throw Violation("Q1", "messages are sent before there was work");
@@ -226,15 +227,15 @@ RunResult Run::result() {
   try {
     for (NodeId id = 0; id < deployment_.size(); ++id) deployment_.start(id);
     if (options_.calm)
-      demand_silence();
+      require_initial_silence();
     else
       chaos_.run();
     heal();
-    demand_finality();
-    demand_quiet();
+    require_finality();
+    require_quiet();
     deployment_.submit_somewhere();
-    demand_finality();
-    demand_quiet();
+    require_finality();
+    require_quiet();
     check_evidence();
   } catch (const Violation& violation) {
     result_.violation = violation.what();
@@ -252,7 +253,7 @@ RunResult Run::result() {
 
 OneByOne Run::one_by_one(std::optional<NodeId> dead, std::uint64_t turns) {
   const std::int64_t delta = cluster_.delta_ms;
-  world_.weather = Weather{.delay_ms_max = delta / 20};
+  world_.network_conditions = NetworkConditions{.delay_ms_max = delta / 20};
   cluster_.disk_ms_max = cluster_.execute_ms_max = delta / 20;
   cluster_.crash_in_step_per_mille = 0;  // the failing leader must be the only fault
   for (NodeId id = 0; id < deployment_.size(); ++id)
@@ -263,7 +264,7 @@ OneByOne Run::one_by_one(std::optional<NodeId> dead, std::uint64_t turns) {
     if (before.value > turns * deployment_.size()) return times;
     const std::int64_t start_ms = world_.now_ms();
     deployment_.submit_somewhere();
-    demand_finality();
+    require_finality();
     times.events.push_back({before, world_.now_ms() - start_ms});
   }
 }

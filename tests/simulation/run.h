@@ -18,17 +18,17 @@ namespace kimberlite::simulation {
 /// Ways to break a cluster on purpose. Each must end the run with a violation of the property given.
 enum class Broken : std::uint8_t {
   kNothing,
-  kForgetfulJournal,  ///< a crash loses synced votes: S3
-  kEarlyMessages,     ///< votes are sent before they are durable: S3
-  kVotingFollower,    ///< a node that lost its disk keeps voting: S3
-  kStubborn,          ///< a node votes after detecting a rollback: S3
-  kTooManyByzantine,  ///< f + 1 equivocators: S1
-  kTooManyDead,       ///< f + 1 validators never come back: L1
-  kCredulous,         ///< proposals are not verified, and a leader proposes an invalid block: S2
-  kForgetfulStore,    ///< a crash loses final blocks that were reported durable: S4
-  kEpochless,         ///< an epoch continues after its closing block: S1
-  kDivergent,         ///< one replica computes a different state: S5
-  kRestless,          ///< one runtime always reports work: Q1
+  kForgetfulJournal,    ///< a crash loses synced votes: S3
+  kEarlyMessages,       ///< votes are sent before they are durable: S3
+  kVotingFollower,      ///< a node that lost its disk keeps voting: S3
+  kVotesAfterRollback,  ///< a node votes after detecting a rollback: S3
+  kTooManyByzantine,    ///< f + 1 equivocators: S1
+  kTooManyDead,         ///< f + 1 validators never come back: L1
+  kSkipsVerification,   ///< proposals are not verified, and a leader proposes an invalid block: S2
+  kForgetfulStore,      ///< a crash loses final blocks that were reported durable: S4
+  kIgnoresEpochs,       ///< an epoch continues after its closing block: S1
+  kDivergent,           ///< one replica computes a different state: S5
+  kAlwaysHasWork,       ///< one runtime always reports work: Q1
 };
 
 /// Replica count that means: derive the count from the seed (1 to 85, mostly small).

@@ -25,7 +25,7 @@ double Series::seconds() const {
   return std::chrono::duration<double>(std::chrono::steady_clock::now() - begin_).count();
 }
 
-bool Series::goes_on() const {
+bool Series::should_continue() const {
   return failures_ < kFailuresMax && (seconds_max_ == 0 || seconds() < static_cast<double>(seconds_max_));
 }
 
@@ -63,7 +63,7 @@ void Series::print_failure(std::uint64_t seed, std::size_t replicas, bool traced
   std::fflush(stdout);
 }
 
-int Series::close() const {
+int Series::print_summary() const {
   const double runs = static_cast<double>(std::max<std::uint64_t>(1, runs_));
   std::printf("faults in %llu runs:\n%s", static_cast<Number>(runs_), faults_.table().c_str());
   std::printf("  %-34s %12.1f\n", "faults a run, messages aside", static_cast<double>(faults_.injected()) / runs);

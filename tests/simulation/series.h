@@ -19,10 +19,10 @@ class Series {
   /// `seconds_max` limits the real time; 0 means no limit. `program` is the name shown in replay commands.
   Series(std::int64_t seconds_max, std::string program, Runner runner);
   /// Returns false once the time limit is reached or kFailuresMax runs have failed.
-  [[nodiscard]] bool goes_on() const;
+  [[nodiscard]] bool should_continue() const;
   void run(std::uint64_t seed, std::size_t replicas, const World::TraceSink& trace = {});
   /// Prints the summary and returns the exit code.
-  [[nodiscard]] int close() const;
+  [[nodiscard]] int print_summary() const;
 
   static constexpr std::uint64_t kFailuresMax = 10;
   /// Lines of the trace printed with a failure.

@@ -39,11 +39,11 @@ bool World::run_until(std::int64_t time_ms) {
 }
 
 std::int64_t World::draw_delay_ms(NodeId from, NodeId to) {
-  std::int64_t delay_ms =
-      distance_ms_[from * nodes_ + to] + random_.between(weather.delay_ms_min, weather.delay_ms_max);
-  if (random_.chance(weather.clog_per_mille)) {
-    delay_ms += random_.between(0, weather.clog_ms);
-    faults.add(Fault::kClog);
+  std::int64_t delay_ms = distance_ms_[from * nodes_ + to] +
+                          random_.between(network_conditions.delay_ms_min, network_conditions.delay_ms_max);
+  if (random_.chance(network_conditions.spike_per_mille)) {
+    delay_ms += random_.between(0, network_conditions.spike_ms);
+    faults.add(Fault::kDelaySpike);
   }
   return delay_ms;
 }

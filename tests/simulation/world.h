@@ -20,12 +20,12 @@ using NodeId = std::uint32_t;
 inline constexpr std::size_t kReplayMemory = 512;
 
 /// The current delay and duplication settings of all links.
-struct Weather {
+struct NetworkConditions {
   std::int64_t delay_ms_min{1};  ///< added to the link's own delay
   std::int64_t delay_ms_max{10};
   std::uint64_t duplicate_per_mille{};
-  std::uint64_t clog_per_mille{};  ///< probability that a packet gets an extra delay of up to `spike_ms`
-  std::int64_t clog_ms{};
+  std::uint64_t spike_per_mille{};  ///< probability that a packet gets an extra delay of up to `spike_ms`
+  std::int64_t spike_ms{};
   /// Whether packets may still arrive after their sender's process has ended. A real network is kinder, because
   /// connections end with the process. A late packet gives its receiver a wrong idea of what the restarted peer knows,
   /// until that peer sends its next message.
@@ -56,7 +56,7 @@ class World {
   /// Delivers `count` randomly chosen earlier packets again, over their original links.
   virtual void replay(std::size_t count) = 0;
 
-  Weather weather;
+  NetworkConditions network_conditions;
   FaultCounts faults;
   /// Cuts or restores one direction of a link.
   void cut(NodeId from, NodeId to, bool is_cut) { cut_[from * nodes_ + to] = is_cut; }
@@ -128,7 +128,7 @@ class PacketWorld final : public World {
       return lost(from, to);
     }
     deliver_later(sent);
-    if (!random().chance(weather.duplicate_per_mille)) return;
+    if (!random().chance(network_conditions.duplicate_per_mille)) return;
     faults.add(Fault::kDuplicatedMessage);
     deliver_later(sent);
   }
@@ -172,7 +172,7 @@ class PacketWorld final : public World {
 
   void deliver_later(const Sent& sent) {
     after(draw_delay_ms(sent.from, sent.to), [this, sent] {
-      const bool too_old = !weather.outlives_processes && sent.process != processes_ended(sent.from);
+      const bool too_old = !network_conditions.outlives_processes && sent.process != processes_ended(sent.from);
       if (too_old || is_cut(sent.from, sent.to)) return lost(sent.from, sent.to);
       deliver_(sent.to, sent.from, sent.packet);
     });

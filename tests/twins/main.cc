@@ -34,11 +34,11 @@ struct {
   const Arguments* arguments;
   std::size_t place;
   const Network* network;
-} at_hand;
+} current;
 
-simulation::RunAtHand run_at_hand() {
-  const auto splits = at_hand.network == nullptr ? std::vector<Sides>{} : at_hand.network->splits();
-  return {replay(*at_hand.arguments, at_hand.place, splits), splits.empty() || !at_hand.arguments->splits.empty()};
+simulation::CurrentRun current_run() {
+  const auto splits = current.network == nullptr ? std::vector<Sides>{} : current.network->splits();
+  return {replay(*current.arguments, current.place, splits), splits.empty() || !current.arguments->splits.empty()};
 }
 
 struct Search {
@@ -48,7 +48,7 @@ struct Search {
 };
 
 /// Returns the same partition with the two twin instances swapped.
-Sides exchanged(Sides sides) {
+Sides mirrored(Sides sides) {
   const unsigned first = (sides >> 2) & 1;
   const unsigned second = (sides >> 3) & 1;
   return static_cast<Sides>((sides & 3U) | (first << 3) | (second << 2));
@@ -63,7 +63,7 @@ struct Found {
 /// Explores all continuations of `network`. `symmetric` means that both twin instances have been treated alike so far,
 /// so only one of each pair of mirrored partitions needs to be tried.
 std::optional<Found> explore(Search& search, Network network, bool symmetric) {
-  at_hand.network = &network;
+  current.network = &network;
   try {
     const auto view = network.run();
     if (!view) {
@@ -72,10 +72,10 @@ std::optional<Found> explore(Search& search, Network network, bool symmetric) {
       return std::nullopt;
     }
     for (Sides sides = 0; sides < kSidesCount; ++sides) {
-      if (symmetric && exchanged(sides) < sides) continue;
+      if (symmetric && mirrored(sides) < sides) continue;
       Network branch = network;
       branch.split(*view, sides);
-      if (auto found = explore(search, std::move(branch), symmetric && exchanged(sides) == sides)) return found;
+      if (auto found = explore(search, std::move(branch), symmetric && mirrored(sides) == sides)) return found;
     }
     return std::nullopt;
   } catch (const simulation::Violation& violation) {
@@ -85,7 +85,7 @@ std::optional<Found> explore(Search& search, Network network, bool symmetric) {
 
 std::optional<Found> play(Search& search, const std::vector<unsigned>& splits) {
   Network network(search.setup);
-  at_hand.network = &network;
+  current.network = &network;
   try {
     while (const auto view = network.run()) network.split(*view, static_cast<Sides>(splits.at(view->value - 1)));
     ++search.schedules;
@@ -113,7 +113,7 @@ int run(const Arguments& arguments) {
     if (arguments.place && *arguments.place != place) continue;
     const Setup setup(place, depth, arguments.proposals_pass, replays, arguments.expect);
     Search search{setup};
-    at_hand = {&arguments, place, nullptr};
+    current = {&arguments, place, nullptr};
     const auto found = replays ? play(search, arguments.splits) : explore(search, Network(setup), true);
     schedules += search.schedules;
     steps += search.steps;
@@ -148,6 +148,6 @@ int main(int argc, char** argv) {
   app.add_option("--expect", arguments.expect,
                  "The property that must break; no other is judged (for rules broken on purpose)");
   CLI11_PARSE(app, argc, argv);
-  kimberlite::simulation::explain_abort("twins", kimberlite::twins::run_at_hand);
+  kimberlite::simulation::explain_abort("twins", kimberlite::twins::current_run);
   return kimberlite::twins::run(arguments);
 }

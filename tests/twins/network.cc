@@ -79,16 +79,16 @@ std::string describe(Sides sides) {
   return words[0] + (words[1].empty() ? "" : " | " + words[1]);
 }
 
-Setup::Setup(std::size_t twin_place, std::uint64_t views, bool proposals, bool with_trace, std::string judged_property)
+Setup::Setup(std::size_t twin_place, std::uint64_t views, bool proposals, bool with_trace, std::string property)
     : depth(views),
       proposals_pass(proposals),
       trace(with_trace),
-      judged(std::move(judged_property)),
+      checked_property(std::move(property)),
       signers{simulation::FakeSigner{0}, simulation::FakeSigner{1}, simulation::FakeSigner{2},
               simulation::FakeSigner{3}} {
   // Search for a chain id whose leader order puts the twin at `twin_place`.
-  for (std::uint32_t trial = 0; leaders.empty() || leaders[twin_place] != kTwin; ++trial) {
-    for (std::size_t i = 0; i < sizeof trial; ++i) chain_id.bytes[i] = static_cast<std::uint8_t>(trial >> (8 * i));
+  for (std::uint32_t attempt = 0; leaders.empty() || leaders[twin_place] != kTwin; ++attempt) {
+    for (std::size_t i = 0; i < sizeof attempt; ++i) chain_id.bytes[i] = static_cast<std::uint8_t>(attempt >> (8 * i));
     leaders = LeaderOrder(chain_id, kValidators).order();
   }
 }
@@ -109,7 +109,7 @@ Network::Network(const Setup& setup) : setup_(&setup), blocks_(setup.chain_id) {
   }
   for (std::size_t instance = 0; instance < kInstances; ++instance) {
     apply(instance, replicas_[instance].start(TimeMs{now_ms_}));
-    give(instance, 0, WorkChanged{true});
+    schedule_input(instance, 0, WorkChanged{true});
   }
 }
 
@@ -117,14 +117,14 @@ bool Network::later(const Event& a, const Event& b) {
   return a.time_ms != b.time_ms ? a.time_ms > b.time_ms : a.order > b.order;
 }
 
-void Network::give(std::size_t instance, std::int64_t delay_ms, Input input) {
+void Network::schedule_input(std::size_t instance, std::int64_t delay_ms, Input input) {
   events_.push_back({now_ms_ + delay_ms, order_++, instance, std::make_shared<const Input>(std::move(input))});
   std::push_heap(events_.begin(), events_.end(), later);
 }
 
 std::optional<View> Network::run() {
   while (true) {
-    if (const auto view = hand_on()) return view;
+    if (const auto view = deliver_outbox()) return view;
     if (done()) return std::nullopt;
     if (next() && now_ms_ <= kEndMs) continue;
     violated("L1", "no common log after " + std::to_string(kEndMs) + " ms");
@@ -150,26 +150,26 @@ bool Network::reaches(std::size_t from, std::size_t to, const Message& message) 
   return ((places >> from) & 1) == ((places >> to) & 1);
 }
 
-std::optional<View> Network::hand_on() {
+std::optional<View> Network::deliver_outbox() {
   std::size_t handed = 0;
   std::optional<View> missing;
-  for (; handed < said_.size(); ++handed) {
-    const Saying& saying = said_[handed];
-    const View view = view_of(*saying.message);
+  for (; handed < outbox_.size(); ++handed) {
+    const PendingMessage& pending = outbox_[handed];
+    const View view = view_of(*pending.message);
     if (view.value <= setup_->depth && view.value > splits_.size()) {
       // Partitions are chosen in view order, even if a request refers to a later view.
       missing = View{splits_.size() + 1};
       break;
     }
     for (std::size_t to = 0; to < kInstances; ++to) {
-      if (to == saying.from || (saying.to && *saying.to != validator_of(to))) continue;
-      const ValidatorIndex sender = validator_of(saying.from);
-      if (sender == validator_of(to) || !reaches(saying.from, to, *saying.message)) continue;
-      auto message = validator_of(to) == kTwin ? without_twin(*saying.message) : std::optional(*saying.message);
-      if (message) give(to, kDeliveryMs, Received{sender, *std::move(message)});
+      if (to == pending.from || (pending.to && *pending.to != validator_of(to))) continue;
+      const ValidatorIndex sender = validator_of(pending.from);
+      if (sender == validator_of(to) || !reaches(pending.from, to, *pending.message)) continue;
+      auto message = validator_of(to) == kTwin ? without_twin(*pending.message) : std::optional(*pending.message);
+      if (message) schedule_input(to, kDeliveryMs, Received{sender, *std::move(message)});
     }
   }
-  said_.erase(said_.begin(), said_.begin() + static_cast<std::ptrdiff_t>(handed));
+  outbox_.erase(outbox_.begin(), outbox_.begin() + static_cast<std::ptrdiff_t>(handed));
   return missing;
 }
 
@@ -203,21 +203,21 @@ void Network::apply(std::size_t instance, Actions actions) {
   wake_[instance] = actions.wake_at;
   for (auto* outgoing : {&actions.send, &actions.send_after_persist})
     for (Outgoing& one : *outgoing)
-      said_.push_back({instance, one.to, std::make_shared<const Message>(std::move(one.message))});
-  if (!actions.persist.empty()) give(instance, 0, Durable{actions.persist.back().sequence});
+      outbox_.push_back({instance, one.to, std::make_shared<const Message>(std::move(one.message))});
+  if (!actions.persist.empty()) schedule_input(instance, 0, Durable{actions.persist.back().sequence});
   if (actions.build) {
     const BlockRef block = blocks_.make(actions.build->parent, actions.build->view, {}, instance).ref;
-    give(instance, 0, BodyReady{block});
-    give(instance, 0, Built{actions.build->view, block});
+    schedule_input(instance, 0, BodyReady{block});
+    schedule_input(instance, 0, Built{actions.build->view, block});
   }
   for (const VerifyRequest& request : actions.verify) {
-    give(instance, 0, BodyReady{request.block});
-    give(instance, 0, Verified{request.view, request.block.digest, true});
+    schedule_input(instance, 0, BodyReady{request.block});
+    schedule_input(instance, 0, Verified{request.view, request.block.digest, true});
   }
   for (const BlockRef& block : actions.finalized) make_final(instance, block);
   if (actions.finalization) final_views_[instance] = actions.finalization->view;
   for (const FetchBlock& one : actions.fetch)
-    for (const BlockRef& block : not_final_up_to(instance, one.digest)) give(instance, 0, BodyReady{block});
+    for (const BlockRef& block : not_final_up_to(instance, one.digest)) schedule_input(instance, 0, BodyReady{block});
   if (actions.catch_up) catch_up(instance, *actions.catch_up);
   for (const Evidence& evidence : actions.evidence)
     if (evidence.validator != kTwin)
@@ -237,7 +237,7 @@ std::vector<BlockRef> Network::not_final_up_to(std::size_t instance, const Diges
 void Network::catch_up(std::size_t instance, const QuorumCertificate& target) {
   for (const BlockRef& block : not_final_up_to(instance, target.block)) make_final(instance, block);
   final_views_[instance] = target.view;
-  give(instance, 0, CaughtUp{blocks_.at(target.block).ref, target});
+  schedule_input(instance, 0, CaughtUp{blocks_.at(target.block).ref, target});
 }
 
 void Network::make_final(std::size_t instance, const BlockRef& block) {
@@ -252,7 +252,8 @@ void Network::make_final(std::size_t instance, const BlockRef& block) {
 }
 
 void Network::violated(const std::string& property, const std::string& what) const {
-  if (setup_->judged.empty() || setup_->judged == property) throw simulation::Violation(property, what);
+  if (setup_->checked_property.empty() || setup_->checked_property == property)
+    throw simulation::Violation(property, what);
 }
 
 bool Network::done() const {

@@ -39,14 +39,14 @@ class Setup {
   /// The twin leads the views w with w mod 4 = `twin_place`. The order of the honest leaders does not matter, because
   /// all partitions are tried. With `proposals_pass`, partitions block votes and certificates but not proposals.
   /// `checked_property` is the only property whose violation ends a run; if it is empty, all are checked.
-  Setup(std::size_t twin_place, std::uint64_t depth, bool proposals_pass, bool trace, std::string judged);
+  Setup(std::size_t twin_place, std::uint64_t depth, bool proposals_pass, bool trace, std::string checked_property);
   Setup(const Setup&) = delete;
   Setup& operator=(const Setup&) = delete;
 
   std::uint64_t depth;  ///< views up to this one are partitioned
   bool proposals_pass;
   bool trace;
-  std::string judged;
+  std::string checked_property;
   Digest chain_id;
   std::vector<consensus::ValidatorIndex> leaders;  ///< indexed by view mod 4
   std::array<simulation::FakeSigner, kValidators> signers;
@@ -69,7 +69,7 @@ class Network {
 
  private:
   using MessagePtr = std::shared_ptr<const consensus::Message>;
-  struct Saying {
+  struct PendingMessage {
     std::size_t from;
     std::optional<consensus::ValidatorIndex> to;
     MessagePtr message;
@@ -84,13 +84,13 @@ class Network {
 
   void step(std::size_t instance, const consensus::Input& input);
   void apply(std::size_t instance, consensus::Actions actions);
-  void give(std::size_t instance, std::int64_t delay_ms, consensus::Input input);
+  void schedule_input(std::size_t instance, std::int64_t delay_ms, consensus::Input input);
   [[nodiscard]] std::vector<consensus::BlockRef> not_final_up_to(std::size_t instance, const Digest& digest) const;
   void catch_up(std::size_t instance, const consensus::QuorumCertificate& target);
   void make_final(std::size_t instance, const consensus::BlockRef& block);
   /// Schedules delivery of the sent messages. Stops at the first that needs an unchosen partition, and returns the next
   /// view to partition.
-  std::optional<View> hand_on();
+  std::optional<View> deliver_outbox();
   void violated(const std::string& property, const std::string& what) const;
   [[nodiscard]] bool reaches(std::size_t from, std::size_t to, const consensus::Message& message) const;
   [[nodiscard]] bool done() const;
@@ -102,8 +102,8 @@ class Network {
   std::array<std::optional<TimeMs>, kInstances> wake_;
   std::array<std::vector<Digest>, kInstances> logs_;
   std::array<View, kInstances> final_views_;
-  std::vector<Event> events_;  ///< a heap, earliest first
-  std::vector<Saying> said_;   ///< sent, but not yet scheduled for delivery
+  std::vector<Event> events_;           ///< a heap, earliest first
+  std::vector<PendingMessage> outbox_;  ///< sent, but not yet scheduled for delivery
   std::vector<Sides> splits_;
   std::vector<std::int64_t> splits_end_ms_;
   std::int64_t now_ms_ = 0;

@@ -56,14 +56,14 @@ bool canary(std::uint64_t first_seed) {
       {Broken::kForgetfulJournal, "S3", "a journal that forgets synced votes"},
       {Broken::kEarlyMessages, "S3", "messages that leave before their votes are synced"},
       {Broken::kVotingFollower, "S3", "a node that votes on after it lost its disk"},
-      {Broken::kEpochless, "S1", "a runtime to which blocks that close their epoch are blocks like any other"},
-      {Broken::kStubborn, "S3", "a node that votes after it noticed that it was rolled back"},
+      {Broken::kIgnoresEpochs, "S1", "a runtime to which blocks that close their epoch are blocks like any other"},
+      {Broken::kVotesAfterRollback, "S3", "a node that votes after it noticed that it was rolled back"},
       {Broken::kTooManyByzantine, "S1", "f + 1 equivocators"},
       {Broken::kTooManyDead, "L1", "f + 1 validators that never come back"},
-      {Broken::kCredulous, "S2", "replicas that verify nothing"},
+      {Broken::kSkipsVerification, "S2", "replicas that verify nothing"},
       {Broken::kForgetfulStore, "S4", "a store that forgets a final block"},
       {Broken::kDivergent, "S5", "a replica with a state of its own"},
-      {Broken::kRestless, "Q1", "a runtime that always says there is work"},
+      {Broken::kAlwaysHasWork, "Q1", "a runtime that always says there is work"},
   };
   bool good = true;
   for (const Canary& one : canaries) {
@@ -133,8 +133,8 @@ bool drought(std::uint64_t first_seed) {
   constexpr std::uint64_t kSeeds = 5;
   bool good = true;
   for (std::uint64_t seed = first_seed; seed < first_seed + kSeeds; ++seed) {
-    const DroughtResult kept = live_through_drought(seed, true);
-    const DroughtResult lost = live_through_drought(seed, false);
+    const DroughtResult kept = run_drought(seed, true);
+    const DroughtResult lost = run_drought(seed, false);
     good = expect(!kept.violation, "after " + std::to_string(kept.views) + " views without a certified block and a " +
                                        "power cut of everybody: " + kept.violation.value_or("everything is final")) &&
            good;

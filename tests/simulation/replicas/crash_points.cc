@@ -32,14 +32,14 @@ bool all_final(Deployment& deployment, NodeId victim) {
 bool crash_at(std::uint64_t seed, NodeId victim, std::uint64_t place) {
   Deployment deployment(seed, std::vector<Role>(kReplicas, Role::kHonest), {});
   deployment.cluster.delta_ms = kDeltaMs;
-  deployment.world.weather = Weather{.delay_ms_max = kDeltaMs / 10};
+  deployment.world.network_conditions = NetworkConditions{.delay_ms_max = kDeltaMs / 10};
   deployment.cluster.crash_point = CrashPoint{.node = victim, .places_left = place};
   for (NodeId id = 0; id < kReplicas; ++id) deployment.start(id);
   if (!deployment.node(victim).up()) deployment.start(victim);
   deployment.submit_at(victim == 0 ? 1 : 0);
-  if (!all_final(deployment, victim)) throw Violation("L1", "not everything is final;" + deployment.standing());
+  if (!all_final(deployment, victim)) throw Violation("L1", "not everything is final;" + deployment.describe_nodes());
   deployment.submit_somewhere();
-  if (!all_final(deployment, victim)) throw Violation("L1", "not everything is final;" + deployment.standing());
+  if (!all_final(deployment, victim)) throw Violation("L1", "not everything is final;" + deployment.describe_nodes());
   return deployment.cluster.crash_point->reached;
 }
 

@@ -49,7 +49,7 @@ void Deployment::start(NodeId id) {
 
 void Deployment::crash(NodeId id) {
   nodes_[id]->crash();
-  if (!tells_connections) return;
+  if (!reports_connections) return;
   for (NodeId peer = 0; peer < size(); ++peer) {
     if (peer == id || !nodes_[peer]->up() || world.is_cut(id, peer)) continue;
     world.after(world.random().between(0, cluster.delta_ms / 4), [this, id, peer] {
@@ -64,7 +64,7 @@ void Deployment::set_speeds(std::int64_t disk_ms_max, std::int64_t execute_ms_ma
 }
 
 void Deployment::connect(NodeId a, NodeId b) {
-  if (!tells_connections) return;
+  if (!reports_connections) return;
   const std::int64_t delay_ms = world.random().between(0, cluster.delta_ms / 4);
   for (const auto& link : {std::pair{a, b}, std::pair{b, a}})
     world.after(delay_ms, [this, from = link.first, to = link.second] {
@@ -98,16 +98,16 @@ void Deployment::submit_somewhere() {
 
 void Deployment::submit_at(NodeId id) {
   if (changes_per_mille > 0 && changes_.chance(changes_per_mille)) return submit_change_at(id);
-  demand(id, next_event_++);
+  submit_required(id, next_event_++);
 }
 
 void Deployment::submit_change_at(NodeId id) {
   world.faults.add(Fault::kValidatorChange);
-  demand(id, next_event_++ | kChangesValidators);
+  submit_required(id, next_event_++ | kChangesValidators);
 }
 
-void Deployment::demand(NodeId id, EventId event) {
-  demanded_.insert(event);
+void Deployment::submit_required(NodeId id, EventId event) {
+  required_.insert(event);
   nodes_[id]->submit(event);
 }
 
@@ -118,13 +118,13 @@ bool Deployment::everything_final() const {
     // Ignore the pool of a non-voting node, which has no timer that would forward its events.
     if (node.has_pool() && !impaired_.contains(id)) return false;
     if (node.height() < oracle.reported_height()) return false;
-    for (const EventId event : demanded_)
+    for (const EventId event : required_)
       if (!node.has_final(event)) return false;
   }
   return true;
 }
 
-std::string Deployment::standing() const {
+std::string Deployment::describe_nodes() const {
   std::string words;
   for (const auto& node : nodes_) {
     words += "\n  node " + std::to_string(node->id()) + ": ";

@@ -28,7 +28,7 @@ class Deployment final : public Target {
   Cluster cluster;
   Conspiracy conspiracy;
   std::uint64_t changes_per_mille{};  ///< share of submitted events that change the validator set
-  bool tells_connections{};           ///< replicas receive PeerConnected and PeerDisconnected
+  bool reports_connections{};         ///< replicas receive PeerConnected and PeerDisconnected
 
   [[nodiscard]] NodeId size() const override { return static_cast<NodeId>(nodes_.size()); }
   [[nodiscard]] std::size_t faulty_max() const override { return (nodes_.size() - 1) / 3; }
@@ -64,25 +64,25 @@ class Deployment final : public Target {
   /// Submits an event that changes the validator set.
   void submit_change_at(NodeId id);
   /// Stops requiring the events submitted so far to become final.
-  void forget_demands() { demanded_.clear(); }
+  void clear_required_events() { required_.clear(); }
 
   /// Returns whether every running honest node has finalized all required events and all blocks reported final, and no
   /// voting node has events left in its pool.
   [[nodiscard]] bool everything_final() const;
   /// Describes each node's progress, one line per node.
-  [[nodiscard]] std::string standing() const;
+  [[nodiscard]] std::string describe_nodes() const;
   /// Total number of records submitted to all journals.
   [[nodiscard]] std::uint64_t records_written() const;
   /// Number of events that the oracle knows to be final.
   [[nodiscard]] std::uint64_t events_final() const { return oracle.events_final(); }
 
  private:
-  void demand(NodeId id, EventId event);
+  void submit_required(NodeId id, EventId event);
 
   std::vector<Role> roles_;
   std::vector<std::unique_ptr<Node>> nodes_;
   std::set<NodeId> impaired_;
-  std::set<EventId> demanded_;
+  std::set<EventId> required_;
   EventId next_event_ = 1;
   Random changes_;  ///< A separate random stream, so that validator changes do not disturb the other draws of a seed.
 };

@@ -34,22 +34,22 @@ std::uint64_t word(const Digest& digest) {
   return value;
 }
 
-std::uint64_t print_of(const Vote& vote) {
+std::uint64_t fingerprint_of(const Vote& vote) {
   return mix(mix(static_cast<std::uint64_t>(vote.kind), vote.view.value), mix(word(vote.block), vote.validator));
 }
-std::uint64_t print_of(const QuorumCertificate& certificate) {
+std::uint64_t fingerprint_of(const QuorumCertificate& certificate) {
   std::uint64_t print = mix(static_cast<std::uint64_t>(certificate.kind), certificate.view.value);
   for (const ValidatorIndex signer : certificate.validators) print = mix(print, signer);
   return mix(print, word(certificate.block));
 }
-std::uint64_t print_of(const BlockRef& block) {
+std::uint64_t fingerprint_of(const BlockRef& block) {
   return mix(word(block.digest), block.view.value);
 }
-std::uint64_t print_of(const Message& message) {
+std::uint64_t fingerprint_of(const Message& message) {
   return std::visit(
-      Overloaded{[](const VoteMessage& m) { return mix(print_of(m.vote), m.final_view.value); },
-                 [](const QuorumCertificate& m) { return print_of(m); },
-                 [](const Proposal& m) { return mix(print_of(m.block), print_of(m.vote)); },
+      Overloaded{[](const VoteMessage& m) { return mix(fingerprint_of(m.vote), m.final_view.value); },
+                 [](const QuorumCertificate& m) { return fingerprint_of(m); },
+                 [](const Proposal& m) { return mix(fingerprint_of(m.block), fingerprint_of(m.vote)); },
                  [](const QuorumCertificateRequest& m) { return mix(m.from_view.value, m.finalization_only); }},
       message);
 }
@@ -123,35 +123,37 @@ std::string describe(const Actions& actions) {
 
 std::uint64_t fingerprint(const Input& input) {
   const std::uint64_t print = std::visit(
-      Overloaded{[](const Received& i) { return mix(print_of(i.message), i.from ? *i.from : ~0U); },
-                 [](const PeerConnected& i) { return std::uint64_t{i.peer}; },
-                 [](const Tick&) { return std::uint64_t{1}; },
-                 [](const WorkChanged& i) { return std::uint64_t{i.has_work}; },
-                 [](const Built& i) { return i.block ? print_of(*i.block) : i.view.value; },
-                 [](const Verified& i) { return mix(word(i.block), i.valid); },
-                 [](const BodyReady& i) { return print_of(i.block); }, [](const Durable& i) { return i.sequence; },
-                 [](const CaughtUp& i) { return mix(print_of(i.block), print_of(i.finalization)); },
-                 [](const RolledBack&) { return std::uint64_t{1}; },
-                 [](const PeerDisconnected& i) { return std::uint64_t{i.peer}; }},
+      Overloaded{
+          [](const Received& i) { return mix(fingerprint_of(i.message), i.from ? *i.from : ~0U); },
+          [](const PeerConnected& i) { return std::uint64_t{i.peer}; }, [](const Tick&) { return std::uint64_t{1}; },
+          [](const WorkChanged& i) { return std::uint64_t{i.has_work}; },
+          [](const Built& i) { return i.block ? fingerprint_of(*i.block) : i.view.value; },
+          [](const Verified& i) { return mix(word(i.block), i.valid); },
+          [](const BodyReady& i) { return fingerprint_of(i.block); }, [](const Durable& i) { return i.sequence; },
+          [](const CaughtUp& i) { return mix(fingerprint_of(i.block), fingerprint_of(i.finalization)); },
+          [](const RolledBack&) { return std::uint64_t{1}; },
+          [](const PeerDisconnected& i) { return std::uint64_t{i.peer}; }},
       input);
   return mix(print, input.index());
 }
 
 std::uint64_t fingerprint(const Actions& actions) {
   std::uint64_t print = 0;
-  const auto fold = [&](std::uint64_t part) { print = mix(print, part); };
-  for (const auto& record : actions.persist) fold(mix(print_of(record.vote), record.sequence));
+  const auto combine = [&](std::uint64_t part) { print = mix(print, part); };
+  for (const auto& record : actions.persist) combine(mix(fingerprint_of(record.vote), record.sequence));
   for (const auto* messages : {&actions.send, &actions.send_after_persist})
-    for (const auto& outgoing : *messages) fold(mix(print_of(outgoing.message), outgoing.to ? *outgoing.to : ~0U));
-  if (actions.build) fold(mix(2, actions.build->view.value));
-  for (const auto& request : actions.verify) fold(mix(3, print_of(request.block)));
-  for (const auto& block : actions.finalized) fold(mix(4, print_of(block)));
-  for (const auto& fetch : actions.fetch) fold(mix(5, word(fetch.digest)));
-  if (actions.catch_up) fold(mix(6, print_of(*actions.catch_up)));
-  if (actions.forward_pool_to) fold(mix(7, *actions.forward_pool_to));
-  for (const auto& evidence : actions.evidence) fold(mix(8, mix(print_of(evidence.first), print_of(evidence.second))));
-  for (const auto& certificate : actions.keep) fold(mix(10, print_of(certificate)));
-  if (actions.wake_at) fold(mix(9, static_cast<std::uint64_t>(actions.wake_at->value)));
+    for (const auto& outgoing : *messages)
+      combine(mix(fingerprint_of(outgoing.message), outgoing.to ? *outgoing.to : ~0U));
+  if (actions.build) combine(mix(2, actions.build->view.value));
+  for (const auto& request : actions.verify) combine(mix(3, fingerprint_of(request.block)));
+  for (const auto& block : actions.finalized) combine(mix(4, fingerprint_of(block)));
+  for (const auto& fetch : actions.fetch) combine(mix(5, word(fetch.digest)));
+  if (actions.catch_up) combine(mix(6, fingerprint_of(*actions.catch_up)));
+  if (actions.forward_pool_to) combine(mix(7, *actions.forward_pool_to));
+  for (const auto& evidence : actions.evidence)
+    combine(mix(8, mix(fingerprint_of(evidence.first), fingerprint_of(evidence.second))));
+  for (const auto& certificate : actions.keep) combine(mix(10, fingerprint_of(certificate)));
+  if (actions.wake_at) combine(mix(9, static_cast<std::uint64_t>(actions.wake_at->value)));
   return print;
 }
 

@@ -15,10 +15,11 @@ constexpr std::size_t kJournalRecords = 128;
 constexpr std::uint64_t kDryViews = 2 * kJournalRecords;
 constexpr std::int64_t kDryRecoveryMsMax = 300'000;
 
-void demand_finality(Deployment& deployment) {
+void require_finality(Deployment& deployment) {
   const std::int64_t end_ms = deployment.world.now_ms() + kDryRecoveryMsMax;
   while (!deployment.everything_final()) {
-    if (deployment.world.now_ms() >= end_ms) throw Violation("L1", "not everything is final;" + deployment.standing());
+    if (deployment.world.now_ms() >= end_ms)
+      throw Violation("L1", "not everything is final;" + deployment.describe_nodes());
     deployment.run_for(kDryDeltaMs / 4);
   }
 }
@@ -29,18 +30,18 @@ View view_of(Deployment& deployment) {
 
 }  // namespace
 
-DroughtResult live_through_drought(std::uint64_t seed, bool keeps_certificates) {
+DroughtResult run_drought(std::uint64_t seed, bool keeps_certificates) {
   DroughtResult result;
   Deployment deployment(seed, std::vector<Role>(kDryReplicas, Role::kHonest), {});
   deployment.cluster.delta_ms = kDryDeltaMs;
   deployment.cluster.journal_capacity = kJournalRecords;
   deployment.cluster.forgets_kept = !keeps_certificates;
   deployment.cluster.pool_survives = true;
-  deployment.world.weather = Weather{.delay_ms_max = kDryDeltaMs / 10};
+  deployment.world.network_conditions = NetworkConditions{.delay_ms_max = kDryDeltaMs / 10};
   try {
     for (NodeId id = 0; id < kDryReplicas; ++id) deployment.start(id);
     deployment.submit_somewhere();
-    demand_finality(deployment);
+    require_finality(deployment);
     const View begun = view_of(deployment);
     deployment.cluster.loses_proposals = true;
     deployment.submit_somewhere();
@@ -51,7 +52,7 @@ DroughtResult live_through_drought(std::uint64_t seed, bool keeps_certificates) 
     for (NodeId id = 0; id < kDryReplicas; ++id) deployment.start(id);
     deployment.connect_all();
     deployment.submit_somewhere();
-    demand_finality(deployment);
+    require_finality(deployment);
   } catch (const Violation& violation) {
     result.violation = violation.what();
   }

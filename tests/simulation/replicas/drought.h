@@ -15,6 +15,6 @@ struct DroughtResult {
 };
 
 /// Runs the check on four replicas. `keeps_certificates` selects whether their runtime obeys Actions::keep.
-DroughtResult live_through_drought(std::uint64_t seed, bool keeps_certificates);
+DroughtResult run_drought(std::uint64_t seed, bool keeps_certificates);
 
 }  // namespace kimberlite::simulation

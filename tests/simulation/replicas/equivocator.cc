@@ -31,7 +31,7 @@ void Equivocator::propose_twice(const Proposal& proposal) {
   const ModelBlock& first = blocks.at(proposal.block.digest);
   const BlockRef parent = blocks.at(first.ref.parent).ref;
   const ModelBlock& second =
-      blocks.make(parent, first.ref.view, first.events, 1000 + id(), !cluster().believes_anything);
+      blocks.make(parent, first.ref.view, first.events, 1000 + id(), !cluster().skips_verification);
   std::map<NodeId, Digest> shown;
   const bool odd = cluster().world.random().chance(500);
   for (NodeId peer = 0; peer < cluster().validators.size(); ++peer) {

@@ -33,7 +33,7 @@ void Forger::send_bogus_message() {
   World& world = cluster().world;
   const std::uint64_t kind = world.random().below(4);
   const Message message = kind == 0 ? forged() : kind == 1 ? far_ahead() : kind == 2 ? stale() : invalid_message();
-  constexpr Fault kKinds[] = {Fault::kForgery, Fault::kFarView, Fault::kStaleCertificate, Fault::kRubbish};
+  constexpr Fault kKinds[] = {Fault::kForgery, Fault::kFarView, Fault::kStaleCertificate, Fault::kInvalidMessage};
   world.faults.add(kKinds[kind]);
   const std::uint64_t reached_per_mille = world.random().chance(500) ? 1000 : 300;
   for (NodeId peer = 0; peer < cluster().validators.size(); ++peer)

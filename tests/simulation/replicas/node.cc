@@ -18,17 +18,17 @@ Node::Node(Cluster& cluster, NodeId id)
 
 void Node::start() {
   KIMBERLITE_ASSERT(!up(), "a node that is down");
-  ++life_;
+  ++incarnation_;
   noticed_rollback_ = false;
   Recovered recovered = read_disk();
   const bool follower = !config().self;
   replica_ = std::make_unique<Replica>(config(), std::move(recovered));
-  cluster_.world.note(id_, life_, [&] {
+  cluster_.world.note(id_, incarnation_, [&] {
     return "STARTS at height " + std::to_string(disk_.log.size()) + (follower ? " as a follower" : "");
   });
   apply(replica_->start(local_now()));
-  told_work_ = false;
-  if (up()) tell_work();
+  reported_work_ = false;
+  if (up()) report_work();
 }
 
 /// Builds the replica's starting state from the disk. Re-executes bodies, parents first; a body with a missing parent
@@ -60,12 +60,13 @@ Recovered Node::read_disk() {
 }
 
 void Node::later(std::int64_t delay_ms, std::function<void()> action) {
-  cluster_.world.after(
-      delay_ms, [this, life = life_, action = std::move(action)]() mutable { when_awake(life, std::move(action)); });
+  cluster_.world.after(delay_ms, [this, life = incarnation_, action = std::move(action)]() mutable {
+    run_when_resumed(life, std::move(action));
+  });
 }
 
-void Node::when_awake(std::uint64_t life, std::function<void()> action) {
-  if (life != life_ || !up()) return;
+void Node::run_when_resumed(std::uint64_t incarnation, std::function<void()> action) {
+  if (incarnation != incarnation_ || !up()) return;
   if (paused()) return deferred_.push_back(std::move(action));
   action();
 }
@@ -212,11 +213,12 @@ void Node::send_to(NodeId to, Packet packet) {
 }
 
 void Node::receive(NodeId from, const PacketPtr& packet) {
-  when_awake(life_, [this, from, packet] { std::visit([&](const auto& one) { on_packet(from, one); }, *packet); });
+  run_when_resumed(incarnation_,
+                   [this, from, packet] { std::visit([&](const auto& one) { on_packet(from, one); }, *packet); });
 }
 
 void Node::connected(NodeId peer) {
-  when_awake(life_, [this, peer] {
+  run_when_resumed(incarnation_, [this, peer] {
     step(PeerConnected{peer});
     // The new epoch may have no traffic yet, so tell the peer explicitly how the previous epoch ended.
     if (up()) send_closing(peer, Epoch{epoch().value - 1});
@@ -226,15 +228,15 @@ void Node::connected(NodeId peer) {
 }
 
 void Node::disconnected(NodeId peer) {
-  when_awake(life_, [this, peer] { step(PeerDisconnected{peer}); });
+  run_when_resumed(incarnation_, [this, peer] { step(PeerDisconnected{peer}); });
 }
 
 void Node::on_packet(NodeId from, const Message& message) {
-  const Epoch spoken = epoch_of(message);
-  if (spoken != replica_->epoch()) return on_other_epoch(from, spoken, message);
-  if (!verify_message(message, spoken, cluster_.validators.size(), verifier_)) return;
-  Epoch& highest = spoken_[from];
-  highest = std::max(highest, spoken);
+  const Epoch message_epoch = epoch_of(message);
+  if (message_epoch != replica_->epoch()) return on_other_epoch(from, message_epoch, message);
+  if (!verify_message(message, message_epoch, cluster_.validators.size(), verifier_)) return;
+  Epoch& highest = peer_epochs_[from];
+  highest = std::max(highest, message_epoch);
   step(Received{from, message});
 }
 
@@ -255,7 +257,7 @@ bool Node::in_chain(const Digest& tip, EventId event) const {
 }
 
 bool Node::is_valid(const ModelBlock& block) const {
-  if (cluster_.believes_anything) return true;
+  if (cluster_.skips_verification) return true;
   return block.valid && (block.epoch == replica_->epoch() || cluster_.ignores_epochs) &&
          std::none_of(block.events.begin(), block.events.end(),
                       [&](EventId event) { return in_chain(block.ref.parent, event); });
@@ -367,13 +369,13 @@ void Node::append_final(const Digest& digest) {
   disk_.bodies.erase(digest);
   std::uint64_t word = 0;
   std::memcpy(&word, digest.bytes.data(), sizeof word);
-  fold_ = mix(fold_, word + (cluster_.divergent == id_ ? 1 : 0));
+  state_hash_ = mix(state_hash_, word + (cluster_.divergent == id_ ? 1 : 0));
   for (const EventId event : block.events) {
     final_events_.insert(event);
     pool_.erase(event);
     if (cluster_.on_event_final) cluster_.on_event_final(id_, event);
   }
-  if (honest()) cluster_.oracle.reported(id_, height(), digest, fold_);
+  if (honest()) cluster_.oracle.reported(id_, height(), digest, state_hash_);
 }
 
 void Node::commit(std::vector<BlockRef> blocks, QuorumCertificate finalization) {
@@ -387,7 +389,7 @@ void Node::commit(std::vector<BlockRef> blocks, QuorumCertificate finalization) 
     if (crashes_here()) return;
     advance_durable();
     if (up()) begin_epoch_if_closed();
-    if (up()) tell_work();
+    if (up()) report_work();
   });
 }
 
@@ -441,7 +443,7 @@ void Node::caught_up(const LogResponse& response) {
   if (up()) begin_epoch_if_closed();
   if (up()) advance_durable();
   if (up()) execute_waiting();
-  if (up()) tell_work();
+  if (up()) report_work();
 }
 
 // ---- the pool -----------------------------------------------------------------------------------------------------
@@ -462,15 +464,15 @@ void Node::add_to_pool(const std::vector<EventId>& events) {
   for (const EventId event : events)
     if (!has_final(event)) fresh = pool_.insert(event).second || fresh;
   if (!fresh) return;
-  told_work_ = true;
+  reported_work_ = true;
   step(WorkChanged{true});
 }
 
-void Node::tell_work() {
-  const bool work = has_pool() || cluster_.restless == id_;
-  if (told_work_ == work) return;
-  told_work_ = work;
-  step(WorkChanged{told_work_});
+void Node::report_work() {
+  const bool work = has_pool() || cluster_.always_has_work == id_;
+  if (reported_work_ == work) return;
+  reported_work_ = work;
+  step(WorkChanged{reported_work_});
 }
 
 }  // namespace kimberlite::simulation

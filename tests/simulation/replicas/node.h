@@ -60,17 +60,17 @@ struct Cluster {
   std::optional<CrashPoint> crash_point;
   std::map<Digest, Withheld> withheld;
   // Switches that break the runtime on purpose, to show that the oracle detects it.
-  bool forgets_journal{};           ///< a crash loses journal records that were reported durable
-  bool forgets_log{};               ///< a crash loses the last final block
-  bool forgets_kept{};              ///< Actions::keep is ignored
-  bool loses_proposals{};           ///< proposals are dropped, as if too large for the links
-  bool sends_before_sync{};         ///< messages are sent before their votes are durable
-  bool believes_anything{};         ///< verification accepts every block
-  bool ignores_epochs{};            ///< blocks that close an epoch are treated as ordinary blocks
-  bool votes_after_disk_loss{};     ///< a node that lost its journal keeps voting with its key
-  bool votes_after_rollback{};      ///< a node casts one more vote after detecting a rollback
-  std::optional<NodeId> divergent;  ///< this node computes a wrong state from its log
-  std::optional<NodeId> restless;   ///< this node always reports work
+  bool forgets_journal{};                 ///< a crash loses journal records that were reported durable
+  bool forgets_log{};                     ///< a crash loses the last final block
+  bool forgets_kept{};                    ///< Actions::keep is ignored
+  bool loses_proposals{};                 ///< proposals are dropped, as if too large for the links
+  bool sends_before_sync{};               ///< messages are sent before their votes are durable
+  bool skips_verification{};              ///< verification accepts every block
+  bool ignores_epochs{};                  ///< blocks that close an epoch are treated as ordinary blocks
+  bool votes_after_disk_loss{};           ///< a node that lost its journal keeps voting with its key
+  bool votes_after_rollback{};            ///< a node casts one more vote after detecting a rollback
+  std::optional<NodeId> divergent;        ///< this node computes a wrong state from its log
+  std::optional<NodeId> always_has_work;  ///< this node always reports work
   /// Called for each event that becomes durable in a node's log.
   std::function<void(NodeId, EventId)> on_event_final;
 };
@@ -100,7 +100,7 @@ class Node {
   /// Crashes the node if it is running and erases its disk. The node is a non-voting follower from then on.
   void lose_disk();
   /// Saves a copy of the disk for roll_back().
-  void back_up() { backup_ = Backup{disk_, final_events_, fold_}; }
+  void back_up() { backup_ = Backup{disk_, final_events_, state_hash_}; }
   [[nodiscard]] bool has_backup() const { return backup_.has_value(); }
   /// Crashes the node if it is running and restores its disk from the backup. REQUIRES: has_backup().
   void roll_back();
@@ -149,12 +149,12 @@ class Node {
   struct Backup {
     Disk disk;
     std::set<EventId> final_events;
-    std::uint64_t fold;
+    std::uint64_t state_hash;
   };
 
   void later(std::int64_t delay_ms, std::function<void()> action);
   /// Runs `action` immediately or when the pause ends. Drops it if the node has crashed since `incarnation`.
-  void when_awake(std::uint64_t life, std::function<void()> action);
+  void run_when_resumed(std::uint64_t incarnation, std::function<void()> action);
   [[nodiscard]] TimeMs local_now() const { return clock_.at(cluster_.world.now_ms()); }
   void rearm();
   void forget_memory();
@@ -192,12 +192,12 @@ class Node {
   [[nodiscard]] consensus::Config config() const;
   [[nodiscard]] Digest last_closing() const;
   void begin_epoch_if_closed();
-  void on_other_epoch(NodeId from, Epoch spoken, const consensus::Message& message);
+  void on_other_epoch(NodeId from, Epoch message_epoch, const consensus::Message& message);
   void request_epoch_closing(NodeId peer);
   void send_closing(NodeId to, Epoch epoch);
 
   void add_to_pool(const std::vector<EventId>& events);
-  void tell_work();
+  void report_work();
 
   void on_packet(NodeId from, const consensus::Message& message);
   void on_packet(NodeId from, const PoolEvents& packet);
@@ -212,7 +212,7 @@ class Node {
   FakeVerifier verifier_;
   Disk disk_;
   std::set<EventId> final_events_;
-  std::uint64_t fold_ = 0;
+  std::uint64_t state_hash_ = 0;
   LocalClock clock_;
   std::optional<Backup> backup_;
   bool lost_disk_{};
@@ -225,7 +225,7 @@ class Node {
 
   // Volatile state, lost in a crash.
   std::unique_ptr<consensus::Replica> replica_;
-  std::uint64_t life_ = 0;
+  std::uint64_t incarnation_ = 0;
   std::int64_t paused_until_ms_ = 0;
   std::deque<std::function<void()>> deferred_;  ///< actions deferred by a pause, in order
   std::int64_t disk_stalled_until_ms_ = 0;
@@ -242,9 +242,9 @@ class Node {
   std::map<Digest, std::vector<consensus::ValidatorIndex>> fetching_;
   Digest declared_tip_;
   std::optional<consensus::QuorumCertificate> catching_up_;
-  std::map<NodeId, Epoch> spoken_;  ///< highest epoch seen in each peer's messages
+  std::map<NodeId, Epoch> peer_epochs_;  ///< highest epoch seen in each peer's messages
   std::map<NodeId, std::deque<consensus::Message>> next_epoch_;
-  bool told_work_{};
+  bool reported_work_{};
 };
 
 }  // namespace kimberlite::simulation

@@ -12,13 +12,13 @@ namespace kimberlite::simulation {
 using namespace consensus;
 
 Epoch epoch_of(const Message& message) {
-  struct Spoken {
+  struct EpochVisitor {
     Epoch operator()(const VoteMessage& vote) const { return vote.vote.epoch; }
     Epoch operator()(const QuorumCertificate& certificate) const { return certificate.epoch; }
     Epoch operator()(const Proposal& proposal) const { return proposal.vote.epoch; }
     Epoch operator()(const QuorumCertificateRequest& request) const { return request.epoch; }
   };
-  return std::visit(Spoken{}, message);
+  return std::visit(EpochVisitor{}, message);
 }
 
 Epoch Node::epoch() const {
@@ -53,24 +53,24 @@ void Node::begin_epoch_if_closed() {
     for (const Message& message : messages)
       if (up()) on_packet(peer, message);
   if (!up()) return;
-  for (const auto& [peer, spoken] : spoken_)
-    if (spoken >= epoch()) request_epoch_closing(peer);
+  for (const auto& [peer, message_epoch] : peer_epochs_)
+    if (message_epoch >= epoch()) request_epoch_closing(peer);
   later(std::max<std::int64_t>(cluster_.delta_ms / 4, 1), [this, begun = epoch()] {
     for (NodeId peer = 0; peer < cluster_.validators.size(); ++peer)
-      if (peer != id_ && spoken_[peer] < begun) send_closing(peer, Epoch{begun.value - 1});
+      if (peer != id_ && peer_epochs_[peer] < begun) send_closing(peer, Epoch{begun.value - 1});
   });
 }
 
-void Node::on_other_epoch(NodeId from, Epoch spoken, const Message& message) {
+void Node::on_other_epoch(NodeId from, Epoch message_epoch, const Message& message) {
   const auto* certificate = std::get_if<QuorumCertificate>(&message);
-  const auto closing = disk_.closings.find(spoken);
+  const auto closing = disk_.closings.find(message_epoch);
   const bool knows_its_end = certificate != nullptr && certificate->kind == VoteKind::kFinalize &&
                              closing != disk_.closings.end() && closing->second.block == certificate->block;
-  Epoch& highest = spoken_[from];
-  highest = std::max(highest, Epoch{spoken.value + (knows_its_end ? 1 : 0)});
+  Epoch& highest = peer_epochs_[from];
+  highest = std::max(highest, Epoch{message_epoch.value + (knows_its_end ? 1 : 0)});
   if (knows_its_end) return;
-  if (spoken < replica_->epoch()) return send_closing(from, spoken);
-  if (spoken.value == replica_->epoch().value + 1) {
+  if (message_epoch < replica_->epoch()) return send_closing(from, message_epoch);
+  if (message_epoch.value == replica_->epoch().value + 1) {
     auto& waiting = next_epoch_[from];
     waiting.push_back(message);
     if (waiting.size() > kNextEpochMessagesMax) waiting.pop_front();

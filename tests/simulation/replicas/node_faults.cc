@@ -15,7 +15,7 @@ void Node::crash() {
   Random& random = cluster_.world.random();
   FaultCounts& faults = cluster_.world.faults;
   faults.add(Fault::kCrash);
-  cluster_.world.note(id_, life_, [] { return std::string("CRASHES"); });
+  cluster_.world.note(id_, incarnation_, [] { return std::string("CRASHES"); });
   const bool writing = !unsynced_.empty() || !writing_.empty();
   if (random.chance(cluster_.kept_per_mille)) {  // a prefix of the unsynced records reaches the disk
     if (writing) faults.add(Fault::kTornJournal);
@@ -43,7 +43,7 @@ bool Node::crashes_here() {
 
 /// Clears the volatile state that a process loses when it ends.
 void Node::forget_memory() {
-  ++life_;
+  ++incarnation_;
   cluster_.world.process_ended(id_);
   replica_.reset();
   armed_for_.reset();
@@ -54,7 +54,7 @@ void Node::forget_memory() {
   waiting_.clear();
   fetching_.clear();
   catching_up_.reset();
-  spoken_.clear();
+  peer_epochs_.clear();
   next_epoch_.clear();
   deferred_.clear();
   journal_free_at_ms_ = store_free_at_ms_ = disk_stalled_until_ms_ = paused_until_ms_ = 0;
@@ -66,15 +66,16 @@ void Node::forget_memory() {
 void Node::pause(std::int64_t ms) {
   cluster_.world.note(id_, static_cast<std::uint64_t>(ms), [&] { return "PAUSES for " + std::to_string(ms) + " ms"; });
   paused_until_ms_ = std::max(paused_until_ms_, cluster_.world.now_ms() + ms);
-  cluster_.world.after(paused_until_ms_ - cluster_.world.now_ms(), [this, life = life_] {
-    if (life == life_ && !paused()) resume();
+  cluster_.world.after(paused_until_ms_ - cluster_.world.now_ms(), [this, life = incarnation_] {
+    if (life == incarnation_ && !paused()) resume();
   });
 }
 
 void Node::resume() {
   paused_until_ms_ = 0;
-  const std::uint64_t life = life_;
-  for (auto waiting = std::exchange(deferred_, {}); !waiting.empty() && life == life_; waiting.pop_front())
+  const std::uint64_t incarnation = incarnation_;
+  for (auto waiting = std::exchange(deferred_, {}); !waiting.empty() && incarnation == incarnation_;
+       waiting.pop_front())
     waiting.front()();
 }
 
@@ -109,11 +110,11 @@ void Node::stall_disk(std::int64_t ms) {
 
 void Node::lose_disk() {
   if (up()) crash();
-  cluster_.world.note(id_, life_, [] { return std::string("DISK is lost"); });
+  cluster_.world.note(id_, incarnation_, [] { return std::string("DISK is lost"); });
   disk_ = Disk{};
   final_events_.clear();
   pool_.clear();
-  fold_ = 0;
+  state_hash_ = 0;
   backup_.reset();
   lost_disk_ = true;
   cluster_.oracle.disk_lost(id_);
@@ -122,10 +123,10 @@ void Node::lose_disk() {
 void Node::roll_back() {
   KIMBERLITE_ASSERT(has_backup(), "a backup to go back to");
   if (up()) crash();
-  cluster_.world.note(id_, life_, [] { return std::string("DISK is put back to its backup"); });
+  cluster_.world.note(id_, incarnation_, [] { return std::string("DISK is put back to its backup"); });
   disk_ = backup_->disk;
   final_events_ = backup_->final_events;
-  fold_ = backup_->fold;
+  state_hash_ = backup_->state_hash;
   rolled_back_ = true;
   noticed_rollback_ = false;
   cluster_.oracle.rolled_back(id_, height());
@@ -134,7 +135,7 @@ void Node::roll_back() {
 void Node::notice_rollback() {
   if (noticed_rollback_ || !replica_->status().rolled_back) return;
   noticed_rollback_ = true;
-  cluster_.world.note(id_, life_, [] { return std::string("NOTICES that it was rolled back"); });
+  cluster_.world.note(id_, incarnation_, [] { return std::string("NOTICES that it was rolled back"); });
   cluster_.oracle.noticed_rollback(id_);
   if (!cluster_.votes_after_rollback) return;
   const Vote vote{VoteKind::kNullify, replica_->epoch(), replica_->status().view, {}, id_, {}};

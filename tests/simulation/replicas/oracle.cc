@@ -44,29 +44,29 @@ void Oracle::noticed_rollback(std::uint32_t node) {
 
 void Oracle::sent(const consensus::Vote& vote) {
   if (excused_.contains(vote.validator)) return;
-  Spoken& spoken = spoken_[{vote.validator, vote.epoch, vote.view}];
+  SentVotes& votes = sent_votes_[{vote.validator, vote.epoch, vote.view}];
   switch (vote.kind) {
     case VoteKind::kNotarize:
-      if (spoken.notarized && *spoken.notarized != vote.block)
-        throw Violation("S3", where(vote) + " notarized " + name(*spoken.notarized) + " and " + name(vote.block));
-      if (spoken.finalized && *spoken.finalized != vote.block)
+      if (votes.notarized && *votes.notarized != vote.block)
+        throw Violation("S3", where(vote) + " notarized " + name(*votes.notarized) + " and " + name(vote.block));
+      if (votes.finalized && *votes.finalized != vote.block)
         throw Violation("S3",
-                        where(vote) + " notarized " + name(vote.block) + " and finalized " + name(*spoken.finalized));
-      if (!spoken.notarized && spoken.nullified) throw Violation("S3", where(vote) + " notarized after it nullified");
-      spoken.notarized = vote.block;
+                        where(vote) + " notarized " + name(vote.block) + " and finalized " + name(*votes.finalized));
+      if (!votes.notarized && votes.nullified) throw Violation("S3", where(vote) + " notarized after it nullified");
+      votes.notarized = vote.block;
       return;
     case VoteKind::kNullify:
-      if (spoken.finalized) throw Violation("S3", where(vote) + " nullified after it finalized");
-      spoken.nullified = true;
+      if (votes.finalized) throw Violation("S3", where(vote) + " nullified after it finalized");
+      votes.nullified = true;
       return;
     case VoteKind::kFinalize:
-      if (spoken.nullified) throw Violation("S3", where(vote) + " finalized after it nullified");
-      if (spoken.finalized && *spoken.finalized != vote.block)
-        throw Violation("S3", where(vote) + " finalized " + name(*spoken.finalized) + " and " + name(vote.block));
-      if (spoken.notarized && *spoken.notarized != vote.block)
+      if (votes.nullified) throw Violation("S3", where(vote) + " finalized after it nullified");
+      if (votes.finalized && *votes.finalized != vote.block)
+        throw Violation("S3", where(vote) + " finalized " + name(*votes.finalized) + " and " + name(vote.block));
+      if (votes.notarized && *votes.notarized != vote.block)
         throw Violation("S3",
-                        where(vote) + " notarized " + name(*spoken.notarized) + " and finalized " + name(vote.block));
-      spoken.finalized = vote.block;
+                        where(vote) + " notarized " + name(*votes.notarized) + " and finalized " + name(vote.block));
+      votes.finalized = vote.block;
       return;
   }
 }
@@ -85,7 +85,7 @@ void Oracle::check_certificate(const consensus::QuorumCertificate& certificate) 
     throw Violation("S1", "a finalization of " + name(certificate.block) + " with too few signers");
 }
 
-void Oracle::settle(std::uint32_t node, const Digest& digest) {
+void Oracle::record_final(std::uint32_t node, const Digest& digest) {
   const ModelBlock& block = blocks_.at(digest);
   const auto [entry, fresh] = log_.emplace(block.ref.height, digest);
   if (entry->second != digest)
@@ -107,7 +107,7 @@ void Oracle::declared_final(std::uint32_t node, const Digest& below, const std::
       throw Violation("S1", "node " + std::to_string(node) + " finalizes " + name(block.digest) + " out of order");
     if (blocks_.at(block.digest).epoch != finalization.epoch)
       throw Violation("S1", "node " + std::to_string(node) + " finalizes blocks of two epochs by one certificate");
-    settle(node, block.digest);
+    record_final(node, block.digest);
     parent = block.digest;
   }
   if (finalization.epoch != blocks_.at(finalization.block).epoch)
@@ -117,14 +117,14 @@ void Oracle::declared_final(std::uint32_t node, const Digest& below, const std::
     throw Violation("S1", "node " + std::to_string(node) + " finalizes what its certificate does not name");
 }
 
-std::uint64_t Oracle::fold_at(Height height) {
+std::uint64_t Oracle::state_hash_at(Height height) {
   if (height.value == 0) return 0;
-  if (const auto known = folds_.find(height); known != folds_.end()) return known->second;
+  if (const auto known = state_hashes_.find(height); known != state_hashes_.end()) return known->second;
   Height at;
-  std::uint64_t fold = 0;
-  if (!folds_.empty()) {
-    at = folds_.rbegin()->first;
-    fold = folds_.rbegin()->second;
+  std::uint64_t state_hash = 0;
+  if (!state_hashes_.empty()) {
+    at = state_hashes_.rbegin()->first;
+    state_hash = state_hashes_.rbegin()->second;
   }
   while (at < height) {
     ++at.value;
@@ -132,17 +132,17 @@ std::uint64_t Oracle::fold_at(Height height) {
     if (block == log_.end()) throw Violation("S4", "no node declared height " + std::to_string(at.value) + " final");
     std::uint64_t word = 0;
     std::memcpy(&word, block->second.bytes.data(), sizeof word);
-    fold = mix(fold, word);
-    folds_[at] = fold;
+    state_hash = mix(state_hash, word);
+    state_hashes_[at] = state_hash;
   }
-  return fold;
+  return state_hash;
 }
 
-void Oracle::reported(std::uint32_t node, Height height, const Digest& digest, std::uint64_t fold) {
-  settle(node, digest);
+void Oracle::reported(std::uint32_t node, Height height, const Digest& digest, std::uint64_t state_hash) {
+  record_final(node, digest);
   if (blocks_.at(digest).ref.height != height)
     throw Violation("S1", "node " + std::to_string(node) + " reports a wrong height");
-  if (fold != fold_at(height))
+  if (state_hash != state_hash_at(height))
     throw Violation("S5", "node " + std::to_string(node) + " has another state than its log gives");
   Height& mine = reported_by_[node];
   if (height < mine) throw Violation("S4", "node " + std::to_string(node) + " goes back in its log");
@@ -154,7 +154,7 @@ void Oracle::restarted(std::uint32_t node, Height height, const Digest& digest) 
   silent_.erase(node);
   if (height < reported_by_[node])
     throw Violation("S4", "node " + std::to_string(node) + " lost final blocks in a crash");
-  if (height.value > 0) settle(node, digest);
+  if (height.value > 0) record_final(node, digest);
 }
 
 }  // namespace kimberlite::simulation

@@ -32,7 +32,7 @@ class Oracle {
                       const consensus::QuorumCertificate& finalization);
   /// Checks a block that an honest node reports as final and durable. Call for every height in order. `state_hash` is
   /// the node's state after the block: mix(previous state hash, first eight bytes of the digest), starting from 0.
-  void reported(std::uint32_t node, Height height, const Digest& digest, std::uint64_t fold);
+  void reported(std::uint32_t node, Height height, const Digest& digest, std::uint64_t state_hash);
   /// Checks that an honest node restarted without losing final blocks.
   void restarted(std::uint32_t node, Height height, const Digest& digest);
 
@@ -58,10 +58,10 @@ class Oracle {
 
  private:
   void check_certificate(const consensus::QuorumCertificate& certificate) const;
-  void settle(std::uint32_t node, const Digest& digest);
-  [[nodiscard]] std::uint64_t fold_at(Height height);
+  void record_final(std::uint32_t node, const Digest& digest);
+  [[nodiscard]] std::uint64_t state_hash_at(Height height);
 
-  struct Spoken {
+  struct SentVotes {
     std::optional<Digest> notarized;
     bool nullified{};
     std::optional<Digest> finalized;
@@ -69,9 +69,9 @@ class Oracle {
 
   const Blocks& blocks_;
   std::size_t validators_;
-  std::map<std::tuple<consensus::ValidatorIndex, Epoch, View>, Spoken> spoken_;
+  std::map<std::tuple<consensus::ValidatorIndex, Epoch, View>, SentVotes> sent_votes_;
   std::map<Height, Digest> log_;
-  std::map<Height, std::uint64_t> folds_;
+  std::map<Height, std::uint64_t> state_hashes_;
   std::set<EventId> events_;
   std::map<std::uint32_t, Height> reported_by_;
   Height reported_height_;

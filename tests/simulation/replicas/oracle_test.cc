@@ -28,7 +28,7 @@ Digest chain_id() {
 }
 
 /// Four nodes and a chain of two blocks with one event each.
-class OracleOfRuns : public testing::Test {
+class SimulationOracle : public testing::Test {
  protected:
   [[nodiscard]] static Vote vote(VoteKind kind, std::uint64_t view, const Digest& block, ValidatorIndex by = 1) {
     Vote made{kind, Epoch{1}, View{view}, block, by, {}};
@@ -44,7 +44,7 @@ class OracleOfRuns : public testing::Test {
     return made;
   }
   /// Returns the state hash after these blocks.
-  [[nodiscard]] static std::uint64_t fold(const std::vector<BlockRef>& blocks) {
+  [[nodiscard]] static std::uint64_t state_hash(const std::vector<BlockRef>& blocks) {
     std::uint64_t state = 0;
     for (const BlockRef& block : blocks) {
       std::uint64_t word = 0;
@@ -56,15 +56,15 @@ class OracleOfRuns : public testing::Test {
   /// Node 0 declares and stores the first block.
   void begin() {
     oracle_.declared_final(0, chain_id(), {first_}, finalization(first_));
-    oracle_.reported(0, Height{1}, first_.digest, fold({first_}));
+    oracle_.reported(0, Height{1}, first_.digest, state_hash({first_}));
   }
-  static void expect(const std::string& sentence, const std::function<void()>& history) {
+  static void expect(const std::string& expected_message, const std::function<void()>& history) {
     try {
       history();
-      ADD_FAILURE() << "nothing was said, expected: " << sentence;
+      ADD_FAILURE() << "nothing was said, expected: " << expected_message;
     } catch (const Violation& violation) {
-      EXPECT_NE(std::string(violation.what()).find(sentence), std::string::npos) << violation.what();
-      EXPECT_TRUE(sentence.starts_with(violation.property)) << violation.property;
+      EXPECT_NE(std::string(violation.what()).find(expected_message), std::string::npos) << violation.what();
+      EXPECT_TRUE(expected_message.starts_with(violation.property)) << violation.property;
     }
   }
 
@@ -74,7 +74,7 @@ class OracleOfRuns : public testing::Test {
   const BlockRef second_ = blocks_.make(first_, View{2}, {2}, 0).ref;
 };
 
-TEST_F(OracleOfRuns, ValidHistoryPasses) {
+TEST_F(SimulationOracle, ValidHistoryPasses) {
   oracle_.cast(1);
   oracle_.sent(vote(VoteKind::kNotarize, 1, first_.digest));
   oracle_.sent(vote(VoteKind::kNotarize, 1, first_.digest));  // repeating a vote is allowed
@@ -83,13 +83,13 @@ TEST_F(OracleOfRuns, ValidHistoryPasses) {
   oracle_.sent(vote(VoteKind::kNullify, 2, {}));
   begin();
   oracle_.declared_final(0, first_.digest, {second_}, finalization(second_));
-  oracle_.reported(0, Height{2}, second_.digest, fold({first_, second_}));
+  oracle_.reported(0, Height{2}, second_.digest, state_hash({first_, second_}));
   oracle_.restarted(0, Height{2}, second_.digest);
   EXPECT_EQ(oracle_.reported_height(), Height{2});
   EXPECT_EQ(oracle_.events_final(), 2U);
 }
 
-TEST_F(OracleOfRuns, S3VotesThatContradictOneAnother) {
+TEST_F(SimulationOracle, S3VotesThatContradictOneAnother) {
   const Digest a = first_.digest;
   const Digest b = second_.digest;
   oracle_.sent(vote(VoteKind::kNotarize, 1, a));
@@ -104,7 +104,7 @@ TEST_F(OracleOfRuns, S3VotesThatContradictOneAnother) {
   expect("S3: validator 1 in view 3 notarized", [&] { oracle_.sent(vote(VoteKind::kNotarize, 3, b)); });
 }
 
-TEST_F(OracleOfRuns, S3VotesOfAKeyThatMustNotVote) {
+TEST_F(SimulationOracle, S3VotesOfAKeyThatMustNotVote) {
   oracle_.disk_lost(1);
   expect("S3: node 1 votes after it lost its disk", [&] { oracle_.cast(1); });
   oracle_.rolled_back(2, Height{0});
@@ -114,7 +114,7 @@ TEST_F(OracleOfRuns, S3VotesOfAKeyThatMustNotVote) {
   expect("S3: node 2 votes after it noticed", [&] { oracle_.cast(2); });
 }
 
-TEST_F(OracleOfRuns, S1AFinalizationWithoutAQuorum) {
+TEST_F(SimulationOracle, S1AFinalizationWithoutAQuorum) {
   const auto declare = [&](const QuorumCertificate& by) { oracle_.declared_final(0, chain_id(), {first_}, by); };
   QuorumCertificate forged = finalization(first_);
   forged.signatures[1] = forged.signatures[0];
@@ -128,51 +128,52 @@ TEST_F(OracleOfRuns, S1AFinalizationWithoutAQuorum) {
   expect("S1: a finalization of", [&] { declare(other); });
 }
 
-TEST_F(OracleOfRuns, S1TwoBlocksAtOneHeight) {
+TEST_F(SimulationOracle, S1TwoBlocksAtOneHeight) {
   begin();
   const BlockRef rival = blocks_.make(blocks_.genesis().ref, View{2}, {3}, 0).ref;
   expect("S1: node 1 has", [&] { oracle_.declared_final(1, chain_id(), {rival}, finalization(rival)); });
 }
 
-TEST_F(OracleOfRuns, S1InconsistentChain) {
+TEST_F(SimulationOracle, S1InconsistentChain) {
   expect("S1: node 0 finalizes " + second_.digest.hex().substr(0, 8) + " out of order",
          [&] { oracle_.declared_final(0, chain_id(), {second_}, finalization(second_)); });
   expect("S1: node 0 finalizes what its certificate does not name",
          [&] { oracle_.declared_final(0, chain_id(), {first_}, finalization(second_)); });
-  expect("S1: node 0 reports a wrong height", [&] { oracle_.reported(0, Height{2}, first_.digest, fold({first_})); });
+  expect("S1: node 0 reports a wrong height",
+         [&] { oracle_.reported(0, Height{2}, first_.digest, state_hash({first_})); });
 }
 
-TEST_F(OracleOfRuns, S1ACertificateOfAnotherEpoch) {
+TEST_F(SimulationOracle, S1ACertificateOfAnotherEpoch) {
   expect("S1: node 0 finalizes blocks of two epochs",
          [&] { oracle_.declared_final(0, chain_id(), {first_}, finalization(first_, Epoch{2})); });
   expect("S1: node 0 finalizes " + first_.digest.hex().substr(0, 8) + " in another epoch",
          [&] { oracle_.declared_final(0, first_.digest, {}, finalization(first_, Epoch{2})); });
 }
 
-TEST_F(OracleOfRuns, S2ABlockThatBreaksARule) {
+TEST_F(SimulationOracle, S2ABlockThatBreaksARule) {
   const BlockRef bad = blocks_.make(blocks_.genesis().ref, View{1}, {9}, 0, false).ref;
   expect("S2: block", [&] { oracle_.declared_final(0, chain_id(), {bad}, finalization(bad)); });
 }
 
-TEST_F(OracleOfRuns, S2AnEventThatIsFinalTwice) {
+TEST_F(SimulationOracle, S2AnEventThatIsFinalTwice) {
   begin();
   const BlockRef again = blocks_.make(first_, View{2}, {1}, 0).ref;
   expect("S2: event 1 is final twice", [&] { oracle_.declared_final(0, first_.digest, {again}, finalization(again)); });
 }
 
-TEST_F(OracleOfRuns, S4LogShrinks) {
+TEST_F(SimulationOracle, S4LogShrinks) {
   begin();
-  oracle_.reported(0, Height{2}, second_.digest, fold({first_, second_}));
-  expect("S4: node 0 goes back", [&] { oracle_.reported(0, Height{1}, first_.digest, fold({first_})); });
+  oracle_.reported(0, Height{2}, second_.digest, state_hash({first_, second_}));
+  expect("S4: node 0 goes back", [&] { oracle_.reported(0, Height{1}, first_.digest, state_hash({first_})); });
   expect("S4: node 0 lost final blocks", [&] { oracle_.restarted(0, Height{1}, first_.digest); });
 }
 
-TEST_F(OracleOfRuns, S4HeightNeverDeclaredFinal) {
+TEST_F(SimulationOracle, S4HeightNeverDeclaredFinal) {
   expect("S4: no node declared height 1",
-         [&] { oracle_.reported(0, Height{2}, second_.digest, fold({first_, second_})); });
+         [&] { oracle_.reported(0, Height{2}, second_.digest, state_hash({first_, second_})); });
 }
 
-TEST_F(OracleOfRuns, S5StateDoesNotMatchLog) {
+TEST_F(SimulationOracle, S5StateDoesNotMatchLog) {
   expect("S5: node 0 has another state", [&] { oracle_.reported(0, Height{1}, first_.digest, 42); });
 }
 

@@ -12,13 +12,13 @@
 
 namespace kimberlite::simulation {
 
-class Pace {
+class PaceChecker {
  public:
-  explicit Pace(std::int64_t delta_ms) : delta_ms_(delta_ms) {}
+  explicit PaceChecker(std::int64_t delta_ms) : delta_ms_(delta_ms) {}
 
   /// Records an honest replica's epoch and view. Call for each replica before every check(). A replica that does not
   /// vote announces no views, so the others need not keep up with it.
-  void stands(std::uint32_t node, Epoch epoch, View view, bool votes);
+  void record_position(std::uint32_t node, Epoch epoch, View view, bool votes);
   /// Throws Violation "L1" if a replica has not reached a view that another entered Δ ago. These cases are exempt:
   /// - A replica that joined the epoch after the view was entered, because it learns the view only with the next retry.
   /// - Views of an epoch that some replica has left, because that replica then only reports how the epoch ended (rule
@@ -27,20 +27,20 @@ class Pace {
   void check(std::int64_t now_ms);
 
  private:
-  using Place = std::pair<Epoch, View>;
-  struct Standing {
-    Place place;
+  using EpochView = std::pair<Epoch, View>;
+  struct NodePosition {
+    EpochView place;
     std::optional<std::int64_t> in_epoch_since_ms;  ///< empty until the next check
   };
   struct Furthest {
     std::int64_t time_ms;  ///< time of the check that first saw a replica at `place`
-    Place place;
+    EpochView place;
   };
   std::int64_t delta_ms_;
-  std::map<std::uint32_t, Standing> standing_;
-  Place furthest_now_;
+  std::map<std::uint32_t, NodePosition> positions_;
+  EpochView furthest_now_;
   std::deque<Furthest> furthest_;  ///< the newest entry that is at least Δ old, and all later entries
-  std::optional<Place> first_;
+  std::optional<EpochView> first_;
 };
 
 }  // namespace kimberlite::simulation

@@ -11,15 +11,15 @@ namespace {
 constexpr std::int64_t kDeltaMs = 1000;
 
 /// Records the views of two replicas and runs a check. With `follows`, the first replica does not vote.
-void look(Pace& pace, std::int64_t now_ms, std::uint64_t first, std::uint64_t second, std::uint64_t second_epoch = 1,
-          bool follows = false) {
-  pace.stands(0, Epoch{1}, View{first}, !follows);
-  pace.stands(1, Epoch{second_epoch}, View{second}, true);
+void look(PaceChecker& pace, std::int64_t now_ms, std::uint64_t first, std::uint64_t second,
+          std::uint64_t second_epoch = 1, bool follows = false) {
+  pace.record_position(0, Epoch{1}, View{first}, !follows);
+  pace.record_position(1, Epoch{second_epoch}, View{second}, true);
   pace.check(now_ms);
 }
 
-TEST(Pace, AllowsLagOfOneDelta) {
-  Pace pace(kDeltaMs);
+TEST(PaceChecker, AllowsLagOfOneDelta) {
+  PaceChecker pace(kDeltaMs);
   look(pace, 0, 5, 5);
   look(pace, 250, 5, 6);
   look(pace, 1000, 5, 7);
@@ -27,32 +27,32 @@ TEST(Pace, AllowsLagOfOneDelta) {
   look(pace, 2000, 7, 8);
 }
 
-TEST(Pace, ReportsLagAboveOneDelta) {
-  Pace pace(kDeltaMs);
+TEST(PaceChecker, ReportsLagAboveOneDelta) {
+  PaceChecker pace(kDeltaMs);
   look(pace, 0, 5, 5);
   look(pace, 250, 5, 6);
   look(pace, 1000, 5, 7);
   EXPECT_THROW(look(pace, 1250, 5, 8), Violation);
 }
 
-TEST(Pace, IgnoresReplicasInOtherEpochs) {
-  Pace pace(kDeltaMs);
+TEST(PaceChecker, IgnoresReplicasInOtherEpochs) {
+  PaceChecker pace(kDeltaMs);
   look(pace, 0, 5, 9);
   look(pace, 1000, 5, 9);
   for (std::int64_t now_ms = 1500; now_ms <= 4000; now_ms += 500) look(pace, now_ms, 5, 3, 2);
-  pace.stands(0, Epoch{2}, View{1}, true);  // node 0 has just caught up
-  pace.stands(1, Epoch{2}, View{4}, true);
+  pace.record_position(0, Epoch{2}, View{1}, true);  // node 0 has just caught up
+  pace.record_position(1, Epoch{2}, View{4}, true);
   pace.check(4500);
   look(pace, 5000, 5, 4, 2);
 }
 
 // Such a replica learns the current view with its peers' next retry, not within Δ.
-TEST(Pace, ExemptsViewsEnteredBeforeReplicaJoinedEpoch) {
-  Pace pace(kDeltaMs);
+TEST(PaceChecker, ExemptsViewsEnteredBeforeReplicaJoinedEpoch) {
+  PaceChecker pace(kDeltaMs);
   look(pace, 0, 5, 5);
   const auto look_in_second = [&pace](std::int64_t now_ms, std::uint64_t first, std::uint64_t second) {
-    pace.stands(0, Epoch{2}, View{first}, true);
-    pace.stands(1, Epoch{2}, View{second}, true);
+    pace.record_position(0, Epoch{2}, View{first}, true);
+    pace.record_position(1, Epoch{2}, View{second}, true);
     pace.check(now_ms);
   };
   for (std::int64_t now_ms = 250; now_ms <= 2000; now_ms += 250) look(pace, now_ms, 5, 8, 2);
@@ -62,15 +62,15 @@ TEST(Pace, ExemptsViewsEnteredBeforeReplicaJoinedEpoch) {
   EXPECT_THROW(look_in_second(5250, 1, 9), Violation) << "a view that was entered while it was there";
 }
 
-TEST(Pace, ExemptsEpochThatAReplicaHasLeft) {
-  Pace pace(kDeltaMs);
+TEST(PaceChecker, ExemptsEpochThatAReplicaHasLeft) {
+  PaceChecker pace(kDeltaMs);
   look(pace, 0, 5, 5);
   look(pace, 250, 5, 6);
   for (std::int64_t now_ms = 500; now_ms <= 3000; now_ms += 250) look(pace, now_ms, 5, 1, 2);
 }
 
-TEST(Pace, NonVotingReplicaDoesNotSetPace) {
-  Pace pace(kDeltaMs);
+TEST(PaceChecker, NonVotingReplicaDoesNotSetPace) {
+  PaceChecker pace(kDeltaMs);
   look(pace, 0, 5, 5, 1, true);
   for (std::int64_t now_ms = 500; now_ms <= 3000; now_ms += 500) look(pace, now_ms, 6, 5, 1, true);
   look(pace, 3500, 6, 7, 1, true);

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "tests/simulation/scenario/player.h"
 #include "tests/simulation/scenario/script.h"
-#include "tests/simulation/scenario/stage.h"
 #include "tests/simulation/violation.h"
 
 namespace {
@@ -45,20 +45,20 @@ std::string difference(const std::vector<std::string>& expected, const std::vect
 
 /// Plays one scenario. Returns a description of the failure, or an empty string if it passed.
 std::string play(const fs::path& file, bool rewrite) {
-  Stage stage;
+  Player player;
   std::string failure;
   try {
-    for (const Line& line : read_script(file)) stage.play(line);
+    for (const Line& line : read_script(file)) player.play(line);
   } catch (const std::exception& error) {
     failure = std::string(error.what()) + "\n";
   }
   const fs::path expected = fs::path(file).replace_extension(".expected");
   if (rewrite && failure.empty()) {
     std::ofstream out(expected);
-    for (const std::string& line : stage.trace()) out << line << "\n";
+    for (const std::string& line : player.trace()) out << line << "\n";
     return {};
   }
-  return failure + difference(read_lines(expected), stage.trace());
+  return failure + difference(read_lines(expected), player.trace());
 }
 
 std::vector<fs::path> scenarios_of(const fs::path& place) {

@@ -126,7 +126,7 @@ bool recovery(std::uint64_t first_seed) {
     for (std::uint64_t seed = first_seed; seed < first_seed + kSeedsMax && recovered < kRecoveries; ++seed) {
       const auto result = run({.seed = seed, .replicas = replicas, .disaster = true});
       if (result.violation) good = expect(false, size + ", seed " + std::to_string(seed) + ": " + *result.violation);
-      recovered += result.faults.of(simulation::Fault::kVotersGone);
+      recovered += result.faults.of(simulation::Fault::kQuorumLost);
     }
     good = expect(recovered >= kRecoveries, size + " recover " + std::to_string(recovered) + " times") && good;
     std::string lost;

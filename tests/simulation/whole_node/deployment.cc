@@ -228,7 +228,7 @@ void Deployment::rot_store(NodeId id, Random& random) {
   Node& one = *nodes_[id];
   if (one.joining()) return;
   if (one.up()) one.crash();
-  world.faults.add(Fault::kStoreRot);
+  world.faults.add(Fault::kStoreCorruption);
   world.note(id, 0, [] { return std::string("STORE rots"); });
   one.disk().rot_store(random);
   excuse_store(id);

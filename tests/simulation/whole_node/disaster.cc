@@ -44,7 +44,7 @@ bool Disaster::is_drawn() {
 
 void Disaster::strike() {
   if (!choose()) return;
-  deployment_.world.faults.add(Fault::kVotersGone);
+  deployment_.world.faults.add(Fault::kQuorumLost);
   if (survivors_fall_behind_) let_survivors_fall_behind();
   lose_others();
   // Repeat if the nodes had already certified the epoch's last block themselves, because that block names no new node.

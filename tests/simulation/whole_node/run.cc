@@ -189,7 +189,7 @@ void Run::heal() {
   deployment_.clear_store_impairments();
   world_.restore_all();
   const std::int64_t delta = setup_.delta_ms;
-  world_.weather = simulation::Weather{.delay_ms_max = random.between(1, delta / 5)};
+  world_.network_conditions = simulation::NetworkConditions{.delay_ms_max = random.between(1, delta / 5)};
   const std::int64_t disk_ms_max = random.between(0, delta / 10);
   deployment_.set_speeds(disk_ms_max, disk_ms_max);
   deployment_.setting.crash_per_mille = 0;

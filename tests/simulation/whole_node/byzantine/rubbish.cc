@@ -22,7 +22,7 @@ class Rubbish final : public Behaviour {
       default:
         bytes = context().random_bytes(1 + random().below(kBytesMax));
     }
-    context().count(simulation::Fault::kRubbish);
+    context().count(simulation::Fault::kInvalidMessage);
     context().send(outgoing.to, std::make_shared<const std::string>(std::move(bytes)));
     return true;
   }

@@ -1,4 +1,4 @@
-#include "tests/simulation/scenario/stage.h"
+#include "tests/simulation/scenario/player.h"
 
 #include <algorithm>
 #include <cctype>
@@ -51,23 +51,23 @@ VoteKind vote_kind(const std::string& word) {
 
 }  // namespace
 
-class Stage::Words {
+class Player::Words {
  public:
   explicit Words(std::span<const std::string> words) : words_(words) {}
 
   [[nodiscard]] bool empty() const { return next_ >= words_.size(); }
-  std::string take() {
+  std::string next_word() {
     if (empty()) throw std::runtime_error("a word is missing");
     return words_[next_++];
   }
-  std::uint64_t number() { return std::stoull(take()); }
+  std::uint64_t number() { return std::stoull(next_word()); }
   /// Consumes the next word and returns true if it equals `word`.
   bool skip(const std::string& word) {
     if (empty() || words_[next_] != word) return false;
     ++next_;
     return true;
   }
-  void demand(const std::string& word) {
+  void require(const std::string& word) {
     if (!skip(word)) throw std::runtime_error("\"" + word + "\" is missing");
   }
 
@@ -76,23 +76,23 @@ class Stage::Words {
   std::size_t next_ = 0;
 };
 
-Stage::Stage()
-    : verbs_{{"replicas", &Stage::replicas},  {"submit", &Stage::submit},
-             {"events", &Stage::events},      {"run", &Stage::run},
-             {"until", &Stage::until},        {"cut", &Stage::cut},
-             {"heal", &Stage::heal},          {"drop", &Stage::drop},
-             {"deliver", &Stage::deliver},    {"crash", &Stage::crash},
-             {"start", &Stage::start},        {"pause", &Stage::pause},
-             {"stall", &Stage::stall},        {"backup", &Stage::back_up},
-             {"rollback", &Stage::roll_back}, {"losedisk", &Stage::lose_disk},
-             {"vote", &Stage::vote},          {"propose", &Stage::propose},
-             {"trace", &Stage::trace_switch}, {"expect", &Stage::expect}} {}
+Player::Player()
+    : verbs_{{"replicas", &Player::replicas},  {"submit", &Player::submit},
+             {"events", &Player::events},      {"run", &Player::run},
+             {"until", &Player::until},        {"cut", &Player::cut},
+             {"heal", &Player::heal},          {"drop", &Player::drop},
+             {"deliver", &Player::deliver},    {"crash", &Player::crash},
+             {"start", &Player::start},        {"pause", &Player::pause},
+             {"stall", &Player::stall},        {"backup", &Player::back_up},
+             {"rollback", &Player::roll_back}, {"losedisk", &Player::lose_disk},
+             {"vote", &Player::vote},          {"propose", &Player::propose},
+             {"trace", &Player::trace_switch}, {"expect", &Player::expect}} {}
 
-void Stage::play(const Line& line) {
+void Player::play(const Line& line) {
   trace_.push_back("> " + line.text);
   try {
     Words words(line.words);
-    const auto verb = verbs_.find(words.take());
+    const auto verb = verbs_.find(words.next_word());
     if (verb == verbs_.end()) throw std::runtime_error("no such command");
     if (!deployment_ && verb->first != "replicas") throw std::runtime_error("\"replicas\" comes first");
     (this->*verb->second)(words);
@@ -101,12 +101,12 @@ void Stage::play(const Line& line) {
     throw;
   } catch (const std::exception& error) {
     throw std::runtime_error("line " + std::to_string(line.number) + ", \"" + line.text + "\": " + error.what() +
-                             (deployment_ ? deployment_->standing() : ""));
+                             (deployment_ ? deployment_->describe_nodes() : ""));
   }
 }
 
 /// Keeps the trace lines that show what replicas did. Their inputs follow from those lines and are omitted.
-void Stage::take_line(const std::string& line) {
+void Player::add_trace_line(const std::string& line) {
   if (!tracing_) return;
   const std::string words = line.substr(line.find("node ") + 8);
   const bool did = words.starts_with("  sends") || (words.starts_with("  ->") && words.size() > 4);
@@ -115,14 +115,14 @@ void Stage::take_line(const std::string& line) {
 
 // ---- setting up the cluster -----------------------------------------------------------------------------------------
 
-void Stage::replicas(Words& words) {
+void Player::replicas(Words& words) {
   const std::size_t count = words.number();
   deployment_ = std::make_unique<Deployment>(kSeed, std::vector<Role>(count, Role::kHonest),
-                                             [this](const std::string& line) { take_line(line); });
+                                             [this](const std::string& line) { add_trace_line(line); });
   order_ = std::make_unique<LeaderOrder>(digest_of(kSeed), count);
   deployment_->cluster.delta_ms = kDeltaMs;
   deployment_->cluster.disk_ms_max = deployment_->cluster.execute_ms_max = 0;
-  deployment_->world.weather = Weather{.delay_ms_min = kPacketMs, .delay_ms_max = kPacketMs};
+  deployment_->world.network_conditions = NetworkConditions{.delay_ms_min = kPacketMs, .delay_ms_max = kPacketMs};
   deployment_->world.on_send([this](NodeId, NodeId, const PacketPtr& packet) { note_proposal(*packet); });
   std::string leaders = "leaders of views 1 to " + std::to_string(count) + ":";
   for (View view{1}; view.value <= count; ++view.value) leaders += " " + std::to_string(order_->leader(view));
@@ -134,7 +134,7 @@ void Stage::replicas(Words& words) {
   deployment_->run_for(0);
 }
 
-NodeId Stage::node_of(const std::string& word) const {
+NodeId Player::node_of(const std::string& word) const {
   const bool by_view = word.starts_with("L");
   const std::uint64_t number = std::stoull(by_view ? word.substr(1) : word);
   const std::uint64_t id = by_view ? order_->leader(View{number}) : number;
@@ -142,19 +142,19 @@ NodeId Stage::node_of(const std::string& word) const {
   return static_cast<NodeId>(id);
 }
 
-std::vector<NodeId> Stage::nodes_of(Words& words) const {
+std::vector<NodeId> Player::nodes_of(Words& words) const {
   std::vector<NodeId> nodes;
   if (words.skip("all")) {
     for (NodeId id = 0; id < deployment_->size(); ++id)
       if (deployment_->node(id).up()) nodes.push_back(id);
     return nodes;
   }
-  while (!words.empty()) nodes.push_back(node_of(words.take()));
+  while (!words.empty()) nodes.push_back(node_of(words.next_word()));
   if (nodes.empty()) throw std::runtime_error("a node is missing");
   return nodes;
 }
 
-void Stage::note_proposal(const Packet& packet) {
+void Player::note_proposal(const Packet& packet) {
   const auto* message = std::get_if<Message>(&packet);
   const auto* proposal = message == nullptr ? nullptr : std::get_if<Proposal>(message);
   if (proposal != nullptr) proposed_.emplace(proposal->vote.view, proposal->block);
@@ -163,17 +163,17 @@ void Stage::note_proposal(const Packet& packet) {
 // ---- clients and time -----------------------------------------------------------------------------------------------
 
 /// "submit [COUNT] at A [every MS]", or "submit change at A" for an event that changes the validator set.
-void Stage::submit(Words& words) {
+void Player::submit(Words& words) {
   if (words.skip("change")) {
-    words.demand("at");
-    return deployment_->submit_change_at(node_of(words.take()));
+    words.require("at");
+    return deployment_->submit_change_at(node_of(words.next_word()));
   }
   std::uint64_t count = 1;
   if (!words.skip("at")) {
     count = words.number();
-    words.demand("at");
+    words.require("at");
   }
-  const NodeId id = node_of(words.take());
+  const NodeId id = node_of(words.next_word());
   const std::int64_t every_ms = words.skip("every") ? static_cast<std::int64_t>(words.number()) : 0;
   for (std::uint64_t i = 0; i < count; ++i) {
     deployment_->submit_at(id);
@@ -182,10 +182,10 @@ void Stage::submit(Words& words) {
 }
 
 /// "events COUNT at A": submits events one at a time, waiting for each to become final.
-void Stage::events(Words& words) {
+void Player::events(Words& words) {
   const std::uint64_t count = words.number();
-  words.demand("at");
-  const NodeId id = node_of(words.take());
+  words.require("at");
+  const NodeId id = node_of(words.next_word());
   const std::vector<std::string> final_words = {"final"};
   for (std::uint64_t i = 0; i < count; ++i) {
     deployment_->submit_at(id);
@@ -194,11 +194,11 @@ void Stage::events(Words& words) {
   }
 }
 
-void Stage::run(Words& words) {
+void Player::run(Words& words) {
   deployment_->run_for(static_cast<std::int64_t>(words.number()));
 }
 
-void Stage::until(Words& words) {
+void Player::until(Words& words) {
   const std::int64_t end_ms = deployment_->world.now_ms() + kWaitTimeoutMs;
   const Words wanted = words;
   while (true) {
@@ -209,14 +209,14 @@ void Stage::until(Words& words) {
   }
 }
 
-void Stage::trace_switch(Words& words) {
-  tracing_ = words.take() == "on";
+void Player::trace_switch(Words& words) {
+  tracing_ = words.next_word() == "on";
 }
 
 // ---- network faults -------------------------------------------------------------------------------------------------
 
-void Stage::cut(Words& words) {
-  const NodeId one = node_of(words.take());
+void Player::cut(Words& words) {
+  const NodeId one = node_of(words.next_word());
   const bool one_way = words.skip("to");
   for (const NodeId other : nodes_of(words)) {
     if (other == one) continue;
@@ -225,16 +225,16 @@ void Stage::cut(Words& words) {
   }
 }
 
-void Stage::heal(Words&) {
+void Player::heal(Words&) {
   deployment_->world.restore_all();
 }
 
-void Stage::drop(Words& words) {
-  const std::string kind = words.take();
+void Player::drop(Words& words) {
+  const std::string kind = words.next_word();
   std::optional<NodeId> from;
   std::optional<NodeId> to;
-  if (words.skip("from")) from = node_of(words.take());
-  if (words.skip("to")) to = node_of(words.take());
+  if (words.skip("from")) from = node_of(words.next_word());
+  if (words.skip("to")) to = node_of(words.next_word());
   drops_.emplace_back([kind, from, to](NodeId sender, NodeId receiver, const Packet& packet) {
     return kind_of(packet) == kind && (!from || *from == sender) && (!to || *to == receiver);
   });
@@ -243,74 +243,74 @@ void Stage::drop(Words& words) {
   });
 }
 
-void Stage::deliver(Words&) {
+void Player::deliver(Words&) {
   drops_.clear();
 }
 
 // ---- node faults ----------------------------------------------------------------------------------------------------
 
-void Stage::crash(Words& words) {
+void Player::crash(Words& words) {
   for (const NodeId id : nodes_of(words)) deployment_->node(id).crash();
 }
 
-void Stage::start(Words& words) {
+void Player::start(Words& words) {
   for (const NodeId id : nodes_of(words)) deployment_->start(id);
 }
 
-void Stage::pause(Words& words) {
-  const NodeId id = node_of(words.take());
+void Player::pause(Words& words) {
+  const NodeId id = node_of(words.next_word());
   deployment_->node(id).pause(static_cast<std::int64_t>(words.number()));
 }
 
-void Stage::stall(Words& words) {
-  const NodeId id = node_of(words.take());
+void Player::stall(Words& words) {
+  const NodeId id = node_of(words.next_word());
   deployment_->node(id).stall_disk(static_cast<std::int64_t>(words.number()));
 }
 
-void Stage::back_up(Words& words) {
+void Player::back_up(Words& words) {
   for (const NodeId id : nodes_of(words)) deployment_->node(id).back_up();
 }
 
-void Stage::roll_back(Words& words) {
-  const NodeId id = node_of(words.take());
+void Player::roll_back(Words& words) {
+  const NodeId id = node_of(words.next_word());
   deployment_->impair(id);
   deployment_->node(id).roll_back();
 }
 
-void Stage::lose_disk(Words& words) {
-  const NodeId id = node_of(words.take());
+void Player::lose_disk(Words& words) {
+  const NodeId id = node_of(words.next_word());
   deployment_->impair(id);
   deployment_->node(id).lose_disk();
 }
 
 // ---- Byzantine messages ---------------------------------------------------------------------------------------------
 
-void Stage::send_all(NodeId from, const std::vector<NodeId>& to, const Message& message) {
+void Player::send_all(NodeId from, const std::vector<NodeId>& to, const Message& message) {
   const auto packet = std::make_shared<const Packet>(message);
   for (const NodeId peer : to) deployment_->world.send(from, peer, packet);
 }
 
 /// "vote A KIND VIEW [BLOCK] [knowing VIEW] [through C] to B...". BLOCK is "proposed" for the first block seen in that
 /// view, or "other" for a block that no leader proposed.
-void Stage::vote(Words& words) {
-  const NodeId from = node_of(words.take());
-  Vote vote{vote_kind(words.take()), Epoch{1}, View{words.number()}, {}, from, {}};
+void Player::vote(Words& words) {
+  const NodeId from = node_of(words.next_word());
+  Vote vote{vote_kind(words.next_word()), Epoch{1}, View{words.number()}, {}, from, {}};
   if (words.skip("proposed")) vote.block = proposed_.at(vote.view).digest;
   if (words.skip("other"))
     vote.block = deployment_->blocks.make(deployment_->blocks.genesis().ref, vote.view, {}, ++made_up_).ref.digest;
   const View known{words.skip("knowing") ? words.number() : 0};
-  const NodeId sender = words.skip("through") ? node_of(words.take()) : from;
-  words.demand("to");
+  const NodeId sender = words.skip("through") ? node_of(words.next_word()) : from;
+  words.require("to");
   vote.signature = fake_signature(from, vote);
   send_all(sender, nodes_of(words), VoteMessage{vote, known});
 }
 
 /// "propose A VIEW [invalid] to B...": proposes a new, unique block on genesis.
-void Stage::propose(Words& words) {
-  const NodeId from = node_of(words.take());
+void Player::propose(Words& words) {
+  const NodeId from = node_of(words.next_word());
   const View view{words.number()};
   const bool valid = !words.skip("invalid");
-  words.demand("to");
+  words.require("to");
   const BlockRef block = deployment_->blocks.make(deployment_->blocks.genesis().ref, view, {}, ++made_up_, valid).ref;
   Vote vote{VoteKind::kNotarize, Epoch{1}, view, block.digest, from, {}};
   vote.signature = fake_signature(from, vote);
@@ -319,31 +319,31 @@ void Stage::propose(Words& words) {
 
 // ---- expectations ---------------------------------------------------------------------------------------------------
 
-void Stage::expect(Words& words) {
+void Player::expect(Words& words) {
   if (!holds(words)) throw std::runtime_error("this does not hold;");
 }
 
-bool Stage::holds(Words& words) {
+bool Player::holds(Words& words) {
   if (words.skip("final")) return deployment_->everything_final();
   if (words.skip("quiet")) return falls_quiet();
   if (words.skip("evidence")) {  // evidence against A at B...
-    words.demand("against");
-    const NodeId accused = node_of(words.take());
-    words.demand("at");
+    words.require("against");
+    const NodeId accused = node_of(words.next_word());
+    words.require("at");
     const auto nodes = nodes_of(words);
     return std::all_of(nodes.begin(), nodes.end(), [&](NodeId id) {
       const auto& kept = deployment_->node(id).evidence();
       return std::any_of(kept.begin(), kept.end(), [&](const Evidence& one) { return one.validator == accused; });
     });
   }
-  const std::string what = words.take();
+  const std::string what = words.next_word();
   const std::uint64_t number = what == "rolledback" ? 0 : words.number();
-  words.demand("at");
+  words.require("at");
   const auto nodes = nodes_of(words);
   return std::all_of(nodes.begin(), nodes.end(), [&](NodeId id) { return holds_at(what, number, id); });
 }
 
-bool Stage::holds_at(const std::string& what, std::uint64_t number, NodeId id) const {
+bool Player::holds_at(const std::string& what, std::uint64_t number, NodeId id) const {
   const Node& node = deployment_->node(id);
   if (what == "height") return node.height().value == number;
   if (what == "epoch") return node.replica().epoch().value == number;
@@ -354,7 +354,7 @@ bool Stage::holds_at(const std::string& what, std::uint64_t number, NodeId id) c
   throw std::runtime_error("nothing is called \"" + what + "\"");
 }
 
-bool Stage::falls_quiet() {
+bool Player::falls_quiet() {
   deployment_->run_for(kSettleMs);
   const std::uint64_t packets = deployment_->world.packets_sent();
   const std::uint64_t records = deployment_->records_written();

@@ -15,9 +15,9 @@
 
 namespace kimberlite::scenario {
 
-class Stage {
+class Player {
  public:
-  Stage();
+  Player();
   /// Executes one command. Throws std::runtime_error with the line number if the command is invalid or its expectation
   /// fails, and simulation::Violation if a consensus property is violated.
   void play(const Line& line);
@@ -27,7 +27,7 @@ class Stage {
  private:
   /// A cursor over a command's arguments.
   class Words;
-  using Verb = void (Stage::*)(Words&);
+  using Verb = void (Player::*)(Words&);
 
   void replicas(Words& words);
   void submit(Words& words);
@@ -59,7 +59,7 @@ class Stage {
   [[nodiscard]] bool falls_quiet();
   void send_all(simulation::NodeId from, const std::vector<simulation::NodeId>& to, const consensus::Message& message);
   void note_proposal(const simulation::Packet& packet);
-  void take_line(const std::string& line);
+  void add_trace_line(const std::string& line);
 
   std::map<std::string, Verb> verbs_;
   std::unique_ptr<simulation::Deployment> deployment_;
