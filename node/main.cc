@@ -116,7 +116,7 @@ Result<Serving> start(const runtime::Configuration& configuration, const std::fu
   serving.node = std::move(node);
   const api::CertificateFiles certificate{configuration.tls_certificate_file, configuration.tls_key_file};
   TRY_ASSIGN(auto http,
-             api::HttpServer::start(configuration.listen_http, api::http_parts_of(*serving.node), certificate));
+             api::HttpServer::start(configuration.listen_http, api::make_http_backend(*serving.node), certificate));
   serving.http = std::move(http);
   TRY_ASSIGN(auto grpc, api::GrpcServer::start(configuration.listen_grpc, *serving.node, certificate));
   serving.grpc = std::move(grpc);

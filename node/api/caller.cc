@@ -31,11 +31,11 @@ boost::asio::ip::address client_address(const boost::asio::ip::address& caller, 
   std::string_view last = forwarded_for.substr(forwarded_for.rfind(',') + 1);
   while (last.starts_with(' ')) last.remove_prefix(1);
   boost::system::error_code error;
-  const auto told = boost::asio::ip::make_address(std::string(last), error);
-  return error ? caller : told;
+  const auto forwarded = boost::asio::ip::make_address(std::string(last), error);
+  return error ? caller : forwarded;
 }
 
-boost::asio::ip::address caller_of(std::string_view peer) {
+boost::asio::ip::address parse_peer_address(std::string_view peer) {
   std::string_view host = between(peer, "ipv4:", ":");
   if (host.empty()) host = between(peer, "%5B", "%5D");  // percent-encoded brackets
   if (host.empty()) host = between(peer, "[", "]");

@@ -8,12 +8,12 @@
 namespace kimberlite::api {
 
 /// Lower-case names of the headers that mark a request as forwarded by a proxy.
-inline constexpr std::array<std::string_view, 6> kProxyFields{
+inline constexpr std::array<std::string_view, 6> kProxyHeaders{
     "forwarded", "via", "x-forwarded-for", "x-forwarded-host", "x-forwarded-proto", "x-real-ip"};
 
 /// Returns the IP address in a string from ServerContext::peer(), such as "ipv4:192.0.2.1:4000" or
 /// "ipv6:%5B2001:db8::1%5D:4000". Returns 0.0.0.0 if the string has no address.
-boost::asio::ip::address caller_of(std::string_view peer);
+boost::asio::ip::address parse_peer_address(std::string_view peer);
 
 /// Returns the address to which rate limits apply. If `caller` is a loopback or private address, it is trusted as the
 /// operator's proxy, and the last address in `forwarded_for` (the X-Forwarded-For header) is used. Otherwise returns

@@ -7,7 +7,8 @@
 namespace kimberlite::api {
 
 bool CountedResponse::reserve(std::size_t bytes) {
-  slot_ = response_slots_.acquire(caller_of(context_.peer()), bytes, [&context = context_] { context.TryCancel(); });
+  slot_ = response_slots_.acquire(parse_peer_address(context_.peer()), bytes,
+                                  [&context = context_] { context.TryCancel(); });
   return slot_.has_value();
 }
 

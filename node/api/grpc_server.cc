@@ -25,7 +25,7 @@ std::shared_ptr<grpc::ServerCredentials> credentials_of(const CertificateFiles& 
   if (!files.given()) return grpc::InsecureServerCredentials();
   namespace tls = grpc::experimental;
   tls::TlsServerCredentialsOptions options(
-      std::make_shared<tls::FileWatcherCertificateProvider>(files.key, files.certificate, kCertificateLookSeconds));
+      std::make_shared<tls::FileWatcherCertificateProvider>(files.key, files.certificate, kCertificatePollSeconds));
   options.watch_identity_key_cert_pairs();
   options.set_cert_request_type(GRPC_SSL_DONT_REQUEST_CLIENT_CERTIFICATE);
   return tls::TlsServerCredentials(options);
@@ -56,17 +56,17 @@ class RunningServer final : public GrpcServer {
     builder.SetResourceQuota(grpc::ResourceQuota("kimberlite").Resize(kGrpcBytesMax));
     builder.AddChannelArgument(GRPC_ARG_SERVER_HANDSHAKE_TIMEOUT_MS, kGrpcHandshakeTimeoutMs);
     builder.AddChannelArgument(GRPC_ARG_MAX_CONNECTION_IDLE_MS, kGrpcIdleTimeoutMs);
-    builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIME_MS, kGrpcPingEveryMs);
-    builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kGrpcPongWithinMs);
+    builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIME_MS, kGrpcKeepaliveIntervalMs);
+    builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kGrpcKeepaliveTimeoutMs);
     builder.AddChannelArgument(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);  // 0 means unlimited
-    builder.AddChannelArgument(GRPC_ARG_HTTP2_MIN_RECV_PING_INTERVAL_WITHOUT_DATA_MS, kGrpcPingedEveryMs);
-    builder.AddChannelArgument(GRPC_ARG_MAX_CONCURRENT_STREAMS, kGrpcCallsEachMax);
+    builder.AddChannelArgument(GRPC_ARG_HTTP2_MIN_RECV_PING_INTERVAL_WITHOUT_DATA_MS, kGrpcClientPingIntervalMinMs);
+    builder.AddChannelArgument(GRPC_ARG_MAX_CONCURRENT_STREAMS, kGrpcCallsPerConnectionMax);
     builder.RegisterService(&ledger_);
     builder.RegisterService(&node_);
     server_ = builder.BuildAndStart();
     if (!server_) return fail(Reason::BAD_CONFIGURATION, "listen.grpc", "gRPC cannot start; the log has its reason");
     report_health();
-    listener_->start(std::chrono::milliseconds(kGrpcPongWithinMs), [this](int descriptor) {
+    listener_->start(std::chrono::milliseconds(kGrpcKeepaliveTimeoutMs), [this](int descriptor) {
       grpc::experimental::ExternalConnectionAcceptor::NewConnectionParameters connection;
       connection.fd = descriptor;
       acceptor_->HandleNewConnection(&connection);

@@ -21,12 +21,12 @@ inline constexpr int kGrpcHandshakeTimeoutMs = 10'000;
 inline constexpr int kGrpcIdleTimeoutMs = 300'000;
 /// The node pings a connection that has been idle for the keepalive interval. It closes a connection that accepts no
 /// data for the keepalive timeout, even in the middle of a response.
-inline constexpr int kGrpcPingEveryMs = 60'000;
-inline constexpr int kGrpcPongWithinMs = 20'000;
+inline constexpr int kGrpcKeepaliveIntervalMs = 60'000;
+inline constexpr int kGrpcKeepaliveTimeoutMs = 20'000;
 /// Shortest allowed interval between two pings from a client.
-inline constexpr int kGrpcPingedEveryMs = 60'000;
+inline constexpr int kGrpcClientPingIntervalMinMs = 60'000;
 /// Maximum number of concurrent calls on one connection. Further calls queue at the client.
-inline constexpr int kGrpcCallsEachMax = 1'024;
+inline constexpr int kGrpcCallsPerConnectionMax = 1'024;
 /// A submission waits at most this long for finality, whatever the client's deadline.
 inline constexpr std::int64_t kSubmitWaitMaxMs = 60'000;
 /// The "pending" response is sent this long before the client's deadline, so that it arrives in time.

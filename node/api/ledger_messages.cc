@@ -59,7 +59,7 @@ v1::SubmitResponse submit_response(const Digest& id, const runtime::SubmitResult
   return response;
 }
 
-v1::SubmitResponse not_taken(const Digest& id, const Error& why) {
+v1::SubmitResponse service_error_response(const Digest& id, const Error& why) {
   v1::SubmitResponse response;
   response.set_envelope_id(std::string(id.view()));
   fill({why.reason, 0, why.field, why.message}, *response.mutable_refusal());

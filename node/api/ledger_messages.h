@@ -14,7 +14,7 @@ namespace kimberlite::api {
 
 // Maximum length of a state key in a request. All real keys are shorter.
 inline constexpr std::size_t kKeyBytesMax = 256;
-inline constexpr const char* kKeyWanted = "a key has 1 to 256 bytes, such as certificate/BW-0002601";
+inline constexpr const char* kKeyLengthMessage = "a key has 1 to 256 bytes, such as certificate/BW-0002601";
 
 /// Returns an error if the node was overloaded or unavailable. Returns nullopt for every other outcome, including a
 /// refusal by the rules.
@@ -22,7 +22,7 @@ std::optional<Error> service_error(const runtime::SubmitResult& result);
 
 v1::SubmitResponse submit_response(const Digest& id, const runtime::SubmitResult& result);
 /// Returns the SubmitMany response for an envelope that the node could not parse or had no capacity for.
-v1::SubmitResponse not_taken(const Digest& id, const Error& why);
+v1::SubmitResponse service_error_response(const Digest& id, const Error& why);
 v1::GetEnvelopeResponse envelope_response(const runtime::SubmitResult& result);
 v1::GetStatusResponse status_response(const runtime::Node& node, const runtime::NodeStatus& status);
 

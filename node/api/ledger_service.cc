@@ -39,10 +39,10 @@ Error too_many_streams_error(std::string call) {
 
 /// Returns the caller's address, its access token, and whether a proxy forwarded the call.
 access::Caller caller_of(const grpc::CallbackServerContext& context) {
-  access::Caller caller{api::caller_of(context.peer())};
+  access::Caller caller{api::parse_peer_address(context.peer())};
   const auto& fields = context.client_metadata();
   caller.forwarded = std::ranges::any_of(
-      kProxyFields, [&](std::string_view name) { return fields.contains({name.data(), name.size()}); });
+      kProxyHeaders, [&](std::string_view name) { return fields.contains({name.data(), name.size()}); });
   const auto shown = fields.find("authorization");
   if (shown == fields.end()) return caller;
   const std::string_view text(shown->second.data(), shown->second.size());
@@ -105,7 +105,7 @@ grpc::ServerUnaryReactor* LedgerService::GetState(grpc::CallbackServerContext* c
   };
   if (const auto reader = node_.reader(caller_of(*context), may); !reader) return refuse(*context, reader.error());
   if (request->key().empty() || request->key().size() > kKeyBytesMax)
-    return refuse(*context, {Reason::BAD_REQUEST, "key", kKeyWanted});
+    return refuse(*context, {Reason::BAD_REQUEST, "key", kKeyLengthMessage});
   response->set_found(value.has_value());
   if (value) response->set_value(*std::move(value));
   response->set_height(snapshot->tip().height.value);
@@ -166,7 +166,7 @@ grpc::ServerUnaryReactor* LedgerService::Prove(grpc::CallbackServerContext* cont
   };
   if (const auto reader = node_.reader(caller_of(*context), may); !reader) return refuse(*context, reader.error());
   if (request->key().empty() || request->key().size() > kKeyBytesMax)
-    return refuse(*context, {Reason::BAD_REQUEST, "key", kKeyWanted});
+    return refuse(*context, {Reason::BAD_REQUEST, "key", kKeyLengthMessage});
   if (at->tip().height.value == 0)
     return refuse(*context, {Reason::UNAVAILABLE, "checkpoint", "no block is final yet, so nothing is signed"});
   auto* reactor = new CountedResponse(*context, response_slots_);

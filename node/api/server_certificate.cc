@@ -10,7 +10,7 @@ namespace kimberlite::api {
 namespace ssl = boost::asio::ssl;
 using boost::system::error_code;
 
-std::filesystem::file_time_type ServerCertificate::changed() const {
+std::filesystem::file_time_type ServerCertificate::last_modified() const {
   std::error_code gone;
   return std::max(std::filesystem::last_write_time(files_.certificate, gone),
                   std::filesystem::last_write_time(files_.key, gone));
@@ -29,7 +29,7 @@ Result<std::shared_ptr<ssl::context>> ServerCertificate::read() const {
 
 Result<std::shared_ptr<ServerCertificate>> ServerCertificate::load(const CertificateFiles& files) {
   std::shared_ptr<ServerCertificate> certificate(new ServerCertificate(files));
-  certificate->read_at_ = certificate->changed();
+  certificate->read_at_ = certificate->last_modified();
   TRY_ASSIGN(auto context, certificate->read());
   certificate->context_ = std::move(context);
   return certificate;
@@ -37,7 +37,7 @@ Result<std::shared_ptr<ServerCertificate>> ServerCertificate::load(const Certifi
 
 std::shared_ptr<ssl::context> ServerCertificate::current() {
   const std::lock_guard lock(mutex_);
-  const auto written = changed();
+  const auto written = last_modified();
   if (written == read_at_) return context_;
   if (auto context = read()) {
     read_at_ = written;

@@ -19,7 +19,7 @@ struct CertificateFiles {
 };
 
 /// How often gRPC checks the certificate files for changes.
-inline constexpr unsigned kCertificateLookSeconds = 60;
+inline constexpr unsigned kCertificatePollSeconds = 60;
 
 class ServerCertificate {
  public:
@@ -32,7 +32,7 @@ class ServerCertificate {
 
  private:
   explicit ServerCertificate(CertificateFiles files) : files_(std::move(files)) {}
-  [[nodiscard]] std::filesystem::file_time_type changed() const;
+  [[nodiscard]] std::filesystem::file_time_type last_modified() const;
   [[nodiscard]] Result<std::shared_ptr<boost::asio::ssl::context>> read() const;
 
   const CertificateFiles files_;

@@ -56,11 +56,11 @@ void SubmissionStream::submit() {
     const std::lock_guard lock(mutex_);
     ++waiting_;
   }
-  if (!submission.envelope) return respond(not_taken(submission.id, submission.envelope.error()));
+  if (!submission.envelope) return respond(service_error_response(submission.id, submission.envelope.error()));
   node_.submit(*std::move(submission.envelope), response_deadline(context_),
                [self = self_, id = submission.id](const runtime::SubmitResult& result) {
                  const auto error = service_error(result);
-                 self->respond(error ? not_taken(id, *error) : submit_response(id, result));
+                 self->respond(error ? service_error_response(id, *error) : submit_response(id, result));
                });
 }
 

@@ -54,7 +54,7 @@ std::string head_of(std::string_view script, std::string_view more = {}) {
 
 }  // namespace
 
-std::optional<Page> page_at(std::string_view path, const std::string& without_script) {
+std::optional<Page> page_at(std::string_view path, const std::string& noscript_html) {
   // Some QR scanners encode the "#" of a URL as %23, so the fragment arrives as part of the path.
   if (path.starts_with("/%23")) path = "/";
   if (const File* file = file_at(path)) {
@@ -68,9 +68,9 @@ std::optional<Page> page_at(std::string_view path, const std::string& without_sc
   // The public page loads the full console script, named in this meta tag, if the user is signed in.
   static const std::string kPublic =
       head_of("/public.js", "<meta name=\"offices\" content=\"" + versioned("/console.js") + "\">");
-  static const std::string kOffices = head_of("/console.js");
+  static const std::string kConsole = head_of("/console.js");
   return Page{"text/html; charset=utf-8", true,
-              (path == "/" ? kPublic : kOffices) + without_script + "</noscript>\n</body>\n</html>\n", policy()};
+              (path == "/" ? kPublic : kConsole) + noscript_html + "</noscript>\n</body>\n</html>\n", policy()};
 }
 
 }  // namespace kimberlite::console

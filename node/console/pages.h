@@ -21,12 +21,12 @@ extern const std::span<const std::string_view> kPages;
 /// The content and headers of a response to a browser.
 struct Page {
   std::string_view content_type;
-  bool changes{};  ///< true if a new release can change the content at this URL
+  bool is_mutable{};  ///< true if a new release can change the content at this URL
   std::string body;
   std::string_view policy = {};  ///< the Content-Security-Policy header; empty to omit it
 };
 /// Returns the page or file at `path`, or nullopt if there is none. `noscript_html` is shown by browsers without
 /// JavaScript.
-std::optional<Page> page_at(std::string_view path, const std::string& without_script);
+std::optional<Page> page_at(std::string_view path, const std::string& noscript_html);
 
 }  // namespace kimberlite::console

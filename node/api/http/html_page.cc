@@ -132,9 +132,9 @@ std::string cell_of(const tables::QueryResult& result, std::size_t row, std::siz
 std::string table_of(const tables::QueryResult& result, std::size_t column, std::size_t first, std::size_t end) {
   std::vector<std::size_t> shown;
   for (; column < result.columns.size(); ++column) {
-    bool says_something = end - first == result.rows.size();
-    for (std::size_t row = first; row < end; ++row) says_something |= !result.rows[row][column].is_null;
-    if (says_something) shown.push_back(column);
+    bool has_values = end - first == result.rows.size();
+    for (std::size_t row = first; row < end; ++row) has_values |= !result.rows[row][column].is_null;
+    if (has_values) shown.push_back(column);
   }
   std::string html = "<table>\n<thead><tr>";
   for (const std::size_t each : shown) {
@@ -183,7 +183,7 @@ std::string html_page(std::string_view title, std::string_view body) {
          std::string(body) + "</body>\n</html>\n";
 }
 
-std::string index_of(std::string_view network_name, const storage::Tip& tip) {
+std::string index_html(std::string_view network_name, const storage::Tip& tip) {
   std::string body = "<h1>" + escape_html(network_name) +
                      "</h1>\n<p>A Kimberlite node: the ledger of Kimberley Process "
                      "certificates. Its log has " +

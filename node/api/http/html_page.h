@@ -17,7 +17,7 @@ std::string escape_html(std::string_view text);
 std::string html_page(std::string_view title, std::string_view body);
 
 /// Returns an HTML fragment that describes the node and lists its endpoints, for browsers without JavaScript.
-std::string index_of(std::string_view network_name, const storage::Tip& tip);
+std::string index_html(std::string_view network_name, const storage::Tip& tip);
 
 /// Renders a query result as a printable HTML page.
 std::string table_page(std::string_view network_name, const tables::Query& query, const tables::QueryResult& result);

@@ -10,7 +10,7 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/access/refusal.h"
-#include "node/api/http/waited.h"
+#include "node/api/http/respond_blocking.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/next_block.h"
 #include "node/guidance/on_ledger.h"
@@ -87,9 +87,9 @@ std::vector<const v1::Event*> events_of(const CompletionRequest& parsed) {
 }
 
 /// A view of the state that contains only the records that one reader may see.
-class ShownState : public StateReader {
+class VisibleState : public StateReader {
  public:
-  ShownState(const StateReader& state, const access::Reader& reader) : state_(state), reader_(reader) {}
+  VisibleState(const StateReader& state, const access::Reader& reader) : state_(state), reader_(reader) {}
   [[nodiscard]] std::optional<std::string> get(std::string_view key) const override {
     auto shown = access::shown_record(reader_, key, state_.get(key));
     return shown ? *std::move(shown) : std::nullopt;
@@ -127,8 +127,8 @@ class DryRunState : public StateReader {
     const OpenedEnvelope opened({}, Digest{}, key, std::move(envelope));
     auto applied = ledger::apply_envelope(*this, place_, opened);
     if (!applied) {
-      const auto told = access::told_refusal(*this, snapshot_.tip().block_time_ms, opened, applied.error());
-      return fail(told.reason, typed_field(told.field), told.message);
+      const auto visible_refusal = access::told_refusal(*this, snapshot_.tip().block_time_ms, opened, applied.error());
+      return fail(visible_refusal.reason, typed_field(visible_refusal.field), visible_refusal.message);
     }
     for (auto& [name, value] : applied->changes) changes_.insert_or_assign(name, std::move(value));
     return {};
@@ -148,15 +148,15 @@ json::object refusal_to_json(const Error& error) {
 
 /// Returns the exporter's typical price and weight. Returns nullopt if the reader lacks full read access, which prices
 /// require, or if the tables are unavailable.
-std::optional<guidance::Usual> usual_of(const HttpParts& parts, const access::Reader& reader,
-                                        const std::string& exporter) {
+std::optional<guidance::Usual> load_usual_figures(const HttpBackend& backend, const access::Reader& reader,
+                                                  const std::string& exporter) {
   if (reader.scope != access::AccessScope::kEverything) return std::nullopt;
-  const auto database = parts.waiting_tables->borrow(parts.tables(), {}, {});
+  const auto database = backend.table_connections->borrow(backend.tables(), {}, {});
   const auto result =
       database ? tables::run_query(**database, tables::usual_query(exporter)) : std::unexpected(database.error());
   if (!result) {
     const Error& why = result.error();
-    if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) parts.doubt_tables(why);
+    if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) backend.report_table_error(why);
     return std::nullopt;
   }
   const tables::UsualFigures figures = tables::usual_figures(*result);
@@ -165,24 +165,24 @@ std::optional<guidance::Usual> usual_of(const HttpParts& parts, const access::Re
 
 }  // namespace
 
-ApiResponse handle_completion(const HttpParts& parts, const ApiRequest& request) {
+ApiResponse handle_completion(const HttpBackend& backend, const ApiRequest& request) {
   const auto parsed = parse_completion_request(request.body);
   const std::string key = parsed ? parsed->key : "";
-  const auto reader = parts.reader(
+  const auto reader = backend.authorize(
       request.caller, [&](const access::Reader& caller_identity) { return access::may_dry_run(caller_identity, key); });
   if (!reader) return error_response(reader.error());
   if (!parsed) return error_response(parsed.error());
-  return waited(parts.status, [&](const v1::GetStatusResponse& status) {
-    const auto snapshot = parts.snapshot();
+  return respond_blocking(backend.status, [&](const v1::GetStatusResponse& status) {
+    const auto snapshot = backend.snapshot();
     DryRunState dry_run_state(*snapshot, status);
-    const ShownState state(dry_run_state, *reader);
+    const VisibleState state(dry_run_state, *reader);
     v1::KeyRecord signer;
     if (const auto record = state.get("key/" + key)) signer.ParseFromString(*record);
     const guidance::Office office{.holder = signer.holder(), .day = parsed->day};
     std::optional<std::optional<guidance::Usual>> usual;
     const auto load_usual = [&] {
       if (usual) return *usual;
-      usual = usual_of(parts, *reader, signer.party().empty() ? key : signer.party());
+      usual = load_usual_figures(backend, *reader, signer.party().empty() ? key : signer.party());
       // A new exporter has no price history, so compare the events in this request with each other.
       if (*usual && (*usual)->carat_cents == 0) *usual = guidance::usual_among(events_of(*parsed));
       return *usual;
@@ -204,18 +204,18 @@ ApiResponse handle_completion(const HttpParts& parts, const ApiRequest& request)
           {"filled", std::move(filled)},
           {"doubts", guidance::warnings_to_json(guidance::warnings_about(state, completed.event, load_usual))}};
       if (parsed->dry_run_key) {
-        const auto taken = dry_run_state.apply(completed.event, signer.party(), *parsed->dry_run_key);
-        if (!taken && guidance::is_on_ledger(ShownState(*snapshot, *reader), *event))
+        const auto outcome = dry_run_state.apply(completed.event, signer.party(), *parsed->dry_run_key);
+        if (!outcome && guidance::is_on_ledger(VisibleState(*snapshot, *reader), *event))
           result["on_ledger"] = true;
-        else if (!taken && !status.progressing())
+        else if (!outcome && !status.progressing())
           return error_response(stale_node_error(status.why()));
-        else if (!taken)
-          result["refusal"] = refusal_to_json(taken.error());
+        else if (!outcome)
+          result["refusal"] = refusal_to_json(outcome.error());
       }
       events.push_back(std::move(result));
     }
     const json::object result{{"events", std::move(events)}};
-    return ApiResponse{200, "application/json", kNeverCached, false, json::serialize(result) + "\n"};
+    return ApiResponse{200, "application/json", kCacheRevalidate, false, json::serialize(result) + "\n"};
   });
 }
 

@@ -22,6 +22,6 @@ inline constexpr std::size_t kCompletedEventsMax = 1'000;
 /// instead.
 ///
 /// Access is checked as for a dry run, and the response contains only data that the caller may read.
-ApiResponse handle_completion(const HttpParts& parts, const ApiRequest& request);
+ApiResponse handle_completion(const HttpBackend& backend, const ApiRequest& request);
 
 }  // namespace kimberlite::api

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/api/http/waited.h"
+#include "node/api/http/respond_blocking.h"
 #include "node/guidance/actions.h"
 #include "node/guidance/next_block.h"
 #include "node/guidance/printed_certificate.h"
@@ -94,11 +94,11 @@ std::string name_of(Enum value) {
 
 }  // namespace
 
-Result<QueryResult> checked_paper(const HttpParts& parts, const tables::Query& query) {
+Result<QueryResult> check_certificate(const HttpBackend& backend, const tables::Query& query) {
   TRY_ASSIGN(const auto check, parse_check_request(query));
-  const auto snapshot = parts.snapshot();
+  const auto snapshot = backend.snapshot();
   const TimeMs block_time = snapshot->tip().block_time_ms;
-  const bool hears_all = parts.readiness().ready;
+  const bool up_to_date = backend.readiness().ready;
   v1::CertificateRecord certificate;
   const auto value = snapshot->get(ledger::key_of<v1::CertificateRecord>(check.number));
   const bool found = value && certificate.ParseFromString(*value);
@@ -106,13 +106,13 @@ Result<QueryResult> checked_paper(const HttpParts& parts, const tables::Query& q
   if (check.stated_centicarats && *check.stated_centicarats != certificate.weight_centicarats())
     earlier = guidance::weight_history(certificate, [&](const Digest& id) { return logged_envelope(*snapshot, id); });
   TRY(earlier);
-  const guidance::CertificateAssessment judgement =
+  const guidance::CertificateAssessment assessment =
       guidance::assess_printed_certificate(*snapshot, block_time,
                                            {.number = check.number,
                                             .stated_centicarats = check.stated_centicarats,
-                                            .is_state_current = hears_all,
+                                            .is_state_current = up_to_date,
                                             .earlier_centicarats = *earlier});
-  const v1::VerdictOption& words = guidance::verdict_texts(judgement.verdict);
+  const v1::VerdictOption& words = guidance::verdict_texts(assessment.verdict);
 
   TimeMs changed;
   TimeMs corrected;
@@ -122,29 +122,29 @@ Result<QueryResult> checked_paper(const HttpParts& parts, const tables::Query& q
   }
   Row row;
   row.add("number", check.number);
-  row.add("genuine", found ? "yes" : hears_all ? "no" : "unknown");
+  row.add("genuine", found ? "yes" : up_to_date ? "no" : "unknown");
   row.add("state", found ? name_of(certificate.state()) : "");
   row.add("issued", TimeMs{certificate.issued_ms()});
   row.add("changed", changed);
   row.add("as_of", ledger::ledger_time(*snapshot, block_time));
-  row.add("verdict", name_of(judgement.verdict));
+  row.add("verdict", name_of(assessment.verdict));
   row.add("colour", absl::AsciiStrToLower(v1::VerdictOption::Colour_Name(words.colour())));
   row.add("title", words.title());
-  row.add("text", guidance::fill_placeholders(judgement.text, judgement));
-  row.add("order", guidance::fill_placeholders(words.order(), judgement));
-  row.add("participant", judgement.party);
-  row.add("office", judgement.signer);
-  row.add("day", judgement.at.value == 0 ? "" : format_date(day_of(judgement.at)));
+  row.add("text", guidance::fill_placeholders(assessment.text, assessment));
+  row.add("order", guidance::fill_placeholders(words.order(), assessment));
+  row.add("participant", assessment.party);
+  row.add("office", assessment.signer);
+  row.add("day", assessment.at.value == 0 ? "" : format_date(day_of(assessment.at)));
   row.add("corrected", corrected);
   if (found && check.stated_centicarats)
     row.add("weight", name_of(guidance::assess_weight(certificate, *check.stated_centicarats, *earlier).verdict));
   // Also return the texts with their placeholders unfilled, so that clients can translate them.
-  row.add("text_words", judgement.text);
+  row.add("text_words", assessment.text);
   row.add("order_words", words.order());
   return std::move(row).take();
 }
 
-ApiResponse handle_actions(const HttpParts& parts, const ApiRequest& request) {
+ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request) {
   const auto query = tables::parse_query(request.target);
   if (!query) return error_response(query.error());
   std::string record;
@@ -155,15 +155,16 @@ ApiResponse handle_actions(const HttpParts& parts, const ApiRequest& request) {
           {Reason::BAD_REQUEST, condition.column, "actions takes record=certificate/NUMBER and key=HEX"});
     (condition.column == "record" ? record : hex) = condition.value;
   }
-  const auto snapshot = parts.snapshot();
+  const auto snapshot = backend.snapshot();
   std::optional<std::string> value;
-  const auto may = [&](const access::Reader& reader) -> Result<void> {
+  const auto check_access = [&](const access::Reader& reader) -> Result<void> {
     if (!hex.empty()) TRY(access::may_dry_run(reader, hex));
     TRY_ASSIGN(auto shown, access::shown_record(reader, record, snapshot->get(record)));
     value = std::move(shown);
     return {};
   };
-  if (const auto reader = parts.reader(request.caller, may); !reader) return error_response(reader.error());
+  if (const auto reader = backend.authorize(request.caller, check_access); !reader)
+    return error_response(reader.error());
   if (!value) return error_response({Reason::NOT_FOUND, "record", "the ledger holds nothing under this key"});
   const auto bytes = from_hex(hex);
   const auto key = bytes ? PublicKey::from_bytes(*bytes) : std::nullopt;
@@ -175,7 +176,7 @@ ApiResponse handle_actions(const HttpParts& parts, const ApiRequest& request) {
     for (const guidance::Next& step : guidance::next_steps(certificate))
       next.push_back(json::object{{"event", step.event->name}, {"participant", step.party}, {"duty", step.duty}});
   // This call has its own concurrency limit, so that browsing cannot block submissions.
-  return waited(parts.status, [&](const v1::GetStatusResponse& status) {
+  return respond_blocking(backend.status, [&](const v1::GetStatusResponse& status) {
     const auto place =
         guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()}, Epoch{status.epoch()});
     json::array actions;
@@ -186,7 +187,7 @@ ApiResponse handle_actions(const HttpParts& parts, const ApiRequest& request) {
                                        {"missing", json::array(action.missing.begin(), action.missing.end())},
                                        {"decided", action.is_decided}});
     const json::object response{{"record", record}, {"next", std::move(next)}, {"actions", std::move(actions)}};
-    return ApiResponse{200, "application/json", kNeverCached, false, json::serialize(response) + "\n"};
+    return ApiResponse{200, "application/json", kCacheRevalidate, false, json::serialize(response) + "\n"};
   });
 }
 

@@ -17,8 +17,8 @@ inline constexpr std::string_view kActionsPath = "/v1/actions";
 
 /// Returns the verdict on a certificate as a single row. Reads the state instead of the tables, because the state is
 /// checksummed and never lags. Fails with BAD_REQUEST, MALFORMED_NUMBER or BAD_AMOUNT for invalid parameters.
-Result<tables::QueryResult> checked_paper(const HttpParts& parts, const tables::Query& query);
+Result<tables::QueryResult> check_certificate(const HttpBackend& backend, const tables::Query& query);
 
-ApiResponse handle_actions(const HttpParts& parts, const ApiRequest& request);
+ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request);
 
 }  // namespace kimberlite::api

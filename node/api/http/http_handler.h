@@ -12,11 +12,11 @@
 namespace kimberlite::api {
 
 /// Cache-Control value for content that may change.
-inline constexpr std::string_view kNeverCached = "no-cache";
+inline constexpr std::string_view kCacheRevalidate = "no-cache";
 /// Cache-Control value for restricted content, which must not remain in a browser after the user signs out.
-inline constexpr std::string_view kNeverKept = "no-store";
+inline constexpr std::string_view kCacheNoStore = "no-store";
 /// Cache-Control value for content that never changes at its URL.
-inline constexpr std::string_view kCachedForEver = "public, max-age=31536000, immutable";
+inline constexpr std::string_view kCacheImmutable = "public, max-age=31536000, immutable";
 
 /// An HTTP response, ready to be sent.
 struct ApiResponse {
@@ -28,21 +28,21 @@ struct ApiResponse {
   std::string_view vary = {};      ///< the Vary header; empty to omit it
   std::string_view encoding = {};  ///< the Content-Encoding header; empty if the body is not compressed
   std::string_view policy = {};    ///< the Content-Security-Policy header; empty to omit it
-  std::vector<std::pair<std::string_view, std::string>> fields = {};  ///< additional headers
+  std::vector<std::pair<std::string_view, std::string>> headers = {};  ///< additional headers
   /// For streamed responses, returns the next chunk after `body`, or an empty string at the end. Null if `body` is the
   /// whole response. An error resets the connection, so that the client can detect the truncation.
-  std::function<Result<std::string>()> rest = {};
+  std::function<Result<std::string>()> next_chunk = {};
 };
 
 /// The parts of an HTTP request that the handlers use.
 struct ApiRequest {
   std::string target;           ///< begins with "/"
   std::string user_agent = {};  ///< empty if the header is absent
-  bool takes_gzip = false;
+  bool accepts_gzip = false;
   access::Caller caller = {};
   std::string forwarded_for = {};  ///< the X-Forwarded-For header
-  std::string last_event = {};     ///< the Last-Event-ID header of a resumed event stream, or empty
-  bool posts = false;
+  std::string last_event_id = {};  ///< the Last-Event-ID header of a resumed event stream, or empty
+  bool is_post = false;
   std::string body = {};  ///< the body of a POST
 };
 
@@ -53,7 +53,7 @@ struct ApiRequest {
 /// - 404: the resource does not exist (yet).
 /// - 500: the store cannot be read.
 /// - 503: the node is not ready (/readyz), the tables are being rebuilt, or the request timed out.
-ApiResponse handle_request(const HttpParts& parts, const ApiRequest& request);
+ApiResponse handle_request(const HttpBackend& backend, const ApiRequest& request);
 
 /// Returns a plain-text response of one sentence that caches must revalidate.
 ApiResponse text_response(unsigned status, std::string sentence);

@@ -15,7 +15,7 @@
 #include "node/api/http/http_notes.h"
 #include "node/api/http/http_register.h"
 #include "node/api/http/openapi.h"
-#include "node/api/http/waited.h"
+#include "node/api/http/respond_blocking.h"
 #include "node/api/ledger_messages.h"
 #include "node/guidance/next_block.h"
 #include "node/ledger/rules.h"
@@ -36,7 +36,7 @@ namespace {
 namespace json = boost::json;
 
 ApiResponse json_response(const json::object& object) {
-  return {200, "application/json", kNeverCached, false, json::serialize(object) + "\n"};
+  return {200, "application/json", kCacheRevalidate, false, json::serialize(object) + "\n"};
 }
 
 /// Returns the numbers of all fields of `message`. Used to include zero-valued fields in JSON.
@@ -47,36 +47,39 @@ std::vector<int> all_fields(const google::protobuf::Message& message) {
   return numbers;
 }
 
-ApiResponse handle_record(const HttpParts& parts, const ApiRequest& request, const std::string& key) {
-  const auto snapshot = parts.snapshot();
+ApiResponse handle_record(const HttpBackend& backend, const ApiRequest& request, const std::string& key) {
+  const auto snapshot = backend.snapshot();
   std::optional<std::string> value;
-  const auto may = [&](const access::Reader& reader) -> Result<void> {
+  const auto check_access = [&](const access::Reader& reader) -> Result<void> {
     TRY_ASSIGN(auto shown, shown_record(reader, key, snapshot->get(key)));
     value = std::move(shown);
     return {};
   };
-  if (const auto reader = parts.reader(request.caller, may); !reader) return error_response(reader.error());
+  if (const auto reader = backend.authorize(request.caller, check_access); !reader)
+    return error_response(reader.error());
   if (!value) return error_response({Reason::NOT_FOUND, key, "the ledger holds nothing under this key"});
   const auto record = parse_state_value(key, *value);
   if (!record) return error_response(record.error());
   return json_response({{"key", key}, {"height", snapshot->tip().height.value}, {"record", record_to_json(**record)}});
 }
 
-ApiResponse handle_proof(const HttpParts& parts, const ApiRequest& request, const std::string& key) {
-  const auto may = [&](const access::Reader& reader) {
-    return may_read_record(reader, key, parts.snapshot()->get(key));
+ApiResponse handle_proof(const HttpBackend& backend, const ApiRequest& request, const std::string& key) {
+  const auto check_access = [&](const access::Reader& reader) {
+    return may_read_record(reader, key, backend.snapshot()->get(key));
   };
-  if (const auto reader = parts.reader(request.caller, may); !reader) return error_response(reader.error());
-  return waited([&] { return parts.prove(key); },
-                [](const v1::StateProof& proof) {
-                  return ApiResponse{200, "application/octet-stream", kNeverCached, false, serialize_canonical(proof)};
-                });
+  if (const auto reader = backend.authorize(request.caller, check_access); !reader)
+    return error_response(reader.error());
+  return respond_blocking([&] { return backend.prove(key); },
+                          [](const v1::StateProof& proof) {
+                            return ApiResponse{200, "application/octet-stream", kCacheRevalidate, false,
+                                               serialize_canonical(proof)};
+                          });
 }
 
 const auto kAsJson = [](const auto& message) { return json_response(message_to_json(message)); };
 
 /// Returns true if the client requested HTTP status 422 for refused envelopes, with "/v1/envelope?refused=422".
-Result<bool> wants_status(const std::string& target) {
+Result<bool> wants_422_for_refusal(const std::string& target) {
   TRY_ASSIGN(const auto query, tables::parse_query(target));
   if (query.conditions.empty()) return false;
   const auto& [name, value, kind] = query.conditions.front();
@@ -84,19 +87,19 @@ Result<bool> wants_status(const std::string& target) {
   return fail(Reason::BAD_REQUEST, "refused", "the status of a refusal: 200 or 422");
 }
 
-ApiResponse handle_envelope(const HttpParts& parts, const ApiRequest& request, std::string_view id) {
+ApiResponse handle_envelope(const HttpBackend& backend, const ApiRequest& request, std::string_view id) {
   constexpr unsigned kUnprocessable = 422;
-  const auto wants = wants_status(request.target);
+  const auto wants = wants_422_for_refusal(request.target);
   if (!wants) return error_response(wants.error());
-  const auto written = [&](const auto& response) {
+  const auto format_response = [&](const auto& response) {
     ApiResponse http_response = kAsJson(response);
     if (*wants && response.outcome() == v1::OUTCOME_REFUSED) http_response.status = kUnprocessable;
     return http_response;
   };
-  if (request.posts) return waited([&] { return parts.submit(request.body); }, written);
+  if (request.is_post) return respond_blocking([&] { return backend.submit(request.body); }, format_response);
   const auto digest = Digest::from_hex(id);
   if (!digest) return error_response({Reason::BAD_REQUEST, "envelope", "an envelope's id has 64 hex digits"});
-  return waited([&] { return parts.find(*digest); }, written);
+  return respond_blocking([&] { return backend.find(*digest); }, format_response);
 }
 
 /// Decodes the signed envelopes in a body of the form {"envelopes": [BASE64, ...]}.
@@ -116,12 +119,12 @@ Result<std::vector<std::string>> read_envelopes(const std::string& body) {
   return envelopes;
 }
 
-ApiResponse handle_envelopes(const HttpParts& parts, const ApiRequest& request) {
+ApiResponse handle_envelopes(const HttpBackend& backend, const ApiRequest& request) {
   const auto submit = [&]() -> Result<std::vector<v1::SubmitResponse>> {
     TRY_ASSIGN(const auto envelopes, read_envelopes(request.body));
-    return parts.submit_many(envelopes);
+    return backend.submit_many(envelopes);
   };
-  return waited(submit, [](const std::vector<v1::SubmitResponse>& responses) {
+  return respond_blocking(submit, [](const std::vector<v1::SubmitResponse>& responses) {
     json::array list;
     for (const v1::SubmitResponse& response : responses) list.push_back(message_to_json(response));
     return json_response({{"envelopes", std::move(list)}});
@@ -139,17 +142,17 @@ Result<EnvelopePtr> unsigned_envelope(const std::string& payload, std::string_vi
   return std::make_shared<const OpenedEnvelope>(std::string(), Digest{}, *signer, std::move(envelope));
 }
 
-ApiResponse handle_dry_run(const HttpParts& parts, const ApiRequest& request) {
+ApiResponse handle_dry_run(const HttpBackend& backend, const ApiRequest& request) {
   const auto query = tables::parse_query(request.target);
   if (!query) return error_response(query.error());
   const std::string key = query->conditions.empty() ? "" : query->conditions.front().value;
-  const auto reader = parts.reader(
+  const auto reader = backend.authorize(
       request.caller, [&](const access::Reader& caller_identity) { return access::may_dry_run(caller_identity, key); });
   if (!reader) return error_response(reader.error());
   const auto envelope = unsigned_envelope(request.body, key);
   if (!envelope) return error_response(envelope.error());
-  return waited(parts.status, [&](const v1::GetStatusResponse& status) {
-    const auto snapshot = parts.snapshot();
+  return respond_blocking(backend.status, [&](const v1::GetStatusResponse& status) {
+    const auto snapshot = backend.snapshot();
     const auto place =
         guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()}, Epoch{status.epoch()});
     const auto applied = ledger::apply_envelope(*snapshot, place, **envelope);
@@ -198,37 +201,37 @@ ApiResponse handle_qr_code(const ApiRequest& request) {
 
 }  // namespace
 
-bool takes_posts(std::string_view path) {
+bool accepts_post(std::string_view path) {
   return path == kEnvelopePath || path == kEnvelopesPath || path == kDryRunPath || path == kCompletePath ||
          path == kRegisterPath || path == kNotesPath;
 }
 
-std::optional<ApiResponse> handle_ledger_request(const HttpParts& parts, const ApiRequest& request,
+std::optional<ApiResponse> handle_ledger_request(const HttpBackend& backend, const ApiRequest& request,
                                                  std::string_view path) {
   constexpr std::string_view kRecords = "/v1/record/";
   constexpr std::string_view kProofs = "/v1/proof/";
   if (path == "/v1/status")
-    return waited(parts.status,
-                  [](const auto& status) { return json_response(message_to_json(status, all_fields(status))); });
-  if (path == kDryRunPath && request.posts) return handle_dry_run(parts, request);
-  if (path == kCompletePath && request.posts) return handle_completion(parts, request);
-  if (path == kRegisterPath && request.posts) return handle_register(parts, request);
-  if (path == kEnvelopesPath && request.posts) return handle_envelopes(parts, request);
-  if (path == kNotesPath) return handle_notes(parts, request);
-  if (path == kActionsPath) return handle_actions(parts, request);
+    return respond_blocking(
+        backend.status, [](const auto& status) { return json_response(message_to_json(status, all_fields(status))); });
+  if (path == kDryRunPath && request.is_post) return handle_dry_run(backend, request);
+  if (path == kCompletePath && request.is_post) return handle_completion(backend, request);
+  if (path == kRegisterPath && request.is_post) return handle_register(backend, request);
+  if (path == kEnvelopesPath && request.is_post) return handle_envelopes(backend, request);
+  if (path == kNotesPath) return handle_notes(backend, request);
+  if (path == kActionsPath) return handle_actions(backend, request);
   if (path == "/v1/code") return handle_qr_code(request);
   if (path == "/v1/schema") return json_response(schema_to_json());
   if (path == kOpenApiPath) return json_response(openapi_document());
   if (path.starts_with(kEnvelopePath)) {
     path.remove_prefix(kEnvelopePath.size());
     if (path.empty() || path.starts_with('/'))
-      return handle_envelope(parts, request, path.substr(path.empty() ? 0 : 1));
+      return handle_envelope(backend, request, path.substr(path.empty() ? 0 : 1));
   }
   const bool record = path.starts_with(kRecords);
   if (!record && !path.starts_with(kProofs)) return std::nullopt;
   const std::string key(path.substr(record ? kRecords.size() : kProofs.size()));
-  if (key.empty() || key.size() > kKeyBytesMax) return error_response({Reason::BAD_REQUEST, "key", kKeyWanted});
-  return record ? handle_record(parts, request, key) : handle_proof(parts, request, key);
+  if (key.empty() || key.size() > kKeyBytesMax) return error_response({Reason::BAD_REQUEST, "key", kKeyLengthMessage});
+  return record ? handle_record(backend, request, key) : handle_proof(backend, request, key);
 }
 
 }  // namespace kimberlite::api

@@ -29,10 +29,10 @@ inline constexpr std::string_view kEnvelopesPath = "/v1/envelopes";
 inline constexpr std::string_view kDryRunPath = "/v1/trial";
 
 /// Returns true if `path` accepts POST requests.
-bool takes_posts(std::string_view path);
+bool accepts_post(std::string_view path);
 
 /// Handles a request for one of the endpoints listed in this file. Returns nullopt for any other path.
-std::optional<ApiResponse> handle_ledger_request(const HttpParts& parts, const ApiRequest& request,
+std::optional<ApiResponse> handle_ledger_request(const HttpBackend& backend, const ApiRequest& request,
                                                  std::string_view path);
 
 }  // namespace kimberlite::api

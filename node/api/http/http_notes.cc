@@ -65,7 +65,7 @@ json::object to_json(const Note& note) {
 }
 
 Result<json::object> apply_notes_request(tables::Notes& notes, const ApiRequest& request, const PublicKey& key) {
-  if (!request.posts) {
+  if (!request.is_post) {
     TRY_ASSIGN(const auto query,
                tables::parse_query(std::string_view(request.target).substr(std::string_view("/v1/").size())));
     const std::string about = query.conditions.empty() ? "" : query.conditions.front().value;
@@ -96,16 +96,16 @@ Error error_for_client(const Error& error) {
 
 }  // namespace
 
-ApiResponse handle_notes(const HttpParts& parts, const ApiRequest& request) {
-  const auto reader = parts.reader(request.caller, [](const access::Reader& who) {
+ApiResponse handle_notes(const HttpBackend& backend, const ApiRequest& request) {
+  const auto reader = backend.authorize(request.caller, [](const access::Reader& who) {
     return who.is_at_home && who.key ? Result<void>()
                                      : access::not_for(who, "notes", "an office of this node's participant");
   });
   if (!reader) return error_response(reader.error());
-  auto notes = tables::Notes::open(parts.notes());
+  auto notes = tables::Notes::open(backend.notes());
   const auto result = notes ? apply_notes_request(*notes, request, *reader->key) : std::unexpected(notes.error());
   if (!result) return error_response(error_for_client(result.error()));
-  return {200, "application/json", kNeverKept, false, json::serialize(*result) + "\n"};
+  return {200, "application/json", kCacheNoStore, false, json::serialize(*result) + "\n"};
 }
 
 }  // namespace kimberlite::api

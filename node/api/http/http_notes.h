@@ -12,6 +12,6 @@ inline constexpr std::string_view kNotesPath = "/v1/office-notes";
 
 /// GET with `about` lists notes. POST {about, text, picture} adds a note, and POST {remove} deletes one. Returns 403
 /// unless the caller uses a key of one of the participant's offices.
-ApiResponse handle_notes(const HttpParts& parts, const ApiRequest& request);
+ApiResponse handle_notes(const HttpBackend& backend, const ApiRequest& request);
 
 }  // namespace kimberlite::api

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/api/http/waited.h"
+#include "node/api/http/respond_blocking.h"
 #include "node/ledger/state_key.h"
 
 namespace kimberlite::api {
@@ -13,7 +13,7 @@ namespace {
 constexpr unsigned kForbidden = 403;
 
 /// Returns the participant's name, such as "Botswana" for BW, or the code if the ledger has no name.
-std::string name_on_roll(const StateReader& state, const std::string& participant) {
+std::string participant_name(const StateReader& state, const std::string& participant) {
   v1::ParticipantRecord record;
   const auto value = state.get(ledger::key_of<v1::ParticipantRecord>(participant));
   return value && record.ParseFromString(*value) && !record.name().empty() ? record.name() : participant;
@@ -21,12 +21,12 @@ std::string name_on_roll(const StateReader& state, const std::string& participan
 
 }  // namespace
 
-std::optional<ApiResponse> register_refusal(const HttpParts& parts, const access::Caller& caller) {
-  const auto reader = parts.reader(caller, [](const access::Reader&) { return Result<void>(); });
+std::optional<ApiResponse> check_register_upload(const HttpBackend& backend, const access::Caller& caller) {
+  const auto reader = backend.authorize(caller, [](const access::Reader&) { return Result<void>(); });
   if (!reader) return error_response(reader.error());
   if (reader->is_at_home) return std::nullopt;
-  return waited(parts.status, [&](const v1::GetStatusResponse& status) {
-    const std::string name = name_on_roll(*parts.snapshot(), status.participant());
+  return respond_blocking(backend.status, [&](const v1::GetStatusResponse& status) {
+    const std::string name = participant_name(*backend.snapshot(), status.participant());
     ApiResponse response =
         error_response({Reason::WRONG_PARTY, "participant",
                         "this is the node of " + name + ", which reads registers with a key of " + name +
@@ -36,11 +36,11 @@ std::optional<ApiResponse> register_refusal(const HttpParts& parts, const access
   });
 }
 
-ApiResponse handle_register(const HttpParts& parts, const ApiRequest& request) {
-  auto response = parts.read_register(request.body);
+ApiResponse handle_register(const HttpBackend& backend, const ApiRequest& request) {
+  auto response = backend.read_register(request.body);
   if (!response) return error_response(response.error());
   const unsigned status = registers::is_error_response(*response) ? 400 : 200;
-  return {status, "application/json", kNeverKept, false, *std::move(response)};
+  return {status, "application/json", kCacheNoStore, false, *std::move(response)};
 }
 
 }  // namespace kimberlite::api

@@ -23,9 +23,9 @@ using boost::system::error_code;
 
 class BeastServer final : public HttpServer {
  public:
-  BeastServer(HttpParts parts, std::shared_ptr<ServerCertificate> certificate)
+  BeastServer(HttpBackend backend, std::shared_ptr<ServerCertificate> certificate)
       : certificate_(std::move(certificate)), context_(kHttpThreads), listener_(context_) {
-    shared_.parts = std::move(parts);
+    shared_.backend = std::move(backend);
   }
   BeastServer(const BeastServer&) = delete;
   BeastServer& operator=(const BeastServer&) = delete;
@@ -79,14 +79,14 @@ class BeastServer final : public HttpServer {
 
 }  // namespace
 
-Result<std::unique_ptr<HttpServer>> HttpServer::start(const std::string& listen, HttpParts parts,
+Result<std::unique_ptr<HttpServer>> HttpServer::start(const std::string& listen, HttpBackend backend,
                                                       const CertificateFiles& files) {
   std::shared_ptr<ServerCertificate> certificate;
   if (files.given()) {
     TRY_ASSIGN(auto loaded, ServerCertificate::load(files));
     certificate = std::move(loaded);
   }
-  auto server = std::make_unique<BeastServer>(std::move(parts), std::move(certificate));
+  auto server = std::make_unique<BeastServer>(std::move(backend), std::move(certificate));
   TRY(server->listen(listen));
   server->run();
   return server;

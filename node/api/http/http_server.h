@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "node/api/http/http_parts.h"
+#include "node/api/http/http_backend.h"
 #include "node/api/server_certificate.h"
 #include "node/registers/process/reader_process.h"
 #include "proto/base/error.h"
@@ -30,16 +30,16 @@ inline constexpr std::size_t kHttpResponseBytesMax = 128 * 1024 * 1024;
 /// Number of HTTP threads. It exceeds the combined limits on table queries, downloads, blocking requests and register
 /// parsing, so that a thread remains free for tiles and health checks.
 inline constexpr int kHttpThreads = 18;
-inline constexpr int kTableQueriesMax = 6;  // as many requests as one browser sends in parallel
-inline constexpr int kTableFilesMax = 3;    // concurrent downloads of all rows, which are read while they are sent
+inline constexpr int kTableQueriesMax = 6;    // as many requests as one browser sends in parallel
+inline constexpr int kTableDownloadsMax = 3;  // concurrent downloads of all rows, which are read while they are sent
 inline constexpr int kBlockingRequestsMax = 4;
-static_assert(kTableQueriesMax + kTableFilesMax + kBlockingRequestsMax + registers::kReadersMax < kHttpThreads);
+static_assert(kTableQueriesMax + kTableDownloadsMax + kBlockingRequestsMax + registers::kReadersMax < kHttpThreads);
 
 class HttpServer {
  public:
   /// Binds `listen` (host:port) and starts serving, with TLS if `files` names a certificate. Fails with
   /// BAD_CONFIGURATION if the address cannot be bound or the files are unusable.
-  static Result<std::unique_ptr<HttpServer>> start(const std::string& listen, HttpParts parts,
+  static Result<std::unique_ptr<HttpServer>> start(const std::string& listen, HttpBackend backend,
                                                    const CertificateFiles& files = {});
   virtual ~HttpServer() = default;
   [[nodiscard]] virtual std::uint16_t port() const = 0;

@@ -17,7 +17,7 @@
 #include "node/api/http/check_rate_limiter.h"
 #include "node/api/http/html_page.h"
 #include "node/api/http/http_guidance.h"
-#include "node/api/http/waited.h"
+#include "node/api/http/respond_blocking.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
 #include "node/tables/csv.h"
@@ -38,45 +38,46 @@ constexpr std::string_view kPagePolicy =
     "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
 /// How often a request with `wait_for` polls the height of the tables.
-constexpr std::chrono::milliseconds kLookEvery{20};
+constexpr std::chrono::milliseconds kHeightPollInterval{20};
 
 bool is_csv(const Query& query) {
   return query.format == Format::kCsv || query.format == Format::kSheet;
 }
 
 /// The state of a streamed CSV download, kept until its last chunk is sent.
-struct TableFile {
+struct TableDownload {
   tables::WaitingTables::Loan database;
   tables::Csv csv = {};
   std::optional<tables::Rows> rows = {};
-  steady_clock::time_point ends = steady_clock::now() + std::chrono::milliseconds(kTableFileMs);
+  steady_clock::time_point deadline = steady_clock::now() + std::chrono::milliseconds(kTableDownloadTimeoutMs);
 };
 
-Result<std::string> next_piece(TableFile& file) {
-  if (steady_clock::now() > file.ends) return fail(Reason::OVERLOADED, "tables", "the file took too long");
-  const auto result = file.rows->next(kPieceRows);
+Result<std::string> next_csv_chunk(TableDownload& file) {
+  if (steady_clock::now() > file.deadline) return fail(Reason::OVERLOADED, "tables", "the file took too long");
+  const auto result = file.rows->next(kChunkRows);
   return result ? Result<std::string>(file.csv.rows(*result)) : std::unexpected(result.error());
 }
 
-std::string network_name(const HttpParts& parts) {
+std::string network_name(const HttpBackend& backend) {
   v1::NetworkRecord network;
-  if (const auto value = parts.snapshot()->get(ledger::key_of<v1::NetworkRecord>())) network.ParseFromString(*value);
+  if (const auto value = backend.snapshot()->get(ledger::key_of<v1::NetworkRecord>())) network.ParseFromString(*value);
   return network.network_name();
 }
 
 /// Returns a response with an empty body, and with headers for the result's height and time, a staleness warning and
 /// the next page.
-ApiResponse dated(const QueryResult& result, std::string_view content_type) {
-  ApiResponse page{200, content_type, kNeverCached, false, ""};
-  page.fields = {{"Kimberlite-Height", std::to_string(result.height)}, {"Kimberlite-Time", result.time}};
-  if (!result.stale_reason.empty()) page.fields.emplace_back(tables::kStaleHeader, result.stale_reason);
-  if (!result.next.empty()) page.fields.emplace_back("Link", "<" + result.next + ">; rel=\"next\"");
+ApiResponse response_with_headers(const QueryResult& result, std::string_view content_type) {
+  ApiResponse page{200, content_type, kCacheRevalidate, false, ""};
+  page.headers = {{"Kimberlite-Height", std::to_string(result.height)}, {"Kimberlite-Time", result.time}};
+  if (!result.stale_reason.empty()) page.headers.emplace_back(tables::kStaleHeader, result.stale_reason);
+  if (!result.next.empty()) page.headers.emplace_back("Link", "<" + result.next + ">; rel=\"next\"");
   return page;
 }
 
 /// Renders the result in the format that the query requests: CSV, JSON or HTML.
-ApiResponse written(const HttpParts& parts, const Query& query, const tables::Csv& csv, const QueryResult& result) {
-  ApiResponse page = dated(result, "application/json");
+ApiResponse format_result(const HttpBackend& backend, const Query& query, const tables::Csv& csv,
+                          const QueryResult& result) {
+  ApiResponse page = response_with_headers(result, "application/json");
   if (is_csv(query)) {
     page.content_type = "text/csv; charset=utf-8";
     page.body = csv.header(result) + csv.rows(result);
@@ -85,13 +86,13 @@ ApiResponse written(const HttpParts& parts, const Query& query, const tables::Cs
   } else {
     page.content_type = "text/html; charset=utf-8";
     page.policy = kPagePolicy;
-    page.body = table_page(network_name(parts), query, result);
+    page.body = table_page(network_name(backend), query, result);
   }
   return page;
 }
 
 /// Renders rows of the view `today` as an Atom feed.
-Result<ApiResponse> feed_of(const HttpParts& parts, tables::Database& database, const QueryResult& result) {
+Result<ApiResponse> feed_of(const HttpBackend& backend, tables::Database& database, const QueryResult& result) {
   TRY_ASSIGN(auto newest, database.prepare("SELECT max(at) FROM events WHERE number = ?"));
   const auto about = std::ranges::find(result.columns, "about") - result.columns.begin();
   const auto due = std::ranges::find(result.columns, "due") - result.columns.begin();
@@ -105,32 +106,32 @@ Result<ApiResponse> feed_of(const HttpParts& parts, tables::Database& database, 
                                                : row.at(due).text + "T00:00:00Z");
     newest.reset();
   }
-  ApiResponse page = dated(result, "application/atom+xml; charset=utf-8");
-  page.body = atom_feed(network_name(parts), result, since);
+  ApiResponse page = response_with_headers(result, "application/atom+xml; charset=utf-8");
+  page.body = atom_feed(network_name(backend), result, since);
   return page;
 }
 
 /// Returns the reason why the tables may be stale, or an empty string if they are current.
-std::string doubt_about_tables(const HttpParts& parts) {
-  const auto readiness = parts.readiness();
-  return printable(readiness.ready ? readiness.tables_old : readiness.why);
+std::string staleness_warning(const HttpBackend& backend) {
+  const auto readiness = backend.readiness();
+  return printable(readiness.ready ? readiness.tables_stale_reason : readiness.why);
 }
 
 /// Handles /v1/check: the verdict on a certificate, from the current state.
-ApiResponse handle_check(const HttpParts& parts, const Query& query) {
-  auto checked = checked_paper(parts, query);
+ApiResponse handle_check(const HttpBackend& backend, const Query& query) {
+  auto checked = check_certificate(backend, query);
   if (!checked) return error_response(checked.error());
-  const auto snapshot = parts.snapshot();
+  const auto snapshot = backend.snapshot();
   checked->height = snapshot->tip().height.value;
   checked->time = format_time(ledger::ledger_time(*snapshot, snapshot->tip().block_time_ms));
-  return written(parts, query, {}, *checked);
+  return format_result(backend, query, {}, *checked);
 }
 
 /// Returns the names of all participants and observers, for the spreadsheet format.
 Result<tables::PartyNames> party_names(tables::Database& database) {
   tables::PartyNames names;
-  for (const char* roll : {"participants", "observers"}) {
-    auto rows = tables::Rows::open(database, {.table = roll, .limit = tables::kAllRows});
+  for (const char* table : {"participants", "observers"}) {
+    auto rows = tables::Rows::open(database, {.table = table, .limit = tables::kAllRows});
     TRY_ASSIGN(const auto all, rows ? rows->next(tables::kRowsMax) : std::unexpected(rows.error()));
     const auto place = [&](std::string_view name) {
       return std::ranges::find(all.columns, name) - all.columns.begin();
@@ -141,11 +142,11 @@ Result<tables::PartyNames> party_names(tables::Database& database) {
 }
 
 /// Blocks until the tables include block `height`. Fails with UNAVAILABLE after kHttpWaitMs.
-Result<void> until_tables_have(const HttpParts& parts, std::uint64_t height) {
+Result<void> wait_for_table_height(const HttpBackend& backend, std::uint64_t height) {
   const auto latest = steady_clock::now() + std::chrono::milliseconds(kHttpWaitMs);
   std::uint64_t found = 0;
-  for (;; std::this_thread::sleep_for(kLookEvery)) {
-    const auto database = parts.waiting_tables->borrow(parts.tables(), {}, {});
+  for (;; std::this_thread::sleep_for(kHeightPollInterval)) {
+    const auto database = backend.table_connections->borrow(backend.tables(), {}, {});
     const auto result =
         database ? tables::run_query(**database, {.table = "tables"}) : std::unexpected(database.error());
     if (result) found = result->height;
@@ -156,18 +157,18 @@ Result<void> until_tables_have(const HttpParts& parts, std::uint64_t height) {
   }
 }
 
-ApiResponse run_table_query(const HttpParts& parts, const access::Reader& reader, const Query& query) {
-  static std::counting_semaphore<kTableQueriesMax> turns(kTableQueriesMax);
-  if (!turns.try_acquire())
+ApiResponse run_table_query(const HttpBackend& backend, const access::Reader& reader, const Query& query) {
+  static std::counting_semaphore<kTableQueriesMax> permits(kTableQueriesMax);
+  if (!permits.try_acquire())
     return error_response({Reason::OVERLOADED, "tables", "too many questions are being answered; ask again"});
-  const absl::Cleanup leave = [] { turns.release(); };
+  const absl::Cleanup release_permit = [] { permits.release(); };
   const auto failed = [&](const Error& why) {
-    if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) parts.doubt_tables(why);
+    if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) backend.report_table_error(why);
     return error_response(why);
   };
-  auto database = parts.waiting_tables->borrow(parts.tables(), parts.refusals(), reader);
+  auto database = backend.table_connections->borrow(backend.tables(), backend.refusals(), reader);
   if (!database) return failed(database.error());
-  const auto file = std::make_shared<TableFile>(*std::move(database));
+  const auto file = std::make_shared<TableDownload>(*std::move(database));
   if (query.format == Format::kSheet) {
     auto names = party_names(*file->database);
     if (!names) return failed(names.error());
@@ -177,28 +178,28 @@ ApiResponse run_table_query(const HttpParts& parts, const access::Reader& reader
   if (!rows) return failed(rows.error());
   file->rows = *std::move(rows);
   const bool whole = query.limit == tables::kAllRows;
-  auto result = whole ? file->rows->next(kPieceRows) : file->rows->page();
+  auto result = whole ? file->rows->next(kChunkRows) : file->rows->page();
   if (!result) return failed(result.error());
-  result->stale_reason = doubt_about_tables(parts);
+  result->stale_reason = staleness_warning(backend);
   if (query.format == Format::kAtom) {
-    auto feed = feed_of(parts, *file->database, *result);
+    auto feed = feed_of(backend, *file->database, *result);
     return feed ? *std::move(feed) : failed(feed.error());
   }
-  ApiResponse page = written(parts, query, file->csv, *result);
-  if (whole && result->more) page.rest = [file] { return next_piece(*file); };
+  ApiResponse page = format_result(backend, query, file->csv, *result);
+  if (whole && result->more) page.next_chunk = [file] { return next_csv_chunk(*file); };
   return page;
 }
 
 }  // namespace
 
-ApiResponse handle_table_query(const HttpParts& parts, const ApiRequest& request) {
+ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& request) {
   static CheckRateLimiter rate_limiter;
-  const auto query = tables::parse_query(std::string_view(request.target).substr(kLedger.size()));
+  const auto query = tables::parse_query(std::string_view(request.target).substr(kApiPrefix.size()));
   if (!query) return error_response(query.error());
   if (query->format == Format::kAtom && query->table != "today")
     return error_response({Reason::BAD_REQUEST, "format", "atom is the feed of today: /v1/today?format=atom"});
-  const auto may = [&](const access::Reader& reader) { return tables::may_query(reader, *query); };
-  const auto reader = parts.reader(request.caller, may);
+  const auto check_access = [&](const access::Reader& reader) { return tables::may_query(reader, *query); };
+  const auto reader = backend.authorize(request.caller, check_access);
   if (!reader) return error_response(reader.error());
   const bool is_outsider =
       reader->scope == access::AccessScope::kOpenRecords || reader->scope == access::AccessScope::kOwnApplication;
@@ -208,13 +209,13 @@ ApiResponse handle_table_query(const HttpParts& parts, const ApiRequest& request
         {Reason::OVERLOADED, "number",
          "more numbers were checked from your address than anybody holds papers: wait some seconds, or "
          "read with a key"});
-  if (query->table == tables::kCheck) return handle_check(parts, *query);
-  if (query->wait_for == 0) return run_table_query(parts, *reader, *query);
+  if (query->table == tables::kCheck) return handle_check(backend, *query);
+  if (query->wait_for == 0) return run_table_query(backend, *reader, *query);
   const auto wait_for_tables = [&]() -> Result<bool> {
-    const Result<void> came = until_tables_have(parts, query->wait_for);
-    return came ? Result<bool>(true) : std::unexpected(came.error());
+    const Result<void> reached = wait_for_table_height(backend, query->wait_for);
+    return reached ? Result<bool>(true) : std::unexpected(reached.error());
   };
-  return waited(wait_for_tables, [&](bool) { return run_table_query(parts, *reader, *query); });
+  return respond_blocking(wait_for_tables, [&](bool) { return run_table_query(backend, *reader, *query); });
 }
 
 }  // namespace kimberlite::api

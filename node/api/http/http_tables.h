@@ -8,13 +8,13 @@
 namespace kimberlite::api {
 
 /// The prefix of the ledger API. It is followed by a table query or by one of the paths in http_ledger.h.
-inline constexpr std::string_view kLedger = "/v1/";
+inline constexpr std::string_view kApiPrefix = "/v1/";
 
 /// Rows per chunk of a streamed CSV download.
-inline constexpr std::size_t kPieceRows = 1'000;
+inline constexpr std::size_t kChunkRows = 1'000;
 /// Time limit for a streamed download. While its read transaction is open, SQLite's write-ahead log keeps growing.
-inline constexpr std::int64_t kTableFileMs = 600'000;
+inline constexpr std::int64_t kTableDownloadTimeoutMs = 600'000;
 
-ApiResponse handle_table_query(const HttpParts& parts, const ApiRequest& request);
+ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& request);
 
 }  // namespace kimberlite::api

@@ -26,9 +26,9 @@ Result<std::uint64_t> index_in(std::string_view text) {
 }  // namespace
 
 Result<LogEvents> LogEvents::from_request(const ApiRequest& request, LogSize now) {
-  if (request.last_event == kBeforeFirstLeaf) return LogEvents(0);
-  if (!request.last_event.empty()) {
-    const auto last = index_in(request.last_event);
+  if (request.last_event_id == kBeforeFirstLeaf) return LogEvents(0);
+  if (!request.last_event_id.empty()) {
+    const auto last = index_in(request.last_event_id);
     return last ? Result<LogEvents>(LogEvents(*last + 1)) : std::unexpected(last.error());
   }
   TRY_ASSIGN(const auto query, tables::parse_query(request.target));
@@ -38,7 +38,7 @@ Result<LogEvents> LogEvents::from_request(const ApiRequest& request, LogSize now
   return from ? Result<LogEvents>(LogEvents(*from)) : std::unexpected(from.error());
 }
 
-std::string LogEvents::first(const Digest& chain_id, LogSize now) const {
+std::string LogEvents::opening_event(const Digest& chain_id, LogSize now) const {
   boost::json::object log{{"chain_id", chain_id.hex()}, {"log_size", now.value}, {"from", next_}};
   if (next_ > now.value)
     log["message"] = "this log ends before " + std::to_string(next_) + ": it is another one, or this node is behind";
@@ -63,7 +63,7 @@ Result<std::string> LogEvents::next(const storage::Snapshot& snapshot) {
   return text;
 }
 
-std::string LogEvents::last(const Error& why) {
+std::string LogEvents::closing_event(const Error& why) {
   return "event: ended\ndata: " + error_response(why).body + "\n";
 }
 

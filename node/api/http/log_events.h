@@ -25,11 +25,11 @@ class LogEvents {
   [[nodiscard]] bool has_more(const storage::Snapshot& snapshot) const { return next_ < snapshot.tip().log_size.value; }
   /// Returns the opening event "log", with the chain id, the log size and the start index. Its id is the preceding
   /// index, so that a client that reconnects before its first leaf misses nothing.
-  [[nodiscard]] std::string first(const Digest& chain_id, LogSize now) const;
+  [[nodiscard]] std::string opening_event(const Digest& chain_id, LogSize now) const;
   /// Returns the events for the next page of leaves, or an empty string if there are none. Fails with STORE_*.
   Result<std::string> next(const storage::Snapshot& snapshot);
   /// Returns the closing event "ended", which carries the error in the usual JSON format.
-  static std::string last(const Error& why);
+  static std::string closing_event(const Error& why);
 
  private:
   explicit LogEvents(std::uint64_t next) : next_(next) {}

@@ -24,8 +24,8 @@ struct Operation {
   std::string_view path;
   std::string_view summary;
   std::string_view query;  ///< space-separated parameter names; a trailing "!" marks a required parameter
-  std::string_view takes;
-  std::string_view gives;
+  std::string_view request_type;
+  std::string_view response_type;
 };
 
 constexpr std::string_view kAnyJson = "application/json";
@@ -176,10 +176,10 @@ json::object operation_to_json(const Operation& operation) {
       {"summary", operation.summary},
       {"parameters", std::move(parameters)},
       {"responses",
-       json::object{{"200", json::object{{"description", "The answer"}, {"content", content(operation.gives)}}},
+       json::object{{"200", json::object{{"description", "The answer"}, {"content", content(operation.response_type)}}},
                     {"default", json::object{{"description", "Why not"}, {"content", content("Refusal")}}}}}};
-  if (!operation.takes.empty())
-    object["requestBody"] = json::object{{"required", true}, {"content", content(operation.takes)}};
+  if (!operation.request_type.empty())
+    object["requestBody"] = json::object{{"required", true}, {"content", content(operation.request_type)}};
   return object;
 }
 

@@ -339,21 +339,21 @@ TEST_F(HostileClients, EvictedStreamEndsWithOverloaded) {
 
 TEST_F(HostileClients, ConnectionThatNeverReadsIsClosed) {
   StalledClient silent(kAttackerAddress, network_.address("IN").grpc, StallMode::kSocket, kGetGenesis,
-                       api::kGrpcCallsEachMax);
+                       api::kGrpcCallsPerConnectionMax);
   EXPECT_TRUE(silent.wait_closed(std::chrono::milliseconds(kWaitTimeoutMs)));
 }
 
 TEST_F(HostileClients, UnreadResponsesDoNotBlockOtherClients) {
   constexpr std::size_t kResponsesAtOnce = api::kGrpcResponseBytesMax / api::kGrpcResponseBytesMin;
-  static_assert(kResponsesAtOnce <= api::kGrpcCallsEachMax);
+  static_assert(kResponsesAtOnce <= api::kGrpcCallsPerConnectionMax);
   const auto& node = network_.address("IN").grpc;
-  StalledClient waits(kAttackerAddress, node, StallMode::kWindows, kGetGenesis, api::kGrpcCallsEachMax);
+  StalledClient waits(kAttackerAddress, node, StallMode::kWindows, kGetGenesis, api::kGrpcCallsPerConnectionMax);
   ASSERT_TRUE(waits.wait_for_responses(kResponsesAtOnce));
   const auto expect_responses = [&] {
     for (std::size_t i = 0; i < kResponsesAtOnce / 8; ++i) test::must(network_.client("IN").genesis());
   };
   expect_responses();
-  StalledClient takes_nothing(kAttackerAddress, node, StallMode::kSocket, kGetGenesis, api::kGrpcCallsEachMax);
+  StalledClient takes_nothing(kAttackerAddress, node, StallMode::kSocket, kGetGenesis, api::kGrpcCallsPerConnectionMax);
   expect_responses();
 }
 

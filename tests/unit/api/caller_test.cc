@@ -7,14 +7,14 @@ namespace kimberlite::api {
 namespace {
 
 TEST(Caller, ParsesIpv4AndIpv6Peers) {
-  EXPECT_EQ(caller_of("ipv4:192.0.2.7:41000").to_string(), "192.0.2.7");
-  EXPECT_EQ(caller_of("ipv6:%5B2001:db8::7%5D:41000").to_string(), "2001:db8::7");
-  EXPECT_EQ(caller_of("ipv6:[2001:db8::7]:41000").to_string(), "2001:db8::7");
+  EXPECT_EQ(parse_peer_address("ipv4:192.0.2.7:41000").to_string(), "192.0.2.7");
+  EXPECT_EQ(parse_peer_address("ipv6:%5B2001:db8::7%5D:41000").to_string(), "2001:db8::7");
+  EXPECT_EQ(parse_peer_address("ipv6:[2001:db8::7]:41000").to_string(), "2001:db8::7");
 }
 
 TEST(Caller, UnparsablePeerGivesUnspecifiedAddress) {
   for (const char* peer : {"", "unix:/run/kimberlite.sock", "ipv4:", "ipv4:nonsense:1", "ipv6:]["})
-    EXPECT_TRUE(caller_of(peer).is_unspecified()) << peer;
+    EXPECT_TRUE(parse_peer_address(peer).is_unspecified()) << peer;
 }
 
 TEST(ClientAddress, TrustsForwardedForOnlyFromPrivateAddresses) {
@@ -28,8 +28,8 @@ TEST(ClientAddress, TrustsForwardedForOnlyFromPrivateAddresses) {
     EXPECT_EQ(client_of(proxy, ""), proxy);
     EXPECT_EQ(client_of(proxy, "unknown"), proxy);
   }
-  for (const char* stranger : {"198.51.100.7", "172.32.0.1", "2001:db8::7"})
-    EXPECT_EQ(client_of(stranger, "203.0.113.9"), stranger) << "a public client must not choose its own address";
+  for (const char* outsider : {"198.51.100.7", "172.32.0.1", "2001:db8::7"})
+    EXPECT_EQ(client_of(outsider, "203.0.113.9"), outsider) << "a public client must not choose its own address";
 }
 
 }  // namespace

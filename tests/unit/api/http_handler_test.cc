@@ -25,9 +25,9 @@ constexpr std::size_t kEntries = 600;  // two full tiles and 88 entries
 class HttpHandlerTest : public testing::Test {
  protected:
   LogFixture log_{kEntries};
-  HttpParts parts_ = log_.parts();
+  HttpBackend backend_ = log_.backend();
 
-  ApiResponse get(const std::string& target) { return handle_request(parts_, {target}); }
+  ApiResponse get(const std::string& target) { return handle_request(backend_, {target}); }
 
   /// Returns the concatenated hashes of `count` leaves, starting at `first`.
   std::string leaf_hashes(std::size_t first, std::size_t count) {
@@ -102,29 +102,29 @@ TEST_F(HttpHandlerTest, MembersOnlyEntriesRequireAuthorization) {
   const LogFixture closed(10, v1::LOG_READERS_MEMBERS);
   constexpr const char* kEntriesTile = "/tile/entries/000.p/1";
   const auto reader = boost::asio::ip::make_address("192.0.2.1");
-  HttpParts parts = closed.parts();
-  parts.reader = [&](const access::Caller& caller, const auto&) -> Result<access::Reader> {
+  HttpBackend backend = closed.backend();
+  backend.authorize = [&](const access::Caller& caller, const auto&) -> Result<access::Reader> {
     if (caller.address == reader) return access::Reader{access::AccessScope::kEverything};
     return fail(Reason::NOT_A_PARTICIPANT, "", "not yours");
   };
-  const ApiResponse response = handle_request(parts, {.target = kEntriesTile, .caller = {reader}});
+  const ApiResponse response = handle_request(backend, {.target = kEntriesTile, .caller = {reader}});
   EXPECT_EQ(response.status, 200U);
   EXPECT_EQ(response.cache_control, "no-store")
       << "a shared cache would hand it on, and a browser keep it after the key";
   EXPECT_FALSE(response.cross_origin) << "another site could read it through a member's browser";
-  const auto stranger = boost::asio::ip::make_address("192.0.2.2");
-  EXPECT_EQ(handle_request(parts, {.target = kEntriesTile, .caller = {stranger}}).status, 403U);
-  for (const char* everybodys : {"/tile/0/000.p/1", "/checkpoint", "/epochs", "/genesis"}) {
-    const ApiResponse open = handle_request(parts, {.target = everybodys, .caller = {stranger}});
-    EXPECT_EQ(open.status, 200U) << everybodys;
-    EXPECT_TRUE(open.cross_origin) << everybodys;
+  const auto outsider = boost::asio::ip::make_address("192.0.2.2");
+  EXPECT_EQ(handle_request(backend, {.target = kEntriesTile, .caller = {outsider}}).status, 403U);
+  for (const char* public_path : {"/tile/0/000.p/1", "/checkpoint", "/epochs", "/genesis"}) {
+    const ApiResponse open = handle_request(backend, {.target = public_path, .caller = {outsider}});
+    EXPECT_EQ(open.status, 200U) << public_path;
+    EXPECT_TRUE(open.cross_origin) << public_path;
   }
 }
 
 TEST_F(HttpHandlerTest, MembersOnlyResponsesAreNoStore) {
   const LogFixture closed(10, v1::LOG_READERS_MEMBERS);
   for (const char* target : {"/v1/record/network", "/v1/certificates", "/v1/proof/"}) {
-    EXPECT_EQ(handle_request(closed.parts(), {target}).cache_control, "no-store") << target;
+    EXPECT_EQ(handle_request(closed.backend(), {target}).cache_control, "no-store") << target;
     EXPECT_EQ(get(target).cache_control, "no-cache") << target;
   }
 }
@@ -140,10 +140,10 @@ TEST_F(HttpHandlerTest, CheckpointIsTextAndNeverStale) {
 
 /// The client of release 0.1.0 rejects every cosignature as forged.
 TEST_F(HttpHandlerTest, Release01ClientGetsNoCosignatures) {
-  const ApiResponse response = handle_request(parts_, {"/checkpoint", "kimberlite"});
+  const ApiResponse response = handle_request(backend_, {"/checkpoint", "kimberlite"});
   EXPECT_EQ(response.body, "note\n");
   EXPECT_EQ(response.vary, "User-Agent") << "a cache must not hand one's answer to the other";
-  EXPECT_EQ(handle_request(parts_, {"/checkpoint", "kimberlite/0.2.0"}).body, "note, cosigned\n");
+  EXPECT_EQ(handle_request(backend_, {"/checkpoint", "kimberlite/0.2.0"}).body, "note, cosigned\n");
 }
 
 TEST_F(HttpHandlerTest, KeysAndPolicyAreThoseOfTheCheckpoint) {
@@ -163,18 +163,18 @@ TEST_F(HttpHandlerTest, BundlesAreCompressedIfTheClientAcceptsGzip) {
   for (const std::string target : {"/tile/entries/000", "/tile/entries/002.p/88"}) {
     const ApiResponse plain = get(target);
     EXPECT_EQ(plain.encoding, "");
-    const ApiResponse packed = handle_request(parts_, {target, "", true});
+    const ApiResponse packed = handle_request(backend_, {target, "", true});
     EXPECT_EQ(packed.encoding, "gzip");
     EXPECT_LT(packed.body.size(), plain.body.size());
     EXPECT_EQ(gunzip(packed.body, plain.body.size()), plain.body);
     EXPECT_EQ(plain.vary, "Accept-Encoding");
     EXPECT_EQ(packed.vary, "Accept-Encoding");
   }
-  EXPECT_EQ(handle_request(parts_, {"/tile/0/000", "", true}).encoding, "") << "hashes do not compress";
+  EXPECT_EQ(handle_request(backend_, {"/tile/0/000", "", true}).encoding, "") << "hashes do not compress";
 }
 
 TEST_F(HttpHandlerTest, NoCheckpointYetIsNotFound) {
-  parts_.checkpoint = [] { return ServedCheckpoint{}; };
+  backend_.checkpoint = [] { return ServedCheckpoint{}; };
   EXPECT_EQ(get("/checkpoint").status, 404U);
 }
 
@@ -195,12 +195,12 @@ TEST_F(HttpHandlerTest, MetricsDoNotAllowCrossOrigin) {
 TEST_F(HttpHandlerTest, LivenessAndReadiness) {
   EXPECT_EQ(get("/livez").status, 200U);
   EXPECT_EQ(get("/readyz").status, 200U);
-  parts_.readiness = [] { return Readiness{false, "waiting for 1 of AE, IN"}; };
+  backend_.readiness = [] { return Readiness{false, "waiting for 1 of AE, IN"}; };
   EXPECT_EQ(get("/livez").status, 200U);
   const ApiResponse response = get("/readyz");
   EXPECT_EQ(response.status, 503U);
   EXPECT_EQ(response.body, "waiting for 1 of AE, IN\n");
-  parts_.readiness = [] { return Readiness{true, "", {"the clock of AE is 60 min ahead"}}; };
+  backend_.readiness = [] { return Readiness{true, "", {"the clock of AE is 60 min ahead"}}; };
   EXPECT_EQ(get("/readyz").status, 200U);
   EXPECT_EQ(get("/readyz").body, "ready\nthe clock of AE is 60 min ahead\n");
 }
@@ -258,7 +258,7 @@ class BrokenSnapshot final : public storage::Snapshot {
 };
 
 TEST_F(HttpHandlerTest, StoreErrorReturns500AndIsNotCached) {
-  parts_.snapshot = [whole = parts_.snapshot] { return std::make_shared<const BrokenSnapshot>(whole()); };
+  backend_.snapshot = [whole = backend_.snapshot] { return std::make_shared<const BrokenSnapshot>(whole()); };
   for (const char* target : {"/tile/0/000", "/tile/entries/000"}) {
     const ApiResponse response = get(target);
     EXPECT_EQ(response.status, 500U) << target;
@@ -269,7 +269,7 @@ TEST_F(HttpHandlerTest, StoreErrorReturns500AndIsNotCached) {
 
 TEST_F(HttpHandlerTest, ServesTablesOnceTheyAreBuilt) {
   EXPECT_EQ(get("/v1/today").status, 503U);
-  auto tables = tables::Database::open(parts_.tables(), tables::Database::Mode::kWrite);
+  auto tables = tables::Database::open(backend_.tables(), tables::Database::Mode::kWrite);
   ASSERT_TRUE(
       tables->run("CREATE TABLE tables (height INTEGER, clock TEXT);"
                   "INSERT INTO tables VALUES (12, '2007-01-31T00:00:00Z');"
@@ -300,7 +300,7 @@ TEST_F(HttpHandlerTest, ServesTablesOnceTheyAreBuilt) {
 }
 
 TEST_F(HttpHandlerTest, WaitForBlocksUntilTheTablesReachTheHeight) {
-  auto tables = tables::Database::open(parts_.tables(), tables::Database::Mode::kWrite);
+  auto tables = tables::Database::open(backend_.tables(), tables::Database::Mode::kWrite);
   ASSERT_TRUE(
       tables->run("PRAGMA journal_mode = WAL; CREATE TABLE tables (height INTEGER, clock TEXT);"
                   "INSERT INTO tables VALUES (12, '2007-01-31T00:00:00Z')"));
@@ -311,7 +311,7 @@ TEST_F(HttpHandlerTest, WaitForBlocksUntilTheTablesReachTheHeight) {
 }
 
 TEST_F(HttpHandlerTest, FailingQueryIsABadRequestAndNotARebuild) {
-  auto tables = tables::Database::open(parts_.tables(), tables::Database::Mode::kWrite);
+  auto tables = tables::Database::open(backend_.tables(), tables::Database::Mode::kWrite);
   ASSERT_TRUE(
       tables->run("CREATE TABLE tables (height INTEGER, clock TEXT); INSERT INTO tables VALUES (1, '');"
                   "CREATE VIEW total AS SELECT sum(9223372036854775807) FROM (SELECT 1 UNION ALL SELECT 2)"));
@@ -322,13 +322,13 @@ TEST_F(HttpHandlerTest, FailingQueryIsABadRequestAndNotARebuild) {
 }
 
 TEST_F(HttpHandlerTest, ClientChoosesTheStatusOfARefusal) {
-  parts_.submit = [](const std::string& envelope) -> Result<v1::SubmitResponse> {
+  backend_.submit = [](const std::string& envelope) -> Result<v1::SubmitResponse> {
     v1::SubmitResponse response;
     response.set_outcome(envelope == "good" ? v1::OUTCOME_FINAL : v1::OUTCOME_REFUSED);
     return response;
   };
   const auto post = [this](const std::string& target, const std::string& envelope) {
-    return handle_request(parts_, {.target = target, .posts = true, .body = envelope}).status;
+    return handle_request(backend_, {.target = target, .is_post = true, .body = envelope}).status;
   };
   EXPECT_EQ(post("/v1/envelope", "bad"), 200U);
   EXPECT_EQ(post("/v1/envelope?refused=422", "bad"), 422U);
@@ -337,23 +337,23 @@ TEST_F(HttpHandlerTest, ClientChoosesTheStatusOfARefusal) {
 }
 
 TEST_F(HttpHandlerTest, ReportsCorruptTablesToTheWriter) {
-  std::vector<Reason> told;
-  parts_.doubt_tables = [&](const Error& why) { told.push_back(why.reason); };
+  std::vector<Reason> reported;
+  backend_.report_table_error = [&](const Error& why) { reported.push_back(why.reason); };
   const auto write = [](const std::filesystem::path& file) { std::ofstream(file) << std::string(4'096, 'x'); };
-  write(parts_.tables());
+  write(backend_.tables());
   EXPECT_EQ(get("/v1/today").status, 503U);
-  EXPECT_EQ(told, std::vector{Reason::STORE_CORRUPT});
-  std::filesystem::remove(parts_.tables());
-  ASSERT_TRUE(tables::Database::open(parts_.tables(), tables::Database::Mode::kWrite)
+  EXPECT_EQ(reported, std::vector{Reason::STORE_CORRUPT});
+  std::filesystem::remove(backend_.tables());
+  ASSERT_TRUE(tables::Database::open(backend_.tables(), tables::Database::Mode::kWrite)
                   ->run("CREATE TABLE notes (number); CREATE TABLE tables (height, clock);"
                         "INSERT INTO tables VALUES (1, '')"));
-  write(parts_.refusals());
+  write(backend_.refusals());
   EXPECT_EQ(get("/v1/notes").status, 503U);
-  EXPECT_EQ(told, (std::vector{Reason::STORE_CORRUPT, Reason::STORE_CORRUPT}));
-  std::ofstream(parts_.refusals(), std::ios::trunc).close();
+  EXPECT_EQ(reported, (std::vector{Reason::STORE_CORRUPT, Reason::STORE_CORRUPT}));
+  std::ofstream(backend_.refusals(), std::ios::trunc).close();
   EXPECT_EQ(get("/v1/notes").status, 200U) << "nothing was refused yet";
   EXPECT_EQ(get("/v1/nothing").status, 404U);
-  EXPECT_EQ(told.size(), 2U) << "an invalid query is not corruption";
+  EXPECT_EQ(reported.size(), 2U) << "an invalid query is not corruption";
 }
 
 }  // namespace

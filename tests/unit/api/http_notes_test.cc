@@ -21,18 +21,18 @@ using testing::Not;
 class HttpNotesTest : public testing::Test {
  protected:
   void SetUp() override {
-    parts_.reader = [this](const auto&, const access::Check& may) -> Result<access::Reader> {
+    backend_.authorize = [this](const auto&, const access::Check& may) -> Result<access::Reader> {
       const Result<void> allowed = may(reader_);
       return allowed ? Result<access::Reader>(reader_) : std::unexpected(allowed.error());
     };
   }
-  ApiResponse get(const std::string& about) { return handle_request(parts_, {"/v1/office-notes?about=" + about}); }
+  ApiResponse get(const std::string& about) { return handle_request(backend_, {"/v1/office-notes?about=" + about}); }
   ApiResponse post(const std::string& body) {
-    return handle_request(parts_, {.target = "/v1/office-notes", .posts = true, .body = body});
+    return handle_request(backend_, {.target = "/v1/office-notes", .is_post = true, .body = body});
   }
 
   LogFixture log_{1};
-  HttpParts parts_ = log_.parts();
+  HttpBackend backend_ = log_.backend();
   access::Reader reader_{.scope = access::AccessScope::kEverything,
                          .key = PublicKey::from_bytes(std::string(PublicKey::kSize, 'k')),
                          .is_at_home = true};
@@ -85,21 +85,21 @@ TEST_F(HttpNotesTest, LimitsNotesPerCertificate) {
 }
 
 TEST_F(HttpNotesTest, AnEmptyFileIsANewDatabase) {
-  std::ofstream(parts_.notes()).close();
+  std::ofstream(backend_.notes()).close();
   EXPECT_EQ(post(R"({"about":"BW-0002601","text":"seen at the counter"})").status, 200U);
   EXPECT_THAT(get("BW-0002601").body, HasSubstr("seen at the counter"));
 }
 
 TEST_F(HttpNotesTest, ReportsAndKeepsACorruptFile) {
-  EXPECT_EQ(tables::notes_file_warning(parts_.notes()), "");
-  EXPECT_GT(std::filesystem::file_size(parts_.notes()), 0U);
+  EXPECT_EQ(tables::notes_file_warning(backend_.notes()), "");
+  EXPECT_GT(std::filesystem::file_size(backend_.notes()), 0U);
   const std::string damaged(4'096, 'x');
-  std::ofstream(parts_.notes()) << damaged;
+  std::ofstream(backend_.notes()) << damaged;
   const ApiResponse response = get("BW-0002601");
   EXPECT_EQ(response.status, 503U);
   EXPECT_THAT(response.body, HasSubstr("notes file"));
-  EXPECT_THAT(tables::notes_file_warning(parts_.notes()), HasSubstr("restore the file from a backup"));
-  EXPECT_EQ(std::filesystem::file_size(parts_.notes()), damaged.size());
+  EXPECT_THAT(tables::notes_file_warning(backend_.notes()), HasSubstr("restore the file from a backup"));
+  EXPECT_EQ(std::filesystem::file_size(backend_.notes()), damaged.size());
 }
 
 }  // namespace

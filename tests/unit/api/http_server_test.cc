@@ -24,10 +24,10 @@ using testing::HasSubstr;
 class HttpServerTest : public testing::Test {
  protected:
   LogFixture log_{300};
-  std::unique_ptr<HttpServer> server_ = start(log_.parts());
+  std::unique_ptr<HttpServer> server_ = start(log_.backend());
 
-  static std::unique_ptr<HttpServer> start(HttpParts parts) {
-    auto server = HttpServer::start("127.0.0.1:0", std::move(parts));
+  static std::unique_ptr<HttpServer> start(HttpBackend backend) {
+    auto server = HttpServer::start("127.0.0.1:0", std::move(backend));
     EXPECT_TRUE(server.has_value()) << server.error().to_string();
     return *std::move(server);
   }
@@ -78,8 +78,8 @@ TEST_F(HttpServerTest, HeadReturnsHeadersWithoutBody) {
 }
 
 /// Creates a tables file whose table `notes` has `count` rows.
-void write_notes(const HttpParts& parts, int count) {
-  auto tables = tables::Database::open(parts.tables(), tables::Database::Mode::kWrite);
+void write_notes(const HttpBackend& backend, int count) {
+  auto tables = tables::Database::open(backend.tables(), tables::Database::Mode::kWrite);
   const Result<void> done = tables->run(
       "CREATE TABLE tables (height INTEGER, clock TEXT); INSERT INTO tables VALUES (12, '2007-01-31');"
       "CREATE TABLE notes (key INTEGER PRIMARY KEY, text TEXT) WITHOUT ROWID;"
@@ -89,7 +89,7 @@ void write_notes(const HttpParts& parts, int count) {
 }
 
 TEST_F(HttpServerTest, DownloadHasAllRowsAndPageLinksToTheNext) {
-  write_notes(log_.parts(), 25'000);
+  write_notes(log_.backend(), 25'000);
   HttpClient client(server_->port());
   const auto lines = [](const HttpReply& reply) { return std::ranges::count(reply.body, '\n'); };
   const auto page = test::must(client.send_request("GET", "/v1/notes?format=csv&limit=10"));
@@ -117,7 +117,7 @@ TEST_F(HttpServerTest, LogStreamStartsWithChainIdAndSize) {
 TEST_F(HttpServerTest, AClientThatReconnectsBeforeItsFirstLeafMissesNone) {
   for (const std::size_t leaves : {0U, 100U}) {
     const LogFixture shorter(leaves);
-    const auto before = start(shorter.parts());
+    const auto before = start(shorter.backend());
     HttpClient first(before->port());
     first.send("GET /v1/log HTTP/1.1\r\nHost: n\r\n\r\n");
     const std::string opening = first.read_until("\n\n");
@@ -165,24 +165,25 @@ TEST_F(HttpServerTest, RejectsUnexpectedBodyAndCloses) {
 
 /// Returns a backend that parses registers with `read`. `at_home` sets whether callers belong to the node's
 /// participant.
-HttpParts with_reader(HttpParts parts, std::function<Result<std::string>(std::string_view)> read, bool at_home = true) {
-  parts.reader = [at_home](const auto&, const auto&) {
+HttpBackend with_reader(HttpBackend backend, std::function<Result<std::string>(std::string_view)> read,
+                        bool at_home = true) {
+  backend.authorize = [at_home](const auto&, const auto&) {
     return access::Reader{.scope = access::AccessScope::kEverything, .is_at_home = at_home};
   };
-  parts.status = [] {
+  backend.status = [] {
     v1::GetStatusResponse status;
     status.set_participant("BW");
     return status;
   };
-  parts.read_register = std::move(read);
-  return parts;
+  backend.read_register = std::move(read);
+  return backend;
 }
 std::string post_head(const std::string& path, std::size_t bytes, const std::string& more = "") {
   return "POST " + path + " HTTP/1.1\r\nHost: n\r\nContent-Length: " + std::to_string(bytes) + "\r\n" + more + "\r\n";
 }
 
 TEST_F(HttpServerTest, OnlyRegistersMayBeLarge) {
-  const auto server = start(with_reader(log_.parts(), [](auto body) { return std::to_string(body.size()); }));
+  const auto server = start(with_reader(log_.backend(), [](auto body) { return std::to_string(body.size()); }));
   constexpr std::size_t kLarge = 10UL * 1024 * 1024;
   HttpClient client(server->port());
   client.send(post_head("/v1/register", kLarge, "Expect: 100-continue\r\n"));
@@ -203,7 +204,7 @@ TEST_F(HttpServerTest, OnlyRegistersMayBeLarge) {
 }
 
 TEST_F(HttpServerTest, RejectsForeignRegisterBeforeReadingTheBody) {
-  const auto server = start(with_reader(log_.parts(), [](auto) { return "read"; }, false));
+  const auto server = start(with_reader(log_.backend(), [](auto) { return "read"; }, false));
   HttpClient client(server->port());
   client.send(post_head("/v1/register", 1'000, "Expect: 100-continue\r\n"));
   const auto reply = test::must(client.read());
@@ -215,7 +216,7 @@ TEST_F(HttpServerTest, LimitsConcurrentRegisterUploads) {
   constexpr int kSenders = 20;
   std::atomic<int> read{};
   std::atomic<int> refused{};
-  const auto server = start(with_reader(log_.parts(), [&](auto) {
+  const auto server = start(with_reader(log_.backend(), [&](auto) {
     while (refused < kSenders - registers::kReadersMax) std::this_thread::yield();
     return "{}";
   }));
@@ -368,9 +369,9 @@ TEST_F(HttpServerTest, PartialRequestDoesNotCountAsProgress) {
 
 TEST_F(HttpServerTest, EvictsUnreadResponsesForOtherClients) {
   // Each response is a quarter of the limit, and stays in the server's memory until its client reads it.
-  HttpParts parts = log_.parts();
-  parts.metrics = [] { return std::string(kHttpResponseBytesMax / 4, 'm'); };
-  const auto server = start(std::move(parts));
+  HttpBackend backend = log_.backend();
+  backend.metrics = [] { return std::string(kHttpResponseBytesMax / 4, 'm'); };
+  const auto server = start(std::move(backend));
   const auto request_metrics = [&](const char* from) {
     auto client = std::make_unique<HttpClient>(server->port(), from);
     client->send("GET /metrics HTTP/1.1\r\nHost: n\r\nConnection: close\r\n\r\n");
@@ -394,9 +395,9 @@ TEST_F(HttpServerTest, EvictsUnreadResponsesForOtherClients) {
 }
 
 TEST_F(HttpServerTest, RejectsResponseLargerThanTheByteLimit) {
-  HttpParts parts = log_.parts();
-  parts.metrics = [] { return std::string(kHttpResponseBytesMax + 1, 'm'); };
-  const auto server = start(std::move(parts));
+  HttpBackend backend = log_.backend();
+  backend.metrics = [] { return std::string(kHttpResponseBytesMax + 1, 'm'); };
+  const auto server = start(std::move(backend));
   HttpClient client(server->port());
   EXPECT_EQ(client.send_request("GET", "/metrics")->status, 503U);
   EXPECT_EQ(client.send_request("GET", "/livez")->status, 200U);
@@ -429,7 +430,7 @@ TEST_F(HttpServerTest, StoppingEndsConnections) {
 TEST_F(HttpServerTest, ReportsAddressesThatCannotBeBound) {
   for (const std::string& address :
        {std::string("nonsense"), std::string("192.0.2.1:0"), "127.0.0.1:" + std::to_string(server_->port())}) {
-    const Error error = test::error_of(HttpServer::start(address, log_.parts()));
+    const Error error = test::error_of(HttpServer::start(address, log_.backend()));
     EXPECT_EQ(error.reason, Reason::BAD_CONFIGURATION);
     EXPECT_EQ(error.field, "listen_http");
   }

@@ -36,16 +36,16 @@ ValidatorSet LogFixture::log_validators() {
   return ValidatorSet(validators);
 }
 
-HttpParts LogFixture::parts() const {
+HttpBackend LogFixture::backend() const {
   return {.snapshot = [this] { return store_->snapshot(); },
           .checkpoint = [] { return ServedCheckpoint{"note\n", "note, cosigned\n", log_validators()}; },
           .metrics = [] { return std::string("figures\n"); },
           .readiness = [] { return Readiness{true, ""}; },
           .genesis = [] { return std::string("{}"); },
-          .reader = [](const auto&, const auto&) { return access::Reader{access::AccessScope::kEverything}; },
+          .authorize = [](const auto&, const auto&) { return access::Reader{access::AccessScope::kEverything}; },
           .tables = [this] { return folder_.path() / "tables.sqlite"; },
           .refusals = [this] { return folder_.path() / "refusals.sqlite"; },
-          .doubt_tables = [](const Error&) {},
+          .report_table_error = [](const Error&) {},
           .notes = [this] { return folder_.path() / "notes.sqlite"; }};
 }
 

@@ -22,7 +22,7 @@ class LogFixture {
   static ValidatorSet log_validators();
   /// Returns a backend over this store. It is always ready, and serves fixed texts: checkpoint "note\n" ("note,
   /// cosigned\n" with cosignatures), metrics "figures\n" and genesis "{}".
-  [[nodiscard]] HttpParts parts() const;
+  [[nodiscard]] HttpBackend backend() const;
   [[nodiscard]] const std::vector<std::string>& leaves() const { return leaves_; }
 
  private:

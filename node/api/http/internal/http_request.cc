@@ -21,7 +21,7 @@ using boost::beast::iequals;
 
 // HTTP/1.1 requires exactly one Host header, even with an absolute target. A node has no virtual hosts, so the value
 // matters only for access control.
-bool has_good_host(const HttpRequest& request) {
+bool has_valid_host(const HttpRequest& request) {
   const auto lines = request.count(http::field::host);
   if (lines == 0) return request.version() < kHttp11;
   const auto host = request[http::field::host];
@@ -29,51 +29,51 @@ bool has_good_host(const HttpRequest& request) {
 }
 
 /// The path and the host name of a request.
-struct Place {
+struct RequestTarget {
   std::string path;
   std::string host;
 };
 
 // Parses a target of the form "/path" or "http://host/path". In the second form, the host overrides the Host header.
-std::optional<Place> place_of(const HttpRequest& request) {
+std::optional<RequestTarget> parse_target(const HttpRequest& request) {
   const std::string_view target(request.target().data(), request.target().size());
   const auto field = request[http::field::host];
   if (target.starts_with('/')) {
     auto named = parse_http_authority({field.data(), field.size()});
-    return Place{std::string(target), named ? std::move(named->host) : ""};
+    return RequestTarget{std::string(target), named ? std::move(named->host) : ""};
   }
   auto url = parse_http_url(target);
-  return url ? std::optional(Place{std::move(url->target), std::move(url->server.host)}) : std::nullopt;
+  return url ? std::optional(RequestTarget{std::move(url->target), std::move(url->server.host)}) : std::nullopt;
 }
 
 bool is_forwarded(const HttpRequest& request) {
-  return std::ranges::any_of(kProxyFields,
+  return std::ranges::any_of(kProxyHeaders,
                              [&](std::string_view name) { return request.count({name.data(), name.size()}) > 0; });
 }
 
 // Returns true if the parameters contain a zero weight such as ";q=0.0", which means that the coding is unacceptable.
-bool is_refused(const http::param_list& parameters) {
+bool has_zero_quality(const http::param_list& parameters) {
   return std::ranges::any_of(parameters, [](const auto& parameter) {
     return iequals(parameter.first, "q") && parameter.second.find_first_not_of("0.") == std::string_view::npos;
   });
 }
 
 // Without an Accept-Encoding header, the response is not compressed: the client of release 0.1.0 cannot decompress it.
-bool takes_gzip(const HttpRequest& request) {
+bool accepts_gzip(const HttpRequest& request) {
   bool any = false;
   const auto [first, last] = request.equal_range(http::field::accept_encoding);
   for (auto line = first; line != last; ++line) {
     for (const auto& [coding, parameters] : http::ext_list(line->value())) {
-      if (iequals(coding, "gzip") || iequals(coding, "x-gzip")) return !is_refused(parameters);
-      if (coding == "*") any = !is_refused(parameters);
+      if (iequals(coding, "gzip") || iequals(coding, "x-gzip")) return !has_zero_quality(parameters);
+      if (coding == "*") any = !has_zero_quality(parameters);
     }
   }
   return any;
 }
 
 std::string bearer_token(const HttpRequest& request) {
-  const auto shown = request[http::field::authorization];
-  const std::string_view text(shown.data(), shown.size());
+  const auto header = request[http::field::authorization];
+  const std::string_view text(header.data(), header.size());
   return std::string(text.starts_with(kBearer) ? text.substr(kBearer.size()) : "");
 }
 
@@ -83,24 +83,24 @@ std::expected<ApiRequest, ApiResponse> parse_request(const HttpRequest& request)
   const auto refuse = [](unsigned status, std::string sentence) {
     return std::unexpected(text_response(status, std::move(sentence)));
   };
-  if (!has_good_host(request)) return refuse(400, "HTTP/1.1 asks for one line such as Host: 192.0.2.7:7300");
+  if (!has_valid_host(request)) return refuse(400, "HTTP/1.1 asks for one line such as Host: 192.0.2.7:7300");
   if (request.method() == http::verb::unknown) return refuse(501, "nobody here knows this method");
-  auto place = place_of(request);
-  if (!place) return refuse(400, "the target must begin with / or http://");
-  const std::string_view path = std::string_view(place->path).substr(0, place->path.find('?'));
-  const bool posts = request.method() == http::verb::post && takes_posts(path);
+  auto parsed_target = parse_target(request);
+  if (!parsed_target) return refuse(400, "the target must begin with / or http://");
+  const std::string_view path = std::string_view(parsed_target->path).substr(0, parsed_target->path.find('?'));
+  const bool posts = request.method() == http::verb::post && accepts_post(path);
   if (!posts && request.method() != http::verb::get && request.method() != http::verb::head)
     return refuse(405, "everything here is read by GET or HEAD; signed envelopes are posted to /v1/envelope");
-  return ApiRequest{.target = std::move(place->path),
+  return ApiRequest{.target = std::move(parsed_target->path),
                     .user_agent = std::string(request[http::field::user_agent]),
-                    .takes_gzip = takes_gzip(request),
+                    .accepts_gzip = accepts_gzip(request),
                     .caller = {.address = {},
                                .access_token = bearer_token(request),
-                               .host = std::move(place->host),
+                               .host = std::move(parsed_target->host),
                                .forwarded = is_forwarded(request)},
                     .forwarded_for = std::string(request["X-Forwarded-For"]),
-                    .last_event = std::string(request["Last-Event-ID"]),
-                    .posts = posts};
+                    .last_event_id = std::string(request["Last-Event-ID"]),
+                    .is_post = posts};
 }
 
 }  // namespace kimberlite::api

@@ -34,11 +34,11 @@ constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
 constexpr std::chrono::milliseconds kLingerTimeout{2'000};
 constexpr std::size_t kLingerBytesMax = registers::kReaderRequestBytesMax;
 /// Text responses up to this size are not compressed.
-constexpr std::size_t kCompressedFrom = 1'000;
+constexpr std::size_t kCompressionThresholdBytes = 1'000;
 /// How often an event stream polls for new leaves, and how long it may be idle before it sends a comment line to detect
 /// a disconnected client.
-constexpr std::chrono::milliseconds kEventsEvery{200};
-constexpr std::chrono::seconds kSilenceMax{15};
+constexpr std::chrono::milliseconds kEventPollInterval{200};
+constexpr std::chrono::seconds kHeartbeatInterval{15};
 
 /// Returns the HTTP status for a request that cannot be parsed.
 unsigned refused_status(const error_code& error) {
@@ -108,7 +108,7 @@ void HttpSession::run() {
   client_ = stream_.tcp().socket().remote_endpoint(gone).address();
   slot_ = shared_.connections.acquire(client_, 1, [weak = weak_from_this(), executor = stream_.get_executor()] {
     boost::asio::post(executor, [weak] {
-      if (const auto self = weak.lock()) self->abandon();
+      if (const auto self = weak.lock()) self->reset_connection();
     });
   });
   if (!slot_) return;
@@ -122,11 +122,11 @@ void HttpSession::run() {
 // Returns a callback that resets the connection when the current response is evicted. The callback checks the
 // response's number, because the posted reset may run after the next response has started.
 std::function<void()> HttpSession::eviction_callback() {
-  const auto abandon = [weak = weak_from_this(), answer = response_count_] {
+  const auto reset_if_current = [weak = weak_from_this(), answer = response_count_] {
     const auto self = weak.lock();
-    if (self && self->body_slot_ && self->response_count_ == answer) self->abandon();
+    if (self && self->body_slot_ && self->response_count_ == answer) self->reset_connection();
   };
-  return [abandon, executor = stream_.get_executor()] { boost::asio::post(executor, abandon); };
+  return [reset_if_current, executor = stream_.get_executor()] { boost::asio::post(executor, reset_if_current); };
 }
 
 // Reserves `bytes` for the response body and, for a streamed download, a download slot. Returns false if either is
@@ -141,7 +141,7 @@ bool HttpSession::acquire_body_slots(std::size_t bytes, bool is_file) {
 }
 
 // Closes with a TCP reset, so that the kernel frees the unsent data at once.
-void HttpSession::abandon() {
+void HttpSession::reset_connection() {
   reset_on_close(stream_.tcp().socket(), true);
   stream_.tcp().close();
 }
@@ -172,7 +172,7 @@ void HttpSession::on_request(const error_code& error) {
   const bool has_body = !parser_->is_done();
   auto api_request = parse_request(parser_->get());
   if (api_request) api_request->caller.address = client_;
-  if (api_request && api_request->posts) return start_body(*std::move(api_request));
+  if (api_request && api_request->is_post) return start_body(*std::move(api_request));
   const HttpRequest request = parser_->release();
   if (has_body && is_read_only(request.method()))
     return start_response(text_response(400, "a GET or HEAD has no body"), request, false);
@@ -191,7 +191,7 @@ void HttpSession::start_body(ApiRequest api_request) {
   const std::size_t bytes_max = is_register ? registers::kReaderRequestBytesMax : kHttpPostBytesMax;
   registers::ReaderPlace reader_slot;
   if (is_register) {
-    if (auto refusal = register_refusal(shared_.parts, api_request.caller))
+    if (auto refusal = check_register_upload(shared_.backend, api_request.caller))
       return start_response(*std::move(refusal), request, false);
     auto taken = registers::take_reader_place();
     if (!taken) return start_response(error_response(taken.error()), request, false);
@@ -229,16 +229,16 @@ void HttpSession::read_body(ApiRequest api_request, registers::ReaderPlace reade
 }
 
 void HttpSession::respond(const ApiRequest& api_request, const HttpRequest& request, bool keep_alive) {
-  ApiResponse response = handle_request(shared_.parts, api_request);
+  ApiResponse response = handle_request(shared_.backend, api_request);
   const bool is_text = response.content_type.starts_with("text/") || response.content_type == "application/json";
-  if (api_request.takes_gzip && is_text && response.encoding.empty() && !response.rest &&
-      response.body.size() > kCompressedFrom) {
+  if (api_request.accepts_gzip && is_text && response.encoding.empty() && !response.next_chunk &&
+      response.body.size() > kCompressionThresholdBytes) {
     response.body = gzip(response.body);
     response.encoding = "gzip";
     response.vary = "Accept-Encoding";
   }
   const bool sends_body = request.method() != http::verb::head && !response.body.empty();
-  if (sends_body && !acquire_body_slots(response.body.capacity(), response.rest != nullptr))
+  if (sends_body && !acquire_body_slots(response.body.capacity(), response.next_chunk != nullptr))
     response = text_response(503, "too many large answers are being sent: try again");
   start_response(std::move(response), request, keep_alive);
 }
@@ -257,9 +257,9 @@ void HttpSession::start_response(ApiResponse response, const HttpRequest& reques
   if (response.status == 401) response_.set(http::field::www_authenticate, "Bearer");
   if (response.status == 405) response_.set(http::field::allow, "GET, HEAD");
   if (response.status == 503) response_.set(http::field::retry_after, "1");
-  for (const auto& [name, value] : response.fields) response_.set(beast_view(name), beast_view(value));
+  for (const auto& [name, value] : response.headers) response_.set(beast_view(name), beast_view(value));
   response_.keep_alive(keep_alive);
-  if (response.rest) return start_file(std::move(response), request.method() != http::verb::head);
+  if (response.next_chunk) return start_file(std::move(response), request.method() != http::verb::head);
   response_.content_length(response.body.size());
   if (request.method() != http::verb::head) response_.body() = std::move(response.body);
   serializer_.emplace(response_);
@@ -290,7 +290,7 @@ void HttpSession::start_file(ApiResponse response, bool has_body) {
   std::ostringstream head;
   head << response_.base();
   if (!has_body) return write_file_piece(head.str());
-  rest_ = std::move(response.rest);
+  next_chunk_ = std::move(response.next_chunk);
   write_file_piece(head.str() + chunk_of(response.body, chunked));
 }
 
@@ -301,11 +301,11 @@ void HttpSession::write_file_piece(std::string text) {
                            [self = shared_from_this()](const error_code& error, std::size_t) {
                              if (error) return self->stream_.tcp().close();
                              self->record_progress();
-                             if (!self->rest_) return self->finish_response();
-                             const auto piece = self->rest_();
+                             if (!self->next_chunk_) return self->finish_response();
+                             const auto piece = self->next_chunk_();
                              // Reset without sending the final chunk, so that the client detects the truncation.
-                             if (!piece) return self->abandon();
-                             if (piece->empty()) self->rest_ = nullptr;
+                             if (!piece) return self->reset_connection();
+                             if (piece->empty()) self->next_chunk_ = nullptr;
                              self->write_file_piece(chunk_of(*piece, self->response_.chunked()));
                            });
 }
@@ -325,13 +325,13 @@ void HttpSession::finish_response() {
 }
 
 void HttpSession::start_events(const ApiRequest& api_request, const HttpRequest& request) {
-  authorizer_.emplace(api_request.caller, shared_.parts.reader);
-  const Result<void> may = authorizer_->may_read();
-  const LogSize now = shared_.parts.snapshot()->tip().log_size;
+  authorizer_.emplace(api_request.caller, shared_.backend.authorize);
+  const Result<void> allowed = authorizer_->may_read();
+  const LogSize now = shared_.backend.snapshot()->tip().log_size;
   auto events = LogEvents::from_request(api_request, now);
-  if (!may || !events)
-    return start_response(error_response(may ? events.error() : may.error()), request, request.keep_alive());
-  const std::string first = events->first(tagged_digest(kGenesisTag, shared_.parts.genesis()), now);
+  if (!allowed || !events)
+    return start_response(error_response(allowed ? events.error() : allowed.error()), request, request.keep_alive());
+  const std::string first = events->opening_event(tagged_digest(kGenesisTag, shared_.backend.genesis()), now);
   const bool has_body = request.method() != http::verb::head;
   if (has_body) events_ = *std::move(events);
   write_event_text(
@@ -341,14 +341,14 @@ void HttpSession::start_events(const ApiRequest& api_request, const HttpRequest&
 }
 
 void HttpSession::write_events() {
-  const auto snapshot = shared_.parts.snapshot();
+  const auto snapshot = shared_.backend.snapshot();
   if (events_->has_more(*snapshot))
-    if (const Result<void> may = authorizer_->may_read(); !may) return end_events(may.error());
+    if (const Result<void> allowed = authorizer_->may_read(); !allowed) return end_events(allowed.error());
   auto text = events_->next(*snapshot);
   if (!text) return end_events(text.error());
-  if (text->empty() && std::chrono::steady_clock::now() - event_time_ > kSilenceMax) *text = ":\n\n";
+  if (text->empty() && std::chrono::steady_clock::now() - event_time_ > kHeartbeatInterval) *text = ":\n\n";
   if (!text->empty()) return write_event_text(*std::move(text));
-  event_timer_.expires_after(kEventsEvery);
+  event_timer_.expires_after(kEventPollInterval);
   event_timer_.async_wait([self = shared_from_this()](const error_code& error) {
     if (!error) self->write_events();
   });
@@ -357,7 +357,7 @@ void HttpSession::write_events() {
 // Sends the reason as an "ended" event, which clients do not mistake for a leaf, and closes the connection.
 void HttpSession::end_events(const Error& why) {
   events_.reset();
-  write_event_text(LogEvents::last(why));
+  write_event_text(LogEvents::closing_event(why));
 }
 
 void HttpSession::write_event_text(std::string text) {
@@ -387,7 +387,7 @@ void HttpSession::linger(std::size_t bytes_read) {
 void HttpSession::release_body() {
   std::string().swap(response_.body());  // unlike clear(), frees the memory
   std::string().swap(file_piece_);
-  rest_ = nullptr;
+  next_chunk_ = nullptr;
   if (const auto slot = std::exchange(body_slot_, std::nullopt)) shared_.bodies.release(*slot);
   if (const auto slot = std::exchange(file_slot_, std::nullopt)) shared_.files.release(*slot);
 }

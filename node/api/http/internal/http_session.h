@@ -29,10 +29,10 @@ namespace kimberlite::api {
 
 /// State shared by all sessions of a server. It must outlive the sessions.
 struct HttpShared {
-  HttpParts parts;
+  HttpBackend backend;
   SlotPool connections{kHttpConnectionsMax};
   SlotPool bodies{kHttpResponseBytesMax};  ///< bytes of the responses being sent
-  SlotPool files{kTableFilesMax};          ///< streamed downloads
+  SlotPool files{kTableDownloadsMax};      ///< streamed downloads
 };
 
 class HttpSession : public std::enable_shared_from_this<HttpSession> {
@@ -71,7 +71,7 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   void record_progress();
   bool acquire_body_slots(std::size_t bytes, bool is_file);
   void release_body();
-  void abandon();
+  void reset_connection();
 
   HttpShared& shared_;
   HttpStream stream_;
@@ -81,11 +81,11 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   std::optional<boost::beast::http::request_parser<boost::beast::http::string_body>> body_;
   Response response_;
   std::optional<Serializer> serializer_;
-  std::function<Result<std::string>()> rest_;   ///< produces the chunks of a streamed download
-  std::string file_piece_;                      ///< the chunk being sent
-  std::optional<LogEvents> events_;             ///< set while an event stream is open
-  std::optional<StreamAuthorizer> authorizer_;  ///< rechecks the event stream's access rights
-  std::string event_text_;                      ///< the events being sent
+  std::function<Result<std::string>()> next_chunk_;  ///< produces the chunks of a streamed download
+  std::string file_piece_;                           ///< the chunk being sent
+  std::optional<LogEvents> events_;                  ///< set while an event stream is open
+  std::optional<StreamAuthorizer> authorizer_;       ///< rechecks the event stream's access rights
+  std::string event_text_;                           ///< the events being sent
   boost::asio::steady_timer event_timer_;
   std::chrono::steady_clock::time_point event_time_;  ///< time of the last write to the event stream
   boost::asio::ip::address client_;

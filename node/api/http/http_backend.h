@@ -30,7 +30,7 @@ struct Readiness {
   bool ready{};
   std::string why;
   std::vector<std::string> warnings = {};  ///< problems for the operator to fix, one sentence each
-  std::string tables_old = {};             ///< why the tables lag behind the log; empty if they are current
+  std::string tables_stale_reason = {};    ///< why the tables lag behind the log; empty if they are current
 };
 
 /// The checkpoint that is served to clients.
@@ -42,7 +42,7 @@ struct ServedCheckpoint {
 
 /// The node's functions that the HTTP handlers call. All are called on HTTP threads and must be thread-safe. The last
 /// five may block, for at most kHttpWaitMs.
-struct HttpParts {
+struct HttpBackend {
   std::function<std::shared_ptr<const storage::Snapshot>()> snapshot;
   std::function<ServedCheckpoint()> checkpoint;
   /// Returns the metrics in Prometheus text format.
@@ -50,17 +50,17 @@ struct HttpParts {
   std::function<Readiness()> readiness;
   /// Returns the genesis document.
   std::function<std::string()> genesis;
-  /// Authenticates the caller and applies the access check, like `runtime::Node::reader`.
-  std::function<Result<access::Reader>(const access::Caller& caller, const access::Check& may)> reader;
+  /// Authenticates the caller and applies the access check, like `runtime::Node::authorize`.
+  std::function<Result<access::Reader>(const access::Caller& caller, const access::Check& check_access)> authorize;
   /// Returns the path of the SQLite file with the node's tables (node/tables/).
   std::function<std::filesystem::path()> tables;
   /// Returns the path of the SQLite file that records the envelopes that this node refused.
   std::function<std::filesystem::path()> refusals;
   /// Pool of connections to the tables file and the refusals file.
-  std::shared_ptr<tables::WaitingTables> waiting_tables = std::make_shared<tables::WaitingTables>();
+  std::shared_ptr<tables::WaitingTables> table_connections = std::make_shared<tables::WaitingTables>();
   /// Reports an error from the tables file or the refusals file as suspected corruption, like
-  /// `runtime::Node::doubt_tables`.
-  std::function<void(const Error& why)> doubt_tables;
+  /// `runtime::Node::report_table_error`.
+  std::function<void(const Error& why)> report_table_error;
   /// Returns the path of the SQLite file with the office notes.
   std::function<std::filesystem::path()> notes;
   /// Parses an uploaded register in a separate process and returns the JSON result, like
@@ -81,6 +81,6 @@ struct HttpParts {
 };
 
 /// Returns a backend that calls `node`. The node must outlive the backend.
-HttpParts http_parts_of(runtime::Node& node);
+HttpBackend make_http_backend(runtime::Node& node);
 
 }  // namespace kimberlite::api

@@ -12,11 +12,11 @@ namespace kimberlite::api {
 /// Calls the blocking function `fetch` and formats its result with `write`. Each call site allows kBlockingRequestsMax
 /// concurrent calls; further calls get an OVERLOADED response.
 template <typename Fetch, typename Write>
-ApiResponse waited(const Fetch& fetch, const Write& write) {
-  static std::counting_semaphore<kBlockingRequestsMax> turns(kBlockingRequestsMax);
-  if (!turns.try_acquire())
+ApiResponse respond_blocking(const Fetch& fetch, const Write& write) {
+  static std::counting_semaphore<kBlockingRequestsMax> permits(kBlockingRequestsMax);
+  if (!permits.try_acquire())
     return error_response({Reason::OVERLOADED, "node", "too many answers are being waited for; try again"});
-  const absl::Cleanup leave = [] { turns.release(); };
+  const absl::Cleanup release_permit = [] { permits.release(); };
   const auto result = fetch();
   return result ? write(*result) : error_response(result.error());
 }

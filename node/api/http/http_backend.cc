@@ -1,4 +1,4 @@
-#include "node/api/http/http_parts.h"
+#include "node/api/http/http_backend.h"
 
 #include <chrono>
 #include <future>
@@ -97,32 +97,33 @@ Result<v1::GetStatusResponse> status(runtime::Node& node) {
 
 }  // namespace
 
-HttpParts http_parts_of(runtime::Node& node) {
-  return {.snapshot = [&node] { return node.snapshot(); },
-          .checkpoint =
-              [&node] {
-                auto [note, validators] = node.checkpoints().shown(runtime::NodeClock::now());
-                return ServedCheckpoint{std::move(note.bytes), std::move(note.cosigned), std::move(validators)};
-              },
-          .metrics = [&node] { return node.metrics(); },
-          .readiness =
-              [&node] {
-                auto status = node.status();
-                return Readiness{status.core.progressing, std::move(status.core.why), std::move(status.warnings),
-                                 std::move(status.tables_old)};
-              },
-          .genesis = [&node] { return node.genesis().bytes; },
-          .reader = [&node](const auto& caller, const auto& may) { return node.reader(caller, may); },
-          .tables = [&node] { return node.tables(); },
-          .refusals = [&node] { return node.refusals(); },
-          .doubt_tables = [&node](const Error& why) { node.report_table_error(why); },
-          .notes = [&node] { return node.notes(); },
-          .read_register = [](std::string_view request) { return registers::run_reader_process(request); },
-          .status = [&node] { return status(node); },
-          .submit = [&node](const std::string& signed_envelope) { return submit(node, signed_envelope); },
-          .submit_many = [&node](const auto& signed_envelopes) { return submit_many(node, signed_envelopes); },
-          .find = [&node](const Digest& id) { return find(node, id); },
-          .prove = [&node](const std::string& key) { return prove(node, key); }};
+HttpBackend make_http_backend(runtime::Node& node) {
+  return {
+      .snapshot = [&node] { return node.snapshot(); },
+      .checkpoint =
+          [&node] {
+            auto [note, validators] = node.checkpoints().shown(runtime::NodeClock::now());
+            return ServedCheckpoint{std::move(note.bytes), std::move(note.cosigned), std::move(validators)};
+          },
+      .metrics = [&node] { return node.metrics(); },
+      .readiness =
+          [&node] {
+            auto status = node.status();
+            return Readiness{status.core.progressing, std::move(status.core.why), std::move(status.warnings),
+                             std::move(status.tables_old)};
+          },
+      .genesis = [&node] { return node.genesis().bytes; },
+      .authorize = [&node](const auto& caller, const auto& check_access) { return node.reader(caller, check_access); },
+      .tables = [&node] { return node.tables(); },
+      .refusals = [&node] { return node.refusals(); },
+      .report_table_error = [&node](const Error& why) { node.report_table_error(why); },
+      .notes = [&node] { return node.notes(); },
+      .read_register = [](std::string_view request) { return registers::run_reader_process(request); },
+      .status = [&node] { return status(node); },
+      .submit = [&node](const std::string& signed_envelope) { return submit(node, signed_envelope); },
+      .submit_many = [&node](const auto& signed_envelopes) { return submit_many(node, signed_envelopes); },
+      .find = [&node](const Digest& id) { return find(node, id); },
+      .prove = [&node](const std::string& key) { return prove(node, key); }};
 }
 
 }  // namespace kimberlite::api
