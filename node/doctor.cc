@@ -37,14 +37,14 @@ namespace http = boost::beast::http;
 
 class Report {
  public:
-  void good(const char* subject, const std::string& what) const { print("ok", subject, what); }
-  void bad(const char* subject, const std::string& what) {
+  void ok(const char* subject, const std::string& what) const { print("ok", subject, what); }
+  void problem(const char* subject, const std::string& what) {
     healthy_ = false;
     print("MEND", subject, what);
   }
   /// Reports `warning` as a problem, or `otherwise` as a passed check if the warning is empty.
-  void tell(const char* subject, const std::string& warning, const std::string& otherwise) {
-    warning.empty() ? good(subject, otherwise) : bad(subject, warning);
+  void check(const char* subject, const std::string& warning, const std::string& otherwise) {
+    warning.empty() ? ok(subject, otherwise) : problem(subject, warning);
   }
   [[nodiscard]] bool healthy() const { return healthy_; }
 
@@ -56,7 +56,7 @@ class Report {
 };
 
 template <typename Stream>
-std::string get_readyz(Stream& stream, boost::beast::tcp_stream& line, asio::io_context& context) {
+std::string get_readyz(Stream& stream, boost::beast::tcp_stream& connection, asio::io_context& context) {
   http::request<http::string_body> request{http::verb::get, "/readyz", 11};
   request.set(http::field::host, "localhost");
   http::response<http::string_body> response;
@@ -68,12 +68,12 @@ std::string get_readyz(Stream& stream, boost::beast::tcp_stream& line, asio::io_
                      [&](const boost::system::error_code& unread, std::size_t) { error = unread; });
   });
   context.run();
-  line.close();
+  connection.close();
   return error ? std::string() : response.body();
 }
 
 /// Returns the body of the local node's /readyz response, or an empty string if the node does not respond.
-std::string readiness(const runtime::Configuration& configuration) {
+std::string fetch_readiness(const runtime::Configuration& configuration) {
   constexpr std::chrono::seconds kTimeout{10};
   const auto address = parse_host_port(configuration.listen_http, "listen.http");
   if (!address) return {};
@@ -86,17 +86,17 @@ std::string readiness(const runtime::Configuration& configuration) {
   // Skips TLS verification: this is a health check of the local node.
   asio::ssl::context tls(asio::ssl::context::tls_client);
   asio::ssl::stream<boost::beast::tcp_stream> stream(context, tls);
-  boost::beast::tcp_stream& line = stream.next_layer();
-  line.expires_after(kTimeout);
-  line.connect(endpoints, error);
+  boost::beast::tcp_stream& connection = stream.next_layer();
+  connection.expires_after(kTimeout);
+  connection.connect(endpoints, error);
   if (error) return {};
-  if (configuration.tls_certificate_file.empty()) return get_readyz(line, line, context);
+  if (configuration.tls_certificate_file.empty()) return get_readyz(connection, connection, context);
   stream.handshake(asio::ssl::stream_base::client, error);
-  return error ? std::string() : get_readyz(stream, line, context);
+  return error ? std::string() : get_readyz(stream, connection, context);
 }
 
 /// Returns a warning if the kernel reports that the clock is not synchronised, and otherwise an empty string.
-std::string clock_trouble() {
+std::string clock_warning() {
   timex state{};
   const int status = adjtimex(&state);
   const bool unknown = status < 0;
@@ -105,17 +105,17 @@ std::string clock_trouble() {
              : "the kernel knows of nothing that keeps this machine's clock right: install chrony or systemd-timesyncd";
 }
 
-void examine_node(const runtime::Configuration& configuration, std::string said, Report& report) {
-  if (said.empty())
-    return report.bad("node", "no answer at " + configuration.listen_http +
-                                  ": is it running? `systemctl status kimberlited` says why not");
-  for (bool first = true; !said.empty(); first = false) {
-    const std::string line = said.substr(0, said.find('\n'));
-    said.erase(0, line.size() + 1);
+void examine_node(const runtime::Configuration& configuration, std::string response, Report& report) {
+  if (response.empty())
+    return report.problem("node", "no answer at " + configuration.listen_http +
+                                      ": is it running? `systemctl status kimberlited` says why not");
+  for (bool first = true; !response.empty(); first = false) {
+    const std::string line = response.substr(0, response.find('\n'));
+    response.erase(0, line.size() + 1);
     if (first && line == "ready")
-      report.good("node", "makes progress");
+      report.ok("node", "makes progress");
     else if (!line.empty())
-      report.bad("node", line);
+      report.problem("node", line);
   }
 }
 
@@ -151,50 +151,51 @@ void examine_permissions(const std::filesystem::path& file, const runtime::Confi
   for (const std::filesystem::path& path : {file, configuration.genesis_file, configuration.key_file,
                                             configuration.tls_certificate_file, configuration.tls_key_file}) {
     if (!path.empty() && ::access(path.c_str(), R_OK) != 0 && errno == EACCES)
-      return report.bad("permissions",
-                        user + " cannot read " + path.string() + ": fix the owner or mode of the file and its folders");
+      return report.problem("permissions", user + " cannot read " + path.string() +
+                                               ": fix the owner or mode of the file and its folders");
   }
   if (const auto path = inaccessible_data(configuration.data_dir))
-    return report.bad("permissions", user + " cannot read and write " + path->string() +
-                                         ": fix its owner or mode, and check that the disk is not mounted read-only");
-  report.good("permissions", user + " can use the node's files");
+    return report.problem("permissions",
+                          user + " cannot read and write " + path->string() +
+                              ": fix its owner or mode, and check that the disk is not mounted read-only");
+  report.ok("permissions", user + " can use the node's files");
 }
 
 /// Checks the store only if the node is stopped. A running node has already passed that check, and keeps changing the
 /// store.
 void examine_identity_and_store(const runtime::Configuration& configuration, bool running, Report& report) {
   const auto identity = runtime::read_identity(configuration);
-  if (!identity) return report.bad("identity", identity.error().to_string());
+  if (!identity) return report.problem("identity", identity.error().to_string());
   const std::string description = configuration.participant + ", key " + identity->key.public_key().hex() +
                                   ", network " + identity->genesis.chain_id.hex();
-  if (running) return report.good("identity", description);
+  if (running) return report.ok("identity", description);
   const auto [height, key_owner] = runtime::check_stopped_node(configuration, *identity, runtime::wall_now_ms());
-  report.tell("identity", key_owner ? "" : key_owner.error().to_string(), description);
-  if (!height) return report.bad("store", height.error().to_string());
-  report.good("store", *height ? "belongs to this network, height " + std::to_string((*height)->value)
-                               : std::string("the node creates it when it starts"));
+  report.check("identity", key_owner ? "" : key_owner.error().to_string(), description);
+  if (!height) return report.problem("store", height.error().to_string());
+  report.ok("store", *height ? "belongs to this network, height " + std::to_string((*height)->value)
+                             : std::string("the node creates it when it starts"));
 }
 
 void examine_disk(const runtime::Configuration& configuration, Report& report) {
   const auto free = runtime::free_bytes(existing_folder(configuration.data_dir));
-  if (!free) return report.bad("disk", "cannot read the free space of " + configuration.data_dir.string());
-  report.tell("disk", runtime::disk_warning(free, 0, {}, {}), std::to_string(*free >> 20) + " MiB free");
+  if (!free) return report.problem("disk", "cannot read the free space of " + configuration.data_dir.string());
+  report.check("disk", runtime::disk_warning(free, 0, {}, {}), std::to_string(*free >> 20) + " MiB free");
 }
 
 }  // namespace
 
-bool examine(const std::filesystem::path& file, const runtime::Configuration& configuration) {
+bool run_doctor(const std::filesystem::path& file, const runtime::Configuration& configuration) {
   Report report;
-  const std::string node_response = readiness(configuration);
+  const std::string node_response = fetch_readiness(configuration);
   examine_permissions(file, configuration, report);
   examine_identity_and_store(configuration, !node_response.empty(), report);
-  report.tell("clock", clock_trouble(), "is kept right");
+  report.check("clock", clock_warning(), "is kept right");
   examine_disk(configuration, report);
   if (!configuration.tls_certificate_file.empty()) {
     const auto end = runtime::certificate_end(configuration.tls_certificate_file);
-    report.tell("certificate",
-                end ? runtime::certificate_warning(*end, runtime::wall_now_ms()) : end.error().to_string(),
-                "holds for more than " + std::to_string(runtime::kCertificateWarningDays) + " days");
+    report.check("certificate",
+                 end ? runtime::certificate_warning(*end, runtime::wall_now_ms()) : end.error().to_string(),
+                 "holds for more than " + std::to_string(runtime::kCertificateWarningDays) + " days");
   }
   examine_node(configuration, node_response, report);
   return report.healthy();

@@ -9,6 +9,6 @@ namespace kimberlite {
 
 /// Prints one line for each check, made with the permissions of this process. `configuration` was read from `file`.
 /// Returns true if nothing needs a fix.
-bool examine(const std::filesystem::path& file, const runtime::Configuration& configuration);
+bool run_doctor(const std::filesystem::path& file, const runtime::Configuration& configuration);
 
 }  // namespace kimberlite

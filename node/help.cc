@@ -26,7 +26,7 @@ const std::vector<Topic>& topics() {
   static const std::vector<Topic> all{
       {"exit-statuses",
        {{"0", "it stopped as asked, or did what it was asked"},
-        {std::to_string(kExitToMend), "doctor found something to mend"},
+        {std::to_string(kExitNeedsFix), "doctor found something to mend"},
         {std::to_string(kExitUsage), "the configuration or the command line is wrong"},
         {std::to_string(kExitRefused),
          "the node refused to start, and says why: another participant's key, another network, a clock that is far "

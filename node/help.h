@@ -9,7 +9,7 @@ class App;
 namespace kimberlite {
 
 // Exit statuses. 74 is runtime::kExitDisk.
-inline constexpr int kExitToMend = 1;
+inline constexpr int kExitNeedsFix = 1;
 inline constexpr int kExitUsage = 2;
 inline constexpr int kExitRefused = 3;
 

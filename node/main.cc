@@ -38,13 +38,13 @@ namespace {
 
 /// The file descriptor limit to request. It is high, so that a flood of gRPC connections cannot starve the store.
 constexpr rlim_t kOpenFilesWanted = 65'536;
-constexpr rlim_t kOpenFilesFew = 4'096;
+constexpr rlim_t kOpenFilesWarningThreshold = 4'096;
 
 std::string software() {
   return "kimberlited " + std::string(release_version());
 }
 
-int refuse(const Error& error, int code) {
+int report_fatal_error(const Error& error, int code) {
   print_fatal_message("kimberlited: " + printable_lines(error.to_string()));
   return code;
 }
@@ -72,7 +72,7 @@ int wait_briefly_for_stop(const sigset_t& signals) {
 }
 
 /// Sends the watchdog keep-alive and the node's status to the service manager.
-void report(runtime::Node& node) {
+void report_to_watchdog(runtime::Node& node) {
   // The core thread runs this callback. If that thread hangs, no keep-alive is sent and the watchdog times out.
   node.status([](const Result<runtime::NodeStatus>& status) {
     if (status)
@@ -85,7 +85,7 @@ int wait_for_signal(const sigset_t& signals, runtime::Node& node) {
   int received = 0;
   runtime::tell_service_manager("READY=1");
   while (received == 0) {
-    if (runtime::is_supervised()) report(node);
+    if (runtime::is_supervised()) report_to_watchdog(node);
     received = wait_briefly_for_stop(signals);
   }
   return received;
@@ -97,47 +97,47 @@ void raise_open_files() {
   if (getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
   limit.rlim_cur = std::min(std::max(limit.rlim_cur, kOpenFilesWanted), limit.rlim_max);
   setrlimit(RLIMIT_NOFILE, &limit);
-  if (limit.rlim_cur >= kOpenFilesFew) return;
+  if (limit.rlim_cur >= kOpenFilesWarningThreshold) return;
   runtime::log_event(runtime::Level::kWarn, "open_files_few",
                      {{"limit", static_cast<std::uint64_t>(limit.rlim_cur)},
                       {"why", "a flood of connections may take them all: raise the limit of this process"}});
 }
 
 /// The running node and its servers. The member order ensures that the node is destroyed last.
-struct Serving {
+struct Servers {
   std::unique_ptr<runtime::Node> node;
   std::unique_ptr<api::HttpServer> http;
   std::unique_ptr<api::GrpcServer> grpc;
 };
 
-Result<Serving> start(const runtime::Configuration& configuration, const std::function<void(const Error&)>& ended) {
-  Serving serving;
+Result<Servers> start(const runtime::Configuration& configuration, const std::function<void(const Error&)>& ended) {
+  Servers servers;
   TRY_ASSIGN(auto node, runtime::Node::start(configuration, software(), ended));
-  serving.node = std::move(node);
+  servers.node = std::move(node);
   const api::CertificateFiles certificate{configuration.tls_certificate_file, configuration.tls_key_file};
   TRY_ASSIGN(auto http,
-             api::HttpServer::start(configuration.listen_http, api::make_http_backend(*serving.node), certificate));
-  serving.http = std::move(http);
-  TRY_ASSIGN(auto grpc, api::GrpcServer::start(configuration.listen_grpc, *serving.node, certificate));
-  serving.grpc = std::move(grpc);
-  return serving;
+             api::HttpServer::start(configuration.listen_http, api::make_http_backend(*servers.node), certificate));
+  servers.http = std::move(http);
+  TRY_ASSIGN(auto grpc, api::GrpcServer::start(configuration.listen_grpc, *servers.node, certificate));
+  servers.grpc = std::move(grpc);
+  return servers;
 }
 
 /// Returns true for startup errors that may clear without the operator: a temporarily full disk, a clock that is not
 /// yet set, a store or port that another process still holds, or an address that is not yet assigned to this machine.
-bool passes_by_itself(const Error& why) {
+bool is_transient(const Error& why) {
   return why.reason == Reason::STORE_IO || why.reason == Reason::STORE_LOCKED || why.reason == Reason::WRONG_CLOCK ||
          why.field.starts_with("listen");
 }
 
 /// Starts the node. Under a service manager, retries after transient errors; otherwise returns the first error. Returns
 /// nullopt if a stop signal arrives between attempts.
-std::optional<Result<Serving>> start_patiently(const runtime::Configuration& configuration, const sigset_t& signals,
-                                               const std::function<void(const Error&)>& ended) {
+std::optional<Result<Servers>> start_with_retry(const runtime::Configuration& configuration, const sigset_t& signals,
+                                                const std::function<void(const Error&)>& ended) {
   while (true) {
-    auto serving = start(configuration, ended);
-    if (serving || !runtime::is_supervised() || !passes_by_itself(serving.error())) return serving;
-    const std::string why = serving.error().to_string();
+    auto servers = start(configuration, ended);
+    if (servers || !runtime::is_supervised() || !is_transient(servers.error())) return servers;
+    const std::string why = servers.error().to_string();
     runtime::log_event(runtime::Level::kWarn, "start_waits", {{"why", why}});
     runtime::tell_service_manager("STATUS=waits: " + printable(why));
     if (wait_briefly_for_stop(signals) != 0) return std::nullopt;
@@ -149,7 +149,7 @@ int run(const std::string& file) {
   runtime::start_daemon_log();
   api::redirect_grpc_log();
   auto configuration = runtime::read_configuration(file);
-  if (!configuration) return refuse(configuration.error(), kExitUsage);
+  if (!configuration) return report_fatal_error(configuration.error(), kExitUsage);
   runtime::configure_log(configuration->log_level, configuration->log_format);
   // Debian builds Abseil, which gRPC uses, with deadlock detection on. That costs a graph lookup for every lock.
   absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
@@ -160,17 +160,17 @@ int run(const std::string& file) {
   leave_no_core_dump();
   if (configuration->sync_by_snapshot) {
     if (auto made = runtime::make_store_from_snapshot(*configuration, software()); !made)
-      return refuse(made.error(), kExitRefused);
+      return report_fatal_error(made.error(), kExitRefused);
   }
   const sigset_t signals = block_signals();
   std::optional<Error> ended;  // written before the SIGTERM that wakes the main thread
-  auto serving = start_patiently(*configuration, signals, [&ended](const Error& why) {
+  auto servers = start_with_retry(*configuration, signals, [&ended](const Error& why) {
     ended = why;
     kill(getpid(), SIGTERM);
   });
-  if (!serving) return 0;
-  if (!*serving) return refuse(serving->error(), kExitRefused);
-  auto& [node, http, grpc] = **serving;
+  if (!servers) return 0;
+  if (!*servers) return report_fatal_error(servers->error(), kExitRefused);
+  auto& [node, http, grpc] = **servers;
   runtime::log_event(runtime::Level::kInfo, "serving",
                      {{"grpc", configuration->listen_grpc}, {"http", configuration->listen_http}});
   const int received = wait_for_signal(signals, *node);
@@ -181,12 +181,12 @@ int run(const std::string& file) {
   http.reset();
   node.reset();
   runtime::log_event(runtime::Level::kInfo, "stopped");
-  return ended ? refuse(*ended, kExitRefused) : 0;
+  return ended ? report_fatal_error(*ended, kExitRefused) : 0;
 }
 
 int check(const std::string& file) {
   const auto configuration = runtime::read_configuration(file);
-  if (!configuration) return refuse(configuration.error(), kExitUsage);
+  if (!configuration) return report_fatal_error(configuration.error(), kExitUsage);
   std::printf("%s: every setting is valid\n", file.c_str());
   if (configuration->tls_certificate_file.empty()) return 0;
   const auto end = runtime::certificate_end(configuration->tls_certificate_file);
@@ -227,14 +227,14 @@ int main_with(int argc, char** argv) {
   }
   if (recovery_command) {
     const auto done = recovery_command();
-    return done ? 0 : refuse(done.error(), kExitRefused);
+    return done ? 0 : report_fatal_error(done.error(), kExitRefused);
   }
   if (doctor_command->parsed()) {
     const auto configuration = runtime::read_configuration(file);
-    if (!configuration) return refuse(configuration.error(), kExitUsage);
+    if (!configuration) return report_fatal_error(configuration.error(), kExitUsage);
     if (const auto switched = switch_to_service_user(service_user, configuration->data_dir); !switched)
-      return refuse(switched.error(), kExitUsage);
-    return examine(file, *configuration) ? 0 : kExitToMend;
+      return report_fatal_error(switched.error(), kExitUsage);
+    return run_doctor(file, *configuration) ? 0 : kExitNeedsFix;
   }
   return check_command->parsed() ? check(file) : run(file);
 }
