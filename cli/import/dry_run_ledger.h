@@ -37,7 +37,7 @@ class DryRunLedger : public LedgerBackend {
   Digest chain_id_;
   std::string node_name_;
   Result<void> records_current_;
-  ledger::BlockPlace next_block_;
+  ledger::BlockInfo next_block_;
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
   std::vector<SubmitResult> results_;
 };

@@ -55,7 +55,7 @@ std::vector<std::string> missing_fields(const EventContent& event) {
 /// Dry-runs events for one signing key against one ledger state.
 class ActionFinder {
  public:
-  ActionFinder(const StateReader& state, const ledger::BlockPlace& place, const PublicKey& key, v1::KeyRecord signer)
+  ActionFinder(const StateReader& state, const ledger::BlockInfo& place, const PublicKey& key, v1::KeyRecord signer)
       : state_(state),
         place_(place),
         key_(key),
@@ -108,7 +108,7 @@ class ActionFinder {
   }
 
   const StateReader& state_;
-  const ledger::BlockPlace& place_;
+  const ledger::BlockInfo& place_;
   const PublicKey& key_;
   const v1::KeyRecord signer_;
   const TimeMs now_;
@@ -155,7 +155,7 @@ std::vector<Next> next_steps(const v1::CertificateRecord& certificate) {
   return steps;
 }
 
-std::vector<Action> actions_on(const StateReader& state, const ledger::BlockPlace& place, std::string_view record,
+std::vector<Action> actions_on(const StateReader& state, const ledger::BlockInfo& place, std::string_view record,
                                const PublicKey& key) {
   auto signer = load<v1::KeyRecord>(state, ledger::signing_key_key(key.view()));
   if (!signer) return {};

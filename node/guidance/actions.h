@@ -33,7 +33,7 @@ struct Next {
 /// Returns the events that apply to `record` according to the schema, and that the rules would accept from `key`. For a
 /// motion, this includes the event that the motion authorizes. Events that are due next come first, and the others
 /// follow in schema order.
-std::vector<Action> actions_on(const StateReader& state, const ledger::BlockPlace& place, std::string_view record,
+std::vector<Action> actions_on(const StateReader& state, const ledger::BlockInfo& place, std::string_view record,
                                const PublicKey& key);
 
 /// Returns the steps that are due in the certificate's state. The result is empty if no party has to act.

@@ -4,7 +4,7 @@
 #include <ranges>
 #include <utility>
 
-#include "node/ledger/certificate/parties.h"
+#include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"

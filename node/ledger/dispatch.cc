@@ -7,13 +7,13 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/legacy/handlers.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/motions/proposals.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"
-#include "node/ledger/text.h"
 #include "proto/base/assert.h"
 #include "proto/base/formats.h"
 #include "proto/schema.h"
@@ -24,24 +24,24 @@ namespace {
 using google::protobuf::Descriptor;
 
 /// Returns the handler that the rules version in force uses for this type of event.
-const Rule& rule_for(const Context& context, const Descriptor& event) {
-  if (const Rule* legacy = find_legacy_handler(context, event)) return *legacy;
-  static const std::map<const Descriptor*, const Rule*> kRules = [] {
-    std::map<const Descriptor*, const Rule*> rules;
+const Handler& find_handler(const Context& context, const Descriptor& event) {
+  if (const Handler* legacy = find_legacy_handler(context, event)) return *legacy;
+  static const std::map<const Descriptor*, const Handler*> kHandlers = [] {
+    std::map<const Descriptor*, const Handler*> rules;
 #define KIMBERLITE_SUBJECT_RULES(subject) \
-  for (const Rule& rule : (subject)) rules.emplace(rule.event(), &rule);
+  for (const Handler& rule : (subject)) rules.emplace(rule.event(), &rule);
     KIMBERLITE_SUBJECTS(KIMBERLITE_SUBJECT_RULES)
 #undef KIMBERLITE_SUBJECT_RULES
     return rules;
   }();
-  const auto found = kRules.find(&event);
-  KIMBERLITE_ASSERT(found != kRules.end(), "each event of the schemas belongs to a subject");
+  const auto found = kHandlers.find(&event);
+  KIMBERLITE_ASSERT(found != kHandlers.end(), "each event of the schemas belongs to a subject");
   return *found->second;
 }
 
 using Signer = v1::EventOption;
 
-bool is_key_of(Signer::Signer signer, v1::KeyKind kind) {
+bool matches_key_kind(Signer::Signer signer, v1::KeyKind kind) {
   switch (signer) {
     case Signer::OWN_KEY:
       return kind == v1::KEY_KIND_ROOT || kind == v1::KEY_KIND_OBSERVER || kind == v1::KEY_KIND_SANCTIONS ||
@@ -72,18 +72,18 @@ bool is_key_of(Signer::Signer signer, v1::KeyKind kind) {
 Result<void> check_signer(const Context& context, const EventKind& event) {
   const Signer& option = *event.option;
   const v1::KeyKind kind = context.signer.kind();
-  const auto may_sign = [&](int signer) { return is_key_of(static_cast<Signer::Signer>(signer), kind); };
+  const auto may_sign = [&](int signer) { return matches_key_kind(static_cast<Signer::Signer>(signer), kind); };
   if (may_sign(option.signed_by()) || std::ranges::any_of(option.also_signed_by(), may_sign)) return {};
   return fail(Reason::SIGNER_NOT_AUTHORISED, "",
               concat({describe_signer(context.signer), " does not sign ", event.name}));
 }
 
 /// Fails with WRONG_PARTY if the event creates a record whose id starts with another party's code.
-Result<void> check_id(const Context& context, const EventContent& event) {
+Result<void> check_id_owner(const Context& context, const EventContent& event) {
   const auto* id = event.kind->type->FindFieldByName("id");
-  const bool begins =
+  const bool creates_record =
       id != nullptr && event.kind->option->on().empty() && field_option(*id).form() == v1::FieldOption::RECORD_ID;
-  if (!begins) return {};
+  if (!creates_record) return {};
   const std::string text = event.message->GetReflection()->GetString(*event.message, id);
   const std::string owner = text.substr(0, text.find('-'));
   if (owner == text || owner == context.signer.party() || !is_party_code(owner)) return {};
@@ -96,18 +96,18 @@ Result<void> check_id(const Context& context, const EventContent& event) {
 }  // namespace
 
 Result<void> apply_event(Context& context, const EventContent& event) {
-  TRY_ASSIGN(const std::optional<Decision> decision, decision_behind(context, event));
+  TRY_ASSIGN(const std::optional<Decision> decision, find_decision(context, event));
   // Any participant may submit an event that a motion authorizes, so the checks of the signer do not apply to it.
   if (!decision) {
     if (context.has(RulesFeature::kSchemaSignerCheck)) TRY(check_signer(context, *event.kind));
-    if (context.has(RulesFeature::kPartyOwnedIds)) TRY(check_id(context, event));
+    if (context.has(RulesFeature::kPartyOwnedIds)) TRY(check_id_owner(context, event));
   }
-  return apply_decided(context, event, decision ? &*decision : nullptr);
+  return run_handler(context, event, decision ? &*decision : nullptr);
 }
 
-Result<void> apply_decided(Context& context, const EventContent& event, const Decision* decision) {
+Result<void> run_handler(Context& context, const EventContent& event, const Decision* decision) {
   context.decision = decision;
-  Result<void> applied = rule_for(context, *event.kind->type).apply(context, *event.message);
+  Result<void> applied = find_handler(context, *event.kind->type).apply(context, *event.message);
   context.decision = nullptr;
   return applied;
 }

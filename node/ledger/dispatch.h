@@ -12,6 +12,6 @@ namespace kimberlite::ledger {
 Result<void> apply_event(Context& context, const EventContent& event);
 /// Runs the event's handler with `decision` as its authorization, which may be null. Skips the checks that all events
 /// share.
-Result<void> apply_decided(Context& context, const EventContent& event, const Decision* decision);
+Result<void> run_handler(Context& context, const EventContent& event, const Decision* decision);
 
 }  // namespace kimberlite::ledger

@@ -21,19 +21,19 @@ namespace {
 constexpr const char* kClockParty = "CLOCK";
 
 /// Collects the genesis records, and asserts that no key is written twice.
-class Writer {
+class GenesisWriter {
  public:
   void put(std::string key, const google::protobuf::Message& record) {
     const bool fresh = changes_.emplace(std::move(key), serialize_canonical(record)).second;
     KIMBERLITE_ASSERT(fresh, "a validated genesis document defines each record once");
   }
-  StateChanges take() && { return std::move(changes_); }
+  StateChanges take_changes() && { return std::move(changes_); }
 
  private:
   StateChanges changes_;
 };
 
-void put_network(Writer& writer, const v1::Genesis& genesis) {
+void put_network(GenesisWriter& writer, const v1::Genesis& genesis) {
   v1::NetworkRecord network;
   network.set_network_name(genesis.network_name());
   network.set_clock(genesis.clock());
@@ -59,7 +59,7 @@ void put_network(Writer& writer, const v1::Genesis& genesis) {
 }
 
 /// Writes the record of a key that has no roles or validity period. Does nothing if `public_key` is empty.
-void put_plain_key(Writer& writer, const std::string& public_key, v1::KeyKind kind, const std::string& party) {
+void put_plain_key(GenesisWriter& writer, const std::string& public_key, v1::KeyKind kind, const std::string& party) {
   if (public_key.empty()) return;
   v1::KeyRecord record;
   record.set_public_key(public_key);
@@ -68,7 +68,7 @@ void put_plain_key(Writer& writer, const std::string& public_key, v1::KeyKind ki
   writer.put(signing_key_key(public_key), record);
 }
 
-void put_delegated_key(Writer& writer, const v1::GenesisKey& key, v1::KeyKind kind, const std::string& party) {
+void put_delegated_key(GenesisWriter& writer, const v1::GenesisKey& key, v1::KeyKind kind, const std::string& party) {
   v1::KeyRecord record;
   record.set_public_key(key.public_key());
   record.set_kind(kind);
@@ -82,7 +82,7 @@ void put_delegated_key(Writer& writer, const v1::GenesisKey& key, v1::KeyKind ki
   writer.put(signing_key_key(key.public_key()), record);
 }
 
-void put_root_key(Writer& writer, const v1::GenesisParticipant& participant) {
+void put_root_key(GenesisWriter& writer, const v1::GenesisParticipant& participant) {
   v1::KeyRecord record;
   record.set_public_key(participant.root_key());
   record.set_kind(v1::KEY_KIND_ROOT);
@@ -96,7 +96,7 @@ void put_root_key(Writer& writer, const v1::GenesisParticipant& participant) {
 }
 
 /// Writes one record for each trader, with the number of its keys.
-void put_traders(Writer& writer, const v1::GenesisParticipant& participant) {
+void put_traders(GenesisWriter& writer, const v1::GenesisParticipant& participant) {
   std::map<std::string, std::uint32_t> keys;
   for (const v1::GenesisKey& trader : participant.traders()) ++keys[trader.holder()];
   for (const auto& [trader, count] : keys) {
@@ -108,7 +108,7 @@ void put_traders(Writer& writer, const v1::GenesisParticipant& participant) {
   }
 }
 
-void put_participant(Writer& writer, const v1::GenesisParticipant& participant) {
+void put_participant(GenesisWriter& writer, const v1::GenesisParticipant& participant) {
   v1::ParticipantRecord record;
   record.set_code(participant.code());
   record.set_name(participant.name());
@@ -126,7 +126,7 @@ void put_participant(Writer& writer, const v1::GenesisParticipant& participant) 
 }
 
 /// Writes the validator set of epoch 1: the participants that have a node key, ordered by code.
-void put_validators(Writer& writer, const GenesisDocument& document) {
+void put_validators(GenesisWriter& writer, const GenesisDocument& document) {
   std::map<std::string, std::string> addresses;
   for (const v1::GenesisParticipant& participant : document.genesis->participants())
     addresses.emplace(participant.code(), participant.node_address());
@@ -141,7 +141,7 @@ void put_validators(Writer& writer, const GenesisDocument& document) {
   writer.put(key_of<v1::ValidatorsRecord>(), record);
 }
 
-void put_observer(Writer& writer, const v1::GenesisObserver& observer) {
+void put_observer(GenesisWriter& writer, const v1::GenesisObserver& observer) {
   v1::ObserverRecord record;
   record.set_code(observer.code());
   record.set_name(observer.name());
@@ -151,7 +151,7 @@ void put_observer(Writer& writer, const v1::GenesisObserver& observer) {
 }
 
 /// Writes the prefix and territory registries. Each record lists its holders in the order of the document.
-void put_registers(Writer& writer, const v1::Genesis& genesis) {
+void put_registers(GenesisWriter& writer, const v1::Genesis& genesis) {
   std::map<std::string, v1::DatedRegister> registers;
   const auto add = [&registers](std::string key, const auto& entry) -> v1::DatedHolder& {
     v1::DatedHolder& holder = *registers[std::move(key)].add_holders();
@@ -167,7 +167,7 @@ void put_registers(Writer& writer, const v1::Genesis& genesis) {
   for (const auto& [key, dated] : registers) writer.put(key, dated);
 }
 
-void put_measures(Writer& writer, const v1::Genesis& genesis) {
+void put_measures(GenesisWriter& writer, const v1::Genesis& genesis) {
   std::map<std::string, v1::MeasureIndex> indices;
   for (const v1::GenesisMeasure& measure : genesis.measures()) {
     v1::MeasureRecord record;
@@ -183,7 +183,7 @@ void put_measures(Writer& writer, const v1::Genesis& genesis) {
   for (const auto& [target, index] : indices) writer.put(key_of<v1::MeasureIndex>(target), index);
 }
 
-void put_lots(Writer& writer, const v1::Genesis& genesis) {
+void put_lots(GenesisWriter& writer, const v1::Genesis& genesis) {
   for (const v1::GenesisLot& lot : genesis.lots()) {
     v1::LotRecord record;
     record.set_lot(lot.lot());
@@ -198,7 +198,7 @@ void put_lots(Writer& writer, const v1::Genesis& genesis) {
 
 StateChanges genesis_state(const GenesisDocument& document) {
   const v1::Genesis& genesis = *document.genesis;
-  Writer writer;
+  GenesisWriter writer;
   put_network(writer, genesis);
   put_plain_key(writer, genesis.clock_key(), v1::KEY_KIND_CLOCK, kClockParty);
   put_plain_key(writer, genesis.sanctions_key(), v1::KEY_KIND_SANCTIONS, std::string(kSecurityCouncil));
@@ -211,7 +211,7 @@ StateChanges genesis_state(const GenesisDocument& document) {
   put_registers(writer, genesis);
   put_measures(writer, genesis);
   put_lots(writer, genesis);
-  return std::move(writer).take();
+  return std::move(writer).take_changes();
 }
 
 }  // namespace kimberlite::ledger

@@ -8,6 +8,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/context.h"
 #include "node/ledger/dispatch.h"
 #include "node/ledger/membership/signing_key.h"
@@ -15,7 +16,6 @@
 #include "node/ledger/parameters/parameters.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/event.h"
@@ -42,7 +42,7 @@ Result<void> check_not_after(const v1::Envelope& envelope, TimeMs now) {
 
 /// Turns UNKNOWN_KEY into the more helpful NOT_A_PARTICIPANT if the envelope names a participant that was never
 /// admitted.
-Error why_no_signer(const Transaction& transaction, const v1::Envelope& envelope, const Error& error) {
+Error refine_signer_error(const Transaction& transaction, const v1::Envelope& envelope, const Error& error) {
   const std::string& party = envelope.participant();
   const bool known = transaction.contains(key_of<v1::ParticipantRecord>(party)) ||
                      transaction.contains(key_of<v1::ObserverRecord>(party));
@@ -71,7 +71,8 @@ Result<void> check_sizes(const v1::Envelope& envelope, const StateChanges& chang
 
 /// Checks that the rules version in force allows the event and its texts. The envelope caches both results for all its
 /// events, so an event is inspected only if one of them fails.
-Result<void> check_allowed(const OpenedEnvelope& envelope, const EventContent& event, std::uint32_t version) {
+Result<void> check_allowed_by_version(const OpenedEnvelope& envelope, const EventContent& event,
+                                      std::uint32_t version) {
   const std::uint32_t needed =
       envelope.required_rules_version() > version ? required_rules_version(event) : kFirstRulesVersion;
   // Where 8-digit numbers do not exist, an extra digit is most likely a typing error, so report it as one.
@@ -102,22 +103,22 @@ std::string event_path(const Result<EventContent>& event, int index, std::string
 
 }  // namespace
 
-std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const BlockPlace& block,
+std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const BlockInfo& block,
                                                const OpenedEnvelope& envelope) {
   Transaction transaction(state);
   v1::NetworkRecord network = load_network(transaction);
   const TimeMs now = current_time(transaction, network, block.time_ms);
-  bring_in_changes(network, now);
+  apply_due_parameter_changes(network, now);
   const v1::Envelope& content = envelope.envelope();
   if (Result<void> fresh = check_not_after(content, now); !fresh) return refuse(std::move(fresh.error()));
   const Result<v1::KeyRecord> signer = key_in_force(transaction, envelope.key(), content.participant(), now);
   const std::uint32_t version = rules_version_in_force(network, block.time_ms);
   if (!signer && has_feature(version, RulesFeature::kUnknownPartyIsNotAParticipant))
-    return refuse(why_no_signer(transaction, content, signer.error()));
+    return refuse(refine_signer_error(transaction, content, signer.error()));
   if (!signer) return refuse(signer.error());
   if (version > newest_supported_rules_version()) return refuse(rules_too_new_error(network.rules()));
 
-  if (has_feature(version, RulesFeature::kSaltedRecords)) transaction.salt_with(signature_of(envelope));
+  if (has_feature(version, RulesFeature::kSaltedRecords)) transaction.enable_salts(signature_of(envelope));
   if (has_feature(version, RulesFeature::kWriteQuota))
     if (Result<void> spent =
             charge_quota(transaction, network, content.participant(), envelope.signed_bytes().size(), now);
@@ -133,7 +134,7 @@ std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const B
     // The work limit is checked only before each event. The size limits of an event bound the work that the last one
     // can add.
     Result<void> applied = transaction.check_work();
-    if (applied) applied = event ? check_allowed(envelope, *event, version) : std::unexpected(event.error());
+    if (applied) applied = event ? check_allowed_by_version(envelope, *event, version) : std::unexpected(event.error());
     if (applied) applied = apply_event(context, *event);
     if (!applied) {
       Error& error = applied.error();
@@ -143,7 +144,7 @@ std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const B
     }
   }
   const std::uint64_t work_bytes = transaction.work_bytes();
-  StateChanges changes = std::move(transaction).take();
+  StateChanges changes = std::move(transaction).take_changes();
   if (Result<void> fit = check_sizes(content, changes); !fit) {
     Error& error = fit.error();
     return std::unexpected(Refusal{error.reason, 0, std::move(error.field), std::move(error.message), work_bytes});

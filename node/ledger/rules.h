@@ -40,7 +40,7 @@ struct Applied {
 };
 
 /// The properties of the enclosing block that the rules depend on.
-struct BlockPlace {
+struct BlockInfo {
   TimeMs time_ms;
   Epoch epoch;
   bool
@@ -57,7 +57,7 @@ struct BlockPlace {
 ///   then the handler's own checks.
 /// - The size of each written record: RECORD_FULL.
 /// The caller must check the chain id (WRONG_NETWORK) and reject envelope ids that are already in the log.
-std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const BlockPlace& block,
+std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const BlockInfo& block,
                                                const OpenedEnvelope& envelope);
 
 /// Returns the ledger's time: `block_time` or, on a replay network, the time of the latest `clock.advance` (initially

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "node/ledger/text.h"
+#include "node/ledger/concat.h"
 
 namespace google::protobuf {
 class Descriptor;
@@ -19,9 +19,9 @@ std::string_view key_prefix(const google::protobuf::Descriptor& record);
 /// Returns the state key of a record. For example, key_of<v1::CertificateRecord>("BW-0002601") is
 /// "certificate/BW-0002601", and key_of<v1::ChairRecord>() is "chair".
 template <typename Record>
-std::string key_of(std::string_view own = {}) {
+std::string key_of(std::string_view id = {}) {
   static const std::string_view kPrefix = key_prefix(*Record::descriptor());
-  return concat({kPrefix, own});
+  return concat({kPrefix, id});
 }
 
 /// Returns the state key for a 32-byte public key: "key/" and its hex encoding.

@@ -27,25 +27,25 @@
   SUBJECT(kAssistance)               \
   SUBJECT(kOrigin)                   \
   SUBJECT(kControls)                 \
-  SUBJECT(kPapers)                   \
+  SUBJECT(kSpecimens)                \
   SUBJECT(kCertificates)
 
 namespace kimberlite::ledger {
 
 /// An entry of the dispatch table: a type of event and the function that applies it.
-struct Rule {
+struct Handler {
   const google::protobuf::Descriptor* (*event)();
   Result<void> (*apply)(Context& context, const google::protobuf::Message& content);
 };
 
-using Subject = std::span<const Rule>;
+using Subject = std::span<const Handler>;
 
 /// The dispatch table entries for these event types. Each type needs a function apply(Context&, const Event&).
 template <typename... Events>
-inline constexpr std::array<Rule, sizeof...(Events)> rules_of{
-    Rule{&Events::descriptor, [](Context& context, const google::protobuf::Message& content) {
-           return apply(context, static_cast<const Events&>(content));
-         }}...};
+inline constexpr std::array<Handler, sizeof...(Events)> handlers_of{
+    Handler{&Events::descriptor, [](Context& context, const google::protobuf::Message& content) {
+              return apply(context, static_cast<const Events&>(content));
+            }}...};
 
 #define KIMBERLITE_SUBJECT(name) extern const Subject name;
 KIMBERLITE_SUBJECTS(KIMBERLITE_SUBJECT)

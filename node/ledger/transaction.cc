@@ -28,18 +28,18 @@ void renew_salt(const google::protobuf::Message& record, const Digest& salt, std
 bool Transaction::contains(std::string_view key) const {
   if (writes_.contains(key)) return true;
   const std::optional<std::string> value = base_.get(key);
-  count(value ? value->size() : 0);
+  count_access(value ? value->size() : 0);
   return value.has_value();
 }
 
 void Transaction::store(std::string key, const google::protobuf::Message& record) {
   std::string bytes = serialize_canonical(record);
   if (!signature_.empty()) renew_salt(record, sha256(kSaltTag, signature_, key), bytes);
-  count(bytes.size());
+  count_access(bytes.size());
   writes_.insert_or_assign(std::move(key), std::move(bytes));
 }
 
-void Transaction::count(std::size_t record_bytes) const {
+void Transaction::count_access(std::size_t record_bytes) const {
   work_bytes_ += kRecordAccessBytes + record_bytes;
 }
 
@@ -52,12 +52,12 @@ Result<void> Transaction::check_work() const {
 
 bool Transaction::read(std::string_view key, google::protobuf::Message& record) const {
   if (const auto written = writes_.find(key); written != writes_.end()) {
-    count(written->second.size());
+    count_access(written->second.size());
     KIMBERLITE_ASSERT(record.ParseFromString(written->second), "a record written by a rule parses");
     return true;
   }
   const std::optional<std::string> value = base_.get(key);
-  count(value ? value->size() : 0);
+  count_access(value ? value->size() : 0);
   if (!value) return false;
   KIMBERLITE_ASSERT(record.ParseFromString(*value), "every value of the state parses as its record");
   return true;

@@ -43,13 +43,13 @@ class Transaction {
   /// Returns the record of this type with the given id, or nullopt if there is none. Omit the id for a singleton
   /// record.
   template <typename Record>
-  [[nodiscard]] std::optional<Record> find(std::string_view own = {}) const {
-    return load<Record>(key_of<Record>(own));
+  [[nodiscard]] std::optional<Record> find(std::string_view id = {}) const {
+    return load<Record>(key_of<Record>(id));
   }
 
   /// Makes every later store() renew the `salt` field of records that have one. The salt is derived from the envelope's
   /// signature, so it cannot be computed without the envelope.
-  void salt_with(std::string_view signature) { signature_ = signature; }
+  void enable_salts(std::string_view signature) { signature_ = signature; }
 
   /// Writes `record` under `key`.
   void store(std::string key, const google::protobuf::Message& record);
@@ -65,10 +65,10 @@ class Transaction {
   void count_work_of(const Transaction& copy) { work_bytes_ = copy.work_bytes_; }
 
   /// Returns all writes in key order, and consumes the transaction.
-  [[nodiscard]] StateChanges take() && { return std::move(writes_); }
+  [[nodiscard]] StateChanges take_changes() && { return std::move(writes_); }
 
  private:
-  void count(std::size_t record_bytes) const;
+  void count_access(std::size_t record_bytes) const;
   bool read(std::string_view key, google::protobuf::Message& record) const;
 
   const StateReader& base_;

@@ -136,7 +136,7 @@ class DryRunState : public StateReader {
 
  private:
   const storage::Snapshot& snapshot_;
-  const ledger::BlockPlace place_;
+  const ledger::BlockInfo place_;
   const std::string chain_id_;
   StateChanges changes_;
 };

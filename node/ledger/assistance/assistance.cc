@@ -6,13 +6,13 @@
 
 #include "kimberlite/v1/meetings.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/lines.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/entry_limit.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
@@ -31,7 +31,7 @@ Result<void> check_state(const v1::NeedRecord& need, v1::NeedState wanted, std::
   return fail(Reason::WRONG_STATE, "id", concat({"for the need ", need.id(), " ", meaning}));
 }
 
-Result<void> require_needing(const Context& context, const v1::NeedRecord& need) {
+Result<void> require_recipient(const Context& context, const v1::NeedRecord& need) {
   if (signed_by_root_of(context, need.participant())) return {};
   return refuse_signer(context.signer, concat({"the root key of ", need.participant()}));
 }
@@ -41,7 +41,8 @@ void store(Context& context, const v1::NeedRecord& need) {
 }
 
 Result<void> check_offer(const Context& context, const v1::NeedRecord& need, const v1::AssistanceOffer& event) {
-  if (!speaks_for_its_party(context)) return refuse_signer(context.signer, "a participant's root key or an observer");
+  if (!signed_by_root_or_observer(context))
+    return refuse_signer(context.signer, "a participant's root key or an observer");
   if (need.participant() == context.signer.party()) return fail(Reason::NOT_ELIGIBLE, "id", "the need is one's own");
   TRY(check_state(need, v1::NEED_STATE_OPEN, "an offer was accepted"));
   if (event.value_cents() < 0) return fail(Reason::BAD_AMOUNT, "value_cents", "dollars are 0 or more");
@@ -94,7 +95,7 @@ Result<void> apply(Context& context, const v1::AssistanceOffer& event) {
 
 Result<void> apply(Context& context, const v1::AssistanceAccept& event) {
   TRY_ASSIGN(auto need, find_need(context, event.id()));
-  TRY(require_needing(context, need));
+  TRY(require_recipient(context, need));
   TRY(check_state(need, v1::NEED_STATE_OPEN, "an offer was accepted"));
   const auto offer = std::ranges::find(need.offers(), event.donor(), &v1::OfferLine::donor);
   if (offer == need.offers().end())
@@ -110,12 +111,12 @@ Result<void> apply(Context& context, const v1::AssistanceAccept& event) {
 Result<void> apply(Context& context, const v1::AssistanceProgress& event) {
   TRY_ASSIGN(auto need, find_need(context, event.id()));
   const std::string& party = context.signer.party();
-  const bool donor = party == need.donor() && speaks_for_its_party(context);
+  const bool donor = party == need.donor() && signed_by_root_or_observer(context);
   if (!donor && !signed_by_root_of(context, need.participant()))
     return refuse_signer(context.signer, "who needs it or who helps");
   TRY(check_state(need, v1::NEED_STATE_MATCHED, "nobody helps now"));
   if (context.has(RulesFeature::kPerPartyEntryLimit))
-    make_room(*need.mutable_milestones(), &v1::AssistanceLine::by, party);
+    drop_oldest_entries(*need.mutable_milestones(), &v1::AssistanceLine::by, party);
   if (need.milestones_size() >= kMilestonesMax)
     return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kMilestonesMax), " milestones fit"}));
   v1::AssistanceLine& line = *need.add_milestones();
@@ -129,7 +130,7 @@ Result<void> apply(Context& context, const v1::AssistanceProgress& event) {
 
 Result<void> apply(Context& context, const v1::AssistanceClose& event) {
   TRY_ASSIGN(auto need, find_need(context, event.id()));
-  TRY(require_needing(context, need));
+  TRY(require_recipient(context, need));
   if (need.state() == v1::NEED_STATE_CLOSED)
     return fail(Reason::WRONG_STATE, "id", concat({"the need ", need.id(), " is closed"}));
   if (!need.recommendation().empty()) {
@@ -144,7 +145,7 @@ Result<void> apply(Context& context, const v1::AssistanceClose& event) {
   return {};
 }
 
-const Subject kAssistance = rules_of<v1::AssistanceNeed, v1::AssistanceOffer, v1::AssistanceAccept,
-                                     v1::AssistanceProgress, v1::AssistanceClose>;
+const Subject kAssistance = handlers_of<v1::AssistanceNeed, v1::AssistanceOffer, v1::AssistanceAccept,
+                                        v1::AssistanceProgress, v1::AssistanceClose>;
 
 }  // namespace kimberlite::ledger

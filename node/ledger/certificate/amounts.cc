@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "node/ledger/text.h"
+#include "node/ledger/concat.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::ledger {

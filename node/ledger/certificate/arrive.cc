@@ -1,7 +1,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/events.h"
-#include "node/ledger/certificate/parties.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/certificate/trade_restrictions.h"
 
 namespace kimberlite::ledger {
 

@@ -3,17 +3,17 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/events.h"
+#include "node/ledger/certificate/exceptional_events.h"
 #include "node/ledger/certificate/record.h"
-#include "node/ledger/certificate/review.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 namespace {
 
 /// Returns true for the kinds of key that an expert can sign with: an observer's key, or a participant's root key or
 /// office key.
-bool speaks_as_expert(const v1::KeyRecord& key) {
+bool is_expert_key(const v1::KeyRecord& key) {
   return key.kind() == v1::KEY_KIND_OBSERVER || key.kind() == v1::KEY_KIND_ROOT || key.kind() == v1::KEY_KIND_BODY;
 }
 
@@ -25,7 +25,7 @@ Result<v1::CertificateRecord> load_as_expert(const Context& context, const std::
   TRY(require_state(context, *certificate));
   const auto& approvers = certificate->approvers();
   const bool named = std::ranges::find(approvers, context.signer.party()) != approvers.end();
-  if (named && speaks_as_expert(context.signer)) return certificate;
+  if (named && is_expert_key(context.signer)) return certificate;
   if (approvers.empty())
     return fail(Reason::SIGNER_NOT_AUTHORISED, "", "no expert can approve it now: void it, and issue another");
   return fail(

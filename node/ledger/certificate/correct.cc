@@ -5,7 +5,7 @@
 #include "node/ledger/certificate/amounts.h"
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/record.h"
-#include "node/ledger/text.h"
+#include "node/ledger/concat.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::ledger {
@@ -19,7 +19,7 @@ bool within_percent(std::int64_t corrected, std::int64_t declared, std::int32_t 
 
 /// Returns the weight that a correction is measured against: the weight first declared, or the latest weight under old
 /// rules versions.
-std::int64_t declared_at_first(const Context& context, const v1::CertificateRecord& certificate) {
+std::int64_t correction_base_weight(const Context& context, const v1::CertificateRecord& certificate) {
   const bool corrected =
       context.has(RulesFeature::kCorrectionLimitFromFirstWeight) && certificate.first_weight_centicarats() != 0;
   return corrected ? certificate.first_weight_centicarats() : certificate.weight_centicarats();
@@ -31,7 +31,7 @@ Result<void> check_correction(const Context& context, const v1::CertificateRecor
   if (certificate.basis() != v1::BASIS_PRODUCTION)
     return fail(Reason::CORRECTION_NOT_ALLOWED, "number", "the carats of a re-export are tied to its sources");
   const std::int32_t percent = context.network.parameters().correction_percent();
-  const std::int64_t declared = declared_at_first(context, certificate);
+  const std::int64_t declared = correction_base_weight(context, certificate);
   if (event.weight_centicarats() <= 0 || !within_percent(event.weight_centicarats(), declared, percent))
     return fail(Reason::CORRECTION_TOO_LARGE, "weight_centicarats",
                 concat({"at most ", std::to_string(percent), " % of ", format_hundredths(declared),
@@ -49,7 +49,7 @@ Result<void> apply(Context& context, const v1::CertificateCorrect& event) {
   TRY(check_correction(context, certificate, event));
 
   if (context.has(RulesFeature::kCorrectionLimitFromFirstWeight))
-    certificate.set_first_weight_centicarats(declared_at_first(context, certificate));
+    certificate.set_first_weight_centicarats(correction_base_weight(context, certificate));
   certificate.set_weight_centicarats(event.weight_centicarats());
   certificate.set_value_cents(event.value_cents());
   *certificate.mutable_hs_lines() = event.hs_lines();

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 #include "proto/parameter_defaults.h"
 
@@ -17,7 +17,7 @@ std::int32_t today(const Context& context) {
 
 std::int32_t late_entry_days(const Context& context, std::int32_t issue_day) {
   const bool is_history = context.has(RulesFeature::kCertificatesFromBeforeJoining) &&
-                          issue_day < day_of(first_day(context, context.signer.party()));
+                          issue_day < day_of(joined_ledger_at(context, context.signer.party()));
   if (is_history) return std::max(today(context) - issue_day, 0);
   const v1::Parameters& parameters = context.network.parameters();
   return parameters.has_late_entry_days() ? parameters.late_entry_days() : kLateEntryDaysDefault;

@@ -10,19 +10,19 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/certificate/amounts.h"
 #include "node/ledger/certificate/events.h"
-#include "node/ledger/certificate/review.h"
-#include "node/ledger/lines.h"
+#include "node/ledger/certificate/exceptional_events.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/entry_limit.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 namespace {
 
 /// The most reports that a record keeps from one party. This allows corrections and leaves space for other parties.
-constexpr std::ptrdiff_t kReportsEachMax = 4;
+constexpr std::ptrdiff_t kReportsPerPartyMax = 4;
 
 Result<void> check_incident(const Context& context, const v1::IncidentReport& event) {
   if (!is_member(context, context.signer.party()))
@@ -49,18 +49,19 @@ Result<void> close_reports(const Context& context, const v1::IncidentClose& even
   const std::string& party = context.signer.party();
   const auto is_open = [&](const v1::IncidentEntry& report) {
     return report.closed_ms() == 0 && concerns(context, record, report, party) &&
-           !answered(record, party, report.at_ms());
+           !has_responded_since(record, party, report.at_ms());
   };
-  if (!speaks_for_its_party(context) || std::ranges::none_of(record.reports(), is_open))
+  if (!signed_by_root_or_observer(context) || std::ranges::none_of(record.reports(), is_open))
     return refuse_signer(context.signer,
                          "who reported it, or from where the paper claims to be, and has not answered,");
-  make_room(*record.mutable_answers(), &v1::IncidentAnswer::by, party);
-  add_answer(context, event, record);
+  drop_oldest_entries(*record.mutable_answers(), &v1::IncidentAnswer::by, party);
+  add_incident_response(context, event, record);
   bool all_closed = true;
   for (v1::IncidentEntry& report : *record.mutable_reports()) {
     const std::string exporter = claimed_exporter(context, record, report);
-    const bool exporter_spoke = answered(record, exporter, report.at_ms()) || !is_member(context, exporter);
-    if (report.closed_ms() == 0 && answered(record, report.reporter(), report.at_ms()) && exporter_spoke)
+    const bool exporter_responded =
+        has_responded_since(record, exporter, report.at_ms()) || !is_member(context, exporter);
+    if (report.closed_ms() == 0 && has_responded_since(record, report.reporter(), report.at_ms()) && exporter_responded)
       report.set_closed_ms(context.now.value);
     all_closed = all_closed && report.closed_ms() != 0;
   }
@@ -81,13 +82,13 @@ std::string claimed_exporter(const Context& context, const v1::IncidentRecord& r
   return named.empty() ? prefix_holder(context, record.number()) : named;
 }
 
-bool answered(const v1::IncidentRecord& record, const std::string& party, std::int64_t since_ms) {
+bool has_responded_since(const v1::IncidentRecord& record, const std::string& party, std::int64_t since_ms) {
   return std::ranges::any_of(record.answers(), [&](const v1::IncidentAnswer& answer) {
     return answer.by() == party && answer.at_ms() >= since_ms;
   });
 }
 
-void add_answer(const Context& context, const v1::IncidentClose& event, v1::IncidentRecord& record) {
+void add_incident_response(const Context& context, const v1::IncidentClose& event, v1::IncidentRecord& record) {
   v1::IncidentAnswer& answer = *record.add_answers();
   answer.set_by(context.signer.party());
   answer.set_text(event.text());
@@ -101,11 +102,12 @@ Result<void> apply(Context& context, const v1::IncidentReport& event) {
   std::string key = key_of<v1::IncidentRecord>(event.number());
   auto record = context.transaction.load<v1::IncidentRecord>(key).value_or(v1::IncidentRecord{});
   if (context.has(RulesFeature::kPerPartyEntryLimit))
-    make_room(*record.mutable_reports(), &v1::IncidentEntry::reporter, context.signer.party(), kReportsEachMax);
+    drop_oldest_entries(*record.mutable_reports(), &v1::IncidentEntry::reporter, context.signer.party(),
+                        kReportsPerPartyMax);
   const auto is_ours = [&](const v1::IncidentEntry& entry) { return entry.reporter() == context.signer.party(); };
-  if (std::ranges::count_if(record.reports(), is_ours) >= kReportsEachMax)
+  if (std::ranges::count_if(record.reports(), is_ours) >= kReportsPerPartyMax)
     return fail(Reason::RECORD_FULL, "number",
-                concat({context.signer.party(), " reported ", event.number(), " ", std::to_string(kReportsEachMax),
+                concat({context.signer.party(), " reported ", event.number(), " ", std::to_string(kReportsPerPartyMax),
                         " times already"}));
   record.set_number(event.number());
   v1::IncidentEntry& entry = *record.add_reports();

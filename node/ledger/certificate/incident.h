@@ -20,9 +20,9 @@ Result<v1::IncidentRecord> find_incident(const Context& context, const std::stri
 std::string claimed_exporter(const Context& context, const v1::IncidentRecord& record, const v1::IncidentEntry& report);
 
 /// Returns true if `party` has responded to the incident at or after `since_ms`.
-bool answered(const v1::IncidentRecord& record, const std::string& party, std::int64_t since_ms);
+bool has_responded_since(const v1::IncidentRecord& record, const std::string& party, std::int64_t since_ms);
 
 /// Appends the signer's response to the incident.
-void add_answer(const Context& context, const v1::IncidentClose& event, v1::IncidentRecord& record);
+void add_incident_response(const Context& context, const v1::IncidentClose& event, v1::IncidentRecord& record);
 
 }  // namespace kimberlite::ledger

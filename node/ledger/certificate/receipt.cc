@@ -4,7 +4,7 @@
 
 #include "node/ledger/certificate/amounts.h"
 #include "node/ledger/certificate/record.h"
-#include "node/ledger/text.h"
+#include "node/ledger/concat.h"
 #include "proto/base/assert.h"
 #include "proto/base/decimal.h"
 
@@ -23,7 +23,7 @@ Result<void> require_receivable(const Context& context, const v1::CertificateRec
   return require_state(context, certificate);
 }
 
-Result<void> require_figures(const Context& context, const ReceivedFigures& figures) {
+Result<void> require_valid_figures(const Context& context, const ReceivedFigures& figures) {
   if (context.has(RulesFeature::kReceiptNeedsValueAndParcels) && (figures.value_cents == 0 || figures.parcels == 0))
     return fail(Reason::BAD_AMOUNT, figures.parcels == 0 ? "parcels" : "value_cents",
                 "a receipt says how many parcels came, and what they are worth");

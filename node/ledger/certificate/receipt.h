@@ -25,7 +25,7 @@ bool is_confirmed(const v1::CertificateRecord& certificate);
 Result<void> require_receivable(const Context& context, const v1::CertificateRecord& certificate);
 /// Fails with BAD_AMOUNT unless all figures are positive and within their limits. Old rules versions allow a value or a
 /// parcel count of zero.
-Result<void> require_figures(const Context& context, const ReceivedFigures& figures);
+Result<void> require_valid_figures(const Context& context, const ReceivedFigures& figures);
 
 /// Returns true if `received` exceeds the declared weight by more than the network's tolerance.
 bool exceeds_declared(const Context& context, const v1::CertificateRecord& certificate, std::int64_t received);

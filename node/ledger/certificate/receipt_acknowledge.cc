@@ -3,9 +3,9 @@
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -26,7 +26,7 @@ Result<void> check_acknowledgement(const Context& context, const v1::Certificate
   if (certificate.has_acknowledgement())
     return fail(Reason::ALREADY_ACKNOWLEDGED, "number", "the importer acknowledged this certificate before");
   TRY(require_receivable(context, certificate));
-  return require_figures(context, figures);
+  return require_valid_figures(context, figures);
 }
 
 /// Updates the certificate's state after an acknowledgement, according to the importing participant's receipt policy:

@@ -4,12 +4,12 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/events.h"
-#include "node/ledger/certificate/parties.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/certificate/trade_restrictions.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/text.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::ledger {
@@ -63,7 +63,7 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
   TRY(require_named_office(context.signer, event.body()));
   TRY(require_unconfirmed(context, certificate));
   const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels()};
-  TRY(require_figures(context, figures));
+  TRY(require_valid_figures(context, figures));
   TRY(require_no_excess(context, certificate, figures.weight_centicarats));
   TRY(require_acknowledgement(context, certificate, event));
   TRY(require_no_ban(context, certificate));

@@ -3,7 +3,7 @@
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
-#include "node/ledger/text.h"
+#include "node/ledger/concat.h"
 
 namespace kimberlite::ledger {
 

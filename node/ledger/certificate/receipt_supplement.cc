@@ -22,7 +22,7 @@ Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
     return fail(Reason::EXISTS_ALREADY, "id", "the supplement " + event.id() + " was added before");
   TRY(require_state(context, certificate));
   const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels()};
-  TRY(require_figures(context, figures));
+  TRY(require_valid_figures(context, figures));
   const auto weight = checked_add(certificate.received_centicarats(), figures.weight_centicarats);
   if (!weight) return fail(Reason::BAD_AMOUNT, "weight_centicarats", "the sum of the receipts overflows");
   const auto value = checked_add(certificate.received_value_cents(), figures.value_cents);

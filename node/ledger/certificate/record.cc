@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "kimberlite/v1/options.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/formats.h"
 #include "proto/digest.h"
 #include "proto/schema.h"
@@ -25,7 +25,7 @@ Result<v1::CertificateRecord> load_certificate(const Context& context, std::stri
 Result<v1::CertificateRecord> load_as_exporter(const Context& context, std::string_view number) {
   Result<v1::CertificateRecord> certificate = load_certificate(context, number);
   if (!certificate) return certificate;
-  if (!stands_for(context, context.signer.party(), certificate->exporter()))
+  if (!acts_for(context, context.signer.party(), certificate->exporter()))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
                 concat({"the exporter ", certificate->exporter(), " must sign, not ", context.signer.party()}));
   TRY(require_exporting_office(context.signer));
@@ -35,7 +35,7 @@ Result<v1::CertificateRecord> load_as_exporter(const Context& context, std::stri
 Result<v1::CertificateRecord> load_as_importer(const Context& context, std::string_view number) {
   Result<v1::CertificateRecord> certificate = load_certificate(context, number);
   if (!certificate) return certificate;
-  if (!stands_for(context, context.signer.party(), certificate->importer()))
+  if (!acts_for(context, context.signer.party(), certificate->importer()))
     return fail(Reason::NOT_IMPORTING_AUTHORITY, "number",
                 concat({"the destination ", certificate->importer(), " must sign, not ", context.signer.party()}));
   TRY(require_importing_office(context.signer));
@@ -44,8 +44,8 @@ Result<v1::CertificateRecord> load_as_importer(const Context& context, std::stri
 
 Result<void> require_either_side(const Context& context, const v1::CertificateRecord& certificate) {
   const std::string& party = context.signer.party();
-  if (stands_for(context, party, certificate.exporter())) return require_exporting_office(context.signer);
-  if (stands_for(context, party, certificate.importer())) return require_importing_office(context.signer);
+  if (acts_for(context, party, certificate.exporter())) return require_exporting_office(context.signer);
+  if (acts_for(context, party, certificate.importer())) return require_importing_office(context.signer);
   return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
               concat({"the exporter ", certificate.exporter(), " or the destination ", certificate.importer(),
                       " must sign, not ", party}));

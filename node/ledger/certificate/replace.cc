@@ -6,11 +6,11 @@
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/events.h"
-#include "node/ledger/certificate/parties.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/certificate/trade_restrictions.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 namespace {

@@ -6,7 +6,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/record.h"
-#include "node/ledger/text.h"
+#include "node/ledger/concat.h"
 
 namespace kimberlite::ledger {
 namespace {

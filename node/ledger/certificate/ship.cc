@@ -1,10 +1,10 @@
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/events.h"
-#include "node/ledger/certificate/parties.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/certificate/trade_restrictions.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/controls/controls.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {

@@ -9,10 +9,10 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/assert.h"
 #include "proto/base/decimal.h"
 
@@ -21,7 +21,7 @@ namespace {
 
 Result<void> require_drawable(const Context& context, std::string_view holder, std::int64_t balance,
                               const v1::Source& source) {
-  if (!stands_for(context, context.signer.party(), holder))
+  if (!acts_for(context, context.signer.party(), holder))
     return fail(Reason::SOURCE_NOT_HELD, "number",
                 concat({source.number(), " is held by ", holder, ", not by ", context.signer.party()}));
   if (source.weight_centicarats() <= 0 || source.weight_centicarats() > balance)

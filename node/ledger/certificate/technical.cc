@@ -6,9 +6,9 @@
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/sources.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 

@@ -4,12 +4,12 @@
 #include <string_view>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/subjects.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
@@ -61,7 +61,7 @@ Result<void> apply(Context& context, const v1::ChairHandover& event) {
                                               : concat({"the Vice-Chair is ", record.vice_chair()}));
     TRY(check_eligible(context, event.code()));
   } else {
-    TRY(require_speaker(context));
+    TRY(require_representative(context));
     TRY(check_eligible(context, event.code()));
     TRY(use_adopted_motion(context, event));
   }
@@ -79,6 +79,6 @@ Result<void> apply(Context& context, const v1::ChairHandover& event) {
   return {};
 }
 
-const Subject kChair = rules_of<v1::ChairSelectVice, v1::ChairHandover>;
+const Subject kChair = handlers_of<v1::ChairSelectVice, v1::ChairHandover>;
 
 }  // namespace kimberlite::ledger

@@ -5,6 +5,6 @@
 
 namespace kimberlite::ledger {
 
-const Subject kClock = rules_of<v1::AdvanceClock>;
+const Subject kClock = handlers_of<v1::AdvanceClock>;
 
 }  // namespace kimberlite::ledger

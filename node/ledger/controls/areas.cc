@@ -1,11 +1,11 @@
 #include <algorithm>
 #include <string>
 
+#include "node/ledger/concat.h"
 #include "node/ledger/controls/controls.h"
 #include "node/ledger/lookups/closed_areas.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 namespace {

@@ -2,11 +2,11 @@
 // person's name.
 #include <string>
 
+#include "node/ledger/concat.h"
 #include "node/ledger/controls/controls.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/traders.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {

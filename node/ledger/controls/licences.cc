@@ -4,12 +4,12 @@
 #include <string>
 #include <utility>
 
+#include "node/ledger/concat.h"
 #include "node/ledger/controls/controls.h"
 #include "node/ledger/lookups/closed_areas.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
@@ -29,7 +29,7 @@ Result<void> require_member_exporting_office(const Context& context) {
   return require_exporting_office(context.signer);
 }
 
-Result<v1::LicenceRecord> own_licence(const Context& context, const std::string& id, std::string_view field) {
+Result<v1::LicenceRecord> load_own_licence(const Context& context, const std::string& id, std::string_view field) {
   auto licence = context.transaction.find<v1::LicenceRecord>(id);
   if (!licence)
     return fail(Reason::NOT_FOUND, std::string(field), concat({"the licence ", id, " is not on the ledger"}));
@@ -39,9 +39,9 @@ Result<v1::LicenceRecord> own_licence(const Context& context, const std::string&
   return *std::move(licence);
 }
 
-Result<v1::LicenceRecord> licensed(const Context& context, const std::string& id,
-                                   std::initializer_list<std::string_view> kinds) {
-  auto licence = own_licence(context, id, "licence");
+Result<v1::LicenceRecord> load_valid_licence(const Context& context, const std::string& id,
+                                             std::initializer_list<std::string_view> kinds) {
+  auto licence = load_own_licence(context, id, "licence");
   TRY(licence);
   if (licence->revoked_ms() != 0 || licence->until_day() < day_of(context.now))
     return fail(Reason::WRONG_STATE, "licence", concat({"the licence ", id, " is over"}));
@@ -72,7 +72,7 @@ Result<void> apply(Context& context, const v1::LicenceGrant& event) {
 
 Result<void> apply(Context& context, const v1::LicenceRevoke& event) {
   TRY(require_member_exporting_office(context));
-  TRY_ASSIGN(auto licence, own_licence(context, event.id(), "id"));
+  TRY_ASSIGN(auto licence, load_own_licence(context, event.id(), "id"));
   if (licence.revoked_ms() != 0)
     return fail(Reason::WRONG_STATE, "id", concat({"the licence ", event.id(), " was revoked"}));
   licence.set_revoked_ms(context.now.value);
@@ -83,7 +83,7 @@ Result<void> apply(Context& context, const v1::LicenceRevoke& event) {
 
 Result<void> apply(Context& context, const v1::LicenceInspect& event) {
   TRY(require_member_exporting_office(context));
-  TRY_ASSIGN(auto licence, own_licence(context, event.id(), "id"));
+  TRY_ASSIGN(auto licence, load_own_licence(context, event.id(), "id"));
   if (licence.inspections_size() >= kInspectionsMax)
     return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kInspectionsMax), " inspections fit"}));
   v1::InspectionLine& line = *licence.add_inspections();

@@ -15,10 +15,10 @@ namespace kimberlite::ledger {
 /// exporting office signs.
 Result<void> require_member_exporting_office(const Context& context);
 /// Loads a licence of the signer's participant. Fails with NOT_FOUND or WRONG_PARTY, and reports the error on `field`.
-Result<v1::LicenceRecord> own_licence(const Context& context, const std::string& id, std::string_view field);
+Result<v1::LicenceRecord> load_own_licence(const Context& context, const std::string& id, std::string_view field);
 /// Loads a licence of the signer's participant that is valid now. Fails with NOT_FOUND, WRONG_PARTY, WRONG_STATE
 /// (revoked, expired, or not one of `kinds`) or ZONE_NOT_ALLOWED (its area is closed).
-Result<v1::LicenceRecord> licensed(const Context& context, const std::string& id,
-                                   std::initializer_list<std::string_view> kinds);
+Result<v1::LicenceRecord> load_valid_licence(const Context& context, const std::string& id,
+                                             std::initializer_list<std::string_view> kinds);
 
 }  // namespace kimberlite::ledger

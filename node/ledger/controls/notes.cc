@@ -4,13 +4,13 @@
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/controls/controls.h"
 #include "node/ledger/controls/licences.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
@@ -66,7 +66,7 @@ Result<void> check_new(const Context& context, const std::string& id) {
 }
 
 /// Loads a certificate that the signer's participant exports. Fails with UNKNOWN_CERTIFICATE or WRONG_PARTY.
-Result<v1::CertificateRecord> own_export(const Context& context, const std::string& number) {
+Result<v1::CertificateRecord> load_own_export(const Context& context, const std::string& number) {
   auto certificate = context.transaction.find<v1::CertificateRecord>(number);
   if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number(number));
   if (certificate->exporter() != context.signer.party())
@@ -76,9 +76,9 @@ Result<v1::CertificateRecord> own_export(const Context& context, const std::stri
 
 /// Returns the export note of the certificate's goods. For a replacement, the note is stored under the number of the
 /// original certificate.
-std::optional<v1::ExportNoteRecord> note_of_goods(const Context& context, v1::CertificateRecord certificate) {
-  constexpr int kPapersMax = 10;
-  for (int papers = 0; papers < kPapersMax; ++papers) {
+std::optional<v1::ExportNoteRecord> find_export_note(const Context& context, v1::CertificateRecord certificate) {
+  constexpr int kReplacementChainMax = 10;
+  for (int depth = 0; depth < kReplacementChainMax; ++depth) {
     if (auto note = context.transaction.find<v1::ExportNoteRecord>(certificate.number())) return note;
     auto lost = context.transaction.find<v1::CertificateRecord>(certificate.replaces());
     if (!lost) break;
@@ -96,7 +96,7 @@ bool is_production(const v1::CertificateRecord& certificate) {
 Result<void> apply(Context& context, const v1::ProductionNote& event) {
   TRY(require_member_exporting_office(context));
   TRY(check_new(context, event.id()));
-  TRY_ASSIGN(const auto miner, licensed(context, event.licence(), {"mine", "digger"}));
+  TRY_ASSIGN(const auto miner, load_valid_licence(context, event.licence(), {"mine", "digger"}));
   if (event.weight_centicarats() <= 0) return fail(Reason::BAD_AMOUNT, "weight_centicarats", "carats are positive");
   if (event.mined_day() > day_of(context.now))
     return fail(Reason::BAD_DATES, "mined_day", "production is noted once it was mined");
@@ -116,7 +116,7 @@ Result<void> apply(Context& context, const v1::ProductionNote& event) {
 Result<void> apply(Context& context, const v1::PurchaseNote& event) {
   TRY(require_member_exporting_office(context));
   TRY(check_new(context, event.id()));
-  TRY_ASSIGN(const auto buyer, licensed(context, event.licence(), {"buyer", "exporter"}));
+  TRY_ASSIGN(const auto buyer, load_valid_licence(context, event.licence(), {"buyer", "exporter"}));
   TRY_ASSIGN(const auto carats, draw(context, event.sources()));
   v1::TradeNoteRecord note;
   note.set_id(event.id());
@@ -150,10 +150,10 @@ Result<void> apply(Context& context, const v1::PurchaseSign& event) {
 
 Result<void> apply(Context& context, const v1::ExportNote& event) {
   TRY(require_member_exporting_office(context));
-  TRY_ASSIGN(const auto certificate, own_export(context, event.number()));
-  const bool waits = certificate.state() == v1::CERTIFICATE_STATE_ISSUED ||
-                     certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL;
-  if (!waits || !is_production(certificate))
+  TRY_ASSIGN(const auto certificate, load_own_export(context, event.number()));
+  const bool is_unshipped = certificate.state() == v1::CERTIFICATE_STATE_ISSUED ||
+                            certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL;
+  if (!is_unshipped || !is_production(certificate))
     return fail(Reason::WRONG_STATE, "number", "notes are for exports of production that are not shipped yet");
   if (context.transaction.contains(key_of<v1::ExportNoteRecord>(event.number())))
     return fail(Reason::EXISTS_ALREADY, "number", concat({"the goods of ", event.number(), " were noted"}));
@@ -172,8 +172,8 @@ Result<void> apply(Context& context, const v1::ExportNote& event) {
 
 Result<void> apply(Context& context, const v1::ExportRelease& event) {
   TRY(require_member_exporting_office(context));
-  TRY_ASSIGN(const auto certificate, own_export(context, event.number()));
-  auto exported = note_of_goods(context, certificate);
+  TRY_ASSIGN(const auto certificate, load_own_export(context, event.number()));
+  auto exported = find_export_note(context, certificate);
   if (!exported) return fail(Reason::NOT_FOUND, "number", concat({"the goods of ", event.number(), " were not noted"}));
   const bool at_home = certificate.state() == v1::CERTIFICATE_STATE_VOIDED ||
                        certificate.state() == v1::CERTIFICATE_STATE_EXPIRED ||
@@ -210,8 +210,8 @@ Result<void> require_notes(const Context& context, const v1::CertificateRecord& 
 }
 
 const Subject kControls =
-    rules_of<v1::LicenceGrant, v1::LicenceRevoke, v1::LicenceInspect, v1::ProductionNote, v1::PurchaseNote,
-             v1::PurchaseSign, v1::ExportNote, v1::ExportRelease, v1::ControlsRequire, v1::ConvictionNotice,
-             v1::ConvictionQuash, v1::AreaClose, v1::AreaOpen>;
+    handlers_of<v1::LicenceGrant, v1::LicenceRevoke, v1::LicenceInspect, v1::ProductionNote, v1::PurchaseNote,
+                v1::PurchaseSign, v1::ExportNote, v1::ExportRelease, v1::ControlsRequire, v1::ConvictionNotice,
+                v1::ConvictionQuash, v1::AreaClose, v1::AreaOpen>;
 
 }  // namespace kimberlite::ledger

@@ -3,13 +3,13 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/legacy/handlers.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/membership/admission.h"
 #include "node/ledger/membership/new_key.h"
 #include "node/ledger/membership/validators.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 namespace {

@@ -14,12 +14,12 @@ namespace {
 /// An old handler, which applies to the rules versions that lack the feature `replaced_by`.
 struct LegacyHandler {
   RulesFeature replaced_by;
-  Rule handler;
+  Handler handler;
 };
 
 /// Wraps a function for one type of event as an entry of the dispatch table.
 template <typename Event, Result<void> (*Apply)(Context&, const Event&)>
-constexpr Rule wrap_handler() {
+constexpr Handler wrap_handler() {
   return {&Event::descriptor, [](Context& context, const google::protobuf::Message& content) {
             return Apply(context, static_cast<const Event&>(content));
           }};
@@ -37,7 +37,7 @@ constexpr std::array kLegacyHandlers{
 
 }  // namespace
 
-const Rule* find_legacy_handler(const Context& context, const google::protobuf::Descriptor& event) {
+const Handler* find_legacy_handler(const Context& context, const google::protobuf::Descriptor& event) {
   for (const LegacyHandler& legacy : kLegacyHandlers)
     if (!context.has(legacy.replaced_by) && legacy.handler.event() == &event) return &legacy.handler;
   return nullptr;

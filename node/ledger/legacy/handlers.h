@@ -17,7 +17,7 @@ namespace kimberlite::ledger {
 
 /// Returns the old handler that the rules version in force uses for this type of event, or null if it uses the current
 /// handler.
-const Rule* find_legacy_handler(const Context& context, const google::protobuf::Descriptor& event);
+const Handler* find_legacy_handler(const Context& context, const google::protobuf::Descriptor& event);
 
 /// `participant.admit` before kAdmissionByMotion: the Chair admits a participant on its own, without a number prefix.
 /// Fails with NOT_CHAIR, PARTICIPANT_EXISTS (also for a former participant), KEY_EXISTS, or an error of

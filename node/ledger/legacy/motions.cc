@@ -10,7 +10,7 @@ namespace {
 /// Returns true if the Vice-Chair signs, so that a Chair that stays silent can be replaced. If neither the Chair nor
 /// the Vice-Chair is still a member, any participant may sign.
 bool may_close_for_chair(const Context& context) {
-  if (presiding(context).empty()) return require_participant(context).has_value();
+  if (acting_chair(context).empty()) return require_participant(context).has_value();
   const auto chair = context.transaction.find<v1::ChairRecord>();
   return !chair->vice_chair().empty() && signed_by_root_of(context, chair->vice_chair());
 }

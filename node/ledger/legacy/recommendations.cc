@@ -1,10 +1,10 @@
 #include "node/ledger/meetings/recommendations.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/legacy/handlers.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/working_groups.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 namespace {

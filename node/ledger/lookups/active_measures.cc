@@ -7,9 +7,9 @@
 #include <absl/strings/str_join.h>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/closed_areas.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::ledger {
@@ -27,14 +27,14 @@ bool bars_admission(v1::MeasureKind kind) {
 bool embargoes_origin(v1::MeasureKind kind) {
   return kind == v1::MEASURE_KIND_EMBARGO_ORIGIN;
 }
-bool suspends_itself(v1::MeasureKind kind) {
+bool is_self_suspension(v1::MeasureKind kind) {
   return kind == v1::MEASURE_KIND_SELF_SUSPENSION;
 }
 bool monitors_exports(v1::MeasureKind kind) {
   return kind == v1::MEASURE_KIND_MONITORED_EXPORT;
 }
 
-bool opens_zones(v1::MeasureKind kind) {
+bool limits_zones(v1::MeasureKind kind) {
   return kind == v1::MEASURE_KIND_PARTIAL_EXPORT;
 }
 
@@ -67,7 +67,7 @@ std::optional<v1::MeasureRecord> origin_embargo(const Context& context, std::str
 }
 
 std::optional<v1::MeasureRecord> self_suspension(const Context& context, std::string_view participant) {
-  return first_in_force(context, participant, suspends_itself);
+  return first_in_force(context, participant, is_self_suspension);
 }
 
 std::optional<v1::MeasureRecord> export_monitoring(const Context& context, std::string_view exporter) {
@@ -76,7 +76,7 @@ std::optional<v1::MeasureRecord> export_monitoring(const Context& context, std::
 
 std::optional<v1::MeasureRecord> partial_export(const Context& context, std::string_view exporter) {
   if (!context.has(RulesFeature::kPartialExportMeasure)) return std::nullopt;
-  return first_in_force(context, exporter, opens_zones);
+  return first_in_force(context, exporter, limits_zones);
 }
 
 Result<void> require_open_zone(const Context& context, std::string_view exporter, std::string_view zone) {

@@ -3,10 +3,10 @@
 #include <optional>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 
@@ -14,7 +14,7 @@ bool signed_by_security_council(const Context& context) {
   return context.signer.kind() == v1::KEY_KIND_SANCTIONS;
 }
 
-std::string presiding(const Context& context) {
+std::string acting_chair(const Context& context) {
   const auto record = context.transaction.find<v1::ChairRecord>();
   if (!record) return "";
   if (!context.has(RulesFeature::kViceChairPresidesAfterChairLeaves) || is_member(context, record->chair()))
@@ -23,13 +23,13 @@ std::string presiding(const Context& context) {
 }
 
 bool signed_by_chair(const Context& context) {
-  const std::string chair = presiding(context);
+  const std::string chair = acting_chair(context);
   return !chair.empty() && signed_by_root_of(context, chair);
 }
 
 Result<void> require_chair(const Context& context) {
   if (context.decision != nullptr) return {};
-  const std::string chair = presiding(context);
+  const std::string chair = acting_chair(context);
   if (!chair.empty() && signed_by_root_of(context, chair)) return {};
   return fail(Reason::NOT_CHAIR, "",
               concat({"the Chair's root key must sign, not ", describe_signer(context.signer), "; the Chair is ",

@@ -17,7 +17,7 @@ inline constexpr std::string_view kSecurityCouncil = "UNSC";
 bool signed_by_security_council(const Context& context);
 /// Returns the participant that acts as Chair: the Chair, or the Vice-Chair if the Chair is no longer a member. Returns
 /// "" if both have left.
-std::string presiding(const Context& context);
+std::string acting_chair(const Context& context);
 /// Returns true if the root key of the acting Chair signs.
 bool signed_by_chair(const Context& context);
 /// Fails with NOT_CHAIR unless the root key of the acting Chair signs, or an adopted motion contains the event.

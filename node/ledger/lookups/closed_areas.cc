@@ -1,6 +1,6 @@
 #include "node/ledger/lookups/closed_areas.h"
 
-#include "node/ledger/text.h"
+#include "node/ledger/concat.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {

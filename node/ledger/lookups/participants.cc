@@ -6,9 +6,9 @@
 #include <optional>
 
 #include "kimberlite/v1/roll.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 
@@ -32,17 +32,17 @@ Result<void> require_participant(const Context& context) {
   return require_root(context.signer);
 }
 
-Result<void> require_speaker(const Context& context) {
+Result<void> require_representative(const Context& context) {
   if (context.signer.kind() == v1::KEY_KIND_DELEGATE && is_member(context, context.signer.party())) return {};
   return require_participant(context);
 }
 
-bool speaks_for(const Context& context, std::string_view participant) {
-  const bool speaks = is_root_key(context.signer) || context.signer.kind() == v1::KEY_KIND_DELEGATE;
-  return speaks && context.signer.party() == participant;
+bool signed_by_representative_of(const Context& context, std::string_view participant) {
+  const bool is_representative = is_root_key(context.signer) || context.signer.kind() == v1::KEY_KIND_DELEGATE;
+  return is_representative && context.signer.party() == participant;
 }
 
-TimeMs first_day(const Context& context, std::string_view participant) {
+TimeMs joined_ledger_at(const Context& context, std::string_view participant) {
   const v1::NetworkRecord& network = context.network;
   // Networks that started under old rules versions have no start time, so use the time of the latest rules upgrade.
   // That is a block time, which means nothing on a replay network.
@@ -52,11 +52,11 @@ TimeMs first_day(const Context& context, std::string_view participant) {
   return TimeMs{std::max(began_ms, record ? record->admitted_ms() : 0)};
 }
 
-bool speaks_for_its_party(const Context& context) {
+bool signed_by_root_or_observer(const Context& context) {
   return is_root_key(context.signer) || context.signer.kind() == v1::KEY_KIND_OBSERVER;
 }
 
-std::string standing_for(const Context& context, std::string_view code) {
+std::string acting_participant(const Context& context, std::string_view code) {
   std::string current(code);
   if (!context.has(RulesFeature::kMergers)) return current;
   // The loop ends, because a participant can only merge into a current member, so the chain has no cycle.
@@ -67,8 +67,8 @@ std::string standing_for(const Context& context, std::string_view code) {
   }
 }
 
-bool stands_for(const Context& context, std::string_view party, std::string_view participant) {
-  return party == participant || party == standing_for(context, participant);
+bool acts_for(const Context& context, std::string_view party, std::string_view participant) {
+  return party == participant || party == acting_participant(context, participant);
 }
 
 v1::ReceiptPolicy receipt_policy(const Transaction& transaction, std::string_view importer, TimeMs now) {

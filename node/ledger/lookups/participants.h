@@ -22,20 +22,20 @@ int member_count(const Context& context);
 Result<void> require_participant(const Context& context);
 
 /// Like require_participant(), but also accepts a delegate key. Motions and meetings use this check.
-Result<void> require_speaker(const Context& context);
+Result<void> require_representative(const Context& context);
 /// Returns true if the root key or a delegate of `participant` signs.
-bool speaks_for(const Context& context, std::string_view participant);
+bool signed_by_representative_of(const Context& context, std::string_view participant);
 
 /// Returns true if a participant's root key or an observer's key signs.
-bool speaks_for_its_party(const Context& context);
+bool signed_by_root_or_observer(const Context& context);
 
 /// Returns when the participant joined the ledger: at its admission or at the start of the network, whichever is later.
-TimeMs first_day(const Context& context, std::string_view participant);
+TimeMs joined_ledger_at(const Context& context, std::string_view participant);
 
 /// Returns the participant that now acts for `code`: itself, or the participant that it merged into.
-std::string standing_for(const Context& context, std::string_view code);
+std::string acting_participant(const Context& context, std::string_view code);
 /// Returns true if `party` is `participant`, or acts for it after a merger.
-bool stands_for(const Context& context, std::string_view party, std::string_view participant);
+bool acts_for(const Context& context, std::string_view party, std::string_view participant);
 
 /// Returns the importing participant's receipt policy at `now`: the policy with the latest start up to `now`, or the
 /// last one listed if there is a tie. The default is importer_then_authority, under which the trader acknowledges first

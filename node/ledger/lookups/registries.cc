@@ -2,8 +2,8 @@
 
 #include <optional>
 
+#include "node/ledger/concat.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/formats.h"
 
 namespace kimberlite::ledger {

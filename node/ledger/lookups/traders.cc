@@ -1,7 +1,7 @@
 #include "node/ledger/lookups/traders.h"
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/text.h"
+#include "node/ledger/concat.h"
 
 namespace kimberlite::ledger {
 

@@ -1,9 +1,9 @@
 #include "node/ledger/lookups/working_groups.h"
 
 #include "kimberlite/v1/meetings.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 

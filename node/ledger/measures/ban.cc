@@ -2,10 +2,10 @@
 #include <string>
 
 #include "kimberlite/v1/measures.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/measures/events.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -19,7 +19,7 @@ std::string ban_key(const Context& context, const std::string& origin) {
 Result<void> apply(Context& context, const v1::BanImpose& event) {
   TRY(require_participant(context));
   const std::string key = ban_key(context, event.origin());
-  if (const auto standing = context.transaction.load<v1::BanRecord>(key); standing && standing->to_ms() == 0)
+  if (const auto existing = context.transaction.load<v1::BanRecord>(key); existing && existing->to_ms() == 0)
     return fail(Reason::EXISTS_ALREADY, "origin",
                 concat({context.signer.party(), " bans stones of ", event.origin(), " already"}));
   v1::BanRecord record;
@@ -34,12 +34,12 @@ Result<void> apply(Context& context, const v1::BanImpose& event) {
 Result<void> apply(Context& context, const v1::BanLift& event) {
   TRY(require_participant(context));
   const std::string key = ban_key(context, event.origin());
-  auto standing = context.transaction.load<v1::BanRecord>(key);
-  if (!standing || standing->to_ms() != 0)
+  auto existing = context.transaction.load<v1::BanRecord>(key);
+  if (!existing || existing->to_ms() != 0)
     return fail(Reason::NOT_FOUND, "origin",
                 concat({context.signer.party(), " has no ban on stones of ", event.origin()}));
-  standing->set_to_ms(context.now.value);
-  context.transaction.store(key, *standing);
+  existing->set_to_ms(context.now.value);
+  context.transaction.store(key, *existing);
   return {};
 }
 

@@ -3,19 +3,19 @@
 
 #include "kimberlite/v1/measures.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/measures/events.h"
-#include "node/ledger/measures/lifting.h"
+#include "node/ledger/measures/lift_checks.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
 
 Result<void> apply(Context& context, const v1::MeasureAmend& event) {
   TRY(require_chair(context));
-  TRY_ASSIGN(v1::MeasureRecord measure, standing_measure(context, event.id()));
+  TRY_ASSIGN(v1::MeasureRecord measure, load_unlifted_measure(context, event.id()));
   TRY(use_adopted_motion(context, event));
   *measure.mutable_zones() = event.zones();
   *measure.mutable_approvers() = event.approvers();
@@ -24,8 +24,8 @@ Result<void> apply(Context& context, const v1::MeasureAmend& event) {
 }
 
 Result<void> apply(Context& context, const v1::MeasureRenew& event) {
-  TRY_ASSIGN(v1::MeasureRecord measure, standing_measure(context, event.id()));
-  TRY(require_its_organ(context, measure));
+  TRY_ASSIGN(v1::MeasureRecord measure, load_unlifted_measure(context, event.id()));
+  TRY(require_imposing_authority(context, measure));
   if (event.until_ms() <= context.now.value)
     return fail(Reason::BAD_DATES, "until_ms", concat({"the new term ends after now, ", format_time(context.now)}));
   if (measure.imposed_by() != kSecurityCouncil) TRY(use_adopted_motion(context, event));

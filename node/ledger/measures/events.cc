@@ -7,6 +7,6 @@
 namespace kimberlite::ledger {
 
 const Subject kMeasures =
-    rules_of<v1::MeasureImpose, v1::MeasureLift, v1::MeasureAmend, v1::MeasureRenew, v1::BanImpose, v1::BanLift>;
+    handlers_of<v1::MeasureImpose, v1::MeasureLift, v1::MeasureAmend, v1::MeasureRenew, v1::BanImpose, v1::BanLift>;
 
 }  // namespace kimberlite::ledger

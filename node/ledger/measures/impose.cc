@@ -4,6 +4,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
@@ -12,7 +13,6 @@
 #include "node/ledger/membership/departure.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -25,13 +25,13 @@ Result<void> check_imposer(const v1::MeasureImpose& event, std::string_view sign
 }
 
 /// Returns true if the participant suspends itself on its own initiative, not through a motion.
-bool is_own(const Context& context, const v1::MeasureImpose& event) {
+bool is_voluntary_suspension(const Context& context, const v1::MeasureImpose& event) {
   return event.kind() == v1::MEASURE_KIND_SELF_SUSPENSION && context.decision == nullptr &&
          signed_by_root_of(context, event.target());
 }
 
 /// Checks that the signer may impose this kind of measure.
-Result<void> check_organ(const Context& context, const v1::MeasureImpose& event) {
+Result<void> check_may_impose(const Context& context, const v1::MeasureImpose& event) {
   if (event.kind() == v1::MEASURE_KIND_EMBARGO_ORIGIN) {
     if (!signed_by_security_council(context))
       return fail(Reason::SIGNER_NOT_AUTHORISED, "kind",
@@ -39,12 +39,12 @@ Result<void> check_organ(const Context& context, const v1::MeasureImpose& event)
                           describe_signer(context.signer)}));
     return check_imposer(event, kSecurityCouncil);
   }
-  if (is_own(context, event)) return check_imposer(event, event.target());
+  if (is_voluntary_suspension(context, event)) return check_imposer(event, event.target());
   return require_chair(context);
 }
 
 bool needs_motion(const Context& context, const v1::MeasureImpose& event) {
-  return event.kind() != v1::MEASURE_KIND_EMBARGO_ORIGIN && !is_own(context, event);
+  return event.kind() != v1::MEASURE_KIND_EMBARGO_ORIGIN && !is_voluntary_suspension(context, event);
 }
 
 /// Checks that a measure adopted by motion names the Plenary or the Chair as its author, because `imposed_by`
@@ -57,13 +57,13 @@ Result<void> check_adopted(const v1::MeasureImpose& event) {
 
 /// Allows a self-suspension only for a member that has no active one. This keeps the participant's list of measures
 /// short, which every trade of its stones has to read.
-Result<void> check_own(const Context& context, const v1::MeasureImpose& event) {
-  if (!is_own(context, event)) return {};
+Result<void> check_voluntary_suspension(const Context& context, const v1::MeasureImpose& event) {
+  if (!is_voluntary_suspension(context, event)) return {};
   if (!is_member(context, event.target()))
     return fail(Reason::NOT_A_PARTICIPANT, "target", concat({event.target(), " is not on the roll at this time"}));
-  if (const auto standing = self_suspension(context, event.target()))
+  if (const auto existing = self_suspension(context, event.target()))
     return fail(Reason::DUPLICATE_MEASURE, "target",
-                concat({event.target(), " suspended itself already, by the measure ", standing->id()}));
+                concat({event.target(), " suspended itself already, by the measure ", existing->id()}));
   return {};
 }
 
@@ -90,10 +90,10 @@ void store_measure(Context& context, const v1::MeasureImpose& event) {
 Result<void> apply(Context& context, const v1::MeasureImpose& event) {
   if (event.kind() > v1::MEASURE_KIND_MONITORED_EXPORT && !context.has(RulesFeature::kPartialExportMeasure))
     return fail(Reason::NOT_YET_IN_FORCE, "kind", "this kind of measure needs rules number 2");
-  TRY(check_organ(context, event));
+  TRY(check_may_impose(context, event));
   if (context.transaction.contains(key_of<v1::MeasureRecord>(event.id())))
     return fail(Reason::DUPLICATE_MEASURE, "id", concat({"the measure ", event.id(), " is on the ledger"}));
-  TRY(check_own(context, event));
+  TRY(check_voluntary_suspension(context, event));
   if (needs_motion(context, event)) {
     TRY(use_adopted_motion(context, event));
     TRY(check_adopted(event));

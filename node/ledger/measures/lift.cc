@@ -2,19 +2,19 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/measures/events.h"
-#include "node/ledger/measures/lifting.h"
+#include "node/ledger/measures/lift_checks.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 
 Result<void> apply(Context& context, const v1::MeasureLift& event) {
-  TRY_ASSIGN(v1::MeasureRecord measure, standing_measure(context, event.id()));
-  TRY(require_its_organ(context, measure));
+  TRY_ASSIGN(v1::MeasureRecord measure, load_unlifted_measure(context, event.id()));
+  TRY(require_imposing_authority(context, measure));
   if (context.has(RulesFeature::kRemovalEndsMembership) && measure.kind() == v1::MEASURE_KIND_REMOVAL &&
       !is_member(context, measure.target()))
     return fail(Reason::WRONG_STATE, "id",

@@ -1,9 +1,9 @@
 #include "kimberlite/v1/meetings.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/meetings/meetings.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 

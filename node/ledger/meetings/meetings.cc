@@ -3,11 +3,11 @@
 #include <string>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
-#include "node/ledger/meetings/sitting.h"
+#include "node/ledger/meetings/session.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
@@ -22,7 +22,7 @@ Result<void> check_attendance(const Context& context, const v1::MeetingReport& e
 }
 
 /// Carries the session's times and sign-ins over to the new minutes, and records their version and cause.
-void keep_sitting(const v1::MeetingRecord& before, const v1::MeetingReport& event, v1::MeetingRecord& record) {
+void carry_over_session(const v1::MeetingRecord& before, const v1::MeetingReport& event, v1::MeetingRecord& record) {
   record.set_begins_ms(before.begins_ms());
   record.set_ends_ms(before.ends_ms());
   *record.mutable_signed_in() = before.signed_in();
@@ -45,7 +45,8 @@ Result<void> apply(Context& context, const v1::MeetingReport& event) {
                 concat({"a meeting is put on record once it is over; today is ", format_date(day_of(context.now))}));
   if (context.has(RulesFeature::kAttendanceChecked)) TRY(check_attendance(context, event));
   v1::MeetingRecord record;
-  if (context.has(RulesFeature::kReplaceableMinutes)) keep_sitting(before.value_or(v1::MeetingRecord()), event, record);
+  if (context.has(RulesFeature::kReplaceableMinutes))
+    carry_over_session(before.value_or(v1::MeetingRecord()), event, record);
   for (const std::string& id : event.recommendations()) {
     const auto recommendation = context.transaction.find<v1::RecommendationRecord>(id);
     if (!recommendation)
@@ -70,7 +71,7 @@ Result<void> apply(Context& context, const v1::MeetingReport& event) {
   return {};
 }
 
-const Subject kMeetings = rules_of<v1::MeetingConvene, v1::MeetingSignIn, v1::MeetingReport, v1::GroupAppoint,
-                                   v1::RecommendationMake, v1::RecommendationProgress>;
+const Subject kMeetings = handlers_of<v1::MeetingConvene, v1::MeetingSignIn, v1::MeetingReport, v1::GroupAppoint,
+                                      v1::RecommendationMake, v1::RecommendationProgress>;
 
 }  // namespace kimberlite::ledger

@@ -6,14 +6,14 @@
 #include <string_view>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/lines.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/entry_limit.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/working_groups.h"
 #include "node/ledger/meetings/meetings.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/schema.h"
 
 namespace kimberlite::ledger {
@@ -101,7 +101,7 @@ Result<void> record_progress(Context& context, const v1::RecommendationProgress&
 
   record->set_state(event.state());
   if (context.has(RulesFeature::kPerPartyEntryLimit))
-    make_room(*record->mutable_progress(), &v1::ProgressLine::by, context.signer.party());
+    drop_oldest_entries(*record->mutable_progress(), &v1::ProgressLine::by, context.signer.party());
   v1::ProgressLine& line = *record->add_progress();
   line.set_state(event.state());
   line.set_by(context.signer.party());

@@ -11,20 +11,20 @@
 #include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/certificate/amounts.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/membership/candidates.h"
-#include "node/ledger/membership/dated_register.h"
 #include "node/ledger/membership/events.h"
 #include "node/ledger/membership/key_recovery.h"
 #include "node/ledger/membership/new_key.h"
 #include "node/ledger/membership/participant_events.h"
+#include "node/ledger/membership/registry_updates.h"
 #include "node/ledger/membership/removal.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/formats.h"
 
 namespace kimberlite::ledger {
@@ -62,7 +62,7 @@ Result<void> check_other_keys(const Context& context, const v1::ParticipantAdmit
   return {};
 }
 
-Result<void> take_territories(Context& context, const v1::ParticipantAdmit& event) {
+Result<void> assign_territories(Context& context, const v1::ParticipantAdmit& event) {
   const std::string& parent = event.splits_from();
   if (!parent.empty() && !is_member(context, parent))
     return fail(Reason::NOT_A_PARTICIPANT, "splits_from", concat({parent, " is not on the roll at this time"}));
@@ -74,7 +74,7 @@ Result<void> take_territories(Context& context, const v1::ParticipantAdmit& even
     if (holder == event.code()) continue;
     if (holder != parent && is_member(context, holder))
       return fail(Reason::EXISTS_ALREADY, "territories", concat({territory, " is a territory of ", holder}));
-    give_territory(context, territory, event.code());
+    assign_territory(context, territory, event.code());
   }
   if (parent.empty()) return {};
   std::string key = key_of<v1::ParticipantRecord>(parent);
@@ -169,7 +169,7 @@ Result<void> apply(Context& context, const v1::ParticipantAdmit& event) {
   auto before = context.transaction.find<v1::ParticipantRecord>(event.code());
   TRY(check_root_key(context, event, before.has_value()));
   TRY(check_other_keys(context, event));
-  TRY(take_territories(context, event));
+  TRY(assign_territories(context, event));
   TRY(put_stock(context, event));
 
   if (!before) {
@@ -183,7 +183,7 @@ Result<void> apply(Context& context, const v1::ParticipantAdmit& event) {
   }
   end_removal(context, event.code(), event.decision());
   store_admission(context, event, std::move(before));
-  give_prefix(context, prefix_of(event), event.code());
+  assign_prefix(context, prefix_of(event), event.code());
   for (const v1::NamedKey& office : event.bodies())
     register_key(context, office.public_key(), v1::KEY_KIND_BODY, event.code(), office.holder());
   for (const v1::NamedKey& trader : event.traders())

@@ -1,14 +1,14 @@
 #include <string>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/lines.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/entry_limit.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/working_groups.h"
 #include "node/ledger/membership/new_key.h"
 #include "node/ledger/membership/participant_events.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -65,7 +65,7 @@ Result<void> apply(Context& context, const v1::RollAssess& event) {
     return fail(Reason::NOT_FOUND, "code", concat({"no application of ", event.code(), " waits"}));
   record->set_recommendation(event.recommendation());
   if (context.has(RulesFeature::kPerPartyEntryLimit))
-    make_room(*record->mutable_assessments(), &v1::Assessment::by, context.signer.party());
+    drop_oldest_entries(*record->mutable_assessments(), &v1::Assessment::by, context.signer.party());
   v1::Assessment& assessment = *record->add_assessments();
   assessment.set_by(context.signer.party());
   assessment.set_recommendation(event.recommendation());

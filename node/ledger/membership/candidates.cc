@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "kimberlite/v1/roll.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/membership/validators.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::ledger {

@@ -5,13 +5,13 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/membership/candidates.h"
 #include "node/ledger/membership/events.h"
 #include "node/ledger/membership/validators.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::ledger {
@@ -25,7 +25,7 @@ Result<void> end_membership(Context& context, const std::string& code, v1::RollE
   if (context.has(RulesFeature::kExitReasonRecorded)) record->set_left_by(how);
   if (context.has(RulesFeature::kCandidateNodes)) drop_candidate(context, code);
   context.transaction.store(std::move(key), *record);
-  if (!votes(context, code)) return {};
+  if (!has_validator(context, code)) return {};
   if (!context.has(RulesFeature::kDeferredValidatorRemoval)) return remove_validator(context, code);
   remove_departed(context);
   return {};

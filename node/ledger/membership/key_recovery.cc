@@ -4,11 +4,11 @@
 #include <string>
 #include <utility>
 
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"

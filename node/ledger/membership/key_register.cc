@@ -3,12 +3,12 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/membership/events.h"
 #include "node/ledger/membership/new_key.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/ed25519.h"
 #include "proto/key_claim.h"
 
@@ -44,7 +44,7 @@ Result<void> check_proof(const Context& context, const v1::KeyRegister& event) {
 
 /// Returns true if the event may take over an existing registration of the key. A party can register a public key that
 /// it does not hold, so a registration with proof of ownership replaces one without.
-bool gives_way(const v1::KeyRecord& known, const v1::KeyRegister& event) {
+bool may_replace_registration(const v1::KeyRecord& known, const v1::KeyRegister& event) {
   const bool registered = is_registered_by_event(known);
   return registered && !known.proven() && !event.proof().empty();
 }
@@ -61,7 +61,7 @@ Result<void> apply(Context& context, const v1::KeyRegister& event) {
   TRY(check_proof(context, event));
   std::string key = signing_key_key(event.public_key());
   const auto known = context.transaction.load<v1::KeyRecord>(key);
-  if (known && !gives_way(*known, event))
+  if (known && !may_replace_registration(*known, event))
     return fail(Reason::KEY_EXISTS, "public_key", "this key is registered already: a key is registered once, for ever");
   if (known && known->kind() == v1::KEY_KIND_TRADER) count_trader_key(context, known->party(), known->holder(), -1);
 

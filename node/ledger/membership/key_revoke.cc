@@ -4,12 +4,12 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/membership/events.h"
 #include "node/ledger/membership/key_recovery.h"
 #include "node/ledger/membership/new_key.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 

@@ -5,13 +5,13 @@
 #include <string_view>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/membership/dated_register.h"
 #include "node/ledger/membership/departure.h"
 #include "node/ledger/membership/participant_events.h"
+#include "node/ledger/membership/registry_updates.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -32,18 +32,18 @@ Result<void> merge(Context& context, const v1::ParticipantMerge& event) {
   const std::string decision = concat({"part of ", event.into()});
   TRY(end_membership(context, event.code(), v1::ROLL_EXIT_MERGER, decision));
   auto ended = context.transaction.find<v1::ParticipantRecord>(event.code());
-  auto goes_on = context.transaction.find<v1::ParticipantRecord>(event.into());
+  auto surviving = context.transaction.find<v1::ParticipantRecord>(event.into());
   ended->set_successor(event.into());
-  goes_on->set_member_states(goes_on->member_states() + ended->member_states());
+  surviving->set_member_states(surviving->member_states() + ended->member_states());
   context.transaction.store(key_of<v1::ParticipantRecord>(event.code()), *ended);
-  context.transaction.store(key_of<v1::ParticipantRecord>(event.into()), *goes_on);
-  give_territory(context, event.code(), event.into());
+  context.transaction.store(key_of<v1::ParticipantRecord>(event.into()), *surviving);
+  assign_territory(context, event.code(), event.into());
   return {};
 }
 
 /// Returns the id of the merger record. Under old rules versions it is only the merging participant's code, so that one
 /// proposed merger blocks all others.
-std::string merger_of(const Context& context, const v1::ParticipantMerge& event) {
+std::string merger_id(const Context& context, const v1::ParticipantMerge& event) {
   return context.has(RulesFeature::kMergerRecordPerPair) ? concat({event.code(), "-", event.into()}) : event.code();
 }
 
@@ -51,7 +51,7 @@ std::string merger_of(const Context& context, const v1::ParticipantMerge& event)
 
 Result<void> apply(Context& context, const v1::ParticipantMerge& event) {
   TRY(check_merger(context, event));
-  const std::string own = merger_of(context, event);
+  const std::string own = merger_id(context, event);
   auto record = context.transaction.find<v1::MergerRecord>(own);
   // A completed record is from an earlier membership of this participant, so start a new one.
   if (!record || record->done_ms() != 0) record = v1::MergerRecord();
@@ -66,7 +66,7 @@ Result<void> apply(Context& context, const v1::ParticipantMerge& event) {
   const auto agrees = [&](const std::string& party) {
     return std::ranges::find(record->agreed(), party) != record->agreed().end();
   };
-  if (agrees(event.code()) && agrees(event.into()) && agrees(presiding(context))) {
+  if (agrees(event.code()) && agrees(event.into()) && agrees(acting_chair(context))) {
     TRY(merge(context, event));
     record->set_done_ms(context.now.value);
   }

@@ -3,13 +3,13 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/membership/candidates.h"
 #include "node/ledger/membership/events.h"
 #include "node/ledger/membership/validators.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 
@@ -20,7 +20,7 @@ Result<void> apply(Context& context, const v1::NodeRegister& event) {
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({participant, " is not on the roll now"}));
   if (context.transaction.contains(signing_key_key(event.public_key())))
     return fail(Reason::KEY_EXISTS, "public_key", "this key is registered already: a key is registered once, for ever");
-  TRY(take_node_change(context, participant));
+  TRY(record_node_change(context, participant));
   v1::ValidatorEntry entry;
   entry.set_participant(participant);
   entry.set_node_key(event.public_key());
@@ -28,19 +28,20 @@ Result<void> apply(Context& context, const v1::NodeRegister& event) {
   // In a disaster recovery there is no quorum that could process `node.ready`, so the node joins the validator set
   // directly.
   if (context.is_recovery) drop_candidate(context, participant);
-  const bool waits = context.has(RulesFeature::kCandidateNodes) && !context.is_recovery;
-  return waits ? add_candidate(context, std::move(entry)) : put_validator(context, entry);
+  const bool becomes_candidate = context.has(RulesFeature::kCandidateNodes) && !context.is_recovery;
+  return becomes_candidate ? add_candidate(context, std::move(entry)) : put_validator(context, entry);
 }
 
 Result<void> apply(Context& context, const v1::NodeRetire& /*event*/) {
   TRY(require_root(context.signer));
   const std::string& participant = context.signer.party();
-  const bool waited = context.has(RulesFeature::kCandidateNodes) && drop_candidate(context, participant).has_value();
-  if (!votes(context, participant)) {
-    if (waited) return {};
+  const bool had_candidate =
+      context.has(RulesFeature::kCandidateNodes) && drop_candidate(context, participant).has_value();
+  if (!has_validator(context, participant)) {
+    if (had_candidate) return {};
     return fail(Reason::NO_VOTING_NODE, "", concat({"no node of ", participant, " votes"}));
   }
-  TRY(take_node_change(context, participant));
+  TRY(record_node_change(context, participant));
   return remove_validator(context, participant);
 }
 

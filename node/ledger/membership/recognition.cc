@@ -1,11 +1,11 @@
 #include <string>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/lines.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/entry_limit.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/membership/participant_events.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 
@@ -16,7 +16,7 @@ Result<void> apply(Context& context, const v1::ParticipantReceipts& event) {
   // Drop the oldest policy when the list is full. A full record could not be updated any more, not even to remove the
   // participant.
   auto& policies = *record->mutable_receipt_policies();
-  if (context.has(RulesFeature::kPerPartyEntryLimit) && policies.size() >= kLinesEachMax)
+  if (context.has(RulesFeature::kPerPartyEntryLimit) && policies.size() >= kEntriesPerPartyMax)
     policies.erase(policies.begin());
   v1::DatedReceiptPolicy& policy = *policies.Add();
   policy.set_policy(event.policy());

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/membership/key_recovery.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {

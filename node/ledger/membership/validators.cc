@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
 #include "proto/validator_set.h"
@@ -66,7 +66,7 @@ void revoke_key(Context& context, const std::string& node_key) {
 
 }  // namespace
 
-bool votes(const Context& context, const std::string& participant) {
+bool has_validator(const Context& context, const std::string& participant) {
   v1::ValidatorsRecord set = load_set(context);
   return entry_of(set, participant) != set.mutable_validators()->end();
 }
@@ -102,7 +102,7 @@ Result<void> put_validator(Context& context, const v1::ValidatorEntry& entry) {
   return {};
 }
 
-Result<void> take_node_change(Context& context, const std::string& participant) {
+Result<void> record_node_change(Context& context, const std::string& participant) {
   const std::int64_t rest_ms = context.network.parameters().node_change_rest_hours() * kHourMs;
   if (rest_ms == 0) return {};
   std::string key = key_of<v1::NodeChangeRecord>(participant);

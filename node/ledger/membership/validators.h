@@ -34,12 +34,12 @@ void remove_departed(Context& context);
 /// Records that the participant changed its node. Fails with TOO_MANY_CHANGES if its last change was less than
 /// `node_change_rest_hours` ago, so that one participant cannot force constant epoch changes. Does nothing if that
 /// parameter is 0.
-Result<void> take_node_change(Context& context, const std::string& participant);
+Result<void> record_node_change(Context& context, const std::string& participant);
 
 /// Returns the participant's entry in the newest validator set, or nullopt if it has none.
 std::optional<v1::ValidatorEntry> find_validator(const Context& context, const std::string& participant);
 
 /// Returns true if the participant has a node in the newest validator set.
-bool votes(const Context& context, const std::string& participant);
+bool has_validator(const Context& context, const std::string& participant);
 
 }  // namespace kimberlite::ledger

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 #include "proto/parameter_defaults.h"
 

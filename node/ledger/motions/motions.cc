@@ -7,12 +7,12 @@
 #include <string_view>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/meetings/sitting.h"
+#include "node/ledger/meetings/session.h"
 #include "node/ledger/motions/proposals.h"
 #include "node/ledger/subjects.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 #include "proto/event.h"
 #include "proto/parameter_defaults.h"
@@ -22,13 +22,13 @@ namespace kimberlite::ledger {
 namespace {
 
 /// The prefixes of the subjects that name an existing measure instead of a participant.
-constexpr std::array<std::string_view, 3> kOnMeasures{"lift:", "amend:", "renew:"};
+constexpr std::array<std::string_view, 3> kMeasureSubjectPrefixes{"lift:", "amend:", "renew:"};
 
 using Codes = google::protobuf::RepeatedPtrField<std::string>;
 
 /// Loads a motion that is still open, and checks that the signer may support it or object to it.
-Result<v1::MotionRecord> open_motion(const Context& context, const std::string& id) {
-  TRY(require_speaker(context));
+Result<v1::MotionRecord> load_open_motion(const Context& context, const std::string& id) {
+  TRY(require_representative(context));
   std::optional<v1::MotionRecord> motion = context.transaction.find<v1::MotionRecord>(id);
   if (!motion) return fail(Reason::UNKNOWN_MOTION, "id", concat({"the motion ", id, " is not on the ledger"}));
   if (motion->state() != v1::MOTION_STATE_OPEN || context.now.value >= motion->closes_ms())
@@ -40,7 +40,7 @@ Result<v1::MotionRecord> open_motion(const Context& context, const std::string& 
 
 /// Allows any participant to close a motion. That is safe because every node verifies the announced result.
 Result<void> require_any_participant(const Context& context, bool withdraws) {
-  return withdraws ? Result<void>() : require_speaker(context);
+  return withdraws ? Result<void>() : require_representative(context);
 }
 
 void store_motion(Context& context, const v1::MotionRecord& motion) {
@@ -58,7 +58,8 @@ std::string party_concerned(const Context& context, const std::string& subject) 
   const std::size_t colon = subject.find(':');
   if (colon == std::string::npos) return "";
   std::string about = subject.substr(colon + 1);
-  if (std::ranges::find(kOnMeasures, subject.substr(0, colon + 1)) == kOnMeasures.end()) return about;
+  if (std::ranges::find(kMeasureSubjectPrefixes, subject.substr(0, colon + 1)) == kMeasureSubjectPrefixes.end())
+    return about;
   const auto measure = context.transaction.find<v1::MeasureRecord>(about);
   return measure ? measure->target() : "";
 }
@@ -81,10 +82,10 @@ v1::MotionState result_of(const Context& context, const v1::MotionRecord& motion
 
 /// Returns true if the motion replaces the signer's key or chooses its successor as Chair. The signer may not object to
 /// either; otherwise the thief of a key could block its replacement.
-bool is_judge_in_own_case(const Context& context, const v1::MotionRecord& motion) {
+bool has_conflict_of_interest(const Context& context, const v1::MotionRecord& motion) {
   const std::string& party = context.signer.party();
   return motion.subject() == concat({"key:", party}) ||
-         (motion.subject().starts_with("chair:") && party == presiding(context));
+         (motion.subject().starts_with("chair:") && party == acting_chair(context));
 }
 
 /// Checks the motion's deadline, and stores the deciding meeting (if any) and the number of supporters needed.
@@ -128,7 +129,7 @@ Result<void> set_subject(Context& context, const v1::MotionOpen& event, v1::Moti
 
 }  // namespace
 
-Result<void> use_up(Context& context, v1::MotionRecord& motion) {
+Result<void> mark_motion_used(Context& context, v1::MotionRecord& motion) {
   const auto refuse = [&](std::string_view why) {
     return fail(Reason::NO_ADOPTED_MOTION, "motion", concat({"the motion ", motion.id(), why}));
   };
@@ -150,11 +151,11 @@ Result<void> use_adopted_motion(Context& context, const google::protobuf::Messag
   if (id.empty()) return refuse("; the event names none");
   auto motion = context.transaction.find<v1::MotionRecord>(id);
   if (!motion || motion->subject() != subject || motion->in_words()) return refuse(concat({"; ", id, " is none"}));
-  return use_up(context, *motion);
+  return mark_motion_used(context, *motion);
 }
 
 Result<void> apply(Context& context, const v1::MotionOpen& event) {
-  TRY(require_speaker(context));
+  TRY(require_representative(context));
   if (context.transaction.find<v1::MotionRecord>(event.id()))
     return fail(Reason::DUPLICATE_MOTION, "id", concat({"the motion ", event.id(), " is on the ledger"}));
   v1::MotionRecord motion;
@@ -175,14 +176,14 @@ Result<void> apply(Context& context, const v1::MotionOpen& event) {
 }
 
 Result<void> apply(Context& context, const v1::MotionObject& event) {
-  TRY_ASSIGN(v1::MotionRecord motion, open_motion(context, event.id()));
+  TRY_ASSIGN(v1::MotionRecord motion, load_open_motion(context, event.id()));
   const std::string& party = context.signer.party();
   const v1::Parameters& parameters = context.network.parameters();
   const bool concerned = party_concerned(context, motion.subject()) == party;
   const bool self_objection = parameters.has_self_objection() ? parameters.self_objection() : kSelfObjectionDefault;
   if (concerned && !self_objection)
     return fail(Reason::SIGNER_NOT_AUTHORISED, "id", "on this network nobody objects to a decision on itself");
-  if (context.has(RulesFeature::kNoObjectionInOwnCase) && is_judge_in_own_case(context, motion))
+  if (context.has(RulesFeature::kNoObjectionInOwnCase) && has_conflict_of_interest(context, motion))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "id",
                 concat({party, " has no say on its own keys, nor on who takes the Chair after it"}));
 
@@ -200,13 +201,13 @@ Result<void> apply(Context& context, const v1::MotionObject& event) {
 }
 
 Result<void> apply(Context& context, const v1::MotionWithdrawObjection& event) {
-  TRY_ASSIGN(v1::MotionRecord motion, open_motion(context, event.id()));
+  TRY_ASSIGN(v1::MotionRecord motion, load_open_motion(context, event.id()));
   const std::string& party = context.signer.party();
   auto& objectors = *motion.mutable_objectors();
-  const auto standing = std::ranges::find(objectors, party);
-  if (standing == objectors.end())
+  const auto objector = std::ranges::find(objectors, party);
+  if (objector == objectors.end())
     return fail(Reason::NO_OBJECTION, "id", concat({"no objection of ", party, " stands against ", event.id()}));
-  objectors.erase(standing);
+  objectors.erase(objector);
   const auto objection = std::ranges::find(*motion.mutable_objections(), party, &v1::MotionObjection::participant);
   objection->set_withdrawn_ms(context.now.value);
   store_motion(context, motion);
@@ -214,7 +215,7 @@ Result<void> apply(Context& context, const v1::MotionWithdrawObjection& event) {
 }
 
 Result<void> apply(Context& context, const v1::MotionSupport& event) {
-  TRY_ASSIGN(v1::MotionRecord motion, open_motion(context, event.id()));
+  TRY_ASSIGN(v1::MotionRecord motion, load_open_motion(context, event.id()));
   add_code(*motion.mutable_supporters(), context.signer.party());
   store_motion(context, motion);
   return {};
@@ -222,8 +223,8 @@ Result<void> apply(Context& context, const v1::MotionSupport& event) {
 
 Result<void> close_motion(Context& context, const v1::MotionClose& event, CloserCheck check_closer) {
   std::optional<v1::MotionRecord> motion = context.transaction.find<v1::MotionRecord>(event.id());
-  const bool withdraws =
-      event.result() == v1::MOTION_STATE_WITHDRAWN && motion && speaks_for(context, motion->opened_by());
+  const bool withdraws = event.result() == v1::MOTION_STATE_WITHDRAWN && motion &&
+                         signed_by_representative_of(context, motion->opened_by());
   TRY(check_closer(context, withdraws));
   if (!motion) return fail(Reason::UNKNOWN_MOTION, "id", concat({"the motion ", event.id(), " is not on the ledger"}));
   if (motion->state() != v1::MOTION_STATE_OPEN)
@@ -251,6 +252,6 @@ Result<void> apply(Context& context, const v1::MotionClose& event) {
 }
 
 const Subject kMotions =
-    rules_of<v1::MotionOpen, v1::MotionObject, v1::MotionWithdrawObjection, v1::MotionSupport, v1::MotionClose>;
+    handlers_of<v1::MotionOpen, v1::MotionObject, v1::MotionWithdrawObjection, v1::MotionSupport, v1::MotionClose>;
 
 }  // namespace kimberlite::ledger

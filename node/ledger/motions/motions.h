@@ -17,7 +17,7 @@ namespace kimberlite::ledger {
 Result<void> use_adopted_motion(Context& context, const google::protobuf::Message& event);
 /// Marks the motion as used by the current event. Fails with NO_ADOPTED_MOTION if it was not adopted or is already
 /// used.
-Result<void> use_up(Context& context, v1::MotionRecord& motion);
+Result<void> mark_motion_used(Context& context, v1::MotionRecord& motion);
 
 /// Handles `motion.open`. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (neither a root key nor a delegate),
 /// DUPLICATE_MOTION, PERIOD_TOO_SHORT or an error of supports_in_meeting(), UNKNOWN_MOTION (in `follows`), or an error

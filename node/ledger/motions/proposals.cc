@@ -5,11 +5,11 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/dispatch.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/assert.h"
 #include "proto/forms.h"
 #include "proto/strict.h"
@@ -19,10 +19,10 @@ namespace {
 
 /// Errors of the dry run that do not block a motion, because time or another decision can remove their cause before the
 /// event is submitted.
-constexpr std::array kPassing{Reason::CANDIDATE_EMBARGOED, Reason::NOT_ELIGIBLE, Reason::TOO_MANY_CHANGES,
-                              Reason::TOO_FEW_VALIDATORS, Reason::TOO_MANY_VALIDATORS};
+constexpr std::array kTemporaryErrors{Reason::CANDIDATE_EMBARGOED, Reason::NOT_ELIGIBLE, Reason::TOO_MANY_CHANGES,
+                                      Reason::TOO_FEW_VALIDATORS, Reason::TOO_MANY_VALIDATORS};
 
-std::unexpected<Error> within(const EventContent& event, const Error& error) {
+std::unexpected<Error> proposal_error(const EventContent& event, const Error& error) {
   return fail(error.reason, concat({"event.", event.kind->path, error.field.empty() ? "" : ".", error.field}),
               error.message);
 }
@@ -31,12 +31,12 @@ Result<void> check_content(const Context& context, const v1::MotionOpen& motion,
   if (const std::uint32_t needed = required_rules_version(event); needed > context.rules_version)
     return fail(Reason::NOT_YET_IN_FORCE, "event",
                 concat({event.kind->name, " as it stands here needs rules number ", std::to_string(needed)}));
-  if (const Result<void> seen = check_seen(*event.message); !seen) return within(event, seen.error());
+  if (const Result<void> seen = check_seen(*event.message); !seen) return proposal_error(event, seen.error());
   if (event.kind->option->decides().empty())
     return fail(Reason::FIELD_OUT_OF_RANGE, "event", concat({event.kind->name, " takes no motion"}));
   if (motion_behind(event) != motion.id())
-    return within(event, {Reason::FIELD_OUT_OF_RANGE, "motion",
-                          concat({"the event names the motion that allows it, ", motion.id()})});
+    return proposal_error(event, {Reason::FIELD_OUT_OF_RANGE, "motion",
+                                  concat({"the event names the motion that allows it, ", motion.id()})});
   return {};
 }
 
@@ -48,7 +48,7 @@ Result<void> dry_run_proposal(Context& context, const EventContent& event, TimeM
       transaction,        context.network,       context.signer, context.envelope_id, context.chain_id, closes,
       context.block_time, context.rules_version, context.epoch,  context.is_recovery, event.kind->name};
   const Decision decision{context.now};
-  Result<void> dry_run = apply_decided(future_context, event, &decision);
+  Result<void> dry_run = run_handler(future_context, event, &decision);
   context.transaction.count_work_of(transaction);
   return dry_run;
 }
@@ -62,8 +62,8 @@ Result<std::string> put_proposal(Context& context, const v1::MotionOpen& motion)
   KIMBERLITE_ASSERT(content, "the envelope was opened, with all that its events hold");
   if (Result<void> sound = check_content(context, motion, *content); !sound) return std::unexpected(sound.error());
   const Result<void> dry_run = dry_run_proposal(context, *content, TimeMs{motion.closes_ms()});
-  const bool passes = dry_run || std::ranges::find(kPassing, dry_run.error().reason) != kPassing.end();
-  if (!passes) return within(*content, dry_run.error());
+  const bool passes = dry_run || std::ranges::find(kTemporaryErrors, dry_run.error().reason) != kTemporaryErrors.end();
+  if (!passes) return proposal_error(*content, dry_run.error());
 
   v1::ProposalRecord proposal;
   proposal.set_event(motion.event());
@@ -72,19 +72,19 @@ Result<std::string> put_proposal(Context& context, const v1::MotionOpen& motion)
   return decided_subject(*content);
 }
 
-Result<std::optional<Decision>> decision_behind(Context& context, const EventContent& event) {
+Result<std::optional<Decision>> find_decision(Context& context, const EventContent& event) {
   if (!context.has(RulesFeature::kMotionCarriesEvent)) return std::nullopt;
   const std::string id = motion_behind(event);
   if (id.empty()) return std::nullopt;
   const auto proposal = context.transaction.find<v1::ProposalRecord>(id);
   if (!proposal) return std::nullopt;
-  TRY(require_speaker(context));
+  TRY(require_representative(context));
   if (serialize_canonical(make_event(*event.message)) != proposal->event())
     return fail(Reason::NO_ADOPTED_MOTION, "motion",
                 concat({"the motion ", id, " holds another event than this, and allows that one alone"}));
   auto motion = context.transaction.find<v1::MotionRecord>(id);
   KIMBERLITE_ASSERT(motion, "a proposal is stored with its motion");
-  TRY(use_up(context, *motion));
+  TRY(mark_motion_used(context, *motion));
   return Decision{TimeMs{motion->opened_ms()}};
 }
 

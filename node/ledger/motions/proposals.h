@@ -21,6 +21,6 @@ Result<std::string> put_proposal(Context& context, const v1::MotionOpen& motion)
 /// Returns the authorization for an event that names a motion with a proposal, and marks the motion as used. Returns
 /// nullopt for all other events. Any participant's root key or delegate may submit such an event. Fails with
 /// NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED or NO_ADOPTED_MOTION.
-Result<std::optional<Decision>> decision_behind(Context& context, const EventContent& event);
+Result<std::optional<Decision>> find_decision(Context& context, const EventContent& event);
 
 }  // namespace kimberlite::ledger

@@ -6,13 +6,13 @@
 
 #include "kimberlite/v1/meetings.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/registries.h"
-#include "node/ledger/origin/spread.h"
+#include "node/ledger/origin/size_distribution.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 
@@ -40,16 +40,16 @@ Result<void> require_expert(const Context& context) {
       concat({"a member of the diamond experts (", kExperts, ") must sign, not ", describe_signer(context.signer)}));
 }
 
-Result<Spread> spread_of(const Classes& classes) {
-  Spread spread;
+Result<SizeDistribution> size_distribution_of(const Classes& classes) {
+  SizeDistribution distribution;
   for (const v1::ClassCount& one : classes)
-    if (!spread.emplace(one.name(), one.stones()).second)
+    if (!distribution.emplace(one.name(), one.stones()).second)
       return fail(Reason::BAD_AMOUNT, "classes", concat({"the class ", one.name(), " is there twice"}));
-  if (spread.empty()) return fail(Reason::BAD_AMOUNT, "classes", "a spread names its classes");
-  return spread;
+  if (distribution.empty()) return fail(Reason::BAD_AMOUNT, "classes", "a spread names its classes");
+  return distribution;
 }
 
-std::string comparison_of(std::string_view number, std::string_view footprint) {
+std::string comparison_id(std::string_view number, std::string_view footprint) {
   return concat({number, "-", footprint});
 }
 
@@ -59,7 +59,7 @@ Result<void> apply(Context& context, const v1::FootprintPublish& event) {
   if (context.transaction.contains(key_of<v1::FootprintRecord>(event.id())))
     return fail(Reason::EXISTS_ALREADY, "id", concat({"the footprint ", event.id(), " is on the ledger"}));
   if (!signed_by_root_of(context, territory_holder(context, event.territory()))) TRY(require_expert(context));
-  TRY(spread_of(event.classes()));
+  TRY(size_distribution_of(event.classes()));
   if (event.sampled_day() > day_of(context.now))
     return fail(Reason::BAD_DATES, "sampled_day", "a sample is taken before it is published");
   v1::FootprintRecord record;
@@ -105,11 +105,11 @@ Result<void> apply(Context& context, const v1::FootprintCompare& event) {
   if (footprint->treatment() != event.treatment())
     return fail(Reason::FIELD_OUT_OF_RANGE, "treatment",
                 concat({"the footprint's treatment is ", footprint->treatment(), ": others cannot be compared"}));
-  TRY_ASSIGN(const auto parcel, spread_of(event.classes()));
-  const std::string key = key_of<v1::ComparisonRecord>(comparison_of(event.number(), event.footprint()));
+  TRY_ASSIGN(const auto parcel, size_distribution_of(event.classes()));
+  const std::string key = key_of<v1::ComparisonRecord>(comparison_id(event.number(), event.footprint()));
   if (context.transaction.contains(key))
     return fail(Reason::EXISTS_ALREADY, "number", concat({event.number(), " was compared with ", event.footprint()}));
-  const Distance apart = distance(parcel, *spread_of(footprint->classes()));
+  const Distance apart = distance(parcel, *size_distribution_of(footprint->classes()));
   v1::ComparisonRecord record;
   record.set_number(event.number());
   record.set_footprint(event.footprint());
@@ -126,7 +126,7 @@ Result<void> apply(Context& context, const v1::FootprintCompare& event) {
 
 Result<void> apply(Context& context, const v1::FootprintConfirm& event) {
   TRY(require_expert(context));
-  const std::string own = comparison_of(event.number(), event.footprint());
+  const std::string own = comparison_id(event.number(), event.footprint());
   auto record = context.transaction.find<v1::ComparisonRecord>(own);
   if (!record)
     return fail(Reason::NOT_FOUND, "number", concat({event.number(), " was not compared with ", event.footprint()}));
@@ -140,6 +140,6 @@ Result<void> apply(Context& context, const v1::FootprintConfirm& event) {
 }
 
 const Subject kOrigin =
-    rules_of<v1::FootprintPublish, v1::FootprintApprove, v1::FootprintCompare, v1::FootprintConfirm>;
+    handlers_of<v1::FootprintPublish, v1::FootprintApprove, v1::FootprintCompare, v1::FootprintConfirm>;
 
 }  // namespace kimberlite::ledger

@@ -6,11 +6,11 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"
-#include "node/ledger/text.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
 #include "proto/parameter_defaults.h"
@@ -18,7 +18,7 @@
 
 namespace kimberlite::ledger {
 
-void bring_in_changes(v1::NetworkRecord& network, TimeMs now) {
+void apply_due_parameter_changes(v1::NetworkRecord& network, TimeMs now) {
   for (const v1::ParameterChange& change : network.parameter_changes()) {
     if (change.from_ms() > now.value) continue;
     const Result<void> set = set_parameter(*network.mutable_parameters(), change.parameter(), change.value());
@@ -55,6 +55,6 @@ Result<void> apply(Context& context, const v1::RuleChange& event) {
   return {};
 }
 
-const Subject kParameters = rules_of<v1::RuleChange>;
+const Subject kParameters = handlers_of<v1::RuleChange>;
 
 }  // namespace kimberlite::ledger

@@ -15,6 +15,6 @@ namespace kimberlite::ledger {
 Result<void> apply(Context& context, const v1::RuleChange& event);
 
 /// Applies all changes that have taken effect by `now` to the parameters in `network`.
-void bring_in_changes(v1::NetworkRecord& network, TimeMs now);
+void apply_due_parameter_changes(v1::NetworkRecord& network, TimeMs now);
 
 }  // namespace kimberlite::ledger

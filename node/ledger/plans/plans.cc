@@ -6,13 +6,13 @@
 
 #include "kimberlite/v1/meetings.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/working_groups.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/schema.h"
@@ -59,7 +59,7 @@ Result<void> check_content(const Context& context, const v1::PlanPropose& event)
 /// Returns true if one of the plan's monitors signs with its root key or observer key.
 bool signed_by_monitor(const Context& context, const v1::PlanRecord& plan) {
   const std::string& party = context.signer.party();
-  return speaks_for_its_party(context) && std::ranges::find(plan.monitors(), party) != plan.monitors().end();
+  return signed_by_root_or_observer(context) && std::ranges::find(plan.monitors(), party) != plan.monitors().end();
 }
 
 void store(Context& context, const v1::PlanRecord& plan) {
@@ -165,6 +165,6 @@ Result<void> apply(Context& context, const v1::PlanInspect& event) {
   return {};
 }
 
-const Subject kPlans = rules_of<v1::PlanPropose, v1::PlanAgree, v1::PlanProgress, v1::PlanInspect>;
+const Subject kPlans = handlers_of<v1::PlanPropose, v1::PlanAgree, v1::PlanProgress, v1::PlanInspect>;
 
 }  // namespace kimberlite::ledger

@@ -6,12 +6,12 @@
 #include <string_view>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/reports/period.h"
 #include "node/ledger/subjects.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/digits.h"
@@ -27,13 +27,13 @@ constexpr std::int64_t kReportedMax = 10'000'000'000'000;
 constexpr std::int32_t kFirstYear = 2003;
 constexpr std::size_t kYearDigits = 4;
 
-std::string own_key(std::string_view participant, std::string_view period) {
+std::string report_id(std::string_view participant, std::string_view period) {
   return concat({participant, "-", period});
 }
 
 v1::StatisticsRecord load_statistics(const Context& context, const std::string& participant,
                                      const std::string& period) {
-  if (auto known = context.transaction.find<v1::StatisticsRecord>(own_key(participant, period)))
+  if (auto known = context.transaction.find<v1::StatisticsRecord>(report_id(participant, period)))
     return *std::move(known);
   v1::StatisticsRecord record;
   record.set_participant(participant);
@@ -42,7 +42,7 @@ v1::StatisticsRecord load_statistics(const Context& context, const std::string& 
 }
 
 void store_statistics(Context& context, const v1::StatisticsRecord& record) {
-  context.transaction.store(key_of<v1::StatisticsRecord>(own_key(record.participant(), record.period())), record);
+  context.transaction.store(key_of<v1::StatisticsRecord>(report_id(record.participant(), record.period())), record);
 }
 
 /// Fails with BAD_DATES unless `year` is between the start of the scheme and the current year.
@@ -99,7 +99,7 @@ Result<v1::StatisticsRecord> new_version(const Context& context, const Event& ev
 }
 
 bool is_reported(const Context& context, std::string_view period) {
-  const auto record = context.transaction.find<v1::StatisticsRecord>(own_key(context.signer.party(), period));
+  const auto record = context.transaction.find<v1::StatisticsRecord>(report_id(context.signer.party(), period));
   return record && record->version() != 0;
 }
 
@@ -108,7 +108,7 @@ bool is_reported(const Context& context, std::string_view period) {
 Result<void> check_past_year(const Context& context, const std::string& year) {
   TRY(require_participant(context));
   TRY(check_year(context, "period", std::stoi(year)));
-  const TimeMs first = first_day(context, context.signer.party());
+  const TimeMs first = joined_ledger_at(context, context.signer.party());
   if (end_of_period(year + "H2") > first)
     return fail(Reason::BAD_DATES, "period",
                 concat({"what was mined since ", format_date(day_of(first)), " is reported for each half-year"}));
@@ -188,7 +188,7 @@ Result<void> apply(Context& context, const v1::ReportAnnual& event) {
                 concat({"the year ", std::to_string(event.year()), " is not over, the ledger's clock stands at ",
                         format_time(context.now)}));
   TRY(check_year(context, "year", static_cast<std::int32_t>(event.year())));
-  const std::string own = own_key(context.signer.party(), std::to_string(event.year()));
+  const std::string own = report_id(context.signer.party(), std::to_string(event.year()));
   v1::AnnualReportRecord record =
       context.transaction.find<v1::AnnualReportRecord>(own).value_or(v1::AnnualReportRecord());
   TRY(check_version(record.version(), event.cause(), "year", record.reported_ms()));
@@ -207,7 +207,7 @@ Result<void> apply(Context& context, const v1::ReportAnnual& event) {
 Result<void> apply(Context& context, const v1::ReportComment& event) {
   const std::string& party = context.signer.party();
   if (context.signer.kind() != v1::KEY_KIND_OBSERVER) TRY(require_participant(context));
-  const std::string own = own_key(event.participant(), std::to_string(event.year()));
+  const std::string own = report_id(event.participant(), std::to_string(event.year()));
   auto record = context.transaction.find<v1::AnnualReportRecord>(own);
   if (!record)
     return fail(Reason::NOT_FOUND, "year",
@@ -247,7 +247,7 @@ Result<void> apply(Context& context, const v1::NoticeNonreporting& event) {
   return {};
 }
 
-const Subject kReports = rules_of<v1::StatsTrade, v1::StatsProduction, v1::StatsUnable, v1::ReportAnnual,
-                                  v1::ReportComment, v1::NoticeNonreporting, v1::StatsQuery, v1::StatsAnswer>;
+const Subject kReports = handlers_of<v1::StatsTrade, v1::StatsProduction, v1::StatsUnable, v1::ReportAnnual,
+                                     v1::ReportComment, v1::NoticeNonreporting, v1::StatsQuery, v1::StatsAnswer>;
 
 }  // namespace kimberlite::ledger

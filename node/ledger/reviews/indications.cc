@@ -1,7 +1,8 @@
 #include <string>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/lines.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/entry_limit.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
@@ -10,19 +11,18 @@
 #include "node/ledger/reviews/reviews.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 namespace {
 
-constexpr int kLinesMax = 100;
+constexpr int kDialogueEntriesMax = 100;
 
 Result<v1::IndicationRecord> find_indication(const Context& context, const std::string& id) {
   if (auto record = context.transaction.find<v1::IndicationRecord>(id)) return *std::move(record);
   return fail(Reason::NOT_FOUND, "id", concat({"the indication ", id, " is not on the ledger"}));
 }
 
-Result<void> refuse_weighed(const v1::IndicationRecord& record) {
+Result<void> refuse_already_assessed(const v1::IndicationRecord& record) {
   return fail(Reason::WRONG_STATE, "id", concat({"the indication ", record.id(), " was weighed: ", record.cause()}));
 }
 
@@ -31,13 +31,14 @@ Result<void> refuse_weighed(const v1::IndicationRecord& record) {
 Result<void> check_open(const v1::IndicationRecord& record, v1::IndicationState next) {
   if (record.state() == v1::INDICATION_STATE_RAISED || record.state() == v1::INDICATION_STATE_ASKED) return {};
   if (record.state() == v1::INDICATION_STATE_CREDIBLE && next == v1::INDICATION_STATE_SETTLED) return {};
-  return refuse_weighed(record);
+  return refuse_already_assessed(record);
 }
 
 }  // namespace
 
 Result<void> apply(Context& context, const v1::IndicationRaise& event) {
-  if (!speaks_for_its_party(context)) return refuse_signer(context.signer, "a participant's root key or an observer");
+  if (!signed_by_root_or_observer(context))
+    return refuse_signer(context.signer, "a participant's root key or an observer");
   if (context.transaction.contains(key_of<v1::IndicationRecord>(event.id())))
     return fail(Reason::EXISTS_ALREADY, "id", concat({"the indication ", event.id(), " is on the ledger"}));
   if (!is_member(context, event.about()))
@@ -75,14 +76,14 @@ Result<void> apply(Context& context, const v1::IndicationNote& event) {
   TRY_ASSIGN(auto record, find_indication(context, event.id()));
   const std::string& party = context.signer.party();
   const bool part = party == record.about() || party == record.raised_by() || signed_by_chair(context);
-  if (!part || !speaks_for_its_party(context))
+  if (!part || !signed_by_root_or_observer(context))
     return refuse_signer(context.signer, concat({record.about(), ", ", record.raised_by(), " or the Chair"}));
   if (record.state() == v1::INDICATION_STATE_DISMISSED || record.state() == v1::INDICATION_STATE_SETTLED)
-    return refuse_weighed(record);
+    return refuse_already_assessed(record);
   if (context.has(RulesFeature::kPerPartyEntryLimit))
-    make_room(*record.mutable_dialogue(), &v1::IndicationLine::by, party);
-  if (record.dialogue_size() >= kLinesMax)
-    return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kLinesMax), " lines fit"}));
+    drop_oldest_entries(*record.mutable_dialogue(), &v1::IndicationLine::by, party);
+  if (record.dialogue_size() >= kDialogueEntriesMax)
+    return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kDialogueEntriesMax), " lines fit"}));
   v1::IndicationLine& line = *record.add_dialogue();
   line.set_by(party);
   line.set_text(event.text());
@@ -92,8 +93,9 @@ Result<void> apply(Context& context, const v1::IndicationNote& event) {
   return {};
 }
 
-const Subject kReviews = rules_of<v1::ReviewInvite, v1::ReviewHistory, v1::ReviewCall, v1::ReviewAnswer, v1::ReviewTeam,
-                                  v1::ReviewRecuse, v1::ReviewReport, v1::ReviewSign, v1::ReviewComment,
-                                  v1::ReviewPublish, v1::IndicationRaise, v1::IndicationWeigh, v1::IndicationNote>;
+const Subject kReviews =
+    handlers_of<v1::ReviewInvite, v1::ReviewHistory, v1::ReviewCall, v1::ReviewAnswer, v1::ReviewTeam, v1::ReviewRecuse,
+                v1::ReviewReport, v1::ReviewSign, v1::ReviewComment, v1::ReviewPublish, v1::IndicationRaise,
+                v1::IndicationWeigh, v1::IndicationNote>;
 
 }  // namespace kimberlite::ledger

@@ -2,6 +2,7 @@
 #include <string_view>
 
 #include "kimberlite/v1/roll.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
@@ -9,7 +10,6 @@
 #include "node/ledger/reviews/review_record.h"
 #include "node/ledger/reviews/reviews.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
@@ -92,7 +92,7 @@ Result<void> apply(Context& context, const v1::ReviewHistory& event) {
   if (context.transaction.contains(key_of<v1::ReviewRecord>(event.id())))
     return fail(Reason::EXISTS_ALREADY, "id", concat({"the review ", event.id(), " is on the ledger"}));
   if (event.to_day() < event.from_day()) return fail(Reason::BAD_DATES, "to_day", "a review ends after it begins");
-  const std::int32_t first = day_of(first_day(context, participant));
+  const std::int32_t first = day_of(joined_ledger_at(context, participant));
   if (event.to_day() >= first)
     return fail(Reason::BAD_DATES, "to_day",
                 concat({"what happens since ", format_date(first), " is put on the ledger as it happens"}));
@@ -141,7 +141,7 @@ Result<void> apply(Context& context, const v1::ReviewCall& event) {
 
 Result<void> apply(Context& context, const v1::ReviewAnswer& event) {
   TRY_ASSIGN(auto record, find_review(context, event.id()));
-  TRY(require_concerned(context, record.participant()));
+  TRY(require_root_of(context, record.participant()));
   const bool has_team = record.state() == v1::REVIEW_STATE_TEAM_NAMED && !event.consents();
   if (!has_team) TRY(check_state(record, v1::REVIEW_STATE_CALLED));
   if (!event.consents() && event.cause().empty()) return fail(Reason::MISSING_FIELD, "cause", "who declines says why");

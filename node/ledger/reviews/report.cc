@@ -4,12 +4,12 @@
 #include <string>
 #include <string_view>
 
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/reviews/review_record.h"
 #include "node/ledger/reviews/reviews.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 #include "proto/digest.h"
 #include "proto/strict.h"
@@ -30,21 +30,22 @@ int team_size(const v1::ReviewRecord& record) {
 
 /// Fails with PERIOD_NOT_ENDED if a signature or the reviewed participant's comment is missing and the deadline has not
 /// passed.
-Result<void> check_heard(const Context& context, const v1::ReviewRecord& record) {
+Result<void> check_responses_complete(const Context& context, const v1::ReviewRecord& record) {
   const TimeMs end{record.reported_ms() + kReviewCommentDays * kDayMs};
   if (context.now.value >= end.value) return {};
   const bool all_signed = record.signatures_size() == team_size(record);
   // An applicant without a key cannot comment, so the report does not wait for it.
-  const bool is_mute = context.has(RulesFeature::kNoWaitForKeylessApplicant) &&
-                       !is_member(context, record.participant()) && !applied_with_key(context, record.participant());
-  if (all_signed && (record.commented() || is_mute)) return {};
+  const bool cannot_comment = context.has(RulesFeature::kNoWaitForKeylessApplicant) &&
+                              !is_member(context, record.participant()) &&
+                              !applied_with_key(context, record.participant());
+  if (all_signed && (record.commented() || cannot_comment)) return {};
   return fail(Reason::PERIOD_NOT_ENDED, "id",
               concat({all_signed ? record.participant() : "the team", " has until ", format_time(end),
                       all_signed ? " to comment" : " to sign"}));
 }
 
 /// Fails with WRONG_STATE unless more than half of the team members have signed without dissent.
-Result<void> check_carried(const v1::ReviewRecord& record) {
+Result<void> check_team_majority(const v1::ReviewRecord& record) {
   const auto agree = std::ranges::count_if(
       record.signatures(), [](const v1::ReviewSignature& signature) { return signature.dissent().empty(); });
   if (2 * agree > team_size(record)) return {};
@@ -58,7 +59,7 @@ Result<void> check_carried(const v1::ReviewRecord& record) {
 Result<void> apply(Context& context, const v1::ReviewReport& event) {
   TRY_ASSIGN(auto record, find_review(context, event.id()));
   if (record.state() != v1::REVIEW_STATE_REPORTED) TRY(check_state(record, v1::REVIEW_STATE_TEAM_NAMED));
-  TRY(require_concerned(context, record.leader()));
+  TRY(require_root_of(context, record.leader()));
   if (day_of(context.now) < record.to_day())
     return fail(Reason::PERIOD_NOT_ENDED, "id", concat({"the review lasts until ", format_date(record.to_day())}));
   record.set_digest(event.digest());
@@ -81,7 +82,7 @@ Result<void> apply(Context& context, const v1::ReviewSign& event) {
   TRY_ASSIGN(auto record, find_review(context, event.id()));
   TRY(check_state(record, v1::REVIEW_STATE_REPORTED));
   const std::string& party = context.signer.party();
-  if (!speaks_for_its_party(context) || !is_team_member(record, party))
+  if (!signed_by_root_or_observer(context) || !is_team_member(record, party))
     return refuse_signer(context.signer, "a member of the team, other than its leader,");
   if (event.digest() != record.digest())
     return fail(Reason::WRONG_STATE, "digest", "the leader put another text before the team: read that one first");
@@ -100,7 +101,7 @@ Result<void> apply(Context& context, const v1::ReviewSign& event) {
 
 Result<void> apply(Context& context, const v1::ReviewComment& event) {
   TRY_ASSIGN(auto record, find_review(context, event.id()));
-  TRY(require_concerned(context, record.participant()));
+  TRY(require_root_of(context, record.participant()));
   if (record.state() != v1::REVIEW_STATE_PUBLISHED) TRY(check_state(record, v1::REVIEW_STATE_REPORTED));
   if (record.comments_size() >= kCommentsMax)
     return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kCommentsMax), " comments fit"}));
@@ -117,8 +118,8 @@ Result<void> apply(Context& context, const v1::ReviewPublish& event) {
   TRY_ASSIGN(auto record, find_review(context, event.id()));
   TRY(check_state(record, v1::REVIEW_STATE_REPORTED));
   if (!signed_by_root_of(context, record.leader())) TRY(require_impartial_chair(context, record.participant()));
-  TRY(check_heard(context, record));
-  TRY(check_carried(record));
+  TRY(check_responses_complete(context, record));
+  TRY(check_team_majority(record));
   record.set_state(v1::REVIEW_STATE_PUBLISHED);
   record.set_published_ms(context.now.value);
   store(context, record);

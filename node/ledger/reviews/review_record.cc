@@ -1,10 +1,10 @@
 #include "node/ledger/reviews/review_record.h"
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/schema.h"
 
 namespace kimberlite::ledger {
@@ -21,7 +21,7 @@ Result<void> check_state(const v1::ReviewRecord& record, v1::ReviewState wanted)
               concat({"the review ", record.id(), " is ", name(record.state()), ", not ", name(wanted)}));
 }
 
-Result<void> require_concerned(const Context& context, std::string_view participant) {
+Result<void> require_root_of(const Context& context, std::string_view participant) {
   if (signed_by_root_of(context, participant)) return {};
   return refuse_signer(context.signer, concat({"the root key of ", participant}));
 }

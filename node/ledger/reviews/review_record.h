@@ -15,7 +15,7 @@ Result<v1::ReviewRecord> find_review(const Context& context, const std::string& 
 /// Fails with WRONG_STATE unless the review is in the state `wanted`.
 Result<void> check_state(const v1::ReviewRecord& record, v1::ReviewState wanted);
 /// Fails with SIGNER_NOT_AUTHORISED unless the root key of `participant` signs.
-Result<void> require_concerned(const Context& context, std::string_view participant);
+Result<void> require_root_of(const Context& context, std::string_view participant);
 /// Writes the review under its id.
 void store(Context& context, const v1::ReviewRecord& record);
 

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
@@ -11,7 +12,6 @@
 #include "node/ledger/reviews/review_record.h"
 #include "node/ledger/reviews/reviews.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -97,7 +97,7 @@ Result<void> apply(Context& context, const v1::ReviewTeam& event) {
 Result<void> apply(Context& context, const v1::ReviewRecuse& event) {
   TRY_ASSIGN(auto record, find_review(context, event.id()));
   TRY(check_state(record, v1::REVIEW_STATE_TEAM_NAMED));
-  if (!speaks_for_its_party(context) || !leave_team(record, context.signer.party()))
+  if (!signed_by_root_or_observer(context) || !leave_team(record, context.signer.party()))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",
                 concat({describe_signer(context.signer), " is not in the team of ", event.id()}));
   v1::Recusal& recusal = *record.add_recused();

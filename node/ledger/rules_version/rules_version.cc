@@ -6,11 +6,11 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"
-#include "node/ledger/text.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -65,6 +65,6 @@ Result<void> apply(Context& context, const v1::RulesBegin& event) {
   return {};
 }
 
-const Subject kRulesVersion = rules_of<v1::RulesBegin>;
+const Subject kRulesVersion = handlers_of<v1::RulesBegin>;
 
 }  // namespace kimberlite::ledger

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "node/ledger/text.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 #include "tests/world/ledger.h"

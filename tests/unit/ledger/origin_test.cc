@@ -8,7 +8,7 @@
 
 #include "kimberlite/v1/meetings.pb.h"
 #include "node/ledger/origin/footprints.h"
-#include "node/ledger/origin/spread.h"
+#include "node/ledger/origin/size_distribution.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::ledger {
@@ -27,7 +27,7 @@ TEST(SizeDistribution, SamplesOfOneAreaStayWithinNoiseBound) {
   std::mt19937_64 random(7);
   std::discrete_distribution<int> area{5, 20, 40, 25, 10};
   const auto sample = [&](int stones) {
-    Spread spread;
+    SizeDistribution spread;
     for (int stone = 0; stone < stones; ++stone) ++spread[std::to_string(area(random))];
     return spread;
   };

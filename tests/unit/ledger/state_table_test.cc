@@ -12,8 +12,8 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/rules_version/rules_version.h"
-#include "node/ledger/text.h"
 #include "proto/event.h"
 #include "proto/schema.h"
 #include "tests/world/ledger.h"

@@ -12,7 +12,7 @@
 #include "kimberlite/v1/reviews.pb.h"
 #include "kimberlite/v1/roll.pb.h"
 #include "node/guidance/write_quota.h"
-#include "node/ledger/lines.h"
+#include "node/ledger/entry_limit.h"
 #include "proto/event.h"
 #include "proto/schema.h"
 #include "proto/strict.h"
@@ -105,8 +105,8 @@ TEST(Authorization, PendingMergerDoesNotBlockAnother) {
 TEST(Authorization, OnePartyCannotFillSharedRecord) {
   World world = rules_3_world();
   const v1::Event policy = said({{"action", "participant.receipts"}, {"policy", "importer_suffices"}});
-  for (int times = 0; times < 3 * kLinesEachMax; ++times) accept(world, root("GH"), policy);
-  EXPECT_EQ(world.state().record<v1::ParticipantRecord>("participant/GH").receipt_policies_size(), kLinesEachMax);
+  for (int times = 0; times < 3 * kEntriesPerPartyMax; ++times) accept(world, root("GH"), policy);
+  EXPECT_EQ(world.state().record<v1::ParticipantRecord>("participant/GH").receipt_policies_size(), kEntriesPerPartyMax);
 
   accept(world, observer("WDC"),
          said({{"action", "indication.raise"}, {"id", "I-1"}, {"about", "BW"}, {"source", "observer"}, {"text", "x"}}));
@@ -117,7 +117,7 @@ TEST(Authorization, OnePartyCannotFillSharedRecord) {
   for (int times = 0; times < 120; ++times) accept(world, observer("WDC"), line("note"));
   accept(world, root("BW"), line("another"));
   const auto record = world.state().record<v1::IndicationRecord>("indication/I-1");
-  EXPECT_EQ(record.dialogue_size(), kLinesEachMax + 2);
+  EXPECT_EQ(record.dialogue_size(), kEntriesPerPartyMax + 2);
   EXPECT_EQ(record.dialogue(0).text(), "an answer");
 }
 

@@ -10,16 +10,15 @@
 namespace kimberlite::whole_node {
 
 using ledger::Applied;
-using ledger::BlockPlace;
+using ledger::BlockInfo;
 using ledger::Refusal;
 
-std::expected<Applied, Refusal> real_apply_envelope(const StateReader& state, const BlockPlace& block,
+std::expected<Applied, Refusal> real_apply_envelope(const StateReader& state, const BlockInfo& block,
                                                     const OpenedEnvelope& envelope) __asm__("__real_" APPLY_ENVELOPE);
 std::expected<Applied, Refusal> wrapped_apply_envelope(
-    const StateReader& state, const BlockPlace& block,
-    const OpenedEnvelope& envelope) __asm__("__wrap_" APPLY_ENVELOPE);
+    const StateReader& state, const BlockInfo& block, const OpenedEnvelope& envelope) __asm__("__wrap_" APPLY_ENVELOPE);
 
-std::expected<Applied, Refusal> wrapped_apply_envelope(const StateReader& state, const BlockPlace& block,
+std::expected<Applied, Refusal> wrapped_apply_envelope(const StateReader& state, const BlockInfo& block,
                                                        const OpenedEnvelope& envelope) {
   auto applied = real_apply_envelope(state, block, envelope);
   if (!applied && ScopedSkip::is_active(SkippedCheck::kEnvelopes)) return Applied{.changes = {}, .work_bytes = 0};

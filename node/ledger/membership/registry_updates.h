@@ -14,9 +14,9 @@ namespace kimberlite::ledger {
 /// Assigns the prefix to `participant` from now on, and ends any other assignment. `digits` is the length of its
 /// certificate numbers, or 0 for the default. Without `digits`, an existing assignment to this participant stays
 /// unchanged.
-void give_prefix(Context& context, std::string_view prefix, const std::string& participant,
-                 std::optional<std::uint32_t> digits = {});
+void assign_prefix(Context& context, std::string_view prefix, const std::string& participant,
+                   std::optional<std::uint32_t> digits = {});
 /// Assigns the territory to `participant` from now on, and ends any other assignment.
-void give_territory(Context& context, std::string_view territory, const std::string& participant);
+void assign_territory(Context& context, std::string_view territory, const std::string& participant);
 
 }  // namespace kimberlite::ledger

@@ -1,4 +1,4 @@
-#include "node/ledger/meetings/sitting.h"
+#include "node/ledger/meetings/session.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
@@ -23,7 +23,7 @@ bool signed_in(const v1::MeetingRecord& meeting, const std::string& party) {
   return std::ranges::find(meeting.signed_in(), party) != meeting.signed_in().end();
 }
 
-Result<v1::MeetingRecord> sitting(const Context& context, const std::string& id) {
+Result<v1::MeetingRecord> load_meeting_in_session(const Context& context, const std::string& id) {
   auto meeting = context.transaction.find<v1::MeetingRecord>(id);
   if (!meeting || meeting->begins_ms() == 0)
     return fail(Reason::NOT_FOUND, "meeting", concat({"no meeting ", id, " was convened"}));
@@ -37,7 +37,7 @@ Result<v1::MeetingRecord> sitting(const Context& context, const std::string& id)
 }  // namespace
 
 Result<int> supports_in_meeting(const Context& context, const std::string& id, TimeMs closes) {
-  TRY_ASSIGN(const v1::MeetingRecord meeting, sitting(context, id));
+  TRY_ASSIGN(const v1::MeetingRecord meeting, load_meeting_in_session(context, id));
   TRY(require_presence(context, id));
   if (closes.value < context.now.value + kMotionMinutesMin * kMinuteMs)
     return fail(Reason::PERIOD_TOO_SHORT, "closes_ms",
@@ -83,8 +83,8 @@ Result<void> apply(Context& context, const v1::MeetingConvene& event) {
 }
 
 Result<void> apply(Context& context, const v1::MeetingSignIn& event) {
-  if (context.signer.kind() != v1::KEY_KIND_OBSERVER) TRY(require_speaker(context));
-  Result<v1::MeetingRecord> meeting = sitting(context, event.id());
+  if (context.signer.kind() != v1::KEY_KIND_OBSERVER) TRY(require_representative(context));
+  Result<v1::MeetingRecord> meeting = load_meeting_in_session(context, event.id());
   if (!meeting) return fail(meeting.error().reason, "id", meeting.error().message);
   const std::string& party = context.signer.party();
   if (signed_in(*meeting, party)) return fail(Reason::EXISTS_ALREADY, "id", concat({party, " has signed in already"}));

@@ -1,4 +1,4 @@
-#include "node/ledger/membership/dated_register.h"
+#include "node/ledger/membership/registry_updates.h"
 
 #include <optional>
 #include <utility>
@@ -9,7 +9,8 @@
 namespace kimberlite::ledger {
 namespace {
 
-void give(Context& context, std::string key, const std::string& participant, std::optional<std::uint32_t> digits = {}) {
+void assign_holder(Context& context, std::string key, const std::string& participant,
+                   std::optional<std::uint32_t> digits = {}) {
   v1::DatedRegister dated = context.transaction.load<v1::DatedRegister>(key).value_or(v1::DatedRegister());
   for (v1::DatedHolder& holder : *dated.mutable_holders()) {
     const bool open = holder.to_ms() == 0 || holder.to_ms() > context.now.value;
@@ -26,13 +27,13 @@ void give(Context& context, std::string key, const std::string& participant, std
 
 }  // namespace
 
-void give_prefix(Context& context, std::string_view prefix, const std::string& participant,
-                 std::optional<std::uint32_t> digits) {
-  give(context, prefix_key(prefix), participant, digits);
+void assign_prefix(Context& context, std::string_view prefix, const std::string& participant,
+                   std::optional<std::uint32_t> digits) {
+  assign_holder(context, prefix_key(prefix), participant, digits);
 }
 
-void give_territory(Context& context, std::string_view territory, const std::string& participant) {
-  give(context, territory_key(territory), participant);
+void assign_territory(Context& context, std::string_view territory, const std::string& participant) {
+  assign_holder(context, territory_key(territory), participant);
 }
 
 }  // namespace kimberlite::ledger

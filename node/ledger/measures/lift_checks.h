@@ -10,10 +10,10 @@
 namespace kimberlite::ledger {
 
 /// Loads a measure. Fails with NO_SUCH_MEASURE if it does not exist or has been lifted.
-Result<v1::MeasureRecord> standing_measure(const Context& context, const std::string& id);
+Result<v1::MeasureRecord> load_unlifted_measure(const Context& context, const std::string& id);
 
 /// Fails with SIGNER_NOT_AUTHORISED unless the authority that imposed the measure signs: the Security Council, the
 /// Chair, or the participant that suspended itself.
-Result<void> require_its_organ(const Context& context, const v1::MeasureRecord& measure);
+Result<void> require_imposing_authority(const Context& context, const v1::MeasureRecord& measure);
 
 }  // namespace kimberlite::ledger

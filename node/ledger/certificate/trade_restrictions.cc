@@ -1,22 +1,22 @@
-#include "node/ledger/certificate/parties.h"
+#include "node/ledger/certificate/trade_restrictions.h"
 
 #include <algorithm>
 #include <string>
 
 #include "kimberlite/v1/measures.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/digest.h"
 
 namespace kimberlite::ledger {
 
 Result<void> require_may_trade(const Context& context, const v1::CertificateRecord& certificate) {
-  const std::string exporter = standing_for(context, certificate.exporter());
-  const std::string importer = standing_for(context, certificate.importer());
+  const std::string exporter = acting_participant(context, certificate.exporter());
+  const std::string importer = acting_participant(context, certificate.importer());
   if (!is_member(context, exporter))
     return fail(Reason::NOT_A_PARTICIPANT, "number", concat({exporter, " is not on the roll at this time"}));
   if (const auto bar = trade_bar(context, exporter))

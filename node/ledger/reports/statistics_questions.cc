@@ -3,6 +3,7 @@
 #include <string>
 
 #include "kimberlite/v1/meetings.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
@@ -10,15 +11,14 @@
 #include "node/ledger/reports/period.h"
 #include "node/ledger/reports/reports.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
 namespace {
 
 /// Returns true if the addressee's root key signs or, if the addressee is a working group, that of its chair.
-bool speaks_for(const Context& context, const std::string& asked) {
-  return signed_by_root_of(context, asked) || signed_by_group_chair(context, asked);
+bool signed_by_addressee(const Context& context, const std::string& addressee) {
+  return signed_by_root_of(context, addressee) || signed_by_group_chair(context, addressee);
 }
 
 }  // namespace
@@ -31,7 +31,7 @@ Result<void> apply(Context& context, const v1::StatsQuery& event) {
       !context.transaction.contains(key_of<v1::GroupRecord>(event.addressee())))
     return fail(Reason::NOT_FOUND, "addressee",
                 concat({event.addressee(), " is neither a participant on the roll nor a working group"}));
-  if (speaks_for(context, event.addressee()))
+  if (signed_by_addressee(context, event.addressee()))
     return fail(Reason::NOT_ELIGIBLE, "addressee", concat({context.signer.party(), " would answer itself"}));
   if (!kind_of_period(event.period()))
     return fail(Reason::BAD_DATES, "period", "the period is written 2007Q1 or 2007H1");
@@ -50,7 +50,7 @@ Result<void> apply(Context& context, const v1::StatsQuery& event) {
 Result<void> apply(Context& context, const v1::StatsAnswer& event) {
   auto record = context.transaction.find<v1::StatisticsQueryRecord>(event.id());
   if (!record) return fail(Reason::NOT_FOUND, "id", concat({"the question ", event.id(), " is not on the ledger"}));
-  if (!speaks_for(context, record->addressee()))
+  if (!signed_by_addressee(context, record->addressee()))
     return refuse_signer(context.signer, concat({"the root key of ", record->addressee(), ", or of who leads it,"}));
   if (record->answered_ms() != 0)
     return fail(Reason::EXISTS_ALREADY, "id",

@@ -1,4 +1,4 @@
-#include "node/ledger/certificate/review.h"
+#include "node/ledger/certificate/exceptional_events.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -10,10 +10,10 @@
 #include "node/ledger/certificate/amounts.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
-#include "node/ledger/lines.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/entry_limit.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 #include "proto/parameter_defaults.h"
 
@@ -22,15 +22,16 @@ namespace {
 
 constexpr std::int64_t kHourMs = 3'600'000;
 /// The most entries that a record keeps from one party. This allows corrections and leaves space for other parties.
-constexpr std::ptrdiff_t kNotesEachMax = 4;
+constexpr std::ptrdiff_t kNotesPerPartyMax = 4;
 
 template <typename Entries, typename By>
-Result<void> find_room(const Context& context, Entries& entries, By by, std::string_view number) {
-  if (context.has(RulesFeature::kPerPartyEntryLimit)) make_room(entries, by, context.signer.party(), kNotesEachMax);
-  if (std::ranges::count(entries, context.signer.party(), by) < kNotesEachMax) return {};
+Result<void> reserve_entry(const Context& context, Entries& entries, By by, std::string_view number) {
+  if (context.has(RulesFeature::kPerPartyEntryLimit))
+    drop_oldest_entries(entries, by, context.signer.party(), kNotesPerPartyMax);
+  if (std::ranges::count(entries, context.signer.party(), by) < kNotesPerPartyMax) return {};
   return fail(
       Reason::RECORD_FULL, "number",
-      concat({context.signer.party(), " spoke of ", number, " ", std::to_string(kNotesEachMax), " times already"}));
+      concat({context.signer.party(), " spoke of ", number, " ", std::to_string(kNotesPerPartyMax), " times already"}));
 }
 
 Result<void> check_withdrawal(const Context& context, const v1::CertificateRecord& certificate) {
@@ -70,7 +71,7 @@ Result<void> apply(Context& context, const v1::CertificateClose& event) {
   const auto agrees = [&](const std::string& side) { return std::ranges::find(closing, side) != closing.end(); };
   bool is_new = false;
   for (const std::string& side : {certificate.exporter(), certificate.importer()}) {
-    if (agrees(side) || !stands_for(context, party, side)) continue;
+    if (agrees(side) || !acts_for(context, party, side)) continue;
     *closing.Add() = side;
     is_new = true;
   }
@@ -89,7 +90,7 @@ Result<void> apply(Context& context, const v1::CertificateNote& event) {
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({party, " is not on the roll at this time"}));
   std::string key = key_of<v1::NotesRecord>(event.number());
   auto record = context.transaction.load<v1::NotesRecord>(key).value_or(v1::NotesRecord());
-  TRY(find_room(context, *record.mutable_notes(), &v1::EvidenceNote::by, event.number()));
+  TRY(reserve_entry(context, *record.mutable_notes(), &v1::EvidenceNote::by, event.number()));
   record.set_number(event.number());
   v1::EvidenceNote& note = *record.add_notes();
   note.set_by(party);
@@ -107,7 +108,7 @@ Result<void> apply(Context& context, const v1::CertificateSecondPaper& event) {
   TRY(require_received_value(event.value_cents()));
   std::string key = key_of<v1::IncidentRecord>(event.number());
   auto record = context.transaction.load<v1::IncidentRecord>(key).value_or(v1::IncidentRecord());
-  TRY(find_room(context, *record.mutable_reports(), &v1::IncidentEntry::reporter, event.number()));
+  TRY(reserve_entry(context, *record.mutable_reports(), &v1::IncidentEntry::reporter, event.number()));
   record.set_number(event.number());
   v1::IncidentEntry& entry = *record.add_reports();
   entry.set_reporter(context.signer.party());

@@ -1,5 +1,5 @@
 // Tests specimens of printed certificates, and the registration of number prefixes.
-#include "node/ledger/papers/papers.h"
+#include "node/ledger/specimens/specimens.h"
 
 #include <gtest/gtest.h>
 

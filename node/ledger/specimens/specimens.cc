@@ -1,16 +1,16 @@
-#include "node/ledger/papers/papers.h"
+#include "node/ledger/specimens/specimens.h"
 
 #include <algorithm>
 #include <string>
 
+#include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/registries.h"
-#include "node/ledger/membership/dated_register.h"
+#include "node/ledger/membership/registry_updates.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"
-#include "node/ledger/text.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 
@@ -39,7 +39,7 @@ std::size_t digits_of(const auto& message) {
   return message.digits() == 0 ? kNumberDigits : message.digits();
 }
 
-Result<void> check_free(const Context& context, const v1::PrefixRegister& event) {
+Result<void> check_prefix_free(const Context& context, const v1::PrefixRegister& event) {
   if (event.digits() != 0 && (event.digits() < kNumberDigits || event.digits() > kNumberDigitsMost))
     return fail(Reason::FIELD_OUT_OF_RANGE, "digits", "numbers have 7 or 8 digits");
   const v1::DatedHolder last = last_prefix_holder(context, event.prefix());
@@ -63,10 +63,10 @@ Result<void> apply(Context& context, const v1::SpecimenPublish& event) {
     last.set_to_day(event.from_day() - 1);
   }
   record.set_participant(party);
-  v1::Specimen& paper = *record.add_papers();
-  paper.set_digest(event.digest());
-  paper.set_features(event.features());
-  paper.set_from_day(event.from_day());
+  v1::Specimen& specimen = *record.add_papers();
+  specimen.set_digest(event.digest());
+  specimen.set_features(event.features());
+  specimen.set_from_day(event.from_day());
   context.transaction.store(key_of<v1::SpecimensRecord>(party), record);
   return {};
 }
@@ -77,7 +77,7 @@ Result<void> apply(Context& context, const v1::PrefixRegister& event) {
   const bool own = signed_by_root_of(context, event.participant());
   if (!own && !require_impartial_chair(context, event.participant()))
     return refuse_signer(context.signer, concat({"the root key of ", event.participant(), ", or the Chair,"}));
-  TRY(check_free(context, event));
+  TRY(check_prefix_free(context, event));
   auto record = context.transaction.find<v1::PrefixRequestRecord>(event.prefix());
   // Start a new request unless a matching one is still pending.
   if (!record || record->participant() != event.participant() || record->digits() != event.digits() ||
@@ -93,13 +93,13 @@ Result<void> apply(Context& context, const v1::PrefixRegister& event) {
   record->set_digits(event.digits());
   record->add_agreed(signer);
   if (other_agreed) {
-    give_prefix(context, event.prefix(), event.participant(), event.digits());
+    assign_prefix(context, event.prefix(), event.participant(), event.digits());
     record->set_done_ms(context.now.value);
   }
   context.transaction.store(key_of<v1::PrefixRequestRecord>(event.prefix()), *record);
   return {};
 }
 
-const Subject kPapers = rules_of<v1::SpecimenPublish, v1::PrefixRegister>;
+const Subject kSpecimens = handlers_of<v1::SpecimenPublish, v1::PrefixRegister>;
 
 }  // namespace kimberlite::ledger

@@ -5,7 +5,7 @@
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/sources.h"
-#include "node/ledger/text.h"
+#include "node/ledger/concat.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {

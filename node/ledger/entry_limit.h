@@ -9,14 +9,15 @@
 namespace kimberlite::ledger {
 
 /// The default limit on the entries of one party in one list.
-inline constexpr std::ptrdiff_t kLinesEachMax = 20;
+inline constexpr std::ptrdiff_t kEntriesPerPartyMax = 20;
 
 /// Removes the party's oldest entries until one more fits within `each_max`. `by` is the accessor that returns the
 /// party of an entry.
-template <typename Lines, typename By>
-void make_room(Lines& lines, By by, const std::string& party, std::ptrdiff_t each_max = kLinesEachMax) {
-  for (auto count = std::ranges::count(lines, party, by); count >= each_max; --count)
-    lines.erase(std::ranges::find(lines, party, by));
+template <typename Entries, typename By>
+void drop_oldest_entries(Entries& entries, By by, const std::string& party,
+                         std::ptrdiff_t each_max = kEntriesPerPartyMax) {
+  for (auto count = std::ranges::count(entries, party, by); count >= each_max; --count)
+    entries.erase(std::ranges::find(entries, party, by));
 }
 
 }  // namespace kimberlite::ledger

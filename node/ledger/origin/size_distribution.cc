@@ -1,4 +1,4 @@
-#include "node/ledger/origin/spread.h"
+#include "node/ledger/origin/size_distribution.h"
 
 #include <algorithm>
 
@@ -9,19 +9,19 @@ namespace {
 
 __extension__ using Wide = unsigned __int128;
 
-std::uint64_t sum(const Spread& spread) {
+std::uint64_t sum(const SizeDistribution& distribution) {
   std::uint64_t stones = 0;
-  for (const auto& [name, count] : spread) stones += count;
+  for (const auto& [name, count] : distribution) stones += count;
   return stones;
 }
 
-std::uint64_t count_of(const Spread& spread, const std::string& name) {
-  const auto found = spread.find(name);
-  return found == spread.end() ? 0 : found->second;
+std::uint64_t count_of(const SizeDistribution& distribution, const std::string& name) {
+  const auto found = distribution.find(name);
+  return found == distribution.end() ? 0 : found->second;
 }
 
 /// Returns the square root, rounded up and capped at 100.
-std::uint32_t root_up_to_100(Wide square) {
+std::uint32_t square_root_up_to_100(Wide square) {
   std::uint32_t root = 0;
   while (root < 100 && Wide{root} * root < square) ++root;
   return root;
@@ -29,11 +29,11 @@ std::uint32_t root_up_to_100(Wide square) {
 
 }  // namespace
 
-Distance distance(const Spread& one, const Spread& other) {
+Distance distance(const SizeDistribution& one, const SizeDistribution& other) {
   const Wide ones = sum(one);
   const Wide others = sum(other);
   KIMBERLITE_ASSERT(ones > 0 && others > 0, "a spread has stones");
-  Spread all = one;
+  SizeDistribution all = one;
   all.insert(other.begin(), other.end());
   Wide apart = 0;
   for (const auto& [name, ignored] : all) {
@@ -46,7 +46,7 @@ Distance distance(const Spread& one, const Spread& other) {
   // shares are equal. 355/113 approximates pi.
   constexpr Wide kSquaredPercent = 10'000;
   const Wide chance = kSquaredPercent * all.size() * (ones + others) * 113 / (2 * 355 * ones * others);
-  return {static_cast<std::uint32_t>(apart * 100 / (2 * ones * others)), root_up_to_100(chance)};
+  return {static_cast<std::uint32_t>(apart * 100 / (2 * ones * others)), square_root_up_to_100(chance)};
 }
 
 }  // namespace kimberlite::ledger

@@ -9,7 +9,7 @@
 namespace kimberlite::ledger {
 
 /// The number of stones in each size class. There are at most 60 classes, each with at most 2^32 - 1 stones.
-using Spread = std::map<std::string, std::uint64_t>;
+using SizeDistribution = std::map<std::string, std::uint64_t>;
 
 struct Distance {
   std::uint32_t percent{};  ///< The total variation distance: 0 for identical distributions, 100 for disjoint ones.
@@ -19,6 +19,6 @@ struct Distance {
 };
 
 /// Returns the distance between two size distributions. REQUIRES: both contain stones.
-Distance distance(const Spread& one, const Spread& other);
+Distance distance(const SizeDistribution& one, const SizeDistribution& other);
 
 }  // namespace kimberlite::ledger
