@@ -18,12 +18,12 @@ kimberlite_unit_test(storage 6 kimberlite_storage RocksDB::rocksdb-shared)
 kimberlite_unit_test(ledger 1 test_ledger Boost::headers)
 # Tests the changes of rules version 3. The `ledger` tests apply to versions 2 and 3 unless they name a version.
 kimberlite_unit_test(rules_3 1 kimberlite_guidance test_ledger Boost::headers)
-target_sources(unit_rules_3 PRIVATE ledger/scenario_file.cc ledger/scenario_genesis.cc ledger/scenario_stage.cc)
+target_sources(unit_rules_3 PRIVATE ledger/scenario_file.cc ledger/scenario_genesis.cc ledger/scenario_runner.cc)
 kimberlite_unit_test(guidance 1 kimberlite_guidance test_ledger)
 kimberlite_unit_test(access 1 kimberlite_access test_ledger)
 kimberlite_unit_test(tables 1 test_ledger kimberlite_tables)
 # The table tests use the scenario year of the ledger tests as their input.
-target_sources(unit_tables PRIVATE ledger/scenario_file.cc ledger/scenario_genesis.cc ledger/scenario_stage.cc)
+target_sources(unit_tables PRIVATE ledger/scenario_file.cc ledger/scenario_genesis.cc ledger/scenario_runner.cc)
 kimberlite_unit_test(registers 1 kimberlite_registers test_world PkgConfig::zip)
 kimberlite_unit_test(net 3 kimberlite_net)
 # This test replaces a function of the C library, so it must be compiled separately.

@@ -34,8 +34,8 @@ v1::CertificateIssue issue(std::int32_t today, const std::string& number, const 
   set_one_line(*event.mutable_hs_lines(), weight, value);
   event.set_issue_day(today);
   event.set_expiry_day(today + kValidityDays);
-  event.set_exporter_trader(usual_trader(exporter));
-  event.set_importer_trader(usual_trader(importer));
+  event.set_exporter_trader(default_trader(exporter));
+  event.set_importer_trader(default_trader(importer));
   return event;
 }
 
@@ -51,15 +51,15 @@ void fill(google::protobuf::Message& message, const boost::json::object& fields)
   valid(message_from_json(fields, message));
 }
 
-Said::Said(const google::protobuf::Message& message) {
+AnyEvent::AnyEvent(const google::protobuf::Message& message) {
   const auto* whole = dynamic_cast<const v1::Event*>(&message);
   event = whole != nullptr ? *whole : make_event(message);
 }
 
-Said::Said(const char* json) : event(valid(event_from_json(boost::json::parse(json).as_object()))) {}
+AnyEvent::AnyEvent(const char* json) : event(valid(event_from_json(boost::json::parse(json).as_object()))) {}
 
-v1::Event with(const Said& said, const boost::json::object& fields) {
-  const EventContent content = valid(open_event(said.event));
+v1::Event with(const AnyEvent& source_event, const boost::json::object& fields) {
+  const EventContent content = valid(open_event(source_event.event));
   const std::unique_ptr<google::protobuf::Message> changed(content.message->New());
   changed->CopyFrom(*content.message);
   const auto& reflection = *changed->GetReflection();
@@ -260,11 +260,11 @@ v1::Event register_node(const std::string& key_name, const std::string& address)
 }
 
 v1::Event retire_node() {
-  return Said(R"({"action":"node.retire","cause":"moved to the regional office"})").event;
+  return AnyEvent(R"({"action":"node.retire","cause":"moved to the regional office"})").event;
 }
 
 v1::Event withdraw() {
-  return Said(R"({"action":"participant.withdraw","cause":"note verbale of 3 May"})").event;
+  return AnyEvent(R"({"action":"participant.withdraw","cause":"note verbale of 3 May"})").event;
 }
 
 v1::Event admit(const std::string& code, bool with_node) {

@@ -18,17 +18,17 @@ void fill(google::protobuf::Message& message, const boost::json::object& fields)
 
 /// A parameter type that accepts an event in any form: a v1::Event, the message inside one, or JSON such as
 /// R"({"action":"cert.ship","number":"BW-0000001"})". Throws on invalid JSON.
-struct Said {
+struct AnyEvent {
   v1::Event event;
 
-  Said(const google::protobuf::Message& message);
-  Said(const char* json);
+  AnyEvent(const google::protobuf::Message& message);
+  AnyEvent(const char* json);
 };
 
 /// Returns a copy of the event with the given fields changed. Fields use their JSON names, and null clears one. A field
 /// that is given by its schema name takes the raw stored number, even an invalid one: {"weight_centicarats", -1},
 /// {"issue_day", today + 1}.
-v1::Event with(const Said& said, const boost::json::object& fields);
+v1::Event with(const AnyEvent& source_event, const boost::json::object& fields);
 /// Returns a hex digest that consists of 32 copies of `letter`.
 std::string digest_of(char letter);
 

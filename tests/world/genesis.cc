@@ -29,7 +29,7 @@ v1::GenesisParticipant& add_participant(v1::Genesis& genesis, const std::string&
                         {"public_key", keys.office.hex()},
                         {"exporting", true},
                         {"importing", true}}}},
-                     {"traders", {{{"holder", usual_trader(code)}, {"public_key", keys.trader.hex()}}}}});
+                     {"traders", {{{"holder", default_trader(code)}, {"public_key", keys.trader.hex()}}}}});
   fill(*genesis.add_prefixes(), {{"prefix", code}, {"participant", code}});
   return participant;
 }

@@ -37,7 +37,7 @@ Signer office_key(const std::string& participant, const std::string& holder) {
 }
 
 Signer trader(const std::string& participant, const std::string& holder) {
-  return {participant, &key_named(participant + "/trader/" + (holder.empty() ? usual_trader(participant) : holder))};
+  return {participant, &key_named(participant + "/trader/" + (holder.empty() ? default_trader(participant) : holder))};
 }
 
 Signer observer(const std::string& code) {
@@ -56,7 +56,7 @@ std::string default_office(const std::string& participant) {
   return participant + "-AUTHORITY";
 }
 
-std::string usual_trader(const std::string& participant) {
+std::string default_trader(const std::string& participant) {
   return participant + "-TRADER-01";
 }
 

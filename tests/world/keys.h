@@ -36,6 +36,6 @@ Signer clock_signer();
 /// Returns the name of the participant's default office, such as "BW-AUTHORITY".
 std::string default_office(const std::string& participant);
 /// Returns the name of the participant's default trader, such as "BW-TRADER-01".
-std::string usual_trader(const std::string& participant);
+std::string default_trader(const std::string& participant);
 
 }  // namespace kimberlite::test

@@ -163,8 +163,8 @@ Outcome World::submit(const Signer& signer, const std::vector<v1::Event>& events
   return submit_until(signer, events, now().value + kHourMs);
 }
 
-Outcome World::submit(const Signer& signer, const Said& said) {
-  return submit(signer, std::vector<v1::Event>{said.event});
+Outcome World::submit(const Signer& signer, const AnyEvent& source_event) {
+  return submit(signer, std::vector<v1::Event>{source_event.event});
 }
 
 Outcome World::submit_until(const Signer& signer, const std::vector<v1::Event>& events, std::int64_t not_after_ms) {
@@ -224,16 +224,17 @@ World new_world(std::uint32_t rules) {
   return world;
 }
 
-void accept(World& world, const Signer& signer, const Said& said) {
-  const Outcome outcome = world.submit(signer, said);
-  ASSERT_TRUE(outcome.accepted()) << event_name(said.event) << " by " << signer.party << ": " << outcome.verdict()
-                                  << ", " << outcome.refusal->message;
+void accept(World& world, const Signer& signer, const AnyEvent& source_event) {
+  const Outcome outcome = world.submit(signer, source_event);
+  ASSERT_TRUE(outcome.accepted()) << event_name(source_event.event) << " by " << signer.party << ": "
+                                  << outcome.verdict() << ", " << outcome.refusal->message;
 }
 
-void expect_refused(World& world, const Signer& signer, const Said& said, Reason reason, const std::string& field) {
+void expect_refused(World& world, const Signer& signer, const AnyEvent& source_event, Reason reason,
+                    const std::string& field) {
   const StateChanges before = world.state().records();
-  const Outcome outcome = world.submit(signer, said);
-  EXPECT_EQ(outcome.verdict(), reason_name(reason)) << event_name(said.event) << " by " << signer.party;
+  const Outcome outcome = world.submit(signer, source_event);
+  EXPECT_EQ(outcome.verdict(), reason_name(reason)) << event_name(source_event.event) << " by " << signer.party;
   EXPECT_EQ(world.state().changed_since(before), std::vector<std::string>{});
   if (outcome.accepted()) return;
   EXPECT_FALSE(outcome.refusal->message.empty());

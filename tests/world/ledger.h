@@ -80,7 +80,7 @@ class World {
 
   /// Applies the events as one envelope. The state changes only if the envelope is accepted.
   Outcome submit(const Signer& signer, const std::vector<v1::Event>& events);
-  Outcome submit(const Signer& signer, const Said& said);
+  Outcome submit(const Signer& signer, const AnyEvent& source_event);
   /// Like submit(), but with an explicit `not_after_ms` for the envelope.
   Outcome submit_until(const Signer& signer, const std::vector<v1::Event>& events, std::int64_t not_after_ms);
 
@@ -116,16 +116,18 @@ World new_world();
 World new_world(std::uint32_t rules);
 
 /// Submits the event and asserts that it is accepted. Tests use this for their setup steps.
-void accept(World& world, const Signer& signer, const Said& said);
+void accept(World& world, const Signer& signer, const AnyEvent& source_event);
 /// Submits several events from one signer, each in its own envelope, and asserts that all are accepted.
 template <typename... Others>
-void accept(World& world, const Signer& signer, const Said& first, const Said& second, const Others&... others) {
+void accept(World& world, const Signer& signer, const AnyEvent& first, const AnyEvent& second,
+            const Others&... others) {
   accept(world, signer, first);
   accept(world, signer, second, others...);
 }
 /// Submits the event and expects a refusal with `reason` that leaves the state unchanged. Also checks the error's path
 /// unless `field` is empty.
-void expect_refused(World& world, const Signer& signer, const Said& said, Reason reason, const std::string& field = "");
+void expect_refused(World& world, const Signer& signer, const AnyEvent& source_event, Reason reason,
+                    const std::string& field = "");
 
 // Overloads of the builders in events.h that use the world's current date.
 v1::CertificateIssue production(const World& world, const std::string& number, const std::string& importer,

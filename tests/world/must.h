@@ -8,7 +8,7 @@
 
 namespace kimberlite::test {
 
-[[noreturn]] inline void give_up(const std::source_location& where, const std::string& why) {
+[[noreturn]] inline void throw_at(const std::source_location& where, const std::string& why) {
   throw std::runtime_error(std::string(where.file_name()) + ":" + std::to_string(where.line()) + ": " + why);
 }
 
@@ -16,14 +16,14 @@ namespace kimberlite::test {
 template <typename Result>
 Result must(Result result, const std::source_location where = std::source_location::current()) {
   if (result) return result;
-  if constexpr (requires { result.error().to_string(); }) give_up(where, result.error().to_string());
-  give_up(where, "there is nothing");
+  if constexpr (requires { result.error().to_string(); }) throw_at(where, result.error().to_string());
+  throw_at(where, "there is nothing");
 }
 
 /// Returns the error in `result`, or throws if it holds a value.
 template <typename Result>
 auto error_of(const Result& result, const std::source_location where = std::source_location::current()) {
-  if (result) give_up(where, "an error was expected");
+  if (result) throw_at(where, "an error was expected");
   return result.error();
 }
 

@@ -26,19 +26,19 @@ bool listen(tcp::acceptor& acceptor, std::uint16_t port) {
 
 }  // namespace
 
-PortRange::PortRange() : sign_(context_) {
+PortRange::PortRange() : marker_(context_) {
   // Start at a position that depends on the process id, so that concurrent searches rarely collide.
   const auto begin = static_cast<unsigned>(getpid());
   for (unsigned tried = 0; tried < kRanges; ++tried) {
     first_ = static_cast<std::uint16_t>(kFirstPort + (begin + tried) % kRanges * (kCount + 1));
-    if (!listen(sign_, static_cast<std::uint16_t>(first_ + kCount))) continue;
+    if (!listen(marker_, static_cast<std::uint16_t>(first_ + kCount))) continue;
     bool free = true;
     for (std::uint16_t port = 0; port < kCount && free; ++port) {
       tcp::acceptor probe(context_);
       free = listen(probe, static_cast<std::uint16_t>(first_ + port));
     }
     if (free) return;
-    sign_.close();
+    marker_.close();
   }
   throw std::runtime_error("no free ports on loopback");
 }

@@ -19,7 +19,7 @@ class PortRange {
 
  private:
   boost::asio::io_context context_;
-  boost::asio::ip::tcp::acceptor sign_;  ///< Listens on the port after the range, which marks the range as reserved.
+  boost::asio::ip::tcp::acceptor marker_;  ///< Listens on the port after the range, which marks the range as reserved.
   std::uint16_t first_{};
 };
 

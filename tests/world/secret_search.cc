@@ -24,7 +24,7 @@ constexpr std::size_t kCopiesCounted = 100;  // The count must fit into an exit 
 #if defined(__clang__) || defined(__GNUC__)
 __attribute__((no_sanitize("address")))
 #endif
-bool stands_at(const volatile char* at, const char* masked, std::size_t size) {
+bool matches_at(const volatile char* at, const char* masked, std::size_t size) {
   for (std::size_t byte = 0; byte < size; ++byte)
     if ((at[byte] ^ kMask) != masked[byte]) return false;
   return true;
@@ -32,14 +32,14 @@ bool stands_at(const volatile char* at, const char* masked, std::size_t size) {
 
 }  // namespace
 
-HiddenText HiddenText::bytes_of(const std::filesystem::path& file, std::size_t from, std::size_t size) {
+MaskedSecret MaskedSecret::bytes_of(const std::filesystem::path& file, std::size_t from, std::size_t size) {
   std::array<char, kHiddenBytesMax> text{};
   const int descriptor = ::open(file.c_str(), O_RDONLY | O_CLOEXEC);
   const ssize_t read = ::pread(descriptor, text.data(), std::min(size, text.size()), static_cast<off_t>(from));
   ::close(descriptor);
   if (read != static_cast<ssize_t>(size)) throw std::runtime_error(file.string() + " does not hold the secret");
   volatile char* secret = text.data();
-  HiddenText hidden;
+  MaskedSecret hidden;
   for (std::size_t at = 0; at < size; ++at) {
     hidden.masked_.push_back(static_cast<char>(secret[at] ^ kMask));
     secret[at] = 0;
@@ -47,15 +47,15 @@ HiddenText HiddenText::bytes_of(const std::filesystem::path& file, std::size_t f
   return hidden;
 }
 
-HiddenText HiddenText::seed_in(const std::filesystem::path& key_file) {
+MaskedSecret MaskedSecret::seed_in(const std::filesystem::path& key_file) {
   return bytes_of(key_file, kKeyLinePrefix.size(), kSeedTextBytes);
 }
 
-HiddenText HiddenText::line_of(const std::filesystem::path& file, std::size_t size) {
+MaskedSecret MaskedSecret::line_of(const std::filesystem::path& file, std::size_t size) {
   return bytes_of(file, 0, size);
 }
 
-std::size_t HiddenText::copies_in_memory() const {
+std::size_t MaskedSecret::copies_in_memory() const {
   // Search in a forked copy of this process, where no other thread can unmap the memory being read.
   const pid_t copy = fork();
   if (copy == 0) _exit(static_cast<int>(std::min(count_copies(), kCopiesCounted)));
@@ -65,7 +65,7 @@ std::size_t HiddenText::copies_in_memory() const {
   return static_cast<std::size_t>(WEXITSTATUS(status));
 }
 
-std::size_t HiddenText::count_copies() const {
+std::size_t MaskedSecret::count_copies() const {
   std::size_t copies = 0;
   std::ifstream maps("/proc/self/maps");
   for (std::string line; std::getline(maps, line);) {
@@ -76,7 +76,7 @@ std::size_t HiddenText::count_copies() const {
       continue;
     const volatile char* const end = static_cast<const volatile char*>(to) - masked_.size();
     for (const volatile char* at = static_cast<const volatile char*>(from); at <= end; ++at)
-      if (stands_at(at, masked_.data(), masked_.size())) ++copies;
+      if (matches_at(at, masked_.data(), masked_.size())) ++copies;
   }
   return copies;
 }

@@ -63,7 +63,7 @@ TEST_F(ReadAccessTest, KeyKindDeterminesAccessScope) {
   ASSERT_TRUE(own) << own.error().to_string();
   EXPECT_EQ(own->scope, AccessScope::kOwnParcels);
   EXPECT_EQ(own->participant, "EC");
-  EXPECT_EQ(own->trader, usual_trader("EC"));
+  EXPECT_EQ(own->trader, default_trader("EC"));
 }
 
 v1::Event application_of(const test::Signer& applicant) {

@@ -62,7 +62,7 @@ TEST_F(RefusalTest, AnApplicantLearnsOnlyAboutItsOwnReviews) {
   for (const std::string reviewed : {"KE", "BW"}) {
     review.set_participant(reviewed);
     world_.state().put("review/RM-1", review);
-    const v1::Event comment = Said(R"({"action":"review.comment","id":"RM-1","text":"We disagree."})").event;
+    const v1::Event comment = AnyEvent(R"({"action":"review.comment","id":"RM-1","text":"We disagree."})").event;
     EXPECT_EQ(told(root("KE"), comment).message.contains("those who may read"), reviewed != "KE");
   }
 }

@@ -248,7 +248,7 @@ TEST_F(Passphrase, LeavesNoCopyInMemory) {
   ASSERT_EQ(::write(file, kLine.data(), kLine.size()), static_cast<ssize_t>(kLine.size()));
   ::close(file);
   const std::string path = (folder_.path() / "passphrase").string();
-  const auto hidden = test::HiddenText::line_of(path, kLine.size());
+  const auto hidden = test::MaskedSecret::line_of(path, kLine.size());
   set_passphrase_source(path);
   ASSERT_FALSE(load_key(file_)) << "it was tried, and is another one";
   EXPECT_GT(hidden.copies_in_memory(), 0U) << "kept for the next key: the search is not blind";

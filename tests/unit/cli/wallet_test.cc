@@ -39,7 +39,7 @@ TEST(KeyFile, LeavesNoCopyInMemory) {
   const TemporaryFolder folder;
   const auto file = folder.path() / "root.key";
   ASSERT_TRUE(save_new_key(file, SecretKey::generate()));
-  const auto seed = test::HiddenText::seed_in(file);
+  const auto seed = test::MaskedSecret::seed_in(file);
   EXPECT_EQ(seed.copies_in_memory(), 0U) << "by writing";
   ASSERT_TRUE(load_key(file));
   EXPECT_EQ(seed.copies_in_memory(), 0U) << "by reading";
@@ -133,7 +133,7 @@ TEST_F(SignerChoiceTest, ChoosesKeyByEventAndParty) {
 TEST_F(SignerChoiceTest, FallsBackToDelegateWithoutRootKey) {
   EXPECT_TRUE(save_new_key(folder_.path() / "EC/delegate-EC-AMBASSADOR.key", test::key_named("delegate")).has_value());
   EXPECT_TRUE(save_new_key(folder_.path() / "BW/delegate-BW-AMBASSADOR.key", test::key_named("other")).has_value());
-  const v1::Event support = test::Said(R"({"action":"motion.support","id":"MO-1"})").event;
+  const v1::Event support = test::AnyEvent(R"({"action":"motion.support","id":"MO-1"})").event;
   EXPECT_EQ(signer_of("EC", support), "EC/delegate-EC-AMBASSADOR.key");
   EXPECT_EQ(signer_of("BW", support), "BW/root.key");
   v1::Event lift;

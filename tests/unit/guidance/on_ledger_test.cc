@@ -12,7 +12,7 @@ namespace {
 using test::kNumber;
 using test::World;
 
-bool known(const World& world, const test::Said& said) {
+bool known(const World& world, const test::AnyEvent& said) {
   return is_on_ledger(world.state(), said.event);
 }
 

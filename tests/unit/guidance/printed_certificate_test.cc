@@ -152,7 +152,7 @@ TEST(PrintedCertificates, OfAnExporterThatMayNotTradeIsNotCleared) {
 TEST(PrintedCertificates, WarnsIfASecondCopyWasReported) {
   World world(small_genesis(newest_supported_rules_version()));
   const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
-  const Said report = R"({"action":"cert.second_paper","found":"IN PORT"})";
+  const AnyEvent report = R"({"action":"cert.second_paper","found":"IN PORT"})";
   accept(world, office_key("EC"), with(report, {{"number", number}}));
   EXPECT_EQ(assess(world, number).verdict, v1::PAPER_VERDICT_SECOND_PAPER);
 }

@@ -16,7 +16,7 @@ std::string names(const std::vector<EventWarning>& warnings) {
   return absl::StrJoin(all, " ");
 }
 
-std::string warning_names(const test::World& world, const test::Said& said, std::optional<Usual> usual = {}) {
+std::string warning_names(const test::World& world, const test::AnyEvent& said, std::optional<Usual> usual = {}) {
   return names(warnings_about(world.state(), said.event, [&] { return usual; }));
 }
 
@@ -45,8 +45,8 @@ TEST(Warnings, FlagReceiptThatDiffersFromDeclaration) {
   test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const std::int64_t declared = test::kWeight;
   EXPECT_EQ(warning_names(world, test::confirm("BW-0000001", "EC")), "");
-  for (const test::Said& receipt : {test::Said(test::confirm("BW-0000001", "EC", declared - 1)),
-                                    test::Said(test::acknowledge("BW-0000001", declared - 1))})
+  for (const test::AnyEvent& receipt : {test::AnyEvent(test::confirm("BW-0000001", "EC", declared - 1)),
+                                        test::AnyEvent(test::acknowledge("BW-0000001", declared - 1))})
     EXPECT_EQ(warning_names(world, receipt), "less value");
   const v1::Event more = test::acknowledge("BW-0000001", declared + 1);
   EXPECT_EQ(warning_names(world, test::with(more, {{"value_cents", test::kValue + 5}})), "more");

@@ -85,7 +85,7 @@ TEST(Assistance, RunsFromNeedToClose) {
 
 /// Checks the invariants of a need: the donor made an offer and is not the recipient, only those two report progress,
 /// and a need that refers to a recommendation is closed only after that is verified.
-bool help_is_given(const World& world, const v1::NeedRecord& need) {
+bool need_invariants_hold(const World& world, const v1::NeedRecord& need) {
   const auto offered = [&](const std::string& party) {
     return std::ranges::find(need.offers(), party, &v1::OfferLine::donor) != need.offers().end();
   };
@@ -100,13 +100,13 @@ bool help_is_given(const World& world, const v1::NeedRecord& need) {
   return from_others && both_sides && cause.state() == v1::RECOMMENDATION_STATE_VERIFIED;
 }
 
-constexpr std::array kProgressOfIt{"open", "accepted", "in_progress", "done", "verified", "rejected"};
+constexpr std::array kRecommendationStates{"open", "accepted", "in_progress", "done", "verified", "rejected"};
 
 void act_on_need(World& world, std::mt19937_64& random, std::map<std::string, int>& accepted) {
   const std::vector<Signer> signers{root("ZA"), root("ZA"), root("IN"), root("EC"), observer("WDC"), office_key("ZA")};
   const Signer& signer = signers[random() % signers.size()];
-  const auto play = [&](const std::string& name, const Said& said) {
-    if (world.submit(signer, said).accepted()) ++accepted[name];
+  const auto play = [&](const std::string& name, const AnyEvent& source_event) {
+    if (world.submit(signer, source_event).accepted()) ++accepted[name];
   };
   switch (random() % 7) {
     case 0:
@@ -125,7 +125,7 @@ void act_on_need(World& world, std::mt19937_64& random, std::map<std::string, in
       play("close", kClose);
       break;
     case 5:
-      world.submit(signer, recommendation_is(kProgressOfIt.at(random() % kProgressOfIt.size())));
+      world.submit(signer, recommendation_is(kRecommendationStates.at(random() % kRecommendationStates.size())));
       break;
     default:
       world.advance_days(1);
@@ -142,14 +142,14 @@ TEST(Assistance, InvariantsHoldInRandomHistories) {
       act_on_need(world, random, accepted);
       if (!world.state().contains(std::string("need/") + kNeed)) continue;
       const auto record = world.state().record<v1::NeedRecord>(std::string("need/") + kNeed);
-      ASSERT_TRUE(help_is_given(world, record)) << "history " << count << ", step " << step;
+      ASSERT_TRUE(need_invariants_hold(world, record)) << "history " << count << ", step " << step;
     }
   }
   EXPECT_EQ(accepted.size(), 5U) << "each kind happens";
   v1::NeedRecord broken;
   broken.set_participant("ZA");
   broken.set_donor("IN");
-  EXPECT_FALSE(help_is_given(World(small_genesis(2)), broken)) << "who helps offered nothing";
+  EXPECT_FALSE(need_invariants_hold(World(small_genesis(2)), broken)) << "who helps offered nothing";
 }
 
 }  // namespace

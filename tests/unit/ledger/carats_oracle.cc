@@ -34,7 +34,7 @@ void CaratsOracle::issue(const v1::CertificateIssue& event) {
   for (const v1::Source& source : account.sources) accounts_[source.number()].drawn += source.weight_centicarats();
 }
 
-void CaratsOracle::give_back(const std::string& number) {
+void CaratsOracle::return_draws(const std::string& number) {
   Account& account = accounts_[number];
   for (const v1::Source& source : account.sources) accounts_[source.number()].drawn -= source.weight_centicarats();
   account.sources.clear();
@@ -67,11 +67,11 @@ void CaratsOracle::accepted(const v1::Event& event) {
     case v1::Event::kCertificateIssue:
       return issue(event.certificate_issue());
     case v1::Event::kCertificateVoid:
-      return give_back(event.certificate_void().number());
+      return return_draws(event.certificate_void().number());
     case v1::Event::kCertificateExpire:
-      return give_back(event.certificate_expire().number());
+      return return_draws(event.certificate_expire().number());
     case v1::Event::kTechnicalClose:
-      return give_back(event.technical_close().number());
+      return return_draws(event.technical_close().number());
     case v1::Event::kReceiptAcknowledge:
       return acknowledge(event.receipt_acknowledge());
     case v1::Event::kReceiptConfirm:

@@ -38,7 +38,7 @@ class CaratsOracle {
   };
 
   void issue(const v1::CertificateIssue& event);
-  void give_back(const std::string& number);
+  void return_draws(const std::string& number);
   void acknowledge(const v1::ReceiptAcknowledge& event);
   void confirm(const v1::ReceiptConfirm& event);
 

@@ -100,7 +100,7 @@ TEST(Controls, PurchasesCannotExceedMinedWeight) {
 
 TEST(Controls, BuyerSignatureCanBeRequired) {
   World world = mining_world();
-  accept(world, office_key("BW"), with(licence(world, "BW-L-5", "buyer"), {{"holder", usual_trader("BW")}}));
+  accept(world, office_key("BW"), with(licence(world, "BW-L-5", "buyer"), {{"holder", default_trader("BW")}}));
   accept(world, office_key("BW"), bought("BW-B-1", "BW-L-5", {{"BW-P-1", 10'000}}));
   accept(world, office_key("BW"), bought("BW-B-2", "BW-L-3", {{"BW-B-1", 1'000}}));
   accept(world, root("BW"),
@@ -172,7 +172,7 @@ TEST(Controls, ConvictionsAreReportedAndQuashed) {
   World world = mining_world();
   expect_refused(world, office_key("BW"), conviction(world, ""), Reason::SIGNER_NOT_AUTHORISED);
   expect_refused(world, root("BW"), conviction(world, "NOBODY"), Reason::UNKNOWN_TRADER);
-  accept(world, root("BW"), conviction(world, usual_trader("BW")));
+  accept(world, root("BW"), conviction(world, default_trader("BW")));
   expect_refused(world, root("BW"), conviction(world, ""), Reason::EXISTS_ALREADY);
   expect_refused(world, root("ZA"), kQuash, Reason::WRONG_PARTY);
   accept(world, root("BW"), kQuash);
@@ -212,7 +212,7 @@ TEST(Controls, NothingIsCertifiedFromAClosedArea) {
 /// Returns true if each note's drawn weight equals the sum of the draws on it, and does not exceed the note's weight.
 bool carats_are_conserved(const World& world) {
   std::map<std::string, std::int64_t> taken;
-  std::map<std::string, std::int64_t> said;
+  std::map<std::string, std::int64_t> recorded;
   const auto take = [&](const auto& sources) {
     for (const v1::NoteDraw& source : sources) taken[source.note()] += source.weight_centicarats();
   };
@@ -221,14 +221,14 @@ bool carats_are_conserved(const World& world) {
       const auto note = world.state().record<v1::TradeNoteRecord>(key);
       take(note.sources());
       taken[note.id()] += 0;
-      said[note.id()] = note.drawn_centicarats();
+      recorded[note.id()] = note.drawn_centicarats();
       if (note.drawn_centicarats() > note.weight_centicarats()) return false;
     } else if (key.starts_with("export-note/")) {
       const auto note = world.state().record<v1::ExportNoteRecord>(key);
       if (note.released_ms() == 0) take(note.sources());
     }
   }
-  return taken == said;
+  return taken == recorded;
 }
 
 TEST(Controls, RandomHistoriesConserveCarats) {
@@ -240,8 +240,8 @@ TEST(Controls, RandomHistoriesConserveCarats) {
   const auto note = [&] { return (random() % 2 == 0 ? "BW-P-" : "BW-B-") + std::to_string(upto(12)); };
   const auto number = [&] { return "BW-000000" + std::to_string(upto(9)); };
   std::map<std::string, int> accepted;
-  const auto play = [&](const std::string& name, const Said& said) {
-    if (world.submit(office_key("BW"), said).accepted()) ++accepted[name];
+  const auto play = [&](const std::string& name, const AnyEvent& source_event) {
+    if (world.submit(office_key("BW"), source_event).accepted()) ++accepted[name];
   };
   constexpr int kSteps = 3'000;
   for (int step = 0; step < kSteps; ++step) {

@@ -12,9 +12,9 @@ namespace {
 
 using namespace kimberlite::test;
 
-constexpr const char* kPaper = "BW-0000001";
+constexpr const char* kCertificate = "BW-0000001";
 
-constexpr const char* kTakeBack =
+constexpr const char* kWithdrawReceipt =
     R"({"action":"receipt.withdraw","number":"BW-0000001","cause":"another parcel was weighed"})";
 constexpr const char* kSecondPaper =
     R"({"action":"cert.second_paper","number":"BW-0000001","found":"offered in Dubai, with other seals"})";
@@ -22,70 +22,72 @@ constexpr const char* kSecondPaper =
 /// Returns a world in which BW has shipped two parcels to EC.
 World world_with_goods(std::uint32_t rules = ledger::newest_supported_rules_version()) {
   World world = new_world(rules);
-  accept(world, office_key("BW"), production(world, kPaper, "EC"), ship(kPaper));
+  accept(world, office_key("BW"), production(world, kCertificate, "EC"), ship(kCertificate));
   return world;
 }
 
 v1::CertificateState state(const World& world) {
-  return world.state().certificate(kPaper).state();
+  return world.state().certificate(kCertificate).state();
 }
 
 TEST(HonestMistakes, UnregisteredTraderIsCheckedLast) {
   World world = new_world();
-  v1::Event issue = with(production(world, kPaper, "EC"), {{"importer_trader", "EC-TRADER-1O"}});
+  v1::Event issue = with(production(world, kCertificate, "EC"), {{"importer_trader", "EC-TRADER-1O"}});
   expect_refused(world, office_key("BW"), issue, Reason::UNKNOWN_TRADER, "events[0].certificate_issue.importer_trader");
   issue = with(issue, {{"exporter_trader", "NOBODY"}});
   expect_refused(world, office_key("BW"), issue, Reason::UNKNOWN_TRADER, "events[0].certificate_issue.exporter_trader");
   expect_refused(world, office_key("BW"), with(issue, {{"origin", "ZA"}}), Reason::ORIGIN_NOT_PROVEN);
   World earlier;  // This network started with rules version 1, so it has no trader registry.
-  accept(earlier, office_key("BW"), with(production(earlier, kPaper, "EC"), {{"importer_trader", "EC-TRADER-1O"}}));
+  accept(earlier, office_key("BW"),
+         with(production(earlier, kCertificate, "EC"), {{"importer_trader", "EC-TRADER-1O"}}));
 }
 
 TEST(HonestMistakes, TraderWithAllKeysRevokedIsUnknown) {
   World world = new_world();
   accept(world, root("EC"), revoke(trader("EC")));
-  expect_refused(world, office_key("BW"), production(world, kPaper, "EC"), Reason::UNKNOWN_TRADER);
+  expect_refused(world, office_key("BW"), production(world, kCertificate, "EC"), Reason::UNKNOWN_TRADER);
 }
 
 TEST(HonestMistakes, MissingParcelMakesReceiptShort) {
   World world = world_with_goods(2);
-  accept(world, office_key("EC"), with(confirm(kPaper, "EC"), {{"parcels", 1}}));
+  accept(world, office_key("EC"), with(confirm(kCertificate, "EC"), {{"parcels", 1}}));
   EXPECT_EQ(state(world), v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
-  accept(world, office_key("EC"), supplement(kPaper, 1));
+  accept(world, office_key("EC"), supplement(kCertificate, 1));
   EXPECT_EQ(state(world), v1::CERTIFICATE_STATE_CONFIRMED);
 }
 
 TEST(HonestMistakes, ExtraParcelsAreAccepted) {
   World world = world_with_goods();
-  accept(world, office_key("EC"), with(confirm(kPaper, "EC"), {{"parcels", 3}}));
+  accept(world, office_key("EC"), with(confirm(kCertificate, "EC"), {{"parcels", 3}}));
   EXPECT_EQ(state(world), v1::CERTIFICATE_STATE_CONFIRMED);
 }
 
 TEST(HonestMistakes, ConfirmingOfficeCanWithdrawReceiptWithinOneDay) {
   World world = world_with_goods();
-  expect_refused(world, office_key("EC"), kTakeBack, Reason::WRONG_STATE);
-  accept(world, office_key("EC"), confirm(kPaper, "EC"));
-  expect_refused(world, office_key("EC", "EC-IMPORT"), kTakeBack, Reason::SIGNER_NOT_AUTHORISED);
-  expect_refused(world, office_key("BW"), kTakeBack, Reason::NOT_IMPORTING_AUTHORITY);
-  accept(world, office_key("EC"), kTakeBack);
+  expect_refused(world, office_key("EC"), kWithdrawReceipt, Reason::WRONG_STATE);
+  accept(world, office_key("EC"), confirm(kCertificate, "EC"));
+  expect_refused(world, office_key("EC", "EC-IMPORT"), kWithdrawReceipt, Reason::SIGNER_NOT_AUTHORISED);
+  expect_refused(world, office_key("BW"), kWithdrawReceipt, Reason::NOT_IMPORTING_AUTHORITY);
+  accept(world, office_key("EC"), kWithdrawReceipt);
   EXPECT_EQ(state(world), v1::CERTIFICATE_STATE_ARRIVED);
-  EXPECT_EQ(world.state().certificate(kPaper).received_centicarats(), 0);
-  accept(world, office_key("EC"), confirm(kPaper, "EC"));
+  EXPECT_EQ(world.state().certificate(kCertificate).received_centicarats(), 0);
+  accept(world, office_key("EC"), confirm(kCertificate, "EC"));
   world.advance_days(2);
-  expect_refused(world, office_key("EC"), kTakeBack, Reason::TOO_LATE);
+  expect_refused(world, office_key("EC"), kWithdrawReceipt, Reason::TOO_LATE);
 }
 
 TEST(HonestMistakes, ReceiptCannotBeWithdrawnAfterReexport) {
   World world = world_with_goods();
-  accept(world, office_key("EC"), confirm(kPaper, "EC"), reexport(world, "EC-0000001", "AE", {{kPaper, 1}}, "BW"));
-  expect_refused(world, office_key("EC"), kTakeBack, Reason::WRONG_STATE);
+  accept(world, office_key("EC"), confirm(kCertificate, "EC"),
+         reexport(world, "EC-0000001", "AE", {{kCertificate, 1}}, "BW"));
+  expect_refused(world, office_key("EC"), kWithdrawReceipt, Reason::WRONG_STATE);
 }
 
 TEST(HonestMistakes, DuplicateReportMarksGenuineCertificate) {
   World world = world_with_goods(2);
   accept(world, trader("AE"), kSecondPaper);
-  EXPECT_EQ(world.state().certificate(kPaper).second_papers(), 1U);
-  EXPECT_EQ(world.state().record<v1::IncidentRecord>(std::string("incident/") + kPaper).reports_size(), 1);
+  EXPECT_EQ(world.state().certificate(kCertificate).second_papers(), 1U);
+  EXPECT_EQ(world.state().record<v1::IncidentRecord>(std::string("incident/") + kCertificate).reports_size(), 1);
   for (int again = 0; again < 3; ++again) accept(world, trader("AE"), kSecondPaper);
   expect_refused(world, trader("AE"), kSecondPaper, Reason::RECORD_FULL);
   accept(world, office_key("IN"), kSecondPaper);
@@ -115,9 +117,9 @@ TEST(HonestMistakes, ReporterAndClaimedExporterCloseIncident) {
   EXPECT_EQ(record(forged).closed_ms(), 0) << "another paper turned up";
 
   accept(world, trader("AE"), kSecondPaper);
-  accept(world, root("AE"), closing(kPaper));
-  accept(world, root("BW"), closing(kPaper));
-  EXPECT_NE(record(kPaper).closed_ms(), 0) << "the number's prefix tells whose paper it claims to be";
+  accept(world, root("AE"), closing(kCertificate));
+  accept(world, root("BW"), closing(kCertificate));
+  EXPECT_NE(record(kCertificate).closed_ms(), 0) << "the number's prefix tells whose paper it claims to be";
 }
 
 TEST(HonestMistakes, CertificateFromOutageCanBeEnteredLate) {
@@ -127,62 +129,62 @@ TEST(HonestMistakes, CertificateFromOutageCanBeEnteredLate) {
     return with(production(world, number, "EC"),
                 {{"issue_day", day}, {"expiry_day", day + kValidityDays}, {"late_cause", cause}});
   };
-  expect_refused(world, office_key("BW"), written(20, kPaper, ""), Reason::BAD_DATES);
-  accept(world, office_key("BW"), written(20, kPaper, "no power in Gaborone for three weeks"));
-  EXPECT_FALSE(world.state().certificate(kPaper).late_cause().empty());
+  expect_refused(world, office_key("BW"), written(20, kCertificate, ""), Reason::BAD_DATES);
+  accept(world, office_key("BW"), written(20, kCertificate, "no power in Gaborone for three weeks"));
+  EXPECT_FALSE(world.state().certificate(kCertificate).late_cause().empty());
   expect_refused(world, office_key("BW"), written(40, "BW-0000002", "no power in Gaborone for three weeks"),
                  Reason::BAD_DATES);
 }
 
 TEST(HonestMistakes, ClosingCertificateNeedsBothSides) {
   World world = world_with_goods();
-  expect_refused(world, office_key("EC"), close_certificate(kPaper), Reason::WRONG_STATE);
-  accept(world, office_key("BW"), lost(kPaper));
-  expect_refused(world, office_key("AE"), close_certificate(kPaper), Reason::SIGNER_NOT_AUTHORISED);
-  accept(world, office_key("EC"), close_certificate(kPaper));
-  expect_refused(world, office_key("EC"), close_certificate(kPaper), Reason::EXISTS_ALREADY);
+  expect_refused(world, office_key("EC"), close_certificate(kCertificate), Reason::WRONG_STATE);
+  accept(world, office_key("BW"), lost(kCertificate));
+  expect_refused(world, office_key("AE"), close_certificate(kCertificate), Reason::SIGNER_NOT_AUTHORISED);
+  accept(world, office_key("EC"), close_certificate(kCertificate));
+  expect_refused(world, office_key("EC"), close_certificate(kCertificate), Reason::EXISTS_ALREADY);
   EXPECT_EQ(state(world), v1::CERTIFICATE_STATE_LOST);
-  accept(world, office_key("BW"), close_certificate(kPaper));
+  accept(world, office_key("BW"), close_certificate(kCertificate));
   EXPECT_EQ(state(world), v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW);
 }
 
 TEST(HonestMistakes, LateEvidenceChangesNoCertificate) {
   World world = world_with_goods();
-  const std::string before = world.state().certificate(kPaper).SerializeAsString();
+  const std::string before = world.state().certificate(kCertificate).SerializeAsString();
   accept(world, observer("WDC"), R"({"action":"cert.note","number":"BW-0000001","text":"photographs of the seals"})");
-  EXPECT_EQ(world.state().certificate(kPaper).SerializeAsString(), before);
+  EXPECT_EQ(world.state().certificate(kCertificate).SerializeAsString(), before);
 }
 
 // If corrections added up, eight steps of 10% would turn 100 ct into 214 ct.
 TEST(Authorization, CorrectionsDoNotAddUp) {
   World world = world_with_goods();
-  accept(world, office_key("EC"), hold(kPaper));
-  accept(world, office_key("BW"), correct(kPaper, kWeight * 11 / 10));
-  expect_refused(world, office_key("BW"), correct(kPaper, kWeight * 12 / 10), Reason::CORRECTION_TOO_LARGE);
-  accept(world, office_key("BW"), correct(kPaper, kWeight * 9 / 10));
+  accept(world, office_key("EC"), hold(kCertificate));
+  accept(world, office_key("BW"), correct(kCertificate, kWeight * 11 / 10));
+  expect_refused(world, office_key("BW"), correct(kCertificate, kWeight * 12 / 10), Reason::CORRECTION_TOO_LARGE);
+  accept(world, office_key("BW"), correct(kCertificate, kWeight * 9 / 10));
 }
 
 TEST(Authorization, SuspendedExporterCannotReplaceCertificate) {
   World world = world_with_goods();
-  accept(world, office_key("BW"), lost(kPaper));
+  accept(world, office_key("BW"), lost(kCertificate));
   world.impose("M-X", "BW", v1::MEASURE_KIND_SUSPENSION);
-  expect_refused(world, office_key("BW"), replace(world, "BW-0000002", kPaper, "EC"), Reason::EXPORTER_EMBARGOED);
+  expect_refused(world, office_key("BW"), replace(world, "BW-0000002", kCertificate, "EC"), Reason::EXPORTER_EMBARGOED);
 }
 
 TEST(Authorization, TechnicalNumberNeedsOwnPrefix) {
   World world = world_with_goods();
-  accept(world, office_key("EC"), refuse(kPaper));
-  expect_refused(world, office_key("EC"), technical_issue(kPaper, "IN-T000001"), Reason::PREFIX_MISMATCH);
-  accept(world, office_key("EC"), technical_issue(kPaper, "EC-T000001"));
+  accept(world, office_key("EC"), refuse(kCertificate));
+  expect_refused(world, office_key("EC"), technical_issue(kCertificate, "IN-T000001"), Reason::PREFIX_MISMATCH);
+  accept(world, office_key("EC"), technical_issue(kCertificate, "EC-T000001"));
 }
 
 TEST(Authorization, ControlCharactersInTextAreRefused) {
   World world = world_with_goods();
   for (const char* text : {"seal\x1b[2Jbroken", "two\nlines", "\u202Egnorw"})
-    expect_refused(world, office_key("EC"), with(hold(kPaper), {{"cause", text}}), Reason::FIELD_OUT_OF_RANGE,
+    expect_refused(world, office_key("EC"), with(hold(kCertificate), {{"cause", text}}), Reason::FIELD_OUT_OF_RANGE,
                    "events[0].receipt_hold.cause");
   accept(world, office_key("EC"),
-         with(hold(kPaper), {{"cause", "scellé brisé, \xd9\x85\xd9\x83\xd8\xb3\xd9\x88\xd8\xb1"}}));
+         with(hold(kCertificate), {{"cause", "scellé brisé, \xd9\x85\xd9\x83\xd8\xb3\xd9\x88\xd8\xb1"}}));
 }
 
 }  // namespace

@@ -121,7 +121,7 @@ std::vector<Corruption> corrupted_carats() {
 }
 
 /// Returns corruptions of signers and state transitions.
-std::vector<Corruption> corrupted_lives() {
+std::vector<Corruption> corrupted_transitions() {
   return {
       {9, "the exporter confirms", confirm_step, [](Step& step) { step.signer = office_key("BW"); }},
       {9, "a root key confirms", confirm_step, [](Step& step) { step.signer = root("EC"); }},
@@ -171,7 +171,7 @@ std::vector<Corruption> corrupted_order() {
 
 std::vector<Corruption> corruptions() {
   std::vector<Corruption> all = corrupted_issues();
-  for (const std::vector<Corruption>& more : {corrupted_carats(), corrupted_lives(), corrupted_order()})
+  for (const std::vector<Corruption>& more : {corrupted_carats(), corrupted_transitions(), corrupted_order()})
     all.insert(all.end(), more.begin(), more.end());
   return all;
 }

@@ -45,7 +45,7 @@ struct Attempt {
 /// A change that makes one check fail, independently of the other checks.
 struct Breaker {
   Reason reason;
-  std::function<void(Attempt&)> spoil;
+  std::function<void(Attempt&)> make_invalid;
 };
 
 /// Returns one Breaker for each check, in the order of the checks.
@@ -99,7 +99,7 @@ std::vector<Breaker> breakers() {
 TEST(CertIssue, EachGuardGivesItsReason) {
   for (const Breaker& breaker : breakers()) {
     Attempt attempt;
-    breaker.spoil(attempt);
+    breaker.make_invalid(attempt);
     expect_refused(attempt.world, attempt.signer, attempt.issue, breaker.reason);
   }
   Attempt good;
@@ -118,8 +118,8 @@ TEST(CertIssue, EarlierFailingGuardGivesTheReason) {
       SCOPED_TRACE(std::string(reason_name(all[first].reason)) + " before " +
                    std::string(reason_name(all[second].reason)));
       Attempt attempt;
-      all[first].spoil(attempt);
-      all[second].spoil(attempt);
+      all[first].make_invalid(attempt);
+      all[second].make_invalid(attempt);
       expect_refused(attempt.world, attempt.signer, attempt.issue, all[first].reason);
     }
   }
@@ -234,7 +234,7 @@ TEST(CertIssue, EmbargoedOriginCannotBeMixedIn) {
 
 TEST(CertIssue, BadAmounts) {
   World world;
-  const auto expect_bad = [&world](const Said& issue, const std::string& field) {
+  const auto expect_bad = [&world](const AnyEvent& issue, const std::string& field) {
     expect_refused(world, office_key("BW"), issue, Reason::BAD_AMOUNT, "events[0].certificate_issue." + field);
   };
   const v1::CertificateIssue good = production(world, "BW-0000001", "EC");
@@ -244,9 +244,10 @@ TEST(CertIssue, BadAmounts) {
       {"parcels", {0, 65'536}}};
   for (const auto& [field, amounts] : bad)
     for (const std::int64_t amount : amounts) expect_bad(with(good, {{field, amount}}), field);
-  const auto refuse_with = [&](const std::function<void(v1::CertificateIssue&)>& spoil, const std::string& field) {
+  const auto refuse_with = [&](const std::function<void(v1::CertificateIssue&)>& make_invalid,
+                               const std::string& field) {
     v1::CertificateIssue issue = good;
-    spoil(issue);
+    make_invalid(issue);
     expect_bad(issue, field);
   };
   refuse_with([](auto& issue) { issue.mutable_hs_lines(0)->set_weight_centicarats(0); },

@@ -22,7 +22,7 @@ boost::json::object named(const std::string& holder, const Signer& signer) {
 v1::Event admit_whole(const std::string& code, const std::string& motion) {
   return with(admit(code, false), {{"motion", motion},
                                    {"bodies", {named(default_office(code), office_key(code))}},
-                                   {"traders", {named(usual_trader(code), trader(code))}}});
+                                   {"traders", {named(default_trader(code), trader(code))}}});
 }
 
 v1::ParticipantRecord participant(const World& world, const std::string& code) {
@@ -58,7 +58,7 @@ TEST(Membership, TheFirstFailingGuardGivesTheReason) {
   const v1::Event good = admit_whole("TR", world.adopt("admit:TR"));
   expect_refused(world, root("EC"), with(good, {{"root_key", root("BW").public_key().hex()}}), Reason::KEY_EXISTS,
                  "events[0].participant_admit.root_key");
-  expect_refused(world, root("EC"), with(good, {{"traders", {named(usual_trader("TR"), office_key("TR"))}}}),
+  expect_refused(world, root("EC"), with(good, {{"traders", {named(default_trader("TR"), office_key("TR"))}}}),
                  Reason::KEY_EXISTS, "events[0].participant_admit.traders");
 }
 

@@ -121,7 +121,7 @@ TEST(Motions, GuardsOnSignerPeriodAndId) {
   expect_refused(world, root("EC"), close("adopted"), Reason::UNKNOWN_MOTION);
   accept(world, root("BW"), open(world, "x"));
   expect_refused(world, root("EC"), open(world, "y"), Reason::DUPLICATE_MOTION);
-  for (const Said& event : {Said(object()), Said(kSupport), Said(kWithdrawObjection)}) {
+  for (const AnyEvent& event : {AnyEvent(object()), AnyEvent(kSupport), AnyEvent(kWithdrawObjection)}) {
     expect_refused(world, observer("WDC"), event, Reason::NOT_A_PARTICIPANT);
     expect_refused(world, office_key("BW"), event, Reason::SIGNER_NOT_AUTHORISED);
   }

@@ -88,7 +88,7 @@ v1::Event experts(const std::string& chair, const std::string& member) {
 
 /// Checks the invariants of a comparison: the samples are comparable, an expert other than the publisher approved the
 /// footprint, and the two experts differ.
-bool finding_takes_two(const World& world, const v1::ComparisonRecord& comparison) {
+bool comparison_invariants_hold(const World& world, const v1::ComparisonRecord& comparison) {
   const auto published = world.state().record<v1::FootprintRecord>("footprint/" + comparison.footprint());
   return published.sieve_set() == "Antwerp" && published.treatment() == "acid" && !comparison.expert().empty() &&
          comparison.expert() != comparison.second_expert() && !published.approved_by().empty() &&
@@ -107,8 +107,8 @@ TEST(Footprints, InvariantsHoldInRandomHistories) {
     std::set<std::string> group;  // The current members of the group of diamond experts.
     for (int step = 0; step < 100; ++step) {
       const Signer& signer = signers[random() % signers.size()];
-      const auto play = [&](const Said& said) {
-        if (!world.submit(signer, said).accepted()) return false;
+      const auto play = [&](const AnyEvent& source_event) {
+        if (!world.submit(signer, source_event).accepted()) return false;
         EXPECT_TRUE(group.contains(signer.party)) << signer.party << " is no expert";
         return true;
       };
@@ -132,8 +132,8 @@ TEST(Footprints, InvariantsHoldInRandomHistories) {
           confirmed += play(kSecondOpinion) ? 1 : 0;
       }
       const std::string key = "comparison/BW-0000001-FP-BW-ORAPA";
-      const bool sound =
-          !world.state().contains(key) || finding_takes_two(world, world.state().record<v1::ComparisonRecord>(key));
+      const bool sound = !world.state().contains(key) ||
+                         comparison_invariants_hold(world, world.state().record<v1::ComparisonRecord>(key));
       ASSERT_TRUE(sound) << "step " << step;
       ASSERT_EQ(world.state().certificate("BW-0000001").SerializeAsString(), goods)
           << "a finding changes no certificate";
@@ -145,12 +145,12 @@ TEST(Footprints, InvariantsHoldInRandomHistories) {
   v1::ComparisonRecord broken;
   broken.set_footprint("FP-BW-ORAPA");
   broken.set_expert("ZA");
-  EXPECT_FALSE(finding_takes_two(world, broken)) << "nobody approved the footprint";
+  EXPECT_FALSE(comparison_invariants_hold(world, broken)) << "nobody approved the footprint";
   accept(world, root("EC"), experts("ZA", "EC"));
   accept(world, root("ZA"), kApproval);
-  EXPECT_TRUE(finding_takes_two(world, broken));
+  EXPECT_TRUE(comparison_invariants_hold(world, broken));
   broken.set_second_expert("ZA");
-  EXPECT_FALSE(finding_takes_two(world, broken)) << "one expert is not two";
+  EXPECT_FALSE(comparison_invariants_hold(world, broken)) << "one expert is not two";
 }
 
 }  // namespace

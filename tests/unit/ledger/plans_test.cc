@@ -101,7 +101,7 @@ TEST(Plans, MonitorsInspectExportsBeforeTheyAreShipped) {
 
 /// Checks the invariants of a plan: work starts only after the Chair agrees, the participant is not its own monitor,
 /// and only monitors verify steps.
-bool plan_is_watched(const v1::PlanRecord& plan) {
+bool plan_invariants_hold(const v1::PlanRecord& plan) {
   const auto watches = [&](const std::string& party) {
     return party != plan.participant() && std::ranges::find(plan.monitors(), party) != plan.monitors().end();
   };
@@ -119,7 +119,7 @@ bool plan_is_watched(const v1::PlanRecord& plan) {
 }
 
 /// Returns true if a monitor made the inspection and the export belongs to the plan's participant.
-bool inspection_is_watched(const World& world, const v1::InspectionRecord& inspection) {
+bool inspection_invariants_hold(const World& world, const v1::InspectionRecord& inspection) {
   const auto plan = world.state().record<v1::PlanRecord>("plan/" + inspection.plan());
   return inspection.by() != plan.participant() &&
          std::ranges::find(plan.monitors(), inspection.by()) != plan.monitors().end() &&
@@ -130,8 +130,8 @@ bool inspection_is_watched(const World& world, const v1::InspectionRecord& inspe
 void act_on_plan(World& world, std::mt19937_64& random, std::map<std::string, int>& accepted) {
   const std::vector<Signer> signers{root("GH"), root("BW"), root("EC"), root("IN"), observer("WDC"), office_key("GH")};
   const std::size_t who = random() % signers.size();
-  const auto play = [&](const std::string& name, const Said& said) {
-    const bool accepts = world.submit(signers[who], said).accepted();
+  const auto play = [&](const std::string& name, const AnyEvent& source_event) {
+    const bool accepts = world.submit(signers[who], source_event).accepted();
     accepted[name] += accepts ? 1 : 0;
     return accepts;
   };
@@ -172,9 +172,9 @@ TEST(Plans, InvariantsHoldInRandomHistories) {
       act_on_plan(world, random, accepted);
       for (const auto& [key, value] : world.state().records()) {
         const bool watched =
-            (!key.starts_with("plan/") || plan_is_watched(world.state().record<v1::PlanRecord>(key))) &&
+            (!key.starts_with("plan/") || plan_invariants_hold(world.state().record<v1::PlanRecord>(key))) &&
             (!key.starts_with("inspection/") ||
-             inspection_is_watched(world, world.state().record<v1::InspectionRecord>(key)));
+             inspection_invariants_hold(world, world.state().record<v1::InspectionRecord>(key)));
         ASSERT_TRUE(watched) << key << ", step " << step;
       }
     }
@@ -191,9 +191,9 @@ TEST(Plans, InvariantsHoldInRandomHistories) {
   v1::StepLine& step = *broken.add_steps();
   step.set_state(v1::STEP_STATE_DONE);
   step.set_by("GH");
-  EXPECT_TRUE(plan_is_watched(broken));
+  EXPECT_TRUE(plan_invariants_hold(broken));
   step.set_by("BW");
-  EXPECT_FALSE(plan_is_watched(broken)) << "a monitor did the step itself";
+  EXPECT_FALSE(plan_invariants_hold(broken)) << "a monitor did the step itself";
 }
 
 }  // namespace

@@ -258,20 +258,20 @@ TEST(Reviews, IndicationIsNotAssessedByItsSubject) {
 
 /// Returns true unless the report was published without a majority of the team, or before the reviewed participant had
 /// commented or run out of time.
-bool report_is_the_teams(const v1::ReviewRecord& review) {
+bool report_invariants_hold(const v1::ReviewRecord& review) {
   if (review.state() != v1::REVIEW_STATE_PUBLISHED) return true;
   int agree = 0;
   for (const v1::ReviewSignature& signature : review.signatures()) agree += signature.dissent().empty() ? 1 : 0;
-  const bool heard = std::ranges::any_of(review.comments(), [&](const v1::ReviewRemark& one) {
+  const bool commented = std::ranges::any_of(review.comments(), [&](const v1::ReviewRemark& one) {
     return one.at_ms() >= review.reported_ms() && one.at_ms() <= review.published_ms();
   });
   const bool had_time = review.published_ms() - review.reported_ms() >= 21 * kDayMs;
-  return agree > (review.governments_size() + review.observers_size()) / 2 && (heard || had_time);
+  return agree > (review.governments_size() + review.observers_size()) / 2 && (commented || had_time);
 }
 
 /// Checks the invariants of a review: a mission starts only with consent, and the team includes neither the reviewed
 /// participant nor a recused party.
-bool review_is_fair(const v1::ReviewRecord& review, bool consented) {
+bool review_invariants_hold(const v1::ReviewRecord& review, bool consented) {
   std::vector<std::string> team(review.governments().begin(), review.governments().end());
   team.insert(team.end(), review.observers().begin(), review.observers().end());
   if (!review.leader().empty()) team.push_back(review.leader());
@@ -280,7 +280,7 @@ bool review_is_fair(const v1::ReviewRecord& review, bool consented) {
   const bool recused = std::ranges::any_of(review.recused(), is_in_team, &v1::Recusal::party);
   return !recused && !is_in_team(review.participant()) &&
          (!begun || review.kind() != v1::REVIEW_KIND_MISSION || consented) &&
-         (review.findings().empty() || review.state() >= v1::REVIEW_STATE_REPORTED) && report_is_the_teams(review);
+         (review.findings().empty() || review.state() >= v1::REVIEW_STATE_REPORTED) && report_invariants_hold(review);
 }
 
 struct History {
@@ -345,7 +345,7 @@ TEST(Reviews, InvariantsHoldInRandomHistories) {
       for (const auto& [key, value] : history.world.state().records()) {
         if (!key.starts_with("review/")) continue;
         const auto review = history.world.state().record<v1::ReviewRecord>(key);
-        ASSERT_TRUE(review_is_fair(review, history.consented)) << key << ", step " << step;
+        ASSERT_TRUE(review_invariants_hold(review, history.consented)) << key << ", step " << step;
       }
     }
     published += history.published;
@@ -354,19 +354,19 @@ TEST(Reviews, InvariantsHoldInRandomHistories) {
   v1::ReviewRecord unfair;
   unfair.set_participant("ZA");
   unfair.set_leader("ZA");
-  EXPECT_FALSE(review_is_fair(unfair, true));
+  EXPECT_FALSE(review_invariants_hold(unfair, true));
   unfair.set_leader("BW");
   unfair.set_kind(v1::REVIEW_KIND_MISSION);
   unfair.set_state(v1::REVIEW_STATE_TEAM_NAMED);
-  EXPECT_FALSE(review_is_fair(unfair, false));
+  EXPECT_FALSE(review_invariants_hold(unfair, false));
   unfair.set_state(v1::REVIEW_STATE_PUBLISHED);
   unfair.set_published_ms(30 * kDayMs);
   unfair.add_governments("IN");
-  EXPECT_FALSE(review_is_fair(unfair, true)) << "its leader's alone";
+  EXPECT_FALSE(review_invariants_hold(unfair, true)) << "its leader's alone";
   unfair.add_signatures()->set_party("IN");
-  EXPECT_TRUE(review_is_fair(unfair, true));
+  EXPECT_TRUE(review_invariants_hold(unfair, true));
   unfair.set_published_ms(20 * kDayMs);
-  EXPECT_FALSE(review_is_fair(unfair, true)) << "nobody was heard";
+  EXPECT_FALSE(review_invariants_hold(unfair, true)) << "nobody was heard";
 }
 
 }  // namespace

@@ -17,7 +17,7 @@
 #include "proto/schema.h"
 #include "tests/unit/ledger/carats_oracle.h"
 #include "tests/unit/ledger/scenario_file.h"
-#include "tests/unit/ledger/scenario_stage.h"
+#include "tests/unit/ledger/scenario_runner.h"
 #include "tests/world/ledger.h"
 #include "tests/world/naive_map.h"
 
@@ -29,7 +29,7 @@ namespace {
 
 constexpr int kLastOfJanuary = 617;
 constexpr int kLastOfTheYear = 8683;
-constexpr int kLinesARoot = 1'000;
+constexpr int kLinesPerRoot = 1'000;
 constexpr std::uint64_t kReleasedWorkBytes = 59'018'190;
 
 using Counts = std::map<std::string, int>;
@@ -80,30 +80,30 @@ class Dependence {
 /// Replays the scenario's lines and collects their verdicts and state roots.
 class Player {
  public:
-  explicit Player(std::uint32_t rules) : rules_(rules), stage_(rules), oracle_(stage_.genesis()) {
-    stage_.accepted = [this](const v1::Event& event) { oracle_.accepted(event); };
+  explicit Player(std::uint32_t rules) : rules_(rules), runner_(rules), oracle_(runner_.genesis()) {
+    runner_.accepted = [this](const v1::Event& event) { oracle_.accepted(event); };
   }
 
   Played play(int last_sequence) && {
     for (const ScenarioLine& line : scenario().lines) {
       if (line.sequence > last_sequence) break;
       if (line.event && required_rules_version(*open_event(*line.event)) <= rules_) {
-        stage_.prepare(line);
+        runner_.prepare(line);
         play_line(line);
       } else {
         ++played_.not_understood[line.action];
       }
-      if (line.sequence % kLinesARoot == 0 || line.sequence == last_sequence) note_root(line.sequence);
+      if (line.sequence % kLinesPerRoot == 0 || line.sequence == last_sequence) note_root(line.sequence);
     }
-    played_.records = stage_.world().state().records();
-    played_.carats_differences = oracle_.differences(stage_.world().state());
-    played_.acknowledgements = stage_.acknowledgements();
+    played_.records = runner_.world().state().records();
+    played_.carats_differences = oracle_.differences(runner_.world().state());
+    played_.acknowledgements = runner_.acknowledgements();
     return std::move(played_);
   }
 
  private:
   void note_root(int sequence) {
-    const StateChanges& records = stage_.world().state().records();
+    const StateChanges& records = runner_.world().state().records();
     const Digest root = naive_map_root({records.begin(), records.end()});
     played_.roots += std::to_string(sequence) + "|" + root.hex() + "\n";
   }
@@ -111,16 +111,16 @@ class Player {
   void play_line(const ScenarioLine& line) {
     ++played_.understood;
     const std::string dependence = dependence_.of(line);
-    const StateChanges before = line.expected == "accepted" ? StateChanges{} : stage_.world().state().records();
-    const std::string verdict = stage_.play(line);
+    const StateChanges before = line.expected == "accepted" ? StateChanges{} : runner_.world().state().records();
+    const std::string verdict = runner_.play(line);
     if (verdict != "accepted" && line.expected != "accepted")
-      EXPECT_EQ(stage_.world().state().changed_since(before), std::vector<std::string>{}) << line.sequence;
+      EXPECT_EQ(runner_.world().state().changed_since(before), std::vector<std::string>{}) << line.sequence;
     if (verdict == line.expected) return;
     ++played_.differing[dependence.empty() ? "line " + std::to_string(line.sequence) + ": " + verdict : dependence];
   }
 
   std::uint32_t rules_;
-  ScenarioStage stage_;
+  ScenarioRunner runner_;
   CaratsOracle oracle_;
   Dependence dependence_;
   Played played_;
@@ -150,15 +150,15 @@ TEST(Scenario, ReviewsAndDecisionsGetTheirVerdicts) {
   std::vector<ScenarioLine> lines = scenario().lines;
   for (const char* name : {"peers-2007.ndjson", "peers-in-trade-2007.ndjson"}) merge_events(name, lines);
   EXPECT_GT(lines.size(), scenario().lines.size() + 100);
-  ScenarioStage stage(kDefaultRulesVersion);
+  ScenarioRunner runner(kDefaultRulesVersion);
   for (const ScenarioLine& line : lines) {
-    stage.prepare(line);
-    EXPECT_EQ(stage.play(line), line.expected) << line.action << " at " << format_time(line.time);
+    runner.prepare(line);
+    EXPECT_EQ(runner.play(line), line.expected) << line.action << " at " << format_time(line.time);
   }
   std::set<std::string> empty;
   for (const RecordKind& kind : record_kinds())
     if (!kind.option->list().empty()) empty.insert(kind.option->list());
-  for (const auto& [key, value] : stage.world().state().records())
+  for (const auto& [key, value] : runner.world().state().records())
     if (const RecordKind* kind = record_kind_of_key(key)) empty.erase(kind->option->list());
   // The year has no records of these kinds.
   EXPECT_EQ(empty, (std::set<std::string>{"bans", "candidates", "mergers", "notes", "prefix-requests", "recognitions",
@@ -170,12 +170,12 @@ TEST(Scenario, ReviewsAndDecisionsGetTheirVerdicts) {
 TEST(Scenario, WorkUnderVersion2MatchesItsRelease) {
   std::vector<ScenarioLine> lines = scenario().lines;
   for (const char* name : {"peers-2007.ndjson", "peers-in-trade-2007.ndjson"}) merge_events(name, lines);
-  ScenarioStage stage(2);
+  ScenarioRunner runner(2);
   for (const ScenarioLine& line : lines) {
-    stage.prepare(line);
-    std::ignore = stage.play(line);
+    runner.prepare(line);
+    std::ignore = runner.play(line);
   }
-  EXPECT_EQ(stage.work_bytes(), kReleasedWorkBytes);
+  EXPECT_EQ(runner.work_bytes(), kReleasedWorkBytes);
 }
 
 // Rules version 1 has no motions, so it supports only 8,312 lines, and 112 of those get a different verdict:

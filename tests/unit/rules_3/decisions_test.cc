@@ -23,20 +23,20 @@ boost::json::object suspension(const std::string& target = "ZA", const std::stri
 }
 
 v1::Event propose(const World& world, const boost::json::object& event, const std::string& id = kMotion) {
-  return said({{"action", "motion.open"},
-               {"id", id},
-               {"closes", format_time(TimeMs{world.now().value + kDays * kDayMs})},
-               {"event", event}});
+  return json_event({{"action", "motion.open"},
+                     {"id", id},
+                     {"closes", format_time(TimeMs{world.now().value + kDays * kDayMs})},
+                     {"event", event}});
 }
 
 v1::Event on_motion(const std::string& verb, const std::string& id = kMotion) {
-  return said({{"action", "motion." + verb}, {"id", id}, {"cause", "reserve"}});
+  return json_event({{"action", "motion." + verb}, {"id", id}, {"cause", "reserve"}});
 }
 v1::Event support(const std::string& id = kMotion) {
-  return said({{"action", "motion.support"}, {"id", id}});
+  return json_event({{"action", "motion.support"}, {"id", id}});
 }
 v1::Event close(const std::string& result = "adopted", const std::string& id = kMotion) {
-  return said({{"action", "motion.close"}, {"id", id}, {"result", result}});
+  return json_event({{"action", "motion.close"}, {"id", id}, {"result", result}});
 }
 
 TEST(Decisions, AnyMemberSubmitsExactlyTheAdoptedEvent) {
@@ -44,28 +44,28 @@ TEST(Decisions, AnyMemberSubmitsExactlyTheAdoptedEvent) {
   accept(world, root("BW"), propose(world, suspension()));
   const auto motion = world.state().record<v1::MotionRecord>("motion/MO-1");
   EXPECT_EQ(motion.subject(), "suspension:ZA");
-  expect_refused(world, root("EC"), said(suspension()), Reason::NO_ADOPTED_MOTION);
+  expect_refused(world, root("EC"), json_event(suspension()), Reason::NO_ADOPTED_MOTION);
   world.advance_days(kDays);
   accept(world, root("GH"), close());
 
   boost::json::object other = suspension();
   other["until"] = "2009-01-01T00:00:00Z";
-  expect_refused(world, root("EC"), said(other), Reason::NO_ADOPTED_MOTION, "events[0].measure_impose.motion");
-  expect_refused(world, root("EC"), said(suspension("GH")), Reason::NO_ADOPTED_MOTION);
-  expect_refused(world, observer("WDC"), said(suspension()), Reason::NOT_A_PARTICIPANT);
-  expect_refused(world, office_key("AE"), said(suspension()), Reason::SIGNER_NOT_AUTHORISED);
-  accept(world, root("AE"), said(suspension()));
+  expect_refused(world, root("EC"), json_event(other), Reason::NO_ADOPTED_MOTION, "events[0].measure_impose.motion");
+  expect_refused(world, root("EC"), json_event(suspension("GH")), Reason::NO_ADOPTED_MOTION);
+  expect_refused(world, observer("WDC"), json_event(suspension()), Reason::NOT_A_PARTICIPANT);
+  expect_refused(world, office_key("AE"), json_event(suspension()), Reason::SIGNER_NOT_AUTHORISED);
+  accept(world, root("AE"), json_event(suspension()));
   EXPECT_EQ(world.state().record<v1::MotionRecord>("motion/MO-1").used_for(), "measure.impose");
-  expect_refused(world, root("AE"), said(suspension()), Reason::NO_ADOPTED_MOTION);
+  expect_refused(world, root("AE"), json_event(suspension()), Reason::NO_ADOPTED_MOTION);
 }
 
 TEST(Decisions, MotionWithInvalidEventOrSubjectIsRefused) {
   World world = rules_3_world();
   const auto in_words = [&](const std::string& subject) {
-    return said({{"action", "motion.open"},
-                 {"id", kMotion},
-                 {"subject", subject},
-                 {"closes", format_time(TimeMs{world.now().value + kDays * kDayMs})}});
+    return json_event({{"action", "motion.open"},
+                       {"id", kMotion},
+                       {"subject", subject},
+                       {"closes", format_time(TimeMs{world.now().value + kDays * kDayMs})}});
   };
   expect_refused(world, root("BW"), in_words("expel:VE"), Reason::FIELD_OUT_OF_RANGE, "events[0].motion_open.subject");
   boost::json::object nobody = suspension();
@@ -88,7 +88,7 @@ TEST(Decisions, MotionWithInvalidEventOrSubjectIsRefused) {
   accept(world, root("BW"), in_words("to meet in Gaborone"));
   world.advance_days(kDays);
   accept(world, root("BW"), close());
-  expect_refused(world, root("EC"), said(suspension()), Reason::NO_ADOPTED_MOTION);
+  expect_refused(world, root("EC"), json_event(suspension()), Reason::NO_ADOPTED_MOTION);
 }
 
 TEST(Decisions, TemporaryErrorDoesNotBlockMotion) {
@@ -106,9 +106,9 @@ TEST(Decisions, TemporaryErrorDoesNotBlockMotion) {
   EXPECT_EQ(world.state().record<v1::ProposalRecord>("proposal/MO-1").hindrance(), "CANDIDATE_EMBARGOED");
   world.advance_days(kDays);
   accept(world, root("GH"), close());
-  expect_refused(world, root("GH"), said(admission), Reason::CANDIDATE_EMBARGOED);
+  expect_refused(world, root("GH"), json_event(admission), Reason::CANDIDATE_EMBARGOED);
   accept(world, sanctions(), lift("M-CG"));
-  accept(world, root("GH"), said(admission));
+  accept(world, root("GH"), json_event(admission));
 }
 
 TEST(Decisions, NoticePeriodCountsFromMotionOpening) {
@@ -119,7 +119,7 @@ TEST(Decisions, NoticePeriodCountsFromMotionOpening) {
                                    {"value", 30},
                                    {"from", format_time(from)},
                                    {"motion", kMotion}};
-  decide(world, change);
+  adopt_and_submit(world, change);
 }
 
 TEST(Decisions, DelegateActsInMotionsButCannotRegisterKeys) {
@@ -131,7 +131,7 @@ TEST(Decisions, DelegateActsInMotionsButCannotRegisterKeys) {
                               {"kind", "delegate"},
                               {"holder", "BW-AMBASSADOR"}};
     for (const auto& [key, value] : more) event[key] = value;
-    return said(event);
+    return json_event(event);
   };
   const std::string until = format_time(TimeMs{world.now().value + 30 * kDayMs});
   World earlier(small_genesis(2));
@@ -140,10 +140,10 @@ TEST(Decisions, DelegateActsInMotionsButCannotRegisterKeys) {
   expect_refused(world, root("BW"), named({}), Reason::MISSING_FIELD, "events[0].key_register.to_ms");
   accept(world, root("BW"), named({{"to", until}}));
   accept(world, delegate, propose(world, suspension()), support(), on_motion("object"));
-  accept(world, delegate, said({{"action", "motion.withdraw_objection"}, {"id", kMotion}}));
+  accept(world, delegate, json_event({{"action", "motion.withdraw_objection"}, {"id", kMotion}}));
   expect_refused(world, delegate, register_office("BW", "BW-NEW"), Reason::SIGNER_NOT_AUTHORISED);
   world.advance_days(kDays);
-  accept(world, delegate, close(), said(suspension()));
+  accept(world, delegate, close(), json_event(suspension()));
   world.advance_days(30);
   expect_refused(world, delegate, propose(world, suspension("GH", "MO-2"), "MO-2"), Reason::KEY_EXPIRED);
 }
@@ -165,13 +165,14 @@ TEST(Decisions, CannotObjectToOwnKeyReplacementOrSuccessor) {
 
 TEST(Decisions, ViceChairTakesOverWithoutTheChair) {
   World world = rules_3_world();
-  const v1::Event handover = said({{"action", "chair.handover"}, {"code", "IN"}});
+  const v1::Event handover = json_event({{"action", "chair.handover"}, {"code", "IN"}});
   expect_refused(world, root("IN"), handover, Reason::TERM_NOT_ENDED);
   world.advance_days(366);
   expect_refused(world, root("BW"), handover, Reason::NOT_CHAIR);
   accept(world, root("IN"), handover);
   EXPECT_EQ(world.state().record<v1::ChairRecord>("chair").chair(), "IN");
-  expect_refused(world, root("IN"), said({{"action", "chair.select_vice"}, {"code", "BW"}}), Reason::NO_ADOPTED_MOTION);
+  expect_refused(world, root("IN"), json_event({{"action", "chair.select_vice"}, {"code", "BW"}}),
+                 Reason::NO_ADOPTED_MOTION);
 }
 
 TEST(Decisions, MeetingDecidesWhileInSession) {
@@ -179,26 +180,27 @@ TEST(Decisions, MeetingDecidesWhileInSession) {
   const auto at = [&](int minutes) { return format_time(TimeMs{world.now().value + minutes * 60'000}); };
   const std::string meeting = "PLENARY-2007";
   accept(world, root("EC"),
-         said({{"action", "meeting.convene"},
-               {"id", meeting},
-               {"kind", "plenary"},
-               {"place", "Gaborone"},
-               {"begins", at(60)},
-               {"ends", at(600)}}));
-  const v1::Event sign_in = said({{"action", "meeting.sign_in"}, {"id", meeting}});
+         json_event({{"action", "meeting.convene"},
+                     {"id", meeting},
+                     {"kind", "plenary"},
+                     {"place", "Gaborone"},
+                     {"begins", at(60)},
+                     {"ends", at(600)}}));
+  const v1::Event sign_in = json_event({{"action", "meeting.sign_in"}, {"id", meeting}});
   expect_refused(world, root("BW"), sign_in, Reason::WRONG_STATE);
   world.set_time(TimeMs{world.now().value + 60 * 60'000});
-  const auto in_the_room = [&](int minutes, const std::string& id = kMotion) {
+  const auto meeting_motion = [&](int minutes, const std::string& id = kMotion) {
     return with(propose(world, suspension("ZA", id), id), {{"meeting", meeting}, {"closes", at(minutes)}});
   };
   for (const char* code : {"BW", "EC", "IN"}) accept(world, root(code), sign_in);
   accept(world, observer("WDC"), sign_in);
-  expect_refused(world, root("BW"), in_the_room(10), Reason::WRONG_STATE);  // Only three of seven members are present.
+  expect_refused(world, root("BW"), meeting_motion(10),
+                 Reason::WRONG_STATE);  // Only three of seven members are present.
   accept(world, root("AE"), sign_in);
-  expect_refused(world, root("BW"), in_the_room(9), Reason::PERIOD_TOO_SHORT);
-  expect_refused(world, root("BW"), in_the_room(541), Reason::BAD_DATES);
-  expect_refused(world, root("GH"), in_the_room(10), Reason::SIGNER_NOT_AUTHORISED);
-  accept(world, root("BW"), in_the_room(10), in_the_room(10, "MO-2"));
+  expect_refused(world, root("BW"), meeting_motion(9), Reason::PERIOD_TOO_SHORT);
+  expect_refused(world, root("BW"), meeting_motion(541), Reason::BAD_DATES);
+  expect_refused(world, root("GH"), meeting_motion(10), Reason::SIGNER_NOT_AUTHORISED);
+  accept(world, root("BW"), meeting_motion(10), meeting_motion(10, "MO-2"));
   EXPECT_EQ(world.state().record<v1::MotionRecord>("motion/MO-1").supports_needed(), 3);
   expect_refused(world, root("GH"), on_motion("object"), Reason::SIGNER_NOT_AUTHORISED);
   for (const char* code : {"BW", "EC", "IN"}) accept(world, root(code), support());
@@ -206,17 +208,17 @@ TEST(Decisions, MeetingDecidesWhileInSession) {
   world.set_time(TimeMs{world.now().value + 10 * 60'000});
   expect_refused(world, root("BW"), close("adopted", "MO-2"), Reason::WRONG_RESULT);
   accept(world, root("BW"), close());
-  accept(world, root("AE"), said(suspension()));
+  accept(world, root("AE"), json_event(suspension()));
 
   world.advance_days(1);
   const boost::json::object minutes{{"action", "meeting.record"}, {"id", meeting},
                                     {"kind", "plenary"},          {"place", "Gaborone"},
                                     {"from_date", "2007-01-01"},  {"to_date", "2007-01-01"}};
-  expect_refused(world, root("EC"), with(said(minutes), {{"attendance", {"XX"}}}), Reason::NOT_FOUND,
+  expect_refused(world, root("EC"), with(json_event(minutes), {{"attendance", {"XX"}}}), Reason::NOT_FOUND,
                  "events[0].meeting_report.attendance");
-  accept(world, root("EC"), said(minutes));
-  expect_refused(world, root("EC"), said(minutes), Reason::ALREADY_REPORTED, "events[0].meeting_report.cause");
-  accept(world, root("EC"), with(said(minutes), {{"cause", "the place"}, {"place", "Francistown"}}));
+  accept(world, root("EC"), json_event(minutes));
+  expect_refused(world, root("EC"), json_event(minutes), Reason::ALREADY_REPORTED, "events[0].meeting_report.cause");
+  accept(world, root("EC"), with(json_event(minutes), {{"cause", "the place"}, {"place", "Francistown"}}));
   const auto record = world.state().record<v1::MeetingRecord>("meeting/" + meeting);
   EXPECT_EQ(record.version(), 2U);
   EXPECT_EQ(record.signed_in_size(), 5);
@@ -228,12 +230,12 @@ TEST(Decisions, MotionOpenedUnderVersion2KeepsItsRules) {
   World world(genesis);
   const std::string closes = format_time(TimeMs{world.now().value + kDays * kDayMs});
   accept(world, root("BW"),
-         said({{"action", "motion.open"}, {"id", kMotion}, {"subject", "suspension:ZA"}, {"closes", closes}}));
-  accept(world, root("EC"), said({{"action", "rules.begin"}, {"number", 3}}));
+         json_event({{"action", "motion.open"}, {"id", kMotion}, {"subject", "suspension:ZA"}, {"closes", closes}}));
+  accept(world, root("EC"), json_event({{"action", "rules.begin"}, {"number", 3}}));
   world.advance_days(kDays);
   accept(world, root("GH"), close());
-  expect_refused(world, root("GH"), said(suspension()), Reason::NOT_CHAIR);
-  accept(world, root("EC"), said(suspension()));
+  expect_refused(world, root("GH"), json_event(suspension()), Reason::NOT_CHAIR);
+  accept(world, root("EC"), json_event(suspension()));
 }
 
 }  // namespace

@@ -42,7 +42,8 @@ World played_world(std::uint32_t rules) {
   certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   accept(world, office_key("IN"), incident(kForged));
   accept(world, observer("WDC"),
-         said({{"action", "indication.raise"}, {"id", "I-1"}, {"about", "GH"}, {"source", "observer"}, {"text", "x"}}));
+         json_event(
+             {{"action", "indication.raise"}, {"id", "I-1"}, {"about", "GH"}, {"source", "observer"}, {"text", "x"}}));
   return world;
 }
 
@@ -71,7 +72,7 @@ v1::Event any_attempt(Dice& dice) {
        {"target", "AE"},
        {"kind", "self_suspension"},
        {"imposed_by", "AE"}}};
-  return said(dice.one_of(attempts));
+  return json_event(dice.one_of(attempts));
 }
 
 struct Right {
@@ -99,11 +100,11 @@ std::vector<Right> rights() {
   };
 }
 
-std::vector<std::string> taken_away(const World& world) {
+std::vector<std::string> blocked_rights(const World& world) {
   std::vector<std::string> names;
   for (const Right& right : rights()) {
     World copy = world;
-    if (!copy.submit(right.signer, said(right.event)).accepted()) names.push_back(right.name);
+    if (!copy.submit(right.signer, json_event(right.event)).accepted()) names.push_back(right.name);
   }
   return names;
 }
@@ -112,7 +113,7 @@ TEST(Histories, OneParticipantCannotBlockOthers) {
   int blocked_before = 0;
   for (const std::uint32_t rules : {2U, 3U}) {
     const World start = played_world(rules);
-    ASSERT_EQ(taken_away(start), std::vector<std::string>{});
+    ASSERT_EQ(blocked_rights(start), std::vector<std::string>{});
     for (int history = 0; history < kHistories; ++history) {
       World world = start;
       Dice dice(static_cast<std::uint64_t>(history));
@@ -121,7 +122,7 @@ TEST(Histories, OneParticipantCannotBlockOthers) {
         const v1::Event attempt = any_attempt(dice);
         if (world.submit(root("AE"), attempt).accepted()) sent += std::string(event_name(attempt)) + " ";
       }
-      const auto lost = taken_away(world);
+      const auto lost = blocked_rights(world);
       if (rules == 2) blocked_before += lost.empty() ? 0 : 1;
       if (rules == 3) EXPECT_EQ(lost, std::vector<std::string>{}) << "history " << history << ": " << sent;
     }

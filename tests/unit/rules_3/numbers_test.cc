@@ -16,7 +16,7 @@ v1::Event numbered(const World& world, const std::string& number) {
 }
 
 v1::Event eight_digits(const std::string& prefix) {
-  return said({{"action", "prefix.register"}, {"prefix", prefix}, {"participant", "BW"}, {"digits", 8}});
+  return json_event({{"action", "prefix.register"}, {"prefix", prefix}, {"participant", "BW"}, {"digits", 8}});
 }
 
 TEST(CertificateNumbers, DigitCountFollowsRegistry) {

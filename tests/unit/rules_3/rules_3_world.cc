@@ -9,20 +9,21 @@ test::World rules_3_world(const std::function<void(v1::Genesis&)>& change) {
   return test::World(genesis);
 }
 
-v1::Event said(const boost::json::object& event) {
-  return test::Said(boost::json::serialize(event).c_str()).event;
+v1::Event json_event(const boost::json::object& event) {
+  return test::AnyEvent(boost::json::serialize(event).c_str()).event;
 }
 
-void decide(test::World& world, const boost::json::object& event) {
+void adopt_and_submit(test::World& world, const boost::json::object& event) {
   constexpr int kOpenDays = 10;
   const test::Signer by = test::root("GH");
   test::accept(world, by,
-               said({{"action", "motion.open"},
-                     {"id", "MO-1"},
-                     {"closes", format_time(TimeMs{world.now().value + kOpenDays * kDayMs})},
-                     {"event", event}}));
+               json_event({{"action", "motion.open"},
+                           {"id", "MO-1"},
+                           {"closes", format_time(TimeMs{world.now().value + kOpenDays * kDayMs})},
+                           {"event", event}}));
   world.advance_days(kOpenDays);
-  test::accept(world, by, said({{"action", "motion.close"}, {"id", "MO-1"}, {"result", "adopted"}}), said(event));
+  test::accept(world, by, json_event({{"action", "motion.close"}, {"id", "MO-1"}, {"result", "adopted"}}),
+               json_event(event));
 }
 
 }  // namespace kimberlite::ledger

@@ -13,10 +13,10 @@ namespace kimberlite::ledger {
 test::World rules_3_world(const std::function<void(v1::Genesis&)>& change = {});
 
 /// Parses an event from a JSON object in the format of the scenario files.
-v1::Event said(const boost::json::object& event);
+v1::Event json_event(const boost::json::object& event);
 
 /// Opens the motion MO-1 with this event, advances ten days, adopts the motion and submits the event. The event must
 /// name MO-1.
-void decide(test::World& world, const boost::json::object& event);
+void adopt_and_submit(test::World& world, const boost::json::object& event);
 
 }  // namespace kimberlite::ledger

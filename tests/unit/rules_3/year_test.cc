@@ -12,7 +12,7 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "proto/event.h"
 #include "proto/strict.h"
-#include "tests/unit/ledger/scenario_stage.h"
+#include "tests/unit/ledger/scenario_runner.h"
 
 namespace kimberlite::test {
 namespace {
@@ -41,12 +41,12 @@ void give_keys_within(v1::Event& event) {
 }
 
 TEST(TradingYear, GetsItsVerdictsUnderVersion3) {
-  ScenarioStage stage(3);
+  ScenarioRunner runner(3);
   int played = 0;
   for (ScenarioLine& line : year()) {
     give_keys_within(*line.event);
-    stage.prepare(line);
-    EXPECT_EQ(stage.play(line), line.expected)
+    runner.prepare(line);
+    EXPECT_EQ(runner.play(line), line.expected)
         << "line " << line.sequence << ": " << line.action << " at " << format_time(line.time);
     ++played;
   }

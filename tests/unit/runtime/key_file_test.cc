@@ -57,7 +57,7 @@ TEST_F(NodeKeyFileTest, RejectsAPassphraseProtectedKeyWithARemedy) {
 
 TEST_F(NodeKeyFileTest, LeavesNoCopyInMemory) {
   write(format_key(SecretKey::generate()).view());
-  const auto seed = test::HiddenText::seed_in(file_);
+  const auto seed = test::MaskedSecret::seed_in(file_);
   ASSERT_TRUE(read_key_file(file_));
   EXPECT_EQ(seed.copies_in_memory(), 0U);
 }

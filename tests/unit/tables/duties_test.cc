@@ -34,12 +34,12 @@ v1::Genesis genesis() {
 /// One step of a scenario: a signed event, or a number of days that pass.
 struct Act {
   Signer signer;
-  std::function<Said(World&)> said;
+  std::function<AnyEvent(World&)> said;
   int days{};
 
-  Act(Signer who, const char* json) : signer(std::move(who)), said([json](World&) { return Said(json); }) {}
-  Act(Signer who, const v1::Event& event) : signer(std::move(who)), said([event](World&) { return Said(event); }) {}
-  Act(Signer who, std::function<Said(World&)> of_world) : signer(std::move(who)), said(std::move(of_world)) {}
+  Act(Signer who, const char* json) : signer(std::move(who)), said([json](World&) { return AnyEvent(json); }) {}
+  Act(Signer who, const v1::Event& event) : signer(std::move(who)), said([event](World&) { return AnyEvent(event); }) {}
+  Act(Signer who, std::function<AnyEvent(World&)> of_world) : signer(std::move(who)), said(std::move(of_world)) {}
   explicit Act(int days_that_pass) : days(days_that_pass) {}
 
   /// Performs the step. Returns the event's name, or an empty string if time passed.
@@ -48,18 +48,18 @@ struct Act {
       played.advance_days(days);
       return "";
     }
-    const Said event = said(played.world);
+    const AnyEvent event = said(played.world);
     accept(played.world, signer, event);
     return std::string(event_name(event.event));
   }
 };
 
 /// Returns a function that builds the event from `json`, and sets each field in `days` to a date that many days ahead.
-std::function<Said(World&)> dated(const char* json, std::map<std::string, int> days) {
+std::function<AnyEvent(World&)> dated(const char* json, std::map<std::string, int> days) {
   return [json, days = std::move(days)](World& world) {
     boost::json::object fields;
     for (const auto& [name, count] : days) fields[name] = format_date(world.today() + count);
-    return Said(with(json, fields));
+    return AnyEvent(with(json, fields));
   };
 }
 
@@ -72,7 +72,8 @@ struct Play {
 
 /// Returns a step that issues a certificate for the exporter's own production, with EC as importer.
 Act issued(const std::string& number) {
-  return {office_key(number.substr(0, 2)), [number](World& world) { return Said(production(world, number, "EC")); }};
+  return {office_key(number.substr(0, 2)),
+          [number](World& world) { return AnyEvent(production(world, number, "EC")); }};
 }
 
 /// Returns the steps of `before` followed by `acts`.
@@ -107,7 +108,7 @@ v1::Event signature() {
   return with(R"({"action":"review.sign","id":"RV-1"})", {{"digest", digest_of('r')}});
 }
 
-Said planned(World& world) {
+AnyEvent planned(World& world) {
   const boost::json::object step{{"text", "register diggers"}, {"due_date", format_date(world.today() + 30)}};
   return with(R"({"action":"plan.propose","id":"AP-1","cause":"stones without papers","monitors":["BW"]})",
               {{"steps", {step}}});
@@ -157,7 +158,7 @@ Act delegated(const Signer& key, int days) {
             delegation.set_holder("ZA-PORT");
             delegation.set_exporting(true);
             delegation.set_to_ms(world.now().value + days * kDayMs);
-            return Said(make_event(delegation));
+            return AnyEvent(make_event(delegation));
           }};
 }
 
@@ -392,7 +393,7 @@ TEST(Duties, OfAGroupFallToItsChair) {
 
 TEST(Duties, OfAMergedParticipantFallToItsSuccessor) {
   PlayedTables played(genesis());
-  play(played, {{office_key("BW"), [](World& world) { return Said(production(world, kNumber, "ZA")); }},
+  play(played, {{office_key("BW"), [](World& world) { return AnyEvent(production(world, kNumber, "ZA")); }},
                 {office_key("BW"), ship(kNumber)}});
   EXPECT_EQ(who(played, kNumber), Lines{"ZA to arrive"});
   play(played, {{root("ZA"), kMerge}, {root("EC"), kMerge}});
@@ -449,14 +450,14 @@ TEST(Duties, TrackEachIncidentReportSeparately) {
 TEST(Duties, AMissionReportsSoonerThanAVisit) {
   PlayedTables played(genesis());
   const std::string motion = played.world.adopt("mission:GH");
-  play(played,
-       {{root("EC"),
-         [&](World& world) {
-           return Said(with(R"({"action":"review.call","id":"RM-1","kind":"mission","participant":"GH"})",
+  play(played, {{root("EC"),
+                 [&](World& world) {
+                   return AnyEvent(
+                       with(R"({"action":"review.call","id":"RM-1","kind":"mission","participant":"GH"})",
                             {{"from_day", world.today() + 10}, {"to_day", world.today() + 14}, {"motion", motion}}));
-         }},
-        {root("GH"), R"({"action":"review.answer","id":"RM-1","consents":true})"},
-        {root("EC"), with(kTeam, {{"id", "RM-1"}})}});
+                 }},
+                {root("GH"), R"({"action":"review.answer","id":"RM-1","consents":true})"},
+                {root("EC"), with(kTeam, {{"id", "RM-1"}})}});
   play(played, visited());
   EXPECT_EQ(played.rows("SELECT about, due FROM today WHERE duty = 'review report' ORDER BY about"),
             (Lines{"RM-1 2007-02-05", "RV-1 2007-03-16"}));

@@ -10,7 +10,7 @@
 #include "node/ledger/reports/period.h"
 #include "node/tables/rows.h"
 #include "proto/base/civil_time.h"
-#include "tests/unit/ledger/scenario_stage.h"
+#include "tests/unit/ledger/scenario_runner.h"
 #include "tests/unit/tables/year_tables.h"
 
 namespace kimberlite::tables {

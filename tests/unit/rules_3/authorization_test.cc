@@ -25,7 +25,7 @@ namespace {
 using namespace kimberlite::test;
 
 v1::Event note(const std::string& text = "seen") {
-  return said({{"action", "cert.note"}, {"number", kNumber}, {"text", text}});
+  return json_event({{"action", "cert.note"}, {"number", kNumber}, {"text", text}});
 }
 
 TEST(Authorization, OnlyKeyKindsListedInSchemaMaySign) {
@@ -63,7 +63,8 @@ TEST(Authorization, TraderCannotActForItsParticipant) {
 TEST(Authorization, IdWithPartyPrefixBelongsToThatParty) {
   World world = rules_3_world();
   const auto plan = [](const std::string& id) {
-    return said({{"action", "indication.raise"}, {"id", id}, {"about", "BW"}, {"source", "observer"}, {"text", "x"}});
+    return json_event(
+        {{"action", "indication.raise"}, {"id", id}, {"about", "BW"}, {"source", "observer"}, {"text", "x"}});
   };
   expect_refused(world, root("AE"), plan("GH-1"), Reason::WRONG_PARTY, "events[0].indication_raise.id");
   expect_refused(world, root("AE"), plan("UNSC-1753"), Reason::WRONG_PARTY);
@@ -78,7 +79,7 @@ TEST(Authorization, ThirdPartyCannotCloseOthersReports) {
   const v1::Event report = incident(number);
   accept(world, office_key("IN"), report);
   accept(world, root("GH"), with(report, {{"claimed_exporter", "GH"}}));
-  const v1::Event answer = said({{"action", "cert.close_incident"}, {"number", number}, {"text", "all is well"}});
+  const v1::Event answer = json_event({{"action", "cert.close_incident"}, {"number", number}, {"text", "all is well"}});
   accept(world, root("GH"), answer);
   const auto record = [&] { return world.state().record<v1::IncidentRecord>("incident/" + number); };
   EXPECT_GT(record().reports(1).closed_ms(), 0);
@@ -93,7 +94,7 @@ TEST(Authorization, ThirdPartyCannotCloseOthersReports) {
 TEST(Authorization, PendingMergerDoesNotBlockAnother) {
   World world = rules_3_world();
   const auto merge = [](const std::string& code, const std::string& into) {
-    return said({{"action", "participant.merge"}, {"code", code}, {"into", into}});
+    return json_event({{"action", "participant.merge"}, {"code", code}, {"into", into}});
   };
   accept(world, root("AE"), merge("IN", "AE"));
   accept(world, root("IN"), merge("IN", "BW"));
@@ -104,14 +105,15 @@ TEST(Authorization, PendingMergerDoesNotBlockAnother) {
 
 TEST(Authorization, OnePartyCannotFillSharedRecord) {
   World world = rules_3_world();
-  const v1::Event policy = said({{"action", "participant.receipts"}, {"policy", "importer_suffices"}});
+  const v1::Event policy = json_event({{"action", "participant.receipts"}, {"policy", "importer_suffices"}});
   for (int times = 0; times < 3 * kEntriesPerPartyMax; ++times) accept(world, root("GH"), policy);
   EXPECT_EQ(world.state().record<v1::ParticipantRecord>("participant/GH").receipt_policies_size(), kEntriesPerPartyMax);
 
   accept(world, observer("WDC"),
-         said({{"action", "indication.raise"}, {"id", "I-1"}, {"about", "BW"}, {"source", "observer"}, {"text", "x"}}));
+         json_event(
+             {{"action", "indication.raise"}, {"id", "I-1"}, {"about", "BW"}, {"source", "observer"}, {"text", "x"}}));
   const auto line = [](const std::string& text) {
-    return said({{"action", "indication.note"}, {"id", "I-1"}, {"text", text}});
+    return json_event({{"action", "indication.note"}, {"id", "I-1"}, {"text", text}});
   };
   accept(world, root("BW"), line("an answer"));
   for (int times = 0; times < 120; ++times) accept(world, observer("WDC"), line("note"));
@@ -132,28 +134,28 @@ TEST(Authorization, ParticipantCanLeaveMinimalValidatorSet) {
     return world.state().record<v1::ValidatorsRecord>("validators").validators_size();
   };
   ASSERT_EQ(validator_count(), 4);
-  accept(world, root("BW"), said({{"action", "participant.withdraw"}, {"cause", "a law"}}));
+  accept(world, root("BW"), json_event({{"action", "participant.withdraw"}, {"cause", "a law"}}));
   EXPECT_GT(world.state().record<v1::ParticipantRecord>("participant/BW").withdrawn_ms(), 0);
   EXPECT_EQ(validator_count(), 4) << "four must vote";
   accept(world, root("ZA"),
-         said({{"action", "node.register"},
-               {"public_key", key_named("ZA node").public_key().hex()},
-               {"node_address", "node.example:7100"}}));
+         json_event({{"action", "node.register"},
+                     {"public_key", key_named("ZA node").public_key().hex()},
+                     {"node_address", "node.example:7100"}}));
   const Signer node{"ZA", &key_named("ZA node")};
-  accept(world, node, said({{"action", "node.ready"}, {"public_key", node.public_key().hex()}}));
+  accept(world, node, json_event({{"action", "node.ready"}, {"public_key", node.public_key().hex()}}));
   EXPECT_EQ(validator_count(), 5) << "one change in an epoch";
   world.begin_next_epoch();
-  accept(world, root("IN"), said({{"action", "participant.withdraw"}, {"cause", "a law"}}));
+  accept(world, root("IN"), json_event({{"action", "participant.withdraw"}, {"cause", "a law"}}));
   EXPECT_EQ(validator_count(), 4);
 }
 
 TEST(Authorization, OwnerRecoversStolenKeyDuringDelay) {
   World world = rules_3_world();
   const auto name_recovery_key = [](const std::string& next) {
-    return said({{"action", "key.seal"}, {"next_digest", sha256(key_named(next).public_key().view()).hex()}});
+    return json_event({{"action", "key.seal"}, {"next_digest", sha256(key_named(next).public_key().view()).hex()}});
   };
   const auto take_over = [](const std::string& next) {
-    return said({{"action", "key.replace"}, {"next_digest", sha256(key_named(next).public_key().view()).hex()}});
+    return json_event({{"action", "key.replace"}, {"next_digest", sha256(key_named(next).public_key().view()).hex()}});
   };
   const Signer owner{"BW", &key_named("BW sealed")};
   const Signer thief{"BW", &key_named("thief")};
@@ -170,15 +172,17 @@ TEST(Authorization, OwnerRecoversStolenKeyDuringDelay) {
 
 TEST(Authorization, RecoveryKeyVetoesAssignedKey) {
   World world = rules_3_world();
-  accept(world, root("BW"),
-         said({{"action", "key.seal"}, {"next_digest", sha256(key_named("BW sealed").public_key().view()).hex()}}));
+  accept(
+      world, root("BW"),
+      json_event({{"action", "key.seal"}, {"next_digest", sha256(key_named("BW sealed").public_key().view()).hex()}}));
   const boost::json::object assign{{"action", "key.assign"},
                                    {"party", "BW"},
                                    {"replaces", root("BW").public_key().hex()},
                                    {"public_key", key_named("BW new").public_key().hex()},
                                    {"motion", "MO-1"}};
-  decide(world, assign);
-  const v1::Event refuse = said({{"action", "key.revoke"}, {"public_key", key_named("BW new").public_key().hex()}});
+  adopt_and_submit(world, assign);
+  const v1::Event refuse =
+      json_event({{"action", "key.revoke"}, {"public_key", key_named("BW new").public_key().hex()}});
   expect_refused(world, root("BW"), refuse, Reason::SIGNER_NOT_AUTHORISED);
   accept(world, {"BW", &key_named("BW sealed")}, refuse);
   world.advance_days(20);
@@ -218,7 +222,7 @@ TEST(Authorization, ReportsHaveLimitsAndSupplementsNeedId) {
   World world = rules_3_world();
   world.advance_days(400);
   const auto production = [](const std::string& period, const std::string& usd) {
-    return said({{"action", "stats.production"}, {"period", period}, {"carats", "1.00"}, {"usd", usd}});
+    return json_event({{"action", "stats.production"}, {"period", period}, {"carats", "1.00"}, {"usd", usd}});
   };
   expect_refused(world, root("BW"), with(production("2007H1", "1.00"), {{"value_cents", 10'000'000'000'001}}),
                  Reason::BAD_AMOUNT);
@@ -234,18 +238,18 @@ TEST(Authorization, ReportsHaveLimitsAndSupplementsNeedId) {
 TEST(Authorization, RecommendationNeedsIndependentVerifier) {
   World world = rules_3_world();
   accept(world, root("EC"),
-         said({{"action", "group.appoint"}, {"group", "WGM"}, {"name", "Monitoring"}, {"chair", "EC"}}));
+         json_event({{"action", "group.appoint"}, {"group", "WGM"}, {"name", "Monitoring"}, {"chair", "EC"}}));
   for (const std::string owner : {"ALL", "WGM"}) {
     const std::string id = "R-" + owner;
     const auto progress = [&](const std::string& state) {
-      return said({{"action", "recommendation.progress"}, {"id", id}, {"state", state}});
+      return json_event({{"action", "recommendation.progress"}, {"id", id}, {"state", state}});
     };
     accept(world, root("BW"),
-           said({{"action", "recommendation.make"},
-                 {"id", id},
-                 {"review", "three years"},
-                 {"text", "publish figures"},
-                 {"owner", owner}}));
+           json_event({{"action", "recommendation.make"},
+                       {"id", id},
+                       {"review", "three years"},
+                       {"text", "publish figures"},
+                       {"owner", owner}}));
     expect_refused(world, root("BW"), progress("in_progress"), Reason::SIGNER_NOT_AUTHORISED);
     accept(world, root("EC"), progress("in_progress"), progress("done"));
     expect_refused(world, root("EC"), progress("verified"), Reason::SIGNER_NOT_AUTHORISED);

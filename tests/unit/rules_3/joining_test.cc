@@ -30,10 +30,10 @@ boost::json::object admission(const std::string& key) {
 
 TEST(Joining, NewParticipantEntersStockAndCertificatesInTransit) {
   World world = rules_3_world();
-  decide(world, admission("CG root"));
+  adopt_and_submit(world, admission("CG root"));
   EXPECT_EQ(world.state().lot("OPEN-CG").holder(), "CG");
   const Signer office = office_key("CG", "CG-BODY");
-  const auto paper = [&](const std::string& number, int days_ago) {
+  const auto late_certificate = [&](const std::string& number, int days_ago) {
     v1::CertificateIssue issue = production(world, number, "EC");
     issue.set_body("CG-BODY");
     issue.set_issue_day(world.today() - days_ago);
@@ -42,22 +42,23 @@ TEST(Joining, NewParticipantEntersStockAndCertificatesInTransit) {
     issue.clear_exporter_trader();
     return issue;
   };
-  accept(world, office, paper("CG-0000001", 50));
-  expect_refused(world, office, paper("CG-0000002", 61), Reason::BAD_DATES);  // This certificate has expired.
+  accept(world, office, late_certificate("CG-0000001", 50));
+  expect_refused(world, office, late_certificate("CG-0000002", 61),
+                 Reason::BAD_DATES);  // This certificate has expired.
   world.advance_days(40);
   // This one was issued after the admission.
-  expect_refused(world, office, paper("CG-0000003", 35), Reason::BAD_DATES);
+  expect_refused(world, office, late_certificate("CG-0000003", 35), Reason::BAD_DATES);
 }
 
 TEST(Joining, ParticipantRecordsEarlierVisit) {
   World world = rules_3_world();
   const auto visit = [](const std::string& to) {
-    return said({{"action", "review.record"},
-                 {"id", "RV-BW-2005"},
-                 {"round", 1},
-                 {"from_date", "2005-05-01"},
-                 {"to_date", to},
-                 {"leader", "ZA"}});
+    return json_event({{"action", "review.record"},
+                       {"id", "RV-BW-2005"},
+                       {"round", 1},
+                       {"from_date", "2005-05-01"},
+                       {"to_date", to},
+                       {"leader", "ZA"}});
   };
   expect_refused(world, root("BW"), visit("2007-01-01"), Reason::BAD_DATES, "events[0].review_history.to_day");
   accept(world, root("BW"), visit("2005-05-05"));
@@ -69,13 +70,13 @@ TEST(Joining, ParticipantRecordsEarlierVisit) {
 TEST(Joining, EarlierMissionHasNoRound) {
   World world = rules_3_world();
   const auto mission = [](int round) {
-    return said({{"action", "review.record"},
-                 {"id", "RV-BW-2006"},
-                 {"kind", "mission"},
-                 {"round", round},
-                 {"from_date", "2006-05-01"},
-                 {"to_date", "2006-05-05"},
-                 {"leader", "ZA"}});
+    return json_event({{"action", "review.record"},
+                       {"id", "RV-BW-2006"},
+                       {"kind", "mission"},
+                       {"round", round},
+                       {"from_date", "2006-05-01"},
+                       {"to_date", "2006-05-05"},
+                       {"leader", "ZA"}});
   };
   expect_refused(world, root("BW"), mission(1), Reason::MISSING_FIELD, "events[0].review_history.round");
   accept(world, root("BW"), mission(0));
@@ -87,7 +88,7 @@ TEST(Joining, WholeYearsBeforeTheLedgerAreReportedOnce) {
   const auto mined = [](const std::string& period, const std::string& source = "") {
     boost::json::object event{{"action", "stats.production"}, {"period", period}, {"carats", "31889771.00"}};
     if (!source.empty()) event["source"] = source;
-    return said(event);
+    return json_event(event);
   };
   accept(world, root("BW"), mined("2005", "the scheme's public statistics"));
   EXPECT_EQ(world.state().record<v1::StatisticsRecord>("statistics/BW-2005").source(),
@@ -104,14 +105,14 @@ TEST(Joining, WholeYearsBeforeTheLedgerAreReportedOnce) {
 TEST(Joining, ApplicantKeyIsRevokedAtAdmission) {
   World world = rules_3_world();
   accept(world, root("EC"),
-         said({{"action", "roll.apply"},
-               {"code", "CG"},
-               {"name", "Congo"},
-               {"authorities", "a ministry"},
-               {"root_key", key_named("CG applies").public_key().hex()}}));
+         json_event({{"action", "roll.apply"},
+                     {"code", "CG"},
+                     {"name", "Congo"},
+                     {"authorities", "a ministry"},
+                     {"root_key", key_named("CG applies").public_key().hex()}}));
   const Signer applicant{"CG", &key_named("CG applies")};
   expect_refused(world, applicant, register_office("CG", "CG-BODY"), Reason::NOT_A_PARTICIPANT);
-  decide(world, admission("CG root"));
+  adopt_and_submit(world, admission("CG root"));
   expect_refused(world, applicant, register_office("CG", "CG-NEW"), Reason::KEY_REVOKED);
   accept(world, {"CG", &key_named("CG root")}, register_office("CG", "CG-NEW"));
 }
@@ -119,29 +120,29 @@ TEST(Joining, ApplicantKeyIsRevokedAtAdmission) {
 TEST(Joining, VisitWithTeamCanBePostponed) {
   World world = rules_3_world([](v1::Genesis& genesis) { genesis.mutable_observers(1)->set_kind("civil_society"); });
   const auto invite = [&](int days) {
-    return said({{"action", "review.invite"},
-                 {"id", "RV-1"},
-                 {"round", 2},
-                 {"from_date", format_date(world.today() + days)},
-                 {"to_date", format_date(world.today() + days + 4)}});
+    return json_event({{"action", "review.invite"},
+                       {"id", "RV-1"},
+                       {"round", 2},
+                       {"from_date", format_date(world.today() + days)},
+                       {"to_date", format_date(world.today() + days + 4)}});
   };
   accept(world, root("BW"), invite(10));
   accept(world, root("EC"),
-         said({{"action", "review.team"},
-               {"id", "RV-1"},
-               {"leader", "ZA"},
-               {"governments", {"IN", "AE"}},
-               {"observers", {"WDC", "GW"}}}));
+         json_event({{"action", "review.team"},
+                     {"id", "RV-1"},
+                     {"leader", "ZA"},
+                     {"governments", {"IN", "AE"}},
+                     {"observers", {"WDC", "GW"}}}));
   accept(world, root("BW"), invite(30));
   const auto record = world.state().record<v1::ReviewRecord>("review/RV-1");
   EXPECT_EQ(record.state(), v1::REVIEW_STATE_TEAM_NAMED);
   EXPECT_EQ(record.from_day(), world.today() + 30);
   world.advance_days(34);
   const auto report = [](const std::string& finding) {
-    return said({{"action", "review.report"},
-                 {"id", "RV-1"},
-                 {"digest", digest_of('a')},
-                 {"findings", {{{"section", "IV"}, {"grade", "compliant"}, {"text", finding}}}}});
+    return json_event({{"action", "review.report"},
+                       {"id", "RV-1"},
+                       {"digest", digest_of('a')},
+                       {"findings", {{{"section", "IV"}, {"grade", "compliant"}, {"text", finding}}}}});
   };
   const auto sign = [&] {
     const auto read = world.state().record<v1::ReviewRecord>("review/RV-1");

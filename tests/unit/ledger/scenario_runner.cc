@@ -1,4 +1,4 @@
-#include "tests/unit/ledger/scenario_stage.h"
+#include "tests/unit/ledger/scenario_runner.h"
 
 #include "kimberlite/v1/options.pb.h"
 #include "proto/schema.h"
@@ -42,21 +42,21 @@ const Scenario& scenario() {
   return kScenario;
 }
 
-ScenarioStage::ScenarioStage(std::uint32_t rules) : genesis_(genesis_of(rules)), world_(genesis_) {}
+ScenarioRunner::ScenarioRunner(std::uint32_t rules) : genesis_(genesis_of(rules)), world_(genesis_) {}
 
-void ScenarioStage::prepare(const ScenarioLine& line) {
+void ScenarioRunner::prepare(const ScenarioLine& line) {
   accept(world_, clock_signer(), advance_clock(line.time));
   acknowledge_first(line);
 }
 
-std::string ScenarioStage::play(const ScenarioLine& line) {
+std::string ScenarioRunner::play(const ScenarioLine& line) {
   v1::Event event = *line.event;
   if (event.has_participant_admit() && event.participant_admit().root_key().empty())
     give_keys(*event.mutable_participant_admit());
   return submit(signer_of(line), event);
 }
 
-std::string ScenarioStage::submit(const Signer& signer, const v1::Event& event) {
+std::string ScenarioRunner::submit(const Signer& signer, const v1::Event& event) {
   const Outcome outcome = world_.submit(signer, event);
   work_bytes_ += outcome.work_bytes;
   if (outcome.accepted()) accepted(event);
@@ -64,7 +64,7 @@ std::string ScenarioStage::submit(const Signer& signer, const v1::Event& event) 
 }
 
 /// Submits the trader's acknowledgement before a confirmation by India, whose receipt policy requires it.
-void ScenarioStage::acknowledge_first(const ScenarioLine& line) {
+void ScenarioRunner::acknowledge_first(const ScenarioLine& line) {
   if (line.actor != "IN" || line.action != "receipt.confirm") return;
   const v1::ReceiptConfirm& confirmation = line.event->receipt_confirm();
   if (!world_.state().contains("certificate/" + confirmation.number())) return;

@@ -20,9 +20,9 @@ const Scenario& scenario();
 /// Adds the test keys to an admission, because the scenario's lines contain no keys.
 void give_keys(v1::ParticipantAdmit& admission);
 
-class ScenarioStage {
+class ScenarioRunner {
  public:
-  explicit ScenarioStage(std::uint32_t rules);
+  explicit ScenarioRunner(std::uint32_t rules);
 
   /// Advances the clock to the line's time and, if the line needs it, submits the importing trader's acknowledgement.
   void prepare(const ScenarioLine& line);
