@@ -134,7 +134,7 @@ bool verify_signature(const PublicKey& key, std::string_view message, const Sign
   FrequentSigners& signers = frequent_signers();
   if (const auto signer = signers.find(key); signer && signer->accepts(message, signature)) return true;
   const bool good = libsodium_accepts(key, message, signature);
-  if (good) signers.count_good(key);
+  if (good) signers.count_valid(key);
   return good;
 }
 

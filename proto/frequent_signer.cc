@@ -19,13 +19,13 @@ namespace curve {
 /// A table for fast multiplication of one fixed point. The scalar is split into signed windows of `Width` bits. For
 /// each window, the table holds the multiples 1 to 2^(Width - 1) of the point, scaled by the window's position.
 template <unsigned Width>
-class Multiples {
+class MultiplesTable {
  public:
-  explicit Multiples(Point point) {
+  explicit MultiplesTable(Point point) {
     std::vector<Point> points;
-    points.reserve(kPlaces * kHalf);
-    for (std::size_t place = 0; place < kPlaces; ++place) {
-      const Addend once = addend(point, inverse(point.Z));
+    points.reserve(kWindows * kHalf);
+    for (std::size_t window = 0; window < kWindows; ++window) {
+      const PrecomputedPoint once = precompute(point, inverse(point.Z));
       for (std::size_t times = 1; times < kHalf; ++times) {
         points.push_back(point);
         point = add(point, once);
@@ -34,28 +34,28 @@ class Multiples {
       point = doubled(point);
     }
     // Batch inversion: invert the product of all Z coordinates once, and derive each inverse from the partial products.
-    std::vector<Number> before{number(1)};
+    std::vector<FieldElement> before{field_element(1)};
     for (const Point& each : points) before.push_back(before.back() * each.Z);
-    Number rest = inverse(before.back());
+    FieldElement rest = inverse(before.back());
     for (std::size_t at = points.size(); at-- > 0; rest = rest * points[at].Z)
-      table_[at] = addend(points[at], rest * before[at]);
+      table_[at] = precompute(points[at], rest * before[at]);
   }
 
   /// Returns sum + [scalar]P, or sum - [scalar]P if `negative` is set. `scalar` is little-endian and below 2^253.
   Point add_to(Point sum, const Bytes32& scalar, bool negative) const {
     unsigned carry = 0;
-    for (std::size_t place = 0; place < kPlaces; ++place) {
-      unsigned digit = carry + bits(scalar, place * Width);
+    for (std::size_t window = 0; window < kWindows; ++window) {
+      unsigned digit = carry + bits(scalar, window * Width);
       carry = digit > kHalf ? 1 : 0;
       if (carry != 0) digit = 2 * kHalf - digit;
-      if (digit != 0) sum = add(sum, table_[place * kHalf + digit - 1], negative != (carry != 0));
+      if (digit != 0) sum = add(sum, table_[window * kHalf + digit - 1], negative != (carry != 0));
     }
     return sum;
   }
 
  private:
   static constexpr unsigned kScalarBits = 254;  // one bit more than the group order, for the last carry
-  static constexpr std::size_t kPlaces = (kScalarBits + Width - 1) / Width;
+  static constexpr std::size_t kWindows = (kScalarBits + Width - 1) / Width;
   static constexpr std::size_t kHalf = std::size_t{1} << (Width - 1);
 
   static unsigned bits(const Bytes32& scalar, std::size_t from) {
@@ -64,7 +64,7 @@ class Multiples {
     return (both >> (from % 8)) & (2 * kHalf - 1);
   }
 
-  std::array<Addend, kPlaces * kHalf> table_;
+  std::array<PrecomputedPoint, kWindows * kHalf> table_;
 };
 
 }  // namespace curve
@@ -72,15 +72,15 @@ class Multiples {
 namespace {
 
 using curve::Bytes32;
-using curve::Multiples;
+using curve::MultiplesTable;
 using curve::Point;
 
 // Window widths in bits. Wider windows need fewer additions, but their tables no longer fit the CPU cache.
 constexpr unsigned kBaseWidth = 8;
 constexpr unsigned kKeyWidth = 5;
 
-const Multiples<kBaseWidth>& base_multiples() {
-  static const auto& multiples = *std::make_unique<const Multiples<kBaseWidth>>(curve::base_point()).release();
+const MultiplesTable<kBaseWidth>& base_multiples() {
+  static const auto& multiples = *std::make_unique<const MultiplesTable<kBaseWidth>>(curve::base_point()).release();
   return multiples;
 }
 
@@ -94,16 +94,16 @@ Bytes32 reduced(const std::array<std::uint8_t, 64>& wide) {
 }  // namespace
 
 struct FrequentSigner::Tables {
-  Multiples<kKeyWidth> key;
+  MultiplesTable<kKeyWidth> key;
 };
 
 // tests/unit/signature_guards/ removes each guard of this function and of accepts() in turn.
 std::unique_ptr<const FrequentSigner> FrequentSigner::for_key(const PublicKey& key) {
-  const auto point = curve::point_of(key.bytes);
+  const auto point = curve::decode_point(key.bytes);
   if (!point) return nullptr;
   if (to_bytes(*point) != key.bytes) return nullptr;
-  if (is_small(*point)) return nullptr;
-  auto tables = std::make_unique<const Tables>(Multiples<kKeyWidth>(*point));
+  if (has_small_order(*point)) return nullptr;
+  auto tables = std::make_unique<const Tables>(MultiplesTable<kKeyWidth>(*point));
   return std::unique_ptr<const FrequentSigner>(new FrequentSigner(key, std::move(tables)));
 }
 
@@ -128,40 +128,40 @@ bool FrequentSigner::accepts(std::string_view message, const Signature& signatur
   crypto_hash_sha512_update(&state, key_.bytes.data(), key_.bytes.size());
   crypto_hash_sha512_update(&state, reinterpret_cast<const unsigned char*>(message.data()), message.size());
   crypto_hash_sha512_final(&state, wide.data());
-  const Point r = tables_->key.add_to(base_multiples().add_to(curve::neutral(), s, false), reduced(wide), true);
+  const Point r = tables_->key.add_to(base_multiples().add_to(curve::identity_point(), s, false), reduced(wide), true);
   if (to_bytes(r) != encoded_r) return false;
-  return !is_small(r);
+  return !has_small_order(r);
 }
 
 std::shared_ptr<const FrequentSigner> FrequentSigners::find(const PublicKey& key) {
   const std::lock_guard lock(mutex_);
-  const auto found = known_.find(key);
-  if (found == known_.end()) return nullptr;
-  found->second.last_asked = ++asked_;
+  const auto found = cache_.find(key);
+  if (found == cache_.end()) return nullptr;
+  found->second.last_used = ++use_counter_;
   return found->second.signer;
 }
 
-void FrequentSigners::count_good(const PublicKey& key) {
+void FrequentSigners::count_valid(const PublicKey& key) {
   {
     const std::lock_guard lock(mutex_);
     if (libsodium_only_) return;
-    if (good_.size() >= kCountedSignersMax && !good_.contains(key)) good_.clear();
-    if (++good_[key] != kGoodBeforeTables) return;
+    if (valid_counts_.size() >= kCountedSignersMax && !valid_counts_.contains(key)) valid_counts_.clear();
+    if (++valid_counts_[key] != kValidSignaturesBeforeTables) return;
   }
   std::shared_ptr<const FrequentSigner> signer = FrequentSigner::for_key(key);
   KIMBERLITE_ASSERT(signer != nullptr, "libsodium accepts signatures of valid keys only");
   const std::lock_guard lock(mutex_);
-  good_.erase(key);
+  valid_counts_.erase(key);
   if (libsodium_only_) return;  // it was set while the tables were being built
-  if (known_.size() >= kFrequentSignersMax)
-    known_.erase(std::ranges::min_element(known_, {}, [](const auto& one) { return one.second.last_asked; }));
-  known_[key] = {std::move(signer), ++asked_};
+  if (cache_.size() >= kFrequentSignersMax)
+    cache_.erase(std::ranges::min_element(cache_, {}, [](const auto& one) { return one.second.last_used; }));
+  cache_[key] = {std::move(signer), ++use_counter_};
 }
 
 void FrequentSigners::set_libsodium_only(bool only) {
   const std::lock_guard lock(mutex_);
   libsodium_only_ = only;
-  if (only) known_.clear();
+  if (only) cache_.clear();
 }
 
 FrequentSigners& frequent_signers() {

@@ -15,7 +15,7 @@
 namespace kimberlite {
 
 /// A key gets tables after this many valid signatures. Building them takes as long as a dozen checks.
-inline constexpr std::size_t kGoodBeforeTables = 64;
+inline constexpr std::size_t kValidSignaturesBeforeTables = 64;
 /// At most this many keys have tables, of 100 kB each. The least recently used key is evicted.
 inline constexpr std::size_t kFrequentSignersMax = 128;
 /// Signatures are counted for at most this many keys. One more key resets all counts.
@@ -48,20 +48,20 @@ class FrequentSigners {
   std::shared_ptr<const FrequentSigner> find(const PublicKey& key);
   /// Counts a valid signature by this key, and builds the key's tables at the threshold. REQUIRES: libsodium accepted
   /// the signature.
-  void count_good(const PublicKey& key);
+  void count_valid(const PublicKey& key);
   /// While set, the cache holds no tables and builds none, so that libsodium verifies every signature.
   void set_libsodium_only(bool only);
 
  private:
-  struct Known {
+  struct CacheEntry {
     std::shared_ptr<const FrequentSigner> signer;
-    std::uint64_t last_asked{};
+    std::uint64_t last_used{};
   };
 
   std::mutex mutex_;
-  std::map<PublicKey, Known> known_;
-  std::map<PublicKey, std::size_t> good_;
-  std::uint64_t asked_{};
+  std::map<PublicKey, CacheEntry> cache_;
+  std::map<PublicKey, std::size_t> valid_counts_;
+  std::uint64_t use_counter_{};
   bool libsodium_only_{};
 };
 

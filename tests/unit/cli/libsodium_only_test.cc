@@ -15,7 +15,7 @@ TEST(LibsodiumOnly, AnAuditBuildsNoTablesWithTheOption) {
   TestLog log(test_genesis());
   log.add_block({log.advance_clock(1'167'700'000'000)});
   std::vector<std::string> envelopes;
-  for (std::size_t i = 0; i < kGoodBeforeTables; ++i)
+  for (std::size_t i = 0; i < kValidSignaturesBeforeTables; ++i)
     envelopes.push_back(log.issue("BW-000" + std::to_string(1000 + i)));
   log.add_block(envelopes);
   const TemporaryFolder folder;

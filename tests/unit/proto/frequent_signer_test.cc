@@ -98,7 +98,7 @@ TEST(FrequentSigner, LibsodiumOnlyDropsTheTablesAndBuildsNone) {
   FrequentSigners signers;
   const PublicKey key = SecretKey::from_seed(std::string(SecretKey::kSeedSize, 'k'))->public_key();
   const auto has_tables_after_many_signatures = [&] {
-    for (std::size_t good = 0; good < kGoodBeforeTables; ++good) signers.count_good(key);
+    for (std::size_t good = 0; good < kValidSignaturesBeforeTables; ++good) signers.count_valid(key);
     return signers.find(key) != nullptr;
   };
   ASSERT_TRUE(has_tables_after_many_signatures());
@@ -113,9 +113,9 @@ TEST(FrequentSigner, BuildsTablesAtThresholdAndEvictsLeastRecentlyUsed) {
   Random random(1);
   const auto make_frequent = [&] {
     const PublicKey key = SecretKey::from_seed(bytes_of(random, SecretKey::kSeedSize))->public_key();
-    for (std::size_t good = 0; good < kGoodBeforeTables; ++good) {
+    for (std::size_t good = 0; good < kValidSignaturesBeforeTables; ++good) {
       EXPECT_EQ(signers.find(key), nullptr);
-      signers.count_good(key);
+      signers.count_valid(key);
     }
     EXPECT_NE(signers.find(key), nullptr);
     return key;
@@ -135,14 +135,14 @@ TEST(Edwards25519, PointEncodingRoundTrips) {
   for (int i = 0; i < 200; ++i) {
     curve::Bytes32 bytes;
     for (auto& byte : bytes) byte = static_cast<std::uint8_t>(random());
-    const auto point = curve::point_of(bytes);
+    const auto point = curve::decode_point(bytes);
     if (!point) continue;
     ++points;
     EXPECT_EQ(curve::to_bytes(*point), bytes);
-    EXPECT_FALSE(curve::is_small(*point));
+    EXPECT_FALSE(curve::has_small_order(*point));
   }
   EXPECT_GT(points, 60);
-  EXPECT_TRUE(curve::is_small(curve::neutral()));
+  EXPECT_TRUE(curve::has_small_order(curve::identity_point()));
 }
 
 }  // namespace

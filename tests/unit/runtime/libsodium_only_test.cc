@@ -31,7 +31,7 @@ TEST(LibsodiumOnly, NoKeyGetsTablesAfterTheStart) {
   for (const bool only : {true, false}) {
     configuration.libsodium_only = only;
     ASSERT_TRUE(read_identity(configuration));
-    for (std::size_t i = 0; i < kGoodBeforeTables; ++i)
+    for (std::size_t i = 0; i < kValidSignaturesBeforeTables; ++i)
       ASSERT_TRUE(verify_signature(key.public_key(), "message", signature));
     EXPECT_EQ(frequent_signers().find(key.public_key()) == nullptr, only);
   }

@@ -16,7 +16,7 @@ kimberlite_without_guard(key_on_curve edwards25519.cc
   "(!(squared(x) * v == u)) return" "(false) return" "key that is no point")
 kimberlite_without_guard(canonical_key frequent_signer.cc
   "to_bytes(*point) != key.bytes" "false" "key of large order, y not below p")
-kimberlite_without_guard(key_order frequent_signer.cc "is_small(*point)" "false" "key of order 1")
+kimberlite_without_guard(key_order frequent_signer.cc "has_small_order(*point)" "false" "key of order 1")
 kimberlite_without_guard(s_below_l frequent_signer.cc "reduced(wide) != s" "false" "S is not below the group order")
 kimberlite_without_guard(equation frequent_signer.cc "to_bytes(r) != encoded_r" "false" "of another message")
-kimberlite_without_guard(r_order frequent_signer.cc "!is_small(r)" "true" "R of order 1")
+kimberlite_without_guard(r_order frequent_signer.cc "!has_small_order(r)" "true" "R of order 1")
