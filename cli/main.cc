@@ -11,7 +11,7 @@
 int main(int argc, char** argv) {
   using kimberlite::cli::ExitCode;
   if (const auto status = kimberlite::registers::run_as_reader(argc, argv)) return *status;
-  kimberlite::leave_no_core_dump();
+  kimberlite::disable_core_dumps();
   const std::vector<std::string> arguments(argv + 1, argv + argc);
   const ExitCode code = kimberlite::cli::run(arguments, std::cout, std::cerr);
   std::cout.flush();

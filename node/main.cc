@@ -157,7 +157,7 @@ int run(const std::string& file) {
     runtime::log_event(runtime::Level::kWarn, "runs_as_root",
                        {{"why", "new files in node.data_dir will belong to root. Run the node as the folder's owner"}});
   raise_open_files();
-  leave_no_core_dump();
+  disable_core_dumps();
   if (configuration->sync_by_snapshot) {
     if (auto made = runtime::make_store_from_snapshot(*configuration, software()); !made)
       return report_fatal_error(made.error(), kExitRefused);

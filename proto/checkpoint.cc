@@ -73,9 +73,9 @@ bool verify_checkpoint_signature(const Checkpoint& checkpoint, const PublicKey& 
   return verify_signature(key, checkpoint.text(), signature);
 }
 
-std::string format_checkpoint(const Checkpoint& checkpoint, const std::vector<CheckpointSigned>& signatures) {
+std::string format_checkpoint(const Checkpoint& checkpoint, const std::vector<KeyAndSignature>& signatures) {
   SignedNote note{checkpoint.text(), {}};
-  for (const CheckpointSigned& each : signatures) {
+  for (const KeyAndSignature& each : signatures) {
     const NoteVerifier verifier{checkpoint.origin, each.key};
     note.signatures.push_back({checkpoint.origin, verifier.key_hash(), std::string(each.signature.view())});
   }

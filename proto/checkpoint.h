@@ -36,12 +36,12 @@ Signature sign_checkpoint(const Checkpoint& checkpoint, const SecretKey& key);
 /// Returns true if `signature` is a valid signature of the checkpoint's text by `key`.
 bool verify_checkpoint_signature(const Checkpoint& checkpoint, const PublicKey& key, const Signature& signature);
 /// One signature on a checkpoint, with the key that made it.
-struct CheckpointSigned {
+struct KeyAndSignature {
   PublicKey key;
   Signature signature;
 };
 /// Returns the checkpoint as a signed note with these signatures.
-std::string format_checkpoint(const Checkpoint& checkpoint, const std::vector<CheckpointSigned>& signatures);
+std::string format_checkpoint(const Checkpoint& checkpoint, const std::vector<KeyAndSignature>& signatures);
 
 /// The maximum number of signature lines that common log clients accept (Go's package sumdb/note).
 inline constexpr std::size_t kClientNoteLinesMax = 100;

@@ -38,7 +38,7 @@ Result<ExpectedLastBlock> check_base_block(const EndingEpoch& ending, const v1::
   const v1::QuorumCertificate& votes = recovery_proof.certificate();
   const Digest digest = block_digest(recovery_proof.record_leaf());
   const bool made_by_nodes = votes.block() == last;
-  const bool first = digest == ending.began_on;
+  const bool first = digest == ending.start_block;
   if (!first && (header->chain_id != ending.chain_id || header->epoch != ending.epoch ||
                  header->validators != ending.voters.digest() || !header->next_validators.is_zero()))
     return fail(Reason::PROOF_INVALID, ".rescue.record_leaf", "not a block of the epoch that ends");
@@ -237,11 +237,11 @@ bool RecoveryPlan::is_drill() const {
 
 Result<RecoveryPlan> check_recovery_proposal(const GenesisDocument& genesis, const v1::RescueProposal& proposal) {
   const auto& links = proposal.epochs().links();
-  TRY_ASSIGN(auto known, walk_epochs(genesis, std::span<const v1::EpochLink* const>(
-                                                  links.data(), static_cast<std::size_t>(links.size()))));
+  TRY_ASSIGN(auto known, verify_epoch_chain(genesis, std::span<const v1::EpochLink* const>(
+                                                         links.data(), static_cast<std::size_t>(links.size()))));
   RecoveryPlan plan{.epochs = std::move(known)};
   const Epoch epoch{plan.epochs.sets.size()};
-  const EndingEpoch ending{genesis.chain_id, plan.voters(), epoch, plan.epochs.began_on(genesis.chain_id)};
+  const EndingEpoch ending{genesis.chain_id, plan.voters(), epoch, plan.epochs.start_block(genesis.chain_id)};
 
   if (proposal.blocks().empty()) return fail(Reason::MALFORMED, "blocks", "the block that ends the epoch is missing");
   const std::string& leaf = proposal.blocks().rbegin()->record_leaf();

@@ -44,7 +44,7 @@ struct EndingEpoch {
   const Digest& chain_id;
   const ValidatorSet& voters;
   Epoch epoch;
-  Digest began_on;  ///< the last block of the previous epoch; for epoch 1, the chain id
+  Digest start_block;  ///< the last block of the previous epoch; for epoch 1, the chain id
 };
 
 /// The conditions that the last block of a recovered epoch must meet.

@@ -82,7 +82,7 @@ std::optional<SecretKey> SecretKey::from_seed(std::string_view seed) {
   return key;
 }
 
-SecretKey SecretKey::elsewhere(const PublicKey& public_key, Sign sign) {
+SecretKey SecretKey::from_external_signer(const PublicKey& public_key, Sign sign) {
   SecretKey key;
   key.public_key_ = public_key;
   key.sign_ = std::move(sign);
@@ -108,7 +108,7 @@ SecretKey::~SecretKey() {
 }
 
 std::string SecretKey::seed() const {
-  KIMBERLITE_ASSERT(is_here(), "a secret that lies elsewhere has no seed here");
+  KIMBERLITE_ASSERT(holds_secret(), "a secret that lies elsewhere has no seed here");
   return {reinterpret_cast<const char*>(secret_.data()), kSeedSize};
 }
 

@@ -43,7 +43,7 @@ class SecretKey {
   /// A function that signs with a secret held outside this process, such as on a hardware token. It throws on failure.
   using Sign = std::function<Signature(std::string_view message)>;
   /// Returns a key that delegates signing to `sign`.
-  static SecretKey elsewhere(const PublicKey& public_key, Sign sign);
+  static SecretKey from_external_signer(const PublicKey& public_key, Sign sign);
 
   SecretKey(SecretKey&&) noexcept;
   SecretKey& operator=(SecretKey&&) noexcept;
@@ -53,7 +53,7 @@ class SecretKey {
 
   [[nodiscard]] const PublicKey& public_key() const { return public_key_; }
   /// Returns false if the secret is held by an external signer.
-  [[nodiscard]] bool is_here() const { return !sign_; }
+  [[nodiscard]] bool holds_secret() const { return !sign_; }
   /// Returns the 32-byte seed, for writing to a key file. REQUIRES: holds_secret().
   [[nodiscard]] std::string seed() const;
   /// Signs the message. The signature is deterministic.

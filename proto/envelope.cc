@@ -43,19 +43,19 @@ Result<Opened> open(std::string_view signed_bytes, const Digest& chain_id) {
         Reason::ENVELOPE_TOO_LARGE, "",
         std::to_string(signed_bytes.size()) + " bytes, at most " + std::to_string(kEnvelopeBytesMax) + " are allowed");
   }
-  v1::SignedEnvelope outside;
+  v1::SignedEnvelope signed_envelope;
   auto envelope = std::make_unique<v1::Envelope>();
-  Result<void> checked = parse_strict(signed_bytes, outside);
-  if (checked) checked = check_forms(outside);
-  if (checked) checked = read_payload(outside.payload(), *envelope);
+  Result<void> checked = parse_strict(signed_bytes, signed_envelope);
+  if (checked) checked = check_forms(signed_envelope);
+  if (checked) checked = read_payload(signed_envelope.payload(), *envelope);
   if (checked) checked = check_network(*envelope, chain_id);
   if (checked) checked = check_envelope_shape(*envelope);
   if (!checked) return std::unexpected(std::move(checked.error()));
-  const PublicKey key = PublicKey::from_bytes(outside.public_key()).value_or(PublicKey{});
-  const Signature signature = Signature::from_bytes(outside.signature()).value_or(Signature{});
+  const PublicKey key = PublicKey::from_bytes(signed_envelope.public_key()).value_or(PublicKey{});
+  const Signature signature = Signature::from_bytes(signed_envelope.signature()).value_or(Signature{});
   auto opened = std::make_shared<const OpenedEnvelope>(std::string(signed_bytes), envelope_id(signed_bytes), key,
                                                        std::move(envelope));
-  return Opened{std::move(opened), std::move(*outside.mutable_payload()), signature};
+  return Opened{std::move(opened), std::move(*signed_envelope.mutable_payload()), signature};
 }
 
 }  // namespace
@@ -67,18 +67,18 @@ OpenedEnvelope::OpenedEnvelope(std::string signed_bytes, Digest id, PublicKey ke
     const Result<EventContent> content = open_event(event);
     if (!content) continue;
     required_rules_version_ = std::max(required_rules_version_, kimberlite::required_rules_version(*content));
-    is_seen_ = is_seen_ && check_seen(*content->message).has_value();
+    is_fully_visible_ = is_fully_visible_ && check_fully_visible(*content->message).has_value();
   }
 }
 
 OpenedEnvelope::~OpenedEnvelope() = default;
 
 std::string sign_envelope(const v1::Envelope& envelope, const SecretKey& key) {
-  v1::SignedEnvelope outside;
-  outside.set_payload(serialize_canonical(envelope));
-  outside.set_public_key(std::string(key.public_key().view()));
-  outside.set_signature(std::string(key.sign_tagged(kEnvelopeSignatureTag, outside.payload()).view()));
-  return serialize_canonical(outside);
+  v1::SignedEnvelope signed_envelope;
+  signed_envelope.set_payload(serialize_canonical(envelope));
+  signed_envelope.set_public_key(std::string(key.public_key().view()));
+  signed_envelope.set_signature(std::string(key.sign_tagged(kEnvelopeSignatureTag, signed_envelope.payload()).view()));
+  return serialize_canonical(signed_envelope);
 }
 
 Digest envelope_id(std::string_view signed_bytes) {

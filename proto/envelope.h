@@ -45,7 +45,7 @@ class OpenedEnvelope {
   /// Returns the lowest rules version that supports all events in the envelope.
   [[nodiscard]] std::uint32_t required_rules_version() const { return required_rules_version_; }
   /// Returns true if all text in the events passes check_fully_visible (forms.h).
-  [[nodiscard]] bool is_seen() const { return is_seen_; }
+  [[nodiscard]] bool is_fully_visible() const { return is_fully_visible_; }
   /// Returns the serialised SignedEnvelope exactly as it was received.
   [[nodiscard]] const std::string& signed_bytes() const { return signed_bytes_; }
 
@@ -55,7 +55,7 @@ class OpenedEnvelope {
   PublicKey key_;
   std::unique_ptr<const v1::Envelope> envelope_;
   std::uint32_t required_rules_version_{1};
-  bool is_seen_{true};
+  bool is_fully_visible_{true};
 };
 
 using EnvelopePtr = std::shared_ptr<const OpenedEnvelope>;

@@ -27,7 +27,7 @@ class LinkChecker {
       : chain_id_(chain_id),
         voters_(known.sets.back()),
         epoch_(known.sets.size()),
-        began_on_(known.began_on(chain_id)),
+        start_block_(known.start_block(chain_id)),
         link_(link),
         path_("epochs[" + std::to_string(epoch_.value - 1) + "]") {}
 
@@ -35,31 +35,31 @@ class LinkChecker {
     TRY_ASSIGN(auto header, check_record());
     TRY(check_finalization(header));
     TRY_ASSIGN(auto next, check_set(header.next_validators));
-    known.closed.push_back(header.log_size());
-    known.last_closing = block_digest(link_.record_leaf());
+    known.closing_sizes.push_back(header.log_size());
+    known.last_closing_block = block_digest(link_.record_leaf());
     known.sets.push_back(std::move(next));
     if (auto recovery = recovery_of(link_)) known.recoveries.push_back(*std::move(recovery));
     return {};
   }
 
  private:
-  [[nodiscard]] std::unexpected<Error> broken(Reason reason, const std::string& field, std::string message) const {
+  [[nodiscard]] std::unexpected<Error> link_error(Reason reason, const std::string& field, std::string message) const {
     return fail(reason, path_ + field, std::move(message));
   }
 
   [[nodiscard]] Result<BlockHeader> check_record() const {
     auto header = decode_block_leaf(link_.record_leaf());
-    if (!header) return broken(header.error().reason, ".record_leaf", header.error().message);
+    if (!header) return link_error(header.error().reason, ".record_leaf", header.error().message);
     if (header->chain_id != chain_id_)
-      return broken(Reason::WRONG_NETWORK, ".record_leaf", "a record of network " + header->chain_id.hex());
+      return link_error(Reason::WRONG_NETWORK, ".record_leaf", "a record of network " + header->chain_id.hex());
     if (header->epoch != epoch_)
-      return broken(Reason::PROOF_INVALID, ".record_leaf",
-                    "a record of epoch " + std::to_string(header->epoch.value) + ", not of epoch " +
-                        std::to_string(epoch_.value));
+      return link_error(Reason::PROOF_INVALID, ".record_leaf",
+                        "a record of epoch " + std::to_string(header->epoch.value) + ", not of epoch " +
+                            std::to_string(epoch_.value));
     if (header->validators != voters_.digest())
-      return broken(Reason::PROOF_INVALID, ".record_leaf", "a record of another set than the link before named");
+      return link_error(Reason::PROOF_INVALID, ".record_leaf", "a record of another set than the link before named");
     if (header->next_validators.is_zero())
-      return broken(Reason::PROOF_INVALID, ".record_leaf", "a record that does not close its epoch");
+      return link_error(Reason::PROOF_INVALID, ".record_leaf", "a record that does not close its epoch");
     return header;
   }
 
@@ -67,19 +67,20 @@ class LinkChecker {
     const v1::QuorumCertificate& votes = link_.finalization();
     if (votes.kind() != v1::VOTE_KIND_FINALIZE || votes.epoch() != epoch_.value ||
         votes.block() != block_digest(link_.record_leaf()).view())
-      return broken(Reason::PROOF_INVALID, ".finalization", "not a finalization of this record in its epoch");
+      return link_error(Reason::PROOF_INVALID, ".finalization", "not a finalization of this record in its epoch");
     if (header.is_recovery && votes.rescue().empty())
-      return broken(Reason::PROOF_INVALID, ".finalization.rescue", "root keys end an epoch with a block of this kind");
+      return link_error(Reason::PROOF_INVALID, ".finalization.rescue",
+                        "root keys end an epoch with a block of this kind");
     const Result<void> holds = votes.rescue().empty()
                                    ? check_quorum(chain_id_, votes, kFinalizeTag, voters_, node_keys(voters_))
                                    : check_root_keys(header);
-    if (!holds) return broken(holds.error().reason, ".finalization" + holds.error().field, holds.error().message);
+    if (!holds) return link_error(holds.error().reason, ".finalization" + holds.error().field, holds.error().message);
     return {};
   }
 
   [[nodiscard]] Result<void> check_root_keys(const BlockHeader& header) const {
     TRY_ASSIGN(const auto end,
-               verify_recovery_certificate({chain_id_, voters_, epoch_, began_on_}, link_.finalization()));
+               verify_recovery_certificate({chain_id_, voters_, epoch_, start_block_}, link_.finalization()));
     if (end.matches(header)) return {};
     return fail(Reason::PROOF_INVALID, ".rescue", "the record is another block than root keys may end the epoch with");
   }
@@ -91,19 +92,19 @@ class LinkChecker {
     for (const v1::EpochValidator& each : link_.validators()) {
       const auto key = PublicKey::from_bytes(each.node_key());
       if (!key || !participants.insert(each.participant()).second || !keys.insert(*key).second)
-        return broken(Reason::MALFORMED, ".validators", "distinct participants with distinct keys of 32 bytes");
+        return link_error(Reason::MALFORMED, ".validators", "distinct participants with distinct keys of 32 bytes");
       validators.push_back({each.participant(), *key});
     }
     ValidatorSet set(std::move(validators));
     if (set.size() == 0 || set.digest() != named)
-      return broken(Reason::PROOF_INVALID, ".validators", "not the set that the record names: " + named.hex());
+      return link_error(Reason::PROOF_INVALID, ".validators", "not the set that the record names: " + named.hex());
     return set;
   }
 
   const Digest& chain_id_;
   const ValidatorSet voters_;  // a copy, because extend() appends to the vector that it comes from
   const Epoch epoch_;
-  const Digest began_on_;
+  const Digest start_block_;
   const v1::EpochLink& link_;
   std::string path_;
 };
@@ -123,37 +124,37 @@ std::optional<Recovery> recovery_of(const v1::EpochLink& link) {
                   .certificate = serialize_canonical(link.finalization())};
 }
 
-const ValidatorSet* EpochSets::of(Epoch epoch) const {
+const ValidatorSet* EpochSets::for_epoch(Epoch epoch) const {
   return epoch.value >= 1 && epoch.value <= sets.size() ? &sets[epoch.value - 1] : nullptr;
 }
 
-const ValidatorSet& EpochSets::signing(LogSize size) const {
-  const auto below = std::ranges::count_if(closed, [&](LogSize each) { return each < size; });
+const ValidatorSet& EpochSets::checkpoint_signers(LogSize size) const {
+  const auto below = std::ranges::count_if(closing_sizes, [&](LogSize each) { return each < size; });
   return sets[static_cast<std::size_t>(below)];
 }
 
-Digest EpochSets::began_on(const Digest& chain_id) const {
-  return closed.empty() ? chain_id : last_closing;
+Digest EpochSets::start_block(const Digest& chain_id) const {
+  return closing_sizes.empty() ? chain_id : last_closing_block;
 }
 
-Result<void> extend_walk(const GenesisDocument& genesis, EpochSets& known, const v1::EpochLink& link) {
-  if (known.closed.size() == kEpochLinksMax)
+Result<void> extend_epoch_chain(const GenesisDocument& genesis, EpochSets& known, const v1::EpochLink& link) {
+  if (known.closing_sizes.size() == kEpochLinksMax)
     return fail(Reason::FIELD_OUT_OF_RANGE, "epochs", "at most " + std::to_string(kEpochLinksMax) + " links");
   return LinkChecker(genesis.chain_id, known, link).extend(known);
 }
 
-Result<EpochSets> walk_epochs(const GenesisDocument& genesis, std::span<const v1::EpochLink* const> links) {
+Result<EpochSets> verify_epoch_chain(const GenesisDocument& genesis, std::span<const v1::EpochLink* const> links) {
   EpochSets known{{genesis.validators}, {}, {}};
-  for (const v1::EpochLink* link : links) TRY(extend_walk(genesis, known, *link));
+  for (const v1::EpochLink* link : links) TRY(extend_epoch_chain(genesis, known, *link));
   return known;
 }
 
-Result<EpochSets> walk_epochs(const GenesisDocument& genesis, std::string_view chain) {
+Result<EpochSets> verify_epoch_chain(const GenesisDocument& genesis, std::string_view chain) {
   v1::EpochChain message;
   constexpr StrictLimits kLimits{.text_bytes_max = kCodeBytesMax, .repeated_max = kEpochLinksMax};
   TRY(parse_strict(chain, message, kLimits));
-  return walk_epochs(genesis, std::span<const v1::EpochLink* const>(message.links().data(),
-                                                                    static_cast<std::size_t>(message.links_size())));
+  return verify_epoch_chain(genesis, std::span<const v1::EpochLink* const>(
+                                         message.links().data(), static_cast<std::size_t>(message.links_size())));
 }
 
 }  // namespace kimberlite

@@ -41,27 +41,27 @@ std::optional<Recovery> recovery_of(const v1::EpochLink& link);
 
 /// The validator sets that a verified epoch chain proves.
 struct EpochSets {
-  std::vector<ValidatorSet> sets;  ///< the sets of epochs 1, 2, ...; one more than there are links
-  std::vector<LogSize> closed;     ///< log size at the end of each finished epoch
-  Digest last_closing;             ///< digest of the last block of the newest finished epoch; zero if there is none
+  std::vector<ValidatorSet> sets;      ///< the sets of epochs 1, 2, ...; one more than there are links
+  std::vector<LogSize> closing_sizes;  ///< log size at the end of each finished epoch
+  Digest last_closing_block;           ///< digest of the last block of the newest finished epoch; zero if there is none
   std::vector<Recovery> recoveries = {};  ///< oldest first
 
   /// Returns the validator set of an epoch, or null if the chain does not reach that epoch.
-  [[nodiscard]] const ValidatorSet* of(Epoch epoch) const;
+  [[nodiscard]] const ValidatorSet* for_epoch(Epoch epoch) const;
   /// Returns the set that signs a checkpoint of this size, which is the set that voted on its newest block.
-  [[nodiscard]] const ValidatorSet& signing(LogSize size) const;
+  [[nodiscard]] const ValidatorSet& checkpoint_signers(LogSize size) const;
   /// Returns the digest of the block that the newest epoch builds on. For the first epoch, that is the chain id.
-  [[nodiscard]] Digest began_on(const Digest& chain_id) const;
+  [[nodiscard]] Digest start_block(const Digest& chain_id) const;
 };
 
 /// Verifies one more link and appends its validator set to `known`. On failure, `known` is unchanged, and the errors
 /// are those of verify_epoch_chain. REQUIRES: `known` started with only the genesis validators.
-Result<void> extend_walk(const GenesisDocument& genesis, EpochSets& known, const v1::EpochLink& link);
+Result<void> extend_epoch_chain(const GenesisDocument& genesis, EpochSets& known, const v1::EpochLink& link);
 /// Verifies all links, starting from the genesis validators. Fails with WRONG_NETWORK, PROOF_INVALID, MALFORMED,
 /// NOT_ENOUGH_SIGNATURES, BAD_SIGNATURE or FIELD_OUT_OF_RANGE. The error's field names the link, as in
 /// "epochs[2].finalization.signatures[1]".
-Result<EpochSets> walk_epochs(const GenesisDocument& genesis, std::span<const v1::EpochLink* const> links);
+Result<EpochSets> verify_epoch_chain(const GenesisDocument& genesis, std::span<const v1::EpochLink* const> links);
 /// Verifies a serialised EpochChain, as nodes serve it. It can also fail with the errors of parse_strict.
-Result<EpochSets> walk_epochs(const GenesisDocument& genesis, std::string_view chain);
+Result<EpochSets> verify_epoch_chain(const GenesisDocument& genesis, std::string_view chain);
 
 }  // namespace kimberlite

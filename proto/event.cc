@@ -65,7 +65,7 @@ std::string text_in_key(const Message& message, const FieldDescriptor& field) {
 }
 
 /// Replaces each "{field}" in the text with the value of that field in the event.
-std::string filled(std::string text, const EventContent& event) {
+std::string substitute_fields(std::string text, const EventContent& event) {
   for (std::size_t open = text.find('{'); open != std::string::npos; open = text.find('{', open)) {
     const std::size_t close = text.find('}', open);
     const FieldDescriptor* field = event.kind->type->FindFieldByName(text.substr(open + 1, close - open - 1));
@@ -113,21 +113,21 @@ v1::Event make_event(const Message& content) {
   return event;
 }
 
-std::string needed_record(const EventContent& event) {
-  return filled(event.kind->option->on(), event);
+std::string required_record_key(const EventContent& event) {
+  return substitute_fields(event.kind->option->on(), event);
 }
 
-std::string decided_subject(const EventContent& event) {
-  return filled(event.kind->option->decides(), event);
+std::string motion_subject(const EventContent& event) {
+  return substitute_fields(event.kind->option->decides(), event);
 }
 
-std::string motion_behind(const EventContent& event) {
+std::string authorizing_motion(const EventContent& event) {
   const FieldDescriptor* motion = event.kind->type->FindFieldByName("motion");
   return motion == nullptr ? "" : event.message->GetReflection()->GetString(*event.message, motion);
 }
 
-std::string_view longer_number(const EventContent& event) {
-  for (const FieldDescriptor* field : event.kind->numbers) {
+std::string_view long_certificate_number(const EventContent& event) {
+  for (const FieldDescriptor* field : event.kind->certificate_number_fields) {
     std::string none;
     const std::string& number = event.message->GetReflection()->GetStringReference(*event.message, field, &none);
     if (number.size() > kUsualNumberBytes) return number;
@@ -136,9 +136,9 @@ std::string_view longer_number(const EventContent& event) {
 }
 
 std::uint32_t required_rules_version(const EventContent& event) {
-  std::uint32_t needed =
-      std::max(event.kind->since,
-               longer_number(event).empty() ? kFirstRulesVersion : first_version_with(RulesFeature::kPrefixDigits));
+  std::uint32_t needed = std::max(event.kind->since, long_certificate_number(event).empty()
+                                                         ? kFirstRulesVersion
+                                                         : first_version_with(RulesFeature::kPrefixDigits));
   for (const FieldDescriptor* field : event.kind->newer_fields) {
     const google::protobuf::Reflection& reflection = *event.message->GetReflection();
     const bool is_set = field->is_repeated() ? reflection.FieldSize(*event.message, field) > 0

@@ -32,15 +32,15 @@ v1::Event make_event(const google::protobuf::Message& content);
 
 /// Returns the key of the state record that the event acts on, such as "certificate/BW-0002601". Returns "" if the
 /// schema names none (option `on`).
-std::string needed_record(const EventContent& event);
+std::string required_record_key(const EventContent& event);
 /// Returns the subject of the motion that would authorize the event, such as "lift:M-2007-04". Returns "" if the event
 /// takes no motion.
-std::string decided_subject(const EventContent& event);
+std::string motion_subject(const EventContent& event);
 /// Returns the id of the motion that the event cites as its authorization, or "".
-std::string motion_behind(const EventContent& event);
+std::string authorizing_motion(const EventContent& event);
 
 /// Returns the first certificate number in the event that has more than 7 digits, or "".
-std::string_view longer_number(const EventContent& event);
+std::string_view long_certificate_number(const EventContent& event);
 
 /// Returns the lowest rules version that supports the event and all the fields that it sets.
 std::uint32_t required_rules_version(const EventContent& event);

@@ -31,26 +31,26 @@ using google::protobuf::Reflection;
 using Fault = std::optional<Error>;
 using Form = v1::FieldOption;
 
-struct WrittenForm {
+struct TextForm {
   Form::Form form;
   bool (*holds)(std::string_view);
   Reason reason;
   std::string_view expected;
 };
 
-constexpr std::array kWrittenForms{
-    WrittenForm{Form::HOST_PORT, is_host_port, Reason::FIELD_OUT_OF_RANGE, "host:port"},
-    WrittenForm{Form::CODE, is_participant_code, Reason::FIELD_OUT_OF_RANGE, "a code of two capital letters"},
-    WrittenForm{Form::PARTY, is_party_code, Reason::FIELD_OUT_OF_RANGE, "a code of two to eight capital letters"},
-    WrittenForm{Form::HOLDER, is_holder_code, Reason::FIELD_OUT_OF_RANGE,
-                "a code of at most 32 capital letters, digits and hyphens"},
-    WrittenForm{Form::RECORD_ID, is_record_id, Reason::FIELD_OUT_OF_RANGE,
-                "an id of at most 32 letters, digits and hyphens"},
-    WrittenForm{Form::TECHNICAL_NUMBER, is_technical_number, Reason::MALFORMED_NUMBER,
-                "a technical certificate's number such as IN-T000017"},
-    WrittenForm{Form::SOURCE_NUMBER, is_holder_code, Reason::MALFORMED_NUMBER,
-                "the number of a certificate or an opening lot"},
-    WrittenForm{Form::HS_CODE, is_hs_code, Reason::FIELD_OUT_OF_RANGE, "an HS code of six digits"},
+constexpr std::array kTextForms{
+    TextForm{Form::HOST_PORT, is_host_port, Reason::FIELD_OUT_OF_RANGE, "host:port"},
+    TextForm{Form::CODE, is_participant_code, Reason::FIELD_OUT_OF_RANGE, "a code of two capital letters"},
+    TextForm{Form::PARTY, is_party_code, Reason::FIELD_OUT_OF_RANGE, "a code of two to eight capital letters"},
+    TextForm{Form::HOLDER, is_holder_code, Reason::FIELD_OUT_OF_RANGE,
+             "a code of at most 32 capital letters, digits and hyphens"},
+    TextForm{Form::RECORD_ID, is_record_id, Reason::FIELD_OUT_OF_RANGE,
+             "an id of at most 32 letters, digits and hyphens"},
+    TextForm{Form::TECHNICAL_NUMBER, is_technical_number, Reason::MALFORMED_NUMBER,
+             "a technical certificate's number such as IN-T000017"},
+    TextForm{Form::SOURCE_NUMBER, is_holder_code, Reason::MALFORMED_NUMBER,
+             "the number of a certificate or an opening lot"},
+    TextForm{Form::HS_CODE, is_hs_code, Reason::FIELD_OUT_OF_RANGE, "an HS code of six digits"},
 };
 
 struct SizedForm {
@@ -100,24 +100,24 @@ Fault check_pair(const Message& message) {
   return fault(Reason::FIELD_OUT_OF_RANGE, "two votes or two checkpoints");
 }
 
-struct Dependence {
+struct CrossFieldCheck {
   std::string_view field;
   Fault (*check)(const Message& message);
 };
 
-constexpr std::array kDependences{
-    Dependence{"kimberlite.v1.KeyRegister.kind", check_key_kind},
-    Dependence{"kimberlite.v1.KeyRegister.to_ms", check_delegation_end},
-    Dependence{"kimberlite.v1.ParticipantAdmit.node_address", check_new_node_address},
-    Dependence{"kimberlite.v1.EvidenceReport.pair", check_pair},
+constexpr std::array kCrossFieldChecks{
+    CrossFieldCheck{"kimberlite.v1.KeyRegister.kind", check_key_kind},
+    CrossFieldCheck{"kimberlite.v1.KeyRegister.to_ms", check_delegation_end},
+    CrossFieldCheck{"kimberlite.v1.ParticipantAdmit.node_address", check_new_node_address},
+    CrossFieldCheck{"kimberlite.v1.EvidenceReport.pair", check_pair},
 };
 
 // The checks for one field, derived once from the schema.
 struct FieldCheck {
   const FieldDescriptor* field{};
   const v1::FieldOption* option{};
-  const WrittenForm* written{};  // required text format; null if any text is allowed
-  std::size_t bytes{};           // required size; 0 if any size is allowed
+  const TextForm* written{};  // required text format; null if any text is allowed
+  std::size_t bytes{};        // required size; 0 if any size is allowed
   Fault (*depends)(const Message& message){};
 };
 
@@ -125,12 +125,12 @@ std::vector<FieldCheck> make_checks(const Descriptor& type) {
   std::vector<FieldCheck> checks;
   for (int index = 0; index < type.field_count(); ++index) {
     FieldCheck check{type.field(index), &field_option(*type.field(index))};
-    const auto written = std::ranges::find(kWrittenForms, check.option->form(), &WrittenForm::form);
-    if (written != kWrittenForms.end()) check.written = &*written;
+    const auto written = std::ranges::find(kTextForms, check.option->form(), &TextForm::form);
+    if (written != kTextForms.end()) check.written = &*written;
     const auto sized = std::ranges::find(kSizedForms, check.option->form(), &SizedForm::form);
     if (sized != kSizedForms.end()) check.bytes = sized->bytes;
-    const auto depends = std::ranges::find(kDependences, check.field->full_name(), &Dependence::field);
-    if (depends != kDependences.end()) check.depends = depends->check;
+    const auto depends = std::ranges::find(kCrossFieldChecks, check.field->full_name(), &CrossFieldCheck::field);
+    if (depends != kCrossFieldChecks.end()) check.depends = depends->check;
     const bool any = check.option->form() == Form::ANY && check.option->choices().empty();
     if (!any || check.depends != nullptr) checks.push_back(check);
   }
@@ -187,7 +187,7 @@ Fault check_text(const FieldCheck& check, const std::string& value, bool optiona
                                             std::to_string(option.bytes_max()) + " are allowed");
   if (option.form() == Form::EVENT) return check_event(value);
   if (option.form() == Form::CERTIFICATE_NUMBER && !is_certificate_number(value))
-    return fault(Reason::MALFORMED_NUMBER, number_fault(value));
+    return fault(Reason::MALFORMED_NUMBER, invalid_number_message(value));
   if (check.written != nullptr && !check.written->holds(value))
     return fault(check.written->reason, quoted_excerpt(value).append(" is not ").append(check.written->expected));
   return {};
@@ -277,7 +277,7 @@ bool is_plain(std::string_view text) {
   return std::ranges::all_of(text, is_ascii) || printable(text) == text;
 }
 
-Fault find_unseen(const Message& message, IsText is_text) {
+Fault find_invisible_text(const Message& message, IsText is_text) {
   const Reflection& reflection = *message.GetReflection();
   std::vector<const FieldDescriptor*> fields;
   reflection.ListFields(message, &fields);
@@ -298,9 +298,9 @@ Fault find_unseen(const Message& message, IsText is_text) {
         return fault(Reason::FIELD_OUT_OF_RANGE, quoted_excerpt(value) + " has characters that cannot be seen",
                      path(index));
       }
-      Fault found = find_unseen(field->is_repeated() ? reflection.GetRepeatedMessage(message, field, index)
-                                                     : reflection.GetMessage(message, field),
-                                is_text);
+      Fault found = find_invisible_text(field->is_repeated() ? reflection.GetRepeatedMessage(message, field, index)
+                                                             : reflection.GetMessage(message, field),
+                                        is_text);
       if (!found) continue;
       found->field.insert(0, path(index) + ".");
       return found;
@@ -312,12 +312,12 @@ Fault find_unseen(const Message& message, IsText is_text) {
 }  // namespace
 
 Result<void> check_printable(const Message& message) {
-  if (Fault found = find_unseen(message, is_plain)) return std::unexpected(*std::move(found));
+  if (Fault found = find_invisible_text(message, is_plain)) return std::unexpected(*std::move(found));
   return {};
 }
 
-Result<void> check_seen(const Message& message) {
-  if (Fault found = find_unseen(message, is_seen)) return std::unexpected(*std::move(found));
+Result<void> check_fully_visible(const Message& message) {
+  if (Fault found = find_invisible_text(message, is_fully_visible)) return std::unexpected(*std::move(found));
   return {};
 }
 

@@ -20,6 +20,6 @@ Result<void> check_forms(const google::protobuf::Message& message);
 /// hide text or begin a new line (printable.h).
 Result<void> check_printable(const google::protobuf::Message& message);
 /// Like check_printable, but stricter: every text must pass is_fully_visible.
-Result<void> check_seen(const google::protobuf::Message& message);
+Result<void> check_fully_visible(const google::protobuf::Message& message);
 
 }  // namespace kimberlite

@@ -81,7 +81,7 @@ std::optional<KeyFileText> read_key_text(const std::filesystem::path& file, std:
   return KeyFileText{std::move(text), (status.st_mode & S_IROTH) != 0};
 }
 
-void leave_no_core_dump() {
+void disable_core_dumps() {
   rlimit limit{};
   KIMBERLITE_ASSERT(getrlimit(RLIMIT_CORE, &limit) == 0, "a process may ask for its own limits");
   // The kernel ignores RLIMIT_CORE for piped dumps, unless it is exactly 1 byte. That is also too small for a dump

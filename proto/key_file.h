@@ -40,13 +40,13 @@ std::optional<SecretKey> decode_key(std::string_view seed);
 
 struct KeyFileText {
   SecretText text;
-  bool open_to_all{};  ///< every user of this machine may read the file
+  bool world_readable{};  ///< every user of this machine may read the file
 };
 /// Reads a key file. Returns nullopt if it cannot be read or is larger than `bytes_max`.
 std::optional<KeyFileText> read_key_text(const std::filesystem::path& file, std::size_t bytes_max);
 
 /// Prevents core dumps of this process, which would contain its keys. This covers both dump files and dumps that are
 /// piped to a collector. For debugging, you can raise the limit of the running process, unless its hard limit is 0.
-void leave_no_core_dump();
+void disable_core_dumps();
 
 }  // namespace kimberlite

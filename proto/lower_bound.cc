@@ -27,7 +27,7 @@ Result<LowerBound> mirror_bound(const std::string& folder, const FileReader& rea
   // A mirror of a log in its first epoch has no file of epoch links.
   const auto links = read(std::filesystem::path(folder) / kEpochsFile);
   if (!links && links.error().reason != Reason::NOT_FOUND) return std::unexpected(links.error());
-  const auto epochs = walk_epochs(genesis, links.value_or(""));
+  const auto epochs = verify_epoch_chain(genesis, links.value_or(""));
   if (!epochs) return unverified(folder, epochs.error());
   return checkpoint_bound(folder, note, genesis, *epochs);
 }
@@ -56,7 +56,7 @@ std::optional<Digest> prefix_root(const RecoveryPlan& plan, LogSize size, std::s
 
 Result<LowerBound> checkpoint_bound(const std::string& source, std::string_view note, const GenesisDocument& genesis,
                                     const EpochSets& epochs) {
-  const ValidatorSet& signers = epochs.signing(claimed_log_size(note));
+  const ValidatorSet& signers = epochs.checkpoint_signers(claimed_log_size(note));
   auto verified = verify_checkpoint(note, genesis.genesis->network_name(), signers, signers.weak_quorum_size());
   if (!verified) return unverified(source, verified.error());
   return LowerBound{source, std::move(verified->checkpoint)};

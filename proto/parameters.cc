@@ -60,9 +60,9 @@ Result<void> set_parameter(v1::Parameters& parameters, std::string_view name, st
     for (const ParameterRange& known : kRanges) names.emplace_back(known.name);
     return fail(Reason::FIELD_OUT_OF_RANGE, "parameter", "the parameters are " + absl::StrJoin(names, ", "));
   }
-  if (value < range->least || value > range->most)
+  if (value < range->minimum || value > range->maximum)
     return fail(Reason::FIELD_OUT_OF_RANGE, "value",
-                "from " + std::to_string(range->least) + " to " + std::to_string(range->most));
+                "from " + std::to_string(range->minimum) + " to " + std::to_string(range->maximum));
   const FieldDescriptor& field = field_of(name);
   if (field.cpp_type() == FieldDescriptor::CPPTYPE_BOOL)
     parameters.GetReflection()->SetBool(&parameters, &field, value != 0);

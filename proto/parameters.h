@@ -18,8 +18,8 @@ class Parameters;
 
 struct ParameterRange {
   std::string_view name;  ///< the field name in genesis.proto, which includes the unit
-  std::int32_t least{};
-  std::int32_t most{};
+  std::int32_t minimum{};
+  std::int32_t maximum{};
 };
 
 /// Returns the ranges of all parameters. A boolean parameter has the range 0 to 1.

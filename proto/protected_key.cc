@@ -16,9 +16,9 @@ namespace kimberlite {
 namespace {
 
 constexpr std::size_t kSaltBytes = 16;
-constexpr std::size_t kNonceBytes = 12;
+constexpr std::size_t kGcmNonceBytes = 12;
 constexpr std::size_t kTagBytes = 16;
-constexpr std::size_t kSeedAt = kSaltBytes + kNonceBytes;
+constexpr std::size_t kSeedAt = kSaltBytes + kGcmNonceBytes;
 constexpr std::size_t kTagAt = kSeedAt + SecretKey::kSeedSize;
 static_assert(kTagAt + kTagBytes == ProtectedKey::kSize);
 /// PBKDF2 iterations. One guess at the passphrase takes a large fraction of a second on a fast computer.

@@ -44,7 +44,8 @@ std::vector<EventKind> find_event_kinds() {
     for (int index = 0; index < type.field_count(); ++index) {
       const v1::FieldOption& field = field_option(*type.field(index));
       if (field.since() > kind.since) kind.newer_fields.push_back(type.field(index));
-      if (field.form() == v1::FieldOption::CERTIFICATE_NUMBER) kind.numbers.push_back(type.field(index));
+      if (field.form() == v1::FieldOption::CERTIFICATE_NUMBER)
+        kind.certificate_number_fields.push_back(type.field(index));
     }
     kinds.push_back(std::move(kind));
   };
@@ -100,7 +101,7 @@ std::span<const RecordKind> record_kinds() {
 
 const RecordKind* record_kind_of_key(std::string_view key) {
   const auto found = std::ranges::find_if(record_kinds(), [key](const RecordKind& kind) {
-    return kind.own.empty() ? key == kind.prefix : key.starts_with(kind.prefix);
+    return kind.key_suffix.empty() ? key == kind.prefix : key.starts_with(kind.prefix);
   });
   return found == record_kinds().end() ? nullptr : &*found;
 }

@@ -26,7 +26,8 @@ struct EventKind {
   std::string path;       ///< prefix of its field paths in errors, such as "certificate_ship"
   std::uint32_t since{};  ///< the rules version that introduced the event
   std::vector<const google::protobuf::FieldDescriptor*> newer_fields;  ///< fields that a later rules version added
-  std::vector<const google::protobuf::FieldDescriptor*> numbers;       ///< fields that hold certificate numbers
+  std::vector<const google::protobuf::FieldDescriptor*>
+      certificate_number_fields;  ///< fields that hold certificate numbers
 };
 
 /// Returns all event kinds: first those of rules version 1, in the order of their fields in v1::Event, then the others
@@ -41,8 +42,8 @@ const EventKind* event_kind_of(const google::protobuf::Descriptor& type);
 struct RecordKind {
   const google::protobuf::Descriptor* type{};
   const v1::RecordOption* option{};
-  std::string_view prefix;  ///< key prefix, such as "certificate/"; the whole key if there is only one record
-  std::string_view own;     ///< name of the rest of the key, such as "number"; empty if there is only one record
+  std::string_view prefix;      ///< key prefix, such as "certificate/"; the whole key if there is only one record
+  std::string_view key_suffix;  ///< name of the rest of the key, such as "number"; empty if there is only one record
 };
 
 /// Returns all record kinds, in schema order.

@@ -60,7 +60,7 @@ std::optional<Cosignature> parse_cosignature(std::string_view bytes) {
   return Cosignature{from_big_endian<std::uint64_t>(bytes), *Signature::from_bytes(bytes.substr(kTimeBytes))};
 }
 
-bool holds(const NoteVerifier& verifier, std::string_view text, std::string_view signature_bytes) {
+bool verifies_with(const NoteVerifier& verifier, std::string_view text, std::string_view signature_bytes) {
   if (verifier.algorithm == NoteAlgorithm::kCosignature) {
     const std::optional<Cosignature> cosignature = parse_cosignature(signature_bytes);
     return cosignature && verify_cosignature(text, verifier.key, *cosignature);
@@ -191,7 +191,7 @@ Result<std::vector<std::size_t>> verify_note(const SignedNote& note, const std::
     for (std::size_t index = 0; index < verifiers.size() && !valid; ++index) {
       if (hashes[index] != line.key_hash || verifiers[index].name != line.name) continue;
       known = true;
-      valid = holds(verifiers[index], note.text, line.signature);
+      valid = verifies_with(verifiers[index], note.text, line.signature);
       if (valid) signed_by[index] = true;
     }
     if (known && !valid) {

@@ -24,7 +24,7 @@ std::unexpected<Error> invalid(std::string message) {
 }
 
 // Returns the hash at which the lookup of `path` ends: that of a leaf, or zero for an empty subtree.
-Result<Digest> found_at_the_end(const Digest& path, std::optional<std::string_view> value, const StateMapProof& proof) {
+Result<Digest> terminal_hash(const Digest& path, std::optional<std::string_view> value, const StateMapProof& proof) {
   if (value) {
     if (proof.other_leaf) return invalid("a proof of presence cannot end in another key's leaf");
     return map_leaf_hash(path, map_value_digest(*value));
@@ -71,7 +71,7 @@ Result<void> verify_state_map(const Digest& root, std::string_view key, std::opt
                 "the proof has " + std::to_string(proof.siblings.size()) + " siblings, but a path has 256 bits");
   }
   const Digest path = map_path(key);
-  TRY_ASSIGN(const Digest end, found_at_the_end(path, value, proof));
+  TRY_ASSIGN(const Digest end, terminal_hash(path, value, proof));
   if (!proof.siblings.empty() && proof.siblings.back().is_zero())
     return invalid("the deepest sibling is empty, so the proof goes deeper than the map");
   Digest computed = end;

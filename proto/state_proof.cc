@@ -23,14 +23,14 @@ constexpr std::uint32_t kFormat = 1;
 constexpr StrictLimits kProofLimits{.text_bytes_max = kNoteBytesMax, .repeated_max = kEpochLinksMax};
 
 // Adds the name of the failed proof step and its likely cause to an error.
-std::unexpected<Error> broken(std::string_view link, Error error, std::string_view likely_cause) {
-  error.field = error.field.empty() ? std::string(link) : std::string(link) + "." + error.field;
+std::unexpected<Error> step_error(std::string_view step, Error error, std::string_view likely_cause) {
+  error.field = error.field.empty() ? std::string(step) : std::string(step) + "." + error.field;
   error.message.append(". Likely cause: ").append(likely_cause);
   return std::unexpected(std::move(error));
 }
 
-std::unexpected<Error> broken(std::string_view link, std::string message, std::string_view likely_cause) {
-  return broken(link, Error{Reason::PROOF_INVALID, "", std::move(message)}, likely_cause);
+std::unexpected<Error> step_error(std::string_view step, std::string message, std::string_view likely_cause) {
+  return step_error(step, Error{Reason::PROOF_INVALID, "", std::move(message)}, likely_cause);
 }
 
 // Returns true if the bytes look like a protobuf message that was truncated in the middle of a field.
@@ -81,18 +81,18 @@ Result<std::vector<Digest>> read_digests(std::string_view field,
 
 /// Verifies the epoch links, and returns the validator sets up to the epoch in which the checkpoint was signed.
 Result<EpochSets> check_epochs(const v1::StateProof& proof, const GenesisDocument& genesis) {
-  auto known = walk_epochs(genesis, std::span<const v1::EpochLink* const>(
-                                        proof.epochs().data(), static_cast<std::size_t>(proof.epochs_size())));
+  auto known = verify_epoch_chain(genesis, std::span<const v1::EpochLink* const>(
+                                               proof.epochs().data(), static_cast<std::size_t>(proof.epochs_size())));
   if (!known) {
     Error error = std::move(known.error());
     error.message.append(". Likely cause: how an epoch ended was altered, or a link is missing");
     return std::unexpected(std::move(error));
   }
-  if (!known->closed.empty() && known->closed.back().value >= proof.log_size()) {
-    return broken("epochs",
-                  "the last link ends with " + std::to_string(known->closed.back().value) +
-                      " leaves, the checkpoint is of " + std::to_string(proof.log_size()),
-                  "the links go beyond the checkpoint");
+  if (!known->closing_sizes.empty() && known->closing_sizes.back().value >= proof.log_size()) {
+    return step_error("epochs",
+                      "the last link ends with " + std::to_string(known->closing_sizes.back().value) +
+                          " leaves, the checkpoint is of " + std::to_string(proof.log_size()),
+                      "the links go beyond the checkpoint");
   }
   return known;
 }
@@ -102,22 +102,22 @@ Result<VerifiedCheckpoint> check_checkpoint(const v1::StateProof& proof, const G
   Result<VerifiedCheckpoint> verified =
       verify_checkpoint(proof.checkpoint(), genesis.genesis->network_name(), validators, validators.weak_quorum_size());
   if (!verified) {
-    return broken("checkpoint", std::move(verified.error()),
-                  "the checkpoint was altered, or is of another network or epoch than the record");
+    return step_error("checkpoint", std::move(verified.error()),
+                      "the checkpoint was altered, or is of another network or epoch than the record");
   }
   // A signed note may normally carry signatures by unknown keys. A proof file must not, so that any damage is detected.
   const Result<SignedNote> note = parse_note(proof.checkpoint());
   if (note && note->signatures.size() != verified->signers.size()) {
-    return broken("checkpoint",
-                  std::to_string(note->signatures.size()) + " signature lines, but " +
-                      std::to_string(verified->signers.size()) + " validators of the epoch signed",
-                  "a signature line was altered, repeated, or is of a key that is no validator's");
+    return step_error("checkpoint",
+                      std::to_string(note->signatures.size()) + " signature lines, but " +
+                          std::to_string(verified->signers.size()) + " validators of the epoch signed",
+                      "a signature line was altered, repeated, or is of a key that is no validator's");
   }
   if (verified->checkpoint.size.value != proof.log_size()) {
-    return broken("checkpoint",
-                  "the checkpoint is of " + std::to_string(verified->checkpoint.size.value) + " leaves, the proof of " +
-                      std::to_string(proof.log_size()),
-                  "the proof and the checkpoint were put together from two answers");
+    return step_error("checkpoint",
+                      "the checkpoint is of " + std::to_string(verified->checkpoint.size.value) +
+                          " leaves, the proof of " + std::to_string(proof.log_size()),
+                      "the proof and the checkpoint were put together from two answers");
   }
   return verified;
 }
@@ -127,7 +127,8 @@ Result<void> check_inclusion(const v1::StateProof& proof, const Checkpoint& chec
   Result<void> included = verify_inclusion(leaf_hash(proof.record_leaf()), LogIndex{proof.record_index()},
                                            LogSize{proof.log_size()}, path, checkpoint.root);
   if (!included)
-    return broken("inclusion", std::move(included.error()), "the block record or the path to the log root was altered");
+    return step_error("inclusion", std::move(included.error()),
+                      "the block record or the path to the log root was altered");
   return {};
 }
 
@@ -136,7 +137,7 @@ Result<void> check_inclusion(const v1::StateProof& proof, const Checkpoint& chec
 Result<void> check_network(const v1::StateProof& proof, const GenesisDocument& genesis) {
   const Result<BlockHeader> header = decode_block_leaf(proof.record_leaf());
   if (!header || header->chain_id == genesis.chain_id) return {};
-  return broken(
+  return step_error(
       "record",
       Error{
           Reason::WRONG_NETWORK, "chain_id",
@@ -146,22 +147,22 @@ Result<void> check_network(const v1::StateProof& proof, const GenesisDocument& g
 
 Result<BlockHeader> check_record(const v1::StateProof& proof, const EpochSets& known) {
   Result<BlockHeader> header = decode_block_leaf(proof.record_leaf());
-  if (!header) return broken("record", std::move(header.error()), "the leaf that was proven is not a block record");
+  if (!header) return step_error("record", std::move(header.error()), "the leaf that was proven is not a block record");
   if (header->record_index().value != proof.record_index()) {
-    return broken("record",
-                  "the record says that it stands at " + std::to_string(header->record_index().value) +
-                      ", the proof that it stands at " + std::to_string(proof.record_index()),
-                  "the record was taken from another place in the log");
+    return step_error("record",
+                      "the record says that it stands at " + std::to_string(header->record_index().value) +
+                          ", the proof that it stands at " + std::to_string(proof.record_index()),
+                      "the record was taken from another place in the log");
   }
-  const ValidatorSet* voters = known.of(header->epoch);
+  const ValidatorSet* voters = known.for_epoch(header->epoch);
   if (voters == nullptr) {
-    return broken("record",
-                  "the record is of epoch " + std::to_string(header->epoch.value) + ", the links lead to epoch " +
-                      std::to_string(known.sets.size()),
-                  "links of epochs are missing");
+    return step_error("record",
+                      "the record is of epoch " + std::to_string(header->epoch.value) + ", the links lead to epoch " +
+                          std::to_string(known.sets.size()),
+                      "links of epochs are missing");
   }
   if (header->validators != voters->digest()) {
-    return broken(
+    return step_error(
         "record",
         "the record is of validators " + header->validators.hex() + ", its epoch has " + voters->digest().hex(),
         "the record was altered, or signed by another set than its epoch's");
@@ -188,8 +189,8 @@ Result<void> check_map(const v1::StateProof& proof, const Digest& state_root) {
       proof.value().empty() ? std::nullopt : std::optional<std::string_view>(proof.value());
   Result<void> holds = verify_state_map(state_root, proof.key(), value, map);
   if (!holds) {
-    return broken("map", std::move(holds.error()),
-                  "the key, the value or the path to the state root was altered, or belongs to another block");
+    return step_error("map", std::move(holds.error()),
+                      "the key, the value or the path to the state root was altered, or belongs to another block");
   }
   return {};
 }

@@ -72,9 +72,9 @@ Fault at_field(Reason reason, std::string field, std::string message) {
 }
 
 // Checks a parsed message recursively. Field paths are built only after an error is found.
-class Walk {
+class StrictChecker {
  public:
-  explicit Walk(const StrictLimits& limits) : limits_(limits) {}
+  explicit StrictChecker(const StrictLimits& limits) : limits_(limits) {}
 
   Fault check_message(const Message& message, int depth) const {
     if (depth > kNestingMax)
@@ -171,7 +171,7 @@ Result<void> parse_strict(std::string_view bytes, Message& message, const Strict
   quiet_protobuf();
   if (bytes.size() > INT_MAX) return fail(Reason::MALFORMED, "", "longer than any message can be");
   const bool parsed = message.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
-  Fault found = Walk(limits).check_message(message, 1);
+  Fault found = StrictChecker(limits).check_message(message, 1);
   if (!parsed) {
     // Protobuf stops at invalid UTF-8 without reporting why, but leaves that text in the field, where the check finds
     // it.

@@ -299,7 +299,7 @@ Result<AuditReport> Auditor::run() {
     return std::move(report_);
   }
   report_.size = verified->checkpoint.size;
-  const ValidatorSet& signing = epochs->signing(report_.size);
+  const ValidatorSet& signing = epochs->checkpoint_signers(report_.size);
   report_.signers_needed = signing.weak_quorum_size();
   report_.log_root = verified->checkpoint.root;
   report_.recoveries = epochs->recoveries;

@@ -10,7 +10,7 @@ namespace kimberlite::cli {
 std::expected<VerifiedCheckpoint, Finding> check_checkpoint(std::string_view note, const GenesisDocument& genesis,
                                                             const EpochSets& epochs) {
   const std::string& origin = genesis.genesis->network_name();
-  const ValidatorSet& validators = epochs.signing(claimed_log_size(note));
+  const ValidatorSet& validators = epochs.checkpoint_signers(claimed_log_size(note));
   const std::size_t needed = validators.weak_quorum_size();
   auto verified = verify_checkpoint(note, origin, validators, needed);
   if (!verified) {
@@ -30,7 +30,7 @@ std::expected<VerifiedCheckpoint, Finding> check_checkpoint(std::string_view not
 Result<EpochSets> read_epochs(TileSource& source, const GenesisDocument& genesis) {
   auto chain = source.get(std::string(kEpochsFile));
   if (!chain && chain.error().reason != Reason::NOT_FOUND) return std::unexpected(chain.error());
-  return walk_epochs(genesis, chain ? *chain : std::string());
+  return verify_epoch_chain(genesis, chain ? *chain : std::string());
 }
 
 }  // namespace kimberlite::cli

@@ -19,8 +19,8 @@ std::expected<VerifiedCheckpoint, Finding> check_checkpoint(std::string_view not
                                                             const EpochSets& epochs);
 
 /// Reads the source's kEpochsFile and returns the verified validator set of each epoch. A source without that file is
-/// in its first epoch. Fails with the errors of walk_epochs, or with UNAVAILABLE or STORE_IO if the file cannot be
-/// read.
+/// in its first epoch. Fails with the errors of verify_epoch_chain, or with UNAVAILABLE or STORE_IO if the file cannot
+/// be read.
 Result<EpochSets> read_epochs(TileSource& source, const GenesisDocument& genesis);
 
 }  // namespace kimberlite::cli

@@ -205,7 +205,7 @@ Result<MirrorReport> mirror_log(TileSource& source, const GenesisDocument& genes
   // Fetch the epoch links after the checkpoint, so that they reach at least the checkpoint's epoch.
   const auto chain = source.get(std::string(kEpochsFile));
   if (!chain && chain.error().reason != Reason::NOT_FOUND) return std::unexpected(chain.error());
-  TRY_ASSIGN(const auto epochs, walk_epochs(genesis, chain ? *chain : std::string()));
+  TRY_ASSIGN(const auto epochs, verify_epoch_chain(genesis, chain ? *chain : std::string()));
   TRY_ASSIGN(const auto verified, verify_mirror_checkpoint(note, genesis, epochs, source.name() + "/checkpoint"));
   MirrorReport report{.size = verified.checkpoint.size};
   const ObservedCheckpoint presented{.note = note, .checkpoint = verified.checkpoint, .log = &source};

@@ -29,7 +29,7 @@ struct MirrorReport {
 /// - UNAVAILABLE: the source's log is shorter than the folder's. A mirror never shrinks.
 /// - BAD_REQUEST: the folder has a different genesis document.
 /// - WRONG_NETWORK: the log does not belong to this genesis document.
-/// - STORE_IO, and the errors of the source, walk_epochs and check_checkpoint.
+/// - STORE_IO, and the errors of the source, verify_epoch_chain and check_checkpoint.
 Result<MirrorReport> mirror_log(TileSource& source, const GenesisDocument& genesis, const std::filesystem::path& folder,
                                 const std::function<void(std::uint64_t done, std::uint64_t total)>& progress);
 

@@ -255,7 +255,7 @@ Result<ValidatorSet> find_signers(const Context& context, const AuditOptions& op
   TRY_ASSIGN(const auto epochs, read_epochs(*source, genesis));
   const auto verified = check_checkpoint(note, genesis, epochs);
   if (!verified) return fail(verified.error().reason, source->name() + "/checkpoint", verified.error().found);
-  return epochs.signing(verified->checkpoint.size);
+  return epochs.checkpoint_signers(verified->checkpoint.size);
 }
 
 /// Prints the signers of the newest checkpoint in a command's format. `origin` is the log's name.

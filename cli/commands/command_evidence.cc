@@ -111,7 +111,7 @@ void collect_evidence(const Context& context, const NodeAddress& address, const 
                 << printable(chain.error().message) << '\n';
     return;
   }
-  if (auto walked = walk_epochs(genesis, serialize_canonical(*chain)); !walked)
+  if (auto walked = verify_epoch_chain(genesis, serialize_canonical(*chain)); !walked)
     context.err << address.name << " does not prove its epochs: " << printable(walked.error().to_string()) << '\n';
   else if (walked->sets.size() > all.epochs.sets.size())
     all.epochs = *std::move(walked);
@@ -202,7 +202,7 @@ ExitCode show_evidence(const Context& context, const EvidenceArguments& argument
   if (!config) return context.report(config.error());
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  auto first_epoch = walk_epochs(*genesis, std::string_view());
+  auto first_epoch = verify_epoch_chain(*genesis, std::string_view());
   if (!first_epoch) return context.report(first_epoch.error());
   CollectedEvidence all{.pairs = {}, .epochs = *std::move(first_epoch)};
   for (const auto& address : config->nodes) collect_evidence(context, address, *genesis, all);

@@ -82,7 +82,7 @@ ExitCode change_passphrase(const Context& context, const std::string& file, bool
   if (const auto fits = protect ? check_not_node_key(file) : Result<void>(); !fits) return context.report(fits.error());
   const auto key = load_key(file, context.err);
   if (!key) return context.report(key.error());
-  if (!key->is_here())
+  if (!key->holds_secret())
     return context.report(Error{Reason::BAD_REQUEST, file, "this key lies on a token, which has a PIN of its own"});
   std::optional<SecretText> passphrase;
   if (protect) {

@@ -112,7 +112,7 @@ std::string unknown_certificate_advice(const Context& context, const ClientConfi
   return value->found()
              ? ": nobody issued this certificate, and it was REPORTED AS AN INCIDENT; see `kimberlite show " +
                    incident + "`"
-             : ": " + unknown_number(key.substr(kCertificateKey.size())) +
+             : ": " + unknown_number_message(key.substr(kCertificateKey.size())) +
                    ". If a paper bears this number, report it with `kimberlite incident`";
 }
 
@@ -258,7 +258,7 @@ ExitCode list(const Context& context, const ListOptions& options) {
     for (auto& row : rows) table.add(std::move(row));
     table.print(context.out);
     const bool cut = options.limit != 0 && shown == options.limit;
-    if (wanted.kind->own.empty()) shown = entries;  // A single record contains all entries.
+    if (wanted.kind->key_suffix.empty()) shown = entries;  // A single record contains all entries.
     context.out << '\n'
                 << format_count(shown) << ' ' << (shown == 1 ? wanted.singular : wanted.plural)
                 << (cut ? "; there may be more\n" : "\n");

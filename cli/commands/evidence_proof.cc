@@ -31,7 +31,7 @@ Result<void> check_holder(const v1::EvidencePair& pair, const EpochSets& epochs)
     return {};
   }
   const std::string epoch = std::to_string(pair.first().epoch());
-  const ValidatorSet* set = epochs.of(Epoch{pair.first().epoch()});
+  const ValidatorSet* set = epochs.for_epoch(Epoch{pair.first().epoch()});
   if (set == nullptr) return invalid("epoch", "no node proves who votes in epoch " + epoch);
   if (!key || !is_validator_key(*set, *key, pair.participant()))
     return invalid("node_key", "the key is not " + pair.participant() + "'s in epoch " + epoch);

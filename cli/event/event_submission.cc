@@ -315,7 +315,7 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
   if (!arguments.offer.empty()) TRY(fill_from_offer(arguments.offer, arguments));
   const bool is_number = field_option(*verb.first).form() == v1::FieldOption::CERTIFICATE_NUMBER;
   if (is_number && !is_certificate_number(arguments.first))
-    return fail(Reason::MALFORMED_NUMBER, arguments.first, number_fault(arguments.first));
+    return fail(Reason::MALFORMED_NUMBER, arguments.first, invalid_number_message(arguments.first));
   TRY_ASSIGN(const auto party, party_for(verb, arguments));
   TRY(fetch_ledger_time());
   std::error_code no_file;

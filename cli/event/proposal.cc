@@ -43,7 +43,7 @@ Result<boost::json::object> make_motion_for(boost::json::object event, const Pro
   if (has_feature(rules_version, RulesFeature::kMotionCarriesEvent))
     motion["event"] = event_to_json(read);
   else if (const auto content = open_event(read))
-    motion["subject"] = decided_subject(*content);
+    motion["subject"] = motion_subject(*content);
   return motion;
 }
 

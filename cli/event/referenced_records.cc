@@ -33,7 +33,7 @@ std::string record_of_proposed_event(const std::string& event_bytes) {
   v1::Event event;
   if (!event.ParseFromString(event_bytes)) return {};
   const auto content = open_event(event);
-  return content ? needed_record(*content) : std::string();
+  return content ? required_record_key(*content) : std::string();
 }
 
 /// Fails if a digest that the event copied from the record no longer matches the record. Otherwise the record's author
@@ -67,7 +67,7 @@ Result<std::vector<ReferencedRecord>> records_behind_motion(const std::string& k
 Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& event, const RemoteState::Fetch& read) {
   TRY_ASSIGN(const auto content, open_event(event));
   const auto* motion = dynamic_cast<const v1::MotionOpen*>(content.message);
-  const std::string key = motion != nullptr ? record_of_proposed_event(motion->event()) : needed_record(content);
+  const std::string key = motion != nullptr ? record_of_proposed_event(motion->event()) : required_record_key(content);
   std::vector<ReferencedRecord> records;
   TRY(append_record(key, read, records));
   if (!records.empty()) TRY(check_signed_digests(content, records.front()));

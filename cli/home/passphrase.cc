@@ -137,7 +137,7 @@ class Passphrases {
         return fail(Reason::BAD_REQUEST, "--passphrase-file",
                     source_ + " cannot be read, or has more than two lines of " + std::to_string(kPassphraseBytesMax) +
                         " bytes");
-      if (read->open_to_all)
+      if (read->world_readable)
         std::cerr << "warning: every account of this machine can read the passphrase in " << source_
                   << "; take that away with chmod 600\n";
       lines_.emplace(normalize_lines(read->text.view()));

@@ -44,7 +44,7 @@ bool delegate_may_sign(const EventKind& kind, const v1::Event& event) {
   const auto& also = kind.option->also_signed_by();
   const auto content = open_event(event);
   return std::ranges::find(also, v1::EventOption::DELEGATE) != also.end() ||
-         (content && !motion_behind(*content).empty());
+         (content && !authorizing_motion(*content).empty());
 }
 
 }  // namespace

@@ -103,7 +103,7 @@ Result<StoredKey> read_stored_key(const std::filesystem::path& path, std::ostrea
   }
   const auto file = read_key_text(path, kKeyFileBytesMax);
   if (!file) return fail(Reason::STORE_IO, path.string(), "the file cannot be read");
-  if (file->open_to_all) {
+  if (file->world_readable) {
     warnings << "warning: every account of this machine can read the key in " << path.string()
              << "; take that away with chmod 600\n";
   }

@@ -219,7 +219,7 @@ Result<SecretKey> open_token_key(const std::string& uri, const std::string& file
     known = opened.emplace(uri, std::pair(token, secret)).first;
   }
   const auto& [token, secret] = known->second;
-  return SecretKey::elsewhere(token->public_key, [token, secret](std::string_view message) {
+  return SecretKey::from_external_signer(token->public_key, [token, secret](std::string_view message) {
     static std::mutex signing;  // A PKCS#11 session supports only one operation at a time.
     const std::lock_guard one(signing);
     return sign(*token, secret, message);

@@ -55,7 +55,7 @@ Result<v1::CertificateRecord> EventCompletion::certificate(const std::string& pa
   if (!value) TRY(backend_.check_records_current());
   v1::CertificateRecord certificate;
   if (!value || !certificate.ParseFromString(*value))
-    return fail(Reason::UNKNOWN_CERTIFICATE, number, unknown_number(number));
+    return fail(Reason::UNKNOWN_CERTIFICATE, number, unknown_number_message(number));
   return certificate;
 }
 

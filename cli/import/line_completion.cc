@@ -22,7 +22,7 @@ void complete_lines(ImportFile& file, const GenesisDocument& genesis, const std:
     const std::string number = event_certificate_number(*line.event);
     line.actor = exporter_of(genesis, number);
     if (!is_certificate_number(number) && !line.fault)
-      line.fault = Error{Reason::MALFORMED_NUMBER, "number", number_fault(number)};
+      line.fault = Error{Reason::MALFORMED_NUMBER, "number", invalid_number_message(number)};
   }
 }
 

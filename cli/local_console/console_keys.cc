@@ -114,7 +114,7 @@ Result<Digest> ConsoleKeys::draft_secret(std::string_view public_key) const {
   TRY_ASSIGN(const auto found, find(public_key));
   // A hardware token does not reveal its seed, so use its deterministic signature of the tag as the HMAC key.
   const SecretKey& key = found->key;
-  const SecretText seed(key.is_here() ? key.seed() : std::string(key.sign_tagged(kDraftsTag, "").view()));
+  const SecretText seed(key.holds_secret() ? key.seed() : std::string(key.sign_tagged(kDraftsTag, "").view()));
   Digest secret;
   const auto* made =
       HMAC(EVP_sha256(), seed.view().data(), static_cast<int>(seed.view().size()),

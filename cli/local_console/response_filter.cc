@@ -70,11 +70,11 @@ Result<ConsoleResponseHead> head_for_browser(const http::response_header<>& resp
       kContentKinds, [&](const ContentKind& one) { return boost::beast::iequals(one.received, media_type); });
   if (kind == std::end(kContentKinds))
     return not_relayed(type.empty() ? "something that it does not name"
-                                    : "\"" + printable(beginning_of(type, kShownBytesMax)) + "\"");
+                                    : "\"" + printable(utf8_prefix(type, kShownBytesMax)) + "\"");
   const std::string_view encoding = header_value(response, http::field::content_encoding);
   const bool compressed = boost::beast::iequals(encoding, "gzip");
   if (!compressed && !encoding.empty() && !boost::beast::iequals(encoding, "identity"))
-    return not_relayed("the encoding \"" + printable(beginning_of(encoding, kShownBytesMax)) + "\"");
+    return not_relayed("the encoding \"" + printable(utf8_prefix(encoding, kShownBytesMax)) + "\"");
 
   ConsoleResponseHead head(http::int_to_status(status), 11);
   const auto set = [&](auto name, std::string_view value) {

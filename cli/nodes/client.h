@@ -58,7 +58,7 @@ class NodeClient {
   Result<std::vector<v1::EvidencePair>> evidence();
   /// Returns all recovery conflicts that the node stores, unverified.
   Result<std::vector<v1::RecoveryConflict>> recovery_conflicts();
-  /// Returns the node's chain of epoch links. The caller must verify it with walk_epochs.
+  /// Returns the node's chain of epoch links. The caller must verify it with verify_epoch_chain.
   Result<v1::EpochChain> epochs();
   /// Returns the bytes of the node's genesis document.
   Result<std::string> genesis();

@@ -142,7 +142,7 @@ Result<std::string> HttpGet::get_once(const std::string& target, const ChunkHand
   // Quote the start of the body, which may explain the failure, for example that only members may read the log.
   constexpr std::size_t kExcerptBytesMax = 200;
   std::string message = "the node answered " + std::to_string(response.result_int());
-  std::string_view excerpt = beginning_of(response.body(), kExcerptBytesMax);
+  std::string_view excerpt = utf8_prefix(response.body(), kExcerptBytesMax);
   while (!excerpt.empty() && static_cast<unsigned char>(excerpt.back()) <= ' ') excerpt.remove_suffix(1);
   if (!excerpt.empty()) message += ": " + printable(excerpt);
   const bool client_error = response.result_int() / 100 == 4;

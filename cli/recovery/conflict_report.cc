@@ -21,12 +21,12 @@ Result<void> verify_finalization(const v1::QuorumCertificate& certificate, const
   if (certificate.epoch() == 0 || std::cmp_greater(certificate.epoch() - 1, links.size()))
     return fail(Reason::PROOF_INVALID, "epoch", "the node's links do not reach the certificate's epoch");
   TRY_ASSIGN(const auto known,
-             walk_epochs(genesis, std::span<const v1::EpochLink* const>(links.data(), certificate.epoch() - 1)));
+             verify_epoch_chain(genesis, std::span<const v1::EpochLink* const>(links.data(), certificate.epoch() - 1)));
   const ValidatorSet& voters = known.sets.back();
   if (certificate.rescue().empty())
     return check_quorum(genesis.chain_id, certificate, kFinalizeTag, voters, node_keys(voters));
   TRY(verify_recovery_certificate(
-      {genesis.chain_id, voters, Epoch{certificate.epoch()}, known.began_on(genesis.chain_id)}, certificate));
+      {genesis.chain_id, voters, Epoch{certificate.epoch()}, known.start_block(genesis.chain_id)}, certificate));
   return {};
 }
 

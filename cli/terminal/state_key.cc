@@ -27,15 +27,15 @@ Result<std::string> state_key_of(std::string_view typed) {
                       typed.find_first_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789") == std::string_view::npos;
   const bool of_certificate = typed.starts_with(kOfCertificate);
   const std::string_view own = of_certificate ? typed.substr(kOfCertificate.size()) : typed;
-  const auto [known_number, meant] = typed_number(own);
+  const auto [known_number, meant] = parse_typed_number(own);
   if (!known_number.empty()) return std::string(kOfCertificate).append(known_number);
-  if (!meant.empty()) return fail(Reason::MALFORMED_NUMBER, std::string(typed), number_fault(own));
+  if (!meant.empty()) return fail(Reason::MALFORMED_NUMBER, std::string(typed), invalid_number_message(own));
   const std::string number = absl::AsciiStrToUpper(std::string(own));
   if (!of_certificate && is_technical_number(number)) return std::string(kOfTechnical).append(number);
   const std::string_view kind = typed.substr(0, typed.find('/'));
   const RecordKind* known = kind_called(kind);
   // Reject lower-case codes. A proof that "participant/bw" is absent could be mistaken for a proof about BW.
-  const bool of_party = known != nullptr && known->own == "code";
+  const bool of_party = known != nullptr && known->key_suffix == "code";
   if (of_party && typed.find_first_of("abcdefghijklmnopqrstuvwxyz", kind.size()) != std::string_view::npos)
     return fail(Reason::BAD_REQUEST, std::string(typed), "codes are capital letters, such as participant/BW");
   if (is_key && !of_certificate && known != nullptr) return std::string(typed);

@@ -24,7 +24,7 @@ bool may_read_subject(const Reader& signer, const StateReader& state, const v1::
   const auto content = open_event(event);
   if (!content) return false;
   if (signer.scope == AccessScope::kOwnParcels) return content->kind->option->signed_by() == v1::EventOption::TRADER;
-  const std::string subject = needed_record(*content);
+  const std::string subject = required_record_key(*content);
   return subject.empty() || may_read_record(signer, subject, state.get(subject)).has_value();
 }
 

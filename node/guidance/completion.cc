@@ -55,7 +55,7 @@ class Completion {
   /// Returns the value that the certificate declares in the field of the same name.
   json::value as_declared(const FieldDescriptor& field, const Message& event) {
     if (!declared_) {
-      const std::string key = needed_record(event_);
+      const std::string key = required_record_key(event_);
       const auto value = state_.get(key);
       const auto record = value ? parse_state_value(key, *value) : fail(Reason::NOT_FOUND, key, "");
       declared_ = record ? message_to_json(**record) : json::object();

@@ -76,14 +76,14 @@ Result<void> check_allowed_by_version(const OpenedEnvelope& envelope, const Even
   const std::uint32_t needed =
       envelope.required_rules_version() > version ? required_rules_version(event) : kFirstRulesVersion;
   // Where 8-digit numbers do not exist, an extra digit is most likely a typing error, so report it as one.
-  if (needed > version && !longer_number(event).empty())
-    return fail(Reason::MALFORMED_NUMBER, "number", number_fault(longer_number(event)));
+  if (needed > version && !long_certificate_number(event).empty())
+    return fail(Reason::MALFORMED_NUMBER, "number", invalid_number_message(long_certificate_number(event)));
   if (needed > version)
     return fail(Reason::NOT_YET_IN_FORCE, "",
                 concat({event.kind->name, " as it stands here needs rules number ", std::to_string(needed),
                         ", the network has number ", std::to_string(version)}));
-  if (!has_feature(version, RulesFeature::kPrintableTextOnly) || envelope.is_seen()) return {};
-  return has_feature(version, RulesFeature::kVisibleTextOnly) ? check_seen(*event.message)
+  if (!has_feature(version, RulesFeature::kPrintableTextOnly) || envelope.is_fully_visible()) return {};
+  return has_feature(version, RulesFeature::kVisibleTextOnly) ? check_fully_visible(*event.message)
                                                               : check_printable(*event.message);
 }
 

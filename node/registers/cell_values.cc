@@ -80,7 +80,7 @@ std::string number_in_cell(std::string_view cell) {
   constexpr std::size_t kCellBytesMax = 64;
   if (cell.size() > kCellBytesMax) return {};
   while (true) {
-    if (std::string number = typed_number(cell).number; !number.empty()) return number;
+    if (std::string number = parse_typed_number(cell).number; !number.empty()) return number;
     const std::size_t blank = cell.find(' ');
     if (blank == std::string_view::npos) return {};
     cell.remove_prefix(blank + 1);

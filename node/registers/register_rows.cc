@@ -209,7 +209,7 @@ class RegisterReader {
     if (column.field == nullptr || column.field->is_repeated()) return std::nullopt;
     const v1::FieldOption& option = field_option(*column.field);
     if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER && !is_certificate_number(cell))
-      return Error{Reason::MALFORMED_NUMBER, column.key, number_fault(cell)};
+      return Error{Reason::MALFORMED_NUMBER, column.key, invalid_number_message(cell)};
     const bool is_country = option.form() == v1::FieldOption::CODE;
     const bool is_trader = option.form() == v1::FieldOption::HOLDER;
     if (is_country ? country_of(cell, participants_).has_value()

@@ -249,7 +249,7 @@ Result<void> LedgerTables::put_record(const std::string& key, const std::string&
       google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind->type)->New());
   KIMBERLITE_ASSERT(record->ParseFromString(value), "the rules write records that parse");
   const std::string_view own =
-      kind->own.empty() ? std::string_view(key) : std::string_view(key).substr(kind->prefix.size());
+      kind->key_suffix.empty() ? std::string_view(key) : std::string_view(key).substr(kind->prefix.size());
   return write(tables->second, {}, own, *record);
 }
 

@@ -51,8 +51,8 @@ Result<Statement> trace(Database& database, const std::string& number) {
 }
 
 Result<Statement> check(Database& database, const std::string& typed) {
-  const std::string number = typed_number(typed).number;
-  if (number.empty()) return fail(Reason::MALFORMED_NUMBER, "number", number_fault(typed));
+  const std::string number = parse_typed_number(typed).number;
+  if (number.empty()) return fail(Reason::MALFORMED_NUMBER, "number", invalid_number_message(typed));
   // Reading from `main` bypasses the row filter, because every reader may check any certificate.
   TRY_ASSIGN(auto prepared,
              database.prepare(
@@ -82,11 +82,11 @@ Result<Statement> search(Database& database, const std::string& text) {
                        "importer = participant"
                        "    AND importer_trader = trader WHERE trader = upper(?3) ORDER BY issued DESC LIMIT 500)"
                        ") found JOIN parcels p ON p.number = found.key ORDER BY issued DESC, p.number DESC"));
-  const TypedNumber typed = typed_number(text);
+  const TypedNumber typed = parse_typed_number(text);
   const bool digits =
-      !text.empty() && text.size() <= kNumberDigitsMost && std::ranges::all_of(text, absl::ascii_isdigit);
+      !text.empty() && text.size() <= kNumberDigitsMax && std::ranges::all_of(text, absl::ascii_isdigit);
   prepared.bind(0, std::string_view(typed.number)).bind(1, std::string_view(digits ? text : ""));
-  prepared.bind(2, std::string_view(text)).bind(3, std::string_view(typed.meant));
+  prepared.bind(2, std::string_view(text)).bind(3, std::string_view(typed.suggestion));
   return prepared;
 }
 

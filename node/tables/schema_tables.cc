@@ -18,7 +18,7 @@ std::string table_name(std::string_view words) {
 /// Returns the table name for a kind of record: its list name in the schema, or else the prefix of its state keys.
 std::string name_of(const RecordKind& kind) {
   const std::string& list = kind.option->list();
-  if (!list.empty() && !kind.own.empty()) return table_name(list);
+  if (!list.empty() && !kind.key_suffix.empty()) return table_name(list);
   return table_name(kind.prefix.ends_with('/') ? kind.prefix.substr(0, kind.prefix.size() - 1) : kind.prefix);
 }
 

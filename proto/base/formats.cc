@@ -45,10 +45,10 @@ bool is_party_code(std::string_view text) {
 }
 
 bool is_certificate_number(std::string_view text) {
-  return starts_with_prefix(text, "-") && all_of(text.substr(3), kNumberDigits, kNumberDigitsMost, is_digit);
+  return starts_with_prefix(text, "-") && all_of(text.substr(3), kNumberDigits, kNumberDigitsMax, is_digit);
 }
 
-TypedNumber typed_number(std::string_view text) {
+TypedNumber parse_typed_number(std::string_view text) {
   constexpr std::string_view kBetween = " ._/:-";
   constexpr std::size_t kPrefixLetters = 2;
   std::string typed = capitals(plain_signs(text));
@@ -72,20 +72,20 @@ TypedNumber typed_number(std::string_view text) {
   const std::string number = is_whole ? prefix + "-" + digits : "";
   digits.erase(0, digits.find_first_not_of('0'));
   if (number.size() == kPrefixLetters + 1 + kNumberDigits || digits.empty() || digits.size() > kNumberDigits)
-    return {.number = number, .meant = {}};
-  return {.number = number, .meant = prefix + "-" + std::string(kNumberDigits - digits.size(), '0') + digits};
+    return {.number = number, .suggestion = {}};
+  return {.number = number, .suggestion = prefix + "-" + std::string(kNumberDigits - digits.size(), '0') + digits};
 }
 
-std::string number_fault(std::string_view text) {
-  const std::string meant = typed_number(text).meant;
+std::string invalid_number_message(std::string_view text) {
+  const std::string suggestion = parse_typed_number(text).suggestion;
   return quoted_excerpt(text) + " is not a certificate number such as BW-0002601" +
-         (meant.empty() ? "" : ": did you mean " + meant + "?");
+         (suggestion.empty() ? "" : ": did you mean " + suggestion + "?");
 }
 
-std::string unknown_number(std::string_view number) {
-  const std::string meant = typed_number(number).meant;
+std::string unknown_number_message(std::string_view number) {
+  const std::string suggestion = parse_typed_number(number).suggestion;
   return "no certificate " + std::string(number) + " is on the ledger" +
-         (meant.empty() ? "" : ": did you mean " + meant + "?");
+         (suggestion.empty() ? "" : ": did you mean " + suggestion + "?");
 }
 
 bool is_technical_number(std::string_view text) {
@@ -117,7 +117,7 @@ bool is_host_port(std::string_view text) {
 
 std::string quoted_excerpt(std::string_view text) {
   constexpr std::size_t kBytesMax = 40;
-  return "'" + printable(beginning_of(text, kBytesMax)) + (text.size() > kBytesMax ? "...'" : "'");
+  return "'" + printable(utf8_prefix(text, kBytesMax)) + (text.size() > kBytesMax ? "...'" : "'");
 }
 
 }  // namespace kimberlite

@@ -13,7 +13,7 @@ bool is_participant_code(std::string_view text);
 bool is_party_code(std::string_view text);
 /// A certificate number has 7 digits, or 8 if its prefix is registered with 8.
 inline constexpr std::size_t kNumberDigits = 7;
-inline constexpr std::size_t kNumberDigitsMost = 8;
+inline constexpr std::size_t kNumberDigitsMax = 8;
 inline constexpr std::size_t kUsualNumberBytes = 3 + kNumberDigits;
 /// Matches ^[A-Z]{2}-[0-9]{7,8}$, such as BW-0002601.
 bool is_certificate_number(std::string_view text);
@@ -35,15 +35,15 @@ struct TypedNumber {
   /// The number that the user may have meant after typing too few digits or too many zeros. Offer it, but never use it
   /// without confirmation. If `number` is also set, it has 8 digits; offer the suggestion only if that certificate does
   /// not exist.
-  std::string meant;
+  std::string suggestion;
 };
 /// Parses a certificate number leniently. Accepts "BW-0000004", "bw 0000004", "BW0000004", the letters O and l for 0
 /// and 1, and the URL in the QR code of a printed certificate.
-TypedNumber typed_number(std::string_view text);
+TypedNumber parse_typed_number(std::string_view text);
 /// Returns the error message for text that is not a certificate number, with a suggestion if there is one.
-std::string number_fault(std::string_view text);
+std::string invalid_number_message(std::string_view text);
 /// Returns the error message for a certificate that is not on the ledger, with a suggestion if there is one.
-std::string unknown_number(std::string_view number);
+std::string unknown_number_message(std::string_view number);
 
 /// Quotes untrusted text for an error message. Escapes control characters and truncates after 40 bytes.
 std::string quoted_excerpt(std::string_view text);

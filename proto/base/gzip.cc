@@ -12,7 +12,7 @@ constexpr int kMemoryLevel = 8;           // zlib's default
 constexpr std::size_t kPieceBytes = 64 * 1024;
 
 // zlib takes a non-const input pointer, although it does not modify the input.
-void give(z_stream& stream, std::string_view bytes) {
+void set_zlib_input(z_stream& stream, std::string_view bytes) {
   stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
   stream.avail_in = static_cast<uInt>(bytes.size());
 }
@@ -24,7 +24,7 @@ std::string gzip(std::string_view bytes) {
   KIMBERLITE_ASSERT(deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, kGzipWindowBits, kMemoryLevel,
                                  Z_DEFAULT_STRATEGY) == Z_OK,
                     "there is memory to compress");
-  give(stream, bytes);
+  set_zlib_input(stream, bytes);
   std::string packed(deflateBound(&stream, bytes.size()), '\0');
   stream.next_out = reinterpret_cast<Bytef*>(packed.data());
   stream.avail_out = static_cast<uInt>(packed.size());
@@ -37,7 +37,7 @@ std::string gzip(std::string_view bytes) {
 Result<std::string> gunzip(std::string_view bytes, std::size_t bytes_max) {
   z_stream stream{};
   KIMBERLITE_ASSERT(inflateInit2(&stream, kGzipWindowBits) == Z_OK, "there is memory to open what was compressed");
-  give(stream, bytes);
+  set_zlib_input(stream, bytes);
   std::string opened;
   std::string piece(kPieceBytes, '\0');
   int state = Z_OK;

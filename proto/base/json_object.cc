@@ -15,7 +15,7 @@ namespace {
 namespace json = boost::json;
 
 // A handler for json::basic_parser that records the first duplicate key and ignores all values.
-class NameWatch {
+class DuplicateKeyDetector {
  public:
   static constexpr std::size_t max_object_size = static_cast<std::size_t>(-1);
   static constexpr std::size_t max_array_size = static_cast<std::size_t>(-1);
@@ -36,7 +36,7 @@ class NameWatch {
   }
   bool on_key(json::string_view last, std::size_t, json::error_code&) {
     name_.append(last.data(), last.size());
-    if (!open_.back().insert(name_).second && !doubled_) doubled_ = name_;
+    if (!open_.back().insert(name_).second && !duplicate_) duplicate_ = name_;
     name_.clear();
     return true;
   }
@@ -55,12 +55,12 @@ class NameWatch {
   bool on_comment_part(json::string_view, json::error_code&) { return true; }
   bool on_comment(json::string_view, json::error_code&) { return true; }
 
-  [[nodiscard]] const std::optional<std::string>& doubled() const { return doubled_; }
+  [[nodiscard]] const std::optional<std::string>& duplicate() const { return duplicate_; }
 
  private:
   std::vector<std::set<std::string>> open_;
   std::string name_;
-  std::optional<std::string> doubled_;
+  std::optional<std::string> duplicate_;
 };
 
 }  // namespace
@@ -71,10 +71,10 @@ Result<json::object> parse_object(std::string_view text, const std::string& fiel
   auto value = json::parse(json::string_view(text.data(), text.size()), error);
   if (error) return fail(Reason::BAD_REQUEST, field, error.message());
   if (!value.is_object()) return fail(Reason::BAD_REQUEST, field, "this is not a JSON object");
-  json::basic_parser<NameWatch> names{json::parse_options()};
+  json::basic_parser<DuplicateKeyDetector> names{json::parse_options()};
   names.write_some(false, text.data(), text.size(), error);
-  if (const auto& doubled = names.handler().doubled())
-    return fail(Reason::BAD_REQUEST, field, "\"" + *doubled + "\" stands twice");
+  if (const auto& duplicate = names.handler().duplicate())
+    return fail(Reason::BAD_REQUEST, field, "\"" + *duplicate + "\" stands twice");
   return std::move(value.get_object());
 }
 

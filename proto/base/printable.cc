@@ -20,18 +20,18 @@ constexpr std::array kHidden{Range{0x0000, 0x001F}, Range{0x007F, 0x009F}, Range
 
 /// Invisible code points: the soft hyphen, fillers, zero-width spaces, the blank Braille pattern, tags and
 /// noncharacters.
-constexpr std::array kShapeless{
+constexpr std::array kInvisibleRanges{
     Range{0x00AD, 0x00AD}, Range{0x034F, 0x034F}, Range{0x115F, 0x1160}, Range{0x17B4, 0x17B5},  Range{0x180B, 0x180E},
     Range{0x200B, 0x200B}, Range{0x2060, 0x2065}, Range{0x206A, 0x206F}, Range{0x2800, 0x2800},  Range{0x3164, 0x3164},
     Range{0xFDD0, 0xFDEF}, Range{0xFFA0, 0xFFA0}, Range{0xFFF0, 0xFFFB}, Range{0xE0000, 0xE0FFF}};
 constexpr std::array kBlankRanges{Range{' ', ' '},       Range{0x00A0, 0x00A0}, Range{0x1680, 0x1680},
                                   Range{0x2000, 0x200A}, Range{0x202F, 0x202F}, Range{0x205F, 0x205F},
                                   Range{0x3000, 0x3000}};
-constexpr std::array kMarks{Range{0x0300, 0x036F}, Range{0x1AB0, 0x1AFF}, Range{0x1DC0, 0x1DFF}, Range{0x20D0, 0x20FF},
-                            Range{0xFE20, 0xFE2F}};
+constexpr std::array kCombiningMarks{Range{0x0300, 0x036F}, Range{0x1AB0, 0x1AFF}, Range{0x1DC0, 0x1DFF},
+                                     Range{0x20D0, 0x20FF}, Range{0xFE20, 0xFE2F}};
 /// The maximum number of combining marks on one letter. Vietnamese needs two, and transcriptions of African languages
 /// three.
-constexpr int kMarksMost = 4;
+constexpr int kCombiningMarksMax = 4;
 
 template <std::size_t N>
 bool is_in(const std::array<Range, N>& ranges, std::uint32_t code_point) {
@@ -40,7 +40,7 @@ bool is_in(const std::array<Range, N>& ranges, std::uint32_t code_point) {
 }
 
 /// Returns true for the last two code points of each plane, which Unicode reserves as noncharacters.
-bool is_no_character(std::uint32_t code_point) {
+bool is_noncharacter(std::uint32_t code_point) {
   return (code_point & 0xFFFE) == 0xFFFE;
 }
 
@@ -75,7 +75,7 @@ std::string printable_lines(std::string_view text) {
   return escape_hidden(text, true);
 }
 
-bool is_seen(std::string_view text) {
+bool is_fully_visible(std::string_view text) {
   // Fast path for ASCII: this runs on every envelope, and most text is ASCII.
   if (std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; }))
     return text.empty() || text.find_first_not_of(' ') != std::string_view::npos;
@@ -84,9 +84,9 @@ bool is_seen(std::string_view text) {
   while (!text.empty()) {
     const CodePoint next = first_code_point(text);
     const auto value = static_cast<std::uint32_t>(next.value);
-    marks = is_in(kMarks, value) ? marks + 1 : 0;
-    if (next.bytes == 0 || is_in(kHidden, value) || is_in(kShapeless, value) || is_no_character(value) ||
-        marks > kMarksMost)
+    marks = is_in(kCombiningMarks, value) ? marks + 1 : 0;
+    if (next.bytes == 0 || is_in(kHidden, value) || is_in(kInvisibleRanges, value) || is_noncharacter(value) ||
+        marks > kCombiningMarksMax)
       return false;
     blank = blank && is_in(kBlankRanges, value);
     text.remove_prefix(next.bytes);
@@ -94,7 +94,7 @@ bool is_seen(std::string_view text) {
   return !blank;
 }
 
-std::string_view beginning_of(std::string_view text, std::size_t bytes_max) {
+std::string_view utf8_prefix(std::string_view text, std::size_t bytes_max) {
   std::size_t size = 0;
   while (size < text.size()) {
     const std::size_t next = size + std::max<std::size_t>(first_code_point(text.substr(size)).bytes, 1);

@@ -17,8 +17,8 @@ std::string printable_lines(std::string_view text);
 /// Returns true if a reader can see every character. Returns false if `printable` would escape a character, if a
 /// character is invisible, if the text is only spaces, or if a letter has too many combining marks. Empty text passes.
 /// Zero-width joiners are allowed, because Persian and Hindi need them.
-bool is_seen(std::string_view text);
+bool is_fully_visible(std::string_view text);
 /// Returns the longest prefix of at most `bytes_max` bytes that does not split a UTF-8 character.
-std::string_view beginning_of(std::string_view text, std::size_t bytes_max);
+std::string_view utf8_prefix(std::string_view text, std::size_t bytes_max);
 
 }  // namespace kimberlite

@@ -131,8 +131,8 @@ class Checker {
   void check_parameters() {
     for (const ParameterRange& range : parameter_ranges()) {
       const std::int64_t value = parameter(genesis_.parameters(), range.name);
-      require(value >= range.least && value <= range.most, "parameters." + std::string(range.name),
-              "from " + std::to_string(range.least) + " to " + std::to_string(range.most));
+      require(value >= range.minimum && value <= range.maximum, "parameters." + std::string(range.name),
+              "from " + std::to_string(range.minimum) + " to " + std::to_string(range.maximum));
     }
   }
 
@@ -233,7 +233,7 @@ class Checker {
 
   void check_digits(const std::string& path, std::uint32_t digits) {
     const bool is_known = has_feature(genesis_.rules(), RulesFeature::kPrefixDigits) && digits >= kNumberDigits &&
-                          digits <= kNumberDigitsMost;
+                          digits <= kNumberDigitsMax;
     require(digits == 0 || is_known, path + ".digits", "7 or 8, from number 3 of the rules on");
   }
 

@@ -236,7 +236,7 @@ std::string plain_code(const v1::FieldOption& option, std::string_view text) {
     case v1::FieldOption::CERTIFICATE_NUMBER:
     case v1::FieldOption::SOURCE_NUMBER: {
       const std::string code = capitals(plain_signs(text));
-      const std::string number = typed_number(text).number;
+      const std::string number = parse_typed_number(text).number;
       // An opening lot may have any name, including BW0000004, so do not convert a valid lot name.
       const bool is_lot = option.form() == v1::FieldOption::SOURCE_NUMBER && is_holder_code(code);
       return number.empty() || is_lot ? code : number;

@@ -63,7 +63,7 @@ class Ledger {
   std::unique_ptr<storage::Store> store_;
 };
 
-const Ledger& ledger_of_all() {
+const Ledger& shared_ledger() {
   static const Ledger ledger;
   return ledger;
 }
@@ -100,7 +100,7 @@ const std::vector<Signer>& signers() {
 
 using Bytes = std::span<const std::uint8_t>;
 
-std::uint8_t take(Bytes& left) {
+std::uint8_t take_byte(Bytes& left) {
   if (left.empty()) return 0;
   const std::uint8_t byte = left.front();
   left = left.subspan(1);
@@ -109,32 +109,32 @@ std::uint8_t take(Bytes& left) {
 
 std::string take_edits(const std::string& text, std::size_t count, Bytes& left) {
   const std::size_t bytes = std::min(count * kEditBytes, left.size());
-  const std::string out = fuzz::edited(text, left.data(), bytes);
+  const std::string out = fuzz::apply_edits(text, left.data(), bytes);
   left = left.subspan(bytes);
   return out;
 }
 
 /// Builds a signed envelope from the input. Returns null if a node would reject it before execution.
 EnvelopePtr take_envelope(Bytes& left, std::uint64_t number) {
-  const v1::Event& event = events()[take(left) % events().size()];
-  const std::uint8_t how = take(left);
+  const v1::Event& event = events()[take_byte(left) % events().size()];
+  const std::uint8_t how = take_byte(left);
   const Signer& signer = signers()[how % signers().size()];
   v1::Envelope envelope;
-  envelope.set_chain_id(std::string(ledger_of_all().chain_id().view()));
+  envelope.set_chain_id(std::string(shared_ledger().chain_id().view()));
   envelope.set_participant(signer.party);
-  envelope.set_not_after_ms(ledger_of_all().time(kBlocksMax).value);
+  envelope.set_not_after_ms(shared_ledger().time(kBlocksMax).value);
   envelope.set_nonce("nonce " + std::string(10, static_cast<char>('0' + number)));
   *envelope.add_events() = event;
   const SecretKey key = test::sample_key(signer.key);
-  v1::SignedEnvelope outside;
-  outside.set_payload(take_edits(serialize_canonical(envelope), how / signers().size() % 4, left));
-  outside.set_public_key(std::string(key.public_key().view()));
-  outside.set_signature(std::string(key.sign_tagged(kEnvelopeSignatureTag, outside.payload()).view()));
-  const auto opened = open_envelope(serialize_canonical(outside), ledger_of_all().chain_id());
+  v1::SignedEnvelope signed_envelope;
+  signed_envelope.set_payload(take_edits(serialize_canonical(envelope), how / signers().size() % 4, left));
+  signed_envelope.set_public_key(std::string(key.public_key().view()));
+  signed_envelope.set_signature(std::string(key.sign_tagged(kEnvelopeSignatureTag, signed_envelope.payload()).view()));
+  const auto opened = open_envelope(serialize_canonical(signed_envelope), shared_ledger().chain_id());
   return opened ? *opened : nullptr;
 }
 
-void spoil(std::vector<EnvelopePtr>& envelopes, unsigned how) {
+void tamper_with(std::vector<EnvelopePtr>& envelopes, unsigned how) {
   if (envelopes.empty()) return;
   if (how == 1) envelopes.pop_back();
   if (how == 2) envelopes.push_back(envelopes.front());
@@ -142,7 +142,7 @@ void spoil(std::vector<EnvelopePtr>& envelopes, unsigned how) {
 }
 
 /// Returns a record whose count and events root match these envelopes, so that only the rules can reject them.
-std::string fitted(BlockHeader header, CompactRange log, const std::vector<EnvelopePtr>& envelopes) {
+std::string matching_record(BlockHeader header, CompactRange log, const std::vector<EnvelopePtr>& envelopes) {
   for (const auto& each : envelopes) log.append(leaf_hash(encode_accepted_leaf(each->signed_bytes())));
   header.count = envelopes.size();
   header.events_root = log.root();
@@ -170,26 +170,26 @@ void execute(Execution& replica, Execution& leader, const std::string& leaf, con
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   Bytes left(data, size);
-  Execution leader = ledger_of_all().execution();
-  Execution replica = ledger_of_all().execution();
+  Execution leader = shared_ledger().execution();
+  Execution replica = shared_ledger().execution();
   Digest parent = leader.newest();
   CompactRange log;  // the log up to and including `parent`
   std::uint64_t number = 0;
   for (std::size_t height = 1; height <= kBlocksMax && !left.empty(); ++height) {
     // From the lowest bit: 3 bits for the number of envelopes, 2 for the number of edits to the record, 2 for how the
     // envelopes are tampered with, and 1 for whether the record is made to match them.
-    const std::uint8_t how = take(left);
+    const std::uint8_t how = take_byte(left);
     const Bytes edits = left.first(std::min<std::size_t>((how >> 3U) % 4 * kEditBytes, left.size()));
     left = left.subspan(edits.size());
     std::vector<EnvelopePtr> candidates;
     for (unsigned i = 0; i < how % 8U; ++i)
       if (auto envelope = take_envelope(left, number++)) candidates.push_back(std::move(envelope));
-    const auto block = leader.build(parent, {View{height}, ledger_of_all().time(height), "BW"}, candidates, true,
+    const auto block = leader.build(parent, {View{height}, shared_ledger().time(height), "BW"}, candidates, true,
                                     [](const EnvelopePtr&, const ledger::Refusal&) {});
     auto envelopes = block->envelopes;
-    spoil(envelopes, (how >> 5U) % 4);
-    const std::string record = how >> 7U == 1 ? fitted(block->header, log, envelopes) : block->record_leaf;
-    execute(replica, leader, fuzz::edited(record, edits.data(), edits.size()), envelopes);
+    tamper_with(envelopes, (how >> 5U) % 4);
+    const std::string record = how >> 7U == 1 ? matching_record(block->header, log, envelopes) : block->record_leaf;
+    execute(replica, leader, fuzz::apply_edits(record, edits.data(), edits.size()), envelopes);
     const auto executed = replica.execute(block->record_leaf, block->envelopes);
     KIMBERLITE_ASSERT(executed && (*executed)->digest == block->digest, "a sound block is accepted by all");
     parent = block->digest;

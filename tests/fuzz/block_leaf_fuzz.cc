@@ -23,8 +23,8 @@ void check(const std::string& leaf) {
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  static const std::string sound = encode_block_leaf(test::sample_header());
+  static const std::string valid = encode_block_leaf(test::sample_header());
   check(fuzz::text_of(data, size));
-  check(fuzz::edited(sound, data, size));
+  check(fuzz::apply_edits(valid, data, size));
   return 0;
 }

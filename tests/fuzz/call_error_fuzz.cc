@@ -33,6 +33,6 @@ void check(const std::string& details) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   static const std::string whole = sample();
   check(fuzz::text_of(data, size));
-  check(fuzz::edited(whole, data, size));
+  check(fuzz::apply_edits(whole, data, size));
   return 0;
 }

@@ -10,7 +10,7 @@ namespace {
 
 using namespace kimberlite;
 
-constexpr const char* kSound = R"([node]
+constexpr const char* kValid = R"([node]
 participant = "BW"
 key_file = "node.key"
 data_dir = "/var/lib/kimberlite"
@@ -59,6 +59,6 @@ void check(const std::string& text) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   check(fuzz::text_of(data, size));
-  check(fuzz::edited(kSound, data, size));
+  check(fuzz::apply_edits(kValid, data, size));
   return 0;
 }

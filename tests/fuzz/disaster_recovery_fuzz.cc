@@ -26,7 +26,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     proposal.mutable_recent()->set_leaves(std::string(leaves * Digest::kSize, 'h'));
     return serialize_canonical(proposal);
   }();
-  for (const std::string& candidate : {fuzz::edited(proposal_bytes, data, size), fuzz::text_of(data, size)}) {
+  for (const std::string& candidate : {fuzz::apply_edits(proposal_bytes, data, size), fuzz::text_of(data, size)}) {
     v1::RescueProposal proposal;
     if (!parse_strict(candidate, proposal)) continue;
     const auto plan = check_recovery_proposal(genesis, proposal);
@@ -41,8 +41,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   static const std::string chain = chain_of(link);
   static const std::string made_by_nodes = chain_of(
       test::make_recovery_link({.voters = genesis.validators, .next = genesis.validators, .made_by_nodes = true}));
-  for (const std::string& sound : {chain, made_by_nodes}) {
-    const auto known = walk_epochs(genesis, fuzz::edited(sound, data, size));
+  for (const std::string& valid : {chain, made_by_nodes}) {
+    const auto known = verify_epoch_chain(genesis, fuzz::apply_edits(valid, data, size));
     KIMBERLITE_ASSERT(!known || known->sets.size() == 1 || known->sets.back().digest() == genesis.validators.digest(),
                       "root keys named these validators");
   }

@@ -33,11 +33,11 @@ void check_opened(const std::string& bytes) {
 
 std::string signed_by_us(const std::string& payload) {
   static const SecretKey key = test::sample_key(1);
-  v1::SignedEnvelope outside;
-  outside.set_payload(payload);
-  outside.set_public_key(std::string(key.public_key().view()));
-  outside.set_signature(std::string(key.sign_tagged(kEnvelopeSignatureTag, payload).view()));
-  return serialize_canonical(outside);
+  v1::SignedEnvelope signed_envelope;
+  signed_envelope.set_payload(payload);
+  signed_envelope.set_public_key(std::string(key.public_key().view()));
+  signed_envelope.set_signature(std::string(key.sign_tagged(kEnvelopeSignatureTag, payload).view()));
+  return serialize_canonical(signed_envelope);
 }
 
 }  // namespace

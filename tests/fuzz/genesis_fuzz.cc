@@ -28,8 +28,8 @@ void check(const std::string& json) {
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  static const std::string sound = format_genesis(test::sample_genesis());
+  static const std::string valid = format_genesis(test::sample_genesis());
   check(fuzz::text_of(data, size));
-  check(fuzz::edited(sound, data, size));
+  check(fuzz::apply_edits(valid, data, size));
   return 0;
 }

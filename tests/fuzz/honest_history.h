@@ -59,16 +59,16 @@ class HonestHistory {
   }
 
  private:
-  static constexpr std::uint64_t kTornEvery = 7;
+  static constexpr std::uint64_t kNullifiedEvery = 7;
 
   // Records one view. Views led by the offline validator are nullified. In every seventh view, the block is notarized
   // after all validators have voted to nullify, so it becomes final only through a later block.
   void play(View view) {
     const auto leader = order_.leader(view);
-    const bool torn = view.value % kTornEvery == 0;
+    const bool nullified = view.value % kNullifiedEvery == 0;
     if (leader != kSelf) propose(view, leader);
-    if (leader == kSelf || torn) vote(consensus::VoteKind::kNullify, view, {});
-    if (leader != kSelf && !torn) vote(consensus::VoteKind::kFinalize, view, chain_.back().digest);
+    if (leader == kSelf || nullified) vote(consensus::VoteKind::kNullify, view, {});
+    if (leader != kSelf && !nullified) vote(consensus::VoteKind::kFinalize, view, chain_.back().digest);
   }
 
   void propose(View view, consensus::ValidatorIndex leader) {

@@ -64,18 +64,18 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   static const std::string packed = gzip("some text that is compressed");
   const std::string text = fuzz::text_of(data, size);
   check_request(text);
-  check_request(fuzz::edited(
+  check_request(fuzz::apply_edits(
       "GET http://[::1]:7300/tile/0/000 HTTP/1.1\r\nHost: n\r\nAccept-Encoding: gzip;q=0, *\r\n\r\n", data, size));
   check_url(text);
   check_query(text);
-  check_query(fuzz::edited("certificates?issued.from=2007-02-01&importer=B%57&order=-issued&limit=5", data, size));
+  check_query(fuzz::apply_edits("certificates?issued.from=2007-02-01&importer=B%57&order=-issued&limit=5", data, size));
   check_record_key(text);
-  check_record_key(fuzz::edited("annual-report/BW-2007", data, size));
+  check_record_key(fuzz::apply_edits("annual-report/BW-2007", data, size));
   static const std::string token = sign_access_token(SecretKey::generate(), Digest{}, "BW", "EC", TimeMs{1});
   check_access_token(text, token);
-  check_access_token(fuzz::edited(token, data, size), token);
-  check_url(fuzz::edited("http://[2001:db8::1]:7300/logs/kp?x", data, size));
-  for (const std::string& bytes : {text, fuzz::edited(packed, data, size)}) {
+  check_access_token(fuzz::apply_edits(token, data, size), token);
+  check_url(fuzz::apply_edits("http://[2001:db8::1]:7300/logs/kp?x", data, size));
+  for (const std::string& bytes : {text, fuzz::apply_edits(packed, data, size)}) {
     const auto opened = gunzip(bytes, kOpenedMax);
     KIMBERLITE_ASSERT(!opened || opened->size() <= kOpenedMax, "the limit holds");
   }

@@ -73,13 +73,13 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const registers::ReadingOptions ndjson{.format = registers::ImportFormat::kNdjson};
   check(text, ndjson);
   check(text, {});
-  check(fuzz::edited(kRegister, data, size), {.party = "BW"});
+  check(fuzz::apply_edits(kRegister, data, size), {.party = "BW"});
   const auto map = registers::parse_register_map(text, "columns.toml");
   KIMBERLITE_ASSERT(map || !map.error().message.empty(), "a fault of a map is told");
-  check(fuzz::edited(kNdjson, data, size), ndjson);
-  check(fuzz::edited(kCsv, data, size), {});
+  check(fuzz::apply_edits(kNdjson, data, size), ndjson);
+  check(fuzz::apply_edits(kCsv, data, size), {});
   const std::string response =
-      registers::handle_reader_request("{\"file\":\"a.csv\"}\n" + fuzz::edited(kRegister, data, size));
+      registers::handle_reader_request("{\"file\":\"a.csv\"}\n" + fuzz::apply_edits(kRegister, data, size));
   KIMBERLITE_ASSERT(parse_object(response, "answer").has_value(), "pages get JSON");
   return 0;
 }

@@ -41,8 +41,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   static const std::string closed =
       "# the office's\n" + format_protected_key(protect_key(key, "seven green parrots")) + "\n";
   check_file(fuzz::text_of(data, size));
-  check_file(fuzz::edited(open, data, size));
-  check_file(fuzz::edited(closed, data, size));
-  check_file(fuzz::edited("kimberlite-key-token-v1 pkcs11:token=Ministry;object=root\n", data, size));
+  check_file(fuzz::apply_edits(open, data, size));
+  check_file(fuzz::apply_edits(closed, data, size));
+  check_file(fuzz::apply_edits("kimberlite-key-token-v1 pkcs11:token=Ministry;object=root\n", data, size));
   return 0;
 }

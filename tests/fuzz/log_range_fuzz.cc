@@ -56,7 +56,7 @@ Sample make_sample() {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   static const Sample sample = make_sample();
   v1::LogRange message;
-  if (!message.ParseFromString(fuzz::edited(sample.response, data, size))) return 0;
+  if (!message.ParseFromString(fuzz::apply_edits(sample.response, data, size))) return 0;
   const auto range = runtime::open_range(message);
   if (!range || range->target.value != kLeaves || !runtime::verify_range(*range, sample.root)) return 0;
   for (std::size_t i = 0; i < range->leaves.size(); ++i)

@@ -12,7 +12,7 @@ namespace {
 
 using namespace kimberlite;
 
-constexpr const char* kSound = R"(network_name = "kimberlite.example/fuzz"
+constexpr const char* kValid = R"(network_name = "kimberlite.example/fuzz"
 clock = "replay"
 genesis_time = 2007-01-01T00:00:00Z
 log_readers = "public"
@@ -58,6 +58,6 @@ void check(const std::string& text) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   check(fuzz::text_of(data, size));
-  check(fuzz::edited(kSound, data, size));
+  check(fuzz::apply_edits(kValid, data, size));
   return 0;
 }

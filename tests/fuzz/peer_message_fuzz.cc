@@ -47,7 +47,7 @@ class Node {
     step(WorkChanged{has_work});
   }
 
-  void take(ValidatorIndex from, runtime::PeerInput& input) {
+  void receive(ValidatorIndex from, runtime::PeerInput& input) {
     if (auto* proposal = std::get_if<runtime::ProposalFrame>(&input)) {
       // No node has these envelopes, so the block's verification never finishes.
       if (!proposal->envelope_ids.empty()) withheld_.insert(proposal->proposal.block.digest);
@@ -57,7 +57,7 @@ class Node {
     if (auto* certificate = std::get_if<QuorumCertificate>(&input)) step(Received{from, *certificate});
     if (auto* request = std::get_if<QuorumCertificateRequest>(&input)) step(Received{from, *request});
   }
-  void pass(std::int64_t time_ms) {
+  void advance_clock(std::int64_t time_ms) {
     now_ = TimeMs{now_.value + time_ms};
     step(Tick{});
   }
@@ -202,11 +202,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const std::uint8_t how = left[1];  // 2 bits sender, 2 number of edits, 1 sign again, 3 delay
     const ValidatorIndex from = 1 + how % 4 % kByzantine;
     const std::size_t edits = std::min<std::size_t>((how >> 2U) % 4 * kEditBytes, left.size() - 2);
-    message = fuzz::edited(message, left.data() + 2, edits);
+    message = fuzz::apply_edits(message, left.data() + 2, edits);
     if ((how >> 4U) % 2 == 1) message = signed_again(message);
     const std::int64_t pause = how >> 5U;
-    if (pause > 0) node.pass(pause * pause * 100);
-    for (runtime::PeerInput& input : inbox.open(from, message)) node.take(from, input);
+    if (pause > 0) node.advance_clock(pause * pause * 100);
+    for (runtime::PeerInput& input : inbox.open(from, message)) node.receive(from, input);
     left = left.subspan(2 + edits);
   }
   return 0;

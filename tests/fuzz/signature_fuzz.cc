@@ -24,8 +24,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if ((data[3] & 2U) == 0) std::copy_n(scalars + kScalarBytes, kScalarBytes, recipe.nonce.begin());
 
   const test::CraftedSignature crafted = test::craft_signature(recipe, message);
-  const std::string both = fuzz::edited(std::string(crafted.key.view()).append(crafted.signature.view()),
-                                        data + kFixedBytes, size - kFixedBytes);
+  const std::string both = fuzz::apply_edits(std::string(crafted.key.view()).append(crafted.signature.view()),
+                                             data + kFixedBytes, size - kFixedBytes);
   const PublicKey key = *PublicKey::from_bytes(both.substr(0, PublicKey::kSize));
   const Signature signature = *Signature::from_bytes(both.substr(PublicKey::kSize));
   KIMBERLITE_ASSERT(test::fast_path_accepts(key, message, signature) == libsodium_accepts(key, message, signature),

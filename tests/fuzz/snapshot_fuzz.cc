@@ -21,7 +21,7 @@ using namespace kimberlite::storage;
 
 constexpr unsigned kDepth = 1;
 
-class Nothing final : public StateSource {
+class EmptyState final : public StateSource {
  public:
   [[nodiscard]] std::optional<std::string> get(std::string_view) const override { return std::nullopt; }
   [[nodiscard]] MapPagePtr page(const MapPageId&) const override { return nullptr; }
@@ -36,7 +36,7 @@ struct Sample {
 };
 
 Sample make_sample() {
-  StateOverlay state(std::make_shared<Nothing>());
+  StateOverlay state(std::make_shared<EmptyState>());
   std::array<std::vector<StateItem>, chunk_count(kDepth)> chunks;
   for (int i = 0; i < 40; ++i) {
     const StateItem item{"key/" + std::to_string(i), "value " + std::to_string(i)};
@@ -66,14 +66,14 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   if (data[0] % 3 == 1) {
     auto top = sample.top;
-    top.front() = fuzz::edited(top.front(), data + 1, size - 1);
+    top.front() = fuzz::apply_edits(top.front(), data + 1, size - 1);
     const auto decoded = ChunkTop::decode(kDepth, sample.root, top);
     KIMBERLITE_ASSERT(!decoded || decoded->encode() == sample.top, "no other page has that hash");
     return 0;
   }
   const auto top = ChunkTop::decode(kDepth, sample.root, sample.top);
   KIMBERLITE_ASSERT(top, "the sample is sound");
-  auto items = decode_items(fuzz::edited(encode_items(sample.items), data + 1, size - 1));
+  auto items = decode_items(fuzz::apply_edits(encode_items(sample.items), data + 1, size - 1));
   if (!items) return 0;
   const bool passes = top->check(sample.chunk, *items).has_value();
   std::ranges::sort(*items, {}, &StateItem::key);

@@ -24,7 +24,7 @@ void check(const std::string& file) {
   KIMBERLITE_ASSERT(proven->checkpoint.signers.size() >= 2, "f + 1 signed");
 }
 
-std::string sound(const std::string& key) {
+std::string valid_proof(const std::string& key) {
   test::SampleProof sample;
   sample.key = key;
   return serialize_canonical(test::make_proof(sample));
@@ -33,10 +33,10 @@ std::string sound(const std::string& key) {
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  static const std::string present = sound("certificate/BW-2601");
-  static const std::string absent = sound("certificate/XX-1");
+  static const std::string present = valid_proof("certificate/BW-2601");
+  static const std::string absent = valid_proof("certificate/XX-1");
   check(fuzz::text_of(data, size));
-  check(fuzz::edited(present, data, size));
-  check(fuzz::edited(absent, data, size));
+  check(fuzz::apply_edits(present, data, size));
+  check(fuzz::apply_edits(absent, data, size));
   return 0;
 }

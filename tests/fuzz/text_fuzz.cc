@@ -46,9 +46,10 @@ void check_typed(const std::string& text) {
   if (const auto day = typed_day(text))
     KIMBERLITE_ASSERT(typed_day(format_date(*day)) == *day, "a typed day reads back");
   if (const auto day = parse_date(text)) KIMBERLITE_ASSERT(typed_day(text) == *day, "an exact day stays what it is");
-  const auto [number, meant] = typed_number(text);
-  KIMBERLITE_ASSERT(number.empty() || typed_number(number).number == number, "a typed number reads back");
-  KIMBERLITE_ASSERT(meant.empty() || (number != meant && is_certificate_number(meant)), "a question has an answer");
+  const auto [number, suggestion] = parse_typed_number(text);
+  KIMBERLITE_ASSERT(number.empty() || parse_typed_number(number).number == number, "a typed number reads back");
+  KIMBERLITE_ASSERT(suggestion.empty() || (number != suggestion && is_certificate_number(suggestion)),
+                    "a question has an answer");
   KIMBERLITE_ASSERT(!is_certificate_number(text) || number == text, "a number stays what it is");
   if (const auto country = country_of(text, {}))
     KIMBERLITE_ASSERT(country_of(country->code, {}) == country, "a code stays what it is");
@@ -67,7 +68,7 @@ void check_encoding(const std::string& text) {
 void check_printable(const std::string& text) {
   const std::string shown = printable(text);
   KIMBERLITE_ASSERT(is_utf8(shown) && printable(shown) == shown, "what is shown is text, and shows nothing else");
-  const std::string_view beginning = beginning_of(text, text.size() / 2);
+  const std::string_view beginning = utf8_prefix(text, text.size() / 2);
   KIMBERLITE_ASSERT(beginning.size() <= text.size() / 2 && (!is_utf8(text) || is_utf8(beginning)), "text stays text");
 }
 
@@ -88,7 +89,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_time(text);
   check_typed(text);
   for (const char* typed : {"US$ 1.234,50", "31/1/2007 0:00:00", "bw 0000004", "BW 1; BW 2", "[2001:db8::1]:7000"})
-    check_typed(fuzz::edited(typed, data, size));
+    check_typed(fuzz::apply_edits(typed, data, size));
   check_encoding(text);
   check_printable(text);
   std::int64_t number = 0;

@@ -35,8 +35,8 @@ void check_bundle(const std::string& bytes, std::uint64_t width) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string text = fuzz::text_of(data, size);
   check_path(text);
-  check_path(fuzz::edited("/tile/entries/x001/x234/067.p/8", data, size));
-  check_path(fuzz::edited("/tile/2/x001/067", data, size));
+  check_path(fuzz::apply_edits("/tile/entries/x001/x234/067.p/8", data, size));
+  check_path(fuzz::apply_edits("/tile/2/x001/067", data, size));
   if (size > 0) check_bundle(text.substr(1), data[0]);
   return 0;
 }

@@ -48,17 +48,17 @@ void check(std::string_view workbook) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string text = fuzz::text_of(data, size);
   check(text);
-  static const std::string kSound = registers::test::archive_of(registers::test::Xlsx{.rows = kRows}.parts());
-  check(fuzz::edited(kSound, data, size));
-  for (const std::string& rows : {text, fuzz::edited(kRows, data, size)})
+  static const std::string kValid = registers::test::archive_of(registers::test::Xlsx{.rows = kRows}.parts());
+  check(fuzz::apply_edits(kValid, data, size));
+  for (const std::string& rows : {text, fuzz::apply_edits(kRows, data, size)})
     check(registers::test::archive_of(registers::test::Xlsx{.rows = rows,
-                                                            .after_rows = fuzz::edited(kMerged, data, size),
+                                                            .after_rows = fuzz::apply_edits(kMerged, data, size),
                                                             .formats = "dd/mm/yyyy\n#,##0.00",
                                                             .texts = "<si><t>BW-0002601</t></si>"}
                                           .parts()));
   check(registers::test::ods_of(text));
-  check(registers::test::ods_of(fuzz::edited(kTables, data, size), kStyles));
-  check(registers::test::ods_of(kTables, fuzz::edited(kStyles, data, size)));
+  check(registers::test::ods_of(fuzz::apply_edits(kTables, data, size), kStyles));
+  check(registers::test::ods_of(kTables, fuzz::apply_edits(kStyles, data, size)));
   const registers::CellValue value = registers::shown("134.52", registers::number_format(text));
   KIMBERLITE_ASSERT(!value.text.empty(), "every format shows a number");
   return 0;

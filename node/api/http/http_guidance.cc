@@ -39,9 +39,9 @@ Result<CheckRequest> parse_check_request(const tables::Query& query) {
   CheckRequest check;
   for (const tables::Condition& condition : query.conditions) {
     if (condition.column == "number") {
-      check.number = typed_number(condition.value).number;
+      check.number = parse_typed_number(condition.value).number;
       if (check.number.empty() && !condition.value.empty())
-        return fail(Reason::MALFORMED_NUMBER, "number", number_fault(condition.value));
+        return fail(Reason::MALFORMED_NUMBER, "number", invalid_number_message(condition.value));
     } else if (condition.column == "carats") {
       const auto weight = parse_hundredths(condition.value);
       if (!weight) return fail(Reason::BAD_AMOUNT, "carats", "the weight on the paper in carats, such as 490.00");

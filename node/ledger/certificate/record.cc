@@ -18,7 +18,7 @@ namespace kimberlite::ledger {
 
 Result<v1::CertificateRecord> load_certificate(const Context& context, std::string_view number) {
   std::optional<v1::CertificateRecord> certificate = context.transaction.find<v1::CertificateRecord>(number);
-  if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number(number));
+  if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number_message(number));
   return *std::move(certificate);
 }
 

@@ -68,7 +68,7 @@ Result<void> check_new(const Context& context, const std::string& id) {
 /// Loads a certificate that the signer's participant exports. Fails with UNKNOWN_CERTIFICATE or WRONG_PARTY.
 Result<v1::CertificateRecord> load_own_export(const Context& context, const std::string& number) {
   auto certificate = context.transaction.find<v1::CertificateRecord>(number);
-  if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number(number));
+  if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number_message(number));
   if (certificate->exporter() != context.signer.party())
     return fail(Reason::WRONG_PARTY, "number", concat({number, " is an export of ", certificate->exporter()}));
   return *std::move(certificate);

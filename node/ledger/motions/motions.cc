@@ -143,8 +143,8 @@ Result<void> mark_motion_used(Context& context, v1::MotionRecord& motion) {
 Result<void> use_adopted_motion(Context& context, const google::protobuf::Message& event) {
   if (context.decision != nullptr) return {};
   const EventContent content{.kind = event_kind_of(*event.GetDescriptor()), .message = &event, .unpacked = nullptr};
-  const std::string id = motion_behind(content);
-  const std::string subject = decided_subject(content);
+  const std::string id = authorizing_motion(content);
+  const std::string subject = motion_subject(content);
   const auto refuse = [&](std::string_view why) {
     return fail(Reason::NO_ADOPTED_MOTION, "motion", concat({"a motion on ", subject, " must be adopted first", why}));
   };

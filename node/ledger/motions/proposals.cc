@@ -31,10 +31,10 @@ Result<void> check_content(const Context& context, const v1::MotionOpen& motion,
   if (const std::uint32_t needed = required_rules_version(event); needed > context.rules_version)
     return fail(Reason::NOT_YET_IN_FORCE, "event",
                 concat({event.kind->name, " as it stands here needs rules number ", std::to_string(needed)}));
-  if (const Result<void> seen = check_seen(*event.message); !seen) return proposal_error(event, seen.error());
+  if (const Result<void> seen = check_fully_visible(*event.message); !seen) return proposal_error(event, seen.error());
   if (event.kind->option->decides().empty())
     return fail(Reason::FIELD_OUT_OF_RANGE, "event", concat({event.kind->name, " takes no motion"}));
-  if (motion_behind(event) != motion.id())
+  if (authorizing_motion(event) != motion.id())
     return proposal_error(event, {Reason::FIELD_OUT_OF_RANGE, "motion",
                                   concat({"the event names the motion that allows it, ", motion.id()})});
   return {};
@@ -69,12 +69,12 @@ Result<std::string> put_proposal(Context& context, const v1::MotionOpen& motion)
   proposal.set_event(motion.event());
   if (!dry_run) proposal.set_hindrance(std::string(reason_name(dry_run.error().reason)));
   context.transaction.store(key_of<v1::ProposalRecord>(motion.id()), proposal);
-  return decided_subject(*content);
+  return motion_subject(*content);
 }
 
 Result<std::optional<Decision>> find_decision(Context& context, const EventContent& event) {
   if (!context.has(RulesFeature::kMotionCarriesEvent)) return std::nullopt;
-  const std::string id = motion_behind(event);
+  const std::string id = authorizing_motion(event);
   if (id.empty()) return std::nullopt;
   const auto proposal = context.transaction.find<v1::ProposalRecord>(id);
   if (!proposal) return std::nullopt;

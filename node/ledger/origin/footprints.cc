@@ -92,7 +92,7 @@ Result<void> apply(Context& context, const v1::FootprintApprove& event) {
 Result<void> apply(Context& context, const v1::FootprintCompare& event) {
   TRY(require_expert(context));
   if (!context.transaction.contains(key_of<v1::CertificateRecord>(event.number())))
-    return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number(event.number()));
+    return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number_message(event.number()));
   const auto footprint = context.transaction.find<v1::FootprintRecord>(event.footprint());
   if (!footprint)
     return fail(Reason::NOT_FOUND, "footprint", concat({"the footprint ", event.footprint(), " is not on the ledger"}));

@@ -145,7 +145,7 @@ Result<void> apply(Context& context, const v1::PlanInspect& event) {
   if (!signed_by_monitor(context, plan)) return refuse_signer(context.signer, "a monitor of the plan");
   TRY(check_state(plan, v1::PLAN_STATE_AGREED, "being carried out"));
   const auto certificate = context.transaction.find<v1::CertificateRecord>(event.number());
-  if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number(event.number()));
+  if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number_message(event.number()));
   if (certificate->exporter() != plan.participant())
     return fail(Reason::WRONG_PARTY, "number", concat({event.number(), " is no export of ", plan.participant()}));
   if (certificate->state() != v1::CERTIFICATE_STATE_PENDING_COAPPROVAL &&

@@ -40,7 +40,7 @@ std::size_t digits_of(const auto& message) {
 }
 
 Result<void> check_prefix_free(const Context& context, const v1::PrefixRegister& event) {
-  if (event.digits() != 0 && (event.digits() < kNumberDigits || event.digits() > kNumberDigitsMost))
+  if (event.digits() != 0 && (event.digits() < kNumberDigits || event.digits() > kNumberDigitsMax))
     return fail(Reason::FIELD_OUT_OF_RANGE, "digits", "numbers have 7 or 8 digits");
   const v1::DatedHolder last = last_prefix_holder(context, event.prefix());
   const std::string& holder = last.participant();

@@ -177,7 +177,7 @@ std::optional<int> run_as_reader(int argc, char** argv) {
   ::setrlimit(RLIMIT_CPU, &processor);
   const rlimit no_files{0, 0};
   ::setrlimit(RLIMIT_FSIZE, &no_files);
-  leave_no_core_dump();
+  disable_core_dumps();
   try {
     const auto request = input_bytes();
     return request && write_all(STDOUT_FILENO, handle_reader_request(*request)) ? EXIT_SUCCESS : EXIT_FAILURE;

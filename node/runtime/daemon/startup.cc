@@ -107,7 +107,7 @@ Result<SecretKey> read_key_file(const std::filesystem::path& file) {
               "account is called"
             : "the key file cannot be read");
   }
-  if (read->open_to_all) {
+  if (read->world_readable) {
     log_event(Level::kWarn, "key_file_open_to_all",
               {{"file", file.string()}, {"why", "every account of this machine can read the node's key: chmod 600"}});
   }

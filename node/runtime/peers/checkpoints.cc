@@ -148,7 +148,7 @@ void Checkpoints::forget(const CheckpointVote& vote) {
 
 // Formats a checkpoint note with the signatures of the responsible validator set, in that set's order.
 Checkpoints::Note Checkpoints::write_note(LogSize size, const Digest& root, const Signers& signers) const {
-  std::vector<CheckpointSigned> signatures;
+  std::vector<KeyAndSignature> signatures;
   std::vector<NoteSignature> cosignatures;
   for (const Validator& validator : signers_.of(size).all()) {
     const auto found = signers.find(validator.key);

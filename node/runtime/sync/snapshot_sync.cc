@@ -263,7 +263,7 @@ void SnapshotSync::on_links(std::size_t peer, const v1::EpochLinks& message) {
   if (!link_request_ || link_request_->peer != peer || message.first_epoch() != links_.size() + 1) return;
   links_pacer_.on_response(link_request_->at, now());
   for (v1::EpochLink link : message.links()) {
-    if (auto walked = extend_walk(genesis_, sets_, link); !walked) {
+    if (auto walked = extend_epoch_chain(genesis_, sets_, link); !walked) {
       byzantine_peers_.insert(peer);
       offers_.erase(peer);
       parts_.punish(peer, walked.error());
@@ -286,7 +286,7 @@ void SnapshotSync::on_links(std::size_t peer, const v1::EpochLinks& message) {
 
 void SnapshotSync::end_walk() {
   // The links do not reach the offer's epoch. Another peer is tried after the timeout.
-  if (sets_.of(target_->header.epoch) == nullptr) return;
+  if (sets_.for_epoch(target_->header.epoch) == nullptr) return;
   link_request_.reset();
   if (auto verified = verify_target(); !verified) return drop_target(verified.error());
   parts_.validators(sets_.sets.back());
@@ -294,7 +294,7 @@ void SnapshotSync::end_walk() {
 }
 
 Result<void> SnapshotSync::verify_target() const {
-  const ValidatorSet& voters = *sets_.of(target_->header.epoch);
+  const ValidatorSet& voters = *sets_.for_epoch(target_->header.epoch);
   const auto& votes = target_->finalization;
   if (target_->header.chain_id != genesis_.chain_id)
     return fail(Reason::WRONG_NETWORK, "snapshot_offer.record_leaf", "a record of another network");

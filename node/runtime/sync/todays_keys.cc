@@ -51,8 +51,8 @@ void TodaysKeys::walk(const std::string& address) {
         const v1::EpochLinks& links = message.epoch_links();
         if (links.first_epoch() != known.sets.size()) return "";
         for (const v1::EpochLink& link : links.links())
-          if (walked = extend_walk(genesis_, known, link); !walked) return std::nullopt;
-        const bool more = links.links_size() > 0 && known.closed.size() < links.epochs_ended();
+          if (walked = extend_epoch_chain(genesis_, known, link); !walked) return std::nullopt;
+        const bool more = links.links_size() > 0 && known.closing_sizes.size() < links.epochs_ended();
         return more ? std::optional(epoch_links_request(known.sets.size())) : std::nullopt;
       });
   const Result<void>& outcome = response ? walked : response;

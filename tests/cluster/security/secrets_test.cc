@@ -37,7 +37,7 @@ TEST(Secrets, ProcessIsNotDumpableIfTheHardCoreLimitIsZero) {
   const auto dumpable_after = [](rlim_t hard) {
     const rlimit limit{0, hard};
     if (setrlimit(RLIMIT_CORE, &limit) != 0) _exit(2);
-    leave_no_core_dump();
+    disable_core_dumps();
     _exit(prctl(PR_GET_DUMPABLE));
   };
   EXPECT_EXIT(dumpable_after(0), testing::ExitedWithCode(0), "") << "that limit counts for files alone";

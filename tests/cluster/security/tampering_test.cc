@@ -128,7 +128,7 @@ TEST_F(Tampering, MirrorKeepsBothCheckpointsOfAFork) {
       EXPECT_NE(refused.output.find(item.path().filename().string()), std::string::npos) << refused.output;
       const std::string bytes = read(item.path());
       kept.insert(bytes);
-      EXPECT_TRUE(cli::check_checkpoint(bytes, network_.genesis(), *walk_epochs(network_.genesis(), "")));
+      EXPECT_TRUE(cli::check_checkpoint(bytes, network_.genesis(), *verify_epoch_chain(network_.genesis(), "")));
     }
     EXPECT_EQ(kept, (std::set{held, shown}));
     std::filesystem::remove_all(copy / cli::kSplitViewFolder);

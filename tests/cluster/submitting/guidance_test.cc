@@ -284,7 +284,7 @@ TEST(Guidance2007, ChangedParametersApplyInEveryInterface) {
     if (parameter_since(range.name) > kRules) continue;
     const std::string name(range.name);
     const std::int64_t now = parameter(network.genesis().genesis->parameters(), range.name);
-    changed[name] = now == range.least ? range.least + 1 : range.least;
+    changed[name] = now == range.minimum ? range.minimum + 1 : range.minimum;
   }
   changed["validity_days"] = 30;
   const auto motion = [&](const std::string& name) {

@@ -37,7 +37,7 @@ class EvidenceProof : public ::testing::Test {
   }
 
   GenesisDocument genesis_ = test_genesis();
-  EpochSets epochs_ = *walk_epochs(genesis_, std::string_view());
+  EpochSets epochs_ = *verify_epoch_chain(genesis_, std::string_view());
 };
 
 TEST_F(EvidenceProof, AcceptsConflictingSignaturesOfValidator) {

@@ -90,7 +90,7 @@ TEST(RecordTable, ListsRecordFieldsWithoutHistory) {
 
 TEST(StateRecord, ParsesEveryRecordKind) {
   for (const RecordKind& kind : record_kinds()) {
-    const auto record = parse_state_value(std::string(kind.prefix) + (kind.own.empty() ? "" : "BW"), "");
+    const auto record = parse_state_value(std::string(kind.prefix) + (kind.key_suffix.empty() ? "" : "BW"), "");
     ASSERT_TRUE(record) << kind.prefix;
     EXPECT_EQ((*record)->GetDescriptor(), kind.type);
   }

@@ -96,7 +96,7 @@ void TestLog::add_block(const std::vector<std::string>& signed_envelopes, bool f
 std::string TestLog::checkpoint(const std::vector<std::string>& signers) const {
   const Checkpoint checkpoint{
       .origin = genesis_.genesis->network_name(), .size = LogSize{leaves_.size()}, .root = range_.root()};
-  std::vector<CheckpointSigned> signatures;
+  std::vector<KeyAndSignature> signatures;
   for (const auto& signer : signers) {
     const SecretKey& key = *test::node(signer).key;
     signatures.push_back({key.public_key(), sign_checkpoint(checkpoint, key)});

@@ -21,7 +21,7 @@ TEST(ParametersInForce, ChangeAtTheTimeSetByTheMotion) {
     if (parameter_since(range.name) > ledger::newest_supported_rules_version()) continue;
     const auto value_at = [&](TimeMs time) { return parameter(parameters_in_force(world.state(), time), range.name); };
     const std::int64_t before = value_at(world.now());
-    const std::int64_t after = before == range.least ? range.least + 1 : range.least;
+    const std::int64_t after = before == range.minimum ? range.minimum + 1 : range.minimum;
     const TimeMs from{world.now().value + 100 * kDayMs};
     accept(world, root("EC"),
            with(R"({"action":"rule.change"})",

@@ -59,7 +59,7 @@ TEST(Block, DigestIsTheLeafHash) {
 
 TEST(Block, ReportsEachInvalidRecordField) {
   struct Case {
-    std::function<void(v1::BlockRecord&)> spoil;
+    std::function<void(v1::BlockRecord&)> corrupt;
     Reason reason;
     std::string field;
   };
@@ -85,7 +85,7 @@ TEST(Block, ReportsEachInvalidRecordField) {
   };
   for (const Case& each : cases) {
     v1::LogEntry entry = sample_entry();
-    each.spoil(*entry.mutable_block());
+    each.corrupt(*entry.mutable_block());
     const Result<BlockHeader> header = decode_block_leaf(serialize_canonical(entry));
     ASSERT_FALSE(header) << each.field;
     EXPECT_EQ(header.error().field, each.field);

@@ -31,7 +31,7 @@ ValidatorSet nodes_with(std::size_t changed) {
 Result<EpochSets> walk_links(const std::vector<v1::EpochLink>& links) {
   v1::EpochChain chain;
   for (const v1::EpochLink& link : links) *chain.add_links() = link;
-  return walk_epochs(test::sample_network(), serialize_canonical(chain));
+  return verify_epoch_chain(test::sample_network(), serialize_canonical(chain));
 }
 
 const test::SampleRecovery kValidRecovery{.voters = nodes_with(0), .next = nodes_with(2)};

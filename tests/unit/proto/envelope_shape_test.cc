@@ -15,7 +15,7 @@ namespace kimberlite {
 namespace {
 
 /// A change that makes a valid event invalid: either fields in protobuf's text format, or the name of a field to clear.
-struct Wrong {
+struct InvalidChange {
   std::string change;
   Reason reason;
   std::string field;  ///< the expected path in the error, relative to the event's message
@@ -41,7 +41,7 @@ google::protobuf::Message& content_of(v1::Event& event) {
       &event, reflection.GetOneofFieldDescriptor(event, event.GetDescriptor()->FindOneofByName("kind")));
 }
 
-void expect_wrong(const v1::Event& event, Reason reason, const std::string& field) {
+void expect_shape_error(const v1::Event& event, Reason reason, const std::string& field) {
   const Result<void> shape = shape_of(event);
   ASSERT_FALSE(shape.has_value()) << field << " " << event.ShortDebugString();
   EXPECT_EQ(shape.error().reason, reason) << shape.error().to_string();
@@ -49,25 +49,25 @@ void expect_wrong(const v1::Event& event, Reason reason, const std::string& fiel
 }
 
 /// Applies each change to the valid sample of this kind, and checks the resulting error.
-void expect_each(v1::Event::KindCase kind, const std::vector<Wrong>& cases) {
-  const v1::Event sound = sample_of(kind);
-  ASSERT_TRUE(shape_of(sound).has_value());
+void expect_each(v1::Event::KindCase kind, const std::vector<InvalidChange>& cases) {
+  const v1::Event valid = sample_of(kind);
+  ASSERT_TRUE(shape_of(valid).has_value());
   const std::string name = v1::Event::descriptor()->FindFieldByNumber(kind)->name();
-  for (const Wrong& each : cases) {
-    v1::Event event = sound;
+  for (const InvalidChange& each : cases) {
+    v1::Event event = valid;
     google::protobuf::Message& content = content_of(event);
     if (const auto* cleared = content.GetDescriptor()->FindFieldByName(each.change))
       content.GetReflection()->ClearField(&content, cleared);
     else
       ASSERT_TRUE(google::protobuf::TextFormat::MergeFromString(each.change, &content)) << each.change;
-    expect_wrong(event, each.reason, name + "." + each.field);
+    expect_shape_error(event, each.reason, name + "." + each.field);
   }
 }
 
 TEST(EnvelopeShape, FieldsOfTheEnvelope) {
-  const auto refusal = [](const std::function<void(v1::Envelope&)>& spoil) {
+  const auto refusal = [](const std::function<void(v1::Envelope&)>& corrupt) {
     v1::Envelope envelope = test::sample_envelope();
-    spoil(envelope);
+    corrupt(envelope);
     const Result<void> shape = check_envelope_shape(envelope);
     EXPECT_FALSE(shape.has_value());
     return shape ? "" : std::string(reason_name(shape.error().reason)) + " " + shape.error().field;
@@ -95,8 +95,8 @@ TEST(EnvelopeShape, AcceptsObserverAndOtherPartyCodes) {
 }
 
 TEST(EnvelopeShape, CertificateNumbersOfEveryEventThatHasOne) {
-  for (const v1::Event& sound : test::sample_events()) {
-    v1::Event event = sound;
+  for (const v1::Event& valid : test::sample_events()) {
+    v1::Event event = valid;
     google::protobuf::Message& content = content_of(event);
     const auto* number = content.GetDescriptor()->FindFieldByName("number");
     if (number == nullptr) continue;
@@ -104,7 +104,7 @@ TEST(EnvelopeShape, CertificateNumbersOfEveryEventThatHasOne) {
                               "BW-000260A", "BW-0002601 ", "BW-T000017", "\xc3\x89W-002601"}) {
       content.GetReflection()->SetString(&content, number, wrong);
       const std::string name = v1::Event::descriptor()->FindFieldByNumber(event.kind_case())->name();
-      expect_wrong(event, Reason::MALFORMED_NUMBER, name + ".number");
+      expect_shape_error(event, Reason::MALFORMED_NUMBER, name + ".number");
       content.GetReflection()->SetString(&content, number, "");
       EXPECT_EQ(shape_of(event).error().reason, Reason::MISSING_FIELD);
     }
@@ -130,10 +130,10 @@ TEST(EnvelopeShape, CertificateIssue) {
                {R"(private_digest: "x")", Reason::MALFORMED, "private_digest"}});
   v1::Event event = test::sample_issue();
   event.mutable_certificate_issue()->mutable_hs_lines(0)->set_code("7102.31");
-  expect_wrong(event, Reason::FIELD_OUT_OF_RANGE, "certificate_issue.hs_lines[0].code");
+  expect_shape_error(event, Reason::FIELD_OUT_OF_RANGE, "certificate_issue.hs_lines[0].code");
   event = test::sample_issue();
   event.mutable_certificate_issue()->mutable_sources(0)->set_number("open lot");
-  expect_wrong(event, Reason::MALFORMED_NUMBER, "certificate_issue.sources[0].number");
+  expect_shape_error(event, Reason::MALFORMED_NUMBER, "certificate_issue.sources[0].number");
 }
 
 TEST(EnvelopeShape, OptionalFieldsMayBeAbsent) {
@@ -218,10 +218,10 @@ TEST(EnvelopeShape, EvidenceIsTwoVotesOrTwoCheckpoints) {
   v1::Event event = sample_of(v1::Event::kEvidenceReport);
   v1::EvidencePair& pair = *event.mutable_evidence_report()->mutable_pair();
   pair.clear_second();
-  expect_wrong(event, Reason::FIELD_OUT_OF_RANGE, "evidence_report.pair");
+  expect_shape_error(event, Reason::FIELD_OUT_OF_RANGE, "evidence_report.pair");
   pair.clear_first();
   pair.mutable_first_checkpoint();
-  expect_wrong(event, Reason::FIELD_OUT_OF_RANGE, "evidence_report.pair");
+  expect_shape_error(event, Reason::FIELD_OUT_OF_RANGE, "evidence_report.pair");
 }
 
 TEST(EnvelopeShape, ShippingAndReceipts) {

@@ -12,17 +12,17 @@ namespace {
 
 // Signs any payload, even an invalid one.
 std::string sign_payload(const std::string& payload, const SecretKey& key = test::sample_key(1)) {
-  v1::SignedEnvelope outside;
-  outside.set_payload(payload);
-  outside.set_public_key(std::string(key.public_key().view()));
-  outside.set_signature(std::string(key.sign_tagged(kEnvelopeSignatureTag, payload).view()));
-  return serialize_canonical(outside);
+  v1::SignedEnvelope signed_envelope;
+  signed_envelope.set_payload(payload);
+  signed_envelope.set_public_key(std::string(key.public_key().view()));
+  signed_envelope.set_signature(std::string(key.sign_tagged(kEnvelopeSignatureTag, payload).view()));
+  return serialize_canonical(signed_envelope);
 }
 
-v1::SignedEnvelope sample_outside() {
-  v1::SignedEnvelope outside;
-  outside.ParseFromString(sign_envelope(test::sample_envelope(), test::sample_key(1)));
-  return outside;
+v1::SignedEnvelope sample_signed_envelope() {
+  v1::SignedEnvelope signed_envelope;
+  signed_envelope.ParseFromString(sign_envelope(test::sample_envelope(), test::sample_key(1)));
+  return signed_envelope;
 }
 
 void expect_refused(const std::string& bytes, Reason reason, const std::string& field) {
@@ -78,43 +78,43 @@ TEST(Envelope, AnyChangeOfAByteIsRefused) {
 }
 
 TEST(Envelope, UnverifiedOpeningLeavesTheSignatureToTheCaller) {
-  v1::SignedEnvelope outside = sample_outside();
-  const auto good = test::must(open_envelope_unverified(serialize_canonical(outside), test::sample_chain_id()));
+  v1::SignedEnvelope signed_envelope = sample_signed_envelope();
+  const auto good = test::must(open_envelope_unverified(serialize_canonical(signed_envelope), test::sample_chain_id()));
   EXPECT_TRUE(open_envelope((*good)->signed_bytes(), test::sample_chain_id()));
-  outside.set_signature(std::string(64, 'x'));
-  const auto bad = test::must(open_envelope_unverified(serialize_canonical(outside), test::sample_chain_id()));
+  signed_envelope.set_signature(std::string(64, 'x'));
+  const auto bad = test::must(open_envelope_unverified(serialize_canonical(signed_envelope), test::sample_chain_id()));
   EXPECT_FALSE(open_envelope((*bad)->signed_bytes(), test::sample_chain_id()));
   EXPECT_NE((*bad)->id(), (*good)->id()) << "of other bytes";
 }
 
 TEST(Envelope, SignatureOverOtherBytesOrByAnotherKey) {
-  v1::SignedEnvelope outside = sample_outside();
-  outside.set_signature(std::string(test::sample_key(1).sign(outside.payload()).view()));
-  expect_refused(serialize_canonical(outside), Reason::BAD_SIGNATURE, "signature");  // without the tag
-  outside = sample_outside();
-  outside.set_public_key(test::sample_public_key(2));
-  expect_refused(serialize_canonical(outside), Reason::BAD_SIGNATURE, "signature");
-  outside = sample_outside();
+  v1::SignedEnvelope signed_envelope = sample_signed_envelope();
+  signed_envelope.set_signature(std::string(test::sample_key(1).sign(signed_envelope.payload()).view()));
+  expect_refused(serialize_canonical(signed_envelope), Reason::BAD_SIGNATURE, "signature");  // without the tag
+  signed_envelope = sample_signed_envelope();
+  signed_envelope.set_public_key(test::sample_public_key(2));
+  expect_refused(serialize_canonical(signed_envelope), Reason::BAD_SIGNATURE, "signature");
+  signed_envelope = sample_signed_envelope();
   v1::Envelope other = test::sample_envelope();
   other.set_nonce("fedcba9876543210");
-  outside.set_payload(serialize_canonical(other));
-  expect_refused(serialize_canonical(outside), Reason::BAD_SIGNATURE, "signature");
+  signed_envelope.set_payload(serialize_canonical(other));
+  expect_refused(serialize_canonical(signed_envelope), Reason::BAD_SIGNATURE, "signature");
 }
 
 TEST(Envelope, RejectsSignedEnvelopeFieldsOfWrongLength) {
-  v1::SignedEnvelope outside = sample_outside();
-  outside.clear_payload();
-  expect_refused(serialize_canonical(outside), Reason::MISSING_FIELD, "payload");
-  outside = sample_outside();
-  outside.clear_public_key();
-  expect_refused(serialize_canonical(outside), Reason::MISSING_FIELD, "public_key");
-  outside.set_public_key(std::string(31, 'x'));
-  expect_refused(serialize_canonical(outside), Reason::MALFORMED, "public_key");
-  outside = sample_outside();
-  outside.clear_signature();
-  expect_refused(serialize_canonical(outside), Reason::MISSING_FIELD, "signature");
-  outside.set_signature(std::string(65, 'x'));
-  expect_refused(serialize_canonical(outside), Reason::MALFORMED, "signature");
+  v1::SignedEnvelope signed_envelope = sample_signed_envelope();
+  signed_envelope.clear_payload();
+  expect_refused(serialize_canonical(signed_envelope), Reason::MISSING_FIELD, "payload");
+  signed_envelope = sample_signed_envelope();
+  signed_envelope.clear_public_key();
+  expect_refused(serialize_canonical(signed_envelope), Reason::MISSING_FIELD, "public_key");
+  signed_envelope.set_public_key(std::string(31, 'x'));
+  expect_refused(serialize_canonical(signed_envelope), Reason::MALFORMED, "public_key");
+  signed_envelope = sample_signed_envelope();
+  signed_envelope.clear_signature();
+  expect_refused(serialize_canonical(signed_envelope), Reason::MISSING_FIELD, "signature");
+  signed_envelope.set_signature(std::string(65, 'x'));
+  expect_refused(serialize_canonical(signed_envelope), Reason::MALFORMED, "signature");
 }
 
 TEST(Envelope, RejectsOtherNetwork) {
@@ -127,9 +127,9 @@ TEST(Envelope, RejectsOtherNetwork) {
 
 TEST(Envelope, RejectsUnknownFieldsAtEveryLevel) {
   expect_refused(sign_payload("\x7a\x01x"), Reason::UNKNOWN_FIELD, "15");
-  v1::SignedEnvelope outside = sample_outside();
-  outside.GetReflection()->MutableUnknownFields(&outside)->AddVarint(4, 1);
-  expect_refused(serialize_canonical(outside), Reason::UNKNOWN_FIELD, "4");
+  v1::SignedEnvelope signed_envelope = sample_signed_envelope();
+  signed_envelope.GetReflection()->MutableUnknownFields(&signed_envelope)->AddVarint(4, 1);
+  expect_refused(serialize_canonical(signed_envelope), Reason::UNKNOWN_FIELD, "4");
   v1::Envelope envelope = test::sample_envelope();
   v1::CertificateIssue& issue = *envelope.mutable_events(0)->mutable_certificate_issue();
   issue.GetReflection()->MutableUnknownFields(&issue)->AddVarint(99, 1);

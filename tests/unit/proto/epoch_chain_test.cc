@@ -95,29 +95,29 @@ v1::EpochChain chain_of(std::uint64_t links) {
 }
 
 Result<EpochSets> walk(const v1::EpochChain& chain) {
-  return walk_epochs(document(), serialize_canonical(chain));
+  return verify_epoch_chain(document(), serialize_canonical(chain));
 }
 
 TEST(EpochChain, EmptyChainYieldsOnlyTheGenesisSet) {
   const auto known = test::must(walk({}));
   EXPECT_EQ(known->sets.size(), 1U);
-  EXPECT_EQ(known->of(Epoch{2}), nullptr);
-  EXPECT_EQ(known->of(Epoch{0}), nullptr);
+  EXPECT_EQ(known->for_epoch(Epoch{2}), nullptr);
+  EXPECT_EQ(known->for_epoch(Epoch{0}), nullptr);
 }
 
 TEST(EpochChain, ThreeLinksLeadToTheFourthSet) {
   const auto known = test::must(walk(chain_of(3)));
   ASSERT_EQ(known->sets.size(), 4U);
-  EXPECT_EQ(known->of(Epoch{4})->digest(), set_of(4).digest());
+  EXPECT_EQ(known->for_epoch(Epoch{4})->digest(), set_of(4).digest());
 }
 
 TEST(EpochChain, APrefixIsSignedByTheSetOfItsNewestBlock) {
   const auto known = walk(chain_of(2));  // epochs end at 105 and 205 leaves
   ASSERT_TRUE(known);
   const auto epoch_signing = [&](std::uint64_t size) {
-    return known->signing(LogSize{size}).digest() == set_of(1).digest()   ? 1
-           : known->signing(LogSize{size}).digest() == set_of(2).digest() ? 2
-                                                                          : 3;
+    return known->checkpoint_signers(LogSize{size}).digest() == set_of(1).digest()   ? 1
+           : known->checkpoint_signers(LogSize{size}).digest() == set_of(2).digest() ? 2
+                                                                                     : 3;
   };
   EXPECT_EQ(epoch_signing(105), 1);
   EXPECT_EQ(epoch_signing(106), 2);
@@ -125,9 +125,9 @@ TEST(EpochChain, APrefixIsSignedByTheSetOfItsNewestBlock) {
   EXPECT_EQ(epoch_signing(206), 3);
 }
 
-struct Spoiled {
+struct CorruptedLink {
   std::string name;
-  std::function<void(v1::EpochLink&)> spoil;
+  std::function<void(v1::EpochLink&)> corrupt;
   Reason reason;
   std::string field;
 };
@@ -143,7 +143,7 @@ std::function<void(v1::EpochLink&)> record(const std::function<void(BlockHeader&
 }
 
 TEST(EpochChain, EveryAlterationOfALinkIsRefused) {
-  const std::vector<Spoiled> cases{
+  const std::vector<CorruptedLink> cases{
       {"record cut", [](auto& l) { l.mutable_record_leaf()->pop_back(); }, Reason::MALFORMED, ".record_leaf"},
       {"network", record([](auto& h) { h.chain_id = sha256("other"); }), Reason::WRONG_NETWORK, ".record_leaf"},
       {"epoch", record([](auto& h) { h.epoch = Epoch{3}; }), Reason::PROOF_INVALID, ".record_leaf"},
@@ -175,9 +175,9 @@ TEST(EpochChain, EveryAlterationOfALinkIsRefused) {
        Reason::MALFORMED, ".validators"},
       {"a short key", [](auto& l) { l.mutable_validators(1)->set_node_key("x"); }, Reason::MALFORMED, ".validators"},
   };
-  for (const Spoiled& each : cases) {
+  for (const CorruptedLink& each : cases) {
     v1::EpochChain chain = chain_of(3);
-    each.spoil(*chain.mutable_links(1));
+    each.corrupt(*chain.mutable_links(1));
     const Error error = test::error_of(walk(chain));
     EXPECT_EQ(error.reason, each.reason) << each.name << ": " << error.to_string();
     EXPECT_EQ(error.field, "epochs[1]" + each.field) << each.name;
@@ -193,7 +193,8 @@ TEST(EpochChain, RejectsChainWithMissingLink) {
 
 TEST(EpochChain, AnUnknownFieldIsRefused) {
   EXPECT_EQ(
-      test::error_of(walk_epochs(document(), serialize_canonical(chain_of(1)) + std::string("\x7a\x01x", 3))).reason,
+      test::error_of(verify_epoch_chain(document(), serialize_canonical(chain_of(1)) + std::string("\x7a\x01x", 3)))
+          .reason,
       Reason::UNKNOWN_FIELD);
 }
 

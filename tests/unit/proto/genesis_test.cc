@@ -14,9 +14,9 @@ namespace {
 using ::testing::HasSubstr;
 
 // Corrupts the sample genesis document, and returns the resulting error message.
-std::string faults_after(const std::function<void(v1::Genesis&)>& spoil) {
+std::string faults_after(const std::function<void(v1::Genesis&)>& corrupt) {
   v1::Genesis genesis = test::sample_genesis();
-  spoil(genesis);
+  corrupt(genesis);
   const Result<GenesisDocument> document = parse_genesis(format_genesis(genesis));
   EXPECT_FALSE(document.has_value());
   if (document) return "";
@@ -152,7 +152,7 @@ TEST(Genesis, OnlyReplayNetworksHaveAClockKey) {
 
 TEST(Genesis, KeysAreDistinctOverAllKinds) {
   const std::string root = test::sample_genesis().participants(0).root_key();
-  const std::function<void(v1::Genesis&)> spoils[] = {
+  const std::function<void(v1::Genesis&)> corruptions[] = {
       [&](auto& g) { g.set_clock_key(root); },
       [&](auto& g) { g.set_sanctions_key(root); },
       [&](auto& g) { g.mutable_participants(1)->set_root_key(root); },
@@ -160,12 +160,12 @@ TEST(Genesis, KeysAreDistinctOverAllKinds) {
       [&](auto& g) { g.mutable_participants(1)->mutable_bodies(0)->set_public_key(root); },
       [&](auto& g) { g.mutable_participants(1)->mutable_traders(0)->set_public_key(root); },
       [&](auto& g) { g.mutable_observers(0)->set_public_key(root); }};
-  for (const auto& spoil : spoils) EXPECT_THAT(faults_after(spoil), HasSubstr("is also"));
+  for (const auto& corrupt : corruptions) EXPECT_THAT(faults_after(corrupt), HasSubstr("is also"));
 }
 
 TEST(Genesis, Participants) {
-  const auto first = [](auto spoil) {
-    return faults_after([spoil](v1::Genesis& genesis) { spoil(*genesis.mutable_participants(0)); });
+  const auto first = [](auto corrupt) {
+    return faults_after([corrupt](v1::Genesis& genesis) { corrupt(*genesis.mutable_participants(0)); });
   };
   EXPECT_THAT(first([](auto& p) { p.set_code("BW"); }), HasSubstr("'BW' appears twice"));
   EXPECT_THAT(first([](auto& p) { p.clear_name(); }), HasSubstr("participants[0].name"));

@@ -24,9 +24,9 @@ CompactRange range_of(const Leaves& leaves, std::size_t size) {
 }
 
 // Reads nodes that a compact range completed, as storage does: fast, unlike the naive reader.
-class KeptNodes {
+class StoredNodes {
  public:
-  explicit KeptNodes(const Leaves& leaves) {
+  explicit StoredNodes(const Leaves& leaves) {
     CompactRange range;
     for (const std::string& leaf : leaves) {
       range.append(leaf_hash(leaf), [this](unsigned level, std::uint64_t index, const Digest& hash) {
@@ -83,7 +83,7 @@ TEST(MerkleLog, PublishedRoots) {
 
 TEST(MerkleLog, PublishedProofs) {
   const PublishedVectors vectors = published();
-  const KeptNodes nodes(vectors.leaves);
+  const StoredNodes nodes(vectors.leaves);
   ASSERT_EQ(vectors.proofs.size(), 8U);
   for (const auto& line : vectors.proofs) {
     const std::uint64_t first = std::stoull(line[1]);
@@ -120,7 +120,7 @@ TEST(MerkleLog, PublishedProbesOfVerifiers) {
 
 TEST(MerkleLog, CompactRangeAndStoredNodesGiveTheNaiveRoot) {
   const Leaves leaves = test::numbered_leaves(kSizes);
-  const KeptNodes nodes(leaves);
+  const StoredNodes nodes(leaves);
   CompactRange range;
   for (std::size_t size = 0; size <= kSizes; ++size) {
     const Digest expected = test::naive_root(leaves, 0, size);
@@ -135,7 +135,7 @@ TEST(MerkleLog, CompactRangeAndStoredNodesGiveTheNaiveRoot) {
 
 TEST(MerkleLog, EveryInclusionProofIsTheNaiveOneAndVerifies) {
   const Leaves leaves = test::numbered_leaves(kSizes);
-  const KeptNodes nodes(leaves);
+  const StoredNodes nodes(leaves);
   for (std::size_t size = 1; size <= kSizes; ++size) {
     const Digest root = test::naive_root(leaves, 0, size);
     for (std::size_t index = 0; index < size; ++index) {
@@ -149,7 +149,7 @@ TEST(MerkleLog, EveryInclusionProofIsTheNaiveOneAndVerifies) {
 
 TEST(MerkleLog, EveryConsistencyProofIsTheNaiveOneAndVerifies) {
   const Leaves leaves = test::numbered_leaves(kSizes);
-  const KeptNodes nodes(leaves);
+  const StoredNodes nodes(leaves);
   std::vector<Digest> roots;
   for (std::size_t size = 0; size <= kSizes; ++size) roots.push_back(range_of(leaves, size).root());
   for (std::size_t size = 1; size <= kSizes; ++size) {
@@ -164,7 +164,7 @@ TEST(MerkleLog, EveryConsistencyProofIsTheNaiveOneAndVerifies) {
 
 TEST(MerkleLog, EveryFlippedBitOfAProofIsRefused) {
   const Leaves leaves = test::numbered_leaves(13);
-  const KeptNodes nodes(leaves);
+  const StoredNodes nodes(leaves);
   const Digest root = test::naive_root(leaves, 0, 13);
   const Digest old_root = test::naive_root(leaves, 0, 6);
   const std::vector<Digest> inclusion = *inclusion_proof(LogIndex{5}, LogSize{13}, nodes.reader());
@@ -189,7 +189,7 @@ TEST(MerkleLog, EveryFlippedBitOfAProofIsRefused) {
 
 TEST(MerkleLog, RejectsProofsOfWrongLength) {
   const Leaves leaves = test::numbered_leaves(13);
-  const KeptNodes nodes(leaves);
+  const StoredNodes nodes(leaves);
   const Digest root = test::naive_root(leaves, 0, 13);
   const Digest old_root = test::naive_root(leaves, 0, 6);
   for (const bool longer : {false, true}) {
@@ -262,7 +262,7 @@ TEST(MerkleLog, ProofsOfAHugeLogReadFewNodes) {
 
 TEST(MerkleLog, RandomProofsOfALargerLog) {
   const Leaves leaves = test::numbered_leaves(3'000);
-  const KeptNodes nodes(leaves);
+  const StoredNodes nodes(leaves);
   EXPECT_TRUE(rc::check("inclusion and consistency hold for the right leaf only", [&] {
     const auto size = *rc::gen::inRange<std::size_t>(1, leaves.size() + 1);
     const auto index = *rc::gen::inRange<std::size_t>(0, size);

@@ -34,18 +34,18 @@ TEST(Printable, EscapesInvalidUtf8) {
 TEST(Printable, DetectsInvisibleCharacters) {
   for (const char* text :
        {"", "BW-0000001", "Việt Nam", "Ботсвана", "钻石", "می\u200cخواهم", "क्\u200dष", "a b", "☂\uFE0F"})
-    EXPECT_TRUE(is_seen(text)) << text;
+    EXPECT_TRUE(is_fully_visible(text)) << text;
   for (const char* text : {" ", "\u3000", "a\u200b", "a\u00ad", "\u3164", "\u2800", "a\U000E0041", "a\uFFFF", "a\u202e",
                            "a\nb", "e\u0301\u0301\u0301\u0301\u0301", "\xff"})
-    EXPECT_FALSE(is_seen(text)) << printable(text);
+    EXPECT_FALSE(is_fully_visible(text)) << printable(text);
 }
 
 // Protobuf rejects text that is not UTF-8, so an error whose excerpt split a character would not reach the client.
 TEST(Printable, AnExcerptEndsBetweenTwoCharacters) {
-  EXPECT_EQ(beginning_of("Côte", 2), "C");
-  EXPECT_EQ(beginning_of("Côte", 3), "Cô");
-  EXPECT_EQ(beginning_of("Côte", 5), "Côte");
-  EXPECT_EQ(beginning_of("\xff\xff\xff", 2), "\xff\xff");
+  EXPECT_EQ(utf8_prefix("Côte", 2), "C");
+  EXPECT_EQ(utf8_prefix("Côte", 3), "Cô");
+  EXPECT_EQ(utf8_prefix("Côte", 5), "Côte");
+  EXPECT_EQ(utf8_prefix("\xff\xff\xff", 2), "\xff\xff");
   for (std::size_t before = 36; before < 41; ++before)
     EXPECT_TRUE(is_utf8(quoted_excerpt(std::string(before, 'x') + "钻石"))) << before;
   EXPECT_EQ(quoted_excerpt("\x1b[2J"), "'\\u001B[2J'");

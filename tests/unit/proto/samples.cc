@@ -77,7 +77,7 @@ GenesisDocument sample_genesis_document() {
 }
 
 std::string sample_checkpoint_note(const Checkpoint& checkpoint, const std::vector<unsigned char>& signers) {
-  std::vector<CheckpointSigned> signatures;
+  std::vector<KeyAndSignature> signatures;
   for (const unsigned char signer : signers) {
     const SecretKey key = sample_key(signer);
     signatures.push_back({key.public_key(), sign_checkpoint(checkpoint, key)});

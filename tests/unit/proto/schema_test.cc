@@ -59,8 +59,8 @@ TEST(Schema, EveryRecordHasAUniqueKeyPrefix) {
   std::set<std::string_view> prefixes;
   for (const RecordKind& kind : record_kinds()) {
     EXPECT_TRUE(prefixes.insert(kind.prefix).second) << kind.prefix;
-    EXPECT_EQ(kind.own.empty(), !kind.prefix.ends_with('/')) << kind.prefix;
-    EXPECT_EQ(record_kind_of_key(std::string(kind.prefix) + (kind.own.empty() ? "" : "X")), &kind);
+    EXPECT_EQ(kind.key_suffix.empty(), !kind.prefix.ends_with('/')) << kind.prefix;
+    EXPECT_EQ(record_kind_of_key(std::string(kind.prefix) + (kind.key_suffix.empty() ? "" : "X")), &kind);
   }
   EXPECT_EQ(record_kind_of_key("networks"), nullptr);
 }
@@ -68,11 +68,11 @@ TEST(Schema, EveryRecordHasAUniqueKeyPrefix) {
 TEST(Schema, EventsReferToKnownRecordKinds) {
   for (const EventKind& kind : event_kinds()) {
     const Message& empty = *google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind.type);
-    const std::string key = needed_record({.kind = &kind, .message = &empty, .unpacked = nullptr});
+    const std::string key = required_record_key({.kind = &kind, .message = &empty, .unpacked = nullptr});
     EXPECT_EQ(key.empty(), kind.option->on().empty()) << kind.name;
     EXPECT_TRUE(key.empty() || record_kind_of_key(key) != nullptr) << kind.name << " needs " << key;
   }
-  EXPECT_EQ(needed_record(*open_event(test::sample_events()[14])), "certificate/BW-0002601");
+  EXPECT_EQ(required_record_key(*open_event(test::sample_events()[14])), "certificate/BW-0002601");
 }
 
 TEST(Schema, EnumValueNames) {
@@ -105,8 +105,8 @@ TEST(Event, HasExactlyOneEncoding) {
   EXPECT_EQ(event_name(event), "motion.support");
   EXPECT_EQ(open_event(event)->message->SerializeAsString(), support.SerializeAsString());
 
-  const auto refused = [](const v1::Event& spoilt) {
-    const auto content = open_event(spoilt);
+  const auto refused = [](const v1::Event& corrupted) {
+    const auto content = open_event(corrupted);
     return content ? std::string("opened")
                    : std::string(reason_name(content.error().reason)) + " " + content.error().field;
   };
@@ -132,7 +132,7 @@ TEST(Event, RequiresRulesVersionOfItsNewestField) {
 }
 
 // Sets the field to a value that is invalid for every form except SET.
-void spoil(Message& message, const FieldDescriptor& field) {
+void corrupt(Message& message, const FieldDescriptor& field) {
   const auto& reflection = *message.GetReflection();
   const std::string text = "no form: /";
   if (field.is_repeated() && field.message_type() == nullptr)
@@ -163,7 +163,7 @@ TEST(Forms, EveryDeclaredFormIsEnforced) {
       message->GetReflection()->ClearField(message.get(), &field);
       EXPECT_EQ(fault_of(*message), option.optional() ? "" : field.name()) << field.full_name();
       if (option.form() == Form::SET) continue;
-      spoil(*message, field);
+      corrupt(*message, field);
       EXPECT_TRUE(fault_of(*message).starts_with(field.name())) << field.full_name();
       ++checked;
     }

@@ -130,7 +130,7 @@ TEST(StateProof, FormatAndKeyAreRequired) {
 
 // A way to corrupt a proof, with the reason and the proof step that the error must name.
 struct BrokenLink {
-  std::function<void(v1::StateProof&)> spoil;
+  std::function<void(v1::StateProof&)> corrupt;
   Reason reason;
   std::string link;
 };
@@ -153,7 +153,7 @@ TEST(StateProof, ErrorNamesTheFailedStep) {
   };
   for (const BrokenLink& each : cases) {
     v1::StateProof proof = make_proof();
-    each.spoil(proof);
+    each.corrupt(proof);
     const Error error = refusal(proof);
     EXPECT_EQ(error.reason, each.reason) << error.to_string();
     EXPECT_EQ(error.field, each.link) << error.to_string();

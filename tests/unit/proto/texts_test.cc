@@ -21,9 +21,9 @@ namespace {
 namespace json = boost::json;
 
 json::value number_meaning(const std::string& text) {
-  const auto [number, meant] = typed_number(text);
-  if (!meant.empty() && !number.empty()) return json::object{{"number", number}, {"meant", meant}};
-  if (!meant.empty()) return json::object{{"meant", meant}};
+  const auto [number, suggestion] = parse_typed_number(text);
+  if (!suggestion.empty() && !number.empty()) return json::object{{"number", number}, {"meant", suggestion}};
+  if (!suggestion.empty()) return json::object{{"meant", suggestion}};
   return number.empty() ? json::value() : json::value(number);
 }
 

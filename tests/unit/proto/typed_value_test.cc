@@ -15,18 +15,18 @@ namespace kimberlite {
 namespace {
 
 TEST(TypedValue, ErrorNamesTheProblemAndTheFix) {
-  const auto says = [](const auto& read, std::string_view why) {
+  const auto expect_error = [](const auto& read, std::string_view why) {
     ASSERT_FALSE(read);
     EXPECT_THAT(read.error().message, ::testing::HasSubstr(why));
   };
-  says(typed_amount("1,234"), "'1,234' may mean 1234 or 1.234: write it with two decimals, such as 1234.00");
-  says(typed_amount("0.1234"), "'0.1234' has 4 decimals: hundredths are the smallest");
-  says(typed_amount("-5"), "is below zero");
-  says(typed_day("01/02/2007"), "may mean 2007-02-01 or 2007-01-02: write one of them");
-  says(typed_day("31/01/07"), "write it as 2007-01-31");
-  says(plain_count("2.000"), "may mean 2 or 2000");
-  says(typed_list("101,102"), "put semicolons between them");
-  says(typed_list("1.23457E+11"), "format its column as text");
+  expect_error(typed_amount("1,234"), "'1,234' may mean 1234 or 1.234: write it with two decimals, such as 1234.00");
+  expect_error(typed_amount("0.1234"), "'0.1234' has 4 decimals: hundredths are the smallest");
+  expect_error(typed_amount("-5"), "is below zero");
+  expect_error(typed_day("01/02/2007"), "may mean 2007-02-01 or 2007-01-02: write one of them");
+  expect_error(typed_day("31/01/07"), "write it as 2007-01-31");
+  expect_error(plain_count("2.000"), "may mean 2 or 2000");
+  expect_error(typed_list("101,102"), "put semicolons between them");
+  expect_error(typed_list("1.23457E+11"), "format its column as text");
 }
 
 TEST(TypedValue, NormalizesCodesByFieldForm) {

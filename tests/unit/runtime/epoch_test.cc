@@ -142,7 +142,7 @@ TEST_F(EpochTest, EpochLinksProveTheCurrentValidatorsFromGenesis) {
   v1::EpochChain chain;
   for (Epoch epoch{1}; const auto link = state->epoch_link(epoch); ++epoch.value)
     ASSERT_TRUE(chain.add_links()->ParseFromString(*link));
-  const auto known = walk_epochs(network_.genesis(), chain.SerializeAsString());
+  const auto known = verify_epoch_chain(network_.genesis(), chain.SerializeAsString());
   ASSERT_TRUE(known) << known.error().to_string();
   ASSERT_EQ(known->sets.size(), 3U);
   EXPECT_EQ(known->sets.back().digest(), validators_of(network_.genesis(), *state, Epoch{3}).digest());

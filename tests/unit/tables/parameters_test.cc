@@ -57,8 +57,8 @@ TEST(ParametersNow, MatchTheLedgerRules) {
 
   for (const ParameterRange& range : parameter_ranges()) {
     if (parameter_since(range.name) > ledger::kDefaultRulesVersion) continue;
-    change(played.world, range.name, range.most, 100);
-    change(played.world, range.name, range.least, 120);
+    change(played.world, range.name, range.maximum, 100);
+    change(played.world, range.name, range.minimum, 120);
   }
   // This change is adopted last, so it overrides an earlier change even if that one takes effect later.
   change(played.world, "validity_days", 7, 110);
