@@ -102,7 +102,7 @@ std::string describe_unknown_word(const CLI::App& command, const std::string& wo
     for (const CLI::App* each : command.get_subcommands([](const CLI::App*) { return true; }))
       names.insert(each->get_name());
   }
-  const std::string meant = nearest(typed, names);
+  const std::string meant = nearest_name(typed, names);
   return std::string("there is no ") + (is_option ? "option" : "command") + " \"" + typed + "\"" +
          (meant.empty() ? "" : ": did you mean " + meant + "?");
 }

@@ -51,7 +51,7 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
   }
   if (verdict.refusal) {
     const Reason reason = reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST);
-    return context.report(Error{reason, typed_field(verdict.refusal->field), verdict.refusal->message},
+    return context.report(Error{reason, json_field_path(verdict.refusal->field), verdict.refusal->message},
                           ExitCode::kRefused);
   }
   if (dry_run) {

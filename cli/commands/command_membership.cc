@@ -35,7 +35,7 @@ Result<void> for_each_parsed_record(const Context& context, const ClientConfig& 
 /// Returns the last millisecond of `day`, or the current ledger time if `day` is empty.
 Result<TimeMs> requested_time(const Context& context, const ClientConfig& config, const std::string& day) {
   if (!day.empty()) {
-    const auto parsed = typed_day(day);
+    const auto parsed = parse_typed_date(day);
     if (!parsed) return fail(parsed.error().reason, "--on", parsed.error().message);
     return TimeMs{(*parsed + 1) * kDayMs - 1};
   }

@@ -40,7 +40,7 @@ struct NewOptions {
 Result<NetworkTemplate> wanted_network(const NewOptions& options) {
   if (options.template_file.empty()) {
     if (options.begin.empty()) return simple_network(options.nodes, options.clock);
-    const auto day = typed_day(options.begin);
+    const auto day = parse_typed_date(options.begin);
     if (!day) return fail(day.error().reason, "--begin", day.error().message);
     if (options.clock != "replay")
       return fail(Reason::BAD_REQUEST, "--begin", "the wall clock shows today; give --clock replay as well");

@@ -156,7 +156,7 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
     TRY_ASSIGN(const auto certificate, completion_.certificate(party, event.receipt_acknowledge().number()));
     holder = certificate.importer_trader();
   }
-  if (const std::string notice = state_countries(participant_names(genesis_), event); !notice.empty())
+  if (const std::string notice = normalize_countries(participant_names(genesis_), event); !notice.empty())
     context_.err << notice << '\n';
   const auto signer = choice_.choose(party, event, event_name(event) == "node.ready" ? key_file_ : holder);
   if (!signer) return std::unexpected(explain_missing_key(party, signer.error()));
@@ -310,7 +310,7 @@ void EventSubmission::apply_send_options(const EventArguments& arguments) {
 
 Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments arguments) {
   apply_send_options(arguments);
-  arguments.first = plain_code(field_option(*verb.first), arguments.first);
+  arguments.first = normalize_code(field_option(*verb.first), arguments.first);
   from_motion_or_offer_ = !arguments.offer.empty();
   if (!arguments.offer.empty()) TRY(fill_from_offer(arguments.offer, arguments));
   const bool is_number = field_option(*verb.first).form() == v1::FieldOption::CERTIFICATE_NUMBER;

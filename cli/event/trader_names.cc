@@ -37,7 +37,7 @@ std::string describe_unknown_trader(const ClientConfig& config, std::int64_t tim
   if (trader.empty()) return {};
   const std::set<std::string> names = traders_of(config, timeout_ms, participant);
   if (names.empty() || names.contains(trader)) return {};
-  const std::string meant = nearest(trader, names);
+  const std::string meant = nearest_name(trader, names);
   return participant + " has registered no trader " + trader + (meant.empty() ? "" : "; the nearest name is " + meant);
 }
 

@@ -18,7 +18,7 @@ LineResult result_of(const registers::ImportLine& line, const Error& fault) {
           .action = line.action,
           .outcome = LineOutcome::kRefused,
           .reason = std::string(reason_name(fault.reason)),
-          .field = typed_field(fault.field),
+          .field = json_field_path(fault.field),
           .message = fault.message,
           .differs = true};
 }

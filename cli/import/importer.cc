@@ -133,7 +133,7 @@ LineResult Importer::result_without_sending(const registers::ImportLine& line) c
   if (line.fault) {
     result.outcome = LineOutcome::kRefused;
     result.reason = reason_name(line.fault->reason);
-    result.field = typed_field(line.fault->field);
+    result.field = json_field_path(line.fault->field);
     result.message = line.fault->message;
   } else if (!is_genesis_line(line)) {
     result.outcome = LineOutcome::kNotUnderstood;
@@ -295,7 +295,7 @@ void Importer::finish_line(ActiveLine& active, const Verdict& verdict) {
   result.outcome = verdict.refusal ? LineOutcome::kRefused : LineOutcome::kAccepted;
   if (verdict.refusal) {
     result.reason = verdict.refusal->reason;
-    result.field = typed_field(verdict.refusal->field);
+    result.field = json_field_path(verdict.refusal->field);
     result.message = verdict.refusal->message;
     if (result.reason == reason_name(Reason::EXISTS_ALREADY) && has_assigned_id(event))
       result.message += ": an import said the same before. If this is more, give the line an id of its own (column id)";

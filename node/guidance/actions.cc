@@ -104,7 +104,7 @@ class ActionFinder {
     if (outcome) return true;
     // The signer can fix an error in any field except those that come from the record's key.
     const std::string& field = outcome.error().field;
-    return field.starts_with("events[0]." + event.kind->path + ".") && !in_key.contains(typed_field(field));
+    return field.starts_with("events[0]." + event.kind->path + ".") && !in_key.contains(json_field_path(field));
   }
 
   const StateReader& state_;

@@ -27,7 +27,7 @@ bool begins_entry(const FieldDescriptor& list, std::string_view text) {
   const std::size_t colon = text.find(':');
   if (list.message_type() == nullptr || colon == std::string_view::npos) return false;
   const v1::FieldOption& first = field_option(*list.message_type()->field(0));
-  const std::string code = plain_code(first, text.substr(0, colon));
+  const std::string code = normalize_code(first, text.substr(0, colon));
   return first.form() == v1::FieldOption::HS_CODE ? is_hs_code(code) : is_holder_code(code);
 }
 

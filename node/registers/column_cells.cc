@@ -8,7 +8,7 @@
 #include "node/registers/csv.h"
 #include "node/registers/headings.h"
 #include "proto/base/formats.h"
-#include "proto/base/plain_signs.h"
+#include "proto/base/text_normalization.h"
 #include "proto/schema.h"
 #include "proto/text/message_json.h"
 #include "proto/text/typed_value.h"
@@ -36,14 +36,14 @@ bool is_country(std::string_view text, const ParticipantNames& participants) {
 
 /// Returns "BW" for "BW-TRADER-01", or an empty string if the text is not a trader or office code.
 std::string prefix_of(std::string_view text) {
-  const std::string code = capitals(plain_signs(text));
+  const std::string code = to_upper_ascii(normalize_characters(text));
   const bool is_code = code.size() > 3 && code[2] == '-' && is_participant_code(code.substr(0, 2)) &&
                        is_holder_code(code) && !is_certificate_number(code);
   return is_code ? code.substr(0, 2) : std::string();
 }
 
 bool reads_amount(std::string_view text, AmountUnit unit) {
-  return typed_amount(text, {'.'}, unit) || typed_amount(text, {','}, unit);
+  return parse_typed_amount(text, {'.'}, unit) || parse_typed_amount(text, {','}, unit);
 }
 
 bool reads(const FieldDescriptor& field, const std::string& text, const ParticipantNames& participants) {
@@ -51,7 +51,7 @@ bool reads(const FieldDescriptor& field, const std::string& text, const Particip
     case Shape::kHundredths:
       return reads_amount(text, unit_of(field));
     case Shape::kDate:
-      return typed_day(text, {0, 'd'}) || typed_day(text, {0, 'm'});
+      return parse_typed_date(text, {0, 'd'}) || parse_typed_date(text, {0, 'm'});
     default:
       break;
   }
@@ -60,7 +60,7 @@ bool reads(const FieldDescriptor& field, const std::string& text, const Particip
   const v1::FieldOption& option = field_option(field);
   switch (field.cpp_type()) {
     case FieldDescriptor::CPPTYPE_UINT32: {
-      const auto count = plain_count(text, {'.'});
+      const auto count = normalize_count(text, {'.'});
       return count && !count->empty() && count->find_first_not_of("0123456789") == std::string::npos;
     }
     case FieldDescriptor::CPPTYPE_ENUM:
@@ -69,7 +69,7 @@ bool reads(const FieldDescriptor& field, const std::string& text, const Particip
       break;
   }
   if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER) return !number_in_cell(text).empty();
-  if (option.form() == v1::FieldOption::HS_CODE) return plain_code(option, text).starts_with(kChapter);
+  if (option.form() == v1::FieldOption::HS_CODE) return normalize_code(option, text).starts_with(kChapter);
   return option.form() != v1::FieldOption::CODE || is_country(text, participants);
 }
 

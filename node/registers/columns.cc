@@ -57,7 +57,7 @@ Result<Columns> event_columns(const std::vector<std::string>& names) {
       return fail(Reason::BAD_REQUEST, "header", "the column \"" + key + "\" stands twice");
     columns.keys.push_back(known ? key : std::string());
     if (known || name.empty()) continue;
-    if (const std::string meant = nearest(key, known_keys()); !meant.empty()) {
+    if (const std::string meant = nearest_name(key, known_keys()); !meant.empty()) {
       return fail(Reason::BAD_REQUEST, "header",
                   std::string("no event has a field \"").append(name).append("\": is it \"").append(meant) +
                       "\"? Name the column so, or quite differently if it is not to be read");

@@ -13,7 +13,7 @@
 #include "node/registers/workbook.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/json_object.h"
-#include "proto/base/plain_signs.h"
+#include "proto/base/text_normalization.h"
 #include "proto/base/utf8.h"
 #include "proto/schema.h"
 #include "proto/text/event_countries.h"
@@ -66,7 +66,7 @@ std::vector<ImportLine> read_ndjson(std::string_view text) {
 
 /// Infers each field's decimal separator and date order from all lines of the file.
 Notations notations_of(const std::vector<ImportLine>& lines) {
-  FileNotation learner;
+  FileNotationLearner learner;
   for (const ImportLine& line : lines) {
     const EventKind* event = event_kind_named(text_at(line.fields, "action"));
     if (event != nullptr) learner.add(line.fields, *event->type);
@@ -100,7 +100,7 @@ void read_events(ImportFile& file, const ParticipantNames& participants, bool of
   for (ImportLine& line : file.lines) {
     read_event(line, notations, of_sheet, typed);
     if (!line.event) continue;
-    if (std::string notice = state_countries(participants, *line.event); !notice.empty())
+    if (std::string notice = normalize_countries(participants, *line.event); !notice.empty())
       file.notices.insert(std::move(notice));
   }
 }
@@ -165,7 +165,7 @@ bool RegisterReading::must_be_answered() const {
 }
 
 ImportFormat format_of(std::string_view file_name, std::string_view bytes) {
-  const std::string name = capitals(file_name);
+  const std::string name = to_upper_ascii(file_name);
   if (is_archive(bytes) || name.ends_with(".CSV") || name.ends_with(".TSV")) return ImportFormat::kSheet;
   if (name.ends_with(".NDJSON") || name.ends_with(".JSONL") || name.ends_with(".JSON")) return ImportFormat::kNdjson;
   const std::string_view text = trimmed(without_byte_order_mark(bytes.substr(0, kFormatSeenBy)));

@@ -3,13 +3,13 @@
 #include <utility>
 
 #include "proto/base/civil_time.h"
-#include "proto/base/plain_signs.h"
+#include "proto/base/text_normalization.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::registers {
 
 void read_around(ImportLine& line) {
-  line.actor = capitals(trimmed(text_at(line.fields, "actor")));
+  line.actor = to_upper_ascii(trimmed(text_at(line.fields, "actor")));
   line.action = text_at(line.fields, "action");
   line.expect = text_at(line.fields, "expect");
   line.reason = text_at(line.fields, "reason");

@@ -17,9 +17,9 @@ bool is_day_sample(const std::string& sample) {
 /// Completes `known` from the sample notation in the user's answer. The notation inferred from the cells takes
 /// precedence, because the answer may have been given for another file.
 Notation answered(Notation known, const std::string& sample) {
-  if (!is_day_sample(sample) && known.decimal_sign == '\0')
-    known.decimal_sign = sample.find(',') == std::string::npos ? '.' : ',';
-  if (is_day_sample(sample) && known.first_of_date == '\0') known.first_of_date = sample.starts_with("31") ? 'd' : 'm';
+  if (!is_day_sample(sample) && known.decimal_separator == '\0')
+    known.decimal_separator = sample.find(',') == std::string::npos ? '.' : ',';
+  if (is_day_sample(sample) && known.date_order == '\0') known.date_order = sample.starts_with("31") ? 'd' : 'm';
   return known;
 }
 
@@ -44,22 +44,22 @@ RegisterColumns::RegisterColumns(const Table& table, const RegisterMap& map, con
     columns_.push_back({std::move(label), std::move(key), field});
   }
   number_ = static_cast<std::size_t>(std::ranges::find(columns_, kNumberKey, &ReadColumn::key) - columns_.begin());
-  const FileNotation learnt = learn(table, event);
+  const FileNotationLearner learnt = learn(table, event);
   notations_ = learnt.learned();
   for (std::size_t at = 0; at < columns_.size(); ++at) {
     const auto& [label, key, field] = columns_[at];
     if (field == nullptr || field->message_type() != nullptr) continue;
     Notation& known = notations_[field];
-    if (habits_[at].has_days && known.first_of_date == 'd') ask_about_turned_days(at, questions);
+    if (habits_[at].has_days && known.date_order == 'd') ask_about_turned_days(at, questions);
     if (const auto answer = map.notation.find(label); answer != map.notation.end())
       known = answered(known, answer->second);
-    ask_about_notation(at, learnt.either(*field), questions);
+    ask_about_notation(at, learnt.first_ambiguous(*field), questions);
   }
 }
 
 /// Infers the notation separately for each column, because scales and spreadsheets format numbers differently.
-FileNotation RegisterColumns::learn(const Table& table, const EventKind& event) {
-  FileNotation learner;
+FileNotationLearner RegisterColumns::learn(const Table& table, const EventKind& event) {
+  FileNotationLearner learner;
   for (const Row& row : table.rows) {
     for (std::size_t at = 0; at < columns_.size(); ++at) {
       const auto& [label, key, field] = columns_[at];
@@ -100,7 +100,7 @@ void RegisterColumns::ask_about_notation(std::size_t column, const std::string& 
   const auto& [label, key, field] = columns_[column];
   const bool is_day = shape_of(*field) == Shape::kDate;
   const Notation& known = notations_.at(field);
-  if (example.empty() || (is_day ? known.first_of_date : known.decimal_sign) != '\0') return;
+  if (example.empty() || (is_day ? known.date_order : known.decimal_separator) != '\0') return;
   questions.push_back(
       {"notation",
        label,

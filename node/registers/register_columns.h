@@ -48,7 +48,7 @@ class RegisterColumns {
     bool repeats_above{};  ///< an empty cell repeats the value above it
     std::string above;
   };
-  FileNotation learn(const Table& table, const EventKind& event);
+  FileNotationLearner learn(const Table& table, const EventKind& event);
   void ask_about_turned_days(std::size_t column, std::vector<Question>& questions);
   void ask_about_notation(std::size_t column, const std::string& example, std::vector<Question>& questions) const;
 

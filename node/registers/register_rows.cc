@@ -199,7 +199,7 @@ class RegisterReader {
     }
     line.event = std::make_shared<v1::Event>(with_complete_goods(*event));
     typed_.keep_names(line);
-    if (std::string notice = state_countries(participants_, *line.event); !notice.empty())
+    if (std::string notice = normalize_countries(participants_, *line.event); !notice.empty())
       result_.notices.insert(std::move(notice));
   }
 
@@ -213,7 +213,7 @@ class RegisterReader {
     const bool is_country = option.form() == v1::FieldOption::CODE;
     const bool is_trader = option.form() == v1::FieldOption::HOLDER;
     if (is_country ? country_of(cell, participants_).has_value()
-                   : !is_trader || is_holder_code(plain_code(option, cell)))
+                   : !is_trader || is_holder_code(normalize_code(option, cell)))
       return std::nullopt;
     if (unknown_.size() < kUnknownCodesMax && unknown_.insert(cell).second) {
       result_.questions.push_back({"values",

@@ -35,10 +35,10 @@ std::optional<std::int64_t> RegisterSums::amount(const Row& row, const Column& c
   const auto known = notations_.find(column.field);
   const Notation notation = known == notations_.end() ? Notation{} : known->second;
   if (shape_of(*column.field) == Shape::kHundredths) {
-    const auto read = typed_amount(cell, notation, unit_of(*column.field));
+    const auto read = parse_typed_amount(cell, notation, unit_of(*column.field));
     return read ? std::optional(*read) : std::nullopt;
   }
-  const auto count = plain_count(cell, notation);
+  const auto count = normalize_count(cell, notation);
   std::int64_t number = 0;
   if (!count) return std::nullopt;
   const auto [end, error] = std::from_chars(count->data(), count->data() + count->size(), number);

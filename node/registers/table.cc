@@ -14,7 +14,7 @@
 #include "node/registers/file_text.h"
 #include "node/registers/headings.h"
 #include "node/registers/workbook.h"
-#include "proto/base/plain_signs.h"
+#include "proto/base/text_normalization.h"
 #include "proto/base/utf8.h"
 #include "proto/text/countries.h"
 #include "proto/text/typed_value.h"
@@ -30,7 +30,7 @@ std::optional<char> take_stated_separator(std::string_view& text) {
   constexpr std::string_view kWord = "SEP=";
   std::string_view line = text.substr(0, text.find('\n'));
   if (line.ends_with('\r')) line.remove_suffix(1);
-  if (line.size() != kWord.size() + 1 || !capitals(line).starts_with(kWord)) return std::nullopt;
+  if (line.size() != kWord.size() + 1 || !to_upper_ascii(line).starts_with(kWord)) return std::nullopt;
   text.remove_prefix(line.size());
   return line.back();
 }

@@ -4,8 +4,8 @@
 #include <cstddef>
 
 #include "proto/base/host_port.h"
-#include "proto/base/plain_signs.h"
 #include "proto/base/printable.h"
+#include "proto/base/text_normalization.h"
 
 namespace kimberlite {
 namespace {
@@ -51,7 +51,7 @@ bool is_certificate_number(std::string_view text) {
 TypedNumber parse_typed_number(std::string_view text) {
   constexpr std::string_view kBetween = " ._/:-";
   constexpr std::size_t kPrefixLetters = 2;
-  std::string typed = capitals(plain_signs(text));
+  std::string typed = to_upper_ascii(normalize_characters(text));
   if (const std::size_t mark = typed.rfind('#'); mark != std::string::npos)
     typed = typed.substr(mark + 1, typed.find('.', mark) - mark - 1);
   std::string prefix = typed.substr(0, kPrefixLetters);

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "proto/base/formats.h"
-#include "proto/base/plain_signs.h"
+#include "proto/base/text_normalization.h"
 
 namespace kimberlite {
 namespace {
@@ -39,7 +39,7 @@ std::string named_code(std::string_view text, const ParticipantNames& participan
   if (key.empty()) return "";
   if (const auto known = known_countries().codes.find(key); known != known_countries().codes.end())
     return known->second == kUnion ? std::string(kCommunity) : known->second;
-  if (std::string code = capitals(key); is_participant_code(code)) return code;
+  if (std::string code = to_upper_ascii(key); is_participant_code(code)) return code;
   const auto called =
       std::ranges::find_if(participants, [&](const auto& entry) { return name_key(entry.second) == key; });
   return called == participants.end() ? "" : called->first;
@@ -60,12 +60,12 @@ bool is_known_country(std::string_view code) {
   return known_countries().names.contains(std::string(code));
 }
 
-std::string signature_notice(const Country& country, const ParticipantNames& participants) {
+std::string representation_notice(const Country& country, const ParticipantNames& participants) {
   const auto& names = known_countries().names;
-  const auto state = names.find(country.signs_for);
+  const auto state = names.find(country.member_state);
   const auto participant = participants.find(country.code);
   if (state == names.end() || participant == participants.end()) return "";
-  return country.signs_for + ": the " + participant->second + " signs for " + state->second;
+  return country.member_state + ": the " + participant->second + " signs for " + state->second;
 }
 
 }  // namespace kimberlite

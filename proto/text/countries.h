@@ -13,8 +13,8 @@ namespace kimberlite {
 using ParticipantNames = std::map<std::string, std::string>;
 
 struct Country {
-  std::string code;       ///< such as "IN"; for a member state, the code of the European Community
-  std::string signs_for;  ///< such as "BE", if the text named a state that the European Community signs for
+  std::string code;          ///< such as "IN"; for a member state, the code of the European Community
+  std::string member_state;  ///< such as "BE", if the text named a state that the European Community signs for
   friend bool operator==(const Country&, const Country&) = default;
 };
 
@@ -27,7 +27,7 @@ std::optional<Country> country_of(std::string_view text, const ParticipantNames&
 bool is_known_country(std::string_view code);
 
 /// Returns a note such as "BE: the European Community signs for Belgium", or "" if the country signs for itself.
-std::string signature_notice(const Country& country, const ParticipantNames& participants);
+std::string representation_notice(const Country& country, const ParticipantNames& participants);
 
 /// The content of countries.json, embedded by the build.
 extern const std::string_view kCountriesFile;

@@ -12,15 +12,15 @@
 
 #include "proto/base/civil_time.h"
 #include "proto/base/digits.h"
-#include "proto/base/plain_signs.h"
+#include "proto/base/text_normalization.h"
 
 namespace kimberlite {
 namespace {
 
 struct Words {
   std::map<std::string, std::string> months;  ///< the month's number, by name_key of each name
-  std::set<std::string> beside;
-  std::set<std::string> behind_numbers;
+  std::set<std::string> filler_words;
+  std::set<std::string> ordinal_suffixes;
 };
 
 const Words& known_words() {
@@ -29,8 +29,8 @@ const Words& known_words() {
     Words words;
     for (const auto& [number, names] : file.at("months").as_object())
       for (const auto& name : names.as_array()) words.months[name_key(name.as_string())] = number;
-    for (const auto& word : file.at("beside").as_array()) words.beside.insert(name_key(word.as_string()));
-    for (const auto& word : file.at("behind_numbers").as_array()) words.behind_numbers.emplace(word.as_string());
+    for (const auto& word : file.at("beside").as_array()) words.filler_words.insert(name_key(word.as_string()));
+    for (const auto& word : file.at("behind_numbers").as_array()) words.ordinal_suffixes.emplace(word.as_string());
     return words;
   }();
   return kWords;
@@ -79,48 +79,48 @@ bool above_twelve(std::string_view digits) {
   return digits.size() == 2 && digits > "12";
 }
 
-DayReadings certain(const std::string& date) {
+DayReadings unambiguous_date(const std::string& date) {
   return {date, date, '\0'};
 }
 
 /// Reads a date that is written as one number: 20070131, or a spreadsheet's count of days since 1899-12-30.
-DayReadings of_number(const std::string& digits) {
+DayReadings readings_of_number(const std::string& digits) {
   constexpr std::int32_t kFirstOfSpreadsheets = -25'569;
   constexpr std::string_view kFrom = "36526";  // 2000-01-01
   constexpr std::string_view kTo = "73050";    // 2099-12-31
-  if (digits.size() == 8) return certain(iso_date(digits.substr(0, 4), digits.substr(4, 2), digits.substr(6)));
+  if (digits.size() == 8) return unambiguous_date(iso_date(digits.substr(0, 4), digits.substr(4, 2), digits.substr(6)));
   if (digits.size() != kFrom.size() || digits < kFrom || digits > kTo) return {};
   std::int32_t day = 0;
   std::from_chars(digits.data(), digits.data() + digits.size(), day);
-  return certain(format_date(kFirstOfSpreadsheets + day));
+  return unambiguous_date(format_date(kFirstOfSpreadsheets + day));
 }
 
 /// Reads a date with a month name: "31 Jan 2007", "January 31st, 2007", "mercredi 31 janvier 2007" or "31-Jan-07".
-DayReadings with_month(const std::vector<std::string>& parts) {
+DayReadings readings_with_month_name(const std::vector<std::string>& parts) {
   std::string month;
   std::vector<std::string> numbers;
   for (const std::string& part : parts) {
     const std::string digits = part.substr(0, std::min(part.find_first_not_of("0123456789"), part.size()));
     const std::string key = name_key(part.substr(digits.size()));
-    if (!digits.empty() && (key.empty() || known_words().behind_numbers.contains(key))) {
+    if (!digits.empty() && (key.empty() || known_words().ordinal_suffixes.contains(key))) {
       numbers.push_back(digits);
       continue;
     }
     const std::string named = digits.empty() ? month_named(key) : "";
     if (!named.empty() && month.empty())
       month = named;
-    else if (!digits.empty() || !known_words().beside.contains(key))
+    else if (!digits.empty() || !known_words().filler_words.contains(key))
       return {};
   }
   if (numbers.size() != 2 || month.empty()) return {};
-  if (numbers[0].size() == 4) return certain(iso_date(numbers[0], month, numbers[1]));
-  return certain(iso_date(numbers[1].size() == 2 ? "20" + numbers[1] : numbers[1], month, numbers[0]));
+  if (numbers[0].size() == 4) return unambiguous_date(iso_date(numbers[0], month, numbers[1]));
+  return unambiguous_date(iso_date(numbers[1].size() == 2 ? "20" + numbers[1] : numbers[1], month, numbers[0]));
 }
 
 }  // namespace
 
 DayReadings day_readings(std::string_view text) {
-  std::string typed = capitals(plain_signs(text));
+  std::string typed = to_upper_ascii(normalize_characters(text));
   for (const auto& [sign, mark] : {std::pair{"\u5E74", "-"}, {"\u6708", "-"}, {"\u65E5", ""}, {" \u0433.", ""}})
     for (std::size_t at = typed.find(sign); at != std::string::npos; at = typed.find(sign, at))
       typed.replace(at, std::string_view(sign).size(), mark);
@@ -136,10 +136,10 @@ DayReadings day_readings(std::string_view text) {
     if (c != ' ' && parts.size() <= 3) marks.at(parts.size() - 2) += c;
   }
   if (parts.back().empty()) parts.pop_back();
-  if (!std::ranges::all_of(parts, only_digits)) return with_month(parts);
-  if (parts.size() == 1) return of_number(parts[0]);
+  if (!std::ranges::all_of(parts, only_digits)) return readings_with_month_name(parts);
+  if (parts.size() == 1) return readings_of_number(parts[0]);
   if (parts.size() != 3 || marks[0].size() != 1 || marks[0] != marks[1] || marks[0] == ",") return {};
-  if (parts[0].size() == 4) return certain(iso_date(parts[0], parts[1], parts[2]));
+  if (parts[0].size() == 4) return unambiguous_date(iso_date(parts[0], parts[1], parts[2]));
   // Dates that are separated by points have the day first in every locale.
   const char known = marks[0] == "." || above_twelve(parts[0]) ? 'd' : above_twelve(parts[1]) ? 'm' : '\0';
   return {iso_date(parts[2], parts[1], parts[0]), iso_date(parts[2], parts[0], parts[1]), known};

@@ -11,7 +11,7 @@ namespace kimberlite {
 struct DayReadings {
   std::string day_first;
   std::string month_first;
-  char known{};  ///< 'd' or 'm' if the text itself shows which comes first; otherwise 0
+  char evident_order{};  ///< 'd' or 'm' if the text itself shows which comes first; otherwise 0
 };
 
 /// Returns both readings of a date. If the text is not a date, neither reading is valid. A trailing time of day is

@@ -20,7 +20,7 @@ bool names_partner(const google::protobuf::FieldDescriptor& field) {
 
 }  // namespace
 
-std::string state_countries(const ParticipantNames& participants, v1::Event& event) {
+std::string normalize_countries(const ParticipantNames& participants, v1::Event& event) {
   const auto content = open_event(event);
   if (!content) return "";
   std::string notice;
@@ -31,13 +31,13 @@ std::string state_countries(const ParticipantNames& participants, v1::Event& eve
     const auto& reflection = *content->message->GetReflection();
     const std::string typed = reflection.GetString(*content->message, field);
     const auto country = participants.contains(typed) ? std::nullopt : country_of(typed, participants);
-    if (!country || country->code == typed || (!country->signs_for.empty() && !names_partner(*field))) continue;
+    if (!country || country->code == typed || (!country->member_state.empty() && !names_partner(*field))) continue;
     if (!changed) {
       changed.reset(content->message->New());
       changed->CopyFrom(*content->message);
     }
     reflection.SetString(changed.get(), field, country->code);
-    if (notice.empty()) notice = signature_notice(*country, participants);
+    if (notice.empty()) notice = representation_notice(*country, participants);
   }
   if (changed) event = make_event(*changed);
   return notice;

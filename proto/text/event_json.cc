@@ -13,14 +13,14 @@
 namespace kimberlite {
 namespace {
 
-constexpr std::array<std::string_view, 7> kAround{"seq", "t", "actor", "action", "expect", "reason", "problem"};
+constexpr std::array<std::string_view, 7> kMetadataKeys{"seq", "t", "actor", "action", "expect", "reason", "problem"};
 constexpr std::string_view kTraderWord = " trader ";
 
 /// Returns the object without its metadata keys, and with trader names converted to pseudonyms.
 boost::json::object fields_of_line(const boost::json::object& object) {
   boost::json::object fields;
   for (const auto& [key, value] : object) {
-    if (std::ranges::find(kAround, std::string_view(key)) != kAround.end()) continue;
+    if (std::ranges::find(kMetadataKeys, std::string_view(key)) != kMetadataKeys.end()) continue;
     if ((key == "exporter_name" || key == "importer_name") && value.is_string()) {
       fields[key == "exporter_name" ? "exporter_trader" : "importer_trader"] =
           trader_pseudonym(std::string_view(value.get_string()));
@@ -33,7 +33,7 @@ boost::json::object fields_of_line(const boost::json::object& object) {
 
 }  // namespace
 
-std::string typed_field(std::string_view path) {
+std::string json_field_path(std::string_view path) {
   const std::size_t event = path.find("].");
   if (!path.starts_with("events[") || event == std::string_view::npos) return std::string(path);
   std::string_view rest = path.substr(event + 2);

@@ -24,7 +24,7 @@ boost::json::object event_to_json(const v1::Event& event);
 
 /// Converts the field path of an error to JSON names: "carats" for "events[0].certificate_issue.weight_centicarats".
 /// Any other text is returned unchanged.
-std::string typed_field(std::string_view path);
+std::string json_field_path(std::string_view path);
 
 /// Converts a trader name in a scenario file to its pseudonym: "EC trader 06" -> "EC-TRADER-06". Other names are
 /// unchanged.

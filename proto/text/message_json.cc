@@ -115,14 +115,14 @@ boost::json::value value_to_json(const Message& message, const FieldDescriptor& 
 Result<std::string> number_text(const boost::json::value& value, const std::string& path) {
   constexpr int kExactDigits = 15;
   constexpr auto kExactBelow = 1e13;
-  const auto* broken = value.if_double();
-  if (broken == nullptr) return boost::json::serialize(value);
-  if (!(*broken < kExactBelow && *broken > -kExactBelow))
+  const auto* floating = value.if_double();
+  if (floating == nullptr) return boost::json::serialize(value);
+  if (!(*floating < kExactBelow && *floating > -kExactBelow))
     return fail(Reason::FIELD_OUT_OF_RANGE, path,
                 "the number is too large for JSON's own; write it as text, in quotes");
   std::array<char, 32> digits{};
   const auto end =
-      std::to_chars(digits.data(), digits.data() + digits.size(), *broken, std::chars_format::general, kExactDigits);
+      std::to_chars(digits.data(), digits.data() + digits.size(), *floating, std::chars_format::general, kExactDigits);
   return std::string(digits.data(), end.ptr);
 }
 
@@ -132,7 +132,7 @@ Result<std::int64_t> integer_of(const boost::json::value& value, const std::stri
   std::int64_t number = 0;
   if (value.is_string() || value.is_double()) {
     const auto text =
-        value.is_string() ? plain_count(std::string_view(value.get_string()), notation) : number_text(value, path);
+        value.is_string() ? normalize_count(std::string_view(value.get_string()), notation) : number_text(value, path);
     if (!text) return fail(text.error().reason, path, text.error().message);
     const auto [end, error] = std::from_chars(text->data(), text->data() + text->size(), number);
     if (error != std::errc() || end != text->data() + text->size())
@@ -183,22 +183,22 @@ Result<std::int64_t> number_from_json(const boost::json::value& value, const Fie
   };
   switch (shape) {
     case Shape::kDate:
-      return named(typed_day(text, notation));
+      return named(parse_typed_date(text, notation));
     case Shape::kTime:
       return named(parse_time(text));
     default:
-      return named(as_number ? parse_hundredths(text) : typed_amount(text, notation, unit_of(field)));
+      return named(as_number ? parse_hundredths(text) : parse_typed_amount(text, notation, unit_of(field)));
   }
 }
 
 /// Splits the text into list entries, and appends them to the repeated field.
 Result<void> add_texts(const std::string& text, const FieldDescriptor& field, Message& message,
                        const std::string& path) {
-  const auto entries = typed_list(text);
+  const auto entries = parse_typed_list(text);
   if (!entries) return fail(entries.error().reason, path, entries.error().message);
   if (entries->empty()) message.GetReflection()->AddString(&message, &field, "");
   for (const std::string& entry : *entries)
-    message.GetReflection()->AddString(&message, &field, plain_code(field_option(field), entry));
+    message.GetReflection()->AddString(&message, &field, normalize_code(field_option(field), entry));
   return {};
 }
 
@@ -213,7 +213,7 @@ Result<void> set_text(const boost::json::value& value, const FieldDescriptor& fi
   } else if (is_list_of_codes(field)) {
     return add_texts(*text, field, message, path);
   } else {
-    text = plain_code(field_option(field), *text);
+    text = normalize_code(field_option(field), *text);
   }
   const Reflection& reflection = *message.GetReflection();
   if (field.is_repeated())
@@ -387,7 +387,7 @@ AmountUnit unit_of(const FieldDescriptor& field) {
   return field.name().ends_with("_centicarats") ? AmountUnit::kCarats : AmountUnit::kDollars;
 }
 
-std::string_view default_words(const FieldDescriptor& field) {
+std::string_view describe_default(const FieldDescriptor& field) {
   switch (field_option(field).default_()) {
     case v1::FieldOption::AS_DECLARED:
       return "as declared";
@@ -405,7 +405,7 @@ std::string_view default_words(const FieldDescriptor& field) {
 }
 
 std::string help_of(const FieldDescriptor& field) {
-  const std::string_view words = default_words(field);
+  const std::string_view words = describe_default(field);
   std::string help = field_option(field).help();
   return words.empty() ? help : help.append(" (default: ").append(words).append(")");
 }

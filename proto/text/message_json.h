@@ -43,7 +43,7 @@ AmountUnit unit_of(const google::protobuf::FieldDescriptor& field);
 
 /// Describes the value that is filled in when the field is left empty, such as "as declared". Returns "" if it has no
 /// default.
-std::string_view default_words(const google::protobuf::FieldDescriptor& field);
+std::string_view describe_default(const google::protobuf::FieldDescriptor& field);
 /// Returns the help text of a field, including its default: "carats weighed (default: as declared)".
 std::string help_of(const google::protobuf::FieldDescriptor& field);
 

@@ -11,7 +11,7 @@ constexpr std::size_t kLong = 8;       // below this length, two edits often tur
 
 /// Returns the Damerau-Levenshtein distance: the number of changes, insertions, deletions and swaps of adjacent
 /// letters.
-std::size_t distance(std::string_view one, std::string_view other) {
+std::size_t edit_distance(std::string_view one, std::string_view other) {
   std::vector<std::vector<std::size_t>> steps(one.size() + 1, std::vector<std::size_t>(other.size() + 1));
   for (std::size_t i = 0; i <= one.size(); ++i) {
     for (std::size_t j = 0; j <= other.size(); ++j) {
@@ -30,11 +30,11 @@ std::size_t distance(std::string_view one, std::string_view other) {
 
 }  // namespace
 
-std::string nearest(std::string_view text, const std::set<std::string>& names) {
+std::string nearest_name(std::string_view text, const std::set<std::string>& names) {
   if (text.size() > kBytesMax) return {};
   for (const std::string& name : names) {
     const std::size_t shorter = std::min(text.size(), name.size());
-    if (shorter > 2 && distance(text, name) <= (shorter < kLong ? 1U : 2U)) return name;
+    if (shorter > 2 && edit_distance(text, name) <= (shorter < kLong ? 1U : 2U)) return name;
   }
   return {};
 }

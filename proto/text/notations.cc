@@ -8,7 +8,7 @@ namespace kimberlite {
 
 using google::protobuf::FieldDescriptor;
 
-void FileNotation::add(const FieldDescriptor& field, std::string_view text) {
+void FileNotationLearner::add(const FieldDescriptor& field, std::string_view text) {
   if (shape_of(field) == Shape::kHundredths)
     learners_[&field].add_amount(text);
   else if (shape_of(field) == Shape::kDate)
@@ -17,7 +17,7 @@ void FileNotation::add(const FieldDescriptor& field, std::string_view text) {
     learners_[&field].add_count(text);
 }
 
-void FileNotation::add(const boost::json::object& object, const google::protobuf::Descriptor& type) {
+void FileNotationLearner::add(const boost::json::object& object, const google::protobuf::Descriptor& type) {
   for (const auto& [key, value] : object) {
     const FieldDescriptor* field = field_named(type, key);
     if (field == nullptr) continue;
@@ -31,15 +31,15 @@ void FileNotation::add(const boost::json::object& object, const google::protobuf
   }
 }
 
-Notations FileNotation::learned() const {
+Notations FileNotationLearner::learned() const {
   Notations notations;
   for (const auto& [field, learner] : learners_) notations[field] = learner.learned();
   return notations;
 }
 
-std::string FileNotation::either(const FieldDescriptor& field) const {
+std::string FileNotationLearner::first_ambiguous(const FieldDescriptor& field) const {
   const auto learner = learners_.find(&field);
-  return learner == learners_.end() ? std::string() : learner->second.either();
+  return learner == learners_.end() ? std::string() : learner->second.first_ambiguous();
 }
 
 }  // namespace kimberlite

@@ -19,7 +19,7 @@ namespace kimberlite {
 using Notations = std::map<const google::protobuf::FieldDescriptor*, Notation>;
 
 /// Infers the notation of each field from all of its values in a file.
-class FileNotation {
+class FileNotationLearner {
  public:
   void add(const google::protobuf::FieldDescriptor& field, std::string_view text);
   /// Adds the string values of an object of this message type. Keys that are not fields are ignored.
@@ -27,7 +27,7 @@ class FileNotation {
 
   [[nodiscard]] Notations learned() const;
   /// Returns the field's first ambiguous value, or "".
-  [[nodiscard]] std::string either(const google::protobuf::FieldDescriptor& field) const;
+  [[nodiscard]] std::string first_ambiguous(const google::protobuf::FieldDescriptor& field) const;
 
  private:
   std::map<const google::protobuf::FieldDescriptor*, NotationLearner> learners_;

@@ -51,7 +51,7 @@ json::object field_to_json(const FieldDescriptor& field, json::object& messages)
   if (option.since() != 0) object["since"] = option.since();
   if (option.bytes_max() != 0) object["bytes_max"] = option.bytes_max();
   if (!option.help().empty()) object["help"] = option.help();
-  if (const std::string_view words = default_words(field); !words.empty()) object["default"] = words;
+  if (const std::string_view words = describe_default(field); !words.empty()) object["default"] = words;
   if (!option.entry().empty()) object["entry"] = option.entry();
   json::array choices(option.choices().begin(), option.choices().end());
   if (const auto* values = field.enum_type()) {

@@ -10,7 +10,7 @@
 #include "proto/base/decimal.h"
 #include "proto/base/digits.h"
 #include "proto/base/formats.h"
-#include "proto/base/plain_signs.h"
+#include "proto/base/text_normalization.h"
 #include "proto/base/utf8.h"
 #include "proto/text/countries.h"
 #include "proto/text/day_readings.h"
@@ -39,7 +39,7 @@ std::string_view without_unit(std::string_view text, AmountUnit unit = AmountUni
 /// Groups of digits, and the single-character separators between them.
 struct Digits {
   std::vector<std::string> groups;
-  std::string marks;
+  std::string separators;
 
   [[nodiscard]] std::string joined() const {
     std::string whole;
@@ -56,7 +56,7 @@ Digits digits_of(std::string_view text) {
     if (is_decimal_digit(c)) {
       digits.groups.back() += c;
     } else if (std::string_view(" ',.").contains(c)) {
-      digits.marks += c;
+      digits.separators += c;
       digits.groups.emplace_back();
     } else {
       return {};
@@ -70,7 +70,7 @@ bool are_thousands(const Digits& digits) {
   const auto& groups = digits.groups;
   if (groups.size() < 2 || groups.front().empty() || groups.front().size() > kGroup || groups.front()[0] == '0')
     return false;
-  if (digits.marks.find_first_not_of(digits.marks[0]) != std::string::npos || groups.back().size() != kGroup)
+  if (digits.separators.find_first_not_of(digits.separators[0]) != std::string::npos || groups.back().size() != kGroup)
     return false;
   const std::size_t middle = groups.size() > 2 ? groups[1].size() : kGroup;
   return (middle == kGroup || middle == kGroup - 1) &&
@@ -80,51 +80,53 @@ bool are_thousands(const Digits& digits) {
 /// Returns the groups before the last separator, which must be the decimal separator.
 Digits before_decimals(Digits digits) {
   digits.groups.pop_back();
-  digits.marks.pop_back();
+  digits.separators.pop_back();
   return digits;
 }
 
-bool is_sign(char mark) {
+bool is_point_or_comma(char mark) {
   return mark == '.' || mark == ',';
 }
 
 /// Returns true for text like "1,234": a single point or comma, followed by three digits.
-bool may_be_either(const Digits& digits) {
-  return digits.marks.size() == 1 && is_sign(digits.marks[0]) && are_thousands(digits);
+bool is_ambiguous_amount(const Digits& digits) {
+  return digits.separators.size() == 1 && is_point_or_comma(digits.separators[0]) && are_thousands(digits);
 }
 
 /// Returns the decimal separator, or 0 if there are no decimals or the text is ambiguous. `known` is the column's
 /// separator.
-char sign_of(const Digits& digits, char known = '\0') {
-  if (digits.marks.empty()) return '\0';
-  const char last = digits.marks.back();
-  if (may_be_either(digits)) return last == known ? last : '\0';
-  if (!is_sign(last) || are_thousands(digits) || digits.marks.find(last) + 1 != digits.marks.size()) return '\0';
+char decimal_separator_of(const Digits& digits, char known = '\0') {
+  if (digits.separators.empty()) return '\0';
+  const char last = digits.separators.back();
+  if (is_ambiguous_amount(digits)) return last == known ? last : '\0';
+  if (!is_point_or_comma(last) || are_thousands(digits) || digits.separators.find(last) + 1 != digits.separators.size())
+    return '\0';
   const Digits whole = before_decimals(digits);
   const bool has_digits = !whole.groups.front().empty() || !digits.groups.back().empty();
-  return has_digits && (whole.marks.empty() || are_thousands(whole)) ? last : '\0';
+  return has_digits && (whole.separators.empty() || are_thousands(whole)) ? last : '\0';
 }
 
-char other_sign(char sign) {
-  return sign == '.' ? ',' : '.';
+char opposite_separator(char separator) {
+  return separator == '.' ? ',' : '.';
 }
 
 /// Infers the decimal separator from the thousands separators: "1,234,567" implies a point. Returns 0 if they do not
 /// show it.
-char sign_beside_thousands(const Digits& digits) {
-  return digits.marks.size() > 1 && is_sign(digits.marks[0]) && are_thousands(digits) ? other_sign(digits.marks[0])
-                                                                                      : '\0';
+char implied_decimal_separator(const Digits& digits) {
+  return digits.separators.size() > 1 && is_point_or_comma(digits.separators[0]) && are_thousands(digits)
+             ? opposite_separator(digits.separators[0])
+             : '\0';
 }
 
-std::unexpected<Error> two_amounts(std::string_view text, const Digits& digits) {
+std::unexpected<Error> ambiguous_amount_error(std::string_view text, const Digits& digits) {
   return fail(Reason::BAD_AMOUNT, "",
               quoted_excerpt(text) + " may mean " + digits.joined() + " or " + digits.groups[0] + "." +
                   digits.groups[1] + ": write it with two decimals, such as " + digits.joined() +
                   ".00. Hundredths are the smallest");
 }
 
-std::unexpected<Error> no_amount(std::string_view text, AmountUnit unit) {
-  const std::string typed = plain_signs(text);
+std::unexpected<Error> invalid_amount_error(std::string_view text, AmountUnit unit) {
+  const std::string typed = normalize_characters(text);
   const bool is_negative = typed.size() > 1 && typed[0] == '-';
   const std::string kind = unit == AmountUnit::kCarats    ? " of carats"
                            : unit == AmountUnit::kDollars ? " of dollars"
@@ -134,16 +136,16 @@ std::unexpected<Error> no_amount(std::string_view text, AmountUnit unit) {
       quoted_excerpt(text) + (is_negative ? " is below zero" : " is no amount" + kind) + ": write it as 1234.50");
 }
 
-std::string plain_hs_code(std::string_view text) {
+std::string normalize_hs_code(std::string_view text) {
   constexpr std::size_t kHeading = 4;
   constexpr std::size_t kSubheading = 6;
-  std::string code = plain_signs(text);
+  std::string code = normalize_characters(text);
   std::string digits;
   for (const char c : code)
     if (c != '.' && c != ',' && c != ' ') digits += c;
   if (!only_digits(digits)) return code;
   // A spreadsheet treats 7102.10 as a number and drops the last zero.
-  if (code.size() == kHeading + 2 && is_sign(code[kHeading])) return digits + "0";
+  if (code.size() == kHeading + 2 && is_point_or_comma(code[kHeading])) return digits + "0";
   // National tariffs append further digits, where 00 means no subdivision.
   const bool subdivided =
       digits.size() > kSubheading && digits.find_first_not_of('0', kSubheading) == std::string::npos;
@@ -151,11 +153,11 @@ std::string plain_hs_code(std::string_view text) {
 }
 
 /// Returns true for a spreadsheet's display of a number that is too long for its cell: "1.23457E+11" or "########".
-bool is_cut_number(std::string_view text) {
+bool is_truncated_number(std::string_view text) {
   const std::size_t power = text.find("E+");
   const bool is_power =
       power != std::string_view::npos && power > 0 && only_digits(text.substr(power + 2)) &&
-      std::ranges::all_of(text.substr(0, power), [](char c) { return is_decimal_digit(c) || is_sign(c); });
+      std::ranges::all_of(text.substr(0, power), [](char c) { return is_decimal_digit(c) || is_point_or_comma(c); });
   return is_power || (!text.empty() && text.find_first_not_of('#') == std::string_view::npos);
 }
 
@@ -177,16 +179,16 @@ std::string_view trimmed(std::string_view text) {
   return text;
 }
 
-Result<std::int64_t> typed_amount(std::string_view text, Notation notation, AmountUnit unit) {
-  const std::string typed = capitals(plain_signs(text));
+Result<std::int64_t> parse_typed_amount(std::string_view text, Notation notation, AmountUnit unit) {
+  const std::string typed = to_upper_ascii(normalize_characters(text));
   const Digits digits = digits_of(without_unit(typed, unit));
-  const char sign = sign_of(digits, notation.decimal_sign);
-  if (may_be_either(digits) && notation.decimal_sign == '\0') return two_amounts(text, digits);
-  if (digits.groups.empty() || (sign == '\0' && !digits.marks.empty() && !are_thousands(digits)))
-    return no_amount(text, unit);
-  std::string whole = sign == '\0' ? digits.joined() : before_decimals(digits).joined();
-  std::string decimals = sign == '\0' ? "" : digits.groups.back();
-  if (whole.empty() && decimals.empty()) return no_amount(text, unit);
+  const char separator = decimal_separator_of(digits, notation.decimal_separator);
+  if (is_ambiguous_amount(digits) && notation.decimal_separator == '\0') return ambiguous_amount_error(text, digits);
+  if (digits.groups.empty() || (separator == '\0' && !digits.separators.empty() && !are_thousands(digits)))
+    return invalid_amount_error(text, unit);
+  std::string whole = separator == '\0' ? digits.joined() : before_decimals(digits).joined();
+  std::string decimals = separator == '\0' ? "" : digits.groups.back();
+  if (whole.empty() && decimals.empty()) return invalid_amount_error(text, unit);
   // Drop trailing zeros, because scales print three decimals, as in 134.520.
   while (decimals.size() > kDecimals && decimals.back() == '0') decimals.pop_back();
   if (decimals.size() > kDecimals)
@@ -195,27 +197,27 @@ Result<std::int64_t> typed_amount(std::string_view text, Notation notation, Amou
                     " decimals: hundredths are the smallest, so write two");
   whole.erase(0, std::min(whole.find_first_not_of('0'), whole.size()));
   auto amount = parse_hundredths((whole.empty() ? "0" : whole) + "." + (decimals.empty() ? "0" : decimals));
-  if (!amount) return no_amount(text, unit);
+  if (!amount) return invalid_amount_error(text, unit);
   return amount;
 }
 
-Result<std::string> plain_count(std::string_view text, Notation notation) {
-  const std::string typed = plain_signs(text);
+Result<std::string> normalize_count(std::string_view text, Notation notation) {
+  const std::string typed = normalize_characters(text);
   const Digits digits = digits_of(typed);
-  const char sign = sign_of(digits, notation.decimal_sign);
+  const char separator = decimal_separator_of(digits, notation.decimal_separator);
   // Some programs write every number with decimals.
   const bool is_whole = !digits.groups.empty() && digits.groups.back().find_first_not_of('0') == std::string::npos;
-  if (is_whole && may_be_either(digits) && notation.decimal_sign == '\0')
+  if (is_whole && is_ambiguous_amount(digits) && notation.decimal_separator == '\0')
     return fail(Reason::BAD_AMOUNT, "",
                 quoted_excerpt(text) + " may mean " + digits.groups[0] + " or " + digits.joined() +
                     ": write it in digits alone");
-  if (is_whole && sign != '\0') return before_decimals(digits).joined();
+  if (is_whole && separator != '\0') return before_decimals(digits).joined();
   return are_thousands(digits) ? digits.joined() : typed;
 }
 
-Result<std::int32_t> typed_day(std::string_view text, Notation notation) {
+Result<std::int32_t> parse_typed_date(std::string_view text, Notation notation) {
   const DayReadings date = day_readings(text);
-  const char first = date.known != '\0' ? date.known : notation.first_of_date;
+  const char first = date.evident_order != '\0' ? date.evident_order : notation.date_order;
   if (first == '\0' && date.day_first != date.month_first)
     return fail(
         Reason::BAD_DATES, "",
@@ -225,17 +227,17 @@ Result<std::int32_t> typed_day(std::string_view text, Notation notation) {
   return day;
 }
 
-std::string plain_code(const v1::FieldOption& option, std::string_view text) {
+std::string normalize_code(const v1::FieldOption& option, std::string_view text) {
   switch (option.form()) {
     case v1::FieldOption::HS_CODE:
-      return plain_hs_code(text);
+      return normalize_hs_code(text);
     case v1::FieldOption::CODE: {
       const auto country = country_of(text, {});
-      return country ? country->code : capitals(plain_signs(text));
+      return country ? country->code : to_upper_ascii(normalize_characters(text));
     }
     case v1::FieldOption::CERTIFICATE_NUMBER:
     case v1::FieldOption::SOURCE_NUMBER: {
-      const std::string code = capitals(plain_signs(text));
+      const std::string code = to_upper_ascii(normalize_characters(text));
       const std::string number = parse_typed_number(text).number;
       // An opening lot may have any name, including BW0000004, so do not convert a valid lot name.
       const bool is_lot = option.form() == v1::FieldOption::SOURCE_NUMBER && is_holder_code(code);
@@ -244,26 +246,26 @@ std::string plain_code(const v1::FieldOption& option, std::string_view text) {
     case v1::FieldOption::PARTY:
     case v1::FieldOption::HOLDER:
     case v1::FieldOption::TECHNICAL_NUMBER:
-      return capitals(plain_signs(text));
+      return to_upper_ascii(normalize_characters(text));
     default:
       return std::string(text);
   }
 }
 
-Result<std::vector<std::string>> typed_list(std::string_view text) {
-  const Digits digits = digits_of(plain_signs(text));
-  if (digits.marks.starts_with(',') && are_thousands(digits))
+Result<std::vector<std::string>> parse_typed_list(std::string_view text) {
+  const Digits digits = digits_of(normalize_characters(text));
+  if (digits.separators.starts_with(',') && are_thousands(digits))
     return fail(Reason::BAD_REQUEST, "",
                 quoted_excerpt(text) + " may be one number or " + std::to_string(digits.groups.size()) +
                     ": write it without commas, or put semicolons between them");
   std::string typed(text);
   std::ranges::replace_if(typed, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ';');
-  typed = plain_signs(typed);
+  typed = normalize_characters(typed);
   std::vector<std::string> entries;
   for (std::size_t begin = 0; begin < typed.size();) {
     const std::size_t end = std::min(typed.find_first_of(";,", begin), typed.size());
     const std::string entry(trimmed(std::string_view(typed).substr(begin, end - begin)));
-    if (is_cut_number(entry))
+    if (is_truncated_number(entry))
       return fail(Reason::BAD_REQUEST, "",
                   quoted_excerpt(entry) + " is what a spreadsheet shows of a long number: format its column as text");
     if (!entry.empty()) entries.push_back(entry);
@@ -272,39 +274,41 @@ Result<std::vector<std::string>> typed_list(std::string_view text) {
   return entries;
 }
 
-void NotationLearner::keep_either(std::string_view text) {
-  if (either_.empty()) either_ = text;
+void NotationLearner::remember_ambiguous(std::string_view text) {
+  if (first_ambiguous_.empty()) first_ambiguous_ = text;
 }
 
 void NotationLearner::add_amount(std::string_view text) {
-  const std::string typed = capitals(plain_signs(text));
+  const std::string typed = to_upper_ascii(normalize_characters(text));
   const Digits digits = digits_of(without_unit(typed));
-  if (may_be_either(digits)) keep_either(text);
-  const char sign = sign_of(digits) != '\0' ? sign_of(digits) : sign_beside_thousands(digits);
-  if (sign != '\0') decimal_signs_.insert(sign);
+  if (is_ambiguous_amount(digits)) remember_ambiguous(text);
+  const char separator =
+      decimal_separator_of(digits) != '\0' ? decimal_separator_of(digits) : implied_decimal_separator(digits);
+  if (separator != '\0') decimal_separators_.insert(separator);
 }
 
 void NotationLearner::add_count(std::string_view text) {
-  const Digits digits = digits_of(plain_signs(text));
+  const Digits digits = digits_of(normalize_characters(text));
   if (digits.groups.empty()) return;
   const bool is_whole = digits.groups.back().find_first_not_of('0') == std::string::npos;
-  if (may_be_either(digits) && is_whole) return keep_either(text);
-  const char sign = may_be_either(digits) ? other_sign(digits.marks[0]) : sign_beside_thousands(digits);
-  if (sign != '\0') decimal_signs_.insert(sign);
-  if (is_whole && sign_of(digits) != '\0') decimal_signs_.insert(sign_of(digits));
+  if (is_ambiguous_amount(digits) && is_whole) return remember_ambiguous(text);
+  const char separator =
+      is_ambiguous_amount(digits) ? opposite_separator(digits.separators[0]) : implied_decimal_separator(digits);
+  if (separator != '\0') decimal_separators_.insert(separator);
+  if (is_whole && decimal_separator_of(digits) != '\0') decimal_separators_.insert(decimal_separator_of(digits));
 }
 
 void NotationLearner::add_date(std::string_view text) {
   const DayReadings date = day_readings(text);
-  if (date.known != '\0')
-    firsts_of_dates_.insert(date.known);
+  if (date.evident_order != '\0')
+    date_orders_.insert(date.evident_order);
   else if (date.day_first != date.month_first)
-    keep_either(text);
+    remember_ambiguous(text);
 }
 
 Notation NotationLearner::learned() const {
   const auto only = [](const std::set<char>& seen) { return seen.size() == 1 ? *seen.begin() : '\0'; };
-  return {only(decimal_signs_), only(firsts_of_dates_)};
+  return {only(decimal_separators_), only(date_orders_)};
 }
 
 }  // namespace kimberlite

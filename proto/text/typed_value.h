@@ -19,8 +19,8 @@ class FieldOption;
 
 /// The notation of a column, which resolves its ambiguous values. A member is 0 if it is unknown.
 struct Notation {
-  char decimal_sign{};   ///< '.' or ','
-  char first_of_date{};  ///< 'd' for 31/01/2007, 'm' for 01/31/2007
+  char decimal_separator{};  ///< '.' or ','
+  char date_order{};         ///< 'd' for 31/01/2007, 'm' for 01/31/2007
 };
 
 /// The unit that an amount is expected to have.
@@ -31,19 +31,20 @@ std::string_view trimmed(std::string_view text);
 
 /// Parses "1,234.50", "1.234,50", "1 234,50", "12,34,567.00" or "US$ 1234.5" into hundredths. Fails with BAD_AMOUNT if
 /// the text is not an amount, has the wrong unit, or is ambiguous, such as "1,234" with an unknown decimal separator.
-Result<std::int64_t> typed_amount(std::string_view text, Notation notation = {}, AmountUnit unit = AmountUnit::kAny);
+Result<std::int64_t> parse_typed_amount(std::string_view text, Notation notation = {},
+                                        AmountUnit unit = AmountUnit::kAny);
 /// Normalizes a whole number: "1234" for "1,234", "1.234", "1 234" and "1234.0". Fails with BAD_AMOUNT if it is
 /// ambiguous, such as "2.000". Other text is passed through for the caller to reject.
-Result<std::string> plain_count(std::string_view text, Notation notation = {});
+Result<std::string> normalize_count(std::string_view text, Notation notation = {});
 /// Parses "2007/01/31", "31.01.2007", "31/1/2007 0:00:00", "31 Jan 2007" or "2007年1月31日" into days since 1970-01-01.
 /// Fails with BAD_DATES if the text is not a date or is ambiguous, such as "01/02/2007".
-Result<std::int32_t> typed_day(std::string_view text, Notation notation = {});
+Result<std::int32_t> parse_typed_date(std::string_view text, Notation notation = {});
 /// Normalizes a code to the form of its field: "BW-0000101" for "bw 0000101", "IN" for "India", and "710231" for
 /// "7102.31" or "7102 31 00". It never fails: unrecognized text is passed through for the caller to reject.
-std::string plain_code(const v1::FieldOption& option, std::string_view text);
+std::string normalize_code(const v1::FieldOption& option, std::string_view text);
 /// Splits a list such as "BW 10234; BW 10235" at semicolons, commas, tabs and line breaks. Fails with BAD_REQUEST for a
 /// number that a spreadsheet truncated, and for "101,102", which could be a single number.
-Result<std::vector<std::string>> typed_list(std::string_view text);
+Result<std::vector<std::string>> parse_typed_list(std::string_view text);
 
 /// Infers the notation of a column from its unambiguous values.
 class NotationLearner {
@@ -55,14 +56,14 @@ class NotationLearner {
   /// Returns the inferred notation. A member is 0 if the values do not show it or contradict each other.
   [[nodiscard]] Notation learned() const;
   /// Returns the first ambiguous value, or "".
-  [[nodiscard]] const std::string& either() const { return either_; }
+  [[nodiscard]] const std::string& first_ambiguous() const { return first_ambiguous_; }
 
  private:
-  void keep_either(std::string_view text);
+  void remember_ambiguous(std::string_view text);
 
-  std::set<char> decimal_signs_;
-  std::set<char> firsts_of_dates_;
-  std::string either_;
+  std::set<char> decimal_separators_;
+  std::set<char> date_orders_;
+  std::string first_ambiguous_;
 };
 
 }  // namespace kimberlite

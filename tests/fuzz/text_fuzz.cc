@@ -39,13 +39,14 @@ void check_time(const std::string& text) {
 
 /// Checks that normalizing a typed value preserves its meaning, and that normalizing it again changes nothing.
 void check_typed(const std::string& text) {
-  const auto amount = typed_amount(text);
-  KIMBERLITE_ASSERT(!amount || typed_amount(format_hundredths(*amount)) == *amount, "a typed amount reads back");
+  const auto amount = parse_typed_amount(text);
+  KIMBERLITE_ASSERT(!amount || parse_typed_amount(format_hundredths(*amount)) == *amount, "a typed amount reads back");
   if (const auto exact = parse_hundredths(text))
     KIMBERLITE_ASSERT(amount == *exact, "an exact amount stays what it is");
-  if (const auto day = typed_day(text))
-    KIMBERLITE_ASSERT(typed_day(format_date(*day)) == *day, "a typed day reads back");
-  if (const auto day = parse_date(text)) KIMBERLITE_ASSERT(typed_day(text) == *day, "an exact day stays what it is");
+  if (const auto day = parse_typed_date(text))
+    KIMBERLITE_ASSERT(parse_typed_date(format_date(*day)) == *day, "a typed day reads back");
+  if (const auto day = parse_date(text))
+    KIMBERLITE_ASSERT(parse_typed_date(text) == *day, "an exact day stays what it is");
   const auto [number, suggestion] = parse_typed_number(text);
   KIMBERLITE_ASSERT(number.empty() || parse_typed_number(number).number == number, "a typed number reads back");
   KIMBERLITE_ASSERT(suggestion.empty() || (number != suggestion && is_certificate_number(suggestion)),
@@ -53,9 +54,9 @@ void check_typed(const std::string& text) {
   KIMBERLITE_ASSERT(!is_certificate_number(text) || number == text, "a number stays what it is");
   if (const auto country = country_of(text, {}))
     KIMBERLITE_ASSERT(country_of(country->code, {}) == country, "a code stays what it is");
-  if (const auto list = typed_list(text); list && is_utf8(text))
+  if (const auto list = parse_typed_list(text); list && is_utf8(text))
     for (const std::string& entry : *list)
-      KIMBERLITE_ASSERT(typed_list(entry) == std::vector{entry}, "an entry is one");
+      KIMBERLITE_ASSERT(parse_typed_list(entry) == std::vector{entry}, "an entry is one");
   const auto address = parse_host_port(text, {});
   KIMBERLITE_ASSERT(!address || parse_host_port(address->to_string(), {}) == *address, "an address reads back");
 }

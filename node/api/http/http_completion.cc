@@ -123,12 +123,12 @@ class DryRunState : public StateReader {
     envelope->set_not_after_ms(ledger::ledger_time(*this, place_.time_ms).value);
     *envelope->add_events() = event;
     if (const auto shape = check_envelope_shape(*envelope); !shape)
-      return fail(shape.error().reason, typed_field(shape.error().field), shape.error().message);
+      return fail(shape.error().reason, json_field_path(shape.error().field), shape.error().message);
     const OpenedEnvelope opened({}, Digest{}, key, std::move(envelope));
     auto applied = ledger::apply_envelope(*this, place_, opened);
     if (!applied) {
       const auto visible_refusal = access::told_refusal(*this, snapshot_.tip().block_time_ms, opened, applied.error());
-      return fail(visible_refusal.reason, typed_field(visible_refusal.field), visible_refusal.message);
+      return fail(visible_refusal.reason, json_field_path(visible_refusal.field), visible_refusal.message);
     }
     for (auto& [name, value] : applied->changes) changes_.insert_or_assign(name, std::move(value));
     return {};

@@ -10,7 +10,7 @@
 #include "node/registers/workbook/number.h"
 #include "node/registers/workbook/ods_styles.h"
 #include "proto/base/civil_time.h"
-#include "proto/base/plain_signs.h"
+#include "proto/base/text_normalization.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -32,7 +32,7 @@ std::size_t repeated(std::string_view attribute) {
 
 /// Returns the currency symbol of a displayed amount: "$" for "$ 1,234.50".
 std::string currency_in(std::string_view amount) {
-  std::string currency = plain_signs(amount);
+  std::string currency = normalize_characters(amount);
   std::erase_if(currency, [](char sign) { return std::string_view("0123456789.,' -()").contains(sign); });
   return currency;
 }

@@ -32,13 +32,13 @@ json::value country_meaning(const std::string& text) {
       {"BW", "Botswana"}, {"EC", "European Community"}, {"HR", "Croatia"}, {"KI", "Kimberland"}};
   const auto country = country_of(text, kParticipantNames);
   if (!country) return nullptr;
-  return country->signs_for.empty() ? json::value(country->code) : json::array{country->code, country->signs_for};
+  return country->member_state.empty() ? json::value(country->code) : json::array{country->code, country->member_state};
 }
 
 json::value goods_meaning(const std::string& text) {
   v1::FieldOption option;
   option.set_form(v1::FieldOption::HS_CODE);
-  const std::string code = plain_code(option, text);
+  const std::string code = normalize_code(option, text);
   return is_hs_code(code) ? json::value(code) : json::value();
 }
 
@@ -51,7 +51,7 @@ json::value meaning(const Result<Value>& read, Format format) {
 }
 
 json::value count_meaning(const std::string& text, Notation notation) {
-  const auto count = plain_count(text, notation);
+  const auto count = normalize_count(text, notation);
   const bool is_number = count && !count->empty() && count->find_first_not_of("0123456789") == std::string::npos;
   return is_number ? json::value(*count) : json::value();
 }
@@ -65,13 +65,14 @@ json::value meaning_of(const std::string& kind, const std::string& text, const s
   const Notation notation = learner.learned();
   const auto as_it_is = [](const auto& value) { return json::value_from(value); };
   if (kind == "certificate number") return number_meaning(text);
-  if (kind == "amount") return meaning(typed_amount(text, notation), format_hundredths);
-  if (kind == "amount of carats") return meaning(typed_amount(text, {}, AmountUnit::kCarats), format_hundredths);
-  if (kind == "amount of dollars") return meaning(typed_amount(text, {}, AmountUnit::kDollars), format_hundredths);
+  if (kind == "amount") return meaning(parse_typed_amount(text, notation), format_hundredths);
+  if (kind == "amount of carats") return meaning(parse_typed_amount(text, {}, AmountUnit::kCarats), format_hundredths);
+  if (kind == "amount of dollars")
+    return meaning(parse_typed_amount(text, {}, AmountUnit::kDollars), format_hundredths);
   if (kind == "count") return count_meaning(text, notation);
-  if (kind == "day") return meaning(typed_day(text, notation), format_date);
+  if (kind == "day") return meaning(parse_typed_date(text, notation), format_date);
   if (kind == "goods") return goods_meaning(text);
-  if (kind == "list") return meaning(typed_list(text), as_it_is);
+  if (kind == "list") return meaning(parse_typed_list(text), as_it_is);
   if (kind == "country") return country_meaning(text);
   ADD_FAILURE() << "nothing reads " << kind;
   return nullptr;

@@ -19,43 +19,44 @@ TEST(TypedValue, ErrorNamesTheProblemAndTheFix) {
     ASSERT_FALSE(read);
     EXPECT_THAT(read.error().message, ::testing::HasSubstr(why));
   };
-  expect_error(typed_amount("1,234"), "'1,234' may mean 1234 or 1.234: write it with two decimals, such as 1234.00");
-  expect_error(typed_amount("0.1234"), "'0.1234' has 4 decimals: hundredths are the smallest");
-  expect_error(typed_amount("-5"), "is below zero");
-  expect_error(typed_day("01/02/2007"), "may mean 2007-02-01 or 2007-01-02: write one of them");
-  expect_error(typed_day("31/01/07"), "write it as 2007-01-31");
-  expect_error(plain_count("2.000"), "may mean 2 or 2000");
-  expect_error(typed_list("101,102"), "put semicolons between them");
-  expect_error(typed_list("1.23457E+11"), "format its column as text");
+  expect_error(parse_typed_amount("1,234"),
+               "'1,234' may mean 1234 or 1.234: write it with two decimals, such as 1234.00");
+  expect_error(parse_typed_amount("0.1234"), "'0.1234' has 4 decimals: hundredths are the smallest");
+  expect_error(parse_typed_amount("-5"), "is below zero");
+  expect_error(parse_typed_date("01/02/2007"), "may mean 2007-02-01 or 2007-01-02: write one of them");
+  expect_error(parse_typed_date("31/01/07"), "write it as 2007-01-31");
+  expect_error(normalize_count("2.000"), "may mean 2 or 2000");
+  expect_error(parse_typed_list("101,102"), "put semicolons between them");
+  expect_error(parse_typed_list("1.23457E+11"), "format its column as text");
 }
 
 TEST(TypedValue, NormalizesCodesByFieldForm) {
   v1::FieldOption form;
   form.set_form(v1::FieldOption::CERTIFICATE_NUMBER);
-  EXPECT_EQ(plain_code(form, " bw 0000101"), "BW-0000101");
-  EXPECT_EQ(plain_code(form, "bw-4"), "BW-4") << "a short number is ambiguous";
+  EXPECT_EQ(normalize_code(form, " bw 0000101"), "BW-0000101");
+  EXPECT_EQ(normalize_code(form, "bw-4"), "BW-4") << "a short number is ambiguous";
   form.set_form(v1::FieldOption::SOURCE_NUMBER);
-  EXPECT_EQ(plain_code(form, "bw 0000101"), "BW-0000101");
-  EXPECT_EQ(plain_code(form, "BW0000101"), "BW0000101") << "a lot may be called so";
+  EXPECT_EQ(normalize_code(form, "bw 0000101"), "BW-0000101");
+  EXPECT_EQ(normalize_code(form, "BW0000101"), "BW0000101") << "a lot may be called so";
   form.set_form(v1::FieldOption::CODE);
-  EXPECT_EQ(plain_code(form, "India"), "IN");
-  EXPECT_EQ(plain_code(form, "Be"), "BE") << "member states need the participant list";
+  EXPECT_EQ(normalize_code(form, "India"), "IN");
+  EXPECT_EQ(normalize_code(form, "Be"), "BE") << "member states need the participant list";
   form.set_form(v1::FieldOption::RECORD_ID);
-  EXPECT_EQ(plain_code(form, "m-1"), "m-1");
+  EXPECT_EQ(normalize_code(form, "m-1"), "m-1");
 }
 
 TEST(TypedValue, ContradictoryValuesLeaveNotationUnknown) {
   NotationLearner learner;
   learner.add_amount("1,234");
-  EXPECT_EQ(learner.learned().decimal_sign, '\0');
+  EXPECT_EQ(learner.learned().decimal_separator, '\0');
   learner.add_amount("12,50");
   learner.add_date("31/12/2007");
-  EXPECT_EQ(learner.learned().decimal_sign, ',');
-  EXPECT_EQ(learner.learned().first_of_date, 'd');
+  EXPECT_EQ(learner.learned().decimal_separator, ',');
+  EXPECT_EQ(learner.learned().date_order, 'd');
   learner.add_amount("12.50");
   learner.add_date("12/31/2007");
-  EXPECT_EQ(learner.learned().decimal_sign, '\0');
-  EXPECT_EQ(learner.learned().first_of_date, '\0');
+  EXPECT_EQ(learner.learned().decimal_separator, '\0');
+  EXPECT_EQ(learner.learned().date_order, '\0');
 }
 
 TEST(MessageJson, AcceptsJsonNumbersNullAndEnumSpellings) {

@@ -1,4 +1,4 @@
-#include "proto/base/plain_signs.h"
+#include "proto/base/text_normalization.h"
 
 #include <utf8proc.h>
 
@@ -25,7 +25,7 @@ std::optional<std::string> normalized(std::string_view text, int form) {
 }
 
 /// Returns the ASCII equivalent of a code point, or 0 if it needs no replacement.
-char plain_sign(char32_t sign) {
+char ascii_equivalent(char32_t sign) {
   constexpr char32_t kArabicZero = 0x660;
   constexpr char32_t kPersianZero = 0x6F0;
   constexpr char32_t kMinus = 0x2212;
@@ -61,13 +61,13 @@ void each_code_point(std::string_view text, Take take) {
 
 }  // namespace
 
-std::string plain_signs(std::string_view text) {
+std::string normalize_characters(std::string_view text) {
   const bool plain = std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
   const auto composed = plain ? std::string(text) : normalized(text, UTF8PROC_COMPOSE);
   if (!composed) return std::string(text);
   std::string signs;
   each_code_point(*composed, [&](char32_t value, std::string_view bytes) {
-    if (const char sign = plain_sign(value); sign != '\0')
+    if (const char sign = ascii_equivalent(value); sign != '\0')
       signs += sign;
     else
       signs += bytes;
@@ -76,7 +76,7 @@ std::string plain_signs(std::string_view text) {
   return first == std::string::npos ? "" : signs.substr(first, signs.find_last_not_of(' ') + 1 - first);
 }
 
-std::string capitals(std::string_view text) {
+std::string to_upper_ascii(std::string_view text) {
   std::string large(text);
   for (char& c : large) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
   return large;
