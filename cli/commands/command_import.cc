@@ -284,7 +284,7 @@ Result<void> show_register(const Context& context, const ImportArguments& argume
   print_questions(reading, layouts.file(), context.err);
   TRY(layouts.save_if_new(reading));
   const std::string place = layouts.file().empty() ? arguments.file : layouts.file().string();
-  if (reading.must_be_answered())
+  if (reading.has_blocking_questions())
     return fail(Reason::BAD_REQUEST, place,
                 "nothing was sent: answer the questions above, and run the same command again");
   if (arguments.check_only || layouts.all_columns_reviewed()) return {};

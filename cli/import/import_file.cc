@@ -35,7 +35,7 @@ std::optional<Error> shape_fault(const registers::ImportLine& line, const std::s
   envelope.set_not_after_ms(1);
   envelope.set_nonce(std::string(kNonceBytes, '\0'));
   *envelope.add_events() =
-      guidance::complete(PlaceholderLedger(), {}, {.holder = "XX-OFFICE"}, *line.event, *line.typed).event;
+      guidance::complete(PlaceholderLedger(), {}, {.holder = "XX-OFFICE"}, *line.event, *line.filled_fields).event;
   if (auto shape = check_envelope_shape(envelope); !shape) return shape.error();
   return std::nullopt;
 }

@@ -201,7 +201,7 @@ Result<void> Importer::start_line(LineOrder::Line index, registers::ImportLine& 
   }
   // The line's time is the default for a certificate's issue date.
   const auto written = line.time.transform(day_of);
-  TRY_ASSIGN(auto event, completion_.complete(*signer, ledger_now(), *line.event, *line.typed, written));
+  TRY_ASSIGN(auto event, completion_.complete(*signer, ledger_now(), *line.event, *line.filled_fields, written));
   result.warnings = completion_.warnings_about(*signer, event);
   TRY_ASSIGN(auto before, acknowledgement_before(line, result.party, event));
   TRY(check_no_pin_rejected());

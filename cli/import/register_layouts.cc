@@ -8,7 +8,7 @@
 #include "cli/home/files.h"
 #include "cli/home/home.h"
 #include "node/registers/columns.h"
-#include "node/registers/proposal.h"
+#include "node/registers/map_proposal.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -51,7 +51,7 @@ RegisterMap merge_layouts(const std::vector<std::string>& labels, const std::vec
       const bool is_here = std::ranges::find(labels, name) != labels.end();
       const bool is_new = std::ranges::none_of(
           all.columns, [&](const auto& one) { return one.first == name || (!key.empty() && one.second == key); });
-      if (!is_here || !is_new || key == registers::kAsked) continue;
+      if (!is_here || !is_new || key == registers::kUndecidedKey) continue;
       all.columns.emplace_back(name, key);
       for (const auto part : {&RegisterMap::notation, &RegisterMap::empty})
         if (const auto setting = ((*layout).*part).find(name); setting != ((*layout).*part).end())

@@ -46,7 +46,7 @@ void print_register_warnings(const std::vector<registers::ImportLine>& lines, st
 }
 
 /// Prints the skipped rows grouped by reason, such as "2 cancelled (line 5, 9)".
-void print_left_out(const std::vector<registers::LeftOut>& left_out, std::ostream& out) {
+void print_left_out(const std::vector<registers::SkippedRow>& left_out, std::ostream& out) {
   const std::map<std::string_view, std::string_view> words{{"cancelled", "cancelled"},
                                                            {"total", "sums"},
                                                            {"heading", "names of columns again"},
@@ -91,8 +91,8 @@ void print_totals(const ImportFile& file, std::ostream& out) {
     out << ", " << format_date(totals.days->first);
     if (totals.days->second != totals.days->first) out << " to " << format_date(totals.days->second);
   }
-  out << (totals.agreeing > 0 ? ". The register's own sums agree.\n" : "\n");
-  print_left_out(reading.left_out, out);
+  out << (totals.matching_totals > 0 ? ". The register's own sums agree.\n" : "\n");
+  print_left_out(reading.skipped, out);
   print_register_warnings(file.lines, out);
 }
 

@@ -194,7 +194,7 @@ class ConsoleServer {
   void handle_register_upload(BrowserConnection& browser, const ConsoleRequest& head) {
     if (auto refused = check_host_header(head)) return reject_and_drain(browser, *std::move(refused));
     if (!has_session_secret(head)) return reject_and_drain(browser, unauthenticated_response(head));
-    const auto slot = registers::take_reader_place();
+    const auto slot = registers::acquire_reader_slot();
     if (!slot) return reject_and_drain(browser, error_response(head, http::status::service_unavailable, slot.error()));
     error_code error;
     const ConsoleRequest request = browser.read_body(registers::kReaderRequestBytesMax, error);

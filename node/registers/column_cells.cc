@@ -21,9 +21,9 @@ using google::protobuf::FieldDescriptor;
 /// The number of non-empty cells that are sampled to classify a column.
 constexpr std::size_t kSampleMax = 200;
 /// The Harmonised System chapter for precious stones. It distinguishes HS codes from other six-digit numbers.
-constexpr std::string_view kChapter = "71";
+constexpr std::string_view kHsChapter = "71";
 /// A column clearly matches a field if this many cells out of ten parse. The margin allows for typing errors.
-constexpr std::size_t kMostOfTen = 9;
+constexpr std::size_t kClearMatchTenths = 9;
 
 std::string_view cell_of(const Row& row, std::size_t column) {
   return column < row.cells.size() ? text_of_cell(trimmed(row.cells[column])) : std::string_view();
@@ -42,21 +42,21 @@ std::string prefix_of(std::string_view text) {
   return is_code ? code.substr(0, 2) : std::string();
 }
 
-bool reads_amount(std::string_view text, AmountUnit unit) {
+bool parses_as_amount(std::string_view text, AmountUnit unit) {
   return parse_typed_amount(text, {'.'}, unit) || parse_typed_amount(text, {','}, unit);
 }
 
-bool reads(const FieldDescriptor& field, const std::string& text, const ParticipantNames& participants) {
+bool parses_as_field(const FieldDescriptor& field, const std::string& text, const ParticipantNames& participants) {
   switch (shape_of(field)) {
     case Shape::kHundredths:
-      return reads_amount(text, unit_of(field));
+      return parses_as_amount(text, unit_of(field));
     case Shape::kDate:
       return parse_typed_date(text, {0, 'd'}) || parse_typed_date(text, {0, 'm'});
     default:
       break;
   }
   if (field.message_type() != nullptr)
-    return reads(*field.message_type()->field(0), text.substr(0, text.find(':')), participants);
+    return parses_as_field(*field.message_type()->field(0), text.substr(0, text.find(':')), participants);
   const v1::FieldOption& option = field_option(field);
   switch (field.cpp_type()) {
     case FieldDescriptor::CPPTYPE_UINT32: {
@@ -69,12 +69,12 @@ bool reads(const FieldDescriptor& field, const std::string& text, const Particip
       break;
   }
   if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER) return !number_in_cell(text).empty();
-  if (option.form() == v1::FieldOption::HS_CODE) return normalize_code(option, text).starts_with(kChapter);
+  if (option.form() == v1::FieldOption::HS_CODE) return normalize_code(option, text).starts_with(kHsChapter);
   return option.form() != v1::FieldOption::CODE || is_country(text, participants);
 }
 
 /// Returns true if the field's values can be recognized by their format: enum names, certificate numbers and HS codes.
-bool has_own_form(const FieldDescriptor& field) {
+bool has_distinctive_form(const FieldDescriptor& field) {
   const FieldDescriptor& value = field.message_type() == nullptr ? field : *field.message_type()->field(0);
   const auto form = field_option(value).form();
   return field.cpp_type() == FieldDescriptor::CPPTYPE_ENUM || form == v1::FieldOption::CERTIFICATE_NUMBER ||
@@ -94,29 +94,29 @@ ColumnCells::ColumnCells(const std::vector<Row>& rows, std::size_t column, const
 }
 
 std::size_t ColumnCells::readable(const FieldDescriptor& field) const {
-  return static_cast<std::size_t>(
-      std::ranges::count_if(sample_, [&](const std::string& cell) { return reads(field, cell, participants_); }));
+  return static_cast<std::size_t>(std::ranges::count_if(
+      sample_, [&](const std::string& cell) { return parses_as_field(field, cell, participants_); }));
 }
 
 bool ColumnCells::may_be(const FieldDescriptor& field) const {
   return 2 * readable(field) >= sample_.size();
 }
 
-bool ColumnCells::tell(const FieldDescriptor& field) const {
+bool ColumnCells::clearly_match(const FieldDescriptor& field) const {
   if (sample_.empty()) return false;
-  const auto most = [&](std::size_t count) { return 10 * count >= kMostOfTen * sample_.size(); };
+  const auto most = [&](std::size_t count) { return 10 * count >= kClearMatchTenths * sample_.size(); };
   if (shape_of(field) == Shape::kHundredths) {
     // Only a unit in the cell, such as "ct" or "US$", distinguishes carats from dollars.
     const AmountUnit other = unit_of(field) == AmountUnit::kCarats ? AmountUnit::kDollars : AmountUnit::kCarats;
     return most(static_cast<std::size_t>(std::ranges::count_if(sample_, [&](const std::string& cell) {
-      return reads_amount(cell, unit_of(field)) && !reads_amount(cell, other);
+      return parses_as_amount(cell, unit_of(field)) && !parses_as_amount(cell, other);
     })));
   }
-  return has_own_form(field) && most(readable(field));
+  return has_distinctive_form(field) && most(readable(field));
 }
 
-bool ColumnCells::say_cancelled() const {
-  return std::ranges::any_of(rows_, [&](const Row& row) { return says_cancelled(cell_of(row, column_)); });
+bool ColumnCells::any_cancelled() const {
+  return std::ranges::any_of(rows_, [&](const Row& row) { return is_cancelled_label(cell_of(row, column_)); });
 }
 
 bool ColumnCells::equal(const ColumnCells& other) const {

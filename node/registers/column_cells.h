@@ -22,9 +22,9 @@ class ColumnCells {
   /// Returns true if at least half of the sampled cells parse as this field, or if the column is empty.
   [[nodiscard]] bool may_be(const google::protobuf::FieldDescriptor& field) const;
   /// Returns true if the format of the cells, without the heading, identifies this field or another of the same kind.
-  [[nodiscard]] bool tell(const google::protobuf::FieldDescriptor& field) const;
+  [[nodiscard]] bool clearly_match(const google::protobuf::FieldDescriptor& field) const;
   /// Returns true if any cell of the column marks a certificate as cancelled.
-  [[nodiscard]] bool say_cancelled() const;
+  [[nodiscard]] bool any_cancelled() const;
   /// Returns true if both columns have the same text in every row.
   [[nodiscard]] bool equal(const ColumnCells& other) const;
   /// Returns the first certificate number in the sampled cells, or an empty string.

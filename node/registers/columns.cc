@@ -40,7 +40,7 @@ bool is_known_heading(std::string_view name) {
   return known_keys().contains(column_key(name)) || !meaning_of_heading(name).keys.empty();
 }
 
-bool names_events(const std::vector<std::string>& cells) {
+bool has_event_column(const std::vector<std::string>& cells) {
   return std::ranges::any_of(cells, [](const std::string& cell) { return column_key(cell) == kAction; });
 }
 
@@ -57,9 +57,9 @@ Result<Columns> event_columns(const std::vector<std::string>& names) {
       return fail(Reason::BAD_REQUEST, "header", "the column \"" + key + "\" stands twice");
     columns.keys.push_back(known ? key : std::string());
     if (known || name.empty()) continue;
-    if (const std::string meant = nearest_name(key, known_keys()); !meant.empty()) {
+    if (const std::string suggestion = nearest_name(key, known_keys()); !suggestion.empty()) {
       return fail(Reason::BAD_REQUEST, "header",
-                  std::string("no event has a field \"").append(name).append("\": is it \"").append(meant) +
+                  std::string("no event has a field \"").append(name).append("\": is it \"").append(suggestion) +
                       "\"? Name the column so, or quite differently if it is not to be read");
     }
     columns.unread.push_back(name);

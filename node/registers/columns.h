@@ -22,7 +22,7 @@ std::string column_key(std::string_view name);
 /// Returns true if the heading is a field name, or a known synonym from headings.json.
 bool is_known_heading(std::string_view name);
 /// Returns true if one of the headings is "event" or "action", the column that holds each row's event name.
-bool names_events(const std::vector<std::string>& cells);
+bool has_event_column(const std::vector<std::string>& cells);
 /// Maps each heading to its key. Fails with BAD_REQUEST if a column appears twice, or if a heading looks like a
 /// misspelled field name, because its data would otherwise be ignored.
 Result<Columns> event_columns(const std::vector<std::string>& names);

@@ -18,7 +18,7 @@ constexpr std::string_view kEventKey = "action";
 ImportLine line_of_row(const std::vector<std::string>& keys, Row row) {
   ImportLine line;
   line.number = line.last = row.line;
-  line.fault = width_fault(row, keys.size());
+  line.fault = check_row_width(row, keys.size());
   if (line.fault) return line;
   const auto event_column = std::ranges::find(keys, kEventKey);
   const EventKind* event = event_kind_named(cell_text(row, static_cast<std::size_t>(event_column - keys.begin())));
@@ -27,7 +27,7 @@ ImportLine line_of_row(const std::vector<std::string>& keys, Row row) {
     if (cell.empty() || keys[column].empty()) continue;
     auto value = is_utf8(cell)
                      ? value_of_cell(event == nullptr ? nullptr : field_named(*event->type, keys[column]), cell)
-                     : std::unexpected(not_utf8(keys[column]));
+                     : std::unexpected(not_utf8_error(keys[column]));
     if (!value) {
       line.fault = value.error();
       return line;
@@ -39,13 +39,13 @@ ImportLine line_of_row(const std::vector<std::string>& keys, Row row) {
 
 }  // namespace
 
-Error not_utf8(const std::string& field) {
+Error not_utf8_error(const std::string& field) {
   return {Reason::NOT_UTF8, field,
           "the cell is not UTF-8; save the file as \"CSV UTF-8\", or say in what it is written, such as --encoding "
           "windows-1252"};
 }
 
-std::optional<Error> width_fault(Row& row, std::size_t names) {
+std::optional<Error> check_row_width(Row& row, std::size_t names) {
   while (row.cells.size() > names && trimmed(row.cells.back()).empty()) row.cells.pop_back();
   if (row.cells.size() == names) return std::nullopt;
   return Error{Reason::BAD_REQUEST, "row",

@@ -22,8 +22,8 @@ struct EventSheet {
 Result<EventSheet> read_event_sheet(Table table);
 
 /// Drops empty cells after the last of `names` columns. Returns an error if the row then has too many or too few cells.
-std::optional<Error> width_fault(Row& row, std::size_t names);
+std::optional<Error> check_row_width(Row& row, std::size_t names);
 /// Returns the error for a cell that is not UTF-8.
-Error not_utf8(const std::string& field);
+Error not_utf8_error(const std::string& field);
 
 }  // namespace kimberlite::registers

@@ -66,18 +66,18 @@ std::string failed_objects(std::string_view text, const Problems& problems) {
 
 std::string failed_rows(std::string_view bytes, const ReadingOptions& options, const ImportFile& file,
                         const std::vector<Problem>& problems) {
-  Problems told;
-  for (const Problem& problem : problems) told[problem.line] = problem.text;
+  Problems by_line;
+  for (const Problem& problem : problems) by_line[problem.line] = problem.text;
   if (options.format == ImportFormat::kSheet) {
     TableSource source = options.source;
     source.sheet = file.sheet;
     auto table = read_table(bytes, source);
     KIMBERLITE_ASSERT(table.has_value(), "the import read this sheet");
-    return failed_sheet(*std::move(table), file, told);
+    return failed_sheet(*std::move(table), file, by_line);
   }
   const auto text = text_of_file(bytes, options.source.encoding, options.source.name);
   KIMBERLITE_ASSERT(text.has_value(), "the import read this text");
-  return failed_objects(*text, told);
+  return failed_objects(*text, by_line);
 }
 
 }  // namespace kimberlite::registers

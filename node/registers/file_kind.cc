@@ -20,36 +20,36 @@ constexpr std::string_view kLockFile =
     "this is no table but the lock file of one that is open in another program: choose the file without \"~\" in its "
     "name";
 
-struct KindOfBytes {
+struct MagicBytes {
   std::size_t at;
   std::string_view bytes;
   std::string_view message;
 };
 
-constexpr std::array kKindsOfBytes{
-    KindOfBytes{0, "%PDF-", "this is a PDF, not a table: ask for the workbook from which it was printed"},
-    KindOfBytes{0, "{\\rtf", "this is a text of a word processor (.rtf): copy its table into a workbook"},
-    KindOfBytes{0, "\xFF\xD8\xFF", kPicture},
-    KindOfBytes{0, "\x89PNG", kPicture},
-    KindOfBytes{0, "GIF8", kPicture},
-    KindOfBytes{0, std::string_view("II*\0", 4), kPicture},
-    KindOfBytes{0, std::string_view("MM\0*", 4), kPicture},
-    KindOfBytes{4, "ftyphei", kPicture},
-    KindOfBytes{4, "ftypmif1", kPicture},
-    KindOfBytes{8, "WEBPVP8", kPicture},
-    KindOfBytes{0, "\x1F\x8B\x08", kPacked},
-    KindOfBytes{0, "7z\xBC\xAF\x27\x1C", kPacked},
-    KindOfBytes{0, "Rar!\x1A\x07", kPacked},
-    KindOfBytes{0, "\xFD\x37zXZ", kPacked},
-    KindOfBytes{0, "BZh91AY&SY", kPacked},
-    KindOfBytes{4, "Standard Jet DB", kDatabase},
-    KindOfBytes{4, "Standard ACE DB", kDatabase},
-    KindOfBytes{0, "SQLite format 3", kDatabase},
+constexpr std::array kMagicBytes{
+    MagicBytes{0, "%PDF-", "this is a PDF, not a table: ask for the workbook from which it was printed"},
+    MagicBytes{0, "{\\rtf", "this is a text of a word processor (.rtf): copy its table into a workbook"},
+    MagicBytes{0, "\xFF\xD8\xFF", kPicture},
+    MagicBytes{0, "\x89PNG", kPicture},
+    MagicBytes{0, "GIF8", kPicture},
+    MagicBytes{0, std::string_view("II*\0", 4), kPicture},
+    MagicBytes{0, std::string_view("MM\0*", 4), kPicture},
+    MagicBytes{4, "ftyphei", kPicture},
+    MagicBytes{4, "ftypmif1", kPicture},
+    MagicBytes{8, "WEBPVP8", kPicture},
+    MagicBytes{0, "\x1F\x8B\x08", kPacked},
+    MagicBytes{0, "7z\xBC\xAF\x27\x1C", kPacked},
+    MagicBytes{0, "Rar!\x1A\x07", kPacked},
+    MagicBytes{0, "\xFD\x37zXZ", kPacked},
+    MagicBytes{0, "BZh91AY&SY", kPacked},
+    MagicBytes{4, "Standard Jet DB", kDatabase},
+    MagicBytes{4, "Standard ACE DB", kDatabase},
+    MagicBytes{0, "SQLite format 3", kDatabase},
 };
 
 /// The first bytes of an OLE compound file. Microsoft Office used this format before 2007, and Excel still uses it for
 /// password-protected workbooks.
-constexpr std::string_view kOldContainer = "\xD0\xCF\x11\xE0";
+constexpr std::string_view kCompoundFileMagic = "\xD0\xCF\x11\xE0";
 
 /// Returns true if the compound file contains this stream name. Stream names are stored in UTF-16.
 bool has_part(std::string_view container, std::string_view name) {
@@ -58,7 +58,7 @@ bool has_part(std::string_view container, std::string_view name) {
   return container.contains(wide);
 }
 
-std::string_view old_document(std::string_view container) {
+std::string_view compound_file_message(std::string_view container) {
   if (has_part(container, "EncryptedPackage"))
     return "this workbook is protected by a password: open it, take the password away (File > Info > Protect "
            "Workbook), save it and use that file";
@@ -67,7 +67,7 @@ std::string_view old_document(std::string_view container) {
 }
 
 /// Returns an error message if the file is HTML or XML, and an empty string otherwise.
-std::string_view marked_up(std::string_view bytes) {
+std::string_view markup_message(std::string_view bytes) {
   constexpr std::size_t kLookedAtBytes = 4096;
   const std::string_view text = trimmed(without_byte_order_mark(bytes.substr(0, kLookedAtBytes)));
   const std::string begin = absl::AsciiStrToLower({text.data(), text.size()});
@@ -94,19 +94,19 @@ bool is_lock_file(std::string_view bytes, std::string_view name) {
 
 }  // namespace
 
-std::optional<Error> fault_of_kind(std::string_view bytes, std::string_view name) {
+std::optional<Error> unsupported_file_error(std::string_view bytes, std::string_view name) {
   std::string_view message;
-  const auto kind = std::ranges::find_if(kKindsOfBytes, [&](const KindOfBytes& one) {
+  const auto kind = std::ranges::find_if(kMagicBytes, [&](const MagicBytes& one) {
     return bytes.size() > one.at && bytes.substr(one.at).starts_with(one.bytes);
   });
   if (is_lock_file(bytes, name))
     message = kLockFile;
-  else if (bytes.starts_with(kOldContainer))
-    message = old_document(bytes);
-  else if (kind != kKindsOfBytes.end())
+  else if (bytes.starts_with(kCompoundFileMagic))
+    message = compound_file_message(bytes);
+  else if (kind != kMagicBytes.end())
     message = kind->message;
   else
-    message = marked_up(bytes);
+    message = markup_message(bytes);
   if (message.empty()) return std::nullopt;
   return Error{Reason::BAD_REQUEST, "file", std::string(message)};
 }

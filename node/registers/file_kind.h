@@ -11,6 +11,6 @@ namespace kimberlite::registers {
 
 /// Returns a BAD_REQUEST error that names the unsupported file type and the fix. Returns nullopt if the file may be
 /// text, or a ZIP archive for read_workbook. `name` is the file name, and may be empty.
-std::optional<Error> fault_of_kind(std::string_view bytes, std::string_view name);
+std::optional<Error> unsupported_file_error(std::string_view bytes, std::string_view name);
 
 }  // namespace kimberlite::registers

@@ -41,9 +41,9 @@ Result<std::string> convert(std::string_view bytes, const std::string& encoding)
   std::array<char, 65'536> buffer{};
   while (left > 0) {
     char* out = buffer.data();
-    std::size_t room = buffer.size();
-    const std::size_t done = ::iconv(conversion.get(), &in, &left, &out, &room);
-    text.append(buffer.data(), buffer.size() - room);
+    std::size_t space_left = buffer.size();
+    const std::size_t done = ::iconv(conversion.get(), &in, &left, &out, &space_left);
+    text.append(buffer.data(), buffer.size() - space_left);
     if (done == static_cast<std::size_t>(-1) && errno != E2BIG) {
       const auto line = 1 + std::ranges::count(text, '\n');
       return fail(Reason::BAD_REQUEST, "line " + std::to_string(line), "these bytes are not in " + encoding);
@@ -60,7 +60,7 @@ bool is_unmarked_utf16(std::string_view bytes) {
 }  // namespace
 
 Result<std::string> text_of_file(std::string_view bytes, const std::string& encoding, std::string_view name) {
-  if (auto fault = fault_of_kind(bytes, name)) return std::unexpected(std::move(*fault));
+  if (auto fault = unsupported_file_error(bytes, name)) return std::unexpected(std::move(*fault));
   if (is_archive(bytes))
     return fail(Reason::BAD_REQUEST, "file",
                 "this is a workbook or another archive, not a text: save the sheet as CSV (in Excel \"CSV UTF-8\")");

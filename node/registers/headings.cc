@@ -53,7 +53,7 @@ bool is_between(char32_t value, char32_t first, char32_t last) {
 
 /// Normalizes one character to the form used in headings.json: lower case without accents, or a space if it is not a
 /// letter or digit. `bytes` is the UTF-8 encoding of `value`.
-std::string plain_letter(char32_t value, std::string_view bytes) {
+std::string normalize_letter(char32_t value, std::string_view bytes) {
   constexpr char32_t kFirstAccent = 0xC0;
   if (value < 0x80) {
     if (is_between(value, 'A', 'Z')) value += 'a' - 'A';
@@ -77,7 +77,7 @@ std::string heading_words(std::string_view name) {
   while (!name.empty()) {
     const CodePoint next = first_code_point(name);
     if (next.bytes == 0) return {};
-    const std::string letter = plain_letter(next.value, name.substr(0, next.bytes));
+    const std::string letter = normalize_letter(next.value, name.substr(0, next.bytes));
     name.remove_prefix(next.bytes);
     if (letter != " " || (!words.empty() && words.back() != ' ')) words += letter;
   }
@@ -108,16 +108,16 @@ std::vector<std::string> keys_of_words(std::string_view words) {
 }
 
 /// Returns true for a symbol such as "€". Normalization removes symbols, so they are searched for in the raw heading.
-bool is_sign(std::string_view unit) {
+bool is_currency_symbol(std::string_view unit) {
   return heading_words(unit).empty();
 }
 
 bool begins_with_word(std::string_view cell, const std::vector<std::string>& words) {
   constexpr std::size_t kCellBytesMax = 200;
   if (cell.size() > kCellBytesMax) return false;
-  const std::string said = heading_words(cell);
-  return std::ranges::any_of(words,
-                             [&](const std::string& word) { return said == word || said.starts_with(word + " "); });
+  const std::string normalized = heading_words(cell);
+  return std::ranges::any_of(
+      words, [&](const std::string& word) { return normalized == word || normalized.starts_with(word + " "); });
 }
 
 }  // namespace
@@ -127,7 +127,7 @@ HeadingMeaning meaning_of_heading(std::string_view name) {
   const Headings& known = known_headings();
   HeadingMeaning meaning{keys_of_words(words), false, {}};
   for (const auto& [unit, sign] : known.other_units)
-    if (is_sign(unit) && name.find(unit) != std::string_view::npos) meaning.other_unit = sign;
+    if (is_currency_symbol(unit) && name.find(unit) != std::string_view::npos) meaning.other_unit = sign;
   if (!meaning.keys.empty()) return meaning;
   for (const auto& [unit, key] : known.units) {
     const auto base = without_word(words, unit);
@@ -135,18 +135,18 @@ HeadingMeaning meaning_of_heading(std::string_view name) {
     if (std::ranges::find(keys, key) != keys.end()) return {{key}, true, {}};
   }
   for (const auto& [unit, sign] : known.other_units) {
-    const auto base = is_sign(unit) ? std::nullopt : without_word(words, heading_words(unit));
+    const auto base = is_currency_symbol(unit) ? std::nullopt : without_word(words, heading_words(unit));
     if (base) meaning.keys = keys_of_words(*base);
     if (!meaning.keys.empty()) return {std::move(meaning.keys), false, sign};
   }
   return meaning;
 }
 
-bool says_total(std::string_view cell) {
+bool is_total_label(std::string_view cell) {
   return begins_with_word(cell, known_headings().totals);
 }
 
-bool says_cancelled(std::string_view cell) {
+bool is_cancelled_label(std::string_view cell) {
   return begins_with_word(cell, known_headings().cancelled);
 }
 

@@ -23,8 +23,8 @@ struct HeadingMeaning {
 HeadingMeaning meaning_of_heading(std::string_view name);
 
 /// Returns true if the cell begins with a word for "total", as in "Total January" or "Итого".
-bool says_total(std::string_view cell);
+bool is_total_label(std::string_view cell);
 /// Returns true if the cell begins with a word for "cancelled" or "spoilt".
-bool says_cancelled(std::string_view cell);
+bool is_cancelled_label(std::string_view cell);
 
 }  // namespace kimberlite::registers

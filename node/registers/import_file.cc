@@ -7,7 +7,7 @@
 #include "node/registers/columns.h"
 #include "node/registers/event_sheet.h"
 #include "node/registers/file_text.h"
-#include "node/registers/proposal.h"
+#include "node/registers/map_proposal.h"
 #include "node/registers/published_statistics.h"
 #include "node/registers/table.h"
 #include "node/registers/workbook.h"
@@ -24,10 +24,10 @@ namespace kimberlite::registers {
 namespace {
 
 constexpr std::string_view kGenesisActor = "GENESIS";
-constexpr std::size_t kFormatSeenBy = 4096;  // format detection looks at this many bytes
+constexpr std::size_t kFormatSniffBytes = 4096;  // format detection looks at this many bytes
 
 /// Parses the line's fields into its event. If `of_sheet` is set, goods may be given as an HS code without amounts.
-void read_event(ImportLine& line, const Notations& notations, bool of_sheet, TypedFields& typed) {
+void read_event(ImportLine& line, const Notations& notations, bool of_sheet, FilledFieldSets& field_sets) {
   if (line.fault || event_kind_named(line.action) == nullptr || line.actor == kGenesisActor) return;
   auto event = event_from_json(line.fields, notations);
   if (!event) {
@@ -35,7 +35,7 @@ void read_event(ImportLine& line, const Notations& notations, bool of_sheet, Typ
     return;
   }
   line.event = std::make_shared<v1::Event>(of_sheet ? with_complete_goods(*event) : *std::move(event));
-  typed.keep_names(line);
+  field_sets.record_names(line);
 }
 
 std::vector<ImportLine> read_ndjson(std::string_view text) {
@@ -86,7 +86,7 @@ bool has_object_line(std::string_view text) {
 }
 
 /// Returns the error message for a file in which no line is a JSON object. REQUIRES: the text is not blank.
-std::string_view not_ndjson(std::string_view text) {
+std::string_view not_ndjson_message(std::string_view text) {
   const std::size_t first = text.find_first_not_of(" \t\r\n");
   if (text[first] == '[' || text[first] == '{')
     return "put each event on a line of its own, {...}, without brackets or commas around them";
@@ -94,19 +94,19 @@ std::string_view not_ndjson(std::string_view text) {
 }
 
 void read_events(ImportFile& file, const ParticipantNames& participants, bool of_sheet) {
-  for (ImportLine& line : file.lines) read_around(line);
+  for (ImportLine& line : file.lines) read_line_metadata(line);
   const Notations notations = notations_of(file.lines);
-  TypedFields typed;
+  FilledFieldSets field_sets;
   for (ImportLine& line : file.lines) {
-    read_event(line, notations, of_sheet, typed);
+    read_event(line, notations, of_sheet, field_sets);
     if (!line.event) continue;
     if (std::string notice = normalize_countries(participants, *line.event); !notice.empty())
       file.notices.insert(std::move(notice));
   }
 }
 
-Question which_sheet(const Table& table) {
-  std::vector<std::string> choices = table.rivals;
+Question sheet_question(const Table& table) {
+  std::vector<std::string> choices = table.other_candidates;
   choices.insert(choices.begin(), table.sheet);
   return {"sheet", "", "several_sheets", {}, "several sheets hold certificates: which one is meant?", choices, true};
 }
@@ -114,15 +114,15 @@ Question which_sheet(const Table& table) {
 Result<void> read_register(ImportFile& file, Table table, const ReadingOptions& options) {
   const std::vector<std::string> labels = column_labels(table.names);
   TRY_ASSIGN(auto known, options.known ? options.known(labels) : RegisterMap());
-  TRY_ASSIGN(auto proposal, propose(table.names, table.rows,
-                                    {.event = options.event,
-                                     .known = std::move(known),
-                                     .participants = options.participants,
-                                     .party = options.party}));
+  TRY_ASSIGN(auto proposal, propose_register_map(table.names, table.rows,
+                                                 {.event = options.event,
+                                                  .known = std::move(known),
+                                                  .participants = options.participants,
+                                                  .party = options.party}));
   RegisterReading& reading = file.register_read.emplace();
   reading.map = std::move(proposal.map);
   reading.questions = std::move(proposal.questions);
-  if (!table.rivals.empty()) reading.questions.insert(reading.questions.begin(), which_sheet(table));
+  if (!table.other_candidates.empty()) reading.questions.insert(reading.questions.begin(), sheet_question(table));
   for (const auto& [label, key] : reading.map.columns) {
     const auto column = static_cast<std::size_t>(std::ranges::find(labels, label) - labels.begin());
     const auto row = std::ranges::find_if(table.rows, [&](const Row& one) { return !cell_text(one, column).empty(); });
@@ -131,7 +131,7 @@ Result<void> read_register(ImportFile& file, Table table, const ReadingOptions& 
   RegisterRows rows = read_register_rows(std::move(table), reading.map, options.participants);
   reading.questions.insert(reading.questions.end(), std::make_move_iterator(rows.questions.begin()),
                            std::make_move_iterator(rows.questions.end()));
-  reading.left_out = std::move(rows.left_out);
+  reading.skipped = std::move(rows.skipped);
   reading.totals = std::move(rows.totals);
   file.lines = std::move(rows.lines);
   file.notices = std::move(rows.notices);
@@ -146,7 +146,7 @@ Result<void> read_sheet(ImportFile& file, std::string_view bytes, const ReadingO
   file.sheets = table->sheets;
   const std::string encoding = table->encoding;
   if (is_published_statistics(*table)) table = as_event_sheet(std::move(*table));
-  if (!names_events(table->names)) {
+  if (!has_event_column(table->names)) {
     TRY(read_register(file, *std::move(table), options));
     if (!encoding.empty()) file.notices.insert("The file is read as " + encoding);
     return {};
@@ -160,15 +160,15 @@ Result<void> read_sheet(ImportFile& file, std::string_view bytes, const ReadingO
 
 }  // namespace
 
-bool RegisterReading::must_be_answered() const {
-  return std::ranges::any_of(questions, &Question::must);
+bool RegisterReading::has_blocking_questions() const {
+  return std::ranges::any_of(questions, &Question::blocking);
 }
 
 ImportFormat format_of(std::string_view file_name, std::string_view bytes) {
   const std::string name = to_upper_ascii(file_name);
   if (is_archive(bytes) || name.ends_with(".CSV") || name.ends_with(".TSV")) return ImportFormat::kSheet;
   if (name.ends_with(".NDJSON") || name.ends_with(".JSONL") || name.ends_with(".JSON")) return ImportFormat::kNdjson;
-  const std::string_view text = trimmed(without_byte_order_mark(bytes.substr(0, kFormatSeenBy)));
+  const std::string_view text = trimmed(without_byte_order_mark(bytes.substr(0, kFormatSniffBytes)));
   return text.starts_with('{') || text.starts_with('[') ? ImportFormat::kNdjson : ImportFormat::kSheet;
 }
 
@@ -184,10 +184,10 @@ Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& opt
     TRY_ASSIGN(const auto text, text_of_file(bytes, options.source.encoding, options.source.name));
     file.lines = read_ndjson(text);
     if (!file.lines.empty() && !has_object_line(text))
-      return fail(Reason::BAD_REQUEST, "file", std::string(not_ndjson(text)));
+      return fail(Reason::BAD_REQUEST, "file", std::string(not_ndjson_message(text)));
     read_events(file, options.participants, false);
   }
-  const bool waits = file.register_read && file.register_read->must_be_answered();
+  const bool waits = file.register_read && file.register_read->has_blocking_questions();
   if (file.lines.empty() && !waits) return fail(Reason::BAD_REQUEST, "file", "there is no event in it");
   if (file.lines.size() > kImportLinesMax)
     return fail(Reason::BAD_REQUEST, "file", "more than " + std::to_string(kImportLinesMax) + " lines; split the file");

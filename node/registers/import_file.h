@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "node/registers/import_line.h"
-#include "node/registers/question_list.h"
+#include "node/registers/question.h"
 #include "node/registers/register_map.h"
 #include "node/registers/register_rows.h"
 #include "node/registers/table.h"
@@ -44,11 +44,11 @@ struct RegisterReading {
   RegisterMap map;
   std::vector<std::string> examples;  ///< a sample cell for each column of `map`
   std::vector<Question> questions;
-  std::vector<LeftOut> left_out;
+  std::vector<SkippedRow> skipped;
   Totals totals;
 
   /// Returns true if the user must answer a question before anything may be signed.
-  [[nodiscard]] bool must_be_answered() const;
+  [[nodiscard]] bool has_blocking_questions() const;
 };
 
 struct ImportFile {

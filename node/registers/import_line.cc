@@ -8,7 +8,7 @@
 
 namespace kimberlite::registers {
 
-void read_around(ImportLine& line) {
+void read_line_metadata(ImportLine& line) {
   line.actor = to_upper_ascii(trimmed(text_at(line.fields, "actor")));
   line.action = text_at(line.fields, "action");
   line.expect = text_at(line.fields, "expect");
@@ -32,7 +32,7 @@ void read_around(ImportLine& line) {
   }
 }
 
-void TypedFields::keep_names(ImportLine& line) {
+void FilledFieldSets::record_names(ImportLine& line) {
   const boost::json::object fields = std::exchange(line.fields, {});
   std::string names;
   for (const auto& [name, value] : fields)
@@ -44,13 +44,13 @@ void TypedFields::keep_names(ImportLine& line) {
       if (!value.is_null()) typed[name] = true;
     shared = std::make_shared<const boost::json::object>(std::move(typed));
   }
-  line.typed = shared;
+  line.filled_fields = shared;
 }
 
-void TypedFields::join(ImportLine& line, const ImportLine& more) {
-  for (const auto& [name, value] : *line.typed) line.fields[name] = value;
-  for (const auto& [name, value] : *more.typed) line.fields[name] = value;
-  keep_names(line);
+void FilledFieldSets::join(ImportLine& line, const ImportLine& more) {
+  for (const auto& [name, value] : *line.filled_fields) line.fields[name] = value;
+  for (const auto& [name, value] : *more.filled_fields) line.fields[name] = value;
+  record_names(line);
 }
 
 }  // namespace kimberlite::registers

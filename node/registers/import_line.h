@@ -31,18 +31,18 @@ struct ImportLine {
   std::shared_ptr<v1::Event> event;  ///< null if the action is unknown or `fault` is set
   /// An object whose keys are the fields that the user filled in, including those set to 0. It is set if `event` is,
   /// and shared between lines that fill in the same fields.
-  std::shared_ptr<const boost::json::object> typed;
+  std::shared_ptr<const boost::json::object> filled_fields;
   std::optional<Error> fault;
 };
 
 /// Reads the actor, action, time and expected outcome from `line.fields`. Stores any error in `line.fault`.
-void read_around(ImportLine& line);
+void read_line_metadata(ImportLine& line);
 
 /// Deduplicates ImportLine::filled_fields, so that lines with the same fields share one object.
-class TypedFields {
+class FilledFieldSets {
  public:
   /// Sets `line.filled_fields` from `line.fields`, and clears `line.fields`. REQUIRES: `line.event` is set.
-  void keep_names(ImportLine& line);
+  void record_names(ImportLine& line);
   /// Adds the filled fields of `more` to those of `line`, after their rows were joined into one event.
   void join(ImportLine& line, const ImportLine& more);
 

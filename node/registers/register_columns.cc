@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "node/registers/cell_values.h"
-#include "node/registers/proposal.h"
+#include "node/registers/map_proposal.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -16,7 +16,7 @@ bool is_day_sample(const std::string& sample) {
 
 /// Completes `known` from the sample notation in the user's answer. The notation inferred from the cells takes
 /// precedence, because the answer may have been given for another file.
-Notation answered(Notation known, const std::string& sample) {
+Notation with_saved_notation(Notation known, const std::string& sample) {
   if (!is_day_sample(sample) && known.decimal_separator == '\0')
     known.decimal_separator = sample.find(',') == std::string::npos ? '.' : ',';
   if (is_day_sample(sample) && known.date_order == '\0') known.date_order = sample.starts_with("31") ? 'd' : 'm';
@@ -25,7 +25,7 @@ Notation answered(Notation known, const std::string& sample) {
 
 /// Returns "2026-12-01" for "2026-01-12". A date with a day above 12 cannot have been swapped, and is returned
 /// unchanged.
-std::string with_turned_day(const std::string& date) {
+std::string swap_day_and_month(const std::string& date) {
   constexpr std::size_t kDateBytes = 10;
   const std::string day = date.size() == kDateBytes ? date.substr(8) : "";
   return day.empty() || day > "12" ? date : date.substr(0, 5) + day + "-" + date.substr(5, 2);
@@ -40,7 +40,7 @@ RegisterColumns::RegisterColumns(const Table& table, const RegisterMap& map, con
     std::string key = map.key_of(label);
     const FieldDescriptor* field = field_named(*event.type, key);
     const auto empty = map.empty.find(label);
-    habits_.push_back({.repeats_above = empty != map.empty.end() && empty->second == "above", .above = {}});
+    traits_.push_back({.repeats_above = empty != map.empty.end() && empty->second == "above", .above = {}});
     columns_.push_back({std::move(label), std::move(key), field});
   }
   number_ = static_cast<std::size_t>(std::ranges::find(columns_, kNumberKey, &ReadColumn::key) - columns_.begin());
@@ -50,9 +50,9 @@ RegisterColumns::RegisterColumns(const Table& table, const RegisterMap& map, con
     const auto& [label, key, field] = columns_[at];
     if (field == nullptr || field->message_type() != nullptr) continue;
     Notation& known = notations_[field];
-    if (habits_[at].has_days && known.date_order == 'd') ask_about_turned_days(at, questions);
+    if (traits_[at].has_days && known.date_order == 'd') ask_about_swapped_dates(at, questions);
     if (const auto answer = map.notation.find(label); answer != map.notation.end())
-      known = answered(known, answer->second);
+      known = with_saved_notation(known, answer->second);
     ask_about_notation(at, learnt.first_ambiguous(*field), questions);
   }
 }
@@ -65,7 +65,7 @@ FileNotationLearner RegisterColumns::learn(const Table& table, const EventKind& 
       const auto& [label, key, field] = columns_[at];
       if (field == nullptr) continue;
       if (row.is_exact(at)) {
-        habits_[at].has_days = habits_[at].has_days || shape_of(*field) == Shape::kDate;
+        traits_[at].has_days = traits_[at].has_days || shape_of(*field) == Shape::kDate;
         continue;
       }
       const std::string cell = cell_text(row, at);
@@ -80,10 +80,10 @@ FileNotationLearner RegisterColumns::learn(const Table& table, const EventKind& 
 
 /// Asks whether day and month were swapped. A spreadsheet with a US locale stores 01/12/2026 as 12 January, but leaves
 /// 23/12/2026 as text.
-void RegisterColumns::ask_about_turned_days(std::size_t column, std::vector<Question>& questions) {
+void RegisterColumns::ask_about_swapped_dates(std::size_t column, std::vector<Question>& questions) {
   const std::string& label = columns_[column].label;
   const auto answer = map_.notation.find(label);
-  habits_[column].turns_days = answer != map_.notation.end() && answer->second.starts_with("31");
+  traits_[column].swaps_day_and_month = answer != map_.notation.end() && answer->second.starts_with("31");
   if (answer != map_.notation.end()) return;
   questions.push_back({"notation",
                        label,
@@ -111,7 +111,7 @@ void RegisterColumns::ask_about_notation(std::size_t column, const std::string& 
        false});
 }
 
-std::vector<RegisterSums::Column> RegisterColumns::with_sums() const {
+std::vector<RegisterSums::Column> RegisterColumns::summable_columns() const {
   std::vector<RegisterSums::Column> all;
   for (std::size_t at = 0; at < columns_.size(); ++at)
     if (columns_[at].field != nullptr && RegisterSums::can_sum(*columns_[at].field))
@@ -119,14 +119,14 @@ std::vector<RegisterSums::Column> RegisterColumns::with_sums() const {
   return all;
 }
 
-std::string RegisterColumns::meaning(const Row& row, std::size_t column) {
-  Habits& habits = habits_[column];
+std::string RegisterColumns::cell_value(const Row& row, std::size_t column) {
+  ColumnTraits& traits = traits_[column];
   std::string cell = cell_text(row, column);
   if (column == number_)
     if (std::string number = number_in_cell(cell); !number.empty()) return number;
-  if (habits.turns_days && row.is_exact(column)) cell = with_turned_day(cell);
-  if (habits.repeats_above && cell.empty()) cell = habits.above;
-  if (habits.repeats_above) habits.above = cell;
+  if (traits.swaps_day_and_month && row.is_exact(column)) cell = swap_day_and_month(cell);
+  if (traits.repeats_above && cell.empty()) cell = traits.above;
+  if (traits.repeats_above) traits.above = cell;
   const auto known = map_.values.find(cell);
   return known == map_.values.end() ? cell : known->second;
 }

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "node/registers/grid.h"
-#include "node/registers/question_list.h"
+#include "node/registers/question.h"
 #include "node/registers/register_map.h"
 #include "node/registers/register_sums.h"
 #include "node/registers/table.h"
@@ -34,27 +34,27 @@ class RegisterColumns {
   /// Returns the index of the column of certificate numbers, or all().size() if there is none.
   [[nodiscard]] std::size_t number() const { return number_; }
   [[nodiscard]] const Notations& notations() const { return notations_; }
-  [[nodiscard]] std::vector<RegisterSums::Column> with_sums() const;
+  [[nodiscard]] std::vector<RegisterSums::Column> summable_columns() const;
 
   /// Returns the text of a cell after applying the map: the office's own codes, swapped dates and the meaning of empty
   /// cells. Call it for the rows in file order.
-  std::string meaning(const Row& row, std::size_t column);
+  std::string cell_value(const Row& row, std::size_t column);
 
  private:
   /// Properties of one column that affect how its cells are read.
-  struct Habits {
-    bool has_days{};       ///< some cells are stored as workbook dates rather than text
-    bool turns_days{};     ///< the spreadsheet swapped day and month in those dates
-    bool repeats_above{};  ///< an empty cell repeats the value above it
+  struct ColumnTraits {
+    bool has_days{};             ///< some cells are stored as workbook dates rather than text
+    bool swaps_day_and_month{};  ///< the spreadsheet swapped day and month in those dates
+    bool repeats_above{};        ///< an empty cell repeats the value above it
     std::string above;
   };
   FileNotationLearner learn(const Table& table, const EventKind& event);
-  void ask_about_turned_days(std::size_t column, std::vector<Question>& questions);
+  void ask_about_swapped_dates(std::size_t column, std::vector<Question>& questions);
   void ask_about_notation(std::size_t column, const std::string& example, std::vector<Question>& questions) const;
 
   const RegisterMap& map_;
   std::vector<ReadColumn> columns_;
-  std::vector<Habits> habits_;  ///< one entry per column
+  std::vector<ColumnTraits> traits_;  ///< one entry per column
   std::size_t number_{};
   Notations notations_;
 };

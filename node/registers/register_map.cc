@@ -80,7 +80,7 @@ std::string faults_of(const RegisterMap& map) {
     if (!keys.contains(field)) fault(part, name, map.event + " has no field \"" + field + "\"");
   };
   for (const auto& [name, field] : map.columns) {
-    if (field.empty() || field == kAsked || field == kCancelledKey) continue;
+    if (field.empty() || field == kUndecidedKey || field == kCancelledKey) continue;
     check_field("columns", name, field);
     if (!taken.insert(field).second) fault("columns", name, "\"" + field + "\" stands twice");
   }

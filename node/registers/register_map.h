@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "node/registers/question_list.h"
+#include "node/registers/question.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::registers {
@@ -21,7 +21,7 @@ namespace kimberlite::registers {
 /// The key of the column of certificate numbers, which every register must have.
 inline constexpr std::string_view kNumberKey = "number";
 /// The key of a column whose meaning the user has not decided yet.
-inline constexpr std::string_view kAsked = "?";
+inline constexpr std::string_view kUndecidedKey = "?";
 /// The key of a status column. A row with a word for "cancelled" in this column is skipped.
 inline constexpr std::string_view kCancelledKey = "cancelled";
 

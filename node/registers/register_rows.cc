@@ -25,7 +25,7 @@ using google::protobuf::FieldDescriptor;
 constexpr std::size_t kUnknownCodesMax = 20;
 
 /// Returns true if the event occurs at most once per certificate. Notes and events with an `id` field may repeat.
-bool is_once(const EventKind& event) {
+bool occurs_once(const EventKind& event) {
   const bool is_note = !event.option->on().empty() && event.option->to_size() == 0;
   return !is_note && event.type->FindFieldByName("id") == nullptr;
 }
@@ -59,13 +59,13 @@ class RegisterReader {
         participants_(participants),
         event_(*event_kind_named(map.event)),
         columns_(table, map, event_, result_.questions),
-        sums_(columns_.with_sums(), columns_.notations(), map.totals) {}
+        sums_(columns_.summable_columns(), columns_.notations(), map.totals) {}
 
   RegisterRows run() {
     ask_about_empty_cells();
-    for (Row& row : table_.rows) take(std::move(row));
-    if (is_once(event_)) refuse_scattered(result_.lines);
-    result_.totals.agreeing = sums_.agreeing();
+    for (Row& row : table_.rows) process_row(std::move(row));
+    if (occurs_once(event_)) reject_duplicate_numbers(result_.lines);
+    result_.totals.matching_totals = sums_.matching_totals();
     for (const ImportLine& line : result_.lines)
       if (line.event) add_to_totals(*line.event, result_.totals);
     return std::move(result_);
@@ -104,48 +104,48 @@ class RegisterReader {
     return false;
   }
 
-  void leave_out(const Row& row, std::string_view why) { result_.left_out.push_back({row.line, why}); }
+  void skip(const Row& row, std::string_view why) { result_.skipped.push_back({row.line, why}); }
 
-  void take(Row row) {
+  void process_row(Row row) {
     switch (kind_of_row(row, columns_, table_.names)) {
       case RowKind::kCancelled:
         sums_.add(row, false);
-        return leave_out(row, "cancelled");
+        return skip(row, "cancelled");
       case RowKind::kHeading:
-        return leave_out(row, "heading");
+        return skip(row, "heading");
       case RowKind::kNote:
-        return leave_out(row, "note");
-      case RowKind::kNumberAlone:
-        return leave_out(row, "number");
+        return skip(row, "note");
+      case RowKind::kNumberOnly:
+        return skip(row, "number");
       case RowKind::kTotal:
         sums_.compare(row, result_.questions);
-        return leave_out(row, "total");
+        return skip(row, "total");
       case RowKind::kContinued:
         if (has_only_sums(row, columns_) && sums_.is_sum(row)) {
           sums_.compare(row, result_.questions);
-          return leave_out(row, "total");
+          return skip(row, "total");
         }
         return add(std::move(row), true);
       case RowKind::kCertificate:
-        const bool continued = is_of_last(row);
+        const bool continued = repeats_last_number(row);
         return add(std::move(row), continued);
     }
   }
 
   /// Returns true if the row has the same certificate number as the previous line.
-  [[nodiscard]] bool is_of_last(const Row& row) const {
+  [[nodiscard]] bool repeats_last_number(const Row& row) const {
     return !last_number_.empty() && last_number_ == number_in_cell(cell_text(row, columns_.number()));
   }
 
   /// Returns the key of the first amount whose cell is merged with the row above, or an empty string.
   [[nodiscard]] std::string shared_amount(const Row& row) const {
-    for (const auto& [place, field] : columns_.with_sums())
+    for (const auto& [place, field] : columns_.summable_columns())
       if (row.is_merged(place)) return json_name(*field);
     return {};
   }
 
   void add(Row row, bool continues) {
-    const bool joins = continues && is_once(event_) && !result_.lines.empty();
+    const bool joins = continues && occurs_once(event_) && !result_.lines.empty();
     // A cell that is merged across the rows of one certificate must count only once.
     for (std::size_t at = 0; joins && at < row.cells.size(); ++at)
       if (row.is_merged(at) && at != columns_.number()) row.cells[at].clear();
@@ -153,7 +153,7 @@ class RegisterReader {
     sums_.add(row, true);
     std::string number = number_in_cell(cell_text(row, columns_.number()));
     ImportLine line = line_of(std::move(row), joins);
-    if (joins) return join_rows(result_.lines.back(), std::move(line), event_, typed_);
+    if (joins) return join_rows(result_.lines.back(), std::move(line), event_, field_sets_);
     last_number_ = std::move(number);
     if (!shared.empty()) {
       const Error fault{Reason::BAD_AMOUNT, shared,
@@ -171,13 +171,13 @@ class RegisterReader {
     line.number = line.last = row.line;
     line.fields["action"] = map_.event;
     if (!table_.sheets.empty()) row.cells.resize(std::max(row.cells.size(), table_.names.size()));
-    line.fault = width_fault(row, table_.names.size());
+    line.fault = check_row_width(row, table_.names.size());
     for (std::size_t at = 0; at < columns_.all().size(); ++at) {
       const ReadColumn& column = columns_.all()[at];
-      if (column.key.empty() || column.key == kAsked || column.key == kCancelledKey) continue;
-      const std::string cell = columns_.meaning(row, at);
+      if (column.key.empty() || column.key == kUndecidedKey || column.key == kCancelledKey) continue;
+      const std::string cell = columns_.cell_value(row, at);
       if (cell.empty()) continue;
-      auto value = is_utf8(cell) ? value_of_cell(column.field, cell) : std::unexpected(not_utf8(column.key));
+      auto value = is_utf8(cell) ? value_of_cell(column.field, cell) : std::unexpected(not_utf8_error(column.key));
       std::optional<Error> fault = value ? code_fault(column, cell) : std::optional(value.error());
       if (value) line.fields[column.key] = std::move(*value);
       if (fault && !line.fault) line.fault = std::move(fault);
@@ -186,7 +186,7 @@ class RegisterReader {
       if (!line.fields.contains(key)) line.fields[key] = value;
     if (!line.fault && !line.fields.contains(kNumberKey) && !continues)
       line.fault = Error{Reason::MALFORMED_NUMBER, std::string(kNumberKey), "the row has no certificate's number"};
-    read_around(line);
+    read_line_metadata(line);
     if (!line.fault) read_event(line);
     return line;
   }
@@ -198,7 +198,7 @@ class RegisterReader {
       return;
     }
     line.event = std::make_shared<v1::Event>(with_complete_goods(*event));
-    typed_.keep_names(line);
+    field_sets_.record_names(line);
     if (std::string notice = normalize_countries(participants_, *line.event); !notice.empty())
       result_.notices.insert(std::move(notice));
   }
@@ -237,7 +237,7 @@ class RegisterReader {
   RegisterRows result_;
   RegisterColumns columns_;
   RegisterSums sums_;
-  TypedFields typed_;
+  FilledFieldSets field_sets_;
   std::string last_number_;  ///< certificate number of the previous line; empty if it has none
   std::set<std::string> unknown_;
 };

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "node/registers/import_line.h"
-#include "node/registers/question_list.h"
+#include "node/registers/question.h"
 #include "node/registers/register_map.h"
 #include "node/registers/table.h"
 #include "proto/text/countries.h"
@@ -20,7 +20,7 @@ namespace kimberlite::registers {
 
 /// A row that produces no event. `why` is "cancelled", "total", "heading" (repeated headings or column numbers),
 /// "note", or "number" (a certificate number without any other data).
-struct LeftOut {
+struct SkippedRow {
   std::uint64_t line{};
   std::string_view why;
 };
@@ -31,12 +31,12 @@ struct Totals {
   std::map<std::string, std::int64_t> sums;  ///< by field key: hundredths of carats and dollars, and parcels
   /// earliest and latest value of the event's first date field
   std::optional<std::pair<std::int32_t, std::int32_t>> days;
-  std::uint64_t agreeing{};  ///< number of totals in the register that match its rows
+  std::uint64_t matching_totals{};  ///< number of totals in the register that match its rows
 };
 
 struct RegisterRows {
   std::vector<ImportLine> lines;  ///< in file order; each has the line number of its certificate's first row
-  std::vector<LeftOut> left_out;
+  std::vector<SkippedRow> skipped;
   std::vector<Question> questions;
   std::set<std::string> notices;  ///< notes on member states that the European Community signs for
   Totals totals;

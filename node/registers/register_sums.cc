@@ -80,7 +80,7 @@ void RegisterSums::compare(const Row& row, std::vector<Question>& questions) {
     const std::string cell = cell_text(row, columns_[at].place);
     if (read && sums_[at].readable) {
       const bool agrees = is_one_of(*read, sums_[at]);
-      agreeing_ += agrees ? 1 : 0;
+      matching_totals_ += agrees ? 1 : 0;
       if (!agrees && !accepted_.contains(cell)) {
         const std::string sum = text_of(sums_[at].all.sent, field);
         questions.push_back({"totals",

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "node/registers/grid.h"
-#include "node/registers/question_list.h"
+#include "node/registers/question.h"
 #include "node/registers/register_map.h"
 #include "proto/text/message_json.h"
 
@@ -38,7 +38,7 @@ class RegisterSums {
   /// Treats the row as a total, and appends a question for each amount that differs from the running sums.
   void compare(const Row& row, std::vector<Question>& questions);
   /// Returns the number of compared amounts that matched.
-  [[nodiscard]] std::uint64_t agreeing() const { return agreeing_; }
+  [[nodiscard]] std::uint64_t matching_totals() const { return matching_totals_; }
 
  private:
   struct Sum {
@@ -57,7 +57,7 @@ class RegisterSums {
   std::vector<Sums> sums_;  ///< one entry per column
   const Notations& notations_;
   const RegisterMap::Answers& accepted_;
-  std::uint64_t agreeing_{};
+  std::uint64_t matching_totals_{};
 };
 
 }  // namespace kimberlite::registers

@@ -32,7 +32,7 @@ Filled filled(const Row& row, const RegisterColumns& columns) {
   Filled count;
   for (std::size_t at = 0; at < columns.all().size(); ++at) {
     const std::string& key = columns.all()[at].key;
-    if (at == columns.number() || key.empty() || key == kCancelledKey || key == kAsked) continue;
+    if (at == columns.number() || key.empty() || key == kCancelledKey || key == kUndecidedKey) continue;
     ++count.read;
     count.full += cell_text(row, at).empty() ? 0 : 1;
   }
@@ -43,12 +43,12 @@ Filled filled(const Row& row, const RegisterColumns& columns) {
 
 RowKind kind_of_row(const Row& row, const RegisterColumns& columns, const std::vector<std::string>& names) {
   for (std::size_t at = 0; at < columns.all().size(); ++at)
-    if (columns.all()[at].key == kCancelledKey && says_cancelled(cell_text(row, at))) return RowKind::kCancelled;
+    if (columns.all()[at].key == kCancelledKey && is_cancelled_label(cell_text(row, at))) return RowKind::kCancelled;
   const std::string number = cell_text(row, columns.number());
   const auto [read, full] = filled(row, columns);
-  if (!number_in_cell(number).empty()) return full > 0 ? RowKind::kCertificate : RowKind::kNumberAlone;
+  if (!number_in_cell(number).empty()) return full > 0 ? RowKind::kCertificate : RowKind::kNumberOnly;
   if (is_heading(row, names)) return RowKind::kHeading;
-  if (std::ranges::any_of(row.cells, says_total)) return RowKind::kTotal;
+  if (std::ranges::any_of(row.cells, is_total_label)) return RowKind::kTotal;
   // A mostly empty row with words in the number column is a note, such as a signer's name or the name of a month.
   const bool has_digits = number.find_first_of("0123456789") != std::string::npos;
   if (full == 0 || (!number.empty() && !has_digits && 2 * full < read)) return RowKind::kNote;

@@ -8,12 +8,12 @@ namespace kimberlite::registers {
 
 enum class RowKind {
   kCertificate,
-  kContinued,    ///< has no number, and continues the certificate above it
-  kTotal,        ///< has a cell that begins with a word for "total"
-  kCancelled,    ///< is marked as cancelled in the status column
-  kHeading,      ///< repeats the headings, or numbers the columns
-  kNote,         ///< holds no data, such as a signature or the name of a month
-  kNumberAlone,  ///< has a certificate number and no other data
+  kContinued,   ///< has no number, and continues the certificate above it
+  kTotal,       ///< has a cell that begins with a word for "total"
+  kCancelled,   ///< is marked as cancelled in the status column
+  kHeading,     ///< repeats the headings, or numbers the columns
+  kNote,        ///< holds no data, such as a signature or the name of a month
+  kNumberOnly,  ///< has a certificate number and no other data
 };
 
 RowKind kind_of_row(const Row& row, const RegisterColumns& columns, const std::vector<std::string>& names);

@@ -37,16 +37,17 @@ const FieldDescriptor* goods_of(const EventKind& event) {
   return nullptr;
 }
 
-class Joining {
+class RowJoiner {
  public:
-  Joining(Message& into, const Message& more, const FieldDescriptor* goods) : into_(into), more_(more), goods_(goods) {}
+  RowJoiner(Message& into, const Message& more, const FieldDescriptor* goods)
+      : into_(into), more_(more), goods_(goods) {}
 
   /// Merges the second row's message into the first. If they conflict, returns the field and a description instead.
   std::optional<std::pair<std::string, std::string>> run() {
     const auto& type = *into_.GetDescriptor();
     if (goods_ != nullptr && entries(more_) == 0)
       return std::pair(json_name(*goods_), std::string("names no goods. If it is a sum, write Total beside it"));
-    if (says_the_same_amounts())
+    if (has_same_amounts())
       return std::pair(json_name(*goods_),
                        std::string("says the same carats and dollars: of all the goods, or of each kind? "
                                    "Write them in one row, as CODE:CARATS:USD"));
@@ -87,7 +88,7 @@ class Joining {
            goods_->message_type()->FindFieldByName(field.name()) != nullptr;
   }
 
-  [[nodiscard]] bool says_the_same_amounts() const {
+  [[nodiscard]] bool has_same_amounts() const {
     if (goods_ == nullptr) return false;
     const auto& type = *into_.GetDescriptor();
     for (int index = 0; index < type.field_count(); ++index)
@@ -120,7 +121,7 @@ class Joining {
 
 }  // namespace
 
-void join_rows(ImportLine& first, ImportLine next, const EventKind& event, TypedFields& typed) {
+void join_rows(ImportLine& first, ImportLine next, const EventKind& event, FilledFieldSets& field_sets) {
   first.last = next.last;
   if (first.fault) return;
   if (next.fault) {
@@ -131,15 +132,15 @@ void join_rows(ImportLine& first, ImportLine next, const EventKind& event, Typed
   const auto more = open_event(*next.event);
   const std::unique_ptr<Message> joined(content->message->New());
   joined->CopyFrom(*content->message);
-  if (const auto contradiction = Joining(*joined, *more->message, goods_of(event)).run()) {
+  if (const auto contradiction = RowJoiner(*joined, *more->message, goods_of(event)).run()) {
     return refuse(first, {Reason::BAD_REQUEST, contradiction->first,
                           lines_of(first, next) + " are one certificate, and the second " + contradiction->second});
   }
   first.event = std::make_shared<v1::Event>(make_event(*joined));
-  typed.join(first, next);
+  field_sets.join(first, next);
 }
 
-void refuse_scattered(std::vector<ImportLine>& lines) {
+void reject_duplicate_numbers(std::vector<ImportLine>& lines) {
   std::map<std::string, ImportLine*> seen;
   for (ImportLine& line : lines) {
     const std::string number = line.event ? event_certificate_number(*line.event) : std::string();

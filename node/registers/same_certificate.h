@@ -10,10 +10,10 @@ namespace kimberlite::registers {
 
 /// Merges `next` into `first`: appends its list entries, and adds up carats, dollars and parcels. Sets `first.fault` if
 /// either row has an error, or if the rows are contradictory or ambiguous.
-void join_rows(ImportLine& first, ImportLine next, const EventKind& event, TypedFields& typed);
+void join_rows(ImportLine& first, ImportLine next, const EventKind& event, FilledFieldSets& field_sets);
 
 /// Fails all lines that share a certificate number. A number that appears in non-adjacent rows is mistyped in one of
 /// them.
-void refuse_scattered(std::vector<ImportLine>& lines);
+void reject_duplicate_numbers(std::vector<ImportLine>& lines);
 
 }  // namespace kimberlite::registers

@@ -64,13 +64,13 @@ std::string in_quotes(const std::vector<std::string>& names) {
 /// A candidate for the header row.
 struct Header {
   std::size_t row{};
-  bool names_events{};
+  bool has_event_column{};
   bool above_certificates{};
   std::size_t known{};
   std::size_t filled{};
   std::optional<std::uint64_t> lost{};  ///< line number of a certificate above this row, if there is one
 
-  [[nodiscard]] auto rank() const { return std::tuple(names_events, above_certificates, known, filled); }
+  [[nodiscard]] auto rank() const { return std::tuple(has_event_column, above_certificates, known, filled); }
 };
 
 /// Picks the row with an "event" heading, or else the row with the most known headings. If no heading is known, picks
@@ -79,7 +79,7 @@ Header find_header(const std::vector<Row>& rows) {
   Header best;
   std::optional<std::size_t> first_certificate;
   for (std::size_t at = 0; at < std::min(rows.size(), kHeaderWithinRows); ++at) {
-    if (names_events(rows[at].cells)) {
+    if (has_event_column(rows[at].cells)) {
       best = {at, true, false, 0, filled_cells(rows[at]), {}};
       if (first_certificate) best.lost = rows[*first_certificate].line;
       return best;
@@ -145,7 +145,7 @@ Result<Table> table_of_text(std::string_view text) {
   }
   // Quotes that are broken under the real separator may parse under another one, giving a single column. Report the
   // original error in that case.
-  if (!header || (fault && !header->names_events && header->filled < 2))
+  if (!header || (fault && !header->has_event_column && header->filled < 2))
     return std::unexpected(fault.value_or(Error{Reason::BAD_REQUEST, "file", "there is no header row"}));
   TRY_ASSIGN(auto rows, parse_csv(text, separator));
   auto table = table_of(std::move(rows), *header);
@@ -176,7 +176,7 @@ Result<Table> table_of_workbook(std::string_view bytes, const std::string& wante
     const Grid& sheet = sheets[at];
     names.push_back(sheet.name);
     const Header found = find_header(sheet.rows);
-    const bool is_register = found.names_events || found.above_certificates;
+    const bool is_register = found.has_event_column || found.above_certificates;
     if (is_register) registers.push_back(sheet.name);
     const bool better =
         wanted.empty() ? !chosen || found.rank() > header.rank() : name_key(sheet.name) == name_key(wanted);
@@ -194,7 +194,7 @@ Result<Table> table_of_workbook(std::string_view bytes, const std::string& wante
   if (!table) return table;
   table->sheet = sheets[*chosen].name;
   table->sheets = std::move(names);
-  if (wanted.empty()) std::ranges::remove_copy(registers, std::back_inserter(table->rivals), table->sheet);
+  if (wanted.empty()) std::ranges::remove_copy(registers, std::back_inserter(table->other_candidates), table->sheet);
   return table;
 }
 
@@ -237,7 +237,7 @@ Result<Table> table_of_bytes(std::string_view bytes, std::string_view name) {
 }  // namespace
 
 Result<Table> read_table(std::string_view bytes, const TableSource& source) {
-  if (auto fault = fault_of_kind(bytes, source.name)) return std::unexpected(*std::move(fault));
+  if (auto fault = unsupported_file_error(bytes, source.name)) return std::unexpected(*std::move(fault));
   if (source.encoding.empty() && is_archive(bytes)) return table_of_workbook(bytes, source.sheet);
   if (source.encoding.empty()) return table_of_bytes(bytes, source.name);
   const auto text = text_of_file(bytes, source.encoding, source.name);

@@ -18,12 +18,13 @@ inline constexpr std::size_t kHeaderWithinRows = 100;
 struct Table {
   std::string sheet;                ///< workbooks only: name of the sheet that was read
   std::vector<std::string> sheets;  ///< workbooks only: names of all visible sheets
-  std::vector<std::string> rivals;  ///< other sheets with certificates or events, if the caller chose no sheet
-  char separator = ',';             ///< text files only: the cell separator
-  std::string encoding;             ///< the guessed legacy encoding, such as "windows-1252"; usually empty
-  std::uint64_t line{};             ///< line number of the header row
-  std::vector<std::string> names;   ///< trimmed column headings; may be empty or repeated
-  std::vector<Row> rows;            ///< the rows below the header
+  std::vector<std::string>
+      other_candidates;            ///< other sheets with certificates or events, if the caller chose no sheet
+  char separator = ',';            ///< text files only: the cell separator
+  std::string encoding;            ///< the guessed legacy encoding, such as "windows-1252"; usually empty
+  std::uint64_t line{};            ///< line number of the header row
+  std::vector<std::string> names;  ///< trimmed column headings; may be empty or repeated
+  std::vector<Row> rows;           ///< the rows below the header
 };
 
 /// Options for reading a table.

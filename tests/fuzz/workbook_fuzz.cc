@@ -59,7 +59,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check(registers::test::ods_of(text));
   check(registers::test::ods_of(fuzz::apply_edits(kTables, data, size), kStyles));
   check(registers::test::ods_of(kTables, fuzz::apply_edits(kStyles, data, size)));
-  const registers::CellValue value = registers::shown("134.52", registers::number_format(text));
+  const registers::CellValue value = registers::format_cell("134.52", registers::number_format(text));
   KIMBERLITE_ASSERT(!value.text.empty(), "every format shows a number");
   return 0;
 }

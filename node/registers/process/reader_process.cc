@@ -76,27 +76,27 @@ std::optional<pid_t> start_reader(const ReaderLimits& limits, int input, int out
   return error == 0 ? std::optional(reader) : std::nullopt;
 }
 
-enum class End { kWhole, kTooLong, kTooLate };
+enum class ReadOutcome { kComplete, kTooLong, kTimedOut };
 
 /// Reads into `response` until the child closes its output, the deadline passes or the size limit is exceeded.
-End read_response(int output, Clock::time_point deadline, std::string& response) {
+ReadOutcome read_response(int output, Clock::time_point deadline, std::string& response) {
   std::string piece(kReadAtOnceBytes, '\0');
   while (response.size() <= kReaderResponseBytesMax) {
     const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - Clock::now()).count();
     pollfd wanted{output, POLLIN, 0};
-    if (left <= 0 || ::poll(&wanted, 1, static_cast<int>(left)) == 0) return End::kTooLate;
+    if (left <= 0 || ::poll(&wanted, 1, static_cast<int>(left)) == 0) return ReadOutcome::kTimedOut;
     const ssize_t bytes = ::read(output, piece.data(), piece.size());
-    if (bytes == 0) return End::kWhole;
+    if (bytes == 0) return ReadOutcome::kComplete;
     response.append(piece, 0, static_cast<std::size_t>(std::max<ssize_t>(bytes, 0)));
   }
-  return End::kTooLong;
+  return ReadOutcome::kTooLong;
 }
 
-std::unexpected<Error> takes_too_much(const std::string& what) {
+std::unexpected<Error> limit_exceeded(const std::string& what) {
   return fail(Reason::BAD_REQUEST, "file", "the file takes more than " + what + ": split it, or save the sheet as CSV");
 }
 
-std::unexpected<Error> no_process() {
+std::unexpected<Error> spawn_failed() {
   return fail(Reason::UNAVAILABLE, "file", "this machine starts no further process that could read the file");
 }
 
@@ -131,9 +131,9 @@ std::optional<std::string_view> input_bytes() {
 
 }  // namespace
 
-Result<ReaderPlace> take_reader_place() {
-  static std::counting_semaphore<kReadersMax> places(kReadersMax);
-  if (places.try_acquire()) return ReaderPlace(nullptr, [](void*) { places.release(); });
+Result<ReaderSlot> acquire_reader_slot() {
+  static std::counting_semaphore<kReadersMax> slots(kReadersMax);
+  if (slots.try_acquire()) return ReaderSlot(nullptr, [](void*) { slots.release(); });
   return fail(Reason::UNAVAILABLE, "file",
               std::to_string(kReadersMax) + " other files are being read: try again in a moment");
 }
@@ -146,22 +146,23 @@ Result<std::string> run_reader_process(std::string_view request, const ReaderLim
   std::array<int, 2> pipe{-1, -1};
   if (input < 0 || !write_all(input, request) || ::lseek(input, 0, SEEK_SET) != 0 ||
       ::pipe2(pipe.data(), O_CLOEXEC) != 0)
-    return no_process();
+    return spawn_failed();
   const auto [output, readers_end] = pipe;
   const absl::Cleanup close_output = [output] { ::close(output); };
   const auto reader = start_reader(limits, input, readers_end);
   ::close(readers_end);
-  if (!reader) return no_process();
+  if (!reader) return spawn_failed();
 
   std::string response;
-  const End end = read_response(output, deadline, response);
-  if (end != End::kWhole) ::kill(*reader, SIGKILL);
+  const ReadOutcome end = read_response(output, deadline, response);
+  if (end != ReadOutcome::kComplete) ::kill(*reader, SIGKILL);
   int status = 0;
   while (::waitpid(*reader, &status, 0) < 0 && errno == EINTR) continue;
-  if (end == End::kTooLate || (WIFSIGNALED(status) && WTERMSIG(status) == SIGXCPU))
-    return takes_too_much(std::to_string(limits.time.count()) + " seconds to read");
-  if (end == End::kTooLong) return takes_too_much(std::to_string(kReaderResponseBytesMax / kMegabyte) + " MB to show");
-  if (status != 0) return takes_too_much(std::to_string(limits.memory_mb) + " MB to read, or is damaged");
+  if (end == ReadOutcome::kTimedOut || (WIFSIGNALED(status) && WTERMSIG(status) == SIGXCPU))
+    return limit_exceeded(std::to_string(limits.time.count()) + " seconds to read");
+  if (end == ReadOutcome::kTooLong)
+    return limit_exceeded(std::to_string(kReaderResponseBytesMax / kMegabyte) + " MB to show");
+  if (status != 0) return limit_exceeded(std::to_string(limits.memory_mb) + " MB to read, or is damaged");
   return response;
 }
 

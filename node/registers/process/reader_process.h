@@ -29,10 +29,10 @@ struct ReaderLimits {
 };
 
 /// A handle to one of the kReadersMax slots. The slot is released when the last copy is destroyed.
-using ReaderPlace = std::shared_ptr<void>;
+using ReaderSlot = std::shared_ptr<void>;
 /// Acquires a slot, or fails with UNAVAILABLE if all are in use. Call it before receiving a file, and hold the slot
 /// until the file has been parsed.
-Result<ReaderPlace> take_reader_place();
+Result<ReaderSlot> acquire_reader_slot();
 
 /// Runs handle_reader_request in a child process and returns its response. Fails with BAD_REQUEST if the child exceeds
 /// a limit or crashes, and with UNAVAILABLE if it cannot be started. REQUIRES: the caller holds a ReaderSlot.

@@ -7,7 +7,7 @@
 #include "node/registers/csv.h"
 #include "node/registers/failed_rows.h"
 #include "node/registers/import_file.h"
-#include "node/registers/proposal.h"
+#include "node/registers/map_proposal.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/json_object.h"
@@ -28,14 +28,14 @@ json::object to_json(const Error& error) {
 json::object to_json(const Question& question) {
   return {{"part", question.part},     {"name", question.name}, {"why", question.why},
           {"values", question.values}, {"text", question.text}, {"choices", json::value_from(question.choices)},
-          {"must", question.must}};
+          {"must", question.blocking}};
 }
 
 /// Returns the line's event as JSON. Fields that the user set to 0 are included, so that they get no default later.
 json::object event_as_typed(const ImportLine& line) {
   const auto content = open_event(*line.event);
   std::vector<int> typed;
-  for (const auto& [key, value] : *line.typed)
+  for (const auto& [key, value] : *line.filled_fields)
     if (const auto* field = field_named(*content->kind->type, key); field != nullptr && !field->is_repeated())
       typed.push_back(field->number());
   json::object event{{"action", line.action}};
@@ -55,7 +55,7 @@ json::object to_json(const ImportLine& line) {
 }
 
 json::object to_json(const Totals& totals, const EventKind& event) {
-  json::object object{{"certificates", totals.certificates}, {"agrees", totals.agreeing}};
+  json::object object{{"certificates", totals.certificates}, {"agrees", totals.matching_totals}};
   for (const auto& [key, sum] : totals.sums) {
     const auto* field = field_named(*event.type, key);
     object[key] = shape_of(*field) == Shape::kHundredths ? format_hundredths(sum) : std::to_string(sum);
@@ -81,15 +81,15 @@ void add_register_details(const RegisterReading& reading, json::object& response
     const auto& [name, field] = reading.map.columns[at];
     columns.push_back(json::object{{"name", name}, {"field", field}, {"example", reading.examples[at]}});
   }
-  json::array left_out;
-  for (const auto& [line, why] : reading.left_out) left_out.push_back(json::object{{"line", line}, {"why", why}});
+  json::array skipped;
+  for (const auto& [line, why] : reading.skipped) skipped.push_back(json::object{{"line", line}, {"why", why}});
   response["event"] = reading.map.event;
   response["map"] = register_map_to_json(reading.map);
   response["columns"] = std::move(columns);
   response["fields"] = json::value_from(column_fields(event));
   response["missing"] = json::value_from(reading.map.missing());
   response["questions"] = list_of(reading.questions);
-  response["left_out"] = std::move(left_out);
+  response["left_out"] = std::move(skipped);
   response["totals"] = to_json(reading.totals, event);
 }
 

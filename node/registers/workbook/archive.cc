@@ -40,11 +40,11 @@ void* resize_for_parser(void* memory, std::size_t size) {
   return resized;
 }
 
-void* take_for_parser(std::size_t size) {
+void* allocate_for_parser(std::size_t size) {
   return resize_for_parser(nullptr, size);
 }
 
-constexpr XML_Memory_Handling_Suite kParserMemory{take_for_parser, resize_for_parser, free_for_parser};
+constexpr XML_Memory_Handling_Suite kParserMemory{allocate_for_parser, resize_for_parser, free_for_parser};
 
 Error too_large() {
   return workbook_fault("this workbook unpacks to more than " + std::to_string(kUnpackedBytesMax / (1024 * 1024)) +
@@ -81,7 +81,7 @@ void close_element(void* data, const char* name) {
   reading.stop_after_fault();
 }
 
-void give_text(void* data, const char* text, int size) {
+void forward_text(void* data, const char* text, int size) {
   const PartReading& reading = PartReading::of(data);
   reading.reader.on_text({text, static_cast<std::size_t>(size)});
   reading.stop_after_fault();
@@ -184,7 +184,7 @@ Result<void> WorkbookArchive::read(const std::string& part, PartReader& reader) 
   PartReading reading{.reader = reader, .parser = parser.get(), .elements_left = elements_left_};
   XML_SetUserData(parser.get(), &reading);
   XML_SetElementHandler(parser.get(), open_element, close_element);
-  XML_SetCharacterDataHandler(parser.get(), give_text);
+  XML_SetCharacterDataHandler(parser.get(), forward_text);
   XML_SetStartDoctypeDeclHandler(parser.get(), refuse_document_type);
   for (int size = kPieceBytes; size > 0;) {
     void* piece = XML_GetBuffer(parser.get(), kPieceBytes);

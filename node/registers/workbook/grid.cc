@@ -9,13 +9,13 @@ namespace kimberlite::registers {
 namespace {
 
 /// Subtracts `amount` from `left`. Returns false, and changes nothing, if too little is left.
-bool take_room(std::size_t& left, std::size_t amount) {
+bool spend_budget(std::size_t& left, std::size_t amount) {
   if (left < amount) return false;
   left -= amount;
   return true;
 }
 
-Result<void> no_room() {
+Result<void> budget_exceeded() {
   return std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kRowsMax) +
                                         " rows, or too much text: divide it into several"));
 }
@@ -24,7 +24,8 @@ Result<void> no_room() {
 
 Result<void> GridBuilder::set(Row& row, std::size_t column, CellValue value) {
   const std::size_t more = column < row.cells.size() ? 0 : column + 1 - row.cells.size();
-  if (!take_room(room_.cells, more) || !take_room(room_.text_bytes, value.text.size())) return no_room();
+  if (!spend_budget(budget_.cells, more) || !spend_budget(budget_.text_bytes, value.text.size()))
+    return budget_exceeded();
   if (more > 0) row.cells.resize(column + 1);
   row.cells[column] = std::move(value.text);
   if (value.exact && row.exact.size() <= column) row.exact.resize(column + 1);
@@ -39,7 +40,7 @@ Result<void> GridBuilder::put(std::uint64_t line, std::size_t column, CellValue 
   if (line < std::max<std::uint64_t>(last, 1) || line > kLinesMax || column >= kColumnsMax)
     return std::unexpected(workbook_fault("this workbook is damaged: a cell stands where no sheet has one"));
   if (line != last) {
-    if (!take_room(room_.rows, 1)) return no_room();
+    if (!spend_budget(budget_.rows, 1)) return budget_exceeded();
     const std::size_t cells = grid_.rows.empty() ? 0 : grid_.rows.back().cells.size();
     grid_.rows.push_back({.line = line, .cells = {}});
     grid_.rows.back().cells.reserve(cells);  // automatic growth could double the memory use
@@ -52,8 +53,9 @@ Result<void> GridBuilder::repeat_row(std::size_t times) {
   std::size_t bytes = 0;
   for (const std::string& cell : row.cells) bytes += cell.size();
   for (std::size_t time = 1; time <= times; ++time) {
-    if (!take_room(room_.rows, 1) || !take_room(room_.cells, row.cells.size()) || !take_room(room_.text_bytes, bytes))
-      return no_room();
+    if (!spend_budget(budget_.rows, 1) || !spend_budget(budget_.cells, row.cells.size()) ||
+        !spend_budget(budget_.text_bytes, bytes))
+      return budget_exceeded();
     grid_.rows.push_back(row);
     grid_.rows.back().line += time;
   }
@@ -61,7 +63,7 @@ Result<void> GridBuilder::repeat_row(std::size_t times) {
 }
 
 Result<void> GridBuilder::merge(const MergedArea& area) {
-  if (!take_room(room_.merged_areas, 1)) return no_room();
+  if (!spend_budget(budget_.merged_areas, 1)) return budget_exceeded();
   merged_.push_back(area);
   return {};
 }

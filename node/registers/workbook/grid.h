@@ -19,7 +19,7 @@ inline constexpr std::size_t kColumnsMax = 16'384;
 inline constexpr std::uint64_t kLinesMax = 1'048'576;
 
 /// The remaining size limits, shared by all sheets of one file.
-struct GridRoom {
+struct GridBudget {
   std::size_t rows = kRowsMax;
   std::size_t cells = std::size_t{16} * kRowsMax;
   std::size_t merged_areas = kRowsMax;
@@ -36,7 +36,7 @@ struct MergedArea {
 
 class GridBuilder {
  public:
-  GridBuilder(std::string name, GridRoom& room) : grid_{.name = std::move(name), .rows = {}}, room_(room) {}
+  GridBuilder(std::string name, GridBudget& budget) : grid_{.name = std::move(name), .rows = {}}, budget_(budget) {}
 
   /// Stores a cell, unless it is blank. `line` counts from 1 and `column` from 0. Fails with BAD_REQUEST if the row is
   /// above the previous one, the cell is outside the sheet, or the budget is exhausted.
@@ -51,7 +51,7 @@ class GridBuilder {
   Result<void> set(Row& row, std::size_t column, CellValue value);
 
   Grid grid_;
-  GridRoom& room_;
+  GridBudget& budget_;
   std::size_t columns_{};
   std::vector<MergedArea> merged_;
 };

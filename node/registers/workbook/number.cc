@@ -71,7 +71,7 @@ std::string written_digits(const Digits& number, const NumberFormat& format, int
 
 /// Converts a spreadsheet's serial day number to an ISO date, or to an empty string if it is out of range. The 1900
 /// date system counts 29 February 1900, which did not exist.
-std::string shown_day(double days, bool from_1904) {
+std::string format_serial_date(double days, bool from_1904) {
   constexpr double kLastDay = 2'958'465;  // 9999-12-31
   constexpr double kFalseLeapDay = 60;
   constexpr double kHalfSecond = 0.5 / (24 * 3600);
@@ -84,14 +84,14 @@ std::string shown_day(double days, bool from_1904) {
 }
 
 /// Formats a fraction of a day as a time, such as "10:30".
-std::string shown_time(double days) {
+std::string format_time_of_day(double days) {
   const int minutes = static_cast<int>(std::lround(days * 24 * 60)) % (24 * 60);
   const auto two = [](int number) { return std::string(number < 10 ? "0" : "") + std::to_string(number); };
   return two(minutes / 60) + ":" + two(minutes % 60);
 }
 
 /// Replaces each run of Unicode white space with one ASCII space.
-std::string with_plain_blanks(std::string_view text) {
+std::string collapse_spaces(std::string_view text) {
   std::string plain;
   while (!text.empty()) {
     const CodePoint sign = first_code_point(text);
@@ -111,7 +111,7 @@ class FormatReader {
   explicit FormatReader(std::string_view code) : code_(code) {}
 
   NumberFormat read() {
-    while (!code_.empty() && !(code_.front() == ';' && has_digits_) && !format_.is_day) take_sign();
+    while (!code_.empty() && !(code_.front() == ';' && has_digits_) && !format_.is_day) take_token();
     if (format_.is_day) return {.is_day = true};
     if (!has_digits_) return {};
     format_.after = unit_after(literal_);
@@ -136,7 +136,7 @@ class FormatReader {
     return taken;
   }
 
-  void take_sign() {
+  void take_token() {
     constexpr std::string_view kGeneral = "general";
     constexpr std::string_view kOfDays = "ymdhsebg";
     const auto is_letter = [](char a, char b) { return (a | 0x20) == b; };
@@ -239,13 +239,13 @@ void NumberFormat::add_within(int digits_behind, std::string_view sign) {
 }
 
 std::string unit_before(std::string_view literal) {
-  std::string unit = with_plain_blanks(literal);
+  std::string unit = collapse_spaces(literal);
   if (unit.starts_with(' ')) unit.erase(0, 1);
   return unit;
 }
 
 std::string unit_after(std::string_view literal) {
-  std::string unit = with_plain_blanks(literal);
+  std::string unit = collapse_spaces(literal);
   if (unit.ends_with(' ')) unit.pop_back();
   return unit;
 }
@@ -280,14 +280,15 @@ std::string_view built_in_format(int id) {
   }
 }
 
-CellValue shown(std::string_view number, const NumberFormat& format, bool from_1904) {
+CellValue format_cell(std::string_view number, const NumberFormat& format, bool from_1904) {
   double value = 0;
   const auto [end, error] = std::from_chars(number.data(), number.data() + number.size(), value);
   if (error != std::errc() || end != number.data() + number.size() || !std::isfinite(value))
     return {.text = std::string(number)};
   if (format.is_day) {
-    if (value >= 0 && value < 1) return {.text = shown_time(value)};
-    if (std::string day = shown_day(value, from_1904); !day.empty()) return {.text = std::move(day), .exact = true};
+    if (value >= 0 && value < 1) return {.text = format_time_of_day(value)};
+    if (std::string day = format_serial_date(value, from_1904); !day.empty())
+      return {.text = std::move(day), .exact = true};
     return {.text = std::string(number)};
   }
   // If the format divides by thousands but has no suffix such as "K" to show that, keep the unscaled number.

@@ -50,6 +50,6 @@ std::string_view built_in_format(int id);
 /// Formats a stored number with a decimal point, without an exponent, and with at most the 15 significant digits that a
 /// double holds. `from_1904` selects the date system that counts days from 1904 instead of 1900. Text that is not a
 /// number is returned unchanged.
-CellValue shown(std::string_view number, const NumberFormat& format, bool from_1904 = false);
+CellValue format_cell(std::string_view number, const NumberFormat& format, bool from_1904 = false);
 
 }  // namespace kimberlite::registers

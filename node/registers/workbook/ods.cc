@@ -63,7 +63,7 @@ class OdsContent : public PartReader {
       styles_.on_open(element, attributes);
       check_styles();
     } else if (element == "table" && depth_ == spreadsheet_at_ + 1 && !styles_.hides_sheet(attributes["style-name"])) {
-      sheet_.emplace(std::string(attributes["name"]), room_);
+      sheet_.emplace(std::string(attributes["name"]), budget_);
       next_line_ = 1;
       columns_.clear();
     } else if (sheet_ && cell_) {
@@ -176,8 +176,8 @@ class OdsContent : public PartReader {
       return parse_date(day) ? CellValue{.text = day, .exact = true} : CellValue{.text = cell.text};
     }
     if (cell.kind == "float" || cell.kind == "percentage" || cell.kind == "currency") {
-      const NumberFormat& format = styles_.of_cells(style_of(cell));
-      CellValue number = shown(cell.value, format);
+      const NumberFormat& format = styles_.cell_format(style_of(cell));
+      CellValue number = format_cell(cell.value, format);
       // A currency format without a symbol uses the currency of the author's locale. Only the displayed text shows it.
       if (cell.kind == "currency" && format.before.empty() && format.after.empty())
         number = {.text = (cell.currency.empty() ? currency_in(cell.text) : cell.currency) + " " + number.text};
@@ -201,7 +201,7 @@ class OdsContent : public PartReader {
   }
 
   OdsStyles& styles_;
-  GridRoom room_;
+  GridBudget budget_;
   std::optional<GridBuilder> sheet_;  ///< the sheet that is being read
   std::optional<OdsCell> cell_;
   std::vector<ColumnStyle> columns_;

@@ -78,13 +78,13 @@ void OdsStyles::on_close(std::string_view element) {
   formats_[std::exchange(format_name_, {})] = positive == formats_.end() ? format_ : positive->second;
 }
 
-const NumberFormat& OdsStyles::of_cells(std::string_view style) const {
+const NumberFormat& OdsStyles::cell_format(std::string_view style) const {
   static const NumberFormat kAsStored;
   for (int ancestors = 0; ancestors < kAncestorsMax; ++ancestors) {
     const auto cell = cells_.find(style);
     if (cell == cells_.end()) break;
     if (const auto format = formats_.find(cell->second.format); format != formats_.end()) return format->second;
-    style = cell->second.made_from;
+    style = cell->second.parent;
   }
   return kAsStored;
 }

@@ -20,13 +20,13 @@ class OdsStyles : public PartReader {
   void on_text(std::string_view text) override;
 
   /// Returns the number format of a cell style. A style without one inherits it from its parent.
-  [[nodiscard]] const NumberFormat& of_cells(std::string_view style) const;
+  [[nodiscard]] const NumberFormat& cell_format(std::string_view style) const;
   [[nodiscard]] bool hides_sheet(std::string_view style) const { return hidden_.contains(style); }
 
  private:
   struct CellStyle {
     std::string format;
-    std::string made_from;
+    std::string parent;
   };
 
   std::map<std::string, NumberFormat, std::less<>> formats_;

@@ -132,15 +132,15 @@ std::string without_escapes(std::string text) {
 class RichText {
  public:
   void open(std::string_view element, const PartAttributes& attributes) {
-    if (element == "rPh") in_sound_ = true;
+    if (element == "rPh") in_phonetic_ = true;
     if (element != "t") return;
-    in_piece_ = !in_sound_;
+    in_piece_ = !in_phonetic_;
     keeps_blanks_ = attributes["space"] == "preserve";
     piece_.clear();
   }
   Result<void> add(std::string_view text) { return in_piece_ ? add_text(piece_, text) : Result<void>{}; }
   Result<void> close(std::string_view element) {
-    if (element == "rPh") in_sound_ = false;
+    if (element == "rPh") in_phonetic_ = false;
     if (element != "t" || !in_piece_) return {};
     in_piece_ = false;
     return add_text(text_, keeps_blanks_ ? piece_ : trimmed(piece_));
@@ -151,12 +151,12 @@ class RichText {
   std::string text_;
   std::string piece_;
   bool in_piece_{};
-  bool in_sound_{};
+  bool in_phonetic_{};
   bool keeps_blanks_{};
 };
 
 /// Reads the shared string table, to which cells refer by index.
-class SharedTexts : public PartReader {
+class SharedStrings : public PartReader {
  public:
   void on_open(std::string_view element, const PartAttributes& attributes) override { text_.open(element, attributes); }
   void on_text(std::string_view text) override { check(text_.add(text)); }
@@ -165,7 +165,7 @@ class SharedTexts : public PartReader {
     if (element != "si") return;
     all_ += text_.take();
     ends_.push_back(static_cast<std::uint32_t>(all_.size()));
-    if (all_.size() > GridRoom{}.text_bytes || ends_.size() > GridRoom{}.cells)
+    if (all_.size() > GridBudget{}.text_bytes || ends_.size() > GridBudget{}.cells)
       check(std::unexpected(workbook_fault("this workbook has too much text: divide it into several")));
   }
 
@@ -184,7 +184,7 @@ class SharedTexts : public PartReader {
 struct BookContext {
   Book book;
   BookStyles styles;
-  SharedTexts texts;
+  SharedStrings texts;
 };
 
 /// Returns the column index of a cell reference, such as 2 for "C5", or nullopt if it does not begin with a letter.
@@ -274,7 +274,7 @@ class SheetCells : public PartReader {
       const std::string day = value.substr(0, value.find('T'));
       return parse_date(day) ? CellValue{.text = day, .exact = true} : CellValue{.text = value};
     }
-    return shown(value, context_.styles.of(cell.style), context_.book.from_1904);
+    return format_cell(value, context_.styles.of(cell.style), context_.book.from_1904);
   }
 
   void merge(std::string_view area) {
@@ -310,11 +310,11 @@ Result<std::vector<Grid>> read_xlsx(WorkbookArchive& archive) {
   if (const std::string texts = relations.part_of("sharedStrings"); !texts.empty())
     TRY(archive.read(texts, context.texts));
   std::vector<Grid> grids;
-  GridRoom room;
+  GridBudget budget;
   for (const Book::Sheet& sheet : context.book.visible) {
     const auto relation = relations.of(sheet.id);
     if (relation.kind != "worksheet") continue;  // for example, a chart sheet
-    GridBuilder builder(sheet.name, room);
+    GridBuilder builder(sheet.name, budget);
     SheetCells cells(context, builder);
     TRY(archive.read(relation.part, cells));
     TRY_ASSIGN(auto grid, std::move(builder).finish());

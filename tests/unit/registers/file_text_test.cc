@@ -16,7 +16,7 @@ namespace {
 using ::testing::HasSubstr;
 
 std::string kind_of(std::string_view bytes, std::string_view name = {}) {
-  const auto fault = fault_of_kind(bytes, name);
+  const auto fault = unsupported_file_error(bytes, name);
   return fault ? fault->message : "a table";
 }
 

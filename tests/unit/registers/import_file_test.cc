@@ -131,13 +131,13 @@ TEST(ImportFile, RejectsDuplicateColumnsAndKeys) {
 }
 
 TEST(ImportFile, ReportsOneErrorForAFileThatIsNotNdjson) {
-  const auto told = [](std::string_view text) {
+  const auto error_text = [](std::string_view text) {
     const auto file = read_import(text, {.format = ImportFormat::kNdjson});
     return file ? std::string("read") : file.error().message;
   };
-  EXPECT_THAT(told("event,actor\ncert.ship,BW\n"), ::testing::HasSubstr("--format csv"));
-  EXPECT_THAT(told("[\n{\"action\":1\n}]\n"), ::testing::HasSubstr("a line of its own"));
-  EXPECT_THAT(told(""), ::testing::HasSubstr("no event"));
+  EXPECT_THAT(error_text("event,actor\ncert.ship,BW\n"), ::testing::HasSubstr("--format csv"));
+  EXPECT_THAT(error_text("[\n{\"action\":1\n}]\n"), ::testing::HasSubstr("a line of its own"));
+  EXPECT_THAT(error_text(""), ::testing::HasSubstr("no event"));
 }
 
 TEST(ImportFile, HeadingsIgnoreCaseAndSpaces) {

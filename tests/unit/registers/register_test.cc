@@ -10,7 +10,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "node/registers/failed_rows.h"
 #include "node/registers/import_file.h"
-#include "node/registers/proposal.h"
+#include "node/registers/map_proposal.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "tests/world/must.h"
@@ -50,9 +50,9 @@ std::string read(std::string_view text, ReadingOptions options = {}) {
                        : words(line.event->certificate_issue())) +
            "\n";
   for (const Question& question : file->register_read->questions)
-    all +=
-        (question.must ? "?? " : "? ") + question.part + " " + question.name + ": " + std::string(question.why) + "\n";
-  for (const auto& [line, why] : file->register_read->left_out)
+    all += (question.blocking ? "?? " : "? ") + question.part + " " + question.name + ": " + std::string(question.why) +
+           "\n";
+  for (const auto& [line, why] : file->register_read->skipped)
     all += "- " + std::to_string(line) + " " + std::string(why) + "\n";
   return all;
 }
@@ -168,7 +168,7 @@ TEST(Register, ComparesTotalsWithRows) {
   const auto file = test::must(read_import(std::string(kNames) + rows + "Total,,,120.50,5500,3,\n", {}));
   const Totals& totals = file->register_read->totals;
   EXPECT_EQ(totals.certificates, 2U);
-  EXPECT_EQ(totals.agreeing, 3U);
+  EXPECT_EQ(totals.matching_totals, 3U);
   EXPECT_EQ(totals.sums, (std::map<std::string, std::int64_t>{{"carats", 12'050}, {"parcels", 3}, {"usd", 550'000}}));
 }
 
@@ -199,7 +199,7 @@ TEST(Register, CanBeReadAsDifferentEvents) {
   const auto shipments = test::must(read_import(text, {.event = "cert.ship"}));
   ASSERT_EQ(shipments->lines.size(), 1U);
   EXPECT_EQ(shipments->lines[0].event->certificate_ship().seals(1), "S-2");
-  EXPECT_EQ(shipments->register_read->left_out.size(), 2U);
+  EXPECT_EQ(shipments->register_read->skipped.size(), 2U);
   EXPECT_NE(issues->digest, shipments->digest) << "each has a journal of its own";
 }
 
@@ -320,18 +320,18 @@ TEST(RegisterMap, RoundTrips) {
 }
 
 TEST(RegisterMap, ReportsErrors) {
-  const auto told = [](const std::string& toml) {
+  const auto error_text = [](const std::string& toml) {
     const auto map = parse_register_map(toml, "c.toml");
     return map ? std::string("read") : map.error().field + " " + map.error().message;
   };
-  EXPECT_THAT(told("event = "), HasSubstr("c.toml:1"));
-  EXPECT_THAT(told("event = \"x\"\n[columns]\n[default]\n"), HasSubstr("event is none"));
+  EXPECT_THAT(error_text("event = "), HasSubstr("c.toml:1"));
+  EXPECT_THAT(error_text("event = \"x\"\n[columns]\n[default]\n"), HasSubstr("event is none"));
   const std::string begin = "event = \"cert.ship\"\n[columns]\n\"A\" = \"number\"\n";
-  EXPECT_EQ(told(begin + "[default]\n"), "read");
-  EXPECT_THAT(told(begin + "\"B\" = \"number\"\n[default]\n"), HasSubstr("\"number\" stands twice"));
-  EXPECT_THAT(told(begin + "\"B\" = \"carats\"\n[default]\n"), HasSubstr("cert.ship has no field \"carats\""));
-  EXPECT_THAT(told(begin + "\"B\" = 1\n[default]\n"), HasSubstr("text in quotes"));
-  EXPECT_THAT(told(begin + "[default]\n[notation]\n\"A\" = \"1.234\"\n"), HasSubstr("write 1234.56"));
+  EXPECT_EQ(error_text(begin + "[default]\n"), "read");
+  EXPECT_THAT(error_text(begin + "\"B\" = \"number\"\n[default]\n"), HasSubstr("\"number\" stands twice"));
+  EXPECT_THAT(error_text(begin + "\"B\" = \"carats\"\n[default]\n"), HasSubstr("cert.ship has no field \"carats\""));
+  EXPECT_THAT(error_text(begin + "\"B\" = 1\n[default]\n"), HasSubstr("text in quotes"));
+  EXPECT_THAT(error_text(begin + "[default]\n[notation]\n\"A\" = \"1.234\"\n"), HasSubstr("write 1234.56"));
 }
 
 }  // namespace

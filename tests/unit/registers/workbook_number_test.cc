@@ -7,7 +7,7 @@ namespace kimberlite::registers {
 namespace {
 
 std::string in_format(std::string_view number, std::string_view code, bool from_1904 = false) {
-  const CellValue value = shown(number, number_format(code), from_1904);
+  const CellValue value = format_cell(number, number_format(code), from_1904);
   return value.text + (value.exact ? "!" : "");
 }
 

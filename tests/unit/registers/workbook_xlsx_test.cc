@@ -83,9 +83,9 @@ TEST(Xlsx, DocumentTypesAreRefused) {
 }
 
 TEST(Xlsx, ReportsDamage) {
-  const std::string sound = archive_of(Xlsx{.rows = R"(<row><c t="s"><v>7</v></c></row>)"}.parts());
-  EXPECT_THAT(read(sound), HasSubstr("damaged")) << "there is no text 7";
-  EXPECT_THAT(read(sound.substr(0, sound.size() / 2)), HasSubstr("damaged"));
+  const std::string valid = archive_of(Xlsx{.rows = R"(<row><c t="s"><v>7</v></c></row>)"}.parts());
+  EXPECT_THAT(read(valid), HasSubstr("damaged")) << "there is no text 7";
+  EXPECT_THAT(read(valid.substr(0, valid.size() / 2)), HasSubstr("damaged"));
   EXPECT_THAT(read(Xlsx{.rows = "<row>"}), HasSubstr("damaged"));
   EXPECT_THAT(read(Xlsx{.rows = R"(<row r="2"><c><v>1</v></c></row><row r="1"><c><v>1</v></c></row>)"}),
               HasSubstr("damaged"));
@@ -114,8 +114,8 @@ TEST(Workbook, EnforcesSizeLimits) {
 }
 
 TEST(Workbook, EnforcesTheGridBudget) {
-  const auto fill = [](GridRoom room) -> Result<Grid> {
-    GridBuilder builder("", room);
+  const auto fill = [](GridBudget budget) -> Result<Grid> {
+    GridBuilder builder("", budget);
     TRY(builder.put(1, 2, {.text = "abcd"}));
     TRY(builder.repeat_row(2));
     TRY(builder.merge({.first_line = 1, .last_line = 3, .first_column = 2, .last_column = 2}));

@@ -189,11 +189,11 @@ void HttpSession::start_body(ApiRequest api_request) {
   const bool is_register =
       std::string_view(api_request.target).substr(0, api_request.target.find('?')) == kRegisterPath;
   const std::size_t bytes_max = is_register ? registers::kReaderRequestBytesMax : kHttpPostBytesMax;
-  registers::ReaderPlace reader_slot;
+  registers::ReaderSlot reader_slot;
   if (is_register) {
     if (auto refusal = check_register_upload(shared_.backend, api_request.caller))
       return start_response(*std::move(refusal), request, false);
-    auto taken = registers::take_reader_place();
+    auto taken = registers::acquire_reader_slot();
     if (!taken) return start_response(error_response(taken.error()), request, false);
     reader_slot = *std::move(taken);
     stream_.tcp().expires_after(kRegisterTimeout);
@@ -211,7 +211,7 @@ void HttpSession::start_body(ApiRequest api_request) {
       });
 }
 
-void HttpSession::read_body(ApiRequest api_request, registers::ReaderPlace reader_slot, std::size_t bytes_max) {
+void HttpSession::read_body(ApiRequest api_request, registers::ReaderSlot reader_slot, std::size_t bytes_max) {
   http::async_read(stream_, buffer_, *body_,
                    [self = shared_from_this(), question = std::move(api_request), place = std::move(reader_slot),
                     bytes_max](const error_code& error, std::size_t) mutable {

@@ -55,7 +55,7 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   void read_request();
   void on_request(const boost::system::error_code& error);
   void start_body(ApiRequest api_request);
-  void read_body(ApiRequest api_request, registers::ReaderPlace reader_slot, std::size_t bytes_max);
+  void read_body(ApiRequest api_request, registers::ReaderSlot reader_slot, std::size_t bytes_max);
   void respond(const ApiRequest& api_request, const HttpRequest& request, bool keep_alive);
   void start_response(ApiResponse response, const HttpRequest& request, bool keep_alive);
   void write_piece();

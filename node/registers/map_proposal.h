@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "node/registers/grid.h"
-#include "node/registers/question_list.h"
+#include "node/registers/question.h"
 #include "node/registers/register_map.h"
 #include "proto/base/error.h"
 #include "proto/schema.h"
@@ -15,7 +15,7 @@
 namespace kimberlite::registers {
 
 /// Optional context for mapping a register's columns.
-struct Hints {
+struct MappingHints {
   std::string event;              ///< the event that each row becomes; empty: inferred from the columns
   RegisterMap known;              ///< the user's earlier answers, possibly for other registers; may be empty
   ParticipantNames participants;  ///< empty if unknown
@@ -24,14 +24,15 @@ struct Hints {
   std::string party;
 };
 
-struct Proposal {
+struct MapProposal {
   RegisterMap map;
   std::vector<Question> questions;
 };
 
 /// Proposes a map for the columns with the headings `names`. Fails with BAD_REQUEST if no column holds certificate
 /// numbers.
-Result<Proposal> propose(const std::vector<std::string>& names, const std::vector<Row>& rows, const Hints& hints);
+Result<MapProposal> propose_register_map(const std::vector<std::string>& names, const std::vector<Row>& rows,
+                                         const MappingHints& hints);
 
 /// Returns a unique label for each column, for use in a map. A second "Carats" becomes "Carats (2)", and a column
 /// without a heading is labelled like "column D".

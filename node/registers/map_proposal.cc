@@ -1,4 +1,4 @@
-#include "node/registers/proposal.h"
+#include "node/registers/map_proposal.h"
 
 #include <algorithm>
 #include <array>
@@ -57,7 +57,7 @@ std::vector<const FieldDescriptor*> fields_of_event(const EventKind& event) {
 
 /// How strongly a heading indicates a field, from weakest to strongest. kNameOnly means that the heading matches but
 /// the cells do not. kStated means that the heading is the field's own name or includes its unit.
-enum class Fit { kNone, kNameAlone, kSynonym, kStated };
+enum class NameMatch { kNone, kNameOnly, kSynonym, kStated };
 
 struct ProposedColumn {
   std::string label;
@@ -70,22 +70,22 @@ struct ProposedColumn {
 
 class Proposer {
  public:
-  Proposer(const std::vector<std::string>& names, const std::vector<Row>& rows, const Hints& hints,
+  Proposer(const std::vector<std::string>& names, const std::vector<Row>& rows, const MappingHints& hints,
            const EventKind& event)
-      : hints_(hints), event_(event), free_(fields_of_event(event)) {
+      : hints_(hints), event_(event), unassigned_(fields_of_event(event)) {
     const std::vector<std::string> labels = column_labels(names);
     for (std::size_t at = 0; at < names.size(); ++at)
       columns_.push_back({labels[at], meaning_of_heading(names[at]), column_key(names[at]),
                           ColumnCells(rows, at, hints.participants), "", false});
   }
 
-  Proposal run() {
-    take_known();
+  MapProposal run() {
+    assign_known();
     // Assign columns with one possible field before those with several. Columns whose cells contradict their heading
     // come last.
-    for (const Fit least : {Fit::kSynonym, Fit::kNameAlone})
-      for (const bool certain : {true, false}) take_by_names(least, certain);
-    take_by_cells();
+    for (const NameMatch least : {NameMatch::kSynonym, NameMatch::kNameOnly})
+      for (const bool certain : {true, false}) assign_by_names(least, certain);
+    assign_by_cells();
     ask_about_units();
     ask_about_rest();
     return result();
@@ -95,17 +95,17 @@ class Proposer {
   void settle(ProposedColumn& column, std::string key) {
     column.settled = true;
     column.key = std::move(key);
-    std::erase_if(free_, [&](const FieldDescriptor* field) { return json_name(*field) == column.key; });
+    std::erase_if(unassigned_, [&](const FieldDescriptor* field) { return json_name(*field) == column.key; });
   }
 
   /// Applies the user's earlier answers. Undecided columns are examined again, because other answers may have resolved
   /// them.
-  void take_known() {
+  void assign_known() {
     for (ProposedColumn& column : columns_) {
       if (column.own_key == kProblemKey) column.settled = true;
       const auto known =
           std::ranges::find(hints_.known.columns, column.label, [](const auto& one) { return one.first; });
-      if (column.settled || known == hints_.known.columns.end() || known->second == kAsked) continue;
+      if (column.settled || known == hints_.known.columns.end() || known->second == kUndecidedKey) continue;
       const bool is_free =
           known->second.empty() || known->second == kCancelledKey || field_named(known->second) != nullptr;
       if (is_free) settle(column, known->second);
@@ -114,20 +114,20 @@ class Proposer {
 
   [[nodiscard]] const FieldDescriptor* field_named(std::string_view key) const {
     const auto found =
-        std::ranges::find_if(free_, [&](const FieldDescriptor* field) { return json_name(*field) == key; });
-    return found == free_.end() ? nullptr : *found;
+        std::ranges::find_if(unassigned_, [&](const FieldDescriptor* field) { return json_name(*field) == key; });
+    return found == unassigned_.end() ? nullptr : *found;
   }
 
-  [[nodiscard]] static Fit fit(const ProposedColumn& column, const FieldDescriptor& field) {
+  [[nodiscard]] static NameMatch fit(const ProposedColumn& column, const FieldDescriptor& field) {
     const std::string key = json_name(field);
     const bool is_named = std::ranges::find(column.meaning.keys, key) != column.meaning.keys.end();
-    if ((!is_named && column.own_key != key) || !column.meaning.other_unit.empty()) return Fit::kNone;
-    if (!column.cells.may_be(field)) return Fit::kNameAlone;
-    return column.own_key == key || column.meaning.states_unit ? Fit::kStated : Fit::kSynonym;
+    if ((!is_named && column.own_key != key) || !column.meaning.other_unit.empty()) return NameMatch::kNone;
+    if (!column.cells.may_be(field)) return NameMatch::kNameOnly;
+    return column.own_key == key || column.meaning.states_unit ? NameMatch::kStated : NameMatch::kSynonym;
   }
 
   /// Returns the unassigned fields that match the column's heading at least as well as `least`.
-  [[nodiscard]] std::vector<const FieldDescriptor*> possible(const ProposedColumn& column, Fit least) const {
+  [[nodiscard]] std::vector<const FieldDescriptor*> possible(const ProposedColumn& column, NameMatch least) const {
     std::vector<const FieldDescriptor*> fields;
     // Keep the order of headings.json, which lists the most likely field first.
     for (const std::string& key : column.meaning.keys)
@@ -139,23 +139,23 @@ class Proposer {
     return fields;
   }
 
-  void take_by_names(Fit least, bool certain) {
+  void assign_by_names(NameMatch least, bool certain) {
     for (std::size_t at = 0; at < columns_.size(); ++at) {
       if (columns_[at].settled) continue;
       const auto fields = possible(columns_[at], least);
       if (fields.empty() || (fields.size() == 1) != certain) continue;
       const FieldDescriptor& field = *fields.front();
-      std::vector<ProposedColumn*> rivals;
-      Fit best = Fit::kNone;
+      std::vector<ProposedColumn*> candidates;
+      NameMatch best = NameMatch::kNone;
       for (ProposedColumn& column : columns_) {
         const auto theirs = column.settled ? std::vector<const FieldDescriptor*>() : possible(column, least);
         if (theirs.empty() || (theirs.size() == 1) != certain || theirs.front() != &field) continue;
-        const Fit how = fit(column, field);
-        if (how > best) rivals.clear();
-        if (how >= best) rivals.push_back(&column);
+        const NameMatch how = fit(column, field);
+        if (how > best) candidates.clear();
+        if (how >= best) candidates.push_back(&column);
         best = std::max(best, how);
       }
-      choose(rivals, field);
+      choose(candidates, field);
       // If another column got the field, retry this column with its remaining fields.
       if (!columns_[at].settled) --at;
     }
@@ -163,36 +163,36 @@ class Proposer {
 
   /// Assigns the field to the first candidate if all candidates have identical cells. Otherwise asks the user to
   /// choose.
-  void choose(const std::vector<ProposedColumn*>& rivals, const FieldDescriptor& field) {
-    const bool same =
-        std::ranges::all_of(rivals, [&](const ProposedColumn* one) { return one->cells.equal(rivals[0]->cells); });
+  void choose(const std::vector<ProposedColumn*>& candidates, const FieldDescriptor& field) {
+    const bool same = std::ranges::all_of(
+        candidates, [&](const ProposedColumn* one) { return one->cells.equal(candidates[0]->cells); });
     const std::string key = json_name(field);
     if (same) {
-      settle(*rivals[0], key);
-      for (std::size_t at = 1; at < rivals.size(); ++at) settle(*rivals[at], "");
+      settle(*candidates[0], key);
+      for (std::size_t at = 1; at < candidates.size(); ++at) settle(*candidates[at], "");
       return;
     }
-    for (ProposedColumn* column : rivals)
+    for (ProposedColumn* column : candidates)
       ask(*column, "two_columns", {{"field", key}}, "several columns may be \"" + key + "\": which one is it?",
           {key, ""});
-    std::erase(free_, &field);
+    std::erase(unassigned_, &field);
   }
 
   /// Assigns fields that the format of a column's cells identifies clearly, regardless of its heading.
-  void take_by_cells() {
-    for (const FieldDescriptor* field : std::vector(free_)) {
-      std::vector<ProposedColumn*> telling;
+  void assign_by_cells() {
+    for (const FieldDescriptor* field : std::vector(unassigned_)) {
+      std::vector<ProposedColumn*> matching;
       for (ProposedColumn& column : columns_)
-        if (!column.settled && column.meaning.other_unit.empty() && column.cells.tell(*field))
-          telling.push_back(&column);
-      if (!telling.empty()) choose(telling, *field);
+        if (!column.settled && column.meaning.other_unit.empty() && column.cells.clearly_match(*field))
+          matching.push_back(&column);
+      if (!matching.empty()) choose(matching, *field);
     }
-    take_traders();
+    assign_traders();
   }
 
   /// Assigns columns of trader codes. Exporters have the same country prefix as the certificates, and importers have
   /// other prefixes.
-  void take_traders() {
+  void assign_traders() {
     const auto number = std::ranges::find(columns_, kNumberKey, &ProposedColumn::key);
     if (number == columns_.end()) return;
     const std::string own = number->cells.certificate().substr(0, 2);
@@ -209,7 +209,7 @@ class Proposer {
   void ask(ProposedColumn& column, std::string_view why, json::object values, std::string text,
            std::vector<std::string> choices) {
     column.settled = true;
-    column.key = kAsked;
+    column.key = kUndecidedKey;
     questions_.push_back({"columns", column.label, why, std::move(values), std::move(text), std::move(choices), true});
   }
 
@@ -231,7 +231,7 @@ class Proposer {
   void ask_about_rest() {
     const auto wanted = [&](const ProposedColumn& column, auto is_kind) {
       std::vector<std::string> keys;
-      for (const FieldDescriptor* field : free_)
+      for (const FieldDescriptor* field : unassigned_)
         if (is_kind(*field) && column.cells.may_be(*field)) keys.push_back(json_name(*field));
       return keys;
     };
@@ -255,14 +255,14 @@ class Proposer {
       ask_which("unread_days", "days", wanted(column, is_day));
       ask_which("unread_amounts", "amounts", wanted(column, is_amount));
       ask_which("unread_countries", "countries", wanted(column, is_country));
-      if (!column.settled && column.cells.say_cancelled())
+      if (!column.settled && column.cells.any_cancelled())
         ask(column, "unread_cancelled", {}, "some rows say here that they were cancelled: shall they be left out?",
             {std::string(kCancelledKey), ""});
     }
   }
 
-  Proposal result() {
-    Proposal proposal;
+  MapProposal result() {
+    MapProposal proposal;
     proposal.questions = std::move(questions_);
     RegisterMap& map = proposal.map;
     map = hints_.known;
@@ -283,23 +283,23 @@ class Proposer {
     return false;
   }
 
-  const Hints& hints_;
+  const MappingHints& hints_;
   const EventKind& event_;
-  std::vector<const FieldDescriptor*> free_;
+  std::vector<const FieldDescriptor*> unassigned_;
   std::vector<ProposedColumn> columns_;
   std::vector<Question> questions_;
 };
 
 std::size_t columns_read(const RegisterMap& map) {
   return static_cast<std::size_t>(std::ranges::count_if(map.columns, [](const auto& column) {
-    return !column.second.empty() && column.second != kAsked && column.second != kCancelledKey;
+    return !column.second.empty() && column.second != kUndecidedKey && column.second != kCancelledKey;
   }));
 }
 
 /// Returns true if the certificates were issued by another participant than `hints.party`, as in a register of
 /// arrivals.
-bool are_others(const std::vector<Row>& rows, const RegisterMap& map, const std::vector<std::string>& labels,
-                const Hints& hints) {
+bool has_foreign_certificates(const std::vector<Row>& rows, const RegisterMap& map,
+                              const std::vector<std::string>& labels, const MappingHints& hints) {
   if (hints.party.empty()) return false;
   const auto number = std::ranges::find(labels, [&] {
     const auto column = std::ranges::find(map.columns, kNumberKey, [](const auto& one) { return one.second; });
@@ -330,17 +330,19 @@ std::vector<std::string> column_labels(const std::vector<std::string>& names) {
   return labels;
 }
 
-Result<Proposal> propose(const std::vector<std::string>& names, const std::vector<Row>& rows, const Hints& hints) {
-  const std::string& told = hints.event.empty() ? hints.known.event : hints.event;
+Result<MapProposal> propose_register_map(const std::vector<std::string>& names, const std::vector<Row>& rows,
+                                         const MappingHints& hints) {
+  const std::string& chosen_event = hints.event.empty() ? hints.known.event : hints.event;
   const auto proposal_for = [&](std::string_view event) {
     return Proposer(names, rows, hints, *event_kind_named(event)).run();
   };
-  Proposal best = proposal_for(told.empty() ? kIssue : std::string_view(told));
-  if (told.empty() && are_others(rows, best.map, column_labels(names), hints)) {
+  MapProposal best = proposal_for(chosen_event.empty() ? kIssue : std::string_view(chosen_event));
+  if (chosen_event.empty() && has_foreign_certificates(rows, best.map, column_labels(names), hints)) {
     best = proposal_for(kReceipt);
-  } else if (told.empty()) {
+  } else if (chosen_event.empty()) {
     for (const std::string_view event : kEvents)
-      if (Proposal next = proposal_for(event); columns_read(next.map) > columns_read(best.map)) best = std::move(next);
+      if (MapProposal next = proposal_for(event); columns_read(next.map) > columns_read(best.map))
+        best = std::move(next);
   }
   const auto is_number = [](const auto& column) { return column.second == kNumberKey; };
   const bool asked = std::ranges::any_of(best.questions, [](const Question& question) {

@@ -16,7 +16,7 @@ struct Question {
   std::string text;                  ///< the question in English
   std::vector<std::string> choices;  ///< possible answers, the most likely first; empty: free text
   /// If true, the register would be misread without an answer, so nothing may be signed. If false, only some rows fail.
-  bool must{};
+  bool blocking{};
 };
 
 }  // namespace kimberlite::registers
