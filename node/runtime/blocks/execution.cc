@@ -27,14 +27,15 @@ Digest next_validators(const storage::StateOverlay& state, Epoch epoch) {
   return set.validators.digest();
 }
 
-std::string both(const Digest& expected, const Digest& found) {
+std::string describe_mismatch(const Digest& expected, const Digest& found) {
   return "the record says " + expected.hex() + ", executing gives " + found.hex();
 }
 
 Result<void> seal(const ExecutedBlock& block, storage::MapUpdate update) {
   block.state->seal(std::move(update));
   if (block.state->state_root() == block.header.state_root) return {};
-  return fail(Reason::STATE_ROOT_DIFFERS, "state_root", both(block.header.state_root, block.state->state_root()));
+  return fail(Reason::STATE_ROOT_DIFFERS, "state_root",
+              describe_mismatch(block.header.state_root, block.state->state_root()));
 }
 
 // Enforces the block size limits on other leaders' blocks. A block that does not fit into a frame could never be
@@ -58,17 +59,17 @@ Result<void> check_size(const std::vector<EnvelopePtr>& envelopes) {
 // at most half of its participant's budget.
 class RefusedWork {
  public:
-  [[nodiscard]] bool is_spent(const OpenedEnvelope& envelope) const {
+  [[nodiscard]] bool is_exhausted(const OpenedEnvelope& envelope) const {
     const auto key = of_key_.find(envelope.key());
     const auto participant = of_participant_.find(envelope.envelope().participant());
-    return (key != of_key_.end() && key->second >= kRefusedWorkOfKeyMax) ||
-           (participant != of_participant_.end() && participant->second >= kRefusedWorkOfParticipantMax);
+    return (key != of_key_.end() && key->second >= kRefusedWorkPerKeyMax) ||
+           (participant != of_participant_.end() && participant->second >= kRefusedWorkPerParticipantMax);
   }
   void add(const OpenedEnvelope& envelope, std::uint64_t work_bytes) {
     std::uint64_t& of_key = of_key_[envelope.key()];
-    const std::uint64_t before = std::min(of_key, kRefusedWorkOfKeyMax);
+    const std::uint64_t before = std::min(of_key, kRefusedWorkPerKeyMax);
     of_key += work_bytes;
-    of_participant_[envelope.envelope().participant()] += std::min(of_key, kRefusedWorkOfKeyMax) - before;
+    of_participant_[envelope.envelope().participant()] += std::min(of_key, kRefusedWorkPerKeyMax) - before;
   }
 
  private:
@@ -82,8 +83,8 @@ struct Share {
   std::size_t bytes{};
   std::uint64_t work_bytes{};
   [[nodiscard]] bool is_used_up() const {
-    return envelopes >= kBlockEnvelopesMax / kSharesOfBlock || bytes >= kBlockBytesMax / kSharesOfBlock ||
-           work_bytes >= kBlockWorkBytesMax / kSharesOfBlock;
+    return envelopes >= kBlockEnvelopesMax / kBlockShares || bytes >= kBlockBytesMax / kBlockShares ||
+           work_bytes >= kBlockWorkBytesMax / kBlockShares;
   }
 };
 
@@ -168,19 +169,19 @@ Execution::Parent Execution::parent_of(const Digest& digest) const {
 
 // Adds candidates to the block until it is full. Envelopes beyond a participant's share go last, so that a flood of
 // valid envelopes from one participant does not delay the others.
-void Execution::fill(ExecutedBlock& block, const Parent& parent, const BlockTemplate& what,
+void Execution::fill(ExecutedBlock& block, const Parent& parent, const BlockTemplate& block_template,
                      const std::vector<EnvelopePtr>& candidates, const Skipped& skipped) const {
   Share all;
   std::map<std::string, Share> of_participant;
   RefusedWork refused;
   std::vector<EnvelopePtr> over_share;
   // Adds the envelope if it is valid. Returns false once the block is full.
-  const auto take = [&](const EnvelopePtr& envelope) {
+  const auto try_add = [&](const EnvelopePtr& envelope) {
     const std::size_t bytes = envelope->signed_bytes().size();
-    if (all.envelopes == what.envelopes_max || all.bytes + bytes > kBlockBytesMax) return false;
-    if (refused.is_spent(*envelope) || chain_has(parent.digest, envelope->id())) return true;
-    const auto applied =
-        ledger::apply_envelope(*block.state, {what.time_ms, parent.voters.epoch, what.is_recovery}, *envelope);
+    if (all.envelopes == block_template.envelopes_max || all.bytes + bytes > kBlockBytesMax) return false;
+    if (refused.is_exhausted(*envelope) || chain_has(parent.digest, envelope->id())) return true;
+    const auto applied = ledger::apply_envelope(
+        *block.state, {block_template.time_ms, parent.voters.epoch, block_template.is_recovery}, *envelope);
     if (!applied) {
       skipped(envelope, applied.error());
       refused.add(*envelope, applied.error().work_bytes);
@@ -201,37 +202,37 @@ void Execution::fill(ExecutedBlock& block, const Parent& parent, const BlockTemp
   for (const auto& envelope : candidates)
     if (of_participant[envelope->envelope().participant()].is_used_up())
       over_share.push_back(envelope);
-    else if (!take(envelope))
+    else if (!try_add(envelope))
       return;
   for (const auto& envelope : over_share)
-    if (!take(envelope)) return;
+    if (!try_add(envelope)) return;
 }
 
-ExecutedPtr Execution::build(const Digest& parent_digest, const BlockTemplate& what,
+ExecutedPtr Execution::build(const Digest& parent_digest, const BlockTemplate& block_template,
                              const std::vector<EnvelopePtr>& candidates, bool allow_empty, const Skipped& skipped) {
   const Parent parent = parent_of(parent_digest);
   auto block = std::make_shared<ExecutedBlock>();
   block->state = std::make_shared<storage::StateOverlay>(parent.state);
   block->range = parent.range;
-  fill(*block, parent, what, candidates, skipped);
+  fill(*block, parent, block_template, candidates, skipped);
   if (block->envelopes.empty() && !allow_empty) return nullptr;
   block->state->seal();
   block->header = BlockHeader{.chain_id = chain_id_,
                               .epoch = parent.voters.epoch,
-                              .view = what.view,
+                              .view = block_template.view,
                               .height = Height{parent.height.value + 1},
                               .parent = parent.digest,
-                              .time_ms = what.time_ms,
-                              .proposer = what.proposer,
+                              .time_ms = block_template.time_ms,
+                              .proposer = block_template.proposer,
                               .first_index = LogIndex{parent.range.size().value},
                               .count = block->envelopes.size(),
                               .events_root = block->range.root(),
                               .state_root = block->state->state_root(),
                               .validators = parent.voters.set,
                               .next_validators = next_validators(*block->state, parent.voters.epoch),
-                              .is_recovery = what.is_recovery};
+                              .is_recovery = block_template.is_recovery};
   block->record_leaf = encode_block_leaf(block->header);
-  return keep(std::move(block));
+  return add_to_tree(std::move(block));
 }
 
 Result<void> Execution::check_header(const BlockHeader& header, const Parent& parent, std::size_t count) const {
@@ -262,7 +263,7 @@ Result<std::shared_ptr<ExecutedBlock>> Execution::execute_envelopes(const std::s
   block->range = parent.range;
   for (const auto& envelope : envelopes) block->range.append(leaf_hash(encode_accepted_leaf(envelope->signed_bytes())));
   if (block->range.root() != header.events_root)
-    return fail(Reason::PROOF_INVALID, "events_root", both(header.events_root, block->range.root()));
+    return fail(Reason::PROOF_INVALID, "events_root", describe_mismatch(header.events_root, block->range.root()));
   block->state = std::make_shared<storage::StateOverlay>(parent.state);
   const StateReader& state = unstored == nullptr ? static_cast<const StateReader&>(*block->state) : *unstored;
   std::uint64_t work_bytes = 0;
@@ -282,7 +283,7 @@ Result<std::shared_ptr<ExecutedBlock>> Execution::execute_envelopes(const std::s
     if (unstored != nullptr) unstored->add(*block->state, applied->changes);
   }
   if (const Digest next = next_validators(*block->state, header.epoch); next != header.next_validators)
-    return fail(Reason::LEAF_ALTERED, "next_validators", both(header.next_validators, next));
+    return fail(Reason::LEAF_ALTERED, "next_validators", describe_mismatch(header.next_validators, next));
   block->header = std::move(header);
   block->record_leaf = record_leaf;
   block->envelopes = std::move(envelopes);
@@ -293,7 +294,7 @@ Result<ExecutedPtr> Execution::execute(const std::string& record_leaf, std::vect
   if (auto known = find(block_digest(record_leaf))) return known;
   TRY_ASSIGN(auto block, execute_envelopes(record_leaf, std::move(envelopes), nullptr));
   TRY(seal(*block, block->state->map_update()));
-  return keep(std::move(block));
+  return add_to_tree(std::move(block));
 }
 
 UnstoredState Execution::unstored_at(const Digest& newest) const {
@@ -312,7 +313,7 @@ Result<ExecutedPtr> Execution::execute_final(const std::string& record_leaf, std
     return std::unexpected(block.error());
   }
   (*block)->state->defer((*block)->header.state_root);
-  ExecutedPtr kept = keep(*std::move(block));
+  ExecutedPtr kept = add_to_tree(*std::move(block));
   decided_ = kept->digest;
   unstored_->end_block(decided_);
   return kept;
@@ -322,17 +323,17 @@ Result<void> Execution::complete(const ExecutedBlock& block, storage::MapUpdate 
   return seal(block, std::move(update));
 }
 
-ExecutedPtr Execution::keep(std::shared_ptr<ExecutedBlock> block) {
+ExecutedPtr Execution::add_to_tree(std::shared_ptr<ExecutedBlock> block) {
   block->digest = block_digest(block->record_leaf);
   block->range.append(block->digest);
-  if (blocks_.size() >= blocks_max_) drop_oldest_rival(block->header.parent);
+  if (blocks_.size() >= blocks_max_) evict_oldest_leaf(block->header.parent);
   const auto [kept, fresh] = blocks_.emplace(block->digest, block);
   if (fresh)
     for (const Digest& id : block->ids) ++undecided_ids_[id];
   return kept->second;
 }
 
-Execution::Blocks::iterator Execution::forget(Blocks::iterator block) {
+Execution::Blocks::iterator Execution::remove_from_tree(Blocks::iterator block) {
   for (const Digest& id : block->second->ids) {
     const auto counted = undecided_ids_.find(id);
     if (--counted->second == 0) undecided_ids_.erase(counted);
@@ -342,7 +343,7 @@ Execution::Blocks::iterator Execution::forget(Blocks::iterator block) {
 
 // Evicts the childless block with the lowest view, so that a leader cannot exhaust memory with proposals. Spares
 // `needed`, which is about to get a child, and the newest finalized block.
-void Execution::drop_oldest_rival(const Digest& needed) {
+void Execution::evict_oldest_leaf(const Digest& needed) {
   auto victim = blocks_.end();
   for (auto it = blocks_.begin(); it != blocks_.end(); ++it) {
     if (it->first == needed || it->first == decided_) continue;
@@ -351,7 +352,7 @@ void Execution::drop_oldest_rival(const Digest& needed) {
     if (is_parent) continue;
     if (victim == blocks_.end() || it->second->header.view < victim->second->header.view) victim = it;
   }
-  if (victim != blocks_.end()) forget(victim);
+  if (victim != blocks_.end()) remove_from_tree(victim);
 }
 
 Execution::DryRunResult Execution::dry_run(const OpenedEnvelope& envelope, TimeMs now) const {
@@ -415,26 +416,27 @@ void Execution::advance(std::shared_ptr<const storage::Snapshot> final_state) {
     for (const auto& block : chain) changes.emplace_back(block->state->changes());
     final_ = std::make_shared<FinalState>(std::move(final_state), *final_, changes);
     if (unstored_) {
-      for (const StateChanges& stored : changes) unstored_->forget(stored);
-      unstored_->stand_on(final_);
+      for (const StateChanges& stored : changes) unstored_->drop_stored(stored);
+      unstored_->rebase(final_);
       if (unstored_->empty()) unstored_.reset();
     }
   }
   final_voters_ = voters_after_final();
   KIMBERLITE_ASSERT(final_range_.root() == tip.log_root, "the log edge in memory is the store's");
-  const auto forget_if = [this](const auto& condition) {
+  const auto remove_blocks_if = [this](const auto& condition) {
     const std::size_t before = blocks_.size();
-    for (auto it = blocks_.begin(); it != blocks_.end();) it = condition(*it->second) ? forget(it) : std::next(it);
+    for (auto it = blocks_.begin(); it != blocks_.end();)
+      it = condition(*it->second) ? remove_from_tree(it) : std::next(it);
     return blocks_.size() < before;
   };
-  forget_if([&](const ExecutedBlock& block) { return block.header.height <= tip.height; });
+  remove_blocks_if([&](const ExecutedBlock& block) { return block.header.height <= tip.height; });
   // Descendants of a block that lost can never become final.
-  while (forget_if([&](const ExecutedBlock& block) { return !has(block.header.parent); })) continue;
+  while (remove_blocks_if([&](const ExecutedBlock& block) { return !has(block.header.parent); })) continue;
   for (auto& [digest, block] : blocks_)
     if (block->header.parent == tip.block) block->state->rebase(final_);
 }
 
-std::uint32_t Execution::rules() const {
+std::uint32_t Execution::rules_version() const {
   return ledger::newest_rules(*state_of(newest())).number();
 }
 

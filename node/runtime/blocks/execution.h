@@ -34,11 +34,11 @@ inline constexpr std::size_t kBlockBytesMax = 2 * 1024 * 1024;
 inline constexpr std::uint64_t kBlockWorkBytesMax = 64UL * 1024 * 1024;
 /// Number of equal shares into which a block's count, size and cost limits are divided. Once a participant has used one
 /// share, its remaining envelopes are ordered after those of all other participants.
-inline constexpr std::size_t kSharesOfBlock = 4;
+inline constexpr std::size_t kBlockShares = 4;
 /// Maximum execution cost, in bytes, that a leader spends per block on the rejected envelopes of one key and of one
 /// participant. Without these limits, one sender's invalid envelopes could delay all valid ones.
-inline constexpr std::uint64_t kRefusedWorkOfKeyMax = 4UL * 1024 * 1024;
-inline constexpr std::uint64_t kRefusedWorkOfParticipantMax = 8UL * 1024 * 1024;
+inline constexpr std::uint64_t kRefusedWorkPerKeyMax = 4UL * 1024 * 1024;
+inline constexpr std::uint64_t kRefusedWorkPerParticipantMax = 8UL * 1024 * 1024;
 /// Maximum number of undecided blocks kept in memory. Consensus certifies at most 16 blocks above the final one; the
 /// rest are competing blocks and proposals. An evicted block stays on disk, and is executed again if a later block
 /// builds on it.
@@ -105,8 +105,8 @@ class Execution {
   /// envelopes have used up their cost budget. Envelopes beyond a participant's share go last.
   ///
   /// Returns null if no envelope was accepted, unless `allow_empty` is set for a heartbeat. REQUIRES: has(parent).
-  ExecutedPtr build(const Digest& parent, const BlockTemplate& what, const std::vector<EnvelopePtr>& candidates,
-                    bool allow_empty, const Skipped& skipped);
+  ExecutedPtr build(const Digest& parent, const BlockTemplate& block_template,
+                    const std::vector<EnvelopePtr>& candidates, bool allow_empty, const Skipped& skipped);
 
   /// Executes a received block and adds it to the tree. REQUIRES: has(header.parent), and the caller has checked that
   /// `record_leaf` has the expected digest.
@@ -153,7 +153,7 @@ class Execution {
   /// epoch's validators.
   [[nodiscard]] const Voters& final_voters() const { return final_voters_; }
   /// Returns the newest rules version recorded in the state of the highest executed block.
-  [[nodiscard]] std::uint32_t rules() const;
+  [[nodiscard]] std::uint32_t rules_version() const;
   /// Returns the time that the ledger's rules see in the final state.
   [[nodiscard]] TimeMs ledger_time() const;
   [[nodiscard]] std::size_t undecided() const { return blocks_.size(); }
@@ -182,13 +182,13 @@ class Execution {
   [[nodiscard]] Voters voters_on_child_of(const Digest& digest) const;
   [[nodiscard]] Voters voters_after_final() const;
   [[nodiscard]] bool undecided_chain_has(const Digest& block, const Digest& id) const;
-  void fill(ExecutedBlock& block, const Parent& parent, const BlockTemplate& what,
+  void fill(ExecutedBlock& block, const Parent& parent, const BlockTemplate& block_template,
             const std::vector<EnvelopePtr>& candidates, const Skipped& skipped) const;
-  ExecutedPtr keep(std::shared_ptr<ExecutedBlock> block);
+  ExecutedPtr add_to_tree(std::shared_ptr<ExecutedBlock> block);
   [[nodiscard]] std::vector<ExecutedPtr> chain_to(const Digest& block) const;
-  void drop_oldest_rival(const Digest& needed);
+  void evict_oldest_leaf(const Digest& needed);
   using Blocks = std::map<Digest, std::shared_ptr<ExecutedBlock>>;
-  Blocks::iterator forget(Blocks::iterator block);
+  Blocks::iterator remove_from_tree(Blocks::iterator block);
 
   Digest chain_id_;
   std::size_t blocks_max_;

@@ -18,7 +18,7 @@ FinalState::FinalState(std::shared_ptr<const storage::Snapshot> snapshot, const 
 std::optional<std::string> FinalState::get(std::string_view key) const {
   if (const auto it = values_.find(key); it != values_.end()) return it->second;
   auto value = snapshot_->get(key);
-  if (values_.size() >= kRememberedValuesMax) values_.clear();
+  if (values_.size() >= kCachedValuesMax) values_.clear();
   values_.emplace(key, value);
   return value;
 }

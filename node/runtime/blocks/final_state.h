@@ -16,7 +16,7 @@
 namespace kimberlite::runtime {
 
 /// Maximum number of cached values. A full cache is cleared entirely. At 1 KiB per value, it holds 16 MiB.
-inline constexpr std::size_t kRememberedValuesMax = 16'384;
+inline constexpr std::size_t kCachedValuesMax = 16'384;
 
 /// The state at one final height. Only the core thread may use it.
 class FinalState final : public storage::StateSource {

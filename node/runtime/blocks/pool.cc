@@ -13,7 +13,7 @@ Pool::Added Pool::add(EnvelopePtr envelope, Height checked_at, std::optional<std
   const Digest id = envelope->id();
   if (by_id_.contains(id)) return Added::kKnown;
   const std::size_t size = envelope->signed_bytes().size();
-  if (!fits(size, needed) || (!needed && has_its_share(*envelope))) return Added::kFull;
+  if (!fits(size, needed) || (!needed && exceeds_fair_share(*envelope))) return Added::kFull;
   auto& share = of_participant_[envelope->envelope().participant()];
   ++share.envelopes;
   share.bytes += size;
@@ -37,14 +37,14 @@ bool Pool::fits(std::size_t bytes, bool needed) const {
 }
 
 // The per-participant limit keeps one sender from filling the whole pool.
-bool Pool::has_its_share(const OpenedEnvelope& envelope) const {
+bool Pool::exceeds_fair_share(const OpenedEnvelope& envelope) const {
   if (entries_.size() < envelopes_max_ / 2 && bytes_ < kPoolBytesMax / 2) return false;
   const auto share = of_participant_.find(envelope.envelope().participant());
   return share != of_participant_.end() &&
          (share->second.envelopes >= envelopes_max_ / 4 || share->second.bytes >= kPoolBytesMax / 4);
 }
 
-void Pool::make_room_for(const std::vector<Digest>& wanted) {
+void Pool::evict_for_proposal(const std::vector<Digest>& wanted) {
   if (wanted.empty() || fits(0, false)) return;
   const std::unordered_set<Digest, DigestHash> kept(wanted.begin(), wanted.end());
   std::vector<Digest> left;
@@ -97,7 +97,7 @@ void Pool::mark_valid(const Digest& id) {
   });
 }
 
-void Pool::block(const Digest& id) {
+void Pool::mark_blocked(const Digest& id) {
   const auto it = by_id_.find(id);
   if (it == by_id_.end()) return;
   update(*it->second, [this](Entry& entry) {
@@ -107,7 +107,7 @@ void Pool::block(const Digest& id) {
 }
 
 void Pool::mark_precheck_failed(const Digest& id, std::size_t peer) {
-  block(id);
+  mark_blocked(id);
   const auto it = by_id_.find(id);
   if (it == by_id_.end() || it->second->precheck_failed_from) return;
   it->second->precheck_failed_from = peer;
@@ -119,7 +119,7 @@ std::size_t Pool::precheck_failures(std::size_t peer) const {
   return it == precheck_failures_.end() ? 0 : it->second;
 }
 
-void Pool::decide(const Digest& id) {
+void Pool::mark_decided(const Digest& id) {
   const auto it = by_id_.find(id);
   if (it == by_id_.end()) return;
   update(*it->second, [this](Entry& entry) {
@@ -185,13 +185,13 @@ std::vector<EnvelopePtr> Pool::in_order(std::size_t count) const {
 }
 
 std::vector<EnvelopePtr> Pool::candidates() const {
-  auto all = workable(entries_.size());
+  auto all = unblocked(entries_.size());
   for (const auto& entry : entries_)
     if (entry.blocked && !entry.decided) all.push_back(entry.envelope);
   return all;
 }
 
-std::vector<EnvelopePtr> Pool::workable(std::size_t count) const {
+std::vector<EnvelopePtr> Pool::unblocked(std::size_t count) const {
   std::vector<EnvelopePtr> all;
   for (const auto& entry : entries_) {
     if (all.size() == count) break;

@@ -62,7 +62,7 @@ class Pool {
   /// If the pool is full, frees the reserve for the proposal whose envelopes are `wanted`. Evicts other envelopes that
   /// failed the precheck or were added for earlier proposals. Otherwise a failed proposal could occupy the reserve
   /// forever.
-  void make_room_for(const std::vector<Digest>& wanted);
+  void evict_for_proposal(const std::vector<Digest>& wanted);
   [[nodiscard]] EnvelopePtr find(const Digest& id) const;
   /// Returns true if the envelope is in the pool and is unvalidated or blocked.
   [[nodiscard]] bool needs_dry_run(const Digest& id) const;
@@ -85,14 +85,14 @@ class Pool {
 
   /// Records that the envelope failed while this node built a block. It does not count as work until it passes a dry
   /// run.
-  void block(const Digest& id);
+  void mark_blocked(const Digest& id);
   /// Blocks an envelope that failed the local dry run, and counts the failure against the peer that sent it.
   void mark_precheck_failed(const Digest& id, std::size_t peer);
   /// Returns the number of pooled envelopes from this peer that failed the precheck.
   [[nodiscard]] std::size_t precheck_failures(std::size_t peer) const;
   /// Records that the envelope's block is finalized but not durable yet. The envelope no longer counts as work, but
   /// peers can still request it.
-  void decide(const Digest& id);
+  void mark_decided(const Digest& id);
   /// Call after each commit. Returns the envelopes to revalidate: all blocked ones, and up to kRevalidatedMax others
   /// that have waited for two blocks, least recently checked first. Blocked envelopes stay blocked until mark_valid().
   std::vector<EnvelopePtr> on_final(Height height);
@@ -100,7 +100,7 @@ class Pool {
   /// Returns up to `count` envelopes that are not decided, in arrival order.
   [[nodiscard]] std::vector<EnvelopePtr> in_order(std::size_t count) const;
   /// Returns up to `count` valid or unvalidated envelopes, in arrival order.
-  [[nodiscard]] std::vector<EnvelopePtr> workable(std::size_t count) const;
+  [[nodiscard]] std::vector<EnvelopePtr> unblocked(std::size_t count) const;
   /// Returns the envelopes that a leader tries for a block: unblocked ones first, then blocked ones, which may pass on
   /// the leader's parent block. Blocked ones come last so that Byzantine peers cannot use them to displace valid
   /// envelopes.
@@ -131,7 +131,7 @@ class Pool {
   void clear_unvalidated(Entry& entry);
   void clear_precheck_failure(Entry& entry);
 
-  [[nodiscard]] bool has_its_share(const OpenedEnvelope& envelope) const;
+  [[nodiscard]] bool exceeds_fair_share(const OpenedEnvelope& envelope) const;
 
   /// The pool capacity that one participant's envelopes use.
   struct Share {

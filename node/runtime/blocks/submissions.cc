@@ -10,7 +10,7 @@ void Submissions::wait(const Digest& id, SteadyTime deadline, SubmitCallback cal
 }
 
 void Submissions::resolve(const Digest& id, const SubmitResult& result, Height validated_at) {
-  if (result.outcome == Outcome::kRefused && by_id_.contains(id)) remember(id, result.refusal, validated_at);
+  if (result.outcome == Outcome::kRefused && by_id_.contains(id)) cache_refusal(id, result.refusal, validated_at);
   notify(id, result);
 }
 
@@ -46,7 +46,7 @@ std::optional<SteadyTime> Submissions::next_deadline() const {
   return waiting_.begin()->first;
 }
 
-std::optional<ledger::Refusal> Submissions::remembered_refusal(const Digest& id) const {
+std::optional<ledger::Refusal> Submissions::cached_refusal(const Digest& id) const {
   const auto it = refusals_.find(id);
   if (it == refusals_.end()) return std::nullopt;
   return it->second.refusal;
@@ -58,10 +58,10 @@ std::optional<ledger::Refusal> Submissions::current_refusal(const Digest& id, He
   return it->second.refusal;
 }
 
-void Submissions::remember(const Digest& id, const ledger::Refusal& refusal, Height validated_at) {
+void Submissions::cache_refusal(const Digest& id, const ledger::Refusal& refusal, Height validated_at) {
   if (!refusals_.insert_or_assign(id, CachedRefusal{refusal, validated_at}).second) return;
   refusals_in_order_.push_back(id);
-  if (refusals_in_order_.size() > kRefusalsRemembered) {
+  if (refusals_in_order_.size() > kCachedRefusalsMax) {
     refusals_.erase(refusals_in_order_.front());
     refusals_in_order_.pop_front();
   }

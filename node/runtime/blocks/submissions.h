@@ -18,7 +18,7 @@
 namespace kimberlite::runtime {
 
 /// Maximum number of cached rejections. The oldest is evicted first.
-inline constexpr std::size_t kRefusalsRemembered = 65'536;
+inline constexpr std::size_t kCachedRefusalsMax = 65'536;
 
 enum class Outcome : std::uint8_t { kFinal, kRefused, kPending, kUnknown };
 
@@ -49,11 +49,11 @@ class Submissions {
   void notify(const Digest& id, const SubmitResult& result);
   /// Caches the rejection of an envelope that a client submitted to this node. Do not call it for envelopes that came
   /// only from peers: they may have arrived before an envelope that they depend on.
-  void remember(const Digest& id, const ledger::Refusal& refusal, Height validated_at);
+  void cache_refusal(const Digest& id, const ledger::Refusal& refusal, Height validated_at);
   /// Calls back with kPending every client whose deadline is at or before `now`.
   void expire(SteadyTime now);
   [[nodiscard]] std::optional<SteadyTime> next_deadline() const;
-  [[nodiscard]] std::optional<ledger::Refusal> remembered_refusal(const Digest& id) const;
+  [[nodiscard]] std::optional<ledger::Refusal> cached_refusal(const Digest& id) const;
   /// Returns the cached rejection only if it was determined at the final height `now`.
   [[nodiscard]] std::optional<ledger::Refusal> current_refusal(const Digest& id, Height now) const;
   [[nodiscard]] std::size_t waiting() const { return waiting_.size(); }

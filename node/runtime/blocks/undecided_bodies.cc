@@ -30,7 +30,7 @@ bool UndecidedBodies::execute_stored(const std::string& bytes) {
   v1::BlockBody message;
   KIMBERLITE_ASSERT(message.ParseFromString(bytes), "a stored body parses");
   const auto header = decode_block_leaf(message.record_leaf());
-  if (!header || !recall(header->parent)) return false;
+  if (!header || !ensure_executed(header->parent)) return false;
   std::vector<EnvelopePtr> envelopes;
   for (const auto& one : message.envelopes()) {
     // The signatures were verified before the body was stored. Verifying thousands of them again would delay votes.
@@ -42,7 +42,7 @@ bool UndecidedBodies::execute_stored(const std::string& bytes) {
   return parts_.execution.execute(message.record_leaf(), std::move(envelopes)).has_value();
 }
 
-bool UndecidedBodies::recall(const Digest& block) {
+bool UndecidedBodies::ensure_executed(const Digest& block) {
   if (parts_.execution.has(block)) return true;
   const auto stored = stored_.find(block);
   if (stored == stored_.end()) return false;
@@ -50,7 +50,7 @@ bool UndecidedBodies::recall(const Digest& block) {
   return bytes && execute_stored(*bytes);
 }
 
-void UndecidedBodies::keep(const ExecutedPtr& block, std::function<void()> done) {
+void UndecidedBodies::persist(const ExecutedPtr& block, std::function<void()> done) {
   if (stored_.contains(block->digest)) {
     done();
     return;
@@ -61,17 +61,17 @@ void UndecidedBodies::keep(const ExecutedPtr& block, std::function<void()> done)
   std::string body = encode_body(*block);
   const Stored stored{block->header.height, body.size()};
   parts_.writer.put_body({block->digest, stored.height, std::move(body)},
-                         [this, digest = block->digest, stored] { durable(digest, stored); });
+                         [this, digest = block->digest, stored] { on_durable(digest, stored); });
 }
 
-void UndecidedBodies::durable(const Digest& block, const Stored& body) {
+void UndecidedBodies::on_durable(const Digest& block, const Stored& body) {
   stored_.emplace(block, body);
   const auto waiting = std::exchange(in_flight_[block], {});
   in_flight_.erase(block);
   for (const auto& done : waiting) done();
 }
 
-bool UndecidedBodies::await(const Digest& block, std::function<void()> done) {
+bool UndecidedBodies::await_write(const Digest& block, std::function<void()> done) {
   const auto written = in_flight_.find(block);
   if (written == in_flight_.end()) return false;
   written->second.push_back(std::move(done));

@@ -37,12 +37,12 @@ class UndecidedBodies {
   /// Re-executes the bodies that were on disk when the process last stopped.
   void recover();
   /// Returns true if the block is executed, reloading it and its ancestors from disk if they were evicted.
-  bool recall(const Digest& block);
+  bool ensure_executed(const Digest& block);
   /// Writes the block's body and calls `done` once it is durable. Calls `done` immediately if it is already on disk.
-  void keep(const ExecutedPtr& block, std::function<void()> done);
+  void persist(const ExecutedPtr& block, std::function<void()> done);
   /// If the block's body is being written, returns true and calls `done` once it is durable. Otherwise returns false
   /// and never calls `done`.
-  bool await(const Digest& block, std::function<void()> done);
+  bool await_write(const Digest& block, std::function<void()> done);
   /// Returns the blocks that are both durable and executed, sorted by height.
   [[nodiscard]] std::vector<consensus::BlockRef> blocks() const;
   /// Returns the block's height, or nullopt if its body is not on disk.
@@ -58,7 +58,7 @@ class UndecidedBodies {
     std::size_t bytes{};
   };
   bool execute_stored(const std::string& bytes);
-  void durable(const Digest& block, const Stored& body);
+  void on_durable(const Digest& block, const Stored& body);
 
   Parts parts_;
   std::map<Digest, Stored> stored_;  // the durable bodies above the final block, whether executed or not

@@ -24,12 +24,12 @@ void UnstoredState::add(const storage::StateOverlay& block, const StateChanges& 
   }
 }
 
-void UnstoredState::forget(const StateChanges& changes) {
+void UnstoredState::drop_stored(const StateChanges& changes) {
   for (const auto& [key, value] : changes)
     if (const auto found = values_.find(key); found != values_.end() && found->second == &value) values_.erase(found);
 }
 
-void UnstoredState::stand_on(std::shared_ptr<const FinalState> stored) {
+void UnstoredState::rebase(std::shared_ptr<const FinalState> stored) {
   stored_ = std::move(stored);
 }
 

@@ -28,8 +28,8 @@ class UnstoredState final : public StateReader {
   /// Records that all changes of `block` have been added.
   void end_block(const Digest& block) { newest_ = block; }
   /// Removes the entries of a block that has been stored. Call rebase() with the new stored state afterwards.
-  void forget(const StateChanges& changes);
-  void stand_on(std::shared_ptr<const FinalState> stored);
+  void drop_stored(const StateChanges& changes);
+  void rebase(std::shared_ptr<const FinalState> stored);
 
   [[nodiscard]] const Digest& newest() const { return newest_; }
   /// Returns true if no unstored changes remain.

@@ -31,7 +31,7 @@ void ClientIntake::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallb
       if (auto unavailable = unavailable_if_stale()) return refused(*std::move(unavailable));
       parts_.metrics.envelope_refused(reason_name(refusal->reason));
       refusal = told(*envelope, *std::move(refusal));
-      submissions_.remember(id, *refusal, now);
+      submissions_.cache_refusal(id, *refusal, now);
       submissions_.resolve(id, {Outcome::kRefused, {}, *refusal},
                            now);  // Clients may still be waiting from an earlier submission of the same envelope.
       return refused(*std::move(refusal));
@@ -49,7 +49,7 @@ void ClientIntake::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallb
 void ClientIntake::find(const Digest& id, const SubmitCallback& callback) const {
   if (const auto location = parts_.execution.final_location(id))
     callback({Outcome::kFinal, *location, {}});
-  else if (auto refusal = submissions_.remembered_refusal(id))
+  else if (auto refusal = submissions_.cached_refusal(id))
     callback({Outcome::kRefused, {}, unavailable_if_stale().value_or(*refusal)});
   else
     callback({parts_.pool.find(id) ? Outcome::kPending : Outcome::kUnknown, {}, {}});
@@ -153,7 +153,7 @@ void ClientIntake::refuse(const EnvelopePtr& envelope, ledger::Refusal refusal) 
   refusal = told(*envelope, std::move(refusal));
   parts_.metrics.envelope_refused(reason_name(refusal.reason));
   const Height now = parts_.execution.final_state().tip().height;
-  if (submitted_.erase(envelope->id()) > 0) submissions_.remember(envelope->id(), refusal, now);
+  if (submitted_.erase(envelope->id()) > 0) submissions_.cache_refusal(envelope->id(), refusal, now);
   submissions_.resolve(envelope->id(), {Outcome::kRefused, {}, refusal}, now);
 }
 

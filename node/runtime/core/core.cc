@@ -311,7 +311,7 @@ void Core::persist(std::vector<consensus::JournalRecord> records, std::vector<co
     entries.push_back({record.sequence, encode_record(record)});
     if (record.vote.kind != consensus::VoteKind::kNotarize) continue;
     // The body's write began when the block was executed. The block may have been evicted from memory since.
-    if (bodies_.await(record.vote.block, done)) ++entry.outstanding;
+    if (bodies_.await_write(record.vote.block, done)) ++entry.outstanding;
   }
   if (!entries.empty()) {
     KIMBERLITE_ASSERT(journal_, "a follower never votes");

@@ -12,7 +12,7 @@ void Core::build(const consensus::BuildRequest& request) {
 
 // Persists a newly executed block's body, and notifies consensus once it is durable.
 void Core::block_executed(const ExecutedPtr& block) {
-  bodies_.keep(block, [this, ref = block->ref()] { step(consensus::BodyReady{ref}); });
+  bodies_.persist(block, [this, ref = block->ref()] { step(consensus::BodyReady{ref}); });
 }
 
 // Retries the proposals and fetched blocks that were waiting for a parent or for envelopes.

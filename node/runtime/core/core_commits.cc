@@ -11,11 +11,11 @@
 namespace kimberlite::runtime {
 
 void Core::finalize(const consensus::Actions& actions) {
-  const bool is_here = bodies_.recall(actions.finalized.back().digest);
+  const bool is_here = bodies_.ensure_executed(actions.finalized.back().digest);
   KIMBERLITE_ASSERT(is_here, "the body of a block that consensus makes final is here");
   const auto chain = execution_.decide(actions.finalized.back().digest);
   for (const auto& block : chain)
-    for (const auto& envelope : block->envelopes) pool_.decide(envelope->id());
+    for (const auto& envelope : block->envelopes) pool_.mark_decided(envelope->id());
   KIMBERLITE_ASSERT(actions.finalization, "finalized blocks come with the finalization of the last");
   tell_followers(*actions.finalization);
   commits_.commit(chain, actions.finalization, [this] {

@@ -197,7 +197,7 @@ void Core::send(const consensus::Outgoing& outgoing) {
                  },
                  [&](const consensus::Proposal& proposal) {
                    priority = net::Priority::kProposal;
-                   bodies_.recall(proposal.block.digest);
+                   bodies_.ensure_executed(proposal.block.digest);
                    sendable = encode_proposal(proposal, *message.mutable_proposal());
                  },
              },
@@ -248,7 +248,7 @@ void Core::send_checkpoint(const CheckpointVote& vote, std::optional<std::size_t
 void Core::take_envelopes(std::size_t peer, const EnvelopesFrame& frame) {
   if (frame.envelopes.empty()) return;
   Proposals::Envelopes* const wanted = proposals_.newest_gathering();
-  if (wanted != nullptr) pool_.make_room_for(wanted->ids);
+  if (wanted != nullptr) pool_.evict_for_proposal(wanted->ids);
   std::uint64_t work_bytes = 0;
   for (const auto& envelope : frame.envelopes) {
     const Digest& id = envelope->id();
@@ -300,7 +300,7 @@ std::uint64_t Core::dry_run_envelope(const Pool::Unvalidated& unvalidated) {
 // forever, although no leader can propose it.
 void Core::forward_pool(consensus::ValidatorIndex leader) {
   std::uint64_t work_bytes = 0;
-  for (const auto& envelope : pool_.workable(kForwardEnvelopesMax)) {
+  for (const auto& envelope : pool_.unblocked(kForwardEnvelopesMax)) {
     if (work_bytes > kDryRunWorkBytesMax) break;
     if (!execution_.undecided_has(envelope->id())) work_bytes += intake_.revalidate(envelope);
   }

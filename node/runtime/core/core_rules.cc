@@ -46,7 +46,7 @@ std::optional<ledger::Refusal> Core::refuse_early_rules(const OpenedEnvelope& en
 // for it. New rules therefore begin only if a quorum supports them, whatever the Chair signs.
 bool Core::is_too_early(const OpenedEnvelope& envelope) const {
   return (envelope.required_rules_version() > kFirstRulesVersion &&
-          envelope.required_rules_version() > execution_.rules()) ||
+          envelope.required_rules_version() > execution_.rules_version()) ||
          ledger::rules_version_started_by(envelope.envelope()) > ledger::newest_supported_rules_version();
 }
 

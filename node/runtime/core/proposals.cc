@@ -32,7 +32,7 @@ Result<void> check_proposed(const BlockHeader& header, const consensus::VerifyRe
 bool Proposals::build(const consensus::BuildRequest& request, bool heartbeat) {
   build_timer_.cancel();
   const auto self = parts_.right.place();
-  if (!self || !parts_.bodies.recall(request.parent.digest)) {
+  if (!self || !parts_.bodies.ensure_executed(request.parent.digest)) {
     parts_.respond(consensus::Built{request.view, std::nullopt});
     return true;
   }
@@ -42,7 +42,7 @@ bool Proposals::build(const consensus::BuildRequest& request, bool heartbeat) {
                            parts_.membership.validators()[*self].participant, envelopes_max()};
   const auto block = parts_.execution.build(
       request.parent.digest, what, parts_.pool.candidates(), heartbeat,
-      [this](const EnvelopePtr& envelope, const ledger::Refusal&) { parts_.pool.block(envelope->id()); });
+      [this](const EnvelopePtr& envelope, const ledger::Refusal&) { parts_.pool.mark_blocked(envelope->id()); });
   if (!block) {
     // With no undecided blocks, the envelopes were rejected on the final state itself, so their submitters can get that
     // result now.
@@ -106,7 +106,7 @@ void Proposals::verify(const consensus::VerifyRequest& request) {
   if (it == proposals_.end()) {
     // The leader re-proposed a block that this node fetched or reloaded from disk. The block is valid if it has been
     // executed.
-    const bool known = parts_.bodies.recall(request.block.digest);
+    const bool known = parts_.bodies.ensure_executed(request.block.digest);
     if (const auto block = known ? parts_.execution.find(request.block.digest) : nullptr) parts_.executed(block);
     parts_.respond(consensus::Verified{request.view, request.block.digest, known});
     return;
@@ -134,7 +134,7 @@ void Proposals::try_verify(const Key& key) {
   }
   const auto header = decode_block_leaf(entry.record_leaf);
   KIMBERLITE_ASSERT(header, "a proposal's record was decoded when it came");
-  if (!parts_.bodies.recall(header->parent)) return;
+  if (!parts_.bodies.ensure_executed(header->parent)) return;
   std::vector<EnvelopePtr> envelopes;
   if (!gather(key, entry, envelopes)) return;
 

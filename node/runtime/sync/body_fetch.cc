@@ -14,7 +14,7 @@
 namespace kimberlite::runtime {
 
 bool BodyFetch::fetch(const consensus::FetchBlock& request) {
-  parts_.bodies.recall(request.digest);
+  parts_.bodies.ensure_executed(request.digest);
   if (const auto known = parts_.execution.find(request.digest)) {
     parts_.executed(known);
     return false;
@@ -34,7 +34,7 @@ bool BodyFetch::fetch_parent(const BlockFrame& body, const std::vector<consensus
   const auto header = decode_block_leaf(body.record_leaf);
   KIMBERLITE_ASSERT(header, "a decoded frame holds a record");
   const auto& tip = parts_.execution.final_state().tip();
-  if (parts_.bodies.recall(header->parent) || header->height.value <= tip.height.value + 1) return false;
+  if (parts_.bodies.ensure_executed(header->parent) || header->height.value <= tip.height.value + 1) return false;
   if (!fetches_.contains(header->parent) && fetches_.size() >= consensus::kCertifiedAboveFinalMax * 2) return false;
   return fetch({header->parent, voters});
 }
@@ -117,7 +117,7 @@ bool BodyFetch::try_execute(const Digest& digest) {
   if (it == fetches_.end() || !it->second.body) return false;
   const auto header = decode_block_leaf(it->second.body->record_leaf);
   KIMBERLITE_ASSERT(header, "a decoded frame holds a record");
-  if (!parts_.bodies.recall(header->parent)) {
+  if (!parts_.bodies.ensure_executed(header->parent)) {
     if (header->height <= parts_.execution.final_state().tip().height) fetches_.erase(it);
     return false;
   }

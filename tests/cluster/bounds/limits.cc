@@ -67,7 +67,7 @@ std::vector<BoundLine> bound_lines(std::size_t validators, std::size_t byzantine
       {Bound::kCheckpoints, "checkpoint signatures", "n x kCheckpointsCollected, 768 bytes each",
        runtime::kCheckpointsCollected * validators * kCheckpointVoteBytes},
       {Bound::kRefusals, "refusals remembered", "kRefusalsRemembered, 512 bytes each",
-       runtime::kRefusalsRemembered * kRecordBytes},
+       runtime::kCachedRefusalsMax * kRecordBytes},
       {Bound::kHttp, "HTTP answers and connections",
        "(1 + kEvictedFactor) x (kHttpResponseBytesMax + kHttpConnectionsMax x 2 kHttpRequestBytesMax)",
        kSlotsFactor * (api::kHttpResponseBytesMax + api::kHttpConnectionsMax * 2 * api::kHttpRequestBytesMax)},
@@ -80,7 +80,7 @@ std::vector<BoundLine> bound_lines(std::size_t validators, std::size_t byzantine
       {Bound::kStore, "caches of the store", "kBlockCacheBytes + 2 kWriteBufferBytes",
        storage::kBlockCacheBytes + 2 * storage::kWriteBufferBytes},
       {Bound::kState, "pages and values of the state remembered", "kCachedPagesMax + kRememberedValuesMax, 1 KiB each",
-       (storage::kCachedPagesMax + runtime::kRememberedValuesMax) * kStateRecordBytes},
+       (storage::kCachedPagesMax + runtime::kCachedValuesMax) * kStateRecordBytes},
   };
 }
 

@@ -278,11 +278,11 @@ TEST_F(ExecutionTest, OneKeysInvalidEnvelopesDoNotDisplaceOthers) {
   all.insert(all.end(), {same_key, *opened});
   const auto block = test::must(build(all));
   EXPECT_EQ(block->envelopes, std::vector{*opened});
-  EXPECT_EQ(skipped_.size(), kRefusedWorkOfKeyMax / (kDraws * kDrawBytes) + 1);
+  EXPECT_EQ(skipped_.size(), kRefusedWorkPerKeyMax / (kDraws * kDrawBytes) + 1);
 }
 
 TEST_F(ExecutionTest, EnvelopesBeyondAParticipantsShareGoLast) {
-  constexpr std::size_t kShare = kBlockEnvelopesMax / kSharesOfBlock;
+  constexpr std::size_t kShare = kBlockEnvelopesMax / kBlockShares;
   std::vector<EnvelopePtr> all;
   for (std::uint64_t number = 1; number <= kShare + 5; ++number) all.push_back(envelope(number));
   const auto other = test::must(open_envelope(network_.issue("IN", "EC", 1), network_.genesis().chain_id));
@@ -357,7 +357,7 @@ TEST_F(ExecutionTest, CachedValuesFollowTheFinalState) {
     EXPECT_EQ(older.get(key), before->get(key)) << key;
     EXPECT_NE(blind.get(key), after->get(key)) << key;
   }
-  for (std::size_t i = 0; i <= kRememberedValuesMax; ++i) EXPECT_FALSE(newer.get("none/" + std::to_string(i)));
+  for (std::size_t i = 0; i <= kCachedValuesMax; ++i) EXPECT_FALSE(newer.get("none/" + std::to_string(i)));
   for (const auto& [key, value] : changes) EXPECT_EQ(newer.get(key), after->get(key)) << "after forgetting all";
 }
 

@@ -48,9 +48,9 @@ TEST(Pool, PeerEnvelopeNeedsADryRunUntilMarkedValid) {
   EXPECT_TRUE(pool.needs_dry_run(id));
   pool.mark_valid(id);
   EXPECT_FALSE(pool.needs_dry_run(id));
-  pool.block(id);
+  pool.mark_blocked(id);
   EXPECT_TRUE(pool.needs_dry_run(id));
-  pool.decide(id);
+  pool.mark_decided(id);
   EXPECT_FALSE(pool.needs_dry_run(id)) << "it is in a block that is final";
 }
 
@@ -84,7 +84,7 @@ TEST(Pool, AdmitsAProposalsEnvelopesWhenFull) {
   pool.add(envelope(2), Height{});
   pool.mark_precheck_failed(envelope(2)->id(), 7);
   EXPECT_EQ(pool.add(envelope(4), Height{}), Pool::Added::kFull);
-  pool.make_room_for({envelope(3)->id()});
+  pool.evict_for_proposal({envelope(3)->id()});
   EXPECT_FALSE(pool.find(envelope(2)->id())) << "it made room";
   EXPECT_EQ(pool.add_needed(envelope(3), Height{}, 7), Pool::Added::kNew);
   EXPECT_EQ(pool.add_needed(envelope(4), Height{}, 7), Pool::Added::kNew) << "beyond the bound";
@@ -103,7 +103,7 @@ TEST(Pool, EvictsTheEnvelopesOfAFailedProposal) {
   pool.mark_precheck_failed(envelope(101)->id(), 7);
 
   EXPECT_EQ(pool.add_needed(envelope(3), Height{}, 8), Pool::Added::kFull);
-  pool.make_room_for({envelope(2)->id(), envelope(3)->id()});
+  pool.evict_for_proposal({envelope(2)->id(), envelope(3)->id()});
   EXPECT_EQ(pool.add_needed(envelope(3), Height{}, 8), Pool::Added::kNew);
   EXPECT_EQ(pool.size(), 3U) << "the client's own, and what is wanted";
   EXPECT_TRUE(pool.find(envelope(1)->id()));
@@ -115,10 +115,10 @@ TEST(Pool, KeepsAProposalsEnvelopesThatFailedThePrecheck) {
   Pool pool(1);
   pool.add(envelope(1), Height{});
   const std::vector<Digest> wanted{envelope(2)->id(), envelope(3)->id()};
-  pool.make_room_for(wanted);
+  pool.evict_for_proposal(wanted);
   pool.add_needed(envelope(2), Height{}, 7);
   pool.mark_precheck_failed(envelope(2)->id(), 7);
-  pool.make_room_for(wanted);
+  pool.evict_for_proposal(wanted);
   EXPECT_EQ(pool.add_needed(envelope(3), Height{}, 7), Pool::Added::kNew);
   EXPECT_TRUE(pool.find(envelope(2)->id()));
 }
@@ -126,10 +126,10 @@ TEST(Pool, KeepsAProposalsEnvelopesThatFailedThePrecheck) {
 TEST(Pool, EvictsNothingIfNotFullOrNothingIsWanted) {
   Pool pool(2);
   pool.add_needed(envelope(1), Height{}, 7);
-  pool.make_room_for({envelope(9)->id()});
+  pool.evict_for_proposal({envelope(9)->id()});
   EXPECT_EQ(pool.size(), 1U);
   pool.add_needed(envelope(2), Height{}, 7);
-  pool.make_room_for({});
+  pool.evict_for_proposal({});
   EXPECT_EQ(pool.size(), 2U);
 }
 
@@ -159,9 +159,9 @@ TEST(Pool, BlockedAndDecidedEnvelopesAreNoWork) {
   pool.add(envelope(1), Height{});
   pool.add(envelope(2), Height{});
   EXPECT_TRUE(pool.has_work());
-  pool.block(envelope(1)->id());
+  pool.mark_blocked(envelope(1)->id());
   EXPECT_TRUE(pool.has_work());
-  pool.decide(envelope(2)->id());
+  pool.mark_decided(envelope(2)->id());
   EXPECT_FALSE(pool.has_work());
   EXPECT_TRUE(pool.find(envelope(2)->id()));
   pool.remove(envelope(2)->id());
@@ -179,8 +179,8 @@ TEST(Pool, BlockedEnvelopesAreTheLastCandidates) {
   Pool pool(10);
   for (std::uint8_t i = 1; i <= 5; ++i) pool.add(envelope(i), Height{});
   pool.mark_precheck_failed(envelope(1)->id(), 7);
-  pool.block(envelope(2)->id());
-  pool.decide(envelope(4)->id());
+  pool.mark_blocked(envelope(2)->id());
+  pool.mark_decided(envelope(4)->id());
   std::vector<int> numbers;
   for (const auto& candidate : pool.candidates()) numbers.push_back(candidate->id().bytes[0]);
   EXPECT_EQ(numbers, (std::vector{3, 5, 1, 2}));
@@ -190,7 +190,7 @@ TEST(Pool, RevalidatesBlockedAndStaleEnvelopes) {
   Pool pool(10);
   pool.add(envelope(1), Height{5});
   pool.add(envelope(2), Height{5});
-  pool.block(envelope(2)->id());
+  pool.mark_blocked(envelope(2)->id());
   const auto first = pool.on_final(Height{6});
   ASSERT_EQ(first.size(), 1U);
   EXPECT_EQ(first[0]->id().bytes[0], 2);
@@ -207,7 +207,7 @@ TEST(Pool, RevalidatesABacklogInBoundedBatches) {
   Pool pool(2 * kBacklog);
   for (std::uint16_t i = 0; i < kBacklog; ++i) pool.add(envelope(i), Height{5});
   for (std::uint16_t i = 0; i < kBacklog; ++i) pool.add(envelope(kBacklog + i), Height{6});
-  for (std::uint16_t i = 0; i < kBacklog; ++i) pool.block(envelope(i)->id());
+  for (std::uint16_t i = 0; i < kBacklog; ++i) pool.mark_blocked(envelope(i)->id());
   EXPECT_EQ(pool.on_final(Height{7}).size(), kBacklog) << "a submitter waits for the answer about each";
   for (std::uint16_t i = 0; i < kBacklog; ++i) pool.mark_valid(envelope(i)->id());
   std::set<Digest> seen;
@@ -230,9 +230,9 @@ TEST(Pool, UnvalidatedEnvelopesAreNoWork) {
   EXPECT_EQ(pool.next_unvalidated()->envelope->id(), envelope(2)->id());
   pool.mark_valid(envelope(2)->id());
   EXPECT_TRUE(pool.has_work());
-  pool.decide(envelope(2)->id());
+  pool.mark_decided(envelope(2)->id());
   EXPECT_FALSE(pool.has_work());
-  pool.block(envelope(3)->id());  // a failure while building a block counts as a dry run
+  pool.mark_blocked(envelope(3)->id());  // a failure while building a block counts as a dry run
   EXPECT_EQ(pool.next_unvalidated()->envelope->id(), envelope(4)->id());
   pool.remove(envelope(4)->id());
   EXPECT_FALSE(pool.next_unvalidated());

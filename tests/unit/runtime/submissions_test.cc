@@ -41,21 +41,21 @@ TEST(Submissions, ReturnsPendingAtTheDeadline) {
 TEST(Submissions, BoundsTheRefusalCache) {
   Submissions submissions;
   const ledger::Refusal refusal{Reason::DUPLICATE_NUMBER, 0, "number", "used"};
-  submissions.remember(id(0), refusal, Height{3});
-  ASSERT_TRUE(submissions.remembered_refusal(id(0)));
-  EXPECT_EQ(submissions.remembered_refusal(id(0))->reason, Reason::DUPLICATE_NUMBER);
-  for (std::uint32_t i = 1; i <= kRefusalsRemembered; ++i) submissions.remember(id(i), refusal, Height{3});
-  EXPECT_FALSE(submissions.remembered_refusal(id(0)));
-  EXPECT_TRUE(submissions.remembered_refusal(id(1)));
+  submissions.cache_refusal(id(0), refusal, Height{3});
+  ASSERT_TRUE(submissions.cached_refusal(id(0)));
+  EXPECT_EQ(submissions.cached_refusal(id(0))->reason, Reason::DUPLICATE_NUMBER);
+  for (std::uint32_t i = 1; i <= kCachedRefusalsMax; ++i) submissions.cache_refusal(id(i), refusal, Height{3});
+  EXPECT_FALSE(submissions.cached_refusal(id(0)));
+  EXPECT_TRUE(submissions.cached_refusal(id(1)));
 }
 
 TEST(Submissions, CachedRefusalAppliesUntilTheStateChanges) {
   Submissions submissions;
-  submissions.remember(id(1), {Reason::UNKNOWN_CERTIFICATE, 0, "number", "not there yet"}, Height{3});
+  submissions.cache_refusal(id(1), {Reason::UNKNOWN_CERTIFICATE, 0, "number", "not there yet"}, Height{3});
   EXPECT_TRUE(submissions.current_refusal(id(1), Height{3}));
   EXPECT_FALSE(submissions.current_refusal(id(1), Height{4})) << "what it lacked may have come";
-  EXPECT_TRUE(submissions.remembered_refusal(id(1))) << "who asks by id is told the last word";
-  submissions.remember(id(1), {Reason::DUPLICATE_NUMBER, 0, "number", "used"}, Height{4});
+  EXPECT_TRUE(submissions.cached_refusal(id(1))) << "who asks by id is told the last word";
+  submissions.cache_refusal(id(1), {Reason::DUPLICATE_NUMBER, 0, "number", "used"}, Height{4});
   EXPECT_EQ(submissions.current_refusal(id(1), Height{4})->reason, Reason::DUPLICATE_NUMBER);
 }
 
@@ -65,10 +65,10 @@ TEST(Submissions, CachesOnlyRefusalsDeliveredToAClient) {
   Submissions submissions;
   const SubmitResult refused{Outcome::kRefused, {}, {Reason::UNKNOWN_CERTIFICATE, 0, "number", "not there yet"}};
   submissions.resolve(id(1), refused, Height{3});
-  EXPECT_FALSE(submissions.remembered_refusal(id(1))) << "nobody asked";
+  EXPECT_FALSE(submissions.cached_refusal(id(1))) << "nobody asked";
   submissions.wait(id(2), kLater, [](const SubmitResult&) {});
   submissions.resolve(id(2), refused, Height{3});
-  EXPECT_TRUE(submissions.remembered_refusal(id(2)));
+  EXPECT_TRUE(submissions.cached_refusal(id(2)));
 }
 
 }  // namespace
